@@ -1,8 +1,10 @@
-# shellcheck shell=sh disable=SC2034
+# shellcheck shell=sh disable=SC2034,SC2154
 # How to ask a server something, with the right password and a limit of a second.
 
-# Those that the server of this pod has started with (surroundings.sh): what is mounted may have changed since.
-read_secret() { first_line "${SECRETS_FROM:-$RUN_DIR/auth}/$1"; }
+# load_secret KEY: sets secret to what the server of this pod has started with (surroundings.sh): what is mounted may have changed since.
+load_secret() { read_line "${SECRETS_FROM:-$RUN_DIR/auth}/$1" && secret=$line; }
+
+read_secret() { load_secret "$1" && printf %s "$secret"; }
 
 tls() { [ "${TLS:-}" = required ]; }
 
@@ -46,21 +48,22 @@ ask_sentinel() {
 
 # by_service SECRET-KEY redis-0 COMMAND...
 by_service() {
-  secret_key=$1 asked=$2
+  secret_key=$1
+  locate "$2"
   shift 2
-  with_password "$secret_key" "$(host_of "$asked")" "$(port_of "$asked")" "$@"
+  with_password "$secret_key" "$pod_host" "$pod_port" "$@"
 }
 
 # near_redis COMMAND... and near_sentinel COMMAND...: the server in this pod. Nobody else can answer there, so that it may show a
 # certificate that has expired.
-near_redis() { ASK_HERE=yes with_password password 127.0.0.1 "$(port_of "$SELF")" "$@"; }
-near_sentinel() { ASK_HERE=yes with_password sentinel-password 127.0.0.1 "$(port_of "$SELF")" "$@"; }
+near_redis() { locate "$SELF" && ASK_HERE=yes with_password password 127.0.0.1 "$pod_port" "$@"; }
+near_sentinel() { locate "$SELF" && ASK_HERE=yes with_password sentinel-password 127.0.0.1 "$pod_port" "$@"; }
 
 # answers HOST PORT: a redis server lives there, whatever it says: LOADING, or MISCONF where its disk is full.
 answers() { [ -n "$(with_password password "$1" "$2" PING)" ]; }
 
 with_password() (
-  secret=$(read_secret "$1")
+  load_secret "$1"
   shift
   # An empty variable would be sent as an empty password.
   if [ -n "$secret" ]; then

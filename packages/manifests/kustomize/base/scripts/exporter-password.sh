@@ -9,7 +9,7 @@ for part in lib surroundings; do
 done
 
 await_file "$AUTH_DIR/$1" "the Secret redis-auth has no key $1, or is not there."
-password=$(first_line "$AUTH_DIR/$1" | sed 's/[\\"]/\\&/g')
+password=$(SECRETS_FROM=$AUTH_DIR read_secret "$1" | sed 's/[\\"]/\\&/g')
 umask 077
 # With TLS and without: the exporter looks for the address that it was given.
 printf '{"redis://%s":"%s","rediss://%s":"%s"}\n' "$2" "$password" "$2" "$password" >"$RUN_DIR/passwords.json"

@@ -23,13 +23,6 @@ check_external() {
   done
 }
 
-is_spare() {
-  case $1 in
-    redis-*) [ "${1#redis-}" -ge "$REPLICAS" ] ;;
-    *) return 1 ;;
-  esac
-}
-
 # known_otherwise ADDRESS: says so where it leads to one of the pods, and none of them announces it here, because the settings have
 # changed since the others started. Sentinels that knew one server by two addresses would make it a replica of itself.
 known_otherwise() {

@@ -31,7 +31,7 @@ gather() {
         [ "$name" = "$SELF" ] || start_asking redis_fact "$name"
       done ;;
       boards) for name in $(redis_names); do
-        [ "${name#redis-}" -ge "$REPLICAS" ] || start_asking board_fact "$name"
+        is_spare "$name" || start_asking board_fact "$name"
       done ;;
     esac
   done
@@ -99,6 +99,6 @@ board_fact() {
 }
 
 board_port_of() {
-  port=$(service_variable "$1" PORT_BOARD)
-  echo "${port:-6380}"
+  service_variable "$1" PORT_BOARD
+  echo "${value:-6380}"
 }

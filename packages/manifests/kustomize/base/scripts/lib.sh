@@ -31,12 +31,6 @@ read_line() {
   [ ! -f "$1" ] || IFS= read -r line <"$1" || :
 }
 
-# first_line FILE: prints it.
-first_line() {
-  read_line "$1"
-  printf %s "$line"
-}
-
 # setting NAME DEFAULT
 setting() {
   read_line "$CONFIG_DIR/$1"
@@ -71,13 +65,14 @@ esac
 VARIABLES=$PREFIX
 [ -z "$PREFIX" ] || VARIABLES=$(echo "$PREFIX" | tr 'a-z-' 'A-Z_')
 
-# service_variable redis-0 HOST: what the Service's variable says, or nothing.
+# service_variable redis-0 HOST: sets value to what the Service's variable says, or to nothing.
 service_variable() {
   case $1 in
     redis-*) variable=${VARIABLES}REDIS_${1##*-}_SERVICE_$2 ;;
     *) variable=${VARIABLES}SENTINEL_${1##*-}_SERVICE_$2 ;;
   esac
-  eval "echo \"\${$variable:-}\""
+  value=''
+  eval "value=\${$variable:-}"
 }
 
 # cluster_domain: the end of all names in this Kubernetes, as the kubelet has written it: search shop.svc.cluster.local svc.cluster.local
@@ -91,27 +86,26 @@ cluster_domain() {
 }
 [ "$ANNOUNCE" != hostnames ] || CLUSTER_DOMAIN=${CLUSTER_DOMAIN:-$(cluster_domain)}
 
-# host_of redis-0: where the other pods reach it, the same for its whole life and the next one's.
-host_of() {
-  if [ "$ANNOUNCE" = hostnames ]; then
-    # The Service's and not the pod's: its answer never changes, so that it may be cached for as long as one likes.
-    echo "${PREFIX}$1.$POD_NAMESPACE.svc.$CLUSTER_DOMAIN"
-  else
-    service_variable "$1" HOST
-  fi
-}
-
-port_of() {
-  port=$(service_variable "$1" PORT)
+# locate redis-0: sets pod_host and pod_port to where the other pods reach it, the same for its whole life and the next one's.
+# Set and not printed, because each $(...) is a process.
+locate() {
+  service_variable "$1" HOST
+  pod_host=$value
+  # The Service's name and not the pod's: its answer never changes, so that it may be cached for as long as one likes.
+  [ "$ANNOUNCE" != hostnames ] || pod_host=${PREFIX}$1.$POD_NAMESPACE.svc.$CLUSTER_DOMAIN
+  service_variable "$1" PORT
   case $1 in
-    redis-*) echo "${port:-6379}" ;;
-    *) echo "${port:-26379}" ;;
+    redis-*) pod_port=${value:-6379} ;;
+    *) pod_port=${value:-26379} ;;
   esac
 }
 
+host_of() { locate "$1" && echo "$pod_host"; }
+port_of() { locate "$1" && echo "$pod_port"; }
+
 # address_of redis-0: what this pod announces, to servers and clients alike: where the others reach it, or, where the cluster is used
 # from outside, an address that leads there from everywhere.
-address_of() { setting "$1-external" "$(host_of "$1"):$(port_of "$1")"; }
+address_of() { locate "$1" && setting "$1-external" "$pod_host:$pod_port"; }
 
 # host_and_port ADDRESS: as two words.
 host_and_port() { echo "${1%:*} ${1##*:}"; }
@@ -121,13 +115,18 @@ host_and_port() { echo "${1%:*} ${1##*:}"; }
 redis_names() {
   i=0
   while [ "$i" -lt 10 ]; do
-    if [ "$i" -lt "$REPLICAS" ] || [ "$POD_NAME" = "${PREFIX}redis-$i" ]; then
-      echo "redis-$i"
-    elif [ -n "$(service_variable "redis-$i" HOST)" ]; then
-      echo "redis-$i"
-    fi
+    service_variable "redis-$i" HOST
+    if [ "$i" -lt "$REPLICAS" ] || [ "$SELF" = "redis-$i" ] || [ -n "$value" ]; then echo "redis-$i"; fi
     i=$((i + 1))
   done
+}
+
+# is_spare redis-3: beyond those that are configured.
+is_spare() {
+  case $1 in
+    redis-*) [ "${1#redis-}" -ge "$REPLICAS" ] ;;
+    *) return 1 ;;
+  esac
 }
 
 # name_of ADDRESS: the redis pod that announces it.
@@ -157,12 +156,13 @@ SELF=${POD_NAME#"$PREFIX"}
 # myid sentinel-0: the id of a sentinel follows from its name, so a new volume does not make a new sentinel.
 myid() { printf %s "$POD_NAMESPACE/${PREFIX}$1" | sha1sum | cut -c1-40; }
 
-# on_list WORD "A, B C": is the word on the list?
-on_list() {
-  for listed in $(echo "$2" | tr ',' ' '); do
-    [ "$1" != "$listed" ] || return 0
-  done
-  return 1
+# fenced: by hand in this pod, or by the switch, which is a list like "redis-0, redis-1".
+fenced() {
+  read_line "$CONFIG_DIR/fenced"
+  case ",$line," in
+    *[,\ ]"$POD_NAME"[,\ ]*) ;;
+    *) [ -f "$STATE_DIR/fenced" ] ;;
+  esac
 }
 
 # Computed when it is needed: by then the numbers have been checked.

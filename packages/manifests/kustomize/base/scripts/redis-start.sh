@@ -66,8 +66,6 @@ waits_for() {
   echo "waits: $1" >"$RUN_DIR/state"
 }
 
-fenced() { [ -f "$STATE_DIR/fenced" ] || on_list "$POD_NAME" "$(setting fenced '')"; }
-
 # become MASTER-ADDRESS: a replica of it, or with an empty address the master.
 become() {
   [ -z "$damage" ] || set_aside

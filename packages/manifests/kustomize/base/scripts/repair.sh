@@ -24,7 +24,7 @@ leave() {
 }
 
 repair() {
-  if [ -f "$STATE_DIR/fenced" ] || on_list "$POD_NAME" "$(setting fenced '')"; then
+  if fenced; then
     [ "$role" != master ] || retire
     leave 'fenced'
     # Still here: Redis does not end while it cannot save, which is just when somebody wants to look at the volume.

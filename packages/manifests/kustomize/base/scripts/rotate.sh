@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154
 # A password that is changed in the Secret while servers run. Each server accepts the new one beside the old one as soon as
 # its pod sees it; once all that live do, the pods use it among themselves. From then on each may start again, with the new
 # one alone, and nobody refuses it. Between some password and none there is no such way: a server has the one or the other.
@@ -9,8 +9,8 @@ let_in=''
 rotate() {
   unfit=''
   for key in password sentinel-password; do
-    new=$(first_line "$AUTH_DIR/$key")
-    old=$(read_secret "$key")
+    read_line "$AUTH_DIR/$key" && new=$line
+    load_secret "$key" && old=$secret
     if [ -z "$new" ] || [ -z "$old" ]; then
       [ "$new" = "$old" ] || unfit="$unfit $key"
       continue
