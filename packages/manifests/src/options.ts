@@ -28,7 +28,7 @@ export interface RenderOptions {
   readonly image?: string | undefined
   /** What the sentinels call the master. Default: `mymaster`. */
   readonly masterName?: string | undefined
-  /** How long a master may be silent before a sentinel calls it down. 500 to 300,000. Default: 5000. */
+  /** How long a master may be silent before a sentinel calls it down. 500 to 300,000. Default: 2500. */
   readonly downAfterMs?: number | undefined
   /** The sentinels' failover-timeout. 1000 to 3,600,000. Default: 10000. */
   readonly failoverTimeoutMs?: number | undefined

@@ -17,7 +17,7 @@ configMapGenerator:
       - master-name=mymaster
       - replicas=3
       - sentinels=3
-      - down-after-ms=5000
+      - down-after-ms=2500
       # A vote that was split is taken again after twice this time.
       - failover-timeout-ms=10000
     files:
@@ -32,12 +32,14 @@ configMapGenerator:
       - scripts/certificates.sh
       - scripts/damage.sh
       - scripts/decide.sh
+      - scripts/doze.sh
       - scripts/exporter-password.sh
       - scripts/external.sh
       - scripts/gather.sh
       - scripts/join.sh
       - scripts/lib.sh
       - scripts/links.sh
+      - scripts/look.sh
       - scripts/memory.sh
       - scripts/named-master.sh
       - scripts/outvoted.sh
@@ -64,3 +66,4 @@ configMapGenerator:
       - scripts/tend-sentinel.sh
       - scripts/wake.sh
       - scripts/writes.sh
+      - scripts/yield.sh

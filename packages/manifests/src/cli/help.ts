@@ -41,7 +41,7 @@ The cluster:
       --sentinels N            an odd number, 3 or more (3)
       --image IMAGE            with a tag or a digest
       --master-name NAME       (mymaster)
-      --down-after-ms N        how long a master may be silent (5000)
+      --down-after-ms N        how long a master may be silent (2500)
       --failover-timeout-ms N  (10000)
       --redis-conf FILE        lines for redis.conf, beside the manifests' own
       --secret NAME            a Secret with the keys password and sentinel-password that is there already

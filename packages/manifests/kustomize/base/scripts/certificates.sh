@@ -10,9 +10,11 @@ copy_certificate() (umask 077 && rm -rf "$1" && mkdir "$1" && cp "$TLS_DIR/ca.cr
 
 certificate_in() { cat "$1/ca.crt" "$1/tls.crt" "$1/tls.key" 2>/dev/null; }
 
+certificate_changed() { tls && [ -f "$TLS_DIR/tls.key" ] && [ "$(certificate_in "$TLS_DIR")" != "$(certificate_in "$RUN_DIR/tls")" ]; }
+
 # renew KIND: of the server in this pod; does nothing while nothing has changed.
 renew() {
-  tls && [ -f "$TLS_DIR/tls.key" ] && [ "$(certificate_in "$TLS_DIR")" != "$(certificate_in "$RUN_DIR/tls")" ] || return 0
+  certificate_changed || return 0
   expired=''
   if ! understood_by_all "$1" && ! has_expired "$1"; then
     [ -n "$told_unfit" ] || log 'the changed certificate in the Secret redis-tls is not understood by all that live: goes on with the one before it'

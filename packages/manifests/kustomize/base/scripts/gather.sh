@@ -2,6 +2,7 @@
 # Asks every sentinel and every redis pod at once what it knows, and prints the answers as lines of text, the facts that
 # the decisions are made from:
 #   sentinel NAME silent | unknowing | refuses TEXT | names ADDRESS CONFIG-EPOCH
+#   replica ADDRESS, for each that such a sentinel knows
 #   redis NAME ADDRESS silent | absent | refuses TEXT | serves master|slave KEYS UPTIME up|down|never|- MASTER-ADDRESS|-
 #   board NAME ADDRESS silent | data|blank EPOCH ROLE TIME MASTER-ADDRESS
 # Absent is who certainly does not listen; who is silent may be alive; who refuses is alive, and the two do not understand
@@ -17,7 +18,7 @@ REFUSAL='
   /^AUTH failed|^(NOAUTH|NOPERM|WRONGPASS|DENIED) |SSL_connect failed|^Error: / { if (refusal == "") refusal = $0; next }
   END { if (full) refusal = "" }'
 
-# gather "KIND...": of sentinels, peers (the other redis pods) and boards.
+# gather "KIND...": of sentinels, peers (the other redis pods) and boards. With WITHOUT_SPARES=yes only pods that are configured.
 gather() {
   gather_kinds=$1
   facts=$(mktemp -d "$RUN_DIR/facts.XXXXXX")
@@ -28,6 +29,7 @@ gather() {
         [ "$name" = "$SELF" ] || start_asking sentinel_fact "$name"
       done ;;
       peers) for name in $(redis_names); do
+        if [ -n "${WITHOUT_SPARES:-}" ] && is_spare "$name"; then continue; fi
         [ "$name" = "$SELF" ] || start_asking redis_fact "$name"
       done ;;
       boards) for name in $(redis_names); do
@@ -46,7 +48,7 @@ start_asking() {
   pids="$pids $!"
 }
 
-# Two questions at once: while it leads a failover a sentinel tells the new epoch together with the old address when it
+# Two questions for the master: while it leads a failover a sentinel tells the new epoch together with the old address when it
 # is asked for the master, and the new address only when it is asked for that. Both wrong ones together never heal.
 sentinel_fact() { whom_it_names "$1" ask_sentinel "$1"; }
 
@@ -54,7 +56,7 @@ sentinel_fact() { whom_it_names "$1" ask_sentinel "$1"; }
 whom_it_names() {
   name=$1
   shift
-  printf 'SENTINEL GET-MASTER-ADDR-BY-NAME %s\nSENTINEL MASTER %s\n' "$MASTER_NAME" "$MASTER_NAME" |
+  printf 'SENTINEL %s %s\n' GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" |
     ASK_ERRORS=checked "$@" | awk -v name="$name" "$REFUSAL"'
     /No such master/ { unknowing = 1 }
     { line++ }
@@ -63,12 +65,13 @@ whom_it_names() {
     # The answer to the second question begins here, unless the first one was lost while the server started.
     line == 3 { whole = port ~ /^[0-9]+$/ && $0 == "name" }
     line > 2 && line % 2 { key = $0 }
-    line > 2 && !(line % 2) { value[key] = $0 }
+    line > 2 && !(line % 2) { value[key] = $0; if (key == "port" && servers++) replicas = replicas "replica " value["ip"] ":" $0 "\n" }
     END {
       if (unknowing) fact = "unknowing"
       else if (whole) fact = "names " ip ":" port " " (value["config-epoch"] + 0)
       else fact = refusal != "" ? "refuses " refusal : "silent"
       print "sentinel", name, fact
+      if (whole) printf "%s", replicas
     }'
 }
 

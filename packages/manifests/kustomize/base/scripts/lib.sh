@@ -40,8 +40,10 @@ setting() {
 read_line "$CONFIG_DIR/master-name" && MASTER_NAME=${line:-mymaster}
 read_line "$CONFIG_DIR/replicas" && REPLICAS=${line:-3}
 read_line "$CONFIG_DIR/sentinels" && SENTINELS=${line:-3}
-read_line "$CONFIG_DIR/down-after-ms" && DOWN_AFTER_MS=${line:-5000}
+read_line "$CONFIG_DIR/down-after-ms" && DOWN_AFTER_MS=${line:-2500}
 read_line "$CONFIG_DIR/failover-timeout-ms" && FAILOVER_TIMEOUT_MS=${line:-10000}
+# How much longer than down-after a sentinel waits for a master that it has not heard yet: pods that start together are that far apart.
+PATIENCE_SECONDS=12
 
 # first_of COMMAND...: sets found to the first that there is, or to nothing.
 first_of() {

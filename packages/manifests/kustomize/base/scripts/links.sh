@@ -26,3 +26,13 @@ cut_links() {
   for id in $ids; do echo "CLIENT KILL ID $id"; done | "near_$1" >/dev/null
   log "closed the sentinels' connections once, so that none of them spins: $(echo "$ids" | wc -l)"
 }
+
+# cure KIND: to be run beside the rest, for there are networks in which no pod reaches itself by its Service.
+cure() {
+  until reaches_itself "$1"; do
+    lives || return 0
+    sleep 1
+  done
+  sleep "$(setting cure-after-seconds 10)"
+  ! lives || cut_links "$1"
+}

@@ -35,7 +35,13 @@ ready() {
 # What a redis pod has said of itself a moment ago is the usual answer, and needs no more.
 if [ "${1:-}" = ready ] && [ -f "$RUN_DIR/state" ]; then
   read -r state <"$RUN_DIR/state"
-  case $state in ready*) ! fresh "$RUN_DIR/state" || exit 0 ;; esac
+  case $state in
+    ready*)
+      ! fresh "$RUN_DIR/state" || exit 0
+      echo 'not ready: no answer'
+      exit 1
+      ;;
+  esac
 fi
 # shellcheck source=/dev/null
 . "$SCRIPTS/lib.sh"

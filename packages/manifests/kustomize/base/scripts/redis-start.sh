@@ -1,9 +1,10 @@
 #!/bin/sh
-# Starts a redis pod: asks who is master, decides (decide.sh), and becomes the server. Until then nothing listens on the
+# Starts a redis pod: asks who is master, decides (decide.sh), and runs the server. Until then nothing listens on the
 # pod's port: whoever answers under a master's address is taken for the master.
+# shellcheck disable=SC2154,SC2034 # verdict and times are those of look.sh
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib surroundings links gather decide memory own-settings redis-conf board pick-sentinel alone damage; do
+for part in lib surroundings links gather decide memory look own-settings redis-conf board pick-sentinel yield alone damage; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done
@@ -12,53 +13,7 @@ trap 'stop_board; stop_alone; log "ended before it started"; exit 0' TERM INT
 check_surroundings
 check_own_settings
 rm -f "$RUN_DIR/state"
-
-# How long a named master whose peers outlived it leaves them the time to promote one of them.
-yield_seconds=$(setting yield-seconds $((DOWN_AFTER_MS / 1000 + 10)))
-# How long pods that do not answer are awaited before the answers of the others are enough.
-await_seconds=$(setting await-seconds 60)
-begun=$(date +%s)
-away_since=$((begun - $(seconds_away)))
-named_since=$begun
-
-self_facts() {
-  if ! has_data; then
-    data=blank
-  elif [ -n "$damage" ]; then
-    data=damaged
-  else
-    data=data
-  fi
-  now=$(date +%s)
-  echo "self $SELF $(address_of "$SELF") $data $((now - away_since)) $((now - named_since))"
-  [ ! -f "$STATE_DIR/outlived" ] || echo "outlived $(cat "$STATE_DIR/outlived")"
-  echo "limits $SENTINELS $REPLICAS $yield_seconds $await_seconds"
-}
-
-# look: asks the sentinels, and the other redis pods before anything is started; sets verdict. Those last, because a replica
-# is master a second before the sentinels say so.
-look() {
-  sentinels_say=$(gather sentinels)
-  verdict=$(verdict_of "$sentinels_say")
-  case $verdict in
-    peers\ *) verdict=$(verdict_of "$sentinels_say
-$(peers)") ;;
-  esac
-}
-
-# look_again: before a pod starts as master. A failover may have happened between the answers, or be on at this pod's own
-# request.
-look_again() {
-  if may_ask_again; then look; else verdict='wait for the failover that it has asked for'; fi
-}
-
-verdict_of() { { self_facts; echo "$1"; } | decide; }
-
-# The boards of others count where this pod is empty: at a cold start all of them wait, and say so.
-peers() {
-  echo 'asked peers'
-  if has_data; then gather peers; else gather 'peers boards'; fi
-}
+count_from_now
 
 # waits_for REASON: in the log, and in what the readiness probe says.
 waits_for() {
@@ -87,13 +42,36 @@ become() {
   redis_conf "$1" "$priority" >"$RUN_DIR/redis.conf"
   rm -f "$RUN_DIR/waiting"
   ! has_files || : >"$STATE_DIR/loading"
+  run_server
+}
+
+# run_server: and ends as it does. This shell stays, because it is the first to know of a crash: the kubelet takes a second or two to
+# start the next container, and up to five minutes where it was not the first crash.
+run_server() {
+  server_pid='' ending=''
+  trap 'ending=yes; kill $server_pid 2>/dev/null' TERM INT
+  # shellcheck disable=SC2086 # one word or none
+  $ENTRYPOINT "$SERVER" "$RUN_DIR/redis.conf" &
+  server_pid=$!
+  [ -z "$ending" ] || kill "$server_pid"
   # Again, should it ever die before the server does.
-  while kill -0 $$ 2>/dev/null; do
-    sh "$SCRIPTS/tend-redis.sh" $$
+  while kill -0 "$server_pid" 2>/dev/null; do
+    sh "$SCRIPTS/tend-redis.sh" "$server_pid"
     sleep 1
   done &
-  # shellcheck disable=SC2086 # one word or none
-  exec $ENTRYPOINT "$SERVER" "$RUN_DIR/redis.conf"
+  # A signal ends the wait, and the server takes its time.
+  while :; do
+    wait "$server_pid"
+    code=$?
+    kill -0 "$server_pid" 2>/dev/null || break
+  done
+  if [ "$code" != 0 ] && [ -z "$ending" ]; then
+    log "the server has ended with code $code"
+    count_from_now
+    look
+    case $verdict in yield\ *) yield "${verdict#yield }" ;; esac
+  fi
+  exit "$code"
 }
 
 while :; do
@@ -135,8 +113,7 @@ while :; do
       ;;
     yield\ *)
       stop_board
-      say "YIELDS: ${verdict#yield }"
-      ask_for_failover
+      yield "${verdict#yield }"
       ;;
     *)
       stop_board

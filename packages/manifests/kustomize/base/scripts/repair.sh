@@ -3,7 +3,7 @@
 # down_for are what tend-redis.sh has seen. A server that has to go is shut down: its pod then starts again and decides anew
 # who is master (redis-start.sh).
 
-too_old=$((DOWN_AFTER_MS * 8 / 1000))
+too_old=$((DOWN_AFTER_MS * 10 / 1000))
 wrong_since=''
 wrong_state=''
 
@@ -18,7 +18,7 @@ wrong_for() {
 
 leave() {
   log "shuts down to start again: $*"
-  # Not with SIGTERM: PID 1 of a container gets it too, and a shutdown that fails would go unseen.
+  # Not with SIGTERM: a shutdown that fails would go unseen.
   ASK_TIMEOUT=15 near SHUTDOWN
   sleep 1
 }
@@ -35,7 +35,6 @@ repair() {
     wrong_state=''
     return
   fi
-  ! unquestioned || return 0
   refusal=$(refusal_by_master)
   if [ -n "$refusal" ]; then
     # It may be promoted as long as it serves, and has nothing of what its master has accepted since.

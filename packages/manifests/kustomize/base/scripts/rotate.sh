@@ -31,6 +31,15 @@ rotate() {
   [ -z "$unfit" ] || say "has changed in the Secret between empty and not empty, which only a cluster can take in that starts as a whole:$unfit"
 }
 
+# passwords_taken_in: those that are mounted are in use.
+passwords_taken_in() {
+  for key in password sentinel-password; do
+    load_secret "$key"
+    read_line "$AUTH_DIR/$key"
+    [ "$line" = "$secret" ] || return 1
+  done
+}
+
 # let_in KIND SECRET: whoever shows it, once for each. With a newline behind it as well, as a Secret that was made from a file has
 # it: the exporter, and every program that gets it in a variable, shows all of it.
 let_in() {

@@ -13,12 +13,10 @@ settle() {
   if [ "$role" = master ]; then
     settled=yes
   elif [ "$link" = up ]; then
-    if [ -z "$followed_at" ]; then
+    [ -n "$followed_at" ] ||
       followed_at=$(with_password password "${master%:*}" "${master##*:}" INFO replication |
         awk -F: '/^master_repl_offset:/ { sub(/\r$/, ""); print $2 }')
-    elif [ "$offset" -ge "$followed_at" ]; then
-      settled=yes
-    fi
+    [ -z "$followed_at" ] || [ "$offset" -lt "$followed_at" ] || settled=yes
   else
     followed_at=''
   fi

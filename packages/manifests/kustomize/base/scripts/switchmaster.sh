@@ -24,7 +24,7 @@ status() {
   facts=$({
     gather 'sentinels peers'
     "$own" "$SELF"
-  } | sort)
+  } | grep -v '^replica ' | sort)
   # Services that have no pod yet are there to be scaled up to.
   echo "$facts" | awk -v replicas="$REPLICAS" '!($1 == "redis" && ($4 == "silent" || $4 == "absent") && substr($2, 7) + 0 >= replicas)'
   named=$(named_master)

@@ -1,16 +1,16 @@
 #!/bin/sh
-# What has to be done while a redis server runs, looked at once a second, each as a state to be reached and not as an
+# What has to be done while a redis server runs, each as a state to be reached and not as an
 # event to be caught: may it be promoted, is it what the sentinels think it is, was it fenced.
 # tend-redis.sh SERVER-PID
+# shellcheck disable=SC2154 # of its parts
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib gather memory links pick-sentinel switchover writes retire named-master settle wake repair redis-conf rotate certificates; do
+for part in lib gather memory links pick-sentinel switchover writes retire named-master settle wake repair redis-conf rotate certificates doze; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done
 server=$1
-cure_in=-1
-look=0
+looks=0
 known=''
 was=''
 kept=''
@@ -18,13 +18,15 @@ role=''
 link=''
 ask_epoch_at=0
 
+lives() { kill -0 "$server" 2>/dev/null; }
+
 near() { near_redis "$@"; }
 
 # look_at_itself: role, link, master, offset, priority, loading, written (all of it is on the disk), keys (some or none),
 # down_for; of a master replid, online (how many replicas), and followed: ADDRESS=OFFSET, how far it was itself when that
 # replica was last seen.
 followed=''
-# shellcheck disable=SC2034 # for settle.sh, wake.sh and repair.sh
+# shellcheck disable=SC2034 # for settle.sh, wake.sh, repair.sh and doze.sh
 look_at_itself() {
   role='' link='' master='' offset=0 priority='' loading=0 written='' keys='' down_for=-1 online=0 replid=''
   # Evaluated, and therefore of these characters alone: REPLICAOF keeps whatever it is told as the name of a host.
@@ -77,16 +79,16 @@ tell_probe() {
   echo "$state" >"$RUN_DIR/state"
 }
 
-# remember: the epoch is asked for again some looks after a change, because the sentinels raise it a moment after a pod
+# remember: the epoch is asked for again some seconds after a change, because the sentinels raise it a moment after a pod
 # was promoted, and now and then after that.
 remember() {
   abreast || return 0
   now_is="$role ${master:--}"
   if [ "$now_is" != "$was" ]; then
     was=$now_is
-    ask_epoch_at=$((look + 6))
-  elif [ "$look" -ge "$ask_epoch_at" ]; then
-    ask_epoch_at=$((look + 30))
+    ask_epoch_at=$((now + 6))
+  elif [ "$now" -ge "$ask_epoch_at" ]; then
+    ask_epoch_at=$((now + 60))
   else
     return
   fi
@@ -97,22 +99,34 @@ remember() {
   kept="$epoch $now_is"
 }
 
-while kill -0 "$server" 2>/dev/null; do
+# is_new: it has just started, and the cluster waits for it.
+is_new() { [ -z "$settled" ] && [ "$looks" -lt 20 ]; }
+
+# all_is_well: nothing is under way or waited for.
+all_is_well() {
+  [ -n "$known" ] && [ -f "$STATE_DIR/synced" ] && [ -z "$wrong_state" ] && [ "$ask_epoch_at" -gt $((now + 6)) ] &&
+    { [ "$link" = up ] || unquestioned; }
+}
+
+# rest: until the next look.
+rest() {
   ! abreast || : >"$STATE_DIR/alive"
-  sleep 1
-  look=$((look + 1))
-  # Often until it has settled; a look costs a process. A master looks often, to know soon that it was replaced (wake.sh).
-  thorough=''
-  if [ -z "$settled" ] || [ "$cure_in" -ge 0 ] || [ $((look % 3)) -eq 0 ]; then thorough=yes; fi
-  [ -n "$thorough" ] || [ "$role" = master ] || continue
-  if [ "$cure_in" -eq 0 ]; then
-    cut_links redis
-    cure_in=-2
-  elif [ "$cure_in" -gt 0 ]; then
-    cure_in=$((cure_in - 1))
-  elif [ "$cure_in" -eq -1 ] && reaches_itself redis; then
-    cure_in=$(setting cure-after-seconds 10)
+  if is_new; then
+    sleep 0.3
+  elif [ "$role" = master ] && may_be_replaced; then
+    sleep 0.5
+  else
+    sleep 1
+    [ -n "$settled" ] && [ -n "$role" ] || return 0
+    if all_is_well; then doze 30; else doze 2; fi
   fi
+}
+
+cure redis &
+while lives; do
+  rest
+  looks=$((looks + 1))
+  now=$(date +%s)
   rotate redis
   renew redis
   look_at_itself
@@ -124,5 +138,5 @@ while kill -0 "$server" 2>/dev/null; do
   [ -n "$settled" ] || settle
   vouch
   remember
-  if [ -n "$thorough" ] || may_be_replaced; then repair; fi
+  is_new || repair
 done

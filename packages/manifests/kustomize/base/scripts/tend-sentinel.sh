@@ -35,7 +35,7 @@ heard_master() {
 # down meanwhile, because it was started a few seconds sooner, would have another one promoted just when it is there.
 end_patience() {
   began=$(date +%s)
-  until heard_master || [ $(($(date +%s) - began)) -ge $((2 * DOWN_AFTER_MS / 1000)) ]; do
+  until heard_master || [ $(($(date +%s) - began)) -ge "$PATIENCE_SECONDS" ]; do
     lives || exit 0
     sleep 0.5
   done
@@ -45,24 +45,18 @@ end_patience() {
   done
 }
 
-cure() {
-  until reaches_itself sentinel; do
-    lives || exit 0
-    sleep 1
-  done
-  sleep "$(setting cure-after-seconds 10)"
-  ! lives || cut_links sentinel
-}
-
 look_often
 end_patience
-# Beside the rest: there are networks in which no pod reaches itself by its Service.
-cure &
-look=0
+cure sentinel &
+correct_in=10
 while lives; do
   rotate sentinel
   renew sentinel
-  look=$((look + 1))
-  [ $((look % 10)) -ne 0 ] || correct
+  correct_in=$((correct_in - 1))
+  if [ "$correct_in" -eq 0 ]; then
+    correct
+    # Once a minute, and sooner where it is to be seen a second time.
+    if [ -z "${named_otherwise:-}" ]; then correct_in=20; else correct_in=5; fi
+  fi
   sleep 3
 done

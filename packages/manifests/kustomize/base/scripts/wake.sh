@@ -1,15 +1,15 @@
 # shellcheck shell=sh disable=SC2154
 # The wake of a failover. Sentinel tells the old master last, some ten seconds after everybody else: until then it accepts
 # writes that are lost, and a second failover may promote it and throw away what the new master has got since. The script
-# beside the old master sees to it within a second or two.
+# beside the old master sees to it within a second.
 
 reign=''
-deserted_at=-99
+deserted_at=0
 stepped_down=''
 
 # notice_desertion: a replica that is promoted leaves its master. The sentinels are asked often for a while then.
 notice_desertion() {
-  [ "$online" -ge "${online_before:-0}" ] || deserted_at=$look
+  [ "$online" -ge "${online_before:-0}" ] || deserted_at=$now
   online_before=$online
   [ "$role" != slave ] || leave_mastership
 }
@@ -24,12 +24,12 @@ leave_mastership() {
   printf '%s\n' 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' | near >/dev/null
 }
 
-may_be_replaced() { [ $((look - deserted_at)) -lt 15 ]; }
+may_be_replaced() { [ $((now - deserted_at)) -lt 15 ]; }
 
 # unquestioned: the sentinels have named this master, and all its replicas are there. Whoever makes another one master takes a replica
 # away first, so that it is enough to ask them now and then.
 unquestioned() {
-  [ -n "$reign" ] && [ "$online" -ge $((REPLICAS - 1)) ] && ! may_be_replaced && [ $((look % 9)) -ne 0 ]
+  [ -n "$reign" ] && [ "$online" -ge $((REPLICAS - 1)) ]
 }
 
 # replaced ADDRESS EPOCH: what a majority of the sentinels names. Is it another master, at a newer epoch than the one at
