@@ -33,7 +33,7 @@ const measure = async (
     })
     const samples = await measureAll({ settings, runs, kinds }, say, signal)
     const { nodeInfo } = (await openApi(settings.kubeconfig).core.listNode()).items[0]?.status ?? {}
-    const where = `Kubernetes ${nodeInfo?.kubeletVersion} on kind, ${settings.workers + 1} nodes, load ${load.toFixed(2)} before, down-after 5 s, ${WRITERS} writers in a pod`
+    const where = `Kubernetes ${nodeInfo?.kubeletVersion} on kind, ${settings.workers + 1} nodes, load ${load.toFixed(2)} before, the base's settings, ${WRITERS} writers in a pod`
     return { where: [where], samples, details: { where, samples } }
   } finally {
     await closeKind(settings, { wasThere }, say)

@@ -4,22 +4,19 @@ import type { Benchmark, Metric } from '../benchmark.js'
 export const KINDS = ['cold-start', 'idle', 'deleted', 'killed', 'gone', 'outage'] as const
 export type Kind = (typeof KINDS)[number]
 
-/** `down-after-milliseconds` of the base. */
-const DOWN_AFTER_MS = 5_000
-
 const AGAIN = 'writers get no answer for'
 const LOST = 'acknowledged writes lost'
 
 const METRICS: readonly Metric[] = [
-  { name: 'cold-start', title: 'cold start of the base, to CKQUORUM OK', unit: 'ms', goal: { worst: 25_000 } },
-  { name: 'deleted-gap', title: `master's pod deleted: ${AGAIN}`, unit: 'ms', goal: { worst: 1_500 } },
+  { name: 'cold-start', title: 'cold start of the base, to CKQUORUM OK', unit: 'ms', goal: { median: 15_000 } },
+  { name: 'deleted-gap', title: `master's pod deleted: ${AGAIN}`, unit: 'ms', goal: { median: 1_000, worst: 1_500 } },
   { name: 'deleted-lost', title: `master's pod deleted: ${LOST}`, unit: 'count', goal: { worst: 0 } },
   { name: 'deleted-uncertain', title: "master's pod deleted: writes of unknown outcome", unit: 'count' },
   {
     name: 'killed-gap',
     title: `master's process killed, and started by the kubelet: ${AGAIN}`,
     unit: 'ms',
-    goal: { worst: 3_000 },
+    goal: { worst: 2_000 },
   },
   { name: 'killed-lost', title: `master's process killed: ${LOST}`, unit: 'count' },
   { name: 'killed-uncertain', title: "master's process killed: writes of unknown outcome", unit: 'count' },
@@ -27,7 +24,7 @@ const METRICS: readonly Metric[] = [
     name: 'gone-gap',
     title: `master's node off the network for good: ${AGAIN}`,
     unit: 'ms',
-    goal: { worst: DOWN_AFTER_MS + 1_500 },
+    goal: { median: 4_000 },
   },
   { name: 'gone-promoted', title: "master's node off the network: until a replica is promoted", unit: 'ms' },
   { name: 'gone-lost', title: `master's node off the network: ${LOST}`, unit: 'count' },
@@ -35,9 +32,9 @@ const METRICS: readonly Metric[] = [
     name: 'outage',
     title: 'all pods deleted by force: until all is healthy again',
     unit: 'ms',
-    goal: { worst: 20_000 },
+    goal: { median: 8_000, worst: 12_000 },
   },
-  { name: 'idle-cpu', title: 'idle: processor time of all six pods', unit: 'cores' },
+  { name: 'idle-cpu', title: 'idle: processor time of all six pods', unit: 'cores', goal: { median: 0.04 } },
   { name: 'idle-memory', title: 'idle: memory of all six pods (working set)', unit: 'bytes' },
 ]
 
