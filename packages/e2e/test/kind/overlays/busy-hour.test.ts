@@ -1,7 +1,8 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { expect } from 'vitest'
-import { accountFor } from '../../../src/checks/account.js'
+import { figuresOf } from '../../../src/checks/judge.js'
 import { switchesOf } from '../../../src/drivers/master.js'
+import { published } from '../../../src/kind.js'
 import { readFinalState } from '../../../src/traffic/final-state.js'
 import { test } from '../kind.js'
 
@@ -36,9 +37,16 @@ test(`no master is replaced without a reason, in ${MINUTES} minutes on busy node
   const writers = await client.write({ restMs: 100 })
   await writers.acknowledge(100)
   const { items } = await cluster.namespace.api.core.listNode()
-  await cluster.namespace.apply(...items.map(({ metadata }) => busy(metadata?.name ?? '')))
+  const burden = items.map(({ metadata }) => busy(metadata?.name ?? ''))
+  await cluster.namespace.apply(...burden)
   await elapse(MINUTES * 60_000)
-  const history = await writers.stop()
+  console.log(`a server was called down ${cluster.events.all.filter(published('+sdown')).length} times`)
   expect(switchesOf(cluster.events.all)).toEqual([])
-  expect(accountFor(history, await readFinalState(cluster, writers.key)).lost).toEqual([])
+  // An hour's writes take their time to be read back.
+  await cluster.namespace.kubectl('delete', 'pod', ...burden.map(({ metadata }) => metadata.name))
+  const history = await writers.stop()
+  const final = await readFinalState(cluster, writers.key)
+  const { acknowledged, lost, longestGapMs } = figuresOf({ history, final, events: cluster.events.all })
+  console.log(`${acknowledged} writes acknowledged, the longest wait was ${longestGapMs} ms`)
+  expect(lost).toBe(0)
 })

@@ -181,6 +181,15 @@ export class ScriptedCluster implements AsyncDisposable {
     return this.master()
   }
 
+  /** Seconds are what pods count in: peers as young as the master's absence is long are taken to have restarted as well. */
+  async someSecondsOld(): Promise<void> {
+    const youngest = async () => Math.min(...(await Promise.all(this.nodes.map((node) => node.uptime()))))
+    await until(async () => (await youngest()) >= 4 || undefined, {
+      timeoutMs: 10_000,
+      what: 'the pods to be some seconds old',
+    })
+  }
+
   /** Who says that it is master; there has to be one and no more. */
   async master(): Promise<ScriptedPod> {
     const roles = await Promise.all(this.nodes.map(async (node) => ((await node.ask('ROLE')) as [string])[0]))

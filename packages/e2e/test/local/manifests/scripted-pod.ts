@@ -32,7 +32,7 @@ export class ScriptedPod implements ClusterNode {
   #credentials = ''
   #more: Readonly<Record<string, string>> = {}
   #child: ChildProcess | undefined
-  #exited: Promise<void> = Promise.resolve()
+  #exited: Promise<number | null> = Promise.resolve(null)
 
   constructor(spec: PodSpec) {
     this.name = spec.name
@@ -64,6 +64,16 @@ export class ScriptedPod implements ClusterNode {
     return this.#reach().ask(command, ...args)
   }
 
+  /** A field of the server's INFO. */
+  async info(field: string): Promise<string | undefined> {
+    return new RegExp(`^${field}:(.*)`, 'm').exec(String(await this.ask('INFO')))?.[1]
+  }
+
+  /** Seconds since the server started. */
+  async uptime(): Promise<number> {
+    return Number(await this.info('uptime_in_seconds'))
+  }
+
   /**
    * Starts the container, with more variables if there are any. What it keeps of its run folder is nothing, as with an emptyDir of
    * a new pod.
@@ -85,12 +95,12 @@ export class ScriptedPod implements ClusterNode {
     if (pid !== undefined) reaper.watch(pid)
     this.#child = child
     this.#exited = new Promise((resolve) =>
-      child.once('exit', () => {
+      child.once('exit', (code) => {
         this.#killGroup(pid)
         if (pid !== undefined) reaper.forget(pid)
         if (this.#child === child) this.#child = undefined
         this.#link.drop()
-        resolve()
+        resolve(code)
       }),
     )
   }
@@ -118,9 +128,9 @@ export class ScriptedPod implements ClusterNode {
     process.kill(-pid, 'SIGCONT')
   }
 
-  /** Waits for the container to end by itself. */
-  async ended(): Promise<void> {
-    await this.#exited
+  /** Waits for the container to end by itself; resolves with its exit code. */
+  ended(): Promise<number | null> {
+    return this.#exited
   }
 
   /** What the pod has written down about itself: epoch, role, master. */

@@ -22,11 +22,8 @@ yield() {
   say "YIELDS: $1"
   may_ask_again || return 0
   # Sentinels ask each replica once a second.
-  tries=20
-  while whom=$(standings | whom_to_ask) && [ "$whom" = too-early ] && [ "$tries" -gt 0 ]; do
-    tries=$((tries - 1))
-    sleep 0.05
-  done
+  asked_by=$(($(date +%s) + 2))
+  while whom=$(standings | whom_to_ask) && [ "$whom" = too-early ] && [ "$(date +%s)" -le "$asked_by" ]; do sleep 0.05; done
   case $whom in
     nobody) say 'WAITING: no sentinel has a quorum and is out of TILT, to be asked for a failover' ;;
     under-way) ask_again_in 2 ;;

@@ -19,17 +19,14 @@ const confined = (folder: string, kib: number): string => {
   return `${bin}:${process.env.PATH}`
 }
 
-const infoOf = async (pod: ScriptedPod, name: string): Promise<string | undefined> =>
-  new RegExp(`^${name}:(.*)\r$`, 'm').exec(String(await pod.ask('INFO')))?.[1]
-
 const isFull = (pod: ScriptedPod): Promise<true> =>
-  until(async () => (await infoOf(pod, 'aof_last_write_status')) === 'err' || undefined, {
+  until(async () => (await pod.info('aof_last_write_status')) === 'err' || undefined, {
     timeoutMs: 5_000,
     what: `the volume of ${pod.name} to be full`,
   })
 
 const makeRoom = async (pod: ScriptedPod): Promise<void> => {
-  const { status } = spawnSync('prlimit', ['--fsize=unlimited:', '--pid', (await infoOf(pod, 'process_id')) ?? ''])
+  const { status } = spawnSync('prlimit', ['--fsize=unlimited:', '--pid', (await pod.info('process_id')) ?? ''])
   expect(status).toBe(0)
 }
 
@@ -45,7 +42,7 @@ test('full volumes: a replica goes on, a master is replaced by one that has room
   forgetful.start({ PATH: confined(cluster.config, 0) })
   for (const sentinel of sentinels) sentinel.start()
   expect(await cluster.healthy()).toBe(first)
-  const runId = await infoOf(second, 'run_id')
+  const runId = await second.info('run_id')
 
   let written = 0
   for (; written < 200; written++) await first.ask('SET', `key-${written}`, KIB)
@@ -67,5 +64,5 @@ test('full volumes: a replica goes on, a master is replaced by one that has room
   for (const pod of [first, second]) await makeRoom(pod)
   expect(await cluster.healthy()).toBe(third)
   for (const node of cluster.nodes) expect(await node.ask('DBSIZE'), node.name).toBe(written)
-  expect(await infoOf(second, 'run_id')).toBe(runId)
+  expect(await second.info('run_id')).toBe(runId)
 })

@@ -1,0 +1,30 @@
+import { describe, expect, test } from 'vitest'
+import { SHELLS, shell } from './shells.js'
+
+/** What a sentinel answers of its quorum, the master, its replicas (flags and link of each), and itself. */
+const sentinel = ({ quorum = 'OK 3 usable', flags = 'master', replicas = ['slave err', 'slave err'], tilt = 0 } = {}) =>
+  [
+    quorum,
+    `flags\n${flags}`,
+    ...replicas.map((replica) => `flags\n${replica.replace(' ', '\nmaster-link-status\n')}`),
+    `sentinel_tilt:${tilt}\r`,
+  ].join('\n')
+
+const BEHIND = sentinel({ replicas: ['slave err', 'slave ok'] })
+const LEADER = sentinel({ flags: 's_down,master,failover_in_progress' })
+
+describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('in %s', (_, command) => {
+  test.each([
+    ['the first sentinel', [sentinel(), sentinel()], 'ask S0'],
+    ['one that has asked every replica since the master ended', [BEHIND, sentinel()], 'ask S1'],
+    ['one that has asked all that it reaches', [sentinel({ replicas: ['slave err', 's_down,slave ok'] })], 'ask S0'],
+    ['none that would choose by old offsets', [BEHIND, BEHIND], 'too-early'],
+    ['none while another leads a failover', [sentinel(), LEADER], 'under-way'],
+    ['none that cannot act', [sentinel({ tilt: 1 }), sentinel({ quorum: 'NOQUORUM 1 usable' }), ''], 'nobody'],
+  ])('a master that yields asks %s', (_, answers, verdict) => {
+    const env = Object.fromEntries(answers.map((answer, index) => [`S${index}`, answer]))
+    const script = `ask_sentinel() { cat >/dev/null; printenv "$1"; }
+      for name in ${Object.keys(env).join(' ')}; do standing_of $name; done | whom_to_ask`
+    expect(shell(command, ['lib', 'pick-sentinel', 'yield'], script, { env })).toBe(`${verdict}\n`)
+  })
+})
