@@ -27,6 +27,18 @@ cut_links() {
   log "closed the sentinels' connections once, so that none of them spins: $(echo "$ids" | wc -l)"
 }
 
+# await_own_second: the beginning of it. A sentinel passes over a replica that it has no connection to, for the tenth of a second that a
+# new one takes. Replicas that have started together would be passed over together, and the failover given up.
+await_own_second() {
+  while is_own_second; do sleep 0.2; done
+  until is_own_second; do sleep 0.2; done
+}
+
+is_own_second() { [ $(($(date +%s) % 3)) -eq $((${SELF##*-} % 3)) ]; }
+
+# is_chosen KIND: for a switchover that is under way (promote.sh).
+is_chosen() { [ "$1" = redis ] && [ "$(near_redis CONFIG GET replica-priority | tail -n 1)" = 1 ]; }
+
 # cure KIND: to be run beside the rest, for there are networks in which no pod reaches itself by its Service.
 cure() {
   until reaches_itself "$1"; do
@@ -34,5 +46,7 @@ cure() {
     sleep 1
   done
   sleep "$(setting cure-after-seconds 10)"
+  await_own_second
+  while is_chosen "$1"; do await_own_second; done
   ! lives || cut_links "$1"
 }

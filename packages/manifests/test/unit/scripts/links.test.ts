@@ -1,0 +1,26 @@
+import { describe, expect, test } from 'vitest'
+import { SHELLS, shell } from './shells.js'
+
+describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('in %s', (_, command) => {
+  /** When a pod closes the sentinels' connections. All times are tenths of a second. */
+  const cutAt = (POD_NAME: string, startedAt: number, chosenUntil = 0): number => {
+    const script = `clock=${startedAt}
+      date() { echo $((clock / 10)); }
+      sleep() { case $1 in 0.*) clock=$((clock + \${1#0.})) ;; *) clock=$((clock + $1 * 10)) ;; esac; }
+      near_redis() { echo $((clock < ${chosenUntil} ? 1 : 100)); }
+      lives() { :; }; reaches_itself() { :; }; cut_links() { echo $clock; }
+      cure redis`
+    return Number(shell(command, ['lib', 'links'], script, { env: { POD_NAME } }))
+  }
+
+  test.each([0, 9, 15, 29])('pods that start together, at %i, are never without the sentinels together', (at) => {
+    const [first = 0, second = 0, third = 0] = [0, 1, 2].map((n) => cutAt(`redis-${n}`, at)).toSorted((a, b) => a - b)
+    expect(Math.min(second - first, third - second)).toBeGreaterThanOrEqual(8)
+    // minReadySeconds
+    expect(third - at).toBeLessThan(150)
+  })
+
+  test('one that a switchover has chosen waits for the end of that', () => {
+    expect(cutAt('redis-1', 0, 200)).toBeGreaterThanOrEqual(200)
+  })
+})
