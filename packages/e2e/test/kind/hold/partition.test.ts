@@ -8,7 +8,7 @@ import { underWriters } from './under-writers.js'
 const cluster = sharedCluster('the master cut off', { hint: 'partition' })
 
 /** min-replicas-max-lag, one second for the server to look at it, and two for the harness to cut the pods off. */
-const ACCEPTED_MS = 5_000 + 1_000 + 2_000
+const ACCEPTED_MS = 3_000 + 1_000 + 2_000
 
 test('the master and a client are cut off from all others: what it accepts and loses is bounded', {
   timeout: 400_000,

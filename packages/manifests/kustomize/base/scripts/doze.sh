@@ -9,9 +9,12 @@ doze() {
   # Nobody waits for the command line: it ends with its next answer.
   steady_at=$({ ASK_TIMEOUT=$(($1 + 2)) near -r $(($1 + 1)) -i 1 INFO replication & } | while_unchanged "$1")
   [ -n "$steady_at" ] || return 0
-  # No replica has left up to there (wake.sh).
+  # Who was there at the last look has followed up to there (wake.sh).
   followers=$followed followed=''
-  for follower in $followers; do followed="$followed${follower%=*}=$steady_at "; done
+  for follower in $followers; do
+    case $present in *" ${follower%=*} "*) follower=${follower%=*}=$steady_at ;; esac
+    followed="$followed$follower "
+  done
 }
 
 # while_unchanged SECONDS: reads one INFO replication after the other, prints the offset of the last one that told nothing new.

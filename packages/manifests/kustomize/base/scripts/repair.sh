@@ -3,7 +3,8 @@
 # down_for are what tend-redis.sh has seen. A server that has to go is shut down: its pod then starts again and decides anew
 # who is master (redis-start.sh).
 
-too_old=$((DOWN_AFTER_MS * 10 / 1000))
+# With time to spare for sentinels that are in TILT, or vote a second time.
+too_old=$((DOWN_AFTER_MS * 10 / 1000 + 15))
 wrong_since=''
 wrong_state=''
 

@@ -23,12 +23,12 @@ lives() { kill -0 "$server" 2>/dev/null; }
 near() { near_redis "$@"; }
 
 # look_at_itself: role, link, master, offset, priority, loading, written (all of it is on the disk), keys (some or none),
-# down_for; of a master replid, online (how many replicas), and followed: ADDRESS=OFFSET, how far it was itself when that
-# replica was last seen.
+# down_for; of a master replid, online (how many replicas), present (their addresses), and followed: ADDRESS=OFFSET, how far it was
+# itself when that replica was last seen.
 followed=''
 # shellcheck disable=SC2034 # for settle.sh, wake.sh, repair.sh and doze.sh
 look_at_itself() {
-  role='' link='' master='' offset=0 priority='' loading=0 written='' keys='' down_for=-1 online=0 replid=''
+  role='' link='' master='' offset=0 priority='' loading=0 written='' keys='' down_for=-1 online=0 present='' replid=''
   # Evaluated, and therefore of these characters alone: REPLICAOF keeps whatever it is told as the name of a host.
   eval "$(near INFO | awk -F: -v followed="$followed" '
     BEGIN { n = split(followed, pair, " "); for (i = 1; i <= n; i++) { split(pair[i], part, "="); at[part[1]] = part[2] } }
@@ -40,7 +40,7 @@ look_at_itself() {
       online[substr(replica, 1, RSTART - 1) ":" substr(replica, RSTART + 4)]
     }
     $1 == "master_replid" { print "replid=" $2 }
-    $1 == "master_repl_offset" { for (replica in online) { at[replica] = $2; count++ } }
+    $1 == "master_repl_offset" { for (replica in online) { at[replica] = $2; present = present " " replica; count++ } }
     $1 == "role" { print "role=" $2; if ($2 != "master") split("", at) }
     $1 == "master_link_status" { print "link=" $2 }
     $1 == "master_host" { host = substr($0, 13) }
@@ -55,7 +55,7 @@ look_at_itself() {
     $1 == "master_link_down_since_seconds" { print "down_for=" $2 }
     END {
       if (NR && !(aof && rewriting)) print "written=yes"
-      printf "online=%d followed=\"", count
+      printf "online=%d present=\"%s \" followed=\"", count, present
       for (replica in at) printf "%s=%s ", replica, at[replica]
       print "\""
     }')"

@@ -13,6 +13,17 @@ whom_to_ask() {
     END { print (led ? "under-way" : name != "" ? "ask " name : fit ? "too-early" : "nobody") }'
 }
 
+# in_nobodys_way ADDRESS: reads SENTINEL MASTER: it still names that one, and the sentinels are not about to hold an election of their own,
+# nor in the middle of it. They hear of a failover that was asked for when it has promoted, a second later.
+in_nobodys_way() {
+  awk -v address="$1" '
+    { value[before] = $0; before = $0 }
+    END {
+      down_for = value["last-ping-sent"] - value["down-after-milliseconds"]
+      exit !(value["ip"] ":" value["port"] == address && (down_for < -1000 || down_for > 3000))
+    }'
+}
+
 # In a file, for the container that comes next.
 may_ask_again() { read_line "$RUN_DIR/ask-again-at" && [ "$(date +%s)" -ge "${line:-0}" ]; }
 ask_again_in() { echo $(($(date +%s) + $1)) >"$RUN_DIR/ask-again-at"; }
@@ -32,6 +43,8 @@ yield() {
 }
 
 ask_for_failover() {
+  # Where somebody is silent, what the others have said is seconds old by now.
+  ask_sentinel "$1" SENTINEL MASTER "$MASTER_NAME" | in_nobodys_way "$(address_of "$SELF")" || return 0
   answer=$(ask_sentinel "$1" SENTINEL FAILOVER "$MASTER_NAME")
   log "asked $1 for a failover: ${answer:-no answer}"
   case $answer in

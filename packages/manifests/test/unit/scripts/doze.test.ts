@@ -17,7 +17,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   /** How far a master with one replica was when it last saw that replica, once it looks again. */
   const followedUpTo = (answers: readonly string[], meanwhile = ':'): number => {
     const script = `cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT; RUN_DIR=. STATE_DIR=. AUTH_DIR=. CONFIG_DIR=.
-      role=master link='' online=1 replid=one state='ready master' followed='fd00::1:6379=0 '
+      role=master link='' online=1 replid=one state='ready master' present=' fd00::1:6379 ' followed='fd00::1:6379=0 '
       near() { printf %s "$ANSWERS"; }
       ${meanwhile}
       doze 5
@@ -35,7 +35,11 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     expect(followedUpTo([info(1), info(2, change), info(3)])).toBe(1)
   })
 
-  test('and when it answers no more', () => {
+  test('a replica that had left before has not followed any further', () => {
+    expect(followedUpTo(steady, "present=' fd00::2:6379 '")).toBe(0)
+  })
+
+  test('a server that answers no more is looked at', () => {
     expect(followedUpTo([])).toBe(0)
   })
 

@@ -27,4 +27,16 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       for name in ${Object.keys(env).join(' ')}; do standing_of $name; done | whom_to_ask`
     expect(shell(command, ['lib', 'pick-sentinel', 'yield'], script, { env })).toBe(`${verdict}\n`)
   })
+
+  test.each([
+    ['10.0.0.1', 400, true],
+    ['10.0.0.1', 1_900, false],
+    ['10.0.0.1', 3_500, false],
+    ['10.0.0.1', 9_000, true],
+    ['10.0.0.2', 0, false],
+  ])('10.0.0.1 asks a sentinel that names %s and has missed it for %i ms: %s', (ip, missedMs, asks) => {
+    const input = `ip\n${ip}\nport\n6379\nlast-ping-sent\n${missedMs}\ndown-after-milliseconds\n2500\n`
+    const script = 'if in_nobodys_way 10.0.0.1:6379; then echo true; else echo false; fi'
+    expect(shell(command, ['yield'], script, { input })).toBe(`${asks}\n`)
+  })
 })
