@@ -61,14 +61,14 @@ export class Explainer {
     this.#switchovers = switchoversIn(played)
     this.#gaveUp = gaveUpWaiting(played)
     for (const call of kept) {
-      const history = this.#histories.writtenBy(call.settled.server, call.settled.at)
+      const history = this.#histories.writtenBy(call.settled.server, call.issuedAt, call.settled.at)
       if (history !== undefined) this.#lastKept.set(history, call)
     }
   }
 
   explain(call: Acknowledged): Explanation {
     const { server, at } = call.settled
-    const history = this.#histories.writtenBy(server, at)
+    const history = this.#histories.writtenBy(server, call.issuedAt, at)
     if (history === undefined) return unexplained(`${server} has acknowledged it and was never master`)
     const keptUpTo = this.#histories.keptUpTo(history)
     if (keptUpTo === 0) return this.#abandoned(call, history)
@@ -250,9 +250,16 @@ export class Explainer {
     return this.#histories.promotion(candidate, isGone ? settled.at : at)
   }
 
+  /** A replica takes no write: where the server was one when its answer was read, that had lain in the client's socket. */
+  #takenAt(call: Acknowledged): number {
+    const { server, at } = call.settled
+    const around = [this.#histories.before(server, at), this.#histories.after(server, at)]
+    return around.every((sample) => sample?.role === 'slave') ? answeredBy(this.#played, call) : at
+  }
+
   /** Nothing of that history is left: a node took over that had never had it. */
   #abandoned(call: Acknowledged, history: string): Explanation {
-    const undone = undoneBecause(this.#played, call.settled.server, call.settled.at)
+    const undone = undoneBecause(this.#played, call.settled.server, this.#takenAt(call))
     if (undone !== undefined) return explained(undone)
     if (this.#wasMadeByHand(call)) return explained('a chosen replica was made master by hand, and then turned back')
     const node = this.#histories.before(call.settled.server, call.settled.at)?.node

@@ -67,11 +67,18 @@ export class Histories {
     return since.length > 0 && replica.at - copied.at <= UNFED_MS && copied.offset === replica.offset
   }
 
-  /** The history that a server wrote when it acknowledged something at `at`. */
-  writtenBy(server: string, at: number): string | undefined {
-    const before = this.before(server, at)
+  /** The history that a server wrote when it acknowledged a call. It may have been demoted by the time that its answer is read. */
+  writtenBy(server: string, issuedAt: number, at: number): string | undefined {
     const after = this.after(server, at)
-    return (before?.role === 'master' ? before : after)?.replid
+    const around = [this.before(server, at), after, this.before(server, issuedAt)]
+    return (around.find((sample) => sample?.role === 'master') ?? after)?.replid
+  }
+
+  /** Whether a server is master at `at` for another time since `from`: as a replica it had to give up what it had. */
+  isMasterAgain(server: string, from: number, at: number): boolean {
+    const since = this.#samplesOf(server).filter((sample) => sample.askedAt >= from && sample.at <= at)
+    const isMaster = [since.at(-1), this.after(server, at)].some((sample) => sample?.role === 'master')
+    return isMaster && since.some(({ role }) => role === 'slave')
   }
 
   /** Up to which offset the healed cluster has a history: all of it is `Infinity`, nothing is 0. */

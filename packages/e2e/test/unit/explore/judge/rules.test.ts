@@ -111,6 +111,13 @@ test('A read that is older than the write before it, while the master stays', ()
   expect(ownWrites(schedule({ calls: [write, read(NEW)] }))).toEqual([])
 })
 
+test('The same from a node that was demoted in between, unless it is master again', () => {
+  const calls = [call(5, 'overwrite', 100, acknowledged(101, OLD)), call(6, 'read', 102, acknowledged(400, OLD, '4'))]
+  const demoted = [sample('redis-0', 10, 'first'), sample('redis-0', 200, 'second', { role: 'slave' })]
+  expect(ownWrites(schedule({ calls, evidence: demoted }))).toHaveLength(1)
+  expect(ownWrites(schedule({ calls, evidence: [...demoted, sample('redis-0', 300, 'third')] }))).toEqual([])
+})
+
 test('A call that takes too long, or for ever', () => {
   const late = call(1, 'set', 0, acknowledged(90_000, OLD))
   expect(settled(schedule({ calls: [late, call(2, 'incr', 0, { how: 'open' })] }))).toEqual([
