@@ -32,6 +32,18 @@ describe('A write that is lost because a promotion was undone', () => {
     expect(lost(PROMOTION + 850, ...choices)).toMatchObject([{ explained: false }])
   })
 
+  test('is explained where its answer lay unread while another sentinel turned the node back', () => {
+    const calls = [call(1, 'set', PROMOTION + 100, acknowledged(PROMOTION + 600, NEW))]
+    const reversal = { ...selected(PROMOTION + 200, NEW, '+slave-reconf-sent'), sentinel: 'sentinel-1' } as EvidenceLine
+    const demoted = [300, 700].map((ms) => sample('redis-1', PROMOTION + ms, 'first', { role: 'slave', follows: OLD }))
+    const evidence = [...schedule({}).evidence.slice(0, 4), reversal, ...demoted]
+    const reports = [{ kind: 'stall', from: PROMOTION + 100, at: PROMOTION + 595 }] as const
+    expect(whyOf({ calls, evidence, reports })).toEqual([
+      { explained: true, reason: 'a sentinel that was still ending the failover before reversed this one' },
+    ])
+    expect(whyOf({ calls, evidence })).toMatchObject([{ explained: false }])
+  })
+
   describe('with a promotion that did not last', () => {
     const own = [PROMOTION + 400, PROMOTION + 900].map((at, id) => call(id, 'set', at, acknowledged(at + 1, NEW)))
     const whyUndone = (undoing: readonly EvidenceLine[], reports: Played['reports'] = []) => {
