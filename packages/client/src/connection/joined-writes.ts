@@ -12,8 +12,13 @@ export type Joining = 'nothing' | 'tick' | 'turn'
 /** The most that is joined, in characters or bytes. Measured: less costs more system calls, more costs copies. */
 const PORTION = 65_536
 
-/** The most writes that are joined: with hundreds in flight the server has something to do while the rest is written. */
-const MOST_JOINED = 128
+/**
+ * How many writes are joined, by the number that is expected: half of them, so that the server has something to do while the
+ * rest is written. Measured: fewer than 16 are not worth a system call of their own, and more than 128 keep the server waiting.
+ */
+const mostJoined = (expected: number): number => (expected >= 32 && expected < 256 ? Math.ceil(expected / 2) : 128)
+
+const RESOLVED = Promise.resolve()
 
 type Data = string | Uint8Array
 type Write = (this: Socket, data: Data, callback?: () => void) => boolean
@@ -21,9 +26,8 @@ type Write = (this: Socket, data: Data, callback?: () => void) => boolean
 /**
  * Joins what is written to a socket in one tick, by `write` and `end` of its own on this one socket.
  *
- * - The first write of a tick leaves at once, so that the server begins while the program goes on. The others leave in one
- *   at its end (`process.nextTick`), or as soon as there are 128 of them, or 64 kB. Were all of them joined, client and
- *   server would wait for each other in turn.
+ * - A tick is expected to write as much as the one before. A write that is expected to stay alone leaves at once. Others leave
+ *   in one at the end of the tick (`process.nextTick`), or as soon as there are enough of them ({@link mostJoined}), or 64 kB.
  * - Everything leaves in the order of the calls, strings and binary data alike. A write with an encoding or a callback
  *   is passed on as it is, behind everything before it, and so is one that the socket refuses, by an error thrown or
  *   emitted.
@@ -44,7 +48,8 @@ export class JoinedWrites implements Readings {
   readonly #bytesWritten: () => number
   readonly #needsDrain: () => boolean
   #isAwaited = false
-  #isTickUnderWay = false
+  #writesOfTick = 0
+  #expected = 1
   #owesDrain = false
   #news: NewsFirst | undefined
 
@@ -117,25 +122,27 @@ export class JoinedWrites implements Readings {
       this.#passAllOn()
       return Reflect.apply(this.#write, this.#socket, [data, encoding, callback])
     }
-    const leavesAtOnce = !this.#isTickUnderWay || this.#joining === 'nothing'
-    if (!this.#isTickUnderWay) this.#awaitEndOfTick()
+    if (this.#writesOfTick++ === 0) this.#awaitEndOfTick()
+    const leavesAtOnce = (this.#expected === 1 && this.#writesOfTick === 1) || this.#joining === 'nothing'
     if (leavesAtOnce && this.#outbox.writes === 0 && this.#mayWrite) return this.#write.call(this.#socket, data)
     if (this.#outbox.size + data.length > PORTION) this.#flush()
     this.#outbox.add(data)
-    if (this.#outbox.size >= PORTION || this.#outbox.writes >= MOST_JOINED) this.#flush()
+    if (this.#outbox.size >= PORTION || this.#outbox.writes >= mostJoined(this.#expected)) this.#flush()
     if (this.#outbox.size + this.#inSocket() < this.#highWaterMark) return true
     this.#owesDrain = true
     return false
   }
 
   #awaitEndOfTick(): void {
-    this.#isTickUnderWay = true
     if (this.#joining === 'turn') setImmediate(this.#endTick)
-    else process.nextTick(this.#endTick)
+    else if (this.#expected > 1) process.nextTick(this.#endTick)
+    // Where there is probably nothing to join, a microtask ends the tick: it costs less.
+    else void RESOLVED.then(this.#endTick)
   }
 
   readonly #endTick = (): void => {
-    this.#isTickUnderWay = false
+    this.#expected = this.#writesOfTick
+    this.#writesOfTick = 0
     this.#advance()
   }
 
