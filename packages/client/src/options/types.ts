@@ -195,7 +195,7 @@ export interface SwitchmasterOptions {
    */
   readonly resend?: Resend | undefined
   /**
-   * Whether commands that are issued in one tick leave together: the first at once, the others in one write, which saves a
+   * Whether commands that are issued in one tick leave together, in one write, which saves a
    * system call for each of them. `false` leaves every write to the socket alone. With ioredis' `enableAutoPipelining`
    * it is the commands of one turn of the event loop, whatever is said here. Only for clients that go through sentinels.
    * @default true
