@@ -1,4 +1,5 @@
 import { type KindCluster, startKind } from '@switchmaster/e2e/kind'
+import { until } from '../../harness.js'
 import type { KindSettings } from '../../harness-on-kind.js'
 import type { Sample } from '../benchmark.js'
 import { inWords } from '../show-value.js'
@@ -11,6 +12,16 @@ export interface Plan {
   readonly runs: number
   readonly kinds: readonly Kind[]
 }
+
+/** kind deletes volumes seconds after their pods, by the one provisioner that the next start is waiting for. */
+const volumesGone = ({ namespace: { api, name } }: KindCluster): Promise<unknown> =>
+  until(
+    async () => {
+      const { items } = await api.core.listPersistentVolume()
+      return items.every(({ spec }) => spec?.claimRef?.namespace !== name) || undefined
+    },
+    { timeoutMs: 120_000, everyMs: 500, what: `the volumes of ${name} to be gone` },
+  )
 
 /**
  * Measures everything, run by run, so that whatever the machine does beside hits all alike. Cold starts are each of a
@@ -28,6 +39,7 @@ export const measureAll = async (
     const cluster = await startKind({ ...quiet, hint: 'bench-cold' })
     const value = performance.now() - since
     await cluster.close()
+    await volumesGone(cluster)
     return [{ metric: 'cold-start', value }]
   }
   let standing: KindCluster | undefined
