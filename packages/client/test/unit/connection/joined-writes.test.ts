@@ -16,32 +16,6 @@ describe.each(TRANSPORTS)('writes on a %s socket', (transport) => {
     expect(pair.handed).toEqual([first, others.join('')])
   })
 
-  it.each([
-    { before: 2, now: 2, portions: [2] },
-    { before: 31, now: 31, portions: [31] },
-    { before: 33, now: 33, portions: [17, 16] },
-    { before: 300, now: 300, portions: [128, 128, 44] },
-    { before: 300, now: 1, portions: [1] },
-  ])('leave as $portions where $now follow a tick of $before', async ({ before, now, portions }) => {
-    await using pair = await openPair('TCP')
-    for (const count of [before, now]) {
-      pair.handed.length = 0
-      for (const text of numbers(count)) pair.socket.write(text)
-      await nextTurn()
-    }
-    expect(pair.handed.map((text) => text.split(' ').length - 1)).toEqual(portions)
-  })
-
-  it('leave at once again after a tick that had only one', async () => {
-    await using pair = await openPair('TCP')
-    for (const count of [8, 1]) {
-      for (const text of numbers(count)) pair.socket.write(text)
-      await nextTurn()
-    }
-    pair.socket.write('alone')
-    expect(pair.handed.at(-1)).toBe('alone')
-  })
-
   it('leave within the tick when there are 128 of them', async () => {
     await using pair = await openPair('TCP')
     for (const text of numbers(300)) pair.socket.write(text)
@@ -144,5 +118,33 @@ describe.each(TRANSPORTS)('writes on a %s socket', (transport) => {
     expect(pair.joined.unsentWrites).toBe(29)
     expect(String(await pair.received())).toBe(numbers(1).join(''))
     expect(pair.joined.unsentWrites).toBe(29)
+  })
+})
+
+describe('writes, by what the tick before wrote', () => {
+  it.each([
+    { before: 2, now: 2, portions: [2] },
+    { before: 31, now: 31, portions: [31] },
+    { before: 33, now: 33, portions: [17, 16] },
+    { before: 300, now: 300, portions: [128, 128, 44] },
+    { before: 300, now: 1, portions: [1] },
+  ])('leave as $portions where $now follow a tick of $before', async ({ before, now, portions }) => {
+    await using pair = await openPair('TCP')
+    for (const count of [before, now]) {
+      pair.handed.length = 0
+      for (const text of numbers(count)) pair.socket.write(text)
+      await nextTurn()
+    }
+    expect(pair.handed.map((text) => text.split(' ').length - 1)).toEqual(portions)
+  })
+
+  it('leave at once again after a tick that had only one', async () => {
+    await using pair = await openPair('TCP')
+    for (const count of [8, 1]) {
+      for (const text of numbers(count)) pair.socket.write(text)
+      await nextTurn()
+    }
+    pair.socket.write('alone')
+    expect(pair.handed.at(-1)).toBe('alone')
   })
 })
