@@ -40,7 +40,7 @@ export class Probe {
   readonly #prober: () => Prober | undefined
   readonly #clock: Clock
   readonly #promoted: (candidate: Address) => void
-  #witness: Witness | undefined
+  #candidate: Candidate | undefined
   #stop: () => void = () => {}
 
   constructor(prober: () => Prober | undefined, clock: Clock, promoted: (candidate: Address) => void) {
@@ -51,29 +51,32 @@ export class Probe {
 
   /** Asks this one from now on, and no other. `history`: the present master's, where that is known. */
   ask(witness: Witness | undefined, replicas: readonly Replica[], history: string | undefined): void {
-    if (witness?.since === this.#witness?.since && sameAddress(witness?.address, this.#witness?.address)) return
+    const runId = listedRunId(replicas.find((replica) => sameAddress(replica, witness?.address)))
+    const asked = this.#candidate
+    if (asked && asked.since === witness?.since && sameAddress(asked.address, witness.address)) {
+      // Right after a failover a sentinel lists its replicas without run ids: a later list may be the first to have one.
+      asked.before = { ...asked.before, runId: asked.before.runId ?? runId }
+      return
+    }
     this.stop()
     const prober = this.#prober()
     if (witness === undefined || prober === undefined) return
-    this.#witness = witness
-    const { address } = witness
-    const runId = listedRunId(replicas.find((replica) => sameAddress(replica, address)))
-    const candidate = { address, before: { runId, histories: new Set([history]) } }
+    const candidate = { ...witness, before: { runId, histories: new Set([history]) } }
+    this.#candidate = candidate
     const stopped = new AbortController()
     this.#stop = () => stopped.abort()
     void run(candidate, prober, this.#clock, stopped.signal).then((isPromoted) => {
-      if (isPromoted && !stopped.signal.aborted) this.#promoted(address)
+      if (isPromoted && !stopped.signal.aborted) this.#promoted(witness.address)
     })
   }
 
   stop(): void {
     this.#stop()
-    this.#witness = undefined
+    this.#candidate = undefined
   }
 }
 
-interface Candidate {
-  readonly address: Address
+interface Candidate extends Witness {
   /** What is known of it so far. */
   before: CandidateBefore
 }

@@ -209,15 +209,18 @@ export const tellBelief = (
   told.push({ type: 'switched', from: from.claim, to, standing: belief.type, failingOverSince })
 }
 
+/** Whether a claim names another master than the believed one, in a newer epoch. */
+export const isNews = ({ address, epoch }: Claim, belief: Belief | undefined): boolean =>
+  belief !== undefined && epoch > belief.claim.epoch && !sameAddress(address, belief.claim.address)
+
 /** The candidate of a failover, or else the node that one sentinel alone calls the new master. */
 export const witnessOf = (state: TopologyState, { promote }: Pick<Policy, 'promote'>): Witness | undefined => {
   const { belief, phase, views } = state
   const choice = choiceOf(phase)
   if (promote === 'early' && choice) return { address: choice.candidate, since: choice.at }
-  if (belief === undefined) return undefined
-  const isNews = ({ address, epoch }: Claim): boolean =>
-    epoch > belief.claim.epoch && !sameAddress(address, belief.claim.address)
-  const [found] = supports(views.values()).filter((support) => isNews(support.claim) && isDoubtful(support, state))
+  const [found] = supports(views.values()).filter(
+    (support) => isNews(support.claim, belief) && isDoubtful(support, state),
+  )
   return found && { address: found.claim.address, since: found.since }
 }
 

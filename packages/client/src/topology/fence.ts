@@ -1,6 +1,7 @@
 import { sameAddress } from '../base/address.js'
+import { isNews } from './believe.js'
 import type { Consequence, Observation, Policy } from './observation.js'
-import type { Belief, Fence, TopologyState } from './state.js'
+import type { Belief, Fence, TopologyState, View } from './state.js'
 
 /** How long before its end the sentinels are asked for news. */
 const ASK_MS = 400
@@ -55,10 +56,13 @@ const has = (told: readonly Consequence[], type: Consequence['type']): boolean =
   told.some((consequence) => consequence.type === type)
 
 /** Whether sentinels answer, and none of them has told of a new master that is still to be confirmed. */
-const isUpToDate = ({ views, now }: Moment): boolean => {
+const isUpToDate = ({ views, belief, now }: Moment): boolean => {
   const live = [...views.values()].filter(({ status }) => status === 'live')
   const isHeard = live.some(({ statement }) => statement.type === 'master' && now - statement.heardAt <= HEARD_MS)
-  return isHeard && live.every(({ announced }) => announced === undefined)
+  // Its answer takes the place of its event within a millisecond.
+  const hasTold = ({ announced, statement }: View): boolean =>
+    announced !== undefined || (statement.type === 'master' && isNews(statement.claim, belief))
+  return isHeard && !live.some(hasTold)
 }
 
 const maybeOpened = (fence: Closed, moment: Moment, told: Consequence[]): Fence => {

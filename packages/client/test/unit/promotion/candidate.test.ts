@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { type CandidateBefore, hear } from '../../../src/promotion/probe.js'
+import type { Address } from '../../../src/base/address.js'
+import { type CandidateBefore, hear, Probe } from '../../../src/promotion/probe.js'
+import type { Replica } from '../../../src/sentinels/answer.js'
 import type { ReplicationInfo } from '../../../src/server/replication.js'
+import type { Interview } from '../../../src/server/role.js'
+import { ManualClock } from '../delivery/manual-clock.js'
 
 const says = (info: Partial<ReplicationInfo>, runId = 'same') => {
   const replication: ReplicationInfo = {
@@ -50,5 +54,32 @@ describe('the word of a candidate', () => {
     const unknown: CandidateBefore = { runId: undefined, histories: new Set([undefined]) }
     expect(hear(unknown, { role: 'master' })).toBe('stranger')
     expect(hear(hear(unknown, { role: 'slave' }) as CandidateBefore, { role: 'master' })).toBe('promoted')
+  })
+})
+
+describe('a candidate that is silent until it has been promoted', () => {
+  const address = { host: '10.0.0.2', port: 6379 }
+  const listed = (runid: string, role = 'slave'): Replica[] => [
+    { ...address, status: 'up', offset: 0, priority: 100, record: { runid, 'role-reported': role } },
+  ]
+
+  it.each([
+    ['is followed where it was listed as a replica at first', [listed('same'), listed('same', 'master')], [address]],
+    ['or only meanwhile', [listed(''), listed('same')], [address]],
+    ['is not where nobody has seen it as one', [listed(''), listed('same', 'master')], []],
+  ])('%s', async (_, lists, expected) => {
+    const thaw = Promise.withResolvers<Interview>()
+    const prober = { interview: () => thaw.promise }
+    const followed: Address[] = []
+    const probe = new Probe(
+      () => prober,
+      new ManualClock(),
+      (candidate) => followed.push(candidate),
+    )
+    for (const replicas of lists) probe.ask({ address, since: 0 }, replicas, 'present')
+    const answer = async () => ({ type: 'role' as const, ...says(PROMOTED) })
+    thaw.resolve({ askRole: answer, askRoleAndIdentity: answer, whenEnded() {}, end() {} })
+    await new Promise(setImmediate)
+    expect(followed).toEqual(expected)
   })
 })

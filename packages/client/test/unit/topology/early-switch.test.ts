@@ -123,6 +123,25 @@ describe('the fence', () => {
     expect(unheard.master).toEqual(node(2))
   })
 
+  const event = { type: 'announced', sentinel: 's1', to: node(2) } as const
+  const answer = { type: 'answered', sentinel: 's1', answer: claim(2, 2) } as const
+
+  it.each([
+    ['an event', [event]],
+    ['an answer', [answer]],
+    ['both', [event, answer]],
+  ])('stays closed where one sentinel alone has told of a new master by then, in %s', (_, words) => {
+    const overdue = () =>
+      words
+        .reduce((world, word) => world.hear(word), failingOver().pass(1950))
+        .wait(50)
+        .hear({ type: 'time-passed' })
+    expect(overdue().state.fence).toMatchObject({ type: 'closed', until: 4000 })
+    const seconded = overdue().hear(answer).answer('s2', claim(2, 2))
+    expect(seconded.tellings('released')).toMatchObject([{ reason: 'switched' }])
+    expect(overdue().pass(2000).tellings('released')).toMatchObject([{ reason: 'timeout' }])
+  })
+
   const promotionBegins = {
     type: 'candidate-seen',
     candidate: node(2),
