@@ -1,10 +1,12 @@
 import type { Redis as IORedis } from 'ioredis'
 import { type Clock, systemClock } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
+import { TopologyConnector } from '../connection/connector.js'
 import type { CloseOptions } from '../connection/goodbye.js'
 import { connectionClosed } from '../delivery/recovery.js'
 import { withoutCommandTimeout } from '../ioredis/command-timeout.js'
 import { selectedDb } from '../ioredis/database.js'
+import { internals } from '../ioredis/internals.js'
 import type { Options } from '../options/types.js'
 import type { Topology } from '../topology/topology.js'
 import { notReached } from './errors.js'
@@ -165,7 +167,8 @@ export class DurableConnection {
     if (!client) return { type: 'failed', cause: new Error('the client was closed') }
     // It has a limit of its own.
     const answered = withoutCommandTimeout(client, () => client.wait(replicas, timeoutMs)).then(
-      (count): WaitAnswer => ({ type: 'counted', replicas: count, ...this.#arrival(client) }),
+      (count): WaitAnswer =>
+        isReplaced(client) ? { type: 'replaced' } : { type: 'counted', replicas: count, ...this.#arrival(client) },
       (cause: unknown): WaitAnswer => ({ type: 'failed', cause }),
     )
     const over = new AbortController()
@@ -178,4 +181,10 @@ export class DurableConnection {
     over.abort()
     return first
   }
+}
+
+/** A connection to the master before stays until it has answered what it was sent. */
+const isReplaced = (client: Client): boolean => {
+  const { connector } = internals(client)
+  return connector instanceof TopologyConnector && connector.leadsTo === 'wrong'
 }

@@ -6,8 +6,8 @@ type DurabilityCode = 'DURABILITY_NOT_REACHED' | 'NOT_ENOUGH_REPLICAS'
  * A write that fewer replicas hold than were asked for.
  *
  * `DURABILITY_NOT_REACHED`: the master has executed it and it is there to be read, but `outcome` is `unknown`, because
- * it is lost if this master is replaced before its replicas have it. Where `reached` is `undefined` the connection went
- * before anybody knew. `NOT_ENOUGH_REPLICAS`: nothing was sent.
+ * it is lost if this master is replaced before its replicas have it. Where `reached` is `undefined` the connection went,
+ * or the master was replaced, before anybody knew. `NOT_ENOUGH_REPLICAS`: nothing was sent.
  *
  * @example
  * ```ts

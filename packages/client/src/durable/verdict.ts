@@ -7,6 +7,8 @@ export interface Arrival {
 /** What came of a WAIT. */
 export type WaitAnswer =
   | ({ readonly type: 'counted'; readonly replicas: number } & Arrival)
+  /** Answered by a master that had been replaced: the replicas that it counts are about to take over its successor's data. */
+  | { readonly type: 'replaced' }
   | { readonly type: 'failed'; readonly cause: unknown }
 
 export type Verdict =
@@ -21,6 +23,7 @@ export type Verdict =
  * that answered the write, and after it. Otherwise it can be asked again there, as long as it stands.
  */
 export const judge = (write: Arrival, held: WaitAnswer, asked: number, present: unknown): Verdict => {
+  if (held.type === 'replaced') return { type: 'unknown', cause: new Error('the master has been replaced') }
   const speaks = held.type === 'counted' && held.connection === write.connection && held.order > write.order
   if (speaks) return held.replicas >= asked ? { type: 'reached' } : { type: 'missed', replicas: held.replicas }
   if (present === write.connection) return { type: 'ask-again' }

@@ -34,3 +34,7 @@ it('a WAIT that failed is asked again while the connection stands', () => {
   expect(judge(write, { type: 'failed', cause }, 1, HERE)).toEqual({ type: 'ask-again' })
   expect(judge(write, { type: 'failed', cause }, 1, ELSEWHERE)).toEqual({ type: 'unknown', cause })
 })
+
+it('a WAIT that a replaced master has answered speaks for nothing, and is not asked again', () => {
+  expect(judge(write, { type: 'replaced' }, 1, HERE)).toMatchObject({ type: 'unknown' })
+})

@@ -2,8 +2,9 @@ import { Redis } from '@switchmaster/client'
 import { expect, it } from 'vitest'
 import { accountFor } from '../../../src/checks/account.js'
 import { longestGap } from '../../../src/checks/unavailability.js'
-import { isPromotion, readFinalState, startLocal, startWriters } from '../../../src/index.js'
-import { errorsOf, optionsFor } from './support.js'
+import { isPromotion, type LocalNode, readFinalState, startLocal, startWriters } from '../../../src/index.js'
+import { until } from '../../../src/until.js'
+import { errorsOf, optionsFor, told } from './support.js'
 
 const ROUNDS = 2
 
@@ -48,3 +49,30 @@ it.each([{ replicas: 1 }, { replicas: 2 }])(
     expect(account.refuted).toEqual([])
   },
 )
+
+it('a master that has been replaced vouches for nothing, though a replica that still follows it holds the write', async () => {
+  await using cluster = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 1500 })
+  await using redis = new Redis(optionsFor(cluster))
+  errorsOf(redis)
+  const { master } = cluster
+  const [candidate, late] = cluster.replicas as [LocalNode, LocalNode]
+  const leader = cluster.sentinels[0] as LocalNode
+  await cluster.pause(late)
+  await until(
+    async () =>
+      String(await cluster.command(leader, 'SENTINEL', 'REPLICAS', cluster.masterName)).includes('s_down') || undefined,
+    { timeoutMs: 10_000, what: 'the frozen replica to be out of the question' },
+  )
+  await cluster.command(candidate, 'CONFIG', 'SET', 'masterauth', 'wrong')
+  await cluster.command(candidate, 'CLIENT', 'KILL', 'TYPE', 'master')
+  const writing = redis.durable({ replicas: 1, timeoutMs: 10_000 }).set('left', 'behind')
+  await until(async () => (await cluster.command(master, 'GET', 'left')) ?? undefined, {
+    timeoutMs: 5000,
+    what: 'the write',
+  })
+
+  await Promise.all([told(redis, 'switched'), cluster.command(leader, 'SENTINEL', 'FAILOVER', cluster.masterName)])
+  await cluster.resume(late)
+  expect(await redis.get('left')).toBeNull()
+  await expect(writing).rejects.toMatchObject({ code: 'DURABILITY_NOT_REACHED', reached: undefined })
+})
