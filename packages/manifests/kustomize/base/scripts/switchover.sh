@@ -175,14 +175,27 @@ online_replicas() {
 # caught_up: every replica that is online has all of it; after a second one of them is enough, the one that is chosen.
 caught_up() {
   standing=$(old INFO replication)
-  printf '%s\n' "$standing" | online_replicas | awk -v patient="$((tries > 20))" -v chosen="$chosen_address" '
+  {
+    printf '%s\n' "$standing" | online_replicas
+    # Only at the first try: one that hangs would use up the time of the others.
+    [ "$tries" -lt 30 ] || level_replicas
+  } | awk -v patient="$((tries > 20))" -v chosen="$chosen_address" '
     $1 == "goal" { goal = $2; next }
-    { offset[$1] = $2; n++ }
+    { offset[$1] = $2 }
     END {
-      for (address in offset) if (offset[address] == goal) equal++
+      for (address in offset) { n++; if (offset[address] == goal) equal++ }
       enough = chosen == "" ? equal > 0 : (chosen in offset) && offset[chosen] == goal
       exit !(enough && (equal == n || !patient))
     }'
+}
+
+# level_replicas: prints ADDRESS OFFSET of each follower that says itself that it has all of it. To its master it says so only once a
+# second, in which clients would wait.
+level_replicas() {
+  all=$(printf '%s\n' "$standing" | history)
+  for follower in $(followers); do
+    [ "$(ASK_TIMEOUT=0.3 replication_of "$follower" | history)" != "$all" ] || echo "$follower ${all#* }"
+  done
 }
 
 # followers: the replicas that are online. Only they can be promoted, and each of them answers: the Service of a pod that

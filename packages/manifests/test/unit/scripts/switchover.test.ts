@@ -2,17 +2,22 @@ import { describe, expect, test } from 'vitest'
 import { SHELLS, shell } from './shells.js'
 
 const INFO = (...replicas: readonly string[]): string =>
-  ['# Replication', 'role:master', ...replicas, 'master_repl_offset:120', ''].join('\r\n')
+  ['# Replication', 'role:master', ...replicas, 'master_replid:ours', 'master_repl_offset:120', ''].join('\r\n')
 
 const replica = (index: number, ip: string, offset: number, state = 'online'): string =>
   `slave${index}:ip=${ip},port=6379,state=${state},offset=${offset},lag=0`
 
-/** Whether the replicas have caught up, after so many tries of thirty that are left. */
-const caughtUp = (command: (typeof SHELLS)[number], info: string, { triesLeft = 30, chosen = '' } = {}): boolean =>
+/** Whether the replicas have caught up, after so many tries of thirty that are left; `own` is what each says itself. */
+const caughtUp = (
+  command: (typeof SHELLS)[number],
+  info: string,
+  { triesLeft = 30, chosen = '', own = '' } = {},
+): boolean =>
   shell(
     command,
     ['switchover'],
     `old() { cat; }
+    replication_of() { printf '%s\\r\\n' ${own}; }
     tries=${triesLeft} chosen_address=${chosen}
     if caught_up; then echo yes; else echo no; fi`,
     { input: info },
@@ -50,6 +55,14 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     expect(caughtUp(command, INFO(even, behind), { triesLeft: 15 })).toBe(true)
     expect(caughtUp(command, INFO(behind), { triesLeft: 15 })).toBe(false)
     expect(caughtUp(command, INFO(), { triesLeft: 15 })).toBe(false)
+  })
+
+  test('a replica that says itself that it has everything is not waited for until it has told its master', () => {
+    const bySaying = (own: string, triesLeft = 30) => caughtUp(command, INFO(even, behind), { own, triesLeft })
+    expect(bySaying('master_replid:ours master_repl_offset:120')).toBe(true)
+    expect(bySaying('master_replid:ours master_repl_offset:119')).toBe(false)
+    expect(bySaying('master_replid:another master_repl_offset:120')).toBe(false)
+    expect(bySaying('master_replid:ours master_repl_offset:120', 29)).toBe(false)
   })
 
   test('for the one that the sentinels are going to choose it waits in any case', () => {
