@@ -102,6 +102,10 @@ remember() {
 # is_new: it has just started, and the cluster waits for it.
 is_new() { [ -z "$settled" ] && [ "$looks" -lt 20 ]; }
 
+# awaits_replicas: a master that has just started, and they are about to come. It would not give in to one that it has never seen follow
+# (wake.sh), and a second between two looks is enough to come and be promoted.
+awaits_replicas() { [ "$role" = master ] && [ "$looks" -lt 20 ] && [ "$online" -lt $((REPLICAS - 1)) ]; }
+
 # all_is_well: nothing is under way or waited for.
 all_is_well() {
   [ -n "$known" ] && [ -f "$STATE_DIR/synced" ] && [ -z "$wrong_state" ] && [ "$ask_epoch_at" -gt $((now + 6)) ] &&
@@ -111,7 +115,7 @@ all_is_well() {
 # rest: until the next look.
 rest() {
   ! abreast || : >"$STATE_DIR/alive"
-  if is_new; then
+  if is_new || awaits_replicas; then
     sleep 0.3
   elif [ "$role" = master ] && may_be_replaced; then
     sleep 0.5
