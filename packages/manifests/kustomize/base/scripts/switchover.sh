@@ -27,7 +27,7 @@ switch_over() {
     return 1
   fi
   if ! repeat 50 5 replaceable; then
-    log "no switchover: $picked knows no replica that may be promoted"
+    log "no switchover: $picked knows no replica that may be promoted, or prefers one that $old_name does not list as following"
     return 1
   fi
   switch_began=$(date +%s)
@@ -109,14 +109,20 @@ abandoned() {
     END { exit !(value["flags"] != "" && value["flags"] !~ /failover_in_progress/ && value["ip"] ":" value["port"] == old) }'
 }
 
-# replaceable: the sentinel knows a replica that may be promoted. One that has started a moment ago may not (settle.sh), and
-# nobody has to wait for it under a pause.
+# replaceable: the sentinel knows a replica that may be promoted, and follows. One that has started a moment ago may not (settle.sh),
+# and nobody has to wait for it under a pause. Sentinel promotes one that does not follow, too, by a priority and an offset that may be
+# from before its start: such a straggler is waited for until those are new, and must not be preferred then.
 replaceable() {
-  ask_sentinel "$picked" SENTINEL REPLICAS "$MASTER_NAME" | awk '
-    before == "flags" { reached = $0 == "slave" }
-    before == "slave-priority" && reached && $0 > 0 { found = 1 }
-    { before = $0 }
-    END { exit !found }'
+  standing=$(old INFO replication)
+  ask_sentinel "$picked" SENTINEL REPLICAS "$MASTER_NAME" |
+    FOLLOWERS=$(followers) awk -v patient="$(($(date +%s) - switch_began < 3))" '
+      BEGIN { for (n = split(ENVIRON["FOLLOWERS"], address); n; n--) follows[address[n]] }
+      before == "slave-priority" && value["flags"] == "slave" && $0 > 0 {
+        kind = ((value["ip"] ":" value["port"]) in follows) ? "follower" : "straggler"
+        if (!best[kind] || $0 + 0 < best[kind]) best[kind] = $0 + 0
+      }
+      { value[before] = $0; before = $0 }
+      END { exit !(best["follower"] && (!best["straggler"] || (!patient && best["follower"] <= best["straggler"]))) }'
 }
 
 # heeded: the sentinel has an answer for good. One whose last look found a replica without its link, as in the wake of a

@@ -106,23 +106,41 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ])
   })
 
+  /** After so many seconds, with these replicas as a sentinel lists them. The first two follow the master. */
+  const replaceable = (seconds: number, ...replicas: readonly (readonly [flags: string, priority: number])[]): string =>
+    shell(
+      command,
+      ['switchover'],
+      `ask_sentinel() { cat; }
+      old() { printf '%s' "$INFO_TEXT"; }
+      date() { echo ${seconds}; }
+      MASTER_NAME=mymaster picked=sentinel-0 switch_began=0
+      if replaceable; then echo yes; else echo no; fi`,
+      {
+        env: { INFO_TEXT: INFO(even, behind) },
+        input: replicas
+          .map(
+            ([flags, priority], n) =>
+              `ip\n10.0.0.${11 + n}\nport\n6379\nflags\n${flags}\nslave-priority\n${priority}\n`,
+          )
+          .join(''),
+      },
+    ).trim()
+
   test('nobody waits for a switchover before there is a replica that may be promoted', () => {
-    const replaceable = (...replicas: readonly (readonly [flags: string, priority: number])[]): string =>
-      shell(
-        command,
-        ['switchover'],
-        `ask_sentinel() { cat; }
-        MASTER_NAME=mymaster picked=sentinel-0
-        if replaceable; then echo yes; else echo no; fi`,
-        {
-          input: replicas
-            .map(([flags, priority]) => `name\nx\nflags\n${flags}\nslave-priority\n${priority}\n`)
-            .join(''),
-        },
-      ).trim()
-    expect(replaceable(['slave', 0], ['slave', 100])).toBe('yes')
-    expect(replaceable(['slave', 0], ['s_down,slave', 100])).toBe('no')
-    expect(replaceable()).toBe('no')
+    expect(replaceable(0, ['slave', 0], ['slave', 100])).toBe('yes')
+    expect(replaceable(0, ['slave', 0], ['s_down,slave', 100])).toBe('no')
+    expect(replaceable(0)).toBe('no')
+  })
+
+  test('one that may be promoted and does not follow is waited for, and must not be preferred after that', () => {
+    const beside = (seconds: number, follower: number, straggler: number) =>
+      replaceable(seconds, ['slave', 0], ['slave', follower], ['slave', straggler])
+    expect(beside(0, 100, 0)).toBe('yes')
+    expect(beside(2, 100, 100)).toBe('no')
+    expect(beside(3, 100, 100)).toBe('yes')
+    expect(beside(3, 102, 101)).toBe('no')
+    expect(beside(3, 0, 101)).toBe('no')
   })
 
   test('in a pod that has to end soon nothing is waited for any longer, and the master accepts nothing', () => {
