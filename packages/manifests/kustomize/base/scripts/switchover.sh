@@ -27,7 +27,11 @@ switch_over() {
     return 1
   fi
   if ! repeat 50 5 replaceable; then
-    log "no switchover: $picked knows no replica that may be promoted, or prefers one that $old_name does not list as following"
+    if [ -z "$standing" ]; then
+      log "no switchover: $old_name does not answer"
+    else
+      log "no switchover: $picked knows no replica that may be promoted, or prefers one that $old_name does not list as following"
+    fi
     return 1
   fi
   switch_began=$(date +%s)
@@ -111,18 +115,21 @@ abandoned() {
 
 # replaceable: the sentinel knows a replica that may be promoted, and follows. One that has started a moment ago may not (settle.sh),
 # and nobody has to wait for it under a pause. Sentinel promotes one that does not follow, too, by a priority and an offset that may be
-# from before its start: such a straggler is waited for until those are new, and must not be preferred then.
+# from before its start: such a straggler is waited for until those are new, and must not be preferred then. Sentinel's order is the
+# lower priority, then the higher offset, of whatever history (compareSlavesForPromotion in sentinel.c).
 replaceable() {
   standing=$(old INFO replication)
   ask_sentinel "$picked" SENTINEL REPLICAS "$MASTER_NAME" |
     FOLLOWERS=$(followers) awk -v patient="$(($(date +%s) - switch_began < 3))" '
       BEGIN { for (n = split(ENVIRON["FOLLOWERS"], address); n; n--) follows[address[n]] }
-      before == "slave-priority" && value["flags"] == "slave" && $0 > 0 {
+      function beats(a, b) { return !priority[b] || priority[a] < priority[b] || (priority[a] == priority[b] && offset[a] > offset[b]) }
+      before == "slave-repl-offset" && value["flags"] == "slave" && value["slave-priority"] > 0 {
+        priority["this"] = value["slave-priority"] + 0; offset["this"] = $0 + 0
         kind = ((value["ip"] ":" value["port"]) in follows) ? "follower" : "straggler"
-        if (!best[kind] || $0 + 0 < best[kind]) best[kind] = $0 + 0
+        if (beats("this", kind)) { priority[kind] = priority["this"]; offset[kind] = offset["this"] }
       }
       { value[before] = $0; before = $0 }
-      END { exit !(best["follower"] && (!best["straggler"] || (!patient && best["follower"] <= best["straggler"]))) }'
+      END { exit !(priority["follower"] && beats("follower", "straggler") && !(patient && priority["straggler"])) }'
 }
 
 # heeded: the sentinel has an answer for good. One whose last look found a replica without its link, as in the wake of a
@@ -195,19 +202,19 @@ caught_up() {
     }'
 }
 
-# level_replicas: prints ADDRESS OFFSET of each follower that says itself that it has all of it. To its master it says so only once a
-# second, in which clients would wait.
+# level_replicas: prints ADDRESS OFFSET of each follower that says itself that it has all of it, before it has told its master. That it
+# does only once a second, in which clients would wait.
 level_replicas() {
   all=$(printf '%s\n' "$standing" | history)
-  for follower in $(followers); do
+  for follower in $(followers "${all#* }"); do
     [ "$(ASK_TIMEOUT=0.3 replication_of "$follower" | history)" != "$all" ] || echo "$follower ${all#* }"
   done
 }
 
-# followers: the replicas that are online. Only they can be promoted, and each of them answers: the Service of a pod that
-# is not there may be silent for a second, in which clients wait.
+# followers [OFFSET]: the replicas that are online, but for those that have acknowledged that offset. Only they can be promoted, and each
+# of them answers: the Service of a pod that is not there may be silent for a second, in which clients wait.
 followers() {
-  printf '%s\n' "$standing" | online_replicas | awk '$1 != "goal" { print $1 }'
+  printf '%s\n' "$standing" | online_replicas | awk -v level="${1:-}" '$1 != "goal" && $2 != level { print $1 }'
 }
 
 # promoted: one of them says that it is master, and its history is the old one's up to then.

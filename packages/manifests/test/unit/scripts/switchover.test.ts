@@ -46,6 +46,9 @@ const handedOver = (command: (typeof SHELLS)[number], servers: string): readonly
     .trim()
     .split('\n')
 
+/** A replica as a sentinel lists it. */
+type Listed = readonly [flags: string, priority: number, offset?: number]
+
 describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('in %s', (_, command) => {
   const [even, behind] = [replica(0, '10.0.0.11', 120), replica(1, '10.0.0.12', 100)]
 
@@ -63,6 +66,18 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     expect(bySaying('master_replid:ours master_repl_offset:119')).toBe(false)
     expect(bySaying('master_replid:another master_repl_offset:120')).toBe(false)
     expect(bySaying('master_replid:ours master_repl_offset:120', 29)).toBe(false)
+  })
+
+  test('one that has told its master already is not asked while clients wait', () => {
+    const asked = shell(
+      command,
+      ['switchover'],
+      `standing=$(cat)
+      replication_of() { echo "$1" >&3; }
+      level_replicas 3>&1`,
+      { input: INFO(even, behind) },
+    )
+    expect(asked).toBe('10.0.0.12:6379\n')
   })
 
   test('for the one that the sentinels are going to choose it waits in any case', () => {
@@ -107,7 +122,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   /** After so many seconds, with these replicas as a sentinel lists them. The first two follow the master. */
-  const replaceable = (seconds: number, ...replicas: readonly (readonly [flags: string, priority: number])[]): string =>
+  const replaceable = (seconds: number, ...replicas: readonly Listed[]): string =>
     shell(
       command,
       ['switchover'],
@@ -120,8 +135,8 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
         env: { INFO_TEXT: INFO(even, behind) },
         input: replicas
           .map(
-            ([flags, priority], n) =>
-              `ip\n10.0.0.${11 + n}\nport\n6379\nflags\n${flags}\nslave-priority\n${priority}\n`,
+            ([flags, priority, offset = 120], n) =>
+              `ip\n10.0.0.${11 + n}\nport\n6379\nflags\n${flags}\nslave-priority\n${priority}\nslave-repl-offset\n${offset}\n`,
           )
           .join(''),
       },
@@ -135,12 +150,35 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test('one that may be promoted and does not follow is waited for, and must not be preferred after that', () => {
     const beside = (seconds: number, follower: number, straggler: number) =>
-      replaceable(seconds, ['slave', 0], ['slave', follower], ['slave', straggler])
+      replaceable(seconds, ['slave', 0], ['slave', follower], ['slave', straggler, 100])
     expect(beside(0, 100, 0)).toBe('yes')
     expect(beside(2, 100, 100)).toBe('no')
     expect(beside(3, 100, 100)).toBe('yes')
     expect(beside(3, 102, 101)).toBe('no')
     expect(beside(3, 0, 101)).toBe('no')
+  })
+
+  test('among equals Sentinel takes who has got furthest, in whatever history: that has to be one that follows', () => {
+    expect(replaceable(3, ['slave', 100, 90], ['slave', 100, 120], ['slave', 100, 119])).toBe('yes')
+    expect(replaceable(3, ['slave', 100, 90], ['slave', 100, 120], ['slave', 100, 120])).toBe('no')
+    expect(replaceable(3, ['slave', 100, 90], ['slave', 100, 120], ['slave', 100, 1000])).toBe('no')
+    expect(replaceable(3, ['slave', 1, 90], ['slave', 100, 120], ['slave', 100, 1000])).toBe('yes')
+  })
+
+  test('a master that is silent is called so, and not one without a replica', () => {
+    const said = shell(
+      command,
+      ['switchover'],
+      `log() { echo "$*"; }
+      sleep() { :; }
+      settled() { named=; }
+      pick_sentinel() { echo sentinel-0; }
+      old() { :; }
+      ask_sentinel() { :; }
+      MASTER_NAME=mymaster
+      switch_over redis-0 || :`,
+    )
+    expect(said).toBe('no switchover: redis-0 does not answer\n')
   })
 
   test('in a pod that has to end soon nothing is waited for any longer, and the master accepts nothing', () => {
