@@ -88,6 +88,23 @@ it('refuses what cannot become master, says why, and changes nothing', async () 
   expect(await writeTook()).toBeLessThan(500)
 })
 
+it('passes over a replica that does not follow, though the sentinels prefer it', async () => {
+  await using redis = clientOf()
+  const [straggler, follower] = cluster.replicas as [LocalNode, LocalNode]
+  await cluster.command(straggler, 'CONFIG', 'SET', 'replica-priority', 1, 'masterauth', 'wrong')
+  try {
+    await cluster.command(straggler, 'CLIENT', 'KILL', 'TYPE', 'master')
+    await redis.set('written', 'without the straggler')
+    expect(reasonOf(await rejection(redis.switchover({ to: placeOf(straggler) })))).toBe('not-linked')
+    expect(await redis.switchover()).toMatchObject({ to: placeOf(follower), sealed: true, left: [] })
+    expect(await redis.get('written')).toBe('without the straggler')
+  } finally {
+    await patiently('its settings to be put back', () =>
+      cluster.command(straggler, 'CONFIG', 'SET', 'replica-priority', 100, 'masterauth', ''),
+    )
+  }
+})
+
 it.each(['replicaof', 'client|pause', 'client|kill', 'config|set'])(
   'a user who may not do %s is refused, and nothing is changed',
   async (command) => {
