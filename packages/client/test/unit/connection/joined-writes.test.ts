@@ -16,13 +16,6 @@ describe.each(TRANSPORTS)('writes on a %s socket', (transport) => {
     expect(pair.handed).toEqual([first, others.join('')])
   })
 
-  it('leave within the tick when there are 128 of them', async () => {
-    await using pair = await openPair('TCP')
-    for (const text of numbers(300)) pair.socket.write(text)
-    await nextTurn()
-    expect(pair.handed.map((text) => text.split(' ').length - 1)).toEqual([1, 128, 128, 43])
-  })
-
   it('leave at the end of the turn, whatever ticks they come from, where that is asked for', async () => {
     await using pair = await openPair(transport, 'turn')
     pair.socket.write('1 ')
@@ -37,17 +30,6 @@ describe.each(TRANSPORTS)('writes on a %s socket', (transport) => {
     pair.socket.write('4')
     pair.socket.end()
     expect(String(await pair.received())).toBe('1 2 3 4')
-  })
-
-  it('leave within the tick when there are 64 kB of them', async () => {
-    await using pair = await openPair('TCP')
-    for (const text of numbers(8)) pair.socket.write(text)
-    pair.handed.length = 0
-    for (let n = 0; n < 100; n++) pair.socket.write('x'.repeat(1000))
-    // Seven with two letters, and as many of the others as make no more than 65,536.
-    expect(pair.handed.map(({ length }) => length)).toEqual([65_014])
-    pair.socket.end()
-    expect(await pair.received()).toHaveLength(numbers(8).join('').length + 100_000)
   })
 
   it('arrive as from a socket of its own, whatever their kind and the breaks between them', async () => {
@@ -109,6 +91,27 @@ describe.each(TRANSPORTS)('writes on a %s socket', (transport) => {
     await closed
     expect([atEnd, joined.unsentWrites]).toEqual([30, 30])
     expect(pair.handed.join('')).toBe('')
+  })
+})
+
+// A TLS socket is busy with each write until the tick is over.
+describe('writes on a socket that takes them at once', () => {
+  it('leave within the tick when there are 128 of them', async () => {
+    await using pair = await openPair('TCP')
+    for (const text of numbers(300)) pair.socket.write(text)
+    await nextTurn()
+    expect(pair.handed.map((text) => text.split(' ').length - 1)).toEqual([1, 128, 128, 43])
+  })
+
+  it('leave within the tick when there are 64 kB of them', async () => {
+    await using pair = await openPair('TCP')
+    for (const text of numbers(8)) pair.socket.write(text)
+    pair.handed.length = 0
+    for (let n = 0; n < 100; n++) pair.socket.write('x'.repeat(1000))
+    // Seven with two letters, and as many of the others as make no more than 65,536.
+    expect(pair.handed.map(({ length }) => length)).toEqual([65_014])
+    pair.socket.end()
+    expect(await pair.received()).toHaveLength(numbers(8).join('').length + 100_000)
   })
 
   it('do not leave after destroy(), and are still counted then', async () => {
