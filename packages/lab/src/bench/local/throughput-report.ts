@@ -61,6 +61,7 @@ const COLUMNS: readonly Column[] = [
 const LABELS: Readonly<Record<Contestant, string>> = {
   bare: 'ioredis',
   ours: 'switchmaster',
+  plain: 'switchmaster, a second one without autopipelining',
   second: 'ioredis, a second one: the noise',
   iovalkey: 'iovalkey',
   nodeRedis: 'node-redis',

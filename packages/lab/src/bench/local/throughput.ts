@@ -25,8 +25,8 @@ export interface ThroughputOptions {
 }
 
 /**
- * `second` is another bare client, made and used like the first: what it differs by is noise. `limit` is a socket without a
- * client.
+ * `second` is another bare client, made and used like the first: what it differs by is noise. `plain` is ours without
+ * `enableAutoPipelining` in every case, and shows what that option costs. `limit` is a socket without a client.
  */
 export type Contestant = (typeof CONTESTANTS)[number]
 
@@ -38,7 +38,7 @@ export interface ThroughputCase {
   readonly samples: Readonly<Record<Contestant, readonly Sample[]>>
 }
 
-export const CONTESTANTS = ['bare', 'ours', 'second', 'iovalkey', 'nodeRedis', 'glide', 'limit'] as const
+export const CONTESTANTS = ['bare', 'ours', 'plain', 'second', 'iovalkey', 'nodeRedis', 'glide', 'limit'] as const
 
 type Measure = (load: Load) => Promise<Sample>
 
@@ -76,8 +76,10 @@ export const measureThroughput = async (options: ThroughputOptions = {}): Promis
 const open = async ({ master, sentinels, masterName: name }: LocalCluster, enableAutoPipelining: boolean) => {
   const { host, port } = master
   const theirs = { host, port, enableAutoPipelining }
+  const ours = { sentinels: sentinels.map(({ host, port }) => ({ host, port })), name }
   const likeIoredis = {
-    ours: new Redis({ sentinels: sentinels.map(({ host, port }) => ({ host, port })), name, enableAutoPipelining }),
+    ours: new Redis({ ...ours, enableAutoPipelining }),
+    plain: new Redis(ours),
     bare: new IORedis(theirs),
     second: new IORedis(theirs),
     iovalkey: new Valkey(theirs),

@@ -16,6 +16,7 @@ const measured: ThroughputCase = {
   samples: {
     bare: [sample(100, 10, 3), sample(10, 10, 30), sample(200, 10, 3)],
     ours: [sample(300, 5, 1), sample(20, 2, 9), sample(200, 4, 2)],
+    plain: [sample(300, 5, 1), sample(20, 2, 9), sample(200, 4, 2)],
     second: [sample(100, 10, 3), sample(10, 11, 30), sample(200, 9, 3)],
     iovalkey: [sample(90, 11, 3), sample(10, 11, 30), sample(200, 9, 3)],
     nodeRedis: [sample(110, 9, 3), sample(10, 11, 30), sample(200, 9, 3)],
