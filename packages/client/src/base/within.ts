@@ -4,8 +4,8 @@ import { afterReading, type Clock } from './clock.js'
 export interface Limit {
   readonly clock: Clock
   readonly ms: number
-  /** What its signal is aborted with after that. */
-  readonly late: Error
+  /** What its signal is aborted with after that, where somebody is going to read it. */
+  readonly late?: Error
   /** Ends it sooner. */
   readonly signal?: AbortSignal | undefined
 }

@@ -3,7 +3,7 @@ import { type SwitchmasterError, userFunctionError } from '../base/errors.js'
 import { commandIs } from '../commands/traits.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { SilenceGuard } from '../connection/silence-guard.js'
-import { type FlushOptions, hook, type Internals, tryNow } from '../ioredis/internals.js'
+import { type FlushOptions, hook, type Internals, retryOnceBy, tryNow } from '../ioredis/internals.js'
 import { keepSubscriptions } from '../ioredis/restoring.js'
 import type { Timing } from '../options/types.js'
 import type { Delivery } from './delivery.js'
@@ -144,25 +144,20 @@ export class Recovery {
 
   /**
    * Nobody to connect to: as in ioredis, `sentinelRetryStrategy` says when to look again, and it is not counted. It is
-   * asked in the place of `retryStrategy`, which ioredis calls next, and which may be there to forbid reconnecting.
+   * asked in the place of `retryStrategy`, which may be there to forbid reconnecting.
    */
   #lookAgain(problem: SwitchmasterError): void {
-    const { options } = this.#redis
-    const { retryStrategy } = options
     // The replicas may all be gone after a time with them: from the next attempt on, there is a limit to the wait again.
     if (this.#discovery === 'over') this.#discovery = 'running'
-    options.retryStrategy = () => {
-      Object.assign(options, { retryStrategy })
-      // Not 0 yet: ioredis would conclude from it that `maxRetriesPerRequest` is reached.
-      this.#redis.retryAttempts = 1
+    retryOnceBy(this.#redis, () => {
       this.#reason = problem
       try {
-        return options.sentinelRetryStrategy?.(++this.#attemptsWithoutTarget)
+        return this.#redis.options.sentinelRetryStrategy?.(++this.#attemptsWithoutTarget)
       } catch (error) {
         this.#reason = userFunctionError(error)
         return null
       }
-    }
+    })
   }
 
   /** Commands do not wait longer for a node to connect to, except where the program has said that they wait for ever. */

@@ -120,6 +120,18 @@ export const tryNow = (redis: Internals): void => {
   if (redis.status === 'reconnecting' && redis.reconnectTimeout !== null) redis.connect().catch(() => {})
 }
 
+/** To be done when a connection closes: ioredis asks `retryStrategy` next, and gets the answer of `strategy` this once. */
+export const retryOnceBy = (redis: Internals, strategy: NonNullable<RedisOptions['retryStrategy']>): void => {
+  const { options } = redis
+  const { retryStrategy } = options
+  options.retryStrategy = (times) => {
+    Object.assign(options, { retryStrategy })
+    // Not 0 yet: ioredis would conclude from it that `maxRetriesPerRequest` is reached.
+    redis.retryAttempts = 1
+    return strategy(times)
+  }
+}
+
 type Hookable = 'setStatus' | 'flushQueue' | '_readyCheck'
 
 /** Puts `around` in the place of a method of this one client; it gets the original and its arguments. */

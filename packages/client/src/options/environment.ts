@@ -49,7 +49,7 @@ export const constant = <T>(value: T, source: string, identity: string): Source<
 })
 
 /** Where variables and the files they point to are read. */
-export interface Surroundings {
+export interface OptionSources {
   readonly env: Environment
   readonly readFile: ReadFile
 }
@@ -72,7 +72,7 @@ const readSecretFile = (variable: string, path: string, readFile: ReadFile): str
  * A variable, or the file that `NAME_FILE` points to. Both at once is an error, as in the official Docker images: one
  * of the two is a leftover, and which one cannot be known.
  */
-export const variable = (name: string, { env, readFile }: Surroundings): Source<string> | undefined => {
+export const variable = (name: string, { env, readFile }: OptionSources): Source<string> | undefined => {
   const value = env[name]
   const path = env[`${name}_FILE`]
   if (value && path) throw configError(`Both ${name} and ${name}_FILE are set: unset one of them.`)
@@ -89,7 +89,7 @@ export type Located =
 
 const DEFAULT_SERVICE = 'redis-sentinel'
 
-type Place = (surroundings: Surroundings) => Located | undefined
+type Place = (surroundings: OptionSources) => Located | undefined
 
 const bySentinels = (seeds: readonly Seed[], source: string): Located => ({
   kind: 'sentinel',
@@ -154,7 +154,7 @@ const notConfigured = (looked: readonly string[]): SwitchmasterError =>
  * The first place in the environment that says where to go. A Service that the program names is the only place: were
  * `REDIS_URL` taken instead, the program would write to another cluster than the one it asked for.
  */
-export const locate = (named: string | undefined, surroundings: Surroundings): Located => {
+export const locate = (named: string | undefined, surroundings: OptionSources): Located => {
   const name = named ?? DEFAULT_SERVICE
   const hostVariable = `${prefixOf(name)}_SERVICE_HOST`
   const places = named === undefined ? [sentinelList, service(name), url, pod(name)] : [service(name), pod(name)]

@@ -1,6 +1,6 @@
 import type { RedisOptions } from 'ioredis'
 import { configError } from '../base/errors.js'
-import { constant, type Surroundings, VARIABLES } from './environment.js'
+import { constant, type OptionSources, VARIABLES } from './environment.js'
 import type { Merged } from './layers.js'
 import { plainProvenance } from './provenance.js'
 import type { ResolvedPlain } from './resolved.js'
@@ -33,7 +33,7 @@ export const plainFromArguments = (given: Merged): ResolvedPlain => {
 }
 
 /** A plain address from `REDIS_URL`, with the secrets that the environment names beside it. */
-export const plainFromEnvironment = (merged: Merged, scheme: boolean, environment: Surroundings): ResolvedPlain => {
+export const plainFromEnvironment = (merged: Merged, scheme: boolean, environment: OptionSources): ResolvedPlain => {
   const { values, sources } = merged
   const implied = scheme ? constant({}, sources.get('host') ?? VARIABLES.url, 'scheme') : undefined
   // TLS through a Unix socket makes no sense, whatever else the variables are set for.

@@ -1,6 +1,6 @@
 import type { ConnectionOptions } from 'node:tls'
 import { configError } from '../base/errors.js'
-import { constant, type Source, type Surroundings, VARIABLES, variable } from './environment.js'
+import { constant, type OptionSources, type Source, VARIABLES, variable } from './environment.js'
 import type { Merged } from './layers.js'
 import type { Secrets } from './resolved.js'
 import { identify, keyedHash, show } from './show.js'
@@ -18,7 +18,7 @@ const readPem = ({ source, read }: Source<string>): string => {
 }
 
 /** TLS as `REDIS_TLS_CA`, `REDIS_TLS_CERT` and `REDIS_TLS_KEY` ask for it, if one of them is set. */
-export const tlsFromEnvironment = (surroundings: Surroundings): Source<ConnectionOptions> | undefined => {
+export const tlsFromEnvironment = (surroundings: OptionSources): Source<ConnectionOptions> | undefined => {
   const found: [Part, Source<string>][] = []
   for (const part of PARTS) {
     const source = variable(VARIABLES[part], surroundings)
@@ -60,14 +60,14 @@ const textFromOption = (name: TextName, { values, sources }: Merged): Source<str
 }
 
 /** The environment's part is given only where the environment has named the address as well. */
-export const textSource = (name: TextName, merged: Merged, environment?: Surroundings): Source<string> | undefined =>
+export const textSource = (name: TextName, merged: Merged, environment?: OptionSources): Source<string> | undefined =>
   textFromOption(name, merged) ?? (environment && variable(VARIABLES[name], environment))
 
 interface TlsChoice {
   readonly merged: Merged
   /** The scheme of the URL asks for TLS on both sides. */
   readonly scheme: boolean
-  readonly environment?: Surroundings | undefined
+  readonly environment?: OptionSources | undefined
 }
 
 type TlsSources = { readonly [K in 'tls' | 'sentinelTLS']?: Source<ConnectionOptions> | undefined }

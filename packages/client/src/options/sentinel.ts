@@ -1,7 +1,7 @@
 import type { RedisOptions } from 'ioredis'
 import { parseNatMap } from './address.js'
 import { checkCredentials, checkDatabase, checkJoinWrites, checkMasterName, checkRole } from './checks.js'
-import { type Surroundings, VARIABLES, variable } from './environment.js'
+import { type OptionSources, VARIABLES, variable } from './environment.js'
 import { fillIn, type Merged } from './layers.js'
 import { sentinelProvenance } from './provenance.js'
 import type { ResolvedSentinel, Secrets, Seed } from './resolved.js'
@@ -16,17 +16,17 @@ interface Choice {
   /** The scheme of the URL asks for TLS on both sides. */
   readonly tlsScheme: boolean
   /** Given where the environment has named the sentinels, and so may name the rest as well. */
-  readonly environment?: Surroundings
+  readonly environment?: OptionSources
 }
 
-const withMasterName = (merged: Merged, environment: Surroundings | undefined): Merged => {
+const withMasterName = (merged: Merged, environment: OptionSources | undefined): Merged => {
   const isNamed = merged.values.name !== undefined && merged.values.name !== null
   const name = isNamed || !environment ? undefined : variable(VARIABLES.name, environment)
   return name ? fillIn(merged, { source: name.source, values: { name: name.read().trim() } }) : merged
 }
 
 /** How to reach what the sentinels announce: said beside their address, as it is true from the same place alone. */
-const withNatMap = (merged: Merged, environment: Surroundings | undefined): Merged => {
+const withNatMap = (merged: Merged, environment: OptionSources | undefined): Merged => {
   const map = environment && variable(VARIABLES.natMap, environment)
   return map ? fillIn(merged, { source: map.source, values: { natMap: parseNatMap(map.read(), map.source) } }) : merged
 }

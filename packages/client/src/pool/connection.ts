@@ -6,7 +6,7 @@ import { isOfHandshake } from '../ioredis/own-command.js'
 import type { Options } from '../options/types.js'
 import { Redis } from '../redis.js'
 import { Handover } from './handover.js'
-import type { Undoing, Verdict } from './session.js'
+import type { Handback, Undoing } from './session.js'
 
 type Stream = Parameters<IORedis['sendCommand']>[1]
 
@@ -38,7 +38,7 @@ export class PooledRedis extends Redis {
   }
 
   /** To be called when it is given back. */
-  verdict(abandoned: boolean): Verdict {
+  verdict(abandoned: boolean): Handback {
     return this.#handover.verdict(abandoned)
   }
 

@@ -1,8 +1,9 @@
 import type { Factory } from 'generic-pool'
 import { reconnectDelay } from '../base/reconnect-delay.js'
 import { sleep } from '../base/sleep.js'
+import { within } from '../base/within.js'
 import type { PooledRedis } from './connection.js'
-import type { Surroundings } from './surroundings.js'
+import type { PoolSurroundings } from './surroundings.js'
 
 /** How long an idle connection that is on its way to a new master is waited for before another one is opened. */
 const REVIVE_MS = 1000
@@ -13,11 +14,11 @@ export class ConnectionFactory implements Factory<PooledRedis> {
   destroyed = 0
   /** Why a connection could not be opened, or was lost, last. */
   problem: unknown
-  readonly #surroundings: Surroundings
+  readonly #surroundings: PoolSurroundings
   readonly #closing: AbortSignal
   readonly #onError: (error: unknown) => void
 
-  constructor(surroundings: Surroundings, closing: AbortSignal, onError: (error: unknown) => void) {
+  constructor(surroundings: PoolSurroundings, closing: AbortSignal, onError: (error: unknown) => void) {
     this.#surroundings = surroundings
     this.#closing = closing
     this.#onError = onError
@@ -40,11 +41,8 @@ export class ConnectionFactory implements Factory<PooledRedis> {
   async validate(client: PooledRedis): Promise<boolean> {
     if (client.isFit || this.#closing.aborted) return true
     if (client.status === 'end') return false
-    const late = new AbortController()
-    const stop = this.#surroundings.clock.after(REVIVE_MS, () => late.abort())
-    const arrived = await becomesReady(client, AbortSignal.any([late.signal, this.#closing]))
-    stop()
-    return arrived && client.isFit
+    const limit = { clock: this.#surroundings.clock, ms: REVIVE_MS, signal: this.#closing }
+    return (await within(limit, (signal) => becomesReady(client, signal))) && client.isFit
   }
 
   async destroy(client: PooledRedis): Promise<void> {

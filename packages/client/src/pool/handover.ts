@@ -3,7 +3,7 @@ import { unlessAborted } from '../base/unless-aborted.js'
 import { within } from '../base/within.js'
 import { TopologyConnector } from '../connection/connector.js'
 import type { Internals, Sendable } from '../ioredis/internals.js'
-import { answered, CLEAN, judgeReturn, type Session, sent, type Undoing, type Verdict } from './session.js'
+import { answered, CLEAN, type Handback, judgeReturn, type Session, sent, type Undoing } from './session.js'
 
 /** How long a connection may take to be reset: the answer of a server that is in order takes one round trip. */
 const RESET_MS = 250
@@ -36,7 +36,7 @@ export class Handover {
   }
 
   /** To be asked when it is given back. */
-  verdict(abandoned: boolean): Verdict {
+  verdict(abandoned: boolean): Handback {
     const { status, condition, commandQueue } = this.#redis
     return judgeReturn({
       session: this.#session,

@@ -12,7 +12,7 @@ import { poolClosed, poolExhausted, poolTimeout } from './errors.js'
 import type { PoolEvents, PoolStats } from './events.js'
 import { ConnectionFactory } from './factory.js'
 import type { PoolSettings } from './options.js'
-import type { Surroundings } from './surroundings.js'
+import type { PoolSurroundings } from './surroundings.js'
 
 /** Options of {@link Pool.use}. */
 export interface UseOptions {
@@ -51,7 +51,7 @@ export class Pool extends EventEmitter<PoolEvents> {
   readonly #counters = { replaced: 0, served: 0, timeouts: 0, exhausted: 0, overdue: 0 }
 
   /** @internal */
-  constructor(settings: PoolSettings, surroundings: Surroundings) {
+  constructor(settings: PoolSettings, surroundings: PoolSurroundings) {
     super()
     this.#settings = settings
     this.#clock = surroundings.clock

@@ -51,14 +51,14 @@ export interface Return {
 /** Commands that undo what a borrower has done, or wait for it. */
 export type Undoing = 'discard' | 'unwatch' | 'ping'
 
-export type Verdict =
+export type Handback =
   | { readonly type: 'keep' }
   /** Fit for the next borrower once these have been answered, soon. */
   | { readonly type: 'reset'; readonly commands: readonly Undoing[] }
   | { readonly type: 'replace' }
 
 /** Decides what becomes of a connection that is given back. */
-export const judgeReturn = ({ session, status, subscribed, unanswered, abandoned }: Return): Verdict => {
+export const judgeReturn = ({ session, status, subscribed, unanswered, abandoned }: Return): Handback => {
   if (abandoned || subscribed || session.altered || status === 'end') return { type: 'replace' }
   // DISCARD ends a WATCH as well.
   if (session.transaction) return { type: 'reset', commands: ['discard'] }

@@ -3,7 +3,7 @@ import type { Random } from '../base/random.js'
 import type { PooledRedis } from './connection.js'
 
 /** All that a pool has from outside. The simulation has its own. */
-export interface Surroundings {
+export interface PoolSurroundings {
   readonly clock: Clock
   readonly random: Random
   /** Never connected: holds the options, and the topology. A pool that closes gets it where no other can be made. */

@@ -1,4 +1,5 @@
 import { type Address, sameAddress } from '../base/address.js'
+import { within } from '../base/within.js'
 import type { Access } from '../connection/access.js'
 import { inspectReplicas } from './inspect.js'
 import { chooseLeader } from './leader.js'
@@ -28,15 +29,12 @@ export interface Confirmation {
  */
 export const confirm = async (confirmation: Confirmation, limit: AbortSignal): Promise<Address> => {
   const { access, sentinels, master } = confirmation
+  const turn = { clock: access.settings.clock, ms: CONFIRMATION_MS, signal: limit }
   for (;;) {
-    const late = new AbortController()
-    const stop = access.settings.clock.after(CONFIRMATION_MS, () => late.abort())
     try {
-      return await sentinels.successorOf(master, AbortSignal.any([limit, late.signal]))
+      return await within(turn, (signal) => sentinels.successorOf(master, signal))
     } catch {
       limit.throwIfAborted()
-    } finally {
-      stop()
     }
     // Whatever comes in between, there is another turn, until there is no time left.
     await askAnother(confirmation, limit).catch(() => {})

@@ -1,4 +1,5 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
+import { within } from '../base/within.js'
 import type { Access } from '../connection/access.js'
 import type { HistoryPoint } from '../server/replication.js'
 import type { AdminConnection } from './admin.js'
@@ -191,18 +192,16 @@ class Run {
   }
 
   async #promotion(replicas: readonly ReplicaReport[], held: HistoryPoint, pause: WritePause): Promise<Promotion> {
-    const late = new AbortController()
-    const stop = this.#access.settings.clock.after(PROMOTION_MS, () => late.abort())
+    const { settings } = this.#access
+    const limit = { clock: settings.clock, ms: PROMOTION_MS, signal: this.#limit }
     try {
-      return await promotion(replicas, held, this.#access.settings, AbortSignal.any([this.#limit, late.signal]))
+      return await within(limit, (signal) => promotion(replicas, held, settings, signal))
     } catch (cause) {
       await this.#undo(pause)
       throw timedOut(
         'a sentinel has begun the failover, but no replica was promoted in time: writes go to the old master again, and what is written there from now on is lost if the sentinels go through with it, as when a chosen replica was frozen and thaws: watch redis.topology',
         cause,
       )
-    } finally {
-      stop()
     }
   }
 

@@ -3,7 +3,7 @@ import type { Prober } from '../promotion/probe.js'
 import type { Replica } from '../sentinels/answer.js'
 
 /** What clients act on, of all that is known of their master. */
-export interface Outlook {
+export interface MasterStatus {
   readonly master: Address | undefined
   readonly replicas: readonly Replica[]
   readonly isFenced: boolean
@@ -12,7 +12,7 @@ export interface Outlook {
 }
 
 /** A part of it that is not what it was. */
-export type Change = keyof Outlook
+export type Change = keyof MasterStatus
 
 const CHANGES: readonly Change[] = ['master', 'replicas', 'isFenced', 'isIsolated', 'oldMasterAnswers']
 
@@ -37,9 +37,9 @@ export class Followers {
   }
 
   /** Tells them what has changed since they were told last. */
-  tell(outlook: Outlook): void {
+  tell(status: MasterStatus): void {
     const told = this.#told
-    const now = inWords(outlook)
+    const now = inWords(status)
     const changes = told ? CHANGES.filter((change) => now[change] !== told[change]) : CHANGES
     if (changes.length === 0) return
     this.#told = now
@@ -52,7 +52,13 @@ export class Followers {
   }
 }
 
-const inWords = ({ master, replicas, isFenced, isIsolated, oldMasterAnswers }: Outlook): Record<Change, string> => ({
+const inWords = ({
+  master,
+  replicas,
+  isFenced,
+  isIsolated,
+  oldMasterAnswers,
+}: MasterStatus): Record<Change, string> => ({
   master: master ? formatAddress(master) : '',
   replicas: replicas.map((replica) => `${formatAddress(replica)} ${replica.status}`).join(),
   isFenced: String(isFenced),

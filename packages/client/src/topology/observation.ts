@@ -2,7 +2,7 @@ import type { Address } from '../base/address.js'
 import type { Failover } from '../options/types.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import type { Claim } from '../sentinels/claim.js'
-import type { Belief, TopologyState } from './state.js'
+import type { Belief, CandidateSeen } from './state.js'
 
 /** Something that was heard, or that came to pass, about one master name. */
 export type Observation =
@@ -24,16 +24,6 @@ export type Observation =
   | { readonly type: 'asking'; readonly until: number }
   | { readonly type: 'time-passed' }
 
-/** `sentinel` leads the failover: nobody else names a candidate. */
-export interface CandidateSeen {
-  readonly type: 'candidate-seen'
-  readonly candidate: Address
-  readonly master: Address
-  readonly sentinel: string
-  /** What told it, if not the choice itself: that its promotion begins, or an answer while the failover is under way. */
-  readonly by?: 'promotion' | 'answer'
-}
-
 /** What follows from an observation, for the shell to act on and to tell. */
 export type Consequence =
   | { readonly type: 'ask'; readonly sentinel: string }
@@ -54,13 +44,6 @@ export type Consequence =
   | { readonly type: 'fenced' }
   | { readonly type: 'released'; readonly reason: 'switched' | 'aborted' | 'timeout'; readonly since: number }
   | { readonly type: 'quorum-lost' | 'quorum-restored'; readonly reachable: number; readonly known: number }
-
-/** The new state, what follows, and when to look again though nothing more is heard. */
-export interface Outcome {
-  readonly state: TopologyState
-  readonly consequences: readonly Consequence[]
-  readonly lookAgainAt: number | undefined
-}
 
 /** What the client was told to do in a failover. */
 export type Policy = Pick<Failover, 'fenceTimeoutMs' | 'promote' | 'confirmTimeoutMs'>

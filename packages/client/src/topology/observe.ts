@@ -4,10 +4,17 @@ import type { SentinelEvent } from '../sentinels/events.js'
 import { beliefAfter, believe, promotedAfter, reconsiderAt, tellBelief, withdrawn } from './believe.js'
 import { overruled, overrulesAt, unfulfilled } from './distrust.js'
 import { fenceAfter, stageEndsAt } from './fence.js'
-import type { Consequence, Observation, Outcome, Policy } from './observation.js'
+import type { Consequence, Observation, Policy } from './observation.js'
 import { choiceOf, foretoldAfter, isAboutAnother, isAwaited, isBackTooLate, phaseAfter, phaseOf } from './phase.js'
 import type { Belief, QuorumStatus, TopologyState, View } from './state.js'
 import { isMajority, viewsAfter } from './views.js'
+
+/** The new state, what follows, and when to look again though nothing more is heard. */
+export interface Step {
+  readonly state: TopologyState
+  readonly consequences: readonly Consequence[]
+  readonly lookAgainAt: number | undefined
+}
 
 /** What a sentinel's event says of its master; `undefined` where it is only a reason to ask that sentinel. */
 export const observationOf = (
@@ -41,7 +48,7 @@ export const observationOf = (
 }
 
 /** The one transition of the topology: pure, and the only place that changes what is believed. */
-export const observe = (before: TopologyState, observation: Observation, now: number, policy: Policy): Outcome => {
+export const observe = (before: TopologyState, observation: Observation, now: number, policy: Policy): Step => {
   const told: Consequence[] = []
   const isElsewhere = isAboutAnother(before, observation)
   const listened: TopologyState = {

@@ -1,6 +1,5 @@
 import type { Address } from '../base/address.js'
 import type { Claim } from '../sentinels/claim.js'
-import type { CandidateSeen } from './observation.js'
 
 /** What one sentinel said last about the master name, if it was heard at all. */
 export type Statement =
@@ -70,6 +69,16 @@ export interface Choice {
   readonly candidate: Address
   readonly leader: string
   readonly at: number
+}
+
+/** `sentinel` leads the failover: nobody else names a candidate. */
+export interface CandidateSeen {
+  readonly type: 'candidate-seen'
+  readonly candidate: Address
+  readonly master: Address
+  readonly sentinel: string
+  /** What told it, if not the choice itself: that its promotion begins, or an answer while the failover is under way. */
+  readonly by?: 'promotion' | 'answer'
 }
 
 /** A choice that was heard of before its master was believed to be one, and when. */

@@ -4,7 +4,7 @@ import { closeClient } from '../../../../src/connection/goodbye.js'
 import { Delivery } from '../../../../src/delivery/delivery.js'
 import type { PooledRedis } from '../../../../src/pool/connection.js'
 import { Handover } from '../../../../src/pool/handover.js'
-import type { Undoing, Verdict } from '../../../../src/pool/session.js'
+import type { Handback, Undoing } from '../../../../src/pool/session.js'
 import type { Client } from './client.js'
 import { Commands } from './commands.js'
 import { OwnConnector } from './own-connector.js'
@@ -86,7 +86,7 @@ export class PooledClient extends EventEmitter {
     return closeClient(this as unknown as Parameters<typeof closeClient>[0], 0, this.#clock)
   }
 
-  verdict(abandoned: boolean): Verdict {
+  verdict(abandoned: boolean): Handback {
     return this.#handover.verdict(abandoned)
   }
 
