@@ -19,7 +19,6 @@ export type {
   KillSignal,
   NodeKind,
   NodeState,
-  WaitOptions,
 } from './drivers/cluster.js'
 export {
   type ClusterEvent,
@@ -40,3 +39,4 @@ export { HarnessError, type HarnessErrorCode } from './errors.js'
 export { type FinalState, readFinalState } from './traffic/final-state.js'
 export type { History, Op, Outcome } from './traffic/history.js'
 export { startWriters, type Writers, type WritersOptions } from './traffic/writers.js'
+export type { WaitOptions } from './until.js'

@@ -1,6 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { HarnessError, messageOf } from './errors.js'
 
+/** A limit on something that waits. */
+export interface WaitOptions {
+  /** The limit in milliseconds. */
+  readonly timeoutMs?: number
+  /** Ends the wait early. */
+  readonly signal?: AbortSignal
+}
+
 /** How long to look, and how often. */
 export interface UntilOptions {
   /** The limit in milliseconds. */

@@ -1,3 +1,4 @@
+import type { WaitOptions } from '../until.js'
 import type { EventLog } from './events.js'
 
 /** What a server does: hold data, or watch over those that do. */
@@ -20,14 +21,6 @@ export interface ClusterNode {
 
 /** Signals that end a server. `SIGKILL` leaves it no time; `SIGTERM` is a request that it may take seconds to follow. */
 export type KillSignal = 'SIGKILL' | 'SIGTERM' | 'SIGINT' | 'SIGSEGV' | 'SIGABRT'
-
-/** A limit on something that waits. */
-export interface WaitOptions {
-  /** The limit in milliseconds. */
-  readonly timeoutMs?: number
-  /** Ends the wait early. */
-  readonly signal?: AbortSignal
-}
 
 /** How to wait for health. */
 export interface HealthOptions extends WaitOptions {

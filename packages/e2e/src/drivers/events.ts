@@ -1,5 +1,5 @@
 import { HarnessError } from '../errors.js'
-import type { WaitOptions } from './cluster.js'
+import type { WaitOptions } from '../until.js'
 
 /** Something a sentinel published: `channel` is the event's name with its sign, such as `+switch-master`. */
 export interface SentinelEvent {

@@ -1,6 +1,7 @@
 import { HarnessError } from '../errors.js'
+import type { WaitOptions } from '../until.js'
 import { until } from '../until.js'
-import type { Cluster, ClusterNode, FailoverOptions, HealthOptions, KillSignal, WaitOptions } from './cluster.js'
+import type { Cluster, ClusterNode, FailoverOptions, HealthOptions, KillSignal } from './cluster.js'
 import type { EventLog } from './events.js'
 import { requestFailover } from './failover.js'
 import { masterAfter, newestReport } from './master.js'

@@ -1,4 +1,4 @@
-import type { Slice } from './timeline.js'
+import type { Slice } from './slice.js'
 
 /**
  * What a client did: it wrote; it wrote what is lost, to a master that had been replaced; it got nothing but errors; or it

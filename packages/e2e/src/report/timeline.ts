@@ -5,6 +5,7 @@ import type { Recorded } from '../run/record.js'
 import type { Op } from '../traffic/history.js'
 import { type ClientSpan, clientLane } from './client-lane.js'
 import { type RoleSpan, rolesOf } from './roles.js'
+import type { Slice } from './slice.js'
 
 /** A moment with its name. Times are seconds from the first fault, or from the start where there is none. */
 export interface Mark {
@@ -14,17 +15,6 @@ export interface Mark {
 
 export interface Span extends Mark {
   readonly until: number
-}
-
-/** One slice of time of the client's traffic. */
-export interface Slice {
-  readonly at: number
-  readonly acknowledged: number
-  readonly failed: number
-  /** Of those acknowledged, the ones that are gone in the end. */
-  readonly lost: number
-  /** The slowest acknowledgement, in milliseconds; `null` where there is none. */
-  readonly slowestMs: number | null
 }
 
 /** Everything that a timeline shows. */

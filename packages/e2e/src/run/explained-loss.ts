@@ -1,6 +1,7 @@
 import { atMost, type Check, type Evidence } from '../checks/evidence.js'
 import { lostWrites } from '../checks/whereabouts.js'
-import { type Explanation, lossesOf } from '../explore/judge/loss.js'
+import type { Explanation } from '../explore/judge/explainer.js'
+import { lossesOf } from '../explore/judge/loss.js'
 import type { Call, ClientOptions } from '../explore/record.js'
 import { LIST } from '../program/protocol.js'
 import type { Recorded } from './record.js'

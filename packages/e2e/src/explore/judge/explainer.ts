@@ -24,8 +24,7 @@ import {
 } from './hearing.js'
 import { Histories } from './histories.js'
 import { wasLiedTo } from './lied-to.js'
-import type { Acknowledged, Explanation } from './loss.js'
-import type { Played } from './played.js'
+import type { Acknowledged, Played } from './played.js'
 import { undoneBecause } from './undone.js'
 
 /** What the traffic `durable` gives a WAIT. A write may have to wait for the one before its own. */
@@ -33,6 +32,12 @@ const WAIT_MS = 500
 
 /** Each server is asked twenty times a second. */
 const SILENT_MS = 500
+
+/** Why a write may be lost, or why it may not. */
+export type Explanation =
+  | { readonly explained: true; readonly reason: string }
+  /** What contradicts every explanation. */
+  | { readonly explained: false; readonly contradiction: string }
 
 const explained = (reason: string): Explanation => ({ explained: true, reason })
 const unexplained = (contradiction: string): Explanation => ({ explained: false, contradiction })

@@ -1,7 +1,6 @@
 import type { PlayedFault } from '../record.js'
 import { type Choice, heardAt } from './choices.js'
-import type { Acknowledged } from './loss.js'
-import type { Played } from './played.js'
+import type { Acknowledged, Played } from './played.js'
 
 /** How long news takes to a client that runs. After a longer pause it reads the news before it writes. */
 export const NEWS_MS = 25

@@ -1,7 +1,6 @@
 import { newsOf, raisedAt } from './choices.js'
 import { arrivedBy, faultsIn, NEWS_MS } from './hearing.js'
-import type { Acknowledged } from './loss.js'
-import type { Played } from './played.js'
+import type { Acknowledged, Played } from './played.js'
 
 /**
  * The longest that the client stays with a master that no other sentinel has confirmed: 3 s, and 8 s from when the one that

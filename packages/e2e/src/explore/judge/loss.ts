@@ -1,14 +1,8 @@
-import type { Call, Settlement } from '../record.js'
+import type { Call } from '../record.js'
 import { executionsIn } from './executions.js'
+import type { Explanation } from './explainer.js'
 import { Explainer } from './explainer.js'
-import type { Played } from './played.js'
-
-export type Acknowledged = Call & { readonly settled: Extract<Settlement, { how: 'acknowledged' }> }
-
-export type Explanation =
-  | { readonly explained: true; readonly reason: string }
-  /** What contradicts every explanation. */
-  | { readonly explained: false; readonly contradiction: string }
+import type { Acknowledged, Played } from './played.js'
 
 /** An acknowledged write that the healed cluster does not have. */
 export interface Loss {

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { readJsonLines } from '../../json-lines.js'
-import type { Call, EvidenceLine, FinalContents, HistoryLine, Run } from '../record.js'
+import type { Call, EvidenceLine, FinalContents, HistoryLine, Run, Settlement } from '../record.js'
 
 /** Everything that is known of a schedule that was played. */
 export interface Played {
@@ -12,6 +12,9 @@ export interface Played {
   readonly evidence: readonly EvidenceLine[]
   readonly final: FinalContents
 }
+
+/** A call that was answered without an error. */
+export type Acknowledged = Call & { readonly settled: Extract<Settlement, { how: 'acknowledged' }> }
 
 /** A rule: what is wrong with a schedule, one line each, and nothing where it has been kept. */
 export type Rule = (played: Played) => readonly string[]

@@ -1,4 +1,5 @@
-import { type Explanation, lossesOf } from '../../../../src/explore/judge/loss.js'
+import type { Explanation } from '../../../../src/explore/judge/explainer.js'
+import { lossesOf } from '../../../../src/explore/judge/loss.js'
 import type { Played } from '../../../../src/explore/judge/played.js'
 import type {
   Call,
