@@ -19,7 +19,7 @@ export type {
   KillSignal,
   NodeKind,
   NodeState,
-} from './drivers/cluster.js'
+} from './cluster/cluster.js'
 export {
   type ClusterEvent,
   type EventLog,
@@ -29,12 +29,12 @@ export {
   isPromotion,
   published,
   type SentinelEvent,
-} from './drivers/events.js'
+} from './cluster/events.js'
+export type { ClientPlace, Endpoint, Endpoints, IsolateOptions, NetworkFaults } from './cluster/network.js'
 export type { LocalCluster } from './drivers/local/cluster.js'
 export type { LocalOptions } from './drivers/local/options.js'
 export type { LocalNode } from './drivers/local/process.js'
 export { startLocal } from './drivers/local/start.js'
-export type { ClientPlace, Endpoint, Endpoints, IsolateOptions, NetworkFaults } from './drivers/network.js'
 export { HarnessError, type HarnessErrorCode } from './errors.js'
 export { type FinalState, readFinalState } from './traffic/final-state.js'
 export type { History, Op, Outcome } from './traffic/history.js'

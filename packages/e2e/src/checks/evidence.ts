@@ -1,4 +1,4 @@
-import type { ClusterEvent } from '../drivers/events.js'
+import type { ClusterEvent } from '../cluster/events.js'
 import type { NamedAddress, NodeSample } from '../explore/record.js'
 import type { FinalState } from '../traffic/final-state.js'
 import type { History } from '../traffic/history.js'

@@ -1,5 +1,5 @@
-import type { ClusterEvent } from '../drivers/events.js'
-import { switchesOf, type TimedSwitch } from '../drivers/master.js'
+import type { ClusterEvent } from '../cluster/events.js'
+import { switchesOf, type TimedSwitch } from '../cluster/master.js'
 import type { Op } from '../traffic/history.js'
 import { accountFor } from './account.js'
 import { atMost, type Check, type Evidence } from './evidence.js'

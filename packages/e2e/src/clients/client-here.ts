@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module'
 import { dirname, sep } from 'node:path'
 import * as shared from '@switchmaster/client'
-import { sourceAddress } from '../drivers/local/network/source-address.js'
+import { sourceAddress } from './source-address.js'
 
 type Client = typeof shared
 

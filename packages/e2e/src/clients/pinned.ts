@@ -1,5 +1,5 @@
 import { Redis } from 'ioredis'
-import { openLink } from '../drivers/local/link.js'
+import { openLink } from '../cluster/link.js'
 import { HarnessError } from '../errors.js'
 import { type ClientAdapter, observed, type TrafficClient } from './adapter.js'
 import { type IoredisOptions, trafficOf } from './ioredis.js'

@@ -1,4 +1,4 @@
-import type { ClientPlace } from '../drivers/network.js'
+import type { ClientPlace } from '../cluster/network.js'
 import type { ClientAdapter } from './adapter.js'
 
 /**

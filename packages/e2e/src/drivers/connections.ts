@@ -1,4 +1,4 @@
-import type { Cluster, ClusterNode } from './cluster.js'
+import type { Cluster, ClusterNode } from '../cluster/cluster.js'
 
 /** Replicas and masters, and the sentinels' own connections by the names that these give them. */
 const NOT_A_CLIENT = /\bflags=\w*[SM]|\bname=sentinel-/

@@ -1,6 +1,6 @@
+import type { Cluster, FailoverOptions } from '../cluster/cluster.js'
 import { HarnessError, messageOf } from '../errors.js'
 import { until } from '../until.js'
-import type { Cluster, FailoverOptions } from './cluster.js'
 
 /**
  * Asks for a planned failover and returns when it was accepted, with the time at which it was asked for. NOGOODSLAVE is

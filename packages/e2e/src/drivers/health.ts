@@ -1,4 +1,4 @@
-import type { NodeKind } from './cluster.js'
+import type { NodeKind } from '../cluster/cluster.js'
 
 /** What a data node says of itself. */
 export interface DataNodeView {

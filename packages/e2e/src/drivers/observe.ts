@@ -1,7 +1,7 @@
+import type { Cluster, ClusterNode, NodeKind } from '../cluster/cluster.js'
+import type { MasterReport } from '../cluster/master.js'
 import { messageOf } from '../errors.js'
-import type { Cluster, ClusterNode, NodeKind } from './cluster.js'
 import type { ClusterView, DataNodeView, SentinelView } from './health.js'
-import type { MasterReport } from './master.js'
 
 type Ask = Cluster['command']
 

@@ -1,10 +1,10 @@
+import type { Cluster, ClusterNode, FailoverOptions, HealthOptions, KillSignal } from '../cluster/cluster.js'
+import type { EventLog } from '../cluster/events.js'
+import { masterAfter, newestReport } from '../cluster/master.js'
 import { HarnessError } from '../errors.js'
 import type { WaitOptions } from '../until.js'
 import { until } from '../until.js'
-import type { Cluster, ClusterNode, FailoverOptions, HealthOptions, KillSignal } from './cluster.js'
-import type { EventLog } from './events.js'
 import { requestFailover } from './failover.js'
-import { masterAfter, newestReport } from './master.js'
 import { masterReports } from './observe.js'
 
 export const addressOf = ({ host, port }: ClusterNode): string => `${host}:${port}`

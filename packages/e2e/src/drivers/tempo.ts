@@ -1,4 +1,4 @@
-import type { Cluster, ClusterNode } from './cluster.js'
+import type { Cluster, ClusterNode } from '../cluster/cluster.js'
 import type { ClusterView } from './health.js'
 
 /** How often sentinels ask for INFO and announce themselves: as Redis has it, or ten times a second. */

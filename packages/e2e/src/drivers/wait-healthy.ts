@@ -1,5 +1,5 @@
+import type { Cluster, HealthOptions } from '../cluster/cluster.js'
 import { until } from '../until.js'
-import type { Cluster, HealthOptions } from './cluster.js'
 import { problemsOf } from './health.js'
 import { observe } from './observe.js'
 import { setTempo, type Tempo, tempoFor } from './tempo.js'

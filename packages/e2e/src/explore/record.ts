@@ -1,4 +1,4 @@
-import type { ClusterEvent } from '../drivers/events.js'
+import type { ClusterEvent } from '../cluster/events.js'
 
 /**
  * What a schedule leaves behind, in a folder of its own, and all that its judge reads:

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Redis } from 'ioredis'
-import { Link, type LinkOptions, openLink } from '../drivers/local/link.js'
+import { Link, type LinkOptions, openLink } from '../cluster/link.js'
 import type { PublishedEvent, ServerAddress } from './protocol.js'
 
 /** Between two attempts to reach a sentinel that is away. */

@@ -1,4 +1,4 @@
-import type { Cluster, ClusterNode } from '../drivers/cluster.js'
+import type { Cluster, ClusterNode } from '../cluster/cluster.js'
 import type { NodeSample } from '../explore/record.js'
 
 /** Who has become master last, by what the servers say of themselves: sentinels announce it up to a second later. */

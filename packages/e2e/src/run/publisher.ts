@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { abortable } from '../abortable.js'
-import type { Cluster } from '../drivers/cluster.js'
+import type { Cluster } from '../cluster/cluster.js'
 import type { ClientProgram } from '../program/client-program.js'
 import { CHANNEL } from '../program/protocol.js'
 import type { Message } from '../traffic/history.js'

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { abortable } from '../abortable.js'
-import type { Cluster } from '../drivers/cluster.js'
+import type { Cluster } from '../cluster/cluster.js'
 import { QUEUE } from '../program/protocol.js'
 import type { Job } from '../traffic/history.js'
 import type { LatestMaster } from './latest-master.js'

@@ -1,5 +1,5 @@
 import type { Expectations } from '../checks/judge.js'
-import type { Cluster } from '../drivers/cluster.js'
+import type { Cluster } from '../cluster/cluster.js'
 import type { HealthReport, PlayedFault } from '../explore/record.js'
 import type { ClientProgram, ProgramOptions } from '../program/client-program.js'
 import type { ClientCommand } from '../program/command.js'

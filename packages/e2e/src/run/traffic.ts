@@ -1,4 +1,4 @@
-import type { Cluster } from '../drivers/cluster.js'
+import type { Cluster } from '../cluster/cluster.js'
 import { HarnessError } from '../errors.js'
 import type { ClientProgram } from '../program/client-program.js'
 import type { Hello } from '../program/protocol.js'

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Cluster, ClusterNode } from '../drivers/cluster.js'
+import type { Cluster, ClusterNode } from '../cluster/cluster.js'
 import { readList } from '../traffic/final-state.js'
 
 const EVERY_MS = 100

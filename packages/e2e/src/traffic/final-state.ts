@@ -1,4 +1,4 @@
-import type { Cluster, ClusterNode } from '../drivers/cluster.js'
+import type { Cluster, ClusterNode } from '../cluster/cluster.js'
 import { HarnessError } from '../errors.js'
 import { until } from '../until.js'
 

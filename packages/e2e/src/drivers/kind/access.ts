@@ -1,6 +1,6 @@
 import type { KubernetesObject, V1EnvVar, V1Secret } from '@kubernetes/client-node'
+import type { NodeKind } from '../../cluster/cluster.js'
 import type { Certificates } from '../certificates.js'
-import type { NodeKind } from '../cluster.js'
 import { found } from './api.js'
 import type { KindNamespace } from './namespace.js'
 import type { Credentials } from './servers.js'

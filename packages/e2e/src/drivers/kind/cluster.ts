@@ -1,5 +1,5 @@
+import type { ClusterNode, HealthOptions, KillSignal } from '../../cluster/cluster.js'
 import { until } from '../../until.js'
-import type { ClusterNode, HealthOptions, KillSignal } from '../cluster.js'
 import { SentinelCluster } from '../sentinel-cluster.js'
 import { waitUntilHealthy } from '../wait-healthy.js'
 import { agentPod } from './agent/pod.js'

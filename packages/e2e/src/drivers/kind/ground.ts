@@ -1,4 +1,4 @@
-import type { EventLog, FaultEvent } from '../events.js'
+import type { EventLog, FaultEvent } from '../../cluster/events.js'
 import type { KindNamespace } from './namespace.js'
 import type { PodWatch } from './pod-watch.js'
 import type { Progress } from './progress.js'

@@ -1,4 +1,4 @@
-import type { KillSignal } from '../cluster.js'
+import type { KillSignal } from '../../cluster/cluster.js'
 import { removeDns, restoreDns, silenceDns } from './faults/dns.js'
 import { heal, isolate, type PodIsolation, type Pods } from './faults/network.js'
 import { connectNode, disconnectNode, drain, pauseNode, restartNode, resumeNode, uncordon } from './faults/nodes.js'

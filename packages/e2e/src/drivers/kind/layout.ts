@@ -1,6 +1,6 @@
 import type { KubernetesObject, V1StatefulSet } from '@kubernetes/client-node'
+import type { NodeKind } from '../../cluster/cluster.js'
 import { HarnessError } from '../../errors.js'
-import type { NodeKind } from '../cluster.js'
 
 /** Where manifests have the servers of a kind: a container in each pod of a StatefulSet. */
 export interface Layout {

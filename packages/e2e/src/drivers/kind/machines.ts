@@ -1,5 +1,5 @@
+import { isPromotion } from '../../cluster/events.js'
 import { HarnessError } from '../../errors.js'
-import { isPromotion } from '../events.js'
 import type { KubernetesApi } from './api.js'
 import type { KindCluster } from './cluster.js'
 import { moveMaster } from './move-master.js'

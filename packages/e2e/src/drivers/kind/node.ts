@@ -1,6 +1,6 @@
 import type { V1Pod } from '@kubernetes/client-node'
+import type { ClusterNode, NodeKind, NodeState } from '../../cluster/cluster.js'
 import { messageOf } from '../../errors.js'
-import type { ClusterNode, NodeKind, NodeState } from '../cluster.js'
 import type { KindNamespace } from './namespace.js'
 import type { PodWatch } from './pod-watch.js'
 

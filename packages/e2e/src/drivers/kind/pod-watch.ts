@@ -1,5 +1,5 @@
 import { CoreV1Api, type Informer, makeInformer, type ObjectCache, type V1Pod } from '@kubernetes/client-node'
-import type { EventLog } from '../events.js'
+import type { EventLog } from '../../cluster/events.js'
 import type { KindNamespace } from './namespace.js'
 
 const RESTART_MS = 200

@@ -1,6 +1,6 @@
+import type { ClusterNode } from '../../cluster/cluster.js'
+import type { EventLog } from '../../cluster/events.js'
 import type { ServerAddress } from '../../pod/protocol.js'
-import type { ClusterNode } from '../cluster.js'
-import type { EventLog } from '../events.js'
 import { Agent } from './agent/agent.js'
 import { AGENT_CONTAINER, agentPod } from './agent/pod.js'
 import type { Pod } from './ground.js'

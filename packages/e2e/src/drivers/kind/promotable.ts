@@ -1,5 +1,5 @@
+import type { Cluster } from '../../cluster/cluster.js'
 import { HarnessError } from '../../errors.js'
-import type { Cluster } from '../cluster.js'
 
 /** A sentinel's list of replicas: for each the flat `[name, value, name, value]`. */
 type Replicas = readonly (readonly string[])[]

@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { EventLog } from '../events.js'
+import type { EventLog } from '../../cluster/events.js'
 import type { KindNamespace } from './namespace.js'
 import type { Progress } from './progress.js'
 import { run } from './run.js'

@@ -1,7 +1,7 @@
 import type { V1Service } from '@kubernetes/client-node'
+import type { NodeKind } from '../../cluster/cluster.js'
 import type { ServerAddress } from '../../pod/protocol.js'
 import { until } from '../../until.js'
-import type { NodeKind } from '../cluster.js'
 import type { Workload } from './faults/workloads.js'
 import type { Layout } from './layout.js'
 import type { KindNamespace } from './namespace.js'

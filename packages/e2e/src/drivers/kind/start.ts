@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '@kubernetes/client-node'
 import { type RenderOptions, render } from '@switchmaster/manifests'
-import { EventLog } from '../events.js'
+import { EventLog } from '../../cluster/events.js'
 import { accessBy, type Passwords, type PemTexts, readAccess, secretOf } from './access.js'
 import { provideAgentImage } from './agent/image.js'
 import { openApi } from './api.js'

@@ -1,5 +1,5 @@
+import { majorityOf } from '../../cluster/master.js'
 import { HarnessError } from '../../errors.js'
-import { majorityOf } from '../master.js'
 import { findRedisServer } from './binary.js'
 
 /** What {@link startLocal} can be told. */

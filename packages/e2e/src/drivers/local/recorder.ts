@@ -1,6 +1,6 @@
 import type { Redis } from 'ioredis'
-import type { EventLog } from '../events.js'
-import { openLink } from './link.js'
+import type { EventLog } from '../../cluster/events.js'
+import { openLink } from '../../cluster/link.js'
 import type { ServerProcess } from './process.js'
 
 /**

@@ -1,4 +1,4 @@
-import type { Endpoint } from '../../drivers/network.js'
+import type { Endpoint } from '../../cluster/network.js'
 import type { End, FaultOf } from '../plan/fault.js'
 import { last } from './lasting.js'
 import type { ClusterStage, Effect } from './stage.js'

@@ -1,5 +1,5 @@
-import type { EventMatch } from '../../drivers/events.js'
-import { majorityOf } from '../../drivers/master.js'
+import type { EventMatch } from '../../cluster/events.js'
+import { majorityOf } from '../../cluster/master.js'
 import type { FaultOf } from '../plan/fault.js'
 import { last } from './lasting.js'
 import type { ClusterStage, Effect, Stage } from './stage.js'

@@ -1,5 +1,5 @@
+import type { ClientPlace } from '../../cluster/network.js'
 import type { LocalCluster } from '../../drivers/local/cluster.js'
-import type { ClientPlace } from '../../drivers/network.js'
 import type { Plan } from '../plan/plan.js'
 import type { PlayedFault } from '../record.js'
 import type { ClientProcess } from '../run/client-process.js'

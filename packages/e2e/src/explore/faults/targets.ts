@@ -1,7 +1,7 @@
-import type { ClusterEvent } from '../../drivers/events.js'
+import type { ClusterEvent } from '../../cluster/events.js'
+import { switchesOf } from '../../cluster/master.js'
 import type { LocalCluster } from '../../drivers/local/cluster.js'
 import type { LocalNode } from '../../drivers/local/process.js'
-import { switchesOf } from '../../drivers/master.js'
 import type { SentinelName, Target } from '../plan/fault.js'
 import type { Effect } from './stage.js'
 

@@ -1,5 +1,5 @@
-import type { SentinelEvent } from '../../drivers/events.js'
-import { parseSwitch } from '../../drivers/master.js'
+import type { SentinelEvent } from '../../cluster/events.js'
+import { parseSwitch } from '../../cluster/master.js'
 import type { Played } from './played.js'
 
 /** A replica that a sentinel has chosen, and told to be master from now on. */

@@ -1,5 +1,5 @@
-import type { SentinelEvent } from '../../drivers/events.js'
-import { parsePromotion, parseSwitch } from '../../drivers/master.js'
+import type { SentinelEvent } from '../../cluster/events.js'
+import { parsePromotion, parseSwitch } from '../../cluster/master.js'
 import type { EvidenceLine } from '../record.js'
 
 /** A change of the master, as one sentinel tells it. */

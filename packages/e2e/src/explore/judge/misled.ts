@@ -1,4 +1,4 @@
-import { parseSwitch } from '../../drivers/master.js'
+import { parseSwitch } from '../../cluster/master.js'
 import type { EvidenceLine, NodeSample } from '../record.js'
 import { choicesIn, raisedAt, switchoversIn } from './choices.js'
 import { nodeAt } from './hearing.js'

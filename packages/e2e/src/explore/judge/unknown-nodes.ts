@@ -1,4 +1,4 @@
-import type { SentinelEvent } from '../../drivers/events.js'
+import type { SentinelEvent } from '../../cluster/events.js'
 import type { Played } from './played.js'
 
 const FORGETS = ['-monitor', '+reset-master']

@@ -1,4 +1,4 @@
-import type { ClusterNode } from '../../drivers/cluster.js'
+import type { ClusterNode } from '../../cluster/cluster.js'
 import type { NamedAddress } from '../record.js'
 
 /** Servers as they are written down. */

@@ -1,6 +1,6 @@
 import { createWriteStream, type WriteStream } from 'node:fs'
 import { finished } from 'node:stream/promises'
-import type { EventLog } from '../../drivers/events.js'
+import type { EventLog } from '../../cluster/events.js'
 import { monotonicNow } from '../../pod/monotonic.js'
 import type { EvidenceLine } from '../record.js'
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Cluster, ClusterNode } from '../../drivers/cluster.js'
+import type { Cluster, ClusterNode } from '../../cluster/cluster.js'
 import { monotonicNow } from '../../pod/monotonic.js'
 import type { NodeSample } from '../record.js'
 

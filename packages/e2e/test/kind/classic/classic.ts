@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import type { V1Pod } from '@kubernetes/client-node'
 import { inject } from 'vitest'
-import { EventLog } from '../../../src/drivers/events.js'
+import { EventLog } from '../../../src/cluster/events.js'
 import { provideAgentImage } from '../../../src/drivers/kind/agent/image.js'
 import { openApi } from '../../../src/drivers/kind/api.js'
 import { ClientPod } from '../../../src/drivers/kind/client-pod.js'

@@ -1,4 +1,4 @@
-import { switchesOf } from '../../../src/drivers/master.js'
+import { switchesOf } from '../../../src/cluster/master.js'
 import type { ClusterNode, KindCluster } from '../../../src/kind.js'
 import { until } from '../../../src/until.js'
 import { type Info, infoIn, spinIn, tiltIn } from './readings.js'

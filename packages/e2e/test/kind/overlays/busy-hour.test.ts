@@ -1,7 +1,7 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { expect } from 'vitest'
 import { figuresOf } from '../../../src/checks/judge.js'
-import { switchesOf } from '../../../src/drivers/master.js'
+import { switchesOf } from '../../../src/cluster/master.js'
 import { published } from '../../../src/kind.js'
 import { readFinalState } from '../../../src/traffic/final-state.js'
 import { test } from '../kind.js'

@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { connect, createServer, type Server, type Socket } from 'node:net'
+import { connectingFrom } from '../../../src/clients/source-address.js'
 import type { Address } from '../../../src/drivers/local/config.js'
 import { Network } from '../../../src/drivers/local/network/network.js'
-import { connectingFrom } from '../../../src/drivers/local/network/source-address.js'
 import { until } from '../../../src/until.js'
 
 const LIMIT_MS = 5_000

@@ -1,5 +1,5 @@
+import type { IsolateOptions } from '../../../cluster/network.js'
 import { HarnessError } from '../../../errors.js'
-import type { IsolateOptions } from '../../network.js'
 import { type Ground, note, type Pod } from '../ground.js'
 import { onNode, processOfPod } from '../kubernetes-node.js'
 import { type Cut, cutting, healing } from './rules.js'

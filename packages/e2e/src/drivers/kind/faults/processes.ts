@@ -1,6 +1,6 @@
+import type { KillSignal } from '../../../cluster/cluster.js'
 import { HarnessError } from '../../../errors.js'
 import { until } from '../../../until.js'
-import type { KillSignal } from '../../cluster.js'
 import { type Ground, note } from '../ground.js'
 import { onNode, processesOn } from '../kubernetes-node.js'
 import type { KindNode } from '../node.js'

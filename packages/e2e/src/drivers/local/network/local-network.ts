@@ -1,6 +1,6 @@
+import type { EventLog, FaultEvent } from '../../../cluster/events.js'
+import type { ClientPlace, Endpoint, Endpoints, IsolateOptions } from '../../../cluster/network.js'
 import { HarnessError } from '../../../errors.js'
-import type { EventLog, FaultEvent } from '../../events.js'
-import type { ClientPlace, Endpoint, Endpoints, IsolateOptions } from '../../network.js'
 import type { Address } from '../config.js'
 import type { ServerProcess } from '../process.js'
 import { ELSEWHERE, type Network } from './network.js'

@@ -1,5 +1,5 @@
-import type { ClientPlace } from '../../network.js'
-import { childEnvironment, connectingFrom } from './source-address.js'
+import { childEnvironment, connectingFrom } from '../../../clients/source-address.js'
+import type { ClientPlace } from '../../../cluster/network.js'
 
 /** A loopback address that clients connect from, and what they are told there. */
 export class LocalPlace implements ClientPlace {

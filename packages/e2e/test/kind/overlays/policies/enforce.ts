@@ -1,4 +1,4 @@
-import { EventLog } from '../../../../src/drivers/events.js'
+import { EventLog } from '../../../../src/cluster/events.js'
 import { onNode } from '../../../../src/drivers/kind/kubernetes-node.js'
 import type { KindNamespace } from '../../../../src/drivers/kind/namespace.js'
 import { PodWatch } from '../../../../src/drivers/kind/pod-watch.js'

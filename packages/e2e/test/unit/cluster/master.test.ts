@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { masterAfter, newestReport, switchesOf } from '../../../src/drivers/master.js'
+import { masterAfter, newestReport, switchesOf } from '../../../src/cluster/master.js'
 import { A, B, C, fault, promoted, switched } from '../evidence.js'
 
 test('the report with the highest epoch wins against any majority', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { EventLog } from '../../../src/drivers/events.js'
+import { EventLog } from '../../../src/cluster/events.js'
 import { isPromotion, published } from '../../../src/index.js'
 import { A, B, C, fault, promoted, switched } from '../evidence.js'
 
