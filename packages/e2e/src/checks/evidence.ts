@@ -1,5 +1,5 @@
 import type { ClusterEvent } from '../cluster/events.js'
-import type { NamedAddress, NodeSample } from '../explore/record.js'
+import type { NamedAddress, NodeSample } from '../cluster/sample.js'
 import type { FinalState } from '../traffic/final-state.js'
 import type { History } from '../traffic/history.js'
 

@@ -1,4 +1,4 @@
-import type { NodeSample } from '../explore/record.js'
+import type { NodeSample } from '../cluster/sample.js'
 import type { History } from '../traffic/history.js'
 
 /**

@@ -1,4 +1,4 @@
-import type { NodeSample } from '../explore/record.js'
+import type { NodeSample } from '../cluster/sample.js'
 import { atMost, type Check, type Evidence } from './evidence.js'
 
 /** Longer than the pause between two looks at a server: what it said before is no news any more. */

@@ -1,4 +1,5 @@
 import type { ClusterEvent } from '../cluster/events.js'
+import type { NamedAddress, NodeSample } from '../cluster/sample.js'
 
 /**
  * What a schedule leaves behind, in a folder of its own, and all that its judge reads:
@@ -19,12 +20,6 @@ export interface Run {
   /** The data nodes: `redis-0` and the address that clients use. */
   readonly nodes: readonly NamedAddress[]
   readonly sentinels: readonly NamedAddress[]
-}
-
-export interface NamedAddress {
-  readonly name: string
-  /** `host:port` */
-  readonly address: string
 }
 
 /** What may happen in a schedule, and thereby what it may cost. */
@@ -150,25 +145,6 @@ export type HistoryLine =
   | SwitchoverReport
   | ClosedReport
   | StallReport
-
-/** One look at a data node: INFO replication and its run id. Its state was this at some time between the two. */
-export interface NodeSample {
-  readonly kind: 'sample'
-  readonly askedAt: number
-  readonly at: number
-  readonly node: string
-  readonly runId: string
-  readonly role: 'master' | 'slave'
-  readonly replid: string
-  readonly replid2: string
-  /** `second_repl_offset`: up to here, exclusively, its history is that of `replid2`. -1 where there is none. */
-  readonly secondOffset: number
-  /** `master_repl_offset`; of a replica, how far it has got. */
-  readonly offset: number
-  /** Of a replica: whom it follows, and whether the link is up. */
-  readonly follows?: string
-  readonly linked?: boolean
-}
 
 /** A fault as it was played. */
 export interface PlayedFault {

@@ -1,6 +1,7 @@
+import type { NodeSample } from '../cluster/sample.js'
 import { type Loss, lossesOf } from './judge/loss.js'
 import type { Played } from './judge/played.js'
-import type { EvidenceLine, NodeSample } from './record.js'
+import type { EvidenceLine } from './record.js'
 
 /** What sentinels publish all the time and what says nothing about a failover. */
 const UNINTERESTING =

@@ -1,4 +1,4 @@
-import type { NodeSample } from '../explore/record.js'
+import type { NodeSample } from '../cluster/sample.js'
 
 /** What a node is: `stale` is a master that another one has replaced, `silent` one that is dead or frozen. */
 export type Role = 'master' | 'stale' | 'replica' | 'silent'

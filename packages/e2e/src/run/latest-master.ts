@@ -1,5 +1,5 @@
 import type { Cluster, ClusterNode } from '../cluster/cluster.js'
-import type { NodeSample } from '../explore/record.js'
+import type { NodeSample } from '../cluster/sample.js'
 
 /** Who has become master last, by what the servers say of themselves: sentinels announce it up to a second later. */
 export class LatestMaster {

@@ -1,6 +1,7 @@
 import type { Expectations, Verdict } from '../checks/judge.js'
 import type { ClusterEvent } from '../cluster/events.js'
-import type { EvidenceLine, NamedAddress } from '../explore/record.js'
+import type { NamedAddress } from '../cluster/sample.js'
+import type { EvidenceLine } from '../explore/record.js'
 import type { FinalState } from '../traffic/final-state.js'
 import type { ClientState, Job, Message, Op, Read } from '../traffic/history.js'
 

@@ -1,4 +1,4 @@
-import type { NodeSample } from '../record.js'
+import type { NodeSample } from '../../cluster/sample.js'
 import {
   type Choice,
   choicesIn,

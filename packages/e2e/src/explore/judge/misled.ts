@@ -1,5 +1,6 @@
 import { parseSwitch } from '../../cluster/master.js'
-import type { EvidenceLine, NodeSample } from '../record.js'
+import type { NodeSample } from '../../cluster/sample.js'
+import type { EvidenceLine } from '../record.js'
 import { choicesIn, raisedAt, switchoversIn } from './choices.js'
 import { nodeAt } from './hearing.js'
 import type { Played, Rule } from './played.js'

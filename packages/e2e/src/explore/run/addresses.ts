@@ -1,5 +1,5 @@
 import type { ClusterNode } from '../../cluster/cluster.js'
-import type { NamedAddress } from '../record.js'
+import type { NamedAddress } from '../../cluster/sample.js'
 
 /** Servers as they are written down. */
 export const addressesOf = (servers: readonly ClusterNode[]): readonly NamedAddress[] =>

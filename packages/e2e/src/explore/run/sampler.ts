@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cluster, ClusterNode } from '../../cluster/cluster.js'
+import type { NodeSample } from '../../cluster/sample.js'
 import { monotonicNow } from '../../pod/monotonic.js'
-import type { NodeSample } from '../record.js'
 
 const EVERY_MS = 50
 

@@ -1,14 +1,8 @@
+import type { NodeSample } from '../../../../src/cluster/sample.js'
 import type { Explanation } from '../../../../src/explore/judge/explainer.js'
 import { lossesOf } from '../../../../src/explore/judge/loss.js'
 import type { Played } from '../../../../src/explore/judge/played.js'
-import type {
-  Call,
-  EvidenceLine,
-  HistoryLine,
-  NodeSample,
-  Settlement,
-  Traffic,
-} from '../../../../src/explore/record.js'
+import type { Call, EvidenceLine, HistoryLine, Settlement, Traffic } from '../../../../src/explore/record.js'
 
 /** `redis-0` is master until `redis-1` is promoted at 1000; the client's last call is settled at 2000. */
 export const PROMOTION = 1000
