@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { judgeFolder } from '../explore/judge/judge-folder.js'
-import { describeRun } from '../run/describe.js'
+import { describeRun } from '../results/describe.js'
 import { judgeRunFolder } from '../run/folder.js'
 import type { Program } from '../terminal/program.js'
 

@@ -1,5 +1,5 @@
-import { type Comparison, describeEntry, type Entry } from '../run/comparison.js'
-import { wordOf } from '../run/describe.js'
+import { type Comparison, describeEntry, type Entry } from '../results/comparison.js'
+import { wordOf } from '../results/describe.js'
 import { element, escaped } from './markup.js'
 import { CLASSES, pageOf, tableOf } from './page.js'
 

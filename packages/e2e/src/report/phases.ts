@@ -1,8 +1,8 @@
 import { accountFor } from '../checks/account.js'
 import { faultTime } from '../checks/promotion.js'
 import { longestGap } from '../checks/unavailability.js'
-import { evidenceOf } from '../run/judge-run.js'
-import type { Recorded } from '../run/record.js'
+import { evidenceOf } from '../results/judge-run.js'
+import type { Recorded } from '../results/record.js'
 
 /** The traffic of one part of a run. Times are in milliseconds. */
 export interface Phase {

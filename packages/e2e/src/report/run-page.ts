@@ -1,5 +1,5 @@
-import { sentenceOf, wordOf } from '../run/describe.js'
-import type { Recorded, RunVerdict } from '../run/record.js'
+import { sentenceOf, wordOf } from '../results/describe.js'
+import type { Recorded, RunVerdict } from '../results/record.js'
 import { count, duration } from '../terminal/numbers.js'
 import { element, escaped } from './markup.js'
 import { type Cell, CLASSES, pageOf, tableOf } from './page.js'

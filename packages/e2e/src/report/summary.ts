@@ -1,5 +1,5 @@
-import { type Comparison, describeEntry } from '../run/comparison.js'
-import { wordOf } from '../run/describe.js'
+import { type Comparison, describeEntry } from '../results/comparison.js'
+import { wordOf } from '../results/describe.js'
 
 const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
 

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Recorded, RunVerdict } from '../run/record.js'
+import type { Recorded, RunVerdict } from '../results/record.js'
 import { pictureOf, runPage } from './run-page.js'
 
 /** Leaves `timeline.svg` and `report.html` beside what a run was recorded in. */

@@ -4,10 +4,10 @@ import { HarnessError } from '../errors.js'
 import type { EvidenceLine } from '../explore/record.js'
 import { readJsonLines } from '../json-lines.js'
 import { writeReport } from '../report/write-report.js'
+import { judgeRun } from '../results/judge-run.js'
+import type { HistoryLine, Recorded, Run, RunVerdict } from '../results/record.js'
 import type { FinalState } from '../traffic/final-state.js'
 import type { History } from '../traffic/history.js'
-import { judgeRun } from './judge-run.js'
-import type { HistoryLine, Recorded, Run, RunVerdict } from './record.js'
 
 const writeJson = (folder: string, name: string, content: unknown): Promise<void> =>
   writeFile(join(folder, name), `${JSON.stringify(content, null, 2)}\n`)

@@ -2,8 +2,8 @@ import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { indexPage } from '../report/index-page.js'
 import { summaryOf } from '../report/summary.js'
-import { type Comparison, compare, type JudgedRun } from './comparison.js'
-import type { Run, RunVerdict } from './record.js'
+import { type Comparison, compare, type JudgedRun } from '../results/comparison.js'
+import type { Run, RunVerdict } from '../results/record.js'
 
 const readJudged = async (report: string, folder: string): Promise<JudgedRun | undefined> => {
   const read = async <T>(name: string): Promise<T> =>

@@ -3,9 +3,9 @@ import { phasesOf } from '../../../src/report/phases.js'
 import { rolesOf } from '../../../src/report/roles.js'
 import { pictureOf, runPage } from '../../../src/report/run-page.js'
 import { timelineOf } from '../../../src/report/timeline.js'
-import { judgeRun } from '../../../src/run/judge-run.js'
+import { judgeRun } from '../../../src/results/judge-run.js'
 import { A } from '../evidence.js'
-import { recorded, run } from '../run/recorded.js'
+import { recorded, run } from '../results/recorded.js'
 import { sample } from '../samples.js'
 
 test('a master that goes on after another one has been promoted is stale, and silent where it does not answer', () => {

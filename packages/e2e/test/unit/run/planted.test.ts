@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { judgeRun } from '../../../src/run/judge-run.js'
-import type { Recorded } from '../../../src/run/record.js'
+import { judgeRun } from '../../../src/results/judge-run.js'
+import type { Recorded } from '../../../src/results/record.js'
 import { A, unknown } from '../evidence.js'
+import { recorded, run } from '../results/recorded.js'
 import { sample } from '../samples.js'
-import { recorded, run } from './recorded.js'
 
 const good: Recorded = {
   ...recorded(),

@@ -1,4 +1,4 @@
-import type { Recorded, Run } from '../../../src/run/record.js'
+import type { Recorded, Run } from '../../../src/results/record.js'
 import { A, B, fault, final, ok, promoted } from '../evidence.js'
 import { sample } from '../samples.js'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { describeRun } from '../../../src/run/describe.js'
-import { judgeRun } from '../../../src/run/judge-run.js'
+import { describeRun } from '../../../src/results/describe.js'
+import { judgeRun } from '../../../src/results/judge-run.js'
 import { A, B, fault, promoted } from '../evidence.js'
 import { recorded, run } from './recorded.js'
 

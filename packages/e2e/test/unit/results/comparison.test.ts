@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { indexPage } from '../../../src/report/index-page.js'
 import { summaryOf } from '../../../src/report/summary.js'
-import { compare, type JudgedRun } from '../../../src/run/comparison.js'
-import { judgeRun } from '../../../src/run/judge-run.js'
-import type { RunVerdict } from '../../../src/run/record.js'
+import { compare, type JudgedRun } from '../../../src/results/comparison.js'
+import { judgeRun } from '../../../src/results/judge-run.js'
+import type { RunVerdict } from '../../../src/results/record.js'
 import { recorded, run } from './recorded.js'
 
 const good = judgeRun(recorded())

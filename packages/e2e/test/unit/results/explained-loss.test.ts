@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { judgeRun } from '../../../src/run/judge-run.js'
-import type { Recorded } from '../../../src/run/record.js'
+import { judgeRun } from '../../../src/results/judge-run.js'
+import type { Recorded } from '../../../src/results/record.js'
 import { A, B, ok } from '../evidence.js'
 import { recorded, run } from './recorded.js'
 
