@@ -1,35 +1,11 @@
-import { globSync, readFileSync } from 'node:fs'
-import { dirname, join, normalize } from 'node:path'
+import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
+import { architectureOf } from '../../../../scripts/test/layers.mjs'
 
 const packageAt = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url))
 
-const page = readFileSync(packageAt('docs/architecture.md'), 'utf8')
-
-/** The layers of docs/architecture.md, each of which may use those before it. */
-const layers = [...page.matchAll(/^\| (`[^|]+`) \| /gm)].map(([, names]) =>
-  (names ?? '').split(', ').map((name) => name.slice(1, -1)),
-)
-
-const levelOf = (file: string): number => layers.findIndex((names) => names.includes(file.split('/')[0] as string))
-
-interface Import {
-  readonly from: string
-  readonly to: string
-}
-
-const sources = globSync('**/*.{ts,mts}', { cwd: packageAt('src') })
-
-const imports: readonly Import[] = sources.flatMap((from) => {
-  const text = readFileSync(packageAt(`src/${from}`), 'utf8')
-  return [...text.matchAll(/(?:from|import)\(? ?'(\.[^']+)'/g)].map(([, to]) => ({
-    from,
-    to: normalize(join(dirname(from), to as string)),
-  }))
-})
-
-const upwards = (all: readonly Import[]): readonly Import[] => all.filter(({ from, to }) => levelOf(to) > levelOf(from))
+const { page, sources, imports, levelOf, upwards } = architectureOf('client')
 
 it('has a place among the layers for every file', () => {
   expect(sources.length).toBeGreaterThan(100)
