@@ -1,34 +1,8 @@
-import { once } from 'node:events'
 import { Socket } from 'node:net'
-import { AbstractConnector, Redis as IORedis, type RedisOptions } from 'ioredis'
+import { AbstractConnector, Redis as IORedis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
-import { hook, internals } from '../../../src/ioredis/internals.js'
+import { at, connect, type Options } from './plain.js'
 import { SilentServer } from './silent-server.js'
-
-/** ioredis has another class for another mapping of replies. */
-type Options = RedisOptions & { readonly replyMapping?: 'legacy' }
-
-const connect = async ({ port }: SilentServer, options: Options = {}) => {
-  const redis = new IORedis({
-    port,
-    host: '127.0.0.1',
-    protocol: 2,
-    disableClientInfo: true,
-    enableReadyCheck: false,
-    retryStrategy: () => 1,
-    ...options,
-  })
-  redis.on('error', () => {})
-  await once(redis, 'ready')
-  return { redis, inside: internals(redis) }
-}
-
-/** Calls `look` when ioredis has entered a state, before it goes on. */
-const at = (inside: ReturnType<typeof internals>, state: string, look: () => void): void =>
-  hook(inside, 'setStatus', (base, status, argument) => {
-    base(status, argument)
-    if (status === state) look()
-  })
 
 /** What the client relies on beyond fields and types. Where an upgrade breaks one of these, `delivery` has to be looked at. */
 describe('the installed ioredis', () => {
