@@ -35,7 +35,7 @@ jobs:
           UPGRADES: redis:7.0>redis:7.4>redis:8.0 redis:7.2>valkey/valkey:8.1 valkey/valkey:8.1>valkey/valkey:9.0
           MINUTES: 60
       - run: npm run checkers
-      - run: npm run ioredis
+      - run: npm run ioredis -- 6 latest
       - run: npm run matrix
       - run: npm run neighbours
       - run: npm run bench:kind -- --runs 3
