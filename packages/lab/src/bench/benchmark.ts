@@ -8,7 +8,7 @@ export interface Goal {
 export interface Metric {
   readonly name: string
   readonly title: string
-  readonly unit: 'ms' | 'count' | 'bytes' | 'cores'
+  readonly unit: 'ms' | 'count' | 'bytes' | 'cores' | 'times'
   readonly goal?: Goal
 }
 

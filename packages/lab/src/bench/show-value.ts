@@ -13,6 +13,8 @@ export const showValue = (value: number | null, unit: Metric['unit']): string =>
       return Math.abs(value) < MEBIBYTE ? `${count(value)} B` : `${count(value / MEBIBYTE)} MiB`
     case 'cores':
       return `${count(value * 1_000)} mCPU`
+    case 'times':
+      return `${value.toFixed(2)} times`
     case 'ms':
       if (value > -0.05) return value < 99.95 ? `${Math.max(0, value).toFixed(1)} ms` : duration(value)
       return `${showValue(-value, unit)} before`

@@ -18,6 +18,12 @@ export const REPLICATION_DELAYS_MS: readonly number[] = [50, 500, 5_000]
 /** How old the data may be that ours answers with meanwhile. */
 export const MAX_LAG_MS = 100
 
+/** What is imported of the other packages, and the dependencies without which it could do nothing. */
+export const ENTRIES = [
+  { name: 'render', from: '@switchmaster/manifests', needs: ['yaml'] },
+  { name: 'startLocal', from: '@switchmaster/e2e', needs: ['@switchmaster/client', 'ioredis'] },
+] as const
+
 const NONE: Goal = { worst: 0 }
 const AFTER_PROMOTION: Goal = { median: 10, worst: 50 }
 const FIRST_ACK = 'from the moment the candidate answers ROLE master to the first ack there'
@@ -84,6 +90,15 @@ const METRICS: readonly Metric[] = [
   { name: 'replica-kill-worst', title: 'kill -9 of a replica: slowest of these reads', unit: 'ms' },
   { name: 'replica-kill-failed', title: 'kill -9 of a replica: reads that fail', unit: 'count', goal: NONE },
   { name: 'import', title: 'import: processor time', unit: 'ms', goal: { median: 150 } },
+  ...ENTRIES.flatMap(({ name, from }): Metric[] => [
+    { name: `import-${name}`, title: `import of ${name} (${from}), and of what it needs: processor time`, unit: 'ms' },
+    {
+      name: `import-${name}-ratio`,
+      title: `import of ${name}: the one divided by the other`,
+      unit: 'times',
+      goal: { median: 1.5 },
+    },
+  ]),
   {
     name: 'soak-through',
     title: 'many failovers: how many it went through before it wrote nothing for 30 s',

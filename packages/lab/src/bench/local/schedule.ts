@@ -100,7 +100,7 @@ const secondsFor = ({ kind, clients, failovers = 0 }: Job): number => {
     case 'throughput':
       return 280
     case 'import':
-      return 1
+      return 2
     case 'soak':
       return 10 + 3 * failovers
     default:
