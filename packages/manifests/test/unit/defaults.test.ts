@@ -1,0 +1,28 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { parse } from 'yaml'
+import { help } from '../../src/cli/help.js'
+
+const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
+
+const { configMapGenerator } = parse(read('kustomize/base/kustomization.yaml'))
+const { literals }: { literals: string[] } = configMapGenerator.find(
+  ({ name }: { name: string }) => name === 'redis-config',
+)
+
+// What the scripts fall back on is held to the same in scripts/style.test.ts.
+describe.each(literals.map((literal) => literal.split('=') as [string, string]))('%s of the base', (name, value) => {
+  it('is the default that the help tells', () => {
+    expect(help('it').match(new RegExp(`--${name} .*\\((\\w+)\\)$`, 'm'))?.[1]).toBe(value)
+  })
+
+  it('is the default that the option tells', () => {
+    const option = name.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase())
+    const told = new RegExp(`Default: \`?(\\w+)\`?\\. \\*/\\n  readonly ${option}\\?`)
+    expect(read('src/options.ts').match(told)?.[1]).toBe(value)
+  })
+
+  it('is the value on the page of the settings', () => {
+    expect(read('docs/settings.md').match(new RegExp(`^\\| \`${name}\` \\| \`?(\\w+)`, 'm'))?.[1]).toBe(value)
+  })
+})
