@@ -5,6 +5,8 @@ import { architectureOf } from '../../../../scripts/test/layers.mjs'
 
 const packageAt = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url))
 
+const textOf = (file: string): string => readFileSync(packageAt(`src/${file}`), 'utf8')
+
 const { page, sources, imports, levelOf, upwards } = architectureOf('client')
 
 it('has a place among the layers for every file', () => {
@@ -28,9 +30,34 @@ it('has every file that the page names on its ways', () => {
   expect(named.filter((file) => !sources.includes(file))).toEqual([])
 })
 
+it('has what the drawings name, in the folder or file beside it', () => {
+  const drawn = [...page.matchAll(/^```text\n(.*?)^```/gms)].flatMap(([, drawing = '']) => [
+    ...drawing.matchAll(/(\w+)(?:\.(\w+))?(?:\(\))? +(\w+\/(?:[\w-]+\.ts)?|[\w-]+\.ts) /g),
+  ])
+  const missing = drawn.filter(([, name, method, place = '']) => {
+    const declared = new RegExp(`^export (?:class|const|function) ${name}\\b`, 'm')
+    const home = sources.find((file) => file.startsWith(place) && declared.test(textOf(file)))
+    if (home === undefined) return true
+    return method !== undefined && !new RegExp(`^  (?:override )?${method}\\(`, 'm').test(textOf(home))
+  })
+  expect(drawn.length).toBeGreaterThanOrEqual(12)
+  expect(missing.map(([words]) => words)).toEqual([])
+})
+
+it('names as many files on each way as it says', () => {
+  const ways = [...page.matchAll(/ (\d+) files\b.*\n\n(1\. (?:.+\n)+)/g)]
+  const named = ways.map(([, , steps]) => new Set(steps?.match(/`[\w/-]+\.ts`/g)).size)
+  expect(ways).toHaveLength(2)
+  expect(named).toEqual(ways.map(([, said]) => Number(said)))
+})
+
+it('has no file of more than 250 lines', () => {
+  expect(sources.filter((file) => textOf(file).trimEnd().split('\n').length > 250)).toEqual([])
+})
+
 // The command line tells the time of day, and of the servers.
 it('takes the time from base/clock.ts alone', () => {
   const time = /(?<![.`\w])(?:Date\.now|performance\.now|setTimeout|setInterval)\((?!ms: )/
-  const tells = (file: string): boolean => time.test(readFileSync(packageAt(`src/${file}`), 'utf8'))
+  const tells = (file: string): boolean => time.test(textOf(file))
   expect(sources.filter((file) => !file.startsWith('cli/') && tells(file))).toEqual(['base/clock.ts'])
 })
