@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { architectureOf } from '../../../../scripts/test/layers.mjs'
+import { architectureOf, circlesIn } from '../../../../scripts/test/layers.mjs'
 
 const packageAt = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url))
 
@@ -22,6 +22,10 @@ it('imports nothing from a layer above', () => {
 it('would notice one that does', () => {
   const wrong = { from: 'topology/observe.ts', to: 'delivery/gate.js' }
   expect(upwards([...imports, wrong])).toEqual([wrong])
+})
+
+it('has no file that imports itself by way of others, not even for a type', () => {
+  expect(circlesIn(imports)).toEqual([])
 })
 
 it('has every file that the page names on its ways', () => {
