@@ -18,9 +18,9 @@ export const REPLICATION_DELAYS_MS: readonly number[] = [50, 500, 5_000]
 /** How old the data may be that ours answers with meanwhile. */
 export const MAX_LAG_MS = 100
 
-/** What is imported of the other packages, and the dependencies without which it could do nothing. */
+/** What is imported of the other packages, and the modules without which it could do nothing. */
 export const ENTRIES = [
-  { name: 'render', from: '@switchmaster/manifests', needs: ['yaml'] },
+  { name: 'render', from: '@switchmaster/manifests', needs: ['./dist/render.js'] },
   { name: 'startLocal', from: '@switchmaster/e2e', needs: ['@switchmaster/client', 'ioredis'] },
 ] as const
 
