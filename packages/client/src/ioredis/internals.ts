@@ -76,7 +76,7 @@ export interface Internals {
   readonly commandQueue: Queue
   /** Waiting for the connection to be ready. */
   readonly offlineQueue: Queue
-  /** What HELLO, AUTH and SELECT have settled; `handshake` while they are under way. */
+  /** What HELLO, AUTH and SELECT have settled; `handshake` until they and the ready check are through. */
   readonly condition: Condition | null
   /** The same of an earlier connection, until the next one is ready: what is to be subscribed to again. */
   prevCondition?: Condition | null
