@@ -1,7 +1,7 @@
 // What the lab uses of the harness beyond what is published of it.
 export { abortable } from '../../e2e/dist/abortable.js'
-export { type Account, accountFor } from '../../e2e/dist/checks/account.js'
 export { figuresOf } from '../../e2e/dist/checks/judge.js'
+export { type Account, accountFor } from '../../e2e/dist/checks/lost-writes.js'
 export { type Gap, longestGap } from '../../e2e/dist/checks/unavailability.js'
 export type { Emitter } from '../../e2e/dist/clients/adapter.js'
 export { placed } from '../../e2e/dist/clients/placed.js'

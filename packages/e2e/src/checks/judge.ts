@@ -1,4 +1,3 @@
-import { accountFor } from './account.js'
 import { connectionsLeft } from './connections.js'
 import { converged, healed } from './convergence.js'
 import { deafAtMost } from './deafness.js'
@@ -6,6 +5,7 @@ import type { Check, Evidence } from './evidence.js'
 import { floorOf } from './floor.js'
 import { idleAtMost } from './idleness.js'
 import { takenTwiceAtMost } from './jobs.js'
+import { accountFor } from './lost-writes.js'
 import { inOrder } from './order.js'
 import {
   firstAckDelay,

@@ -1,8 +1,8 @@
 import type { ClusterEvent } from '../cluster/events.js'
 import { switchesOf, type TimedSwitch } from '../cluster/master.js'
 import type { Op } from '../traffic/history.js'
-import { accountFor } from './account.js'
 import { atMost, type Check, type Evidence } from './evidence.js'
+import { accountFor } from './lost-writes.js'
 
 /** The changes of master while the writers were at work. */
 export const switchesDuring = ({ history, events }: Evidence): readonly TimedSwitch[] =>

@@ -1,6 +1,6 @@
 import type { Op } from '../traffic/history.js'
-import { accountFor } from './account.js'
 import { atMostOf, type Check, type Evidence } from './evidence.js'
+import { accountFor } from './lost-writes.js'
 
 /** What a server takes with it that has not been looked at since. */
 const UNSEEN_MS = 500

@@ -1,5 +1,5 @@
-import { accountFor } from './account.js'
 import { atMostOf, type Check, type Evidence } from './evidence.js'
+import { accountFor } from './lost-writes.js'
 import { lostWrites } from './whereabouts.js'
 
 /**

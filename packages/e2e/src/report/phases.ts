@@ -1,4 +1,4 @@
-import { accountFor } from '../checks/account.js'
+import { accountFor } from '../checks/lost-writes.js'
 import { faultTime } from '../checks/promotion.js'
 import { longestGap } from '../checks/unavailability.js'
 import { evidenceOf } from '../results/judge-run.js'

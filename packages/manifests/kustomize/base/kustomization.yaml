@@ -59,11 +59,11 @@ configMapGenerator:
       - scripts/sentinel-prestop.sh
       - scripts/sentinel-start.sh
       - scripts/settle.sh
+      - scripts/step-down.sh
       - scripts/surroundings.sh
       - scripts/switchmaster.sh
       - scripts/switchover.sh
       - scripts/tend-redis.sh
       - scripts/tend-sentinel.sh
-      - scripts/wake.sh
       - scripts/writes.sh
       - scripts/yield.sh

@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { accountFor } from '../../../src/checks/account.js'
+import { accountFor } from '../../../src/checks/lost-writes.js'
 import type { FinalState, KindCluster } from '../../../src/kind.js'
 import { test } from '../kind.js'
 

@@ -1,6 +1,6 @@
 import { Redis } from '@switchmaster/client'
 import { expect, it } from 'vitest'
-import { accountFor } from '../../../src/checks/account.js'
+import { accountFor } from '../../../src/checks/lost-writes.js'
 import { longestGap } from '../../../src/checks/unavailability.js'
 import { isPromotion, type LocalNode, readFinalState, startLocal, startWriters } from '../../../src/index.js'
 import { until } from '../../../src/until.js'

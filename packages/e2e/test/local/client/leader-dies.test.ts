@@ -1,7 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
 import { expect, it } from 'vitest'
-import { accountFor } from '../../../src/checks/account.js'
+import { accountFor } from '../../../src/checks/lost-writes.js'
 import {
   type LocalCluster,
   type LocalNode,

@@ -1,6 +1,6 @@
 import { Redis, type Switchover } from '@switchmaster/client'
 import { expect, it } from 'vitest'
-import { accountFor } from '../../../src/checks/account.js'
+import { accountFor } from '../../../src/checks/lost-writes.js'
 import { longestGap } from '../../../src/checks/unavailability.js'
 import {
   type ClientAdapter,

@@ -1,6 +1,6 @@
 import type { Options } from '@switchmaster/client'
 import { expect, test } from 'vitest'
-import { accountFor } from '../../../src/checks/account.js'
+import { accountFor } from '../../../src/checks/lost-writes.js'
 import { isPromotion, type LocalCluster, type LocalNode, type Op, published } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
 import { AFTER_DEATH_MS, AFTER_REQUEST_MS, LINK_BACK_MS, LONGEST_BACK_OFF_MS, NOISE_MS, TICK_MS } from './budgets.js'

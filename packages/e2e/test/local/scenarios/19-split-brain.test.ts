@@ -1,7 +1,7 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import type { Options } from '@switchmaster/client'
 import { expect, test } from 'vitest'
-import { type Account, accountFor } from '../../../src/checks/account.js'
+import { type Account, accountFor } from '../../../src/checks/lost-writes.js'
 import { type History, isPromotion, judge, published, readFinalState, startLocal } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
 import { figuresLine } from '../../figures.js'

@@ -1,6 +1,6 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { accountFor } from '../../../src/checks/account.js'
+import { accountFor } from '../../../src/checks/lost-writes.js'
 import { judge, readFinalState, startLocal } from '../../../src/index.js'
 import { figuresLine } from '../../figures.js'
 import { LONGEST_BACK_OFF_MS, NOISE_MS, PING_PERIOD_MS } from './budgets.js'

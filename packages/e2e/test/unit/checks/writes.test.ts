@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { accountFor } from '../../../src/checks/account.js'
+import { accountFor } from '../../../src/checks/lost-writes.js'
 import {
   ackedSet,
   executedOnce,

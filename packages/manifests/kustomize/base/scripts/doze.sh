@@ -9,7 +9,7 @@ doze() {
   # Nobody waits for the command line: it ends with its next answer.
   steady_at=$({ ASK_TIMEOUT=$(($1 + 2)) near -r $(($1 + 1)) -i 1 INFO replication & } | while_unchanged "$1")
   [ -n "$steady_at" ] || return 0
-  # Who was there at the last look has followed up to there (wake.sh).
+  # Who was there at the last look has followed up to there (step-down.sh).
   followers=$followed followed=''
   for follower in $followers; do
     case $present in *" ${follower%=*} "*) follower=${follower%=*}=$steady_at ;; esac

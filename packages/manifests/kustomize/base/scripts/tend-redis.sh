@@ -5,7 +5,7 @@
 # shellcheck disable=SC2154 # of its parts
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib gather memory links pick-sentinel switchover writes retire named-master settle wake repair redis-conf rotate certificates doze; do
+for part in lib gather memory links pick-sentinel switchover writes retire named-master settle step-down repair redis-conf rotate certificates doze; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done
@@ -26,7 +26,7 @@ near() { near_redis "$@"; }
 # down_for; of a master replid, online (how many replicas), present (their addresses), and followed: ADDRESS=OFFSET, how far it was
 # itself when that replica was last seen.
 followed=''
-# shellcheck disable=SC2034 # for settle.sh, wake.sh, repair.sh and doze.sh
+# shellcheck disable=SC2034 # for settle.sh, step-down.sh, repair.sh and doze.sh
 look_at_itself() {
   role='' link='' master='' offset=0 priority='' loading=0 written='' keys='' down_for=-1 online=0 present='' replid=''
   # Evaluated, and therefore of these characters alone: REPLICAOF keeps whatever it is told as the name of a host.
@@ -103,7 +103,7 @@ remember() {
 is_new() { [ -z "$settled" ] && [ "$looks" -lt 20 ]; }
 
 # awaits_replicas: a master that has just started, and they are about to come. It would not give in to one that it has never seen follow
-# (wake.sh), and a second between two looks is enough to come and be promoted.
+# (step-down.sh), and a second between two looks is enough to come and be promoted.
 awaits_replicas() { [ "$role" = master ] && [ "$looks" -lt 20 ] && [ "$online" -lt $((REPLICAS - 1)) ]; }
 
 # all_is_well: nothing is under way or waited for.

@@ -33,7 +33,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   test('a master is replaced by a newer epoch alone, and only if it was named itself', () => {
     const looks = (...named: readonly string[]): string[] =>
       truth(
-        ['wake'],
+        ['step-down'],
         `SELF=redis-0; accept_writes() { :; }; address_of() { echo ${ME}; }\n${named.map((one) => `yes replaced ${one}`).join('\n')}`,
       )
     expect(looks(`${ME} 4`, `${OTHER} 4`, `${OTHER} 5`)).toEqual(['no', 'no', 'yes'])
@@ -45,7 +45,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const stepsDown = (info: string, followed = `10.0.0.12:6379=900 ${OTHER}=120 `): string =>
       shell(
         command,
-        ['switchover', 'wake'],
+        ['switchover', 'step-down'],
         `log() { :; }; say() { :; }; replid=old followed='${followed}'
         refuse_writes() { echo 'refuses writes'; }
         replication_of() { printf '%s' "$INFO_TEXT"; }
