@@ -60,8 +60,13 @@ groups:
         labels: { severity: warning }
         annotations: { summary: Nine tenths of maxmemory are used. }
       # By the figures of kube-state-metrics, where that is; without the overlay backup there is no such CronJob.
+      # One that has never succeeded has no time of its last success: its own age counts then.
       - alert: RedisBackupTooOld
-        expr: time() - kube_cronjob_status_last_successful_time{cronjob=~".*redis-backup"} > 26 * 3600
+        expr: |
+          time() - (
+            kube_cronjob_status_last_successful_time{cronjob=~".*redis-backup"}
+            or kube_cronjob_created{cronjob=~".*redis-backup"}
+          ) > 26 * 3600
         for: 5m
         labels: { severity: warning }
-        annotations: { summary: The last good backup is older than a day. }
+        annotations: { summary: No backup has gone well for more than a day. }

@@ -1,0 +1,116 @@
+import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { mkdtempDisposable, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, type TestContext, test } from 'vitest'
+import { BASE } from '../scripted-cluster.js'
+import { findProgram } from './served.js'
+
+const PROMTOOL = findProgram('promtool')
+const RULES = join(BASE, '../components/metrics/alerts.yaml')
+const STEP_S = 10
+const HOUR_S = 3_600
+
+/** Series with their values; `undefined` for one that is not there. */
+type Figures = Readonly<Record<string, number | undefined>>
+
+const of = (pod: string, name: string, more = ''): string =>
+  `redis_${name}{namespace="shop",cluster="orders",instance="${pod}"${more}}`
+const role = (pod: string, is: string): string => of(pod, 'instance_info', `,role="${is}"`)
+const names = (pod: string, master: string): string =>
+  of(pod, 'sentinel_master_status', `,master_name="mymaster",master_address="${master}"`)
+const job = (name: string, cronjob = 'orders-redis-backup'): string =>
+  `kube_cronjob_${name}{namespace="shop",cronjob="${cronjob}"}`
+const LAST_GOOD = job('status_last_successful_time')
+
+/** Prometheus' clock begins at 0, so what was before is negative. */
+const HEALTHY: Figures = {
+  [of('redis-0', 'up')]: 1,
+  [role('redis-0', 'master')]: 1,
+  [of('redis-0', 'connected_slaves')]: 1,
+  [of('redis-0', 'memory_used_bytes')]: 89,
+  [of('redis-0', 'memory_max_bytes')]: 100,
+  [of('redis-1', 'up')]: 1,
+  [role('redis-1', 'slave')]: 1,
+  [of('redis-1', 'connected_slaves')]: 0,
+  [of('redis-1', 'master_link_up')]: 1,
+  [of('redis-1', 'slave_priority')]: 100,
+  [names('sentinel-0', 'a')]: 1,
+  [names('sentinel-1', 'a')]: 1,
+  [of('sentinel-0', 'sentinel_master_ckquorum_status')]: 1,
+  [of('sentinel-0', 'sentinel_tilt')]: 0,
+  [job('created')]: -100 * HOUR_S,
+  [LAST_GOOD]: -25 * HOUR_S,
+}
+
+const without = (part: string): Figures =>
+  Object.fromEntries(Object.keys(HEALTHY).flatMap((series) => (series.includes(part) ? [[series, undefined]] : [])))
+
+const FAULTS: ReadonlyArray<readonly [alert: string, when: string, afterS: number, figures: Figures]> = [
+  ['RedisNoMaster', 'no pod is master', 30, without('role="master"')],
+  ['RedisNoMaster', 'no exporter is reached', 30, without('instance=')],
+  [
+    'RedisTwoMasters',
+    'a second pod is master',
+    30,
+    { ...without('role="slave"'), [role('redis-1', 'master')]: 1, [of('redis-1', 'connected_slaves')]: 1 },
+  ],
+  ['RedisSentinelsDisagree', 'one names another', 60, { ...without('sentinel-1'), [names('sentinel-1', 'b')]: 1 }],
+  ['RedisNoQuorum', 'one knows too few', 60, { [of('sentinel-0', 'sentinel_master_ckquorum_status')]: 0 }],
+  ['RedisSentinelInTilt', 'one is in tilt', 60, { [of('sentinel-0', 'sentinel_tilt')]: 1 }],
+  ['RedisReplicaWithoutMaster', 'a link is down', 60, { [of('redis-1', 'master_link_up')]: 0 }],
+  ['RedisReplicaNotPromotable', 'a priority is 0', 600, { [of('redis-1', 'slave_priority')]: 0 }],
+  ['RedisPodWithoutServer', 'a server is silent', 120, { ...without('redis-1'), [of('redis-1', 'up')]: 0 }],
+  ['RedisWritesRefused', 'the master has no replica', 30, { [of('redis-0', 'connected_slaves')]: 0 }],
+  ['RedisMemoryNearlyFull', 'over nine tenths are used', 300, { [of('redis-0', 'memory_used_bytes')]: 91 }],
+  ['RedisBackupTooOld', 'the last good one is 27 hours old', 300, { [LAST_GOOD]: -27 * HOUR_S }],
+  ['RedisBackupTooOld', 'none has ever gone well', 300, { [LAST_GOOD]: undefined, [job('created')]: -27 * HOUR_S }],
+]
+
+const NO_FAULTS: ReadonlyArray<readonly [when: string, figures: Figures]> = [
+  ['all is well', {}],
+  ['there is no maxmemory', { [of('redis-0', 'memory_max_bytes')]: 0 }],
+  ['there are no backups', without('kube_cronjob')],
+  ['the first backup is still to come', { [LAST_GOOD]: undefined, [job('created')]: -23 * HOUR_S }],
+  ["somebody else's CronJob has never gone well", { [job('created', 'reports')]: -100 * HOUR_S }],
+  [
+    'another cluster in the namespace has a master of its own',
+    {
+      [role('other-0', 'master').replace('orders', 'carts')]: 1,
+      [names('other-1', 'b').replace('orders', 'carts')]: 1,
+    },
+  ],
+]
+
+/** Has Prometheus' own engine say which alerts fire at these seconds, on a healthy cluster with these differences. */
+const expectFiring = async (context: TestContext, figures: Figures, firing: Record<number, readonly string[]>) => {
+  if (!PROMTOOL) return context.skip('promtool is not installed')
+  const one = {
+    interval: `${STEP_S}s`,
+    input_series: Object.entries({ ...HEALTHY, ...figures }).flatMap(([series, value]) =>
+      value === undefined ? [] : [{ series, values: `${value}+0x100` }],
+    ),
+    promql_expr_test: Object.entries(firing).map(([second, alerts]) => ({
+      expr: 'count by (alertname) (ALERTS{alertstate="firing"})',
+      eval_time: `${second}s`,
+      exp_samples: alerts.map((alert) => ({ labels: `{alertname="${alert}"}`, value: 1 })),
+    })),
+  }
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'switchmaster-alerts-'))
+  const file = join(folder.path, 'test.yaml')
+  await writeFile(file, JSON.stringify({ rule_files: [RULES], evaluation_interval: `${STEP_S}s`, tests: [one] }))
+  const { status, stdout, stderr } = spawnSync(PROMTOOL, ['test', 'rules', file], { encoding: 'utf8' })
+  expect(status, stdout + stderr).toBe(0)
+}
+
+test.for(FAULTS)('%s fires alone when %s, after %i s and no sooner', ([alert, , afterS, figures], context) =>
+  expectFiring(context, figures, { [afterS - STEP_S]: [], [afterS]: [alert], 900: [alert] }),
+)
+
+test.for(NO_FAULTS)('no alert fires when %s', ([, figures], context) => expectFiring(context, figures, { 900: [] }))
+
+test('every alert is seen to fire', () => {
+  const alerts = readFileSync(RULES, 'utf8').match(/(?<=- alert: )\w+/g)
+  expect(new Set(FAULTS.map(([alert]) => alert))).toEqual(new Set(alerts))
+})
