@@ -19,8 +19,8 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 24
-      # For the tests of the dashboard and the alerts.
-      - run: sudo apt-get update -q && sudo apt-get install -y -q prometheus prometheus-redis-exporter
+      # For the tests of the dashboard, the alerts and the proxy.
+      - run: sudo apt-get update -q && sudo apt-get install -y -q haproxy prometheus prometheus-redis-exporter
       # For those of backups: the one that the manifests use. Debian's cannot play an S3 server.
       - run: sudo docker cp "$(docker create rclone/rclone:1.75)":/usr/local/bin/rclone /usr/local/bin/rclone
       - run: npm test

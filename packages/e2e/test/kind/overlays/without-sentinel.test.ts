@@ -1,6 +1,7 @@
 import { expect } from 'vitest'
 import type { KindCluster } from '../../../src/kind.js'
 import { until } from '../../../src/until.js'
+import { BACKWARDS, PRINTABLE } from '../../printable.js'
 import { test } from '../kind.js'
 
 /** What a program that knows nothing of Sentinel is answered by a Service. */
@@ -48,4 +49,45 @@ test('role-labels: one Service is always the master, the other one is the replic
   })
   expect(await labelled('master')).toEqual([cluster.master.name])
   expect(await ask(cluster, 'redis-ro', 'ROLE')).toMatch(/^slave/)
+})
+
+test('passwords of all printable characters are changed and the servers restarted: both ways still lead to the master', {
+  timeout: 900_000,
+}, async ({ start }) => {
+  const overlays = ['haproxy', 'role-labels']
+  const { namespace } = await start({ hint: 'changed', overlays, password: PRINTABLE, sentinelPassword: BACKWARDS })
+  for (const name of overlays) await namespace.rolledOut('Deployment', `redis-${name}`)
+  /** With the passwords that the pod uses today, which the harness does not know. */
+  const inPod = async (script: string): Promise<string> => {
+    const { stdout, stderr } = await namespace.exec('sentinel-0', ['sh', '-c', script])
+    return stdout + stderr
+  }
+  const bothWrite = async (): Promise<void> => {
+    for (const service of ['redis-haproxy', 'redis-rw']) {
+      const write = `REDISCLI_AUTH=$(cat /auth/password) timeout 2 redis-cli -h ${service} SET through it`
+      let said = ''
+      const look = async (): Promise<true | undefined> => {
+        said = await inPod(write)
+        return said.trim() === 'OK' || undefined
+      }
+      await until(look, { timeoutMs: 60_000, everyMs: 500, what: `${service} to take a write`, explain: () => said })
+    }
+  }
+  const helpers = async (): Promise<readonly string[]> =>
+    (await namespace.pods(`app.kubernetes.io/component in (${overlays})`)).map(
+      ({ metadata, status }) => `${metadata?.name}, restarts: ${status?.containerStatuses?.[0]?.restartCount}`,
+    )
+  await bothWrite()
+  const before = await helpers()
+
+  const data = { password: btoa(BACKWARDS), 'sentinel-password': btoa(PRINTABLE) }
+  await namespace.kubectl('patch', 'secret', 'redis-auth', '--patch', JSON.stringify({ data }))
+  await namespace.kubectl('rollout', 'restart', 'statefulset/redis', 'statefulset/sentinel')
+  for (const name of ['redis', 'sentinel']) await namespace.rolledOut('StatefulSet', name, { timeoutMs: 400_000 })
+  await bothWrite()
+
+  // A label that is right may be one that has stayed: only another master shows that the sentinels are still heard.
+  await namespace.kubectl('exec', 'sentinel-0', '--', 'sh', '/scripts/switchmaster.sh', 'switchover')
+  await bothWrite()
+  expect(await helpers()).toEqual(before)
 })

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { until } from '../../../src/until.js'
+import { BACKWARDS, PRINTABLE } from '../../printable.js'
 import { ScriptedCluster } from './scripted-cluster.js'
 import type { ScriptedPod } from './scripted-pod.js'
 import { restarted, waiting } from './waiting.js'
@@ -36,12 +37,12 @@ test('pods with another password than those that live neither start nor get a ma
   expect(await cluster.healthy()).toBe(other)
 })
 
-test('a changed password is taken in while pods run, and each of them may start again', async () => {
-  await using cluster = await ScriptedCluster.prepare({}, 'the first\n')
+test('a changed password, of all printable characters, is taken in while pods run, and each of them may start again', async () => {
+  await using cluster = await ScriptedCluster.prepare({}, `${PRINTABLE}\n`)
   for (const pod of cluster.pods) pod.start()
   // Asked with the newline that a Secret has which was made from a file.
   let master = await cluster.healthy()
-  cluster.setPassword('a "second" \\ one')
+  cluster.setPassword(BACKWARDS)
   let written = 0
   // From the highest ordinal down, as StatefulSets do; at night all of them.
   const pods = cluster.pods.toReversed()

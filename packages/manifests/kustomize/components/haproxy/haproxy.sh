@@ -7,7 +7,8 @@ PREFIX=${POD_NAME%redis-haproxy-*}
 VARIABLES=$(echo "$PREFIX" | tr 'a-z-' 'A-Z_')
 RUN_DIR=${RUN_DIR:-/run/haproxy}
 CONFIG_DIR=${CONFIG_DIR:-/config}
-AUTH_DIR=${AUTH_DIR:-/auth}
+SCRIPTS=${SCRIPTS:-$(dirname "$0")}
+export AUTH_DIR="${AUTH_DIR:-/auth}" LOGINS="$RUN_DIR/logins.map"
 
 variable() { eval "echo \"\${${VARIABLES}$1:-}\""; }
 key() { cat "$1" 2>/dev/null || true; }
@@ -16,15 +17,16 @@ spaced() { printf %s "$1" | sed 's/[\\ #"'"'"']/\\&/g'; }
 
 master_name=$(key "$CONFIG_DIR/master-name")
 master_name=${master_name:-mymaster}
-password=$(key "$AUTH_DIR/password")
-sentinel_password=$(key "$AUTH_DIR/sentinel-password")
 
+# authenticate KEY: with what passwords.lua has made of this key of the Secret.
 authenticate() {
-  [ -n "$1" ] || return 0
-  # As Redis' own protocol has it and in hexadecimal: no character of a password means anything on the way then.
-  command=$(printf '*2\r\n\0444\r\nAUTH\r\n\044%d\r\n%s\r\n' "$(printf %s "$1" | wc -c)" "$1" | od -An -v -tx1 | tr -d ' \n')
-  echo "  tcp-check send-binary $command"
-  printf '  tcp-check expect string +OK\n'
+  cat <<EOF
+  tcp-check send-binary-lf %[str($1),map($LOGINS)]
+  tcp-check expect rstring ^[+-].*\\r\\n
+  tcp-check set-var(check.answer) res.payload(0,1),hex
+  tcp-check send-binary-lf %[var(check.answer),concat(/$1),map($LOGINS)]
+  tcp-check expect comment "logging in with the $1" string +PONG
+EOF
 }
 
 # exactly ADDRESS: as a regular expression that fits nothing else.
@@ -34,8 +36,9 @@ exactly() { echo "$1" | sed 's/[.]/[.]/g'; }
 bind() { if [ -e /proc/net/if_inet6 ]; then echo "  bind :::$1 v4v6"; else echo "  bind :$1"; fi; }
 
 configuration() {
-  cat <<'EOF'
+  cat <<EOF
 global
+  lua-load $SCRIPTS/passwords.lua
   log stdout format raw local0 notice
   maxconn 4096
 defaults
@@ -63,13 +66,13 @@ EOF
     host=$(variable "REDIS_${i}_SERVICE_HOST")
     echo "backend redis-$i"
     echo '  option tcp-check'
-    authenticate "$password"
+    authenticate password
     printf '%s\n' '  tcp-check send info\ replication\r\n'
     echo '  tcp-check expect string role:master'
     echo "  server redis-$i $host:$(variable "REDIS_${i}_SERVICE_PORT") check"
     echo "backend names-redis-$i"
     echo '  option tcp-check'
-    authenticate "$sentinel_password"
+    authenticate sentinel-password
     printf '  tcp-check send SENTINEL\\ GET-MASTER-ADDR-BY-NAME\\ %s\\r\\n\n' "$(spaced "$master_name")"
     # The address of the pod's Service, or, where pods announce names, the pod's.
     printf '  tcp-check expect rstring [^0-9.]%s[^0-9.]|[^a-z0-9-]%s[.]\n' "$(exactly "$host")" "${PREFIX}redis-$i"
@@ -96,5 +99,7 @@ if [ -z "$pods" ] || [ -z "$sentinels" ]; then
   exit 1
 fi
 umask 077
+# Filled in memory alone, but HAProxy wants a file.
+: >"$LOGINS"
 configuration >"$RUN_DIR/haproxy.cfg"
 exec haproxy -W -db -f "$RUN_DIR/haproxy.cfg"

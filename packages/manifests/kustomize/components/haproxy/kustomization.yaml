@@ -5,4 +5,4 @@ kind: Component
 resources: [haproxy.yaml]
 configMapGenerator:
   - name: redis-haproxy
-    files: [haproxy.sh]
+    files: [haproxy.sh, passwords.lua]

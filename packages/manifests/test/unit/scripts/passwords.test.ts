@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { SCRIPTS, SHELLS, shell } from './shells.js'
+import { SHELLS, shell } from './shells.js'
 
 const PRINTABLE = Array.from({ length: 95 }, (_, index) => String.fromCharCode(32 + index))
 
@@ -52,23 +52,5 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       return word === undefined ? [] : [unquoted(word)]
     })
     expect(words).toEqual(Array(6).fill(password))
-  })
-
-  test.each(PASSWORDS)('HAProxy sends the password %j as it is', (password) => {
-    mkdirSync(join(folder, 'auth'))
-    for (const key of ['password', 'sentinel-password']) writeFileSync(join(folder, 'auth', key), password)
-    const program = join(folder, 'haproxy')
-    writeFileSync(program, '#!/bin/sh\ncat "$4"\n', { mode: 0o755 })
-    const env = {
-      PATH: `${folder}:${process.env.PATH}`,
-      POD_NAME: 'redis-haproxy-0',
-      AUTH_DIR: join(folder, 'auth'),
-      RUN_DIR: folder,
-      REDIS_0_SERVICE_HOST: '10.0.0.1',
-      SENTINEL_0_SERVICE_HOST: '10.0.0.2',
-    }
-    const text = shell(command, [], `. "${SCRIPTS}../../components/haproxy/haproxy.sh"`, { env })
-    const sent = [...text.matchAll(/send-binary (\w+)/g)].map(([, hex = '']) => Buffer.from(hex, 'hex').toString())
-    expect(sent).toEqual(Array(2).fill(`*2\r\n$4\r\nAUTH\r\n$${password.length}\r\n${password}\r\n`))
   })
 })
