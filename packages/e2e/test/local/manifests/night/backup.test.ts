@@ -107,6 +107,18 @@ describe('a backup', () => {
       expect(await master.ask('GET', 'newer')).toBe('data')
     })
 
+    test('a wrong key fails the Job with the reason, and the backups on the volume and in the bucket stay', async () => {
+      expect(await cluster.job('backup-s3/upload.sh', volume, env)).toMatchObject({ code: 0 })
+      const both = () => [kept(), readdirSync(join(buckets, 'backups/shop'))]
+      const before = both()
+      // All of them are too old: whoever got as far would remove them.
+      const wrong = { ...env, RCLONE_CONFIG_S3_SECRET_ACCESS_KEY: 'another', KEEP_FOR: '1ms' }
+      const refused = { code: 1, output: expect.stringContaining('SignatureDoesNotMatch') }
+      expect(await cluster.job('backup-s3/upload.sh', volume, wrong)).toEqual(refused)
+      expect(await cluster.job('backup-s3/download.sh', fresh, wrong)).toEqual(refused)
+      expect(both()).toEqual(before)
+    })
+
     test('it stays when another cluster saves there, on the same second', async () => {
       // The clock that both have.
       writeFileSync(join(fresh, 'date'), '#!/bin/sh\necho 20260101T000000Z\n', { mode: 0o755 })
