@@ -41,3 +41,11 @@ export const successionIn = (namespace: string): Promise<Succession> =>
     const renewed = { ...other, cert: await readFile(other.certFile, 'utf8') }
     return { first, other, renewed, both: first.ca + other.ca }
   })
+
+/** A certificate that expires in so many seconds, and the same one for days. */
+export const expiringIn = (namespace: string, seconds: number): Promise<Record<'short' | 'long', PemTexts>> =>
+  inFolder(async (folder) => {
+    const long = await makeCertificates(folder, `*.${namespace}.svc.cluster.local`)
+    await shorten(folder, seconds)
+    return { long, short: { ...long, cert: await readFile(long.certFile, 'utf8') } }
+  })

@@ -4,7 +4,7 @@ import type { KindCluster } from '../../../src/kind.js'
 import { until } from '../../../src/until.js'
 import { underWriters } from '../hold/under-writers.js'
 import { type Start, test } from '../kind.js'
-import { type Succession, successionIn } from './certificates.js'
+import { expiringIn, type Succession, successionIn } from './certificates.js'
 
 const SETS = ['redis', 'sentinel'] as const
 const CA_FILE = '/tmp/ca.crt'
@@ -113,4 +113,37 @@ test('another authority in three steps, and then a renewed certificate with kube
   })
   const shown = await cluster.namespace.exec('redis-0', ['cat', '/run/switchmaster/tls/tls.crt'])
   expect(shown.stdout).toBe(renewed.cert)
+})
+
+/** From its making on: the cluster has to be whole by then, and the writers at work. */
+const VALID_S = 120
+
+test('a certificate expires: open connections go on, and new ones are accepted once the Secret is renewed', {
+  timeout: 900_000,
+}, async ({ start }) => {
+  let long!: PemTexts
+  const cluster = await start({
+    hint: 'expired',
+    overlays: ['tls'],
+    certificatesFor: async (namespace) => {
+      const made = await expiringIn(namespace, VALID_S)
+      long = made.long
+      return made.short
+    },
+  })
+  const ping = async (): Promise<string> => {
+    const command = ['redis-cli', '--tls', '--cacert', '/tls/ca.crt', 'PING']
+    const { stdout, stderr } = await cluster.namespace.exec('redis-0', command)
+    return stdout + stderr
+  }
+  await underWriters(cluster, {
+    scenario: 'a certificate that expires, and is renewed',
+    expected: { maxLost: 0, switches: 0, maxGapMs: MAX_GAP_MS },
+    doing: async () => {
+      const expired = async () => (await ping()).includes('certificate verify failed') || undefined
+      await until(expired, { timeoutMs: VALID_S * 1_000, everyMs: 1_000, what: 'the certificate to expire' })
+      await taken(cluster, long)
+    },
+  })
+  expect(await ping()).toBe('PONG\n')
 })
