@@ -32,7 +32,7 @@ jobs:
         env:
           ROUNDS: all
           IMAGES: redis:7.0 redis:7.4-alpine redis:8.0-alpine valkey/valkey:8.1 valkey/valkey:8.1-alpine
-          UPGRADES: redis:7.0>redis:7.4>redis:8.0 redis:7.2>valkey/valkey:8.1 valkey/valkey:8.1>valkey/valkey:9.0
+          UPGRADES: redis:7.0>redis:7.4>redis:8.0>redis:7.4 redis:7.2>valkey/valkey:8.1 valkey/valkey:8.1>valkey/valkey:9.0
           MINUTES: 60
       - run: npm run checkers
       - run: npm run ioredis -- 6 latest
