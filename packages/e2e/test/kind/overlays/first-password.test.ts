@@ -1,12 +1,11 @@
-import { fileURLToPath } from 'node:url'
 import { KubeConfig } from '@kubernetes/client-node'
 import { apply } from '@switchmaster/manifests'
 import { expect, inject, test } from 'vitest'
 import { openApi } from '../../../src/drivers/kind/api.js'
 import { openNamespace } from '../../../src/drivers/kind/namespace.js'
 import { run } from '../../../src/drivers/kind/run.js'
+import { LOADER } from './loader-program.js'
 
-const LOADER = fileURLToPath(new URL('../../../../manifests/dist/cli/main.js', import.meta.url))
 const kubeconfig = inject('kubeconfig')
 const kubeConfig = new KubeConfig()
 kubeConfig.loadFromFile(kubeconfig)

@@ -2,15 +2,14 @@ import { spawnSync } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, inject } from 'vitest'
 import { openApi } from '../../../src/drivers/kind/api.js'
 import { openNamespace } from '../../../src/drivers/kind/namespace.js'
 import { output, run } from '../../../src/drivers/kind/run.js'
 import { underWriters } from '../hold/under-writers.js'
 import { test } from '../kind.js'
+import { LOADER } from './loader-program.js'
 
-const LOADER = fileURLToPath(new URL('../../../../manifests/dist/cli/main.js', import.meta.url))
 const kubeconfig = inject('kubeconfig')
 const helmMissing = spawnSync('helm', ['version']).status !== 0
 

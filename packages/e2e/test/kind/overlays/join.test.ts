@@ -1,6 +1,5 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { type KubernetesObject, loadAllYaml } from '@kubernetes/client-node'
 import { expect, inject } from 'vitest'
 import { accountFor } from '../../../src/checks/lost-writes.js'
@@ -11,9 +10,8 @@ import { run } from '../../../src/drivers/kind/run.js'
 import { until } from '../../../src/until.js'
 import { CLASSIC, startClassic } from '../classic/classic.js'
 import { test } from '../kind.js'
+import { LOADER } from './loader-program.js'
 import { allReady, inOwnFolder } from './own-kustomization.js'
-
-const LOADER = fileURLToPath(new URL('../../../../manifests/dist/cli/main.js', import.meta.url))
 
 /** What the page promises of the switchover across. */
 const MAX_GAP_MS = 1_000

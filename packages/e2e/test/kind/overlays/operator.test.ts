@@ -6,8 +6,8 @@ import type { KindCluster, Ran } from '../../../src/kind.js'
 import { fill, kept } from '../hold/state.js'
 import { underWriters } from '../hold/under-writers.js'
 import { sharedCluster, test } from '../kind.js'
+import { LOADER } from './loader-program.js'
 
-const LOADER = fileURLToPath(new URL('../../../../manifests/dist/cli/main.js', import.meta.url))
 /** Where the client is installed, for programs that are run here. */
 const PROJECT = fileURLToPath(new URL('../../..', import.meta.url))
 const cluster = sharedCluster('kubectl switchmaster', {
