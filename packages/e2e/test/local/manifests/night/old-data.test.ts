@@ -6,13 +6,6 @@ import type { ScriptedPod } from '../scripted-pod.js'
 /** How long a master that is gone is awaited here. */
 const AWAIT_S = 20
 
-const says = (pod: ScriptedPod, text: RegExp, from: number): Promise<true> =>
-  until(() => text.test(pod.output(from)) || undefined, {
-    timeoutMs: 30_000,
-    what: `${pod.name} to say ${text}`,
-    explain: () => pod.output(from),
-  })
-
 /** Has a master keep replicas waiting that need a whole copy, as one does that has much to copy. */
 const slowToCopy = (master: ScriptedPod): Promise<unknown> =>
   master.ask('CONFIG', 'SET', 'repl-diskless-sync-delay', 600)
@@ -22,7 +15,6 @@ test('a replica that has started and does not follow yet takes no master’s pla
   for (const pod of cluster.pods) pod.start()
   const master = await cluster.healthy()
   const [follower, late] = cluster.nodes.filter((node) => node !== master) as [ScriptedPod, ScriptedPod]
-  const [sentinel] = cluster.sentinels as [ScriptedPod]
   await master.ask('SET', 'key', 'before')
   await master.ask('WAIT', 2, 5_000)
   await late.kill()
@@ -34,9 +26,15 @@ test('a replica that has started and does not follow yet takes no master’s pla
     timeoutMs: 10_000,
   })
 
-  const mark = sentinel.output().length
+  const marks = cluster.sentinels.map((sentinel) => sentinel.output().length)
+  const said = () => cluster.sentinels.map((sentinel, index) => sentinel.output(marks[index])).join('\n')
   await Promise.all([follower.kill(), master.kill()])
-  await says(sentinel, /[+-]failover-(abort|end)/, mark)
+  // Only the leader tells how its failover has ended, and any of them may be elected.
+  await until(() => /[+-]failover-(abort-no-good-slave|end)/.test(said()) || undefined, {
+    what: 'a sentinel to have looked for a replica',
+    timeoutMs: 30_000,
+    explain: said,
+  })
   master.start()
   follower.start()
   expect(await cluster.healthy()).toBe(master)
