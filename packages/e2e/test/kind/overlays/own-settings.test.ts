@@ -1,20 +1,12 @@
-import { createHash } from 'node:crypto'
 import { render } from '@switchmaster/manifests'
 import { expect } from 'vitest'
 import { moveMaster } from '../../../src/drivers/kind/move-master.js'
+import { OF_SHOP, REDIS_CONF } from '../../own-settings.js'
 import { underWriters } from '../hold/under-writers.js'
 import { test } from '../kind.js'
 import { allReady } from './own-kustomization.js'
 
 const PASSWORDS = { password: 'for-redis', sentinelPassword: 'for-sentinels' }
-const OF_SHOP = 'for-the-shop'
-
-/** The user is that of docs/settings.md. */
-const REDIS_CONF = `
-maxmemory 100mb
-save 900 1
-user shop on #${createHash('sha256').update(OF_SHOP).digest('hex')} ~* &* -@all +@read +@write +@connection +@transaction +@pubsub +@scripting +role +info +command
-`
 
 /** Of one switchover, on a busy machine. */
 const MAX_GAP_MS = 5_000

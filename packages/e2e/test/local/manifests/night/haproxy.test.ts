@@ -10,6 +10,7 @@ import { until } from '../../../../src/until.js'
 import { BACKWARDS, PRINTABLE } from '../../../printable.js'
 import { BASE, ScriptedCluster } from '../scripted-cluster.js'
 
+/** Its whole path: what starts it here has the same name, and comes first on PATH. */
 const HAPROXY = spawnSync('sh', ['-c', 'command -v haproxy'], { encoding: 'utf8' }).stdout.trim()
 const host = '127.0.0.1'
 const ODD = [' ends blank ', '\\x41\\n\\', '$(id)`id`$HOME', '-n', '%s%%', '%[src]', 'größe']

@@ -1,18 +1,10 @@
-import { createHash } from 'node:crypto'
 import { Redis } from '@switchmaster/client'
 import { expect, test } from 'vitest'
+import { OF_SHOP, REDIS_CONF } from '../../../own-settings.js'
 import { ScriptedCluster } from '../scripted-cluster.js'
 import type { ScriptedPod } from '../scripted-pod.js'
 
 const PASSWORD = 'for-the-cluster'
-const OF_SHOP = 'for-the-shop'
-
-/** The user is that of docs/settings.md. */
-const REDIS_CONF = `
-maxmemory 100mb
-save 900 1
-user shop on #${createHash('sha256').update(OF_SHOP).digest('hex')} ~* &* -@all +@read +@write +@connection +@transaction +@pubsub +@scripting +role +info +command
-`
 
 test('settings and a user of one’s own hold beside ours, and the user writes on after a switchover', async () => {
   await using cluster = await ScriptedCluster.prepare({ 'redis.conf': REDIS_CONF }, PASSWORD)
