@@ -62,7 +62,9 @@ const sentinelProblems = (view: ClusterView, sentinel: SentinelView): string[] =
     say(`knows ${sentinel.otherSentinels.length} of ${others} other sentinels`)
   }
   for (const flags of sentinel.otherSentinels) {
-    if (flags !== 'sentinel') say(`has the flags ${flags} on another sentinel`)
+    // `master_down` is the peer's last vote, which Valkey 9.1 never clears after a failover (valkey-io/valkey#2763).
+    // The peer's current opinion is checked in its own view.
+    if (flags !== 'sentinel' && flags !== 'sentinel,master_down') say(`has the flags ${flags} on another sentinel`)
   }
   if (!sentinel.quorum.startsWith('OK')) say(sentinel.quorum)
   return problems

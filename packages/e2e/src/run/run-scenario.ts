@@ -30,7 +30,9 @@ const describe = async ({ name, title, driver }: Playable, { cluster, expected }
     title,
     driver,
     date: new Date().toISOString(),
-    redis: /redis_version:(\S+)/.exec(info)?.[1] ?? 'unknown',
+    // Valkey reports a fixed `redis_version` of 7.2.4 next to its own.
+    redis:
+      /valkey_version:(\S+)/.exec(info)?.[1]?.concat(' (Valkey)') ?? /redis_version:(\S+)/.exec(info)?.[1] ?? 'unknown',
     node: process.versions.node,
     processors: availableParallelism(),
     writers: WRITERS,

@@ -18,3 +18,6 @@ export const numberIn = (fields: Fields, name: string): number | undefined => {
   const number = text === undefined || text === '' ? Number.NaN : Number(text)
   return Number.isFinite(number) ? number : undefined
 }
+
+/** The mode in INFO, such as `standalone` or `sentinel`. Valkey 8 renamed the field. */
+export const modeOf = (info: Fields): string | undefined => info.server_mode ?? info.redis_mode

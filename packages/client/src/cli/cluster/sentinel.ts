@@ -1,7 +1,7 @@
 import type { Address } from '../../base/address.js'
 import { asRecord, asRecords } from '../../sentinels/answer.js'
 import { clockAhead } from './clock-ahead.js'
-import { fieldsOfInfo } from './fields.js'
+import { fieldsOfInfo, modeOf } from './fields.js'
 import type { SentinelSeen, SentinelWord, Watched } from './observation.js'
 import { refusedOf } from './refused.js'
 import { type Answered, type Entry, visit } from './visit.js'
@@ -58,7 +58,7 @@ export const askSentinel = async (
   if (answer.type === 'unreached') return { host, port, seen: answer }
   const [, info] = answer.replies
   // A data node knows neither these commands nor this mode.
-  if (info instanceof Error || fieldsOfInfo(info).redis_mode === 'sentinel') {
+  if (info instanceof Error || modeOf(fieldsOfInfo(info)) === 'sentinel') {
     return { host, port, seen: wordOf(asked, answer) }
   }
   return { host, port, seen: { type: 'unreached', layer: 'answer', reason: 'it is not a sentinel' } }
