@@ -88,7 +88,9 @@ export const readOptions = (args: readonly string[]): RunOptions | undefined => 
 const loadKind = (): Promise<typeof import('../run/kind/on-kind.js')> =>
   import('../run/kind/on-kind.js').catch((error) => {
     if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error
-    throw new Error('It takes two packages more: npm install @switchmaster/manifests @kubernetes/client-node')
+    throw new Error(
+      'The kind driver needs two more packages. Install @kubernetes/client-node, and the tarball of @switchmaster/manifests that `npm run pack` writes in a clone of Switchmaster.',
+    )
   })
 
 const action = async ({ on, ...runs }: RunOptions, signal: AbortSignal): Promise<void> => {

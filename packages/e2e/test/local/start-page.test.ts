@@ -52,7 +52,7 @@ it('its last step replaces the master on purpose', async () => {
   const cluster = going(['cluster.mjs'], { cwd })
   try {
     await cluster.prints('Press Enter')
-    const { status, stdout } = typed(blockWith('docs/start.md', 'npx switchmaster switchover'), { cwd, env: {} })
+    const { status, stdout } = typed(blockWith('docs/start.md', 'switchmaster switchover'), { cwd, env: {} })
     expect(status).toBe(0)
     expect(stdout).toMatch(/^master +127\.0\.0\.1:\d+ +up .* is master after /ms)
   } finally {

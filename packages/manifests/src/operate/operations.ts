@@ -1,4 +1,5 @@
 import { backup, replace, restore } from './backup.js'
+import { clientCommand } from './client-command.js'
 import { fence, unfence } from './fence.js'
 import { forward } from './forward/forward.js'
 import { hibernate, wake } from './hibernate.js'
@@ -44,11 +45,8 @@ export type OperationName =
   | 'forward'
   | 'doctor'
 
-/**
- * The client's own, which asks all servers from here. Each connection goes through the API server, which takes more than the
- * usual second where a node is busy.
- */
-const DOCTOR = ['npx', '--yes', '--package=@switchmaster/client', 'switchmaster', 'doctor', '--timeout', '30000']
+/** Each connection goes through the API server, which can take longer than the default timeout when a node is busy. */
+const DOCTOR = ['doctor', '--timeout', '30000']
 
 /** What can be done with a cluster that runs, by the name of the command. */
 export const OPERATIONS: Readonly<Record<OperationName, Operation>> = {
@@ -92,8 +90,8 @@ export const OPERATIONS: Readonly<Record<OperationName, Operation>> = {
   },
   doctor: {
     takes: 'nothing',
-    says: 'find what is wrong, with the command that cures it: `switchmaster doctor` of the client, by npx',
-    run: (cluster, steps) => forward(cluster, steps, DOCTOR),
+    says: 'find what is wrong, with the command that cures it: `switchmaster doctor` of the installed client',
+    run: async (cluster, steps) => forward(cluster, steps, [...clientCommand(), ...DOCTOR]),
   },
 }
 

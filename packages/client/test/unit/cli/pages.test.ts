@@ -6,7 +6,7 @@ import { readFlags } from '../../../src/cli/flags.js'
 const root = fileURLToPath(new URL('../../../../../', import.meta.url))
 
 /** What stands behind `switchmaster` where a page says what to type; `kubectl switchmaster` is another program. */
-const COMMAND = /(?:^|`|&& |\$ |npx |@switchmaster\/client )switchmaster ([a-z][^`\n#&>|]*)/gm
+const COMMAND = /(?:^|`|&& |\$ |\.bin\/)switchmaster ([a-z][^`\n#&>|]*)/gm
 
 const typed = globSync(['README.md', 'docs/*.md', 'packages/*/README.md', 'packages/*/docs/*.md'], { cwd: root })
   .flatMap((page) => [...readFileSync(`${root}${page}`, 'utf8').matchAll(COMMAND)].map(([, line = '']) => line.trim()))

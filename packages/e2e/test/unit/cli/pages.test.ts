@@ -12,7 +12,7 @@ const root = fileURLToPath(new URL('../../../../../', import.meta.url))
 const PROGRAMS = { list: listing, run: running, compare: comparing, judge: judging, explore: exploring }
 
 /** What stands behind the command where a page says what to type; two of the root's commands are the same. */
-const COMMAND = /(?:npx switchmaster-e2e|npm run e2e --|npm run (?=explore -- )) ?([a-z][^`\n#&>|]*)/g
+const COMMAND = /(?:(?:^|`|\.bin\/)switchmaster-e2e(?= )|npm run e2e --|npm run (?=explore -- )) ?([a-z][^`\n#&>|]*)/gm
 
 const typed = globSync(['*.md', 'docs/*.md', 'packages/*/README.md', 'packages/*/docs/*.md'], { cwd: root })
   .map((page) => readFileSync(`${root}${page}`, 'utf8').replaceAll(/\\\n */g, ''))
