@@ -3,9 +3,10 @@ import { TopologyConnector } from './connection/connector.js'
 import { clientSettings } from './connection/settings.js'
 import { SecretsKeeper } from './credentials/secrets-keeper.js'
 import { warnOfSecondCopy } from './ioredis/second-copy.js'
-import { readTextFile } from './options/environment.js'
 import { resolve } from './options/resolve.js'
 import type { Resolved, ResolvedSentinel } from './options/resolved.js'
+import { readTextFile } from './options/text.js'
+import { emitWarnings } from './options/warnings.js'
 import { watcherOf } from './topology/registry.js'
 
 /** The class that ioredis makes a client's connector with; known again when options travel from client to client. */
@@ -32,6 +33,7 @@ export interface Origin {
 export const readOrigin = (args: readonly unknown[]): Origin & { readonly ioredis: RedisOptions } => {
   const given = args.map(withoutConnector)
   const resolved = resolve(given, process.env, readTextFile)
+  emitWarnings(resolved.warnings)
   const secrets = new SecretsKeeper(
     resolved.readSecrets,
     resolved.kind === 'sentinel' ? resolved.credentials : undefined,

@@ -14,5 +14,6 @@ const envAsJson = ({ kind, provenance }: Resolved): string =>
 export const env = (flags: Flags, surroundings: Surroundings): ExitCode => {
   const resolved = settle(flags, surroundings)
   surroundings.stdout(flags.json ? envAsJson(resolved) : envAsText(resolved))
+  for (const warning of resolved.warnings ?? []) surroundings.stderr(`switchmaster: warning: ${warning}\n`)
   return 0
 }

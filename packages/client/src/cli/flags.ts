@@ -2,11 +2,14 @@ import { parseArgs } from 'node:util'
 import { SwitchmasterError } from '../base/errors.js'
 import { parseAddressList } from '../options/address.js'
 import { checkMasterName, checkService } from '../options/checks.js'
+import { show } from '../options/show.js'
+import { unquote } from '../options/text.js'
 import { suggest } from '../options/typos.js'
-import { isSentinelUrl, parsePlainUrl, parseSentinelUrl } from '../options/url.js'
+import { parseUrl } from '../options/url.js'
 import { readSwitchoverOptions } from '../switchover/options.js'
 import { COMMANDS, type CommandName } from './commands.js'
 import { SHELLS } from './completion.js'
+import { parseDuration } from './duration.js'
 import { ADDRESS, ALWAYS, OPTIONS } from './options.js'
 
 /** What the command line says. */
@@ -41,11 +44,22 @@ class Misuse extends Error {}
 
 const parseTimeout = (command: CommandName, text: string | undefined): number => {
   if (text === undefined) return command === 'switchover' ? SWITCHOVER_TIMEOUT_MS : DEFAULT_TIMEOUT_MS
-  const ms = Number(text)
-  if (/^\d+$/.test(text) && ms > 0 && ms <= LONGEST_TIMEOUT_MS) return ms
+  const ms = parseDuration(unquote(text))
+  if (ms > 0 && ms <= LONGEST_TIMEOUT_MS) return ms
   throw new Misuse(
-    `Expected --timeout to be a whole number of milliseconds, 1 to ${LONGEST_TIMEOUT_MS}, got '${text}'.`,
+    `Expected --timeout to be a duration such as 500ms, 5s or 2m (milliseconds without a unit), at most 1h, got ${show(text)}.`,
   )
+}
+
+/** Checks with the library's own rules, and reports in terms of the flags. */
+const checkSwitchover = (to: string | undefined, timeoutMs: number): void => {
+  try {
+    readSwitchoverOptions({ to, timeoutMs })
+  } catch (error) {
+    if (!(error instanceof SwitchmasterError)) throw error
+    const flagOf = (_: string, option: string): string => (option === 'to' ? '--to' : '--timeout')
+    throw new Misuse(error.message.replace(/(to|timeoutMs) of switchover\(\)/, flagOf))
+  }
 }
 
 type Address = Pick<Flags, 'sentinels' | 'url' | 'service' | 'name'>
@@ -56,7 +70,7 @@ const checkAddress = ({ sentinels, url, service, name }: Address): void => {
   if (given.length > 1) throw new Misuse(`Expected only one of ${given.map(([flag]) => `--${flag}`).join(' and ')}.`)
   if (sentinels !== undefined) parseAddressList(sentinels, '--sentinels')
   if (url === '') throw new Misuse("Expected --url to be a URL, got ''.")
-  if (url !== undefined) (isSentinelUrl(url) ? parseSentinelUrl : parsePlainUrl)(url, '--url')
+  if (url !== undefined) parseUrl(url, '--url')
   const sources = new Map([
     ['service', '--service'],
     ['name', '--name'],
@@ -66,10 +80,10 @@ const checkAddress = ({ sentinels, url, service, name }: Address): void => {
 }
 
 const addressOf = ({ sentinels, url, service, name }: { [K in keyof Address]: string | undefined }): Address => ({
-  ...(sentinels === undefined ? {} : { sentinels }),
-  ...(url === undefined ? {} : { url }),
-  ...(service === undefined ? {} : { service }),
-  ...(name === undefined ? {} : { name }),
+  ...(sentinels === undefined ? {} : { sentinels: unquote(sentinels) }),
+  ...(url === undefined ? {} : { url: unquote(url) }),
+  ...(service === undefined ? {} : { service: unquote(service) }),
+  ...(name === undefined ? {} : { name: unquote(name) }),
 })
 
 const checkOperands = (command: CommandName, operands: readonly string[]): void => {
@@ -78,15 +92,15 @@ const checkOperands = (command: CommandName, operands: readonly string[]): void 
   } else if (command === 'completion') {
     const [shell] = operands
     if (operands.length === 1 && SHELLS.some((known) => known === shell)) return
-    throw new Misuse(`Expected one of ${SHELLS.join(', ')} after 'completion', got '${operands.join(' ')}'.`)
+    throw new Misuse(`Expected one of ${SHELLS.join(', ')} after 'completion', got ${show(operands.join(' '))}.`)
   } else if (operands.length > 0) {
-    throw new Misuse(`Expected nothing after '${command}', got '${operands.join(' ')}'.`)
+    throw new Misuse(`Expected nothing after '${command}', got ${show(operands.join(' '))}.`)
   }
 }
 
 const unknown = (what: string, given: string, known: readonly string[]): string => {
   const meant = suggest(given, known)
-  return `Unknown ${what} '${given}'${meant ? `: did you mean '${meant}'?` : '.'}`
+  return `Unknown ${what} ${show(given)}${meant ? `: did you mean '${meant}'?` : '.'}`
 }
 
 const read = (args: readonly string[]): Request => {
@@ -105,9 +119,10 @@ const read = (args: readonly string[]): Request => {
   if (stranger) throw new Misuse(`'${command}' has no --${stranger}.`)
   const address = addressOf(values)
   checkAddress(address)
-  const { json = false, check = false, timeout, to, 'dry-run': dryRun = false } = values
+  const { json = false, check = false, timeout, 'dry-run': dryRun = false } = values
+  const to = values.to && unquote(values.to)
   const timeoutMs = parseTimeout(command, timeout)
-  if (command === 'switchover') readSwitchoverOptions({ to, timeoutMs })
+  if (command === 'switchover') checkSwitchover(to, timeoutMs)
   const flags = { ...address, ...(to === undefined ? {} : { to }), timeoutMs, json, check, dryRun, operands: more }
   return { type: 'run', command, flags }
 }

@@ -31,7 +31,7 @@ const main = async (): Promise<void> => {
     return
   }
   // Not before: what they import ends an older Node with a stack trace.
-  const { readTextFile } = await import('../options/environment.js')
+  const { readTextFile } = await import('../options/text.js')
   const { run } = await import('./run.js')
   const exitCode = await run(process.argv.slice(2), {
     env,

@@ -13,7 +13,7 @@ export const OPTIONS = {
   url: { type: 'string', value: 'URL', summary: 'ask those of a redis+sentinel:// URL' },
   service: { type: 'string', value: 'NAME', summary: 'ask those of a Kubernetes Service (NAME_SERVICE_HOST)' },
   name: { type: 'string', value: 'NAME', summary: 'the name of the master (default: mymaster)' },
-  timeout: { type: 'string', value: 'MS', summary: 'how long it may take (default: 3000; switchover: 20000)' },
+  timeout: { type: 'string', value: 'TIME', summary: 'how long it may take: 500ms, 2m (default: 3s; switchover: 20s)' },
   json: { type: 'boolean', summary: 'print JSON' },
   check: {
     type: 'boolean',

@@ -1,4 +1,5 @@
-import { SwitchmasterError } from '../base/errors.js'
+import { configError, SwitchmasterError } from '../base/errors.js'
+import { hostVariableOf } from '../options/environment.js'
 import { resolve } from '../options/resolve.js'
 import type { Provenance, Resolved } from '../options/resolved.js'
 import type { Environment } from '../options/types.js'
@@ -31,14 +32,22 @@ const labelsOf = ({ sentinels, url }: Flags): ReadonlyMap<string, string> =>
 const relabel = (rows: readonly Provenance[], labels: ReadonlyMap<string, string>): Provenance[] =>
   rows.map((row) => ({ ...row, source: labels.get(row.source) ?? row.source }))
 
+const relabelText = (text: string, flags: Flags): string =>
+  text.replace(/\bREDIS_(SENTINELS|URL)\b/g, (name) => labelsOf(flags).get(name) ?? name)
+
 /** A program is told which options it can pass; whoever types a command has flags. */
-const inFlags = (error: unknown, { service }: Flags): unknown =>
-  error instanceof SwitchmasterError && error.code === 'SENTINELS_NOT_CONFIGURED' && service === undefined
-    ? new SwitchmasterError(
-        error.code,
-        'Nothing says where the sentinels are: add --sentinels HOST:PORT,... or set REDIS_SENTINELS',
-      )
-    : error
+const inFlags = (error: unknown, flags: Flags): unknown => {
+  if (!(error instanceof SwitchmasterError)) return error
+  const { code, message, cause } = error
+  if (code === 'SENTINELS_NOT_CONFIGURED') {
+    const reason =
+      flags.service === undefined
+        ? 'Nothing says where the sentinels are: add --sentinels HOST:PORT,... or set REDIS_SENTINELS'
+        : `--service ${flags.service} works only in a pod, or with ${hostVariableOf(flags.service)} set: use --sentinels HOST:PORT,... instead`
+    return new SwitchmasterError(code, reason)
+  }
+  return configError(relabelText(message, flags), cause)
+}
 
 /** What a client would use, with the command line on top. */
 export const settle = (flags: Flags, { env, readFile }: Pick<Surroundings, 'env' | 'readFile'>): Resolved => {

@@ -3,6 +3,7 @@ import { formatAddress } from '../base/address.js'
 import { configError } from '../base/errors.js'
 import type { Seed } from './resolved.js'
 import { show } from './show.js'
+import { unquote } from './text.js'
 
 /** Checks a port, given as number or as text. `what` names it in the error: "`port` in options". */
 export const parsePort = (value: unknown, what: string): number => {
@@ -17,32 +18,67 @@ export const SENTINEL_PORT = 26379
 const ADDRESS = /^(?:\[(?<ipv6>[^\]]*)\]|(?<name>[^:[\]]*))(?::(?<port>.*))?$/
 const withoutZone = (ip: string): string => ip.replace(/%.*$/, '')
 
-const NOT_IN_A_NAME = /[\s/@?#,%\\]/
+// Digits alone are a port that has lost its host, as in `s1 26379`.
+const NAME = /^(?!\d+$)[\p{L}\p{M}\p{N}._-]+$/u
 
 /** Whether a text can be the name or the address of a host: a URL, which may hold a password, cannot. */
-export const isHost = (text: string): boolean => text !== '' && !NOT_IN_A_NAME.test(withoutZone(text))
+export const isHost = (text: string): boolean => NAME.test(text) || isIPv6(withoutZone(text))
+
+const notAnAddress = (text: string, from: string): Error =>
+  configError(`Expected host:port or [IPv6]:port in ${from}, got ${show(text)}.`)
 
 /** `host`, `host:port`, `[ipv6]` or `[ipv6]:port`. `from` names the place in errors. */
-export const parseAddress = (text: string, from: string): Seed => {
-  const fail = (): never => {
-    throw configError(`Expected host:port or [IPv6]:port in ${from}, got ${show(text)}.`)
-  }
-  const { ipv6, name, port } = ADDRESS.exec(text)?.groups ?? {}
-  if (ipv6 !== undefined && !isIPv6(withoutZone(ipv6))) return fail()
-  if (ipv6 === undefined && (!name || NOT_IN_A_NAME.test(name))) return fail()
-  const host = ipv6 ?? name ?? fail()
-  if (port === undefined) return { host, port: SENTINEL_PORT }
-  if (port.includes('@') || port.includes('/')) return fail()
-  return { host, port: parsePort(port, `the port of '${host}' in ${from}`) }
+export const parseAddress = (text: string, from: string, defaultPort: number = SENTINEL_PORT): Seed => {
+  const { ipv6, name = '', port } = ADDRESS.exec(text)?.groups ?? {}
+  const isValid = ipv6 === undefined ? NAME.test(name) : isIPv6(withoutZone(ipv6))
+  if (!isValid || /[@/]/.test(port ?? '')) throw notAnAddress(text, from)
+  const host = ipv6 ?? name
+  return { host, port: port === undefined ? defaultPort : parsePort(port, `the port of '${host}' in ${from}`) }
 }
 
-/** Addresses with commas between them. A comma too many does no harm; no address at all is an error. */
+const splitList = (text: string): string[] =>
+  text
+    .split(/[,;\s]+/)
+    .map(unquote)
+    .filter((part) => part !== '')
+
+const parseJson = (text: string): unknown => {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}
+
+/** An entry of a JSON list is `"host:port"`, `{ "host", "port" }` or, as in redis-py, `["host", port]`. */
+const fromJson = (entry: unknown, index: number, from: string): Seed => {
+  if (typeof entry === 'string') return parseAddress(entry.trim(), from)
+  const fields: unknown = Array.isArray(entry) && entry.length === 2 ? { host: entry[0], port: entry[1] } : entry
+  const where: Where = (part) => `sentinels[${index}]${part} (from ${from})`
+  const seed = checkSeed(fields, where)
+  const stray = Object.keys(fields as object).find((name) => !SEED_FIELDS.includes(name))
+  if (stray === undefined) return seed
+  throw configError(`Unknown field ${show(stray)} in ${where('')}: expected ${SEED_FIELDS.join(', ')}.`)
+}
+
+const seedsIn = (text: string, from: string): Seed[] => {
+  const list = unquote(text)
+  // Splitting a URL would show the pieces of its password.
+  if (list.includes('@') || list.includes('=')) throw notAnAddress(list, from)
+  const json = parseJson(list)
+  if (Array.isArray(json)) return json.map((entry, index) => fromJson(entry, index, from))
+  const isBracketed = /^\[.*\]$/s.test(list) && !isIPv6(withoutZone(list.slice(1, list.indexOf(']'))))
+  return splitList(isBracketed ? list.slice(1, -1) : list).map((part) => parseAddress(part, from))
+}
+
+/** Addresses separated by commas, semicolons or white space, or a JSON or YAML list. No address at all is an error. */
 export const parseAddressList = (text: string, from: string): Seed[] => {
-  const parts = text.split(',').map((part) => part.trim())
-  const seeds = parts.filter((part) => part !== '').map((part) => parseAddress(part, from))
+  const seeds = seedsIn(text, from)
   if (seeds.length > 0) return seeds
   throw configError(`Expected at least one sentinel, as host:port, in ${from}, got none.`)
 }
+
+const SEED_FIELDS: readonly string[] = ['host', 'port', 'family', 'servername']
 
 const DEFAULT_HOST = '127.0.0.1'
 
@@ -54,7 +90,7 @@ const checkHost = (entry: Readonly<Record<string, unknown>>, where: Where): stri
   if (typeof host === 'string' && isHost(host)) return host
   if (host !== undefined) throw configError(`Expected ${where('.host')} to be a name or an address, got ${show(host)}.`)
   // Without this, a sentinel under another name (`hostname`, `ip`, `url`) would be taken for one on this machine.
-  const stray = Object.keys(entry).find((name) => !['host', 'port', 'family', 'servername'].includes(name))
+  const stray = Object.keys(entry).find((name) => !SEED_FIELDS.includes(name))
   if (stray !== undefined) throw configError(`Expected ${where('')} to have a host, got one with '${stray}' instead.`)
   return DEFAULT_HOST
 }
@@ -102,10 +138,7 @@ const PLACE = /^[^=]*:\d+$/
  * errors.
  */
 export const parseNatMap = (text: string, from: string): Record<string, Seed> => {
-  const pairs = text
-    .split(',')
-    .map((pair) => pair.trim())
-    .filter((pair) => pair !== '')
+  const pairs = splitList(text.replace(/\s*=\s*/g, '='))
   const entries = pairs.map((pair): [string, Seed] => {
     const [announced = '', reachable = '', ...others] = pair.split('=')
     if (others.length > 0 || !PLACE.test(announced) || !PLACE.test(reachable))

@@ -1,5 +1,6 @@
 import { configError } from '../base/errors.js'
 import { parsePort } from './address.js'
+import { CHECKED_NAMES } from './known-options.js'
 import type { Merged } from './layers.js'
 import type { ResolvedSentinel } from './resolved.js'
 import { show } from './show.js'
@@ -35,6 +36,15 @@ export const checkPort = ({ values, sources }: Merged): void => {
   const { port, path } = values
   if (port === undefined || port === null || path) return
   parsePort(port, `port ${from(sources, 'port')}`)
+}
+
+/** A client of one data node ignores the options for sentinels, so its URL must not set them. */
+export const checkPlainUrl = ({ sources }: Merged): void => {
+  const name = CHECKED_NAMES.find((option) => (sources.get(option) ?? 'options') !== 'options')
+  if (name === undefined) return
+  throw configError(
+    `The parameter ${name} ${from(sources, name)} has no effect without sentinels: remove it, or use a redis+sentinel:// URL.`,
+  )
 }
 
 /** A Service's name becomes the first part of variables' names, so it has to be one. */

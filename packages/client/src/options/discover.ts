@@ -1,6 +1,6 @@
-import { readTextFile } from './environment.js'
 import { resolve } from './resolve.js'
 import type { Resolved } from './resolved.js'
+import { readTextFile } from './text.js'
 import type { Environment, ReadFile } from './types.js'
 
 /** What the environment says, before any option is looked at. */

@@ -1,12 +1,11 @@
-import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { configError, SwitchmasterError } from '../base/errors.js'
-import { isHost, parseAddressList, parsePort, SENTINEL_PORT } from './address.js'
+import { isHost, parseAddress, parseAddressList, parsePort, SENTINEL_PORT } from './address.js'
 import type { Layer } from './layers.js'
 import type { Seed } from './resolved.js'
-import { show } from './show.js'
+import { isQuoted, unquote } from './text.js'
 import type { Environment, ReadFile } from './types.js'
-import { isSentinelUrl, parsePlainUrl, parseSentinelUrl } from './url.js'
+import { parseUrl } from './url.js'
 
 /**
  * Every variable that is read, by what it says; but for `zone` and `pod`, a file may say it instead, whose path is in
@@ -28,9 +27,6 @@ export const VARIABLES = {
   /** Set by Kubernetes in every pod. */
   pod: 'KUBERNETES_SERVICE_HOST',
 } as const
-
-/** Reads a file as text, at once. */
-export const readTextFile: ReadFile = (path) => readFileSync(path, 'utf8')
 
 /** A setting that may change while the program runs, and where it comes from. */
 export interface Source<T> {
@@ -55,17 +51,28 @@ export interface OptionSources {
 }
 
 const readSecretFile = (variable: string, path: string, readFile: ReadFile): string => {
+  const unreadable = (reason: string, cause?: unknown): Error =>
+    configError(`Cannot read the file that ${variable} names, '${path}': ${reason}`, cause)
   let text: string
   try {
     text = readFile(path)
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause)
-    throw configError(`Cannot read the file that ${variable} names, '${path}': ${reason}`, cause)
+    throw unreadable(cause instanceof Error ? cause.message : String(cause), cause)
   }
-  // Editors and `echo` end a file with a newline, which is never part of the secret.
-  const value = text.replace(/[\r\n]+$/, '')
+  if (text.includes('\0')) throw unreadable('it contains NUL characters, as UTF-16 does. Save it as UTF-8.')
+  // Editors add a byte order mark and a final newline, which are never part of the secret.
+  const value = withoutBom(text).replace(/[\r\n]+$/, '')
   if (value === '') throw configError(`The file that ${variable} names, '${path}', is empty.`)
   return value
+}
+
+const withoutBom = (text: string): string => text.replace(/^\uFEFF/, '')
+
+/** Every character of a password counts, and so does white space in a user name. */
+const cleanerFor = (name: string): ((text: string) => string) => {
+  if (name.endsWith('_PASSWORD')) return withoutBom
+  if (name.endsWith('_USERNAME')) return (text) => (isQuoted(text.trim()) ? unquote(text) : withoutBom(text))
+  return unquote
 }
 
 /**
@@ -73,27 +80,28 @@ const readSecretFile = (variable: string, path: string, readFile: ReadFile): str
  * of the two is a leftover, and which one cannot be known.
  */
 export const variable = (name: string, { env, readFile }: OptionSources): Source<string> | undefined => {
-  const value = env[name]
-  const path = env[`${name}_FILE`]
+  const clean = cleanerFor(name)
+  const value = isQuoted(env[name] ?? '') && clean(env[name] ?? '') === '' ? undefined : env[name]
+  const path = unquote(env[`${name}_FILE`] ?? '')
   if (value && path) throw configError(`Both ${name} and ${name}_FILE are set: unset one of them.`)
-  if (value) return constant(value, name, `value:${value}`)
+  if (value) return constant(clean(value), name, `value:${clean(value)}`)
   if (!path) return undefined
-  const read = (): string => readSecretFile(`${name}_FILE`, path, readFile)
+  const read = (): string => clean(readSecretFile(`${name}_FILE`, path, readFile))
   return { source: `${name}_FILE`, identity: `file:${path}`, read }
 }
 
-/** What the environment says about where to go. */
-export type Located =
-  | { readonly kind: 'sentinel'; readonly seeds: readonly Seed[]; readonly layer: Layer; readonly tls: boolean }
-  | { readonly kind: 'plain'; readonly layer: Layer; readonly tls: boolean }
+/** The address that the environment names. The layer includes `sentinels` unless it is that of a data node. */
+export interface Located {
+  readonly layer: Layer
+  /** The URL asks for TLS. */
+  readonly tls: boolean
+}
 
 const DEFAULT_SERVICE = 'redis-sentinel'
 
 type Place = (surroundings: OptionSources) => Located | undefined
 
 const bySentinels = (seeds: readonly Seed[], source: string): Located => ({
-  kind: 'sentinel',
-  seeds,
   layer: { source, values: { sentinels: seeds } },
   tls: false,
 })
@@ -105,19 +113,27 @@ const sentinelList: Place = (surroundings) => {
 
 const prefixOf = (service: string): string => service.toUpperCase().replaceAll('-', '_')
 
+/** The variable in which Kubernetes gives the address of a Service. */
+export const hostVariableOf = (service: string): string => `${prefixOf(service)}_SERVICE_HOST`
+
 // A Service called `redis-sentinel-service` makes Kubernetes set the same variable, to a URL that is not ours.
 const isLinkOfAnotherService = (port: string): boolean => port.startsWith('tcp://') || port.startsWith('udp://')
 
 const service =
   (name: string): Place =>
   ({ env }) => {
-    const hostVariable = `${prefixOf(name)}_SERVICE_HOST`
+    const hostVariable = hostVariableOf(name)
     const portVariable = `${prefixOf(name)}_SERVICE_PORT`
-    const host = env[hostVariable]?.trim()
-    if (!host) return undefined
-    if (!isHost(host)) throw configError(`Expected the address of a Service in ${hostVariable}, got ${show(host)}.`)
-    const text = env[portVariable]
-    const port = !text || isLinkOfAnotherService(text) ? SENTINEL_PORT : parsePort(text.trim(), portVariable)
+    const address = unquote(env[hostVariable] ?? '')
+    if (!address) return undefined
+    const text = unquote(env[portVariable] ?? '')
+    const named = !text || isLinkOfAnotherService(text) ? undefined : parsePort(text, portVariable)
+    const { host, port } = isHost(address)
+      ? { host: address, port: named ?? SENTINEL_PORT }
+      : parseAddress(address, hostVariable, named)
+    if (named !== undefined && named !== port) {
+      throw configError(`${hostVariable} names port ${port} and ${portVariable} port ${named}: remove one of them.`)
+    }
     // Kubernetes tells the Service's address. Certificates hold names, and its name is known.
     return bySentinels([isIP(host) ? { host, port, servername: name } : { host, port }], hostVariable)
   }
@@ -126,15 +142,12 @@ const url: Place = (surroundings) => {
   const found = variable(VARIABLES.url, surroundings)
   if (!found) return undefined
   const { source } = found
-  const text = found.read().trim()
-  if (isSentinelUrl(text)) {
-    const { values, tls } = parseSentinelUrl(text, source)
-    return { kind: 'sentinel', seeds: values.sentinels as Seed[], layer: { source, values }, tls }
-  }
-  const values = parsePlainUrl(text, source)
+  const text = found.read()
+  if (text === '') throw configError(`Expected a URL in ${source}, got only white space.`)
+  const { values, tls } = parseUrl(text, source)
   // `redis://user@host` leaves the password to REDIS_PASSWORD.
   if (values.password === '') delete values.password
-  return { kind: 'plain', layer: { source, values }, tls: text.startsWith('rediss://') }
+  return { layer: { source, values }, tls }
 }
 
 const pod =
@@ -156,7 +169,7 @@ const notConfigured = (looked: readonly string[]): SwitchmasterError =>
  */
 export const locate = (named: string | undefined, surroundings: OptionSources): Located => {
   const name = named ?? DEFAULT_SERVICE
-  const hostVariable = `${prefixOf(name)}_SERVICE_HOST`
+  const hostVariable = hostVariableOf(name)
   const places = named === undefined ? [sentinelList, service(name), url, pod(name)] : [service(name), pod(name)]
   for (const place of places) {
     const located = place(surroundings)

@@ -1,8 +1,8 @@
 import { configError } from '../base/errors.js'
 import { checkSeeds } from './address.js'
-import { checkJoinWrites, checkPort, checkService } from './checks.js'
+import { checkJoinWrites, checkPlainUrl, checkPort, checkService } from './checks.js'
 import { FAILOVER, TIMING } from './defaults.js'
-import { locate, VARIABLES } from './environment.js'
+import { locate, type OptionSources, VARIABLES } from './environment.js'
 import { fillIn, type Layer, type Merged, merge, type Values } from './layers.js'
 import { plainFromArguments, plainFromEnvironment } from './plain.js'
 import { resolveReads } from './reads.js'
@@ -10,26 +10,20 @@ import { resolveResend } from './resend.js'
 import type { Resolved } from './resolved.js'
 import { resolveSentinel } from './sentinel.js'
 import { show } from './show.js'
+import { unquote } from './text.js'
 import type { Environment, ReadFile } from './types.js'
 import { refuseTypos } from './typos.js'
-import { isSentinelUrl, parsePlainUrl, parseSentinelUrl } from './url.js'
+import { parseUrl } from './url.js'
+import { warningsFor } from './warnings.js'
 
 /** What was passed to the constructor, as one set of options. */
 interface Given extends Merged {
   /** `rediss+sentinel://`: TLS on both sides, as far as the options do not say otherwise. */
   readonly tlsScheme: boolean
+  /** `rediss://`, which sets the `tls` option as in ioredis. */
+  readonly plainTls: boolean
   /** A URL is an address, even one that leaves the host to its default. */
   readonly fromUrl: boolean
-}
-
-const fromText = (text: string): { readonly layer: Layer; readonly tlsScheme: boolean } => {
-  const source = text.includes('://') ? 'URL' : 'arguments'
-  if (isSentinelUrl(text)) {
-    const { values, tls } = parseSentinelUrl(text, 'the URL passed to new Redis()')
-    return { layer: { source, values }, tlsScheme: tls }
-  }
-  const values = parsePlainUrl(text, 'the string passed to new Redis()')
-  return { layer: { source, values }, tlsScheme: false }
 }
 
 /** Reads arguments in the order, and with the precedence, of ioredis: `(port, host, options)`, `(url, options)` ... */
@@ -37,16 +31,19 @@ const readArguments = (passed: readonly unknown[]): Given => {
   const args = passed.slice(0, 3)
   const layers: Layer[] = []
   let tlsScheme = false
+  let plainTls = false
   let fromUrl = false
   for (const arg of args) {
     if (arg === null || arg === undefined) continue
     if (typeof arg === 'object') {
       layers.push({ source: 'options', values: arg as Values })
     } else if (typeof arg === 'string') {
-      const read = fromText(arg)
-      layers.push(read.layer)
-      fromUrl ||= read.layer.source === 'URL'
-      tlsScheme ||= read.tlsScheme
+      const isUrl = arg.includes('://')
+      const { values, tls } = parseUrl(arg, 'the arguments of new Redis()')
+      layers.push({ source: isUrl ? 'URL' : 'arguments', values })
+      fromUrl ||= isUrl
+      if (values.sentinels) tlsScheme ||= tls
+      else plainTls ||= tls
     } else if (typeof arg === 'number') {
       // A number replaces a port that an argument before it has named.
       layers.unshift({ source: 'arguments', values: { port: arg } })
@@ -55,16 +52,50 @@ const readArguments = (passed: readonly unknown[]): Given => {
     }
   }
   // Last, so that options which say more of TLS win, whichever side of the URL they stand on.
-  if (args.some((arg) => typeof arg === 'string' && arg.startsWith('rediss://'))) {
-    layers.push({ source: 'URL', values: { tls: true } })
-  }
-  return { ...merge(layers), tlsScheme, fromUrl }
+  if (plainTls) layers.push({ source: 'URL', values: { tls: true } })
+  return { ...merge(layers), tlsScheme, plainTls, fromUrl }
 }
 
-const isNamed = ({ values }: Given, name: string): boolean => values[name] !== undefined && values[name] !== null
+const isNamed = ({ values }: Merged, name: string): boolean => values[name] !== undefined && values[name] !== null
 
 const namesAddress = (given: Given): boolean =>
   given.fromUrl || isNamed(given, 'host') || isNamed(given, 'port') || isNamed(given, 'path')
+
+/** Every setting, wherever it came from. `environment` is given only if it has named the address. */
+interface Settings {
+  readonly merged: Merged
+  readonly tlsScheme: boolean
+  readonly environment?: OptionSources
+}
+
+const gather = (given: Given, environment: OptionSources): Settings => {
+  const service = checkService(given)
+  if (given.values.Connector || isNamed(given, 'sentinels') || namesAddress(given)) {
+    return { merged: given, tlsScheme: given.tlsScheme }
+  }
+  const { layer, tls } = locate(service, environment)
+  return { merged: fillIn(given, layer), tlsScheme: tls, environment }
+}
+
+const interpret = (settings: Settings, env: Environment): Resolved => {
+  const { merged, tlsScheme, environment } = settings
+  const { values, sources } = merged
+  checkPort(merged)
+  checkJoinWrites(merged)
+  const behaviour = {
+    timing: TIMING.resolve(values.timing),
+    failover: FAILOVER.resolve(values.failover),
+    resend: resolveResend(values.resend, values.maxRetriesPerRequest),
+    reads: resolveReads(values, unquote(env[VARIABLES.zone] ?? '')),
+  }
+  if (values.Connector) return plainFromArguments(merged)
+  if (isNamed(merged, 'sentinels')) {
+    const seeds = checkSeeds(values.sentinels, sources.get('sentinels') ?? 'options')
+    return resolveSentinel({ ...settings, seeds, behaviour })
+  }
+  checkPlainUrl(merged)
+  return environment ? plainFromEnvironment(merged, tlsScheme, environment) : plainFromArguments(merged)
+}
 
 /**
  * Settles what a client is to do, from what was passed to its constructor and from the environment. The first that
@@ -79,29 +110,10 @@ const namesAddress = (given: Given): boolean =>
  */
 export const resolve = (args: readonly unknown[], env: Environment, readFile: ReadFile): Resolved => {
   const given = readArguments(args)
-  const { values, sources, tlsScheme } = given
-  refuseTypos(Object.keys(values))
-  checkPort(given)
-  const behaviour = {
-    timing: TIMING.resolve(values.timing),
-    failover: FAILOVER.resolve(values.failover),
-    resend: resolveResend(values.resend, values.maxRetriesPerRequest),
-    reads: resolveReads(values, env[VARIABLES.zone]),
-  }
-  const service = checkService(given)
-  checkJoinWrites(given)
-  if (values.Connector) return plainFromArguments(given)
-  if (isNamed(given, 'sentinels')) {
-    const seeds = checkSeeds(values.sentinels, sources.get('sentinels') ?? 'options')
-    return resolveSentinel({ merged: given, seeds, behaviour, tlsScheme })
-  }
-  if (namesAddress(given)) return plainFromArguments(given)
-
-  const environment = { env, readFile }
-  const located = locate(service, environment)
-  refuseTypos(Object.keys(located.layer.values))
-  const merged = fillIn(given, located.layer)
-  checkPort(merged)
-  if (located.kind === 'plain') return plainFromEnvironment(merged, located.tls, environment)
-  return resolveSentinel({ merged, seeds: located.seeds, behaviour, tlsScheme: located.tls, environment })
+  refuseTypos(Object.keys(given.values))
+  const settings = gather(given, { env, readFile })
+  const resolved = interpret(settings, env)
+  const { merged, environment } = settings
+  const warnings = warningsFor(resolved, { merged, urlAsksForTls: given.plainTls, env: environment?.env })
+  return warnings.length === 0 ? resolved : { ...resolved, warnings }
 }

@@ -39,6 +39,8 @@ interface ResolvedBase {
   /** Ready for the constructor of ioredis, which fills in its own defaults. */
   readonly ioredis: RedisOptions
   readonly provenance: readonly Provenance[]
+  /** Settings that are accepted but are probably mistakes, one sentence each. Absent if there are none. */
+  readonly warnings?: readonly string[]
   /**
    * The secrets as they are now: the files of `..._FILE` variables are read again at each call.
    * Throws `CONFIG_INVALID` where one cannot be read.

@@ -11,7 +11,11 @@ const PARTS = ['ca', 'cert', 'key'] as const
 type Part = (typeof PARTS)[number]
 
 const readPem = ({ source, read }: Source<string>): string => {
+  // PEM contains no backslash, so `\n` is a line break that was escaped to fit into one line. Files that were
+  // concatenated may each have brought a byte order mark.
   const text = read()
+    .replace(/(\\r)?\\n/g, '\n')
+    .replaceAll('\uFEFF', '')
   if (text.includes('-----BEGIN ')) return text
   const hint = source.endsWith('_FILE') ? '' : ` For the path of a file, set ${source}_FILE.`
   throw configError(`Expected PEM text (-----BEGIN ...) in ${source}, got something else.${hint}`)

@@ -22,7 +22,7 @@ interface Choice {
 const withMasterName = (merged: Merged, environment: OptionSources | undefined): Merged => {
   const isNamed = merged.values.name !== undefined && merged.values.name !== null
   const name = isNamed || !environment ? undefined : variable(VARIABLES.name, environment)
-  return name ? fillIn(merged, { source: name.source, values: { name: name.read().trim() } }) : merged
+  return name ? fillIn(merged, { source: name.source, values: { name: name.read() } }) : merged
 }
 
 /** How to reach what the sentinels announce: said beside their address, as it is true from the same place alone. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { readFlags } from '../../../src/cli/flags.js'
 import { run } from '../../../src/cli/run.js'
 import type { Environment } from '../../../src/options/types.js'
 
@@ -55,8 +56,14 @@ describe('switchmaster', () => {
     [['env', '--check'], "'env' has no --check."],
     [
       ['env', '--timeout', 'soon'],
-      "Expected --timeout to be a whole number of milliseconds, 1 to 3600000, got 'soon'.",
+      "Expected --timeout to be a duration such as 500ms, 5s or 2m (milliseconds without a unit), at most 1h, got 'soon'.",
     ],
+    [['env', '--timeout', '2h'], 'Expected --timeout'],
+    [['env', '--timeout', '1.5'], 'Expected --timeout'],
+    [['switchover', '--timeout', '500ms'], 'Expected --timeout to be a number from 1000 up'],
+    [['switchover', '--to', 'redis-1'], "Expected --to to be a replica's address"],
+    [['env', 'redis://:hunter2@h'], "Expected nothing after 'env', got something with an @ in it."],
+    [['env', '--url', 'redis://h?colour=red'], "Unknown parameter 'colour' in the URL in --url"],
     [['env', '--timeout', '0'], 'Expected --timeout'],
     [['env', '--sentinels', 's1:x'], "Expected the port of 's1' in --sentinels to be a whole number"],
     [['env', '--sentinels', ''], 'Expected at least one sentinel'],
@@ -75,6 +82,23 @@ describe('switchmaster', () => {
     const { exitCode, stdout, stderr } = await runIn({}, 'env')
     expect({ exitCode, stdout }).toEqual({ exitCode: 1, stdout: '' })
     expect(stderr).toMatch(/^switchmaster: [^\n]* add --sentinels [^\n]*\(SENTINELS_NOT_CONFIGURED\)\n$/)
+  })
+
+  it.each([
+    ['1500', 1500],
+    ['1500ms', 1500],
+    ['1.5s', 1500],
+    ['"2 S"', 2000],
+    ['1m30s', 90_000],
+    ['2min', 120_000],
+    ['1h', 3_600_000],
+  ])('reads --timeout %s as %d ms', (text, timeoutMs) => {
+    expect(readFlags(['master', '--timeout', text])).toMatchObject({ flags: { timeoutMs } })
+  })
+
+  it('names the flag, not the variable or option behind it', async () => {
+    expect((await runIn({}, 'env', '--url', 'redis+sentinel://s1?role=x')).stderr).toContain('role (from --url)')
+    expect((await runIn({}, 'env', '--service', 'cache')).stderr).toContain('--service cache works only in a pod')
   })
 
   it('is not misled by a bad variable into blaming its arguments', async () => {
@@ -137,6 +161,14 @@ describe('switchmaster env', () => {
     const lines = (await runIn(env, 'env')).stdout.split('\n').map((line) => line.split(/ {2,}/))
     expect(lines).toContainEqual(['natMap', '10.0.0.1:6379=127.0.0.1:7000,r-1:6379=h:1', 'REDIS_NAT_MAP'])
     expect(lines).toContainEqual(['reads.zone', 'eu-1', 'REDIS_ZONE'])
+  })
+
+  it('prints the warnings that a client would emit', async () => {
+    const { exitCode, stderr } = await runIn({ REDIS_SENTINELS: 's1', REDIS_PASSWORD: '"hunter2"' }, 'env')
+    expect(exitCode).toBe(0)
+    expect(stderr).toBe(
+      'switchmaster: warning: The password in REDIS_PASSWORD is in quotes, which are sent as part of it.\n',
+    )
   })
 
   it('shows a plain address as well', async () => {

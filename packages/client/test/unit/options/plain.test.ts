@@ -72,10 +72,12 @@ describe('an address in the arguments', () => {
         host: fc.constantFrom('h', 'a.example', '10.0.0.1', '[::1]'),
         port: fc.option(fc.integer({ min: 1, max: 65535 }), { nil: '' }),
         db: fc.option(fc.nat(15), { nil: '' }),
-        key: fc.constantFrom('keyPrefix', 'connectionName', 'family', 'other'),
-        value: text,
+        query: fc.oneof(
+          fc.tuple(fc.constantFrom('keyPrefix', 'connectionName'), text),
+          fc.tuple(fc.constant('family'), fc.constantFrom('0', '4', '6')),
+        ),
       })
-      .map(({ scheme, user, password, host, port, db, key, value }) => {
+      .map(({ scheme, user, password, host, port, db, query: [key, value] }) => {
         const userinfo = user || password ? `${user}:${password}@` : ''
         return `${scheme}${userinfo}${host}${port === '' ? '' : `:${port}`}${db === '' ? '' : `/${db}`}?${key}=${value}`
       })

@@ -1,0 +1,55 @@
+import { VARIABLES } from './environment.js'
+import type { Merged } from './layers.js'
+import type { Resolved } from './resolved.js'
+import { isQuoted, unquote } from './text.js'
+import type { Environment } from './types.js'
+
+/** Where the settings came from. `env` is given only if the environment has named the address. */
+interface Origin {
+  readonly merged: Merged
+  readonly urlAsksForTls: boolean
+  readonly env: Environment | undefined
+}
+
+const TLS_URL = /^(rediss\b|sentinels:)|[?&](ssl|tls)=(true|1|yes|on)\b/i
+
+const unusedTls = (resolved: Resolved, { merged: { values }, urlAsksForTls, env }: Origin): string[] => {
+  const isOn = resolved.provenance.some(({ setting, value }) => setting === 'tls' && value !== 'off')
+  if (isOn || values.enableTLSForSentinelMode === false) return []
+  if (resolved.kind === 'sentinel' && (values.tls || values.enableTLSForSentinelMode)) {
+    return [
+      'Connections to the data nodes do not use TLS: with sentinels, that takes both tls and enableTLSForSentinelMode: true. ' +
+        'Set both, or use a rediss+sentinel:// URL.',
+    ]
+  }
+  if (urlAsksForTls) return ['The URL asks for TLS, but the tls option turns it off.']
+  const source = resolved.provenance[0]?.source
+  if (!TLS_URL.test(unquote(env?.[VARIABLES.url] ?? '')) || source === VARIABLES.url) return []
+  return [`${VARIABLES.url} asks for TLS, but the address comes from ${source}, and connections do not use TLS.`]
+}
+
+const suspectPasswords = ({ provenance, readSecrets }: Resolved): string[] =>
+  provenance.flatMap(({ setting, source }) => {
+    if (setting !== 'password' && setting !== 'sentinelPassword') return []
+    const password = source.startsWith(VARIABLES[setting]) ? (readSecrets()[setting] ?? '') : ''
+    if (isQuoted(password)) return [`The password in ${source} is in quotes, which are sent as part of it.`]
+    if (password === password.trim()) return []
+    return [`The password in ${source} begins or ends with white space, which is sent as part of it.`]
+  })
+
+/** Finds settings that are probably mistakes. They are not refused, because a working program may depend on them. */
+export const warningsFor = (resolved: Resolved, origin: Origin): readonly string[] => [
+  ...unusedTls(resolved, origin),
+  ...suspectPasswords(resolved),
+]
+
+const emitted = new Set<string>()
+
+/** Emits each warning once for the process, however many clients share the settings. */
+export const emitWarnings = (warnings: readonly string[] = []): void => {
+  for (const warning of warnings) {
+    if (!emitted.has(warning))
+      process.emitWarning(warning, { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_SUSPECT_SETTING' })
+    emitted.add(warning)
+  }
+}
