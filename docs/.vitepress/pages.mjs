@@ -81,6 +81,7 @@ export const SECTIONS = [
       { file: 'packages/e2e/docs/cluster.md', route: 'harness/cluster', title: 'A cluster for your tests' },
       { file: 'packages/e2e/docs/checks.md', route: 'harness/checks', title: 'Traffic and checks' },
       { file: 'packages/e2e/docs/explorer.md', route: 'harness/explorer', title: 'The explorer' },
+      { file: 'packages/e2e/docs/differential.md', route: 'harness/differential', title: 'The differential test' },
       { file: 'packages/e2e/docs/architecture.md', route: 'harness/architecture', title: 'How it is built' },
       { file: 'packages/lab/docs/benchmark.md', route: 'harness/benchmark', title: 'The benchmark' },
     ],

@@ -36,7 +36,8 @@ const readClass = (name: string): ScheduleClass => {
   throw new Error(`Expected --class to be ${CLASSES.join(', ')}, got ${name}.`)
 }
 
-const readRange = (text: string): readonly number[] => {
+/** Reads one part of `--seeds`: a number, or a range A-B. */
+export const readRange = (text: string): readonly number[] => {
   const [first = '', last = first] = text.split('-')
   const [from, to] = [wholeNumber('seeds', first), wholeNumber('seeds', last)]
   if (from <= to) return Array.from({ length: to - from + 1 }, (_, index) => from + index)

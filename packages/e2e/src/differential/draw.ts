@@ -1,0 +1,108 @@
+import fc from 'fast-check'
+import type { Action } from './action.js'
+import { CLIENT_ACTIONS, closing } from './client-actions.js'
+import { CONNECTION_ACTIONS, collectMessages } from './connection-actions.js'
+import { MOMENTS, type SwitchKind } from './moments.js'
+import { Program } from './program.js'
+import type { ProgramOptions } from './side.js'
+
+type Commands = Iterable<fc.Command<Program, undefined>>
+
+/** What a seed has drawn. fast-check keeps what it needs for shrinking beside each value. */
+export interface Draw {
+  readonly kind: SwitchKind
+  readonly options: fc.Value<ProgramOptions>
+  readonly commands: fc.Value<Commands>
+}
+
+/** The first choice of each option is its default, which shrinking moves towards. */
+const anyOptions: fc.Arbitrary<ProgramOptions> = fc.record({
+  protocol: fc.constantFrom(3, 2),
+  db: fc.constantFrom(0, 0, 1),
+  keyPrefix: fc.constantFrom('', '', 'app:'),
+  enableAutoPipelining: fc.constantFrom(false, false, true),
+  lazyConnect: fc.constantFrom(false, false, true),
+  enableOfflineQueue: fc.constantFrom(true, true, true, false),
+  readFrom: fc.constantFrom(
+    'master',
+    'master',
+    'master',
+    'master',
+    'replicaPreferred',
+    'replica',
+    'nearest',
+    'masterPreferred',
+  ),
+  resend: fc.constantFrom('safe', 'safe', 'all', 'none'),
+  unaware: fc.constantFrom(false, false, true),
+})
+
+const anyAction = fc.oneof(...CLIENT_ACTIONS, ...CONNECTION_ACTIONS, { arbitrary: closing, weight: 1 })
+const anyCommands = (): fc.Arbitrary<Commands> =>
+  fc.commands([anyAction], { maxCommands: 100, size: 'max', disableReplayLog: true })
+
+/** Like `fc.sample`, but keeps the context for shrinking. */
+const generate = <T>(arbitrary: fc.Arbitrary<T>, seed: number): fc.Value<T> => {
+  class WithContext extends fc.Arbitrary<fc.Value<T>> {
+    generate(random: fc.Random): fc.Value<fc.Value<T>> {
+      return new fc.Value(arbitrary.generate(random, undefined), undefined)
+    }
+    canShrinkWithoutContext(_: unknown): _ is fc.Value<T> {
+      return false
+    }
+    shrink(): fc.Stream<fc.Value<fc.Value<T>>> {
+      return fc.Stream.nil()
+    }
+  }
+  return fc.sample(new WithContext(), { seed, numRuns: 1 })[0] as fc.Value<T>
+}
+
+/** Draws the program of a seed. Every third seed runs through `SENTINEL FAILOVER`. */
+export const draw = (seed: number): Draw => ({
+  kind: seed % 3 === 0 ? 'failover' : 'switchover',
+  options: generate(anyOptions, seed),
+  commands: generate(anyCommands(), -seed),
+})
+
+/** fast-check wraps each command, to note whether it has run. */
+const momentOf = (wrapper: fc.Command<Program, undefined>): number =>
+  MOMENTS.indexOf((Reflect.get(wrapper, 'cmd') as Action).moment)
+
+/** Turns a draw into steps, for a server of the given version. */
+export const compile = ({ kind, options, commands }: Draw, namespace: string, version: number): Program => {
+  // Only switchover() stops the old master, so only there is it safe for a client to ignore the sentinels' news.
+  const unaware = options.value_.unaware && kind === 'switchover'
+  const program = new Program({ ...options.value_, unaware }, namespace, version)
+  const inOrder = [...commands.value_].sort((one, other) => momentOf(one) - momentOf(other))
+  fc.modelRun(() => ({ model: program, real: undefined }), inOrder)
+  program.advanceTo('healthy')
+  collectMessages(program)
+  return program
+}
+
+const MOST_CANDIDATES = 1500
+
+/** Simpler variants of a draw that has been compiled. */
+export const simplerThan = (drawn: Draw): readonly Draw[] => [
+  ...[...anyOptions.shrink(drawn.options.value_, drawn.options.context)].map((options) => ({ ...drawn, options })),
+  ...[...anyCommands().shrink(drawn.commands.value_, drawn.commands.context).take(MOST_CANDIDATES)].map((commands) => ({
+    ...drawn,
+    commands,
+  })),
+]
+
+const DEFAULTS: ProgramOptions = {
+  protocol: 3,
+  db: 0,
+  keyPrefix: '',
+  enableAutoPipelining: false,
+  lazyConnect: false,
+  enableOfflineQueue: true,
+  readFrom: 'master',
+  resend: 'safe',
+  unaware: false,
+}
+
+/** The options of a program that differ from the defaults. */
+export const unusualOptions = ({ options }: Program): Partial<ProgramOptions> =>
+  Object.fromEntries(Object.entries(options).filter(([name, value]) => Reflect.get(DEFAULTS, name) !== value))

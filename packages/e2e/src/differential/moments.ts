@@ -1,0 +1,34 @@
+/** How the master is replaced: by `switchover()` or by `SENTINEL FAILOVER`. */
+export type SwitchKind = 'switchover' | 'failover'
+
+/**
+ * The stages of a switch, in order. `stopping` is the write pause of a switchover, or the choice of the candidate in a
+ * failover. `released` is the demotion of the old master, or the sentinels' announcement.
+ */
+export const MOMENTS = ['start', 'requested', 'stopping', 'promoted', 'released', 'healthy'] as const
+
+export type Moment = (typeof MOMENTS)[number]
+
+/** The progress of one switch, which programs wait on. */
+export class Progress {
+  readonly #gates = MOMENTS.map(() => Promise.withResolvers<void>())
+  #reached = 0
+
+  get hasBegun(): boolean {
+    return this.#reached > 0
+  }
+
+  get isOver(): boolean {
+    return MOMENTS[this.#reached] === 'healthy'
+  }
+
+  /** Marks a moment, and all earlier ones, as reached. */
+  reach(moment: Moment): void {
+    this.#reached = Math.max(this.#reached, MOMENTS.indexOf(moment))
+    for (const gate of this.#gates.slice(0, this.#reached + 1)) gate.resolve()
+  }
+
+  async until(moment: Moment): Promise<void> {
+    await this.#gates[MOMENTS.indexOf(moment)]?.promise
+  }
+}

@@ -1,0 +1,41 @@
+import { plain } from './compare.js'
+import type { Outcome, Program, Step, Trace } from './program.js'
+import { type Side, Subject } from './side.js'
+
+/**
+ * Runs a program on one side until it has all its replies or `deadline` resolves. The reference is given the trace of
+ * the client under test, and follows it wherever that client has given a documented signal.
+ */
+export const play = async (program: Program, side: Side, deadline: Promise<void>, subject?: Trace): Promise<Trace> => {
+  const outcomes = new Map<Step, Outcome>()
+  const tested = side instanceof Subject ? side : undefined
+  const pending: Promise<void>[] = []
+  let isAbandoned = false
+
+  const start = async (step: Step): Promise<void> => {
+    const issued = { issuedBeforeEnd: tested?.progress.isOver === false, issuedBeforeMove: !tested?.hasMoved('redis') }
+    let value: unknown
+    try {
+      const { unavoidable } = step
+      value = await (subject && unavoidable?.isSignalled(subject) ? unavoidable.follow(side, subject) : step.run(side))
+    } catch (reason) {
+      value = { status: 'rejected', reason }
+    }
+    outcomes.set(step, { ...issued, value: plain(value), settledAfterBegin: tested?.progress.hasBegun === true })
+  }
+
+  const runAll = async (): Promise<void> => {
+    for (const step of program.steps) {
+      if (step.awaits === 'all') await Promise.all(pending)
+      if (isAbandoned) return
+      const done = start(step)
+      pending.push(done)
+      if (step.awaits) await done
+    }
+    await Promise.all(pending)
+  }
+
+  await Promise.race([runAll(), deadline])
+  isAbandoned = true
+  return { outcomes: new Map(outcomes), hasSubscriberMoved: tested?.hasMoved('subscriber') === true }
+}

@@ -1,0 +1,113 @@
+import { type Call, type CallDraw, callOf } from './calls.js'
+import { MOMENTS, type Moment } from './moments.js'
+import type { ProgramOptions, Side } from './side.js'
+
+/** The differences that Redis makes unavoidable. The page docs/differential.md lists them. */
+export type Signal = 'watch' | 'publish' | 'stale'
+
+/** What a step came to. */
+export interface Outcome {
+  /** The reply or the error, as plain data. */
+  readonly value: unknown
+  /** The switch was not over when the step was issued. */
+  readonly issuedBeforeEnd: boolean
+  /** The client was still on its first connection when the step was issued. */
+  readonly issuedBeforeMove: boolean
+  /** The switch had begun when the step was answered. */
+  readonly settledAfterBegin: boolean
+}
+
+/** The run of a program on one side: the outcome of each step that was answered. */
+export interface Trace {
+  readonly outcomes: ReadonlyMap<Step, Outcome>
+  readonly hasSubscriberMoved: boolean
+}
+
+/** One line of a program. */
+export interface Step {
+  readonly text: string
+  /** The program waits for this step before it goes on. `'all'` first waits for every earlier step. */
+  readonly awaits?: 'itself' | 'all'
+  readonly run: (side: Side) => unknown
+  /** The documented difference that this step may show. */
+  readonly unavoidable?: {
+    readonly signal: Signal
+    /** Whether the client under test has given the documented signal here. */
+    readonly isSignalled: (subject: Trace) => boolean
+    /** What the reference then does in place of `run`, to stay in step. */
+    readonly follow: (side: Side, subject: Trace) => unknown
+  }
+}
+
+/** A program under construction, and the model of its client's state that decides what may come next. */
+export class Program {
+  readonly steps: Step[] = []
+  /** The PUBLISH steps, by their message. */
+  readonly published: Map<string, Step> = new Map()
+  readonly options: ProgramOptions
+  /** The start of every key, channel and script name, which keeps concurrent programs apart. */
+  readonly namespace: string
+  /** The number of commands beyond one per step, which shrinking reduces. */
+  bulk = 0
+  db: number
+  isClosed = false
+  readonly #version: number
+  readonly #opened = new Set<string>()
+  #moment = 0
+  #serial = 0
+
+  constructor(options: ProgramOptions, namespace: string, version: number) {
+    this.options = options
+    this.namespace = namespace
+    this.db = options.db
+    this.#version = version
+    this.open('redis')
+  }
+
+  add(step: Step): Step {
+    this.steps.push(step)
+    return step
+  }
+
+  /** A name that nothing else in the program has. */
+  unique(stem: string): string {
+    return `${stem}${++this.#serial}`
+  }
+
+  /** A drawn call on the keys of one connection. */
+  call(draw: CallDraw, owner = 'redis', mayBeDiscarded = false): Call {
+    const keys = `${this.namespace}${owner}:`
+    return callOf(draw, { keys, version: this.#version, serial: ++this.#serial, mayBeDiscarded })
+  }
+
+  /** Opens a connection unless it is open. Returns whether it is new. */
+  open(name: string): boolean {
+    if (this.#opened.has(name)) return false
+    this.#opened.add(name)
+    const text = `${name} = ${name === 'redis' ? 'new Redis(options)' : 'redis.duplicate()'}`
+    this.add({ text, awaits: 'itself', run: (side) => side.open(name) })
+    return true
+  }
+
+  /** Waits for a moment of the switch, unless the program is past it. Replies are not awaited. */
+  advanceTo(moment: Moment): void {
+    if (MOMENTS.indexOf(moment) <= this.#moment) return
+    this.#moment = MOMENTS.indexOf(moment)
+    this.add({ text: `await switch.${moment}`, awaits: 'itself', run: (side) => side.until(moment) })
+  }
+
+  /** Lets the switch go on by so many moments. */
+  advanceBy(moments: number): void {
+    this.advanceTo(MOMENTS[this.#moment + moments] ?? 'healthy')
+  }
+
+  /** Waits for all replies so far. */
+  barrier(): void {
+    this.add({ text: 'await all', awaits: 'all', run: () => undefined })
+  }
+
+  /** Removes the namespace, which differs from run to run. */
+  readable(text: string): string {
+    return text.replaceAll(`${this.namespace}redis:`, '').replaceAll(this.namespace, '')
+  }
+}

@@ -1,0 +1,49 @@
+import { type Draw, simplerThan, unusualOptions } from './draw.js'
+import type { Program } from './program.js'
+import type { Rig, Verdict } from './rig.js'
+
+/** How many simpler programs share one switch. */
+const CANDIDATES = 40
+
+const textOf = (program: Program): string =>
+  program.readable(JSON.stringify(unusualOptions(program)) + program.steps.map(({ text }) => text).join('\n'))
+
+const sizeOf = (program: Program): number => textOf(program).length + program.bulk
+
+/** The untried variants that are smaller than the failing program, smallest first. */
+const candidatesFor = (rig: Rig, { drawn, program }: Verdict, tried: ReadonlySet<string>): [string, Draw][] => {
+  const size = sizeOf(program)
+  const variants = simplerThan(drawn).map((variant) => {
+    const compiled = rig.compile(variant)
+    return { variant, text: textOf(compiled), size: sizeOf(compiled) }
+  })
+  const smaller = variants.filter((each) => each.size < size && !tried.has(each.text)).sort((a, b) => a.size - b.size)
+  return [...new Map(smaller.map(({ text, variant }) => [text, variant]))]
+}
+
+/**
+ * Finds a smaller program that also differs. A trial takes a whole switch, so fast-check's candidates are tried many at
+ * a time, spread over all sizes, and the smallest that fails is kept. No new switch starts after `limitMs`.
+ */
+export const shrink = async (rig: Rig, failure: Verdict, limitMs: number, signal: AbortSignal): Promise<Verdict> => {
+  const deadline = performance.now() + limitMs
+  const tried = new Set<string>()
+  let smallest = failure
+  while (performance.now() < deadline) {
+    signal.throwIfAborted()
+    const all = candidatesFor(rig, smallest, tried)
+    if (all.length === 0) break
+    // The spread is denser among the small ones, which gain the most.
+    const places = Array.from({ length: CANDIDATES }, (_, index) =>
+      Math.max(index, Math.floor((index / CANDIDATES) ** 2 * all.length)),
+    )
+    const chosen = all.filter((_, index) => places.includes(index))
+    for (const [text] of chosen) tried.add(text)
+    const verdicts = await rig.run(
+      failure.drawn.kind,
+      chosen.map(([, variant]) => variant),
+    )
+    smallest = verdicts.find(({ difference }) => difference) ?? smallest
+  }
+  return smallest
+}
