@@ -27,9 +27,6 @@ catalogs:
     '@opentelemetry/sdk-metrics':
       specifier: 3.1.2
       version: 3.1.2
-    '@types/node':
-      specifier: 24.19.2
-      version: 24.19.2
     '@types/redis-parser':
       specifier: 3.0.3
       version: 3.0.3
@@ -63,47 +60,45 @@ catalogs:
     redis-parser:
       specifier: 3.0.0
       version: 3.0.0
-    rolldown:
-      specifier: 1.2.19
-      version: 1.2.19
-    typescript:
-      specifier: 7.0.2
-      version: 7.0.2
     vitest:
       specifier: 5.1.1
       version: 5.1.1
     yaml:
       specifier: 2.9.1
       version: 2.9.1
+    yarn:
+      specifier: 1.22.22
+      version: 1.22.22
 
 importers:
 
   .:
+    dependencies:
+      '@opentelemetry/api':
+        specifier: ^1.9.0
+        version: 1.10.0
+      eventemitter3:
+        specifier: 5.0.4
+        version: 5.0.4
+      generic-pool:
+        specifier: 3.9.0
+        version: 3.9.0
+      ioredis:
+        specifier: ~6.2.0
+        version: 6.2.0(supports-color@7.2.0)
+      redis-parser:
+        specifier: 3.0.0
+        version: 3.0.0
     devDependencies:
-      '@arethetypeswrong/cli':
-        specifier: 'catalog:'
-        version: 0.18.5
-      '@biomejs/biome':
-        specifier: 'catalog:'
-        version: 2.6.8
-      '@changesets/cli':
-        specifier: 'catalog:'
-        version: 3.0.3
       '@types/node':
-        specifier: 'catalog:'
+        specifier: 24.19.2
         version: 24.19.2
-      publint:
-        specifier: 'catalog:'
-        version: 0.3.25
       rolldown:
-        specifier: 'catalog:'
+        specifier: 1.2.19
         version: 1.2.19
       typescript:
-        specifier: 'catalog:'
+        specifier: 7.0.2
         version: 7.0.2
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(yaml@2.9.1))
 
   packages/client:
     dependencies:
@@ -132,9 +127,6 @@ importers:
 
   packages/e2e:
     dependencies:
-      '@switchmaster/client':
-        specifier: workspace:*
-        version: link:../client
       ioredis:
         specifier: 'catalog:'
         version: 6.2.0(supports-color@7.2.0)
@@ -154,6 +146,9 @@ importers:
       '@opentelemetry/sdk-metrics':
         specifier: 'catalog:'
         version: 3.1.2(@opentelemetry/api@1.10.0)
+      '@switchmaster/client':
+        specifier: workspace:*
+        version: link:../client
       '@switchmaster/manifests':
         specifier: workspace:*
         version: link:../manifests
@@ -202,6 +197,27 @@ importers:
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
+
+  scripts:
+    devDependencies:
+      '@arethetypeswrong/cli':
+        specifier: 'catalog:'
+        version: 0.18.5
+      '@biomejs/biome':
+        specifier: 'catalog:'
+        version: 2.6.8
+      '@changesets/cli':
+        specifier: 'catalog:'
+        version: 3.0.3
+      publint:
+        specifier: 'catalog:'
+        version: 0.3.25
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(yaml@2.9.1))
+      yarn:
+        specifier: 'catalog:'
+        version: 1.22.22
 
 packages:
 
@@ -1669,6 +1685,11 @@ packages:
     resolution: {integrity: sha512-Nt9ZJjXTv5R8MHbqby/wXQ6Gi0Bb3TcYZkR1bzuL4yB2OxWPkXknz513gEF0GoA6tn00UpbPvERW8rzCuWCA6w==}
     engines: {node: '>=10'}
 
+  yarn@1.22.22:
+    resolution: {integrity: sha512-prL3kGtyG7o9Z9Sv8IPfBNrWTDmXB4Qbes8A9rEzt6wkJV8mUvoirjU0Mp3GGAU06Y0XQyA3/2/RQFVuK7MTfg==}
+    engines: {node: '>=4.0.0'}
+    hasBin: true
+
 snapshots:
 
   '@andrewbranch/untar.js@1.0.4': {}
@@ -2961,3 +2982,5 @@ snapshots:
       string-width: 4.2.3
       y18n: 5.0.8
       yargs-parser: 20.2.9
+
+  yarn@1.22.22: {}

@@ -1,5 +1,15 @@
 packages:
   - packages/*
+  - scripts
+
+# The tools are dependencies of `scripts`, because npm fetches all of the root's when it installs from a git URL.
+# Hoisting puts them and their commands into the root's node_modules all the same.
+publicHoistPattern:
+  - "@arethetypeswrong/cli"
+  - "@biomejs/biome"
+  - "@changesets/cli"
+  - publint
+  - vitest
 
 catalog:
   "@arethetypeswrong/cli": 0.18.5
@@ -10,7 +20,6 @@ catalog:
   "@opentelemetry/api": 1.10.0
   "@opentelemetry/exporter-prometheus": 0.302.0
   "@opentelemetry/sdk-metrics": 3.1.2
-  "@types/node": 24.19.2
   "@types/redis-parser": 3.0.3
   "@valkey/valkey-glide": 2.5.3
   "@xterm/headless": 6.0.0
@@ -23,14 +32,14 @@ catalog:
   publint: 0.3.25
   redis: 6.3.1
   redis-parser: 3.0.0
-  rolldown: 1.2.19
-  typescript: 7.0.2
   vitest: 5.1.1
   yaml: 2.9.1
+  yarn: 1.22.22
 
 # The set-up brings the pinned pnpm itself; pnpm must not go looking for it.
 pmOnFail: ignore
 
-# Its script only looks whether the version suits.
+# Neither needs its install script: one only checks a version, the other only matters in a global install.
 allowBuilds:
   protobufjs: false
+  yarn: false

@@ -8,7 +8,7 @@ const MANIFESTS = ['pnpm-lock.yaml', 'pnpm-workspace.yaml', 'package.json']
 /** Installs the dependencies of the packages. */
 export function setUpWorkspace(env) {
   const packages = readdirSync(join(root, 'packages')).sort()
-  const files = [...MANIFESTS, ...packages.map((name) => `packages/${name}/package.json`)]
+  const files = [...MANIFESTS, 'scripts/package.json', ...packages.map((name) => `packages/${name}/package.json`)]
   install({ folder: root, what: 'the workspace', files, env })
   return env
 }

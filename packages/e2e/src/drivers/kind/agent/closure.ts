@@ -14,6 +14,8 @@ interface Manifest {
   /** Optional ones may be missing. */
   readonly optionalDependencies?: Readonly<Record<string, string>>
   readonly peerDependencies?: Readonly<Record<string, string>>
+  /** A peer without a version range, such as the client, is named here alone. */
+  readonly peerDependenciesMeta?: Readonly<Record<string, unknown>>
 }
 
 /** Where Node.js finds a package that is imported from a folder; `undefined` where it does not. */
@@ -33,8 +35,9 @@ export const closureOf = async (folder: string, wanted: (name: string) => boolea
     if (folders.has(at)) return
     folders.add(at)
     const manifest = JSON.parse(await readFile(join(at, 'package.json'), 'utf8')) as Manifest
-    const { dependencies = {}, optionalDependencies, peerDependencies } = manifest
-    for (const name of Object.keys({ ...peerDependencies, ...optionalDependencies, ...dependencies }).filter(pick)) {
+    const { dependencies = {}, optionalDependencies, peerDependencies, peerDependenciesMeta } = manifest
+    const named = { ...peerDependenciesMeta, ...peerDependencies, ...optionalDependencies, ...dependencies }
+    for (const name of Object.keys(named).filter(pick)) {
       const path = await resolveFrom(at, name)
       if (path === undefined && name in dependencies) throw new Error(`${name} is not installed, and ${at} needs it.`)
       if (path === undefined) continue

@@ -1,0 +1,28 @@
+import { rmSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+import { setUp } from './setup/index.mjs'
+import { root } from './setup/paths.mjs'
+import { runQuietly, SetupError } from './setup/shell.mjs'
+import { isAtLeast } from './setup/version.mjs'
+
+// npm runs this in its own clone when it installs this repository from a git URL. It builds the client, and nothing else.
+
+/** The oldest Node.js on which the bundler runs. */
+const OLDEST_NODE = '20.19.0'
+
+function buildClient(env) {
+  if (!isAtLeast(process.versions.node, OLDEST_NODE))
+    throw new SetupError(`@switchmaster/client needs Node.js 22.12 or later, and this is ${process.versions.node}.`)
+  const PATH = [join(root, 'node_modules/.bin'), env.PATH].join(delimiter)
+  const options = { env: { ...env, PATH }, cwd: join(root, 'packages/client') }
+  // CI checks the types. Here the dependencies are not locked, and a change in their types must not fail an install.
+  runQuietly('tsc', ['--project', '.', '--noCheck'], options)
+  runQuietly(process.execPath, [join(root, 'scripts/packages/join.mjs')], options)
+  return env
+}
+
+const isPnpm = /pnpm[^/\\]*$/.test(process.env.npm_execpath ?? '')
+// pnpm also runs `prepare` whenever it installs the workspace, which builds on demand instead.
+if (!isPnpm || process.env.npm_lifecycle_event === 'prepack') setUp(buildClient)
+// `npm install` in a checkout replaces what pnpm has installed, so the next root command has to install again.
+if (!isPnpm) rmSync(join(root, 'node_modules/.switchmaster-installed'), { force: true })
