@@ -120,7 +120,7 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * to what it held back (not executed). Reads go on. It takes rights of its own: see docs/rights.md.
    *
    * Rejects with `SWITCHOVER_REFUSED` ({@link SwitchoverRefusedError} says why), `FAILOVER_IN_PROGRESS`, or
-   * `SWITCHOVER_TIMEOUT`; before a sentinel has begun everything is put back as it was.
+   * `SWITCHOVER_TIMEOUT`. A refusal changes nothing; a failover that a sentinel has begun is completed in the background.
    *
    * @example
    * ```ts

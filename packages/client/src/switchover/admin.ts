@@ -49,6 +49,10 @@ export class AdminConnection implements Disposable {
     }
   }
 
+  get isClosed(): boolean {
+    return this.#socket.destroyed
+  }
+
   /** One round trip. Error replies are among the replies; a lost or silent connection rejects. */
   tell(commands: Commands): Promise<unknown[]> {
     const mine = this.#turn.then(() => this.#exchange(commands))

@@ -1,60 +1,123 @@
 import type { Address } from '../base/address.js'
+import type { Clock } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
-import type { ClientSettings } from '../connection/settings.js'
-import { AdminConnection } from './admin.js'
-import { notPermitted } from './errors.js'
+import type { Commands } from './admin.js'
+import { commandRefused } from './errors.js'
+import type { Config } from './preflight.js'
 import type { WritePause } from './write-pause.js'
+
+/** How long a master that does not answer is retried. */
+const DEMOTION_MS = 3000
 
 const RETRY_MS = 20
 
-const unsealed = (): Error => new Error('it may have taken writes again that the new one does not have')
+/** How long subscribers get to leave. Those of this client leave within milliseconds of the promotion; others stay. */
+const SUBSCRIBERS_MS = 25
+
+const POLL_MS = 2
+
+export interface Demotion {
+  readonly pause: WritePause
+  /** The new master, at the address where the old one reaches it. */
+  readonly to: Address
+  /** The old master's settings. */
+  readonly config: Config
+  readonly clock: Clock
+}
 
 /**
- * Makes the old master a replica of the new one, then lets it answer what it has held back: with READONLY, because it is
- * a replica by then. In one go, so that there is no moment in between. Only while it is known to hold writes back: what
- * it took since would be thrown away.
+ * `released`: the old master has refused the paused commands. `writable`: it is a replica that would execute them, so it
+ * stays paused.
  */
-export const demote = async (
-  old: AdminConnection,
-  to: Address,
-  pause: WritePause,
-  settings: ClientSettings,
-  signal: AbortSignal,
-): Promise<void> => {
-  for (let connection: AdminConnection | undefined = old; ; ) {
-    if (!pause.isSealed) throw unsealed()
-    try {
-      connection ??= await AdminConnection.open(old.address, settings)
-      // The pause may have ended meanwhile.
-      if (!pause.isSealed) throw unsealed()
-      const [replicaOf] = await connection.tell([
-        ['REPLICAOF', to.host, String(to.port)],
-        ['CLIENT', 'UNPAUSE'],
-        // As a sentinel does, so that it does not come up as a master where it is restarted.
-        ['CONFIG', 'REWRITE'],
-      ])
-      if (connection !== old) connection[Symbol.dispose]()
-      if (replicaOf instanceof Error) throw notPermitted('REPLICAOF', replicaOf)
-      return
-    } catch (error) {
-      if (connection !== old) connection?.[Symbol.dispose]()
-      if (signal.aborted) throw error
-      connection = undefined
-      await sleep(settings.clock, RETRY_MS, signal)
+export type Demoted = { readonly type: 'released'; readonly left: readonly string[] } | { readonly type: 'writable' }
+
+/** The last command of each blocked or paused connection in a reply to CLIENT LIST. */
+export const waitingCommands = (clients: string): string[] =>
+  [...clients.matchAll(/ flags=\w*b\w* .* cmd=(\S+)/g)].map(([, name]) => String(name))
+
+/** Whether a reply to `CLIENT LIST TYPE pubsub` has a connection that is not a sentinel's. */
+export const hasSubscribers = (clients: string): boolean =>
+  clients.split('\n').some((line) => line.startsWith('id=') && !/ name=sentinel-\w+-pubsub /.test(line))
+
+const SCRIPTS: ReadonlySet<string> = new Set(['eval', 'evalsha', 'fcall', 'exec'])
+
+const serveStaleData = (value: 'yes' | 'no'): readonly string[] => ['CONFIG', 'SET', 'replica-serve-stale-data', value]
+
+/**
+ * Makes the old master a replica of the new one, and lifts the pause only once the node has confirmed that it is a
+ * read-only replica. Rejects, with the pause still in place, where it could not be demoted.
+ *
+ * A replica starts a script and refuses only its writes, so a paused script that just publishes, or that ignores errors,
+ * would succeed there. A replica that has no link and serves no stale data refuses the whole script with MASTERDOWN.
+ * Where a script is waiting, the node is therefore first pointed at port 0, which keeps its link down until the release.
+ */
+export const demote = async ({ pause, to, config, clock }: Demotion): Promise<Demoted> => {
+  const deadline = clock.now() + DEMOTION_MS
+  const tell = async (commands: Commands): Promise<unknown[]> => {
+    for (;;) {
+      try {
+        return await pause.tell(commands)
+      } catch (error) {
+        if (clock.now() >= deadline) throw error
+        await sleep(clock, RETRY_MS)
+      }
     }
+  }
+  const [clients] = await tell([['CLIENT', 'LIST', 'TYPE', 'normal']])
+  const waiting = waitingCommands(String(clients))
+  if (waiting.length > 0) await subscribersLeft(pause, clock)
+  const hasScripts = waiting.some((name) => SCRIPTS.has(name))
+  // Writes that the master took after a break in the pause would be discarded.
+  if (!pause.isSealed) throw new Error('it may have accepted writes that the new master does not have')
+
+  const follow = ['REPLICAOF', to.host, String(to.port)]
+  const [demoted, info] = await tell([hasScripts ? ['REPLICAOF', to.host, '0'] : follow, ['INFO', 'replication']])
+  if (demoted instanceof Error) throw commandRefused('REPLICAOF', demoted)
+  // As a sentinel does, so that the node does not restart as a master.
+  const rewrite = ['CONFIG', 'REWRITE']
+  if (/^(?:slave|replica)_read_only:0/m.test(String(info))) {
+    await tell([follow, rewrite])
+    return { type: 'writable' }
+  }
+
+  pause.abandon()
+  const unpause = ['CLIENT', 'UNPAUSE']
+  // A setting that could not be read is left alone, because it could not be restored.
+  if (!hasScripts || config['replica-serve-stale-data'] !== 'yes') {
+    await tell([follow, unpause, rewrite])
+    return { type: 'released', left: [] }
+  }
+  const [changed] = await tell([serveStaleData('no'), follow, unpause])
+  const [restored] = await tell([serveStaleData('yes'), rewrite]).catch((error: unknown) => [error])
+  const isLeft = restored instanceof Error && !(changed instanceof Error)
+  return { type: 'released', left: isLeft ? ['replica-serve-stale-data of the old master is no and was yes'] : [] }
+}
+
+/**
+ * No setting makes a replica refuse PUBLISH. Once the subscribers have left, a paused PUBLISH returns 0, which tells its
+ * client that it reached nobody; before that it would count subscribers that no longer read.
+ */
+const subscribersLeft = async (pause: WritePause, clock: Clock): Promise<void> => {
+  const deadline = clock.now() + SUBSCRIBERS_MS
+  while (clock.now() < deadline) {
+    const [clients] = await pause.tell([['CLIENT', 'LIST', 'TYPE', 'pubsub']]).catch(() => [])
+    if (!hasSubscribers(String(clients))) return
+    await sleep(clock, POLL_MS)
   }
 }
 
 /**
- * Ends the clients' connections to the old master, as a sentinel does when it makes one a replica: a client that takes
- * READONLY for an answer like any other would stay there for good. Only once the sentinels name the new master, so that
- * whoever asks them is sent there.
+ * Closes the clients' connections to the old master, as a sentinel does when it demotes one: a client that treats
+ * READONLY like any other error would stay there for good. Call it only once the sentinels name the new master, so that
+ * the clients reconnect to that. Resolves with whether the node has confirmed it.
  */
-export const dismissClients = async (old: AdminConnection): Promise<void> => {
-  await old
+export const dismissClients = (pause: WritePause): Promise<boolean> =>
+  pause
     .tell([
       ['CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes'],
       ['CLIENT', 'KILL', 'TYPE', 'pubsub'],
     ])
-    .catch(() => {})
-}
+    .then(
+      ([killed]) => !(killed instanceof Error),
+      () => false,
+    )

@@ -25,6 +25,18 @@ export type RefusalReason =
   | 'lags'
   /** The user of this client may not do what it takes. */
   | 'not-permitted'
+  /** A server lacks a command that it takes: the server is too old, or the command is renamed or disabled. */
+  | 'unsupported'
+  /** A server refuses a command for another reason, which the message quotes. */
+  | 'server-error'
+  /** The sentinels could promote a replica that they do not list (`replica-announced no`). */
+  | 'hidden-replica'
+  /** The master has `replica-read-only no`, and would go on accepting writes after its demotion. */
+  | 'writable-replica'
+  /** The master's `masterauth` is missing or wrong, so it could not replicate from the new master. */
+  | 'masterauth'
+  /** Too little of `timeoutMs` was left to begin. */
+  | 'too-little-time'
 
 /**
  * A switchover was not begun, or given up before a sentinel was asked, and nothing is changed. `code` is
@@ -68,10 +80,17 @@ export const overtaken = (promoted: Address, named: Address): SwitchmasterError 
 export const timedOut = (message: string, cause?: unknown): SwitchmasterError =>
   new SwitchmasterError('SWITCHOVER_TIMEOUT', message, { cause })
 
-/** An error reply of a data node to something that only an administrator may do. */
-export const notPermitted = (what: string, cause: Error): SwitchmasterError =>
-  new SwitchoverRefusedError(
-    'not-permitted',
-    `the server refused ${what} (${cause.message}): call switchover() on a client whose user may do that`,
-    { cause },
-  )
+/** Whether a reply says that the command does not exist or is forbidden, whatever its arguments. */
+export const isUnavailable = (reply: unknown): reply is Error =>
+  reply instanceof Error && /^(?:NOPERM|ERR unknown command)/.test(reply.message)
+
+/** The refusal that follows from a server's error reply to an administrative command. */
+export const commandRefused = (what: string, cause: Error): SwitchmasterError => {
+  const refused = `the server refused ${what} (${cause.message})`
+  const isForbidden = cause.message.startsWith('NOPERM')
+  if (!isUnavailable(cause)) return new SwitchoverRefusedError('server-error', refused, { cause })
+  const [reason, advice] = isForbidden
+    ? (['not-permitted', 'call switchover() on a client whose user may do that'] as const)
+    : (['unsupported', 'switchover() needs that command under its own name; remove its rename-command'] as const)
+  return new SwitchoverRefusedError(reason, `${refused}: ${advice}`, { cause })
+}

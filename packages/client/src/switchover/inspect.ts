@@ -1,14 +1,16 @@
+import { type Address, sameAddress } from '../base/address.js'
 import type { ClientSettings } from '../connection/settings.js'
-import type { Replica } from '../sentinels/answer.js'
+import { asRecord, type Replica, type Translate } from '../sentinels/answer.js'
 import { parseReplication, type ReplicationInfo } from '../server/replication.js'
 import { AdminConnection } from './admin.js'
-import { notPermitted } from './errors.js'
+import { commandRefused } from './errors.js'
+import { type Config, MASTER_SETTINGS } from './preflight.js'
 import type { ReplicaReport } from './report.js'
 
 /** What a node says of itself. */
 export const askReplication = async (connection: AdminConnection): Promise<ReplicationInfo> => {
   const [reply] = await connection.tell([['INFO', 'replication']])
-  if (reply instanceof Error) throw notPermitted('INFO', reply)
+  if (reply instanceof Error) throw commandRefused('INFO', reply)
   return parseReplication(String(reply))
 }
 
@@ -28,10 +30,35 @@ export const inspectReplicas = (replicas: readonly Replica[], settings: ClientSe
     }),
   )
 
-const askOnce = async (
-  address: { host: string; port: number },
+/** The master's settings, as far as this user may read them. */
+export const askConfig = async (master: AdminConnection): Promise<Config> => {
+  // Redis 6.2 takes one pattern for each CONFIG GET.
+  const replies = await master.tell(MASTER_SETTINGS.map((name) => ['CONFIG', 'GET', name]))
+  return Object.assign({}, ...replies.map(asRecord))
+}
+
+/** The replicas that are connected to the master, are not among `listed`, and answer. */
+export const inspectHidden = async (
+  master: AdminConnection,
+  listed: readonly ReplicaReport[],
+  translate: Translate,
   settings: ClientSettings,
-): Promise<ReplicationInfo | undefined> => {
+): Promise<ReplicaReport[]> => {
+  const text = String(await master.ask('INFO', 'replication'))
+  const unlisted = [...text.matchAll(/^slave\d+:ip=([^,]+),port=(\d+)/gm)]
+    .map(([, host, port]) => ({ host: String(host), port: Number(port) }))
+    .filter((address) => !listed.some(({ announced }) => sameAddress(announced, address)))
+  const reports = unlisted.map(async (announced): Promise<ReplicaReport[]> => {
+    const address = translate(announced)
+    const info = await askOnce(address, settings)
+    return info?.priority === undefined
+      ? []
+      : [{ address, announced, sentinelSays: 'up', priority: info.priority, info }]
+  })
+  return (await Promise.all(reports)).flat()
+}
+
+const askOnce = async (address: Address, settings: ClientSettings): Promise<ReplicationInfo | undefined> => {
   try {
     using connection = await AdminConnection.open(address, settings)
     return await askReplication(connection)

@@ -12,6 +12,9 @@ export type SentinelReport = { readonly sentinel: string } & (
       readonly master: Address
       readonly replicas: readonly Replica[]
       readonly downAfterMs: number
+      readonly failoverTimeoutMs: number
+      /** How many replicas it knows and does not list (`replica-announced no`). */
+      readonly hiddenCount: number
     }
 )
 
@@ -35,13 +38,17 @@ export const readSentinel = (sentinel: string, replies: readonly Reply[], transl
   try {
     const answer = readAnswer(replies.slice(0, 4), translate)
     if (answer.type === 'unknown-name') return unfit('does not know the master name')
-    const flags = asRecord(master?.[1]).flags ?? ''
+    const record = asRecord(master?.[1])
+    const flags = record.flags ?? ''
     if (flags.includes('failover_in_progress')) return { sentinel, type: 'failing-over' }
     if (/down|disconnected/.test(flags)) return unfit(`cannot reach the master (${flags})`)
     if (quorum?.[0]) return unfit(quorum[0].message)
     const runId = /run_id:(\w+)/.exec(String(server?.[1]))?.[1] ?? sentinel
     const { claim, replicas, downAfterMs } = answer
-    return { sentinel, type: 'fit', runId, master: claim.address, replicas, downAfterMs }
+    const failoverTimeoutMs = Number(record['failover-timeout'] ?? 0)
+    const hiddenCount = Math.max(0, Number(record['num-slaves'] ?? 0) - replicas.length)
+    const { address } = claim
+    return { sentinel, type: 'fit', runId, master: address, replicas, downAfterMs, failoverTimeoutMs, hiddenCount }
   } catch (error) {
     return unfit(error instanceof Error ? error.message : String(error))
   }

@@ -1,5 +1,5 @@
 import type { AdminConnection } from './admin.js'
-import { inProgress, notPermitted } from './errors.js'
+import { commandRefused, inProgress } from './errors.js'
 
 const LOCK_NAME = 'switchmaster-switchover'
 
@@ -8,18 +8,14 @@ const LOCK_NAME = 'switchmaster-switchover'
  * lock is the name of a connection, so it goes with its holder and leaves nothing in anybody's data.
  */
 export const lockMaster = async (connection: AdminConnection): Promise<void> => {
-  // Atomic, so of two that come at once exactly one finds itself alone.
-  const replies = await connection.tell([
-    ['MULTI'],
+  // No MULTI, in which a master at maxmemory refuses every command. Each caller sets its name before it lists the
+  // others, so two that come at once cannot both find themselves alone.
+  const [named, list] = await connection.tell([
     ['CLIENT', 'SETNAME', LOCK_NAME],
     ['CLIENT', 'LIST', 'TYPE', 'normal'],
-    ['EXEC'],
   ])
-  const refused = replies.find((reply) => reply instanceof Error)
-  if (refused instanceof Error) throw notPermitted('CLIENT SETNAME and CLIENT LIST', refused)
-  const executed = replies.at(-1)
-  const list = Array.isArray(executed) ? executed[1] : undefined
-  if (list instanceof Error) throw notPermitted('CLIENT LIST', list)
+  if (named instanceof Error) throw commandRefused('CLIENT SETNAME', named)
+  if (list instanceof Error) throw commandRefused('CLIENT LIST', list)
   const holders = String(list)
     .split('\n')
     .filter((line) => line.includes(` name=${LOCK_NAME} `))

@@ -12,8 +12,8 @@ export interface SwitchoverOptions {
    */
   readonly to?: Address | string | undefined
   /**
-   * The limit on the whole of it, in milliseconds, putting back included. Where `to` is named, sentinels before
-   * Redis 7.0 take up to 10 seconds to hear of it.
+   * How long the call may take, in milliseconds. A failover that a sentinel has begun by then is completed in the
+   * background. Where `to` is named, sentinels before Redis 7.0 take up to 10 seconds to hear of it.
    * @default 20000
    */
   readonly timeoutMs?: number | undefined

@@ -1,24 +1,59 @@
-import type { AdminConnection } from './admin.js'
-import { notPermitted } from './errors.js'
-
-/** What the old master is told once there is no way back. */
-const LATER: ReadonlyArray<readonly string[]> = [
-  ['REPLICAOF', 'NO', 'ONE'],
-  ['CLIENT', 'UNPAUSE'],
-  ['CLIENT', 'KILL', 'TYPE', 'normal'],
-]
+import type { ClientSettings } from '../connection/settings.js'
+import { AdminConnection, type Commands } from './admin.js'
+import { commandRefused, isUnavailable, SwitchoverRefusedError } from './errors.js'
+import type { PriorityChange } from './priorities.js'
 
 /**
- * Finds out whether this user may do all it takes, as far as the server tells (ACL DRYRUN, Redis 7.0): to be refused in
- * the middle would leave two masters.
+ * The commands that the master gets later, each with an invalid argument. A server checks the name and the ACL before the
+ * arguments, so the error shows whether the command is available, on every version and without any effect.
  */
-export const checkPermissions = async (master: AdminConnection): Promise<void> => {
-  const [user] = await master.tell([['ACL', 'WHOAMI']])
+const PROBES: Commands = [
+  ['CLIENT', 'PAUSE', 'probe', 'WRITE'],
+  ['CLIENT', 'UNPAUSE', 'probe'],
+  ['CLIENT', 'KILL', 'TYPE', 'probe'],
+  ['REPLICAOF', 'probe', 'probe'],
+]
+
+const nameOf = ([name, subcommand]: readonly string[]): string =>
+  subcommand === 'probe' ? String(name) : `${name} ${subcommand}`
+
+const probe = async (connection: AdminConnection, commands: Commands): Promise<void> => {
+  const replies = await connection.tell(commands)
+  for (const [index, command] of commands.entries()) {
+    const reply = replies[index]
+    if (isUnavailable(reply)) throw commandRefused(nameOf(command), reply)
+  }
+}
+
+/** Refuses a master that lacks, has renamed or forbids a command: finding out half-way would leave two masters. */
+export const checkCommands = async (master: AdminConnection): Promise<void> => {
+  const [server, user] = await master.tell([
+    ['INFO', 'server'],
+    ['ACL', 'WHOAMI'],
+  ])
+  const [, major, minor] = /^redis_version:(\d+)\.(\d+)/m.exec(String(server)) ?? []
+  if (Number(major) * 100 + Number(minor) < 602) {
+    throw new SwitchoverRefusedError(
+      'unsupported',
+      `the master runs Redis ${major}.${minor}, which has no CLIENT PAUSE WRITE: upgrade to Redis 6.2 or later`,
+    )
+  }
+  await probe(master, PROBES)
   if (user instanceof Error) return
-  const verdicts = await master.tell(LATER.map((command) => ['ACL', 'DRYRUN', String(user), ...command]))
-  for (const [index, verdict] of verdicts.entries()) {
-    // An error is about the question, 'OK' or a sentence is the answer.
-    if (verdict instanceof Error || String(verdict) === 'OK') continue
-    throw notPermitted((LATER[index] ?? []).join(' '), new Error(String(verdict)))
+  // Since Redis 7.0 the number of arguments is checked before the ACL, and UNPAUSE takes none that could be invalid.
+  const [verdict] = await master.tell([['ACL', 'DRYRUN', String(user), 'CLIENT', 'UNPAUSE']])
+  if (typeof verdict === 'string' && verdict !== 'OK') {
+    throw commandRefused('CLIENT UNPAUSE', new Error(`NOPERM ${verdict}`))
+  }
+}
+
+/** Refuses where a priority that has to change cannot be set. */
+export const checkPriorityChanges = async (
+  changes: readonly PriorityChange[],
+  settings: ClientSettings,
+): Promise<void> => {
+  for (const { replica } of changes) {
+    using connection = await AdminConnection.open(replica.address, settings)
+    await probe(connection, [['CONFIG', 'SET', 'replica-priority', 'probe']])
   }
 }

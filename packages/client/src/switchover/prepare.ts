@@ -4,21 +4,36 @@ import type { Access } from '../connection/access.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import type { AdminConnection } from './admin.js'
 import { type RefusalReason, SwitchoverRefusedError } from './errors.js'
-import { askReplication, inspectReplicas } from './inspect.js'
+import { askConfig, askReplication, inspectHidden, inspectReplicas } from './inspect.js'
 import { chooseLeader } from './leader.js'
+import { checkCommands, checkPriorityChanges } from './permissions.js'
 import { planSwitchover, type SwitchoverPlan } from './plan.js'
+import { type Config, checkHiddenReplicas, checkReadOnly } from './preflight.js'
+import { checkReplicationLogin } from './replication-login.js'
 import type { ReplicaReport } from './report.js'
 import type { SwitchoverSentinels } from './sentinels.js'
 import { unawareOf, wakeOf } from './wake.js'
 
 /** What is known and decided before anything is changed. */
-export interface Prepared extends SwitchoverPlan {
+export interface Prepared extends Planned {
+  /** The master's settings. */
+  readonly config: Config
+}
+
+interface Planned extends SwitchoverPlan, Seen {
   readonly master: Address
+}
+
+interface Seen {
   /** The sentinel that is going to lead. */
   readonly leader: string
   readonly replicas: readonly ReplicaReport[]
+  /** The replicas that the sentinels know and do not list. All of them have priority 0. */
+  readonly hidden: readonly ReplicaReport[]
   /** After how long without an answer the sentinels take the master for down. */
   readonly downAfterMs: number
+  /** After how long the leader aborts a failover. */
+  readonly failoverTimeoutMs: number
 }
 
 export interface Preparation {
@@ -39,6 +54,22 @@ const PASSING: ReadonlySet<RefusalReason> = new Set(['down', 'not-linked', 'lags
 
 /** Throws {@link SwitchoverRefusedError}, with everything as it was, where something speaks against a switchover. */
 export const prepare = async (preparation: Preparation, signal: AbortSignal): Promise<Prepared> => {
+  const { access, sentinels, master } = preparation
+  const { settings } = access
+  await checkCommands(master)
+  const config = await askConfig(master)
+  checkReadOnly(master.address, config)
+  const planned = await plan(preparation, signal)
+  const addresses = planned.candidates.map(({ address }) => address)
+  await Promise.all([
+    sentinels.checkFailoverCommand(planned.leader),
+    checkPriorityChanges(planned.changes, settings),
+    checkReplicationLogin(master.address, config, addresses, settings),
+  ])
+  return { ...planned, config }
+}
+
+const plan = async (preparation: Preparation, signal: AbortSignal): Promise<Planned> => {
   const { access, sentinels, to, master, patientUntil } = preparation
   const { clock } = access.settings
   for (let waited = false; ; waited = true) {
@@ -49,8 +80,8 @@ export const prepare = async (preparation: Preparation, signal: AbortSignal): Pr
     const isLate = clock.now() >= patientUntil
     if (wake === undefined) {
       try {
-        const plan = planSwitchover({ to, master: master.address, masterOffset: info.offset, replicas })
-        return { master: master.address, ...seen, ...plan }
+        const chosen = planSwitchover({ to, master: master.address, masterOffset: info.offset, replicas })
+        return { master: master.address, ...seen, ...chosen }
       } catch (refusal) {
         if (!waited || isLate || !PASSING.has((refusal as SwitchoverRefusedError).reason)) throw refusal
       }
@@ -65,16 +96,10 @@ export const prepare = async (preparation: Preparation, signal: AbortSignal): Pr
 }
 
 const look = async ({
-  access: { settings },
+  access: { settings, watcher },
   sentinels,
   master,
-}: Preparation): Promise<{
-  readonly leader: string
-  readonly replicas: readonly ReplicaReport[]
-  readonly downAfterMs: number
-  readonly info: ReplicationInfo
-  readonly unaware: readonly string[]
-}> => {
+}: Preparation): Promise<Seen & { readonly info: ReplicationInfo; readonly unaware: readonly string[] }> => {
   const reports = await sentinels.reports()
   const leader = chooseLeader(reports, master.address)
   const [replicas, info] = await Promise.all([inspectReplicas(leader.replicas, settings), askReplication(master)])
@@ -82,5 +107,8 @@ const look = async ({
     throw new SwitchoverRefusedError('master-down', `${formatAddress(master.address)} is no master any more: ask again`)
   }
   const unaware = unawareOf(replicas, reports)
-  return { leader: leader.sentinel, replicas, downAfterMs: leader.downAfterMs, info, unaware }
+  const { sentinel, hiddenCount, downAfterMs, failoverTimeoutMs } = leader
+  const hidden = hiddenCount > 0 ? await inspectHidden(master, replicas, watcher.links.translate, settings) : []
+  checkHiddenReplicas(hiddenCount, hidden)
+  return { leader: sentinel, replicas, hidden, downAfterMs, failoverTimeoutMs, info, unaware }
 }

@@ -1,7 +1,7 @@
 import { formatAddress } from '../base/address.js'
 import type { ClientSettings } from '../connection/settings.js'
 import { AdminConnection } from './admin.js'
-import { notPermitted } from './errors.js'
+import { commandRefused } from './errors.js'
 import { firstOf, type PriorityChange } from './priorities.js'
 
 /**
@@ -22,7 +22,7 @@ export const changePriorities = async (
     using connection = await AdminConnection.open(change.replica.address, settings)
     done(change)
     const [reply] = await connection.tell([setPriority(change.to)])
-    if (reply instanceof Error) throw notPermitted('CONFIG SET replica-priority', reply)
+    if (reply instanceof Error) throw commandRefused('CONFIG SET replica-priority', reply)
   }
 }
 

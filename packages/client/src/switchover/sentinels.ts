@@ -3,10 +3,11 @@ import { sleep } from '../base/sleep.js'
 import { unlessAborted } from '../base/unless-aborted.js'
 import { within } from '../base/within.js'
 import type { Access } from '../connection/access.js'
-import type { Reply } from '../sentinels/answer.js'
-import { inProgress, SwitchoverRefusedError } from './errors.js'
+import { questions, type Reply } from '../sentinels/answer.js'
+import { commandRefused, inProgress, isUnavailable, SwitchoverRefusedError } from './errors.js'
 import { leaderQuestions, readSentinel, type SentinelReport } from './leader.js'
 import { isSteered, type PriorityChange } from './priorities.js'
+import { type FailoverStatus, readFailoverStatus } from './stalled.js'
 
 /** A frozen sentinel is noticed by its heartbeat after seconds; here nobody waits that long for one. */
 const ANSWER_TIMEOUT_MS = 1000
@@ -29,9 +30,9 @@ export class SwitchoverSentinels {
   }
 
   /** Asks every sentinel that can be reached whether it could lead. */
-  async reports(): Promise<readonly SentinelReport[]> {
+  async reports(only?: string): Promise<readonly SentinelReport[]> {
     const { translate } = this.#access.watcher.links
-    const answers = await this.#answers(leaderQuestions(this.#name))
+    const answers = await this.#answers(leaderQuestions(this.#name), only)
     return [...answers].map(([sentinel, replies]) =>
       replies instanceof Error
         ? { sentinel, type: 'unfit', why: replies.message }
@@ -39,11 +40,29 @@ export class SwitchoverSentinels {
     )
   }
 
+  /** What each sentinel that answers says about a failover. */
+  async failoverStatuses(): Promise<ReadonlyMap<string, FailoverStatus>> {
+    const { translate } = this.#access.watcher.links
+    const statuses = new Map<string, FailoverStatus>()
+    for (const [sentinel, replies] of await this.#answers([...questions(this.#name), ['INFO', 'sentinel']])) {
+      const status = replies instanceof Error ? undefined : readFailoverStatus(replies, translate)
+      if (status) statuses.set(sentinel, status)
+    }
+    return statuses
+  }
+
+  /** Refuses where this sentinel would not accept SENTINEL FAILOVER. No master has an empty name, so nothing begins. */
+  async checkFailoverCommand(sentinel: string): Promise<void> {
+    const answer = (await this.#answers([['SENTINEL', 'FAILOVER', '']], sentinel)).get(sentinel)
+    const refusal = answer && refusalIn(answer)
+    if (isUnavailable(refusal)) throw commandRefused('SENTINEL FAILOVER', refusal)
+  }
+
   /** Waits until this sentinel has seen the new priorities. */
   hear(sentinel: string, changes: readonly PriorityChange[], signal: AbortSignal): Promise<void> {
     return this.hurried([sentinel], async () => {
       for (;;) {
-        const report = (await this.reports()).find((one) => one.sentinel === sentinel)
+        const [report] = await this.reports(sentinel)
         if (report?.type === 'failing-over') throw inProgress(`the sentinel ${sentinel}`)
         if (report?.type === 'fit' && isSteered(changes, report.replicas)) return
         await sleep(this.#access.settings.clock, POLL_MS, signal)

@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.js'
 import type { ClientSettings } from '../connection/settings.js'
-import { AdminConnection } from './admin.js'
-import { notPermitted } from './errors.js'
+import { AdminConnection, type Commands } from './admin.js'
+import { commandRefused } from './errors.js'
 
 /**
  * How long the master holds writes back after it was last told to, once a sentinel replaces it: what it takes from then on
@@ -22,13 +22,15 @@ const RENEWALS = 6
  * Writes held back by a master (CLIENT PAUSE WRITE, Redis 6.2), for as long as this process lives and wants it. Reads go
  * on, replication goes on.
  */
-export class WritePause {
-  readonly #connection: AdminConnection
+export class WritePause implements Disposable {
+  #connection: AdminConnection
+  #turn: Promise<unknown> = Promise.resolve()
   readonly #settings: ClientSettings
   #leaseMs: number
   readonly #startedAt: number
   #sealed = true
   #heldUntil: number
+  #renewal: Promise<void> | undefined
   #stopRenewing: () => void = () => {}
 
   private constructor(connection: AdminConnection, settings: ClientSettings, downAfterMs: number) {
@@ -44,16 +46,22 @@ export class WritePause {
     const [reply] = await connection.tell([pause.#command]).catch(async (error: unknown) => {
       // It may be the answer that was lost.
       await pause.end()
+      pause[Symbol.dispose]()
       throw error
     })
-    if (reply instanceof Error) throw notPermitted('CLIENT PAUSE WRITE', reply)
+    if (reply instanceof Error) throw commandRefused('CLIENT PAUSE WRITE', reply)
     pause.#schedule()
     return pause
   }
 
+  /** Whether it holds now. */
+  get isHeld(): boolean {
+    return this.#clock.now() < this.#heldUntil
+  }
+
   /** Whether it has held without a break until now. */
   get isSealed(): boolean {
-    return this.#sealed && this.#clock.now() < this.#heldUntil
+    return this.#sealed && this.isHeld
   }
 
   get elapsedMs(): number {
@@ -74,18 +82,30 @@ export class WritePause {
   /** Lets writes go on. Where the master cannot be told, the pause runs out by itself. */
   async end(): Promise<void> {
     this.abandon()
-    const unpause = (connection: AdminConnection) => connection.ask('CLIENT', 'UNPAUSE')
-    try {
-      await unpause(this.#connection)
-    } catch {
-      await this.#anew(unpause).catch(() => {})
-    }
+    const unpause = () => this.tell([['CLIENT', 'UNPAUSE']])
+    await unpause()
+      .catch(unpause)
+      .catch(() => {})
   }
 
-  /** On another connection: one that has owed an answer for too long is closed. */
-  async #anew(action: (connection: AdminConnection) => Promise<unknown>): Promise<void> {
-    using connection = await AdminConnection.open(this.#connection.address, this.#settings)
-    await action(connection)
+  /**
+   * Sends commands to the master in order with the renewals, so that none of those can overtake the end of the pause. It
+   * reconnects first where the connection was lost.
+   */
+  tell(commands: Commands): Promise<unknown[]> {
+    const replies = this.#turn.then(async () => {
+      if (this.#connection.isClosed) {
+        this.#connection = await AdminConnection.open(this.#connection.address, this.#settings)
+      }
+      return this.#connection.tell(commands)
+    })
+    this.#turn = replies.catch(() => {})
+    return replies
+  }
+
+  [Symbol.dispose](): void {
+    this.abandon()
+    void this.#turn.then(() => this.#connection[Symbol.dispose]())
   }
 
   get #clock(): Clock {
@@ -98,8 +118,12 @@ export class WritePause {
 
   #schedule(): void {
     this.#stopRenewing = this.#clock.after(this.#leaseMs / RENEWALS, () => {
-      // Whoever asks whether it still holds finds out by the time.
-      this.#renew().catch(() => {})
+      // A renewal that fails shows in `isHeld`. Renewals do not pile up behind a master that does not answer.
+      this.#renewal ??= this.#renew()
+        .catch(() => {})
+        .finally(() => {
+          this.#renewal = undefined
+        })
       this.#schedule()
     })
   }
@@ -107,7 +131,8 @@ export class WritePause {
   async #renew(): Promise<void> {
     const askedAt = this.#clock.now()
     this.#sealed &&= askedAt < this.#heldUntil
-    await this.#connection.ask(...this.#command)
+    const [reply] = await this.tell([this.#command])
+    if (reply instanceof Error) throw commandRefused('CLIENT PAUSE WRITE', reply)
     this.#heldUntil = askedAt + this.#leaseMs
   }
 }

@@ -11,12 +11,28 @@ const fit = (sentinel: string, runId: string, master = MASTER): SentinelReport =
   master,
   replicas: [],
   downAfterMs: 1000,
+  failoverTimeoutMs: 9000,
+  hiddenCount: 0,
 })
 
 const replies = (more: Partial<Record<number, Reply>> = {}): Reply[] => {
   const usual: Reply[] = [
     [null, ['10.0.0.1', '6379']],
-    [null, ['flags', 'master', 'config-epoch', '3', 'quorum', '2', 'down-after-milliseconds', '1000']],
+    [
+      null,
+      [
+        'flags',
+        'master',
+        'config-epoch',
+        '3',
+        'quorum',
+        '2',
+        'down-after-milliseconds',
+        '1000',
+        'failover-timeout',
+        '9000',
+      ],
+    ],
     [null, []],
     [null, []],
     [null, 'OK 3 usable Sentinels'],

@@ -19,6 +19,8 @@ const report = (flags: string, role: string): SentinelReport => ({
   runId: 's1',
   master: { host: '10.0.0.2', port: 6379 },
   downAfterMs: 1000,
+  failoverTimeoutMs: 9000,
+  hiddenCount: 0,
   replicas: [{ ...former, status: 'up', offset: 1, priority: 100, record: { flags, 'role-reported': role } }],
 })
 

@@ -233,7 +233,7 @@ it('a leader that dies after the promotion is replaced by another sentinel, for 
   expect(placeOf(await cluster.findMaster())).toEqual(done.to)
 })
 
-it('a leader that freezes as it is asked: given up in time, writes go on, priorities are back', async () => {
+it('a leader that freezes as it is asked is replaced by another sentinel in time, and the pause holds until then', async () => {
   await using redis = clientOf()
   const before = await prioritiesNow()
   const ids = await Promise.all(
@@ -244,17 +244,18 @@ it('a leader that freezes as it is asked: given up in time, writes go on, priori
   )
   const [first] = ids.sort((a, b) => (a.id < b.id ? -1 : 1))
   const leader = first?.node as LocalNode
-  const from = performance.now()
   const switching = redis.switchover({
-    timeoutMs: 10_000,
+    timeoutMs: 15_000,
     onProgress: ({ type }) => {
       if (type === 'caught-up') process.kill(leader.pid as number, 'SIGSTOP')
     },
   })
   try {
-    expect(codeOf(await rejection(switching, 10_000))).toBe('SWITCHOVER_TIMEOUT')
-    expect(performance.now() - from).toBeLessThan(10_000)
-    expect(await writeTook()).toBeLessThan(500)
+    const done = await switching
+    expect(done).toMatchObject({ sealed: true, left: [] })
+    expect(done.pausedMs).toBeLessThan(10_000)
+    await redis.set('after', '1')
+    expect(redis.topology.master).toEqual(done.to)
     expect(await prioritiesNow()).toEqual(before)
   } finally {
     process.kill(leader.pid as number, 'SIGCONT')
