@@ -2,6 +2,7 @@ import { inspect } from 'node:util'
 import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { type Origin, readOrigin } from './arguments.js'
 import { formatAddress } from './base/address.js'
+import { systemClock } from './base/clock.js'
 import { TopologyConnector } from './connection/connector.js'
 import type { Delivery } from './delivery/delivery.js'
 import { follow } from './delivery/follow.js'
@@ -12,6 +13,7 @@ import { TRANSACTION_METHODS } from './delivery/transactions.js'
 import { cancelReconnect, type Item, internals, type Sendable } from './ioredis/internals.js'
 import { override } from './ioredis/override.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
+import { changesSession, Session } from './session/session.js'
 import { Topology } from './topology/topology.js'
 
 type Command = Parameters<IORedis['sendCommand']>[0]
@@ -21,6 +23,7 @@ type Stream = Parameters<IORedis['sendCommand']>[1]
 export interface Insides {
   readonly origin: Origin
   readonly delivery: Delivery | undefined
+  readonly session: Session
 }
 
 export let insidesOf: (client: object) => Insides
@@ -32,6 +35,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
   readonly #delivery: Delivery | undefined
   readonly #gate: Gate | undefined
   readonly #topology: Topology
+  readonly #session: Session
 
   constructor(port: number, host: string, options: OptionsFor<M>)
   constructor(path: string, options: OptionsFor<M>)
@@ -57,10 +61,21 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     } else {
       this.#topology = new Topology()
     }
+    const scripts = connector instanceof TopologyConnector ? connector.watch.facts.scripts : undefined
+    this.#session = new Session({
+      redis: internals(this),
+      clock: systemClock,
+      scripts,
+      secrets: scripts && origin.secrets,
+    })
   }
 
   static {
-    insidesOf = (client) => ({ origin: (client as Client).#origin, delivery: (client as Client).#delivery })
+    insidesOf = (client) => ({
+      origin: (client as Client).#origin,
+      delivery: (client as Client).#delivery,
+      session: (client as Client).#session,
+    })
     // What `console.log` shows: ioredis would print its options, and the passwords among them.
     const value = function (this: Client): string {
       const { masterName, master } = this.topology
@@ -89,6 +104,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
    */
   override connect(callback?: (error?: Error | null) => void): Promise<void> {
     if (#origin in this) {
+      if (this.status === 'end') this.#session.shutdown.reopen()
       cancelReconnect(internals(this))
       this.#recovery?.connecting()
       this.#origin.secrets.tryRefresh(this.options, (error) => this.silentEmit('error', error))
@@ -104,6 +120,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
 
   override disconnect(reconnect = false): void {
     if (reconnect && #recovery in this && this.#recovery?.reconnect()) return
+    if (!reconnect && #session in this) this.#session.shutdown.disconnect()
     super.disconnect(reconnect)
   }
 
@@ -117,7 +134,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
   /** @ignore */
   override sendCommand(command: Command, stream?: Stream): unknown {
     const gate = this.#gate
-    if (command.name === 'script') this.#delivery?.scripts.called(command.args)
+    if (changesSession(command.name)) this.#session.issue(command as unknown as Sendable, stream)
     return gate?.isPassed ? gate.pass(command as unknown as Sendable, stream) : super.sendCommand(command, stream)
   }
 

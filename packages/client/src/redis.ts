@@ -47,7 +47,7 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
 
   /** A client of the same kind with the same options, and with the same view of the sentinels. */
   override duplicate<O extends Partial<Options> | undefined = undefined>(override?: O): Redis<MappingOf<M, O>> {
-    const inherited: Record<string, unknown> = { ...this.options }
+    const inherited: Record<string, unknown> = { ...this.options, ...insidesOf(this).session.configured }
     for (const name of insidesOf(this).origin.fromEnvironment) delete inherited[name]
     const Class = this.constructor as new (options: Options) => Redis<MappingOf<M, O>>
     return new Class({ ...inherited, ...override } as Options)

@@ -20,6 +20,8 @@ export interface Sendable {
   pipelineIndex?: number | undefined
   /** Ours: what was said of this one command. */
   readonly resend?: Resend
+  /** Ours: the session has seen it, and ignores it when it passes again. Set it on a copy of a command, too. */
+  isInSession?: boolean
   readonly isSettled?: boolean
   /** Told of on the tracing channel already. */
   readonly isTraced?: boolean
@@ -96,6 +98,8 @@ export interface Internals {
   setStatus(status: string, argument?: unknown): void
   silentEmit(event: 'error', error: Error): void
   flushQueue(error: Error, options?: FlushOptions): void
+  /** The last step of a connection that has become ready, but for one SELECT. */
+  flushOfflineQueue?(): void
   /** Asks for INFO until the server has loaded its data. */
   _readyCheck(callback: (error: Error | null, info?: object) => void): void
 }
@@ -132,15 +136,16 @@ export const retryOnceBy = (redis: Internals, strategy: NonNullable<RedisOptions
   }
 }
 
-type Hookable = 'setStatus' | 'flushQueue' | '_readyCheck'
+type Hookable = 'setStatus' | 'flushQueue' | 'flushOfflineQueue' | '_readyCheck'
+type Method<Name extends Hookable> = NonNullable<Internals[Name]>
 
 /** Puts `around` in the place of a method of this one client; it gets the original and its arguments. */
 export const hook = <Name extends Hookable>(
   redis: Internals,
   name: Name,
-  around: (base: Internals[Name], ...args: Parameters<Internals[Name]>) => void,
+  around: (base: Method<Name>, ...args: Parameters<Method<Name>>) => void,
 ): void => {
-  const base = redis[name].bind(redis) as Internals[Name]
-  const value = (...args: Parameters<Internals[Name]>) => around(base, ...args)
+  const base = redis[name]?.bind(redis) as Method<Name>
+  const value = (...args: Parameters<Method<Name>>) => around(base, ...args)
   Object.defineProperty(redis, name, { value, configurable: true, writable: true })
 }

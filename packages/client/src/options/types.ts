@@ -58,7 +58,7 @@ export interface Timing {
 
 /** Who a client is to the data nodes, or to the sentinels. */
 export interface Credentials {
-  /** Default: the user `default`. */
+  /** Default: the configured user name, or else the user `default`. */
   readonly username?: string | undefined
   readonly password: string
 }

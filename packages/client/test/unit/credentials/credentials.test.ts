@@ -74,7 +74,7 @@ it('what it gives wins over the options, and stays where it fails later', async 
   )
   const options = { username: 'old', password: 'old' }
   await keeper.renew(options)
-  expect(options).toEqual({ username: undefined, password: 'new' })
+  expect(options).toEqual({ username: 'old', password: 'new' })
   answer = () => Promise.reject(new Error('down'))
   keeper.refresh(options)
   expect(options.password).toBe('new')

@@ -13,6 +13,7 @@ describe('the internals of the installed ioredis', () => {
     expect(inside.reconnectTimeout).toBeNull()
     expect(inside.retryAttempts).toBe(0)
     expect(inside._connect).toBeTypeOf('function')
+    expect(inside.flushOfflineQueue).toBeTypeOf('function')
     for (const method of ['peekFront', 'peekBack', 'peekAt', 'shift', 'pop', 'push', 'toArray'] as const) {
       expect(inside.commandQueue[method]).toBeTypeOf('function')
     }
