@@ -22,7 +22,7 @@ export type {
 } from './cluster/cluster.js'
 export {
   type ClusterEvent,
-  type EventLog,
+  EventLog,
   type EventMatch,
   type ExitEvent,
   type FaultEvent,
@@ -31,6 +31,7 @@ export {
   type SentinelEvent,
 } from './cluster/events.js'
 export type { ClientPlace, Endpoint, Endpoints, IsolateOptions, NetworkFaults } from './cluster/network.js'
+export * from './deprecated.js'
 export type { LocalCluster } from './drivers/local/cluster.js'
 export type { LocalOptions } from './drivers/local/options.js'
 export type { LocalNode } from './drivers/local/process.js'

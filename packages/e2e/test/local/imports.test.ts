@@ -22,3 +22,20 @@ it.each([
   expect(loaded).toContain(needed)
   expect(loaded.split('\n').find((url) => url.includes('/@kubernetes/client-node/'))).toBeUndefined()
 })
+
+const run = async (program: string): Promise<string> =>
+  (await promisify(execFile)(process.execPath, ['--input-type=module', '-e', program], { cwd: import.meta.dirname }))
+    .stdout
+
+it('without the optional peers the main entry point loads, and its Kubernetes functions name what is missing', async () => {
+  const printed = await run(`
+    import { registerHooks } from 'node:module'
+    const isPeer = (name) => ['@kubernetes/client-node', '@switchmaster/manifests'].includes(name)
+    registerHooks({ resolve: (name, context, next) => next(isPeer(name) ? 'not-installed' : name, context) })
+    const { openApi, startKind } = await import('@switchmaster/e2e')
+    for (const call of [async () => openApi('kubeconfig'), () => startKind({})])
+      await call().catch((error) => console.log(error.code, error.message))`)
+  expect(printed.trim().split('\n')).toEqual(
+    Array(2).fill(expect.stringMatching(/^KIND_UNAVAILABLE .*@kubernetes\/client-node and @switchmaster\/manifests/)),
+  )
+})

@@ -1,14 +1,12 @@
-import {
-  ApiException,
+import type {
   AppsV1Api,
-  type ConfigurationOptions,
+  ConfigurationOptions,
   CoreV1Api,
   KubeConfig,
   KubernetesObjectApi,
-  PatchStrategy,
   PolicyV1Api,
-  setHeaderOptions,
 } from '@kubernetes/client-node'
+import { kubernetesClient } from './peers.js'
 
 /** The parts of the Kubernetes API that the harness uses, for one cluster. */
 export interface KubernetesApi {
@@ -21,6 +19,7 @@ export interface KubernetesApi {
 
 /** Opens the API of the cluster that a kubeconfig file names. */
 export const openApi = (kubeconfig: string): KubernetesApi => {
+  const { AppsV1Api, CoreV1Api, KubeConfig, KubernetesObjectApi, PolicyV1Api } = kubernetesClient()
   const kubeConfig = new KubeConfig()
   kubeConfig.loadFromFile(kubeconfig)
   return {
@@ -33,11 +32,14 @@ export const openApi = (kubeconfig: string): KubernetesApi => {
 }
 
 /** What a patch is sent as: only what it names changes. */
-export const MERGE_PATCH: ConfigurationOptions = setHeaderOptions('Content-Type', PatchStrategy.MergePatch)
+export const mergePatch = (): ConfigurationOptions => {
+  const { PatchStrategy, setHeaderOptions } = kubernetesClient()
+  return setHeaderOptions('Content-Type', PatchStrategy.MergePatch)
+}
 
 /** Whether an error is an answer of Kubernetes with one of these codes. */
 export const isAnswer = (error: unknown, ...codes: readonly number[]): boolean =>
-  error instanceof ApiException && codes.includes(error.code)
+  error instanceof kubernetesClient().ApiException && codes.includes(error.code)
 
 /** What Kubernetes answers where there is no such object. */
 export const NOT_FOUND = 404

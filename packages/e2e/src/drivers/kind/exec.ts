@@ -1,7 +1,8 @@
 import { PassThrough } from 'node:stream'
-import { Exec, type V1Status } from '@kubernetes/client-node'
+import type { V1Status } from '@kubernetes/client-node'
 import { HarnessError, messageOf } from '../../errors.js'
 import type { KubernetesApi } from './api.js'
+import { kubernetesClient } from './peers.js'
 import type { Ran } from './run.js'
 
 /** Where to run a program. */
@@ -86,7 +87,7 @@ export const execInPod = (
     }
     signal?.addEventListener('abort', aborted, { once: true })
     if (signal?.aborted) aborted()
-    new Exec(kubeConfig)
+    ;new (kubernetesClient().Exec)(kubeConfig)
       .exec(namespace, pod, container, [...command], stdout.stream, stderr.stream, null, false, ended)
       .then(
         (socket) => {

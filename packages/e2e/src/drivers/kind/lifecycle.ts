@@ -2,7 +2,7 @@ import { mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { V1Node } from '@kubernetes/client-node'
 import { until } from '../../until.js'
-import { type KubernetesApi, MERGE_PATCH, openApi } from './api.js'
+import { type KubernetesApi, mergePatch, openApi } from './api.js'
 import { type Progress, withProgress } from './progress.js'
 import { repair } from './repair.js'
 import { output } from './run.js'
@@ -64,7 +64,7 @@ const arrange = async ({ core }: KubernetesApi): Promise<void> => {
     const labels = { 'topology.kubernetes.io/zone': `zone-${index}` }
     await core.patchNode(
       { name: node.metadata?.name ?? '', body: { metadata: { labels }, spec: { taints, unschedulable: null } } },
-      MERGE_PATCH,
+      mergePatch(),
     )
   }
 }

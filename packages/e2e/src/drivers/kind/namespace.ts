@@ -1,10 +1,11 @@
 import { randomBytes } from 'node:crypto'
-import { type KubernetesObject, loadAllYaml, PatchStrategy, type V1Pod } from '@kubernetes/client-node'
+import type { KubernetesObject, V1Pod } from '@kubernetes/client-node'
 import { HarnessError, messageOf } from '../../errors.js'
 import type { WaitOptions } from '../../until.js'
 import { until } from '../../until.js'
 import { found, isAnswer, type KubernetesApi, NOT_FOUND } from './api.js'
 import { type ExecOptions, execInPod } from './exec.js'
+import { kubernetesClient } from './peers.js'
 import { isReady, podProblem } from './pod-state.js'
 import { rolledOut } from './rollout.js'
 import { output, type Ran } from './run.js'
@@ -78,7 +79,7 @@ export class KindNamespace implements AsyncDisposable {
           undefined,
           FIELD_MANAGER,
           true,
-          PatchStrategy.ServerSideApply,
+          kubernetesClient().PatchStrategy.ServerSideApply,
         )
         .catch((error) => {
           throw new HarnessError('COMMAND_FAILED', `${what} was not applied: ${messageOf(error)}`, error)
@@ -88,6 +89,7 @@ export class KindNamespace implements AsyncDisposable {
 
   /** Applies all documents of a YAML text. */
   async applyYaml(text: string): Promise<void> {
+    const { loadAllYaml } = kubernetesClient()
     await this.apply(...loadAllYaml(text).filter((object) => object !== null && object !== undefined))
   }
 

@@ -1,5 +1,5 @@
 import { HarnessError } from '../../errors.js'
-import { type KubernetesApi, MERGE_PATCH } from './api.js'
+import { type KubernetesApi, mergePatch } from './api.js'
 import { joinNetwork, lookAtMachine, type Machine, thaw } from './engine.js'
 import type { Progress } from './progress.js'
 import { output } from './run.js'
@@ -55,7 +55,7 @@ const repairDns = async ({ apps }: KubernetesApi, progress: Progress): Promise<v
   const deployment = { name: 'coredns', namespace: 'kube-system' }
   if ((await apps.readNamespacedDeployment(deployment)).spec?.replicas !== 0) return
   progress('CoreDNS is scaled to 0, as an earlier run left it: scaling it up')
-  await apps.patchNamespacedDeployment({ ...deployment, body: { spec: { replicas: NAME_SERVERS } } }, MERGE_PATCH)
+  await apps.patchNamespacedDeployment({ ...deployment, body: { spec: { replicas: NAME_SERVERS } } }, mergePatch())
 }
 
 /**

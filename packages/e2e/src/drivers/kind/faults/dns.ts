@@ -1,5 +1,5 @@
 import { until } from '../../../until.js'
-import { MERGE_PATCH } from '../api.js'
+import { mergePatch } from '../api.js'
 import { type Ground, note } from '../ground.js'
 import { onNode, processOfPod } from '../kubernetes-node.js'
 import { rolledOut } from '../rollout.js'
@@ -13,7 +13,7 @@ const serversOf = async ({ namespace }: Ground) =>
 
 const setReplicas = async ({ namespace }: Ground, replicas: number): Promise<void> => {
   const body = { spec: { replicas } }
-  await namespace.api.apps.patchNamespacedDeployment({ namespace: NAMESPACE, name: DEPLOYMENT, body }, MERGE_PATCH)
+  await namespace.api.apps.patchNamespacedDeployment({ namespace: NAMESPACE, name: DEPLOYMENT, body }, mergePatch())
 }
 
 /** Takes the name servers away: whoever asks is refused at once. */

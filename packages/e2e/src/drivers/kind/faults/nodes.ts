@@ -1,6 +1,6 @@
 import type { V1Pod } from '@kubernetes/client-node'
 import { HarnessError } from '../../../errors.js'
-import { MERGE_PATCH } from '../api.js'
+import { mergePatch } from '../api.js'
 import { freeze, joinNetwork, leaveNetwork, lookAtMachine, restart, thaw } from '../engine.js'
 import { type Ground, note } from '../ground.js'
 import { evictPod } from './pods.js'
@@ -18,7 +18,7 @@ const notOurs = (ground: Ground, node: string, what: string): void => {
 
 const setSchedulable = async (ground: Ground, node: string, schedulable: boolean): Promise<void> => {
   const body = { spec: { unschedulable: schedulable ? null : true } }
-  await ground.namespace.api.core.patchNode({ name: node, body }, MERGE_PATCH)
+  await ground.namespace.api.core.patchNode({ name: node, body }, mergePatch())
 }
 
 /** Closes a node for new pods and evicts those that run there, all at once, each as its budget permits. */

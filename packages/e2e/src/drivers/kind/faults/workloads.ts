@@ -1,4 +1,4 @@
-import { MERGE_PATCH } from '../api.js'
+import { mergePatch } from '../api.js'
 import { type Ground, note } from '../ground.js'
 import { withProgress } from '../progress.js'
 
@@ -18,7 +18,7 @@ export const rollingRestart = async (ground: Ground, name: string): Promise<void
   const body = { spec: { template: { metadata: { annotations } } } }
   note(ground, 'restart', name, 'one pod after the other')
   const { api, name: namespace } = ground.namespace
-  await api.apps.patchNamespacedStatefulSet({ namespace, name, body }, MERGE_PATCH)
+  await api.apps.patchNamespacedStatefulSet({ namespace, name, body }, mergePatch())
   await waitFor(ground, `rolling restart of ${name}`, name)
 }
 
@@ -26,6 +26,6 @@ export const rollingRestart = async (ground: Ground, name: string): Promise<void
 export const scale = async (ground: Ground, name: string, replicas: number): Promise<void> => {
   note(ground, 'scale', name, `to ${replicas}`)
   const { api, name: namespace } = ground.namespace
-  await api.apps.patchNamespacedStatefulSet({ namespace, name, body: { spec: { replicas } } }, MERGE_PATCH)
+  await api.apps.patchNamespacedStatefulSet({ namespace, name, body: { spec: { replicas } } }, mergePatch())
   await waitFor(ground, `scaling ${name} to ${replicas}`, name)
 }

@@ -1,0 +1,24 @@
+import { createRequire } from 'node:module'
+import { HarnessError } from '../../errors.js'
+
+const require = createRequire(import.meta.url)
+
+/** Replaces "module not found" with an error that names the optional peer dependencies. Other errors pass through. */
+export const explainMissingPeer = (error: unknown): unknown => {
+  const code = error instanceof Error && 'code' in error ? error.code : undefined
+  if (code !== 'MODULE_NOT_FOUND' && code !== 'ERR_MODULE_NOT_FOUND') return error
+  return new HarnessError(
+    'KIND_UNAVAILABLE',
+    'The Kubernetes driver needs the optional peer dependencies @kubernetes/client-node and @switchmaster/manifests. Install both as docs/cluster.md describes.',
+    error,
+  )
+}
+
+/** Loads the Kubernetes client on first use, so that the main entry point neither needs it nor waits for it. */
+export const kubernetesClient = (): typeof import('@kubernetes/client-node') => {
+  try {
+    return require('@kubernetes/client-node')
+  } catch (error) {
+    throw explainMissingPeer(error)
+  }
+}
