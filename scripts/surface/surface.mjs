@@ -1,0 +1,116 @@
+// The public surface of a built package, as lines of text: one line for each name that an application may depend on.
+import { execFile } from 'node:child_process'
+import { existsSync, globSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { promisify } from 'node:util'
+import { typesOf } from './types.mjs'
+
+export const PACKAGES = ['client', 'e2e', 'manifests']
+
+export const snapshotFile = (name) => join(import.meta.dirname, `${name}.txt`)
+
+export const readSnapshot = (name) =>
+  existsSync(snapshotFile(name)) ? readFileSync(snapshotFile(name), 'utf8').split(/\r?\n/).filter(Boolean) : []
+
+const load = (file) => import(pathToFileURL(file).href)
+
+const textOf = (folder, pattern) =>
+  globSync(pattern, { cwd: folder })
+    .map((file) => readFileSync(join(folder, file), 'utf8'))
+    .join('\n')
+
+const captures = (text, pattern) => [...text.matchAll(pattern)].map(([, captured]) => captured)
+
+/** Maps each subpath to the module that `import` loads. */
+const entryPoints = (folder, { exports }) =>
+  Object.entries(exports)
+    .filter(([subpath]) => subpath !== './package.json')
+    .map(([subpath, target]) => [subpath, join(folder, target.import ?? target.default ?? target)])
+
+/** Some loaders add these names to a CommonJS module. */
+const INTEROP = new Set(['__esModule', 'module.exports'])
+
+async function exportsOf(entries) {
+  const lines = []
+  for (const [subpath, file] of entries) {
+    // Importing vitest outside a test run fails, so only the declarations of that entry point are listed.
+    const names = subpath === './vitest' ? [] : Object.keys(await load(file)).filter((name) => !INTEROP.has(name))
+    lines.push(`subpath ${subpath}`, ...names.map((name) => `export ${subpath} ${name}`))
+  }
+  return lines
+}
+
+async function commandsOf(folder, { bin = {} }) {
+  const lines = Object.keys(bin).map((name) => `command ${name}`)
+  for (const [name, file] of Object.entries(bin).slice(0, 1)) {
+    const help = async (...words) =>
+      (await promisify(execFile)(process.execPath, [join(folder, file), ...words, '--help'])).stdout
+    const flagsIn = (text, prefix) =>
+      captures(text, /^ +((?:-\w, )?--[a-z-]+)/gm).flatMap((flags) =>
+        flags.split(', ').map((flag) => `flag ${prefix} ${flag}`),
+      )
+    const overview = await help()
+    const commands = captures(overview, /^ {2}([a-z][a-z-]*)(?: [A-Z[]\S*(?: \S+)?)? {2}/gm)
+    lines.push(...flagsIn(overview, name), ...commands.map((command) => `command ${name} ${command}`))
+    if (!overview.includes('COMMAND --help')) continue
+    const flags = await Promise.all(commands.map(async (each) => flagsIn(await help(each), `${name} ${each}`)))
+    lines.push(...flags.flat())
+  }
+  return lines
+}
+
+async function helmValuesOf(folder) {
+  const table = join(folder, 'dist/chart/values.js')
+  if (!existsSync(table)) return []
+  return (await load(table)).valuesOf({ name: 'redis', tag: 'latest' }).map(({ path }) => `helm-value ${path}`)
+}
+
+const kustomizationsOf = (folder) => [
+  ...globSync('kustomize/**/kustomization.yaml', { cwd: folder }).map((file) => `kustomization ${dirname(file)}`),
+  ...captures(textOf(folder, 'kustomize/**/kustomization.yaml'), /^ +- ([a-z-]+)=/gm).map((key) => `setting ${key}`),
+  ...captures(textOf(folder, 'kustomize/**/alerts.yaml'), /alert: (\w+)/g).map((name) => `alert ${name}`),
+]
+
+/** A variable is public once a page mentions it, and present for as long as the code does. */
+const variablesOf = (folder, code, snapshot) => {
+  const pages = textOf(folder, '{README.md,docs/*.md}')
+  return captures(code, /\b((?:REDIS|REDISCLI|SWITCHMASTER|KIND)_[A-Z_]+)\b/g)
+    .filter((name) => pages.includes(name) || snapshot?.includes(`variable ${name}`))
+    .map((name) => `variable ${name}`)
+}
+
+/** Lists the client's names that exist only as strings. The events of `topology` and of a pool are among the types. */
+const clientNamesOf = (folder, code) => [
+  ...captures(code, /(?<!Symbol\.for\()'(switchmaster\.[a-z_.]+)'/g).map((name) => `telemetry ${name}`),
+  ...captures(code, /'(switchmaster:[a-z-]+)'/g).map((name) => `channel ${name}`),
+  ...captures(code, /\.emit\('(?!drain|error)([a-z-]+)', /g).map((name) => `event ${name}`),
+  // Another test keeps these headings equal to the findings in the code.
+  ...captures(textOf(folder, 'docs/doctor.md'), /^### ([a-z-]+)$/gm).map((id) => `finding ${id}`),
+]
+
+/** Lists the surface of the package in `folder`. With a snapshot, the lines are comparable with those of the snapshot. */
+export async function surfaceOf(folder, snapshot) {
+  const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
+  const entries = entryPoints(folder, manifest)
+  const declarations = Object.fromEntries(
+    entries.map(([subpath, file]) => [subpath, file.replace(/\.(m|c)?js$/, '.d.$1ts')]),
+  )
+  const code = textOf(folder, '{src,kustomize}/**/*.{ts,sh,yaml,mjs}').replace(/^\s*(\/\/|\/?\*|#).*$/gm, '')
+  const lines = [
+    ...(await exportsOf(entries)),
+    ...typesOf(declarations, snapshot),
+    ...(await commandsOf(folder, manifest)),
+    ...(await helmValuesOf(folder)),
+    ...kustomizationsOf(folder),
+    ...variablesOf(folder, code, snapshot),
+    ...(manifest.name === '@switchmaster/client' ? clientNamesOf(folder, code) : []),
+  ]
+  return [...new Set(lines)].sort()
+}
+
+/** Returns the lines of a snapshot that the package in `folder` no longer offers. */
+export async function removedFrom(folder, snapshot) {
+  const current = new Set(await surfaceOf(folder, snapshot))
+  return snapshot.filter((line) => !current.has(line))
+}
