@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type ClusterNode, isPromotion } from '@switchmaster/e2e'
+import { isPromotion, type Op } from '@switchmaster/e2e'
 import { duration } from '../harness.js'
 import type { Contender } from './contender.js'
 import type { Fault } from './faults.js'
@@ -12,10 +12,12 @@ const EPILOGUE_MS = 400
 /** Without an acknowledgement for this long a client is as good as silent. */
 const SILENT_MS = 500
 
-const whereItIs = ({ ops }: Contender, master: ClusterNode, now: number): string => {
+/** Describes a client that has not reached a new master. `replaced` is false if no new master was announced either. */
+export const whereItIs = (ops: readonly Op[], master: string, replaced: boolean, now: number): string => {
   const last = ops.findLast(({ outcome }) => outcome === 'ok')
   const silent = last === undefined || now - last.tDone > SILENT_MS
-  return silent ? 'gets nothing acknowledged' : `still writes to ${master.name}, which has been replaced`
+  if (silent) return 'gets nothing acknowledged'
+  return `still writes to ${master}, which has ${replaced ? 'been replaced' : 'not been replaced yet'}`
 }
 
 /** Inflicts a fault and tells what comes of it, until all clients write to the new master or the time is up. */
@@ -46,7 +48,8 @@ export const observe = async (
   const now = performance.now()
   for (const contender of contenders) {
     if (contender.hasMoved) continue
-    feed.say(now, contender.label, `after ${duration(now - faultAt)}: ${whereItIs(contender, master, now)}`)
+    const where = whereItIs(contender.ops, master.name, events.first(isPromotion, faultAt) !== undefined, now)
+    feed.say(now, contender.label, `after ${duration(now - faultAt)}: ${where}`)
   }
   await sleep(EPILOGUE_MS, undefined, { signal })
 }

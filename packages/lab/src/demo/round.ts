@@ -31,6 +31,7 @@ export const runRound = async (fault: Fault, stage: Stage): Promise<readonly Out
 
   watch.phase = 'waiting until both clients write to the new master'
   watch.begin()
+  const faultAt = performance.now()
   await observe(fault, { stage, contenders, feed, nameOf })
 
   watch.freeze()
@@ -44,7 +45,7 @@ export const runRound = async (fault: Fault, stage: Stage): Promise<readonly Out
   const outcomes = contenders.flatMap(({ label }, index) => {
     const history = histories[index]
     const final = finals[index]
-    return history && final ? [outcomeOf(label, history, final)] : []
+    return history && final ? [outcomeOf(label, history, final, faultAt)] : []
   })
   watch.end(outcomes)
   return outcomes

@@ -17,12 +17,12 @@ const COLUMNS: readonly Column[] = [
 
 const EXPLANATION =
   `Both clients wrote through the same faults at the same moments, ${WRITERS} writers each. "without an ack" is the longest ` +
-  'time in which none of them got an acknowledgement; "lost" was acknowledged and is not there after the cluster ' +
-  'has healed, counted by reading back. In a planned failover the old master stays up and goes on acknowledging: ' +
+  'time in which none of them got an acknowledgement ("over": they were still waiting when the round ended); ' +
+  '"lost" was acknowledged and is not there after the cluster has healed, counted by reading back. ' +
+  'In a planned failover the old master stays up and goes on acknowledging: ' +
   'what it is sent after the promotion is lost.'
 
-const gap = ({ gapMs, ended }: Outcome): string =>
-  ended ? duration(gapMs) : paint('red', `not within ${Math.floor(gapMs / 1000)} s`)
+const gap = ({ gapMs, ended }: Outcome): string => (ended ? duration(gapMs) : paint('red', `over ${duration(gapMs)}`))
 
 const lost = ({ lost: { size } }: Outcome): string => paint(size === 0 ? 'green' : 'red', count(size))
 

@@ -58,7 +58,7 @@ it('the demo shows both clients through three faults, ends with a table, and lea
   const { child, output } = startDemo('--quick')
   const [code] = await once(child, 'close')
   expect(code, output()).toBe(0)
-  const figures = [expect.stringMatching(/^(\d.* m?s|not within 3 s)$/), expect.any(String), expect.any(String)]
+  const figures = [expect.stringMatching(/^(\d.* m?s|over 3\.\d\d s)$/), expect.any(String), expect.any(String)]
   expect(rowsOf(output())).toEqual([
     ['planned failover', 'switchmaster', ...figures],
     ['plain ioredis', ...figures],
