@@ -1,10 +1,23 @@
 import { fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
+import { Redis } from '@switchmaster/client'
 import { isPromotion, startLocal } from '../packages/e2e/dist/index.js'
 
 const program = fileURLToPath(new URL('program.mjs', import.meta.url))
 
+const sentinelsOf = (cluster) => cluster.sentinels.map(({ host, port }) => ({ host, port }))
+
+async function switchover(cluster) {
+  const redis = new Redis({ sentinels: sentinelsOf(cluster), name: cluster.masterName })
+  try {
+    await redis.switchover({ timeoutMs: 30_000 })
+  } finally {
+    await redis.close()
+  }
+}
+
 export const faults = {
+  'switchover()': switchover,
   'planned failover': (cluster) => cluster.failover(),
   'kill -9': (cluster) => cluster.kill(cluster.master, 'SIGKILL'),
 }
@@ -27,7 +40,7 @@ async function strike(cluster, fault, hurry) {
  */
 export async function round({ neighbours, fault, times, clients }) {
   const cluster = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 1500 })
-  const sentinels = cluster.sentinels.map(({ host, port }) => ({ host, port }))
+  const sentinels = sentinelsOf(cluster)
   const programs = neighbours.map((neighbour) => clients.map((client) => begin({ ...neighbour, client, sentinels })))
   const all = programs.flat()
   // Between faults, or where no other client is to lose what Sentinel's own pace costs it, nobody has to wait for it.

@@ -6,7 +6,8 @@
  */
 export function isWorse({ fault, promotionMs, ours, plain }) {
   if (ours.end !== 'works') return `the program ${ours.end}`
-  if (fault === 'planned failover' && ours.lost > 0) return `${ours.lost} lost in a planned failover`
+  if (fault !== 'kill -9' && ours.lost > 0) return `${ours.lost} lost in a planned failover`
+  if (fault === 'switchover()' && Object.keys(ours.rejected).length > 0) return 'work was rejected in a switchover'
   const defect = Object.entries(ours.defects).find(([what, count]) => count > (plain?.defects?.[what] ?? 0))
   if (defect) return `${defect[1]} ${defect[0]}`
   if (plain?.end !== 'works') return undefined
