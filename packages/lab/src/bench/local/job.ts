@@ -9,6 +9,7 @@ export const KINDS = [
   'pause',
   'partition',
   'held',
+  'scaling',
   'frozen-sentinel',
   'connections',
   'reads',

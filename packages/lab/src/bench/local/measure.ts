@@ -10,6 +10,7 @@ import { measurePartition } from './partition.js'
 import { measurePlannedFailover } from './planned-failover.js'
 import { measureReads } from './read-throughput.js'
 import { measureReplicaKill } from './replica-kill.js'
+import { measureScaling } from './scaling.js'
 import { measureSoak } from './soak.js'
 import { measureStaleness } from './staleness.js'
 import { measureSwitchover } from './switchover.js'
@@ -38,6 +39,8 @@ const perform = async ({ kind, clients, run, failovers = 0 }: Job): Promise<Find
       return measurePartition(only, signal)
     case 'held':
       return measureHeldWrites(signal)
+    case 'scaling':
+      return { samples: await measureScaling(signal) }
     case 'frozen-sentinel':
       return { samples: await measureFrozenSentinel(adapters, signal) }
     case 'connections':

@@ -24,6 +24,16 @@ export const ENTRIES = [
   { name: 'startLocal', from: '@switchmaster/e2e', needs: ['@switchmaster/client', 'ioredis'] },
 ] as const
 
+/** The batch sizes whose processor time is compared. */
+export const SCALING_SIZES = [10_000, 100_000] as const
+/** The paths through the client whose cost must grow linearly with the number of commands. */
+export const SCALING_PATHS = {
+  multi: 'a MULTI that is refused',
+  abort: 'abortable() on held commands',
+  overflow: 'a pipeline beyond maxHeldCommands',
+  after: "from('replica', { after })",
+} as const
+
 const NONE: Goal = { worst: 0 }
 const AFTER_PROMOTION: Goal = { median: 10, worst: 50 }
 const FIRST_ACK = 'from the moment the candidate answers ROLE master to the first ack there'
@@ -54,6 +64,16 @@ const METRICS: readonly Metric[] = [
     unit: 'ms',
     goal: { worst: 50 },
   },
+  ...Object.entries(SCALING_PATHS).flatMap(([path, title]): Metric[] => [
+    ...SCALING_SIZES.map(
+      (size): Metric => ({
+        name: `scaling-${path}-${size}`,
+        title: `${title}, ${size} commands: processor time`,
+        unit: 'ms',
+      }),
+    ),
+    { name: `scaling-${path}`, title: `${title}: cost of ten times the size`, unit: 'times', goal: { median: 15 } },
+  ]),
   {
     name: 'frozen-sentinel',
     title: 'first sentinel of the list frozen: time to the first ack',

@@ -37,6 +37,7 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
     case 'switchover':
       return clients.filter((name) => name === OURS || name === PLAIN)
     case 'held':
+    case 'scaling':
     case 'throughput':
       return clients.filter((name) => name === OURS)
     case 'reads':
@@ -87,6 +88,8 @@ const secondsFor = ({ kind, clients, failovers = 0 }: Job): number => {
       return 11
     case 'held':
       return 4
+    case 'scaling':
+      return 25
     case 'frozen-sentinel':
       return 12
     case 'connections':
