@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { HarnessError } from '../../errors.js'
@@ -35,6 +36,10 @@ export const findRedisServer = (option: string | undefined, env: NodeJS.ProcessE
           'dnf install redis, brew install redis), or name the file in REDIS_SERVER_BIN.',
   )
 }
+
+/** Whether this executable is a Redis 6, which lacks the settings that came with 7.0. */
+export const isRedis6 = (redisServer: string): boolean =>
+  / v=6\./.test(spawnSync(redisServer, ['--version'], { encoding: 'utf8', timeout: 10_000 }).stdout ?? '')
 
 /** The path of `openssl`, which TLS clusters get their throw-away certificates from. */
 export const findOpenssl = (env: NodeJS.ProcessEnv): string => {

@@ -21,7 +21,7 @@ export const quote = (value: string): string => `"${value.replace(/["\\]/g, '\\$
 const listening = (address: Listening, settings: LocalSettings, certificates: Certificates | undefined): string[] => {
   const shared = [
     `bind ${address.host}`,
-    ...(address.announced ? [`bind-source-addr ${address.host}`] : []),
+    ...(address.announced && settings.hasSourceAddress ? [`bind-source-addr ${address.host}`] : []),
     'protected-mode no',
     'daemonize no',
     'logfile ""',

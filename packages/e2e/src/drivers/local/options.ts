@@ -1,6 +1,6 @@
 import { majorityOf } from '../../cluster/master.js'
 import { HarnessError } from '../../errors.js'
-import { findRedisServer } from './binary.js'
+import { findRedisServer, isRedis6 } from './binary.js'
 
 /** What {@link startLocal} can be told. */
 export interface LocalOptions {
@@ -68,6 +68,8 @@ export interface LocalSettings {
   readonly config: Readonly<Record<string, string>>
   readonly sentinelConfig: Readonly<Record<string, string>>
   readonly redisServer: string
+  /** Whether the server knows `bind-source-addr`. Redis 6.2 does not, and connects from the address it is bound to. */
+  readonly hasSourceAddress: boolean
   readonly fastStart: boolean
   readonly startTimeoutMs: number
 }
@@ -93,6 +95,7 @@ export const resolveLocalOptions = (options: LocalOptions, env: NodeJS.ProcessEn
   if (network !== 'direct' && network !== 'proxied') {
     throw new HarnessError('OPTIONS_INVALID', `Expected network to be 'direct' or 'proxied', got '${network}'.`)
   }
+  const redisServer = findRedisServer(options.redisServer, env)
   return {
     host: '127.0.0.1',
     network,
@@ -107,7 +110,8 @@ export const resolveLocalOptions = (options: LocalOptions, env: NodeJS.ProcessEn
     tls: TLS[`${options.tls ?? false}`],
     config: options.config ?? {},
     sentinelConfig: options.sentinelConfig ?? {},
-    redisServer: findRedisServer(options.redisServer, env),
+    redisServer,
+    hasSourceAddress: network !== 'proxied' || !isRedis6(redisServer),
     fastStart: options.fastStart ?? true,
     startTimeoutMs: whole('startTimeoutMs', options.startTimeoutMs ?? 30_000, 1),
   }

@@ -177,7 +177,9 @@ export class ScriptedCluster implements AsyncDisposable {
         explain: () => this.#tell(problems),
       },
     )
-    for (const sentinel of this.sentinels) await sentinel.ask('SENTINEL', 'DEBUG', ...OWN_TEMPO)
+    // Redis 6.2 has no SENTINEL DEBUG, so its periods were never changed.
+    for (const sentinel of this.sentinels)
+      if (!(await sentinel.info('redis_version'))?.startsWith('6.')) await sentinel.ask('SENTINEL', 'DEBUG', ...OWN_TEMPO)
     return this.master()
   }
 

@@ -45,7 +45,8 @@ has_expired() {
 reload_certificate() {
   rm -rf "$RUN_DIR/tls.before"
   copy_certificate "$RUN_DIR/tls.new" && mv "$RUN_DIR/tls" "$RUN_DIR/tls.before" && mv "$RUN_DIR/tls.new" "$RUN_DIR/tls"
-  answer=$(near_redis CONFIG SET tls-ca-cert-file "$RUN_DIR/tls/ca.crt" tls-cert-file "$RUN_DIR/tls/tls.crt" tls-key-file "$RUN_DIR/tls/tls.key")
+  # The paths do not change, and setting one of them reloads all three files. Redis 6.2 accepts only one setting at a time.
+  answer=$(near_redis CONFIG SET tls-cert-file "$RUN_DIR/tls/tls.crt")
   if [ "$answer" = OK ]; then
     log 'uses the changed certificate'
   else

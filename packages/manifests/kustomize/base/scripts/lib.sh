@@ -56,6 +56,9 @@ first_of valkey-server redis-server && SERVER=$found
 first_of docker-entrypoint.sh && ENTRYPOINT=$found
 first_of valkey-cli redis-cli && CLI=$found
 
+# is_redis_6: the server of this image lacks the settings and commands that came with Redis 7.0.
+is_redis_6() { case $("$SERVER" --version 2>/dev/null) in *' v=6.'*) ;; *) return 1 ;; esac; }
+
 # A kustomize namePrefix is in front of the pods' names and of the Services' alike.
 case ${POD_NAME%-*} in
   *sentinel) PREFIX=${POD_NAME%sentinel-*} ;;

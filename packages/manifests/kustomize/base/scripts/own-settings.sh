@@ -6,9 +6,14 @@
 settings() {
   yours=$CONFIG_DIR/redis.conf
   [ -f "$yours" ] || yours=/dev/null
-  awk 'FILENAME == ARGV[1] { yours[tolower($1)]; next } !(tolower($1) in yours)' "$yours" "$CONFIG_DIR/defaults.conf"
+  awk 'FILENAME == ARGV[1] { yours[tolower($1)]; next } !(tolower($1) in yours)' "$yours" "$CONFIG_DIR/defaults.conf" | supported
   cat "$yours"
-  printf '\n%s\n' "dir $DATA_DIR" 'dbfilename dump.rdb' 'appenddirname appendonlydir' 'appendfilename appendonly.aof'
+  printf '\n%s\n' "dir $DATA_DIR" 'dbfilename dump.rdb' 'appenddirname appendonlydir' 'appendfilename appendonly.aof' | supported
+}
+
+# supported: filters out those of our own lines that Redis 6.2 would refuse to start with.
+supported() {
+  if is_redis_6; then grep -vE '^(appenddirname|replica-ignore-disk-write-errors|shutdown-timeout) '; else cat; fi
 }
 
 # objections: to lines of yours, by the table in own-settings.txt: HOW SETTING REASON.

@@ -29,7 +29,7 @@ repair() {
     [ "$role" != master ] || retire
     leave 'fenced'
     # Still here: Redis does not end while it cannot save, which is just when somebody wants to look at the volume.
-    near SHUTDOWN FORCE
+    if is_redis_6; then near SHUTDOWN NOSAVE; else near SHUTDOWN FORCE; fi
     return
   fi
   if [ "$role" = slave ] && [ "$link" = up ]; then

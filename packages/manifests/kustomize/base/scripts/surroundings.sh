@@ -20,6 +20,9 @@ check_surroundings() {
   rm -rf "$RUN_DIR"/facts.* "$RUN_DIR"/picks.*
   [ -n "$SERVER" ] || refuse "this image has neither redis-server nor valkey-server on its PATH. Use redis:7.0 or later, or valkey/valkey:8."
   [ -n "$CLI" ] || refuse "this image has neither redis-cli nor valkey-cli on its PATH. Use redis:7.0 or later, or valkey/valkey:8."
+  case $("$SERVER" --version 2>/dev/null) in
+    *' v='[1-5].* | *' v=6.0.'*) refuse "the server of this image is older than Redis 6.2. Use redis:7.0 or later, or valkey/valkey:8." ;;
+  esac
   { whole_number "$REPLICAS" && [ "$REPLICAS" -ge 1 ]; } ||
     refuse "the setting replicas is '$REPLICAS'. It is the number of redis pods, at least 1."
   { whole_number "$SENTINELS" && [ "$SENTINELS" -ge 3 ] && [ $((SENTINELS % 2)) -eq 1 ]; } ||

@@ -45,7 +45,8 @@ end_patience() {
   done
 }
 
-look_often
+# Redis 6.2 has no SENTINEL DEBUG, so its sentinels keep their default periods.
+is_redis_6 || look_often
 end_patience
 cure sentinel &
 correct_in=10
