@@ -3,6 +3,7 @@ import type { CommandName } from './commands.js'
 import { completion, type Shell } from './completion.js'
 import { type Flags, readFlags } from './flags.js'
 import { help } from './help.js'
+import { printable, withPrintableOutput } from './printable.js'
 import type { ExitCode, Surroundings } from './surroundings.js'
 import { version } from './version.js'
 
@@ -37,7 +38,7 @@ const perform = async (command: CommandName, flags: Flags, surroundings: Surroun
 }
 
 /** One line, so that scripts and logs keep what belongs together in one piece. */
-const sentence = (message: string): string => `switchmaster: ${message.replaceAll(/\s+/g, ' ')}\n`
+const sentence = (message: string): string => `switchmaster: ${printable(message.replaceAll(/\s+/g, ' '))}\n`
 
 /** Does what the command line asks for. Rejects only where the program itself is at fault. */
 export const run = async (args: readonly string[], surroundings: Surroundings): Promise<ExitCode> => {
@@ -59,7 +60,9 @@ export const run = async (args: readonly string[], surroundings: Surroundings): 
       return request satisfies never
   }
   try {
-    return await perform(request.command, request.flags, surroundings)
+    // `watch` draws with escape sequences, so it escapes each line itself.
+    const safe = request.command === 'watch' ? surroundings : withPrintableOutput(surroundings)
+    return await perform(request.command, request.flags, safe)
   } catch (error) {
     if (!(error instanceof SwitchmasterError)) throw error
     stderr(sentence(`${error.message} (${error.code})`))

@@ -3,6 +3,7 @@ import type { SwitchoverProgress } from '../switchover/progress.js'
 import { rehearse, switchover as switchOver } from '../switchover/switchover.js'
 import { accessTo } from './access.js'
 import type { Flags } from './flags.js'
+import { printable } from './printable.js'
 import { sentinelsOf } from './sentinels-of.js'
 import type { ExitCode, Surroundings } from './surroundings.js'
 
@@ -37,7 +38,7 @@ export const switchover = async (flags: Flags, surroundings: Surroundings): Prom
   const { stdout, stderr, ending } = surroundings
   const access = accessTo(sentinelsOf(flags, surroundings))
   const onProgress = (step: SwitchoverProgress): void =>
-    stderr(`${String(step.atMs).padStart(6)} ms  ${stepInWords(step)}\n`)
+    stderr(`${String(step.atMs).padStart(6)} ms  ${printable(stepInWords(step))}\n`)
   const options = { to: flags.to, timeoutMs: flags.timeoutMs, onProgress, signal: ending() }
   if (flags.dryRun) {
     await rehearse(access, options)
@@ -50,6 +51,6 @@ export const switchover = async (flags: Flags, surroundings: Surroundings): Prom
     ...(sealed ? [] : ['this process stood still meanwhile: what the old master took in the last moment may be lost']),
     ...left.map((what) => `not put back: ${what}`),
   ]
-  for (const doubt of doubts) stderr(`switchmaster: ${doubt}\n`)
+  for (const doubt of doubts) stderr(`switchmaster: ${printable(doubt)}\n`)
   return doubts.length > 0 ? 1 : 0
 }

@@ -1,5 +1,8 @@
+import { printable } from './printable.js'
+
 /** Rows of text with their columns aligned, two blanks between them, none at the end of a line. */
-export const table = (rows: readonly (readonly string[])[]): string => {
+export const table = (cells: readonly (readonly string[])[]): string => {
+  const rows = cells.map((row) => row.map(printable))
   const widths: number[] = []
   for (const row of rows) {
     for (const [column, cell] of row.entries()) widths[column] = Math.max(widths[column] ?? 0, cell.length)

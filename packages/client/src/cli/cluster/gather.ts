@@ -29,7 +29,8 @@ export interface Gathering {
 /** Nobody has that many; a sentinel that makes them up is to cost no more than this. */
 const MOST_SERVERS = 200
 
-const entries = (
+/** How each kind of server is connected to. */
+export const entries = (
   secrets: Secrets,
   common: Pick<Entry, 'translate' | 'limitMs' | 'clock' | 'signal'>,
 ): { readonly sentinel: Entry; readonly node: Entry } => {

@@ -27,8 +27,17 @@ export interface SentinelWord {
   readonly clockAheadMs: number | undefined
   /** The commands that its user may not call. */
   readonly refused: readonly string[]
+  /** The names of all masters that it monitors; `undefined` if this user may not ask. */
+  readonly masters?: readonly string[] | undefined
+  /** The users that its peers authenticate as, with the election commands that each is denied. Only `doctor` asks. */
+  readonly peerUsers?: readonly PeerUser[] | undefined
   /** `undefined`: it does not know the name. */
   readonly watches: Watched | undefined
+}
+
+export interface PeerUser {
+  readonly user: string
+  readonly denied: readonly string[]
 }
 
 /** What a sentinel says about the master, and who else it knows. */
@@ -66,6 +75,10 @@ export interface Examined {
   readonly bytesPerSecond: number | undefined
   /** What this command's own user may not do, of what a client and a switchover need. */
   readonly forbidden: Forbidden
+  /** The user that the sentinels authenticate as on this node, if one of them is connected. */
+  readonly sentinelUser?: string | undefined
+  /** The other nodes that would reject this one as a replica; `undefined` if its credentials could not be read. */
+  readonly rejectedBy?: ReadonlyArray<Address & { readonly reason: string }> | undefined
 }
 
 /** Commands that are refused to a user, by what needs them. */
@@ -85,3 +98,8 @@ export const watching = ({ sentinels }: Observation): ReadonlyArray<Address & { 
 /** The data nodes that answer. */
 export const answering = ({ nodes }: Observation): ReadonlyArray<Address & { readonly word: NodeWord }> =>
   nodes.flatMap(({ host, port, seen }) => (seen.type === 'answered' ? [{ host, port, word: seen }] : []))
+
+/** The names of the masters that the sentinels monitor, each once. */
+export const masterNames = ({ sentinels }: Observation): string[] => [
+  ...new Set(sentinels.flatMap(({ seen }) => (seen.type === 'answered' ? (seen.masters ?? []) : []))),
+]

@@ -1,7 +1,7 @@
 import type { Address } from '../../base/address.js'
 import { asRecord, asRecords } from '../../sentinels/answer.js'
 import { clockAhead } from './clock-ahead.js'
-import { fieldsOfInfo, modeOf } from './fields.js'
+import { type Fields, fieldsOfInfo, modeOf } from './fields.js'
 import type { SentinelSeen, SentinelWord, Watched } from './observation.js'
 import { refusedOf } from './refused.js'
 import { type Answered, type Entry, visit } from './visit.js'
@@ -33,6 +33,10 @@ const watchedOf = ([master, record, sentinels, replicas, quorum]: readonly unkno
   }
 }
 
+/** INFO has a line for each master: `master0:name=mymaster,status=ok,...`. */
+const mastersIn = (info: Fields): string[] =>
+  Object.entries(info).flatMap(([key, text]) => (/^master\d+$/.test(key) && /^name=(.*),status=/.exec(text)?.[1]) || [])
+
 const wordOf = (asked: Commands, { replies, roundTripMs }: Answered): SentinelWord => {
   const [id, info, ...aboutMaster] = replies
   const fields = fieldsOfInfo(info)
@@ -42,6 +46,7 @@ const wordOf = (asked: Commands, { replies, roundTripMs }: Answered): SentinelWo
     info: fields,
     clockAheadMs: clockAhead(fields, roundTripMs),
     refused: refusedOf(asked, replies),
+    masters: info instanceof Error ? undefined : mastersIn(fields),
     watches: watchedOf(aboutMaster),
   }
 }

@@ -1,6 +1,8 @@
 import { type Address, formatAddress } from '../../base/address.js'
 import { type Kind, kindOf } from '../cluster/kind.js'
 import type { Observation } from '../cluster/observation.js'
+import { commandOf, type Scope, type Values } from './command.js'
+import { type Invocation, PLAIN } from './invocation.js'
 
 /**
  * `critical`: writing fails, or will with the next failure. `warning`: data or time will be lost one day. `note`: worth
@@ -13,6 +15,8 @@ export interface Check {
   /** Its stable name. */
   readonly code: string
   readonly severity: Severity
+  /** The condition under which it is reported, for the documentation. */
+  readonly trigger: string
   readonly means: string
   /** What to do, in words. */
   readonly cure: string
@@ -20,7 +24,15 @@ export interface Check {
   readonly command: string
   /** The command for servers of another kind, where that one does not help them. */
   readonly commandFor?: Readonly<Partial<Record<Kind, string>>>
+  readonly scope?: Scope
+  /** Other advice for particular situations, which a case selects by key. */
+  readonly variants?: Readonly<Record<string, Variant>>
   readonly find: (observation: Observation) => readonly Case[]
+}
+
+export interface Variant extends Pick<Check, 'means' | 'cure' | 'command'> {
+  /** The situation, for the documentation. */
+  readonly when: string
 }
 
 /** A server at which it was found, and what was seen there. */
@@ -28,7 +40,8 @@ export interface Case extends Address {
   /** A sentence with the facts. */
   readonly found: string
   /** For further places in the command. */
-  readonly values?: Readonly<Record<string, string | number>>
+  readonly values?: Values
+  readonly variant?: string
 }
 
 /** What `doctor` tells. */
@@ -37,14 +50,13 @@ export interface Finding extends Pick<Check, 'code' | 'severity' | 'means' | 'cu
   readonly found: string
 }
 
-const filled = (template: string, values: Readonly<Record<string, string | number>>): string =>
-  template.replaceAll(/\{(\w+)\}/g, (place, key: string) => String(values[key] ?? place))
-
 /** Runs one check. */
-export const apply = ({ find, ...check }: Check, observation: Observation): Finding[] =>
-  find(observation).map(({ host, port, found, values }) => {
-    const { code, severity, means, cure, commandFor } = check
-    const command = commandFor?.[kindOf(observation, { host, port })] ?? check.command
-    const places = { host, port, name: observation.name, ...values }
-    return { code, severity, at: formatAddress({ host, port }), found, means, cure, command: filled(command, places) }
+export const apply = (check: Check, observation: Observation, invocation: Invocation = PLAIN): Finding[] =>
+  check.find(observation).map(({ host, port, found, values = {}, variant }) => {
+    const { code, severity, scope } = check
+    const server = { host, port }
+    const advice = (variant === undefined ? undefined : check.variants?.[variant]) ?? check
+    const template = check.commandFor?.[kindOf(observation, server)] ?? advice.command
+    const command = commandOf(template, scope, { server, values, observation, invocation })
+    return { code, severity, at: formatAddress(server), found, means: advice.means, cure: advice.cure, command }
   })

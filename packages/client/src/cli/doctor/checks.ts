@@ -5,6 +5,7 @@ import { wrongAddressAnnounced } from './checks/announced.js'
 import { backlogSmall } from './checks/backlog.js'
 import { clocksApart, tilt } from './checks/clocks.js'
 import { downAfterLong, downAfterShort } from './checks/down-after.js'
+import { electionDenied, peerAuthFails } from './checks/election.js'
 import { chainedReplica, replicaUnlinked, secondMaster, strayReplica, wrongRole } from './checks/following.js'
 import { failoverTimeoutShort, replicaBufferSmall } from './checks/full-copy.js'
 import { masterDown, replicaGone, sentinelGone } from './checks/gone.js'
@@ -12,6 +13,8 @@ import { oneIdTwice, oneNodeTwice } from './checks/identity.js'
 import { minReplicas } from './checks/isolation.js'
 import { clientsNearLimit, evictionDiffers, memoryNearLimit } from './checks/limits.js'
 import { majorityMissing, quorumTooHigh } from './checks/majority.js'
+import { masterauthMissing, masterauthRejected } from './checks/masterauth.js'
+import { notificationsDiffer } from './checks/notifications.js'
 import { diskFails, noPersistence, rewriteFails } from './checks/persistence.js'
 import { noPromotableReplica, noReplica } from './checks/replicas.js'
 import { clientRights, sentinelRights, switchoverRights } from './checks/rights.js'
@@ -26,6 +29,8 @@ export const CHECKS: readonly Check[] = [
   secondMaster,
   failoverUnderWay,
   majorityMissing,
+  electionDenied,
+  peerAuthFails,
   quorumTooHigh,
   sentinelsDisagree,
   nameUnknown,
@@ -43,6 +48,8 @@ export const CHECKS: readonly Check[] = [
   noReplica,
   replicaGone,
   noPromotableReplica,
+  masterauthMissing,
+  masterauthRejected,
   replicaUnlinked,
   chainedReplica,
   strayReplica,
@@ -55,6 +62,7 @@ export const CHECKS: readonly Check[] = [
   rewriteFails,
   memoryNearLimit,
   evictionDiffers,
+  notificationsDiffer,
   clientsNearLimit,
   replicaBufferSmall,
   backlogSmall,

@@ -1,4 +1,6 @@
-import { gather } from '../cluster/gather.js'
+import { systemClock } from '../../base/clock.js'
+import { translator } from '../../sentinels/nat.js'
+import { entries, gather } from '../cluster/gather.js'
 import type { Flags } from '../flags.js'
 import { sentinelsOf } from '../sentinels-of.js'
 import { limitFor } from '../status/status.js'
@@ -6,17 +8,25 @@ import type { ExitCode, Surroundings } from '../surroundings.js'
 import { apply } from './check.js'
 import { CHECKS } from './checks.js'
 import { examineNode } from './examine.js'
-import { redisCliWants } from './redis-cli.js'
+import { examinePeers } from './examine-peers.js'
+import { invocationOf, loginHint } from './invocation.js'
 import { OF_SENTINELS } from './rights.js'
 import { findingsAsJson, findingsAsText } from './text.js'
 
 /** `switchmaster doctor` */
 export const doctor = async (flags: Flags, surroundings: Surroundings): Promise<ExitCode> => {
   const resolved = sentinelsOf(flags, surroundings)
-  const observation = await gather({ resolved, limitMs: limitFor(flags), ask: examineNode, tries: OF_SENTINELS })
-  const findings = CHECKS.flatMap((check) => apply(check, observation))
+  const secrets = resolved.readSecrets()
+  const limitMs = limitFor(flags)
+  const translate = translator(resolved.ioredis.natMap)
+  const observation = await examinePeers(
+    await gather({ resolved, limitMs, ask: examineNode, tries: OF_SENTINELS }),
+    entries(secrets, { translate, limitMs, clock: systemClock }),
+  )
+  const invocation = invocationOf({ flags, secrets, observation, translate }, surroundings)
+  const findings = CHECKS.flatMap((check) => apply(check, observation, invocation))
   const { columns = Number.POSITIVE_INFINITY } = surroundings
-  const hint = redisCliWants(findings, resolved.readSecrets())
+  const hint = loginHint(findings, invocation)
   surroundings.stdout(flags.json ? findingsAsJson(findings) : findingsAsText(findings, observation, columns, hint))
   return findings.some(({ severity }) => severity !== 'note') ? 1 : 0
 }

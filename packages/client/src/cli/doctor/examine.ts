@@ -7,9 +7,10 @@ import { askNode } from '../cluster/node.js'
 import type { Examined, Forbidden, NodeSeen } from '../cluster/observation.js'
 import { isForbidden, refusedOf } from '../cluster/refused.js'
 import { type Entry, visit } from '../cluster/visit.js'
-import { CLIENT, SENTINEL, SWITCHOVER, sentinelUserIn } from './rights.js'
+import { deniedTo } from './permissions.js'
+import { CLIENT, SENTINEL, SWITCHOVER, sentinelUsersIn } from './rights.js'
 
-/** What is read of the settings. Passwords are among the others. */
+/** The settings that the checks need. No finding may quote `masterauth`. */
 const SETTINGS = [
   'bind',
   'save',
@@ -17,6 +18,9 @@ const SETTINGS = [
   'client-output-buffer-limit',
   'repl-backlog-size',
   'min-replicas-to-write',
+  'notify-keyspace-events',
+  'masteruser',
+  'masterauth',
 ] as const
 
 /** Between two looks at how far the replication stream has come. */
@@ -43,24 +47,18 @@ const lookAtSettings = async (address: Address, entry: Entry): Promise<FirstLook
     forbidden: { client: refusedOf(CLIENT, more) },
     isAdministrator: !values.some(isForbidden),
     user: String(user),
-    sentinelUser: sentinelUserIn(String(clients)),
+    sentinelUser: sentinelUsersIn(String(clients))[0],
   }
 }
 
-const lookAgain = async (address: Address, entry: Entry, first: FirstLook) => {
-  const dryRun = (user: string, commands: typeof SENTINEL) =>
-    commands.map((command) => ['ACL', 'DRYRUN', user, ...command])
-  const { user, sentinelUser } = first
-  const own = dryRun(user, SWITCHOVER)
-  const theirs = sentinelUser === undefined ? [] : dryRun(sentinelUser, SENTINEL)
-  const answer = await visit(address, entry, [['INFO', 'replication'], ...own, ...theirs])
+const lookAgain = async (address: Address, entry: Entry, { user, sentinelUser, isAdministrator }: FirstLook) => {
+  const [answer, switchover, sentinel] = await Promise.all([
+    visit(address, entry, [['INFO', 'replication']]),
+    isAdministrator ? deniedTo(user, SWITCHOVER, address, entry) : ['CONFIG GET'],
+    sentinelUser === undefined ? [] : deniedTo(sentinelUser, SENTINEL, address, entry),
+  ])
   if (answer.type === 'unreached') return undefined
-  const [info, ...verdicts] = answer.replies
-  return {
-    offset: offsetIn(fieldsOfInfo(info)),
-    switchover: first.isAdministrator ? refusedOf(SWITCHOVER, verdicts) : ['CONFIG GET'],
-    sentinel: refusedOf(SENTINEL, verdicts.slice(own.length)),
-  }
+  return { offset: offsetIn(fieldsOfInfo(answer.replies[0])), switchover, sentinel }
 }
 
 /** Asks a data node for all that a check wants to know. Takes half a second more than {@link askNode}. */
@@ -78,6 +76,7 @@ export const examineNode = async (address: Address, entry: Entry): Promise<NodeS
   const grown = second && ((second.offset - offsetIn(info)) * 1000) / (clock.now() - seenAt)
   const examined: Examined = {
     config: first.config,
+    sentinelUser: first.sentinelUser,
     clockAheadMs,
     bytesPerSecond: grown === undefined ? undefined : Math.max(0, Math.round(grown)),
     forbidden: { ...first.forbidden, switchover: second?.switchover ?? [], sentinel: second?.sentinel ?? [] },

@@ -32,6 +32,10 @@ export const SWITCHOVER: Commands = [
   ['REPLICAOF', 'NO', 'ONE'],
 ]
 
-/** The user of a sentinel's connection, from CLIENT LIST: they are all called `sentinel-<id>-cmd`, or `-pubsub`. */
-export const sentinelUserIn = (clients: string): string | undefined =>
-  / name=sentinel-\w+-(?:cmd|pubsub) .* user=(\S+)/.exec(clients)?.[1]
+/** What a sentinel sends to its peers to agree that the master is down and to elect a leader. */
+export const ELECTION: Commands = [['PING'], ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', '127.0.0.1', '6379', '0', '*']]
+
+/** The users of the sentinels' connections, from CLIENT LIST: those for commands are called `sentinel-<id>-cmd`. */
+export const sentinelUsersIn = (clients: string): string[] => [
+  ...new Set([...clients.matchAll(/ name=sentinel-\w+-cmd .* user=(\S+)/g)].map(([, user = '']) => user)),
+]

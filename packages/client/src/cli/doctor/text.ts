@@ -1,4 +1,5 @@
 import type { Observation } from '../cluster/observation.js'
+import { printable } from '../printable.js'
 import { wrapped } from '../wrap.js'
 import type { Finding, Severity } from './check.js'
 
@@ -9,9 +10,11 @@ const INDENT = '  '
 /** What was found at several servers is explained once. */
 const asText = (findings: readonly [Finding, ...Finding[]], columns: number): string => {
   const [{ severity, code, means, cure }] = findings
-  const lines = [...findings.map(({ at, found }) => `${at}: ${found}`), means, cure]
+  const lines = [...findings.map(({ at, found }) => printable(`${at}: ${found}`)), means, cure]
   // Never wrapped: they are there to be copied.
-  const commands = new Set(findings.map(({ command }) => `${INDENT}${INDENT}${command}`))
+  const commands = new Set(
+    findings.flatMap(({ command }) => command.split('\n')).map((line) => `${INDENT}${INDENT}${line}`),
+  )
   const text = lines.map((line) => `${INDENT}${wrapped(line, columns, INDENT)}`)
   return `${[`${severity}: ${code}`, ...text, ...commands].join('\n')}\n`
 }

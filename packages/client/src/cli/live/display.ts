@@ -1,3 +1,4 @@
+import { printable } from '../printable.js'
 import type { Screen, Surroundings } from '../surroundings.js'
 import type { Happening } from './happening.js'
 import { type Line, picture, type Scene, summary } from './picture.js'
@@ -50,10 +51,10 @@ const asLines = (stdout: Surroundings['stdout']): Display => {
   return {
     show: ({ at, seen, happenings }) => {
       for (const happening of happenings.slice(told ? happenings.indexOf(told) + 1 : 0))
-        stdout(`${timeOfDay(happening.at)}  ${happening.text}\n`)
+        stdout(`${timeOfDay(happening.at)}  ${printable(happening.text)}\n`)
       told = happenings.at(-1)
       const now = summary(seen)
-      if (now !== said) stdout(`${timeOfDay(at)}  ${now}\n`)
+      if (now !== said) stdout(`${timeOfDay(at)}  ${printable(now)}\n`)
       said = now
     },
     close: () => {},

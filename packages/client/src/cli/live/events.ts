@@ -1,12 +1,14 @@
 import { systemClock } from '../../base/clock.js'
 import { accessTo } from '../access.js'
 import type { Flags } from '../flags.js'
+import { printable } from '../printable.js'
 import { sentinelsOf } from '../sentinels-of.js'
 import type { ExitCode, Surroundings } from '../surroundings.js'
 import { type Happening, onHappening } from './happening.js'
 import { exactTimeOfDay } from './time-of-day.js'
 
-const asText = ({ event, at, text }: Happening): string => `${exactTimeOfDay(at)}  ${event.padEnd(20)}  ${text}\n`
+const asText = ({ event, at, text }: Happening): string =>
+  `${exactTimeOfDay(at)}  ${event.padEnd(20)}  ${printable(text)}\n`
 
 /** One object on each line, so that a program can read them as they come. */
 const asJson = ({ event, payload }: Happening): string => `${JSON.stringify({ event, ...payload })}\n`
@@ -26,7 +28,7 @@ export const events = async (flags: Flags, surroundings: Surroundings): Promise<
   const release = watcher.retain(watch)
   // It goes on trying; whoever waits for events should know why there are none.
   const cancel = systemClock.after(flags.timeoutMs, () => {
-    if (watch.master === undefined) stderr(`switchmaster: ${watch.problem().message}: still trying\n`)
+    if (watch.master === undefined) stderr(`switchmaster: ${printable(watch.problem().message)}: still trying\n`)
   })
   await untilAborted(ending())
   cancel()

@@ -1,6 +1,7 @@
 import { type Address, formatAddress, sameAddress } from '../../base/address.js'
 import { bytes } from '../bytes.js'
 import { duration } from '../duration.js'
+import { printable } from '../printable.js'
 import type { NodeReport, Report, SentinelReport } from '../status/report.js'
 import { table } from '../table.js'
 import type { Happening } from './happening.js'
@@ -78,7 +79,7 @@ export const picture = (scene: Scene, { columns, rows }: { columns: number; rows
     .map((happening): Line => ({ text: `${timeOfDay(happening.at)}  ${happening.text}`, tone: 'quiet' }))
   return [...head, ...(events.length > 0 ? [plain(''), ...events] : [])]
     .slice(0, rows)
-    .map(({ text, tone }) => ({ text: cut(text, columns), tone }))
+    .map(({ text, tone }) => ({ text: cut(printable(text), columns), tone }))
 }
 
 /** The same in one line, without what changes all the time. */

@@ -1,6 +1,6 @@
 import { formatAddress } from '../../base/address.js'
 import { type ErrorCode, SwitchmasterError } from '../../base/errors.js'
-import type { Observation } from '../cluster/observation.js'
+import { masterNames, type Observation } from '../cluster/observation.js'
 import type { Layer } from '../cluster/visit.js'
 
 const CODES: Readonly<Record<Layer, ErrorCode>> = {
@@ -14,12 +14,15 @@ const CODES: Readonly<Record<Layer, ErrorCode>> = {
 }
 
 /** Why no sentinel has named a master. */
-export const noAnswer = ({ name, sentinels }: Observation): SwitchmasterError => {
+export const noAnswer = (observation: Observation): SwitchmasterError => {
+  const { name, sentinels } = observation
   const strangers = sentinels.filter(({ seen }) => seen.type === 'answered').map(formatAddress)
   if (strangers.length > 0) {
+    const known = masterNames(observation).map((one) => `'${one}'`)
+    const choice = known.length > 0 ? known.join(' or ') : 'a name that SENTINEL MASTERS lists'
     return new SwitchmasterError(
       'MASTER_NAME_UNKNOWN',
-      `no master called '${name}' is known to ${strangers.join(', ')}: set --name, or REDIS_SENTINEL_MASTER_NAME, to a name that SENTINEL MASTERS lists`,
+      `no master called '${name}' is known to ${strangers.join(', ')}: set --name, or REDIS_SENTINEL_MASTER_NAME, to ${choice}`,
     )
   }
   const problems = sentinels.flatMap(({ host, port, seen }) =>

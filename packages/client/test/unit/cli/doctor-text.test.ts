@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import { apply } from '../../../src/cli/doctor/check.js'
 import { CHECKS } from '../../../src/cli/doctor/checks.js'
-import { redisCliWants } from '../../../src/cli/doctor/redis-cli.js'
 import { findingsAsText } from '../../../src/cli/doctor/text.js'
 import { observed, replicaAt, sentinelAt } from './observations.js'
 
@@ -38,18 +37,12 @@ it('does not say that nothing is wrong while a failover hides what is', () => {
   expect(findingsAsText(findings, observation, 80)).toMatch(/^warning: failover-under-way\n(.*\n)*1 cause found, /)
 })
 
-it('says once how redis-cli is let in, where it takes something', () => {
-  const observation = observed(replicaAt(6380, { info: { master_link_status: 'down' } }))
-  const findings = CHECKS.flatMap((check) => apply(check, observation))
-  const secrets = { username: 'app', password: 'hunter2', sentinelTLS: { ca: 'PEM' } }
-  const hint = redisCliWants(findings, secrets)
-  expect(hint).toBe(
-    'Give redis-cli what it needs to be let in: for data nodes the password in REDISCLI_AUTH, --user app; for sentinels --tls --cacert FILE.',
+it('prints what a server reports as text on one line', () => {
+  const observation = observed(replicaAt(6380, { info: { redis_version: '1\x1b[2J\ncritical: forged' } }))
+  const text = findingsAsText(
+    CHECKS.flatMap((check) => apply(check, observation)),
+    observation,
+    200,
   )
-  expect(findingsAsText(findings, observation, Number.POSITIVE_INFINITY, hint)).toMatch(/data nodes\.\n\nGive .*\.\n$/)
-  expect(redisCliWants(findings, { password: 'one', sentinelPassword: 'one' })).toMatch(
-    /: the password in REDISCLI_AUTH\.$/,
-  )
-  expect(redisCliWants(findings, {})).toBeUndefined()
-  expect(redisCliWants([], secrets)).toBeUndefined()
+  expect(text).toContain('It runs Redis 1\\u001b[2J\\u000acritical: forged,')
 })

@@ -11,6 +11,7 @@ const forbidden = (whose: string, commands: string[]) => ({
   examined: { forbidden: { client: [], switchover: [], sentinel: [], [whose]: commands } },
 })
 const down = { flags: 's_down', 's-down-time': '60000' }
+const rejectedBy = [{ host: HOST, port: 6380, reason: 'NOAUTH' }]
 const elsewhere = { host: 'redis-1', port: 6380 }
 
 /** For each check a cluster that is spoiled in that way and in no other. */
@@ -27,6 +28,14 @@ const SPOILED: Readonly<Record<string, Observation>> = {
   'second-master': observed(replicaAt(6380, { role: 'master' })),
   'failover-under-way': observed(sentinelAt(26379, { record: { flags: 'master,failover_in_progress' } })),
   'majority-missing': observed(lost(26380, 'route'), lost(26381, 'route')),
+  'sentinel-election-denied': observed(sentinelAt(26380, { peerUsers: [{ user: 'peer', denied: ['PING'] }] })),
+  'sentinel-peer-auth-fails': observed(...recorded(26381, { 'last-ping-reply': '300', 'last-ok-ping-reply': '1300' })),
+  'masterauth-missing': observed(masterAt(6379, { config: { masterauth: '' }, examined: { rejectedBy } })),
+  'masterauth-rejected': observed(masterAt(6379, { config: { masterauth: 'old' }, examined: { rejectedBy } })),
+  'keyspace-events-differ': observed(
+    masterAt(6379, { config: { 'notify-keyspace-events': '' } }),
+    replicaAt(6380, { config: { 'notify-keyspace-events': 'xE' } }),
+  ),
   'quorum-too-high': observed(sentinelAt(26379, { record: { quorum: '4' } })),
   'sentinels-disagree': observed(sentinelAt(26380, { says: { master: { host: HOST, port: 6380 } } })),
   'name-unknown': observed(sentinelAt(26380, { watches: undefined })),
@@ -166,7 +175,7 @@ describe('what doctor finds', () => {
       for (const { command } of CHECKS.flatMap((check) => apply(check, observation))) {
         expect(command).not.toMatch(/[{}]/)
         // Rights have signs in them that a shell takes for its own.
-        expect(command.replaceAll(/"[^"]*"|&&/g, '')).not.toMatch(/[|&]/)
+        expect(command.replaceAll(/"[^"]*"|'[^']*'|&&/g, '')).not.toMatch(/[|&]/)
       }
     }
   })
@@ -174,6 +183,13 @@ describe('what doctor finds', () => {
   it('takes a replica for frozen, not for misnamed, where its master has not missed it yet', () => {
     const connected = masterAt(6379, { info: { slave0: `ip=${HOST},port=6380,state=online,offset=1,lag=9` } })
     expect(codes(observed(lost(6380, 'answer'), connected))).toEqual(['no-answer'])
+  })
+
+  it('finds no promotable replica where one has priority 0 and the other is frozen, but not where it is only out of reach', () => {
+    const excluded = replicaAt(6381, { info: { slave_priority: '0' } })
+    expect(codes(observed(lost(6380, 'answer'), excluded))).toEqual(['no-answer', 'no-promotable-replica'])
+    expect(codes(observed(lost(6380, 'answer'), lost(6381, 'answer')))).toEqual(['no-answer', 'no-promotable-replica'])
+    expect(codes(observed(lost(6380, 'route'), excluded))).toEqual(['not-reachable'])
   })
 
   it('blames no replica for a master that is down', () => {
@@ -196,7 +212,7 @@ describe('what doctor finds', () => {
 
   it('gives each right as the shell and Redis take it', () => {
     expect(commandsIn(observed(sentinelAt(26379, { refused: ['SENTINEL REPLICAS', 'PING', 'SUBSCRIBE'] })))).toEqual([
-      'redis-cli -h 10.0.0.1 -p 26379 ACL SETUSER CLIENT-USER "+sentinel|replicas" +ping "&*" +subscribe',
+      "redis-cli -h 10.0.0.1 -p 26379 ACL SETUSER default '+sentinel|replicas' +ping '&*' +subscribe",
     ])
   })
 

@@ -19,7 +19,7 @@ const named = (sentinels: readonly LocalNode[]): Readonly<Record<string, string>
   REDIS_SENTINELS: sentinels.map(({ host, port }) => `${host}:${port}`).join(','),
 })
 
-const EVERY_SENTINEL = '-h SENTINEL -p 26379'
+const PAUSE = ' && sleep 30 && '
 
 /** What is wrong: a note asks for nothing. */
 const wrongIn = async (env: Readonly<Record<string, string>>): Promise<readonly Finding[]> => {
@@ -34,15 +34,11 @@ const inShell = async (command: string): Promise<void> => {
   if (/^(ERR|NOPERM|NOAUTH|WRONGPASS|INPROG|NOGOODSLAVE)/m.test(stdout)) throw new Error(`${command}: ${stdout}`)
 }
 
-/** One sentinel after the other, as the page has it: each has found the others again before the next forgets them. */
-const atEachSentinel = async (
-  redis: LocalCluster,
-  sentinels: readonly LocalNode[],
-  command: string,
-  voting: number,
-): Promise<void> => {
-  for (const sentinel of sentinels) {
-    await inShell(command.replaceAll(EVERY_SENTINEL, `-h ${sentinel.host} -p ${sentinel.port}`))
+/** In place of each pause, this waits until the sentinel has found the others again. */
+const atEachSentinel = async (redis: LocalCluster, command: string, voting: number): Promise<void> => {
+  for (const step of command.split(PAUSE)) {
+    await inShell(step)
+    const sentinel = redis.sentinels.find(({ port }) => step.includes(` -p ${port} `)) as LocalNode
     await until(
       async () => {
         const answer = await redis.command(sentinel, 'SENTINEL', 'CKQUORUM', redis.masterName).catch(String)
@@ -66,9 +62,7 @@ export const cure = async (
     ),
   )
   for (const command of new Set(commands)) {
-    // A second failover would undo the first.
-    const some = command.includes('SENTINEL FAILOVER') ? sentinels.slice(0, 1) : sentinels
-    if (command.includes(EVERY_SENTINEL)) await atEachSentinel(redis, some, command, sentinels.length)
+    if (command.includes(PAUSE)) await atEachSentinel(redis, command, sentinels.length)
     else await inShell(command)
   }
   return [...new Set(findings.map(({ code }) => code))].sort()

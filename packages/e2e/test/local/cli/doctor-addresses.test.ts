@@ -78,6 +78,6 @@ describe.concurrent('switchmaster doctor, on addresses that lead nowhere', () =>
     const [replica] = redis.replicas as readonly [LocalNode]
     await redis.command(replica, 'CONFIG', 'SET', 'masterauth', 'wrong')
     await redis.command(replica, 'CLIENT', 'KILL', 'TYPE', 'master')
-    expect(await diagnosis(redis.env)).toEqual(['replica-unlinked'])
+    expect(await diagnosis(redis.env)).toEqual(['masterauth-rejected', 'replica-unlinked'])
   })
 })

@@ -59,8 +59,7 @@ describe.concurrent('the commands that doctor prints', () => {
     await says(redis, other, 'aof_last_bgrewrite_status:err')
     for (const path of inTheWay) rmSync(path, { recursive: true })
 
-    const users = { 'CLIENT-USER': 'default', 'SENTINEL-USER': 'default' }
-    expect(await cure(redis, { known: () => users })).toEqual([
+    expect(await cure(redis)).toEqual([
       'client-lacks-rights',
       'disk-fails',
       'down-after-long',

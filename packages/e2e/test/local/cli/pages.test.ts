@@ -44,8 +44,8 @@ describe('what the pages have a reader type', () => {
     },
   )
 
-  it('doctor has a reader look at servers in eight ways', () => {
-    expect(looks).toHaveLength(8)
+  it('doctor has a reader look at servers in nine ways', () => {
+    expect(looks).toHaveLength(9)
   })
 
   it.each(looks)('%s', (command) => {
@@ -59,7 +59,7 @@ describe('what the pages have a reader type', () => {
     await using secure = await startLocal({ replicas: 0, sentinels: 1, tls: true })
     const { host, port } = secure.master
     const look = blockWith('packages/client/docs/doctor.md', 'openssl s_client')
-    const { stdout } = typed(look.replace('{host}', host).replace('{port}', `${port}`), secure)
+    const { stdout } = typed(look.replace('{address}', `${host}:${port}`), secure)
     expect(stdout).toContain('BEGIN CERTIFICATE')
   })
 

@@ -179,7 +179,8 @@ export class ScriptedCluster implements AsyncDisposable {
     )
     // Redis 6.2 has no SENTINEL DEBUG, so its periods were never changed.
     for (const sentinel of this.sentinels)
-      if (!(await sentinel.info('redis_version'))?.startsWith('6.')) await sentinel.ask('SENTINEL', 'DEBUG', ...OWN_TEMPO)
+      if (!(await sentinel.info('redis_version'))?.startsWith('6.'))
+        await sentinel.ask('SENTINEL', 'DEBUG', ...OWN_TEMPO)
     return this.master()
   }
 

@@ -36,6 +36,13 @@ test('a healthy cluster has no problem', () => {
   expect(problemsOf(healthy)).toEqual([])
 })
 
+test("a peer's stale vote is no problem, but a peer that is down is one", () => {
+  expect(problemsOf(withSentinel({ otherSentinels: ['sentinel,master_down'] }))).toEqual([])
+  expect(problemsOf(withSentinel({ otherSentinels: ['s_down,sentinel,master_down'] }))).toEqual([
+    'sentinel-0: has the flags s_down,sentinel,master_down on another sentinel',
+  ])
+})
+
 test.each<[string, ClusterView, string]>([
   [
     'a server does not run',

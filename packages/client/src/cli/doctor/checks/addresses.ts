@@ -3,7 +3,7 @@ import { type Address, formatAddress, sameAddress } from '../../../base/address.
 import { answering, type Observation, watching } from '../../cluster/observation.js'
 import { addressOf } from '../../cluster/opinion.js'
 import type { Check } from '../check.js'
-import { ANNOUNCE, ANNOUNCE_SENTINEL, watchMaster, watchSettings } from './telling.js'
+import { announce, announceSentinel, watchMaster, watchSettings } from './telling.js'
 
 const isLoopback = (host: string): boolean => host === 'localhost' || host === '::1' || host.startsWith('127.')
 
@@ -33,20 +33,22 @@ export const isAnnouncedAsLoopback = (observation: Observation, address: Address
   announcedLoopback(observation).some((one) => sameAddress(one, address))
 
 /** The master does not say what it is called: the sentinels are told. */
-const RENAME = {
-  command: ANNOUNCE,
+const rename = (server: string): Pick<Check, 'command' | 'commandFor' | 'scope'> => ({
+  command: announce(server, '{port}'),
+  scope: 'every sentinel',
   commandFor: {
-    master: `redis-cli -h SENTINEL -p 26379 SENTINEL REMOVE {name} && ${watchMaster('-h SENTINEL -p 26379', 'ITS-REAL-HOST {port}')}`,
-    sentinel: ANNOUNCE_SENTINEL,
+    master: `redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL REMOVE {name} && ${watchMaster('-h {sentinel_host} -p {sentinel_port}', 'ITS-REAL-HOST {port}')}`,
+    sentinel: announceSentinel(server, '{port}'),
   },
-}
+})
 
 export const loopbackAnnounced: Check = {
   code: 'loopback-announced',
+  trigger: 'The sentinels know a server by a loopback address, and the cluster spans several machines.',
   severity: 'critical',
   means: 'Whoever is sent to this address reaches its own machine instead of the server.',
-  cure: 'Let each server announce an address that the others can reach, and let every sentinel watch the master by its own, with auth-pass where the master has a password:',
-  ...RENAME,
+  cure: 'Let each server announce an address that the others can reach, and let every sentinel watch the master by its own:',
+  ...rename('-h ITS-REAL-HOST -p {port}'),
   find: (observation) =>
     announcedLoopback(observation).map((address) => ({
       ...address,
@@ -57,6 +59,7 @@ export const loopbackAnnounced: Check = {
 
 export const boundToLoopback: Check = {
   code: 'bound-to-loopback',
+  trigger: "A data node's `bind` has only loopback addresses, and the cluster spans several machines.",
   severity: 'critical',
   means: 'Only programs on its own machine reach it: no replica can follow it from elsewhere.',
   cure: 'On its own machine, let it listen on the address that the others know, and write the same into redis.conf. Without a password protected mode still turns them away:',
@@ -73,10 +76,11 @@ export const boundToLoopback: Check = {
 
 export const mixedAddresses: Check = {
   code: 'mixed-addresses',
+  trigger: 'The sentinels know some servers by host name and others by IP address.',
   severity: 'warning',
   means: 'Sentinels take one server for two when it is named in both ways, and TLS can verify only one of them.',
-  cure: 'Let it be known as the others are, by an address, or by a name where every sentinel has resolve-hostnames and announce-hostnames. Give a sentinel that watches the master anew its auth-pass, where the master has a password:',
-  ...RENAME,
+  cure: 'Let it be known as the others are, by an address, or by a name where every sentinel has resolve-hostnames and announce-hostnames:',
+  ...rename('-h {host} -p {port}'),
   find: (observation) => {
     const all = announced(observation)
     const names = all.filter(({ host }) => isIP(host) === 0)

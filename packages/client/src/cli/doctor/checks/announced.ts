@@ -4,7 +4,7 @@ import { answering, type NodeSeen, type Observation, type SentinelSeen } from '.
 import { isHeldDown, recordsOf } from '../../cluster/opinion.js'
 import type { Check } from '../check.js'
 import { isAnnouncedAsLoopback } from './addresses.js'
-import { ANNOUNCE, ANNOUNCE_SENTINEL } from './telling.js'
+import { announce, announceSentinel } from './telling.js'
 
 /** `ip=10.0.0.2,port=6379,state=online,...`, as a master's INFO lists a replica that is connected to it. */
 const connectedReplicas = (observation: Observation): Address[] =>
@@ -34,13 +34,17 @@ const announcesWrongly = (observation: Observation, server: NodeSeen | SentinelS
 export const isMisnamed = (observation: Observation, server: NodeSeen | SentinelSeen): boolean =>
   isAnnouncedAsLoopback(observation, server) || announcesWrongly(observation, server)
 
+const REAL = '-h ITS-REAL-HOST -p ITS-REAL-PORT'
+
 export const wrongAddressAnnounced: Check = {
   code: 'wrong-address-announced',
+  trigger:
+    'A server is unreachable at its announced address, yet it replicates from the master or sends hello messages.',
   severity: 'critical',
   means: 'The server lives, and tells the others an address at which nobody reaches it: to them it is down.',
   cure: 'Let it announce the address that the others can reach, and write the same into its configuration:',
-  command: ANNOUNCE,
-  commandFor: { sentinel: ANNOUNCE_SENTINEL },
+  command: announce(REAL, 'ITS-REAL-PORT'),
+  commandFor: { sentinel: announceSentinel(REAL, 'ITS-REAL-PORT') },
   find: (observation) =>
     [...observation.nodes, ...observation.sentinels]
       .filter((server) => !isAnnouncedAsLoopback(observation, server) && announcesWrongly(observation, server))

@@ -11,10 +11,12 @@ const ENOUGH_S = 60
 
 export const backlogSmall: Check = {
   code: 'backlog-small',
+  trigger: "The master's `repl-backlog-size` holds less than 10 seconds of writes at the current rate.",
   severity: 'warning',
   means: 'A replica that was away for longer than the backlog reaches back needs a full copy of all data.',
   cure: 'Make it hold a minute of writes, on every node, and write it into redis.conf:',
   command: 'redis-cli -h {host} -p {port} CONFIG SET repl-backlog-size {enough}',
+  scope: 'every node',
   find: (observation) => {
     const master = masterNode(observation)
     const rate = master?.examined.bytesPerSecond ?? 0

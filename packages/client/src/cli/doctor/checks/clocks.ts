@@ -4,6 +4,7 @@ import type { Case, Check } from '../check.js'
 
 export const tilt: Check = {
   code: 'sentinel-in-tilt',
+  trigger: 'A sentinel reports `sentinel_tilt:1`.',
   severity: 'warning',
   means: 'Its clock jumped, or it stood still: for 30 s it watches, and takes no part in a failover.',
   cure: 'It passes. Where it comes back, the machine is overloaded or its clock is set in leaps. See since when:',
@@ -27,10 +28,13 @@ const clocksOf = (observation: Observation) => [
 
 export const clocksApart: Check = {
   code: 'clocks-apart',
+  trigger: "A server's clock is more than 2 seconds from the median of all servers.",
   severity: 'warning',
   means: 'Keys expire at another time after a failover, and the times in the logs do not fit together.',
   cure: 'Let its machine follow the time server that the others follow (with systemd: timedatectl set-ntp true). See what it takes for the time, in seconds and microseconds:',
   command: 'redis-cli -h {host} -p {port} TIME',
+  // A sentinel has no TIME command. Its INFO has `server_time_usec`.
+  commandFor: { sentinel: 'redis-cli -h {host} -p {port} INFO server' },
   find: (observation): readonly Case[] => {
     const clocks = clocksOf(observation).flatMap(({ ms, ...address }) => (ms === undefined ? [] : [{ ...address, ms }]))
     const sorted = clocks.map(({ ms }) => ms).sort((a, b) => a - b)

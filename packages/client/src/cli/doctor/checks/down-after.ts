@@ -21,6 +21,7 @@ const where = (observation: Observation, isWrong: (ms: number) => boolean): Case
 
 export const downAfterShort: Check = {
   code: 'down-after-short',
+  trigger: '`down-after-milliseconds` is below 1000.',
   severity: 'warning',
   means:
     'A sentinel sends a PING and waits a second for a new connection: a short pause of the master is taken for its end, and one crash can make several failovers.',
@@ -31,6 +32,7 @@ export const downAfterShort: Check = {
 
 export const downAfterLong: Check = {
   code: 'down-after-long',
+  trigger: '`down-after-milliseconds` is above 60000.',
   severity: 'warning',
   means: 'When the master fails, nothing can be written for that long, and then for some seconds more.',
   cure: 'A few seconds are enough, on every sentinel:',

@@ -36,6 +36,7 @@ const following = (observation: Observation, whom: Following): Case[] => {
 
 export const chainedReplica: Check = {
   code: 'chained-replica',
+  trigger: 'A replica follows another replica.',
   severity: 'warning',
   means: 'It gets its data by way of another replica: later, and not at all when that one fails.',
   cure: 'Let it follow the master:',
@@ -45,6 +46,8 @@ export const chainedReplica: Check = {
 
 export const strayReplica: Check = {
   code: 'stray-replica',
+  trigger:
+    'A replica follows an address that the sentinels do not know, and has another replication ID than the master.',
   severity: 'critical',
   means: 'It holds the data of somebody else: promoted, it would replace yours.',
   cure: 'Let it follow the master. What it holds is thrown away:',
@@ -54,6 +57,7 @@ export const strayReplica: Check = {
 
 export const replicaUnlinked: Check = {
   code: 'replica-unlinked',
+  trigger: "A replica's `master_link_status` is not `up`, and the master is not down.",
   severity: 'critical',
   means: 'It gets no data any more, and the longer that lasts the more is lost if it is promoted.',
   cure: 'Its log says why: a wrong masterauth, no way to the master, or a copy that never ends. See what it says:',
@@ -77,6 +81,7 @@ export const replicaUnlinked: Check = {
 
 export const secondMaster: Check = {
   code: 'second-master',
+  trigger: 'A node other than the one that the sentinels report has the role of master.',
   severity: 'critical',
   means: 'Two nodes take writes. What this one takes is thrown away as soon as it follows the other.',
   cure: 'The sentinels see to it within some ten seconds after a failover. If they do not:',
@@ -99,10 +104,11 @@ export const secondMaster: Check = {
 
 export const wrongRole: Check = {
   code: 'wrong-role',
+  trigger: 'The node that the sentinels report as the master has another role.',
   severity: 'critical',
   means: 'Clients that are sent there cannot write.',
   cure: 'Tell the sentinels to choose anew:',
-  command: 'redis-cli -h SENTINEL -p 26379 SENTINEL FAILOVER {name}',
+  command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL FAILOVER {name}',
   find: outsideFailover((observation) => {
     const { master } = standingOf(observation)
     return answering(observation)

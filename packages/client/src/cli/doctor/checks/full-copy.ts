@@ -21,11 +21,14 @@ const replicaLimits = (text = ''): { readonly hard: number; readonly soft: numbe
 
 export const replicaBufferSmall: Check = {
   code: 'replica-buffer-small',
+  trigger:
+    "At the current write rate, the writes during a full resync (estimated at 50 MB/s) exceed both the backlog and the replicas' output buffer limit.",
   severity: 'critical',
   means:
     'What is written while a replica gets a full copy has to wait in its output buffer. Beyond the limit the replica is cut off, and begins anew, for ever.',
   cure: 'Give it room for twice as much, on every node, and write it into redis.conf:',
   command: 'redis-cli -h {host} -p {port} CONFIG SET client-output-buffer-limit "replica {room} {room} 60"',
+  scope: 'every node',
   find: (observation) => {
     const master = masterNode(observation)
     if (master === undefined) return []
@@ -45,6 +48,7 @@ export const replicaBufferSmall: Check = {
 
 export const failoverTimeoutShort: Check = {
   code: 'failover-timeout-short',
+  trigger: "A sentinel's `failover-timeout` is shorter than one full resync, estimated at 50 MB/s.",
   severity: 'warning',
   means:
     'After a failover the replicas get a full copy, one after the other. When that takes longer than failover-timeout, all of them are filled at once, and none can be read or promoted meanwhile.',

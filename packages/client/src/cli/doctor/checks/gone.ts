@@ -21,19 +21,23 @@ const lost = (observation: Observation, servers: ReadonlyArray<NodeSeen | Sentin
 
 export const sentinelGone: Check = {
   code: 'sentinel-gone',
+  trigger: 'A sentinel is unreachable from here, and another one reports it as down or disconnected.',
   severity: 'warning',
   means: 'It still counts as one of those of which a majority is needed to replace the master.',
   cure: 'Start it again. If it is gone for good, let the others forget it, one after the other, 30 s apart:',
-  command: 'redis-cli -h SENTINEL -p 26379 SENTINEL RESET {name}',
+  command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL RESET {pattern}',
+  scope: 'every sentinel',
   find: (observation) => lost(observation, observation.sentinels),
 }
 
 export const replicaGone: Check = {
   code: 'replica-gone',
+  trigger: 'A replica is unreachable from here, and a sentinel reports it as down or disconnected.',
   severity: 'warning',
   means: 'There is one copy less, and one candidate less for the next failover.',
   cure: 'Start it again. If it is gone for good, let the sentinels forget it, one after the other, 30 s apart:',
-  command: 'redis-cli -h SENTINEL -p 26379 SENTINEL RESET {name}',
+  command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL RESET {pattern}',
+  scope: 'every sentinel',
   find: (observation) => {
     const { master } = standingOf(observation)
     return lost(
@@ -45,10 +49,11 @@ export const replicaGone: Check = {
 
 export const masterDown: Check = {
   code: 'master-down',
+  trigger: 'The master is unreachable from here, and a sentinel reports it as down or disconnected.',
   severity: 'critical',
   means: 'Nothing can be written until the sentinels promote a replica, or the master is back.',
   cure: 'They do so within down-after and some seconds. If they do not, ask one, and read why in its log:',
-  command: 'redis-cli -h SENTINEL -p 26379 SENTINEL FAILOVER {name}',
+  command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL FAILOVER {name}',
   find: (observation) => {
     const { master } = standingOf(observation)
     return lost(

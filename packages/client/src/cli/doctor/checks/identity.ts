@@ -19,10 +19,12 @@ const repeated = <T extends Address>(
 
 export const oneNodeTwice: Check = {
   code: 'one-node-twice',
+  trigger: 'Two addresses lead to data nodes with the same `run_id`.',
   severity: 'warning',
   means: 'The sentinels know one node by two addresses: they count a copy that is not there.',
   cure: 'Let the sentinels forget the old address, one after the other, 30 s apart:',
-  command: 'redis-cli -h SENTINEL -p 26379 SENTINEL RESET {name}',
+  command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL RESET {pattern}',
+  scope: 'every sentinel',
   find: (observation) =>
     repeated(
       answering(observation),
@@ -33,6 +35,7 @@ export const oneNodeTwice: Check = {
 
 export const oneIdTwice: Check = {
   code: 'one-id-twice',
+  trigger: 'Two sentinels return the same `SENTINEL MYID`.',
   severity: 'critical',
   means: 'Two sentinels with one id, as when sentinel.conf was copied, are one to all others: a vote is missing.',
   cure: 'Stop it, delete the line "sentinel myid" from its sentinel.conf, and start it again:',

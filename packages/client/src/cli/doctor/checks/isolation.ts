@@ -10,11 +10,14 @@ const ENOUGH_REPLICAS = 2
 
 export const minReplicas: Check = {
   code: 'min-replicas-missing',
+  trigger: "The master's `min-replicas-to-write` is 0, and it has at least two replicas.",
   severity: 'warning',
   means:
     'A master that is cut off from its replicas goes on acknowledging writes. All that it takes until it is back is thrown away.',
   cure: 'Let it refuse writes that no replica gets, on every node, and write it into redis.conf:',
-  command: 'redis-cli -h {host} -p {port} CONFIG SET min-replicas-to-write 1 min-replicas-max-lag 5',
+  command:
+    'redis-cli -h {host} -p {port} CONFIG SET min-replicas-max-lag 5 && redis-cli -h {host} -p {port} CONFIG SET min-replicas-to-write 1',
+  scope: 'every node',
   find: (observation) => {
     const master = masterNode(observation)
     if (master?.examined.config['min-replicas-to-write'] !== '0') return []

@@ -7,6 +7,7 @@ const NEAR = 0.9
 
 export const memoryNearLimit: Check = {
   code: 'memory-near-limit',
+  trigger: '`used_memory` is at least 90% of `maxmemory`.',
   severity: 'warning',
   means:
     'At the limit a master refuses writes (OOM) under the policy noeviction, and throws data away under any other.',
@@ -29,10 +30,12 @@ export const memoryNearLimit: Check = {
 
 export const evictionDiffers: Check = {
   code: 'eviction-differs',
+  trigger: '`maxmemory` or `maxmemory-policy` differs between data nodes.',
   severity: 'warning',
   means: 'After a failover other data is thrown away, or writes are refused that were taken before.',
   cure: 'Set the same on every node, and write it into redis.conf:',
-  command: 'redis-cli -h {host} -p {port} CONFIG SET maxmemory {maxmemory} maxmemory-policy {policy}',
+  command:
+    'redis-cli -h {host} -p {port} CONFIG SET maxmemory-policy {policy} && redis-cli -h {host} -p {port} CONFIG SET maxmemory {maxmemory}',
   find: (observation) => {
     const [first, ...others] = answering(observation).filter(({ word }) => word.info.maxmemory_policy !== undefined)
     if (first === undefined) return []
@@ -52,6 +55,7 @@ const CROWDED = 0.8
 
 export const clientsNearLimit: Check = {
   code: 'clients-near-limit',
+  trigger: '`connected_clients` is at least 80% of `maxclients`.',
   severity: 'warning',
   means: 'Beyond the limit every new connection is refused, those of sentinels and replicas too.',
   cure: 'Find out who opens so many, and raise the limit where it is meant so:',

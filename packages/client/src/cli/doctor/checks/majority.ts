@@ -5,6 +5,7 @@ import type { Check } from '../check.js'
 
 export const majorityMissing: Check = {
   code: 'majority-missing',
+  trigger: 'Fewer than a majority of the known sentinels reply, or can reach each other.',
   severity: 'critical',
   means: 'No failover can happen: when the master fails, writing stops until somebody acts.',
   cure: 'Start the missing sentinels, and let all of them reach each other. See which ones this one knows, and which it has lost:',
@@ -20,6 +21,7 @@ export const majorityMissing: Check = {
 
 export const quorumTooHigh: Check = {
   code: 'quorum-too-high',
+  trigger: "A sentinel's quorum is greater than the number of sentinels that can vote.",
   severity: 'critical',
   means: 'So many sentinels cannot agree that the master is down: no failover happens by itself.',
   cure: 'Start those that are missing, or set the quorum to a majority, on every sentinel:',

@@ -4,11 +4,13 @@ import type { Check } from '../check.js'
 
 export const noPersistence: Check = {
   code: 'no-persistence',
+  trigger: 'The master has an empty `save` and `appendonly no`.',
   severity: 'warning',
   means:
     'If it is restarted before the sentinels notice (systemd, Docker and Kubernetes do that by themselves), it comes back empty, and the replicas copy that: all data is gone.',
   cure: 'Switch a kind of persistence on, on every node, and write it into redis.conf:',
   command: 'redis-cli -h {host} -p {port} CONFIG SET appendonly yes',
+  scope: 'every node',
   find: (observation) => {
     const master = masterNode(observation)
     const { save, appendonly } = master?.examined.config ?? {}
@@ -20,6 +22,7 @@ export const noPersistence: Check = {
 
 export const diskFails: Check = {
   code: 'disk-fails',
+  trigger: '`rdb_last_bgsave_status` or `aof_last_write_status` is `err`.',
   severity: 'critical',
   means:
     'Redis cannot write its data to disk. Until it can, a master answers every write with MISCONF, after a failed snapshot unless stop-writes-on-bgsave-error is no.',
@@ -37,6 +40,7 @@ export const diskFails: Check = {
 
 export const rewriteFails: Check = {
   code: 'rewrite-fails',
+  trigger: '`aof_last_bgrewrite_status` is `err`.',
   severity: 'warning',
   means: 'Redis goes on writing, into an append-only file that nothing makes shorter: it fills the disk one day.',
   cure: 'Make room for a second copy, or mend the rights of its folder (the log says which). Then:',

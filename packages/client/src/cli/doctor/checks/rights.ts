@@ -2,18 +2,15 @@ import type { Address } from '../../../base/address.js'
 import { answering, type Forbidden, type Observation } from '../../cluster/observation.js'
 import type { Case, Check } from '../check.js'
 
-/** As a shell takes them. Channels are a right of their own. */
-const rightTo = (command: string): string => {
-  if (command === 'SUBSCRIBE') return '"&*" +subscribe'
-  const right = `+${command.toLowerCase().replace(' ', '|')}`
-  return right.includes('|') ? `"${right}"` : right
-}
+/** The ACL rules that allow a command. Channels are a permission of their own. */
+const rightTo = (command: string): string[] =>
+  command === 'SUBSCRIBE' ? ['&*', '+subscribe'] : [`+${command.toLowerCase().replace(' ', '|')}`]
 
 /** A server that refuses these commands, if there are any. */
 const refusing = ({ host, port }: Address, commands: readonly string[], found: string): Case[] =>
   commands.length === 0
     ? []
-    : [{ host, port, found: `${found} ${commands.join(', ')}.`, values: { rights: commands.map(rightTo).join(' ') } }]
+    : [{ host, port, found: `${found} ${commands.join(', ')}.`, values: { rights: commands.flatMap(rightTo) } }]
 
 const forbidden = (observation: Observation, whose: keyof Forbidden): Case[] =>
   answering(observation).flatMap(({ word, ...node }) =>
@@ -35,20 +32,28 @@ const ADMINISTRATIVE: ReadonlySet<string> = new Set(['INFO', 'SENTINEL CKQUORUM'
 
 export const sentinelRights: Check = {
   code: 'sentinel-lacks-rights',
+  trigger: "A data node's ACL denies a command of a failover to the user that the sentinels connect as.",
   severity: 'critical',
   means: 'The user that the sentinels are logged on as cannot do all that a failover takes: it would stop half-way.',
   cure: 'Give that user (sentinel auth-user) the rights:',
   command:
-    'redis-cli -h {host} -p {port} ACL SETUSER SENTINEL-USER "&*" +multi +exec +slaveof +ping +info +role +publish +subscribe "+config|rewrite" "+client|setname" "+client|kill" "+script|kill"',
-  find: (observation) => forbidden(observation, 'sentinel'),
+    'redis-cli -h {host} -p {port} ACL SETUSER {sentinel_user} "&*" +multi +exec +slaveof +ping +info +role +publish +subscribe "+config|rewrite" "+client|setname" "+client|kill" "+script|kill"',
+  find: (observation) =>
+    answering(observation).flatMap(({ word: { examined }, ...node }) =>
+      refusing(node, examined?.forbidden.sentinel ?? [], 'It may not call').map((one) => ({
+        ...one,
+        values: { sentinel_user: examined?.sentinelUser ?? 'default' },
+      })),
+    ),
 }
 
 export const clientRights: Check = {
   code: 'client-lacks-rights',
+  trigger: 'The user of `doctor` is denied a command that the client sends to a data node or a sentinel.',
   severity: 'warning',
   means: 'Clients with this user know less than they could: see docs/rights.md for what each right is needed for.',
   cure: 'Give the user the rights:',
-  command: 'redis-cli -h {host} -p {port} ACL SETUSER CLIENT-USER {rights}',
+  command: 'redis-cli -h {host} -p {port} ACL SETUSER {user} {rights}',
   find: (observation) => [
     ...forbidden(observation, 'client'),
     ...refused(observation, (command) => !ADMINISTRATIVE.has(command)),
@@ -57,6 +62,7 @@ export const clientRights: Check = {
 
 export const switchoverRights: Check = {
   code: 'switchover-lacks-rights',
+  trigger: 'The user of `doctor` is denied a command that a switchover or a full examination needs.',
   severity: 'note',
   means:
     'That is as it should be for a program; but this user can do no switchover, and what it may not read could not be examined here.',

@@ -1,26 +1,43 @@
 import { numberIn } from '../../cluster/fields.js'
-import { type Observation, watching } from '../../cluster/observation.js'
+import { answering, type Observation, watching } from '../../cluster/observation.js'
 import { majorityOf, standingOf } from '../../cluster/standing.js'
+import type { Values } from '../command.js'
 import { isUsual, USUAL_MS } from './down-after.js'
 
 /** Lets a sentinel watch a master, with the settings that it cannot do without: MONITOR begins with Redis' own. */
 export const watchMaster = (sentinel: string, master: string): string =>
-  `redis-cli ${sentinel} SENTINEL MONITOR {name} ${master} {quorum} && redis-cli ${sentinel} SENTINEL SET {name} down-after-milliseconds {down_after}`
+  `redis-cli ${sentinel} SENTINEL MONITOR {name} ${master} {quorum} && redis-cli ${sentinel} SENTINEL SET {name} down-after-milliseconds {down_after} {auth}`
+
+/** The credentials for the data nodes, which MONITOR does not keep; none if the nodes need none. */
+const authSettings = (observation: Observation): Values[string] => {
+  const nodes = answering(observation).flatMap(({ word }) => word.examined ?? [])
+  const user = nodes.find(({ sentinelUser }) => sentinelUser)?.sentinelUser ?? 'default'
+  const password = ['auth-pass', { passwordOf: user, on: 'node' }] as const
+  if (user !== 'default') return ['auth-user', user, ...password]
+  return nodes.some(({ config }) => config.masterauth && !config.masteruser) ? password : []
+}
 
 /** The settings that go into it: those of the first sentinel that has them right, so that no mistake is handed on. */
-export const watchSettings = (observation: Observation): { readonly quorum: number; readonly down_after: number } => {
+export const watchSettings = (observation: Observation): Values => {
   const { known } = standingOf(observation)
   const all = (name: string): number[] => watching(observation).flatMap(({ says }) => numberIn(says.record, name) ?? [])
   return {
     quorum: all('quorum').find((quorum) => quorum <= known) ?? majorityOf(known),
     down_after: all('down-after-milliseconds').find(isUsual) ?? USUAL_MS,
+    auth: authSettings(observation),
   }
 }
 
-const REAL = 'redis-cli -h ITS-REAL-HOST -p ITS-REAL-PORT'
+/** Makes a node announce another address. It does so when it connects to the master, so that connection is closed. */
+export const announce = (server: string, port: string): string =>
+  [
+    'CONFIG SET replica-announce-ip ITS-REAL-HOST',
+    `CONFIG SET replica-announce-port ${port}`,
+    'CLIENT KILL TYPE master',
+  ]
+    .map((command) => `redis-cli ${server} ${command}`)
+    .join(' && ')
 
-/** Lets a node tell another address. It does when it connects to the master, so that connection is cut. */
-export const ANNOUNCE: string = `${REAL} CONFIG SET replica-announce-ip ITS-REAL-HOST replica-announce-port ITS-REAL-PORT && ${REAL} CLIENT KILL TYPE master`
-
-/** The same for a sentinel, which says it every two seconds. */
-export const ANNOUNCE_SENTINEL: string = `${REAL} SENTINEL CONFIG SET announce-ip ITS-REAL-HOST && ${REAL} SENTINEL CONFIG SET announce-port ITS-REAL-PORT`
+/** The same for a sentinel, which announces itself every two seconds. */
+export const announceSentinel = (server: string, port: string): string =>
+  `redis-cli ${server} SENTINEL CONFIG SET announce-ip ITS-REAL-HOST && redis-cli ${server} SENTINEL CONFIG SET announce-port ${port}`

@@ -3,6 +3,7 @@ import type { Check } from '../check.js'
 
 export const versionsDiffer: Check = {
   code: 'versions-differ',
+  trigger: 'The data nodes run different servers or versions.',
   severity: 'warning',
   means:
     'An older replica may not be able to read what a newer master sends, and after a failover to a newer one there may be no way back.',

@@ -1,0 +1,63 @@
+import { formatAddress, sameAddress } from '../../../base/address.js'
+import { type Fields, numberIn } from '../../cluster/fields.js'
+import { type Observation, watching } from '../../cluster/observation.js'
+import { addressOf } from '../../cluster/opinion.js'
+import type { Case, Check } from '../check.js'
+
+const denials = ({ sentinels }: Observation): Case[] =>
+  sentinels.flatMap(({ host, port, seen }) =>
+    (seen.type === 'answered' ? (seen.peerUsers ?? []) : [])
+      .filter(({ denied }) => denied.length > 0)
+      .map(({ user, denied }) => ({
+        host,
+        port,
+        found: `The other sentinels connect as the user '${user}', which may not call ${denied.join(', ')}.`,
+        values: { peer_user: user },
+      })),
+  )
+
+export const electionDenied: Check = {
+  code: 'sentinel-election-denied',
+  severity: 'critical',
+  trigger:
+    "A sentinel's ACL denies `PING` or `SENTINEL IS-MASTER-DOWN-BY-ADDR` to the user that the other sentinels connect as.",
+  means:
+    'This sentinel cannot confirm that the master is down or vote for a leader. Without enough votes no automatic failover starts, although a manual one works.',
+  cure: 'Grant the permissions, and add them to the ACL file or sentinel.conf as well:',
+  command:
+    'redis-cli -h {host} -p {port} ACL SETUSER {peer_user} "&*" +ping +publish "+client|setname" "+sentinel|is-master-down-by-addr"',
+  find: denials,
+}
+
+/** A sentinel pings once a second, so an error reply is at least this much later than the last valid one. */
+const LEAST_GAP_MS = 400
+const RECENT_MS = 5000
+
+/** Sentinel records the time of any reply to PING, and separately the time of the last valid one. */
+const repliesWithErrors = (peer: Fields): boolean => {
+  const anyMs = numberIn(peer, 'last-ping-reply') ?? Number.POSITIVE_INFINITY
+  return anyMs < RECENT_MS && (numberIn(peer, 'last-ok-ping-reply') ?? 0) - anyMs > LEAST_GAP_MS
+}
+
+export const peerAuthFails: Check = {
+  code: 'sentinel-peer-auth-fails',
+  severity: 'critical',
+  trigger: 'A sentinel gets error replies to its `PING` from another sentinel that accepts the connection of `doctor`.',
+  means:
+    'The sentinel cannot authenticate to its peers, so it cannot collect their votes. Without enough votes no automatic failover starts.',
+  cure: 'Give it credentials that the other sentinels accept, for a user that may call every command of an election:',
+  command:
+    'redis-cli -h {host} -p {port} SENTINEL CONFIG SET sentinel-user {user} && redis-cli -h {host} -p {port} SENTINEL CONFIG SET sentinel-pass {sentinel_password}',
+  find: (observation) => {
+    const explained = denials(observation)
+    const accepting = watching(observation).filter((peer) => !explained.some((one) => sameAddress(one, peer)))
+    return watching(observation).flatMap(({ host, port, says }) => {
+      const refusing = says.sentinels
+        .filter(repliesWithErrors)
+        .map(addressOf)
+        .filter((peer) => accepting.some((one) => sameAddress(one, peer)))
+      if (refusing.length === 0) return []
+      return [{ host, port, found: `Its PING is rejected by ${refusing.map(formatAddress).join(', ')}.` }]
+    })
+  },
+}

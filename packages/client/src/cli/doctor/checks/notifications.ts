@@ -1,0 +1,33 @@
+import { formatAddress } from '../../../base/address.js'
+import { answering } from '../../cluster/observation.js'
+import type { Check } from '../check.js'
+
+/** Server versions print the same flags in different orders. */
+const sorted = (flags: string): string => [...flags].sort().join('')
+
+export const notificationsDiffer: Check = {
+  code: 'keyspace-events-differ',
+  severity: 'warning',
+  trigger:
+    "A data node's `notify-keyspace-events` differs from the master's or, if the master has none, from the first node that has any.",
+  means: 'The setting is not replicated, so keyspace notifications stop or change after a failover, without an error.',
+  cure: 'Set the same value on every node, and write it into redis.conf:',
+  command: 'redis-cli -h {host} -p {port} CONFIG SET notify-keyspace-events {events}',
+  find: (observation) => {
+    const nodes = answering(observation).flatMap(({ host, port, word }) => {
+      const events = word.examined?.config['notify-keyspace-events']
+      return events === undefined ? [] : [{ host, port, events, role: word.role }]
+    })
+    const enabled = nodes.filter(({ events }) => events !== '')
+    const model = enabled.find(({ role }) => role === 'master') ?? enabled[0]
+    if (model === undefined) return []
+    return nodes
+      .filter(({ events }) => sorted(events) !== sorted(model.events))
+      .map(({ host, port, events }) => ({
+        host,
+        port,
+        found: `Its notify-keyspace-events is '${events}'; at ${formatAddress(model)} it is '${model.events}'.`,
+        values: { events: model.events },
+      }))
+  },
+}

@@ -1,0 +1,53 @@
+import type { Address } from '../../base/address.js'
+import { nameOf } from '../cluster/refused.js'
+import { type Entry, visit } from '../cluster/visit.js'
+
+type Commands = ReadonlyArray<readonly string[]>
+
+const ADMIN = ['admin', 'slow', 'dangerous']
+
+/** The ACL categories that Redis 6.2 gives to the commands that `doctor` asks about. */
+const CATEGORIES_IN_REDIS_6: Readonly<Record<string, readonly string[]>> = {
+  ping: ['fast', 'connection'],
+  info: ['slow', 'dangerous'],
+  publish: ['pubsub', 'fast'],
+  subscribe: ['pubsub', 'slow'],
+  multi: ['fast', 'transaction'],
+  exec: ['slow', 'transaction'],
+  script: ['slow', 'scripting'],
+  client: [...ADMIN, 'connection'],
+  config: ADMIN,
+  replicaof: ADMIN,
+  sentinel: ADMIN,
+  slaveof: ADMIN,
+}
+
+/** Whether the command rules of a Redis 6.2 user, such as `-@all +ping`, allow a command. The last matching rule wins. */
+export const rulesAllow = (rules: string, command: readonly string[]): boolean => {
+  const [name = '', subcommand] = command.map((word) => word.toLowerCase())
+  const categories = ['all', ...(CATEGORIES_IN_REDIS_6[name] ?? [])].map((category) => `@${category}`)
+  const matching = [name, `${name}|${subcommand}`, ...categories]
+  const last = rules.split(' ').findLast((rule) => matching.includes(rule.slice(1).toLowerCase()))
+  return last?.startsWith('+') ?? false
+}
+
+const lacksDryRun = (reply: unknown): boolean => reply instanceof Error && /unknown subcommand/i.test(reply.message)
+
+/**
+ * The commands that a server's ACL denies to a user, without running them. The list is empty if the server does not
+ * tell, for example because our own user may not ask.
+ */
+export const deniedTo = async (user: string, commands: Commands, address: Address, entry: Entry): Promise<string[]> => {
+  const dryRuns = commands.map((command) => ['ACL', 'DRYRUN', user, ...command])
+  const verdicts = await visit(address, entry, dryRuns)
+  if (verdicts.type === 'unreached') return []
+  const { replies } = verdicts
+  // The verdict is `OK` or a sentence. An error is about the question.
+  if (!replies.some(lacksDryRun))
+    return commands.filter((_, index) => typeof replies[index] === 'string' && replies[index] !== 'OK').map(nameOf)
+  const described = await visit(address, entry, [['ACL', 'GETUSER', user]])
+  const [fields] = described.type === 'answered' ? described.replies : []
+  if (!Array.isArray(fields)) return []
+  const rules = String(fields[fields.indexOf('commands') + 1])
+  return commands.filter((command) => !rulesAllow(rules, command)).map(nameOf)
+}
