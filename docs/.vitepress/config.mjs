@@ -34,7 +34,7 @@ const untilTheEnd = {
 export default defineConfig({
   title: 'Switchmaster',
   description:
-    'Redis Sentinel for Node.js: a client that survives failovers, the cluster on Kubernetes, and the proof.',
+    'Redis Sentinel for Node.js: a client that survives failovers, Kubernetes manifests, and a test harness.',
   lang: 'en',
   base: SITE_BASE,
   cleanUrls: true,

@@ -8,8 +8,9 @@ export const SECTIONS = [
     pages: [
       { file: 'docs/start.md', route: 'start', title: 'Start in five minutes' },
       { file: 'docs/failover-explained.md', route: 'failover-explained', title: 'A failover explained' },
-      { file: 'docs/promises.md', route: 'promises', title: 'What is promised' },
+      { file: 'docs/promises.md', route: 'promises', title: 'Guarantees and data loss' },
       { file: 'docs/faq.md', route: 'faq', title: 'Questions' },
+      { file: 'docs/upgrading.md', route: 'upgrading', title: 'Upgrading' },
     ],
   },
   {
