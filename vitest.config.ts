@@ -1,98 +1,59 @@
+import { availableParallelism } from 'node:os'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import * as files from './scripts/vitest/files.mjs'
 import { client } from './scripts/vitest/published.mjs'
 
-/** What tests on real processes have in common: timing matters there, and nothing else runs beside them. */
-const local = {
-  pool: 'forks',
-  fileParallelism: false,
-  retry: 0,
-  sequence: { groupOrder: 1 },
-  testTimeout: 120_000,
-  hookTimeout: 60_000,
-} as const
+const isNight = process.env.ROUNDS === 'all'
+const localLeftOut = isNight ? [] : files.localAtNight
 
-/** The tests on a Kubernetes cluster: where `npm test` finds no kind, it leaves them out and says so. */
-const kind: TestProjectInlineConfiguration[] =
-  process.env.SWITCHMASTER_KIND === 'off'
-    ? []
-    : [
-        {
-          test: {
-            name: 'kind',
-            include: ['packages/e2e/test/kind/**/*.test.ts'],
-            // At night, with all rounds of the others.
-            exclude:
-              process.env.ROUNDS === 'all'
-                ? []
-                : [
-                    'packages/e2e/test/kind/overlays/**',
-                    'packages/e2e/test/kind/classic/images.test.ts',
-                    'packages/e2e/test/kind/hold/{images,neighbours,size}.test.ts',
-                    'packages/e2e/test/kind/foreign.test.ts',
-                  ],
-            globalSetup: ['packages/e2e/test/kind/global-setup.ts'],
-            setupFiles: ['packages/e2e/test/kind/cluster.ts'],
-            pool: 'forks',
-            fileParallelism: false,
-            retry: 0,
-            sequence: { groupOrder: 2 },
-            testTimeout: 300_000,
-            hookTimeout: 300_000,
-          },
-        },
-      ]
+/** Tests without servers. They use every core; vitest's default would leave one of two idle. */
+const withoutServers = {
+  maxWorkers: availableParallelism(),
+  // The default of 5 s is too close to what a property test takes while every core is busy.
+  testTimeout: 20_000,
+  // `npm run ioredis` tries other versions of it.
+  alias: process.env.IOREDIS ? [{ find: /^ioredis(?=$|\/)/, replacement: process.env.IOREDIS }] : [],
+}
+
+/** Tests on real processes. Each such project has a group of its own, so that no other project runs beside it. */
+const onProcesses = (groupOrder: number) =>
+  ({ pool: 'forks', retry: 0, sequence: { groupOrder }, testTimeout: 120_000, hookTimeout: 60_000 }) as const
+
+/** Timing matters in most of them, so their files run one at a time. */
+const alone = (groupOrder: number) => ({ ...onProcesses(groupOrder), fileParallelism: false })
+
+const projects: NonNullable<TestProjectInlineConfiguration['test']>[] = [
+  { name: 'unit', include: files.unit, exclude: files.slow, ...withoutServers },
+  { name: 'slow', include: files.slow, sequence: { groupOrder: 1 }, ...withoutServers },
+  { name: 'failover', include: files.failover, exclude: localLeftOut, ...alone(2) },
+  { name: 'paired', include: files.paired, exclude: localLeftOut, maxWorkers: 2, ...onProcesses(3) },
+  { name: 'local', include: files.local, exclude: [...files.failover, ...files.paired, ...localLeftOut], ...alone(4) },
+  {
+    name: 'published',
+    include: isNight ? files.publishedAtNight : files.published,
+    alias: [{ find: /^@switchmaster\/client$/, replacement: client }],
+    globalSetup: ['scripts/vitest/published.mjs'],
+    ...alone(5),
+  },
+  {
+    name: 'kind',
+    include: files.kind,
+    exclude: isNight ? [] : files.kindAtNight,
+    globalSetup: ['packages/e2e/test/kind/global-setup.ts'],
+    setupFiles: ['packages/e2e/test/kind/cluster.ts'],
+    ...alone(6),
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
+  },
+]
 
 export default defineConfig({
   test: {
     allowOnly: false,
-    projects: [
-      {
-        test: {
-          name: 'unit',
-          // `npm run ioredis` tries other versions of it.
-          alias: process.env.IOREDIS ? [{ find: /^ioredis(?=$|\/)/, replacement: process.env.IOREDIS }] : [],
-          include: ['packages/*/test/unit/**/*.test.ts', 'scripts/test/**/*.test.mjs'],
-        },
-      },
-      {
-        test: {
-          name: 'local',
-          include: ['packages/*/test/local/**/*.test.ts', 'packages/e2e/examples/**/*.test.mjs'],
-          // At night: dozens of schedules for each defect that is planted, and what takes long.
-          exclude:
-            process.env.ROUNDS === 'all'
-              ? []
-              : [
-                  'packages/e2e/test/local/explore/planted/**',
-                  'packages/e2e/test/local/{client,manifests}/night/**',
-                  'packages/e2e/test/local/cli/{doctor-*,on-call,operator,pages}.test.ts',
-                  'packages/e2e/test/local/{npm,readme}.test.ts',
-                ],
-          ...local,
-        },
-      },
-      {
-        test: {
-          name: 'published',
-          // Tests of `local`, with the client as it is published: its modules joined into a few.
-          alias: [{ find: /^@switchmaster\/client$/, replacement: client }],
-          globalSetup: ['scripts/vitest/published.mjs'],
-          include:
-            process.env.ROUNDS === 'all'
-              ? [
-                  // Not those with clients at several places: each of these loads a copy of its own.
-                  'packages/e2e/test/local/scenarios/!(12|19|22|23|24)-*.test.ts',
-                  // With these comes what is loaded late: chunks of their own.
-                  'packages/e2e/test/local/client/{durable,failover,pool,switchover}.test.ts',
-                  'packages/e2e/test/local/client/reads/**/*.test.ts',
-                ]
-              : ['packages/e2e/test/local/scenarios/07-*.test.ts'],
-          ...local,
-          sequence: { groupOrder: 3 },
-        },
-      },
-      ...kind,
-    ],
+    // Where `npm run test:all` finds no kind, it leaves those tests out and says so.
+    projects: projects
+      .filter(({ name }) => name !== 'kind' || process.env.SWITCHMASTER_KIND !== 'off')
+      .map((test) => ({ test })),
     reporters: ['./scripts/vitest/reporter.mjs'],
   },
 })

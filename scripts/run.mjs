@@ -22,11 +22,22 @@ export async function runInForeground(command, args, env) {
       child.kill(signal)
     })
   }
-  process.exitCode = await new Promise((resolve, reject) => {
+  process.exitCode = await exitCodeOf(child)
+  endGroup(child.pid)
+}
+
+/** Runs a command that reads keys. It stays in this process group, because only that group may read the terminal. */
+export async function runInTerminal(command, args, env) {
+  const child = spawn(command, args, { cwd: root, env, stdio: 'inherit' })
+  for (const signal of forwarded) process.on(signal, () => child.kill(signal))
+  process.exitCode = await exitCodeOf(child)
+}
+
+function exitCodeOf(child) {
+  return new Promise((resolve, reject) => {
     child.on('error', reject)
     child.on('exit', (code, signal) => resolve(code ?? 128 + constants.signals[signal]))
   })
-  endGroup(child.pid)
 }
 
 /**

@@ -1,5 +1,12 @@
 import { runInForeground } from './run.mjs'
-import { build, kind, neighbours, openssl, redis, setUp, toolchain, workspace } from './setup/index.mjs'
+import { build, redis, setUp, toolchain, workspace } from './setup/index.mjs'
+import { namesTests } from './vitest/arguments.mjs'
 
-const env = setUp(kind, redis, openssl, toolchain, workspace, neighbours, build)
-await runInForeground('vitest', ['run', ...process.argv.slice(2)], env)
+const args = process.argv.slice(2)
+if (namesTests(args)) {
+  // A file or a project that is asked for by name runs, whether or not it belongs to the default selection.
+  await import('./test-all.mjs')
+} else {
+  const env = setUp(redis, toolchain, workspace, build)
+  await runInForeground('vitest', ['run', '--project', 'unit', '--project', 'failover', ...args], env)
+}

@@ -23,7 +23,7 @@ jobs:
       - run: sudo apt-get update -q && sudo apt-get install -y -q haproxy prometheus prometheus-redis-exporter
       # For those of backups: the one that the manifests use. Debian's cannot play an S3 server.
       - run: sudo docker cp "$(docker create rclone/rclone:1.75)":/usr/local/bin/rclone /usr/local/bin/rclone
-      - run: npm test
+      - run: npm run test:all
         env:
           FAILOVERS: "20"
           ROUNDS: all
@@ -56,7 +56,7 @@ jobs:
         with:
           node-version: 24
       - run: npm run explore -- --times 300 --jobs 3
-      - run: npm test -- packages/e2e/test/local/explore
+      - run: npm run test:all -- packages/e2e/test/local/explore
         env:
           ROUNDS: all
       - run: npm run e2e -- run all --report explore-report/scenarios

@@ -6,9 +6,14 @@ import { typed } from './cli/typed.js'
 
 const MODULES = fileURLToPath(new URL('../../node_modules/', import.meta.url))
 
+export const ROOT: string = fileURLToPath(new URL('../../../..', import.meta.url)).replace(/\/$/, '')
+
+/** How the pages write the reader's clone of this repository. */
+export const CLONE = '/path/to/switchmaster'
+
 const PACKAGES = fileURLToPath(new URL('../../../', import.meta.url))
 
-/** A folder as it is after `npm install @switchmaster/client @switchmaster/e2e vitest`. */
+/** A folder as it is with the client, the harness and vitest installed. */
 export const installed = async (): Promise<string> => {
   const folder = await mkdtemp(join(tmpdir(), 'installed-'))
   const modules = join(folder, 'node_modules')
@@ -19,13 +24,16 @@ export const installed = async (): Promise<string> => {
   return folder
 }
 
-/** Runs what a page has a reader type. Our packages come as they would be published, and not from the registry. */
+/** Runs `npm run pack`, and returns the install line that it prints. */
+export const pack = (): string => {
+  const { status, stdout, stderr } = typed('npm run --silent pack', { cwd: ROOT, env: process.env })
+  if (status !== 0) throw new Error(stderr)
+  return stdout.trim().split('\n').at(-1) ?? ''
+}
+
+/** Runs the install lines of a page, with this checkout as the reader's clone. Tarballs must have been packed. */
 export const install = (code: string, cwd: string): void => {
-  const packed = join(cwd, 'packed')
-  const names = new Set([...code.matchAll(/@switchmaster\/(\w+)/g)].map(([, name = '']) => name))
-  const packing = [...names].map((name) => `pnpm --dir ${join(PACKAGES, name)} pack --pack-destination ${packed}`)
-  const installing = code.replaceAll(/@switchmaster\/(\w+)/g, `${packed}/switchmaster-$1-*.tgz`)
   const env = { ...process.env, npm_config_prefix: join(cwd, 'global') }
-  const { status, stderr } = typed(['set -e', `mkdir -p ${packed}`, ...packing, installing].join('\n'), { cwd, env })
+  const { status, stderr } = typed(`set -e\n${code.replaceAll(CLONE, ROOT)}`, { cwd, env })
   if (status !== 0) throw new Error(stderr)
 }

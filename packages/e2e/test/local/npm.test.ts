@@ -2,33 +2,39 @@ import { globSync, readFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { expect, it } from 'vitest'
+import { beforeAll, expect, it } from 'vitest'
 import { typed } from './cli/typed.js'
-import { install } from './installed.js'
-
-const ROOT = fileURLToPath(new URL('../../../../', import.meta.url))
+import { CLONE, install, pack, ROOT } from './installed.js'
 
 const pages = globSync('{.,docs,packages/*,packages/*/docs}/*.md', { cwd: ROOT }).sort()
 
-/** What the pages install. */
+/** The lines with which the pages install our packages. */
 const lines = new Set(
-  pages.flatMap(
-    (page) => readFileSync(join(ROOT, page), 'utf8').match(/\bnpm install [^`\n#]*@switchmaster[^`\n#]*/g) ?? [],
-  ),
+  pages
+    .flatMap((page) => readFileSync(join(ROOT, page), 'utf8').match(/\bnpm install [^`\n#]*/g) ?? [])
+    .filter((line) => line.includes(CLONE))
+    .map((line) => line.trim()),
 )
 
-/** The client first: the harness needs it, and would look for it in the registry. */
-const byNeed = (one: string, other: string): number =>
-  Number(other.includes('/client')) - Number(one.includes('/client'))
+const COMMANDS = {
+  client: ['switchmaster'],
+  e2e: ['switchmaster-e2e'],
+  manifests: ['switchmaster-manifests', 'kubectl-switchmaster'],
+}
 
-it('whatever the pages install can be installed, and its commands run', async () => {
+beforeAll(() => void pack())
+
+it.each([...lines])('%s works, and the commands that it installs run', async (line) => {
   const cwd = await mkdtemp(join(tmpdir(), 'npm-'))
   try {
-    install(['npm init --yes', ...[...lines].sort(byNeed)].join('\n'), cwd)
-    const commands = ['switchmaster', 'switchmaster-e2e', 'switchmaster-manifests'].map((name) => `npx ${name}`)
-    for (const command of [...commands, 'global/bin/kubectl-switchmaster'])
-      expect(typed(`${command} --help`, { cwd, env: process.env })).toMatchObject({ status: 0, stderr: '' })
+    install(`npm init --yes\n${line}`, cwd)
+    const folder = line.includes('--global') ? 'global/bin' : 'node_modules/.bin'
+    const commands = Object.entries(COMMANDS)
+      .filter(([name]) => line.includes(name) || line.includes('/*.tgz'))
+      .flatMap(([, names]) => names)
+    expect(commands).not.toEqual([])
+    for (const command of commands)
+      expect(typed(`${folder}/${command} --help`, { cwd, env: process.env })).toMatchObject({ status: 0, stderr: '' })
   } finally {
     await rm(cwd, { recursive: true })
   }

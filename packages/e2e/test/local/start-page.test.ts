@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { going } from './cli/going.js'
 import { blockWith, typed } from './cli/typed.js'
-import { install, installed } from './installed.js'
+import { install, installed, pack } from './installed.js'
 
 const PAGE = new URL('../../../../docs/start.md', import.meta.url)
 
@@ -12,6 +12,7 @@ const PAGE = new URL('../../../../docs/start.md', import.meta.url)
 const begun = async (): Promise<string> => {
   if (process.env.ROUNDS !== 'all') return installed()
   const folder = await mkdtemp(join(tmpdir(), 'visitors-'))
+  pack()
   install(blockWith('docs/start.md', 'npm install').replace('mkdir visitors && cd visitors', ''), folder)
   return folder
 }

@@ -1,0 +1,41 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { installLine } from '../packages/pack.mjs'
+import { published } from '../packages/published.mjs'
+import { root } from '../setup/paths.mjs'
+
+// npm knows nothing of pnpm's catalog or publishConfig, so the root package repeats what an install from git needs.
+
+const read = (file) => readFileSync(join(root, file), 'utf8')
+const manifest = JSON.parse(read('package.json'))
+const client = JSON.parse(read('packages/client/package.json'))
+
+it('the root and the published packages have one version', () => {
+  expect(published().map((each) => each.manifest.version)).toEqual(Array(3).fill(manifest.version))
+})
+
+it("the root has the client's entry points and command", () => {
+  const fromRoot = JSON.stringify(client.publishConfig).replaceAll('./lib/', './packages/client/lib/')
+  const expected = JSON.parse(fromRoot)
+  expect(Object.fromEntries(Object.keys(expected).map((field) => [field, manifest[field]]))).toEqual(expected)
+})
+
+it("the root has the client's dependencies, in the versions of the catalog", () => {
+  const inCatalog = (name) => new RegExp(`^ {2}"?${name}"?: (.*)$`, 'm').exec(read('pnpm-workspace.yaml'))?.[1]
+  const names = Object.keys(client.dependencies)
+  expect(manifest.dependencies).toEqual(Object.fromEntries(names.map((name) => [name, inCatalog(name)])))
+  for (const field of ['peerDependencies', 'peerDependenciesMeta', 'engines'])
+    expect(manifest[field]).toEqual(client[field])
+})
+
+it('an install from git fetches only the tools that build the client; others belong in scripts/package.json', () => {
+  expect(Object.keys(manifest.devDependencies)).toEqual(['@types/node', 'rolldown', 'typescript'])
+  for (const version of Object.values(manifest.devDependencies)) expect(version).toMatch(/^\d+\.\d+\.\d+$/)
+})
+
+it('the install line of `npm run pack` is quoted for the shell', () => {
+  expect(installLine(['/a/b-0.1.0.tgz', "/it's here/$c.tgz"])).toBe(
+    "npm install /a/b-0.1.0.tgz '/it'\\''s here/$c.tgz'",
+  )
+})
