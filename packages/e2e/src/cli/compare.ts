@@ -8,7 +8,8 @@ import { onProcesses } from '../run/local-site.js'
 import { compareFolder } from '../run/report-folder.js'
 import { type Runs, runAll } from '../run/run-all.js'
 import { scenariosNamed } from '../scenarios/sets.js'
-import { wholeNumber } from '../terminal/arguments.js'
+import { listOf, wholeNumber } from '../terminal/arguments.js'
+import { printableLine } from '../terminal/escape.js'
 import type { Program } from '../terminal/program.js'
 import { table } from '../terminal/table.js'
 
@@ -38,8 +39,8 @@ export const readOptions = (args: readonly string[]): Runs | undefined => {
   })
   if (values.help) return undefined
   return {
-    scenarios: scenariosNamed(values.scenarios.split(',')).map(onProcesses),
-    clients: values.clients === 'all' ? allClients() : values.clients.split(',').map(clientCommand),
+    scenarios: scenariosNamed(listOf(values.scenarios)).map(onProcesses),
+    clients: values.clients === 'all' ? allClients() : listOf(values.clients).map(clientCommand),
     times: wholeNumber('times', values.times),
     jobs: wholeNumber('jobs', values.jobs),
     report: values.report,
@@ -50,9 +51,12 @@ const action = async (options: Runs, signal: AbortSignal): Promise<void> => {
   // A client that fails is what this is for: it is no failure of the comparison.
   await runAll(options, signal)
   const { scenarios, clients } = await compareFolder(options.report)
-  const columns = ['client', ...scenarios].map((heading) => ({ heading, align: 'left' as const }))
+  const columns = ['client', ...scenarios].map((heading) => ({
+    heading: printableLine(heading),
+    align: 'left' as const,
+  }))
   const rows = clients.map(({ name, entries }) => [
-    name,
+    printableLine(name),
     ...scenarios.map((scenario) => {
       const entry = entries.get(scenario)
       return entry ? `${wordOf(entry.worst.verdict)}: ${describeEntry(entry)}` : ''
@@ -60,7 +64,7 @@ const action = async (options: Runs, signal: AbortSignal): Promise<void> => {
   ])
   const missing = FOREIGN.filter((client) => !isSetUp(client)).map(howToSetUp)
   process.stdout.write(
-    `${['', ...table(columns, rows), '', `See ${join(options.report, 'index.html')}.`, ...missing].join('\n')}\n`,
+    `${['', ...table(columns, rows), '', `See ${printableLine(join(options.report, 'index.html'))}.`, ...missing].join('\n')}\n`,
   )
 }
 

@@ -1,9 +1,11 @@
-import { readFile } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { judgeFolder } from '../explore/judge/judge-folder.js'
 import { describeRun } from '../results/describe.js'
 import { judgeRunFolder } from '../run/folder.js'
+import { including, readJson } from '../schema.js'
+import { printable } from '../terminal/escape.js'
 import type { Program } from '../terminal/program.js'
 
 const USAGE = `Usage: switchmaster-e2e judge FOLDER...
@@ -29,10 +31,9 @@ const readOptions = (args: readonly string[]): JudgeOptions | undefined => {
 
 /** Runs name their scenario; schedules have a seed. */
 const isRun = async (folder: string): Promise<boolean> => {
-  const text = await readFile(join(folder, 'run.json'), 'utf8').catch((error) => {
-    throw new Error(`${folder} is not the folder of a run or a schedule (${error.message})`)
-  })
-  return 'scenario' in JSON.parse(text)
+  const file = join(folder, 'run.json')
+  if (!existsSync(file)) throw new Error(`${folder} is not the folder of a run or a schedule: it has no run.json.`)
+  return 'scenario' in (await readJson<object>(file, including({})))
 }
 
 const judgeSchedule = async (folder: string): Promise<readonly string[]> => {
@@ -55,7 +56,7 @@ const judgeRun = async (folder: string): Promise<readonly string[]> => {
 const action = async ({ folders }: JudgeOptions): Promise<void> => {
   for (const folder of folders) {
     const lines = (await isRun(folder)) ? await judgeRun(folder) : await judgeSchedule(folder)
-    process.stdout.write(`${folder}: ${lines.join('\n')}\n`)
+    process.stdout.write(printable(`${folder}: ${lines.join('\n')}\n`))
   }
 }
 

@@ -1,6 +1,8 @@
 #!/usr/bin/env node
+import { printableLine } from '../terminal/escape.js'
 import { guardOutput, outputWritten } from '../terminal/output.js'
 import { runProgram } from '../terminal/program.js'
+import { nodeTooOld } from './node-version.js'
 
 const COMMANDS = `Usage: switchmaster-e2e COMMAND [OPTIONS]
 
@@ -15,6 +17,11 @@ switchmaster-e2e COMMAND --help says more.
 
 /** Each command is loaded when it is called: who has mistyped one is told at once. */
 const run = async ([command, ...args]: readonly string[]): Promise<number> => {
+  const tooOld = nodeTooOld(process.versions.node)
+  if (tooOld !== undefined) {
+    process.stderr.write(`switchmaster-e2e: ${tooOld}\n`)
+    return 1
+  }
   switch (command) {
     case 'list':
       return runProgram((await import('./list.js')).listing, args)
@@ -31,7 +38,7 @@ const run = async ([command, ...args]: readonly string[]): Promise<number> => {
       process.stdout.write(COMMANDS)
       return 0
     default: {
-      const reason = command === undefined ? 'Expected a command.' : `Unknown command '${command}'.`
+      const reason = command === undefined ? 'Expected a command.' : `Unknown command '${printableLine(command)}'.`
       process.stderr.write(`${reason}\n\n${COMMANDS}`)
       return 2
     }

@@ -10,6 +10,7 @@ import type { Playable } from '../run/site.js'
 import type { Scenario } from '../scenarios/scenario.js'
 import { kindScenariosNamed, scenariosNamed } from '../scenarios/sets.js'
 import { wholeNumber } from '../terminal/arguments.js'
+import { printableLine } from '../terminal/escape.js'
 import type { Program } from '../terminal/program.js'
 
 const USAGE = `Usage: switchmaster-e2e run SCENARIO... [OPTIONS]
@@ -99,7 +100,7 @@ const action = async ({ on, ...runs }: RunOptions, signal: AbortSignal): Promise
     on.driver === 'local' ? await play(on.scenarios.map(onProcesses)) : await (await loadKind()).onKind(on, play)
   if (!isClean) process.exitCode = 1
   await compareFolder(runs.report)
-  process.stdout.write(`See ${join(runs.report, 'index.html')}.\n`)
+  process.stdout.write(`See ${printableLine(join(runs.report, 'index.html'))}.\n`)
 }
 
 export const running: Program<RunOptions> = { name: 'The run', usage: USAGE, readOptions, action }

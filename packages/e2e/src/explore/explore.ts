@@ -1,10 +1,11 @@
-import { readFile, rm, writeFile } from 'node:fs/promises'
+import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { openScreen } from '../terminal/screen.js'
 import type { Verdict } from './judge/verdict.js'
 import type { ExploreOptions } from './options.js'
 import { drawPlan } from './plan/draw.js'
 import type { Plan } from './plan/plan.js'
+import { readPlan } from './plan/read-plan.js'
 import { Progress } from './progress.js'
 import { playAndJudge } from './result.js'
 import { shrink } from './shrink.js'
@@ -12,7 +13,7 @@ import { shrink } from './shrink.js'
 /** What is to be played: each plan with the name of its folder. */
 const plansOf = async ({ choice }: ExploreOptions): Promise<readonly (readonly [string, Plan])[]> => {
   if (choice.from === 'seeds') return choice.seeds.map((seed) => [`seed-${seed}`, drawPlan(seed)])
-  const plan = JSON.parse(await readFile(choice.file, 'utf8')) as Plan
+  const plan = await readPlan(choice.file)
   return Array.from({ length: choice.times }, (_, index) => [`seed-${plan.seed}-${index + 1}`, plan])
 }
 

@@ -38,9 +38,9 @@ const readClass = (name: string): ScheduleClass => {
 
 /** Reads one part of `--seeds`: a number, or a range A-B. */
 export const readRange = (text: string): readonly number[] => {
-  const [first = '', last = first] = text.split('-')
+  const [first = '', last = first, ...more] = text.split('-')
   const [from, to] = [wholeNumber('seeds', first), wholeNumber('seeds', last)]
-  if (from <= to) return Array.from({ length: to - from + 1 }, (_, index) => from + index)
+  if (from <= to && more.length === 0) return Array.from({ length: to - from + 1 }, (_, index) => from + index)
   throw new Error(`Expected --seeds to be A-B with A below B, got ${text}.`)
 }
 
@@ -74,6 +74,9 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
   const { plan, report, shrink } = values
   const shared = { jobs: wholeNumber('jobs', values.jobs), report, shrink }
   const times = values.times === undefined ? undefined : wholeNumber('times', values.times)
+  if (plan !== undefined && (values.seeds ?? values.class) !== undefined) {
+    throw new Error('--plan names what to play: leave out --seeds and --class.')
+  }
   if (plan !== undefined) return { ...shared, choice: { from: 'file', file: plan, times: times ?? 1 } }
   const classes = values.class?.map(readClass) ?? CLASSES
   const named = values.seeds?.split(',').flatMap(readRange)

@@ -1,3 +1,4 @@
+import { printable, printableLine } from '../terminal/escape.js'
 import { count, duration } from '../terminal/numbers.js'
 import type { Screen } from '../terminal/screen.js'
 import { paint } from '../terminal/style.js'
@@ -7,7 +8,7 @@ import type { Plan } from './plan/plan.js'
 import type { Result } from './result.js'
 
 /** The verdict has the rest: stack traces, for one. */
-const firstLine = (text: string): string => text.split('\n', 1)[0] ?? ''
+const firstLine = (text: string): string => printable(text).split('\n', 1)[0] ?? ''
 
 /** What is said while schedules are played, and in the end. */
 export class Progress {
@@ -32,18 +33,25 @@ export class Progress {
     this.#live()
   }
 
-  ends(plan: Plan, result: Result, folder: string): void {
+  ends(plan: Plan, result: Result, path: string): void {
+    const folder = printableLine(path)
     this.#running.delete(plan)
     this.#results.push({ plan, result })
     const name = `seed ${plan.seed}  ${plan.class.padEnd(8)}`
     if (result.outcome === 'unplayed') {
-      this.#screen.print(`${name}  ${paint('yellow', 'could not be played')}  ${folder}`, `    ${result.why}`)
+      this.#screen.print(
+        `${name}  ${paint('yellow', 'could not be played')}  ${folder}`,
+        `    ${printable(result.why)}`,
+      )
     } else {
       const { figures, failures, excused } = result.verdict
       const lost = figures.explained === 0 ? '' : `, ${count(figures.explained)} lost and explained`
       const what = `${count(figures.acknowledged)} acknowledged${lost}`
       if (result.outcome === 'right') {
-        this.#screen.print(`${name}  ${paint('green', 'right')}  ${what}`, ...excused.map((line) => `    ${line}`))
+        this.#screen.print(
+          `${name}  ${paint('green', 'right')}  ${what}`,
+          ...excused.map((line) => `    ${printable(line)}`),
+        )
       } else {
         this.#screen.print(
           `${name}  ${paint('red', 'wrong')}  ${what}  ${folder}`,
@@ -59,7 +67,7 @@ export class Progress {
     this.#screen.print(
       `seed ${plan.seed}  takes ${smallest.steps.length} of ${plan.steps.length} faults:`,
       ...smallest.steps.map(
-        ({ atMs, fault }) => `    ${(atMs / 1000).toFixed(2).padStart(6)} s  ${describeFault(fault)}`,
+        ({ atMs, fault }) => `    ${(atMs / 1000).toFixed(2).padStart(6)} s  ${printableLine(describeFault(fault))}`,
       ),
     )
   }

@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { printable } from '../terminal/escape.js'
 import { judgeFolder } from './judge/judge-folder.js'
 import { readPlayed } from './judge/played.js'
 import type { Verdict } from './judge/verdict.js'
@@ -19,7 +20,12 @@ export const playAndJudge = async (plan: Plan, folder: string, signal: AbortSign
   if (played.kind === 'broken') return { outcome: 'unplayed', why: played.why }
   const verdict = await judgeFolder(folder)
   if (!verdict.passed) {
-    await writeFile(join(folder, 'timeline.txt'), `${timeline(await readPlayed(folder)).join('\n')}\n`)
+    await writeFile(
+      join(folder, 'timeline.txt'),
+      `${timeline(await readPlayed(folder))
+        .map(printable)
+        .join('\n')}\n`,
+    )
   }
   return { outcome: verdict.passed ? 'right' : 'wrong', verdict }
 }

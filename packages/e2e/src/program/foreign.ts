@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { shellQuote } from '../terminal/escape.js'
 
 /** A client of another language, with the program by which it is driven. */
 export interface ForeignClient {
@@ -63,7 +64,8 @@ export const isSetUp = (client: ForeignClient): boolean => existsSync(join(folde
 
 /** What to say where a client has not been set up. */
 export const howToSetUp = (client: ForeignClient): string =>
-  `${client.name} has to be set up first: cd ${folderOf(client)} && ${client.setUp}`
+  `${client.name} has to be set up first: cd ${shellQuote(folderOf(client))} && ${client.setUp}`
 
 /** The command line that starts its program from anywhere. */
-export const commandLine = (client: ForeignClient): string => `cd '${folderOf(client)}' && exec ${client.command}`
+export const commandLine = (client: ForeignClient): string =>
+  `cd ${shellQuote(folderOf(client))} && exec ${client.command}`

@@ -1,6 +1,11 @@
+import { printable } from '../terminal/escape.js'
+
 /** Text as it stands between tags, or in an attribute. */
 export const escaped = (text: string): string =>
-  text.replace(/[&<>"]/g, (character) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' })[character] ?? '')
+  printable(text).replace(
+    /[&<>"]/g,
+    (character) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' })[character] ?? '',
+  )
 
 /** An element of HTML or SVG. What is in it is markup already. */
 export const element = (

@@ -1,7 +1,11 @@
 import { type Comparison, describeEntry } from '../results/comparison.js'
 import { wordOf } from '../results/describe.js'
+import { printableLine } from '../terminal/escape.js'
 
-const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
+/** A client may be named by its command line, with pipes, backticks and the like. */
+const markdownText = (text: string): string => printableLine(text).replace(/[\\`*_[\]<>|&~$]/g, '\\$&')
+
+const row = (cells: readonly string[]): string => `| ${cells.map(markdownText).join(' | ')} |`
 
 /** The comparison as a table in Markdown. */
 export const summaryOf = ({ scenarios, clients }: Comparison): string => {

@@ -1,4 +1,5 @@
 import type { Figures } from '../checks/judge.js'
+import { printable } from '../terminal/escape.js'
 import { count, duration } from '../terminal/numbers.js'
 import type { RunVerdict } from './record.js'
 
@@ -20,5 +21,5 @@ export const describeRun = (verdict: RunVerdict): readonly string[] => {
     `${wordOf(verdict)}. ${sentenceOf(figures)}`,
     ...(unjudged === undefined ? [] : [`  This says nothing of the client: ${unjudged}.`]),
     ...failed.map(({ name, expected, found }) => `  ${name}: expected ${expected}, found ${found}`),
-  ]
+  ].map(printable)
 }

@@ -1,4 +1,5 @@
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { HarnessError } from '../errors.js'
 import type { EvidenceLine } from '../explore/record.js'
@@ -6,8 +7,10 @@ import { readJsonLines } from '../json-lines.js'
 import { writeReport } from '../report/write-report.js'
 import { judgeRun } from '../results/judge-run.js'
 import type { HistoryLine, Recorded, Run, RunVerdict } from '../results/record.js'
+import { readJson } from '../schema.js'
 import type { FinalState } from '../traffic/final-state.js'
 import type { History } from '../traffic/history.js'
+import { FINAL, HISTORY_LINE, RUN } from './run-schema.js'
 
 const writeJson = (folder: string, name: string, content: unknown): Promise<void> =>
   writeFile(join(folder, name), `${JSON.stringify(content, null, 2)}\n`)
@@ -50,26 +53,19 @@ export const keepFinal = (folder: string, final: FinalState): Promise<void> =>
 
 /** Reads the folder of a run. One that was broken off has no `final.json`, and cannot be judged. */
 export const readRun = async (folder: string): Promise<Recorded> => {
-  const read = async <T>(name: string): Promise<T> => {
-    const text = await readFile(join(folder, name), 'utf8').catch((error) => {
-      throw new HarnessError(
-        'OPTIONS_INVALID',
-        `${folder} is not the folder of a run that was played to its end.`,
-        error,
-      )
-    })
-    return JSON.parse(text) as T
+  if (!['run.json', 'final.json'].every((name) => existsSync(join(folder, name)))) {
+    throw new HarnessError('OPTIONS_INVALID', `${folder} is not the folder of a run that was played to its end.`)
   }
-  const history = await readJsonLines<HistoryLine>(join(folder, 'history.jsonl'))
+  const history = await readJsonLines<HistoryLine>(join(folder, 'history.jsonl'), HISTORY_LINE)
   return {
-    run: await read<Run>('run.json'),
+    run: await readJson<Run>(join(folder, 'run.json'), RUN),
     ops: history.filter((line) => line.kind === 'write'),
     reads: history.filter((line) => line.kind === 'read'),
     messages: history.filter((line) => line.kind === 'message'),
     jobs: history.filter((line) => line.kind === 'job'),
     states: history.filter((line) => line.kind === 'state'),
     evidence: await readJsonLines<EvidenceLine>(join(folder, 'events.jsonl')),
-    final: await read<FinalState>('final.json'),
+    final: await readJson<FinalState>(join(folder, 'final.json'), FINAL),
   }
 }
 

@@ -1,18 +1,29 @@
-import { readdir, readFile, writeFile } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { readdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { messageOf } from '../errors.js'
 import { indexPage } from '../report/index-page.js'
 import { summaryOf } from '../report/summary.js'
 import { type Comparison, compare, type JudgedRun } from '../results/comparison.js'
 import type { Run, RunVerdict } from '../results/record.js'
+import { including, readJson, validate } from '../schema.js'
+import { printable } from '../terminal/escape.js'
+import { RUN } from './run-schema.js'
 
 const readJudged = async (report: string, folder: string): Promise<JudgedRun | undefined> => {
-  const read = async <T>(name: string): Promise<T> =>
-    JSON.parse(await readFile(join(report, folder, name), 'utf8')) as T
+  const [runFile, verdictFile] = [join(report, folder, 'run.json'), join(report, folder, 'verdict.json')]
   // Another folder, or a run that was broken off.
-  return Promise.all([read<Run>('run.json'), read<RunVerdict>('verdict.json')]).then(
-    ([run, verdict]) => ('scenario' in run ? { folder, run, verdict } : undefined),
-    () => undefined,
-  )
+  if (!existsSync(runFile) || !existsSync(verdictFile)) return undefined
+  try {
+    const run = await readJson<object>(runFile, including({}))
+    if (!('scenario' in run)) return undefined
+    const verdict = await readJson<RunVerdict>(verdictFile, including({ figures: including({}) }))
+    return { folder, run: validate<Run>(run, RUN, runFile), verdict }
+  } catch (error) {
+    // One damaged folder must not cost the comparison of all others.
+    process.stderr.write(printable(`Left out of the comparison: ${messageOf(error)}\n`))
+    return undefined
+  }
 }
 
 /** Sets side by side all the runs that a folder holds, of whatever day, and leaves `index.html` and `summary.md` there. */

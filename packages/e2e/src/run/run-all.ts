@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { HarnessError } from '../errors.js'
 import type { ClientCommand } from '../program/command.js'
 import { describeRun, wordOf } from '../results/describe.js'
+import { printable, printableLine } from '../terminal/escape.js'
 import { openScreen } from '../terminal/screen.js'
 import { paint } from '../terminal/style.js'
 import { runScenario } from './run-scenario.js'
@@ -37,7 +38,8 @@ export const runAll = async (
   signal: AbortSignal,
 ): Promise<boolean> => {
   const screen = openScreen(process.stdout, process.env)
-  const interrupted = (): void => screen.print(`Interrupted. What was recorded so far stays in ${report}.`)
+  const interrupted = (): void =>
+    screen.print(`Interrupted. What was recorded so far stays in ${printableLine(report)}.`)
   signal.addEventListener('abort', interrupted, { once: true })
   const waiting = Array.from({ length: times }, (_, index) => index + 1)
     .flatMap((round) => scenarios.flatMap((scenario) => clients.map((client) => ({ round, scenario, client }))))
@@ -46,7 +48,7 @@ export const runAll = async (
   let begun = 0
   let isClean = true
   const runOne = async (scenario: Playable, client: ClientCommand, round: number): Promise<void> => {
-    const name = `${scenario.name}, ${client.name}`
+    const name = `${scenario.name}, ${printableLine(client.name)}`
     screen.live(`${name} (${++begun} of ${total})`)
     const folder = join(report, `${scenario.name}-${folderName(client.name)}${times === 1 ? '' : `-${round}`}`)
     const verdict = await runScenario(scenario, client, folder, signal).catch((error) => {
@@ -55,7 +57,8 @@ export const runAll = async (
       throw error
     })
     screen.live()
-    if (verdict instanceof HarnessError) screen.print(`${name}: ${paint('red', 'not run')}. ${verdict.message}`)
+    if (verdict instanceof HarnessError)
+      screen.print(`${name}: ${paint('red', 'not run')}. ${printable(verdict.message)}`)
     else {
       const [sentence = '', ...details] = describeRun(verdict)
       const word = wordOf(verdict)

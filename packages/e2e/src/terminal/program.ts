@@ -1,4 +1,5 @@
 import { messageOf } from '../errors.js'
+import { printable } from './escape.js'
 import { fit } from './fit.js'
 import { listenForInterrupt } from './interrupt.js'
 
@@ -27,7 +28,7 @@ export const runProgram = async <Options>(
   try {
     options = readOptions(args)
   } catch (error) {
-    process.stderr.write(`${misuseOf(error)}\n\n${fit(usage, process.stderr.columns)}`)
+    process.stderr.write(`${printable(misuseOf(error))}\n\n${fit(usage, process.stderr.columns)}`)
     return 2
   }
   if (options === undefined) {
@@ -39,7 +40,7 @@ export const runProgram = async <Options>(
     await action(options, interrupt.signal)
     return 0
   } catch (error) {
-    if (interrupt.exitCode === undefined) process.stderr.write(`${name} failed: ${messageOf(error)}\n`)
+    if (interrupt.exitCode === undefined) process.stderr.write(`${name} failed: ${printable(messageOf(error))}\n`)
     return interrupt.exitCode ?? 1
   }
 }

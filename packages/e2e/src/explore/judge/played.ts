@@ -1,6 +1,8 @@
-import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { readJsonLines } from '../../json-lines.js'
+import { arrayOf, including, oneOf, readJson, string } from '../../schema.js'
+import { CLASSES } from '../plan/plan.js'
+import { CLIENT } from '../plan/read-plan.js'
 import type { Call, EvidenceLine, FinalContents, HistoryLine, Run, Settlement } from '../record.js'
 
 /** Everything that is known of a schedule that was played. */
@@ -19,15 +21,18 @@ export type Acknowledged = Call & { readonly settled: Extract<Settlement, { how:
 /** A rule: what is wrong with a schedule, one line each, and nothing where it has been kept. */
 export type Rule = (played: Played) => readonly string[]
 
+const SERVERS = arrayOf(including({ name: string }))
+const RUN = including({ class: oneOf(...CLASSES), client: CLIENT, nodes: SERVERS, sentinels: SERVERS })
+const FINAL = including({ master: string, contents: including({}) })
+
 /** Reads the folder that a player has left. */
 export const readPlayed = async (folder: string): Promise<Played> => {
-  const read = async <T>(name: string) => JSON.parse(await readFile(join(folder, name), 'utf8')) as T
   const history = await readJsonLines<HistoryLine>(join(folder, 'history.jsonl'))
   return {
-    run: await read<Run>('run.json'),
+    run: await readJson<Run>(join(folder, 'run.json'), RUN),
     calls: history.filter((line) => line.kind === 'call').sort((one, other) => one.id - other.id),
     reports: history.filter((line) => line.kind !== 'call'),
     evidence: await readJsonLines<EvidenceLine>(join(folder, 'events.jsonl')),
-    final: await read<FinalContents>('final.json'),
+    final: await readJson<FinalContents>(join(folder, 'final.json'), FINAL),
   }
 }

@@ -1,3 +1,4 @@
+import { printableLine } from '../../terminal/escape.js'
 import { describeFault } from './fault.js'
 import type { Plan } from './plan.js'
 
@@ -20,6 +21,8 @@ export const describePlan = (plan: Plan): readonly string[] => {
   return [
     `${replicas} replicas, ${sentinels} sentinels, down-after ${downAfterMs} ms, failover-timeout ${failoverTimeoutMs} ms`,
     `client: ${optionsOf(plan)}`,
-    ...plan.steps.map(({ atMs, fault }) => `${(atMs / 1000).toFixed(2).padStart(6)} s  ${describeFault(fault)}`),
+    ...plan.steps.map(
+      ({ atMs, fault }) => `${(atMs / 1000).toFixed(2).padStart(6)} s  ${printableLine(describeFault(fault))}`,
+    ),
   ]
 }

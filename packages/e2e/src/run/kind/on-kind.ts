@@ -1,4 +1,4 @@
-import { readFile, stat } from 'node:fs/promises'
+import { stat } from 'node:fs/promises'
 import { type KubernetesObject, loadAllYaml } from '@kubernetes/client-node'
 import { closeKind, isOurs, isThere, openKind } from '../../drivers/kind/lifecycle.js'
 import { printed, withProgress } from '../../drivers/kind/progress.js'
@@ -7,6 +7,7 @@ import { output, run } from '../../drivers/kind/run.js'
 import { resolveKindSettings } from '../../drivers/kind/settings.js'
 import { HarnessError, messageOf } from '../../errors.js'
 import type { KindScenario } from '../../scenarios/kind/catalogue.js'
+import { readText } from '../../text-file.js'
 import type { Playable } from '../site.js'
 import { onPods } from './kind-site.js'
 
@@ -25,7 +26,7 @@ const readManifests = async (path: string): Promise<readonly KubernetesObject[]>
   const found = await stat(path).catch((error) => {
     throw new HarnessError('OPTIONS_INVALID', `The manifests cannot be read: ${messageOf(error)}`, error)
   })
-  const text = found.isDirectory() ? await output('kubectl', ['kustomize', path]) : await readFile(path, 'utf8')
+  const text = found.isDirectory() ? await output('kubectl', ['kustomize', path]) : await readText(path)
   return loadAllYaml(text).filter((object) => object?.kind !== undefined)
 }
 

@@ -1,0 +1,120 @@
+import {
+  arrayOf,
+  boolean,
+  byKind,
+  exactly,
+  type Fields,
+  including,
+  integer,
+  matching,
+  oneOf,
+  type Schema,
+  string,
+  validate,
+} from '../../schema.js'
+import { parseJson, readText } from '../../text-file.js'
+import type { ClientOptions } from '../record.js'
+import type { FaultKind, FaultOf } from './fault.js'
+import { CLASSES, type ClusterSettings, type Plan, type Step } from './plan.js'
+
+/** The longest delay of a Node.js timer. A fault that outlasts its schedule ends with it. */
+const LONGEST_MS = 2 ** 31 - 1
+/** The player is killed after this long. */
+const LONGEST_PLAN_MS = 240_000
+/** Each server is a process on this machine. */
+const MOST_SERVERS = 50
+
+const milliseconds = (max: number): Schema =>
+  matching(
+    `a number of milliseconds from 0 to ${max}`,
+    (value) => typeof value === 'number' && value >= 0 && value <= max,
+  )
+
+const CLUSTER = exactly<ClusterSettings>({
+  replicas: integer(0, MOST_SERVERS),
+  sentinels: integer(1, MOST_SERVERS),
+  downAfterMs: integer(1, LONGEST_MS),
+  failoverTimeoutMs: integer(1, LONGEST_MS),
+  persists: boolean,
+})
+
+/** The options of the client under test, in a plan and in the `run.json` of its schedule. */
+export const CLIENT: Schema = exactly<ClientOptions>({
+  failover: exactly<ClientOptions['failover']>({
+    promote: oneOf('early', 'confirmed'),
+    fence: oneOf('writes', 'all', 'off'),
+    isolation: oneOf('serve', 'fence'),
+  }),
+  resend: oneOf('safe', 'all', 'none'),
+  joinWrites: boolean,
+  enableAutoPipelining: boolean,
+})
+
+const numbered = (prefix: string, length: number): string[] =>
+  Array.from({ length }, (_, index) => `${prefix}-${index}`)
+
+const faultIn = (cluster: ClusterSettings): Schema => {
+  const replicas = numbered('replica', cluster.replicas)
+  const sentinels = numbered('sentinel', cluster.sentinels)
+  const servers = ['master', 'former', 'candidate', 'leader', ...replicas, ...sentinels]
+  const sentinel = oneOf(...sentinels)
+  const target = oneOf(...servers)
+  const end = oneOf('client', ...servers)
+  const forMs = milliseconds(LONGEST_MS)
+  const kinds: { readonly [Kind in FaultKind]: Fields<Omit<FaultOf<Kind>, 'kind'>> } = {
+    failover: { by: sentinel },
+    switchover: { by: oneOf('client', 'operator') },
+    kill: { target, signal: oneOf('SIGKILL', 'SIGTERM'), backAfterMs: forMs },
+    freeze: { target: end, forMs },
+    block: { forMs },
+    cut: { one: end, other: oneOf('client', 'everybody', ...servers), how: oneOf('drop', 'reset'), forMs },
+    delay: { one: end, other: end, ms: forMs, forMs },
+    reset: { one: end, other: end },
+    set: { target, name: string, value: string, forMs },
+    'fail-disk': { target, forMs },
+    disconnect: { target },
+    script: { target },
+    'reset-sentinel': { sentinel },
+    'forget-master': { sentinel, forMs },
+    'set-sentinels': { name: oneOf('quorum', 'down-after-milliseconds'), value: integer(1, LONGEST_MS), forMs },
+    'crash-leader': {},
+    raise: { target: oneOf(...replicas) },
+    'rotate-password': {},
+    lie: { what: oneOf('another-master', 'high-epoch', 'flood'), forMs },
+  }
+  return byKind(kinds)
+}
+
+const planOn = (cluster: ClusterSettings): Schema =>
+  exactly<Plan>({
+    seed: integer(0, Number.MAX_SAFE_INTEGER),
+    class: oneOf(...CLASSES),
+    client: CLIENT,
+    finds: oneOf('sentinels', 'service'),
+    cluster: CLUSTER,
+    steps: arrayOf(exactly<Step>({ atMs: milliseconds(LONGEST_PLAN_MS), fault: faultIn(cluster) })),
+    lastsMs: milliseconds(LONGEST_PLAN_MS),
+  })
+
+/** Finds steps that are well-formed but would not be played as written. */
+const contradictions = ({ steps, lastsMs }: Plan): readonly string[] =>
+  steps.flatMap(({ atMs, fault }, index) => [
+    ...(atMs < (steps[index - 1]?.atMs ?? 0)
+      ? [`steps[${index}].atMs is before the previous step: order the steps by time`]
+      : []),
+    ...(atMs > lastsMs ? [`steps[${index}].atMs is after the end of the plan: raise lastsMs`] : []),
+    ...('one' in fault && fault.one === fault.other
+      ? [`steps[${index}].fault has ${fault.one} at both ends of a link`]
+      : []),
+  ])
+
+/** Returns a value as a plan, or throws `OPTIONS_INVALID` with what is wrong in it. */
+export const checkPlan = (value: unknown, where: string): Plan => {
+  // The size of the cluster decides which targets exist, so it is checked first.
+  const { cluster } = validate<Pick<Plan, 'cluster'>>(value, including({ cluster: CLUSTER }), where)
+  const plan = validate<Plan>(value, planOn(cluster), where)
+  return validate<Plan>(plan, () => contradictions(plan), where)
+}
+
+/** Reads a plan file, which a user may have edited. */
+export const readPlan = async (file: string): Promise<Plan> => checkPlan(parseJson(await readText(file), file), file)
