@@ -39,7 +39,13 @@ const config = (options: RenderOptions): Patch[] => {
     ['down-after-ms', options.downAfterMs],
     ['failover-timeout-ms', options.failoverTimeoutMs],
     // kubectl takes the newline off where it ends a patch.
-    ['redis.conf', options.redisConf?.trimEnd()],
+    [
+      'redis.conf',
+      options.redisConf
+        ?.replace(/^\uFEFF/, '')
+        .replaceAll('\r\n', '\n')
+        .trimEnd(),
+    ],
   ]
   const data = values.flatMap(([key, value]) => (value === undefined ? [] : [[key, String(value)]]))
   return data.length === 0 ? [] : [merge('ConfigMap', CONFIG, { data: Object.fromEntries(data) })]

@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util'
 import { messageOf } from '../errors.js'
 import { isOperation, OPERATIONS, type OperationName, whyNot } from '../operate/operations.js'
 import type { RenderOptions } from '../options.js'
+import { parseDuration } from './duration.js'
 
 /** What the command can do to have a cluster, or none. */
 export const COMMANDS = ['render', 'apply', 'delete'] as const
@@ -97,11 +98,18 @@ const count = (name: string, text: string | undefined): number | undefined => {
   throw new Misuse(`Expected --${name} to be a whole number, got '${text}'.`)
 }
 
-const seconds = (text: string | undefined): number | undefined => {
+const milliseconds = (name: string, text: string | undefined): number | undefined => {
   if (text === undefined) return undefined
-  const value = count('timeout', text) ?? 0
-  if (value >= 1 && value <= 86_400) return value * 1000
-  throw new Misuse(`Expected --timeout to be 1 to 86400 seconds, got '${text}'.`)
+  const ms = parseDuration(text, 'ms')
+  if (!Number.isNaN(ms)) return ms
+  throw new Misuse(`Expected --${name} to be milliseconds, or a duration such as 5s, got '${text}'.`)
+}
+
+const timeout = (text: string | undefined): number | undefined => {
+  if (text === undefined) return undefined
+  const ms = parseDuration(text, 's')
+  if (ms >= 1000 && ms <= 86_400_000) return ms
+  throw new Misuse(`Expected --timeout to be 1 to 86400 seconds, or a duration such as 90s or 5m, got '${text}'.`)
 }
 
 const pairs = (labels: readonly string[] | undefined): Record<string, string> | undefined =>
@@ -132,7 +140,7 @@ const orderOf = (
   const reason = whyNot(operation, rest)
   if (reason !== undefined) throw new Misuse(reason)
   const { namespace, name, kubeconfig, context } = values
-  const timeoutMs = seconds(values.timeout)
+  const timeoutMs = timeout(values.timeout)
   return { operation, rest, namespace, name, kubeconfig, context, timeoutMs, dryRun: values['dry-run'] ?? false }
 }
 
@@ -152,14 +160,14 @@ const read = (args: readonly string[], environment: NodeJS.ProcessEnv): Request 
   const options: RenderOptions = {
     namespace: values.namespace,
     name: values.name,
-    overlays: values.overlay?.flatMap((names) => names.split(',')),
+    overlays: values.overlay?.flatMap((names) => names.trim().split(/\s*[,;\s]\s*/)),
     classic: values.classic,
     replicas: count('replicas', values.replicas),
     sentinels: count('sentinels', values.sentinels),
     image: values.image,
     masterName: values['master-name'],
-    downAfterMs: count('down-after-ms', values['down-after-ms']),
-    failoverTimeoutMs: count('failover-timeout-ms', values['failover-timeout-ms']),
+    downAfterMs: milliseconds('down-after-ms', values['down-after-ms']),
+    failoverTimeoutMs: milliseconds('failover-timeout-ms', values['failover-timeout-ms']),
     secret: values.secret,
     noPassword: values['no-password'],
     storageSize: values['storage-size'],
@@ -186,7 +194,7 @@ const read = (args: readonly string[], environment: NodeJS.ProcessEnv): Request 
       createNamespace: values['create-namespace'] ?? false,
       wait: !values['no-wait'],
       volumes: values.volumes ?? false,
-      timeoutMs: seconds(values.timeout),
+      timeoutMs: timeout(values.timeout),
     },
   }
 }

@@ -66,7 +66,9 @@ With one that runs:
 All but render:
       --kubeconfig FILE        default: KUBECONFIG, then ~/.kube/config, then the pod's own account
       --context NAME
-      --timeout SECONDS        how long to wait (${seconds(TIMEOUTS.apply)}; delete ${seconds(TIMEOUTS.remove)}; with one that runs ${seconds(TIMEOUTS.operate)})
+      --timeout TIME           how long to wait (${seconds(TIMEOUTS.apply)}; delete ${seconds(TIMEOUTS.remove)}; with one that runs ${seconds(TIMEOUTS.operate)})
+
+A time may have a unit: 500ms, 90s, 5m. Without one, --timeout is in seconds and the others in milliseconds.
 
   -h, --help
   -v, --version

@@ -1,15 +1,33 @@
+import { delimiter, dirname } from 'node:path'
 import type { KubeConfig } from '@kubernetes/client-node'
 import { ManifestsError, messageOf } from '../errors.js'
+import { readText } from './text-file.js'
 
 /** The kubeconfig that the flags mean. */
 export const loadKubeConfig = async (file: string | undefined, context: string | undefined): Promise<KubeConfig> => {
   const { KubeConfig } = await import('@kubernetes/client-node')
-  const kubeConfig = new KubeConfig()
+  // The library reads files as UTF-8 only. kubectl also reads UTF-16, and so does this.
+  class AnyEncoding extends KubeConfig {
+    override loadFromFile(path: string): void {
+      this.loadFromString(readText(path))
+      this.makePathsAbsolute(dirname(path))
+    }
+  }
+  const kubeConfig = new AnyEncoding()
+  const [first, ...others] =
+    file === undefined ? (process.env.KUBECONFIG ?? '').split(delimiter).filter(Boolean) : [file]
   try {
-    if (file === undefined) kubeConfig.loadFromDefault()
-    else kubeConfig.loadFromFile(file)
+    if (first === undefined) kubeConfig.loadFromDefault()
+    else kubeConfig.loadFromFile(first)
+    for (const path of others) {
+      const other = new AnyEncoding()
+      other.loadFromFile(path)
+      kubeConfig.mergeConfig(other)
+    }
   } catch (error) {
-    throw new ManifestsError('CLUSTER_UNREACHABLE', `The kubeconfig cannot be read: ${messageOf(error)}`, error)
+    // Below its first line, a YAML error quotes the file, which holds tokens and keys.
+    const [reason] = messageOf(error).split('\n')
+    throw new ManifestsError('CLUSTER_UNREACHABLE', `The kubeconfig cannot be read: ${reason}`)
   }
   // What the library makes up where it finds nothing: a server without TLS on this machine.
   if (file === undefined && kubeConfig.getCurrentCluster()?.server === 'http://localhost:8080')

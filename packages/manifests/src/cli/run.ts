@@ -17,6 +17,8 @@ import { fit } from './fit.js'
 import { type CommandName, type Flags, type Order, readFlags } from './flags.js'
 import { help } from './help.js'
 import { loadKubeConfig } from './kube-config.js'
+import { inFlags, printable, withConnection } from './messages.js'
+import { readText } from './text-file.js'
 
 /** Where the command prints, what it may read, and what ends it. */
 export interface Surroundings {
@@ -41,9 +43,9 @@ const write = async (folder: string, files: ReadonlyMap<string, string>): Promis
   }
 }
 
-const read = async (file: string): Promise<string> => {
+const read = (file: string): string => {
   try {
-    return await readFile(file, 'utf8')
+    return readText(file)
   } catch (error) {
     throw new ManifestsError('OPTIONS_INVALID', `${file} cannot be read: ${messageOf(error)}`, error)
   }
@@ -58,10 +60,10 @@ const perform = async (command: CommandName, flags: Flags, { stdout, signal }: S
   const { createNamespace, wait, volumes, timeoutMs } = flags
   if (flags.chart !== undefined) {
     await write(flags.chart, chart(await version()))
-    stdout(`${flags.chart}\n`)
+    stdout(printable(`${flags.chart}\n`))
     return
   }
-  const options = { ...flags.options, redisConf: flags.redisConf && (await read(flags.redisConf)) }
+  const options = { ...flags.options, redisConf: flags.redisConf && read(flags.redisConf) }
   if (command === 'render' && flags.kustomization === undefined) {
     stdout(
       render(options)
@@ -74,18 +76,18 @@ const perform = async (command: CommandName, flags: Flags, { stdout, signal }: S
     const folder = flags.kustomization ?? '.'
     const files = kustomization(options, folder)
     await write(folder, files)
-    stdout(`${[...files.keys()].map((name) => join(folder, name)).join('\n')}\n`)
+    stdout(printable(`${[...files.keys()].map((name) => join(folder, name)).join('\n')}\n`))
     return
   }
   const kubeConfig = await loadKubeConfig(flags.kubeconfig, flags.context)
-  const onProgress = (progress: Progress) => stdout(`${progressLine(progress)}\n`)
+  const onProgress = (progress: Progress) => stdout(printable(`${withConnection(progressLine(progress), flags)}\n`))
   const common = { ...options, timeoutMs, signal, onProgress }
   if (command === 'apply') await apply(kubeConfig, { ...common, createNamespace, wait })
   else await remove(kubeConfig, { ...common, volumes })
 }
 
 const operate = async (order: Order, { stdout, signal }: Surroundings): Promise<void> => {
-  const say = (line: string) => stdout(`${line}\n`)
+  const say = (line: string) => stdout(printable(`${withConnection(line, order)}\n`))
   const kubeConfig = await loadKubeConfig(order.kubeconfig, order.context)
   const steps = order.dryRun ? rehearsing(say) : doing(say, order.timeoutMs ?? TIMEOUTS.operate, signal)
   await ending(signal, async () => {
@@ -107,7 +109,7 @@ export const run = async (args: readonly string[], surroundings: Surroundings): 
       stdout(`${await version()}\n`)
       return 0
     case 'misuse':
-      stderr(`${calledAs}: ${request.reason} See ${calledAs} --help.\n`)
+      stderr(`${calledAs}: ${printable(request.reason)} See ${calledAs} --help.\n`)
       return 2
     case 'operate':
     case 'run':
@@ -121,7 +123,9 @@ export const run = async (args: readonly string[], surroundings: Surroundings): 
     return 0
   } catch (error) {
     if (!(error instanceof ManifestsError)) throw error
-    const [sentence = '', ...details] = error.message.split('\n')
+    const [sentence = '', ...details] = printable(
+      withConnection(inFlags(error), request.type === 'operate' ? request.order : request.flags),
+    ).split('\n')
     stderr(`${[`${calledAs}: ${sentence} (${error.code})`, ...details].join('\n')}\n`)
     return 1
   }

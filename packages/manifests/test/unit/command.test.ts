@@ -2,6 +2,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { readFlags } from '../../src/cli/flags.js'
+import { withConnection } from '../../src/cli/messages.js'
 import { run } from '../../src/cli/run.js'
 
 const command = async (args: string, environment: NodeJS.ProcessEnv = {}) => {
@@ -44,6 +46,11 @@ describe('switchmaster-manifests', () => {
     try {
       writeFileSync(join(folder, 'mine.conf'), 'maxmemory 1gb\n')
       expect((await command(`render --redis-conf ${folder}/mine.conf`)).stdout).toContain('maxmemory 1gb')
+      const clean = await command(`render --redis-conf ${folder}/mine.conf`)
+      for (const encoding of ['utf8', 'utf16le'] as const) {
+        writeFileSync(join(folder, 'windows.conf'), '\uFEFFmaxmemory 1gb\r\n', encoding)
+        expect(await command(`render --redis-conf ${folder}/windows.conf`)).toEqual(clean)
+      }
       expect(await command(`render --redis-conf ${folder}/other.conf`)).toMatchObject({
         exitCode: 1,
         stderr: expect.stringMatching(/other.conf cannot be read: .* \(OPTIONS_INVALID\)/),
@@ -76,6 +83,8 @@ describe('switchmaster-manifests', () => {
     ['apply --kustomization x', '--kustomization is not an option of apply'],
     ['render --nope', "Unknown option '--nope'"],
     ['apply --timeout 0', 'Expected --timeout to be 1 to 86400 seconds'],
+    ['render --down-after-ms 2x', 'Expected --down-after-ms to be milliseconds'],
+    ['\x1b[2J', "There is no command '\\u001b[2J'"],
     ['render --label x', 'Expected --label to be key=value'],
     ['status redis-0', "Expected nothing behind status, got 'redis-0'"],
     ['switchover redis-0 redis-1', 'Expected one pod behind switchover, got 2'],
@@ -96,8 +105,43 @@ describe('switchmaster-manifests', () => {
   it('says in a sentence what it refuses', async () => {
     expect(await command('render --sentinels 4')).toMatchObject({
       exitCode: 1,
-      stderr: expect.stringMatching(/^switchmaster-manifests: sentinels is 4, .*\(OPTIONS_INVALID\)\n$/),
+      stderr: expect.stringMatching(/^switchmaster-manifests: --sentinels is 4, .*\(OPTIONS_INVALID\)\n$/),
     })
+  })
+
+  it.each([
+    ['--down-after-ms 5', '--down-after-ms must be'],
+    ['--failover-timeout-ms 5', '--failover-timeout-ms must be'],
+    ['--replicas 11', '--replicas must be'],
+    ['--master-name masterName!', '--master-name "masterName!"'],
+    ['--storage-size 10', '--storage-size "10"'],
+    ['--storage-class A', '--storage-class "A"'],
+    [
+      '--classic --master-name m --label a=b',
+      '--classic is as it is: it takes a namespace and an image, not --master-name, --label.',
+    ],
+    ['--label app.kubernetes.io/instance=x', 'so use --name.'],
+  ])('names the flag in its refusal of %s', async (args, reason) => {
+    expect((await command(`render ${args}`)).stderr).toContain(reason)
+  })
+
+  it('names the variable of a password that it refuses', async () => {
+    expect((await command('render', { REDIS_SENTINEL_PASSWORD: 'pw\n' })).stderr).toContain(
+      'REDIS_SENTINEL_PASSWORD may',
+    )
+  })
+
+  it('takes durations with and without a unit', () => {
+    const read = (args: string) => readFlags(args.split(' '), {})
+    const plain = read('apply --timeout 90 --down-after-ms 2500 --failover-timeout-ms 60000')
+    expect(plain).toMatchObject({ flags: { timeoutMs: 90_000, options: { downAfterMs: 2500 } } })
+    expect(read('apply --timeout 1m30s --down-after-ms 2.5S --failover-timeout-ms 1min')).toEqual(plain)
+  })
+
+  it('advises kubectl commands that reach the same cluster', () => {
+    expect(
+      withConnection('if not: kubectl -n shop delete pod redis-0', { kubeconfig: "/my $& it's", context: 'prod' }),
+    ).toBe("if not: kubectl --kubeconfig '/my $& it'\\''s' --context prod -n shop delete pod redis-0")
   })
 
   it('says in a sentence that there is no kubeconfig', async () => {

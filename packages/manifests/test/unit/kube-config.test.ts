@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterEach, expect, test, vi } from 'vitest'
+import { delimiter, join } from 'node:path'
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { loadKubeConfig } from '../../src/cli/kube-config.js'
 
 afterEach(() => vi.unstubAllEnvs())
@@ -15,4 +15,26 @@ test('where there is no kubeconfig, that is what the error says', async () => {
   } finally {
     rmSync(home, { recursive: true, force: true })
   }
+})
+
+const fileWith = (text: string, encoding: BufferEncoding): string => {
+  const folder = mkdtempSync(join(tmpdir(), 'kubeconfig-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  writeFileSync(join(folder, 'config'), text, encoding)
+  return join(folder, 'config')
+}
+
+test('the files of KUBECONFIG may have byte order marks', async () => {
+  const files = (['utf8', 'utf16le'] as const).map((name) =>
+    fileWith(`\uFEFFapiVersion: v1\r\ncontexts:\r\n- { name: ${name}, context: { cluster: c } }\r\n`, name),
+  )
+  vi.stubEnv('KUBECONFIG', files.join(delimiter))
+  const kubeConfig = await loadKubeConfig(undefined, undefined)
+  expect(kubeConfig.getContexts().map(({ name }) => name)).toEqual(['utf8', 'utf16le'])
+})
+
+test('a syntax error does not show the credentials around it', async () => {
+  const loading = loadKubeConfig(fileWith('token: hunter2\n  broken: [\n', 'utf8'), undefined)
+  await expect(loading).rejects.toThrow('The kubeconfig cannot be read')
+  await expect(loading).rejects.not.toThrow('hunter2')
 })
