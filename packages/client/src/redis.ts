@@ -5,8 +5,8 @@ import { TopologyConnector } from './connection/connector.js'
 import { type CloseOptions, closeClient } from './connection/goodbye.js'
 import { abortable } from './delivery/abortable.js'
 import { type CallOptions, type Commands, commandsWith } from './delivery/with.js'
-import { DurableConnection } from './durable/connection.js'
 import { type Durable, type DurableOptions, durableCommands } from './durable/durable.js'
+import { DurableWrites } from './durable/durable-writes.js'
 import { internals } from './ioredis/internals.js'
 import type { MappingOf, ReplyMapping } from './ioredis/reply-mapping.js'
 import type { FromOptions, ReadFrom } from './options/reads.js'
@@ -32,7 +32,7 @@ import type { Switchover } from './switchover/progress.js'
  */
 export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   #closing: Promise<void> | undefined
-  #durable: DurableConnection | undefined
+  #durable: DurableWrites | undefined
   #reads: ClientReads<M> | undefined = readsElsewhere(this) ? this.#openReads() : undefined
 
   /** As in ioredis, for compatibility with node-redis; the same as `new Redis(...)`. */
@@ -97,8 +97,8 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   }
 
   /**
-   * The same commands, on a connection of their own, each of which resolves only once `replicas` replicas hold what it
-   * has written (WAIT). Many can be under way at once: one WAIT serves all that were sent before it.
+   * The same commands, in order with all others, each of which resolves only once `replicas` replicas hold the state
+   * that its reply describes. Many can be under way at once: one WAIT, on a second connection, serves them all.
    *
    * Throws `CONFIG_INVALID` at once for numbers that make no sense. A command rejects with {@link DurabilityError}:
    * `NOT_ENOUGH_REPLICAS` where there are not as many (nothing is sent), `DURABILITY_NOT_REACHED` where too few had it
@@ -110,7 +110,7 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * ```
    */
   durable(options: DurableOptions): Durable {
-    this.#durable ??= new DurableConnection(this)
+    this.#durable ??= new DurableWrites(this, insidesOf(this).session)
     return durableCommands(this.#durable, options)
   }
 
@@ -145,9 +145,10 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * ```
    */
   close({ drainMs = 1000 }: CloseOptions = {}): Promise<void> {
-    // Those first that end with this client, whatever they still wait for.
-    const before = () => Promise.all([this.#durable?.close(drainMs), this.#reads?.close(drainMs)])
-    this.#closing ??= before().then(() => closeClient(this, drainMs, systemClock))
+    this.#closing ??= Promise.all([
+      insidesOf(this).session.shutdown.close(drainMs),
+      closeClient(this, drainMs, systemClock),
+    ]).then(() => {})
     return this.#closing
   }
 
@@ -158,8 +159,8 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   /** Loaded by those who need it: `import` is no slower for the others. */
   #openReads(): ClientReads<M> {
     const loaded = require('./reads/client-reads.js') as typeof import('./reads/client-reads.js')
-    const { origin, delivery } = insidesOf(this)
-    return new loaded.ClientReads<M>(this, delivery, origin.resolved)
+    const { origin, delivery, session } = insidesOf(this)
+    return new loaded.ClientReads<M>(this, session, delivery, origin.resolved)
   }
 }
 

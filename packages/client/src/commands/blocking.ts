@@ -51,6 +51,12 @@ const blockOption = (args: readonly unknown[]): Place | undefined => {
 
 export const isBlocking = (name: string): boolean => Command.checkFlag('BLOCKING_COMMANDS', name)
 
+/** How long a command may block its connection: 0 for one that does not block, `Infinity` for one without a timeout. */
+export const blockingMs = (command: Sendable): number => {
+  const place = timeoutAt(command)
+  return place ? Number(command.args[place.index]) * place.unitMs || Number.POSITIVE_INFINITY : 0
+}
+
 /** Takes what a blocking command has waited already off its timeout: sent again, it ends when it would have ended. */
 export const shorten = (command: Sendable, waitedMs: number): void => {
   const place = timeoutAt(command)

@@ -1,4 +1,5 @@
 import { type Address, sameAddress } from '../base/address.js'
+import { healthOf, mayBeUp } from '../sentinels/replica-health.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 import { chooseReplica } from './replica-choice.js'
 import type { ClientSettings } from './settings.js'
@@ -17,20 +18,21 @@ export class Aim {
   choose(avoided: Address | undefined): Address | undefined {
     const { role, preferredSlaves: preferred, random } = this.#settings
     if (role === 'master') return this.#watch.master
-    const replica = chooseReplica({ replicas: this.#watch.replicas, preferred, avoided, random: random() })
-    return replica ?? (role === 'slave-master' ? this.#watch.master : undefined)
+    const fallback = role === 'slave-master' ? this.#watch.master : undefined
+    const replicas = this.#watch.replicas.filter((replica) => !fallback || healthOf(replica) === 'up')
+    return chooseReplica({ replicas, preferred, avoided, random: random() }) ?? fallback
   }
 
   /** Whether there is any, without a look at who is preferred. */
   get exists(): boolean {
     if (this.#settings.role !== 'slave' && this.#watch.master !== undefined) return true
     if (this.#settings.role === 'master') return false
-    return this.#watch.replicas.some(({ status }) => status === 'up')
+    return this.#watch.replicas.some(mayBeUp)
   }
 
   isMetBy(address: Address): boolean {
     if (this.#settings.role !== 'slave' && sameAddress(address, this.#watch.master)) return true
     if (this.#settings.role === 'master') return false
-    return this.#watch.replicas.some((replica) => replica.status === 'up' && sameAddress(address, replica))
+    return this.#watch.replicas.some((replica) => mayBeUp(replica) && sameAddress(address, replica))
   }
 }

@@ -1,15 +1,23 @@
 import type { Socket } from 'node:net'
 import { type Address, sameAddress } from '../base/address.js'
 import { afterReading } from '../base/clock.js'
+import { sleep } from '../base/sleep.js'
 import { hasLoaded } from '../ioredis/ready-check.js'
 import { exchange } from '../server/exchange.js'
 import { askRoleAndIdentity } from '../server/role.js'
 import type { Access } from './access.js'
 import { dataError, notTheRole, quarantined, refusedError } from './errors.js'
+import { rememberServer } from './server-identity.js'
 import type { ClientSettings } from './settings.js'
 
 /** Aborts an attempt whose target is no longer the right one; never seen by the user. */
 export const MOVED: unique symbol = Symbol('moved')
+
+/**
+ * A connection that is opened during a planned failover may find the master demoted just before the client learns of
+ * its successor. That news aborts the attempt with {@link MOVED}, so it is awaited for this long before an error is raised.
+ */
+const NEWS_MS = 250
 
 const askCommands = async (socket: Socket, signal: AbortSignal): Promise<unknown> => {
   const [reply] = await exchange(socket, [['COMMAND']], signal)
@@ -41,14 +49,19 @@ const verify = async (
   const role = wantedOf(target, access)
   const answer = await askRoleAndIdentity(socket, secrets(), signal)
   if (answer.type === 'refused') {
-    provided?.refused()
+    if (role === 'master') provided?.refused()
+    else provided?.refusedByReplica()
     throw refusedError(target, answer.reason)
   }
   if (answer.role !== role) {
     if (role === 'master') watch.denied(target)
+    if (role === 'master' && answer.role === 'slave' && !settings.probesReplicas)
+      await sleep(settings.clock, NEWS_MS, signal)
     throw notTheRole.other(target, role, answer.role)
   }
   if (role === 'master' && !watch.facts.admits(target, answer)) throw quarantined(target)
+  if (answer.replication?.hasNeverSynced && !settings.probesReplicas) throw notTheRole.neverSynced(target)
+  rememberServer(socket, { address: target, runId: answer.runId, replication: answer.replication })
   if (answer.hasLoaded) hasLoaded(socket)
   await watch.facts.learnCommands(answer.software, () => askCommands(socket, signal))
   const { commands } = watch.facts.scripts

@@ -34,6 +34,11 @@ export const notTheRole = {
       wanted === 'master' ? 'NOT_A_MASTER' : 'NO_REPLICA_AVAILABLE',
       `${formatAddress(address)} was to be a ${wanted} but says that it is a ${found}: asking the sentinels again`,
     ),
+  neverSynced: (address: Address): SwitchmasterError =>
+    new SwitchmasterError(
+      'NO_REPLICA_AVAILABLE',
+      `the replica ${formatAddress(address)} has not synchronized since it started and may be empty: trying another one`,
+    ),
   noReplica: (masterName: string): SwitchmasterError =>
     new SwitchmasterError(
       'NO_REPLICA_AVAILABLE',

@@ -1,6 +1,7 @@
 import type { SentinelConnectionOptions } from 'ioredis'
 import { type Address, sameAddress } from '../base/address.js'
 import type { Replica } from '../sentinels/answer.js'
+import { healthOf, mayBeUp } from '../sentinels/replica-health.js'
 
 /** ioredis' `preferredSlaves`: a function over Sentinel's own records, one address, or several with `prio`. */
 export type PreferredSlaves = NonNullable<SentinelConnectionOptions['preferredSlaves']>
@@ -14,11 +15,12 @@ interface Choice {
   readonly random: number
 }
 
-/** The replica that a client with `role: 'slave'` is to use; `undefined` where none is up. */
+/** The replica that a client with `role: 'slave'` is to use; `undefined` where all are down. */
 export const chooseReplica = ({ replicas, preferred, avoided, random }: Choice): Address | undefined => {
-  const up = replicas.filter(({ status }) => status === 'up')
+  const up = replicas.filter(mayBeUp)
   const others = up.filter((replica) => !sameAddress(replica, avoided))
-  const open = others.length > 0 ? others : up
+  const certain = others.filter((replica) => healthOf(replica) === 'up')
+  const open = [certain, others].find(({ length }) => length > 0) ?? up
   const chosen = preferredOf(open, preferred) ?? open[Math.floor(random * open.length)]
   return chosen && { host: chosen.host, port: chosen.port }
 }

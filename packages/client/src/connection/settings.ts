@@ -14,6 +14,8 @@ import type { PreferredSlaves } from './replica-choice.js'
 export interface ClientSettings {
   readonly masterName: string
   readonly role: ResolvedSentinel['role']
+  /** Whether the owner of the connection keeps measuring a replica, and so can wait for it to synchronize. */
+  readonly probesReplicas?: boolean
   readonly failover: Failover
   readonly preferredSlaves: PreferredSlaves | undefined
   readonly family: number

@@ -10,6 +10,9 @@ const NEW_MS = 1000
 /** A question that has no answer after this may never get one. */
 const PATIENCE_MS = 10_000
 
+/** ACL users are not replicated: a replica may refuse good credentials for ever. */
+const REPLICA_REFUSAL_MS = 5000
+
 /** What a program's provider has said last: one for all clients that were given the same function. */
 export class ProvidedCredentials {
   static readonly #all = new WeakMap<CredentialsProvider, ProvidedCredentials>()
@@ -17,6 +20,7 @@ export class ProvidedCredentials {
   #latest: Credentials | undefined
   #answeredAt = Number.NEGATIVE_INFINITY
   #askedAt = 0
+  #refusedByReplicaAt = Number.NEGATIVE_INFINITY
   #asking: Promise<void> | undefined
 
   private constructor(provider: CredentialsProvider) {
@@ -62,6 +66,14 @@ export class ProvidedCredentials {
     this.#latest = undefined
     this.#answeredAt = Number.NEGATIVE_INFINITY
     this.#asking = undefined
+  }
+
+  /** The same as {@link refused}, but at most once in a while, however many clients and replicas there are. */
+  refusedByReplica(): void {
+    const now = systemClock.now()
+    if (now - this.#refusedByReplicaAt < REPLICA_REFUSAL_MS) return
+    this.#refusedByReplicaAt = now
+    this.refused()
   }
 
   async #ask(): Promise<void> {

@@ -1,189 +1,131 @@
 import type { Redis as IORedis } from 'ioredis'
-import { type Clock, systemClock } from '../base/clock.js'
-import { sleep } from '../base/sleep.js'
+import type { Clock } from '../base/clock.js'
 import { TopologyConnector } from '../connection/connector.js'
 import type { CloseOptions } from '../connection/goodbye.js'
-import { connectionClosed } from '../delivery/recovery.js'
-import { withoutCommandTimeout } from '../ioredis/command-timeout.js'
-import { selectedDb } from '../ioredis/database.js'
+import { serverOf } from '../connection/server-identity.js'
+import { logOnAnew } from '../credentials/log-on.js'
 import { internals } from '../ioredis/internals.js'
 import type { Options } from '../options/types.js'
 import type { Topology } from '../topology/topology.js'
-import { notReached } from './errors.js'
-import { type Arrival, judge, type WaitAnswer } from './verdict.js'
+import { type Demand, ReplicaCounter } from './count-replicas.js'
+import type { WaitResult } from './verdict.js'
 
 /** What this package adds to an ioredis client, as far as it is used here. */
-interface Client extends Omit<IORedis, 'duplicate'> {
+export interface Client extends Omit<IORedis, 'duplicate'> {
   readonly topology: Topology
   close(options: CloseOptions): Promise<void>
   duplicate(override: Options): Client
 }
 
-/** How many replicas, and how long they may take. */
-export interface Demand {
-  readonly replicas: number
-  readonly timeoutMs: number
-}
-
-/** What the answer to a WAIT may take beyond its own limit. */
+/** How long the reply to WAIT may take beyond its own timeout. */
 const GRACE_MS = 1000
 
-/** A WAIT that was overtaken, or failed, is sent again on a connection that still stands; not for ever. */
-const MOST_WAITS = 3
+const OWN_COMMANDS: ReadonlySet<string> = new Set(['hello', 'publish', 'wait', 'info', 'select'])
 
-interface Wait {
+interface Round extends PromiseWithResolvers<WaitResult> {
   readonly demand: Demand
-  readonly held: Promise<WaitAnswer>
-  readonly settle: (held: WaitAnswer) => void
 }
 
 /**
- * The connection of a client's durable writes. It is theirs alone, because a WAIT blocks its connection: nobody else
- * is to wait behind it.
+ * A second connection to the master for WAIT, which blocks its connection: no other command is to wait behind it.
  *
- * Writes leave as they come. One WAIT at a time goes out behind them and speaks for all; those that come meanwhile
- * have the next one. So a replica that is down costs a write at most two limits, however many are under way.
+ * One WAIT at a time speaks for all writes that were answered before it, and later writes share the next one. So a
+ * replica that is down costs a write at most two timeouts, however many writes are under way.
  */
-export class DurableConnection {
-  readonly parent: Client
+export class WaitConnection {
+  readonly client: Client
+  readonly #parent: Client
   readonly #clock: Clock
-  #client: Client | undefined
-  #db = 0
-  #next = new Map<string, Wait>()
-  #waiting = false
-  #order = 0
-  #pending = 0
+  readonly #counter: ReplicaCounter
+  #next = new Map<string, Round>()
+  #isWaiting = false
+  #database = 0
 
-  constructor(parent: object, clock: Clock = systemClock) {
-    this.parent = parent as Client
+  constructor(parent: Client, clock: Clock) {
+    this.#parent = parent
     this.#clock = clock
-  }
-
-  /** The client that the commands are issued on: opened with the first one, ended with its parent. */
-  get client(): Client {
-    if (!this.#client && this.parent.status === 'end') throw connectionClosed()
-    this.#client ??= this.#open()
-    const db = selectedDb(this.parent)
-    if (db !== this.#db) {
-      this.#db = db
-      this.#client.select(db).catch(() => {})
-    }
-    return this.#client
-  }
-
-  /** Resolves with the reply to `write` once enough replicas hold it. */
-  async confirm<T>(write: Promise<T>, demand: Demand): Promise<T> {
-    const client = this.#client
-    this.#pending++
-    try {
-      const executed = write.then((reply) => ({ reply, ...this.#arrival(client) }))
-      let { held } = this.#join(demand)
-      const { reply, ...arrival } = await executed
-      for (let waits = 1; ; waits++) {
-        const answer = await held
-        const verdict = judge(arrival, answer, demand.replicas, client?.stream)
-        switch (verdict.type) {
-          case 'reached':
-            return reply
-          case 'missed':
-            throw notReached(demand.replicas, demand.timeoutMs, verdict.replicas)
-          case 'unknown':
-            throw notReached(demand.replicas, demand.timeoutMs, undefined, verdict.cause)
-          case 'ask-again':
-            if (waits === MOST_WAITS) {
-              const cause = answer.type === 'failed' ? answer.cause : new Error('WAIT was overtaken')
-              throw notReached(demand.replicas, demand.timeoutMs, undefined, cause)
-            }
-            held = this.#join(demand).held
-            break
-          default:
-            verdict satisfies never
-        }
-      }
-    } finally {
-      this.#pending--
-    }
-  }
-
-  /** Ends the connection; what is under way has `drainMs` to be answered. */
-  async close(drainMs: number): Promise<void> {
-    const deadline = this.#clock.now() + drainMs
-    while (this.#pending > 0 && this.#clock.now() < deadline) await sleep(this.#clock, 2)
-    const client = this.#client
-    this.#client = undefined
-    await client?.close({ drainMs: 0 })
-  }
-
-  #open(): Client {
-    this.#db = selectedDb(this.parent)
-    // Autopipelining would send a write after the WAIT that is to speak for it.
-    const client = this.parent.duplicate({
+    this.#counter = new ReplicaCounter(clock)
+    const { username, password, connectionName } = parent.options
+    this.client = parent.duplicate({
       lazyConnect: false,
+      // The first WAIT is issued while this connection is being opened, although its parent is ready.
+      enableOfflineQueue: true,
       enableAutoPipelining: false,
       readFrom: 'master',
-      db: this.#db,
+      db: this.#database,
+      ...(connectionName ? { connectionName } : {}),
     })
-    client.on('error', (error) => this.parent.silentEmit('error', error))
-    const parentEnded = () => {
-      if (this.#client === client) this.#client = undefined
-      void client.close({ drainMs: 0 })
-    }
-    this.parent.once('end', parentEnded)
-    client.once('end', () => {
-      this.parent.off('end', parentEnded)
-      if (this.#client === client) this.#client = undefined
+    Object.assign(this.client.options, { username, password })
+    this.client.on('error', (error) => parent.silentEmit('error', error))
+    this.client.on('rejected', (error: unknown, name: string) => {
+      if (!OWN_COMMANDS.has(name)) parent.emit('rejected', error, name)
     })
-    return client
   }
 
-  #arrival(client: Client | undefined): Arrival {
-    return { connection: client?.stream, order: this.#order++ }
-  }
-
-  /** The next WAIT of this kind; sent once the present one has been answered, and after what is sent in this tick. */
-  #join(demand: Demand): Wait {
+  /** Joins the next WAIT for this demand. */
+  wait(demand: Demand): Promise<WaitResult> {
     const key = `${demand.replicas} ${demand.timeoutMs}`
-    const known = this.#next.get(key)
-    if (known) return known
-    const { promise, resolve } = Promise.withResolvers<WaitAnswer>()
-    const wait: Wait = { demand, held: promise, settle: resolve }
-    if (this.#next.size === 0 && !this.#waiting) process.nextTick(() => void this.#send())
-    this.#next.set(key, wait)
-    return wait
-  }
-
-  async #send(): Promise<void> {
-    this.#waiting = true
-    while (this.#next.size > 0) {
-      const group = [...this.#next.values()]
-      this.#next = new Map()
-      await Promise.all(group.map(async (wait) => wait.settle(await this.#wait(wait.demand))))
+    let round = this.#next.get(key)
+    if (!round) {
+      round = { demand, ...Promise.withResolvers<WaitResult>() }
+      if (this.#next.size === 0 && !this.#isWaiting) process.nextTick(() => void this.#sendRounds())
+      this.#next.set(key, round)
     }
-    this.#waiting = false
+    return round.promise
   }
 
-  async #wait({ replicas, timeoutMs }: Demand): Promise<WaitAnswer> {
-    const client = this.#client
-    if (!client) return { type: 'failed', cause: new Error('the client was closed') }
-    // It has a limit of its own.
-    const answered = withoutCommandTimeout(client, () => client.wait(replicas, timeoutMs)).then(
-      (count): WaitAnswer =>
-        isReplaced(client) ? { type: 'replaced' } : { type: 'counted', replicas: count, ...this.#arrival(client) },
-      (cause: unknown): WaitAnswer => ({ type: 'failed', cause }),
-    )
-    const over = new AbortController()
-    const ms = timeoutMs + GRACE_MS
-    const late = sleep(this.#clock, ms, over.signal).then(
-      (): WaitAnswer => ({ type: 'failed', cause: new Error(`no answer to WAIT within ${ms} ms`) }),
-      (): WaitAnswer => ({ type: 'failed', cause: undefined }),
-    )
-    const first = await Promise.race([answered, late])
-    over.abort()
-    return first
+  /** Makes this connection ready for a write that the main connection cannot take. `name` may be a defined script. */
+  prepare(name: string, database: number): void {
+    const { client } = this
+    this.#followCredentials()
+    if (database !== this.#database) client.select(database).catch(() => {})
+    this.#database = database
+    const scriptOf = ({ scriptsSet }: Client) => (scriptsSet as Record<string, unknown>)[name]
+    if (scriptOf(this.#parent) === scriptOf(client)) return
+    const methods = this.#parent as unknown as Record<string, unknown>
+    Object.assign(client.scriptsSet, { [name]: scriptOf(this.#parent) })
+    Object.assign(client, { [name]: methods[name], [`${name}Buffer`]: methods[`${name}Buffer`] })
+  }
+
+  #followCredentials(): void {
+    const { username, password } = this.#parent.options
+    const { options, status } = this.client
+    if (options.username === username && options.password === password) return
+    Object.assign(options, { username, password })
+    if (status === 'ready') logOnAnew(this.client).catch((error) => this.#parent.silentEmit('error', error))
+  }
+
+  async #sendRounds(): Promise<void> {
+    this.#isWaiting = true
+    while (this.#next.size > 0) {
+      const rounds = [...this.#next.values()]
+      this.#next = new Map()
+      this.#followCredentials()
+      await Promise.all(rounds.map((round) => this.#send(round)))
+    }
+    this.#isWaiting = false
+  }
+
+  async #send({ demand, resolve, promise }: Round): Promise<void> {
+    const { client } = this
+    const ms = demand.timeoutMs + GRACE_MS
+    const socket = client.status === 'ready' ? client.stream : undefined
+    const failed = (cause: unknown) => {
+      const isConnectionLost = client.status !== 'ready' || (socket !== undefined && socket !== client.stream)
+      resolve({ type: 'failed', cause, isConnectionLost })
+    }
+    const cancel = this.#clock.after(ms, () => failed(new Error(`no answer to WAIT within ${ms} ms`)))
+    this.#counter.count(client, demand).then((replicas) => {
+      resolve(
+        isReplaced(client) ? { type: 'replaced' } : { type: 'counted', replicas, server: serverOf(client.stream) },
+      )
+    }, failed)
+    await promise
+    cancel()
   }
 }
 
-/** A connection to the master before stays until it has answered what it was sent. */
+/** A connection to a replaced master stays open until it has answered what it was sent. */
 const isReplaced = (client: Client): boolean => {
   const { connector } = internals(client)
   return connector instanceof TopologyConnector && connector.leadsTo === 'wrong'

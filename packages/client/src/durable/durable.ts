@@ -4,8 +4,10 @@ import { configError, SwitchmasterError } from '../base/errors.js'
 import { type CommandThat, commandIs } from '../commands/traits.js'
 import { commandView, type Method } from '../ioredis/command-view.js'
 import { show } from '../options/show.js'
-import type { Demand, DurableConnection } from './connection.js'
-import { notEnough } from './errors.js'
+import { mayBeUp } from '../sentinels/replica-health.js'
+import type { Demand } from './count-replicas.js'
+import type { DurableWrites } from './durable-writes.js'
+import { DurabilityError, notEnough } from './errors.js'
 
 /** Options of {@link Redis.durable}. */
 export interface DurableOptions {
@@ -37,29 +39,29 @@ const readDemand = ({ replicas, timeoutMs }: DurableOptions, role: string | unde
   return { replicas, timeoutMs }
 }
 
-/** The commands of a client over its durable connection. */
-export const durableCommands = (connection: DurableConnection, options: DurableOptions): Durable => {
-  const demand = readDemand(options, connection.parent.options.role)
+/** The commands of a client, each of which waits for replicas. */
+export const durableCommands = (writes: DurableWrites, options: DurableOptions): Durable => {
+  const demand = readDemand(options, writes.parent.options.role)
   const methodOf =
     (name: string): Method =>
     (...args) =>
-      run(connection, demand, name, args)
-  return commandView(connection.parent, methodOf) as Durable
+      run(writes, demand, name, args)
+  return commandView(writes.parent, methodOf) as Durable
 }
 
-const run = (connection: DurableConnection, demand: Demand, name: string, args: readonly unknown[]): unknown => {
+const run = (writes: DurableWrites, demand: Demand, name: string, args: readonly unknown[]): unknown => {
   const callback =
     typeof args.at(-1) === 'function' ? (args.at(-1) as (error: unknown, reply?: unknown) => void) : undefined
-  const done: Promise<unknown> = execute(connection, demand, name, callback ? args.slice(0, -1) : args).catch(
-    (error) => {
-      // As with every other command: where nobody waits for it, that must not end the program.
-      if (error instanceof SwitchmasterError) {
-        done.catch(() => {})
-        connection.parent.emit('rejected', error, name)
-      }
-      throw error
-    },
-  )
+  const done: Promise<unknown> = execute(writes, demand, name, callback ? args.slice(0, -1) : args).catch((error) => {
+    // As with every other command: where nobody waits for it, that must not end the program.
+    if (error instanceof SwitchmasterError) {
+      done.catch(() => {})
+      // The client has already reported a write that it could not deliver.
+      const isOwn = error.code === 'CONFIG_INVALID' || error instanceof DurabilityError
+      if (isOwn) writes.parent.emit('rejected', error, name)
+    }
+    throw error
+  })
   if (callback) {
     done.then(
       (reply) => callback(null, reply),
@@ -70,7 +72,7 @@ const run = (connection: DurableConnection, demand: Demand, name: string, args: 
 }
 
 const execute = async (
-  connection: DurableConnection,
+  writes: DurableWrites,
   demand: Demand,
   name: string,
   args: readonly unknown[],
@@ -82,25 +84,13 @@ const execute = async (
       `durable() does not take ${command}, which is about a connection and not about a write: call it on the client.`,
     )
   }
-  refuseTooMany(connection, demand)
-  const client = scripted(connection, plain)
-  return connection.confirm((client[name] as Method).apply(client, [...args]) as Promise<unknown>, demand)
+  refuseTooMany(writes, demand)
+  return writes.execute(name, args, demand)
 }
 
 /** What the sentinels know, where there are any: the server would let the write happen and wait in vain. */
-const refuseTooMany = ({ parent: { topology } }: DurableConnection, { replicas }: Demand): void => {
+const refuseTooMany = ({ parent: { topology } }: DurableWrites, { replicas }: Demand): void => {
   if (topology.master === undefined) return
-  const available = topology.replicas.filter(({ status }) => status === 'up').length
+  const available = topology.replicas.filter(mayBeUp).length
   if (available < replicas) throw notEnough(replicas, available)
-}
-
-/** A script that was defined on the parent after this connection was opened, or not among its options. */
-const scripted = ({ client, parent }: DurableConnection, name: string): Record<string, unknown> => {
-  const scripts = parent.scriptsSet as Record<string, { lua: string; numberOfKeys?: number | null; readOnly?: boolean }>
-  const script = scripts[name]
-  if (script && !(name in client.scriptsSet)) {
-    const { lua, numberOfKeys, readOnly = false } = script
-    client.defineCommand(name, { lua, readOnly, ...(typeof numberOfKeys === 'number' ? { numberOfKeys } : {}) })
-  }
-  return client as unknown as Record<string, unknown>
 }

@@ -1,31 +1,58 @@
-/** Where and when a reply came: on which connection, and as which of this client's replies. */
-export interface Arrival {
-  readonly connection: unknown
-  readonly order: number
+import { sameAddress } from '../base/address.js'
+import type { ServerIdentity } from '../connection/server-identity.js'
+import { type HistoryPoint, hasAll, isSuccessor } from '../server/replication.js'
+
+/** What is known of a write that has been answered. */
+export interface ExecutedWrite {
+  /** The server that executed it; `undefined` for a client without sentinels. */
+  readonly server: ServerIdentity | undefined
+  /** Whether the connection that answered it is still open, or was closed only by the program. */
+  readonly isConnectionIntact: boolean
+  /** A replication offset at or after the write, where one was measured. */
+  readonly point: () => HistoryPoint | undefined
 }
 
-/** What came of a WAIT. */
-export type WaitAnswer =
-  | ({ readonly type: 'counted'; readonly replicas: number } & Arrival)
-  /** Answered by a master that had been replaced: the replicas that it counts are about to take over its successor's data. */
+/** The result of a WAIT, which was sent after the write was answered and covers everything that its server had. */
+export type WaitResult =
+  | { readonly type: 'counted'; readonly replicas: number; readonly server: ServerIdentity | undefined }
+  /** A replaced master answered: the replicas that it counts are about to take its successor's data. */
   | { readonly type: 'replaced' }
-  | { readonly type: 'failed'; readonly cause: unknown }
+  | { readonly type: 'failed'; readonly cause: unknown; readonly isConnectionLost: boolean }
 
 export type Verdict =
   | { readonly type: 'reached' }
   | { readonly type: 'missed'; readonly replicas: number }
-  | { readonly type: 'ask-again' }
+  | { readonly type: 'retry'; readonly cause: unknown }
   | { readonly type: 'unknown'; readonly cause: unknown }
 
+/** An address may lead to a restarted server, and a server may have been a replica in between. */
+const isSameMaster = (write: ExecutedWrite, server: ServerIdentity | undefined): boolean => {
+  if (write.server?.runId !== server?.runId) return false
+  const history = server?.replication?.history
+  if (history && history === write.server?.replication?.history) return true
+  return write.isConnectionIntact && (server === undefined || sameAddress(server.address, write.server?.address))
+}
+
+const hasInherited = (write: ExecutedWrite, server: ServerIdentity | undefined): boolean => {
+  const point = write.point()
+  const successor = server?.replication
+  return !!point && !!successor && isSuccessor(successor, point.history) && hasAll(successor, point)
+}
+
+const replaced = (): Error => new Error('the master has been replaced')
+
 /**
- * Whether a WAIT speaks for a write. It does for what its own server has executed before it: on the next connection
- * that may be a server which never got the write, and has all its replicas. So it has to be answered on the connection
- * that answered the write, and after it. Otherwise it can be asked again there, as long as it stands.
+ * Decides whether a WAIT speaks for a write. It does on the master that executed the write, and on a successor that had
+ * the write when it was promoted. Any other master may have all its replicas and never have seen the write.
  */
-export const judge = (write: Arrival, held: WaitAnswer, asked: number, present: unknown): Verdict => {
-  if (held.type === 'replaced') return { type: 'unknown', cause: new Error('the master has been replaced') }
-  const speaks = held.type === 'counted' && held.connection === write.connection && held.order > write.order
-  if (speaks) return held.replicas >= asked ? { type: 'reached' } : { type: 'missed', replicas: held.replicas }
-  if (present === write.connection) return { type: 'ask-again' }
-  return { type: 'unknown', cause: held.type === 'failed' ? held.cause : undefined }
+export const judge = (write: ExecutedWrite, result: WaitResult, asked: number, isFailingOver: boolean): Verdict => {
+  if (result.type === 'replaced') return { type: 'retry', cause: replaced() }
+  if (result.type === 'failed') {
+    return { type: result.isConnectionLost && !isFailingOver ? 'unknown' : 'retry', cause: result.cause }
+  }
+  const isSame = isSameMaster(write, result.server)
+  if (!isSame && !hasInherited(write, result.server)) return { type: 'unknown', cause: replaced() }
+  if (result.replicas >= asked) return { type: 'reached' }
+  // The replicas of a master that is being replaced leave it without acknowledging what they have.
+  return isSame && isFailingOver ? { type: 'retry', cause: replaced() } : { type: 'missed', replicas: result.replicas }
 }

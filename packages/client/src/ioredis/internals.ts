@@ -22,6 +22,8 @@ export interface Sendable {
   readonly resend?: Resend
   /** Ours: the session has seen it, and ignores it when it passes again. Set it on a copy of a command, too. */
   isInSession?: boolean
+  /** Ours: its node has been chosen, and `readFrom` leaves it alone when it passes again. */
+  isRouted?: boolean
   readonly isSettled?: boolean
   /** Told of on the tracing channel already. */
   readonly isTraced?: boolean

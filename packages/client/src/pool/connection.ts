@@ -1,5 +1,6 @@
 import type { Command, Redis as IORedis } from 'ioredis'
 import { systemClock } from '../base/clock.js'
+import { insidesOf } from '../client.js'
 import { isLogOnAnew } from '../credentials/log-on.js'
 import { internals, type Sendable } from '../ioredis/internals.js'
 import { isOfHandshake } from '../ioredis/own-command.js'
@@ -28,7 +29,9 @@ export class PooledRedis extends Redis {
   override sendCommand(command: Command, stream?: Stream): unknown {
     // ioredis sends its own greeting, the first one before this class has its fields.
     const isGreeting = !(#handover in this) || isOfHandshake(internals(this), command as unknown as Sendable, stream)
-    if (!isGreeting && !isLogOnAnew(this, command)) this.#handover.sending(command, stream !== undefined)
+    // A command that the session has seen is being resent.
+    const isNew = !isGreeting && !(command as unknown as Sendable).isInSession && !isLogOnAnew(this, command)
+    if (isNew) this.#handover.sending(command, stream !== undefined)
     return super.sendCommand(command, stream)
   }
 
@@ -37,9 +40,17 @@ export class PooledRedis extends Redis {
     return this.#handover.isFit
   }
 
+  /** Whether the borrower has left commands unanswered that end by themselves, such as a write that it has not awaited. */
+  get canDrain(): boolean {
+    return !this.#handover.isBlocked
+  }
+
   /** To be called when it is given back. */
   verdict(abandoned: boolean): Handback {
-    return this.#handover.verdict(abandoned)
+    const { session } = insidesOf(this)
+    const verdict = this.#handover.verdict(abandoned || !session.isOpen)
+    // A pipeline can leave a MULTI open, too.
+    return verdict.type !== 'replace' && session.isInMulti ? { type: 'reset', commands: ['discard'] } : verdict
   }
 
   /** Resolves with whether that worked, in time. */

@@ -30,6 +30,9 @@ interface Lease {
   readonly stopClock: () => void
 }
 
+/** Long enough for a planned failover. */
+const REPLACE_DRAIN_MS = 3000
+
 /** At least twice within `idleTimeoutMs`. */
 const evictionIntervalMs = (idleTimeoutMs: number): number =>
   Math.max(1, Math.min(10_000, Math.floor(idleTimeoutMs / 2)))
@@ -178,7 +181,7 @@ export class Pool extends EventEmitter<PoolEvents> {
         break
       case 'reset': {
         const resetting = client.undo(verdict.commands).then((worked) => {
-          if (!worked) return this.#replace(client)
+          if (!worked) return this.#replace(client, false)
           client.wipe()
           void this.#pool.release(client)
         })
@@ -187,16 +190,18 @@ export class Pool extends EventEmitter<PoolEvents> {
         break
       }
       case 'replace':
-        this.#replace(client)
+        this.#replace(client, abandoned)
         break
       default:
         verdict satisfies never
     }
   }
 
-  #replace(client: PooledRedis): void {
+  #replace(client: PooledRedis, abandoned: boolean): void {
     this.#counters.replaced++
-    client.cut()
+    // Commands that the borrower has issued and not awaited still run, as they would on a client of its own.
+    if (!abandoned && client.canDrain) void client.close({ drainMs: REPLACE_DRAIN_MS })
+    else client.cut()
     void this.#pool.destroy(client)
   }
 

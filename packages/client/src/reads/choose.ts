@@ -3,7 +3,15 @@ import type { ReadFrom, ResolvedReads } from '../options/reads.js'
 /** What a read asks of whoever answers it. */
 export interface Demand extends ResolvedReads {
   /** A write that has to be seen: acknowledged at `at`, which is `Infinity` until then. */
-  readonly after?: { readonly at: number } | undefined
+  readonly after?: After | undefined
+}
+
+export interface After {
+  readonly at: number
+  /** Resolves once `at` is known. */
+  readonly settled?: Promise<void>
+  /** Whether the write was sent on the main connection, where a later read is behind it. */
+  readonly isOnMain?: boolean
 }
 
 /** A node that reads can go to. */

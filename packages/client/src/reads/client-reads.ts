@@ -1,34 +1,51 @@
 import type { Redis as IORedis } from 'ioredis'
+import { systemClock } from '../base/clock.js'
 import { configError } from '../base/errors.js'
+import { UNKNOWN_TABLE } from '../commands/command-table.js'
 import { TopologyConnector } from '../connection/connector.js'
 import type { Delivery } from '../delivery/delivery.js'
 import { type Commands, commandsThrough, redirect, type Send } from '../delivery/with.js'
-import { internals } from '../ioredis/internals.js'
+import { internals, type Sendable } from '../ioredis/internals.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
 import { checkReadFrom, FROM_OPTIONS, type FromOptions, type ReadFrom, type ResolvedReads } from '../options/reads.js'
 import type { Resolved } from '../options/resolved.js'
 import { show } from '../options/show.js'
-import type { Demand } from './choose.js'
-import { Reader } from './reader.js'
+import { changesSession, type Session } from '../session/session.js'
+import type { MasterFacts } from '../topology/master-facts.js'
+import type { After, Demand } from './choose.js'
+import { ReadRouter } from './read-router.js'
+import { isReadable } from './readable.js'
 
 const checkWrite = (write: unknown): PromiseLike<unknown> => {
   if (typeof (write as PromiseLike<unknown> | null)?.then === 'function') return write as PromiseLike<unknown>
   throw configError(`Expected after of from() to be what a command has returned, a promise, got ${show(write)}.`)
 }
 
-/** Where the reads of one client go: all of them, and those of a call. */
+/** What it takes to choose a node: a client without sentinels has one server, and none of this. */
+interface Routing {
+  readonly router: ReadRouter
+  readonly delivery: Delivery
+  readonly facts: MasterFacts
+}
+
+/** Decides which commands of a client are reads that another node may answer: for `readFrom`, and for `from()`. */
 export class ClientReads<M extends ReplyMapping> {
   readonly #client: IORedis<M>
+  readonly #session: Session
   readonly #reads: ResolvedReads
   readonly #toMaster: Send
-  /** `undefined` where there is one server, and nobody to choose from. */
-  readonly #reader: Reader | undefined
+  readonly #routing: Routing | undefined
   readonly #views = new Map<ReadFrom, Commands<M>>()
 
-  constructor(client: IORedis<M>, delivery: Delivery | undefined, resolved: Resolved) {
+  constructor(client: IORedis<M>, session: Session, delivery: Delivery | undefined, resolved: Resolved) {
     const { sendCommand } = client
     this.#client = client
-    this.#toMaster = (command, stream) => Reflect.apply(sendCommand, client, [command, stream])
+    this.#session = session
+    this.#toMaster = (command, stream) => {
+      // ioredis replays its queues through sendCommand(), which `readFrom` has replaced.
+      command.isRouted = true
+      return Reflect.apply(sendCommand, client, [command, stream])
+    }
     const { connector } = internals(client)
     if (resolved.kind === 'plain' || !delivery || !(connector instanceof TopologyConnector)) {
       this.#reads = { from: 'master' }
@@ -40,29 +57,25 @@ export class ClientReads<M extends ReplyMapping> {
       )
     }
     this.#reads = resolved.reads
-    this.#reader = new Reader({
+    const router = new ReadRouter({
       client: client as IORedis,
+      session,
       access: connector.access,
       timing: resolved.timing,
-      toMaster: this.#toMaster,
-      isInTransaction: () => delivery.transactions.isUnderWay,
+      toMaster: (command) => this.#toMaster(command, undefined),
       reject: delivery.notSent,
     })
-    if (this.#reads.from !== 'master') this.#redirectAll(this.#reader, this.#reads)
+    this.#routing = { router, delivery, facts: connector.watch.facts }
+    if (this.#reads.from !== 'master') this.#redirectAll(this.#sendTo(this.#routing, this.#reads))
   }
 
-  /** The commands of the client, whose reads go where it is said here. */
+  /** The commands of the client, with their reads sent to `nodes`. */
   from(nodes: ReadFrom, options?: FromOptions): Commands<M> {
     const from = checkReadFrom(nodes, 'the first argument of from()')
     if (options !== undefined) return this.#view(this.#demand(from, options))
     const view = this.#views.get(from) ?? this.#view({ ...this.#reads, from })
     this.#views.set(from, view)
     return view
-  }
-
-  /** Waits for the answers to the reads that are under way, and ends their connections. */
-  async close(drainMs: number): Promise<void> {
-    await this.#reader?.close(drainMs)
   }
 
   #demand(from: ReadFrom, options: FromOptions): Demand {
@@ -72,18 +85,30 @@ export class ClientReads<M extends ReplyMapping> {
       maxLagMs: maxLagMs ?? this.#reads.maxLagMs,
       maxLagBytes: maxLagBytes ?? this.#reads.maxLagBytes,
       zone: zone ?? this.#reads.zone,
-      after: options.after === undefined ? undefined : this.#reader?.written(checkWrite(options.after)),
+      after: options.after === undefined ? undefined : this.#after(checkWrite(options.after)),
     }
   }
 
-  #view(demand: Demand): Commands<M> {
-    const isRead = this.#reader !== undefined && demand.from !== 'master'
-    return commandsThrough(this.#client, isRead ? this.#sendTo(this.#reader, demand) : this.#toMaster)
+  /** The write may be anybody's: a durable one, a pool's, another client's. */
+  #after(write: PromiseLike<unknown>): After {
+    const acknowledged = () => {
+      after.at = systemClock.now()
+    }
+    const after = {
+      at: Number.POSITIVE_INFINITY,
+      settled: Promise.resolve(write).then(acknowledged, acknowledged),
+      isOnMain: internals(this.#client).commandQueue.peekBack()?.command.promise === write,
+    }
+    return after
   }
 
-  #redirectAll(reader: Reader, demand: Demand): void {
+  #view(demand: Demand): Commands<M> {
+    const routing = demand.from !== 'master' || demand.after ? this.#routing : undefined
+    return commandsThrough(this.#client, routing ? this.#sendTo(routing, demand) : this.#toMaster)
+  }
+
+  #redirectAll(send: Send): void {
     const client = this.#client
-    const send = this.#sendTo(reader, demand)
     const { pipeline } = client
     Object.assign(client, {
       sendCommand: send,
@@ -91,15 +116,34 @@ export class ClientReads<M extends ReplyMapping> {
     })
   }
 
-  #sendTo(reader: Reader, demand: Demand): Send {
+  #sendTo(routing: Routing, demand: Demand): Send {
     let isReadOnly = false
     return (command, stream, pipeline) => {
-      // A pipeline with a write goes to the master whole: what it reads may be what it has written.
-      if (stream === undefined) isReadOnly = reader.takes(command)
-      else if (command.pipelineIndex === 0) isReadOnly = pipeline?.every((each) => reader.takes(each)) ?? false
-      if (!isReadOnly || (stream !== undefined && pipeline === undefined)) return this.#toMaster(command, stream)
-      command.pipelineIndex = undefined
-      return reader.send(command, demand)
+      if (command.isRouted || (stream !== undefined && pipeline === undefined)) return this.#toMaster(command, stream)
+      // A pipeline with a write goes to the master whole: it may read what it has written.
+      if (stream === undefined) isReadOnly = this.#mayLeaveMaster(command, routing)
+      else if (command.pipelineIndex === 0) isReadOnly = !!pipeline?.every((one) => this.#mayLeaveMaster(one, routing))
+      if (isReadOnly) {
+        command.pipelineIndex = undefined
+        return routing.router.send(command, demand)
+      }
+      if (stream !== undefined || !this.#mustWait(command, demand, routing)) return this.#toMaster(command, stream)
+      return routing.router.send(command, { from: 'master', after: demand.after })
     }
+  }
+
+  /** The main connection starts a lazy client, rejects what comes after the end, and owns transactions. */
+  #mayLeaveMaster(command: Sendable, { delivery, facts }: Routing): boolean {
+    const session = this.#session
+    const { status, condition } = internals(this.#client)
+    if (status === 'wait' || !session.isOpen || session.isInMulti || delivery.transactions.isUnderWay) return false
+    if (condition?.subscriber && condition.protocol !== 3) return false
+    return isReadable(command, facts.commands)
+  }
+
+  /** A read that only the master can answer has to see the write of `after` all the same. */
+  #mustWait({ name, args }: Sendable, { after }: Demand, { facts: { commands } }: Routing): boolean {
+    if (after?.at !== Number.POSITIVE_INFINITY || this.#session.isInMulti || !this.#session.isOpen) return false
+    return commands === UNKNOWN_TABLE ? !changesSession(name) : commands.kindOf(name, args[0]) === 'read'
   }
 }

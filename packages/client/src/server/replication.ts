@@ -5,6 +5,8 @@ export interface ReplicationInfo {
   readonly priority: number | undefined
   /** For a replica: whether its link to the master is up, and nothing is being filled. */
   readonly linked: boolean
+  /** For a replica: it has had no link to a master since it started, and may be empty. */
+  readonly hasNeverSynced?: true
   /** `master_replid`: the history that it is in, the same on a master and on all who follow it. */
   readonly history: string
   /** Bytes of that history that it has. */
@@ -25,6 +27,9 @@ export const isSuccessor = (node: ReplicationInfo, history: string | undefined):
 /** Whether a node that has been promoted had everything that its master had at this point. */
 export const hasAll = (successor: ReplicationInfo, { offset }: HistoryPoint): boolean => successor.formerEnd > offset
 
+/** For a link that has never been up, servers before 6.2 count the seconds since 1970, and later ones report -1. */
+const SINCE_1970_S = 1e9
+
 /** Reads the reply to `INFO replication`. */
 export const parseReplication = (text: string): ReplicationInfo => {
   const fields = new Map(
@@ -38,8 +43,10 @@ export const parseReplication = (text: string): ReplicationInfo => {
     const value = fields.get(name)
     return value ? Number(value) : undefined
   }
+  const downForS = number('master_link_down_since_seconds') ?? 0
   return {
     role,
+    ...(downForS < 0 || downForS > SINCE_1970_S ? { hasNeverSynced: true } : {}),
     priority: number('slave_priority'),
     linked: fields.get('master_link_status') === 'up' && fields.get('master_sync_in_progress') !== '1',
     history: fields.get('master_replid') ?? '',

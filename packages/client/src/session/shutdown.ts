@@ -53,9 +53,8 @@ export class Shutdown {
 
   /** Delays the reply to QUIT until the commands issued before it are answered on every connection. */
   quit(command: Sendable, isInPipeline: boolean): void {
-    if (this.#state === 'closed') return
-    if (!isInPipeline) for (const side of this.#sides) side.beforeQuit?.()
     if (this.#state !== 'open') return
+    if (!isInPipeline) for (const side of this.#sides) side.beforeQuit?.()
     this.#state = 'quitting'
     const { resolve, reject } = command
     command.resolve = (reply) => {
@@ -74,6 +73,7 @@ export class Shutdown {
   }
 
   close(drainMs: number): Promise<void> {
+    if (this.#state === 'open') for (const side of this.#sides) side.beforeQuit?.()
     if (this.#state !== 'closed') this.#state = 'closing'
     return this.#drain(drainMs)
   }

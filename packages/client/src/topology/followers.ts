@@ -1,6 +1,7 @@
 import { type Address, formatAddress } from '../base/address.js'
 import type { Prober } from '../promotion/probe.js'
 import type { Replica } from '../sentinels/answer.js'
+import { healthOf } from '../sentinels/replica-health.js'
 
 /** What clients act on, of all that is known of their master. */
 export interface MasterStatus {
@@ -60,7 +61,7 @@ const inWords = ({
   oldMasterAnswers,
 }: MasterStatus): Record<Change, string> => ({
   master: master ? formatAddress(master) : '',
-  replicas: replicas.map((replica) => `${formatAddress(replica)} ${replica.status}`).join(),
+  replicas: replicas.map((replica) => `${formatAddress(replica)} ${replica.status} ${healthOf(replica)}`).join(),
   isFenced: String(isFenced),
   isIsolated: String(isIsolated),
   oldMasterAnswers: String(oldMasterAnswers),

@@ -1,5 +1,6 @@
 import { formatAddress } from '../base/address.js'
 import type { Replica } from '../sentinels/answer.js'
+import { mayBeUp } from '../sentinels/replica-health.js'
 
 /**
  * The replicas, as the sentinels list them. One counts where at least half of those lists name it: a single sentinel may
@@ -26,8 +27,12 @@ export class ReplicaLists {
     this.#agreed = [...named.values()]
       .filter((words) => words.length * 2 >= this.#lists.size)
       .map((words) => {
-        const down = words.filter(({ status }) => status === 'down').length
-        return { ...(words.at(-1) as Replica), status: down * 2 > words.length ? 'down' : 'up' }
+        const isMajority = (some: readonly Replica[]) => some.length * 2 > words.length
+        const down = words.filter(({ status }) => status === 'down')
+        if (!isMajority(down)) return { ...(words.at(-1) as Replica), status: 'up' }
+        // The record says why it is down, and healthOf() reads that: it has to be the majority's reason.
+        const heldDown = down.filter((word) => !mayBeUp(word))
+        return (isMajority(heldDown) ? heldDown : down.filter(mayBeUp)).at(-1) as Replica
       })
   }
 

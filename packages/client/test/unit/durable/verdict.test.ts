@@ -1,40 +1,58 @@
 import { expect, it } from 'vitest'
-import { judge, type WaitAnswer } from '../../../src/durable/verdict.js'
+import type { ServerIdentity } from '../../../src/connection/server-identity.js'
+import { type ExecutedWrite, judge, type WaitResult } from '../../../src/durable/verdict.js'
+import { parseReplication } from '../../../src/server/replication.js'
 
-const HERE = { name: 'the connection that answered the write' }
-const ELSEWHERE = { name: 'another one' }
-const write = { connection: HERE, order: 5 }
-const counted = (replicas: number, more: Partial<{ connection: unknown; order: number }> = {}): WaitAnswer => ({
-  type: 'counted',
-  replicas,
-  connection: HERE,
-  order: 6,
-  ...more,
+const server = (port: number, runId: string, info: string): ServerIdentity => ({
+  address: { host: 'redis', port },
+  runId,
+  replication: parseReplication(`role:master\n${info}`),
+})
+const MASTER = server(1, 'a', 'master_replid:one')
+const successor = (end: number) => server(2, 'b', `master_replid:two\nmaster_replid2:one\nsecond_repl_offset:${end}`)
+const write: ExecutedWrite = {
+  server: MASTER,
+  isConnectionIntact: true,
+  point: () => ({ history: 'one', offset: 100 }),
+}
+const counted = (replicas: number, by = MASTER): WaitResult => ({ type: 'counted', replicas, server: by })
+
+it('a WAIT on the master that executed the write speaks for it', () => {
+  expect(judge(write, counted(2), 2, false)).toEqual({ type: 'reached' })
+  expect(judge({ ...write, isConnectionIntact: false }, counted(3), 2, false)).toEqual({ type: 'reached' })
+  expect(judge(write, counted(1), 2, false)).toEqual({ type: 'missed', replicas: 1 })
 })
 
-it('a WAIT that was answered after the write, on its connection, speaks for it', () => {
-  expect(judge(write, counted(2), 2, HERE)).toEqual({ type: 'reached' })
-  expect(judge(write, counted(3), 2, ELSEWHERE)).toEqual({ type: 'reached' })
-  expect(judge(write, counted(1), 2, HERE)).toEqual({ type: 'missed', replicas: 1 })
+it.each([
+  ['a restarted server', server(1, 'restarted', 'master_replid:one')],
+  ['a server that has been a replica in between', server(1, 'a', 'master_replid:three')],
+  ['a successor that lacked the write', successor(100)],
+])('a WAIT on %s speaks for nothing, however many it counts', (_who, other) => {
+  expect(judge({ ...write, isConnectionIntact: false }, counted(9, other), 1, false)).toMatchObject({ type: 'unknown' })
 })
 
-it('a WAIT on another connection speaks for nothing, however many it counts', () => {
-  expect(judge(write, counted(9, { connection: ELSEWHERE }), 1, ELSEWHERE)).toEqual({
-    type: 'unknown',
-    cause: undefined,
-  })
+it('a WAIT on a successor speaks for a write only if its offset is known to have been replicated', () => {
+  expect(judge(write, counted(1, successor(101)), 1, true)).toEqual({ type: 'reached' })
+  expect(judge(write, counted(0, successor(101)), 1, true)).toEqual({ type: 'missed', replicas: 0 })
+  expect(judge({ ...write, point: () => undefined }, counted(1, successor(101)), 1, true).type).toBe('unknown')
 })
 
-it('a WAIT that has overtaken the write is asked again', () => {
-  expect(judge(write, counted(9, { order: 4 }), 1, HERE)).toEqual({ type: 'ask-again' })
+it('without INFO, the same address counts only while the connection of the write is intact', () => {
+  const anonymous = { address: MASTER.address }
+  const blind = { ...write, server: anonymous }
+  expect(judge(blind, counted(1, anonymous), 1, false).type).toBe('reached')
+  expect(judge({ ...blind, isConnectionIntact: false }, counted(1, anonymous), 1, false).type).toBe('unknown')
+  expect(judge(blind, counted(1, { address: successor(0).address }), 1, false).type).toBe('unknown')
 })
 
-it('a WAIT that failed is asked again while the connection stands', () => {
+it('a WAIT that failed is retried while the connection stands, or in a failover', () => {
   const cause = new Error('gone')
-  expect(judge(write, { type: 'failed', cause }, 1, HERE)).toEqual({ type: 'ask-again' })
-  expect(judge(write, { type: 'failed', cause }, 1, ELSEWHERE)).toEqual({ type: 'unknown', cause })
+  expect(judge(write, { type: 'failed', cause, isConnectionLost: false }, 1, false)).toEqual({ type: 'retry', cause })
+  expect(judge(write, { type: 'failed', cause, isConnectionLost: true }, 1, true)).toEqual({ type: 'retry', cause })
+  expect(judge(write, { type: 'failed', cause, isConnectionLost: true }, 1, false)).toEqual({ type: 'unknown', cause })
 })
 
-it('a WAIT that a replaced master has answered speaks for nothing, and is not asked again', () => {
-  expect(judge(write, { type: 'replaced' }, 1, HERE)).toMatchObject({ type: 'unknown' })
+it('a replaced master speaks for nothing, and one that is being replaced has not the last word', () => {
+  expect(judge(write, { type: 'replaced' }, 1, true).type).toBe('retry')
+  expect(judge(write, counted(0), 1, true).type).toBe('retry')
 })

@@ -4,30 +4,32 @@ import { afterReading, type Clock } from '../base/clock.js'
 import type { Access } from '../connection/access.js'
 import { closeClient } from '../connection/goodbye.js'
 import { authOf, logOnAnew } from '../credentials/log-on.js'
-import { selectedDb } from '../ioredis/database.js'
 import { destroySocket, hook, internals, type Sendable } from '../ioredis/internals.js'
 import { takeAll } from '../ioredis/waiting.js'
 import { parseReplication, type ReplicationInfo } from '../server/replication.js'
-import { LinkConnector } from './link-connector.js'
 import { isOwn, NodeClient } from './node-client.js'
+import { NodeConnector } from './node-connector.js'
+import type { Read } from './read.js'
 
 /** What a connection tells whoever has opened it. */
-export interface LinkEvents {
+export interface NodeEvents {
   /** The node was asked at `askedAt`, and says this of itself. */
-  measured(link: Link, info: ReplicationInfo, askedAt: number): void
-  /** The node has its reasons not to answer a command. */
-  refused(link: Link, command: Sendable): void
-  /** The connection is gone for good, and these commands were not answered. */
-  lost(link: Link, unanswered: readonly Sendable[]): void
+  measured(connection: NodeConnection, info: ReplicationInfo, askedAt: number): void
+  /** The node cannot answer reads now: it is loading, or has lost its master. */
+  refused(connection: NodeConnection, read: Read): void
+  /** The probe is overdue and nothing arrives: the node is frozen, cut off, or busy with a slow command. */
+  stalled(connection: NodeConnection): void
+  /** The connection is gone for good. */
+  lost(connection: NodeConnection): void
 }
 
-export interface LinkParts {
+export interface NodeConnectionParts {
   /** Whose reads they are. */
   readonly client: IORedis
   /** With the role that the node is to have. */
   readonly access: Access
   readonly clock: Clock
-  readonly events: LinkEvents
+  readonly events: NodeEvents
 }
 
 /** A node that is not reached within this is not waited for: there are others. */
@@ -37,21 +39,22 @@ const CONNECT_TIMEOUT_MS = 2000
 const FORGETTING = 1.1
 
 /** One connection to one node, for reads and for the questions how far it is: opened once and never revived. */
-export class Link {
+export class NodeConnection {
   readonly address: Address
   /** Why it is gone, where that is known. */
   problem: unknown
   /** The shortest of late. */
   roundTripMs: number = Number.POSITIVE_INFINITY
-  readonly #parts: LinkParts
+  readonly #parts: NodeConnectionParts
   readonly #client: NodeClient
-  #db: number
+  #db = 0
+  /** What was unanswered when the connection closed. */
+  #left: readonly Sendable[] = []
   #asked: (() => void) | undefined
 
-  constructor(address: Address, parts: LinkParts) {
+  constructor(address: Address, parts: NodeConnectionParts) {
     this.address = address
     this.#parts = parts
-    this.#db = selectedDb(parts.client)
     this.#client = this.#open()
   }
 
@@ -60,9 +63,32 @@ export class Link {
     return this.#client.commandQueue.length
   }
 
-  /** Sends a command, for the database that the client has selected. */
-  send(command: Sendable): void {
-    const db = selectedDb(this.#parts.client)
+  get isReady(): boolean {
+    return this.#client.status === 'ready'
+  }
+
+  /** The reads that were sent here and that no node has answered. */
+  get unanswered(): readonly Read[] {
+    const sent = internals(this.#client)
+      .commandQueue.toArray()
+      .map(({ command }) => command)
+    return [...this.#left, ...sent].filter((command): command is Read => 'route' in command && !command.isSettled)
+  }
+
+  /** The same as a question, without a pass over a long queue. */
+  get hasUnanswered(): boolean {
+    const { commandQueue } = internals(this.#client)
+    for (let i = 0; i < commandQueue.length; i++) {
+      const command = commandQueue.peekAt(i)?.command
+      if (command && 'route' in command && !command.isSettled) return true
+    }
+    return this.#left.some(({ isSettled }) => !isSettled)
+  }
+
+  /** Sends a read, for the database that it was bound to. */
+  send(command: Read): void {
+    const db = command.route.database.index ?? 0
+    command.route.owner = this
     if (db !== this.#db) {
       this.#db = db
       this.#client.select(db).catch(() => this.drop())
@@ -72,7 +98,7 @@ export class Link {
     this.#client.sendCommand(command as never)
   }
 
-  /** Asks the node how far it is, unless it owes that answer already. One that says nothing for too long is given up. */
+  /** Asks the node how far it is, unless it owes that answer already. */
   ask(): boolean {
     if (this.#client.status !== 'ready' || this.#asked) return false
     const { clock, events, client } = this.#parts
@@ -102,22 +128,23 @@ export class Link {
     destroySocket(this.#client)
   }
 
-  /** Lets the node answer what it was sent, and frees the connection. */
-  close(drainMs: number): Promise<void> {
-    return closeClient(this.#client, drainMs, this.#parts.clock)
+  /** The same; resolves when the socket is free. */
+  close(): Promise<void> {
+    return closeClient(this.#client, 0, this.#parts.clock)
   }
 
   #open(): NodeClient {
     const { client: parent, access, events } = this.#parts
     const settings = {
       ...access.settings,
+      probesReplicas: true,
       connectTimeoutMs: Math.min(access.settings.connectTimeoutMs, CONNECT_TIMEOUT_MS),
     }
     // ioredis calls it with `new`.
     const Connector = function (this: unknown) {
       return connector
     }
-    const connector = new LinkConnector(this.address, { ...access, settings })
+    const connector = new NodeConnector(this.address, { ...access, settings })
     const client = new NodeClient({
       ...parent.options,
       ...settings.secrets(),
@@ -132,19 +159,18 @@ export class Link {
       scripts: undefined,
       retryStrategy: () => null,
     } as unknown as RedisOptions & { replyMapping?: 'legacy' })
-    client.onRefused = (command) => events.refused(this, command)
+    client.onRefused = (command) => events.refused(this, command as Read)
     client.on('error', (error) => {
       this.problem ??= error
     })
-    let unanswered: readonly Sendable[] = []
     hook(internals(client), 'setStatus', (base, status, argument) => {
       // What it was made with may have been replaced before the connection stood.
       if (status === 'connect') Object.assign(internals(client).condition ?? {}, { auth: authOf(parent.options) })
-      if (status === 'close') unanswered = this.#takeUnanswered()
+      if (status === 'close') this.#left = this.#takeUnanswered()
       base(status, argument)
       if (status !== 'end') return
       this.#answered()
-      events.lost(this, unanswered)
+      events.lost(this)
     })
     client.connect().then(
       () => this.ask(),
@@ -167,7 +193,7 @@ export class Link {
     const { stream } = internals(this.#client)
     const received = stream?.bytesRead
     this.#asked = afterReading(clock, access.settings.roleTimeoutMs, () => {
-      if (stream?.bytesRead === received) this.drop()
+      if (stream?.bytesRead === received) this.#parts.events.stalled(this)
       else this.#awaitAnswer()
     })
   }

@@ -1,21 +1,28 @@
 import type { Address } from '../base/address.js'
-import type { Sendable } from '../ioredis/internals.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import type { ReplicaNode } from './choose.js'
 import type { MasterMarks } from './lag.js'
-import type { Link } from './link.js'
+import type { NodeConnection } from './node-connection.js'
+import type { Read } from './read.js'
+
+/** A node that keeps refusing the credentials is tried again after 1, 2, 4, ... seconds, up to this. */
+const MAX_AUTH_BACKOFF_MS = 30_000
 
 /** A node that the sentinels name: the connection to it, while there is one, and what was measured there. */
-export class Member implements ReplicaNode {
+export class ReadNode implements ReplicaNode {
   readonly host: string
-  link: Link | undefined
+  connection: NodeConnection | undefined
   /** Whether its last connection was lost, and none has answered since. */
   isSilent = false
+  /** Whether it has said that it is a replica with data. */
   isMeasured = false
   isLinked = false
   answersAlone = true
   freshAt: number = Number.NEGATIVE_INFINITY
   missing: number = Number.POSITIVE_INFINITY
+  /** How often in a row it has refused the credentials, and when it is tried again. */
+  authFailures = 0
+  retryAt: number = Number.NEGATIVE_INFINITY
   #openedAt: readonly number[] = []
 
   constructor({ host }: Address) {
@@ -23,19 +30,23 @@ export class Member implements ReplicaNode {
   }
 
   get roundTripMs(): number {
-    return this.link?.roundTripMs ?? Number.POSITIVE_INFINITY
+    return this.connection?.roundTripMs ?? Number.POSITIVE_INFINITY
   }
 
   get inFlight(): number {
-    return this.link?.inFlight ?? 0
+    return this.connection?.inFlight ?? 0
   }
 
-  readonly send = (command: Sendable): void => {
-    this.link?.send(command)
+  send(read: Read): void {
+    this.connection?.send(read)
   }
 
-  opened(link: Link, now: number): void {
-    this.link = link
+  authFailed(now: number): void {
+    this.retryAt = now + Math.min(1000 * 2 ** this.authFailures++, MAX_AUTH_BACKOFF_MS)
+  }
+
+  opened(connection: NodeConnection, now: number): void {
+    this.connection = connection
     this.#openedAt = [...this.#openedAt, now]
   }
 
@@ -47,7 +58,7 @@ export class Member implements ReplicaNode {
 
   /** It may come back with other data: nothing that was measured counts any more. */
   lost(): void {
-    this.link = undefined
+    this.connection = undefined
     this.isSilent = true
     this.isMeasured = false
     this.freshAt = Number.NEGATIVE_INFINITY
@@ -61,7 +72,7 @@ export class Member implements ReplicaNode {
 
   /** It says that it is a replica, and this far. */
   measured(info: ReplicationInfo, marks: MasterMarks): void {
-    this.isMeasured = info.role === 'slave'
+    this.isMeasured = info.role === 'slave' && !info.hasNeverSynced
     this.isLinked = info.linked
     this.answersAlone ||= info.linked
     this.freshAt = Math.max(this.freshAt, marks.reachedBy(info))

@@ -6,7 +6,7 @@ import { connectTo } from '../connection/connect-to.js'
 import { JoinedWrites } from '../connection/joined-writes.js'
 
 /** Connects once, to one node, which has to say that it is what it was taken for. */
-export class LinkConnector extends AbstractConnector {
+export class NodeConnector extends AbstractConnector {
   readonly #target: Address
   readonly #access: Access
   readonly #cancel = new AbortController()

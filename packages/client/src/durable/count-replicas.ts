@@ -1,0 +1,93 @@
+import type { Redis as IORedis } from 'ioredis'
+import type { Clock } from '../base/clock.js'
+import { sleep } from '../base/sleep.js'
+import { withoutCommandTimeout } from '../ioredis/command-timeout.js'
+import { parseReplication } from '../server/replication.js'
+
+/** How many replicas are required, and how long they may take. */
+export interface Demand {
+  readonly replicas: number
+  readonly timeoutMs: number
+}
+
+type Connection = Pick<IORedis, 'stream' | 'hello' | 'publish' | 'wait' | 'info'>
+
+const CHANNEL = '__switchmaster__:durable'
+const MORE_THAN_ANY_CLUSTER = 1_000_000
+const MAX_POLL_MS = 50
+
+const isReplyError = (error: unknown): boolean => error instanceof Error && error.name === 'ReplyError'
+
+/** Reads the reply to HELLO, which is a flat list or a map. */
+const isBefore72 = (hello: unknown): boolean => {
+  const words = Array.isArray(hello) ? hello : Object.entries(hello ?? {}).flat()
+  const [major = 0, minor = 0] = String(words[words.indexOf('version') + 1])
+    .split('.')
+    .map(Number)
+  return major < 7 || (major === 7 && minor < 2)
+}
+
+const acknowledged = (info: string, offset: number): number =>
+  [...info.matchAll(/^slave\d+:.*state=online,offset=(\d+)/gm)].filter(([, at]) => Number(at) >= offset).length
+
+/**
+ * Counts the replicas that hold everything the master has now, whichever connection wrote it.
+ *
+ * | method | for | how |
+ * |---|---|---|
+ * | `wait` | Redis before 7.2 | WAIT covers the master's offset as of the connection's last command. |
+ * | `publish` | later servers | WAIT covers only what the connection has propagated, so it publishes an empty message. |
+ * | `poll` | the same, for a user who may not publish | INFO lists the offset that each replica has acknowledged. |
+ */
+export class ReplicaCounter {
+  readonly #clock: Clock
+  #method: 'wait' | 'publish' | 'poll' = 'wait'
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** Rejects where a command fails, or where the commands were answered on different connections. */
+  async count(client: Connection, demand: Demand): Promise<number> {
+    const method = this.#method
+    if (method === 'poll') return this.#poll(client, demand)
+    let markedOn: unknown
+    const [marker, wait] = withoutCommandTimeout(client, (): [Promise<unknown>, Promise<number>] => [
+      method === 'wait' ? client.hello() : client.publish(CHANNEL, ''),
+      client.wait(demand.replicas, demand.timeoutMs),
+    ])
+    marker.then(
+      (reply) => {
+        if (method === 'wait' && !isBefore72(reply)) this.#method = 'publish'
+        markedOn = client.stream
+      },
+      (error: unknown) => {
+        if (method === 'wait' && isReplyError(error)) this.#method = 'publish'
+        else if (/^(?:NOPERM|ERR unknown command)/.test((error as Error).message)) this.#method = 'poll'
+      },
+    )
+    const replicas = await wait
+    if (this.#method !== method) return this.count(client, demand)
+    if (markedOn !== client.stream) throw connectionChanged()
+    return replicas
+  }
+
+  async #poll(client: Connection, { replicas, timeoutMs }: Demand): Promise<number> {
+    const deadline = this.#clock.now() + timeoutMs
+    const ask = () => withoutCommandTimeout(client, () => client.info('replication'))
+    let info = await ask()
+    const { stream } = client
+    const { offset } = parseReplication(info)
+    for (let ms = 2; ; ms = Math.min(ms * 2, MAX_POLL_MS)) {
+      const count = acknowledged(info, offset)
+      if (count >= replicas || this.#clock.now() >= deadline) return count
+      // Replicas acknowledge once a second, unless a WAIT that cannot be satisfied makes the master ask them.
+      withoutCommandTimeout(client, () => client.wait(MORE_THAN_ANY_CLUSTER, 1)).catch(() => {})
+      await sleep(this.#clock, ms)
+      info = await ask()
+      if (client.stream !== stream) throw connectionChanged()
+    }
+  }
+}
+
+const connectionChanged = (): Error => new Error('the connection was lost')

@@ -1,0 +1,38 @@
+import { serverOf } from '../connection/server-identity.js'
+import { withoutCommandTimeout } from '../ioredis/command-timeout.js'
+import { internals } from '../ioredis/internals.js'
+import { ownCommand } from '../ioredis/own-command.js'
+import { type HistoryPoint, parseReplication } from '../server/replication.js'
+
+/**
+ * One INFO behind the durable writes of a tick. Nobody waits for it: its offset is needed only when the master is
+ * replaced before WAIT has answered, to tell whether the successor has these writes.
+ */
+export class OffsetProbe {
+  #reply: { readonly socket: object | undefined; readonly text: string } | undefined
+
+  send(client: object): void {
+    const redis = internals(client)
+    // The handshake has shown that this user may not call INFO.
+    if (redis.status === 'ready' && serverOf(redis.stream)?.runId === undefined) return
+    const command = Object.assign(ownCommand('info', ['replication']), { isTraced: true })
+    command.promise.then(
+      (reply) => {
+        this.#reply = { socket: redis.stream, text: String(reply) }
+      },
+      () => {},
+    )
+    withoutCommandTimeout(client, () => redis.sendCommand(command))
+  }
+
+  /** To be called when a write is answered on `socket`. Only a later reply on the same socket covers that write. */
+  after(socket: object | undefined): () => HistoryPoint | undefined {
+    const hasOvertaken = this.#reply !== undefined
+    return () => {
+      if (hasOvertaken || !this.#reply || this.#reply.socket !== socket) return undefined
+      const info = parseReplication(this.#reply.text)
+      // A demoted master that has joined its successor counts in the successor's history.
+      return info.role === 'master' || info.history === serverOf(socket)?.replication?.history ? info : undefined
+    }
+  }
+}
