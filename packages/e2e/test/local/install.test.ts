@@ -1,0 +1,135 @@
+import { exec } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync } from 'node:fs'
+import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { isPromotion, startLocal } from '../../src/index.js'
+import { going } from './cli/going.js'
+import { blockWith } from './cli/typed.js'
+import { CLONE, pack, ROOT } from './installed.js'
+
+const TARBALL_WAYS = ['npm', 'pnpm', 'yarn']
+const WAYS = ['git', ...TARBALL_WAYS]
+
+/** Increments a counter at the start, and again for each line of input. */
+const PROGRAM = `import { Redis } from '@switchmaster/client'
+
+const redis = new Redis()
+redis.on('error', () => {})
+const write = async () => console.log('wrote', await redis.incr(process.cwd()))
+await write()
+await redis.wait(2, 10000)
+console.log('replicated')
+process.stdin.on('data', write)
+`
+
+/** Stands in for the registry of our scope, and records what it is asked for. */
+const requests: string[] = []
+const registry = createServer((request, response) => {
+  requests.push(request.url ?? '')
+  response.writeHead(404).end('{}')
+})
+
+let base: string
+
+const sh = async (command: string, cwd: string): Promise<string> => {
+  const { stdout } = await promisify(exec)(command, { cwd, timeout: 400_000 }).catch((error) => {
+    throw new Error(`${error.message}\n${error.stdout}`)
+  })
+  return stdout.trim()
+}
+
+/** A repository with the files of this checkout as they are now, so that uncommitted changes are tested too. */
+const snapshot = async (): Promise<string> => {
+  const clone = join(base, 'clone')
+  const files = (await sh('git ls-files -z --cached --others --exclude-standard', ROOT)).split('\0')
+  for (const file of files)
+    if (file !== '' && existsSync(join(ROOT, file))) await cp(join(ROOT, file), join(clone, file))
+  const git = 'git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false -c gc.auto=0'
+  await sh(`git init -q && git add -A && ${git} commit -q --no-verify -m snapshot`, clone)
+  return clone
+}
+
+const installInEmptyProject = async (way: string, line: string): Promise<void> => {
+  const cwd = join(base, way)
+  const { port } = registry.address() as AddressInfo
+  await mkdir(cwd)
+  await writeFile(join(cwd, 'package.json'), '{ "private": true }')
+  await writeFile(join(cwd, 'program.mjs'), PROGRAM)
+  await writeFile(join(cwd, '.npmrc'), `@switchmaster:registry=http://127.0.0.1:${port}/\naudit=false\n`)
+  await sh(line, cwd)
+}
+
+const lineOfReadme = (part: string): string =>
+  blockWith('README.md', part)
+    .split('\n')
+    .find((line) => line.includes(part)) ?? ''
+
+beforeAll(async () => {
+  base = await mkdtemp(join(tmpdir(), 'install-'))
+  await once(registry.listen(0, '127.0.0.1'), 'listening')
+  const printed = pack()
+  // Yarn has a default registry of its own, and its cache would serve an earlier tarball of the same version.
+  const yarnOptions = `--registry ${await sh('npm config get registry', base)} --cache-folder ${join(base, 'cache')}`
+  const lines = {
+    git: lineOfReadme('@git+').replace(CLONE, await snapshot()),
+    npm: lineOfReadme('/tarballs/').replace(CLONE, ROOT),
+    pnpm: printed.replace('npm install', 'pnpm add'),
+    yarn: printed.replace('npm install', `${join(ROOT, 'scripts/node_modules/.bin/yarn')} add ${yarnOptions}`),
+  }
+  const results = await Promise.allSettled(Object.entries(lines).map(([way, line]) => installInEmptyProject(way, line)))
+  expect(results.filter(({ status }) => status === 'rejected')).toEqual([])
+}, 500_000)
+
+afterAll(async () => {
+  registry.close()
+  await rm(base, { recursive: true, force: true })
+})
+
+describe('installed outside the checkout: from git, and from the tarballs with npm, pnpm and yarn', () => {
+  it('no install asks a registry for one of our packages', async () => {
+    expect(requests).toEqual([])
+    // The stub would have seen it.
+    await expect(sh('npm view @switchmaster/client', join(base, 'npm'))).rejects.toThrow('404')
+    expect(requests).toEqual(['/@switchmaster%2fclient'])
+  })
+
+  it.each(WAYS)("%s: the client's command runs, and require() loads the client", async (way) => {
+    const cwd = join(base, way)
+    const { version } = JSON.parse(await sh('cat package.json', ROOT))
+    expect(await sh('node_modules/.bin/switchmaster --version', cwd)).toBe(version)
+    expect(await sh(`node -p "typeof require('@switchmaster/client').Redis.prototype.switchover"`, cwd)).toBe(
+      'function',
+    )
+  })
+
+  it.each(TARBALL_WAYS)('%s: the harness finds the client and the manifests beside it', async (way) => {
+    const cwd = join(base, way)
+    expect(await sh('node_modules/.bin/switchmaster-e2e list', cwd)).toContain('master-killed')
+    expect(await sh('node_modules/.bin/switchmaster-manifests render', cwd)).toContain('kind: StatefulSet')
+    const resolve = `require('node:module').createRequire(require.resolve('@switchmaster/e2e')).resolve`
+    for (const name of ['client', 'manifests'])
+      expect(await sh(`node -p "${resolve}('@switchmaster/${name}')"`, cwd)).toContain(cwd)
+  })
+
+  it('a program in each project writes through a killed master', async () => {
+    await using cluster = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 1000 })
+    const programs = WAYS.map((way) => going(['program.mjs'], { cwd: join(base, way), env: cluster.env }))
+    try {
+      await Promise.all(programs.map((program) => program.prints('replicated')))
+
+      await cluster.kill(cluster.master, 'SIGKILL')
+      for (const program of programs) program.types('\n')
+      await cluster.events.waitFor(isPromotion)
+      await Promise.all(programs.map((program) => program.prints('wrote 2')))
+      expect(programs.map((program) => program.printed())).toEqual(WAYS.map(() => 'wrote 1\nreplicated\nwrote 2\n'))
+    } finally {
+      await Promise.allSettled(programs.map((program) => program.end()))
+    }
+  })
+})
