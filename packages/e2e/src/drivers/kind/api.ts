@@ -5,7 +5,7 @@ import type {
   KubeConfig,
   KubernetesObjectApi,
   PolicyV1Api,
-} from '@kubernetes/client-node'
+} from '#kubernetes-types'
 import { kubernetesClient } from './peers.js'
 
 /** The parts of the Kubernetes API that the harness uses, for one cluster. */

@@ -1,4 +1,4 @@
-import type { V1EnvVar, V1Pod } from '@kubernetes/client-node'
+import type { V1EnvVar, V1Pod } from '#kubernetes-types'
 import { unpackHistory } from '../../pod/pack.js'
 import type { History } from '../../traffic/history.js'
 import { WRITERS } from '../../traffic/writers.js'

@@ -1,4 +1,4 @@
-import type { KubernetesObject, V1StatefulSet } from '@kubernetes/client-node'
+import type { KubernetesObject, V1StatefulSet } from '#kubernetes-types'
 import type { NodeKind } from '../../cluster/cluster.js'
 import { HarnessError } from '../../errors.js'
 

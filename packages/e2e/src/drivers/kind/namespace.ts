@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import type { KubernetesObject, V1Pod } from '@kubernetes/client-node'
+import type { KubernetesObject, V1Pod } from '#kubernetes-types'
 import { HarnessError, messageOf } from '../../errors.js'
 import type { WaitOptions } from '../../until.js'
 import { until } from '../../until.js'

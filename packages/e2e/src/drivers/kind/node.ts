@@ -1,4 +1,4 @@
-import type { V1Pod } from '@kubernetes/client-node'
+import type { V1Pod } from '#kubernetes-types'
 import type { ClusterNode, NodeKind, NodeState } from '../../cluster/cluster.js'
 import { messageOf } from '../../errors.js'
 import type { KindNamespace } from './namespace.js'

@@ -1,4 +1,5 @@
-import { CoreV1Api, type Informer, makeInformer, type ObjectCache, type V1Pod } from '@kubernetes/client-node'
+import { CoreV1Api, type Informer, makeInformer, type ObjectCache } from '@kubernetes/client-node'
+import type { V1Pod } from '#kubernetes-types'
 import type { EventLog } from '../../cluster/events.js'
 import type { KindNamespace } from './namespace.js'
 

@@ -1,4 +1,4 @@
-import type { V1Service } from '@kubernetes/client-node'
+import type { V1Service } from '#kubernetes-types'
 import type { NodeKind } from '../../cluster/cluster.js'
 import type { ServerAddress } from '../../pod/protocol.js'
 import { until } from '../../until.js'

@@ -1,5 +1,6 @@
-import type { KubernetesObject } from '@kubernetes/client-node'
-import { type RenderOptions, render } from '@switchmaster/manifests'
+import { render } from '@switchmaster/manifests'
+import type { KubernetesObject } from '#kubernetes-types'
+import type { RenderOptions } from '#manifests-types'
 import { EventLog } from '../../cluster/events.js'
 import { accessBy, type Passwords, type PemTexts, readAccess, secretOf } from './access.js'
 import { provideAgentImage } from './agent/image.js'
