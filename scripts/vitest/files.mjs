@@ -14,6 +14,7 @@ export const slow = [
   'packages/manifests/test/unit/{apply,command,data-format,growth,kube-config,labels,manifests}.test.ts',
   'packages/manifests/test/unit/{needed-secrets,options,password-change,remove,versions,wait-ready}.test.ts',
   'scripts/test/{code,kubernetes}-in-pages.test.mjs',
+  'scripts/test/surface.test.mjs',
 ]
 
 export const local = ['packages/*/test/local/**/*.test.ts', 'packages/e2e/examples/**/*.test.mjs']
