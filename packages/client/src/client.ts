@@ -6,10 +6,8 @@ import { systemClock } from './base/clock.js'
 import { TopologyConnector } from './connection/connector.js'
 import type { Delivery } from './delivery/delivery.js'
 import { follow } from './delivery/follow.js'
-import type { Gate } from './delivery/gate.js'
 import type { Recovery } from './delivery/recovery.js'
 import { NO_STATS, type Stats } from './delivery/tally.js'
-import { TRANSACTION_METHODS } from './delivery/transactions.js'
 import { cancelReconnect, type Item, internals, type Sendable } from './ioredis/internals.js'
 import { override } from './ioredis/override.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
@@ -17,6 +15,7 @@ import { changesSession, Session } from './session/session.js'
 import { Topology } from './topology/topology.js'
 
 type Command = Parameters<IORedis['sendCommand']>[0]
+type CommandItem = Parameters<IORedis['handleReconnection']>[1]
 type Stream = Parameters<IORedis['sendCommand']>[1]
 
 /** For what this package builds on a client, and for nobody else. */
@@ -28,12 +27,11 @@ export interface Insides {
 
 export let insidesOf: (client: object) => Insides
 
-/** ioredis' class with another way to its server, and with another care for what it sends. */
+/** An ioredis subclass that discovers the master through Sentinel and holds writes during a failover. */
 export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
   readonly #origin: Origin
   readonly #recovery: Recovery | undefined
   readonly #delivery: Delivery | undefined
-  readonly #gate: Gate | undefined
   readonly #topology: Topology
   readonly #session: Session
 
@@ -54,9 +52,9 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     if (connector instanceof TopologyConnector && origin.resolved.kind === 'sentinel') {
       this.#topology = connector.watch.topology
       const send = (command: Sendable, stream: unknown) => super.sendCommand(command as Command, stream as Stream)
-      const { delivery, recovery } = follow(this, connector, origin.resolved, origin.secrets, send)
+      const fail = (error: Error, item: Item) => super.handleReconnection(error, item as unknown as CommandItem)
+      const { delivery, recovery } = follow(this, connector, origin.resolved, origin.secrets, { send, fail })
       this.#delivery = delivery
-      this.#gate = delivery.gate
       this.#recovery = recovery
     } else {
       this.#topology = new Topology()
@@ -83,8 +81,8 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       return `${this.constructor.name} { ${this.status}${masterName && `, ${masterName}${at}`} }`
     }
     Object.defineProperty(Client.prototype, inspect.custom, { value, configurable: true, writable: true })
-    override(Client, TRANSACTION_METHODS, (redis, method, args, call) =>
-      redis.#delivery ? redis.#delivery.transactions.around(method, args, call) : call(),
+    override(Client, ['multi', 'exec'], (redis, method, _args, call) =>
+      redis.#delivery ? redis.#delivery.transactions.trackResult(method, call) : call(),
     )
   }
 
@@ -133,14 +131,15 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
 
   /** @ignore */
   override sendCommand(command: Command, stream?: Stream): unknown {
-    const gate = this.#gate
-    if (changesSession(command.name)) this.#session.issue(command as unknown as Sendable, stream)
-    return gate?.isPassed ? gate.pass(command as unknown as Sendable, stream) : super.sendCommand(command, stream)
+    const delivery = this.#delivery
+    const sendable = command as unknown as Sendable
+    if (changesSession(command.name)) this.#session.issue(sendable, stream)
+    return delivery?.intercepts(sendable) ? delivery.submit(sendable, stream) : super.sendCommand(command, stream)
   }
 
   /** @ignore */
-  override handleReconnection(error: Error, item: Parameters<IORedis['handleReconnection']>[1]): void {
-    if (this.#delivery?.refused(error, item as unknown as Item)) return
+  override handleReconnection(error: Error, item: CommandItem): void {
+    if (this.#delivery?.errorReply(error, item as unknown as Item)) return
     super.handleReconnection(error, item)
   }
 }

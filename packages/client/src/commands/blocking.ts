@@ -3,13 +3,15 @@ import type { Sendable } from '../ioredis/internals.js'
 
 const { Command } = IORedis
 
+type Call = Pick<Sendable, 'name' | 'args'>
+
 interface Place {
   readonly index: number
   readonly unitMs: number
 }
 
 /** Where a blocking command says how long it waits, and in what unit; 0 stands for ever. */
-const timeoutAt = ({ name, args }: Sendable): Place | undefined => {
+const timeoutAt = ({ name, args }: Call): Place | undefined => {
   switch (name.toLowerCase()) {
     case 'blpop':
     case 'brpop':
@@ -49,12 +51,26 @@ const blockOption = (args: readonly unknown[]): Place | undefined => {
   return undefined
 }
 
+/** Whether a command of this name can block. */
 export const isBlocking = (name: string): boolean => Command.checkFlag('BLOCKING_COMMANDS', name)
 
 /** How long a command may block its connection: 0 for one that does not block, `Infinity` for one without a timeout. */
 export const blockingMs = (command: Sendable): number => {
   const place = timeoutAt(command)
   return place ? Number(command.args[place.index]) * place.unitMs || Number.POSITIVE_INFINITY : 0
+}
+
+/** Whether a command can block with these arguments: XREAD and XREADGROUP do so only with BLOCK. */
+export const blocks = (call: Call): boolean => timeoutAt(call) !== undefined
+
+/** The streams that a blocking XREAD reads from `$`, each with the index of that argument. */
+export const latestEntryIds = (call: Call): ReadonlyArray<{ readonly key: unknown; readonly index: number }> => {
+  const { name, args } = call
+  if (name.toLowerCase() !== 'xread' || !blocks(call)) return []
+  const firstKey = args.findIndex((arg) => String(arg).toLowerCase() === 'streams') + 1
+  const count = (args.length - firstKey) / 2
+  const streams = args.slice(firstKey, firstKey + count).map((key, i) => ({ key, index: firstKey + count + i }))
+  return streams.filter(({ index }) => String(args[index]) === '$')
 }
 
 /** Takes what a blocking command has waited already off its timeout: sent again, it ends when it would have ended. */

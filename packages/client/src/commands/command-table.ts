@@ -16,6 +16,15 @@ export interface CommandTable {
   kindOf(name: string, argument?: unknown): CommandKind
 }
 
+/** Whether a command can change data or the server. EXEC counts, whatever its transaction contains. */
+export const changesData = (
+  table: CommandTable,
+  { name, args }: { readonly name: string; readonly args: readonly unknown[] },
+): boolean => {
+  const kind = table.kindOf(name, args[0])
+  return kind === 'write' || kind === 'admin' || name.toLowerCase() === 'exec'
+}
+
 /** Of an entry of COMMAND's reply: name, arity, flags, ...; since Redis 7 the tenth element lists the subcommands. */
 const FLAGS = 2
 const SUBCOMMANDS = 9

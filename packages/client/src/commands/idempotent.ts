@@ -34,12 +34,20 @@ export const IDEMPOTENT: Readonly<Record<string, Idempotence>> = {
   },
 }
 
+/** EXPIRE and its variants, in any case. */
+export const isExpiry = (name: string): boolean => /^p?expire(at)?$/i.test(name)
+
+/** An expiry time that is over makes the command a DEL, whose second reply differs from its first. */
+const deletesAtOnce = (name: string, time: number, nowMs: number): boolean =>
+  isExpiry(name) && time * (name.startsWith('p') ? 1 : 1000) <= (name.endsWith('at') ? nowMs : 0)
+
 /**
- * Whether a write can be sent a second time without harm. What another client writes between the two is overwritten a
- * second time: who cannot live with that uses `resend: 'none'`.
+ * Whether a write can be sent a second time without harm; `nowMs` is the time of day. The retry overwrites what another
+ * client has written in between. `resend: 'none'` prevents that.
  */
-export const isIdempotent = (name: string, args: readonly unknown[]): boolean => {
+export const isIdempotent = (name: string, args: readonly unknown[], nowMs: number): boolean => {
   const lower = name.toLowerCase()
+  if (deletesAtOnce(lower, Number(args[1]), nowMs)) return false
   const entry = Object.hasOwn(IDEMPOTENT, lower) ? IDEMPOTENT[lower] : undefined
   if (entry === undefined) return false
   const { unless, only } = entry

@@ -17,6 +17,10 @@ export class KeySet {
   readonly #keys = new Set<string>()
   #any = false
 
+  get isEmpty(): boolean {
+    return !this.#any && this.#keys.size === 0
+  }
+
   add(keys: Keys): void {
     if (keys === 'any') this.#any = true
     else for (const key of keys) this.#keys.add(key)

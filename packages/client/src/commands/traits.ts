@@ -2,12 +2,12 @@
 export type Trait =
   /** Belongs to a transaction that is made of single commands. */
   | 'transaction'
-  /** Begins one: whatever comes next depends on it. */
-  | 'opens'
   /** Begins or ends the part that is executed as a whole. */
   | 'bounds'
-  /** Ends it, one way or the other. */
-  | 'ends'
+  /** Runs a script, which can return any error text. */
+  | 'runs-script'
+  /** Sends a message to subscribers; a replica accepts it, too. */
+  | 'publishes'
   /** Its answer counts for the connection that asked: on another one it would be about nothing. */
   | 'answers-here'
   /** ioredis sends it by itself when it is ready, to be again what it was before its connection was lost. */
@@ -47,26 +47,26 @@ const COMMANDS = {
   bzpopmin: ['not-durable'],
   client: ['harmless', 'reader', 'not-durable'],
   command: ['harmless'],
-  discard: ['transaction', 'bounds', 'ends', 'answers-here', 'not-durable'],
+  discard: ['transaction', 'bounds', 'answers-here', 'not-durable'],
   echo: ['harmless'],
-  eval: ['writes'],
+  eval: ['writes', 'runs-script'],
   eval_ro: ['one-server'],
-  evalsha: ['writes'],
+  evalsha: ['writes', 'runs-script'],
   evalsha_ro: ['one-server'],
-  exec: ['transaction', 'bounds', 'ends', 'answers-here', 'not-durable'],
+  exec: ['transaction', 'bounds', 'answers-here', 'not-durable'],
   failover: ['not-durable'],
-  fcall: ['writes'],
+  fcall: ['writes', 'runs-script'],
   fcall_ro: ['one-server'],
   function: ['keyless'],
   hello: ['alters', 'harmless', 'reader', 'not-durable'],
   hscan: ['one-server'],
   info: ['harmless', 'reader'],
   monitor: ['alters', 'not-durable'],
-  multi: ['transaction', 'opens', 'bounds', 'answers-here', 'not-durable'],
+  multi: ['transaction', 'bounds', 'answers-here', 'not-durable'],
   ping: ['harmless'],
   psubscribe: ['subscribes', 'restored', 'not-durable'],
   psync: ['alters', 'not-durable'],
-  publish: ['writes', 'keyless'],
+  publish: ['writes', 'keyless', 'publishes'],
   punsubscribe: ['not-durable'],
   quit: ['alters', 'harmless', 'reader', 'not-durable'],
   readonly: ['alters', 'reader', 'not-durable'],
@@ -79,7 +79,7 @@ const COMMANDS = {
   select: ['restored', 'alters', 'reader', 'not-durable'],
   shutdown: ['not-durable'],
   slaveof: ['not-durable'],
-  spublish: ['writes', 'keyless'],
+  spublish: ['writes', 'keyless', 'publishes'],
   sscan: ['one-server'],
   ssubscribe: ['subscribes', 'restored', 'not-durable'],
   subscribe: ['subscribes', 'restored', 'harmless', 'not-durable'],
@@ -89,7 +89,7 @@ const COMMANDS = {
   unwatch: ['transaction', 'answers-here', 'not-durable'],
   wait: ['answers-here', 'not-durable'],
   waitaof: ['answers-here', 'not-durable'],
-  watch: ['transaction', 'opens', 'answers-here', 'not-durable'],
+  watch: ['transaction', 'answers-here', 'not-durable'],
   xread: ['not-durable'],
   xreadgroup: ['not-durable'],
   zscan: ['one-server'],

@@ -154,6 +154,15 @@ export class TopologyConnector extends AbstractConnector implements Follower {
     if (this.#state.type === 'connected') this.#state.socket.destroy()
   }
 
+  /** Ends the sending side. Replies still arrive until the server closes its side. */
+  halfClose(): void {
+    if (this.#state.type === 'connected') this.#state.socket.end()
+  }
+
+  get isDisconnecting(): boolean {
+    return !this.connecting
+  }
+
   /** Gives up the claim on the sentinels: the client has ended. */
   release(): void {
     this.#release?.()

@@ -28,7 +28,8 @@ const goodbye = (redis: Closing, drainMs: number, clock: Clock): Promise<void> =
 export const closeClient = async (redis: Closing, drainMs: number, clock: Clock): Promise<void> => {
   if (redis.status === 'end') return
   const ended = new Promise<void>((resolve) => redis.once('end', () => resolve()))
-  if (redis.status === 'ready' && drainMs > 0) await goodbye(redis, drainMs, clock)
+  // Without a connection, QUIT waits behind the commands that wait for one; if there are none, it resolves at once.
+  if (redis.status !== 'wait' && drainMs > 0) await goodbye(redis, drainMs, clock)
   redis.disconnect()
   destroySocket(redis)
   await ended

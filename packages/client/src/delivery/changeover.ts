@@ -1,127 +1,214 @@
-import { isBlocking } from '../commands/blocking.js'
+import { blocks } from '../commands/blocking.js'
+import { commandIs } from '../commands/traits.js'
 import type { Owner } from '../connection/connector.js'
-import { tryNow } from '../ioredis/internals.js'
+import { type Item, tryNow } from '../ioredis/internals.js'
 import { takeLast, unsentCommands } from '../ioredis/waiting.js'
-import type { Outlook } from './failover.js'
+import type { GateInput } from './failover.js'
 import type { Gate } from './gate.js'
 import type { Ledger } from './ledger.js'
+import { MovingSubscribers } from './moving-subscribers.js'
 import type { DeliveryOptions } from './options.js'
-import type { RefusedCommands } from './refused-commands.js'
-import { issueAnew } from './taken-back.js'
-import type { Transactions } from './transactions.js'
 
 /**
- * What is in flight to a master that still answers is waited for this long before its connection is given up. A switchover
- * that pauses the master's writes lets it answer READONLY only after another one has been promoted.
+ * How long the replies of a master that still responds are awaited before its connection is closed. A master that a
+ * switchover has paused replies READONLY only after the promotion.
  */
 const DRAIN_MS = 500
 
 /**
- * Why a connection is left. One whose node was `replaced` stays where that becomes the right one again; one that has
- * `refused` does not, whatever the sentinels say. `unwanted`: the program wants another one.
+ * Why a connection is left, from the weakest reason to the strongest. A connection to a `replaced` master is kept if that
+ * node becomes the master again. One that has `refused` a command is not. `unwanted`: the application wants a new one.
  */
 const REASONS = ['replaced', 'refused', 'unwanted'] as const
 type Reason = (typeof REASONS)[number]
 
-export interface ChangeoverParts extends Pick<DeliveryOptions, 'redis' | 'connector' | 'failover' | 'clock' | 'send'> {
+const subscribes = commandIs('subscribes')
+
+/** How a connection has ended. */
+export interface Departure {
+  /** The client was leaving it, or knew that a failover was under way. */
+  readonly isPlanned: boolean
+  /** Another node had become the master. */
+  readonly isReplaced: boolean
+  /** The replaced master has closed it in an orderly way without another reply: it had executed nothing more. */
+  readonly isRestUnexecuted: boolean
+}
+
+export interface ChangeoverParts extends Pick<DeliveryOptions, 'redis' | 'connector' | 'failover' | 'clock'> {
   readonly ledger: Ledger
   readonly gate: Gate
-  readonly transactions: Transactions
-  readonly refusals: Pick<RefusedCommands, 'any'>
+  /** What later writes have to wait for. */
+  readonly unfinished: () => GateInput['unfinished']
+  /** Gets the commands that were written and have never left the process. */
+  readonly takenBack: (items: readonly Item[]) => void
+  /** Called once when the connected master is about to be replaced. */
+  readonly failingOver: () => void
 }
 
 /**
- * Takes one client from the master that is being replaced to the next one: tells the gate what is seen of that, lets the
- * old node answer what it was sent, where it can, and then gives the connection to it up.
+ * Moves one client from the master that is being replaced to the next one. It tells the gate what the client sees, lets
+ * the old node reply to what is in flight, and then closes the connection.
  */
 export class Changeover implements Owner {
   readonly #parts: ChangeoverParts
   /** The strongest reason so far, while the connection is being left. */
   #reason: Reason | undefined
+  #isReplaced = false
+  #isFailingOver = false
+  /** How many bytes had arrived when this side of the connection was closed. */
+  #halfClosedAt: number | undefined
+  #stopDraining: () => void = () => {}
+  readonly #subscribers: MovingSubscribers
+  /** Defined while this client waits for the subscribers of its process. */
+  #stopWaiting: (() => void) | undefined
 
   constructor(parts: ChangeoverParts) {
     this.#parts = parts
+    this.#subscribers = MovingSubscribers.of(parts.connector.watch)
   }
 
-  /** Something has changed: in the topology, or in what this client waits for. */
+  get isFailingOver(): boolean {
+    return this.#isFailingOver
+  }
+
+  /** The topology has changed, or what this client waits for. */
   reconsider(): void {
-    const { connector, redis, gate, transactions } = this.#parts
-    const outlook = this.#outlook()
-    if (connector.isForMaster) gate.update(outlook)
+    const { connector, redis, gate, failingOver } = this.#parts
+    const input = this.#input()
+    const wasFailingOver = this.#isFailingOver
+    if (connector.leadsTo !== 'none') {
+      this.#isReplaced = connector.leadsTo === 'wrong'
+      this.#isFailingOver = this.#isReplaced || connector.watch.isFenced
+    }
+    if (this.#isFailingOver && !wasFailingOver) failingOver()
+    if (connector.isForMaster) gate.update(input)
     connector.takeBack()
-    transactions.flushed()
-    if (outlook.connection === 'wrong') void this.leave('replaced')
+    if (input.connection === 'wrong') void this.#leave('replaced')
     if (connector.hasNews) tryNow(redis)
   }
 
-  #outlook(): Outlook {
-    const { connector, redis, transactions, refusals } = this.#parts
-    const { isFenced, isIsolated } = connector.watch
-    // One to the right node counts once the handshake is over; any other is to be left before that.
-    const leadsTo = connector.leadsTo === 'right' && redis.status !== 'ready' ? 'none' : connector.leadsTo
-    return {
-      fence: isFenced ? 'closed' : 'open',
-      quorum: isIsolated ? 'lost' : 'held',
-      connection: this.#reason === 'unwanted' ? 'unwanted' : leadsTo,
-      unfinished: transactions.isBroken ? 'transaction' : refusals.any ? 'refused' : 'nothing',
-    }
-  }
-
-  /** What has not left when the news came that the master is being replaced waits for the end of that, as if issued now. */
   takenBack(writes: number): void {
-    const { redis, transactions } = this.#parts
-    const { commandQueue, condition } = redis
+    const { commandQueue, condition } = this.#parts.redis
     const items = takeLast(commandQueue, unsentCommands(commandQueue.toArray(), writes))
     const [first] = items
     if (condition && first?.select !== undefined) condition.select = first.select
-    issueAnew(items, this.#parts)
-    transactions.flushed()
+    this.#parts.takenBack(items)
   }
 
-  /** Replaces a connection to the right node, once it has answered what it was sent. */
+  /** Replaces a connection to the right node, once it has replied to what is in flight. */
   reconnect(): void {
-    void this.leave('unwanted')
+    void this.#leave('unwanted')
     this.reconsider()
   }
 
-  async leave(reason: Reason): Promise<void> {
-    const { connector, redis } = this.#parts
+  /** The node has refused a command because it is not the master. */
+  refused(): void {
+    if (this.#reason === 'refused') return
+    this.#parts.connector.watch.refresh()
+    void this.#leave('refused')
+    this.reconsider()
+  }
+
+  async #leave(reason: Reason): Promise<void> {
+    const { connector, redis, ledger } = this.#parts
     const isUnderWay = this.#reason !== undefined
     if (REASONS.indexOf(reason) >= REASONS.indexOf(this.#reason ?? 'replaced')) this.#reason = reason
     if (isUnderWay) return
     const { stream } = redis
-    const answered = reason !== 'replaced' || connector.watch.oldMasterAnswers ? this.#answered() : undefined
-    if (answered) await answered
-    // Another one may have taken its place meanwhile, or its node may be the right one again.
-    if (redis.stream !== stream) return
-    if (this.#reason !== 'replaced' || connector.leadsTo === 'wrong') connector.drop()
-    else this.#reason = undefined
+    const isOver = () => redis.stream !== stream || redis.status !== 'ready'
+    const responds = !isOver() && (reason !== 'replaced' || connector.watch.oldMasterAnswers)
+    if (this.#isSubscriber) this.#subscribers.add(this)
+    const first = ledger.firstInFlight
+    if (responds && first && (reason === 'refused' || !blocks(first.command))) await this.#drain(1, ledger.lastInFlight)
+    // The caller may be handling a reply, and the rest of that packet is handled first.
+    else if (reason !== 'replaced') await undefined
+    if (responds && !isOver() && connector.leadsTo === 'wrong' && (ledger.has('in-flight') || this.#isSubscriber)) {
+      // A server that reads the end of its input has sent every message and reply so far. It then frees a blocked or paused
+      // client without executing the rest.
+      this.#halfClosedAt = stream?.bytesRead
+      connector.halfClose()
+      await this.#drain(0.5)
+    }
+    // Another connection may have taken its place meanwhile, or its node may be the master again.
+    if (redis.stream !== stream || this.#reason === undefined) return
+    if (this.#reason !== 'replaced' || connector.leadsTo === 'wrong' || !stream?.writable) connector.drop()
+    else {
+      this.#reason = undefined
+      this.#subscribers.delete(this)
+    }
   }
 
-  /** Resolves once what is in flight was answered, or will not be in time; nothing where there is nothing to wait for. */
-  #answered(): Promise<void> | undefined {
-    const { redis, clock, failover, ledger } = this.#parts
-    const first = redis.commandQueue.peekFront()
-    const last = ledger.lastInFlight
-    if (redis.status !== 'ready' || !first || !last || isBlocking(first.command.name)) return undefined
+  /** The connection is lost. */
+  lost(): Departure {
+    const { stream } = this.#parts.redis
+    const isRestUnexecuted = stream?.readableEnded === true && stream.bytesRead === this.#halfClosedAt
+    const isPlanned = this.#reason !== undefined || this.#isFailingOver
+    const departure = { isPlanned, isReplaced: this.#isReplaced, isRestUnexecuted }
+    if (this.#isSubscriber) this.#subscribers.add(this)
+    this.#stopDraining()
+    this.#stopWaiting?.()
+    this.#stopWaiting = undefined
+    this.#reason = undefined
+    this.#halfClosedAt = undefined
+    this.#isReplaced = false
+    this.#isFailingOver = false
+    return departure
+  }
+
+  /** The next connection is ready. */
+  ready(): void {
+    const { connector, gate, clock } = this.#parts
+    const arrived = (): void => {
+      this.#stopWaiting = undefined
+      this.reconsider()
+    }
+    if (gate.isClosed) this.#stopWaiting = this.#subscribers.wait(this, clock, arrived)
+    if (this.#isSubscriber) void this.#resubscribed()
+    gate.ready(connector.isForMaster ? this.#input() : undefined)
+  }
+
+  ended(): void {
+    this.#subscribers.delete(this)
+  }
+
+  get #isSubscriber(): boolean {
+    const { connector, redis } = this.#parts
+    return connector.isForMaster && Boolean(redis.condition?.subscriber || redis.prevCondition?.subscriber)
+  }
+
+  async #resubscribed(): Promise<void> {
+    // ioredis subscribes again in the call that has reported the connection as ready.
+    await undefined
+    const restoring = this.#parts.ledger.all.filter(({ command }) => subscribes(command.name))
+    await Promise.allSettled(restoring.map(({ command }) => command.promise))
+    if (this.#reason === undefined) this.#subscribers.delete(this)
+  }
+
+  #input(): GateInput {
+    const { connector, redis, unfinished } = this.#parts
+    const { isFenced, isIsolated } = connector.watch
+    // A connection to the right node counts once its handshake is over. Any other is left before that.
+    const leadsTo = connector.leadsTo === 'right' && redis.status !== 'ready' ? 'none' : connector.leadsTo
+    const isLeaving = this.#reason === 'unwanted' || (this.#reason === 'refused' && leadsTo !== 'wrong')
+    return {
+      fence: isFenced ? 'closed' : 'open',
+      quorum: isIsolated ? 'lost' : 'held',
+      connection: isLeaving ? 'unwanted' : leadsTo,
+      unfinished: this.#stopWaiting ? 'subscribers' : unfinished(),
+    }
+  }
+
+  /** Resolves when `last` has its reply, when the connection has ended, or after this share of the time for draining. */
+  #drain(share: number, last?: Item): Promise<void> {
+    const { clock, failover, ledger } = this.#parts
     return new Promise<void>((resolve) => {
-      const cancel = clock.after(Math.min(DRAIN_MS, failover.fenceTimeoutMs / 2), resolve)
-      ledger.whenGone(last, () => {
+      const stop = (): void => {
         cancel()
         resolve()
-      })
+      }
+      const cancel = clock.after(share * Math.min(DRAIN_MS, failover.fenceTimeoutMs / 2), resolve)
+      this.#stopDraining = stop
+      if (last) ledger.whenGone(last, stop)
     })
-  }
-
-  /** The connection is lost: the next one is another matter. */
-  lost(): void {
-    this.#reason = undefined
-  }
-
-  /** The next connection is ready: what waits here follows what ioredis sends on it first. */
-  ready(): void {
-    const { connector, gate, transactions } = this.#parts
-    if (connector.isForMaster) gate.ready(this.#outlook())
-    transactions.flushed()
   }
 }

@@ -1,32 +1,32 @@
 import type { SwitchmasterError } from '../base/errors.js'
-import { isBlocking, shorten } from '../commands/blocking.js'
-import { keysOf } from '../commands/keys.js'
-import type { Item, Sendable } from '../ioredis/internals.js'
-import { stillWaiting, unsentCommands } from '../ioredis/waiting.js'
-import type { LoadedScripts } from '../server/loaded-scripts.js'
+import { changesData } from '../commands/command-table.js'
+import { isExpiry } from '../commands/idempotent.js'
+import { deliverReply, divertReply } from '../ioredis/command.js'
+import type { FlushOptions, Item, Sendable } from '../ioredis/internals.js'
+import { isOfHandshake } from '../ioredis/own-command.js'
+import { stillWaiting } from '../ioredis/waiting.js'
 import { Changeover } from './changeover.js'
-import { lostError, notSentAgain, passedOn } from './errors.js'
-import { decideFates, isBoundToConnection } from './fate.js'
+import { handleConnectionLoss, type LossParts } from './connection-loss.js'
+import { connectionClosed, expiryUncertain, notSentAgain, withOutcome } from './errors.js'
 import { Gate } from './gate.js'
 import { Ledger } from './ledger.js'
 import type { DeliveryOptions } from './options.js'
-import { type Refusal, refusalOf } from './refusal.js'
-import { RefusedCommands } from './refused-commands.js'
-import { ruleFor } from './resend.js'
+import { Retries } from './retry/retries.js'
+import { isMessage, type Refused } from './retry/tail.js'
+import { ScriptCache } from './script-cache.js'
+import { Sender } from './sender.js'
 import { Tally } from './tally.js'
-import { Transactions } from './transactions.js'
-import { keysChanged, queued } from './whole.js'
+import { membershipOf, watchOf } from './transactions/transaction.js'
+import { Transactions } from './transactions/transactions.js'
+import { TransactionWriter } from './transactions/writer.js'
 
-interface RefusedInWhole {
-  readonly error: Error
-  /** What was refused, where `error` is EXECABORT. */
-  readonly cause: Error
-  readonly refusal: Refusal
-}
+/** The commands that need attention even on a healthy connection. All three names have five letters. */
+const NOTED: ReadonlySet<string> = new Set(['multi', 'watch', 'xread'])
 
 /**
- * Sees to it that each command of one client is executed as often as it should be: holds what must not be sent, waits
- * for what was sent, and decides on what was not answered.
+ * Makes sure that each command of one client is executed as often as it should be, and in order. It wires the parts
+ * together and receives what ioredis reports. Every part may call `Changeover.reconsider()`, which may release held commands
+ * at once; releasing a command calls no part back, so nothing re-enters.
  */
 export class Delivery {
   readonly ledger: Ledger
@@ -35,166 +35,174 @@ export class Delivery {
   readonly changeover: Changeover
   readonly tally: Tally = new Tally(() => this.#options.connector.watch)
   readonly #options: DeliveryOptions
-  readonly #refusals: RefusedCommands
+  readonly #writer: TransactionWriter
+  readonly #scripts = new ScriptCache()
+  readonly #sender: Sender
+  readonly #retries: Retries
+  readonly #lossParts: LossParts
 
   constructor(options: DeliveryOptions) {
-    const { redis, connector, failover } = options
-    this.#options = options
-    const ledger = new Ledger(redis)
-    this.ledger = ledger
-    const { facts } = connector.watch
+    const { connector } = options
+    const { tally } = this
+    const ledger = new Ledger(options.redis)
     const changed = () => this.changeover.reconsider()
-    const transactions = new Transactions(redis, ledger, () => this.gate.isClosed, changed)
-    this.transactions = transactions
-    const gate = new Gate({ ...options, ledger, facts, transactions, reject: this.notSent, tally: this.tally })
-    this.gate = gate
-    const mustWait = () => failover.fence !== 'off' && connector.watch.isFenced
-    const refusals = new RefusedCommands({ ...options, ledger, facts, mustWait, changed })
-    this.#refusals = refusals
-    this.changeover = new Changeover({ ...options, ledger, gate, transactions, refusals })
+    const shared = { ...options, ledger, tally, changed, facts: connector.watch.facts, onReply: this.#replied }
+    const transactions = new Transactions(shared)
+    const writer = new TransactionWriter({ ...shared, transactions })
+    const sender = new Sender({ ...shared, writer, scripts: this.#scripts })
+    const isCollecting = () => retries.isCollecting
+    const gate = new Gate({ ...shared, send: sender.send, isCollecting, reject: this.notSent })
+    const retries: Retries = new Retries({
+      ...shared,
+      write: sender.send,
+      releaseFirst: () => gate.releaseFirst(),
+      requeue: (items) => this.#requeue(items),
+      onRefusal: (command, refused) => this.#refused(command, refused),
+    })
+    this.changeover = new Changeover({
+      ...shared,
+      gate,
+      unfinished: () => (retries.isUnfinished ? 'refused' : transactions.isUndecided ? 'transaction' : 'nothing'),
+      takenBack: (items) => this.#takenBack(items),
+      failingOver: () => this.#examineMessages(),
+    })
     connector.owner = this.changeover
+    this.ledger = ledger
+    this.gate = gate
+    this.transactions = transactions
+    this.#options = options
+    this.#writer = writer
+    this.#sender = sender
+    this.#retries = retries
+    this.#lossParts = { ...shared, transactions, writer, retries, reject: this.#reject, retrying: sender.retrying }
   }
 
-  /** What is loaded again on the next connection. */
-  get scripts(): LoadedScripts {
-    return this.#options.connector.watch.facts.scripts
+  /** Asked for every command. If it is `false`, the command goes straight to ioredis. */
+  intercepts({ name }: Sendable): boolean {
+    if (name.length === 5 && NOTED.has(name.toLowerCase())) return true
+    if (this.gate.isClosed || this.gate.isReplaying || this.#options.redis.status !== 'ready') return true
+    return this.transactions.isUnderWay || this.#writer.open !== undefined
   }
 
-  /** A command was answered with an error. Returns whether that is dealt with. */
-  refused(error: Error, item: Item): boolean {
-    const { connector, redis } = this.#options
-    const { command } = item
-    const { whole } = this.transactions
-    const exec = whole.execOf(item)
-    const cause = exec === command ? whole.causeOf(exec, error) : error
-    const refusal = connector.isForMaster && cause ? refusalOf(cause) : undefined
-    if (cause === undefined || refusal === undefined) return false
-    this.tally.count('refused', command)
-    if (refusal === 'moved') {
-      connector.watch.refresh()
-      // It answers what it does not do: what was sent behind this is refused as well, which is better than to lose it.
-      void this.changeover.leave('refused')
-    }
-    const wish = redis.options.reconnectOnError?.(error)
-    if (wish === true || wish === 1) {
-      this.changeover.reconnect()
-      this.#passOn(command, error)
-      return true
-    }
-    if (exec) {
-      this.#refusedInWhole(exec, item, { error, cause, refusal })
-      return true
-    }
-    const isInTransaction = command.inTransaction || this.transactions.hasAhead()
-    if (isInTransaction || !this.#refusals.mayTryAgain(command, refusal)) {
-      this.#passOn(command, error)
-      return true
-    }
-    if (isBoundToConnection(command.name)) {
-      command.reject(lostError(command.name, 'reply-lost'))
-      return true
-    }
-    this.#waits(command)
-    this.#refusals.add(item, error, refusal === 'not-now')
-    return true
+  /** Takes a command that {@link intercepts} has asked for, and returns what `sendCommand` returns. */
+  submit(command: Sendable, stream: unknown): unknown {
+    const isIssued = !this.gate.isReplaying && !isOfHandshake(this.#options.redis, command, stream)
+    if (isIssued && !membershipOf(command)) this.transactions.issued(command, stream)
+    const transaction = membershipOf(command)?.transaction
+    if (!transaction?.isBroken || stream !== undefined) return this.gate.pass(command, stream)
+    this.transactions.reject(command, transaction)
+    return command.promise
   }
 
-  /** A command of a transaction that is known as a whole, or its EXEC, was refused: all of it is sent again, or nothing. */
-  #refusedInWhole(exec: Sendable, item: Item, { error, cause, refusal }: RefusedInWhole): void {
-    const { whole } = this.transactions
-    const again = whole.goesAgain(exec) ?? this.#refusals.mayTryAgain(exec, refusal)
-    if (item.command !== exec) {
-      whole.refused(exec, error, again)
-      if (again) queued(item.command)
-      else this.#passOn(item.command, error)
-    } else if (again) this.#refusals.addWhole(whole.anew(item), exec, cause, refusal === 'not-now')
-    else this.#passOn(exec, Object.assign(error, { cause }))
+  /** Takes an error reply. Returns whether it is withheld; otherwise ioredis rejects the command. */
+  errorReply(error: Error, item: Item): boolean {
+    if (this.#retries.errorReply(item, error)) return true
+    if (membershipOf(item.command)) this.ledger.record(item.command, { hasFailedOnServer: true })
+    return false
   }
 
-  #passOn(command: Sendable, error: Error): void {
-    command.reject(passedOn(error, this.ledger.mayHaveRun(command)))
-  }
-
-  /** The connection is lost, and ioredis is about to sort its queues. */
+  /** The connection is lost, or an attempt has failed, and ioredis is about to look at its queues. */
   lost(): void {
-    const { redis, connector } = this.#options
-    this.changeover.lost()
-    this.transactions.lost()
-    if (redis.status !== 'ready' || redis.manuallyClosing) return
-    const { autoResendUnfulfilledCommands: mayResend } = redis.options
-    const table = connector.watch.facts.commands
-    const items = this.ledger.take('in-flight')
-    const refusedWhole = this.transactions.whole.takeRefused(items)
-    const parts = this.transactions.cutShort(items)
-    const fates = decideFates(
-      items.map(({ command, stream }, i) => ({
-        name: command.name,
-        args: command.args,
-        unit: stream,
-        index: command.pipelineIndex,
-        isSettled: command.isSettled ?? false,
-        transaction: parts[i],
-        resend: ruleFor(command, this.#options),
-        keys: () => keysOf(command),
-      })),
-      table,
-    )
-    const firstUnsent = mayResend ? items.length - unsentCommands(items, connector.unsentWrites) : items.length
-    const again = [...this.#refusals.take(), ...refusedWhole]
-    for (const [i, item] of items.entries()) {
-      const { command } = item
-      const neverSent = i >= firstUnsent && !command.isSettled
-      const fate = fates[i] ?? 'resend'
-      if (neverSent && parts[i] === undefined) again.push(item)
-      else if (neverSent && parts[i] === 'watched') keysChanged(command)
-      else if (fate !== 'resend') this.#reject(command, lostError(command.name, fate))
-      else {
-        this.tally.count('resent', command)
-        this.#waits(command)
-        if (table.kindOf(command.name, command.args[0]) === 'write') this.ledger.historyOf(command).wasResent = true
-        again.push(item)
-      }
+    const { ledger } = this
+    const departure = this.changeover.lost()
+    this.#scripts.reset()
+    if (this.#options.redis.status === 'ready') {
+      handleConnectionLoss(departure, this.#lossParts)
+      this.changeover.reconsider()
     }
-    // What was refused or never sent has not been executed, so that it is no matter of sending something a second time.
-    if (mayResend) this.ledger.put('in-flight', again)
-    else this.ledger.put('queued', [...again, ...this.ledger.take('queued')])
-    this.changeover.reconsider()
+    // ioredis rejects a queued EXEC unless its MULTI is in the same queue.
+    else if (ledger.has('left-behind')) ledger.put('left-behind', ledger.take('queued'))
   }
 
-  /** Rejects a command that waits here, or for a connection, and is not going to be sent any more. */
+  /** The next connection is ready, and ioredis is about to send its queues. */
+  ready(): void {
+    const { ledger } = this
+    for (const place of ['left-behind', 'queued'] as const) ledger.put(place, stillWaiting(ledger.take(place)))
+    this.changeover.ready()
+  }
+
+  /** Rejects a command that waits here, or for a connection, and is not going to be sent. */
   readonly notSent = (command: Sendable, why: SwitchmasterError): void =>
     this.#reject(command, this.ledger.mayHaveRun(command) ? notSentAgain(command.name, why) : why)
 
-  #reject(command: Sendable, error: SwitchmasterError): void {
+  /** ioredis is about to reject its queues with one error. Each command gets that error with its own outcome first. */
+  flush(error: Error, { offlineQueue = true, commandQueue = true }: FlushOptions = {}): void {
+    const { ledger } = this
+    const { redis, connector } = this.#options
+    const sent = commandQueue ? [...ledger.take('left-behind'), ...ledger.in('in-flight')] : []
+    for (const { command } of redis.status === 'ready' ? sent : [])
+      if (changesData(connector.watch.facts.commands, command)) ledger.record(command, { mayHaveRun: true })
+    this.#rejectAll([...sent, ...(offlineQueue ? ledger.in('queued') : [])], error)
+  }
+
+  ended(): void {
+    this.changeover.ended()
+    this.transactions.reset()
+    this.#rejectAll(this.gate.end(), connectionClosed())
+  }
+
+  #rejectAll(items: readonly Item[], error: Error): void {
+    if (items.length === 0) return
+    const [unknown, notExecuted] = [withOutcome(error, true), withOutcome(error, false)]
+    for (const { command } of items) command.reject(this.ledger.mayHaveRun(command) ? unknown : notExecuted)
+  }
+
+  readonly #reject = (command: Sendable, error: SwitchmasterError): void => {
     this.ledger.reject(command, error)
+    if (this.ledger.historyOf(command).isInternal) return
     if (error.code === 'UNCERTAIN_WRITE') this.tally.count('uncertain', command)
     this.#options.tellRejected(error, command.name)
   }
 
-  /** The next connection is ready: a blocking command that is sent again ends when it would have ended. */
-  ready(): void {
-    for (const place of ['left-behind', 'queued'] as const) {
-      const items = stillWaiting(this.ledger.take(place))
-      for (const { command } of items) this.#shorten(command)
-      this.ledger.put(place, items)
+  /** Takes the successful reply of a diverted command. */
+  readonly #replied = (command: Sendable, value: unknown): void => {
+    if (this.#retries.valueReply({ command }, value, this.changeover.isFailingOver)) return
+    const transaction = membershipOf(command)?.transaction
+    if (transaction && Array.isArray(value)) this.#scripts.executed(transaction, value)
+    // The key may be missing only because the first attempt has made it expire.
+    const isAmbiguous = isExpiry(command.name) && this.ledger.mayHaveRun(command) && String(value) === '0'
+    if (isAmbiguous) this.#reject(command, expiryUncertain(command.name))
+    else deliverReply(command, value)
+  }
+
+  /** Returns whether the command may be retried. */
+  #refused(command: Sendable, { refusal, cause }: Refused): boolean {
+    const { redis } = this.#options
+    const isConnected = this.#retries.tail !== undefined
+    this.tally.count('refused', command)
+    if (refusal === 'moved' && isConnected) this.changeover.refused()
+    const wish = redis.options.reconnectOnError?.(cause)
+    if (wish !== true && wish !== 1) return true
+    if (isConnected) this.changeover.reconnect()
+    return false
+  }
+
+  #requeue(items: readonly Item[]): void {
+    this.#scripts.reset()
+    for (const item of items) this.#sender.retrying(item)
+    // The first WATCH still stands on this connection, and a retried write ahead of it would trip it.
+    const unwatch = items.some(({ command }) => watchOf(command)?.first === command)
+    this.gate.requeue([
+      ...(unwatch ? [{ command: this.ledger.internal('unwatch') }] : []),
+      ...this.#writer.rewind(items),
+    ])
+  }
+
+  #takenBack(items: readonly Item[]): void {
+    this.#scripts.reset()
+    this.#writer.takenBack(items)
+    for (const { command } of items) this.#retries.tail?.remove(command)
+    this.gate.requeue(items)
+    for (const { command } of items) this.ledger.record(command, { isRetry: true })
+  }
+
+  /** A message that a paused master publishes after its demotion is not refused, so its reply has to be examined. */
+  #examineMessages(): void {
+    const inFlight = this.ledger.in('in-flight')
+    for (const { command } of inFlight) {
+      const transaction = membershipOf(command)?.transaction
+      const message = transaction ? command === transaction.end && transaction.commands[1] : command
+      if (message && isMessage(message.name)) divertReply(command, this.#replied)
     }
-  }
-
-  /** Time goes on for a blocking command while there is no connection for it. */
-  #waits(command: Sendable): void {
-    const { clock, waitedMs } = this.#options
-    if (isBlocking(command.name)) this.ledger.historyOf(command).waitingSince = clock.now() - waitedMs(command)
-  }
-
-  #shorten(command: Sendable): void {
-    const history = this.ledger.historyOf(command)
-    if (history.waitingSince === undefined) return
-    shorten(command, this.#options.clock.now() - history.waitingSince)
-    delete history.waitingSince
-  }
-
-  ended(error: Error): void {
-    for (const { command } of this.#refusals.take()) command.reject(error)
-    this.gate.reject(error)
   }
 }

@@ -1,10 +1,10 @@
 import { type Outcome, SwitchmasterError, UncertainWriteError } from '../base/errors.js'
-import type { Fate } from './fate.js'
+import type { ResendDecision } from './fate.js'
 
 /** For a command that was sent, and is not sent again. */
-export const lostError = (name: string, fate: Exclude<Fate, 'resend'>): SwitchmasterError => {
+export const lostError = (name: string, decision: Exclude<ResendDecision, 'resend'>): SwitchmasterError => {
   const what = `the connection was lost before ${name.toUpperCase()} was answered`
-  switch (fate) {
+  switch (decision) {
     case 'uncertain':
       return new UncertainWriteError(
         `${what}: it may have been executed or not, so it is not sent again (option resend)`,
@@ -12,12 +12,10 @@ export const lostError = (name: string, fate: Exclude<Fate, 'resend'>): Switchma
     case 'reply-lost':
       return new SwitchmasterError(
         'REPLY_LOST',
-        `${what}: it has changed nothing, and is not sent again (option resend, or a pipeline that was answered in part)`,
+        `${what}: it has changed nothing, and is not sent again (option resend, a pipeline that was answered in part, or XREAD from $)`,
       )
-    case 'transaction-lost':
-      return transactionLost()
     default:
-      return fate satisfies never
+      return decision satisfies never
   }
 }
 
@@ -46,17 +44,33 @@ export const notSentAgain = (name: string, why: SwitchmasterError): Switchmaster
     { cause: why },
   )
 
+export const connectionClosed = (): Error => new Error('Connection is closed.')
+
 /**
- * The server's own error for a command that it has refused and that is not sent again, with its `outcome`, as ours have
- * one: a refused command was not executed, unless an earlier connection was lost with it.
+ * An error of the server or of ioredis with the `outcome` that ours have. One error can be meant for many commands, so a
+ * command that may have been executed gets a copy.
  */
-export const passedOn = (error: Error, wasSent: boolean): Error & { readonly outcome: Outcome } =>
-  Object.assign(error, { outcome: wasSent ? ('unknown' as const) : ('not-executed' as const) })
+export const withOutcome = (error: Error, mayHaveRun: boolean): Error => {
+  if (!mayHaveRun) return 'outcome' in error ? error : Object.assign(error, { outcome: 'not-executed' })
+  const copy = Object.defineProperties(new Error(), Object.getOwnPropertyDescriptors(error))
+  return Object.assign(Object.setPrototypeOf(copy, Object.getPrototypeOf(error)), { outcome: 'unknown' })
+}
 
 export const transactionLost = (): SwitchmasterError =>
   new SwitchmasterError(
     'TRANSACTION_LOST',
-    'the connection was lost after MULTI, or the master is being replaced: nothing of this transaction has been executed, start it again',
+    'the connection was lost after MULTI, or a command of the transaction could not be sent: nothing of it was executed. End it with DISCARD, or start again with MULTI',
+  )
+
+/** For a command that was the first in flight each time that the server closed the connection. */
+export const endsConnections = (name: string, times: number, mayHaveRun: boolean): SwitchmasterError => {
+  const message = `the server closed the connection ${times} times before it replied to ${name.toUpperCase()}, so the command is not retried again (maxRetriesPerRequest). Check whether the request exceeds client-query-buffer-limit or the reply exceeds client-output-buffer-limit`
+  return mayHaveRun ? new UncertainWriteError(message) : new SwitchmasterError('REPLY_LOST', message)
+}
+
+export const expiryUncertain = (name: string): SwitchmasterError =>
+  new UncertainWriteError(
+    `the connection was lost before ${name.toUpperCase()} was replied to, and the retry found no key: the first attempt may have made the key expire`,
   )
 
 export const aborted = (outcome: Outcome, cause: unknown): SwitchmasterError =>

@@ -1,19 +1,19 @@
 import type { Failover } from '../options/types.js'
 
 /** What one client sees of a failover. */
-export interface Outlook {
+export interface GateInput {
   /** Whether the sentinels are replacing the master. */
   readonly fence: 'open' | 'closed'
   /** Whether a majority of them is heard. */
   readonly quorum: 'held' | 'lost'
   /** Where the connection leads. One that the program wants replaced is `unwanted`, and merely answers what it was sent. */
   readonly connection: 'none' | 'right' | 'wrong' | 'unwanted'
-  /** What has to be through first: a transaction that was lost half-way, or writes that the server has refused. */
-  readonly unfinished: 'nothing' | 'transaction' | 'refused'
+  /** What writes wait for besides: the end of a lost transaction, refused writes, or the subscribers of this process. */
+  readonly unfinished: 'nothing' | 'transaction' | 'refused' | 'subscribers'
 }
 
 /** What becomes of the writes that are issued now. */
-export type Passage =
+export type GateState =
   | { readonly type: 'open' }
   /** Waiting for the end of a failover, which the topology bounds. */
   | { readonly type: 'fenced' }
@@ -32,55 +32,55 @@ export type Passage =
 
 export type Event =
   /** Something has changed: in the topology, on the connection, or in what this client waits for. */
-  | { readonly type: 'changed'; readonly outlook: Outlook }
+  | { readonly type: 'changed'; readonly input: GateInput }
   /** The connection has just become ready, and is about to send what waited for it. */
-  | { readonly type: 'ready'; readonly outlook: Outlook }
+  | { readonly type: 'ready'; readonly input: GateInput }
   /** `until` has come. */
   | { readonly type: 'time-passed' }
 
 export interface Decision {
-  readonly passage: Passage
+  readonly state: GateState
   /** What becomes of the writes that wait: they go on doing so, leave on the connection that there is, or are rejected. */
   readonly held: 'wait' | 'leave' | 'reject'
 }
 
-const wait = (passage: Passage): Decision => ({ passage, held: 'wait' })
-const OPEN: Passage = { type: 'open' }
+const wait = (state: GateState): Decision => ({ state, held: 'wait' })
+const OPEN: GateState = { type: 'open' }
 
 /** One client's way through a failover: the only place that decides whether its writes wait. */
-export const decide = (before: Passage, event: Event, now: number, policy: Failover): Decision => {
+export const decide = (before: GateState, event: Event, now: number, policy: Failover): Decision => {
   switch (event.type) {
     case 'changed':
     case 'ready': {
-      const { outlook } = event
-      const reason = reasonToWait(outlook, policy)
+      const { input } = event
+      const reason = reasonToWait(input, policy)
       if (reason) return wait(entered(before, reason, now, policy))
       if (before.type === 'open') return wait(before)
-      const isRight = outlook.connection === 'right'
+      const isRight = input.connection === 'right'
       // What waits is sent behind the rest, by whoever has told that the connection is ready.
       if (event.type === 'ready') return wait(isRight ? OPEN : before)
-      return isRight ? { passage: OPEN, held: 'leave' } : wait(entered(before, 'moving', now, policy))
+      return isRight ? { state: OPEN, held: 'leave' } : wait(entered(before, 'moving', now, policy))
     }
     case 'time-passed':
-      if (before.type === 'isolated') return { passage: { type: 'refusing' }, held: 'reject' }
-      return before.type === 'moving' ? { passage: OPEN, held: 'leave' } : wait(before)
+      if (before.type === 'isolated') return { state: { type: 'refusing' }, held: 'reject' }
+      return before.type === 'moving' ? { state: OPEN, held: 'leave' } : wait(before)
     default:
       return event satisfies never
   }
 }
 
-type Reason = Exclude<Passage['type'], 'open' | 'refusing'>
+type Reason = Exclude<GateState['type'], 'open' | 'refusing'>
 
-const reasonToWait = (outlook: Outlook, { fence, isolation }: Failover): Reason | undefined => {
-  if (outlook.connection === 'unwanted') return 'leaving'
-  if (fence !== 'off' && outlook.fence === 'closed') return 'fenced'
-  if (isolation === 'fence' && outlook.quorum === 'lost') return 'isolated'
-  if (outlook.unfinished === 'transaction') return 'broken'
-  if (outlook.connection === 'wrong') return 'moving'
-  return outlook.unfinished === 'refused' ? 'refused' : undefined
+const reasonToWait = (input: GateInput, { fence, isolation }: Failover): Reason | undefined => {
+  if (input.connection === 'unwanted') return 'leaving'
+  if (fence !== 'off' && input.fence === 'closed') return 'fenced'
+  if (isolation === 'fence' && input.quorum === 'lost') return 'isolated'
+  if (input.unfinished === 'transaction') return 'broken'
+  if (input.connection === 'wrong' || input.unfinished === 'subscribers') return 'moving'
+  return input.unfinished === 'refused' ? 'refused' : undefined
 }
 
-const entered = (before: Passage, reason: Reason, now: number, { fenceTimeoutMs }: Failover): Passage => {
+const entered = (before: GateState, reason: Reason, now: number, { fenceTimeoutMs }: Failover): GateState => {
   if (before.type === reason || (before.type === 'refusing' && reason === 'isolated')) return before
   return reason === 'isolated' || reason === 'moving' ? { type: reason, until: now + fenceTimeoutMs } : { type: reason }
 }

@@ -1,10 +1,9 @@
-import { isBlocking } from '../commands/blocking.js'
-import type { CommandTable } from '../commands/command-table.js'
+import { blocks, latestEntryIds } from '../commands/blocking.js'
+import { type CommandTable, changesData } from '../commands/command-table.js'
 import { isIdempotent } from '../commands/idempotent.js'
 import { KeySet, type Keys } from '../commands/keys.js'
 import { commandIs } from '../commands/traits.js'
 import type { Resend } from '../options/types.js'
-import type { TransactionPart } from './parts.js'
 import { saidOf } from './resend.js'
 
 /** A command that was written and not answered when its connection was lost. */
@@ -17,8 +16,8 @@ export interface InFlight {
   readonly index: number | undefined
   /** Whether its caller has been told something already: that it took too long. */
   readonly isSettled: boolean
-  /** The transaction of single commands that it belongs to. */
-  readonly transaction?: TransactionPart
+  /** Whether it belongs to a transaction with watched keys, which no other connection may execute. */
+  readonly isWatched?: boolean
   /** The rule that holds for it. */
   readonly resend: Resend
   /** Worked out only where it matters. */
@@ -26,17 +25,15 @@ export interface InFlight {
 }
 
 /** What becomes of it. */
-export type Fate =
+export type ResendDecision =
   /** It is sent again. */
   | 'resend'
   /** It may have been executed, and must not be a second time: rejected with `UNCERTAIN_WRITE`. */
   | 'uncertain'
   /** It has changed nothing, but is not sent again: rejected with `REPLY_LOST`. */
   | 'reply-lost'
-  /** It was queued behind a MULTI whose EXEC was never sent: certainly not executed. */
-  | 'transaction-lost'
 
-export const isBoundToConnection: (name: string) => boolean = commandIs('answers-here')
+const isBoundToConnection = commandIs('answers-here')
 
 /**
  * Decides for each command in flight. A pipeline or a transaction is one thing: sent again as a whole where every one of
@@ -48,45 +45,32 @@ export const isBoundToConnection: (name: string) => boolean = commandIs('answers
  * Blocking commands are sent again: what they may have taken is lost with their reply either way, and whoever waits
  * for the next element does not want an error.
  */
-export const decideFates = (inFlight: readonly InFlight[], table: CommandTable): Fate[] => {
-  const changes = ({ name, args }: InFlight): boolean => {
-    const kind = table.kindOf(name, args[0])
-    return kind === 'write' || kind === 'admin' || name.toLowerCase() === 'exec'
-  }
+export const decideResends = (inFlight: readonly InFlight[], table: CommandTable, nowMs: number): ResendDecision[] => {
+  const changes = (command: InFlight): boolean => changesData(table, command)
   const said = new Map(inFlight.map((command) => [command, saidOf(command.resend, command)]))
   const isHarmless = (command: InFlight): boolean =>
-    command.transaction === undefined &&
     !isBoundToConnection(command.name) &&
-    (!changes(command) || isBlocking(command.name) || isIdempotent(command.name, command.args))
+    latestEntryIds(command).length === 0 &&
+    (!changes(command) || blocks(command) || isIdempotent(command.name, command.args, nowMs))
   const repeatable = (command: InFlight): boolean =>
-    !command.isSettled &&
-    (command.transaction === undefined || command.transaction === 'whole') &&
-    (said.get(command) ?? isHarmless(command))
-
-  const fateWithoutReply = (command: InFlight): Fate => {
-    if (command.transaction === 'open') return 'transaction-lost'
-    return changes(command) ? 'uncertain' : 'reply-lost'
-  }
+    !command.isSettled && !command.isWatched && (said.get(command) ?? isHarmless(command))
 
   const uncertain = new KeySet()
   const undoes = (command: InFlight): boolean =>
-    said.get(command) === undefined &&
-    changes(command) &&
-    !isBlocking(command.name) &&
-    uncertain.overlaps(command.keys())
+    said.get(command) === undefined && changes(command) && !blocks(command) && uncertain.overlaps(command.keys())
 
-  const fates = new Map<InFlight, Fate>()
+  const decisions = new Map<InFlight, ResendDecision>()
   for (const unit of unitsOf(inFlight).reverse()) {
     const isWhole = unit[0]?.unit === undefined || unit[0].index === 0
     const again = isWhole && unit.every((command) => repeatable(command) && !undoes(command))
     for (const command of unit) {
-      const fate = again ? 'resend' : fateWithoutReply(command)
-      fates.set(command, fate)
+      const decision = again ? 'resend' : changes(command) ? 'uncertain' : 'reply-lost'
+      decisions.set(command, decision)
       // What EXEC executes are the commands before it, where these are in flight as well.
-      if (fate === 'uncertain' && !(isWhole && command.name.toLowerCase() === 'exec')) uncertain.add(command.keys())
+      if (decision === 'uncertain' && !(isWhole && command.name.toLowerCase() === 'exec')) uncertain.add(command.keys())
     }
   }
-  return inFlight.map((command) => fates.get(command) ?? 'reply-lost')
+  return inFlight.map((command) => decisions.get(command) ?? 'reply-lost')
 }
 
 /** The commands that are sent again together or not at all. */

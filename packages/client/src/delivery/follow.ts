@@ -12,13 +12,13 @@ import { Delivery } from './delivery.js'
 import type { DeliveryOptions } from './options.js'
 import { Recovery } from './recovery.js'
 
-/** Makes a client of ioredis' one that follows its master, and loses nothing on the way. `send` is ioredis' own way of sending. */
+/** Makes an ioredis client follow its master. `base` has the methods of ioredis that the client overrides. */
 export const follow = (
   client: Pick<IORedis, 'options'> & Pick<EventEmitter, 'emit' | 'once' | 'off'>,
   connector: TopologyConnector,
   { timing, failover, resend }: ResolvedSentinel,
   secrets: SecretsKeeper,
-  send: DeliveryOptions['send'],
+  base: Pick<DeliveryOptions, 'send' | 'fail'>,
 ): { readonly delivery: Delivery; readonly recovery: Recovery } => {
   const redis = internals(client)
   skipReadyCheck(redis)
@@ -29,7 +29,7 @@ export const follow = (
     failover,
     resend,
     clock: systemClock,
-    send,
+    ...base,
     waitedMs: (command) => silence.waitedMs(command),
     tellRejected: (error, name) => process.nextTick(() => client.emit('rejected', error, name)),
   })

@@ -1,37 +1,43 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { SwitchmasterError } from '../base/errors.js'
 import type { CommandKind } from '../commands/command-table.js'
-import { commandIs } from '../commands/traits.js'
-import type { Sendable } from '../ioredis/internals.js'
+import type { Item, Sendable } from '../ioredis/internals.js'
 import { isOfHandshake, ownCommand } from '../ioredis/own-command.js'
 import type { MasterFacts } from '../topology/master-facts.js'
-import { fenceTimeout, heldTooMuch, quorumLost, transactionLost } from './errors.js'
-import { decide, type Event, type Outlook, type Passage } from './failover.js'
-import type { HeldItem, Ledger } from './ledger.js'
+import { databaseOf, withSelects } from './databases.js'
+import { fenceTimeout, heldTooMuch, quorumLost } from './errors.js'
+import { decide, type Event, type GateInput, type GateState } from './failover.js'
+import type { HeldItem, Limits } from './held.js'
+import type { Ledger } from './ledger.js'
 import type { DeliveryOptions } from './options.js'
 import type { Tally } from './tally.js'
-import type { Transactions } from './transactions.js'
-import { breakOff } from './whole.js'
+import { controlEventOf } from './transactions/states.js'
+import { membershipOf } from './transactions/transaction.js'
 
 export interface GateParts extends Pick<DeliveryOptions, 'redis' | 'failover' | 'clock' | 'send'> {
   readonly ledger: Ledger
   readonly facts: Pick<MasterFacts, 'commands'>
-  readonly transactions: Pick<Transactions, 'isOpen' | 'isBroken'>
+  /** Whether replies are being withheld. A command that was sent now would overtake their commands' retry. */
+  readonly isCollecting: () => boolean
   /** Rejects a command that cannot be sent, or not again. */
   readonly reject: (command: Sendable, why: SwitchmasterError) => void
-  /** Counts each command that waits here, once. */
   readonly tally: Pick<Tally, 'count'>
 }
 
+/** The limits apply when a command is issued. A command that was accepted is not rejected for its size later. */
+const NO_LIMITS: Limits = { maxHeldCommands: Number.POSITIVE_INFINITY, maxHeldBytes: Number.POSITIVE_INFINITY }
+
+const inThisContext = <T>(work: () => T): T => work()
+
 /**
- * Holds one client's writes while their master is being replaced, and lets them go in the order in which they were
- * issued: on the new connection behind what was in flight, or on the old one where the failover came to nothing.
+ * Holds one client's writes while their master is being replaced, and releases them in the order of issue: on the new
+ * connection behind what was in flight, or on the old one if the failover was aborted.
  */
 export class Gate {
   readonly #parts: GateParts
-  #passage: Passage = { type: 'open' }
+  #state: GateState = { type: 'open' }
   #stopWaiting: () => void = () => {}
-  /** What leaves, or waits anew, as soon as ioredis has come to `mark` in its queue: behind all that was there before. */
+  /** The commands that are released when ioredis reaches `mark`, which is the last command in its queue. */
   #next: { readonly mark: Sendable; readonly items: readonly HeldItem[] } | undefined
 
   constructor(parts: GateParts) {
@@ -39,152 +45,149 @@ export class Gate {
   }
 
   get isClosed(): boolean {
-    return this.#passage.type !== 'open'
+    return this.#state.type !== 'open'
   }
 
-  /** The one question on the way of every command: whether it has to pass here. */
-  get isPassed(): boolean {
-    return this.#passage.type !== 'open' || this.#next !== undefined
+  /** Whether ioredis is restoring a new connection. The commands that it sends meanwhile are not newly issued. */
+  get isReplaying(): boolean {
+    return this.#next !== undefined
   }
 
-  /** Something has changed: closes, opens, or waits for the next connection. */
-  update(outlook: Outlook): void {
-    this.#decide({ type: 'changed', outlook })
+  update(input: GateInput): void {
+    this.#decide({ type: 'changed', input })
   }
 
-  /** Sends a command, or holds it where the gate is closed. */
+  /** Sends a command, or holds it if the gate is closed. */
   pass(command: Sendable, stream: unknown): unknown {
-    const { redis, ledger, send, failover, facts, transactions, reject, tally } = this.#parts
-    if (command === this.#next?.mark) return this.#advance(this.#next.items)
+    if (command !== this.#next?.mark) return this.#admit({ command, stream }, this.#parts.failover)
+    this.#readmit(this.#next.items)
+    this.#next = undefined
+    return undefined
+  }
+
+  /** Puts commands that were written before ahead of everything that is held, each for its own database. */
+  requeue(older: readonly Item[]): void {
+    const { redis, ledger } = this.#parts
+    if (older.length === 0) return
+    const items = withSelects(older, redis.condition?.select ?? 0).map((item) => ({ ...item, context: inThisContext }))
+    this.#readmit([...items, ...ledger.held.take()])
+  }
+
+  /** Sends the first held write or transaction, if nothing but a refusal keeps the gate closed. Returns whether so. */
+  releaseFirst(): boolean {
+    const { ledger, send } = this.#parts
+    if (this.#state.type !== 'refused') return false
+    const items = ledger.held.take()
+    const first = items.find(({ command }) => this.#kindOf(command) === 'write')
+    const transaction = first && membershipOf(first.command)?.transaction
+    const belongs = (item: HeldItem): boolean =>
+      item === first ||
+      (item.stream !== undefined && item.stream === first?.stream) ||
+      (transaction !== undefined && membershipOf(item.command)?.transaction === transaction)
+    let count = items.findLastIndex(belongs) + 1
+    while (items[count]?.stream !== undefined && items[count]?.stream === items[count - 1]?.stream) count++
+    for (const { command, stream, context } of items.slice(0, count)) context(() => send(command, stream))
+    this.#readmit(items.slice(count))
+    return true
+  }
+
+  /**
+   * The connection has just become ready, and ioredis is about to send its queues. The held commands follow in the same
+   * turn, ahead of anything that is issued later. A client of a replica has no `input`.
+   */
+  ready(input: GateInput | undefined): void {
+    const { redis, ledger, send } = this.#parts
+    if (input) this.#decide({ type: 'ready', input })
+    if (this.isClosed) this.requeue([...ledger.take('left-behind'), ...ledger.take('queued')])
+    // ioredis sends no queue on a connection that monitors.
+    if (redis.options.monitor) return
+    const select = redis.condition?.select ?? 0
+    const items = this.isClosed ? [] : ledger.held.take()
+    this.#next = { mark: ownCommand('ping'), items }
+    ledger.put('queued', [{ command: this.#next.mark, select }])
+    // ioredis ends by selecting the database that is selected now, so that has to be the one that is selected last.
+    const last = items.reduce((selected, { command }) => databaseOf(command) ?? selected, select)
+    if (last !== select) send(ownCommand('select', [last]), undefined)
+  }
+
+  /** The client has ended. Returns the commands that were held. */
+  end(): readonly Item[] {
+    this.#enter({ type: 'open' })
+    return this.#parts.ledger.held.take()
+  }
+
+  #readmit(items: readonly HeldItem[]): void {
+    for (const item of items) item.context(() => this.#admit(item, NO_LIMITS))
+  }
+
+  #admit(item: Item & Partial<HeldItem>, limits: Limits): unknown {
+    const { redis, ledger, send, reject, tally } = this.#parts
+    const { command, stream } = item
     if (!this.isClosed) return send(command, stream)
-    if (transactions.isBroken && this.#isPartOfIt(command, stream)) return breakOff(command)
-    const kind = facts.commands.kindOf(command.name, command.args[0])
-    if (this.#wouldExecute(command, stream)) return this.#discard(command)
+    const kind = this.#kindOf(command)
     if (this.#goesAhead(command, stream, kind)) return send(command, stream)
-    if (this.#passage.type === 'refusing') {
+    if (this.#state.type === 'refusing') {
       reject(command, quorumLost())
       return command.promise
     }
-    const item = { command, stream, context: AsyncLocalStorage.snapshot() }
-    const changes = kind === 'write' || holdsUpReads(command.name)
+    const held = { command, stream, context: item.context ?? AsyncLocalStorage.snapshot() }
     const { commands, bytes } = ledger.held
-    for (const tooMuch of ledger.held.add(item, failover, changes)) reject(tooMuch, heldTooMuch(commands, bytes))
+    const overflow = ledger.held.add(held, limits, kind === 'write' || holdsUpReads(command.name))
+    const error = overflow.length > 0 ? heldTooMuch(commands, bytes) : undefined
+    if (error) for (const rejected of overflow) reject(rejected, error)
     if (command.isSettled) return command.promise
-    const history = ledger.historyOf(command)
-    if (!history.wasHeld) tally.count('held', command)
-    history.wasHeld = true
+    ledger.waits(held)
+    const { wasHeld, isRetry, isInternal } = ledger.historyOf(command)
+    if (!wasHeld && !isRetry && !isInternal) {
+      tally.count('held', command)
+      ledger.record(command, { wasHeld: true })
+    }
     const { commandTimeout } = redis.options
     if (typeof commandTimeout === 'number') command.setTimeout(commandTimeout)
     return command.promise
   }
 
-  /**
-   * The connection has just become ready, and ioredis sends next what was in flight and what was queued. What waits here
-   * follows in the same turn: ahead of everything that is issued from now on, for the database that is selected by then.
-   */
-  ready(outlook: Outlook): void {
-    this.#decide({ type: 'ready', outlook })
-    const { redis, ledger, send } = this.#parts
-    const select = redis.condition?.select ?? 0
-    if (this.isClosed) {
-      this.#holdAll(select)
-      return
-    }
-    if (ledger.held.commands === 0) return
-    const items = ledger.held.take()
-    this.#next = { mark: ownCommand('ping'), items }
-    redis.offlineQueue.push({ command: this.#next.mark, select })
-    // ioredis ends by selecting what is selected now, whatever it sends until then: that has to be what is selected last.
-    const last = items.reduce((selected, { command }) => databaseOf(command) ?? selected, select)
-    if (last !== select) send(ownCommand('select', [last]), undefined)
-  }
-
-  #advance(items: readonly HeldItem[]): void {
-    for (const { command, stream, context } of items) context(() => this.pass(command, stream))
-    this.#next = undefined
-  }
-
-  /** Passes everything that waits once more, each for its own database: ioredis would compare that with what it has sent. */
-  #holdAll(select: number): void {
-    const { ledger } = this.#parts
-    const held = ledger.held.take()
-    const older = [...ledger.take('left-behind'), ...ledger.take('queued')]
-    for (const { command } of [...older, ...held]) ledger.historyOf(command).isOlder = true
-    let selected = select
-    const change = (database: number): void => {
-      if (database !== selected) this.pass(ownCommand('select', [database]), undefined)
-      selected = database
-    }
-    for (const { command, stream, select: database = selected } of older) {
-      change(database)
-      this.pass(command, stream)
-      selected = databaseOf(command) ?? database
-    }
-    change(select)
-    this.#advance(held)
-  }
-
-  /** The client has ended. */
-  reject(error: Error): void {
-    this.#enter({ type: 'open' })
-    for (const { command } of this.#parts.ledger.held.take()) command.reject(error)
-  }
-
-  /** EXEC of a transaction on a master that is being replaced: what it writes there would be lost. */
-  #wouldExecute({ name }: Sendable, stream: unknown): boolean {
-    if (stream !== undefined || !this.#parts.transactions.isOpen || this.#parts.ledger.held.commands > 0) return false
-    return this.#passage.type !== 'refused' && name.toLowerCase() === 'exec'
-  }
-
-  #discard(exec: Sendable): unknown {
-    this.#parts.send(ownCommand('discard'), undefined)
-    exec.reject(transactionLost())
-    return exec.promise
-  }
-
-  #isPartOfIt(command: Sendable, stream: unknown): boolean {
-    const { redis, ledger } = this.#parts
-    if (stream !== undefined || ledger.historyOf(command).isOlder || isOfHandshake(redis, command, stream)) return false
-    return !isRestored(command.name)
+  #kindOf({ name, args }: Sendable): CommandKind {
+    return this.#parts.facts.commands.kindOf(name, args[0])
   }
 
   #goesAhead(command: Sendable, stream: unknown, kind: CommandKind): boolean {
-    const { redis, ledger, failover, transactions } = this.#parts
-    // The end must not wait for what waits for it, and neither must a handshake.
+    const { redis, ledger, failover, isCollecting } = this.#parts
+    const { type } = this.#state
+    // The gate waits for these two, so they must not wait for the gate.
     if (redis.status === 'end' || isOfHandshake(redis, command, stream)) return true
-    // A RESP2 connection that has subscribed takes nothing else: ioredis says so at once.
+    // A RESP2 subscriber accepts no other commands, and ioredis rejects them at once.
     if (redis.condition?.subscriber && redis.condition.protocol !== 3) return true
-    // A transaction that has begun is ended where it was begun; one whose MULTI is held has not.
-    if (transactions.isOpen && ledger.held.commands === 0) return true
-    if (this.#passage.type === 'leaving') return false
-    if (failover.fence === 'all' && this.#passage.type === 'fenced') return false
-    if (failover.fence === 'all' && this.#passage.type === 'moving') return false
-    // The commands of a pipeline come one by one, and only the last makes it leave: it waits whole or not at all.
-    if (stream !== undefined) return false
+    // The connection is about to be closed, and would lose the reply.
+    if (type === 'leaving' || type === 'moving' || isCollecting()) return false
+    if (type === 'refused' && redis.status !== 'ready') return false
+    if (type === 'fenced' && failover.fence === 'all') return false
+    // A pipeline or a transaction waits whole or not at all.
+    if (stream !== undefined || membershipOf(command)) return false
     if (kind === 'read') return !ledger.held.isAbout(command)
-    if (kind === 'write' || ledger.held.commands > 0 || this.#passage.type === 'refused') return false
-    return !opensTransaction(command.name)
+    if (kind === 'write' || ledger.held.commands > 0 || type === 'refused') return false
+    return controlEventOf(command.name) !== 'watch'
   }
 
   #decide(event: Event): void {
     const { ledger, clock, failover, reject } = this.#parts
-    const { passage, held } = decide(this.#passage, event, clock.now(), failover)
-    this.#enter(passage)
-    if (held === 'leave') this.#letGo()
+    const { state, held } = decide(this.#state, event, clock.now(), failover)
+    this.#enter(state)
+    if (held === 'leave') this.#release()
     if (held === 'reject') for (const { command } of ledger.held.take()) reject(command, quorumLost())
   }
 
-  #enter(passage: Passage): void {
-    if (passage === this.#passage) return
+  #enter(state: GateState): void {
+    if (state === this.#state) return
     this.#stopWaiting()
     this.#stopWaiting = () => {}
-    this.#passage = passage
-    if (!('until' in passage)) return
+    this.#state = state
+    if (!('until' in state)) return
     const { clock } = this.#parts
-    this.#stopWaiting = clock.after(passage.until - clock.now(), () => this.#decide({ type: 'time-passed' }))
+    this.#stopWaiting = clock.after(state.until - clock.now(), () => this.#decide({ type: 'time-passed' }))
   }
 
-  #letGo(): void {
+  #release(): void {
     const { redis, ledger, send, failover, reject } = this.#parts
     const canQueue = redis.status === 'ready' || redis.options.enableOfflineQueue !== false
     for (const { command, stream, context } of ledger.held.take()) {
@@ -194,12 +197,5 @@ export class Gate {
   }
 }
 
-/** What a command selects, if it does. */
-const databaseOf = ({ name, args }: Sendable): number | undefined =>
-  name.toLowerCase() === 'select' && /^\d+$/.test(String(args[0])) ? Number(args[0]) : undefined
-
-const isRestored = commandIs('restored')
-const opensTransaction = commandIs('opens')
-
-/** Beside writes: a read that overtakes SELECT would be answered from another database. */
-const holdsUpReads = (name: string): boolean => opensTransaction(name) || name.toLowerCase() === 'select'
+/** A read that overtook one of these would reach another database, a closed connection, or the inside of a MULTI. */
+const holdsUpReads = (name: string): boolean => controlEventOf(name) !== undefined || name.toLowerCase() === 'select'

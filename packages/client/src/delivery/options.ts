@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.js'
 import type { SwitchmasterError } from '../base/errors.js'
 import type { TopologyConnector } from '../connection/connector.js'
-import type { Internals, Sendable } from '../ioredis/internals.js'
+import type { Internals, Item, Sendable } from '../ioredis/internals.js'
 import type { Failover, Resend } from '../options/types.js'
 
 export interface DeliveryOptions {
@@ -12,6 +12,8 @@ export interface DeliveryOptions {
   readonly clock: Clock
   /** ioredis' own way of sending, past the gate. */
   readonly send: (command: Sendable, stream: unknown) => unknown
+  /** ioredis' own way of handling an error reply. */
+  readonly fail: (error: Error, item: Item) => void
   /** Since when the first command in flight has been the first. */
   readonly waitedMs: (command: Sendable) => number
   /** Tells the program of a command that is given up, and its name: perhaps nobody waits for the answer. */

@@ -3,14 +3,12 @@ import { type SwitchmasterError, userFunctionError } from '../base/errors.js'
 import { commandIs } from '../commands/traits.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { SilenceGuard } from '../connection/silence-guard.js'
-import { type FlushOptions, hook, type Internals, retryOnceBy, tryNow } from '../ioredis/internals.js'
+import { hook, type Internals, retryOnceBy, tryNow } from '../ioredis/internals.js'
 import { keepSubscriptions } from '../ioredis/restoring.js'
 import type { Timing } from '../options/types.js'
 import type { Delivery } from './delivery.js'
 
 const subscribes = commandIs('subscribes')
-
-export const connectionClosed = (): Error => new Error('Connection is closed.')
 
 /** Whether a node to connect to is still being looked for, and for too long already. */
 type Discovery = 'running' | 'overdue' | 'over'
@@ -55,8 +53,8 @@ export class Recovery {
       this.#entered(status)
     })
     hook(this.#redis, 'flushQueue', (base, error, options) => {
-      base(this.#explained(error), options)
-      this.#flushLeftBehind(error, options)
+      this.#delivery.flush(this.#explained(error), options)
+      base(error, options)
     })
     if (redis.status !== 'wait') this.connecting()
   }
@@ -93,7 +91,6 @@ export class Recovery {
       case 'ready':
         this.#connector.ready()
         this.#delivery.ready()
-        this.#delivery.changeover.ready()
         this.#delivery.tally.connected()
         keepSubscriptions(this.#redis, () =>
           this.#delivery.ledger.all.filter(({ command }) => subscribes(command.name)),
@@ -118,7 +115,7 @@ export class Recovery {
         this.#stopDiscovery = undefined
         this.#attemptsWithoutTarget = 0
         this.#connector.release()
-        this.#delivery.ended(connectionClosed())
+        this.#delivery.ended()
         break
     }
   }
@@ -176,10 +173,5 @@ export class Recovery {
       error.cause = this.problem
     }
     return error
-  }
-
-  /** What was in flight on an earlier connection is in a queue that ioredis does not flush. */
-  #flushLeftBehind(error: Error, { commandQueue = true }: FlushOptions = {}): void {
-    if (commandQueue) for (const { command } of this.#delivery.ledger.take('left-behind')) command.reject(error)
   }
 }

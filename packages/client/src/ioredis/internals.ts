@@ -75,7 +75,7 @@ export interface Internals {
   readonly status: string
   readonly options: RedisOptions
   readonly connector: unknown
-  readonly stream: { readonly bytesRead: number; readonly writable: boolean } | undefined
+  readonly stream: (Pick<Socket, 'bytesRead' | 'writable'> & { readonly readableEnded?: boolean }) | undefined
   /** Written and not answered yet. */
   readonly commandQueue: Queue
   /** Waiting for the connection to be ready. */

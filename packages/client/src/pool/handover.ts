@@ -15,7 +15,7 @@ const WATCHING: Session = { ...CLEAN, watching: true }
 const IN_MULTI: Session = { ...CLEAN, transaction: true }
 
 const subscribes = commandIs('subscribes')
-const opensTransaction = commandIs('opens')
+const opensTransaction = (name: string): boolean => /^(watch|multi)$/i.test(name)
 
 /** What a pool knows of one of its connections: what the borrower has done to it, and whether the next one can have it. */
 export class Handover {

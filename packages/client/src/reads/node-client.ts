@@ -1,6 +1,6 @@
 import { Redis as IORedis } from 'ioredis'
 import { commandIs } from '../commands/traits.js'
-import { refusalOf } from '../delivery/refusal.js'
+import { refusalOf } from '../delivery/retry/refusal.js'
 import type { Sendable } from '../ioredis/internals.js'
 
 const isReaders = commandIs('reader')

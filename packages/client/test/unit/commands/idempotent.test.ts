@@ -4,7 +4,7 @@ import { IDEMPOTENT, isIdempotent } from '../../../src/commands/idempotent.js'
 
 const ask = (line: string): boolean => {
   const [name = '', ...args] = line.split(' ')
-  return isIdempotent(name, args)
+  return isIdempotent(name, args, 0)
 }
 
 it.each([
@@ -79,4 +79,9 @@ it('the documentation has every entry, and no other', () => {
     return `| ${name.toUpperCase()} | ${limits.filter(Boolean).join('; ')} | ${why} |`
   })
   expect(text).toContain(`| command | | why a second time does no harm |\n|---|---|---|\n${rows.join('\n')}\n\n`)
+})
+
+it('an expiry at a time that is over is a DEL', () => {
+  expect(['5', '6'].map((time) => isIdempotent('expireat', ['a', time], 5000))).toEqual([false, true])
+  expect(['5000', '5001'].map((time) => isIdempotent('PEXPIREAT', ['a', time], 5000))).toEqual([false, true])
 })

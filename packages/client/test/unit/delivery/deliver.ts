@@ -1,50 +1,152 @@
 import type { Clock } from '../../../src/base/clock.js'
 import type { TopologyConnector } from '../../../src/connection/connector.js'
 import { Delivery } from '../../../src/delivery/delivery.js'
-import type { Sendable } from '../../../src/ioredis/internals.js'
+import type { Item, Sendable } from '../../../src/ioredis/internals.js'
+import { takeAll } from '../../../src/ioredis/waiting.js'
 import { FAILOVER } from '../../../src/options/defaults.js'
-import type { Failover } from '../../../src/options/types.js'
-import { FakeRedis, table } from './fake.js'
+import type { Failover, Resend } from '../../../src/options/types.js'
+import { command, FakeQueue, FakeRedis, lineOf, table } from './fake.js'
 import { ManualClock } from './manual-clock.js'
 
-/** What a connector says of its connection, to be set as a test needs it. */
+const watchOf = () => ({
+  isFenced: false,
+  isIsolated: false,
+  oldMasterAnswers: true,
+  facts: { commands: table },
+  refresh: () => {},
+})
+
+/** What a connector reports of its connection, to be set as a test needs it. */
 class FakeConnector {
   readonly isForMaster = true
   readonly hasNews = false
+  readonly isDisconnecting = false
+  readonly target = { host: 'master', port: 6379 }
+  readonly access = { settings: { roleTimeoutMs: 1000 } }
   leadsTo = 'right'
+  /** What the node replies on a second connection. */
+  role = 'master'
   unsentWrites = 0
   drops = 0
-  readonly watch = {
-    isFenced: false,
-    isIsolated: false,
-    oldMasterAnswers: true,
-    facts: { commands: table },
-  }
+  halfCloses = 0
+  watch = watchOf()
   takeBack(): void {}
+  halfClose(): void {
+    this.halfCloses++
+  }
   drop(): void {
     this.drops++
+  }
+  async interview() {
+    return { askRoleAndIdentity: async () => ({ type: 'role', role: this.role }), end: () => {} }
   }
 }
 
 interface Settings {
   readonly clock?: Clock
   readonly failover?: Partial<Failover>
+  readonly resend?: Resend
+  /** Another client of the same process. */
+  readonly beside?: { readonly connector: FakeConnector }
 }
 
-/** A client's commands, with a connection to the right master, and what has left on it. */
-export const deliver = ({ clock = new ManualClock(), failover = {} }: Settings = {}) => {
+export const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
+
+/** A client that is connected to the master, in which the test plays ioredis' queues and the server. */
+export const deliver = ({ clock = new ManualClock(), failover = {}, resend = 'safe', beside }: Settings = {}) => {
   const connector = new FakeConnector()
+  if (beside) connector.watch = beside.connector.watch
   const redis = new FakeRedis()
   const sent: Sendable[] = []
+  const send = (sendable: Sendable, stream?: unknown): unknown => {
+    const item = { command: sendable, stream, select: redis.condition?.select ?? 0 }
+    if (redis.status === 'ready') {
+      sent.push(sendable)
+      redis.commandQueue.push(item)
+      if (sendable.name === 'quit') redis.manuallyClosing = true
+    } else redis.offlineQueue.push(item)
+    if (sendable.name === 'select') redis.condition = { select: Number(sendable.args[0]), handshake: false }
+    return sendable.promise
+  }
   const delivery = new Delivery({
     redis,
     connector: connector as unknown as TopologyConnector,
     failover: FAILOVER.resolve(failover),
-    resend: 'safe',
+    resend,
     clock,
-    send: (command) => sent.push(command),
+    send,
+    fail: (error, item) => item.command.reject(error),
     waitedMs: () => 0,
     tellRejected: () => {},
   })
-  return { connector, redis, sent, delivery }
+  const sendCommand = (sendable: Sendable, stream?: unknown): Sendable => {
+    if (delivery.intercepts(sendable)) delivery.submit(sendable, stream)
+    else send(sendable, stream)
+    return sendable
+  }
+  return {
+    connector,
+    redis,
+    sent,
+    delivery,
+    issue: (...lines: string[]): Sendable[] => lines.map((line) => sendCommand(command(line))),
+    pipeline: (...lines: string[]): Sendable[] => {
+      const stream = {}
+      return lines.map((line, pipelineIndex) => sendCommand(Object.assign(command(line), { pipelineIndex }), stream))
+    },
+    /** What was written since the last call. */
+    written: (): string[] => sent.splice(0).map(lineOf),
+    /** The server's next replies, in one packet. */
+    reply: (...replies: unknown[]): Promise<void> => {
+      for (const reply of replies) {
+        const item = redis.commandQueue.shift() as Item
+        if (!(reply instanceof Error)) item.command.resolve(reply)
+        else if (!delivery.errorReply(reply, item)) item.command.reject(reply)
+      }
+      return settle()
+    },
+    fence: (isFenced = true): void => {
+      connector.watch.isFenced = isFenced
+      delivery.changeover.reconsider()
+    },
+    /** Another node has become the master. */
+    replace: (): void => {
+      connector.watch.isFenced = false
+      connector.leadsTo = 'wrong'
+      delivery.changeover.reconsider()
+    },
+    lose: (): Promise<void> => {
+      connector.leadsTo = 'none'
+      delivery.lost()
+      redis.status = redis.manuallyClosing ? 'end' : 'reconnecting'
+      redis.prevCommandQueue = redis.commandQueue
+      return settle()
+    },
+    /** Follows the order of ioredis' `readyHandler`. */
+    reconnect: (): void => {
+      connector.leadsTo = 'right'
+      Object.assign(redis, { status: 'ready', commandQueue: new FakeQueue(), stream: { bytesRead: 0, writable: true } })
+      delivery.ready()
+      const queues = [redis.prevCommandQueue ?? new FakeQueue(), redis.offlineQueue]
+      for (const item of queues.flatMap(takeAll)) sendCommand(item.command, item.stream)
+    },
+  }
 }
+
+/** The reply, `pending`, or the error's code or first word. */
+export const resultsOf = (commands: readonly Sendable[]): Promise<unknown[]> =>
+  Promise.all(
+    commands.map(({ promise }) =>
+      Promise.race([
+        promise.then(
+          (value) => (Buffer.isBuffer(value) ? String(value) : value),
+          (error) => error.code ?? error.message.split(' ')[0],
+        ),
+        settle().then(() => 'pending'),
+      ]),
+    ),
+  )
+
+export const readonly = (): Error => new Error("READONLY You can't write against a read only replica.")
+export const noReplicas = (): Error => new Error('NOREPLICAS Not enough good replicas to write.')
+export const execAbort = (): Error => new Error('EXECABORT Transaction discarded because of previous errors.')

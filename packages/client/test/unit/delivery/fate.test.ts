@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { isBlocking } from '../../../src/commands/blocking.js'
 import type { CommandKind, CommandTable } from '../../../src/commands/command-table.js'
 import { isIdempotent } from '../../../src/commands/idempotent.js'
-import { decideFates, type Fate, type InFlight } from '../../../src/delivery/fate.js'
+import { decideResends, type InFlight, type ResendDecision } from '../../../src/delivery/fate.js'
 import type { Resend } from '../../../src/options/types.js'
 
 const KINDS: Readonly<Record<string, CommandKind>> = {
@@ -46,10 +46,11 @@ const pipeline = (lines: readonly string[], answered = 0): InFlight[] => {
   return lines.map((line, index) => flying(line, { unit, index })).slice(answered)
 }
 
-const fates = (commands: readonly InFlight[], resend: Resend = 'safe'): Fate[] =>
-  decideFates(
+const fates = (commands: readonly InFlight[], resend: Resend = 'safe'): ResendDecision[] =>
+  decideResends(
     commands.map((command) => ({ ...command, resend })),
     table,
+    0,
   )
 
 describe("resend: 'safe'", () => {
@@ -59,6 +60,13 @@ describe("resend: 'safe'", () => {
     ['subscribe a', 'resend'],
     ['set a 1', 'resend'],
     ['blpop a 0', 'resend'],
+    ['xreadgroup GROUP g c BLOCK 0 STREAMS a >', 'resend'],
+    ['xreadgroup GROUP g block STREAMS a >', 'uncertain'],
+    ['xread BLOCK 0 STREAMS a 1-0', 'resend'],
+    ['xread BLOCK 0 STREAMS a $', 'reply-lost'],
+    ['expire a 1', 'resend'],
+    ['expire a 0', 'uncertain'],
+    ['PEXPIRE a -1', 'uncertain'],
     ['set a 1 NX', 'uncertain'],
     ['incr a', 'uncertain'],
     ['eval x 0', 'uncertain'],
@@ -85,21 +93,6 @@ describe("resend: 'safe'", () => {
     const lines = ['multi', 'set a 1', 'exec']
     expect(fates(pipeline(lines))).toEqual(['reply-lost', 'uncertain', 'uncertain'])
     expect(fates(pipeline(lines, 2))).toEqual(['uncertain'])
-  })
-
-  it('neither is one of single commands; one whose EXEC was never sent has certainly changed nothing', () => {
-    const part = (line: string, transaction: NonNullable<InFlight['transaction']>) => ({
-      ...flying(line),
-      transaction,
-    })
-    const whole = ['multi', 'set a 1', 'exec'].map((line) => part(line, 'whole'))
-    expect(fates(whole)).toEqual(['reply-lost', 'uncertain', 'uncertain'])
-    expect(fates(whole, 'all')).toEqual(['resend', 'resend', 'resend'])
-    for (const resend of ['safe', 'all', 'none'] as const) {
-      expect(fates([part('set a 1', 'begun'), part('exec', 'begun')], resend)).toEqual(['uncertain', 'uncertain'])
-      expect(fates([part('set a 1', 'open')], resend)).toEqual(['transaction-lost'])
-    }
-    expect(fates([flying('set a 1'), part('set a 2', 'open')])).toEqual(['resend', 'transaction-lost'])
   })
 
   it('one that was given up is not: its caller has been told', () => {
@@ -151,7 +144,7 @@ it("resend: 'none' sends nothing again, and says of each command whether it can 
 it('a transaction with watched keys is never sent again: the next connection has not watched them', () => {
   const commands = pipeline(['multi', 'set a 1', 'exec']).map((command) => ({
     ...command,
-    transaction: 'watched' as const,
+    isWatched: true,
   }))
   const every: Resend[] = ['safe', 'all', () => 'again']
   for (const resend of every) {
@@ -219,7 +212,7 @@ describe('whatever is in flight', () => {
         for (const [i, { name, args }] of commands.entries()) {
           if (decided[i] !== 'resend') continue
           const harmless = table.kindOf(name) === 'read' || table.kindOf(name) === 'other'
-          expect(harmless || isBlocking(name) || isIdempotent(name, args)).toBe(true)
+          expect(harmless || isBlocking(name) || isIdempotent(name, args, 0)).toBe(true)
           expect(['exec', 'multi', 'watch', 'wait']).not.toContain(name)
         }
       }),

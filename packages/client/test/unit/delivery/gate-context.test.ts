@@ -23,5 +23,5 @@ it('so it does by way of the queue that ioredis sends when it has another connec
   const { place, leftIn } = held()
   place.ready(CALM)
   expect(leftIn).toEqual(['one', 'two'])
-  expect(place.gate.isPassed).toBe(false)
+  expect(place.gate.isReplaying).toBe(false)
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type SwitchmasterError, UncertainWriteError } from '../../../src/base/errors.js'
-import type { Outlook } from '../../../src/delivery/failover.js'
+import type { GateInput } from '../../../src/delivery/failover.js'
 import type { Sendable } from '../../../src/ioredis/internals.js'
 import { command, outcomeOf } from './fake.js'
 import { CALM, codeOf, FENCED, NOT_READY, Place } from './place.js'
@@ -78,7 +78,7 @@ describe('commandTimeout', () => {
 })
 
 describe('writes that the server has refused', () => {
-  const REFUSED: Outlook = { ...CALM, unfinished: 'refused' }
+  const REFUSED: GateInput = { ...CALM, unfinished: 'refused' }
 
   it('hold up later ones, whatever fence says, and a change of the database with the reads behind it', () => {
     const place = new Place({ fence: 'off' })
@@ -91,7 +91,7 @@ describe('writes that the server has refused', () => {
 })
 
 describe("isolation: 'fence'", () => {
-  const ISOLATED: Outlook = { ...CALM, quorum: 'lost' }
+  const ISOLATED: GateInput = { ...CALM, quorum: 'lost' }
 
   it('holds writes for fenceTimeoutMs, then refuses them until the majority is back', async () => {
     const place = new Place({ isolation: 'fence', fenceTimeoutMs: 300 })
@@ -104,7 +104,7 @@ describe("isolation: 'fence'", () => {
     expect(codeOf(await outcomeOf(held))).toBe('QUORUM_LOST')
     const refused = place.issue('set a 2')
     const again = command('set a 3')
-    place.ledger.historyOf(again).wasResent = true
+    place.ledger.record(again, { mayHaveRun: true })
     place.gate.pass(again, undefined)
     expect(codeOf(await outcomeOf(refused))).toBe('QUORUM_LOST')
     expect(await outcomeOf(again)).toBeInstanceOf(UncertainWriteError)
@@ -134,7 +134,7 @@ describe('the end', () => {
     place.gate.update(FENCED)
     const held = place.issue('set a 1')
     place.gate.update(NOT_READY)
-    place.gate.reject(new Error('Connection is closed.'))
+    for (const { command } of place.gate.end()) command.reject(new Error('Connection is closed.'))
     expect(String(await outcomeOf(held))).toContain('Connection is closed.')
     expect(place.gate.isClosed).toBe(false)
     expect(place.clock.timers).toBe(0)

@@ -1,6 +1,6 @@
 import { SwitchmasterError } from '../../../src/base/errors.js'
 import { notSentAgain } from '../../../src/delivery/errors.js'
-import type { Outlook } from '../../../src/delivery/failover.js'
+import type { GateInput } from '../../../src/delivery/failover.js'
 import { Gate } from '../../../src/delivery/gate.js'
 import { Ledger } from '../../../src/delivery/ledger.js'
 import type { Sendable } from '../../../src/ioredis/internals.js'
@@ -9,9 +9,9 @@ import type { Failover } from '../../../src/options/types.js'
 import { command, FakeQueue, FakeRedis, lineOf, table } from './fake.js'
 import { ManualClock } from './manual-clock.js'
 
-export const CALM: Outlook = { fence: 'open', quorum: 'held', connection: 'right', unfinished: 'nothing' }
-export const FENCED: Outlook = { ...CALM, fence: 'closed' }
-export const NOT_READY: Outlook = { ...CALM, connection: 'none' }
+export const CALM: GateInput = { fence: 'open', quorum: 'held', connection: 'right', unfinished: 'nothing' }
+export const FENCED: GateInput = { ...CALM, fence: 'closed' }
+export const NOT_READY: GateInput = { ...CALM, connection: 'none' }
 
 /** A gate between a program and a client that writes down what it is given to send. */
 export class Place {
@@ -23,7 +23,6 @@ export class Place {
   readonly ledger = new Ledger(this.redis)
   /** The database that each has reached. */
   readonly databases: number[] = []
-  readonly transaction = { isOpen: false, isBroken: false }
   readonly gate: Gate
   /** What the server has selected for this connection, whatever ioredis believes. */
   #database = 0
@@ -36,7 +35,7 @@ export class Place {
       ledger: this.ledger,
       send: (sendable, stream) => this.#send(sendable, stream),
       facts: { commands: table },
-      transactions: this.transaction,
+      isCollecting: () => false,
       failover: FAILOVER.resolve(policy),
       clock: this.clock,
       reject: (sendable, why) =>
@@ -53,7 +52,7 @@ export class Place {
   }
 
   #sendCommand(issued: Sendable, stream: unknown): void {
-    if (this.gate.isPassed) this.gate.pass(issued, stream)
+    if (this.gate.isClosed || this.gate.isReplaying) this.gate.pass(issued, stream)
     else this.#send(issued, stream)
   }
 
@@ -91,13 +90,13 @@ export class Place {
    * The handshake is over. Does what ioredis does then, in its order (`readyHandler`), and returns what has left, each
    * with the database that it has reached.
    */
-  ready(outlook: Outlook): string[] {
+  ready(input: GateInput): string[] {
     const { redis, ledger, sent } = this
     const { length } = sent
     const condition = { select: redis.condition?.select ?? 0, handshake: false }
     Object.assign(redis, { status: 'ready', condition })
     this.#database = condition.select
-    this.gate.ready(outlook)
+    this.gate.ready(input)
     const last = condition.select
     for (const place of ['left-behind', 'queued'] as const) {
       for (const { command: queued, stream, select = 0 } of ledger.take(place)) {

@@ -18,7 +18,7 @@ const refusing = () => {
     ledger,
     send: () => {},
     facts: { commands: { kindOf: () => 'write' } },
-    transactions: { isOpen: false, isBroken: false },
+    isCollecting: () => false,
     failover: FAILOVER.resolve({ isolation: 'fence' }),
     clock,
     reject: (command, why) => command.reject(ledger.mayHaveRun(command) ? notSentAgain(command.name, why) : why),
@@ -40,7 +40,7 @@ describe('a write that can no longer be sent', () => {
   it('may have been executed where it was sent before', () => {
     const { gate, clock, ledger } = refusing()
     const [held, late] = [new Write(1, 'set'), new Write(2, 'set')]
-    for (const write of [held, late]) ledger.historyOf(write).wasResent = true
+    for (const write of [held, late]) ledger.record(write, { mayHaveRun: true })
     gate.pass(held, undefined)
     clock.step()
     gate.pass(late, undefined)

@@ -112,6 +112,7 @@ export class Client {
           }),
       },
       send: (command) => this.commands.send(command),
+      fail: (error, { command }) => command.reject(error),
       waitedMs: () => 0,
       tellRejected: () => {},
     })

@@ -131,8 +131,7 @@ export class Commands {
 
   /** As `Redis` overrides it. */
   sendCommand(command: Sendable): void {
-    const { gate } = this.delivery
-    if (gate.isPassed) gate.pass(command, undefined)
+    if (this.delivery.intercepts(command)) this.delivery.submit(command, undefined)
     else this.send(command)
   }
 
@@ -201,6 +200,6 @@ export class Commands {
     }
     const error = new Error(refusal)
     this.#outside.refused(write)
-    if (!this.delivery.refused(error, item)) write.reject(error)
+    if (!this.delivery.errorReply(error, item)) write.reject(error)
   }
 }

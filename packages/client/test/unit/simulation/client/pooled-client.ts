@@ -40,6 +40,7 @@ export class PooledClient extends EventEmitter {
       resend: settings.resend,
       clock,
       send: (command) => this.#commands.send(command),
+      fail: (error, { command }) => command.reject(error),
       waitedMs: () => 0,
       tellRejected: ignore,
     })

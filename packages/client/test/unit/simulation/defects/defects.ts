@@ -1,6 +1,6 @@
-import type { Outlook } from '../../../../src/delivery/failover.js'
+import type { GateInput } from '../../../../src/delivery/failover.js'
 import { Gate } from '../../../../src/delivery/gate.js'
-import { Held, type HeldItem } from '../../../../src/delivery/ledger.js'
+import { Held, type HeldItem } from '../../../../src/delivery/held.js'
 import { observe } from '../../../../src/topology/observe.js'
 import type { TopologyState } from '../../../../src/topology/state.js'
 import type { World } from '../../../../src/topology/surroundings.js'
@@ -26,10 +26,10 @@ const replace = <T extends object, K extends keyof T>(target: T, name: K, method
 const looksAgain = (time: number | undefined): number | undefined =>
   time === Number.POSITIVE_INFINITY ? undefined : time
 
-const withOutlook = (change: (outlook: Outlook) => Outlook) => () => {
+const withInput = (change: (input: GateInput) => GateInput) => () => {
   const { update } = Gate.prototype
-  return replace(Gate.prototype, 'update', function (this: Gate, outlook: Outlook) {
-    update.call(this, change(outlook))
+  return replace(Gate.prototype, 'update', function (this: Gate, input: GateInput) {
+    update.call(this, change(input))
   })
 }
 
@@ -151,14 +151,14 @@ export const DEFECTS: readonly Defect[] = [
   {
     name: 'a master that is being left is still written to',
     breaks: ['writes go to the master that is believed'],
-    plant: withOutlook((outlook) => ({
-      ...outlook,
-      connection: outlook.connection === 'wrong' ? 'right' : outlook.connection,
+    plant: withInput((input) => ({
+      ...input,
+      connection: input.connection === 'wrong' ? 'right' : input.connection,
     })),
   },
   {
     name: 'a client does not mind being cut off',
     breaks: ["with isolation: 'fence' no write is issued without a majority"],
-    plant: withOutlook((outlook) => ({ ...outlook, quorum: 'held' })),
+    plant: withInput((input) => ({ ...input, quorum: 'held' })),
   },
 ]

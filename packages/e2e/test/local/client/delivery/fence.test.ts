@@ -3,7 +3,7 @@ import { type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../../src/index.js'
 import { until } from '../../../../src/until.js'
-import { codeOf, optionsFor, reached, rejection, within } from '../support.js'
+import { optionsFor, reached, within } from '../support.js'
 import { holdFailover, PATIENT, ready, released, valueOn } from './staged.js'
 
 let cluster: LocalCluster
@@ -149,7 +149,7 @@ it('a script that one client has loaded by SCRIPT LOAD is there for EVALSHA of e
   expect(await answer).toBeGreaterThan(0)
 })
 
-it('MULTI as single commands waits whole; one that began before is given up instead of being done on the old master', async () => {
+it('MULTI as single commands waits whole; one that began before is executed on the new master', async () => {
   await using early = client()
   await using late = early.duplicate()
   await Promise.all([reached(early, 'ready'), reached(late, 'ready')])
@@ -157,8 +157,9 @@ it('MULTI as single commands waits whole; one that began before is given up inst
   await early.incr('early')
   const old = cluster.master
   let answers: Promise<unknown> | undefined
+  let result: Promise<unknown> | undefined
   await holdFailover(cluster, early, async () => {
-    expect(codeOf(await rejection(early.exec()))).toBe('TRANSACTION_LOST')
+    result = early.exec()
     answers = Promise.all([late.multi({ pipeline: false }), late.incr('late'), late.get('late'), late.exec()])
     await elapse(50)
     expect(await valueOn(cluster, old, 'early')).toBeNull()
@@ -173,7 +174,8 @@ it('MULTI as single commands waits whole; one that began before is given up inst
       [null, '1'],
     ],
   ])
-  expect(await early.incr('early')).toBe(1)
+  expect(await result).toEqual([[null, 1]])
+  expect(await early.incr('early')).toBe(2)
   expect(await late.incr('late')).toBe(2)
 })
 

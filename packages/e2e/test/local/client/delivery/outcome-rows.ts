@@ -76,7 +76,7 @@ export const ROWS: readonly Row[] = [
   },
   {
     what: 'MULTI as single commands, before EXEC',
-    planned: '`TRANSACTION_LOST`, not done',
+    planned: 'done once',
     killed: '`TRANSACTION_LOST`, not done',
     prepare: async (redis) => {
       await redis.multi({ pipeline: false })

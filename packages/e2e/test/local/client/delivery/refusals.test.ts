@@ -5,7 +5,7 @@ import { type LocalCluster, startLocal } from '../../../../src/index.js'
 import { until } from '../../../../src/until.js'
 import { codeOf, errorsOf, optionsFor, reached, rejection, within } from '../support.js'
 import { refusingAsReplica, refusingWithout } from './refusing.js'
-import { PATIENT } from './staged.js'
+import { PATIENT, valueOn } from './staged.js'
 
 let cluster: LocalCluster
 afterEach(() => cluster?.close())
@@ -146,24 +146,27 @@ describe('a master that is turned into a replica', () => {
     expect(await within(5000, 'the pipeline', pipeline as Promise<unknown>)).toEqual([
       [null, null],
       [null, 1],
-      [null, null],
+      [null, '1'],
       [null, 2],
     ])
     expect(await within(5000, 'PING', redis.ping('in step'))).toBe('in step')
   })
 
-  it('refuses a write in MULTI of single commands, which is not made outside of it', async () => {
+  it('refuses a write in MULTI of single commands, which is executed whole once there is a master', async () => {
     await using redis = await client({ retryStrategy: () => 50 })
-    let exec: Promise<unknown> | undefined
+    let write: Promise<unknown> | undefined
     await demoted(async () => {
       await redis.multi({ pipeline: false })
-      const write = rejection(redis.set('inside', 1))
-      exec = rejection(redis.exec())
-      expect(await write).toMatchObject({ message: expect.stringMatching(/^READONLY/) })
+      await redis.get('inside')
+      write = redis.incr('inside')
+      await until(() => redis.status !== 'ready' || undefined, { timeoutMs: 5000, what: 'the loss', everyMs: 1 })
     })
-    expect(await exec).toMatchObject({ message: expect.stringMatching(/^EXECABORT/) })
-    await reached(redis, 'ready')
-    expect(await redis.get('inside')).toBeNull()
+    expect(await write).toBe('QUEUED')
+    expect(await valueOn(cluster, cluster.master, 'inside')).toBeNull()
+    expect(await redis.exec()).toEqual([
+      [null, null],
+      [null, 1],
+    ])
   })
 })
 

@@ -100,17 +100,16 @@ describe('MULTI/EXEC that is refused', () => {
     ])
   })
 
-  it('with a watched key is told: the key may have changed', async () => {
+  it('with a watched key returns null: the key may have changed', async () => {
     await start()
     await using redis = await client()
+    let result: Promise<unknown> | undefined
     await refusingAsReplica(cluster, async () => {
       await redis.watch('key')
-      expect(await rejection(redis.multi().incr('key').exec())).toMatchObject({
-        message: expect.stringMatching(/^EXECABORT/),
-        previousErrors: [{ message: expect.stringMatching(/^READONLY/) }],
-      })
+      result = redis.multi().incr('key').exec()
+      await lost(redis)
     })
-    await reached(redis, 'ready')
+    expect(await result).toBeNull()
     expect(await redis.get('key')).toBeNull()
   })
 

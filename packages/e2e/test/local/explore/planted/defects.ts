@@ -26,8 +26,8 @@ export const DEFECTS: readonly Defect[] = [
     changes: [
       {
         file: 'delivery/gate.js',
-        replace: 'context(() => this.pass(command, stream));',
-        by: "for (const _ of command.name === 'incr' ? [1, 2] : [1]) context(() => this.pass(command, stream));",
+        replace: 'item.context(() => this.#admit(item, NO_LIMITS));',
+        by: "for (const _ of item.command.name === 'incr' ? [1, 2] : [1]) item.context(() => this.#admit(item, NO_LIMITS));",
       },
     ],
   },
@@ -37,7 +37,7 @@ export const DEFECTS: readonly Defect[] = [
     found: /stands behind \d+, which was issued later/,
     changes: [
       {
-        file: 'delivery/ledger.js',
+        file: 'delivery/held.js',
         replace: '(this.#items);',
         by: `(this.#items);
           const isPush = (item) => item?.command.name === 'rpush' && !item.stream;

@@ -1,0 +1,51 @@
+import { within } from '../../base/within.js'
+import type { Sendable } from '../../ioredis/internals.js'
+import type { Ledger } from '../ledger.js'
+import type { DeliveryOptions } from '../options.js'
+import { type Refusal, refusalOf } from './refusal.js'
+
+/** A script that declares that it may write, and does nothing. Redis 7 and later refuse it whenever they refuse writes. */
+const EMPTY_SCRIPT = '#!lua flags=allow-oom\nreturn 0'
+
+export interface NodeCheckParts extends Pick<DeliveryOptions, 'connector' | 'clock'> {
+  readonly ledger: Ledger
+  /** Writes to the current connection, past the gate. */
+  readonly write: (command: Sendable) => void
+}
+
+/** Resolves with whether the node still refuses writes, and with `false` if it cannot be asked. It never rejects. */
+export type NodeCheck = (refusal: Refusal) => Promise<boolean>
+
+/** Makes a check of the node that is connected now. It has no effect on the node's data. */
+export const nodeCheck = (
+  { connector, clock, ledger, write }: NodeCheckParts,
+  isConnected: () => boolean,
+): NodeCheck => {
+  const { target } = connector
+
+  // The client's own connection may be paused behind a write, and would reply only after a demotion.
+  const isNotServingAsMaster = async (): Promise<boolean> => {
+    if (target === undefined) return false
+    return within({ clock, ms: connector.access.settings.roleTimeoutMs }, async (signal) => {
+      const interview = await connector.interview(target, signal)
+      try {
+        const answer = await interview.askRoleAndIdentity(signal)
+        return answer.type === 'role' && (answer.role === 'slave' || answer.hasLoaded === false)
+      } finally {
+        interview.end()
+      }
+    }).catch(() => false)
+  }
+
+  const lacksReplicas = async (): Promise<boolean> => {
+    if (!isConnected()) return false
+    const probe = ledger.internal('eval', [EMPTY_SCRIPT, 0])
+    write(probe)
+    return probe.promise.then(
+      () => false,
+      (error: Error) => refusalOf(error) !== undefined,
+    )
+  }
+
+  return (refusal) => (refusal === 'moved' ? isNotServingAsMaster() : lacksReplicas())
+}

@@ -1,0 +1,64 @@
+import { KeySet, type Keys } from '../../commands/keys.js'
+import type { Refusal } from './refusal.js'
+
+/** What executing a command can change, from the least to the most. A transaction has the greatest of its commands. */
+export const EFFECTS = ['none', 'message', 'script', 'write', 'server'] as const
+
+export type Effect = (typeof EFFECTS)[number]
+
+/** A command of a refused tail, or a transaction with all of its commands. */
+export interface Unit {
+  readonly effect: Effect
+  readonly result:
+    | { readonly type: 'refused'; readonly refusal: Refusal; readonly mayRetry: boolean }
+    /** The server has replied, with a value or with an error that is the command's own. */
+    | { readonly type: 'replied' }
+    /** It has certainly not been executed, or may be executed twice. */
+    | { readonly type: 'pending' }
+  keys(): Keys
+}
+
+/** `deliver`: the caller gets the server's reply. `reject`: it gets the refusal, as an error with an outcome. */
+export type Action = 'deliver' | 'retry' | 'reject'
+
+/** Whether a script or a write behind a refusal has a reply. Only the node's state can tell if it has changed anything. */
+export const hasDoubtfulReplies = (units: readonly Unit[]): boolean => {
+  const first = units.findIndex(({ result }) => result.type === 'refused')
+  const isDoubtful = ({ effect, result }: Unit) => result.type === 'replied' && ['script', 'write'].includes(effect)
+  return first >= 0 && units.slice(first).some(isDoubtful)
+}
+
+/**
+ * Decides on every unit from the first refusal on, so that the callers see the results of one execution in the order of
+ * issue. `stillRefuses` is whether the node was refusing writes after the last of these replies.
+ */
+export const planRetry = (units: readonly Unit[], stillRefuses: boolean): Action[] => {
+  let behind: Refusal | undefined
+  let hasAcceptedWrites = !stillRefuses
+  const actions = units.map(({ effect, result }): Action => {
+    if (result.type === 'pending') return 'retry'
+    if (result.type === 'refused') {
+      behind = result.refusal
+      return result.mayRetry ? 'retry' : 'reject'
+    }
+    if (behind === undefined || effect === 'server') return 'deliver'
+    if (effect === 'none') return 'retry'
+    // A master without enough replicas still publishes. A replica passes a message on to no other node.
+    if (effect === 'message') return behind === 'moved' ? 'retry' : 'deliver'
+    if (effect === 'write' && behind === 'not-now') hasAcceptedWrites = true
+    return hasAcceptedWrites ? 'deliver' : 'retry'
+  })
+  return withoutOvertaken(units, actions)
+}
+
+/** A command whose key a later command has written, or has read for good, cannot be retried without changing the order. */
+const withoutOvertaken = (units: readonly Unit[], actions: Action[]): Action[] => {
+  const final = new KeySet()
+  for (let i = units.length - 1; i >= 0; i--) {
+    const { effect, result, keys } = units[i] as Unit
+    if (actions[i] === 'retry' && result.type !== 'pending' && !final.isEmpty && final.overlaps(keys()))
+      actions[i] = result.type === 'refused' ? 'reject' : 'deliver'
+    if (actions[i] === 'deliver' && effect !== 'server') final.add(keys())
+  }
+  return actions
+}

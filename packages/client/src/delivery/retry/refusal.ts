@@ -1,0 +1,38 @@
+/**
+ * Why a server has not executed a command.
+ *
+ * - `moved`: the node does not serve as the master. The command is retried on the next connection.
+ * - `not-now`: the master has too few replicas. The command is retried when they are back.
+ */
+export type Refusal = 'moved' | 'not-now'
+
+/** A demoted master sends this to a blocked client and then closes the connection without reading on. */
+const DEMOTED = /^UNBLOCKED force unblock from blocking operation, instance state changed \(\w+ -> replica\?\)$/
+
+/** The exact messages of Redis 6.2 to 8 and of Valkey 8 and 9. */
+const MESSAGES: ReadonlyArray<readonly [RegExp, Refusal]> = [
+  [/^READONLY You can't write against a read only replica\.$/, 'moved'],
+  [/^READONLY Can not run script with write flag on readonly replica$/, 'moved'],
+  [/^MASTERDOWN Link with \w+ is down,? (?:and )?replica-serve-stale-data is set to 'no'/, 'moved'],
+  [/^LOADING \w+ is loading the dataset in memory$/, 'moved'],
+  [DEMOTED, 'moved'],
+  [/^NOREPLICAS Not enough good replicas to write\.$/, 'not-now'],
+]
+
+/** Redis 6.2 puts the place in the script before the message; later versions and Valkey put it behind. */
+const SCRIPT_PREFIX = /^(?:ERR Error running script \(call to f_\w+\): )?(?:@user_script: ?\d+: )+-/
+const SCRIPT_SUFFIX = / script: (?:\S+, )?on @\w+:\d+\.$/
+
+/** `undefined` for every other error. A script can return the same text, so the node must confirm a script's refusal. */
+export const refusalOf = ({ message }: Error): Refusal | undefined => {
+  const text = message.trimEnd().replace(SCRIPT_PREFIX, '').replace(SCRIPT_SUFFIX, '')
+  return MESSAGES.find(([pattern]) => pattern.test(text))?.[1]
+}
+
+export const endsConnection = ({ message }: Error): boolean => DEMOTED.test(message)
+
+const ABORTED_BECAUSE = /^EXECABORT Transaction discarded because of: /
+
+/** The reason in an EXECABORT with which the server refuses EXEC itself; any other error as it is. */
+export const causeOf = (error: Error): Error =>
+  ABORTED_BECAUSE.test(error.message) ? new Error(error.message.replace(ABORTED_BECAUSE, '')) : error

@@ -1,0 +1,198 @@
+import { latestEntryIds } from '../../commands/blocking.js'
+import { deliverReply, detach } from '../../ioredis/command.js'
+import type { Item, Sendable } from '../../ioredis/internals.js'
+import { lostError, transactionLost, withOutcome } from '../errors.js'
+import type { DeliveryOptions } from '../options.js'
+import { Collector, refusalInError, refusalInValue } from './collector.js'
+import { type NodeCheck, type NodeCheckParts, nodeCheck } from './node-check.js'
+import { type Action, hasDoubtfulReplies, planRetry, type Unit } from './plan.js'
+import { endsConnection } from './refusal.js'
+import { ReplicaWait, type ReplicaWaitParts } from './replica-wait.js'
+import { certainRefusalOf, type Entry, effectOf, type Group, keysOfGroup, type Refused, type Tail } from './tail.js'
+
+export interface RetriesParts
+  extends Pick<DeliveryOptions, 'redis' | 'failover' | 'fail'>,
+    NodeCheckParts,
+    ReplicaWaitParts {
+  readonly onReply: (command: Sendable, value: unknown) => void
+  /** Called for each refusal. Returns whether the application allows a retry. */
+  readonly onRefusal: (command: Sendable, refused: Refused) => boolean
+  /** Puts commands ahead of everything that is held. */
+  readonly requeue: (items: readonly Item[]) => void
+}
+
+const isWait = (name: string): boolean => /^wait(aof)?$/i.test(name)
+
+/**
+ * Retries a refused command together with what was sent behind it, so that no caller sees a result out of order. It
+ * withholds those replies, decides on all of them at once, and hands what is retried back to the gate.
+ */
+export class Retries {
+  readonly #parts: RetriesParts
+  readonly #replicaWait: ReplicaWait
+  /** The refusals that `reconnectOnError` wants the caller to see. */
+  readonly #passedOn = new WeakSet<Refused>()
+  #collector: Collector | undefined
+
+  constructor(parts: RetriesParts) {
+    this.#parts = parts
+    this.#replicaWait = new ReplicaWait(parts)
+  }
+
+  /** While replies are withheld, no command may be sent. */
+  get isCollecting(): boolean {
+    return this.#collector !== undefined
+  }
+
+  /** Whether later writes have to wait for refused ones. */
+  get isUnfinished(): boolean {
+    return this.isCollecting || this.#replicaWait.isWaiting
+  }
+
+  /** The tail of the current connection. */
+  get tail(): Tail | undefined {
+    return this.#collector?.tail.isCutOff ? undefined : this.#collector?.tail
+  }
+
+  /** Takes an error reply. Returns whether the reply is withheld. */
+  errorReply(item: Item, error: Error): boolean {
+    return this.#withholds(item, { error }, refusalInError(item.command, error))
+  }
+
+  /** Takes a successful reply of a diverted command. Returns whether the reply is withheld. */
+  valueReply(item: Item, value: unknown, isFailingOver: boolean): boolean {
+    return this.#withholds(item, { value }, refusalInValue(item.command, value, isFailingOver))
+  }
+
+  /** Tells for each command without a reply whether the refusals so far prove that it was not executed. */
+  provesUnexecuted(isReplaced: boolean): (command: Sendable) => boolean {
+    const unexecuted = new Set<Sendable>()
+    let isClosedToWrites = false
+    for (const group of this.tail?.groups ?? []) {
+      const refused = certainRefusalOf(group)
+      if (refused) isClosedToWrites ||= endsConnection(refused.cause) || (isReplaced && refused.refusal === 'moved')
+      if (refused || isClosedToWrites) for (const { item } of group.entries) unexecuted.add(item.command)
+    }
+    return (command) => unexecuted.has(command)
+  }
+
+  /** The connection is lost. Returns whether a tail takes over the commands that are to be sent `again`. */
+  lost(again: readonly Item[]): boolean {
+    this.#replicaWait.cancel()
+    const { tail } = this
+    if (tail === undefined) return false
+    for (const item of again) tail.add(item)
+    tail.isCutOff = true
+    return true
+  }
+
+  #withholds(item: Item, reply: NonNullable<Entry['reply']>, refused: Refused | undefined): boolean {
+    const { ledger, connector, redis } = this.#parts
+    const { command } = item
+    const isProbe = ledger.isDisposable(command)
+    if (!this.#collector && refused && !isProbe && connector.isForMaster && redis.status === 'ready')
+      this.#collect(item)
+    const entry = this.tail?.entryOf(command)
+    if (entry) this.#collector?.record(entry, reply, isProbe ? undefined : refused)
+    return entry !== undefined
+  }
+
+  #collect(head: Item): void {
+    const { ledger, onReply, onRefusal, changed } = this.#parts
+    const check = nodeCheck(this.#parts, () => !collector.tail.isCutOff)
+    const collector: Collector = new Collector(head, {
+      ledger,
+      check,
+      onReply,
+      onRefusal: ({ item }, refused) => {
+        if (!onRefusal(item.command, refused)) this.#passedOn.add(refused)
+      },
+    })
+    this.#collector = collector
+    changed()
+    void collector.complete().then(() => this.#finish(collector.tail, check))
+  }
+
+  async #finish(tail: Tail, check: NodeCheck): Promise<void> {
+    const { ledger, requeue, changed } = this.#parts
+    const { groups } = tail
+    const units = groups.map((group) => this.#unitOf(group))
+    const refusal = groups.map(certainRefusalOf).findLast(Boolean)?.refusal
+    const actions = planRetry(units, refusal !== undefined && hasDoubtfulReplies(units) && (await check(refusal)))
+    const again = groups.flatMap((group, i) => this.#apply(group, actions[i] as Action))
+    const waiting = groups.find((group, i) => actions[i] === 'retry' && certainRefusalOf(group))
+    this.#collector = undefined
+    this.#replicaWait.cancel()
+    if (waiting && refusal === 'not-now' && !tail.isCutOff) {
+      const { since = 0 } = ledger.historyOf(leaderOf(waiting)).refusals ?? {}
+      const isScript = effectOf(waiting, this.#parts.connector.watch.facts.commands) === 'script'
+      this.#replicaWait.start(since, isScript ? check : undefined)
+    }
+    // The gate must be closed while commands are put back, and may open only afterwards.
+    requeue(again)
+    changed()
+  }
+
+  #unitOf(group: Group): Unit {
+    const { entries, transaction } = group
+    const effect = effectOf(group, this.#parts.connector.watch.facts.commands)
+    const keys = () => keysOfGroup(group)
+    const refused = certainRefusalOf(group)
+    if (refused) {
+      const result = { type: 'refused', refusal: refused.refusal, mayRetry: this.#mayRetry(group, refused) } as const
+      return { effect, keys, result }
+    }
+    const { item, reply } = entries.at(-1) as Entry
+    const { name } = item.command
+    // A command that was rejected when the connection was lost may have been executed.
+    if (reply === undefined && item.command.isSettled && !this.#parts.ledger.isDisposable(item.command))
+      return { effect: 'server', keys, result: { type: 'replied' } }
+    // A retry would repeat a message that has reached subscribers of the old node.
+    if (effect === 'message' && reply && 'value' in reply && [reply.value].flat().some((count) => Number(count) > 0))
+      return { effect: 'server', keys, result: { type: 'replied' } }
+    const isExecuted = reply !== undefined && (transaction ? /^exec$/i.test(name) : !/^quit$/i.test(name))
+    return { effect, keys, result: { type: isExecuted ? 'replied' : 'pending' } }
+  }
+
+  /** A refusal ends with the failover, or when the replicas are back. One that lasts is passed on to the caller. */
+  #mayRetry(group: Group, refused: Refused): boolean {
+    const { redis, ledger, clock, failover } = this.#parts
+    const leader = leaderOf(group)
+    const { times, since } = ledger.historyOf(leader).refusals ?? { times: 0, since: clock.now() }
+    ledger.record(leader, { refusals: { times: times + 1, since } })
+    if (this.#passedOn.has(refused) || cannotResume(leader, refused)) return false
+    if (refused.refusal === 'not-now') return clock.now() - since < failover.fenceTimeoutMs
+    const { maxRetriesPerRequest: most } = redis.options
+    return typeof most !== 'number' || most < 0 || times < most
+  }
+
+  /** Settles the commands of a group, or returns those that are to be sent again. */
+  #apply(group: Group, action: Action): Item[] {
+    const { ledger, fail } = this.#parts
+    const waiting = group.entries.filter(({ item }) => !item.command.isSettled)
+    if (action === 'retry')
+      return waiting.flatMap(({ item }) => (ledger.isDisposable(item.command) ? [] : detach(item)))
+    const refused = action === 'reject' ? certainRefusalOf(group) : undefined
+    for (const { item, reply, refused: own } of waiting) {
+      const { command } = item
+      if (reply && 'error' in reply) ledger.record(command, { hasFailedOnServer: true })
+      if (reply && 'value' in reply) deliverReply(command, reply.value)
+      else if (refused && cannotResume(command, refused)) ledger.reject(command, lostError(command.name, 'reply-lost'))
+      else if (refused && (own || !reply || command === group.transaction?.end)) {
+        const error = reply?.error ?? refused.cause
+        if (error !== refused.cause) error.cause = refused.cause
+        command.reject(withOutcome(error, ledger.mayHaveRun(command)))
+      } else if (reply) fail(reply.error, item)
+      else ledger.reject(command, transactionLost())
+    }
+    return []
+  }
+}
+
+/** The command that carries a group's count of refusals. */
+const leaderOf = ({ entries, transaction }: Group): Sendable =>
+  transaction?.commands[0] ?? (entries[0] as Entry).item.command
+
+/** An interrupted WAIT would count no writes on another connection, and `$` would mean a later entry there. */
+const cannotResume = (command: Sendable, { cause }: Refused): boolean =>
+  endsConnection(cause) && (isWait(command.name) || latestEntryIds(command).length > 0)

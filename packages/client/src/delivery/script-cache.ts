@@ -1,0 +1,48 @@
+import { definedScriptOf, writeScriptFor } from '../ioredis/command.js'
+import type { Sendable } from '../ioredis/internals.js'
+import type { Transaction } from './transactions/transaction.js'
+
+/**
+ * Chooses between EVAL and EVALSHA for the scripts of `defineCommand`. ioredis takes a script for loaded as soon as it has
+ * written it once. That is wrong if the command was refused, discarded or taken back, and NOSCRIPT inside EXEC would leave
+ * a transaction half applied.
+ */
+export class ScriptCache {
+  /** For each script that a transaction has executed on this connection, the key under which ioredis knows it as loaded. */
+  #confirmed = new Map<object, object>()
+  /** The scripts that were written as EVAL since the last retry began. */
+  #reloaded = new Set<object>()
+  /** The key of the transaction that is being written: the first use of each script in it is an EVAL. */
+  #attempt: object = {}
+  readonly #pending = new WeakMap<Transaction, Map<object, object>>()
+
+  /** The connection was lost, or commands are about to be written again. */
+  reset(): void {
+    this.#confirmed = new Map()
+    this.#reloaded = new Set()
+  }
+
+  /** A single command is written again. */
+  beforeRetry(command: Sendable): void {
+    const script = definedScriptOf(command)
+    if (script === undefined || this.#reloaded.has(script)) return
+    this.#reloaded.add(script)
+    writeScriptFor(command, {})
+  }
+
+  /** A command of a transaction is written. */
+  beforeQueueing(command: Sendable, transaction: Transaction, position: number): void {
+    if (position === 0) this.#attempt = {}
+    const script = definedScriptOf(command)
+    if (script === undefined) return
+    const key = this.#confirmed.get(script) ?? this.#attempt
+    this.#pending.set(transaction, (this.#pending.get(transaction) ?? new Map()).set(script, key))
+    writeScriptFor(command, key)
+  }
+
+  /** EXEC has replied with these results. */
+  executed(transaction: Transaction, results: readonly unknown[]): void {
+    if (results.some((result) => result instanceof Error)) this.#confirmed.clear()
+    else for (const [script, key] of this.#pending.get(transaction) ?? []) this.#confirmed.set(script, key)
+  }
+}

@@ -1,0 +1,55 @@
+import { Redis as IORedis } from 'ioredis'
+import type { Item, Sendable } from './internals.js'
+
+interface Rewritable extends Sendable {
+  toWritable(socket: object): string | Buffer
+  initPromise(): void
+}
+
+/** A new, unsettled command of the same class and with the same arguments. It has no callback and no caller. */
+export const copyOf = (command: Sendable): Sendable => {
+  const { toWritable: _, ...fields } = command as Rewritable
+  const copy: Rewritable = Object.create(Object.getPrototypeOf(command))
+  Object.assign(copy, fields, { args: [...command.args], callback: undefined, isTraced: true })
+  copy.initPromise()
+  copy.promise.catch(() => {})
+  return copy
+}
+
+/** Takes a command out of its pipeline. ioredis writes a pipeline only when it has all of its commands. */
+export const detach = ({ command, select }: Item): Item => {
+  command.pipelineIndex = undefined
+  return select === undefined ? { command } : { command, select }
+}
+
+const resolvers = new WeakMap<Sendable, Sendable['resolve']>()
+
+/** Hands a command's successful replies to `handler`, which passes one on with {@link deliverReply}. */
+export const divertReply = (command: Sendable, handler: (command: Sendable, reply: unknown) => void): void => {
+  if (resolvers.has(command)) return
+  resolvers.set(command, command.resolve)
+  command.resolve = (reply) => handler(command, reply)
+}
+
+/** Resolves a command, whether or not its replies are diverted. */
+export const deliverReply = (command: Sendable, reply: unknown): void =>
+  (resolvers.get(command) ?? command.resolve).call(command, reply)
+
+/** The class of a script of `defineCommand`, which identifies that script; `undefined` for every other command. */
+export const definedScriptOf = (command: Sendable): object | undefined =>
+  command instanceof IORedis.Command && command.constructor.name === 'CustomScriptCommand'
+    ? command.constructor
+    : undefined
+
+/**
+ * ioredis writes a defined script as EVAL the first time that it sees a socket, and as EVALSHA from then on. With `cache`
+ * in place of the socket, the next write of this command is an EVAL unless the script was written with `cache` before.
+ */
+export const writeScriptFor = (command: Sendable, cache: object): void => {
+  const script = command as Rewritable
+  const { toWritable }: Rewritable = Object.getPrototypeOf(command)
+  script.toWritable = () => {
+    script.toWritable = toWritable
+    return toWritable.call(command, cache)
+  }
+}
