@@ -21,8 +21,10 @@ function buildClient(env) {
   return env
 }
 
+// pnpm runs `prepare` too, whenever it installs the workspace. The root commands build on demand instead.
 const isPnpm = /pnpm[^/\\]*$/.test(process.env.npm_execpath ?? '')
-// pnpm also runs `prepare` whenever it installs the workspace, which builds on demand instead.
-if (!isPnpm || process.env.npm_lifecycle_event === 'prepack') setUp(buildClient)
-// `npm install` in a checkout replaces what pnpm has installed, so the next root command has to install again.
-if (!isPnpm) rmSync(join(root, 'node_modules/.switchmaster-installed'), { force: true })
+if (!isPnpm) {
+  // `npm install` in a checkout replaces what pnpm has installed, so the next root command has to install again.
+  rmSync(join(root, 'node_modules/.switchmaster-installed'), { force: true })
+  setUp(buildClient)
+}

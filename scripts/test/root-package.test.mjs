@@ -34,6 +34,11 @@ it('an install from git fetches only the tools that build the client; others bel
   for (const version of Object.values(manifest.devDependencies)) expect(version).toMatch(/^\d+\.\d+\.\d+$/)
 })
 
+it('no root command has a hook, which npm would run before the set-up has installed anything', () => {
+  const names = Object.keys(manifest.scripts)
+  expect(names.filter((name) => names.includes(`pre${name}`))).toEqual([])
+})
+
 it('the install line of `npm run pack` is quoted for the shell', () => {
   expect(installLine(['/a/b-0.1.0.tgz', "/it's here/$c.tgz"])).toBe(
     "npm install /a/b-0.1.0.tgz '/it'\\''s here/$c.tgz'",
