@@ -32,7 +32,7 @@ export interface LossParts extends DeliveryOptions {
   readonly retrying: (item: Item) => void
 }
 
-const isQuit = ({ command }: Item): boolean => command.name.toLowerCase() === 'quit' && !membershipOf(command)
+export const isQuit = ({ command }: Item): boolean => command.name.toLowerCase() === 'quit'
 
 /** DISCARD was written in place of an EXEC that has its reply while other commands of it are in flight. */
 const isDiscarded = ({ end }: Transaction): boolean => end?.isResolved === true || end?.name.toLowerCase() === 'discard'
@@ -60,7 +60,7 @@ export const handleConnectionLoss = (departure: Departure, parts: LossParts): vo
     if (changesData(connector.watch.facts.commands, command)) ledger.record(command, { mayHaveRun: true })
 
   // ioredis ends the client once QUIT is written. It goes on if a command ahead of QUIT still has to be executed.
-  const isQuitting = redis.manuallyClosing && !connector.isDisconnecting && (quitAt > 0 || retries.tail !== undefined)
+  const isQuitting = redis.manuallyClosing && !connector.isDisconnecting && (quitAt >= 0 || retries.tail !== undefined)
   if (redis.manuallyClosing && !isQuitting) {
     ledger.put('in-flight', items)
     retries.lost([])

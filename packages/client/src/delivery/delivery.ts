@@ -6,7 +6,7 @@ import type { FlushOptions, Item, Sendable } from '../ioredis/internals.js'
 import { isOfHandshake } from '../ioredis/own-command.js'
 import { stillWaiting } from '../ioredis/waiting.js'
 import { Changeover } from './changeover.js'
-import { handleConnectionLoss, type LossParts } from './connection-loss.js'
+import { handleConnectionLoss, isQuit, type LossParts } from './connection-loss.js'
 import { connectionClosed, expiryUncertain, notSentAgain, withOutcome } from './errors.js'
 import { Gate } from './gate.js'
 import { Ledger } from './ledger.js'
@@ -178,7 +178,7 @@ export class Delivery {
   }
 
   #requeue(items: readonly Item[]): void {
-    this.#scripts.reset()
+    this.#unwritten(items)
     for (const item of items) this.#sender.retrying(item)
     // The first WATCH still stands on this connection, and a retried write ahead of it would trip it.
     const unwatch = items.some(({ command }) => watchOf(command)?.first === command)
@@ -189,11 +189,18 @@ export class Delivery {
   }
 
   #takenBack(items: readonly Item[]): void {
-    this.#scripts.reset()
+    this.#unwritten(items)
     this.#writer.takenBack(items)
     for (const { command } of items) this.#retries.tail?.remove(command)
-    this.gate.requeue(items)
+    this.gate.putBack(items)
     for (const { command } of items) this.ledger.record(command, { isRetry: true })
+  }
+
+  /** Undoes what ioredis has concluded from writing these commands: that scripts are loaded, and that QUIT ends the client. */
+  #unwritten(items: readonly Item[]): void {
+    const { redis, connector } = this.#options
+    this.#scripts.reset()
+    if (!connector.isDisconnecting && items.some(isQuit)) redis.manuallyClosing = false
   }
 
   /** A message that a paused master publishes after its demotion is not refused, so its reply has to be examined. */

@@ -67,10 +67,14 @@ export class Gate {
 
   /** Puts commands that were written before ahead of everything that is held, each for its own database. */
   requeue(older: readonly Item[]): void {
-    const { redis, ledger } = this.#parts
+    this.putBack(withSelects(older, this.#parts.redis.condition?.select ?? 0))
+  }
+
+  /** Puts commands ahead of everything that is held, as they are. */
+  putBack(older: readonly Item[]): void {
     if (older.length === 0) return
-    const items = withSelects(older, redis.condition?.select ?? 0).map((item) => ({ ...item, context: inThisContext }))
-    this.#readmit([...items, ...ledger.held.take()])
+    const items = older.map((item) => ({ ...item, context: inThisContext }))
+    this.#readmit([...items, ...this.#parts.ledger.held.take()])
   }
 
   /** Sends the first held write or transaction, if nothing but a refusal keeps the gate closed. Returns whether so. */

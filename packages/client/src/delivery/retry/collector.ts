@@ -5,7 +5,7 @@ import type { Ledger } from '../ledger.js'
 import { membershipOf } from '../transactions/transaction.js'
 import type { NodeCheck } from './node-check.js'
 import { causeOf, type Refusal, refusalOf } from './refusal.js'
-import { type Entry, isMessage, isScript, type Refused, Tail } from './tail.js'
+import { type Entry, isScript, type Refused, receiversOf, Tail } from './tail.js'
 
 /** ioredis counts the replies to these itself, and restores the subscriptions on the next connection. */
 const isSubscription = (name: string): boolean => commandIs('subscribes')(name) || /unsubscribe$/i.test(name)
@@ -23,17 +23,15 @@ export const refusalInError = (command: Sendable, error: Error): Refused | undef
  * a PUBLISH that then reaches no subscriber of the new master.
  */
 export const refusalInValue = (command: Sendable, value: unknown, isFailingOver: boolean): Refused | undefined => {
-  const results: unknown[] = Array.isArray(value) ? value : [value]
   const transaction = membershipOf(command)?.transaction
-  if (transaction && !Array.isArray(value)) return undefined
-  for (const cause of transaction ? results : []) {
+  for (const cause of transaction && Array.isArray(value) ? value : []) {
     const refusal = cause instanceof Error ? refusalOf(cause) : undefined
-    if (refusal) return { refusal, cause: cause as Error, certainty: 'suspected' }
+    if (refusal) return { refusal, cause, certainty: 'suspected' }
   }
-  const commands = transaction?.commands.slice(1, -1) ?? [command]
-  const reachedNoOne =
-    commands.length > 0 && commands.every(({ name }, i) => isMessage(name) && Number(results[i]) === 0)
-  if (!isFailingOver || !reachedNoOne) return undefined
+  const receivers = isFailingOver ? receiversOf(command, value) : []
+  // A transaction with other commands may have written before the demotion, and must not run again.
+  const hasOnlyMessages = receivers.length === (transaction ? transaction.commands.length - 2 : 1)
+  if (receivers.length === 0 || !hasOnlyMessages || receivers.some(Boolean)) return undefined
   return { refusal: 'moved', cause: new Error('the message was published on a replica'), certainty: 'suspected' }
 }
 

@@ -8,7 +8,16 @@ import { type NodeCheck, type NodeCheckParts, nodeCheck } from './node-check.js'
 import { type Action, hasDoubtfulReplies, planRetry, type Unit } from './plan.js'
 import { endsConnection } from './refusal.js'
 import { ReplicaWait, type ReplicaWaitParts } from './replica-wait.js'
-import { certainRefusalOf, type Entry, effectOf, type Group, keysOfGroup, type Refused, type Tail } from './tail.js'
+import {
+  certainRefusalOf,
+  type Entry,
+  effectOf,
+  type Group,
+  keysOfGroup,
+  type Refused,
+  receiversOf,
+  type Tail,
+} from './tail.js'
 
 export interface RetriesParts
   extends Pick<DeliveryOptions, 'redis' | 'failover' | 'fail'>,
@@ -148,7 +157,7 @@ export class Retries {
     if (reply === undefined && item.command.isSettled && !this.#parts.ledger.isDisposable(item.command))
       return { effect: 'server', keys, result: { type: 'replied' } }
     // A retry would repeat a message that has reached subscribers of the old node.
-    if (effect === 'message' && reply && 'value' in reply && [reply.value].flat().some((count) => Number(count) > 0))
+    if (effect === 'message' && reply && 'value' in reply && receiversOf(item.command, reply.value).some(Boolean))
       return { effect: 'server', keys, result: { type: 'replied' } }
     const isExecuted = reply !== undefined && (transaction ? /^exec$/i.test(name) : !/^quit$/i.test(name))
     return { effect, keys, result: { type: isExecuted ? 'replied' : 'pending' } }

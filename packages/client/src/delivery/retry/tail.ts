@@ -67,6 +67,13 @@ export class Tail {
   }
 }
 
+/** For each message that a command or its transaction has published, how many subscribers the reply counts. */
+export const receiversOf = (command: Sendable, reply: unknown): number[] => {
+  const queued = membershipOf(command)?.transaction.commands.slice(1, -1)
+  if (queued === undefined) return isMessage(command.name) ? [Number(reply)] : []
+  return Array.isArray(reply) ? queued.flatMap(({ name }, i) => (isMessage(name) ? Number(reply[i]) : [])) : []
+}
+
 export const certainRefusalOf = ({ entries }: Group): Refused | undefined =>
   entries.find(({ refused }) => refused?.certainty === 'certain')?.refused
 

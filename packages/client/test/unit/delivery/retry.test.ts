@@ -64,6 +64,7 @@ describe('behind a refusal of a demoted master', () => {
     const client = deliver()
     client.issue('incr a', 'quit')
     await client.reply(readonly(), 'OK')
+    expect(client.redis.manuallyClosing).toBe(false)
     expect(await moved(client)).toEqual(['incr a', 'quit'])
   })
 
@@ -250,6 +251,17 @@ describe('a lost connection', () => {
       expect((await resultsOf(commands))[1]).toBe(isOrderly ? 'pending' : 'UNCERTAIN_WRITE')
     },
   )
+})
+
+it('a SELECT that is taken back applies to the commands behind it, and to no others', async () => {
+  const client = deliver()
+  client.issue('set a 0', 'select 3', 'set a 3')
+  client.fence()
+  client.delivery.changeover.takenBack(3)
+  client.issue('set b 3')
+  client.written()
+  client.fence(false)
+  expect(client.written()).toEqual(['set a 0', 'select 3', 'set a 3', 'set b 3'])
 })
 
 it('held writes wait for the subscribers of the process, for 250 ms at most', async () => {
