@@ -42,6 +42,18 @@ const examineSentinel = async (sentinel: SentinelSeen, entry: Entry): Promise<Se
   return { ...sentinel, seen: { ...seen, peerUsers } }
 }
 
+/** Why a node would reject a replica that has these credentials. */
+const rejectionBy = async (peer: Address, asReplica: Entry): Promise<string | undefined> => {
+  // AUTH is sent by itself, because `visit` tolerates the error of a server without a password and a replica does not.
+  const auth = authCommand(asReplica)
+  const verdict = auth && (await ask(peer, { ...asReplica, username: undefined, password: undefined }, ...auth))
+  if (verdict instanceof Error) return reasonOf(verdict)
+  // Without arguments REPLCONF changes nothing, and it needs a permission that every replica must have.
+  const answer = await visit(peer, asReplica, [['REPLCONF']])
+  if (answer.type === 'unreached') return answer.layer === 'password' ? answer.reason : undefined
+  return answer.replies.filter(isForbidden).map(reasonOf)[0]
+}
+
 /** Any node can become the master, so a node's replication credentials are tried on the others; on this many at most. */
 const MOST_PEERS = 8
 
@@ -50,17 +62,10 @@ const examineReplication = async (node: NodeSeen, observation: Observation, entr
   if (seen.type === 'unreached' || seen.examined?.config.masterauth === undefined) return node
   const login = replicationLogin(seen.examined.config)
   const asReplica = { ...entry, username: login?.username, password: login?.password }
-  // A client tolerates the AUTH error of a server that has no password. A replica does not, so AUTH is repeated here.
-  const auth = authCommand(asReplica)
-  // Without arguments REPLCONF changes nothing, and it needs a permission that every replica must have.
-  const handshake = [...(auth ? [auth] : []), ['REPLCONF']]
   const peers = answering(observation).filter(({ word }) => word.info.run_id !== seen.info.run_id)
   const rejections = peers.slice(0, MOST_PEERS).map(async ({ host, port }) => {
-    const answer = await visit({ host, port }, asReplica, handshake)
-    if (answer.type === 'unreached') return answer.layer === 'password' ? [{ host, port, reason: answer.reason }] : []
-    const [first] = answer.replies
-    const refusal = auth && first instanceof Error ? first : answer.replies.find(isForbidden)
-    return refusal ? [{ host, port, reason: reasonOf(refusal) }] : []
+    const reason = await rejectionBy({ host, port }, asReplica)
+    return reason === undefined ? [] : [{ host, port, reason }]
   })
   const rejectedBy = (await Promise.all(rejections)).flat()
   return { ...node, seen: { ...seen, examined: { ...seen.examined, rejectedBy } } }

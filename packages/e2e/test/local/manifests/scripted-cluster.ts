@@ -15,6 +15,7 @@ import { until } from '../../../src/until.js'
 import { MESH_HOST, openMesh } from './mesh.js'
 import { type Outcome, runScript } from './run-script.js'
 import { ScriptedPod } from './scripted-pod.js'
+import { unassignedPorts } from './unassigned-ports.js'
 
 /** The kustomization that the pods' scripts are part of. */
 export const BASE = fileURLToPath(new URL('../../../../manifests/kustomize/base/', import.meta.url))
@@ -104,7 +105,7 @@ export class ScriptedCluster implements AsyncDisposable {
   /** Prepares the pods and starts none of them. */
   static async prepare(more: Readonly<Record<string, string>> = {}, password = ''): Promise<ScriptedCluster> {
     const folder = mkdtempSync(join(tmpdir(), 'switchmaster-scripts-'))
-    return new ScriptedCluster(folder, await freePorts('127.0.0.1', 9), more, password)
+    return new ScriptedCluster(folder, await unassignedPorts(9), more, password)
   }
 
   /** Changes the Secret, both keys of it: pods see it at once, and those that start from now on have it. */

@@ -1,0 +1,22 @@
+import { randomInt } from 'node:crypto'
+import { createServer } from 'node:net'
+
+const isFree = (port: number): Promise<boolean> =>
+  new Promise((resolve) => {
+    const server = createServer().once('error', () => resolve(false))
+    server.listen({ host: '127.0.0.1', port, exclusive: true }, () => server.close(() => resolve(true)))
+  })
+
+/**
+ * Free ports below the range that the kernel assigns from. A pod listens seconds after it was given its port, and meanwhile
+ * the kernel could assign one from that range to another test.
+ */
+export const unassignedPorts = async (count: number): Promise<number[]> => {
+  const ports = new Set<number>()
+  for (let attempt = 0; attempt < 1000 && ports.size < count; attempt++) {
+    const port = randomInt(12_000, 26_000)
+    if (await isFree(port)) ports.add(port)
+  }
+  if (ports.size < count) throw new Error(`Found only ${ports.size} of ${count} free ports.`)
+  return [...ports]
+}
