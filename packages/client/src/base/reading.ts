@@ -9,8 +9,34 @@ const RECENT_MS = 25
  */
 const LOOK_AGAIN_MS = 8
 
-/** How many turns of the loop are waited for at most: in a program whose every turn takes longer than `RECENT_MS`. */
+/** A program that is not busy is up to date after this many turns. One that is not is busy in every turn. */
+const USUAL_TURNS = 2
+
+/** How many turns are waited for at most where there is no source to ping. */
 const MOST_TURNS = 4
+
+/** How many turns a round of pings may take. A source that is slower than the others is then not waited for. */
+const ROUND_TURNS = 2
+
+/** How long a round may go without any reply. The sources are then silent, and have no news either. */
+const SILENT_MS = 500
+
+/** How many rounds are tried in a program whose own slow callbacks come between the replies every time. */
+const MOST_ROUNDS = 8
+
+/** Pings the connections on which news arrives. Each promise settles when the reply has been read. */
+export type NewsSource = () => Iterable<Promise<unknown>>
+
+/** One ping to each connection of every source. */
+interface Round {
+  /** Counts from 1 within one wait. */
+  readonly number: number
+  readonly startedAt: number
+  readonly expected: number
+  /** When each reply was read. */
+  readonly readAt: number[]
+  turns: number
+}
 
 /**
  * Knows whether this process has read what has arrived at its sockets. After a long computation, a SIGSTOP, or a pause of
@@ -18,6 +44,10 @@ const MOST_TURNS = 4
  *
  * `setImmediate` calls back after a poll for sockets, so that between two calls there is a whole one: at the second,
  * everything has been read that had arrived by the first. There is no timer, and no call while nobody asks.
+ *
+ * In a program that is busy in every turn, its own work can lie between each poll and that callback, so the callback never
+ * comes soon enough. Then the sources are pinged instead. Reading a reply reads everything else on that socket too, and
+ * whoever waits is called back directly after the last reply, before the program can start on more work.
  */
 export class Reading {
   readonly #now: () => number
@@ -27,6 +57,8 @@ export class Reading {
   #isTurning = false
   #turnsWaited = 0
   #waiting: Array<() => void> = []
+  readonly #sources = new Set<NewsSource>()
+  #round: Round | undefined
 
   constructor(now: () => number = systemClock.now) {
     this.#now = now
@@ -39,10 +71,16 @@ export class Reading {
     return age <= RECENT_MS
   }
 
-  /** Calls `done` as soon as that is so: at once, or after two turns of the loop. */
+  /** Calls `done` as soon as that is so: at once, or after a few turns of the loop. */
   whenRecent(done: () => void): void {
     if (this.isRecent) done()
     else this.#waiting.push(done)
+  }
+
+  /** The returned function removes the source. */
+  addSource(source: NewsSource): () => void {
+    this.#sources.add(source)
+    return () => this.#sources.delete(source)
   }
 
   #awaitTurn(): void {
@@ -52,13 +90,50 @@ export class Reading {
 
   readonly #turn = (): void => {
     this.#isTurning = false
-    this.#readUntil = this.#turnedAt
+    this.#readUntil = Math.max(this.#readUntil, this.#turnedAt)
     this.#turnedAt = this.#now()
     if (this.#waiting.length === 0) return
-    if (!this.isRecent) {
-      if (++this.#turnsWaited < MOST_TURNS) return
-      this.#readUntil = this.#turnedAt
+    if (this.isRecent) {
+      this.#release(this.#readUntil)
+      return
     }
+    const round = this.#round
+    this.#turnsWaited++
+    if (round === undefined) {
+      if (this.#turnsWaited >= USUAL_TURNS) this.#ping(1)
+      if (this.#round === undefined && this.#turnsWaited >= MOST_TURNS) this.#release(this.#turnedAt)
+    } else if (++round.turns > ROUND_TURNS) {
+      const answered = round.readAt.length
+      if (answered > 0 && round.number < MOST_ROUNDS) this.#ping(round.number + 1, answered)
+      else if (this.#readUntil >= round.startedAt + SILENT_MS) this.#release(this.#turnedAt)
+    }
+  }
+
+  #ping(number: number, atMost: number = Number.POSITIVE_INFINITY): void {
+    const replies = [...this.#sources].flatMap((source) => [...source()])
+    const round: Round = {
+      number,
+      startedAt: this.#now(),
+      expected: Math.min(replies.length, atMost),
+      readAt: [],
+      turns: 0,
+    }
+    this.#round = replies.length > 0 ? round : undefined
+    const read = (): void => {
+      if (this.#round !== round) return
+      const now = this.#now()
+      if (round.readAt.push(now) < round.expected) return
+      const [first = now] = round.readAt
+      if (now - first < RECENT_MS) this.#release(first)
+      else if (number < MOST_ROUNDS) this.#ping(number + 1, round.expected)
+      else this.#release(now)
+    }
+    for (const reply of replies) reply.then(read, read)
+  }
+
+  #release(readUntil: number): void {
+    this.#readUntil = readUntil
+    this.#round = undefined
     this.#turnsWaited = 0
     for (const done of this.#waiting.splice(0)) done()
   }

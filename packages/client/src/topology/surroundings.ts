@@ -12,7 +12,7 @@ import type { TopologySentinel } from './snapshot.js'
 export interface World {
   readonly clock: Clock
   readonly random: Random
-  readonly reading: Pick<Reading, 'whenRecent'>
+  readonly reading: Pick<Reading, 'whenRecent' | 'addSource'>
   readonly resolve: Resolver
   readonly createClient: typeof createSentinelClient
   readonly observe: typeof observe

@@ -17,6 +17,7 @@ export class Watcher {
   readonly #known = new Shared<MasterWatch>()
   /** Those in use, and by how many. */
   readonly #masters = new Map<MasterWatch, number>()
+  #removeSource: () => void = () => {}
 
   constructor(settings: LinksSettings, world: World) {
     this.#settings = settings
@@ -53,13 +54,19 @@ export class Watcher {
     this.#masters.set(watch, 0)
     watch.members(this.links.members)
     watch.start()
-    if (isFirst) this.links.open()
-    else this.links.ask(watch.name)
+    if (!isFirst) {
+      this.links.ask(watch.name)
+      return
+    }
+    this.links.open()
+    this.#removeSource = this.#world.reading.addSource(() => this.links.request([['PING']]).values())
   }
 
   #stop(watch: MasterWatch): void {
     this.#masters.delete(watch)
     watch.stop()
-    if (this.#masters.size === 0) this.links.close()
+    if (this.#masters.size > 0) return
+    this.#removeSource()
+    this.links.close()
   }
 }

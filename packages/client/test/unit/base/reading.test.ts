@@ -74,3 +74,46 @@ it('a program whose every turn takes long is kept waiting for a few of them', as
   isOver = true
   expect(wasRecent).toBe(true)
 })
+
+describe('a program that is busy in every turn', () => {
+  /** Asks in each of `turns` slow turns. Resolves with how long before each release the socket was last read. */
+  const staleness = async (turns: number, more: () => Promise<unknown>[] = () => []): Promise<number[]> => {
+    await using pair = await openPair()
+    let now = 0
+    let readAt = 0
+    const pings: Array<() => void> = []
+    const reading = new Reading(() => now)
+    pair.peer.on('data', () => {
+      readAt = now
+      for (const replied of pings.splice(0)) replied()
+    })
+    pair.peer.resume()
+    reading.addSource(() => {
+      pair.socket.write('PONG')
+      return [new Promise<void>((resolve) => pings.push(resolve)), ...more()]
+    })
+    const ages: number[] = []
+    await new Promise<void>((resolve) => {
+      const work = (left: number): void => {
+        if (left === 0) resolve()
+        else setImmediate(work, left - 1)
+        now += 100
+        reading.whenRecent(() => ages.push(now - readAt))
+      }
+      setImmediate(work, turns)
+    })
+    return [...ages]
+  }
+
+  it('goes on, and only directly after the news has been read', async () => {
+    const ages = await staleness(40)
+    expect(ages.length).toBeGreaterThan(30)
+    expect(new Set(ages)).toEqual(new Set([0]))
+  })
+
+  it('is not stopped by a source that never answers', async () => {
+    const ages = await staleness(40, () => [new Promise(() => {})])
+    expect(ages.length).toBeGreaterThan(25)
+    expect(new Set(ages)).toEqual(new Set([0]))
+  })
+})

@@ -165,7 +165,7 @@ export class Client {
       clock,
       random: () => random.next(),
       // What has reached a process while it stood still is read at the moment in which it goes on.
-      reading: { whenRecent: (done) => void clock.after(0, done) },
+      reading: { whenRecent: (done) => void clock.after(0, done), addSource: () => () => {} },
       resolve: async (host) => [host],
       createClient: ({ host }) =>
         new SentinelLine(this.process, found(sentinels.find(({ process }) => process.name === host)), network),
