@@ -93,8 +93,9 @@ export interface Failover {
    */
   readonly fence: 'writes' | 'all' | 'off'
   /**
-   * How long they wait at most, in milliseconds. Then they go to the old master, if it is still there. Where no sentinel
-   * is heard by then, or one has announced a new master, they wait for as long once more.
+   * How long they wait for a failover that came to nothing, in milliseconds, before they go to the old master; twice as
+   * long if no sentinel is heard. While a promotion can still take effect they are rejected with `FENCE_TIMEOUT` after
+   * twice this time instead.
    * @default 2000
    */
   readonly fenceTimeoutMs: number

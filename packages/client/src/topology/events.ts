@@ -55,7 +55,7 @@ export interface FencedEvent extends TopologyEventBase {
 }
 
 export interface ReleasedEvent extends TopologyEventBase {
-  /** There is a new master; the failover was given up; or it took too long, and the old master has to do. */
+  /** There is a new master; the failover was given up; or it stalled, and its promotion is void or has expired. */
   readonly reason: 'switched' | 'aborted' | 'timeout'
   /** For how many milliseconds writes were held. */
   readonly tookMs: number

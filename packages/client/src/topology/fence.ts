@@ -20,6 +20,8 @@ interface Moment {
   readonly belief: Belief | undefined
   /** Whether that is another node than before. */
   readonly moved: boolean
+  /** Whether a pending promotion could discard writes (`unsettled`), or has made the believed master (`stands`). */
+  readonly promotion: 'unsettled' | 'stands' | 'none'
   /** The sentinel that had named a candidate last, while its failover is under way. */
   readonly leader: string | undefined
   readonly views: TopologyState['views']
@@ -31,7 +33,8 @@ interface Moment {
  * Whether writes wait, after one more thing was heard: from the moment in which a candidate is known until it is master,
  * or will not become it, or has not for `fenceTimeoutMs`. They wait once more when the sentinel that leads the failover
  * is lost before anybody has confirmed an early switch: until somebody does, or it is undone, or for as long again.
- * And they wait when a replica is master without a word before, until a sentinel says so, too.
+ * And they wait when a replica is master without a word before, until a sentinel says so, too. No time limit ends
+ * the wait while a promotion is unsettled.
  */
 export const fenceAfter = (before: Fence, moment: Moment, told: Consequence[]): Fence => {
   const { observation, belief, now, policy, leader } = moment
@@ -46,9 +49,11 @@ export const fenceAfter = (before: Fence, moment: Moment, told: Consequence[]): 
     observation.type === 'lost' && belief?.type === 'provisional' && belief.leaders.includes(observation.sentinel)
   const unannounced =
     observation.type === 'replica-promoted' && !sameAddress(observation.replica, belief?.claim.address)
-  if (!has(told, 'candidate-selected') && !orphaned && !unannounced) return fence
+  const isBeginning = has(told, 'candidate-selected') || orphaned || unannounced
+  if (!isBeginning && moment.promotion !== 'unsettled') return fence
   told.push({ type: 'fenced' })
   const until = now + policy.fenceTimeoutMs
+  if (!isBeginning) return { type: 'closed', since: now, until, stage: 'unsettled' }
   return { type: 'closed', since: now, until: orphaned ? Math.min(belief.until, until) : until, stage: 'waiting' }
 }
 
@@ -66,11 +71,16 @@ const isUpToDate = ({ views, belief, now }: Moment): boolean => {
 }
 
 const maybeOpened = (fence: Closed, moment: Moment, told: Consequence[]): Fence => {
-  const { moved, now, policy, views, leader } = moment
+  const { moved, now, policy, views, leader, promotion } = moment
+  const isExtended = fence.stage === 'unsettled' || fence.stage === 'overdue'
+  if (promotion === 'unsettled' && now >= fence.until) {
+    const stage = isExtended || fence.stage === 'put-off' ? 'overdue' : 'unsettled'
+    return { ...fence, until: now + policy.fenceTimeoutMs, stage }
+  }
   // A master that is confirmed may be on its way out already.
-  const isOver = moved || (has(told, 'confirmed') && leader === undefined)
+  const isOver = moved || (has(told, 'confirmed') && leader === undefined) || (isExtended && promotion === 'stands')
   const reason = isOver ? 'switched' : has(told, 'aborted') ? 'aborted' : 'timeout'
-  if (reason === 'timeout') {
+  if (promotion === 'unsettled' || (reason === 'timeout' && !isExtended)) {
     if (now < stageEndsAt(fence)) return fence
     if (now < fence.until) {
       for (const sentinel of views.keys()) told.push({ type: 'ask', sentinel })

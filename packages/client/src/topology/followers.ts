@@ -8,6 +8,7 @@ export interface MasterStatus {
   readonly master: Address | undefined
   readonly replicas: readonly Replica[]
   readonly isFenced: boolean
+  readonly isOverdue: boolean
   readonly isIsolated: boolean
   readonly oldMasterAnswers: boolean
 }
@@ -15,7 +16,7 @@ export interface MasterStatus {
 /** A part of it that is not what it was. */
 export type Change = keyof MasterStatus
 
-const CHANGES: readonly Change[] = ['master', 'replicas', 'isFenced', 'isIsolated', 'oldMasterAnswers']
+const CHANGES: readonly Change[] = ['master', 'replicas', 'isFenced', 'isOverdue', 'isIsolated', 'oldMasterAnswers']
 
 /** A client of this process, as its master's watch knows it. */
 export interface Follower extends Prober {
@@ -57,12 +58,14 @@ const inWords = ({
   master,
   replicas,
   isFenced,
+  isOverdue,
   isIsolated,
   oldMasterAnswers,
 }: MasterStatus): Record<Change, string> => ({
   master: master ? formatAddress(master) : '',
   replicas: replicas.map((replica) => `${formatAddress(replica)} ${replica.status} ${healthOf(replica)}`).join(),
   isFenced: String(isFenced),
+  isOverdue: String(isOverdue),
   isIsolated: String(isIsolated),
   oldMasterAnswers: String(oldMasterAnswers),
 })

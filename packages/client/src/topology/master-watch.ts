@@ -3,6 +3,7 @@ import type { SwitchmasterError } from '../base/errors.js'
 import type { Failover, Timing } from '../options/types.js'
 import { Probe } from '../promotion/probe.js'
 import { PromotionWatch } from '../promotion/promotion-watch.js'
+import { RoleWatch } from '../promotion/role-watch.js'
 import type { Answer, Replica, Translate } from '../sentinels/answer.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import type { SentinelEvent } from '../sentinels/events.js'
@@ -14,6 +15,7 @@ import { MasterFacts } from './master-facts.js'
 import { noMasterError } from './no-master.js'
 import type { Observation } from './observation.js'
 import { observationOf } from './observe.js'
+import { candidatesToAsk } from './pending.js'
 import { mayComeUnannounced } from './phase.js'
 import { pollAfterMs } from './polling.js'
 import { ReplicaLists } from './replica-lists.js'
@@ -40,6 +42,7 @@ export class MasterWatch {
   readonly #listeners = new Set<() => void>()
   readonly #candidate: Probe
   readonly #promotions: PromotionWatch
+  readonly #roles: RoleWatch
   #state: TopologyState
   readonly #replicas = new ReplicaLists()
   #unheard: readonly UnheardSentinel[] = []
@@ -61,6 +64,9 @@ export class MasterWatch {
     const prober = () => this.followers.first
     this.#candidate = new Probe(prober, clock, (candidate) =>
       this.#observe({ type: 'candidate-promoted', candidate }, causeOf(candidate)),
+    )
+    this.#roles = new RoleWatch(prober, clock, (candidate, role) =>
+      this.#observe({ type: 'candidate-role', candidate, role }, causeOf(candidate)),
     )
     this.#promotions = new PromotionWatch(prober, world, (replica) => {
       this.#observe({ type: 'replica-promoted', replica }, causeOf(replica))
@@ -85,6 +91,12 @@ export class MasterWatch {
   /** Whether writes have to wait for the end of a failover. */
   get isFenced(): boolean {
     return this.#state.fence.type === 'closed'
+  }
+
+  /** Whether writes have waited for as long as they may, and a pending promotion still keeps the fence closed. */
+  get isOverdue(): boolean {
+    const { fence } = this.#state
+    return fence.type === 'closed' && fence.stage === 'overdue'
   }
 
   /** Whether less than a majority of the sentinels is heard, and what they may have decided is unknown. */
@@ -122,6 +134,7 @@ export class MasterWatch {
     this.#stopLooking()
     this.#candidate.stop()
     this.#promotions.watch([])
+    this.#roles.watch([])
     // Whoever starts again finds out anew: what was right then may have been replaced twice since.
     this.#state = initialState(this.#world.clock.now(), this.#timing.askBudgetMs)
     this.#replicas.clear()
@@ -181,7 +194,7 @@ export class MasterWatch {
       return
     }
     const { claim, candidate } = answer
-    this.#observe({ type: 'answered', sentinel, answer: claim }, cause)
+    this.#observe({ type: 'answered', sentinel, answer: claim, candidate }, cause)
     if (this.#state.belief?.claim.epoch !== claim.epoch) return
     this.#replicas.heard(sentinel, claim.epoch, answer.replicas)
     if (candidate)
@@ -215,6 +228,7 @@ export class MasterWatch {
       if (consequence.type === 'put-aside') this.#sentinels.putAside(consequence.sentinel, consequence.reason)
     }
     this.#candidate.ask(witnessOf(this.#state, this.#policy), this.replicas, this.facts.historyOf(this.master))
+    this.#roles.watch(candidatesToAsk(this.#state))
     if (state.phase !== phase) this.#askReplicas()
     this.#changed()
     for (const consequence of consequences) this.#announcer.tell(consequence, this.#snapshot(), cause)

@@ -2,12 +2,19 @@ import type { Address } from '../base/address.js'
 import type { Failover } from '../options/types.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import type { Claim } from '../sentinels/claim.js'
+import type { Role } from '../server/role.js'
 import type { Belief, CandidateSeen } from './state.js'
 
 /** Something that was heard, or that came to pass, about one master name. */
 export type Observation =
   | { readonly type: 'members'; readonly sentinels: readonly string[] }
-  | { readonly type: 'answered'; readonly sentinel: string; readonly answer: Claim | 'unknown-name' }
+  | {
+      readonly type: 'answered'
+      readonly sentinel: string
+      readonly answer: Claim | 'unknown-name'
+      /** The replica that this sentinel is promoting. */
+      readonly candidate?: Address | undefined
+    }
   | { readonly type: 'lost'; readonly sentinel: string }
   | { readonly type: 'announced'; readonly sentinel: string; readonly to: Address }
   | { readonly type: 'master-down' | 'master-back' | 'failover-started'; readonly master: Address }
@@ -17,6 +24,8 @@ export type Observation =
   | CandidateSeen
   /** The candidate itself says that it is master. */
   | { readonly type: 'candidate-promoted'; readonly candidate: Address }
+  /** The candidate of a stalled failover has told its role. */
+  | { readonly type: 'candidate-role'; readonly candidate: Address; readonly role: Role }
   /** A replica has become master, and no sentinel that is heard had announced it. */
   | { readonly type: 'replica-promoted'; readonly replica: Address }
   /** A node that was believed to be master says that it is not. */

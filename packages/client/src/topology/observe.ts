@@ -5,6 +5,7 @@ import { beliefAfter, believe, promotedAfter, reconsiderAt, tellBelief, withdraw
 import { overruled, overrulesAt, unfulfilled } from './distrust.js'
 import { fenceAfter, stageEndsAt } from './fence.js'
 import type { Consequence, Observation, Policy } from './observation.js'
+import { expiresAt, isUnsettled, stillPending, withBegun } from './pending.js'
 import { choiceOf, foretoldAfter, isAboutAnother, isAwaited, isBackTooLate, phaseAfter, phaseOf } from './phase.js'
 import type { Belief, QuorumStatus, TopologyState, View } from './state.js'
 import { isMajority, viewsAfter } from './views.js'
@@ -68,20 +69,24 @@ export const observe = (before: TopologyState, observation: Observation, now: nu
   const belief = believe(heard, now)
   tellBelief(before, belief, now, told)
   const moved = belief !== undefined && !sameAddress(belief.claim.address, before.belief?.claim.address)
+  const pending = stillPending({ ...heard, belief }, observation, now)
+  const wasPending = before.pending.some(({ candidate }) => sameAddress(candidate, belief?.claim.address))
+  const promotion = isUnsettled({ ...heard, belief, pending }) ? 'unsettled' : wasPending ? 'stands' : 'none'
   const decided: TopologyState = {
     ...heard,
     belief,
+    pending,
     replaced: moved ? before.belief?.claim.address : before.replaced,
     promoted: isThrough(heard.promoted, belief, before.belief) ? undefined : heard.promoted,
     phase: moved ? phaseOf(belief, before.belief?.claim, heard.foretold, now, told) : heard.phase,
     fence: fenceAfter(
       before.fence,
-      { observation, belief, moved, now, policy, leader: choice?.leader, views: heard.views },
+      { observation, belief, moved, now, policy, promotion, leader: choice?.leader, views: heard.views },
       told,
     ),
     quorum: quorumAfter(heard, hasFallenSilent(before.views, observation), told),
   }
-  const state = unfulfilled(decided, choice, now, told)
+  const state = unfulfilled({ ...decided, pending: withBegun(decided, observation, now, told) }, choice, now, told)
   return { state, consequences: told, lookAgainAt: nextLook(state, now) }
 }
 
@@ -120,6 +125,7 @@ const nextLook = (state: TopologyState, now: number): number | undefined => {
   const times = [
     reconsiderAt(state, now),
     overrulesAt(state, now),
+    ...state.pending.map(expiresAt),
     state.fence.type === 'closed' ? stageEndsAt(state.fence) : undefined,
     state.phase.type === 'failing-over' ? state.phase.until : undefined,
   ]

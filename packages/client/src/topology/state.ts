@@ -87,9 +87,23 @@ export interface Foretold {
   readonly at: number
 }
 
+/** A promotion that was announced or seen, and that the sentinels have neither settled nor given up. */
+export interface PendingPromotion {
+  readonly candidate: Address
+  /** The sentinels that may be leading it and have not said otherwise. */
+  readonly leaders: readonly string[]
+  /** The epoch of the master that it replaces. */
+  readonly epoch: number
+  readonly since: number
+  /** Since when no sentinel that is heard has backed it. */
+  readonly orphanedAt?: number | undefined
+  /** When the candidate last answered as a master. */
+  readonly masterAt?: number | undefined
+}
+
 /**
- * Whether writes have to wait. A fence always ends: at `until` at the latest, which is put off once, where no sentinel was
- * heard by then, or one has announced a new master.
+ * Whether writes have to wait. A fence ends at `until`, which is put off once where no sentinel was heard by then or one has
+ * announced a new master. It does not end while a promotion is pending.
  */
 export type Fence =
   | { readonly type: 'open' }
@@ -97,8 +111,11 @@ export type Fence =
       readonly type: 'closed'
       readonly since: number
       readonly until: number
-      /** Shortly before the end every sentinel is asked for news: `asked`. Without an answer the end is `put-off`. */
-      readonly stage: 'waiting' | 'asked' | 'put-off'
+      /**
+       * Shortly before the end every sentinel is asked for news: `asked`. Without an answer the end is `put-off`. A pending
+       * promotion extends it too (`unsettled`), and then again and again (`overdue`), when waiting writes are rejected.
+       */
+      readonly stage: 'waiting' | 'asked' | 'put-off' | 'unsettled' | 'overdue'
     }
 
 /** Whether a majority of the known sentinels is heard. `unknown` until the first discovery has ended. */
@@ -115,6 +132,7 @@ export interface TopologyState {
   readonly phase: Phase
   /** The last choice that was about another master than the believed one: news of the past, or of the next failover. */
   readonly foretold: Foretold | undefined
+  readonly pending: readonly PendingPromotion[]
   readonly fence: Fence
   readonly quorum: QuorumStatus
   /** Until then a first discovery waits for sentinels that have not answered. */
@@ -128,6 +146,7 @@ export const initialState = (now: number, askBudgetMs: number): TopologyState =>
   promoted: undefined,
   phase: { type: 'steady' },
   foretold: undefined,
+  pending: [],
   fence: { type: 'open' },
   quorum: 'unknown',
   askingUntil: now + askBudgetMs,

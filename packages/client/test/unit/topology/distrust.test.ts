@@ -68,7 +68,10 @@ describe('a sentinel whose failovers do not come', () => {
     const world = settled({ fenceTimeoutMs: 100 })
     for (const by of [undefined, 'promotion'] as const) {
       world.hear({ type: 'candidate-seen', candidate: node(2), master: node(1), sentinel: 's3', ...(by && { by }) })
-      world.wait(100).hear({ type: 'time-passed' })
+      world
+        .wait(100)
+        .hear({ type: 'time-passed' })
+        .hear({ type: 'failover-ended', master: node(1), sentinel: 's3' })
     }
     expect(world.tellings('released')).toHaveLength(2)
     expect(world.tellings('put-aside')).toEqual([])

@@ -109,14 +109,14 @@ describe('the fence', () => {
   })
 
   it('stays closed for once as long again where no sentinel was heard by then: the master may have been replaced', () => {
-    const world = failingOver().wait(2000).hear({ type: 'time-passed' })
+    const world = failingOver().pass(600).wait(1400).hear({ type: 'time-passed' })
     expect(world.state.fence).toMatchObject({ type: 'closed', since: 0, until: 4000 })
     world.wait(2000).hear({ type: 'time-passed' })
     expect(world.tellings('released')).toMatchObject([{ reason: 'timeout', since: 0 }])
   })
 
   it('opens on time where the sentinels are heard, and before it with their news where they were not', () => {
-    const heard = failingOver().wait(1600).answer('s2', claim(1, 1)).wait(400).hear({ type: 'time-passed' })
+    const heard = failingOver().wait(1600).answer('s1', claim(1, 1)).wait(400).hear({ type: 'time-passed' })
     expect(heard.state.fence.type).toBe('open')
     const unheard = failingOver().wait(2000).hear({ type: 'time-passed' }).wait(5).proven('s1', claim(2, 2))
     expect(unheard.tellings('released')).toMatchObject([{ reason: 'switched' }])

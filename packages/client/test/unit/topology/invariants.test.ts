@@ -4,6 +4,7 @@ import { sameAddress } from '../../../src/base/address.js'
 import { type Claim, sameClaim } from '../../../src/sentinels/claim.js'
 import { SETTLE_MS } from '../../../src/topology/believe.js'
 import type { Observation } from '../../../src/topology/observation.js'
+import { PENDING_MS } from '../../../src/topology/pending.js'
 import { isMajority } from '../../../src/topology/views.js'
 import { claim, node, POLICY, SENTINELS, World } from './world.js'
 
@@ -103,7 +104,8 @@ describe('whatever is heard, in whatever order', () => {
           expect(world.now).toBeLessThan(fence.until)
           expect(world.lookAgainAt).toBeLessThanOrEqual(fence.until)
         }
-        // Nobody is heard any more: the end is put off, but only once.
+        // Nobody is heard any more: a pending promotion expires, and the end is put off, but only once.
+        if (world.state.pending.length > 0) world.wait(PENDING_MS).hear({ type: 'time-passed' })
         for (let i = 0; i < 2; i++) world.wait(POLICY.fenceTimeoutMs).hear({ type: 'time-passed' })
         expect(world.state.fence.type).toBe('open')
         expect(world.tellings('released').length).toBe(world.tellings('fenced').length)

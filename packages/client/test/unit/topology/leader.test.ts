@@ -54,11 +54,12 @@ describe('the sentinel that leads the failover', () => {
     expect(world.master).toEqual(node(2))
   })
 
-  it('or until the switch is undone', () => {
+  it('or until the switch is undone and the candidate is a replica again', () => {
     const world = early().wait(100).hear({ type: 'lost', sentinel: 's1' })
     world.wait(2000).hear({ type: 'time-passed' })
     expect(world.master).toEqual(node(1))
-    expect(world.state.fence.type).toBe('open')
+    expect(world.state.fence.type).toBe('closed')
+    expect(world.hear({ type: 'candidate-role', candidate: node(2), role: 'slave' }).state.fence.type).toBe('open')
   })
 
   it('is waited for where it has recorded the promotion: when it is back, that holds', () => {
@@ -67,9 +68,10 @@ describe('the sentinel that leads the failover', () => {
       .hear({ type: 'announced', sentinel: 's1', to: node(2) })
     world.hear({ type: 'lost', sentinel: 's1' })
     expect(world.state.fence).toMatchObject({ type: 'closed', since: 860, until: 2860 })
-    expect(world.pass(2000).state.fence.type).toBe('open')
+    expect(world.pass(2000).state.fence.type).toBe('closed')
     expect(world.master).toEqual(node(2))
     expect(world.wait(3000).answer('s1', claim(2, 2)).state.belief?.type).toBe('confirmed')
+    expect(world.state.fence.type).toBe('open')
     expect(world.tellings('rolled-back')).toEqual([])
   })
 

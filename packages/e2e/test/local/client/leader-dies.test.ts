@@ -87,9 +87,9 @@ it('a leader that has recorded the promotion and told nobody is waited for, and 
   const writers = writeTo(redis)
   await writers.acknowledge(100)
   const leader = await killLeaderAt(cluster, '+promoted-slave')
-  // They are held back first, and then go to the promoted node.
-  await writers.acknowledge(100)
+  // Writes wait until it is back, or the others have heard of the promotion after all.
   await cluster.start(leader)
+  await writers.acknowledge(100)
   // In a hurry the others would turn the promoted node back before they have heard of it.
   await until(() => told.length > 0 || undefined, { timeoutMs: 15_000, what: 'the sentinels to decide' })
   await cluster.waitHealthy({ hurry: true })

@@ -126,6 +126,13 @@ test.each([
     const killedAt = performance.now()
     if (fate === 'killed') await cluster.kill(leader)
     else await cluster.command(leader, 'SENTINEL', 'RESET', cluster.masterName)
+    if (fate === 'killed') {
+      // The leader may have recorded the promotion, so no timer sends writes back. They are rejected until it returns.
+      const isRejected = () => writers.ops.some(({ outcome, tInvoke }) => outcome === 'fail' && tInvoke > at)
+      await until(() => isRejected() || undefined, { timeoutMs: 3 * FENCE_TIMEOUT_MS + NOISE_MS, what: 'a rejection' })
+      expect(writers.ops.filter(({ outcome, tInvoke }) => outcome === 'ok' && tInvoke > killedAt + TICK_MS)).toEqual([])
+      await cluster.start(leader)
+    }
     const back = () => writers.ops.findLast(({ outcome, server }) => outcome === 'ok' && server === addressOf(old))
     const limit = {
       timeoutMs: CONFIRM_TIMEOUT_MS + FENCE_TIMEOUT_MS + NOISE_MS,
@@ -137,13 +144,14 @@ test.each([
     expect(await roleOf(cluster, candidate)).toBe('master')
     const { evidence } = await stage.end({
       scenario: `17, leader of a planned failover ${fate} before it knows, promote: '${promote}'`,
-      heal: () => Promise.all([cluster.heal(), fate === 'killed' && cluster.start(leader)]),
+      heal: () => cluster.heal(),
       extra: [rolledBack[0] ? `rolled back ${Math.round(rolledBack[0] - at)} ms after the choice` : 'never left'],
       expected: {
         switches: 0,
         maxUncertain: promote === 'early' ? WRITERS : 0,
         executedOnce: true,
-        maxGapMs: FENCE_TIMEOUT_MS + NOISE_MS,
+        maxGapMs:
+          (fate === 'killed' ? 2 * FENCE_TIMEOUT_MS + LONGEST_BACK_OFF_MS + LINK_BACK_MS : FENCE_TIMEOUT_MS) + NOISE_MS,
       },
     })
     expect(evidence.final.master).toBe(old.name)

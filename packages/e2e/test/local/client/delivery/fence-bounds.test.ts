@@ -1,4 +1,3 @@
-import { setTimeout as elapse } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../src/index.js'
@@ -12,24 +11,18 @@ beforeEach(async () => {
 })
 afterEach(() => cluster?.close())
 
-it('writes go to the old master when the failover takes longer than fenceTimeoutMs', async () => {
-  await using redis = new Redis(optionsFor(cluster, { failover: { fenceTimeoutMs: 1000 } }))
+it('writes are rejected, and never reach the old master, while the leader waits for its candidate', async () => {
+  await using redis = new Redis(optionsFor(cluster, { failover: { fenceTimeoutMs: 500 } }))
   await reached(redis, 'ready')
   const old = cluster.master
   await holdFailover(cluster, redis, async () => {
-    const gone = released(redis)
-    const write = redis.set('key', 'value')
-    const order: string[] = []
-    // Timers fire in their order, however late they are.
-    const later = elapse(1050).then(() => order.push('1050 ms'))
-    const { reason, tookMs } = await gone.finally(() => order.push('released'))
-    await later
-    expect(order).toEqual(['released', '1050 ms'])
-    expect(reason).toBe('timeout')
-    expect(tookMs).toBeGreaterThanOrEqual(995)
-    expect(await within(5000, 'the write', write)).toBe('OK')
-    expect(await valueOn(cluster, old, 'key')).toBe('value')
-    expect(await within(5000, 'another write', redis.set('key', 'again'))).toBe('OK')
+    const since = performance.now()
+    const timedOut = { code: 'FENCE_TIMEOUT', outcome: 'not-executed', retryable: true }
+    expect(await rejection(redis.set('key', 'value'))).toMatchObject(timedOut)
+    expect(performance.now() - since).toBeGreaterThanOrEqual(900)
+    expect(await rejection(redis.set('key', 'again'))).toMatchObject(timedOut)
+    expect(await within(5000, 'a read', redis.get('key'))).toBeNull()
+    expect(await valueOn(cluster, old, 'key')).toBeNull()
   })
   await until(() => (nodeOf(cluster, redis) !== old && redis.status === 'ready') || undefined, {
     timeoutMs: 15_000,

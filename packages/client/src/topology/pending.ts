@@ -1,0 +1,152 @@
+import { type Address, sameAddress } from '../base/address.js'
+import type { Consequence, Observation } from './observation.js'
+import { choiceOf } from './phase.js'
+import type { PendingPromotion, TopologyState, View } from './state.js'
+import { agreedIn } from './views.js'
+
+// A promotion that the sentinels have not settled may still take effect, and would then discard whatever the old master
+// has accepted since. This file decides for how long that is so. The fence stays closed meanwhile.
+
+/** How long a promotion is waited for once its leader and its candidate are both unreachable. */
+export const ABANDONED_MS = 10_000
+
+/** The same where the candidate still answers as a master. The other sentinels demote it within about 30 s, or never. */
+export const ORPHANED_MS = 60_000
+
+/** A leader aborts after its `failover-timeout`, by default within six minutes. This limit is for one that never does. */
+export const PENDING_MS = 600_000
+
+/** An answer that arrives this soon after a choice may have been given before it. */
+const OVERTAKEN_MS = 500
+
+/** Each leader has one candidate at a time, so more than a few are a sentinel's invention. */
+const MOST_PENDING = 8
+
+type Pending = readonly PendingPromotion[]
+
+const isLive = (view: View | undefined): boolean => view?.status === 'live'
+
+const names = (view: View, node: Address): boolean =>
+  isLive(view) && view.statement.type === 'master' && sameAddress(view.statement.claim.address, node)
+
+/** Whether a sentinel that is heard pursues the promotion, or names its candidate as the master. */
+const isBacked = ({ candidate, leaders }: PendingPromotion, { views }: TopologyState): boolean =>
+  leaders.some((leader) => isLive(views.get(leader))) || [...views.values()].some((view) => names(view, candidate))
+
+/** When a promotion is given up although no evidence has come. */
+export const expiresAt = ({ since, orphanedAt, masterAt = since }: PendingPromotion): number =>
+  orphanedAt === undefined
+    ? since + PENDING_MS
+    : Math.min(Math.max(orphanedAt, masterAt) + ABANDONED_MS, orphanedAt + ORPHANED_MS, since + PENDING_MS)
+
+/** The sentinel that an observation shows not to pursue this promotion, if there is one. */
+const disownedBy = (
+  { candidate, since }: PendingPromotion,
+  observation: Observation,
+  now: number,
+): string | undefined => {
+  switch (observation.type) {
+    case 'failover-ended':
+    case 'forgotten':
+      return observation.sentinel
+    case 'announced':
+      return sameAddress(observation.to, candidate) ? undefined : observation.sentinel
+    case 'answered': {
+      const { answer, sentinel } = observation
+      const pursues =
+        answer !== 'unknown-name' &&
+        (sameAddress(answer.address, candidate) || sameAddress(observation.candidate, candidate))
+      return pursues || now < since + OVERTAKEN_MS ? undefined : sentinel
+    }
+    default:
+      return undefined
+  }
+}
+
+/** What an observation leaves of a promotion: nothing where it is settled, void or expired. */
+const reviewed = (
+  before: PendingPromotion,
+  state: TopologyState,
+  observation: Observation,
+  now: number,
+): PendingPromotion | undefined => {
+  const { candidate, epoch } = before
+  const { belief, views } = state
+  const isAgreed = sameAddress(agreedIn(views)?.claim.address, candidate)
+  const isSuperseded =
+    belief?.type === 'confirmed' && belief.claim.epoch > epoch && !sameAddress(belief.claim.address, candidate)
+  const isDenied = observation.type === 'master-denied' && sameAddress(observation.address, candidate)
+  if (isAgreed || isSuperseded || isDenied) return undefined
+
+  const gone = disownedBy(before, observation, now)
+  const leaders = before.leaders.filter((leader) => leader !== gone)
+  if (leaders.length === 0) return undefined
+  const role =
+    observation.type === 'candidate-role' && sameAddress(observation.candidate, candidate)
+      ? observation.role
+      : undefined
+  const isOrphan = !isBacked({ ...before, leaders }, state)
+  // A live leader can still promote a replica. Without one, a replica was never promoted or has been demoted again.
+  if (role === 'slave' && isOrphan) return undefined
+  const after = {
+    ...before,
+    leaders,
+    orphanedAt: isOrphan ? (before.orphanedAt ?? now) : undefined,
+    masterAt: role === 'master' ? now : before.masterAt,
+  }
+  return now < expiresAt(after) ? after : undefined
+}
+
+/** The promotions that are still pending after one more observation. `state` has the new views and belief. */
+export const stillPending = (state: TopologyState, observation: Observation, now: number): Pending =>
+  state.pending.flatMap((promotion) => reviewed(promotion, state, observation, now) ?? [])
+
+/** The promotion that this step has brought to light, if any. */
+const begun = (
+  { belief, phase, views }: TopologyState,
+  observation: Observation,
+  told: readonly Consequence[],
+): Pick<PendingPromotion, 'candidate' | 'leaders' | 'epoch'> | undefined => {
+  if (belief === undefined) return undefined
+  const { address, epoch } = belief.claim
+  const choice = choiceOf(phase)
+  if (choice && told.some(({ type }) => type === 'candidate-selected')) {
+    return { candidate: choice.candidate, leaders: [choice.leader], epoch }
+  }
+  // Nobody has announced it, so any sentinel may be its leader.
+  if (observation.type === 'replica-promoted' && !sameAddress(observation.replica, address)) {
+    return { candidate: observation.replica, leaders: [...views.keys()], epoch }
+  }
+  // A minority names a new master whose failover was not seen from here.
+  const switched = told.find((consequence) => consequence.type === 'switched')
+  if (switched?.standing !== 'confirmed' || sameAddress(agreedIn(views)?.claim.address, address)) return undefined
+  const leaders = [...views].filter(([, view]) => names(view, address)).map(([sentinel]) => sentinel)
+  return { candidate: address, leaders, epoch: switched.from.epoch }
+}
+
+/** Adds the promotion that this step has brought to light to `state.pending`. */
+export const withBegun = (
+  state: TopologyState,
+  observation: Observation,
+  now: number,
+  told: readonly Consequence[],
+): Pending => {
+  const found = begun(state, observation, told)
+  if (found === undefined) return state.pending
+  const known = state.pending.find(({ candidate }) => sameAddress(candidate, found.candidate))
+  const leaders = [...new Set([...(known?.leaders ?? []), ...found.leaders])]
+  const others = state.pending.filter((promotion) => promotion !== known)
+  return [...others, { ...found, leaders, since: now }].slice(-MOST_PENDING)
+}
+
+/** Whether a pending promotion could discard a write to the master that is believed now. */
+export const isUnsettled = (state: TopologyState): boolean => {
+  const latest = state.pending.at(-1)
+  return (
+    latest !== undefined && !(sameAddress(latest.candidate, state.belief?.claim.address) && isBacked(latest, state))
+  )
+}
+
+/** The candidates whose role has to be asked for. A failover that ends in its usual time needs none. */
+export const candidatesToAsk = ({ fence, pending }: TopologyState): readonly Address[] =>
+  fence.type === 'closed' && fence.stage !== 'waiting' ? pending.map(({ candidate }) => candidate) : []

@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest'
+import { ABANDONED_MS, ORPHANED_MS } from '../../../src/topology/pending.js'
+import { claim, failingOver, node, settled, type World } from './world.js'
+
+/** Seconds pass in which the followers name the old master, and `each` happens. */
+const seconds = (world: World, count: number, each: (world: World) => void = () => {}): World => {
+  for (let i = 0; i < count; i++) {
+    each(world.wait(1000))
+    world.answer('s2', claim(1, 1)).answer('s3', claim(1, 1))
+  }
+  return world
+}
+
+const says = (role: 'master' | 'slave') => (world: World) =>
+  world.hear({ type: 'candidate-role', candidate: node(2), role })
+
+const pursues = (world: World) =>
+  world.hear({ type: 'answered', sentinel: 's1', answer: claim(1, 1), candidate: node(2) })
+
+describe.each(['early', 'confirmed'] as const)("promote: '%s', a leader that waits for its candidate", (promote) => {
+  const stalled = (count: number) => seconds(failingOver({ promote }), count, pursues)
+
+  it('keeps writes waiting, and is overdue after twice fenceTimeoutMs', () => {
+    expect(stalled(3).state.fence).toMatchObject({ stage: 'unsettled' })
+    expect(stalled(4).state.fence).toMatchObject({ stage: 'overdue' })
+    expect(says('slave')(stalled(200)).tellings('released')).toEqual([])
+  })
+
+  it('releases them with its abort, or with the new master', () => {
+    const aborted = stalled(9).hear({ type: 'failover-ended', master: node(1), sentinel: 's1' })
+    expect(aborted.tellings('released')).toMatchObject([{ reason: 'aborted' }])
+    expect(stalled(9).proven('s1', claim(2, 2)).tellings('released')).toMatchObject([{ reason: 'switched' }])
+  })
+})
+
+describe.each([
+  ['recorded', () => failingOver().proven('s1', claim(2, 2))],
+  ['only seen', () => failingOver().hear({ type: 'candidate-promoted', candidate: node(2) })],
+  ['recorded in a failover that was not heard', () => settled().proven('s1', claim(2, 2))],
+  ['not announced', () => settled().hear({ type: 'replica-promoted', replica: node(2) })],
+])('a promotion that is %s when its leader is lost', (_, promoted) => {
+  const orphaned = () => seconds(promoted(), 1).hear({ type: 'lost', sentinel: 's1' })
+  const waited = () => seconds(orphaned(), 30, says('master'))
+
+  it('keeps the fence closed without a break while the candidate is a master', () => {
+    const world = orphaned()
+    world.told.length = 0
+    expect(seconds(world, 30, says('master')).state.fence.type).toBe('closed')
+    expect(world.tellings('released')).toEqual([])
+  })
+
+  it('stands when the leader returns with it', () => {
+    const world = waited().answer('s1', claim(2, 2)).answer('s2', claim(2, 2)).answer('s3', claim(2, 2))
+    expect([world.master, world.state.fence.type]).toEqual([node(2), 'open'])
+  })
+
+  it('is void when the leader returns without it, or the candidate is demoted', () => {
+    for (const world of [waited().answer('s1', claim(1, 1)), says('slave')(waited())]) {
+      expect([world.master, world.state.fence.type]).toEqual([node(1), 'open'])
+    }
+  })
+
+  it.each([
+    ['is gone too', ABANDONED_MS, () => {}],
+    ['is never demoted', ORPHANED_MS, says('master')],
+  ])('is given up after the stated time where the candidate %s', (_what, ms, each) => {
+    const world = seconds(orphaned(), ms / 1000 - 1, each)
+    expect(world.state.fence.type).toBe('closed')
+    expect(seconds(world, 1, each).state.fence.type).toBe('open')
+    expect(world.master).toEqual(node(1))
+  })
+})
+
+it('an answer that was given before the choice does not make the promotion void', () => {
+  const world = failingOver().answer('s1', claim(1, 1))
+  expect(seconds(world, 3).state.fence.type).toBe('closed')
+})
