@@ -186,12 +186,12 @@ export class Changeover implements Owner {
 
   #input(): GateInput {
     const { connector, redis, unfinished } = this.#parts
-    const { isFenced, isIsolated } = connector.watch
+    const { isFenced, isOverdue, isIsolated } = connector.watch
     // A connection to the right node counts once its handshake is over. Any other is left before that.
     const leadsTo = connector.leadsTo === 'right' && redis.status !== 'ready' ? 'none' : connector.leadsTo
     const isLeaving = this.#reason === 'unwanted' || (this.#reason === 'refused' && leadsTo !== 'wrong')
     return {
-      fence: isFenced ? 'closed' : 'open',
+      fence: isOverdue ? 'overdue' : isFenced ? 'closed' : 'open',
       quorum: isIsolated ? 'lost' : 'held',
       connection: isLeaving ? 'unwanted' : leadsTo,
       unfinished: this.#stopWaiting ? 'subscribers' : unfinished(),

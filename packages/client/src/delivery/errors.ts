@@ -31,6 +31,12 @@ export const fenceTimeout = (ms: number): SwitchmasterError =>
     `the failover has not ended within ${ms} ms (failover.fenceTimeoutMs), and there is no master to send this to: try again`,
   )
 
+export const promotionPending = (): SwitchmasterError =>
+  new SwitchmasterError(
+    'FENCE_TIMEOUT',
+    'the failover has stalled, and its promotion could still discard a write to the old master, so this command was not sent: try again, or raise failover.fenceTimeoutMs to wait longer',
+  )
+
 export const quorumLost = (): SwitchmasterError =>
   new SwitchmasterError(
     'QUORUM_LOST',

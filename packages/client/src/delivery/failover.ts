@@ -2,8 +2,8 @@ import type { Failover } from '../options/types.js'
 
 /** What one client sees of a failover. */
 export interface GateInput {
-  /** Whether the sentinels are replacing the master. */
-  readonly fence: 'open' | 'closed'
+  /** Whether the sentinels are replacing the master. `overdue`: for longer than a write may wait. */
+  readonly fence: 'open' | 'closed' | 'overdue'
   /** Whether a majority of them is heard. */
   readonly quorum: 'held' | 'lost'
   /** Where the connection leads. One that the program wants replaced is `unwanted`, and merely answers what it was sent. */
@@ -17,6 +17,8 @@ export type GateState =
   | { readonly type: 'open' }
   /** Waiting for the end of a failover, which the topology bounds. */
   | { readonly type: 'fenced' }
+  /** The same past the writes' limit. Those that are held at `until` are given up, and later ones wait in turn. */
+  | { readonly type: 'overdue'; readonly until: number; readonly isConnected: boolean }
   /** Waiting until the connection is through with what it has been sent, which whoever leaves it bounds. */
   | { readonly type: 'leaving' }
   /** Waiting until writes that were refused are answered, which whoever sends them again bounds. */
@@ -54,6 +56,12 @@ export const decide = (before: GateState, event: Event, now: number, policy: Fai
     case 'ready': {
       const { input } = event
       const reason = reasonToWait(input, policy)
+      if (reason === 'fenced' && input.fence === 'overdue') {
+        const isConnected = input.connection !== 'none'
+        if (before.type === 'overdue') return wait({ ...before, isConnected })
+        const decision = expired(isConnected, now, policy)
+        return event.type === 'ready' ? wait(decision.state) : decision
+      }
       if (reason) return wait(entered(before, reason, now, policy))
       if (before.type === 'open') return wait(before)
       const isRight = input.connection === 'right'
@@ -62,6 +70,7 @@ export const decide = (before: GateState, event: Event, now: number, policy: Fai
       return isRight ? { state: OPEN, held: 'leave' } : wait(entered(before, 'moving', now, policy))
     }
     case 'time-passed':
+      if (before.type === 'overdue') return expired(before.isConnected, now, policy)
       if (before.type === 'isolated') return { state: { type: 'refusing' }, held: 'reject' }
       return before.type === 'moving' ? { state: OPEN, held: 'leave' } : wait(before)
     default:
@@ -69,11 +78,17 @@ export const decide = (before: GateState, event: Event, now: number, policy: Fai
   }
 }
 
-type Reason = Exclude<GateState['type'], 'open' | 'refusing'>
+/** Without a connection the writes wait in the offline queue, under its limits. The next connection holds them again. */
+const expired = (isConnected: boolean, now: number, { fenceTimeoutMs }: Failover): Decision => ({
+  state: { type: 'overdue', until: now + fenceTimeoutMs, isConnected },
+  held: isConnected ? 'reject' : 'leave',
+})
+
+type Reason = Exclude<GateState['type'], 'open' | 'refusing' | 'overdue'>
 
 const reasonToWait = (input: GateInput, { fence, isolation }: Failover): Reason | undefined => {
   if (input.connection === 'unwanted') return 'leaving'
-  if (fence !== 'off' && input.fence === 'closed') return 'fenced'
+  if (fence !== 'off' && input.fence !== 'open') return 'fenced'
   if (isolation === 'fence' && input.quorum === 'lost') return 'isolated'
   if (input.unfinished === 'transaction') return 'broken'
   if (input.connection === 'wrong' || input.unfinished === 'subscribers') return 'moving'

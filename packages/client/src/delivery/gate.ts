@@ -5,7 +5,7 @@ import type { Item, Sendable } from '../ioredis/internals.js'
 import { isOfHandshake, ownCommand } from '../ioredis/own-command.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import { databaseOf, withSelects } from './databases.js'
-import { fenceTimeout, heldTooMuch, quorumLost } from './errors.js'
+import { fenceTimeout, heldTooMuch, promotionPending, quorumLost } from './errors.js'
 import { decide, type Event, type GateInput, type GateState } from './failover.js'
 import type { HeldItem, Limits } from './held.js'
 import type { Ledger } from './ledger.js'
@@ -165,7 +165,7 @@ export class Gate {
     // The connection is about to be closed, and would lose the reply.
     if (type === 'leaving' || type === 'moving' || isCollecting()) return false
     if (type === 'refused' && redis.status !== 'ready') return false
-    if (type === 'fenced' && failover.fence === 'all') return false
+    if ((type === 'fenced' || type === 'overdue') && failover.fence === 'all') return false
     // A pipeline or a transaction waits whole or not at all.
     if (stream !== undefined || membershipOf(command)) return false
     if (kind === 'read') return !ledger.held.isAbout(command)
@@ -178,7 +178,9 @@ export class Gate {
     const { state, held } = decide(this.#state, event, clock.now(), failover)
     this.#enter(state)
     if (held === 'leave') this.#release()
-    if (held === 'reject') for (const { command } of ledger.held.take()) reject(command, quorumLost())
+    if (held !== 'reject') return
+    const why = state.type === 'overdue' ? promotionPending : quorumLost
+    for (const { command } of ledger.held.take()) reject(command, why())
   }
 
   #enter(state: GateState): void {

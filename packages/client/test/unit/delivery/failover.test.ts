@@ -38,3 +38,14 @@ describe('writes wait', () => {
     expect(after(refusing.state, { ...CALM, quorum: 'lost' }).state).toBe(refusing.state)
   })
 })
+
+it('an overdue fence rejects the held writes again and again, and leaves them to the offline queue without a connection', () => {
+  const overdue = { ...CALM, fence: 'overdue' } as const
+  const first = after({ type: 'fenced' }, overdue)
+  expect(first).toEqual({ state: { type: 'overdue', until: 2100, isConnected: true }, held: 'reject' })
+  expect(after(first.state, overdue)).toEqual({ state: first.state, held: 'wait' })
+  const late = (state: typeof first.state) => decide(state, { type: 'time-passed' }, 2100, FAILOVER.resolve(POLICY))
+  expect(late(first.state)).toMatchObject({ state: { type: 'overdue', until: 4100 }, held: 'reject' })
+  expect(late(after(first.state, { ...overdue, connection: 'none' }).state).held).toBe('leave')
+  expect(after(first.state, CALM)).toEqual({ state: { type: 'open' }, held: 'leave' })
+})

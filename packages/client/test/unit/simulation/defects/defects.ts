@@ -56,7 +56,7 @@ export const DEFECTS: readonly Defect[] = [
     observe: (state, observation, now, policy) => {
       const { fence } = state
       const hasted = fence.type === 'closed' ? { ...fence, stage: 'put-off' as const } : fence
-      return observe({ ...state, fence: hasted }, observation, now, policy)
+      return observe({ ...state, fence: hasted, pending: [] }, observation, now, policy)
     },
   },
   {

@@ -16,7 +16,7 @@ export const DEFECTS: readonly Defect[] = [
     class: 'planned',
     found: /^lost: /,
     changes: [
-      { file: 'delivery/failover.js', replace: "if (fence !== 'off' && outlook.fence === 'closed')", by: 'if (false)' },
+      { file: 'delivery/failover.js', replace: "if (fence !== 'off' && input.fence !== 'open')", by: 'if (false)' },
     ],
   },
   {
