@@ -15,7 +15,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 75
     env:
       KIND_REPORT: ${{ github.workspace }}/kind-report
       SWITCHMASTER_KIND: "on"
@@ -33,6 +33,8 @@ jobs:
         if: matrix.node == 24
       - run: npm run release -- --dry-run
       - run: npm run release:chart -- --dry-run
+      # `npm run test:servers` installs its servers from conda-forge with it.
+      - uses: mamba-org/setup-micromamba@v2
       - run: bash .ci/run
       - uses: actions/upload-artifact@v4
         if: failure()
