@@ -30,7 +30,7 @@ export const SECTIONS = [
       { file: 'packages/client/docs/with.md', route: 'client/with', title: 'With other packages' },
       { file: 'packages/client/docs/settings.md', route: 'client/settings', title: 'Settings' },
       { file: 'packages/client/docs/failover.md', route: 'client/failover', title: 'In a failover' },
-      { file: 'packages/client/docs/delivery.md', route: 'client/delivery', title: 'What becomes of a command' },
+      { file: 'packages/client/docs/delivery.md', route: 'client/delivery', title: 'Retries and ordering' },
       { file: 'packages/client/docs/reads.md', route: 'client/reads', title: 'Reads from replicas' },
       {
         file: 'packages/client/docs/pool-durable-switchover.md',

@@ -37,9 +37,7 @@ export const deliverReply = (command: Sendable, reply: unknown): void =>
 
 /** The class of a script of `defineCommand`, which identifies that script; `undefined` for every other command. */
 export const definedScriptOf = (command: Sendable): object | undefined =>
-  command instanceof IORedis.Command && command.constructor.name === 'CustomScriptCommand'
-    ? command.constructor
-    : undefined
+  command.constructor !== IORedis.Command && /^eval(sha)?$/.test(command.name) ? command.constructor : undefined
 
 /**
  * ioredis writes a defined script as EVAL the first time that it sees a socket, and as EVALSHA from then on. With `cache`
