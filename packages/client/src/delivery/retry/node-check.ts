@@ -7,6 +7,9 @@ import { type Refusal, refusalOf } from './refusal.js'
 /** A script that declares that it may write, and does nothing. Redis 7 and later refuse it whenever they refuse writes. */
 const EMPTY_SCRIPT = '#!lua flags=allow-oom\nreturn 0'
 
+/** A sentinel closes all client connections of a node that it demotes, which can hit the one that asks. */
+const ATTEMPTS = 3
+
 export interface NodeCheckParts extends Pick<DeliveryOptions, 'connector' | 'clock'> {
   readonly ledger: Ledger
   /** Writes to the current connection, past the gate. */
@@ -24,7 +27,7 @@ export const nodeCheck = (
   const { target } = connector
 
   // The client's own connection may be paused behind a write, and would reply only after a demotion.
-  const isNotServingAsMaster = async (): Promise<boolean> => {
+  const isNotServingAsMaster = async (attempts = ATTEMPTS): Promise<boolean> => {
     if (target === undefined) return false
     return within({ clock, ms: connector.access.settings.roleTimeoutMs }, async (signal) => {
       const interview = await connector.interview(target, signal)
@@ -34,7 +37,7 @@ export const nodeCheck = (
       } finally {
         interview.end()
       }
-    }).catch(() => false)
+    }).catch(() => attempts > 1 && isNotServingAsMaster(attempts - 1))
   }
 
   const lacksReplicas = async (): Promise<boolean> => {

@@ -1,5 +1,6 @@
 import { copyOf, deliverReply } from '../../ioredis/command.js'
 import type { Item, Sendable } from '../../ioredis/internals.js'
+import { databaseOf } from '../databases.js'
 import type { Ledger } from '../ledger.js'
 import type { DeliveryOptions } from '../options.js'
 import { controlEventOf } from './states.js'
@@ -86,12 +87,15 @@ export class TransactionWriter {
   /** Copies of the commands that the server has queued before this place. A command that was given up leaves a gap. */
   copiesBefore({ transaction, position }: Membership): Item[] {
     const { ledger } = this.#parts
-    return transaction.commands.slice(0, position).flatMap((original, i) => {
+    let selected = transaction.select ?? 0
+    return transaction.commands.slice(0, position).flatMap((original) => {
       if (!original.isResolved && !ledger.historyOf(original).hasFailedOnServer) return []
       const command = copyOf(original)
       command.pipelineIndex = undefined
       ledger.record(command, { isInternal: true })
-      return i === 0 && transaction.select !== undefined ? { command, select: transaction.select } : { command }
+      const select = selected
+      selected = databaseOf(command) ?? selected
+      return { command, select }
     })
   }
 

@@ -128,7 +128,11 @@ export const deliver = ({ clock = new ManualClock(), failover = {}, resend = 'sa
       Object.assign(redis, { status: 'ready', commandQueue: new FakeQueue(), stream: { bytesRead: 0, writable: true } })
       delivery.ready()
       const queues = [redis.prevCommandQueue ?? new FakeQueue(), redis.offlineQueue]
-      for (const item of queues.flatMap(takeAll)) sendCommand(item.command, item.stream)
+      for (const item of queues.flatMap(takeAll)) {
+        if (item.select !== redis.condition?.select && item.command.name !== 'select')
+          sendCommand(command(`select ${item.select}`))
+        sendCommand(item.command, item.stream)
+      }
     },
   }
 }

@@ -25,7 +25,8 @@ const client = async (more: Options = {}): Promise<Redis> => {
 const configure = (name: string, value: string | number) =>
   cluster.command(cluster.master, 'CONFIG', 'SET', name, value)
 
-const refused = (redis: Redis) => until(() => redis.stats().refused || undefined, { timeoutMs: 5000, what: 'a refusal' })
+const refused = (redis: Redis) =>
+  until(() => redis.stats().refused || undefined, { timeoutMs: 5000, what: 'a refusal' })
 
 it.each([
   'READONLY this account is frozen',
@@ -51,10 +52,13 @@ it('a script waits for the replicas without being started again', async () => {
   const result = redis.eval(INCR, 1, 'waited', 1)
   await refused(redis)
   await using other = await client()
-  await until(async () => /cmdstat_eval:.*rejected_calls=([3-9]|\d\d)/.test(await other.info('commandstats')) || undefined, {
-    timeoutMs: 5000,
-    what: 'three checks of the node',
-  })
+  await until(
+    async () => /cmdstat_eval:.*rejected_calls=([3-9]|\d\d)/.test(await other.info('commandstats')) || undefined,
+    {
+      timeoutMs: 5000,
+      what: 'three checks of the node',
+    },
+  )
   await configure('min-replicas-to-write', 0)
   expect(await result).toBe(1)
   expect(redis.stats().refused).toBe(1)
@@ -63,12 +67,19 @@ it('a script waits for the replicas without being started again', async () => {
 it('a refused transaction brings along a script that it was the first to use', async () => {
   await using redis = await client()
   await configure('min-replicas-to-write', 2)
-  const result = redis.multi([['decrby', 'debit', '5'], ['credit', 'credit', '5']]).exec()
+  const result = redis
+    .multi([
+      ['decrby', 'debit', '5'],
+      ['credit', 'credit', '5'],
+    ])
+    .exec()
   await refused(redis)
-  await redis.get('other')
   await cluster.command(cluster.master, 'SCRIPT', 'FLUSH')
   await configure('min-replicas-to-write', 0)
-  expect(await result).toEqual([[null, -5], [null, 5]])
+  expect(await result).toEqual([
+    [null, -5],
+    [null, 5],
+  ])
 })
 
 it('a read that makes the server hang up is rejected, and the next one gets its reply', async () => {
@@ -83,20 +94,33 @@ it('a read that makes the server hang up is rejected, and the next one gets its 
 
 it('commands that disconnect() cuts off have true outcomes', async () => {
   const redis = await client()
-  const sent = [redis.blpop('nothing', 0), redis.incr('behind')].map(rejection)
-  await until(async () => /cmd=blpop/.test(String(await cluster.command(cluster.master, 'CLIENT', 'LIST'))) || undefined, {
-    timeoutMs: 5000,
-    what: 'the client to block',
-  })
+  const sent = [redis.blpop('nothing', 0), redis.incr('behind')].map((reply) => rejection(reply))
+  await until(
+    async () => /cmd=blpop/.test(String(await cluster.command(cluster.master, 'CLIENT', 'LIST'))) || undefined,
+    {
+      timeoutMs: 5000,
+      what: 'the client to block',
+    },
+  )
   redis.disconnect()
   const errors = await Promise.all([...sent, rejection(redis.incr('late'))])
-  expect(errors).toMatchObject(['unknown', 'unknown', 'not-executed'].map((outcome) => ({ message: 'Connection is closed.', outcome })))
+  expect(errors).toMatchObject(
+    ['unknown', 'unknown', 'not-executed'].map((outcome) => ({ message: 'Connection is closed.', outcome })),
+  )
 })
 
 it('commands that a switchover has paused give the replies of a master that stays', async () => {
   await ready(cluster)
   const clients = await Promise.all(Array.from({ length: 7 }, () => client({ resend: 'none' })))
-  const [torn, scripts, ordered, reader, publisher, subscriber, quitting] = clients as [Redis, Redis, Redis, Redis, Redis, Redis, Redis]
+  const [torn, scripts, ordered, reader, publisher, subscriber, quitting] = clients as [
+    Redis,
+    Redis,
+    Redis,
+    Redis,
+    Redis,
+    Redis,
+    Redis,
+  ]
   const messages: string[] = []
   subscriber.on('message', (_, message) => messages.push(message))
   await subscriber.subscribe('news')
@@ -105,7 +129,12 @@ it('commands that a switchover has paused give the replies of a master that stay
   let replies: Promise<unknown[]> | undefined
   const issue = () =>
     Promise.all([
-      torn.multi([['decrby', 'from', '10'], ['credit', 'to', '10']]).exec(),
+      torn
+        .multi([
+          ['decrby', 'from', '10'],
+          ['credit', 'to', '10'],
+        ])
+        .exec(),
       scripts.multi().eval(INCR, 1, 'in-multi', 1).exec(),
       ordered.set('key', 'new'),
       ordered.get('key'),
@@ -119,7 +148,19 @@ it('commands that a switchover has paused give the replies of a master that stay
       if (type === 'paused') replies = issue()
     },
   })
-  expect(await replies).toEqual([[[null, -10], [null, 10]], [[null, 1]], 'OK', 'new', '1-1', 1, 1, 'OK'])
+  expect(await replies).toEqual([
+    [
+      [null, -10],
+      [null, 10],
+    ],
+    [[null, 1]],
+    'OK',
+    'new',
+    '1-1',
+    1,
+    1,
+    'OK',
+  ])
   expect(await entry).toEqual([['log', [['1-1', ['field', 'value']]]]])
   await subscriber.ping()
   expect(messages).toEqual(['once'])
