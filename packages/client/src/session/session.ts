@@ -36,8 +36,8 @@ export class Session {
   readonly #configuredName: string | undefined
   #isRenamed = false
   #database: Database
-  /** The SELECTs since MULTI, which take effect with EXEC; `undefined` outside MULTI. */
-  #queuedSelects: number[] | undefined
+  /** What has been issued since MULTI and takes effect with EXEC; `undefined` outside MULTI. */
+  #queued: { readonly selects: number[]; readonly scriptEffects: Array<() => void> } | undefined
 
   constructor(parts: SessionParts) {
     const { redis, clock } = parts
@@ -49,7 +49,7 @@ export class Session {
     hook(redis, 'setStatus', (base, status, argument) => {
       base(status, argument)
       this.shutdown.statusChanged(status)
-      if (status === 'end') this.#queuedSelects = undefined
+      if (status === 'end') this.#queued = undefined
     })
   }
 
@@ -64,7 +64,7 @@ export class Session {
 
   /** Whether a command that is issued now would be queued by MULTI. */
   get isInMulti(): boolean {
-    return this.#queuedSelects !== undefined
+    return this.#queued !== undefined
   }
 
   /** The options that commands have changed, as they were configured: a duplicate starts a session of its own. */
@@ -83,14 +83,14 @@ export class Session {
         if (!isOfHandshake(this.#parts.redis, command, stream)) this.#select(command)
         break
       case 'multi':
-        this.#queuedSelects ??= []
+        this.#queued ??= { selects: [], scriptEffects: [] }
         break
       case 'exec':
       case 'discard':
         this.#endTransaction(command)
         break
       case 'reset':
-        this.#queuedSelects = undefined
+        this.#queued = undefined
         this.#changeDatabase(command, (error) => (error ? undefined : 0))
         break
       case 'script':
@@ -112,8 +112,8 @@ export class Session {
 
   #select(command: Sendable): void {
     const index = indexOf(command.args)
-    if (this.#queuedSelects) {
-      if (index !== undefined) this.#queuedSelects.push(index)
+    if (this.#queued) {
+      if (index !== undefined) this.#queued.selects.push(index)
       return
     }
     // A SELECT that timed out, or lost its connection, still counts once ioredis has taken it over.
@@ -122,9 +122,13 @@ export class Session {
   }
 
   #endTransaction(command: Sendable): void {
-    const indexes = this.#queuedSelects ?? []
-    this.#queuedSelects = undefined
-    if (indexes.length > 0) this.#changeDatabase(command, (_error, reply) => selectedByTransaction(indexes, reply))
+    const { selects = [], scriptEffects = [] } = this.#queued ?? {}
+    this.#queued = undefined
+    if (selects.length > 0) this.#changeDatabase(command, (_error, reply) => selectedByTransaction(selects, reply))
+    if (scriptEffects.length === 0) return
+    onReply(command, (_error, reply) => {
+      if (Array.isArray(reply)) for (const apply of scriptEffects) apply()
+    })
   }
 
   /** Binds later commands to the database that `command` turns out to select. */
@@ -144,19 +148,19 @@ export class Session {
   #correct(): void {
     const { condition } = this.#parts.redis
     const { index } = this.#database
-    if (condition && index !== undefined && !this.#queuedSelects?.length) condition.select = index
+    if (condition && index !== undefined && !this.#queued?.selects.length) condition.select = index
   }
 
   /** Waits for the reply: a new connection must not find the effect of a command that is still held. */
   #cacheScript(command: Sendable, name: string): void {
     const { scripts } = this.#parts
     if (!scripts) return
-    const [source] = command.args
-    onReply(command, (error) => {
-      if (name === 'script') {
-        if (!error) scripts.called(command.args)
-      } else if (!error || isReplyError(error)) scripts.evaluated(String(source))
-    })
+    const apply = () => (name === 'script' ? scripts.called(command.args) : scripts.evaluated(String(command.args[0])))
+    if (this.#queued) this.#queued.scriptEffects.push(apply)
+    else {
+      // The server caches a script that fails while it runs, too.
+      onReply(command, (error) => (!error || (name !== 'script' && isReplyError(error))) && apply())
+    }
   }
 
   #authenticate(command: Sendable): void {

@@ -1,0 +1,24 @@
+import { Redis } from '@switchmaster/client'
+import { expect, it } from 'vitest'
+import { type LocalNode, startLocal } from '../../src/index.js'
+import { errorsOf, optionsFor, rejection } from '../local/client/support.js'
+
+// What WAIT covers differs between versions, and so does the way in which durable() makes it cover everything.
+it('durable() waits for the state that its reply describes, with or without the right to publish', async () => {
+  await using cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 30_000 })
+  const [replica] = cluster.replicas as [LocalNode]
+  await cluster.command(cluster.master, 'ACL', 'SETUSER', 'mute', 'on', '>pw', '~*', '+@all', '-publish')
+  for (const user of [{}, { username: 'mute', password: 'pw' }]) {
+    await using redis = new Redis(optionsFor(cluster, user))
+    errorsOf(redis)
+    const member = JSON.stringify(user)
+    expect(await redis.durable({ replicas: 1, timeoutMs: 5000 }).set('warm', 'up')).toBe('OK')
+    await cluster.pause(replica)
+    await redis.sadd('paid', member)
+    const error = await rejection(redis.durable({ replicas: 1, timeoutMs: 100 }).sadd('paid', member))
+    await cluster.resume(replica)
+    expect(error).toMatchObject({ code: 'DURABILITY_NOT_REACHED', reached: 0 })
+    expect(await redis.durable({ replicas: 1, timeoutMs: 5000 }).sadd('paid', member)).toBe(0)
+    expect(await cluster.command(replica, 'SISMEMBER', 'paid', member)).toBe(1)
+  }
+})
