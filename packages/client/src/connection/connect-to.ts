@@ -13,11 +13,12 @@ import type { ClientSettings } from './settings.js'
 /** Aborts an attempt whose target is no longer the right one; never seen by the user. */
 export const MOVED: unique symbol = Symbol('moved')
 
-/**
- * A connection that is opened during a planned failover may find the master demoted just before the client learns of
- * its successor. That news aborts the attempt with {@link MOVED}, so it is awaited for this long before an error is raised.
- */
-const NEWS_MS = 250
+/** A master that turns out to be a replica is asked again at this interval, for this long, before that is an error. */
+const DEMOTED_RETRY_MS = 200
+const DEMOTED_PATIENCE_MS = 3000
+
+/** The errors which say that the master is a replica now. */
+const demotions = new WeakSet<object>()
 
 const askCommands = async (socket: Socket, signal: AbortSignal): Promise<unknown> => {
   const [reply] = await exchange(socket, [['COMMAND']], signal)
@@ -55,9 +56,9 @@ const verify = async (
   }
   if (answer.role !== role) {
     if (role === 'master') watch.denied(target)
-    if (role === 'master' && answer.role === 'slave' && !settings.probesReplicas)
-      await sleep(settings.clock, NEWS_MS, signal)
-    throw notTheRole.other(target, role, answer.role)
+    const error = notTheRole.other(target, role, answer.role)
+    if (role === 'master' && answer.role === 'slave' && watch.replicas.length > 0) demotions.add(error)
+    throw error
   }
   if (role === 'master' && !watch.facts.admits(target, answer)) throw quarantined(target)
   if (answer.replication?.hasNeverSynced && !settings.probesReplicas) throw notTheRole.neverSynced(target)
@@ -73,6 +74,23 @@ const verify = async (
  * limit. Rejects with the typed error that says why there is none, or with the reason that `cancel` was given.
  */
 export const connectTo = async (
+  target: Address,
+  access: Pick<Access, 'settings' | 'watch'>,
+  cancel: AbortController,
+): Promise<Socket> => {
+  const { clock, probesReplicas } = access.settings
+  for (let waitedMs = 0; ; waitedMs += DEMOTED_RETRY_MS) {
+    try {
+      return await attempt(target, access, cancel)
+    } catch (error) {
+      if (probesReplicas || waitedMs >= DEMOTED_PATIENCE_MS || !demotions.has(error as object)) throw error
+    }
+    // In a planned failover the master is demoted before every client knows its successor. That news aborts with MOVED.
+    await sleep(clock, DEMOTED_RETRY_MS, cancel.signal)
+  }
+}
+
+const attempt = async (
   target: Address,
   access: Pick<Access, 'settings' | 'watch'>,
   cancel: AbortController,

@@ -136,14 +136,15 @@ export class DurableWrites implements SideConnections {
       return judge(write, result, asked, this.#isFailingOver(write))
     }
     for (let waits = 1; ; waits++) {
-      const verdict = verdictOn(await this.#wait(demand), replicas)
+      const result = await this.#wait(demand)
+      // WAIT 0 answers at once. It shows whether a new master has the write, and whether a lost connection was a failover.
+      const isInDoubt = result.type === 'replaced' || (result.type === 'failed' && result.isConnectionLost)
+      const check = isInDoubt ? verdictOn(await this.#wait({ replicas: 0, timeoutMs }), 0) : undefined
+      const verdict = check?.type === 'unknown' ? check : verdictOn(result, replicas)
       if (verdict.type === 'reached') return
       if (verdict.type === 'missed') throw notReached(replicas, timeoutMs, verdict.replicas)
       const isHopeless = verdict.type === 'unknown' || waits === MAX_WAITS
       if (isHopeless) throw notReached(replicas, timeoutMs, undefined, verdict.cause)
-      // WAIT 0 answers at once: a new master that lacks the write is not worth waiting for.
-      const check = this.#isFailingOver({ server }) && verdictOn(await this.#wait({ replicas: 0, timeoutMs }), 0)
-      if (check && check.type === 'unknown') throw notReached(replicas, timeoutMs, undefined, check.cause)
     }
   }
 
