@@ -1,8 +1,10 @@
 import type { Socket } from 'node:net'
 import { type Address, sameAddress } from '../base/address.js'
 import { afterReading } from '../base/clock.js'
+import type { SwitchmasterError } from '../base/errors.js'
 import { sleep } from '../base/sleep.js'
 import { hasLoaded } from '../ioredis/ready-check.js'
+import { healthOf } from '../sentinels/replica-health.js'
 import { exchange } from '../server/exchange.js'
 import { askRoleAndIdentity } from '../server/role.js'
 import type { Access } from './access.js'
@@ -115,10 +117,23 @@ const attempt = async (
     return socket
   } catch (error) {
     socket?.destroy()
-    throw error === MOVED ? error : dataError(target, error)
+    throw error === MOVED ? error : explain(error, target, access)
   } finally {
     stop()
   }
+}
+
+/** A client of replicas tries those that are doubtful, too. Where it cannot reach one and none is up, it has no replica. */
+const explain = (
+  cause: unknown,
+  target: Address,
+  { settings, watch }: Pick<Access, 'settings' | 'watch'>,
+): SwitchmasterError => {
+  const error = dataError(target, cause)
+  if (error.code !== 'MASTER_UNREACHABLE' || settings.role !== 'slave' || settings.probesReplicas) return error
+  return watch.replicas.some((replica) => healthOf(replica) === 'up')
+    ? error
+    : notTheRole.noReplica(settings.masterName)
 }
 
 /** A process that was cut off from everybody reaches the master before first: it is no master any more, perhaps. */
