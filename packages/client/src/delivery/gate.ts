@@ -1,4 +1,4 @@
-import { AsyncLocalStorage } from 'node:async_hooks'
+import { AsyncResource } from 'node:async_hooks'
 import type { SwitchmasterError } from '../base/errors.js'
 import type { CommandKind } from '../commands/command-table.js'
 import type { Item, Sendable } from '../ioredis/internals.js'
@@ -26,6 +26,12 @@ export interface GateParts extends Pick<DeliveryOptions, 'redis' | 'failover' | 
 
 /** The limits apply when a command is issued. A command that was accepted is not rejected for its size later. */
 const NO_LIMITS: Limits = { maxHeldCommands: Number.POSITIVE_INFINITY, maxHeldBytes: Number.POSITIVE_INFINITY }
+
+/** `AsyncLocalStorage.snapshot()` does the same at several times the cost. */
+const currentContext = (): HeldItem['context'] => {
+  const resource = new AsyncResource('switchmaster:held')
+  return (work) => resource.runInAsyncScope(work)
+}
 
 const inThisContext = <T>(work: () => T): T => work()
 
@@ -134,7 +140,7 @@ export class Gate {
       reject(command, quorumLost())
       return command.promise
     }
-    const held = { command, stream, context: item.context ?? AsyncLocalStorage.snapshot() }
+    const held = { command, stream, context: item.context ?? currentContext() }
     const { commands, bytes } = ledger.held
     const overflow = ledger.held.add(held, limits, kind === 'write' || holdsUpReads(command.name))
     const error = overflow.length > 0 ? heldTooMuch(commands, bytes) : undefined

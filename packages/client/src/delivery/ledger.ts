@@ -39,24 +39,28 @@ export interface History {
 
 const NO_HISTORY: Readonly<History> = {}
 
+/** On the promise of a single command that waits to be written: that command. */
+const UNSENT: unique symbol = Symbol('unsent')
+
+// These are properties, because WeakMaps with an entry for each held command make garbage collection superlinear.
+type WithHistory = Sendable & { history?: History }
+type Reply = Promise<unknown> & { [UNSENT]?: Sendable | undefined }
+
 /** Knows where each command of one client is, and whether it may have been executed. */
 export class Ledger {
   readonly held: Held = new Held()
   readonly #redis: Internals
-  readonly #histories = new WeakMap<Sendable, History>()
-  /** The single commands that wait to be written, by the promise that their caller has. */
-  readonly #unsent = new WeakMap<Promise<unknown>, Sendable>()
 
   constructor(redis: Internals) {
     this.#redis = redis
   }
 
-  historyOf(command: Sendable): Readonly<History> {
-    return this.#histories.get(command) ?? NO_HISTORY
+  historyOf(command: WithHistory): Readonly<History> {
+    return command.history ?? NO_HISTORY
   }
 
-  record(command: Sendable, facts: History): void {
-    this.#histories.set(command, { ...this.#histories.get(command), ...facts })
+  record(command: WithHistory, facts: History): void {
+    command.history = Object.assign(command.history ?? {}, facts)
   }
 
   mayHaveRun(command: Sendable): boolean {
@@ -111,16 +115,18 @@ export class Ledger {
 
   /** A command waits to be written. Until it is, {@link giveUp} can withdraw it. */
   waits({ command, stream }: Item): void {
-    if (stream === undefined) this.#unsent.set(command.promise, command)
+    const reply: Reply = command.promise
+    if (stream === undefined) reply[UNSENT] = command
   }
 
   written(command: Sendable): void {
-    this.#unsent.delete(command.promise)
+    const reply: Reply = command.promise
+    if (reply[UNSENT]) reply[UNSENT] = undefined
   }
 
   /** Rejects a single command that still waits and has certainly not been executed. Returns whether there was one. */
-  giveUp(reply: Promise<unknown>, error: Error): boolean {
-    const command = this.#unsent.get(reply)
+  giveUp(reply: Reply, error: Error): boolean {
+    const command = reply[UNSENT]
     if (command === undefined || command.isSettled || this.mayHaveRun(command)) return false
     command.reject(error)
     return true

@@ -9,8 +9,9 @@ interface Rewritable extends Sendable {
 /** A new, unsettled command of the same class and with the same arguments. It has no callback and no caller. */
 export const copyOf = (command: Sendable): Sendable => {
   const { toWritable: _, ...fields } = command as Rewritable
+  const ownState = { callback: undefined, history: undefined, ownResolve: undefined }
   const copy: Rewritable = Object.create(Object.getPrototypeOf(command))
-  Object.assign(copy, fields, { args: [...command.args], callback: undefined, isTraced: true })
+  Object.assign(copy, fields, ownState, { args: [...command.args], isTraced: true })
   copy.initPromise()
   copy.promise.catch(() => {})
   return copy
@@ -22,18 +23,18 @@ export const detach = ({ command, select }: Item): Item => {
   return select === undefined ? { command } : { command, select }
 }
 
-const resolvers = new WeakMap<Sendable, Sendable['resolve']>()
+type Diverted = Sendable & { ownResolve?: Sendable['resolve'] }
 
 /** Hands a command's successful replies to `handler`, which passes one on with {@link deliverReply}. */
-export const divertReply = (command: Sendable, handler: (command: Sendable, reply: unknown) => void): void => {
-  if (resolvers.has(command)) return
-  resolvers.set(command, command.resolve)
+export const divertReply = (command: Diverted, handler: (command: Sendable, reply: unknown) => void): void => {
+  if (command.ownResolve) return
+  command.ownResolve = command.resolve
   command.resolve = (reply) => handler(command, reply)
 }
 
 /** Resolves a command, whether or not its replies are diverted. */
-export const deliverReply = (command: Sendable, reply: unknown): void =>
-  (resolvers.get(command) ?? command.resolve).call(command, reply)
+export const deliverReply = (command: Diverted, reply: unknown): void =>
+  (command.ownResolve ?? command.resolve).call(command, reply)
 
 /** The class of a script of `defineCommand`, which identifies that script; `undefined` for every other command. */
 export const definedScriptOf = (command: Sendable): object | undefined =>

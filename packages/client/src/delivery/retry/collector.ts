@@ -1,4 +1,3 @@
-import { commandIs } from '../../commands/traits.js'
 import { divertReply } from '../../ioredis/command.js'
 import type { Item, Sendable } from '../../ioredis/internals.js'
 import type { Ledger } from '../ledger.js'
@@ -8,7 +7,7 @@ import { causeOf, type Refusal, refusalOf } from './refusal.js'
 import { type Entry, isScript, type Refused, receiversOf, Tail } from './tail.js'
 
 /** ioredis counts the replies to these itself, and restores the subscriptions on the next connection. */
-const isSubscription = (name: string): boolean => commandIs('subscribes')(name) || /unsubscribe$/i.test(name)
+const isSubscription = (name: string): boolean => /^[ps]?(un)?subscribe$/i.test(name)
 
 /** The refusal in an error reply. A script that the server has started can have written, and then returned that text. */
 export const refusalInError = (command: Sendable, error: Error): Refused | undefined => {
