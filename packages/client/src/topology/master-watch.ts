@@ -1,9 +1,6 @@
-import { type Address, formatAddress } from '../base/address.js'
+import type { Address } from '../base/address.js'
 import type { SwitchmasterError } from '../base/errors.js'
 import type { Failover, Timing } from '../options/types.js'
-import { Probe } from '../promotion/probe.js'
-import { PromotionWatch } from '../promotion/promotion-watch.js'
-import { RoleWatch } from '../promotion/role-watch.js'
 import type { Answer, Replica, Translate } from '../sentinels/answer.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import type { SentinelEvent } from '../sentinels/events.js'
@@ -13,6 +10,7 @@ import { witnessOf } from './believe.js'
 import { Followers } from './followers.js'
 import { MasterFacts } from './master-facts.js'
 import { noMasterError } from './no-master.js'
+import { causeOf, NodeWatches } from './node-watches.js'
 import type { Observation } from './observation.js'
 import { observationOf } from './observe.js'
 import { candidatesToAsk } from './pending.js'
@@ -40,9 +38,7 @@ export class MasterWatch {
   readonly #announcer: Announcer
   readonly #policy: Failover
   readonly #listeners = new Set<() => void>()
-  readonly #candidate: Probe
-  readonly #promotions: PromotionWatch
-  readonly #roles: RoleWatch
+  readonly #nodes: NodeWatches
   #state: TopologyState
   readonly #replicas = new ReplicaLists()
   #unheard: readonly UnheardSentinel[] = []
@@ -62,14 +58,9 @@ export class MasterWatch {
     this.topology = new Topology(name, () => this.#snapshot())
     this.#announcer = new Announcer(this.topology, clock)
     const prober = () => this.followers.first
-    this.#candidate = new Probe(prober, clock, (candidate) =>
-      this.#observe({ type: 'candidate-promoted', candidate }, causeOf(candidate)),
-    )
-    this.#roles = new RoleWatch(prober, clock, (candidate, role) =>
-      this.#observe({ type: 'candidate-role', candidate, role }, causeOf(candidate)),
-    )
-    this.#promotions = new PromotionWatch(prober, world, (replica) => {
-      this.#observe({ type: 'replica-promoted', replica }, causeOf(replica))
+    this.#nodes = new NodeWatches(prober, world, (observation, cause) => {
+      this.#observe(observation, cause)
+      if (observation.type !== 'replica-promoted') return
       // Whoever may not subscribe will not be told.
       this.#poll()
       this.refresh()
@@ -132,9 +123,7 @@ export class MasterWatch {
   stop(): void {
     this.#stopPolling()
     this.#stopLooking()
-    this.#candidate.stop()
-    this.#promotions.watch([])
-    this.#roles.watch([])
+    this.#nodes.stop()
     // Whoever starts again finds out anew: what was right then may have been replaced twice since.
     this.#state = initialState(this.#world.clock.now(), this.#timing.askBudgetMs)
     this.#replicas.clear()
@@ -227,8 +216,8 @@ export class MasterWatch {
       if (consequence.type === 'ask') this.#sentinels.ask(this.name, consequence.sentinel)
       if (consequence.type === 'put-aside') this.#sentinels.putAside(consequence.sentinel, consequence.reason)
     }
-    this.#candidate.ask(witnessOf(this.#state, this.#policy), this.replicas, this.facts.historyOf(this.master))
-    this.#roles.watch(candidatesToAsk(this.#state))
+    this.#nodes.candidate.ask(witnessOf(this.#state, this.#policy), this.replicas, this.facts.historyOf(this.master))
+    this.#nodes.roles.watch(candidatesToAsk(this.#state))
     if (state.phase !== phase) this.#askReplicas()
     this.#changed()
     for (const consequence of consequences) this.#announcer.tell(consequence, this.#snapshot(), cause)
@@ -236,7 +225,7 @@ export class MasterWatch {
 
   #askReplicas(): void {
     const isWanted = this.#policy.fence !== 'off' && mayComeUnannounced(this.#state.phase, this.#unheard)
-    this.#promotions.watch(isWanted ? this.replicas.filter(({ priority }) => priority > 0) : [])
+    this.#nodes.promotions.watch(isWanted ? this.replicas.filter(({ priority }) => priority > 0) : [])
   }
 
   #changed(): void {
@@ -259,5 +248,3 @@ export class MasterWatch {
     return { ...pictureOf(this.#state), replicas: this.replicas, sentinels, unheard: this.#unheard }
   }
 }
-
-const causeOf = (node: Address): string => `ROLE of ${formatAddress(node)}`
