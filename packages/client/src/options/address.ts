@@ -18,8 +18,8 @@ export const SENTINEL_PORT = 26379
 const ADDRESS = /^(?:\[(?<ipv6>[^\]]*)\]|(?<name>[^:[\]]*))(?::(?<port>.*))?$/
 const withoutZone = (ip: string): string => ip.replace(/%.*$/, '')
 
-// Digits alone are a port that has lost its host, as in `s1 26379`.
-const NAME = /^(?!\d+$)[\p{L}\p{M}\p{N}._-]+$/u
+// Digits alone are a port that has lost its host, as in `s1 26379`, and punctuation alone is a stray separator.
+const NAME = /^(?!\d+$|[._-]+$)[\p{L}\p{M}\p{N}._-]+$/u
 
 /** Whether a text can be the name or the address of a host: a URL, which may hold a password, cannot. */
 export const isHost = (text: string): boolean => NAME.test(text) || isIPv6(withoutZone(text))
@@ -68,7 +68,8 @@ const seedsIn = (text: string, from: string): Seed[] => {
   const json = parseJson(list)
   if (Array.isArray(json)) return json.map((entry, index) => fromJson(entry, index, from))
   const isBracketed = /^\[.*\]$/s.test(list) && !isIPv6(withoutZone(list.slice(1, list.indexOf(']'))))
-  return splitList(isBracketed ? list.slice(1, -1) : list).map((part) => parseAddress(part, from))
+  const entries = isBracketed ? list.slice(1, -1) : list.replace(/^[ \t]*-[ \t]+/gm, '')
+  return splitList(entries).map((part) => parseAddress(part, from))
 }
 
 /** Addresses separated by commas, semicolons or white space, or a JSON or YAML list. No address at all is an error. */

@@ -68,10 +68,11 @@ const readSecretFile = (variable: string, path: string, readFile: ReadFile): str
 
 const withoutBom = (text: string): string => text.replace(/^\uFEFF/, '')
 
-/** Every character of a password counts, and so does white space in a user name. */
+/** Every character of a password counts, and so do spaces in a user name. A line ending in one comes from an env file. */
 const cleanerFor = (name: string): ((text: string) => string) => {
   if (name.endsWith('_PASSWORD')) return withoutBom
-  if (name.endsWith('_USERNAME')) return (text) => (isQuoted(text.trim()) ? unquote(text) : withoutBom(text))
+  if (name.endsWith('_USERNAME'))
+    return (text) => (isQuoted(text.trim()) ? unquote(text) : withoutBom(text).replace(/[\r\n]+$/, ''))
   return unquote
 }
 

@@ -1,5 +1,5 @@
 import { configError } from '../base/errors.js'
-import { KIND_OF_OPTION } from './known-options.js'
+import { CHECKED_NAMES, KIND_OF_OPTION } from './known-options.js'
 import type { Values } from './layers.js'
 import { combine, type Parameter, parseQuery, splitQuery } from './query.js'
 import { asksForTls, type ParsedUrl, percentDecode, splitAt, strayHash } from './url-parts.js'
@@ -15,7 +15,12 @@ const severalHosts = (from: string): Error =>
 
 // In ioredis `?tls=` and `?db=` leave the option unset, which templates with an empty variable rely on.
 const isUnset = ({ name, encoded }: Parameter): boolean =>
-  encoded === '' && Object.hasOwn(KIND_OF_OPTION, name) && KIND_OF_OPTION[name] !== 'string'
+  encoded === '' &&
+  Object.hasOwn(KIND_OF_OPTION, name) &&
+  (KIND_OF_OPTION[name] !== 'string' || CHECKED_NAMES.includes(name))
+
+// ioredis ignores a fragment, such as a comment from an env file. One with these characters may hold settings.
+const FRAGMENT = /\s*#[^@=]*$/
 
 const fromQuery = (query: string, from: string): Values => {
   if (query.includes('#')) throw strayHash(from)
@@ -63,7 +68,10 @@ export const parsePlainUrl = (text: string, from: string): ParsedUrl => {
   const [address, query = ''] = splitAt(text, '?')
   const isSocket = address.startsWith('/') && !address.startsWith('//')
   const { tls, ...values } = combine(
-    [isSocket ? { path: address } : fromAddress(address, from), fromQuery(query, from)],
+    [
+      isSocket ? { path: address } : fromAddress(text.includes('?') ? address : address.replace(FRAGMENT, ''), from),
+      fromQuery(query, from),
+    ],
     from,
   )
   return {

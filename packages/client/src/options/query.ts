@@ -121,13 +121,28 @@ export const combine = (parts: readonly Values[], from: string): Values => {
   return values
 }
 
+/** Whether a value goes on with a known parameter after a wrong separator, as in `main;ssl=true`. */
+const holdsParameter = (encoded: string): boolean =>
+  [...encoded.matchAll(/[;,?]\s*([\w-]+)=/g)].some(
+    ([, name = '']) => optionOf({ key: keyOf(name), name, encoded: undefined }) !== undefined,
+  )
+
+// A template such as `?ssl=$SSL` leaves this behind where its variable is unset.
+const isEmptyTls = (parameter: Parameter): boolean => parameter.encoded === '' && optionOf(parameter) === 'tls'
+
 /** Converts the parameters of any kind of URL to options, and refuses those that are unknown. */
 export const parseQuery = (parameters: readonly Parameter[], from: string): Query => {
   const options = parameters
-    .filter(({ key }) => key !== 'addr')
+    .filter((parameter) => parameter.key !== 'addr' && !isEmptyTls(parameter))
     .map((parameter) => {
       const option = optionOf(parameter)
       if (option === undefined) throw unknown(parameter, parameters, from)
+      if (holdsParameter(parameter.encoded ?? '')) {
+        throw configError(
+          `The value of ${option} in the URL in ${from} contains another parameter: join parameters with &. ` +
+            'If it is part of the value, write = as %3D.',
+        )
+      }
       return { [option]: convert(option, parameter, from) }
     })
   const addresses = parameters.filter(({ key }) => key === 'addr').map(({ encoded = '' }) => decode(encoded))

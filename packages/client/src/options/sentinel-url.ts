@@ -38,6 +38,13 @@ const parsePath = (path: string, isNumberDatabase: boolean, from: string): Value
   if (isNumberDatabase && /^\d+\/?$/.test(path)) return { db: Number.parseInt(path, 10) }
   const [name = '', db = '', ...more] = path.split('/')
   if (name === '') throw configError(`Expected the name of the master after the sentinels in ${from}, as in ${FORM}.`)
+  // In `/main&ssl=true` the parameter would become part of the name, and TLS would be dropped.
+  if (/[&;,]\s*[\w-]+=|["'`]|\$[({]/.test(name)) {
+    throw configError(
+      `The name of the master in ${from} contains a parameter, a quote or an unexpanded variable. ` +
+        'Put parameters after a ?, and percent-encode characters that are part of the name.',
+    )
+  }
   if (more.join('/') !== '' || !/^\d*$/.test(db)) {
     throw configError(`Expected a number for the database and nothing after it in ${from}, as in ${FORM}.`)
   }

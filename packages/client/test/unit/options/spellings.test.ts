@@ -31,6 +31,10 @@ describe('a URL', () => {
     ['redis://a?ssl=True', 'rediss://a'],
     ['redis://a?tls=true', 'rediss://a'],
     ['redis://a?tls=false&family=', 'redis://a'],
+    ['redis://a?ssl=&sentinelPassword=', 'redis://a'],
+    ['redis+sentinel://a/m?ssl=', 'redis+sentinel://a/m'],
+    ['redis://:pw@a/2 # the cache', 'redis://:pw@a/2'],
+    ['redis://a?password=x;y=z', 'redis://:x%3By%3Dz@a'],
     ['redis://app@a?password=p+w', 'redis://app:p%2Bw@a'],
     [' "redis://a/2/"\r\n', 'redis://a/2'],
     ["\uFEFF'redis+sentinel://a/m'", 'redis+sentinel://a/m'],
@@ -71,6 +75,13 @@ describe('a URL', () => {
     ['redis+sentinel://a/m?master_name=other', 'the name of the master twice'],
     ['rediss://a?ssl=false', 'turns it off'],
     ['sentinel://a;sentinels://b', 'tls twice'],
+    ['redis+sentinel://a/m&ssl=true', 'after a ?'],
+    ['redis+sentinel://a/m;password=hunter2', 'after a ?'],
+    ['redis+sentinel://a/m"', 'a quote'],
+    ['redis+sentinel://a/$(MASTER)', 'unexpanded variable'],
+    ['redis-sentinel://a?sentinelMasterId=m;ssl=true', 'join parameters with &'],
+    ['redis://a?password=hunter2?ssl=true', 'join parameters with &'],
+    ['redis://a#ssl=true', '%23'],
     ['redis://a,b', 'several hosts'],
     ['redis://a:1,b:2', 'several hosts'],
     ['redis://a;redis://b', 'got several'],
@@ -97,6 +108,11 @@ describe('the environment', () => {
   it.each<[Record<string, string>, Record<string, string>]>([
     [{ REDIS_SENTINEL_SERVICE_HOST: 'a:7' }, { REDIS_SENTINELS: 'a:7' }],
     [{ REDIS_SENTINEL_SERVICE_HOST: '"a"', REDIS_SENTINEL_SERVICE_PORT: '"7"' }, { REDIS_SENTINELS: 'a:7' }],
+    [{ REDIS_SENTINELS: '- a:1\r\n  - "b:2"\n' }, { REDIS_SENTINELS: 'a:1,b:2' }],
+    [
+      { ...list, REDIS_USERNAME: 'u\r' },
+      { ...list, REDIS_USERNAME: 'u' },
+    ],
     [{ REDIS_SENTINELS: '""', REDIS_URL: 'sentinel://a' }, list],
     [
       { ...list, REDIS_SENTINEL_MASTER_NAME: '"m"\r', REDIS_USERNAME: "'u'", REDIS_ZONE: '"z"' },
@@ -112,6 +128,7 @@ describe('the environment', () => {
 
   it.each<[Record<string, string>, string]>([
     [{ REDIS_SENTINELS: 'a 26379' }, "got '26379'"],
+    [{ REDIS_SENTINELS: 'a - b' }, "got '-'"],
     [{ REDIS_SENTINELS: '$HOSTS' }, "got '$HOSTS'"],
     [{ REDIS_SENTINELS: 'a:1,password=x;hunter2' }, 'password=******'],
     [{ REDIS_SENTINELS: '[{"host":"a","tls":true}]' }, "Unknown field 'tls'"],
