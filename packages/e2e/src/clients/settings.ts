@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { HarnessError } from '../errors.js'
+import { decodeText } from '../text-file.js'
 
 /** What the environment of a cluster says, for clients that do not read it themselves. */
 export interface ClientSettings {
@@ -22,6 +23,9 @@ const parseAddress = (text: string): { host: string; port: number } => {
   return { host: text.slice(0, colon), port: Number(text.slice(colon + 1)) }
 }
 
+// As in the Switchmaster client, so that all clients under test send the same password.
+const readPassword = (path: string): string => decodeText(readFileSync(path), path).replace(/[\r\n]+$/, '')
+
 /** Reads the variables that a driver sets. */
 export const settingsFrom = (env: Readonly<Record<string, string>>): ClientSettings => {
   const { REDIS_SENTINELS: list, REDIS_SENTINEL_SERVICE_HOST: host, REDIS_SENTINEL_SERVICE_PORT: port } = env
@@ -32,7 +36,7 @@ export const settingsFrom = (env: Readonly<Record<string, string>>): ClientSetti
   const { REDIS_USERNAME, REDIS_PASSWORD_FILE, REDIS_SENTINEL_PASSWORD, REDIS_TLS_CA, REDIS_TLS_CERT, REDIS_TLS_KEY } =
     env
   // Read once, as most programs do.
-  const { REDIS_PASSWORD = REDIS_PASSWORD_FILE && readFileSync(REDIS_PASSWORD_FILE, 'utf8') } = env
+  const { REDIS_PASSWORD = REDIS_PASSWORD_FILE && readPassword(REDIS_PASSWORD_FILE) } = env
   return {
     sentinels: addresses.split(',').map(parseAddress),
     name: env.REDIS_SENTINEL_MASTER_NAME ?? 'mymaster',

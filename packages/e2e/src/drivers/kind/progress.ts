@@ -1,8 +1,10 @@
+import { printable } from '../../terminal/escape.js'
+
 /** Says in a line what is under way, with the seconds it took once it is done. */
 export type Progress = (line: string) => void
 
 /** Lines on the standard output, as the rest of a test run has them. */
-export const printed: Progress = (line) => console.log(`kind: ${line}`)
+export const printed: Progress = (line) => console.log(`kind: ${printable(line)}`)
 
 /** How often something that takes long says so. */
 const EVERY_MS = 10_000
