@@ -15,6 +15,8 @@ export interface Flags {
   readonly redisConf: string | undefined
   readonly kustomization: string | undefined
   readonly chart: string | undefined
+  /** The flags that were given with `--chart`, on which they have no effect. */
+  readonly unusedByChart: readonly string[]
   readonly kubeconfig: string | undefined
   readonly context: string | undefined
   readonly createNamespace: boolean
@@ -189,6 +191,7 @@ const read = (args: readonly string[], environment: NodeJS.ProcessEnv): Request 
       redisConf: values['redis-conf'],
       kustomization: values.kustomization,
       chart: values.chart,
+      unusedByChart: values.chart === undefined ? [] : Object.keys(values).filter((flag) => flag !== 'chart'),
       kubeconfig: values.kubeconfig,
       context: values.context,
       createNamespace: values['create-namespace'] ?? false,

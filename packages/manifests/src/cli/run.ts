@@ -56,9 +56,12 @@ const version = async (): Promise<string> => {
   return (JSON.parse(text) as { version: string }).version
 }
 
-const perform = async (command: CommandName, flags: Flags, { stdout, signal }: Surroundings): Promise<void> => {
+const perform = async (command: CommandName, flags: Flags, surroundings: Surroundings): Promise<void> => {
+  const { stdout, stderr, signal } = surroundings
   const { createNamespace, wait, volumes, timeoutMs } = flags
   if (flags.chart !== undefined) {
+    for (const flag of flags.unusedByChart)
+      stderr(`warning: --${flag} has no effect with --chart: configure the chart with Helm values.\n`)
     await write(flags.chart, chart(await version()))
     stdout(printable(`${flags.chart}\n`))
     return

@@ -102,6 +102,14 @@ describe('switchmaster-manifests', () => {
     expect(stderr.trim().split('\n')).toHaveLength(1)
   })
 
+  it.each([
+    ['render --chart out', []],
+    ['render --chart out --replicas 5 -n shop', ['replicas', 'namespace']],
+    ['render --replicas 5', []],
+  ])('%s warns of the flags that the chart does not take', (args, unusedByChart) => {
+    expect(readFlags(args.split(' '), {})).toMatchObject({ flags: { unusedByChart } })
+  })
+
   it('says in a sentence what it refuses', async () => {
     expect(await command('render --sentinels 4')).toMatchObject({
       exitCode: 1,
