@@ -10,6 +10,9 @@ const textOf = (program: Program): string =>
 
 const sizeOf = (program: Program): number => textOf(program).length + program.bulk
 
+/** Whether the replies, the data or the events differ. Shrinking keeps to one, so as not to drift to another fault. */
+const symptomOf = ({ difference }: Verdict): string | undefined => difference?.where.split('[')[0]
+
 /** The untried variants that are smaller than the failing program, smallest first. */
 const candidatesFor = (rig: Rig, { drawn, program }: Verdict, tried: ReadonlySet<string>): [string, Draw][] => {
   const size = sizeOf(program)
@@ -43,7 +46,7 @@ export const shrink = async (rig: Rig, failure: Verdict, limitMs: number, signal
       failure.drawn.kind,
       chosen.map(([, variant]) => variant),
     )
-    smallest = verdicts.find(({ difference }) => difference) ?? smallest
+    smallest = verdicts.find((verdict) => symptomOf(verdict) === symptomOf(failure)) ?? smallest
   }
   return smallest
 }
