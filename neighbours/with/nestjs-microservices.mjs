@@ -11,6 +11,8 @@ export const start = async ({ library: { ClientRedis, ServerRedis }, connect, pr
   }
   class Caller extends ClientRedis {
     createClient = async () => connect({ lazyConnect: true })
+    // NestJS would reject every request while a client reconnects, although the client holds it.
+    registerReconnectListener() {}
   }
   const answered = []
   const service = new Service({})
