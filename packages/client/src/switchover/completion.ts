@@ -5,7 +5,7 @@ import type { Access } from '../connection/access.js'
 import type { HistoryPoint } from '../server/replication.js'
 import { AdminConnection } from './admin.js'
 import { confirm } from './confirm.js'
-import { type Demoted, demote, dismissClients } from './demote.js'
+import { clientsLeft, type Demoted, demote, dismissClients } from './demote.js'
 import { overtaken, timedOut } from './errors.js'
 import { askReplication } from './inspect.js'
 import type { Prepared } from './prepare.js'
@@ -68,6 +68,7 @@ export const complete = async (accepted: Accepted): Promise<Switchover> => {
   const named = await awaitConfirmation(promoted, accepted)
   const left = [...(released?.left ?? []), ...(await putBackPriorities(changed, access.settings, 'written'))]
   if (named instanceof Error) throw named
+  if (released) await clientsLeft(pause, access.settings.clock)
   const isDismissed = await dismissClients(pause)
   if (demoted instanceof Error) throw demoted
   if (demoted?.type === 'writable' && isDismissed) await pause.end()

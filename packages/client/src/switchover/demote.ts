@@ -16,6 +16,11 @@ const SUBSCRIBERS_MS = 25
 
 const POLL_MS = 2
 
+/** How long clients get to leave a demoted master by themselves, once the sentinels name the new one. */
+const DEPARTURE_MS = 500
+
+const DEPARTURE_POLL_MS = 20
+
 export interface Demotion {
   readonly pause: WritePause
   /** The new master, at the address where the old one reaches it. */
@@ -38,6 +43,10 @@ export const waitingCommands = (clients: string): string[] =>
 /** Whether a reply to `CLIENT LIST TYPE pubsub` has a connection that is not a sentinel's. */
 export const hasSubscribers = (clients: string): boolean =>
   clients.split('\n').some((line) => line.startsWith('id=') && !/ name=sentinel-\w+-pubsub /.test(line))
+
+/** Whether a reply to `CLIENT LIST TYPE normal` has a connection other than a sentinel's and the one that asks. */
+export const hasClients = (clients: string): boolean =>
+  clients.split('\n').filter((line) => line.startsWith('id=') && !/ name=sentinel-\w+-cmd /.test(line)).length > 1
 
 const SCRIPTS: ReadonlySet<string> = new Set(['eval', 'evalsha', 'fcall', 'exec'])
 
@@ -103,6 +112,19 @@ const subscribersLeft = async (pause: WritePause, clock: Clock): Promise<void> =
     const [clients] = await pause.tell([['CLIENT', 'LIST', 'TYPE', 'pubsub']]).catch(() => [])
     if (!hasSubscribers(String(clients))) return
     await sleep(clock, POLL_MS)
+  }
+}
+
+/**
+ * Waits for the clients that follow the sentinels to leave a demoted master. Closing a connection with a write in flight
+ * would turn a refusal, which is retried, into an unknown outcome.
+ */
+export const clientsLeft = async (pause: WritePause, clock: Clock): Promise<void> => {
+  const deadline = clock.now() + DEPARTURE_MS
+  while (clock.now() < deadline) {
+    const [clients] = await pause.tell([['CLIENT', 'LIST', 'TYPE', 'normal']]).catch(() => [])
+    if (!hasClients(String(clients))) return
+    await sleep(clock, DEPARTURE_POLL_MS)
   }
 }
 
