@@ -22,7 +22,7 @@ const linkModules = async (name: string, copy: string): Promise<void> => {
 }
 
 /** Copies the built client and harness, plants a defect in the client, and returns the folder of the packages. */
-export const copyWith = async ({ changes }: Defect): Promise<string> => {
+export const copyWith = async ({ changes }: Pick<Defect, 'changes'>): Promise<string> => {
   const copy = await mkdtemp(join(tmpdir(), 'switchmaster-planted-'))
   for (const name of ['client', 'e2e']) {
     await cp(join(PACKAGES, name, 'dist'), join(copy, name, 'dist'), { recursive: true })

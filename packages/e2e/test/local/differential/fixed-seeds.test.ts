@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest'
+import { runDifferential } from './run.js'
+
+// `npm run differential` runs any number of seeds. These share one switchover and one SENTINEL FAILOVER.
+it('gives random programs the replies and data of plain ioredis through planned failovers', async ({ signal }) => {
+  const { code, output } = await runDifferential(['--seeds', '1-12', '--no-shrink'], signal)
+  expect(output).toContain('12 of 12 seeds equal')
+  expect(output).toMatch(/[1-9]\d* commands held, [1-9]\d* refused/)
+  expect(code).toBe(0)
+})

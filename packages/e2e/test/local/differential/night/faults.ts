@@ -1,0 +1,50 @@
+import type { Defect } from '../../explore/planted/defects.js'
+
+/** Faults that the client once had. `found` matches the report of a difference that this fault causes. */
+export const FAULTS: readonly Omit<Defect, 'class'>[] = [
+  {
+    name: 'a retried transaction names its script by a hash that the new master lacks',
+    found: /^ {2}at .*exec.*\n {2}client .*NOSCRIPT/im,
+    changes: [
+      {
+        file: 'delivery/script-cache.js',
+        replace: '(command, key);',
+        by: '(command, this);',
+      },
+    ],
+  },
+  {
+    name: "a refusal inside EXEC's reply is passed on",
+    found: /^ {2}at .*exec.*\n {2}client .*(READONLY You|MASTERDOWN)/im,
+    changes: [
+      {
+        file: 'delivery/retry/collector.js',
+        replace: 'of transaction && Array.isArray(value) ? value : []',
+        by: 'of []',
+      },
+    ],
+  },
+  {
+    name: 'a read overtakes a refused write',
+    found: /^ {2}at +reply.* of redis\.(get|mget|exists|lrange|hgetall|smembers|zrange|xrange|bitcount)(Buffer)?\(/m,
+    changes: [
+      {
+        file: 'delivery/retry/plan.js',
+        replace: "if (effect === 'none')",
+        by: "if (effect === 'none') return 'deliver'; if (false)",
+      },
+      { file: 'delivery/retry/plan.js', replace: 'return withoutOvertaken(units, actions);', by: 'return actions;' },
+    ],
+  },
+  {
+    name: 'a replica read goes to the database that was selected when it is sent',
+    found: /^ {2}at .*get\('fixed'\)\n {2}client +'db \d'/m,
+    changes: [
+      {
+        file: 'reads/read-router.js',
+        replace: 'database: this.#parts.session.database,',
+        by: 'database: ((client) => ({ get index() { return client.condition?.select ?? 0 } }))(this.#parts.client),',
+      },
+    ],
+  },
+]
