@@ -10,7 +10,7 @@ export interface Demand {
   readonly timeoutMs: number
 }
 
-type Connection = Pick<IORedis, 'stream' | 'hello' | 'publish' | 'wait' | 'info'>
+type Connection = Pick<IORedis, 'stream' | 'hello' | 'ping' | 'publish' | 'wait' | 'info'>
 
 const CHANNEL = '__switchmaster__:durable'
 const MORE_THAN_ANY_CLUSTER = 1_000_000
@@ -42,6 +42,8 @@ const acknowledged = (info: string, offset: number): number =>
 export class ReplicaCounter {
   readonly #clock: Clock
   #method: 'wait' | 'publish' | 'poll' = 'wait'
+  /** The connection whose server is known to be older than 7.2: there PING, which is cheaper, stands in for HELLO. */
+  #oldServer: unknown
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -51,15 +53,19 @@ export class ReplicaCounter {
   async count(client: Connection, demand: Demand): Promise<number> {
     const method = this.#method
     if (method === 'poll') return this.#poll(client, demand)
+    const isKnown = method === 'wait' && this.#oldServer !== undefined && this.#oldServer === client.stream
+    const mark = () => (isKnown ? client.ping() : client.hello())
     let markedOn: unknown
     const [marker, wait] = withoutCommandTimeout(client, (): [Promise<unknown>, Promise<number>] => [
-      method === 'wait' ? client.hello() : client.publish(CHANNEL, ''),
+      method === 'wait' ? mark() : client.publish(CHANNEL, ''),
       client.wait(demand.replicas, demand.timeoutMs),
     ])
     marker.then(
       (reply) => {
-        if (method === 'wait' && !isBefore72(reply)) this.#method = 'publish'
         markedOn = client.stream
+        if (method !== 'wait' || isKnown) return
+        if (isBefore72(reply)) this.#oldServer = markedOn
+        else this.#method = 'publish'
       },
       (error: unknown) => {
         if (method === 'wait' && isReplyError(error)) this.#method = 'publish'
@@ -67,7 +73,8 @@ export class ReplicaCounter {
       },
     )
     const replicas = await wait
-    if (this.#method !== method) return this.count(client, demand)
+    const hasMoved = isKnown && this.#oldServer !== client.stream
+    if (this.#method !== method || hasMoved) return this.count(client, demand)
     if (markedOn !== client.stream) throw connectionChanged()
     return replicas
   }

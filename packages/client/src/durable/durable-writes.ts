@@ -38,6 +38,7 @@ export class DurableWrites implements SideConnections {
   #connection: WaitConnection | undefined
   /** The probe that follows the writes of this tick. */
   #probe: OffsetProbe | undefined
+  #backupProbe: OffsetProbe | undefined
   #pending = 0
   /** Writes on the second connection that are unanswered; later ones follow them there, to stay in order. */
   #diverted = 0
@@ -120,6 +121,18 @@ export class DurableWrites implements SideConnections {
     return this.#probe
   }
 
+  /** A probe on the second connection, behind the writes that were answered in this tick. */
+  #joinBackupProbe(): OffsetProbe {
+    if (this.#backupProbe) return this.#backupProbe
+    const probe = new OffsetProbe()
+    this.#backupProbe = probe
+    process.nextTick(() => {
+      this.#backupProbe = undefined
+      if (this.#connection) probe.send(this.#connection.client)
+    })
+    return probe
+  }
+
   #sendProbe(): void {
     const probe = this.#probe
     this.#probe = undefined
@@ -130,7 +143,10 @@ export class DurableWrites implements SideConnections {
     const { replicas, timeoutMs } = demand
     const socket = client.stream
     const server = serverOf(socket)
-    const point = probe?.after(socket) ?? (() => undefined)
+    // The probe on the main connection may have been left out, or held by the fence.
+    const backup = !probe?.wasSent || this.#isFailingOver({ server }) ? this.#joinBackupProbe() : undefined
+    const points = [probe?.after(socket), backup?.after(socket)]
+    const point = () => points[0]?.() ?? points[1]?.()
     const verdictOn = (result: WaitResult, asked: number) => {
       const write: ExecutedWrite = { server, point, isConnectionIntact: !socket.destroyed || !this.#session.isOpen }
       return judge(write, result, asked, this.#isFailingOver(write))

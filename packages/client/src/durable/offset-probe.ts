@@ -9,12 +9,14 @@ import { type HistoryPoint, parseReplication } from '../server/replication.js'
  * replaced before WAIT has answered, to tell whether the successor has these writes.
  */
 export class OffsetProbe {
+  wasSent = false
   #reply: { readonly socket: object | undefined; readonly text: string } | undefined
 
   send(client: object): void {
     const redis = internals(client)
     // The handshake has shown that this user may not call INFO.
     if (redis.status === 'ready' && serverOf(redis.stream)?.runId === undefined) return
+    this.wasSent = true
     const command = Object.assign(ownCommand('info', ['replication']), { isTraced: true })
     command.promise.then(
       (reply) => {
@@ -25,11 +27,12 @@ export class OffsetProbe {
     withoutCommandTimeout(client, () => redis.sendCommand(command))
   }
 
-  /** To be called when a write is answered on `socket`. Only a later reply on the same socket covers that write. */
+  /** To be called when a write is answered on `socket`. Only a later reply of the same server covers that write. */
   after(socket: object | undefined): () => HistoryPoint | undefined {
     const hasOvertaken = this.#reply !== undefined
     return () => {
-      if (hasOvertaken || !this.#reply || this.#reply.socket !== socket) return undefined
+      const runId = serverOf(socket)?.runId
+      if (hasOvertaken || !this.#reply || !runId || serverOf(this.#reply.socket)?.runId !== runId) return undefined
       const info = parseReplication(this.#reply.text)
       // A demoted master that has joined its successor counts in the successor's history.
       return info.role === 'master' || info.history === serverOf(socket)?.replication?.history ? info : undefined

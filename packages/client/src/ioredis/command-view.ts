@@ -23,8 +23,9 @@ export const commandView = (
   }
   return new Proxy(Object.create(null), {
     get(_target, name): Method | undefined {
-      if (!isThere(name)) return undefined
-      const method = methods.get(name) ?? methodOf(name)
+      const known = methods.get(name as string)
+      if (known || !isThere(name)) return known
+      const method = methodOf(name)
       methods.set(name, method)
       return method
     },

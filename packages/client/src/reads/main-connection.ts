@@ -7,6 +7,9 @@ import type { Read } from './read.js'
 /** In a planned failover the master is away for less than this, and `'masterPreferred'` waits for it. */
 const GRACE_MS = 500
 
+/** The same while the node still answers the probe: a client that waits for the sentinels' announcement takes longer. */
+const ANSWERING_GRACE_MS = 3000
+
 const MIN_COMPACTION = 64
 
 /** The client's own connection as a target of reads. It keeps those that are unanswered, so that they can move. */
@@ -50,7 +53,7 @@ export class MainConnection implements MasterNode {
   }
 
   isExpectedBack(now: number): boolean {
-    return this.#awaySince !== undefined && now - this.#awaySince < GRACE_MS
+    return this.#awaySince !== undefined && now - this.#awaySince < (this.isSilent ? GRACE_MS : ANSWERING_GRACE_MS)
   }
 
   /** Whether the connection is still in the state in which a read was issued: the program may have gone on since. */

@@ -105,8 +105,10 @@ export class ReadRouter implements SideConnections {
   #trySend(read: Read, now: number): boolean {
     const { route } = read
     const { after } = route.demand
-    if (after?.at === Number.POSITIVE_INFINITY && !after.isOnMain) return false
-    const target = this.#selector.select(route.demand, this.#main.accepts(read), now)
+    // A read leaves the main connection only for a replica: on a second one to the master it would overtake writes.
+    const mayUseMain = route.owner === this.#main || this.#main.accepts(read)
+    if (after?.at === Number.POSITIVE_INFINITY && !(after.isOnMain && mayUseMain)) return false
+    const target = this.#selector.select(route.demand, mayUseMain, now)
     if (after) this.#nodes?.catchUp(after.at)
     if (!target || (target === this.#main ? route.owner === target : route.database.index === undefined)) return false
     route.sentAt = now
