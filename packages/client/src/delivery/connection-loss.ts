@@ -92,6 +92,22 @@ export const handleConnectionLoss = (departure: Departure, parts: LossParts): vo
   else ledger.put('queued', [...writer.rewind(again), ...rest, ...ledger.take('queued')])
 }
 
+/**
+ * ioredis writes the application's SELECT, INFO, CLIENT and the like during its `handshake`, and forgets them if the
+ * connection is lost before it is ready. They are queued for the next one, unless they may have changed the server.
+ */
+export const handleHandshakeLoss = (handshake: readonly Item[], { connector, ledger, reject }: LossParts): void => {
+  const items = ledger.take('in-flight')
+  const again: Item[] = []
+  for (const item of items) {
+    const { command } = item
+    if (handshake.includes(item)) ledger.put('in-flight', [item])
+    else if (connector.watch.facts.commands.kindOf(command.name, command.args[0]) !== 'admin') again.push(item)
+    else reject(command, lostError(command.name, 'uncertain'))
+  }
+  if (again.length > 0) ledger.put('queued', [...again, ...ledger.take('queued')])
+}
+
 /** Rejects the commands that may have been executed and must not be sent again. */
 const decideOn = (items: readonly Item[], departure: Departure, parts: LossParts): void => {
   const { connector, tally, reject } = parts

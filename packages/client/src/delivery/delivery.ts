@@ -6,13 +6,13 @@ import type { FlushOptions, Item, Sendable } from '../ioredis/internals.js'
 import { isOfHandshake } from '../ioredis/own-command.js'
 import { stillWaiting } from '../ioredis/waiting.js'
 import { Changeover } from './changeover.js'
-import { handleConnectionLoss, isQuit, type LossParts } from './connection-loss.js'
+import { handleConnectionLoss, handleHandshakeLoss, isQuit, type LossParts } from './connection-loss.js'
 import { connectionClosed, expiryUncertain, notSentAgain, withOutcome } from './errors.js'
 import { Gate } from './gate.js'
 import { Ledger } from './ledger.js'
 import type { DeliveryOptions } from './options.js'
 import { Retries } from './retry/retries.js'
-import { isMessage, type Refused } from './retry/tail.js'
+import { isBlockingRead, isMessage, type Refused } from './retry/tail.js'
 import { ScriptCache } from './script-cache.js'
 import { Sender } from './sender.js'
 import { Tally } from './tally.js'
@@ -40,6 +40,7 @@ export class Delivery {
   readonly #sender: Sender
   readonly #retries: Retries
   readonly #lossParts: LossParts
+  #handshake: readonly Item[] | undefined
 
   constructor(options: DeliveryOptions) {
     const { connector } = options
@@ -87,7 +88,9 @@ export class Delivery {
   /** Takes a command that {@link intercepts} has asked for, and returns what `sendCommand` returns. */
   submit(command: Sendable, stream: unknown): unknown {
     const isIssued = !this.gate.isReplaying && !isOfHandshake(this.#options.redis, command, stream)
-    if (isIssued && !membershipOf(command)) this.transactions.issued(command, stream)
+    // `reconnectOnError` can have a failed command sent again. It is no part of a transaction that has begun since.
+    const isResent = membershipOf(command) || this.ledger.historyOf(command).hasFailedOnServer
+    if (isIssued && !isResent) this.transactions.issued(command, stream)
     const transaction = membershipOf(command)?.transaction
     if (!transaction?.isBroken || stream !== undefined) return this.gate.pass(command, stream)
     this.transactions.reject(command, transaction)
@@ -97,8 +100,19 @@ export class Delivery {
   /** Takes an error reply. Returns whether it is withheld; otherwise ioredis rejects the command. */
   errorReply(error: Error, item: Item): boolean {
     if (this.#retries.errorReply(item, error)) return true
-    if (membershipOf(item.command)) this.ledger.record(item.command, { hasFailedOnServer: true })
-    return false
+    this.ledger.record(item.command, { hasFailedOnServer: true })
+    // `reconnectOnError` must not see this client's own commands: it could have them sent again as the application's.
+    if (!this.ledger.historyOf(item.command).isInternal) return false
+    item.command.reject(error)
+    return true
+  }
+
+  /** A connection is open, and ioredis is about to write its handshake, all in this call. */
+  connected(): void {
+    this.#handshake = undefined
+    process.nextTick(() => {
+      this.#handshake = this.ledger.in('in-flight')
+    })
   }
 
   /** The connection is lost, or an attempt has failed, and ioredis is about to look at its queues. */
@@ -106,6 +120,8 @@ export class Delivery {
     const { ledger } = this
     const departure = this.changeover.lost()
     this.#scripts.reset()
+    if (this.#options.redis.status === 'connect' && this.#handshake)
+      handleHandshakeLoss(this.#handshake, this.#lossParts)
     if (this.#options.redis.status === 'ready') {
       handleConnectionLoss(departure, this.#lossParts)
       this.changeover.reconsider()
@@ -169,8 +185,11 @@ export class Delivery {
   #refused(command: Sendable, { refusal, cause }: Refused): boolean {
     const { redis } = this.#options
     const isConnected = this.#retries.tail !== undefined
+    const last = this.ledger.lastInFlight
     this.tally.count('refused', command)
     if (refusal === 'moved' && isConnected) this.changeover.refused()
+    // A read that blocks behind the refused command would put its retry off for as long as it blocks.
+    else if (isConnected && last && isBlockingRead(last.command)) this.changeover.reconnect()
     const wish = redis.options.reconnectOnError?.(cause)
     if (wish !== true && wish !== 1) return true
     if (isConnected) this.changeover.reconnect()

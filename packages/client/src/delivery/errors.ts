@@ -62,11 +62,14 @@ export const withOutcome = (error: Error, mayHaveRun: boolean): Error => {
   return Object.assign(Object.setPrototypeOf(copy, Object.getPrototypeOf(error)), { outcome: 'unknown' })
 }
 
-export const transactionLost = (): SwitchmasterError =>
-  new SwitchmasterError(
-    'TRANSACTION_LOST',
-    'the connection was lost after MULTI, or a command of the transaction could not be sent: nothing of it was executed. End it with DISCARD, or start again with MULTI',
-  )
+/** If an earlier attempt may have been executed, only the retry is lost, and the outcome stays unknown. */
+export const transactionLost = (name: string, mayHaveRun: boolean): SwitchmasterError =>
+  mayHaveRun
+    ? lostError(name, 'uncertain')
+    : new SwitchmasterError(
+        'TRANSACTION_LOST',
+        'the connection was lost after MULTI, or a command of the transaction could not be sent: nothing of it was executed. End it with DISCARD, or start again with MULTI',
+      )
 
 /** For a command that was the first in flight each time that the server closed the connection. */
 export const endsConnections = (name: string, times: number, mayHaveRun: boolean): SwitchmasterError => {

@@ -1,5 +1,6 @@
 import { AsyncResource } from 'node:async_hooks'
 import type { SwitchmasterError } from '../base/errors.js'
+import { blocks } from '../commands/blocking.js'
 import type { CommandKind } from '../commands/command-table.js'
 import type { Item, Sendable } from '../ioredis/internals.js'
 import { isOfHandshake, ownCommand } from '../ioredis/own-command.js'
@@ -174,7 +175,8 @@ export class Gate {
     if ((type === 'fenced' || type === 'overdue') && failover.fence === 'all') return false
     // A pipeline or a transaction waits whole or not at all.
     if (stream !== undefined || membershipOf(command)) return false
-    if (kind === 'read') return !ledger.held.isAbout(command)
+    // A read that blocks would keep every held command waiting behind it, so it waits its turn.
+    if (kind === 'read' && !blocks(command)) return !ledger.held.isAbout(command)
     if (kind === 'write' || ledger.held.commands > 0 || type === 'refused') return false
     return controlEventOf(command.name) !== 'watch'
   }

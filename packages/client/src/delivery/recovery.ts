@@ -49,6 +49,7 @@ export class Recovery {
     this.#discoveryTimeoutMs = timing.discoveryTimeoutMs
     hook(this.#redis, 'setStatus', (base, status, argument) => {
       if (status === 'close') this.#delivery.lost()
+      if (status === 'connect') this.#delivery.connected()
       base(status, argument)
       this.#entered(status)
     })

@@ -13,6 +13,7 @@ import {
   type Entry,
   effectOf,
   type Group,
+  isBlockingRead,
   keysOfGroup,
   type Refused,
   receiversOf,
@@ -82,7 +83,8 @@ export class Retries {
       if (refused) isClosedToWrites ||= endsConnection(refused.cause) || (isReplaced && refused.refusal === 'moved')
       if (refused || isClosedToWrites) for (const { item } of group.entries) unexecuted.add(item.command)
     }
-    return (command) => unexecuted.has(command)
+    // A blocking read behind a refusal starts over after the retry, also from `$`.
+    return (command) => unexecuted.has(command) || (unexecuted.size > 0 && isBlockingRead(command))
   }
 
   /** The connection is lost. Returns whether a tail takes over the commands that are to be sent `again`. */
@@ -107,8 +109,8 @@ export class Retries {
   }
 
   #collect(head: Item): void {
-    const { ledger, onReply, onRefusal, changed } = this.#parts
-    const check = nodeCheck(this.#parts, () => !collector.tail.isCutOff)
+    const { redis, ledger, onReply, onRefusal, changed } = this.#parts
+    const check = nodeCheck(this.#parts, () => !collector.tail.isCutOff && redis.stream?.writable === true)
     const collector: Collector = new Collector(head, {
       ledger,
       check,
@@ -184,7 +186,8 @@ export class Retries {
     const refused = action === 'reject' ? certainRefusalOf(group) : undefined
     for (const { item, reply, refused: own } of waiting) {
       const { command } = item
-      if (reply && 'error' in reply) ledger.record(command, { hasFailedOnServer: true })
+      // A refused command must leave a gap in its transaction: a copy of it would be accepted by the next master.
+      if (reply && 'error' in reply && !(refused && own)) ledger.record(command, { hasFailedOnServer: true })
       if (reply && 'value' in reply) deliverReply(command, reply.value)
       else if (refused && cannotResume(command, refused)) ledger.reject(command, lostError(command.name, 'reply-lost'))
       else if (refused && (own || !reply || command === group.transaction?.end)) {
@@ -192,7 +195,7 @@ export class Retries {
         if (error !== refused.cause) error.cause = refused.cause
         command.reject(withOutcome(error, ledger.mayHaveRun(command)))
       } else if (reply) fail(reply.error, item)
-      else ledger.reject(command, transactionLost())
+      else ledger.reject(command, transactionLost(command.name, ledger.mayHaveRun(command)))
     }
     return []
   }

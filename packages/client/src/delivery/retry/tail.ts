@@ -1,3 +1,4 @@
+import { blocks } from '../../commands/blocking.js'
 import type { CommandTable } from '../../commands/command-table.js'
 import { type Keys, keysOf } from '../../commands/keys.js'
 import { commandIs } from '../../commands/traits.js'
@@ -29,6 +30,9 @@ export interface Group {
 
 export const isScript: (name: string) => boolean = commandIs('runs-script')
 export const isMessage: (name: string) => boolean = commandIs('publishes')
+/** A node that refuses writes refuses every other blocking command at once. */
+export const isBlockingRead = (command: Sendable): boolean =>
+  /^xread$/i.test(command.name) && blocks(command) && !membershipOf(command)
 const isFrame = commandIs('bounds')
 
 /** A refused command and all commands that were in flight behind it, whose replies are withheld from their callers. */
@@ -69,9 +73,10 @@ export class Tail {
 
 /** For each message that a command or its transaction has published, how many subscribers the reply counts. */
 export const receiversOf = (command: Sendable, reply: unknown): number[] => {
-  const queued = membershipOf(command)?.transaction.commands.slice(1, -1)
-  if (queued === undefined) return isMessage(command.name) ? [Number(reply)] : []
-  return Array.isArray(reply) ? queued.flatMap(({ name }, i) => (isMessage(name) ? Number(reply[i]) : [])) : []
+  const commands = membershipOf(command)?.transaction.commands
+  if (commands === undefined) return isMessage(command.name) ? [Number(reply)] : []
+  if (!Array.isArray(reply)) return []
+  return commands.slice(1, -1).flatMap(({ name }, i) => (isMessage(name) ? Number(reply[i]) : []))
 }
 
 export const certainRefusalOf = ({ entries }: Group): Refused | undefined =>

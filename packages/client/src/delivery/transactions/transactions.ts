@@ -67,7 +67,7 @@ export class Transactions {
     // The state changes when the caller can know, and never in the middle of a pipeline.
     if (this.#state === 'lost') queueMicrotask(() => this.#reported(transaction))
     if (command.name.toLowerCase() === 'discard') deliverReply(command, Buffer.from('OK'))
-    else this.#parts.ledger.reject(command, transactionLost())
+    else this.#parts.ledger.reject(command, transactionLost(command.name, this.#parts.ledger.mayHaveRun(command)))
   }
 
   /** Wraps `exec()` and `multi()`, whose results are promises that ioredis derives from that of EXEC. */

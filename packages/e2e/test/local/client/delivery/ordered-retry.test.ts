@@ -64,6 +64,21 @@ it('a script waits for the replicas without being started again', async () => {
   expect(redis.stats().refused).toBe(1)
 })
 
+it('a SELECT that is written during the handshake survives the loss of that connection', async () => {
+  await using redis = new Redis(optionsFor(cluster, { failover: PATIENT }))
+  errorsOf(redis)
+  const selected = await new Promise((resolve) =>
+    redis.once('connect', () =>
+      queueMicrotask(() => {
+        resolve(redis.select(3))
+        redis.stream.destroy()
+      }),
+    ),
+  )
+  expect(selected).toBe('OK')
+  expect(await redis.client('INFO')).toContain(' db=3 ')
+})
+
 it('a refused transaction brings along a script that it was the first to use', async () => {
   await using redis = await client()
   await configure('min-replicas-to-write', 2)

@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest'
+import type { Sendable } from '../../../src/ioredis/internals.js'
+import { deliver, noReplicas, readonly, resultsOf } from './deliver.js'
+import { outcomeOf } from './fake.js'
+
+const XREAD = 'xread BLOCK 0 STREAMS in 0-0'
+
+describe('a blocking read', () => {
+  it('does not overtake a held write, which would then wait for as long as the read blocks', () => {
+    const client = deliver()
+    client.fence()
+    client.issue('set out 1', XREAD)
+    expect(client.written()).toEqual([])
+    client.fence(false)
+    expect(client.written()).toEqual(['set out 1', XREAD])
+  })
+
+  it('does not put off the retry of a write that was refused ahead of it', async () => {
+    const client = deliver({ resend: 'none' })
+    client.issue('set out 1', XREAD)
+    await client.reply(noReplicas())
+    expect(client.connector.drops).toBe(1)
+    await client.lose()
+    client.written()
+    client.reconnect()
+    expect(client.written()).toEqual(['set out 1', XREAD])
+  })
+})
+
+describe('a transaction', () => {
+  it('that may have been executed stays uncertain if its retry is lost', async () => {
+    const client = deliver({ resend: 'all' })
+    const [multi, ...rest] = client.pipeline('multi', 'incr a', 'exec')
+    await client.lose()
+    multi?.reject(new Error('Command timed out'))
+    client.reconnect()
+    for (const command of rest) expect(await outcomeOf(command)).toMatchObject({ outcome: 'unknown' })
+  })
+
+  it('does not execute a command that was rejected with a refusal', async () => {
+    const client = deliver()
+    client.redis.options.reconnectOnError = () => true
+    const [, incr] = client.issue('multi', 'incr a')
+    await client.reply('OK', readonly())
+    expect(await outcomeOf(incr as Sendable)).toMatchObject({ outcome: 'not-executed' })
+    await client.lose()
+    client.written()
+    client.reconnect()
+    expect(await resultsOf(client.issue('exec'))).toEqual(['TRANSACTION_LOST'])
+    expect(client.written()).toEqual(['multi', 'discard'])
+  })
+
+  it('does not take in an earlier command that reconnectOnError sends again', async () => {
+    const client = deliver()
+    const [incr] = client.issue('incr a', 'multi')
+    const { command } = client.redis.commandQueue.shift() ?? { command: incr as Sendable }
+    client.delivery.errorReply(new Error('OOM command not allowed'), { command })
+    client.written()
+    client.delivery.submit(command, undefined)
+    expect(client.written()).toEqual(['discard', 'incr a'])
+  })
+})
+
+it('the error of a node check does not reach ioredis, whose reconnectOnError could resend it', async () => {
+  const client = deliver()
+  client.issue('eval script 0')
+  await client.reply(noReplicas())
+  const probe = client.redis.commandQueue.shift()
+  expect(probe && client.delivery.errorReply(noReplicas(), probe)).toBe(true)
+  expect(await resultsOf(probe ? [probe.command] : [])).toEqual(['NOREPLICAS'])
+})
