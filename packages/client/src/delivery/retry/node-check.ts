@@ -7,6 +7,8 @@ import { type Refusal, refusalOf } from './refusal.js'
 /** A script that declares that it may write, and does nothing. Redis 7 and later refuse it whenever they refuse writes. */
 const EMPTY_SCRIPT = '#!lua flags=allow-oom\nreturn 0'
 
+const PROBE_KEY = '__switchmaster__:probe'
+
 /** A sentinel closes all client connections of a node that it demotes, which can hit the one that asks. */
 const ATTEMPTS = 3
 
@@ -40,14 +42,22 @@ export const nodeCheck = (
     }).catch(() => attempts > 1 && isNotServingAsMaster(attempts - 1))
   }
 
-  const lacksReplicas = async (): Promise<boolean> => {
-    if (!isConnected()) return false
-    const probe = ledger.internal('eval', [EMPTY_SCRIPT, 0])
+  /** Resolves with the error of a command that changes nothing. */
+  const errorOf = async (name: string, args: readonly unknown[]): Promise<Error | undefined> => {
+    if (!isConnected()) return undefined
+    const probe = ledger.internal(name, args)
     write(probe)
     return probe.promise.then(
-      () => false,
-      (error: Error) => refusalOf(error) !== undefined,
+      () => undefined,
+      (error: Error) => error,
     )
+  }
+
+  const lacksReplicas = async (): Promise<boolean> => {
+    let error = await errorOf('eval', [EMPTY_SCRIPT, 0])
+    // Redis 6.2 knows no script flags. Writing an empty range is refused like any write, and creates no key.
+    if (error?.message.startsWith('ERR Error compiling script')) error = await errorOf('setrange', [PROBE_KEY, 0, ''])
+    return error !== undefined && refusalOf(error) !== undefined
   }
 
   return (refusal) => (refusal === 'moved' ? isNotServingAsMaster() : lacksReplicas())

@@ -69,3 +69,13 @@ it('the error of a node check does not reach ioredis, whose reconnectOnError cou
   expect(probe && client.delivery.errorReply(noReplicas(), probe)).toBe(true)
   expect(await resultsOf(probe ? [probe.command] : [])).toEqual(['NOREPLICAS'])
 })
+
+it('a script waits for the replicas on Redis 6.2, which knows no script flags', async () => {
+  const client = deliver()
+  const commands = client.issue('eval script 0')
+  await client.reply(noReplicas())
+  await client.reply(new Error("ERR Error compiling script (new function): user_script:1: unexpected symbol near '#'"))
+  expect(client.written().at(-1)).toBe('setrange __switchmaster__:probe 0 ')
+  await client.reply(noReplicas())
+  expect(await resultsOf(commands)).toEqual(['pending'])
+})
