@@ -79,6 +79,7 @@ export const shorten = (command: Sendable, waitedMs: number): void => {
   if (place === undefined) return
   const timeoutMs = Number(command.args[place.index]) * place.unitMs
   if (!(timeoutMs > 0)) return
-  const left = Math.max(1, Math.round(timeoutMs - waitedMs))
+  // Redis 6.2 rounds a timeout of 0.001 seconds down to 0, which means no limit.
+  const left = Math.max(place.unitMs === 1 ? 1 : 2, Math.round(timeoutMs - waitedMs))
   ;(command.args as unknown[])[place.index] = String(left / place.unitMs)
 }

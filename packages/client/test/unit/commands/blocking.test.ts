@@ -49,7 +49,7 @@ describe('a blocking command that is sent again', () => {
   })
 
   it('never waits for ever because its time is over, and takes numbers and Buffers', () => {
-    expect(after(9000, 'blpop', 'a', 5)).toBe('a 0.001')
+    expect(after(9000, 'blpop', 'a', 5)).toBe('a 0.002')
     expect(after(9000, 'xread', 'BLOCK', 5000, 'STREAMS', 's', '$')).toBe('BLOCK 1 STREAMS s $')
     expect(after(500, 'blpop', 'a', Buffer.from('2'))).toBe('a 1.5')
     expect(after(250, 'blpop', 'a', 0.5)).toBe('a 0.25')
