@@ -1,7 +1,7 @@
 import type { Defect } from '../../explore/planted/defects.js'
 
 /** Faults that the client once had. `found` matches the report of a difference that this fault causes. */
-export const FAULTS: readonly Omit<Defect, 'class'>[] = [
+export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number })[] = [
   {
     name: 'a retried transaction names its script by a hash that the new master lacks',
     found: /^ {2}at .*exec.*\n {2}client .*NOSCRIPT/im,
@@ -26,7 +26,9 @@ export const FAULTS: readonly Omit<Defect, 'class'>[] = [
   },
   {
     name: 'a read overtakes a refused write',
-    found: /^ {2}at +reply.* of redis\.(get|mget|exists|lrange|hgetall|smembers|zrange|xrange|bitcount)(Buffer)?\(/m,
+    // If any program is paused at a script, the demoted master refuses reads too, and hides this fault.
+    jobs: 2,
+    found: /^ {2}at +reply.*(get|exists|range|smembers|bitcount).*\n {2}client +(?!.*error)/im,
     changes: [
       {
         file: 'delivery/retry/plan.js',
