@@ -9,6 +9,7 @@ import { follow } from './delivery/follow.js'
 import type { Recovery } from './delivery/recovery.js'
 import { NO_STATS, type Stats } from './delivery/tally.js'
 import { cancelReconnect, type Item, internals, type Sendable } from './ioredis/internals.js'
+import { nextAttempt } from './ioredis/next-attempt.js'
 import { override } from './ioredis/override.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
 import { changesSession, Session } from './session/session.js'
@@ -108,10 +109,15 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       this.#origin.secrets.tryRefresh(this.options, (error) => this.silentEmit('error', error))
     }
     const busy = ['connecting', 'connect', 'ready'].includes(this.status)
-    const connected = super.connect().catch((error: unknown) => {
+    const failed = (error: unknown): Promise<void> => {
       // That there is an attempt already is no failure of it.
-      throw (!busy && #recovery in this && this.#recovery?.problem) || error
-    })
+      if (busy || !(#recovery in this)) throw error
+      if (this.#recovery?.problem) throw this.#recovery.problem
+      // The master was replaced during the handshake, so the result is that of the attempt at its successor.
+      if (this.#delivery?.changeover.hasMoved && this.status !== 'end') return nextAttempt(this, error).catch(failed)
+      throw error
+    }
+    const connected = super.connect().catch(failed)
     if (callback) connected.then(() => callback(null), callback)
     return connected
   }

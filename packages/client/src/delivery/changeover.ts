@@ -57,6 +57,8 @@ export class Changeover implements Owner {
   #isFailingOver = false
   /** How many bytes had arrived when this side of the connection was closed. */
   #halfClosedAt: number | undefined
+  /** Whether the last connection has ended in a planned move. */
+  hasMoved = false
   #stopDraining: () => void = () => {}
   readonly #subscribers: MovingSubscribers
   /** Defined while this client waits for the subscribers of its process. */
@@ -143,6 +145,7 @@ export class Changeover implements Owner {
     const { stream } = this.#parts.redis
     const isRestUnexecuted = stream?.readableEnded === true && stream.bytesRead === this.#halfClosedAt
     const isPlanned = this.#reason !== undefined || this.#isFailingOver
+    this.hasMoved = isPlanned
     const departure = { isPlanned, isReplaced: this.#isReplaced, isRestUnexecuted }
     if (this.#isSubscriber) this.#subscribers.add(this)
     this.#stopDraining()

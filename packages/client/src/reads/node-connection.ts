@@ -152,6 +152,8 @@ export class NodeConnection {
       db: this.#db,
       lazyConnect: true,
       enableReadyCheck: false,
+      // A read that meets a closing socket has to stay here, so that it moves to another node.
+      enableOfflineQueue: true,
       enableAutoPipelining: false,
       // A question that waits behind a slow read is no reason to leave the node.
       commandTimeout: undefined,

@@ -127,7 +127,7 @@ describe.each(Object.entries(ends))('%s', (_, end) => {
   })
 })
 
-it('commands that wait are rejected when their client is closed', async () => {
+it('commands that wait are rejected when their client is closed and drainMs is over', async () => {
   for (const state of [
     'connecting, sentinels silent',
     'reconnecting, nobody to connect to',
@@ -137,7 +137,7 @@ it('commands that wait are rejected when their client is closed', async () => {
     if (!redis) throw new Error(state)
     errorsOf(redis)
     const waiting = [rejection(redis.get('key'), 1000), rejection(redis.pipeline().get('a').exec().then(failed), 1000)]
-    await redis.close()
+    await redis.close({ drainMs: 100 })
     for (const error of await Promise.all(waiting)) expect(error).toBeInstanceOf(Error)
   }
 })

@@ -75,6 +75,19 @@ it('a switch while the handshake is under way is followed, and what was issued m
   expect(await second.lrange('shaken', 0, -1)).toEqual(found.map((_, i) => String(i)))
 })
 
+it('connect() resolves on the new master if the old one is replaced during the handshake', async () => {
+  await cluster.waitHealthy({ hurry: true })
+  await replicated(cluster)
+  const old = cluster.master
+  await using redis = new Redis(optionsFor(cluster, { lazyConnect: true, timing: { roleTimeoutMs: 30_000 } }))
+  redis.once('connect', () => redis.stream.pause())
+  const connected = redis.connect()
+  await reached(redis, 'connect')
+  await cluster.failover()
+  await within(15_000, 'connect()', connected)
+  expect(nodeOf(cluster, redis)).not.toBe(old)
+})
+
 it('maxRetriesPerRequest: 0 and callbacks: a held write is made, its callback called once', async () => {
   await using redis = new Redis(optionsFor(cluster, { maxRetriesPerRequest: 0, failover: PATIENT }))
   errorsOf(redis)
