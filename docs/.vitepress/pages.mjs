@@ -31,6 +31,7 @@ export const SECTIONS = [
       { file: 'packages/client/docs/settings.md', route: 'client/settings', title: 'Settings' },
       { file: 'packages/client/docs/failover.md', route: 'client/failover', title: 'In a failover' },
       { file: 'packages/client/docs/delivery.md', route: 'client/delivery', title: 'Retries and ordering' },
+      { file: 'packages/client/docs/lost-writes.md', route: 'client/lost-writes', title: 'Lost writes' },
       { file: 'packages/client/docs/reads.md', route: 'client/reads', title: 'Reads from replicas' },
       {
         file: 'packages/client/docs/pool-durable-switchover.md',

@@ -12,6 +12,7 @@ import { cancelReconnect, type Item, internals, type Sendable } from './ioredis/
 import { nextAttempt } from './ioredis/next-attempt.js'
 import { override } from './ioredis/override.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
+import { LossReporter } from './loss/reporter.js'
 import { changesSession, Session } from './session/session.js'
 import { Topology } from './topology/topology.js'
 
@@ -35,6 +36,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
   readonly #delivery: Delivery | undefined
   readonly #topology: Topology
   readonly #session: Session
+  readonly #loss: LossReporter | undefined
 
   constructor(port: number, host: string, options: OptionsFor<M>)
   constructor(path: string, options: OptionsFor<M>)
@@ -67,6 +69,11 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       scripts,
       secrets: scripts && origin.secrets,
     })
+    const loss = origin.resolved.kind === 'sentinel' ? origin.resolved.loss : undefined
+    if (loss && this.#delivery && connector instanceof TopologyConnector && connector.isForMaster) {
+      const { ledger } = this.#delivery
+      this.#loss = new LossReporter({ client: this, connector, ledger, session: this.#session, journal: loss.journal })
+    }
   }
 
   static {
@@ -94,7 +101,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
 
   /** What this client has been through, as plain numbers: for a log, or an exporter of one's own. */
   stats(): Stats {
-    return this.#delivery?.tally.stats ?? NO_STATS
+    return { ...NO_STATS, ...this.#delivery?.tally.stats, lost: this.#loss?.lost ?? NO_STATS.lost }
   }
 
   /**
@@ -140,6 +147,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     const delivery = this.#delivery
     const sendable = command as unknown as Sendable
     if (changesSession(command.name)) this.#session.issue(sendable, stream)
+    this.#loss?.issue(sendable)
     return delivery?.intercepts(sendable) ? delivery.submit(sendable, stream) : super.sendCommand(command, stream)
   }
 

@@ -1,5 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { CommandMessage, ReconnectedMessage } from './delivery/tally.js'
+import type { WritesLostEvent } from './loss/report.js'
 import type { TopologyEvents } from './topology/events.js'
 
 /** What is published as `switchmaster:*`, by name. */
@@ -8,6 +9,7 @@ export type Messages = { readonly [Name in keyof TopologyEvents]: Parameters<Top
   readonly 'command-resent': CommandMessage
   readonly 'command-uncertain': CommandMessage
   readonly 'command-refused': CommandMessage
+  readonly 'writes-lost': WritesLostEvent
   readonly reconnected: ReconnectedMessage
 }
 

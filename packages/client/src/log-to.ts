@@ -40,6 +40,10 @@ export const logTo = (logger: Logger): (() => void) => {
     'forewarning-lost': warn(({ unheard }) => `${unheard.length} sentinels may lead a failover and are not heard`),
     'forewarning-restored': info(() => 'every sentinel is heard again'),
     'sentinel-put-aside': warn(({ sentinel, reason }) => `${nameOf(sentinel)} is not listened to: it ${reason}`),
+    'writes-lost': warn(
+      ({ atLeast, atMost, from, to }) =>
+        `${nameOf(to)} lacks ${atLeast} to ${atMost} writes that ${nameOf(from)} acknowledged`,
+    ),
     'command-uncertain': warn(({ command }) => `${command.toUpperCase()} may have been executed, or not`),
   })
 }

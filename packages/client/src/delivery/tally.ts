@@ -20,6 +20,8 @@ export interface Stats {
   readonly fencedMs: number
   /** Sentinels that answer just now. */
   readonly sentinelsHeard: number
+  /** Bounds on the acknowledged writes that were lost: the sums of all `writes-lost` events. */
+  readonly lost: { readonly atLeast: number; readonly atMost: number }
 }
 
 export const NO_STATS: Stats = {
@@ -31,6 +33,7 @@ export const NO_STATS: Stats = {
   failovers: 0,
   fencedMs: 0,
   sentinelsHeard: 0,
+  lost: Object.freeze({ atLeast: 0, atMost: 0 }),
 }
 
 /** What can become of a command, beside being answered. */
@@ -69,7 +72,7 @@ export class Tally {
     this.#watch = watch
   }
 
-  get stats(): Stats {
+  get stats(): Omit<Stats, 'lost'> {
     const { past, topology } = this.#watch()
     return {
       ...this.#counts,

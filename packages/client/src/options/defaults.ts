@@ -1,4 +1,5 @@
-import { type Group, group, milliseconds, millisecondsFrom, oneOf, positive } from './group.js'
+import { type Group, group, milliseconds, millisecondsFrom, oneOf, positive, wholeNumber } from './group.js'
+import type { JournalLimits, LossReporting } from './loss.js'
 import type { Failover, Timing } from './types.js'
 
 /** How long is waited, and for what: {@link Timing} says it of each. */
@@ -15,7 +16,7 @@ export const TIMING: Group<Timing> = group<Timing>('timing', {
 })
 
 /** What is done while the master is being replaced: {@link Failover} says it of each. */
-export const FAILOVER: Group<Failover> = group<Failover>('failover', {
+export const FAILOVER: Group<Failover & LossReporting> = group<Failover & LossReporting>('failover', {
   fence: ['writes', oneOf('writes', 'all', 'off')],
   fenceTimeoutMs: [2000, milliseconds],
   promote: ['early', oneOf('early', 'confirmed')],
@@ -23,4 +24,17 @@ export const FAILOVER: Group<Failover> = group<Failover>('failover', {
   isolation: ['serve', oneOf('serve', 'fence')],
   maxHeldCommands: [100_000, positive],
   maxHeldBytes: [64 * 1024 * 1024, positive],
+  reportLoss: [true, { expected: 'true or false', allows: (value) => typeof value === 'boolean' }],
+  journal: [
+    false,
+    {
+      expected: 'true, false or { maxCommands, maxBytes }',
+      allows: (value) => typeof value === 'boolean' || (typeof value === 'object' && value !== null),
+    },
+  ],
+})
+
+export const JOURNAL: Group<JournalLimits> = group<JournalLimits>('failover.journal', {
+  maxCommands: [100_000, wholeNumber(1)],
+  maxBytes: [32 * 1024 * 1024, wholeNumber(1)],
 })

@@ -1,8 +1,9 @@
 import { configError } from '../base/errors.js'
 import { checkSeeds } from './address.js'
 import { checkJoinWrites, checkPlainUrl, checkPort, checkService } from './checks.js'
-import { FAILOVER, TIMING } from './defaults.js'
+import { TIMING } from './defaults.js'
 import { locate, type OptionSources, VARIABLES } from './environment.js'
+import { resolveFailover } from './failover.js'
 import { fillIn, type Layer, type Merged, merge, type Values } from './layers.js'
 import { plainFromArguments, plainFromEnvironment } from './plain.js'
 import { resolveReads } from './reads.js'
@@ -84,7 +85,7 @@ const interpret = (settings: Settings, env: Environment): Resolved => {
   checkJoinWrites(merged)
   const behaviour = {
     timing: TIMING.resolve(values.timing),
-    failover: FAILOVER.resolve(values.failover),
+    ...resolveFailover(values.failover),
     resend: resolveResend(values.resend, values.maxRetriesPerRequest),
     reads: resolveReads(values, unquote(env[VARIABLES.zone] ?? '')),
   }

@@ -1,5 +1,6 @@
 import type { ConnectionOptions } from 'node:tls'
 import type { RedisOptions } from 'ioredis'
+import type { JournalLimits } from './loss.js'
 import type { ResolvedReads } from './reads.js'
 import type { CredentialsProvider, Failover, Resend, Timing } from './types.js'
 
@@ -61,6 +62,8 @@ export interface ResolvedSentinel extends ResolvedBase {
   readonly role: 'master' | 'slave' | 'slave-master'
   readonly timing: Timing
   readonly failover: Failover
+  /** `undefined` if lost writes are not reported. */
+  readonly loss: { readonly journal: JournalLimits | undefined } | undefined
   readonly resend: Resend
   readonly reads: ResolvedReads
   readonly credentials: CredentialsProvider | undefined

@@ -1,4 +1,5 @@
 import type { RedisOptions } from 'ioredis'
+import type { LossReporting } from './loss.js'
 import type { ReadFrom, Reads } from './reads.js'
 
 /**
@@ -189,7 +190,9 @@ export interface SwitchmasterOptions {
   /** Limits on what is waited for; those left out keep their defaults. See {@link Timing}. */
   readonly timing?: { readonly [K in keyof Timing]?: Timing[K] | undefined } | undefined
   /** What to do while the master is being replaced; those left out keep their defaults. See {@link Failover}. */
-  readonly failover?: { readonly [K in keyof Failover]?: Failover[K] | undefined } | undefined
+  readonly failover?:
+    | { readonly [K in keyof (Failover & LossReporting)]?: (Failover & LossReporting)[K] | undefined }
+    | undefined
   /**
    * Which commands are sent again when their connection is lost before they were answered. See {@link Resend}.
    * @default 'safe'; `'all'` with `maxRetriesPerRequest: null`, which says that no command may fail for a lost connection

@@ -14,6 +14,7 @@ import { attributesOf } from './attributes.js'
  * | `switchmaster.sentinels.heard` | gauge | `{sentinel}` |
  * | `switchmaster.commands` | counter, with `switchmaster.fate` | `{command}` |
  * | `switchmaster.reconnects` | counter | `{connection}` |
+ * | `switchmaster.writes.lost` | counter, with `switchmaster.bound` | `{write}` |
  *
  * @param meter Default: one named `@switchmaster/client`, of the global provider.
  *
@@ -46,7 +47,15 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     unit: '{connection}',
     description: 'Connections of clients after their first.',
   })
+  const lost = meter.createCounter('switchmaster.writes.lost', {
+    unit: '{write}',
+    description: 'Lower and upper bound of the acknowledged writes that a new master lacked.',
+  })
 
+  const countLost = (event: { readonly masterName: string }, atLeast: number, atMost: number): void => {
+    lost.add(atLeast, { ...attributesOf(event), 'switchmaster.bound': 'at_least' })
+    lost.add(atMost, { ...attributesOf(event), 'switchmaster.bound': 'at_most' })
+  }
   const countAs = (fate: Fate) => (event: CommandMessage) =>
     commands.add(1, { ...attributesOf(event), 'switchmaster.fate': fate })
   return listen({
@@ -57,6 +66,7 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
       for (const fate of ['held', 'resent', 'uncertain', 'refused'])
         commands.add(0, { ...attributesOf(event), 'switchmaster.fate': fate })
       reconnects.add(0, attributesOf(event))
+      countLost(event, 0, 0)
     },
     switched: (event) => failovers.add(1, { ...attributesOf(event), 'switchmaster.standing': event.standing }),
     released: (event) =>
@@ -67,6 +77,7 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     'command-resent': countAs('resent'),
     'command-uncertain': countAs('uncertain'),
     'command-refused': countAs('refused'),
+    'writes-lost': (event) => countLost(event, event.atLeast, event.atMost),
     reconnected: (event) => reconnects.add(1, attributesOf(event)),
   })
 }

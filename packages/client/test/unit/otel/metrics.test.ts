@@ -17,6 +17,7 @@ it('a failover is counted, and how long writes were held, until nobody wants to 
     channel('switchmaster:sentinels-changed').publish({ ...base, sentinels: [{ status: 'up' }, { status: 'down' }] })
     channel('switchmaster:command-uncertain').publish({ masterName: 'mymaster', command: 'incr' })
     channel('switchmaster:reconnected').publish({ masterName: 'mymaster' })
+    channel('switchmaster:writes-lost').publish({ masterName: 'mymaster', atLeast: 3, atMost: 5 })
   }
 
   const stop = recordMetrics(meter as unknown as Meter)
@@ -31,6 +32,8 @@ it('a failover is counted, and how long writes were held, until nobody wants to 
     ['switchmaster.sentinels.heard', 1, common],
     ['switchmaster.commands', 1, { ...common, 'switchmaster.fate': 'uncertain' }],
     ['switchmaster.reconnects', 1, common],
+    ['switchmaster.writes.lost', 3, { ...common, 'switchmaster.bound': 'at_least' }],
+    ['switchmaster.writes.lost', 5, { ...common, 'switchmaster.bound': 'at_most' }],
   ])
 })
 
@@ -52,5 +55,7 @@ it('every counter is there from the beginning, with each of its attributes', () 
     'switchmaster.commands uncertain 0',
     'switchmaster.commands refused 0',
     'switchmaster.reconnects 0',
+    'switchmaster.writes.lost at_least 0',
+    'switchmaster.writes.lost at_most 0',
   ])
 })

@@ -59,6 +59,14 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations: { summary: Nine tenths of maxmemory are used. }
+      # The applications export this metric, with recordMetrics() of the client.
+      - alert: RedisWritesLost
+        expr: |
+          sum by (namespace, switchmaster_master_name) (
+            increase(switchmaster_writes_lost_total{switchmaster_bound="at_most"}[10m])
+          ) > 0
+        labels: { severity: critical }
+        annotations: { summary: A new master may lack writes that were acknowledged to an application. }
       # By the figures of kube-state-metrics, where that is; without the overlay backup there is no such CronJob.
       # One that has never succeeded has no time of its last success: its own age counts then.
       - alert: RedisBackupTooOld

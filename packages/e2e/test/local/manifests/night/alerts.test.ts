@@ -12,8 +12,8 @@ const RULES = join(BASE, '../components/metrics/alerts.yaml')
 const STEP_S = 10
 const HOUR_S = 3_600
 
-/** Series with their values; `undefined` for one that is not there. */
-type Figures = Readonly<Record<string, number | undefined>>
+/** Series with their values; `'rising'` for a counter that grows, and `undefined` for one that is not there. */
+type Figures = Readonly<Record<string, number | 'rising' | undefined>>
 
 const of = (pod: string, name: string, more = ''): string =>
   `redis_${name}{namespace="shop",cluster="orders",instance="${pod}"${more}}`
@@ -22,6 +22,7 @@ const names = (pod: string, master: string): string =>
   of(pod, 'sentinel_master_status', `,master_name="mymaster",master_address="${master}"`)
 const job = (name: string, cronjob = 'orders-redis-backup'): string =>
   `kube_cronjob_${name}{namespace="shop",cronjob="${cronjob}"}`
+const LOST = 'switchmaster_writes_lost_total{namespace="shop",switchmaster_bound="at_most"}'
 const LAST_GOOD = job('status_last_successful_time')
 
 /** Prometheus' clock begins at 0, so what was before is negative. */
@@ -64,12 +65,14 @@ const FAULTS: ReadonlyArray<readonly [alert: string, when: string, afterS: numbe
   ['RedisPodWithoutServer', 'a server is silent', 120, { ...without('redis-1'), [of('redis-1', 'up')]: 0 }],
   ['RedisWritesRefused', 'the master has no replica', 30, { [of('redis-0', 'connected_slaves')]: 0 }],
   ['RedisMemoryNearlyFull', 'over nine tenths are used', 300, { [of('redis-0', 'memory_used_bytes')]: 91 }],
+  ['RedisWritesLost', 'a client reports a loss', STEP_S, { [LOST]: 'rising' }],
   ['RedisBackupTooOld', 'the last good one is 27 hours old', 300, { [LAST_GOOD]: -27 * HOUR_S }],
   ['RedisBackupTooOld', 'none has ever gone well', 300, { [LAST_GOOD]: undefined, [job('created')]: -27 * HOUR_S }],
 ]
 
 const NO_FAULTS: ReadonlyArray<readonly [when: string, figures: Figures]> = [
   ['all is well', {}],
+  ['writes were lost long ago', { [LOST]: 7 }],
   ['there is no maxmemory', { [of('redis-0', 'memory_max_bytes')]: 0 }],
   ['there are no backups', without('kube_cronjob')],
   ['the first backup is still to come', { [LAST_GOOD]: undefined, [job('created')]: -23 * HOUR_S }],
@@ -89,7 +92,7 @@ const expectFiring = async (context: TestContext, figures: Figures, firing: Reco
   const one = {
     interval: `${STEP_S}s`,
     input_series: Object.entries({ ...HEALTHY, ...figures }).flatMap(([series, value]) =>
-      value === undefined ? [] : [{ series, values: `${value}+0x100` }],
+      value === undefined ? [] : [{ series, values: value === 'rising' ? '0+1x100' : `${value}+0x100` }],
     ),
     promql_expr_test: Object.entries(firing).map(([second, alerts]) => ({
       expr: 'count by (alertname) (ALERTS{alertstate="firing"})',

@@ -1,3 +1,4 @@
+import { channel } from 'node:diagnostics_channel'
 import { readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -107,7 +108,8 @@ test('every panel of the dashboard shows figures of a failover, and a healthy cl
   await cluster.failover()
   await cluster.events.waitFor(isPromotion)
   await cluster.waitHealthy({ hurry: true })
-  for (const { title, query } of queries())
+  const isOfLoss = ({ query }: { query: string }) => query.includes('writes_lost')
+  for (const { title, query } of queries().filter((one) => !isOfLoss(one)))
     await until(() => shown(query), { ...wait, what: `figures for "${title}": ${query}` })
   for (const { title, query, legend } of queries()) {
     const names = (await graph(query)).map(({ metric }) => nameIn(legend, metric))
@@ -123,4 +125,9 @@ test('every panel of the dashboard shows figures of a failover, and a healthy cl
     return rules.every(({ health, state }) => health === 'ok' && state === 'inactive') || undefined
   }
   await until(areQuiet, { ...wait, what: 'every alert to be quiet on a healthy cluster' })
+
+  // A planned failover loses nothing, so the test publishes a report itself.
+  channel('switchmaster:writes-lost').publish({ masterName: cluster.masterName, atLeast: 1, atMost: 2 })
+  for (const { title, query } of queries().filter(isOfLoss))
+    await until(() => shown(query), { ...wait, what: `figures for "${title}": ${query}` })
 })
