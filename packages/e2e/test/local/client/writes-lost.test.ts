@@ -61,6 +61,7 @@ it('planned failovers report nothing, and a killed master is reported with the c
 
   // The master stops feeding its replica, which cannot log in again.
   const old = cluster.master
+  const replica = cluster.nodes.find((node) => node !== old) ?? old
   await redis.wait(1, 5000)
   await cluster.command(old, 'ACL', 'SETUSER', 'default', '-psync', '-sync')
   await cluster.command(old, 'CLIENT', 'KILL', 'TYPE', 'replica')
@@ -77,7 +78,7 @@ it('planned failovers report nothing, and a killed master is reported with the c
   const report = await reported
 
   expect(await redis.exists('first', 'text', 'count', 'list')).toBe(0)
-  expect(report).toMatchObject({ atMost: 5, from: placeOf(old), to: placeOf(cluster.master) })
+  expect(report).toMatchObject({ atMost: 5, from: placeOf(old), to: placeOf(replica) })
   expect([3, 4]).toContain(report?.atLeast)
   expect(report?.since).toBeLessThan(since)
   expect(report?.until).toBeGreaterThanOrEqual(since)
