@@ -65,6 +65,7 @@ export class LossReporter {
   }
 
   #replied(command: Observed, reply: unknown): void {
+    if (command.name === 'auth') this.#tracker.authenticated()
     const transaction = membershipOf(command)?.transaction
     if (transaction === undefined) this.#executed(command, reply, command, command.journalDatabase?.index)
     else if (command === transaction.end && Array.isArray(reply)) {

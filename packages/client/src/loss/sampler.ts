@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import { isDeepStrictEqual } from 'node:util'
 import type { Address } from '../base/address.js'
 import { afterReading } from '../base/clock.js'
 import { dialNode } from '../connection/connect-to.js'
@@ -35,6 +36,7 @@ export class Sampler {
   readonly #waiting = new Set<Subscriber>()
   #socket: Socket | undefined
   #cancel: () => void = () => {}
+  #auth: string[] | undefined
   #isBusy = false
   #notBefore = 0
   #failures = 0
@@ -63,6 +65,11 @@ export class Sampler {
   request(subscriber: Subscriber): void {
     this.#waiting.add(subscriber)
     if (!this.#isBusy) this.#schedule()
+  }
+
+  /** Closes a connection that has other credentials, so that it does not outlast their rotation. */
+  authenticated({ settings }: Subscriber): void {
+    if (!isDeepStrictEqual(this.#auth, authCommand(settings.secrets()))) this.#socket?.destroy()
   }
 
   #schedule(): void {
@@ -125,6 +132,7 @@ export class Sampler {
     const socket = await dialNode(address, settings, signal)
     this.#socket = socket.unref()
     const auth = authCommand(settings.secrets())
+    this.#auth = auth
     const replies = await exchange(socket, [...(auth ? [auth] : []), ['INFO', 'server']], signal)
     if (!String(replies.at(-1)).includes(`run_id:${this.#runId}`)) throw new Error('another server has this address')
     return socket

@@ -70,6 +70,11 @@ export class LossTracker {
     } else if (this.#parts.redis.status === 'ready') warnWithoutInfo()
   }
 
+  /** The client has changed its credentials on an open connection. */
+  authenticated(): void {
+    if (this.#parts.redis.status === 'ready') this.#active?.sampler.authenticated(this.#active)
+  }
+
   #connected(): void {
     const { address, runId, replication } = serverOf(this.#parts.redis.stream) ?? {}
     if (address && runId && replication) this.#moveTo({ address, runId, replication }, replication.offset)
