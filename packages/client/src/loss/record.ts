@@ -6,7 +6,7 @@ import { compact, cover, type Span } from './bounds.js'
 import { reachedIn, type Sample } from './sample.js'
 import { Sampler, type Subscriber } from './sampler.js'
 
-/** How many spans beyond the replicas' offset keep their full precision: about 8 seconds of continuous writes. */
+/** How many spans beyond the replicas' offset keep their full precision: about 10 seconds of continuous writes. */
 const DETAIL = 1024
 const COMPACT_EVERY = 256
 

@@ -10,7 +10,7 @@ import { authCommand } from '../server/role.js'
 import { parseSample, type Sample } from './sample.js'
 
 /** The time between two samples of a process. Masters that are written to at the same time share it. */
-const INTERVAL_MS = 15
+const INTERVAL_MS = 20
 const TIMEOUT_MS = 5000
 const RETRY_MS = 500
 /** After this many failures in a row, only another write leads to another attempt. */
