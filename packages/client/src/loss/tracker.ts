@@ -20,7 +20,7 @@ const warnWithoutInfo = (): void => {
   if (hasWarned) return
   hasWarned = true
   process.emitWarning(
-    'Lost writes are not reported, because this Redis user may not call INFO. Grant +info, or set failover.reportLoss to false.',
+    'Lost writes are not reported, because this Redis user may not call INFO. Grant +info, or remove failover.reportLoss and failover.journal.',
     { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_LOSS_NOT_REPORTED' },
   )
 }

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../../src/index.js'
@@ -82,7 +83,7 @@ it('connect() resolves on the new master if the old one is replaced during the h
   await using redis = new Redis(optionsFor(cluster, { lazyConnect: true, timing: { roleTimeoutMs: 30_000 } }))
   redis.once('connect', () => redis.stream.pause())
   const connected = redis.connect()
-  await reached(redis, 'connect')
+  await once(redis, 'connect')
   await cluster.failover()
   await within(15_000, 'connect()', connected)
   expect(nodeOf(cluster, redis)).not.toBe(old)
