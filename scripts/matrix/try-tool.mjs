@@ -1,6 +1,7 @@
 import {
   copyFileSync,
   cpSync,
+  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -57,6 +58,8 @@ function link(project, tarball) {
   for (const from of [join(root, 'packages/client/node_modules'), join(root, 'node_modules')]) {
     for (const name of namesIn(from)) {
       const to = join(modules, name)
+      // The root package has the client's dependencies as well.
+      if (existsSync(to)) continue
       mkdirSync(dirname(to), { recursive: true })
       symlinkSync(realpathSync(join(from, name)), to)
     }
