@@ -1,17 +1,15 @@
 import { blocks, shorten } from '../commands/blocking.js'
 import { isExpiry } from '../commands/idempotent.js'
-import { commandIs } from '../commands/traits.js'
 import { divertReply } from '../ioredis/command.js'
 import type { Item, Sendable } from '../ioredis/internals.js'
 import { connectionClosed, withOutcome } from './errors.js'
 import type { Ledger } from './ledger.js'
 import type { DeliveryOptions } from './options.js'
+import { isScript } from './retry/tail.js'
 import type { ScriptCache } from './script-cache.js'
 import { pinStreamPositions } from './stream-position.js'
 import { membershipOf } from './transactions/transaction.js'
 import type { TransactionWriter } from './transactions/writer.js'
-
-const isScript = commandIs('runs-script')
 
 export interface SenderParts extends Pick<DeliveryOptions, 'redis' | 'clock' | 'send' | 'waitedMs'> {
   readonly ledger: Ledger
