@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { startLocal } from '../packages/e2e/dist/index.js'
 
-const page = new URL('../packages/client/docs/with.md', import.meta.url)
+const page = new URL('../packages/client/docs/integrations.md', import.meta.url)
 const folder = new URL('.snippets/', import.meta.url)
 
 /** Runs every program on the page about neighbours as it stands there, and returns whether all of them work. */

@@ -9,7 +9,7 @@ import { markdown } from './markdown.mjs'
 const RUN_ELSEWHERE = [
   'docs/start.md',
   'packages/client/docs/coming-from-node-redis.md',
-  'packages/client/docs/with.md',
+  'packages/client/docs/integrations.md',
 ]
 
 /** What a page leaves out because it stands further up, and the packages that are not installed here. */

@@ -117,7 +117,7 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   /**
    * Makes a replica the master without losing a write, whatever clients there are: the master holds writes back until
    * the replica has everything, the sentinels promote it, and the old master becomes its replica and answers READONLY
-   * to what it held back (not executed). Reads go on. It takes rights of its own: see docs/rights.md.
+   * to what it held back (not executed). Reads go on. It takes rights of its own: see docs/acl.md.
    *
    * Rejects with `SWITCHOVER_REFUSED` ({@link SwitchoverRefusedError} says why), `FAILOVER_IN_PROGRESS`, or
    * `SWITCHOVER_TIMEOUT`. A refusal changes nothing; a failover that a sentinel has begun is completed in the background.

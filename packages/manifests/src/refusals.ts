@@ -18,7 +18,7 @@ export const REFUSALS: Readonly<Record<Refusal, (...words: string[]) => string>>
 
   storageClassChanges: (set: string, before: string, after: string): string =>
     `The volumes of StatefulSet ${set} are of ${before}, and Kubernetes cannot change that to ${after}. Leave it as it is, or ` +
-    'start a second cluster and move over (docs/moving.md).',
+    'start a second cluster and move over (docs/migration.md).',
 }
 
 /** How several keys stand in `secretLacksKeys`. */

@@ -60,7 +60,7 @@ describe('the page of errors', () => {
 describe('the page of settings', () => {
   it('gives each timing option its default', () => {
     const defaults = TIMING.resolve(undefined)
-    for (const name of TIMING.names) expect(page('settings')).toContain(`| \`${name}\` | ${defaults[name]} |`)
+    for (const name of TIMING.names) expect(page('configuration')).toContain(`| \`${name}\` | ${defaults[name]} |`)
   })
 })
 

@@ -23,6 +23,6 @@ describe.each(literals.map((literal) => literal.split('=') as [string, string]))
   })
 
   it('is the value on the page of the settings', () => {
-    expect(read('docs/settings.md').match(new RegExp(`^\\| \`${name}\` \\| \`?(\\w+)`, 'm'))?.[1]).toBe(value)
+    expect(read('docs/configuration.md').match(new RegExp(`^\\| \`${name}\` \\| \`?(\\w+)`, 'm'))?.[1]).toBe(value)
   })
 })

@@ -13,7 +13,7 @@ const client = dirname(createRequire(import.meta.url).resolve('@switchmaster/cli
 
 /** The rules that the page of rights has for a user. */
 const rulesOf = (user: string): string[] => {
-  const page = readFileSync(join(client, 'docs', 'rights.md'), 'utf8')
+  const page = readFileSync(join(client, 'docs', 'acl.md'), 'utf8')
   const line = page.split('\n').find((text) => text.startsWith(`ACL SETUSER ${user} `))
   return line?.split(' ').slice(3) ?? []
 }

@@ -7,7 +7,7 @@ import { until } from '../../../src/until.js'
 import { diagnosis } from './switchmaster.js'
 import { blockWith, typed } from './typed.js'
 
-const PAGE = 'docs/on-call.md'
+const PAGE = 'docs/troubleshooting.md'
 
 const block = (part: string): string => blockWith(PAGE, part)
 

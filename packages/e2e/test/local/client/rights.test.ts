@@ -10,7 +10,7 @@ import { measured, namesOf, readsDuring } from './reads/support.js'
 import { codeOf, errorsOf, next, optionsFor, placeOf, reached, rejection, told } from './support.js'
 
 const client = dirname(createRequire(import.meta.url).resolve('@switchmaster/client/package.json'))
-const page = readFileSync(join(client, 'docs', 'rights.md'), 'utf8')
+const page = readFileSync(join(client, 'docs', 'acl.md'), 'utf8')
 
 /** The rules that the page has for a user. */
 const rulesOf = (user: string): string[] => {

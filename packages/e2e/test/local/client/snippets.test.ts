@@ -15,8 +15,8 @@ const PAGES = [
     'failover',
     'observability',
     'pool-durable-switchover',
-    'reads',
-    'settings',
+    'replica-reads',
+    'configuration',
   ].map((name) => `docs/${name}.md`),
 ]
 /** A pod of a cluster that is not there; and what `npm run matrix` runs, with the packages for it. */

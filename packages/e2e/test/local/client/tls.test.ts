@@ -30,7 +30,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-/** As docs/settings.md has it. */
+/** As docs/configuration.md has it. */
 const byName =
   (names: Readonly<Record<string, string>>) =>
   (host: string, certificate: PeerCertificate): Error | undefined =>

@@ -51,7 +51,7 @@ export const clientRights: Check = {
   code: 'client-lacks-rights',
   trigger: 'The user of `doctor` is denied a command that the client sends to a data node or a sentinel.',
   severity: 'warning',
-  means: 'Clients with this user know less than they could: see docs/rights.md for what each right is needed for.',
+  means: 'Clients with this user know less than they could: see docs/acl.md for what each right is needed for.',
   cure: 'Give the user the rights:',
   command: 'redis-cli -h {host} -p {port} ACL SETUSER {user} {rights}',
   find: (observation) => [
@@ -66,7 +66,7 @@ export const switchoverRights: Check = {
   severity: 'note',
   means:
     'That is as it should be for a program; but this user can do no switchover, and what it may not read could not be examined here.',
-  cure: 'For a switchover and a full examination use the users of docs/rights.md, or an administrator:',
+  cure: 'For a switchover and a full examination use the users of docs/acl.md, or an administrator:',
   command: 'REDIS_USERNAME=default REDIS_PASSWORD=... switchmaster doctor',
   commandFor: {
     sentinel: 'REDIS_SENTINEL_USERNAME=default REDIS_SENTINEL_PASSWORD=... switchmaster doctor',
