@@ -1,101 +1,119 @@
-/**
- * Every page of the site: where its text is in the repository, where it is on the site, and what the navigation calls it.
- * The text stays beside the package that it is about.
- */
+/** Returns a function that describes a page of `folder`, whose route is its file name under `prefix`. */
+const pagesIn = (folder, prefix) => (name, title) => ({ file: `${folder}/${name}.md`, route: prefix + name, title })
+
+const guide = pagesIn('docs', '')
+const client = pagesIn('packages/client/docs', 'client/')
+const kubernetes = pagesIn('packages/manifests/docs', 'kubernetes/')
+const harness = pagesIn('packages/e2e/docs', 'harness/')
+
+/** The site's navigation: each page's file, route and title. A page's text stays next to the package that it describes. */
 export const SECTIONS = [
   {
-    title: 'Begin',
+    title: 'Introduction',
     pages: [
-      { file: 'docs/start.md', route: 'start', title: 'Start in five minutes' },
-      { file: 'docs/failover-explained.md', route: 'failover-explained', title: 'A failover explained' },
-      { file: 'docs/guarantees.md', route: 'promises', title: 'Guarantees and data loss' },
-      { file: 'docs/faq.md', route: 'faq', title: 'Questions' },
-      { file: 'docs/upgrading.md', route: 'upgrading', title: 'Upgrading' },
+      guide('start', 'Getting started'),
+      guide('failover', 'How failover works'),
+      guide('guarantees', 'Guarantees and data loss'),
+      guide('production-checklist', 'Production checklist'),
+      guide('benchmarks', 'Benchmarks'),
+      guide('faq', 'FAQ'),
     ],
   },
   {
-    title: 'The client',
+    title: 'Client',
     pages: [
       { file: 'packages/client/README.md', route: 'client/index', title: 'Overview' },
-      {
-        file: 'packages/client/docs/migration.md',
-        route: 'client/coming-from-ioredis',
-        title: 'Coming from ioredis',
-      },
-      {
-        file: 'packages/client/docs/coming-from-node-redis.md',
-        route: 'client/coming-from-node-redis',
-        title: 'Coming from node-redis',
-      },
-      { file: 'packages/client/docs/integrations.md', route: 'client/with', title: 'With other packages' },
-      { file: 'packages/client/docs/configuration.md', route: 'client/settings', title: 'Settings' },
-      { file: 'packages/client/docs/failover.md', route: 'client/failover', title: 'In a failover' },
-      { file: 'packages/client/docs/retries.md', route: 'client/delivery', title: 'Retries and ordering' },
-      { file: 'packages/client/docs/lost-writes.md', route: 'client/lost-writes', title: 'Lost writes' },
-      { file: 'packages/client/docs/replica-reads.md', route: 'client/reads', title: 'Reads from replicas' },
-      {
-        file: 'packages/client/docs/pool-durable-switchover.md',
-        route: 'client/pool-durable-switchover',
-        title: 'Pool, durable, switchover',
-      },
-      { file: 'packages/client/docs/observability.md', route: 'client/observability', title: 'Metrics, traces, logs' },
-      { file: 'packages/client/docs/acl.md', route: 'client/rights', title: 'Rights of the users' },
-      { file: 'packages/client/docs/performance.md', route: 'client/performance', title: 'Performance' },
-      { file: 'packages/client/docs/loaders.md', route: 'client/loaders', title: 'What loads it' },
-      { file: 'packages/client/docs/master-selection.md', route: 'client/whose-word', title: 'Whose word counts' },
-      { file: 'packages/client/docs/architecture.md', route: 'client/architecture', title: 'How it is built' },
+      client('migration', 'Migration'),
+      client('integrations', 'Integrations'),
+      client('configuration', 'Configuration'),
+      client('retries', 'Retries and ordering'),
+      client('lost-writes', 'Lost writes'),
+      client('durable-writes', 'Durable writes'),
+      client('switchover', 'Switchover'),
+      client('replica-reads', 'Replica reads'),
+      client('pool', 'Connection pool'),
+      client('observability', 'Logs, metrics and traces'),
+      client('acl', 'ACL permissions'),
     ],
   },
   {
-    title: 'On call',
+    title: 'Operations',
     pages: [
-      { file: 'docs/troubleshooting.md', route: 'on-call/index', title: 'Begin here at night' },
-      { file: 'packages/client/docs/command-line.md', route: 'on-call/command-line', title: 'The command line' },
-      { file: 'packages/client/docs/doctor.md', route: 'on-call/doctor', title: 'What doctor finds' },
-      { file: 'packages/client/docs/errors.md', route: 'on-call/errors', title: 'Errors' },
+      guide('troubleshooting', 'Troubleshooting'),
+      client('command-line', 'Command line'),
+      client('doctor', 'Doctor checks'),
+      client('errors', 'Errors'),
     ],
   },
   {
     title: 'Kubernetes',
     pages: [
-      { file: 'packages/manifests/README.md', route: 'kubernetes/index', title: 'The cluster' },
-      { file: 'packages/manifests/docs/configuration.md', route: 'kubernetes/settings', title: 'Settings' },
-      { file: 'packages/manifests/docs/operations.md', route: 'kubernetes/operations', title: 'Operating it' },
-      { file: 'packages/manifests/docs/runbook.md', route: 'kubernetes/runbook', title: 'Runbook' },
-      { file: 'packages/manifests/docs/security.md', route: 'kubernetes/security', title: 'Security' },
-      { file: 'packages/manifests/docs/helm.md', route: 'kubernetes/helm', title: 'With Helm' },
-      { file: 'packages/manifests/docs/migration.md', route: 'kubernetes/moving', title: 'Moving over' },
-      { file: 'packages/manifests/docs/installer.md', route: 'kubernetes/loader', title: 'From TypeScript' },
-      { file: 'packages/manifests/docs/comparison.md', route: 'kubernetes/comparison', title: 'Compared with others' },
+      { file: 'packages/manifests/README.md', route: 'kubernetes/index', title: 'Overview' },
+      kubernetes('helm', 'Helm chart'),
+      kubernetes('installer', 'Installer'),
+      kubernetes('configuration', 'Configuration'),
+      kubernetes('operations', 'Operations'),
+      kubernetes('backups', 'Backups'),
+      kubernetes('networking', 'Networking'),
+      kubernetes('credential-rotation', 'Credential rotation'),
+      kubernetes('runbook', 'Runbook'),
+      kubernetes('security', 'Security'),
+      kubernetes('migration', 'Migration'),
+      kubernetes('comparison', 'Comparison'),
       {
         file: 'packages/manifests/kustomize/classic/README.md',
         route: 'kubernetes/classic',
-        title: 'The classic walkthrough',
+        title: 'Classic walkthrough',
       },
     ],
   },
   {
-    title: 'The harness',
+    title: 'Test harness',
     pages: [
-      { file: 'packages/e2e/README.md', route: 'harness/index', title: 'Faults on purpose' },
-      { file: 'packages/e2e/docs/clients.md', route: 'harness/clients', title: 'Any client to the test' },
-      { file: 'packages/e2e/docs/in-a-workflow.md', route: 'harness/in-a-workflow', title: 'In a GitHub workflow' },
-      { file: 'packages/e2e/docs/cluster.md', route: 'harness/cluster', title: 'A cluster for your tests' },
-      { file: 'packages/e2e/docs/checks.md', route: 'harness/checks', title: 'Traffic and checks' },
-      { file: 'packages/e2e/docs/explorer.md', route: 'harness/explorer', title: 'The explorer' },
-      { file: 'packages/e2e/docs/differential.md', route: 'harness/differential', title: 'The differential test' },
-      { file: 'packages/e2e/docs/architecture.md', route: 'harness/architecture', title: 'How it is built' },
-      { file: 'packages/lab/docs/benchmark.md', route: 'harness/benchmark', title: 'The benchmark' },
+      { file: 'packages/e2e/README.md', route: 'harness/index', title: 'Overview' },
+      harness('clients', 'Testing any client'),
+      harness('in-a-workflow', 'GitHub Actions'),
+      harness('cluster', 'Test clusters'),
+      harness('checks', 'Workloads and checks'),
+      harness('explorer', 'Fault fuzzer'),
+      harness('differential', 'Differential test'),
     ],
   },
   {
-    // Made of the doc comments by `npm run site`.
+    title: 'Design',
+    pages: [
+      client('master-selection', 'Master selection'),
+      client('architecture', 'Client architecture'),
+      kubernetes('architecture', 'Manifests architecture'),
+      harness('architecture', 'Harness architecture'),
+    ],
+  },
+  {
     title: 'Reference',
-    pages: ['client', 'e2e', 'manifests'].map((name) => ({
-      file: `docs/reference/${name}.md`,
-      route: `reference/${name}`,
-      title: `@switchmaster/${name}`,
-    })),
+    pages: [
+      guide('compatibility', 'Compatibility and stability'),
+      guide('upgrading', 'Upgrading'),
+      guide('glossary', 'Glossary'),
+    ],
+  },
+  {
+    title: 'To be removed',
+    pages: [
+      client('performance', 'Performance'),
+      { file: 'packages/lab/docs/benchmark.md', route: 'harness/benchmark', title: 'The benchmark' },
+      guide('failover-explained', 'Old'),
+      client('failover', 'Old'),
+      client('loaders', 'Old'),
+      client('coming-from-node-redis', 'Old'),
+      client('pool-durable-switchover', 'Old'),
+    ],
+  },
+  {
+    // `npm run site` generates these pages from the doc comments.
+    title: 'API',
+    pages: ['client', 'e2e', 'manifests'].map((name) =>
+      pagesIn('docs/reference', 'reference/')(name, `@switchmaster/${name}`),
+    ),
   },
 ]
 
@@ -103,5 +121,5 @@ const HOME = { file: 'docs/index.md', route: 'index', title: 'Switchmaster' }
 
 export const PAGES = [HOME, ...SECTIONS.flatMap(({ pages }) => pages)]
 
-/** Where a file of the repository is on the site, without an extension; undefined where it is no page. */
+/** Returns the route of a repository file, or undefined if the file is not a page. */
 export const routeOf = (file) => PAGES.find((page) => page.file === file)?.route
