@@ -1,7 +1,7 @@
-import { DIGEST, MASTER_NAME, QUANTITY } from '../checks.js'
-import { SERVICE } from '../kubernetes-names.js'
 import type { ImageParts } from '../kustomize/images.js'
 import type { Json, JsonObject } from '../kustomize/json.js'
+import { DIGEST, MASTER_NAME, QUANTITY } from '../options/checks.js'
+import { SERVICE } from '../options/kubernetes-names.js'
 
 /** A value of the chart. */
 export interface ChartValue {

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { messageOf } from '../errors.js'
 import { isOperation, OPERATIONS, type OperationName, whyNot } from '../operate/operations.js'
-import type { RenderOptions } from '../options.js'
+import type { RenderOptions } from '../options/options.js'
 import { parseDuration } from './duration.js'
 
 /** What the command can do to have a cluster, or none. */

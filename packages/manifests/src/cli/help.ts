@@ -1,5 +1,5 @@
 import { OPERATIONS, type Takes } from '../operate/operations.js'
-import { TIMEOUTS } from '../timeouts.js'
+import { TIMEOUTS } from '../options/timeouts.js'
 
 const SHOWN: Readonly<Record<Takes, string>> = {
   nothing: '',

@@ -1,5 +1,5 @@
 import type { ManifestsError } from '../errors.js'
-import type { RenderOptions } from '../options.js'
+import type { RenderOptions } from '../options/options.js'
 
 /** What the user typed for each option of the library. */
 const TYPED: Readonly<Record<Exclude<keyof RenderOptions, 'patches'>, string>> = {

@@ -1,10 +1,10 @@
 import type { V1StatefulSet } from '@kubernetes/client-node'
-import { losesData } from '../data-formats.js'
 import { refuse } from '../errors.js'
-import type { ManifestObject } from '../objects.js'
-import { REFUSALS } from '../refusals.js'
+import type { ManifestObject } from '../render/objects.js'
 import type { Connection } from './connection.js'
+import { losesData } from './data-formats.js'
 import { liveSet } from './live-set.js'
+import { REFUSALS } from './refusals.js'
 
 /** The image that has written the data; none where no pod has been ready with it, or not yet each of them. */
 const writerOf = (set: V1StatefulSet): string | undefined => {

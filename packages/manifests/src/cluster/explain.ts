@@ -1,5 +1,5 @@
 import type { V1ContainerStatus, V1PersistentVolumeClaim, V1Pod } from '@kubernetes/client-node'
-import { NEEDS_SHELL } from '../checks.js'
+import { NEEDS_SHELL } from '../options/checks.js'
 
 const container = ({ name, state, lastState, restartCount }: V1ContainerStatus): string[] => {
   const waiting = state?.waiting

@@ -1,11 +1,11 @@
 import type { V1PersistentVolumeClaim, V1StatefulSet } from '@kubernetes/client-node'
 import { refuse } from '../errors.js'
-import type { ManifestObject } from '../objects.js'
-import { REFUSALS, storageClassCalled } from '../refusals.js'
+import type { ManifestObject } from '../render/objects.js'
 import { awaitNone } from './await-none.js'
 import { type Connection, orMissing, request } from './connection.js'
 import { liveSet } from './live-set.js'
 import { bytesOf } from './quantity.js'
+import { REFUSALS, storageClassCalled } from './refusals.js'
 
 type RenderedSet = Extract<ManifestObject, { kind: 'StatefulSet' }>
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
-import { AUTH } from '../changes.js'
-import type { RenderOptions } from '../options.js'
-import { passwordSource } from '../password-source.js'
+import type { RenderOptions } from '../options/options.js'
+import { passwordSource } from '../options/password-source.js'
+import { AUTH } from '../render/changes.js'
 import { type Connection, orMissing, request } from './connection.js'
 
 /** A password for a new cluster, and the name of the Secret that it goes into. */

@@ -1,5 +1,5 @@
-import type { ManifestObject } from '../objects.js'
-import { INSTANCE, LOADER, MANAGED_BY, NAME, SWITCHMASTER } from '../own-labels.js'
+import { INSTANCE, LOADER, MANAGED_BY, NAME, SWITCHMASTER } from '../options/own-labels.js'
+import type { ManifestObject } from '../render/objects.js'
 
 /** The field manager of server-side apply. */
 export const FIELD_MANAGER = 'switchmaster'

@@ -1,5 +1,5 @@
 import type { V1Container, V1PodSpec, V1Volume } from '@kubernetes/client-node'
-import type { ManifestObject } from '../objects.js'
+import type { ManifestObject } from '../render/objects.js'
 
 /** A Secret without which pods do not serve. */
 export interface NeededSecret {

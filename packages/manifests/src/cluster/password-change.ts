@@ -1,9 +1,9 @@
 import type { V1StatefulSet } from '@kubernetes/client-node'
 import { ManifestsError } from '../errors.js'
-import type { ManifestObject } from '../objects.js'
-import { REFUSALS } from '../refusals.js'
+import type { ManifestObject } from '../render/objects.js'
 import { type Connection, orMissing, request } from './connection.js'
 import { liveSet } from './live-set.js'
+import { REFUSALS } from './refusals.js'
 
 type Data = Readonly<Record<string, string>>
 

@@ -1,13 +1,13 @@
 import { ManifestsError, refuse } from '../errors.js'
-import type { ManifestObject } from '../objects.js'
-import type { RenderOptions } from '../options.js'
-import { NAME } from '../own-labels.js'
-import { AND_NO_KEY, REFUSALS } from '../refusals.js'
+import type { RenderOptions } from '../options/options.js'
+import { NAME } from '../options/own-labels.js'
+import type { ManifestObject } from '../render/objects.js'
 import { type Connection, orMissing, request } from './connection.js'
 import { checkDataStaysReadable } from './data-format.js'
 import { conflictingSelector } from './managed.js'
 import { type NeededSecret, neededSecrets } from './needed-secrets.js'
 import { checkPasswordStays } from './password-change.js'
+import { AND_NO_KEY, REFUSALS } from './refusals.js'
 import { findTargets } from './targets.js'
 
 const checkSecret = async (

@@ -1,5 +1,5 @@
 import { ManifestsError, refuse } from '../errors.js'
-import type { ManifestObject } from '../objects.js'
+import type { ManifestObject } from '../render/objects.js'
 import { type Connection, orMissing, request } from './connection.js'
 
 const claimedBy = (object: ManifestObject): readonly (string | undefined)[] => {

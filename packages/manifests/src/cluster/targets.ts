@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '@kubernetes/client-node'
-import type { ManifestObject } from '../objects.js'
+import type { ManifestObject } from '../render/objects.js'
 import { type Connection, orMissing, request } from './connection.js'
 import { managedSelector } from './managed.js'
 import { type Owned, whyForeign } from './ownership.js'

@@ -1,5 +1,5 @@
 import type { V1Pod } from '@kubernetes/client-node'
-import type { ManifestObject } from '../objects.js'
+import type { ManifestObject } from '../render/objects.js'
 
 /** What makes pods, and how many. */
 export interface Workload {

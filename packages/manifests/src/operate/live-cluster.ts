@@ -5,8 +5,8 @@ import type { Subject } from '../cluster/look.js'
 import { podsOf } from '../cluster/look.js'
 import { masterNameOf, workloadsOf } from '../cluster/workloads.js'
 import { ManifestsError, messageOf, refuse } from '../errors.js'
-import type { ManifestObject } from '../objects.js'
-import { INSTANCE, NAME, SWITCHMASTER } from '../own-labels.js'
+import { INSTANCE, NAME, SWITCHMASTER } from '../options/own-labels.js'
+import type { ManifestObject } from '../render/objects.js'
 
 /** A cluster that is there, whoever has applied it. */
 export interface LiveCluster {

@@ -1,7 +1,7 @@
 import type { V1StatefulSetStatus } from '@kubernetes/client-node'
 import { describe, expect, it } from 'vitest'
 import { apply } from '../../src/cluster/apply.js'
-import { losesData } from '../../src/data-formats.js'
+import { losesData } from '../../src/cluster/data-formats.js'
 import { fakeKubernetes } from './fake-kubernetes.js'
 
 describe('an image in the place of another one', () => {

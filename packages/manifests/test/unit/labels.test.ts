@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { isObject } from '../../src/kustomize/json.js'
-import { manifestsFolder, readFolder } from '../../src/manifests-folder.js'
-import { knownOverlays } from '../../src/overlays.js'
-import { renderFiles } from '../../src/render.js'
+import { knownOverlays } from '../../src/options/overlays.js'
+import { manifestsFolder, readFolder } from '../../src/render/manifests-folder.js'
+import { renderFiles } from '../../src/render/render.js'
 import { refusal } from './refusal.js'
 
 /** The keys of every selector, wherever it stands. */

@@ -1,13 +1,13 @@
 import { realpathSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { writeKustomization } from '../../src/kustomization-of.js'
 import { buildKustomization } from '../../src/kustomize/build.js'
 import { inOrder } from '../../src/kustomize/order.js'
-import { manifestsFolder, readFolder } from '../../src/manifests-folder.js'
-import type { RenderOptions } from '../../src/options.js'
-import { knownOverlays } from '../../src/overlays.js'
-import { renderFiles } from '../../src/render.js'
+import type { RenderOptions } from '../../src/options/options.js'
+import { knownOverlays } from '../../src/options/overlays.js'
+import { writeKustomization } from '../../src/render/kustomization-of.js'
+import { manifestsFolder, readFolder } from '../../src/render/manifests-folder.js'
+import { renderFiles } from '../../src/render/render.js'
 import { kubectlKustomize, kubectlMissing } from './kubectl.js'
 
 const files = readFolder(realpathSync(manifestsFolder()))

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { nearest } from '../../src/nearest.js'
+import { nearest } from '../../src/options/nearest.js'
 
 const KNOWN = ['overlays', 'replicas', 'name', 'namespace', 'storageSize', 'storageClass', 'downAfterMs']
 

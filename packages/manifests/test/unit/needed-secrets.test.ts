@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { neededSecrets } from '../../src/cluster/needed-secrets.js'
-import type { RenderOptions } from '../../src/options.js'
-import { render } from '../../src/render.js'
+import type { RenderOptions } from '../../src/options/options.js'
+import { render } from '../../src/render/render.js'
 
 const needed = (options: RenderOptions) => neededSecrets(render(options))
 const AUTH = ['password', 'sentinel-password']

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { ApplyOptions } from '../../src/cluster/apply.js'
 import type { RemoveOptions } from '../../src/cluster/remove.js'
-import { kustomization } from '../../src/kustomization-of.js'
-import type { ManifestObject } from '../../src/objects.js'
-import type { RenderOptions } from '../../src/options.js'
-import { render } from '../../src/render.js'
+import type { RenderOptions } from '../../src/options/options.js'
+import { kustomization } from '../../src/render/kustomization-of.js'
+import type { ManifestObject } from '../../src/render/objects.js'
+import { render } from '../../src/render/render.js'
 import { refusal } from './refusal.js'
 
 const find = <K extends ManifestObject['kind']>(objects: readonly ManifestObject[], kind: K, name: RegExp) =>

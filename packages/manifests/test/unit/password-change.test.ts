@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { connect } from '../../src/cluster/connection.js'
 import { checkPasswordStays, passwordComesOrGoes } from '../../src/cluster/password-change.js'
-import type { ManifestObject } from '../../src/objects.js'
+import type { ManifestObject } from '../../src/render/objects.js'
 import { fakeKubernetes } from './fake-kubernetes.js'
 
 test('a password in the place of another one is taken in; one where there was none is not, nor the other way round', () => {

@@ -1,6 +1,6 @@
 import { ManifestsError } from '../../src/errors.js'
-import type { RenderOptions } from '../../src/options.js'
-import { render } from '../../src/render.js'
+import type { RenderOptions } from '../../src/options/options.js'
+import { render } from '../../src/render/render.js'
 
 /** What is said of options that cannot be rendered: the code and the sentence. */
 export const refusal = (options: RenderOptions): string => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { apply } from '../../src/cluster/apply.js'
 import type { Progress } from '../../src/cluster/progress.js'
 import { type RemoveOptions, remove } from '../../src/cluster/remove.js'
-import { render } from '../../src/render.js'
+import { render } from '../../src/render/render.js'
 import { fakeKubernetes } from './fake-kubernetes.js'
 
 const NAMESPACE = '/api/v1/namespaces/shop'

@@ -7,7 +7,7 @@ import { findCluster, redisPod } from '../../../src/operate/live-cluster.js'
 import { inTime, linesOf } from '../../../src/operate/logs.js'
 import { OPERATIONS, type OperationName } from '../../../src/operate/operations.js'
 import { doing, rehearsing } from '../../../src/operate/steps.js'
-import { render } from '../../../src/render.js'
+import { render } from '../../../src/render/render.js'
 import { type FakeKubernetes, fakeKubernetes } from '../fake-kubernetes.js'
 
 const SETS = '/apis/apps/v1/namespaces/shop/statefulsets'

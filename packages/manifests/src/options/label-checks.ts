@@ -1,4 +1,4 @@
-import { refuse } from './errors.js'
+import { refuse } from '../errors.js'
 import { isLabelKey } from './kubernetes-names.js'
 import type { RenderOptions } from './options.js'
 import { INSTANCE, MANAGED_BY, NAME } from './own-labels.js'

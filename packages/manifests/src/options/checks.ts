@@ -1,4 +1,4 @@
-import { ManifestsError, refuse } from './errors.js'
+import { ManifestsError, refuse } from '../errors.js'
 import { LABEL, SUBDOMAIN } from './kubernetes-names.js'
 import { checkLabelKeys } from './label-checks.js'
 import { checkTypes, ofCluster } from './option-types.js'

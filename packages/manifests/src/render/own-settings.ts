@@ -1,6 +1,6 @@
-import { refuse } from './errors.js'
-import type { Files } from './kustomize/files.js'
-import { isObject, type JsonObject } from './kustomize/json.js'
+import { refuse } from '../errors.js'
+import type { Files } from '../kustomize/files.js'
+import { isObject, type JsonObject } from '../kustomize/json.js'
 
 /** What the pods read as well: how a line is taken, its setting, its first argument, and why. */
 const TABLE = 'base/scripts/own-settings.txt'

@@ -1,5 +1,5 @@
-import { type ManifestsError, refuse } from './errors.js'
-import { isObject } from './kustomize/json.js'
+import { type ManifestsError, refuse } from '../errors.js'
+import { isObject } from '../kustomize/json.js'
 import { nearest } from './nearest.js'
 import type { RenderOptions } from './options.js'
 

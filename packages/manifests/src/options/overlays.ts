@@ -1,5 +1,5 @@
-import { ManifestsError } from './errors.js'
-import type { Files } from './kustomize/files.js'
+import { ManifestsError } from '../errors.js'
+import type { Files } from '../kustomize/files.js'
 
 /** Overlays that do not go together, and why. */
 export const EXCLUDE_EACH_OTHER: readonly { readonly names: readonly [string, string]; readonly why: string }[] = [

@@ -1,12 +1,12 @@
+import { buildKustomization } from '../kustomize/build.js'
+import type { Files } from '../kustomize/files.js'
+import type { JsonObject } from '../kustomize/json.js'
+import { inOrder } from '../kustomize/order.js'
+import type { RenderOptions } from '../options/options.js'
 import { CLUSTER, writeKustomization } from './kustomization-of.js'
-import { buildKustomization } from './kustomize/build.js'
-import type { Files } from './kustomize/files.js'
-import type { JsonObject } from './kustomize/json.js'
-import { inOrder } from './kustomize/order.js'
 import { manifestsFolder, readFolder } from './manifests-folder.js'
 import { checkNames } from './names.js'
 import type { ManifestObject } from './objects.js'
-import type { RenderOptions } from './options.js'
 import { checkOwnSettings } from './own-settings.js'
 
 /** Renders manifests that were read already. */

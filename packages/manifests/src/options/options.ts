@@ -1,4 +1,4 @@
-import type { Patch } from './kustomize/kustomization.js'
+import type { Patch } from '../kustomize/kustomization.js'
 
 /**
  * What the cluster shall be like. Everything may be left out: then it is the base as it is.

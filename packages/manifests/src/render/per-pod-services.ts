@@ -1,5 +1,5 @@
-import { isObject, type JsonObject } from './kustomize/json.js'
-import { idOf } from './kustomize/resource.js'
+import { isObject, type JsonObject } from '../kustomize/json.js'
+import { idOf } from '../kustomize/resource.js'
 
 const POD_INDEX = 'apps.kubernetes.io/pod-index'
 

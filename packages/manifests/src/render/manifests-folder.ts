@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { ManifestsError } from './errors.js'
-import type { Files } from './kustomize/files.js'
+import { ManifestsError } from '../errors.js'
+import type { Files } from '../kustomize/files.js'
 
 /** Where the manifests are: beside `src`, and beside `dist`. */
-export const manifestsFolder = (): string => fileURLToPath(new URL('../kustomize', import.meta.url))
+export const manifestsFolder = (): string => fileURLToPath(new URL('../../kustomize', import.meta.url))
 
 /** Reads the text of all files of a folder. */
 export const readFolder = (folder: string): Files => {

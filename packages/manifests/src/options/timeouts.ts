@@ -1,4 +1,4 @@
-import { ManifestsError } from './errors.js'
+import { ManifestsError } from '../errors.js'
 
 /** How long each command waits where nobody says how long, in milliseconds. */
 export const TIMEOUTS = {
