@@ -1,6 +1,6 @@
-import { stringify } from 'yaml'
 import { isObject, type Json, type JsonObject } from '../kustomize/json.js'
 import { idOf } from '../kustomize/resource.js'
+import { toYaml } from '../yaml.js'
 import { valueAt } from './places.js'
 import type { ChartValue } from './values.js'
 
@@ -61,10 +61,7 @@ export const valuesFile = (values: readonly SettledValue[]): string => {
     const from = shared < 0 ? own.length : shared
     for (const [at, key] of own.entries()) if (at >= from) lines.push(`${'  '.repeat(at)}${key}:`)
     const pad = '  '.repeat(own.length)
-    lines.push(
-      `${pad}# ${says}`,
-      `${pad}${keys.at(-1)}: ${stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim()}`,
-    )
+    lines.push(`${pad}# ${says}`, `${pad}${keys.at(-1)}: ${toYaml(value, { flow: true }).trim()}`)
     group = own
   }
   return `${lines.join('\n')}\n`

@@ -1,4 +1,4 @@
-import { stringify } from 'yaml'
+import { toYaml } from '../yaml.js'
 import { meaningOf } from './marks.js'
 import type { Tree } from './superpose.js'
 
@@ -26,11 +26,11 @@ const choice = ({ by, on, off }: Of<'choice'>, { condition }: Writing, write: (t
 const scalar = ({ value }: Of<'scalar'>, { longText }: Writing): string => {
   const meaning = meaningOf(value)
   if (meaning.type === 'template') return meaning.template
-  return typeof value === 'string' && value.includes('\n') ? longText(value) : stringify(value, { lineWidth: 0 }).trim()
+  return typeof value === 'string' && value.includes('\n') ? longText(value) : toYaml(value).trim()
 }
 
 const entry = (key: string, tree: Tree, indent: number, writing: Writing): string => {
-  const head = `${pad(indent)}${stringify(key).trim()}:`
+  const head = `${pad(indent)}${toYaml(key).trim()}:`
   switch (tree.type) {
     case 'choice':
       return choice(tree, writing, (side) => entry(key, side, indent, writing))

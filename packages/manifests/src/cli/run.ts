@@ -1,6 +1,5 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { stringify } from 'yaml'
 import { chart } from '../chart/chart.js'
 import { apply, ending, namespaceOf } from '../cluster/apply.js'
 import { connect } from '../cluster/connection.js'
@@ -13,6 +12,7 @@ import { doing, rehearsing } from '../operate/steps.js'
 import { TIMEOUTS } from '../options/timeouts.js'
 import { kustomization } from '../render/kustomization-of.js'
 import { render } from '../render/render.js'
+import { toYamlDocuments } from '../yaml.js'
 import { fit } from './fit.js'
 import { type CommandName, type Flags, type Order, readFlags } from './flags.js'
 import { help } from './help.js'
@@ -68,11 +68,7 @@ const perform = async (command: CommandName, flags: Flags, surroundings: Surroun
   }
   const options = { ...flags.options, redisConf: flags.redisConf && read(flags.redisConf) }
   if (command === 'render' && flags.kustomization === undefined) {
-    stdout(
-      render(options)
-        .map((object) => stringify(object, { lineWidth: 0, aliasDuplicateObjects: false }))
-        .join('---\n'),
-    )
+    stdout(toYamlDocuments(render(options)))
     return
   }
   if (command === 'render') {

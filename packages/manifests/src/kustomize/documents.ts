@@ -3,16 +3,26 @@ import { messageOf } from '../errors.js'
 import { invalid } from './invalid.js'
 import type { Json } from './json.js'
 
-/** `0440` is octal, as in YAML 1.1; the rest of 1.1 (yes and no) kustomize does not read either. */
-const octal: ScalarTag = {
+/** Go's number syntax, which kubectl uses: `0440` is octal, and underscores separate digits. */
+const goNumber: ScalarTag = {
   tag: 'tag:yaml.org,2002:int',
   default: true,
-  test: /^0[0-7]+$/,
-  resolve: (text) => Number.parseInt(text, 8),
+  test: /^[-+]?(?:0x[\da-f_]+|0o[0-7_]+|0b[01_]+|\d[\d_]*(?:\.[\d_]*)?(?:e[-+]?\d+)?)$/i,
+  resolve: (text) => {
+    const digits = text.replace(/^[-+]|_/g, '').replace(/^0(?=[0-7]+$)/, '0o')
+    return (text.startsWith('-') ? -1 : 1) * Number(digits)
+  },
 }
 
-// An alias to nothing is found only when values are made of the text, and one to what it stands in only when these are
-// gone through.
+/** The booleans of YAML 1.1. kubectl reads them in JSON patches; in objects and merge patches they are strings. */
+const oldBoolean: ScalarTag = {
+  tag: 'tag:yaml.org,2002:bool',
+  default: true,
+  test: /^(?:[yYnN]|[Yy]es|YES|[Nn]o|NO|[Oo]n|ON|[Oo]ff|OFF)$/,
+  resolve: (text) => /^(?:y|on)/i.test(text),
+}
+
+// An unresolved alias fails only in toJS(), and a circular one only when the value is serialized.
 const toValue = (document: Document.Parsed, where: string): Json => {
   const [error] = document.errors
   if (error) throw invalid(where, `this is not YAML: ${messageOf(error)}`)
@@ -26,9 +36,10 @@ const toValue = (document: Document.Parsed, where: string): Json => {
   }
 }
 
-/** The documents of a YAML text, without the empty ones. */
-export const parseDocuments = (text: string, where: string): Json[] => {
-  const documents = parseAllDocuments(text, { merge: false, customTags: (tags) => [octal, ...tags] })
+/** Parses the documents of a YAML text as `kubectl kustomize` does, and drops the empty ones. */
+export const parseDocuments = (text: string, where: string, as: 'objects' | 'JSON patch' = 'objects'): Json[] => {
+  const own = as === 'JSON patch' ? [goNumber, oldBoolean] : [goNumber]
+  const documents = parseAllDocuments(text, { merge: true, customTags: (tags) => [...own, ...tags] })
   if (!Array.isArray(documents)) return []
   return documents.flatMap((document) => {
     const value = toValue(document, where)

@@ -51,12 +51,14 @@ export const applyPatch = (
 ): void => {
   if ((patch === undefined) === (path === undefined)) throw invalid(where, 'a patch needs either patch or path.')
   const source = path === undefined ? where : pathFrom(folder, path)
-  const documents = parseDocuments(patch ?? readFile(files, source, where), source)
+  const text = patch ?? readFile(files, source, where)
+  const documents = parseDocuments(text, source)
   const [first] = documents
   if (first === undefined) throw invalid(source, 'a patch is empty.')
   if (Array.isArray(first)) {
     if (target === undefined) throw invalid(source, 'a JSON patch needs a target.')
-    for (const resource of targetsOf(resources, target, where)) jsonPatch(resource.object, first, source)
+    const operations = parseDocuments(text, source, 'JSON patch').flat()
+    for (const resource of targetsOf(resources, target, where)) jsonPatch(resource.object, operations, source)
     return
   }
   if (target !== undefined && documents.length !== 1) throw invalid(source, 'a patch with a target is one document.')

@@ -1,4 +1,3 @@
-import { stringify } from 'yaml'
 import { ManifestsError } from '../errors.js'
 import { splitImage } from '../kustomize/images.js'
 import { isObject, type Json, type JsonObject } from '../kustomize/json.js'
@@ -7,19 +6,20 @@ import { idOf } from '../kustomize/resource.js'
 import { parseImage } from '../options/checks.js'
 import type { RenderOptions } from '../options/options.js'
 import { NAME, SWITCHMASTER } from '../options/own-labels.js'
+import { toYaml } from '../yaml.js'
 
 /** The objects that the options mean, by the names that they have in the base. */
 const CONFIG = 'redis-config'
 export const AUTH = 'redis-auth'
 
 const merge = (kind: string, name: string, rest: JsonObject): Patch => ({
-  patch: stringify({ apiVersion: 'v1', kind, metadata: { name }, ...rest }),
+  patch: toYaml({ apiVersion: 'v1', kind, metadata: { name }, ...rest }),
 })
 
 const operations = (object: JsonObject, list: readonly JsonObject[]): Patch[] => {
   if (list.length === 0) return []
   const { kind, name } = idOf(object)
-  return [{ target: { kind, name }, patch: stringify(list) }]
+  return [{ target: { kind, name }, patch: toYaml(list) }]
 }
 
 const listAt = (object: JsonObject, ...path: readonly string[]): JsonObject[] => {

@@ -1,6 +1,5 @@
 import { realpathSync } from 'node:fs'
 import { relative, resolve, sep } from 'node:path'
-import { stringify } from 'yaml'
 import { buildKustomization } from '../kustomize/build.js'
 import type { Files } from '../kustomize/files.js'
 import type { JsonObject } from '../kustomize/json.js'
@@ -10,6 +9,7 @@ import type { RenderOptions } from '../options/options.js'
 import { chooseOverlays } from '../options/overlays.js'
 import { INSTANCE } from '../options/own-labels.js'
 import { passwordSource } from '../options/password-source.js'
+import { toYaml, toYamlDocuments } from '../yaml.js'
 import { imagesFor, patchesFor, secretFor } from './changes.js'
 import { manifestsFolder, readFolder } from './manifests-folder.js'
 import { missingServices } from './per-pod-services.js'
@@ -61,13 +61,9 @@ export const writeKustomization = (options: RenderOptions, files: Files, to: str
     resources: [`../${from}`],
     components: components.map((path) => `../${path}`),
   }
-  const objects = buildKustomization(
-    new Map([...files, [`${CLUSTER}/kustomization.yaml`, stringify(plain)]]),
-    CLUSTER,
-    {
-      names: 'as written',
-    },
-  )
+  const objects = buildKustomization(new Map([...files, [`${CLUSTER}/kustomization.yaml`, toYaml(plain)]]), CLUSTER, {
+    names: 'as written',
+  })
   const kustomization: Kustomization = given({
     ...head,
     resources: [`${to}/${from}`, ...resources.map(([file]) => file)],
@@ -85,8 +81,8 @@ export const writeKustomization = (options: RenderOptions, files: Files, to: str
   // Patches are the user's, and written as they are: what kubectl would not take is refused here.
   toKustomization(kustomization, 'kustomization.yaml')
   return new Map([
-    ['kustomization.yaml', stringify(kustomization, { lineWidth: 0 })],
-    ...resources.map(([file, all]) => [file, all.map((object) => stringify(object)).join('---\n')] as const),
+    ['kustomization.yaml', toYaml(kustomization)],
+    ...resources.map(([file, all]) => [file, toYamlDocuments(all)] as const),
   ])
 }
 

@@ -19,7 +19,7 @@ describe.each(literals.map((literal) => literal.split('=') as [string, string]))
   it('is the default that the option tells', () => {
     const option = name.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase())
     const told = new RegExp(`Default: \`?(\\w+)\`?\\. \\*/\\n  readonly ${option}\\?`)
-    expect(read('src/options.ts').match(told)?.[1]).toBe(value)
+    expect(read('src/options/options.ts').match(told)?.[1]).toBe(value)
   })
 
   it('is the value on the page of the settings', () => {

@@ -43,7 +43,7 @@ describe('variants of an object become one template', () => {
 
   it('that has an element at two places where a switch moves it', () => {
     expect(templateOf({ '': { list: ['x', 'y', 'z'] }, a: { list: ['z', 'x', 'y'] } })).toBe(
-      '---\nlist:\n{{- if .a }}\n  - z\n{{- end }}\n  - x\n  - y\n{{- if not .a }}\n  - z\n{{- end }}\n',
+      '---\nlist:\n{{- if .a }}\n  - z\n{{- end }}\n  - x\n  - "y"\n{{- if not .a }}\n  - z\n{{- end }}\n',
     )
   })
 
@@ -51,7 +51,7 @@ describe('variants of an object become one template', () => {
     const value = (text: string) => ({ text })
     const text = templateOf({ '': value('no'), a: value('no'), b: value('no'), 'a b': value('yes') })
     expect(text).toBe(
-      '---\n{{- if .a }}\n{{- if .b }}\ntext: yes\n{{- else }}\ntext: no\n{{- end }}\n{{- else }}\ntext: no\n{{- end }}\n',
+      '---\n{{- if .a }}\n{{- if .b }}\ntext: "yes"\n{{- else }}\ntext: "no"\n{{- end }}\n{{- else }}\ntext: "no"\n{{- end }}\n',
     )
   })
 
