@@ -37,7 +37,7 @@ describe('variants of an object become one template', () => {
   it('that tells elements of a list apart by their names, and keeps their order', () => {
     const named = (...names: string[]) => ({ list: names.map((name) => ({ name })) })
     expect(templateOf({ '': named('x', 'z'), a: named('x', 'y', 'z') })).toBe(
-      '---\nlist:\n  - name: x\n{{- if .a }}\n  - name: y\n{{- end }}\n  - name: z\n',
+      '---\nlist:\n  - name: x\n{{- if .a }}\n  - name: "y"\n{{- end }}\n  - name: z\n',
     )
   })
 
