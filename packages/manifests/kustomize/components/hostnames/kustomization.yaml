@@ -1,7 +1,7 @@
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 # Pods announce the names of their Services instead of the addresses: what the certificates of TLS can hold. Resolving
-# them stops the event loop of a sentinel while the resolver does not answer; see docs/configuration.md.
+# them stops the event loop of a sentinel while the resolver does not answer; see docs/networking.md.
 patches:
   - target: { kind: StatefulSet, name: redis }
     path: redis.yaml
