@@ -91,7 +91,7 @@ const operate = async (order: Order, { stdout, signal }: Surroundings): Promise<
   const steps = order.dryRun ? rehearsing(say) : doing(say, order.timeoutMs ?? TIMEOUTS.operate, signal)
   await ending(signal, async () => {
     const namespace = namespaceOf(kubeConfig, order.namespace)
-    const cluster = await findCluster(await connect(kubeConfig), namespace, order.name, signal)
+    const cluster = await findCluster(await connect(kubeConfig, order.timeoutMs), namespace, order.name, signal)
     await OPERATIONS[order.operation].run(cluster, steps, order.rest)
   })
 }

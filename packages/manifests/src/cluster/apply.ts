@@ -4,7 +4,7 @@ import type { RenderOptions } from '../options/options.js'
 import { checkTimeout, TIMEOUTS } from '../options/timeouts.js'
 import type { ManifestObject } from '../render/objects.js'
 import { render } from '../render/render.js'
-import { type Connection, connect, isMissing, request } from './connection.js'
+import { type Connection, connect, create, isMissing, request } from './connection.js'
 import { failuresOf } from './failures.js'
 import { findGrowths, rehearsal, release } from './growth.js'
 import { makePassword } from './make-password.js'
@@ -97,7 +97,7 @@ export const apply = async (kubeConfig: KubeConfig, options: ApplyOptions = {}):
   const { timeoutMs: _, signal: __, onProgress: ___, ...rest } = others
   const rendering = (more: RenderOptions = {}) => render({ ...rest, ...more, namespace }).map(marked)
   const rendered = rendering()
-  const connection = await connect(kubeConfig)
+  const connection = await connect(kubeConfig, timeoutMs)
   return ending(signal, async () => {
     const made = await makePassword(connection, namespace, rest, signal)
     const objects = made ? rendering({ password: made.password }) : rendered
@@ -112,7 +112,7 @@ export const apply = async (kubeConfig: KubeConfig, options: ApplyOptions = {}):
         )
       checkWithoutNamespace(namespace, objects)
       const body = { metadata: { name: namespace } }
-      await request(connection, `Namespace ${namespace}`, () => connection.core.createNamespace({ body }), signal)
+      await create(connection, `Namespace ${namespace}`, () => connection.core.createNamespace({ body }), signal)
       onProgress({ type: 'namespace-created', name: namespace })
     }
     const growths = await findGrowths(connection, namespace, objects, signal)

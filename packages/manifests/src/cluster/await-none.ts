@@ -1,6 +1,6 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { ManifestsError } from '../errors.js'
 import { type Connection, request } from './connection.js'
+import { type Check, poll } from './poll.js'
 
 const EVERY_MS = 500
 
@@ -12,15 +12,14 @@ export const awaitNone = async (
   timeoutMs: number,
   signal: AbortSignal,
 ): Promise<void> => {
-  const deadline = performance.now() + timeoutMs
-  while (true) {
-    const { items } = await request(connection, `the ${what}`, list, signal)
-    if (items.length === 0) return
-    if (performance.now() >= deadline)
-      throw new ManifestsError(
-        'NOT_READY',
-        `After ${timeoutMs / 1000} s there are still the ${what} ${items.map(({ metadata }) => metadata?.name).join(', ')}.`,
-      )
-    await sleep(EVERY_MS, undefined, { signal })
+  const check = async (): Promise<Check<undefined>> => {
+    const { items } = await request(connection, `listing the ${what}`, list, signal)
+    return items.length === 0 ? { result: undefined } : { missing: items.map(({ metadata }) => metadata?.name ?? '') }
   }
+  const outcome = await poll(check, { clock: connection.clock, timeoutMs, everyMs: EVERY_MS, signal })
+  if ('result' in outcome) return
+  throw new ManifestsError(
+    'NOT_READY',
+    `Timed out after ${timeoutMs / 1000} s waiting for the ${what} to be deleted: ${outcome.missing.join(', ')}.`,
+  )
 }

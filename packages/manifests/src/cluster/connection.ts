@@ -1,6 +1,10 @@
 import type { AppsV1Api, ConfigurationOptions, CoreV1Api, Exec, KubeConfig, PortForward } from '@kubernetes/client-node'
 import { ManifestsError, messageOf } from '../errors.js'
+import { type Clock, systemClock } from './clock.js'
 import type { ObjectApi } from './object-api.js'
+import { isTransient, type RetryLimits, retrying, statusCode } from './retry.js'
+
+const RETRY_FOR_MS = { least: 2_000, most: 60_000 }
 
 /** Stops waiting for `promise` when `signal` says so. What the promise does later is nobody's affair any more. */
 const abortable = <T>(promise: Promise<T>, signal: AbortSignal): Promise<T> =>
@@ -12,7 +16,7 @@ const abortable = <T>(promise: Promise<T>, signal: AbortSignal): Promise<T> =>
   })
 
 /** The APIs of one Kubernetes cluster. */
-export interface Connection {
+export interface Connection extends RetryLimits {
   readonly objects: ObjectApi
   readonly core: CoreV1Api
   readonly apps: AppsV1Api
@@ -25,9 +29,13 @@ export interface Connection {
 
 /**
  * Opens nothing yet: every call makes its own request. The library comes with the first connection, because it takes most of
- * a second: whoever renders need not wait for it.
+ * a second: whoever renders need not wait for it. `timeoutMs` is that of the whole command, and also bounds each request's retries.
  */
-export const connect = async (kubeConfig: KubeConfig): Promise<Connection> => {
+export const connect = async (
+  kubeConfig: KubeConfig,
+  timeoutMs: number = RETRY_FOR_MS.most,
+  clock: Clock = systemClock,
+): Promise<Connection> => {
   const server = kubeConfig.getCurrentCluster()?.server
   if (!server)
     throw new ManifestsError(
@@ -45,12 +53,9 @@ export const connect = async (kubeConfig: KubeConfig): Promise<Connection> => {
     portForward: new PortForward(kubeConfig),
     merging: setHeaderOptions('Content-Type', PatchStrategy.MergePatch),
     server,
+    clock,
+    retryForMs: Math.min(Math.max(timeoutMs, RETRY_FOR_MS.least), RETRY_FOR_MS.most),
   }
-}
-
-const statusCode = (error: unknown): number | undefined => {
-  const code = error instanceof Error && 'code' in error ? error.code : undefined
-  return typeof code === 'number' ? code : undefined
 }
 
 /** Whether the API server said that there is no such thing. */
@@ -73,22 +78,43 @@ const causes = (error: unknown): string =>
     ? [error.message, error.cause ? causes(error.cause) : ''].filter(Boolean).join(': ')
     : String(error)
 
-/** Makes a request; what goes wrong becomes a sentence that says with what. */
+/**
+ * Makes a request, retries it after transient failures, and turns any other failure except 404 into a ManifestsError.
+ * `call` must be idempotent, as reads, deletions and patches with absolute values are. Use {@link create} for a POST.
+ */
 export const request = async <T>(
-  { server }: Connection,
+  connection: Connection,
   what: string,
-  call: () => Promise<T>,
+  call: (isRetry: boolean) => Promise<T>,
   signal: AbortSignal,
 ): Promise<T> => {
   try {
-    return await abortable(call(), signal)
+    return await retrying(connection, (isRetry) => abortable(call(isRetry), signal), isTransient, signal)
   } catch (error) {
     signal.throwIfAborted()
     if (isMissing(error) || error instanceof ManifestsError) throw error
     if (statusCode(error) !== undefined)
       throw new ManifestsError('REFUSED', `Kubernetes refused ${what}: ${serverMessage(error)}`, error)
-    throw new ManifestsError('CLUSTER_UNREACHABLE', `${server} did not answer (${what}): ${causes(error)}`, error)
+    throw new ManifestsError(
+      'CLUSTER_UNREACHABLE',
+      `Cannot reach the API server at ${connection.server} (${what}): ${causes(error)}`,
+      error,
+    )
   }
+}
+
+/** Creates an object with a fixed name. If a retry finds that it exists, the attempt that seemed to fail has created it. */
+export const create = async (
+  connection: Connection,
+  what: string,
+  call: () => Promise<unknown>,
+  signal: AbortSignal,
+): Promise<void> => {
+  const attempt = (isRetry: boolean) =>
+    call().catch((error: unknown) => {
+      if (!isRetry || statusCode(error) !== 409) throw error
+    })
+  await request(connection, what, attempt, signal)
 }
 
 /** The answer, or undefined when there is no such thing. */

@@ -8,9 +8,17 @@ import { versionsOf } from './versions.js'
 
 const LOG_LINES = 5
 
-const logOf = async ({ core }: Connection, namespace: string, name: string, container: string): Promise<string[]> => {
-  const read = (previous: boolean) =>
-    core.readNamespacedPodLog({ namespace, name, container, tailLines: LOG_LINES, previous })
+const logOf = async (
+  connection: Connection,
+  namespace: string,
+  name: string,
+  container: string,
+  signal: AbortSignal,
+): Promise<string[]> => {
+  const read = (previous: boolean) => {
+    const options = { namespace, name, container, tailLines: LOG_LINES, previous }
+    return request(connection, `the log of ${name}`, () => connection.core.readNamespacedPodLog(options), signal)
+  }
   // A container that has just been started again has said nothing yet; the one before it has.
   const log = await read(false).catch(() => '')
   const text = log.trim() || (await read(true).catch(() => ''))
@@ -34,7 +42,9 @@ export const diagnose = async (connection: Connection, subject: Subject, signal:
     const name = pod.metadata?.name ?? ''
     const why = whyNotReady(pod, claims.items)
     const todo = whatToDo(pod, versions)
-    const logs = await Promise.all(talkative(pod).map((container) => logOf(connection, namespace, name, container)))
+    const logs = await Promise.all(
+      talkative(pod).map((container) => logOf(connection, namespace, name, container, signal)),
+    )
     const state = why.join('; ') || (pod.status?.phase ?? 'no status yet')
     return [`Pod ${name}: ${[state, todo].filter(Boolean).join('; ')}`, ...logs.flat()]
   })

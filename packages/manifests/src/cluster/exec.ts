@@ -1,10 +1,11 @@
 import { Writable } from 'node:stream'
 import type { V1Pod } from '@kubernetes/client-node'
 import type { Connection } from './connection.js'
+import { openingStream } from './retry.js'
 
 /** Runs a script with sh in a container and gives what it printed. Rejects when it cannot be run, or after the limit. */
 export const execScript = async (
-  { exec }: Connection,
+  connection: Connection,
   pod: V1Pod,
   container: string,
   script: string,
@@ -19,8 +20,12 @@ export const execScript = async (
   })
   const { namespace = '', name = '' } = pod.metadata ?? {}
   const { promise, resolve, reject } = Promise.withResolvers<void>()
-  const limit = setTimeout(() => reject(new Error(`no answer from ${name} within ${timeoutMs} ms`)), timeoutMs)
-  const opening = exec.exec(namespace, name, container, ['sh', '-c', script], sink, sink, null, false, () => resolve())
+  const limit = setTimeout(() => reject(new Error(`no response from ${name} within ${timeoutMs} ms`)), timeoutMs)
+  // Once this call has ended, no retry may start the script.
+  const ended = new AbortController()
+  const open = () =>
+    connection.exec.exec(namespace, name, container, ['sh', '-c', script], sink, sink, null, false, () => resolve())
+  const opening = openingStream(connection, open, ended.signal)
   try {
     opening.then((socket) => {
       socket.on('close', () => resolve())
@@ -30,6 +35,7 @@ export const execScript = async (
     return Buffer.concat(chunks).toString()
   } finally {
     clearTimeout(limit)
+    ended.abort()
     opening.then(
       (socket) => socket.close(),
       () => undefined,

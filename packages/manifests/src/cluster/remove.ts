@@ -36,8 +36,10 @@ export interface Removed {
 const NEVER = new AbortController().signal
 
 const deleteOne = async (connection: Connection, target: Target, signal: AbortSignal): Promise<boolean> => {
-  const call = () =>
+  const drop = () =>
     connection.objects.delete(target as KubernetesObject, undefined, undefined, undefined, undefined, 'Background')
+  // If a retry finds nothing, the attempt that seemed to fail has deleted the object.
+  const call = async (isRetry: boolean) => (isRetry ? ((await orMissing(drop())) ?? {}) : drop())
   const what = `the deletion of ${target.kind} ${target.metadata.name}`
   return (await orMissing(request(connection, what, call, signal))) !== undefined
 }
@@ -62,7 +64,7 @@ export const remove = async (kubeConfig: KubeConfig, options: RemoveOptions = {}
   // With the Secret, whoever has made it: what is not the cluster's is told.
   const noPassword = passwordSource(rest) === 'unsaid' || rest.noPassword
   const rendered = render({ ...rest, noPassword, namespace })
-  const connection = await connect(kubeConfig)
+  const connection = await connect(kubeConfig, timeoutMs)
   return ending(signal, async () => {
     if (!(await hasNamespace(connection, namespace, signal)))
       throw new ManifestsError('NAMESPACE_MISSING', `There is no namespace ${namespace}, and so nothing to delete.`)

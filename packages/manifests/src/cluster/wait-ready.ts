@@ -1,9 +1,9 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { CoreV1Event } from '@kubernetes/client-node'
 import { ManifestsError, messageOf } from '../errors.js'
 import type { Connection } from './connection.js'
 import { diagnose, findVerdict } from './diagnose.js'
 import { look, type Subject } from './look.js'
+import { type Check, poll } from './poll.js'
 import type { Progress } from './progress.js'
 import { judgeReadiness, type Readiness } from './readiness.js'
 
@@ -19,6 +19,8 @@ export interface Waiting {
   readonly onProgress: (progress: Progress) => void
 }
 
+type Ready = Extract<Readiness, { type: 'ready' }>
+
 const notReady = async (connection: Connection, subject: Subject, timeoutMs: number, last: readonly string[]) => {
   const signal = AbortSignal.timeout(DIAGNOSIS_TIMEOUT_MS)
   const details = await diagnose(connection, subject, signal).catch((error) => [messageOf(error)])
@@ -31,23 +33,17 @@ export const waitReady = async (
   connection: Connection,
   subject: Subject,
   { timeoutMs, before, signal, onProgress }: Waiting,
-): Promise<Extract<Readiness, { type: 'ready' }>> => {
-  const deadline = performance.now() + timeoutMs
-  let told = ''
-  while (true) {
+): Promise<Ready> => {
+  const check = async (): Promise<Check<Ready>> => {
     const readiness = judgeReadiness(await look(connection, subject, signal))
-    if (readiness.type === 'ready') {
-      onProgress(readiness)
-      return readiness
-    }
+    if (readiness.type === 'ready') return { result: readiness }
     const verdict = await findVerdict(connection, subject, before, signal)
-    const missing = [...readiness.for, ...(verdict.type === 'open' ? verdict.hints : [])]
-    const line = missing.join('; ')
-    if (line !== told) onProgress({ type: 'waiting', for: missing })
-    told = line
-    if (verdict.type === 'refused')
-      throw new ManifestsError('REFUSED', `Kubernetes refuses the pods. ${verdict.reason}`)
-    if (performance.now() >= deadline) throw await notReady(connection, subject, timeoutMs, missing)
-    await sleep(EVERY_MS, undefined, { signal })
+    if (verdict.type === 'open') return { missing: [...readiness.for, ...verdict.hints] }
+    throw new ManifestsError('REFUSED', `Kubernetes refuses the pods. ${verdict.reason}`)
   }
+  const onWaiting = (missing: readonly string[]) => onProgress({ type: 'waiting', for: missing })
+  const outcome = await poll(check, { clock: connection.clock, timeoutMs, everyMs: EVERY_MS, signal, onWaiting })
+  if ('missing' in outcome) throw await notReady(connection, subject, timeoutMs, outcome.missing)
+  onProgress(outcome.result)
+  return outcome.result
 }

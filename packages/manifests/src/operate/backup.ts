@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import type { V1Container, V1CronJob, V1Job, V1Pod } from '@kubernetes/client-node'
-import { orMissing, request } from '../cluster/connection.js'
+import { create, orMissing, request } from '../cluster/connection.js'
 import { ManifestsError, refuse } from '../errors.js'
 import type { LiveCluster } from './live-cluster.js'
 import type { Steps } from './steps.js'
@@ -80,7 +80,7 @@ const runJob = async (
   const name = `${cron}-${randomBytes(3).toString('hex')}`
   const job = jobOf({ ...cronJob, metadata: { ...cronJob.metadata, namespace } }, name, variables)
   const start = () => connection.objects.create(job as Parameters<typeof connection.objects.create>[0])
-  await change(`start Job ${name}`, () => request(connection, `Job ${name}`, start, signal))
+  await change(`start Job ${name}`, () => create(connection, `Job ${name}`, start, signal))
   // A Job that has failed may have taken its pod along.
   let failure = 'it says nothing'
   await until(`Job ${name} is over`, async () => {

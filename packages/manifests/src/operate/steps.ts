@@ -1,4 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises'
+import { type Clock, systemClock } from '../cluster/clock.js'
+import { type Check, poll } from '../cluster/poll.js'
 import { ManifestsError } from '../errors.js'
 
 /** How an operation tells what it does, and whether it does it at all. */
@@ -13,7 +14,12 @@ export interface Steps {
 const EVERY_MS = 1_000
 
 /** Does everything, and tells it. */
-export const doing = (say: (line: string) => void, timeoutMs: number, signal: AbortSignal): Steps => ({
+export const doing = (
+  say: (line: string) => void,
+  timeoutMs: number,
+  signal: AbortSignal,
+  clock: Clock = systemClock,
+): Steps => ({
   say,
   change: async (what, act) => {
     signal.throwIfAborted()
@@ -21,17 +27,17 @@ export const doing = (say: (line: string) => void, timeoutMs: number, signal: Ab
     await act()
   },
   until: async (what, missing) => {
-    const deadline = performance.now() + timeoutMs
-    let told = ''
-    while (true) {
+    const check = async (): Promise<Check<undefined>> => {
       const lacking = await missing()
-      if (lacking === undefined) return
-      if (lacking !== told) say(`waiting until ${what}: ${lacking}`)
-      told = lacking
-      if (performance.now() >= deadline)
-        throw new ManifestsError('NOT_READY', `Not within ${timeoutMs / 1000} s: ${what}. ${lacking}.`)
-      await sleep(EVERY_MS, undefined, { signal })
+      return lacking === undefined ? { result: undefined } : { missing: [lacking] }
     }
+    const onWaiting = ([lacking]: readonly string[]) => say(`waiting until ${what}: ${lacking}`)
+    const outcome = await poll(check, { clock, timeoutMs, everyMs: EVERY_MS, signal, onWaiting })
+    if ('missing' in outcome)
+      throw new ManifestsError(
+        'NOT_READY',
+        `Timed out after ${timeoutMs / 1000} s waiting until ${what}: ${outcome.missing.join()}.`,
+      )
   },
 })
 

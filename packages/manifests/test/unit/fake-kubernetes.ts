@@ -15,6 +15,16 @@ export interface FakeKubernetes extends AsyncDisposable {
   readonly objects: Map<string, Stored>
   /** Everything that was to change something: `PATCH /api/v1/...`; those of a dry run end in `(dry run)`. */
   readonly changes: string[]
+  /** Is asked about every request, as `GET /api/v1/...`, and may make it fail. */
+  fault: (request: string) => Fault | undefined
+}
+
+/** A failed response. Without a status the connection is reset. */
+export interface Fault {
+  readonly status?: number
+  readonly retryAfter?: string
+  /** The request takes effect although its response fails. */
+  readonly isExecuted?: boolean
 }
 
 const KINDS = {
@@ -89,8 +99,19 @@ export const fakeKubernetes = async (objects: Readonly<Record<string, Stored>> =
   }
   const server = createServer((request, response) => {
     text(request).then((body) => {
-      const found = answer(request.method ?? '', new URL(request.url ?? '', 'http://fake'), body)
-      response.writeHead(found ? 200 : 404, { 'content-type': 'application/json' })
+      const [method, url] = [request.method ?? '', new URL(request.url ?? '', 'http://fake')]
+      const json = { 'content-type': 'application/json' }
+      const isTaken = method === 'POST' && stored.has(`${url.pathname}/${JSON.parse(body).metadata.name}`)
+      const fault: Fault | undefined =
+        fake.fault(`${method} ${url.pathname}`) ?? (isTaken ? { status: 409 } : undefined)
+      if (fault) {
+        if (fault.isExecuted) answer(method, url, body)
+        if (fault.status === undefined) return void request.socket.destroy()
+        response.writeHead(fault.status, { ...json, ...(fault.retryAfter && { 'retry-after': fault.retryAfter }) })
+        return void response.end(JSON.stringify({ kind: 'Status', message: `status ${fault.status}` }))
+      }
+      const found = answer(method, url, body)
+      response.writeHead(found ? 200 : 404, json)
       response.end(JSON.stringify(found ?? { kind: 'Status', message: 'not found', code: 404 }))
     }, response.destroy)
   })
@@ -101,7 +122,8 @@ export const fakeKubernetes = async (objects: Readonly<Record<string, Stored>> =
     { name: 'fake', server: `http://127.0.0.1:${port}`, skipTLSVerify: true },
     { name: 'nobody' },
   )
-  return {
+  const fake: FakeKubernetes = {
+    fault: () => undefined,
     kubeConfig,
     objects: stored,
     changes,
@@ -111,4 +133,5 @@ export const fakeKubernetes = async (objects: Readonly<Record<string, Stored>> =
         server.closeAllConnections()
       }),
   }
+  return fake
 }

@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { Writable } from 'node:stream'
+import { openingStream } from '../../cluster/retry.js'
 import type { LiveCluster } from '../live-cluster.js'
 
 /** A port of this machine that leads to one of a pod, whichever pod has that name when somebody connects. */
@@ -18,8 +19,11 @@ const carry = async ({ connection, namespace }: LiveCluster, pod: string, port: 
     },
   })
   socket.on('error', () => socket.destroy())
+  const closed = new AbortController()
+  socket.once('close', () => closed.abort())
   try {
-    const channel = await connection.portForward.portForward(namespace, pod, [port], socket, complaints, socket)
+    const open = () => connection.portForward.portForward(namespace, pod, [port], socket, complaints, socket)
+    const channel = await openingStream(connection, open, closed.signal)
     if (typeof channel === 'function') return
     channel.onclose = () => socket.destroySoon()
     channel.onerror = () => socket.destroy()

@@ -109,7 +109,7 @@ describe('an operation', () => {
       if (object.kind === 'CronJob')
         kubernetes.objects.set(`/apis/batch/v1/namespaces/shop/cronjobs/${object.metadata.name}`, object as never)
     expect(await refusal(OPERATIONS.replace.run(cluster, steps, ['redis-1.rdb']))).toMatch(
-      /^Not within 0 s: .* it runs/,
+      /^Timed out after 0 s .* it runs/,
     )
     const [job] = [...kubernetes.objects]
       .filter(([path]) => path.includes('/jobs/'))
