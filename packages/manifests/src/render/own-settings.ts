@@ -2,34 +2,46 @@ import { refuse } from '../errors.js'
 import type { Files } from '../kustomize/files.js'
 import { isObject, type JsonObject } from '../kustomize/json.js'
 
-/** What the pods read as well: how a line is taken, its setting, its first argument, and why. */
+/** The pods apply the same table, in own-settings.sh. */
 const TABLE = 'base/scripts/own-settings.txt'
 
-interface Refusal {
+/** Lines of redis.conf that would defeat the pod scripts. */
+export interface RefusedSetting {
+  /** Every name that Redis or Valkey accepts for the setting. */
   readonly settings: readonly string[]
+  /** `*` matches any first argument, and `""` an empty one. */
   readonly firstArguments: readonly string[]
   readonly reason: string
 }
 
-const refusals = (files: Files): Refusal[] =>
+/** The server decodes `"\x30"` as `0`. Refusing escapes spares the pods and the chart a decoder each. */
+export const ESCAPED = 'a line with backslash escapes in this position cannot be checked. Write it without escapes'
+
+/** Reads the refused settings from the manifests. */
+export const refusedSettings = (files: Files): RefusedSetting[] =>
   (files.get(TABLE) ?? '').split('\n').flatMap((line) => {
     const [how, settings = '', firstArguments = '', ...reason] = line.split(' ')
     if (how !== 'refused') return []
     return [{ settings: settings.split(','), firstArguments: firstArguments.split(','), reason: reason.join(' ') }]
   })
 
-/** Refuses lines of a redis.conf of one's own that pods would not start with. */
+const whyRefused = (line: string, table: readonly RefusedSetting[]): string | undefined => {
+  const [setting = '', first = '""'] = line.replace(/["']/g, '').trim().toLowerCase().split(/\s+/)
+  if (setting.startsWith('#')) return undefined
+  const rows = table.filter(({ settings }) => settings.includes(setting))
+  const row = rows.find(({ firstArguments }) => firstArguments.includes('*') || firstArguments.includes(first))
+  const isEscaped = setting.includes('\\') || (rows.length > 0 && first.includes('\\'))
+  return row?.reason ?? (isEscaped ? ESCAPED : undefined)
+}
+
+/** Refuses the lines of a custom redis.conf that the pods would refuse to start with. */
 export const checkOwnSettings = (objects: readonly JsonObject[], files: Files): void => {
-  const known = refusals(files)
+  const table = refusedSettings(files)
   const texts = objects.flatMap(({ kind, data }) =>
     kind === 'ConfigMap' && isObject(data) ? [data['redis.conf']] : [],
   )
   for (const line of texts.flatMap((text) => (typeof text === 'string' ? text.split('\n') : []))) {
-    const [setting = '', first = ''] = line.replace(/["']/g, '').trim().toLowerCase().split(/\s+/)
-    const refusal = known.find(
-      ({ settings, firstArguments }) =>
-        settings.includes(setting) && (firstArguments.includes('*') || firstArguments.includes(first)),
-    )
-    if (refusal) throw refuse(`redis.conf cannot have the line ${JSON.stringify(line.trim())}: ${refusal.reason}.`)
+    const reason = whyRefused(line, table)
+    if (reason !== undefined) throw refuse(`redis.conf cannot have the line ${JSON.stringify(line.trim())}: ${reason}.`)
   }
 }

@@ -1,13 +1,27 @@
 # shellcheck shell=sh
-# Lines of one's own for the redis servers: redis.conf in the ConfigMap redis-config, beside the defaults.conf of the manifests.
+# Combines the user's redis.conf, from the ConfigMap redis-config, with the manifests' defaults.conf, and checks it.
 
-# settings: the defaults that your lines do not set, then your lines, then where the data is. Some settings add up where they stand
-# twice, like save.
+# The awk function parse(LINE) sets `setting` and `first`, its first argument, ignoring case, quotes and white space as the server does.
+PARSE_SETTING='
+  function parse(line, word) {
+    gsub(/["\047]/, "", line)
+    gsub(/[\r\v\f]/, " ", line)
+    split(tolower(line), word, " ")
+    setting = word[1]
+    first = (word[2] == "") ? "\"\"" : word[2]
+  }'
+
+# settings: prints the defaults that the user does not override, the user's lines, and the location of the data. An overridden
+# default is left out because some settings, such as save, accumulate.
 settings() {
   yours=$CONFIG_DIR/redis.conf
   [ -f "$yours" ] || yours=/dev/null
-  awk 'FILENAME == ARGV[1] { yours[tolower($1)]; next } !(tolower($1) in yours)' "$yours" "$CONFIG_DIR/defaults.conf" | supported
-  cat "$yours"
+  awk "$PARSE_SETTING"'
+    { parse($0) }
+    FILENAME == ARGV[1] { yours[setting]; next }
+    !(setting in yours)' "$yours" "$CONFIG_DIR/defaults.conf" | supported
+  # Other scripts search these lines for "NAME ", so each name is printed unquoted and followed by a space.
+  awk '{ name = $1; gsub(/["\047]/, "", name); if (sub(/^[ \t]*[^ \t]+[ \t]+/, "")) print name, $0; else print }' "$yours"
   printf '\n%s\n' "dir $DATA_DIR" 'dbfilename dump.rdb' 'appenddirname appendonlydir' 'appendfilename appendonly.aof' | supported
 }
 
@@ -16,27 +30,37 @@ supported() {
   if is_redis_6; then grep -vE '^(appenddirname|replica-ignore-disk-write-errors|shutdown-timeout) '; else cat; fi
 }
 
-# objections: to lines of yours, by the table in own-settings.txt: HOW SETTING REASON.
+# objections FILE: prints "HOW SETTING REASON" for each line of FILE that matches a row of own-settings.txt. The server decodes
+# backslash escapes, so a line is also refused if one could hide a match.
 objections() {
-  awk '
+  awk "$PARSE_SETTING"'
     FILENAME == ARGV[1] {
       if ($1 == "#") next
+      how = $1
       names = split($2, name, ",")
       arguments = split($3, argument, ",")
-      how = $1
       $1 = $2 = $3 = ""
-      for (i = 1; i <= names; i++) for (j = 1; j <= arguments; j++) rule[name[i], argument[j]] = how " " name[i] $0
+      for (i = 1; i <= names; i++) {
+        if (how == "refused") guarded[name[i]]
+        for (j = 1; j <= arguments; j++) rule[name[i], argument[j]] = how " " name[i] $0
+      }
       next
     }
     {
-      gsub(/["\047]/, "")
-      if ((tolower($1), "*") in rule) print rule[tolower($1), "*"]
-      else if ((tolower($1), tolower($2)) in rule) print rule[tolower($1), tolower($2)]
+      parse($0)
+      if (setting ~ /^#/) next
+      if ((setting, "*") in rule) print rule[setting, "*"]
+      else if ((setting, first) in rule) print rule[setting, first]
+      else if (index(setting, "\\") || ((setting in guarded) && index(first, "\\"))) {
+        gsub(/\\/, "", setting)
+        print "refused", setting, "a line with backslash escapes in this position cannot be checked. Write it without escapes"
+      }
     }' "$SCRIPTS/own-settings.txt" "$1"
 }
 
+# check_own_settings: logs a warning for each objection, and ends the script at one that is refused.
 check_own_settings() {
-  [ -f "$CONFIG_DIR/defaults.conf" ] || refuse 'the ConfigMap redis-config has no defaults.conf: say "behavior: merge", so that yours is added to it.'
+  [ -f "$CONFIG_DIR/defaults.conf" ] || refuse 'the ConfigMap redis-config has no defaults.conf: set "behavior: merge" in your configMapGenerator.'
   [ -f "$CONFIG_DIR/redis.conf" ] || return 0
   objections "$CONFIG_DIR/redis.conf" >"$RUN_DIR/objections"
   while read -r how setting reason; do

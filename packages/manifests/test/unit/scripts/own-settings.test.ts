@@ -2,6 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { ALLOWED_LINES, REFUSED_LINES } from '../refused-lines.js'
 import { SCRIPTS, SHELLS, shell } from './shells.js'
 
 let folder: string
@@ -41,8 +42,23 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     'user default on nopass',
     'bind 127.0.0.1 -::1',
     'include /somewhere',
-  ])('%s is refused', (line) => {
+    ...REFUSED_LINES,
+  ])('%j is refused', (line) => {
     expect(objections(line)).toMatch(/ERROR: redis.conf sets [-\w]+, which is refused: .+\nrefused\n$/)
+  })
+
+  test('similar lines are accepted without a warning, and reach the server unchanged', () => {
+    expect(objections(...ALLOWED_LINES)).toBe('')
+    expect(settings(...ALLOWED_LINES)).toEqual(expect.arrayContaining([...ALLOWED_LINES]))
+  })
+
+  test('a quoted name or a tab does not hide a setting from the other scripts', () => {
+    const found = settings('"maxmemory"\t1gb', "'save' 900 1")
+    expect(found.filter((line) => /^(maxmemory|save) /.test(line))).toEqual(['maxmemory 1gb', 'save 900 1'])
+  })
+
+  test('aliases get the same warnings', () => {
+    expect(objections('min-slaves-to-write 0', 'primaryauth x')).toMatch(/is heeded: .*\n.*is ignored: /)
   })
 
   test('what only costs something is said, and what the pods set themselves', () => {
@@ -55,6 +71,6 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test('the defaults cannot be missing', () => {
     rmSync(join(folder, 'defaults.conf'))
-    expect(objections()).toContain('say "behavior: merge"')
+    expect(objections()).toContain('set "behavior: merge"')
   })
 })
