@@ -30,20 +30,28 @@ export const logTo = (logger: Logger): (() => void) => {
 
   return listen({
     discovered: info(({ master }) => `the master is ${nameOf(master)}`),
-    'failover-detected': warn(({ master, cause }) => `${nameOf(master)} is being replaced (${cause})`),
-    switched: info(({ from, to }) => `the master is ${nameOf(to)}, no longer ${nameOf(from)}`),
-    'rolled-back': warn(({ from, to }) => `no sentinel has confirmed ${nameOf(from)}: back to ${nameOf(to)}`),
-    aborted: info(({ cause }) => `the failover was given up (${cause})`),
-    released: info(({ reason, tookMs }) => `writes waited ${tookMs} ms (${reason})`),
-    'quorum-lost': warn(({ reachable, known }) => `${reachable} of ${known} sentinels answer, which is no majority`),
-    'quorum-restored': info(({ reachable, known }) => `${reachable} of ${known} sentinels answer`),
-    'forewarning-lost': warn(({ unheard }) => `${unheard.length} sentinels may lead a failover and are not heard`),
-    'forewarning-restored': info(() => 'every sentinel is heard again'),
-    'sentinel-put-aside': warn(({ sentinel, reason }) => `${nameOf(sentinel)} is not listened to: it ${reason}`),
+    'failover-detected': warn(({ master, cause }) => `failover of ${nameOf(master)} started (${cause})`),
+    switched: info(({ from, to }) => `master changed from ${nameOf(from)} to ${nameOf(to)}`),
+    'rolled-back': warn(
+      ({ from, to }) => `promotion of ${nameOf(from)} was not confirmed: rolled back to ${nameOf(to)}`,
+    ),
+    aborted: info(({ cause }) => `failover aborted (${cause})`),
+    released: info(({ reason, tookMs }) => `writes resumed after ${tookMs} ms (${reason})`),
+    'quorum-lost': warn(({ reachable, known }) => `majority lost: ${reachable} of ${known} sentinels reachable`),
+    'quorum-restored': info(
+      ({ reachable, known }) => `majority restored: ${reachable} of ${known} sentinels reachable`,
+    ),
+    'forewarning-lost': warn(
+      ({ unheard }) => `not receiving events from ${unheard.length} sentinel(s): a planned failover may lose writes`,
+    ),
+    'forewarning-restored': info(() => 'receiving events from all sentinels again'),
+    'sentinel-put-aside': warn(
+      ({ sentinel, reason }) => `temporarily ignoring sentinel ${nameOf(sentinel)} (${reason})`,
+    ),
     'writes-lost': warn(
       ({ atLeast, atMost, from, to }) =>
-        `${nameOf(to)} lacks ${atLeast} to ${atMost} writes that ${nameOf(from)} acknowledged`,
+        `data loss: ${nameOf(to)} is missing ${atLeast} to ${atMost} writes that ${nameOf(from)} acknowledged`,
     ),
-    'command-uncertain': warn(({ command }) => `${command.toUpperCase()} may have been executed, or not`),
+    'command-uncertain': warn(({ command }) => `${command.toUpperCase()} may have been executed: its reply was lost`),
   })
 }

@@ -111,4 +111,4 @@ export const configError = (message: string, cause?: unknown): SwitchmasterError
 
 /** A function that the program has given has thrown, or rejected. */
 export const userFunctionError = (cause: unknown): SwitchmasterError =>
-  configError(`a function among the options failed (${reasonOf(cause)})`, cause)
+  configError(`a function passed as an option threw an error (${reasonOf(cause)})`, cause)

@@ -23,56 +23,56 @@ export type CommandName =
 /** Every command there is. */
 export const COMMANDS: Readonly<Record<CommandName, CommandHelp>> = {
   master: {
-    summary: 'print the address of the master, host:port, and nothing else',
-    details: 'Asks all sentinels at once and prints what the newest configuration among them says.',
+    summary: 'print the address of the master as host:port',
+    details: 'Queries all sentinels in parallel and prints the master from the configuration with the highest epoch.',
     options: ['json'],
   },
   status: {
-    summary: 'print one moment: every node by its own word, and what each sentinel says',
+    summary: 'show the current state of every data node and sentinel',
     details:
-      'Lag is the distance, in bytes, from the offset of the master to that of the replica. A server may take a third of ' +
-      '--timeout before it is shown as down.',
+      'LAG is the number of bytes by which a replica trails the master. A server that does not reply within a ' +
+      'third of --timeout is shown as down.',
     options: ['json', 'check'],
   },
   doctor: {
-    summary: 'say what is wrong with the cluster, what it means, and which command cures it',
+    summary: 'diagnose problems and print the commands that fix them',
     details:
-      'Asks every sentinel and every data node, changes nothing, and takes some three seconds at most. Exits with 1 where ' +
-      'something is wrong. docs/doctor.md lists all that it looks for.',
+      'Queries every sentinel and data node, and changes nothing. Exits with 1 if there is a critical finding or ' +
+      'a warning. See docs/doctor.md for all checks.',
     options: ['json'],
   },
   watch: {
-    summary: 'show the same as status, live, with what happens and the round trips to the master',
-    details: 'Ends with Ctrl-C. Prints a line for each change where the output is no terminal.',
+    summary: 'show a live status view with events and latency to the master',
+    details: 'Press Ctrl-C to stop. If the output is not a terminal, prints one line for each change.',
     options: [],
   },
   events: {
-    summary: 'print what the sentinels tell, as it comes: each step of a failover',
-    details: 'Ends with Ctrl-C. With --json each line is one object.',
+    summary: 'stream failover and topology events',
+    details: 'Press Ctrl-C to stop. With --json, each line is one JSON object.',
     options: ['json'],
   },
   switchover: {
-    summary: 'make a replica the master without losing a write',
+    summary: 'pause writes and promote a replica to master',
     details:
-      'The master holds writes back until the replica has everything. Needs the user of an administrator. Where something ' +
-      'speaks against it nothing is changed, and the reason is printed.',
+      'The master pauses writes until the replica has caught up. Requires the ACL permissions for a switchover ' +
+      '(see docs/acl.md). If a precondition fails, prints the reason and changes nothing.',
     options: ['to', 'dry-run'],
   },
   exec: {
-    summary: 'run a program with the address of the master in place of {host}, {port} or {address}',
+    summary: 'run a program, replacing {host}, {port} or {address} with the address of the master',
     details:
-      'For example: switchmaster exec -- redis-cli -h {host} -p {port}. redis-cli gets the password from REDIS_PASSWORD. ' +
-      'The exit code is that of the program.',
+      'Example: switchmaster exec -- redis-cli -h {host} -p {port}. redis-cli receives the password from ' +
+      'REDIS_PASSWORD. Exits with the exit code of the program.',
     operands: '-- PROGRAM [ARGS...]',
     options: [],
   },
   env: {
-    summary: 'print what a client would use here, and where it has that from',
-    details: 'Connects to nothing. Secrets are shown as ******.',
+    summary: 'print the client settings in this environment and their sources',
+    details: 'Opens no connections. Secrets are shown as ******.',
     options: ['json'],
   },
   completion: {
-    summary: 'print a script that completes commands and options in bash, zsh or fish',
+    summary: 'print a completion script for bash, zsh or fish',
     details:
       'For bash: source <(switchmaster completion bash). For zsh, after compinit: source <(switchmaster completion zsh). ' +
       'For fish: switchmaster completion fish | source.',

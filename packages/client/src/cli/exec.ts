@@ -48,7 +48,7 @@ const start = (words: readonly string[], { env, stderr, ending }: Surroundings):
     }
     ending().addEventListener('abort', pass, { once: true })
     child.once('error', (error) => {
-      stderr(`switchmaster: '${program}' cannot be started (${error.message})\n`)
+      stderr(`switchmaster: cannot start '${program}' (${error.message})\n`)
       resolve(NOT_FOUND)
     })
     child.once('exit', (code, signal) => resolve(signal ? codeOf(signal) : (code ?? 1)))

@@ -94,7 +94,7 @@ const checkOperands = (command: CommandName, operands: readonly string[]): void 
     if (operands.length === 1 && SHELLS.some((known) => known === shell)) return
     throw new Misuse(`Expected one of ${SHELLS.join(', ')} after 'completion', got ${show(operands.join(' '))}.`)
   } else if (operands.length > 0) {
-    throw new Misuse(`Expected nothing after '${command}', got ${show(operands.join(' '))}.`)
+    throw new Misuse(`Expected no arguments after '${command}', got ${show(operands.join(' '))}.`)
   }
 }
 
@@ -116,7 +116,7 @@ const read = (args: readonly string[]): Request => {
   checkOperands(command, more)
   const known: readonly string[] = [...COMMANDS[command].options, ...ADDRESS, ...ALWAYS]
   const stranger = Object.keys(values).find((option) => !known.includes(option))
-  if (stranger) throw new Misuse(`'${command}' has no --${stranger}.`)
+  if (stranger) throw new Misuse(`'${command}' has no option --${stranger}.`)
   const address = addressOf(values)
   checkAddress(address)
   const { json = false, check = false, timeout, 'dry-run': dryRun = false } = values

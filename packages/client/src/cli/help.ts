@@ -3,9 +3,10 @@ import { ADDRESS, ALWAYS, OPTIONS, type Option, type OptionName } from './option
 import { definitions, wrapped } from './wrap.js'
 
 const EXIT = [
-  'Without an address, the environment says where the sentinels are; user names, passwords and certificates always come ' +
-    'from there (REDIS_USERNAME, REDIS_PASSWORD, REDIS_SENTINEL_PASSWORD, REDIS_TLS_CA ..., each also as _FILE).',
-  'Exit code: 0 answered, 1 not answered, 2 wrong usage.',
+  'Without an address option, the sentinels are read from the environment. Credentials and certificates ' +
+    'always are (REDIS_USERNAME, REDIS_PASSWORD, REDIS_SENTINEL_PASSWORD, REDIS_TLS_CA and others, each also ' +
+    'as _FILE).',
+  'Exit codes: 0 success, 1 failure or problem found, 2 usage error.',
 ]
 
 const optionRow = (name: OptionName): readonly [string, string] => {
@@ -23,7 +24,7 @@ const general = (columns: number): string => {
     'Usage: switchmaster COMMAND [OPTIONS]\n',
     `Commands:\n${definitions(commands, columns)}`,
     `Options:\n${definitions(options, columns)}`,
-    paragraphs(columns, ['switchmaster COMMAND --help says more.', ...EXIT]),
+    paragraphs(columns, ['Run switchmaster COMMAND --help for details.', ...EXIT]),
   ].join('\n')
 }
 

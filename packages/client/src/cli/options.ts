@@ -9,19 +9,19 @@ export interface Option {
 
 /** Every option there is. */
 export const OPTIONS = {
-  sentinels: { type: 'string', value: 'HOST:PORT,...', summary: 'ask these sentinels' },
-  url: { type: 'string', value: 'URL', summary: 'ask those of a redis+sentinel:// URL' },
-  service: { type: 'string', value: 'NAME', summary: 'ask those of a Kubernetes Service (NAME_SERVICE_HOST)' },
-  name: { type: 'string', value: 'NAME', summary: 'the name of the master (default: mymaster)' },
-  timeout: { type: 'string', value: 'TIME', summary: 'how long it may take: 500ms, 2m (default: 3s; switchover: 20s)' },
+  sentinels: { type: 'string', value: 'HOST:PORT,...', summary: 'sentinel addresses' },
+  url: { type: 'string', value: 'URL', summary: 'a redis+sentinel:// URL' },
+  service: { type: 'string', value: 'NAME', summary: "the sentinels' Kubernetes Service (NAME_SERVICE_HOST)" },
+  name: { type: 'string', value: 'NAME', summary: 'the master name (default: mymaster)' },
+  timeout: { type: 'string', value: 'TIME', summary: 'time limit, such as 500ms or 2m (default: 3s; switchover: 20s)' },
   json: { type: 'boolean', summary: 'print JSON' },
   check: {
     type: 'boolean',
-    summary: 'exit with 1 where a majority, the quorum, the master or the last promotable replica is missing',
+    summary: 'exit with 1 without a sentinel majority, the quorum, the master or a promotable replica',
   },
-  to: { type: 'string', value: 'HOST:PORT', summary: 'the replica that is to become master (default: the best one)' },
-  'dry-run': { type: 'boolean', summary: 'say whether it can be done, and change nothing' },
-  help: { type: 'boolean', short: 'h', summary: 'print this' },
+  to: { type: 'string', value: 'HOST:PORT', summary: 'the replica to promote (default: the one Sentinel prefers)' },
+  'dry-run': { type: 'boolean', summary: 'check the preconditions and change nothing' },
+  help: { type: 'boolean', short: 'h', summary: 'print this help' },
   version: { type: 'boolean', short: 'v', summary: 'print the version' },
 } as const
 

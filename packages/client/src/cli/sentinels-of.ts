@@ -11,6 +11,7 @@ export const sentinelsOf = (flags: Flags, surroundings: Surroundings): ResolvedS
   const [address] = resolved.provenance
   throw new SwitchmasterError(
     'SENTINELS_NOT_CONFIGURED',
-    `There are no sentinels to ask: ${address?.source} names a plain address, ${address?.value}.`,
+    `This command requires sentinels, but ${address?.source} is the address of a single server, ` +
+      `${address?.value}. Pass --sentinels or set REDIS_SENTINELS.`,
   )
 }

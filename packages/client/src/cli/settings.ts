@@ -42,7 +42,7 @@ const inFlags = (error: unknown, flags: Flags): unknown => {
   if (code === 'SENTINELS_NOT_CONFIGURED') {
     const reason =
       flags.service === undefined
-        ? 'Nothing says where the sentinels are: add --sentinels HOST:PORT,... or set REDIS_SENTINELS'
+        ? 'No sentinels are configured: pass --sentinels HOST:PORT,... or set REDIS_SENTINELS'
         : `--service ${flags.service} works only in a pod, or with ${hostVariableOf(flags.service)} set: use --sentinels HOST:PORT,... instead`
     return new SwitchmasterError(code, reason)
   }

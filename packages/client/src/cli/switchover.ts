@@ -13,21 +13,21 @@ export const stepInWords = (step: SwitchoverProgress): string => {
     case 'planned':
       return `${formatAddress(step.from)} can be replaced by ${step.candidates.map(formatAddress).join(' or ')}`
     case 'steered':
-      return `the sentinels will choose ${formatAddress(step.to)}`
+      return `the sentinels will select ${formatAddress(step.to)}`
     case 'paused':
-      return 'the master holds writes back'
+      return 'the master paused writes'
     case 'caught-up':
-      return 'everything that was acknowledged has been copied'
+      return 'all acknowledged writes are replicated'
     case 'accepted':
-      return `the sentinel ${step.sentinel} has begun the failover`
+      return `sentinel ${step.sentinel} started the failover`
     case 'promoted':
-      return `${formatAddress(step.to)} is master`
+      return `${formatAddress(step.to)} was promoted`
     case 'released':
-      return `the old master follows it; writes were held back for ${step.pausedMs} ms`
+      return `the old master is now a replica; writes were paused for ${step.pausedMs} ms`
     case 'confirmed':
-      return 'a majority of the sentinels names the new master'
+      return 'a majority of the sentinels confirmed the new master'
     case 'undone':
-      return ['given up, and everything is as it was', ...step.left].join('; not put back: ')
+      return ['aborted, and changes were reverted', ...step.left].join('; not restored: ')
     default:
       return step satisfies never
   }
@@ -42,14 +42,14 @@ export const switchover = async (flags: Flags, surroundings: Surroundings): Prom
   const options = { to: flags.to, timeoutMs: flags.timeoutMs, onProgress, signal: ending() }
   if (flags.dryRun) {
     await rehearse(access, options)
-    stdout('Nothing speaks against it, and nothing was changed.\n')
+    stdout('Dry run: all checks passed, and nothing was changed.\n')
     return 0
   }
   const { to, pausedMs, tookMs, sealed, left } = await switchOver(access, options)
-  stdout(`${formatAddress(to)} is master after ${tookMs} ms; writes were held back for ${pausedMs} ms.\n`)
+  stdout(`${formatAddress(to)} is master after ${tookMs} ms; writes were paused for ${pausedMs} ms.\n`)
   const doubts = [
-    ...(sealed ? [] : ['this process stood still meanwhile: what the old master took in the last moment may be lost']),
-    ...left.map((what) => `not put back: ${what}`),
+    ...(sealed ? [] : ['this process stalled during the switchover: the last writes to the old master may be lost']),
+    ...left.map((what) => `not restored: ${what}`),
   ]
   for (const doubt of doubts) stderr(`switchmaster: ${printable(doubt)}\n`)
   return doubts.length > 0 ? 1 : 0

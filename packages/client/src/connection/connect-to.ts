@@ -100,7 +100,7 @@ const attempt = async (
   const { settings } = access
   const limit = (ms: number, what: string) =>
     afterReading(settings.clock, ms, () =>
-      cancel.abort(dataError(target, new Error(`${what} took longer than ${ms} ms`))),
+      cancel.abort(dataError(target, new Error(`${what} timed out after ${ms} ms`))),
     )
   let stop = limit(settings.connectTimeoutMs, 'connecting')
   let socket: Socket | undefined
@@ -108,7 +108,7 @@ const attempt = async (
     await settings.provided?.known(cancel.signal)
     socket = await dialNode(target, settings, cancel.signal)
     stop()
-    stop = limit(settings.roleTimeoutMs, 'the answer to ROLE')
+    stop = limit(settings.roleTimeoutMs, 'waiting for the reply to ROLE')
     await verify(socket, target, access, cancel.signal)
     stop()
     if (access.watch.isDeaf) await reunited(socket, access.watch, cancel.signal)

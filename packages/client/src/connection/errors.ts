@@ -15,7 +15,8 @@ export const dataError = (address: Address, cause: unknown): SwitchmasterError =
       })
     : new SwitchmasterError(
         'MASTER_UNREACHABLE',
-        `${at}, which the sentinels name, cannot be used (${text}): trying again, there or where the sentinels say`,
+        `cannot use ${at}, the node that the sentinels report (${text}): retrying; if this persists, check that ` +
+          'the address is reachable from here',
         { cause },
       )
 }
@@ -23,7 +24,8 @@ export const dataError = (address: Address, cause: unknown): SwitchmasterError =
 export const refusedError = (address: Address, cause: Error): SwitchmasterError =>
   new SwitchmasterError(
     'MASTER_AUTH_FAILED',
-    `${formatAddress(address)} refused the user name or password (${reasonOf(cause)}): set password (and username), or REDIS_PASSWORD`,
+    `authentication to ${formatAddress(address)} failed (${reasonOf(cause)}): set password (and username), or ` +
+      'REDIS_PASSWORD',
     { cause },
   )
 
@@ -32,17 +34,19 @@ export const notTheRole = {
   other: (address: Address, wanted: Role, found: Role): SwitchmasterError =>
     new SwitchmasterError(
       wanted === 'master' ? 'NOT_A_MASTER' : 'NO_REPLICA_AVAILABLE',
-      `${formatAddress(address)} was to be a ${wanted} but says that it is a ${found}: asking the sentinels again`,
+      `expected ${formatAddress(address)} to be a ${wanted}, but it is a ${found}: querying the sentinels again`,
     ),
   neverSynced: (address: Address): SwitchmasterError =>
     new SwitchmasterError(
       'NO_REPLICA_AVAILABLE',
-      `the replica ${formatAddress(address)} has not synchronized since it started and may be empty: trying another one`,
+      `the replica ${formatAddress(address)} has not synchronized since it started and may be empty: trying ` +
+        'another replica',
     ),
   noReplica: (masterName: string): SwitchmasterError =>
     new SwitchmasterError(
       'NO_REPLICA_AVAILABLE',
-      `the sentinels know no replica of '${masterName}' that is up: waiting for one (role: 'slave' never uses the master)`,
+      `the sentinels report no available replica of '${masterName}': waiting for one (role: 'slave' never uses ` +
+        'the master)',
     ),
 }
 
@@ -50,7 +54,7 @@ export const notTheRole = {
 export const quarantined = (address: Address): SwitchmasterError =>
   new SwitchmasterError(
     'NOT_A_MASTER',
-    `behind ${formatAddress(address)} is a master that has been replaced, known by its run id: asking the sentinels again`,
+    `the server at ${formatAddress(address)} has the run ID of a replaced master: querying the sentinels again`,
   )
 
 /** The client was closed while it was connecting. */

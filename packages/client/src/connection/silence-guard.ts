@@ -61,7 +61,7 @@ export class SilenceGuard {
   /** No command of the program has been sent yet: nothing is lost by trying again. */
   #giveUpHandshake(): void {
     const { roleTimeoutMs } = this.#timing
-    const message = `the server has answered ROLE, and then nothing for ${roleTimeoutMs} ms: trying again, there or where the sentinels say`
+    const message = `the server replied to ROLE, then sent nothing for ${roleTimeoutMs} ms: reconnecting`
     this.#redis.silentEmit('error', new SwitchmasterError('MASTER_UNREACHABLE', message))
     this.#connector.drop()
   }

@@ -92,5 +92,5 @@ const checked = (given: unknown): Credentials => {
   if (typeof password === 'string' && (username === undefined || typeof username === 'string')) {
     return { username, password }
   }
-  throw configError('Expected credentials() to give { username, password }, or { password }, of strings.')
+  throw configError('Expected credentials() to return { username, password } or { password }, with string values.')
 }

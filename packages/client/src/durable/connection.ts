@@ -114,7 +114,7 @@ export class WaitConnection {
       const isConnectionLost = client.status !== 'ready' || (socket !== undefined && socket !== client.stream)
       resolve({ type: 'failed', cause, isConnectionLost })
     }
-    const cancel = this.#clock.after(ms, () => failed(new Error(`no answer to WAIT within ${ms} ms`)))
+    const cancel = this.#clock.after(ms, () => failed(new Error(`no reply to WAIT within ${ms} ms`)))
     this.#counter.count(client, demand).then((replicas) => {
       resolve(
         isReplaced(client) ? { type: 'replaced' } : { type: 'counted', replicas, server: serverOf(client.stream) },

@@ -35,7 +35,9 @@ const readDemand = ({ replicas, timeoutMs }: DurableOptions, role: string | unde
     )
   }
   if (role === 'slave' || role === 'slave-master')
-    throw configError(`durable() is for writes, and this client reads from replicas (role: '${role}').`)
+    throw configError(
+      `durable() requires a connection to the master, but this client connects to a replica (role: '${role}').`,
+    )
   return { replicas, timeoutMs }
 }
 
@@ -80,9 +82,7 @@ const execute = async (
   const plain = name.replace(/Buffer$/, '')
   const command = (plain === 'call' ? String(args[0]) : plain).toLowerCase()
   if (isNotDurable(command) || command === 'pipeline') {
-    throw configError(
-      `durable() does not take ${command}, which is about a connection and not about a write: call it on the client.`,
-    )
+    throw configError(`durable() does not support the connection command ${command}: call it on the client.`)
   }
   refuseTooMany(writes, demand)
   return writes.execute(name, args, demand)

@@ -53,11 +53,12 @@ export const notReached = (
 ): DurabilityError => {
   const found =
     reached === undefined
-      ? `it is not known whether ${replicas(asked)} got it (${cause instanceof Error ? cause.message : 'the connection was lost'})`
-      : `${reached} of ${replicas(asked)} had it within ${timeoutMs} ms`
+      ? `it is unknown whether ${replicas(asked)} received it ` +
+        `(${cause instanceof Error ? cause.message : 'the connection was lost'})`
+      : `${reached} of ${replicas(asked)} acknowledged it within ${timeoutMs} ms`
   return new DurabilityError(
     'DURABILITY_NOT_REACHED',
-    `the master has executed the write, but ${found}: it is lost if the master is; write it again where that does no harm`,
+    `the master executed the write, but ${found}: it can be lost in a failover; retry it only if it is idempotent`,
     asked,
     reached,
     { cause, outcome: 'unknown' },
@@ -67,7 +68,8 @@ export const notReached = (
 export const notEnough = (asked: number, available: number): DurabilityError =>
   new DurabilityError(
     'NOT_ENOUGH_REPLICAS',
-    `${replicas(asked)} were asked for, and there ${available === 1 ? 'is' : 'are'} ${available} that the sentinels hold to be up: nothing was sent`,
+    `durable() requires ${replicas(asked)}, but ${available} ${available === 1 ? 'is' : 'are'} available, so ` +
+      'the write was not sent: retry later, or require fewer replicas',
     asked,
     available,
   )

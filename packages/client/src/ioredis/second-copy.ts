@@ -19,9 +19,9 @@ export const warnOfSecondCopy = (program: string | undefined = process.argv[1]):
     const [ours, other] = [ioredisOf(__filename), ioredisOf(program)]
     if (ours.path === other.path || !other.isLoaded) return
     process.emitWarning(
-      `this program uses ioredis ${other.version} beside the ${ours.version} of @switchmaster/client. A client from here is no ` +
-        `instanceof the other's Redis, and TypeScript refuses it there: ask for ioredis ~${ours.version} in package.json, or ` +
-        'import Redis from @switchmaster/client alone.',
+      `this application loads ioredis ${other.version} in addition to the ioredis ${ours.version} of ` +
+        '@switchmaster/client, so instanceof checks and TypeScript types do not match between them. Depend on ' +
+        `ioredis ~${ours.version} in package.json, or import Redis only from @switchmaster/client.`,
       { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_TWO_IOREDIS' },
     )
   } catch {

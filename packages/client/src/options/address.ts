@@ -89,7 +89,8 @@ type Where = (part: string) => string
 const checkHost = (entry: Readonly<Record<string, unknown>>, where: Where): string => {
   const { host } = entry
   if (typeof host === 'string' && isHost(host)) return host
-  if (host !== undefined) throw configError(`Expected ${where('.host')} to be a name or an address, got ${show(host)}.`)
+  if (host !== undefined)
+    throw configError(`Expected ${where('.host')} to be a host name or an IP address, got ${show(host)}.`)
   // Without this, a sentinel under another name (`hostname`, `ip`, `url`) would be taken for one on this machine.
   const stray = Object.keys(entry).find((name) => !SEED_FIELDS.includes(name))
   if (stray !== undefined) throw configError(`Expected ${where('')} to have a host, got one with '${stray}' instead.`)

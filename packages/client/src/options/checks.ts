@@ -72,5 +72,7 @@ export const checkCredentials = (
   if (given === undefined || given === null) return undefined
   if (typeof given === 'function') return given as CredentialsProvider
   // Its kind and never the value: there may be a password in it.
-  throw configError(`Expected ${name} to be a function that gives { username, password }, got ${show(Object(given))}.`)
+  throw configError(
+    `Expected ${name} to be a function that returns { username, password }, got ${show(Object(given))}.`,
+  )
 }

@@ -52,7 +52,7 @@ export interface OptionSources {
 
 const readSecretFile = (variable: string, path: string, readFile: ReadFile): string => {
   const unreadable = (reason: string, cause?: unknown): Error =>
-    configError(`Cannot read the file that ${variable} names, '${path}': ${reason}`, cause)
+    configError(`Cannot read the file in ${variable}, '${path}': ${reason}`, cause)
   let text: string
   try {
     text = readFile(path)
@@ -133,7 +133,9 @@ const service =
       ? { host: address, port: named ?? SENTINEL_PORT }
       : parseAddress(address, hostVariable, named)
     if (named !== undefined && named !== port) {
-      throw configError(`${hostVariable} names port ${port} and ${portVariable} port ${named}: remove one of them.`)
+      throw configError(
+        `${hostVariable} specifies port ${port}, but ${portVariable} specifies port ${named}: remove one of them.`,
+      )
     }
     // Kubernetes tells the Service's address. Certificates hold names, and its name is known.
     return bySentinels([isIP(host) ? { host, port, servername: name } : { host, port }], hostVariable)
@@ -159,9 +161,9 @@ const pod =
 const notConfigured = (looked: readonly string[]): SwitchmasterError =>
   new SwitchmasterError(
     'SENTINELS_NOT_CONFIGURED',
-    'No sentinels are configured: the options name no sentinels, host, port or path, and ' +
-      `${looked.join(', ')} ${looked.length === 1 ? 'is' : 'are'} not set, nor is ${VARIABLES.pod} (which would ` +
-      'mean a pod). Set one of them, or pass { sentinels: [{ host, port }] } or a redis+sentinel:// URL.',
+    `No sentinels are configured: the options have no sentinels, host, port or path, and ${looked.join(', ')} ` +
+      `${looked.length === 1 ? 'is' : 'are'} not set, nor is ${VARIABLES.pod} (which is set in a Kubernetes ` +
+      'pod). Set one of these variables, or pass { sentinels: [{ host, port }] } or a redis+sentinel:// URL.',
   )
 
 /**

@@ -65,7 +65,7 @@ export const group = <Options extends object>(
     const known = names.find((candidate) => candidate === name)
     if (known === undefined) {
       const meant = suggest(name, names)
-      const hint = meant ? `did you mean '${title}.${meant}'?` : `there are ${names.join(', ')}.`
+      const hint = meant ? `did you mean '${title}.${meant}'?` : `valid options are ${names.join(', ')}.`
       throw configError(`Unknown option '${title}.${name}': ${hint}`)
     }
     const { expected, allows } = declared[known][1]

@@ -11,7 +11,7 @@ const malformed = (from: string): Error =>
   configError(`Malformed URL in ${from}: expected redis://user:password@host:port/db, percent-encoded.`)
 
 const severalHosts = (from: string): Error =>
-  configError(`The URL in ${from} names several hosts: for sentinels, write redis+sentinel://host,host/master-name.`)
+  configError(`The URL in ${from} has several hosts: for sentinels, use redis+sentinel://host,host/master-name.`)
 
 // In ioredis `?tls=` and `?db=` leave the option unset, which templates with an empty variable rely on.
 const isUnset = ({ name, encoded }: Parameter): boolean =>
@@ -54,7 +54,7 @@ const fromAddress = (text: string, from: string): Values => {
   }
   if (pathname.length > 1 && /^(rediss?:)?\/\//i.test(text)) {
     const [, db] = /^\/(\d+)\/?$/.exec(pathname) ?? []
-    if (db === undefined) throw configError(`Expected the number of a database after the host of the URL in ${from}.`)
+    if (db === undefined) throw configError(`Expected a database number after the host of the URL in ${from}.`)
     values.db = db
   } else if (pathname.length > 1) values.path = pathname
   if (hostname) values.host = hostname.replace(/^\[|\]$/g, '')

@@ -9,7 +9,8 @@ import { readSecrets, type SecretSources, textSource, tlsFromEnvironment, tlsFro
 const finish = (merged: Merged, sources: SecretSources, ioredis: RedisOptions): ResolvedPlain => {
   if (merged.values.credentials) {
     throw configError(
-      'The option credentials is for clients that go through sentinels, and this one names a data node.',
+      'The credentials option requires sentinels, but this client connects directly to a data node: use username ' +
+        'and password.',
     )
   }
   const read = (): ReturnType<typeof readSecrets> => readSecrets(sources)

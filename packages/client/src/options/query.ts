@@ -79,8 +79,8 @@ const convert = (option: string, { name, encoded = '' }: Parameter, from: string
     case 'boolean':
       return booleanOf(word) ?? fail("'true' or 'false'")
     case 'other':
-      if (option === 'sentinelTLS') return fail('left out, with rediss+sentinel:// for the scheme')
-      throw configError(`The option ${option} cannot be written in a URL (${from}): give it in the options instead.`)
+      if (option === 'sentinelTLS') return fail('omitted (use the rediss+sentinel:// scheme)')
+      throw configError(`The option ${option} cannot be set in a URL (${from}): pass it in the options instead.`)
     default:
       return text
   }

@@ -87,7 +87,7 @@ export const resolveReads = (
   const checked = READS.resolve(reads)
   if (from !== 'master' && (role === 'slave' || role === 'slave-master')) {
     throw configError(
-      `readFrom is for clients of the master, and this one is connected to a replica (role: '${role}').`,
+      `readFrom requires a connection to the master, but this client connects to a replica (role: '${role}').`,
     )
   }
   return Object.freeze({ ...checked, from, zone: checked.zone ?? (zone || undefined) })

@@ -19,15 +19,15 @@ export const resolveResend = (given: unknown, maxRetriesPerRequest?: unknown): R
 const checkList = (given: object): ResendList => {
   const lists = Object.entries(given).map(([list, names]) => {
     if (!LISTS.some((known) => known === list)) {
-      throw configError(`Unknown option 'resend.${list}': there are resend.also and resend.not.`)
+      throw configError(`Unknown option 'resend.${list}': valid options are resend.also and resend.not.`)
     }
     if (names === undefined) return [list, []]
     if (Array.isArray(names)) return [list, names.map((name) => checkName(list, name))]
-    throw configError(`Expected resend.${list} to be an array of names of commands, got ${show(names)}.`)
+    throw configError(`Expected resend.${list} to be an array of command names, got ${show(names)}.`)
   })
   const { also = [], not = [] }: ResendList = Object.fromEntries(lists)
   const both = also.find((name) => not.includes(name))
-  if (both) throw configError(`'${both}' is in resend.also and in resend.not: it can only be in one of them.`)
+  if (both) throw configError(`'${both}' is in both resend.also and resend.not: remove it from one of them.`)
   return Object.freeze({ also, not })
 }
 
@@ -40,7 +40,7 @@ const builtInCommands = (): readonly string[] => {
 /** The commands of modules are known to nobody here: what is refused is what looks like another one, misspelt. */
 const checkName = (list: string, name: unknown): string => {
   if (typeof name !== 'string' || name === '') {
-    throw configError(`Expected resend.${list} to be an array of names of commands, got ${show(name)} among them.`)
+    throw configError(`Expected resend.${list} to be an array of command names, got ${show(name)} among them.`)
   }
   const lower = name.toLowerCase()
   const builtIn = builtInCommands()

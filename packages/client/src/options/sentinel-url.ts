@@ -76,8 +76,7 @@ export const parseSentinelUrl = (rest: string, { dialect, tls: byScheme }: Senti
   }
   const { values: fromQuery, addresses } = parseQuery(parameters, from)
   const stray = NOT_WITH_SENTINELS.find((name) => name in fromQuery)
-  if (stray)
-    throw configError(`The parameter ${stray} has no effect in a URL of sentinels (${from}): expected ${FORM}.`)
+  if (stray) throw configError(`The parameter ${stray} has no effect in a sentinel URL (${from}): expected ${FORM}.`)
   const { tls, ...values } = combine(
     [
       fromQuery,

@@ -9,7 +9,7 @@ const LONGEST = 60
 // Text with an @ is likely to be a URL in the wrong place, and to hold a password.
 const quote = (text: string): string =>
   text.includes('@')
-    ? 'something with an @ in it'
+    ? 'a value containing @'
     : `'${excerpt(text.replace(/((?:pass|pwd|auth)\w*\s*=).*/is, `$1${MASK}`), LONGEST)}'`
 
 /** A value as error messages name it. Safe for any value; never shows what is inside an object. */

@@ -19,7 +19,7 @@ export const percentDecode = (text: string, what: string, from: string): string 
   try {
     return decodeURIComponent(text)
   } catch {
-    throw configError(`The ${what} in ${from} is not percent-encoded properly: a % itself is written %25.`)
+    throw configError(`The ${what} in ${from} has invalid percent-encoding: write a literal % as %25.`)
   }
 }
 

@@ -18,8 +18,8 @@ const unusedTls = (resolved: Resolved, { merged: { values }, urlAsksForTls, env 
   if (isOn || values.enableTLSForSentinelMode === false) return []
   if (resolved.kind === 'sentinel' && (values.tls || values.enableTLSForSentinelMode)) {
     return [
-      'Connections to the data nodes do not use TLS: with sentinels, that takes both tls and enableTLSForSentinelMode: true. ' +
-        'Set both, or use a rediss+sentinel:// URL.',
+      'Connections to the data nodes do not use TLS: with sentinels, TLS requires both tls and ' +
+        'enableTLSForSentinelMode: true. Set both, or use a rediss+sentinel:// URL.',
     ]
   }
   if (urlAsksForTls) return ['The URL asks for TLS, but the tls option turns it off.']

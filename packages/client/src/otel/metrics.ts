@@ -27,29 +27,29 @@ import { attributesOf } from './attributes.js'
 export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/client')): (() => void) => {
   const failovers = meter.createCounter('switchmaster.failovers', {
     unit: '{failover}',
-    description: 'Masters that clients were switched to.',
+    description: 'Master changes that clients followed.',
   })
   const fences = meter.createHistogram('switchmaster.fence.duration', {
     unit: 's',
-    description: 'How long writes were held while a master was replaced.',
+    description: 'Time for which writes were paused during a failover.',
     // Without this an SDK takes steps that are made for milliseconds.
     advice: { explicitBucketBoundaries: [0.05, 0.1, 0.15, 0.2, 0.3, 0.5, 1, 2, 5] },
   })
   const sentinels = meter.createGauge('switchmaster.sentinels.heard', {
     unit: '{sentinel}',
-    description: 'Sentinels that answer.',
+    description: 'Reachable sentinels.',
   })
   const commands = meter.createCounter('switchmaster.commands', {
     unit: '{command}',
-    description: 'Commands that were held, sent again, refused, or whose outcome is uncertain.',
+    description: 'Commands that were held, retried, rejected by the server, or had an uncertain outcome.',
   })
   const reconnects = meter.createCounter('switchmaster.reconnects', {
     unit: '{connection}',
-    description: 'Connections of clients after their first.',
+    description: 'Client reconnections.',
   })
   const lost = meter.createCounter('switchmaster.writes.lost', {
     unit: '{write}',
-    description: 'Lower and upper bound of the acknowledged writes that a new master lacked.',
+    description: 'Lower and upper bounds on the acknowledged writes lost in failovers.',
   })
 
   const countLost = (event: { readonly masterName: string }, atLeast: number, atMost: number): void => {

@@ -80,7 +80,7 @@ export class Handover {
 
   /** Resolves with whether all of that was answered, in time. */
   undo(commands: readonly Undoing[], client: Readonly<Record<Undoing, () => Promise<unknown>>>): Promise<boolean> {
-    const late = new Error(`no answer within ${RESET_MS} ms`)
+    const late = new Error(`no reply within ${RESET_MS} ms`)
     return within({ clock: this.#clock, ms: RESET_MS, late }, (signal) =>
       // By the client's own methods, which its transactions take notice of.
       unlessAborted(Promise.all(commands.map((command) => client[command]())), signal),

@@ -101,7 +101,7 @@ const askOnOneConnection = async (
   const silent = new AbortController()
   const signal = AbortSignal.any([stopped, silent.signal])
   const within = async <T>(answer: Promise<T>): Promise<T> => {
-    const late = new Error(`no answer within ${ANSWER_TIMEOUT_MS} ms`)
+    const late = new Error(`no reply within ${ANSWER_TIMEOUT_MS} ms`)
     const stop = afterReading(clock, ANSWER_TIMEOUT_MS, () => silent.abort(late))
     return answer.finally(stop)
   }

@@ -99,6 +99,6 @@ export class PromotionWatch {
   }
 
   #within<T>(signal: AbortSignal, task: (signal: AbortSignal) => Promise<T>): Promise<T> {
-    return within({ clock: this.#clock, ms: ANSWER_TIMEOUT_MS, late: new Error('no answer'), signal }, task)
+    return within({ clock: this.#clock, ms: ANSWER_TIMEOUT_MS, late: new Error('no reply'), signal }, task)
   }
 }

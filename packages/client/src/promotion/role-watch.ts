@@ -46,7 +46,7 @@ export class RoleWatch {
   async #askOnOneConnection(node: Address, stopped: AbortSignal): Promise<void> {
     const prober = this.#prober()
     if (prober === undefined) return
-    const limit = { clock: this.#clock, ms: ANSWER_TIMEOUT_MS, late: new Error('no answer'), signal: stopped }
+    const limit = { clock: this.#clock, ms: ANSWER_TIMEOUT_MS, late: new Error('no reply'), signal: stopped }
     const interview = await within(limit, (signal) => prober.interview(node, signal))
     try {
       for (;;) {

@@ -18,7 +18,7 @@ import { isReadable } from './readable.js'
 
 const checkWrite = (write: unknown): PromiseLike<unknown> => {
   if (typeof (write as PromiseLike<unknown> | null)?.then === 'function') return write as PromiseLike<unknown>
-  throw configError(`Expected after of from() to be what a command has returned, a promise, got ${show(write)}.`)
+  throw configError(`Expected the after option of from() to be the promise returned by a command, got ${show(write)}.`)
 }
 
 /** What it takes to choose a node: a client without sentinels has one server, and none of this. */
@@ -53,7 +53,7 @@ export class ClientReads<M extends ReplyMapping> {
     }
     if (resolved.role !== 'master') {
       throw configError(
-        `from() is for clients of the master, and this one is connected to a replica (role: '${resolved.role}').`,
+        `from() requires a connection to the master, but this client connects to a replica (role: '${resolved.role}').`,
       )
     }
     this.#reads = resolved.reads

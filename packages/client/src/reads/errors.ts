@@ -5,7 +5,8 @@ import { reasonOf } from '../base/excerpt.js'
 export const noReplica = (masterName: string, problem: unknown): SwitchmasterError =>
   new SwitchmasterError(
     'NO_REPLICA_AVAILABLE',
-    `no replica of '${masterName}' is fit to answer${problem ? ` (the last problem: ${reasonOf(problem)})` : ''}: ` +
-      "'replica' never asks the master, 'replicaPreferred' does",
+    `no replica of '${masterName}' is available for ` +
+      `reads${problem ? ` (last error: ${reasonOf(problem)})` : ''}: use 'replicaPreferred' instead of ` +
+      "'replica' to fall back to the master",
     { cause: problem },
   )

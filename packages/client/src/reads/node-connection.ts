@@ -185,7 +185,7 @@ export class NodeConnection {
     const { commandQueue, offlineQueue } = internals(this.#client)
     const items = [...takeAll(commandQueue), ...takeAll(offlineQueue)]
     const commands = items.map(({ command }) => command)
-    for (const command of commands) if (isOwn(command)) command.reject(new Error('the connection is gone'))
+    for (const command of commands) if (isOwn(command)) command.reject(new Error('the connection was lost'))
     return commands.filter(({ isSettled }) => !isSettled)
   }
 

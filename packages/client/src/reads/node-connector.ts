@@ -26,7 +26,7 @@ export class NodeConnector extends AbstractConnector {
   }
 
   override disconnect(): void {
-    this.#cancel.abort(new Error('the connection is not needed any more'))
+    this.#cancel.abort(new Error('the connection is no longer needed'))
     super.disconnect()
   }
 }

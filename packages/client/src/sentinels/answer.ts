@@ -114,7 +114,7 @@ const readReplica = (record: SentinelRecord, translate: Translate): Replica => (
 })
 
 const toAddress = (host: string | undefined, port: string | undefined): Address => {
-  if (!host) throw new Error(`a sentinel gave an address without a host (port ${port})`)
+  if (!host) throw new Error(`a sentinel returned an address without a host (port ${port})`)
   return { host, port: toNumber(port) }
 }
 

@@ -5,9 +5,9 @@
 export type AsideReason = 'floods' | 'contradicts' | 'unfulfilled'
 
 const MEANING: Readonly<Record<AsideReason, string>> = {
-  floods: 'says more than a sentinel has to say',
-  contradicts: 'names a master that the majority of the sentinels does not know',
-  unfulfilled: 'has announced failovers that came to nothing',
+  floods: 'sent too many messages',
+  contradicts: 'reports a master that the majority of the sentinels does not know',
+  unfulfilled: 'announced failovers that did not happen',
 }
 
 /** A sentinel that is given up for a while, though its connection is in order. */

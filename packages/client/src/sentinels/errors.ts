@@ -10,33 +10,32 @@ export const sentinelError = (address: Address, cause: unknown): SwitchmasterErr
   const at = formatAddress(address)
   const text = reasonOf(cause)
   if (cause instanceof PutAside) {
-    return new SwitchmasterError(
-      'SENTINEL_PUT_ASIDE',
-      `the sentinel ${at} is not listened to for a while: it ${text}`,
-      {
-        cause,
-      },
-    )
+    return new SwitchmasterError('SENTINEL_PUT_ASIDE', `temporarily ignoring the sentinel ${at}: it ${text}`, {
+      cause,
+    })
   }
   if (text.startsWith('NOPERM')) {
     const right = /'([\w|-]+)'/.exec(text)?.[1]?.toLowerCase()
     return new SwitchmasterError(
       'SENTINEL_NOT_PERMITTED',
-      `the sentinel ${at} does not let its user call ${right ?? 'a command'} (${text}): give it the right${right ? ` +${right}` : ''} (ACL SETUSER on each sentinel)`,
+      `the sentinel ${at} does not allow its user to call ${right ?? 'a command'} (${text}): grant the ` +
+        `permission${right ? ` +${right}` : ''} with ACL SETUSER on each sentinel`,
       { cause },
     )
   }
   if (isLogOnRefusal(cause)) {
     return new SwitchmasterError(
       'SENTINEL_AUTH_FAILED',
-      `the sentinel ${at} refused the user name or password (${text}): set sentinelPassword (and sentinelUsername), or REDIS_SENTINEL_PASSWORD`,
+      `authentication to the sentinel ${at} failed (${text}): set sentinelPassword (and sentinelUsername), or ` +
+        'REDIS_SENTINEL_PASSWORD',
       { cause },
     )
   }
   if (/unknown command|unknown RESP type|protocol error/i.test(text)) {
     return new SwitchmasterError(
       'NOT_A_SENTINEL',
-      `${at} is not a sentinel (${text.replace('. Please report this.', '')}): name the sentinels' own port, 26379 by default, not a data node's or another server's`,
+      `${at} is not a sentinel (${text.replace('. Please report this.', '')}): use the address of a sentinel ` +
+        '(port 26379 by default)',
       { cause },
     )
   }

@@ -130,7 +130,7 @@ export class Link {
       if (this.#owns(client)) this.#opened(client, opened)
     }, failed)
     const giveUp = afterSteps(clock, connectTimeoutMs, () =>
-      this.#fail(new Error(`no answer within ${connectTimeoutMs} ms`)),
+      this.#fail(new Error(`no reply within ${connectTimeoutMs} ms`)),
     )
     return { type: 'connecting', client, giveUp }
   }
@@ -168,7 +168,7 @@ export class Link {
     // Where this process was stopped, the answer is there, and news with it: it is read before anybody is called silent.
     const silent = this.#options.clock.after(timeoutMs, () => {
       this.#options.reading.whenRecent(() => {
-        if (this.#owns(client) && this.#isSilent(silent)) this.#fail(new Error(`silent for ${timeoutMs} ms`))
+        if (this.#owns(client) && this.#isSilent(silent)) this.#fail(new Error(`no data received for ${timeoutMs} ms`))
       })
     })
     this.#state.nextBeat = silent

@@ -12,7 +12,7 @@ export const translator = (natMap: NatMap | null | undefined): Translate => {
     try {
       return natMap(key)
     } catch (cause) {
-      throw configError(`the function natMap failed (${reasonOf(cause)})`, cause)
+      throw configError(`the natMap function failed (${reasonOf(cause)})`, cause)
     }
   }
   return (address) => find(`${address.host}:${address.port}`) ?? find(formatAddress(address)) ?? address

@@ -29,8 +29,8 @@ const onConnect = (message: unknown): void => {
   if (port === undefined || !sentinels.has(formatAddress({ host, port }))) return
   unsubscribe(CONNECTS, onConnect)
   process.emitWarning(
-    `a plain ioredis asks the sentinel ${formatAddress({ host, port })}, too, and loses writes when the master is ` +
-      'replaced. Has a package been given options for its connection? Give it a client of @switchmaster/client instead.',
+    `a plain ioredis client also uses the sentinel ${formatAddress({ host, port })} and can lose writes in a ` +
+      'failover. If you passed connection options to a library, pass it a @switchmaster/client instance instead.',
     { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_PLAIN_IOREDIS' },
   )
 }

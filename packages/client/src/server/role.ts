@@ -81,7 +81,7 @@ const readRole = async (
     return { type: 'refused', reason: logOn }
   }
   if (Array.isArray(reply)) return { type: 'role', role: toRole(reply[0]) }
-  if (!(reply instanceof Error)) throw new Error(`ROLE was answered with ${excerpt(JSON.stringify(reply))}`)
+  if (!(reply instanceof Error)) throw new Error(`unexpected reply to ROLE: ${excerpt(JSON.stringify(reply))}`)
   if (reply.message.startsWith('NOAUTH')) return { type: 'refused', reason: reply }
   if (!/^(NOPERM|ERR unknown command)/.test(reply.message)) throw reply
   return { type: 'role', role: await roleFromHello(socket, signal) }
@@ -109,7 +109,7 @@ const toRole = (word: unknown): Role => {
   const role = String(word)
   if (role === 'replica') return 'slave'
   if (role === 'master' || role === 'slave' || role === 'sentinel') return role
-  throw new Error(`the server says that its role is '${excerpt(role)}'`)
+  throw new Error(`the server reports the role '${excerpt(role)}'`)
 }
 
 /** A connection to a data node for nothing but the question who it is. */

@@ -34,7 +34,7 @@ export class AdminConnection implements Disposable {
   static async open(address: Address, settings: ClientSettings): Promise<AdminConnection> {
     const { clock, connectTimeoutMs } = settings
     const ms = Math.min(connectTimeoutMs, REPLY_TIMEOUT_MS)
-    const late = new Error(`connecting took longer than ${ms} ms`)
+    const late = new Error(`connecting timed out after ${ms} ms`)
     let socket: Socket | undefined
     try {
       return await within({ clock, ms, late }, async (signal) => {
@@ -74,7 +74,7 @@ export class AdminConnection implements Disposable {
   async #exchange(commands: Commands): Promise<unknown[]> {
     // Lost while nobody listened: nothing more would ever be heard of it.
     if (this.#socket.destroyed) throw new Error(`the connection to ${formatAddress(this.address)} is closed`)
-    const late = new Error(`${formatAddress(this.address)} gave no answer within ${REPLY_TIMEOUT_MS} ms`)
+    const late = new Error(`${formatAddress(this.address)} did not reply within ${REPLY_TIMEOUT_MS} ms`)
     return within({ clock: this.#clock, ms: REPLY_TIMEOUT_MS, late }, (signal) =>
       exchange(this.#socket, commands, signal),
     )

@@ -68,10 +68,12 @@ export class Candidates implements Disposable {
       const info = await askReplication(connection)
       if (info.role === 'slave' && info.linked && info.offset >= offset) return
       if (clock.now() >= deadline) {
-        const lacks = info.linked ? `did not get the last ${offset - info.offset} bytes` : 'did not get its link back'
+        const lacks = info.linked
+          ? `did not receive the last ${offset - info.offset} bytes`
+          : 'did not restore its replication link'
         throw new SwitchoverRefusedError(
           info.linked ? 'lags' : 'not-linked',
-          `${formatAddress(connection.address)} ${lacks} within ${limitMs} ms: wait until it follows the master closely`,
+          `${formatAddress(connection.address)} ${lacks} within ${limitMs} ms: retry when it has caught up with the master`,
         )
       }
       await sleep(clock, POLL_MS, signal)

@@ -148,8 +148,10 @@ const withoutPromotion = async (why: NoPromotion, accepted: Accepted): Promise<E
   teller.tell({ type: 'undone', left: await putBackPriorities(changed, settings, 'not-written') })
   return timedOut(
     why === 'aborted'
-      ? 'the sentinels aborted the failover before a replica was promoted: the master accepts writes again and nothing was lost'
-      : 'no replica was promoted, and the sentinels have not confirmed that the failover is over: the master is no longer paused, and what it accepts is lost if they promote a replica after all; check redis.topology',
+      ? 'the sentinels aborted the failover before a replica was promoted: the master accepts writes again and no ' +
+          'data was lost'
+      : 'no replica was promoted, and the sentinels have not confirmed that the failover is over: the master is no ' +
+          'longer paused, and its writes will be lost if they still promote a replica; check redis.topology',
   )
 }
 
@@ -157,7 +159,9 @@ const tryDemote = (promoted: ReplicaReport, { access, prepared, pause }: Accepte
   demote({ pause, to: promoted.announced, config: prepared.config, clock: access.settings.clock }).catch(
     (cause: unknown) =>
       timedOut(
-        `${formatAddress(promoted.address)} has become master, but ${formatAddress(prepared.master)} could not be made its replica (${cause instanceof Error ? cause.message : cause}): stop it, or writes that it still takes are lost`,
+        `${formatAddress(promoted.address)} was promoted, but the old master ${formatAddress(prepared.master)} ` +
+          `could not be demoted (${cause instanceof Error ? cause.message : cause}): stop it, because any writes ` +
+          'that it accepts will be lost',
         cause,
       ),
   )
@@ -170,7 +174,8 @@ const awaitConfirmation = (promoted: ReplicaReport, accepted: Accepted): Promise
     confirm({ access, sentinels, promoted, master: prepared.master, change }, signal),
   ).catch((cause: unknown) =>
     timedOut(
-      `${formatAddress(promoted.address)} has become master, but the sentinels have not confirmed it in time: see what they say`,
+      `${formatAddress(promoted.address)} was promoted, but the sentinels did not confirm it in time: check ` +
+        'switchmaster status',
       cause,
     ),
   )

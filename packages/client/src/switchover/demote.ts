@@ -99,7 +99,7 @@ export const demote = async ({ pause, to, config, clock }: Demotion): Promise<De
   const [changed] = await tell([serveStaleData('no'), follow, unpause])
   const [restored] = await tell([serveStaleData('yes'), rewrite]).catch((error: unknown) => [error])
   const isLeft = restored instanceof Error && !(changed instanceof Error)
-  return { type: 'released', left: isLeft ? ['replica-serve-stale-data of the old master is no and was yes'] : [] }
+  return { type: 'released', left: isLeft ? ['replica-serve-stale-data of the old master is no (was yes)'] : [] }
 }
 
 /**

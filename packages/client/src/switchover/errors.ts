@@ -66,7 +66,8 @@ export class SwitchoverRefusedError extends SwitchmasterError {
 export const inProgress = (who: string, cause?: unknown): SwitchmasterError =>
   new SwitchmasterError(
     'FAILOVER_IN_PROGRESS',
-    `${who} is already replacing the master: wait for 'switched' on redis.topology, then see whether it is still needed`,
+    `${who} is already replacing the master: wait for 'switched' on redis.topology, then check whether a ` +
+      'switchover is still needed',
     { cause },
   )
 
@@ -74,7 +75,9 @@ export const inProgress = (who: string, cause?: unknown): SwitchmasterError =>
 export const overtaken = (promoted: Address, named: Address): SwitchmasterError =>
   new SwitchmasterError(
     'FAILOVER_IN_PROGRESS',
-    `another failover was begun at the same time: ${formatAddress(promoted)} was promoted, and the sentinels have settled on ${formatAddress(named)}: what ${formatAddress(promoted)} took meanwhile is lost; see that one party at a time asks for a failover`,
+    `another failover started at the same time: ${formatAddress(promoted)} was promoted, but the sentinels ` +
+      `chose ${formatAddress(named)}, so writes that ${formatAddress(promoted)} accepted in the meantime are ` +
+      'lost; request only one failover at a time',
   )
 
 export const timedOut = (message: string, cause?: unknown): SwitchmasterError =>
@@ -90,7 +93,7 @@ export const commandRefused = (what: string, cause: Error): SwitchmasterError =>
   const isForbidden = cause.message.startsWith('NOPERM')
   if (!isUnavailable(cause)) return new SwitchoverRefusedError('server-error', refused, { cause })
   const [reason, advice] = isForbidden
-    ? (['not-permitted', 'call switchover() on a client whose user may do that'] as const)
-    : (['unsupported', 'switchover() needs that command under its own name; remove its rename-command'] as const)
+    ? (['not-permitted', 'call switchover() on a client whose user may run that command'] as const)
+    : (['unsupported', 'switchover() needs that command under its original name; remove its rename-command'] as const)
   return new SwitchoverRefusedError(reason, `${refused}: ${advice}`, { cause })
 }

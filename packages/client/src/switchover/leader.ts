@@ -34,10 +34,10 @@ export const readSentinel = (sentinel: string, replies: readonly Reply[], transl
   const unfit = (why: string): SentinelReport => ({ sentinel, type: 'unfit', why })
   const [, master, , , quorum, state, server] = replies
   // In TILT a sentinel accepts a failover and begins it when TILT is over: half a minute later.
-  if (/sentinel_tilt:1/.test(String(state?.[1]))) return unfit('is in TILT')
+  if (/sentinel_tilt:1/.test(String(state?.[1]))) return unfit('is in TILT mode')
   try {
     const answer = readAnswer(replies.slice(0, 4), translate)
-    if (answer.type === 'unknown-name') return unfit('does not know the master name')
+    if (answer.type === 'unknown-name') return unfit('does not monitor the master name')
     const record = asRecord(master?.[1])
     const flags = record.flags ?? ''
     if (flags.includes('failover_in_progress')) return { sentinel, type: 'failing-over' }
@@ -83,7 +83,7 @@ const whyNot = (report: SentinelReport): string => {
     case 'failing-over':
       return 'is failing over'
     case 'fit':
-      return `names ${formatAddress(report.master)} as the master`
+      return `reports ${formatAddress(report.master)} as the master`
     default:
       return report satisfies never
   }

@@ -41,7 +41,7 @@ export const readSwitchoverOptions = (options: SwitchoverOptions): SwitchoverReq
   const { to, timeoutMs = DEFAULT_TIMEOUT_MS, signal, onProgress = () => {} } = options
   if (!(typeof timeoutMs === 'number' && timeoutMs >= LEAST_TIMEOUT_MS && timeoutMs <= LONGEST_TIMER_MS)) {
     throw configError(
-      `Expected timeoutMs of switchover() to be a number from ${LEAST_TIMEOUT_MS} up (milliseconds), got ${show(timeoutMs)}.`,
+      `Expected timeoutMs of switchover() to be at least ${LEAST_TIMEOUT_MS} (milliseconds), got ${show(timeoutMs)}.`,
     )
   }
   return { to: to === undefined ? undefined : readAddress(to), timeoutMs, signal, onProgress }

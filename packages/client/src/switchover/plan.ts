@@ -47,10 +47,13 @@ const named = (to: Address, { master, replicas }: Situation): ReplicaReport => {
   const target = replicas.find((replica) => sameAddress(replica.address, to) || sameAddress(replica.announced, to))
   if (target) return target
   if (sameAddress(master, to)) {
-    throw new SwitchoverRefusedError('already-master', `${formatAddress(to)} is the master already: name a replica`)
+    throw new SwitchoverRefusedError('already-master', `${formatAddress(to)} is already the master: specify a replica`)
   }
   const known = replicas.map(({ address }) => formatAddress(address)).join(', ') || 'none'
-  throw new SwitchoverRefusedError('unknown-node', `${formatAddress(to)} is no replica; there are: ${known}`)
+  throw new SwitchoverRefusedError(
+    'unknown-node',
+    `${formatAddress(to)} is not a known replica; known replicas: ${known}`,
+  )
 }
 
 /** What speaks against a replica; `undefined` for one that can become master. */
@@ -65,9 +68,9 @@ export const objectionTo = (
 }
 
 const WORDS = {
-  down: 'does not answer, or a sentinel holds it to be down: see to it first',
-  'priority-0': 'has replica-priority 0, which says that it is never to be promoted: set another one first',
-  'not-linked': 'is not linked to the master, or is being filled: wait until master_link_status is up',
+  down: 'does not reply, or a sentinel reports it as down: restore it first',
+  'priority-0': 'has replica-priority 0, which prevents promotion: set a nonzero priority first',
+  'not-linked': 'has no replication link to the master, or is in a full resync: wait until master_link_status is up',
   lags: 'is too far behind the master: wait until it has caught up',
 } as const satisfies Partial<Record<RefusalReason, string>>
 
@@ -83,7 +86,7 @@ const nobody = (situation: Situation): Error => {
   if (replicas.length === 0) {
     return new SwitchoverRefusedError(
       'no-replica',
-      'the sentinels know no replica of this master: there is none to switch to',
+      'the sentinels report no replica of this master: add a replica first',
     )
   }
   const objections = replicas.map((replica) => {
@@ -94,7 +97,7 @@ const nobody = (situation: Situation): Error => {
   const [only] = reasons
   return new SwitchoverRefusedError(
     reasons.size === 1 && only !== undefined ? only : 'no-replica',
-    `no replica can become master: ${objections.map(({ text }) => text).join('; ')}`,
+    `no replica can be promoted: ${objections.map(({ text }) => text).join('; ')}`,
   )
 }
 

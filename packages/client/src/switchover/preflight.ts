@@ -46,7 +46,8 @@ export const checkHiddenReplicas = (count: number, hidden: readonly ReplicaRepor
   throw new SwitchoverRefusedError(
     'hidden-replica',
     promotable.length > 0
-      ? `${promotable.join(', ')} has replica-announced no, and the sentinels may still promote it: set replica-priority 0 or replica-announced yes on it`
+      ? `${promotable.join(', ')} has replica-announced no, but the sentinels may still promote it: set ` +
+          'replica-priority 0 or replica-announced yes on it'
       : `the sentinels know ${count - hidden.length} replica(s) with replica-announced no that cannot be inspected, and may promote one: reconnect it, or run SENTINEL RESET on each sentinel if it is gone`,
   )
 }
@@ -57,5 +58,6 @@ export const reserveOf = (timeoutMs: number): number => Math.min(1500, timeoutMs
 export const tooLittleTime = (timeoutMs: number): SwitchoverRefusedError =>
   new SwitchoverRefusedError(
     'too-little-time',
-    `the preparation left less than ${Math.round(reserveOf(timeoutMs))} ms of timeoutMs (${timeoutMs} ms), so no sentinel was asked: try again with a longer timeoutMs`,
+    `the preparation left less than ${Math.round(reserveOf(timeoutMs))} ms of timeoutMs (${timeoutMs} ms), so ` +
+      'no failover was started: retry with a longer timeoutMs',
   )

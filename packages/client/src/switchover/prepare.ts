@@ -76,7 +76,7 @@ const plan = async (preparation: Preparation, signal: AbortSignal): Promise<Plan
     const { info, unaware, ...seen } = await look(preparation)
     const { replicas } = seen
     const [one] = unaware
-    const wake = wakeOf(replicas, info) ?? (one && `the sentinel ${one} still takes a replica for a master`)
+    const wake = wakeOf(replicas, info) ?? (one && `the sentinel ${one} still lists a replica with the master role`)
     const isLate = clock.now() >= patientUntil
     if (wake === undefined) {
       try {
@@ -88,7 +88,8 @@ const plan = async (preparation: Preparation, signal: AbortSignal): Promise<Plan
     } else if (isLate) {
       throw new SwitchoverRefusedError(
         'unsettled',
-        `an earlier failover is not over: ${wake}; the sentinels see to it within some ten seconds: try again then, or with a longer timeoutMs`,
+        `an earlier failover has not finished: ${wake}; the sentinels normally complete it in about ten seconds: ` +
+          'retry then, or use a longer timeoutMs',
       )
     }
     await sentinels.hurried(unaware, () => sleep(clock, LOOK_AGAIN_MS, signal))
@@ -104,7 +105,10 @@ const look = async ({
   const leader = chooseLeader(reports, master.address)
   const [replicas, info] = await Promise.all([inspectReplicas(leader.replicas, settings), askReplication(master)])
   if (info.role !== 'master') {
-    throw new SwitchoverRefusedError('master-down', `${formatAddress(master.address)} is no master any more: ask again`)
+    throw new SwitchoverRefusedError(
+      'master-down',
+      `${formatAddress(master.address)} is no longer the master: retry the switchover`,
+    )
   }
   const unaware = unawareOf(replicas, reports)
   const { sentinel, hiddenCount, downAfterMs, failoverTimeoutMs } = leader

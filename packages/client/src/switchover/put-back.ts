@@ -49,4 +49,4 @@ export const putBackPriorities = async (
 }
 
 const describe = (address: PriorityChange['replica']['address'], from: number, to: number): string =>
-  `replica-priority of ${formatAddress(address)} is ${to} and was ${from}`
+  `replica-priority of ${formatAddress(address)} is ${to} (was ${from})`

@@ -20,7 +20,8 @@ export const reachMaster = async (access: Access, signal: AbortSignal): Promise<
     const reason = reasonOf(cause instanceof Error ? (cause.cause ?? cause) : cause)
     throw new SwitchoverRefusedError(
       'master-down',
-      `the master ${formatAddress(master)} cannot be reached (${reason}): the sentinels replace it by themselves`,
+      `the master ${formatAddress(master)} cannot be reached (${reason}): wait for the sentinels to fail over ` +
+        'automatically',
       { cause },
     )
   }

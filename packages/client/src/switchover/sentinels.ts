@@ -90,12 +90,12 @@ export class SwitchoverSentinels {
    */
   async begin(sentinel: string): Promise<void> {
     const answer = (await this.#answers([['SENTINEL', 'FAILOVER', this.#name]], sentinel)).get(sentinel)
-    const refusal = answer === undefined ? new Error('its connection is lost') : refusalIn(answer)
+    const refusal = answer === undefined ? new Error('its connection was lost') : refusalIn(answer)
     if (refusal === undefined) return
     if (refusal.message.startsWith('INPROG')) throw inProgress(`the sentinel ${sentinel}`, refusal)
     throw new SwitchoverRefusedError(
       refusal.message.startsWith('NOGOODSLAVE') ? 'no-replica' : 'no-leader',
-      `the sentinel ${sentinel} does not begin a failover (${refusal.message})`,
+      `the sentinel ${sentinel} refused to start a failover (${refusal.message})`,
       { cause: refusal },
     )
   }
@@ -136,7 +136,7 @@ export class SwitchoverSentinels {
     const { watcher, settings } = this.#access
     const requests = [...watcher.links.request(commands, only)]
     const { clock } = settings
-    const late = new Error(`gave no answer within ${ANSWER_TIMEOUT_MS} ms`)
+    const late = new Error(`did not reply within ${ANSWER_TIMEOUT_MS} ms`)
     const answers = requests.map(async ([sentinel, replies]): Promise<readonly [string, Reply[] | Error]> => {
       const answer = within({ clock, ms: ANSWER_TIMEOUT_MS, late }, (signal) => unlessAborted(replies, signal))
       return [sentinel, await answer.catch((error) => (error instanceof Error ? error : new Error(String(error))))]

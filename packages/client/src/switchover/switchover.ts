@@ -36,7 +36,7 @@ const running = async <T>(
   if (access === undefined) {
     throw new SwitchoverRefusedError(
       'no-sentinels',
-      'this client is not connected through sentinels, which a switchover takes: name them in the option sentinels',
+      'a switchover requires sentinels, but this client connects directly to a data node: set the sentinels option',
     )
   }
   request.signal?.throwIfAborted()
@@ -112,7 +112,7 @@ class Run {
       this.#teller.tell({ type: 'caught-up' })
       this.#checkMayBegin()
       await pause.prolong()
-      if (!pause.isSealed) throw timedOut('this process was stopped for longer than writes were held back')
+      if (!pause.isSealed) throw timedOut('this process stalled for longer than the write pause')
       this.#watchDeadline()
       await this.#sentinels.begin(prepared.leader)
     } catch (error) {
@@ -142,7 +142,10 @@ class Run {
 
   #watchDeadline(): void {
     const { clock } = this.#access.settings
-    const message = `the switchover did not finish within ${this.#request.timeoutMs} ms, and a sentinel has already been asked: it continues in the background and keeps the old master paused until that is demoted or the failover is aborted; keep this process running and watch redis.topology`
+    const message =
+      `the switchover did not finish within ${this.#request.timeoutMs} ms, and the failover has already been ` +
+      'requested: it continues in the background and keeps the old master paused until it is demoted or the ' +
+      'failover is aborted; keep this process running and watch redis.topology'
     this.#stopTimer()
     this.#stopTimer = clock.after(Math.max(0, this.#deadline - clock.now()), () =>
       this.#overdue.abort(timedOut(message)),

@@ -10,8 +10,8 @@ import type { ReplicaReport } from './report.js'
  */
 export const wakeOf = (replicas: readonly ReplicaReport[], { history }: HistoryPoint): string | undefined => {
   for (const { address, info } of replicas) {
-    if (info?.role === 'master') return `${formatAddress(address)} is listed as a replica and says that it is master`
-    if (info?.linked && info.history !== history) return `${formatAddress(address)} follows another master`
+    if (info?.role === 'master') return `${formatAddress(address)} is listed as a replica but reports the master role`
+    if (info?.linked && info.history !== history) return `${formatAddress(address)} replicates from another master`
   }
   return undefined
 }

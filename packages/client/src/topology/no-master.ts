@@ -22,7 +22,8 @@ export const noMasterError = (
   if (strangers.length > 0) {
     return new SwitchmasterError(
       'MASTER_NAME_UNKNOWN',
-      `no master called '${masterName}' is known to ${strangers.join(', ')}: set the option name, or REDIS_SENTINEL_MASTER_NAME, to a name that SENTINEL MASTERS lists`,
+      `no master named '${masterName}' is monitored by ${strangers.join(', ')}: set the name option or ` +
+        'REDIS_SENTINEL_MASTER_NAME to a name listed by SENTINEL MASTERS',
     )
   }
   const code = BY_URGENCY.find((candidate) => errors.some((error) => error.code === candidate))
@@ -30,10 +31,11 @@ export const noMasterError = (
   if (telling === undefined) {
     return new SwitchmasterError(
       'SENTINEL_UNREACHABLE',
-      `none of the sentinels has answered yet (${views.map(([sentinel]) => sentinel).join(', ') || 'no address known'})`,
+      `no sentinel has replied yet (${views.map(([sentinel]) => sentinel).join(', ') || 'no address known'}): ` +
+        'check that the sentinels are running and reachable',
     )
   }
   const others = errors.length - 1
-  const more = others > 0 ? `; ${others} more ${others === 1 ? 'sentinel is' : 'sentinels are'} of no use either` : ''
+  const more = others > 0 ? `; ${others} more ${others === 1 ? 'sentinel is' : 'sentinels are'} also unavailable` : ''
   return new SwitchmasterError(telling.code, `${telling.message}${more}`, { cause: telling })
 }

@@ -32,9 +32,9 @@ it('a failover is told line by line, on the level that it deserves, until nobody
   tell()
 
   expect(lines).toEqual([
-    'warn mymaster: 10.0.0.1:6379 is being replaced (+selected-slave)',
-    'info mymaster: the master is [::1]:6380, no longer 10.0.0.1:6379',
-    'info mymaster: writes waited 104 ms (switched)',
-    'warn mymaster: INCR may have been executed, or not',
+    'warn mymaster: failover of 10.0.0.1:6379 started (+selected-slave)',
+    'info mymaster: master changed from 10.0.0.1:6379 to [::1]:6380',
+    'info mymaster: writes resumed after 104 ms (switched)',
+    'warn mymaster: INCR may have been executed: its reply was lost',
   ])
 })

@@ -59,7 +59,7 @@ const secure = (plain: Socket, host: string, tls: ConnectionOptions, signal: Abo
     }
     signal.addEventListener('abort', () => fail(signal.reason), { once: true })
     socket.on('error', fail)
-    socket.once('close', () => fail(new Error('the connection was closed in the TLS handshake')))
+    socket.once('close', () => fail(new Error('the connection was closed during the TLS handshake')))
     socket.once('secureConnect', () => resolve(socket))
   })
 
@@ -79,7 +79,7 @@ const turnedAwayFor = (reason: string): Layer | undefined => {
 /** Asks one server once, on a connection of its own. Never rejects: why there is no answer is an answer, too. */
 export const visit = async (address: Address, entry: Entry, commands: Commands): Promise<Answered | Unreached> => {
   const { tls, translate, limitMs: ms, clock, signal: ended } = entry
-  const late = new Error(`no answer within ${Math.round(ms)} ms`)
+  const late = new Error(`no reply within ${Math.round(ms)} ms`)
   let layer = 'route' as Layer
   let socket: Socket | undefined
   try {

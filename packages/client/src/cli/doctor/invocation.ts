@@ -57,7 +57,7 @@ const loginOf = (credentials: Credentials, variable: string, isRestricted: boole
   const needsAdministrator = isRestricted && user !== 'default'
   const missing: string[] = []
   if (needsAdministrator)
-    missing.push("an administrator's password in REDISCLI_AUTH, and --user unless that is default")
+    missing.push("an administrator's password in REDISCLI_AUTH, and --user unless the user is default")
   else if (password !== undefined && expression === undefined) missing.push('the password in REDISCLI_AUTH')
   const options = tlsOptions(tls, (part) => {
     const [file, placeholder] = [tlsFileIn(sources.env, part), `${part.toUpperCase()}-FILE`]

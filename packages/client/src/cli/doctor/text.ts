@@ -38,8 +38,8 @@ export const findingsAsText = (
   const wrong = causes.filter(([{ severity }]) => severity !== 'note').length
   const verdict =
     wrong === 0
-      ? `Nothing is wrong: ${looked(observation)} were examined.\n`
-      : `${count(wrong, 'cause')} found, at ${looked(observation)}.\n`
+      ? `No problems found: checked ${looked(observation)}.\n`
+      : `${count(wrong, 'problem')} found: checked ${looked(observation)}.\n`
   const last = hint === undefined ? [] : [`${wrapped(hint, columns)}\n`]
   return [...causes.map((group) => asText(group, columns)), verdict, ...last].join('\n')
 }

@@ -28,7 +28,7 @@ export const events = async (flags: Flags, surroundings: Surroundings): Promise<
   const release = watcher.retain(watch)
   // It goes on trying; whoever waits for events should know why there are none.
   const cancel = systemClock.after(flags.timeoutMs, () => {
-    if (watch.master === undefined) stderr(`switchmaster: ${printable(watch.problem().message)}: still trying\n`)
+    if (watch.master === undefined) stderr(`switchmaster: ${printable(watch.problem().message)}; still retrying\n`)
   })
   await untilAborted(ending())
   cancel()

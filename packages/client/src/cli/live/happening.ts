@@ -24,24 +24,24 @@ const withState = (servers: ReadonlyArray<Address & { readonly status: string }>
 
 const WORDS: { readonly [E in keyof TopologyEvents]: (event: Payload<E>) => string } = {
   discovered: ({ master }) => `the master is ${at(master)}`,
-  'failover-detected': ({ master }) => `${at(master)} is being replaced`,
-  'candidate-selected': ({ candidate }) => `${at(candidate)} is to become master`,
+  'failover-detected': ({ master }) => `failover of ${at(master)} started`,
+  'candidate-selected': ({ candidate }) => `${at(candidate)} was selected for promotion`,
   switched: ({ from, to, standing, tookMs }) =>
-    `${at(to)} is master instead of ${at(from)}` +
-    (standing === 'provisional' ? ', by its own word' : '') +
+    `master changed from ${at(from)} to ${at(to)}` +
+    (standing === 'provisional' ? ', not yet confirmed' : '') +
     (tookMs === undefined ? '' : `, after ${tookMs} ms`),
-  confirmed: ({ master }) => `the sentinels confirm ${at(master)}`,
-  'rolled-back': ({ from, to }) => `${at(from)} was not confirmed: back to ${at(to)}`,
-  fenced: () => 'clients hold their writes',
-  released: ({ reason, tookMs }) => `clients send their writes again after ${tookMs} ms (${reason})`,
-  aborted: () => 'the failover was given up: the master stays',
+  confirmed: ({ master }) => `the sentinels confirmed ${at(master)}`,
+  'rolled-back': ({ from, to }) => `promotion of ${at(from)} was not confirmed: rolled back to ${at(to)}`,
+  fenced: () => 'clients paused writes',
+  released: ({ reason, tookMs }) => `clients resumed writes after ${tookMs} ms (${reason})`,
+  aborted: () => 'failover aborted: the master is unchanged',
   'replicas-changed': ({ replicas }) => `replicas: ${withState(replicas)}`,
   'sentinels-changed': ({ sentinels }) => `sentinels: ${withState(sentinels)}`,
-  'sentinel-put-aside': ({ sentinel, reason }) => `${at(sentinel)} is not listened to for a while (${reason})`,
-  'forewarning-lost': ({ unheard }) => `not heard: ${list(unheard)}`,
-  'forewarning-restored': () => 'every sentinel is heard again',
-  'quorum-lost': ({ reachable, known }) => `a majority is missing: ${reachable} of ${known} sentinels answer`,
-  'quorum-restored': ({ reachable, known }) => `a majority is there: ${reachable} of ${known} sentinels answer`,
+  'sentinel-put-aside': ({ sentinel, reason }) => `temporarily ignoring sentinel ${at(sentinel)} (${reason})`,
+  'forewarning-lost': ({ unheard }) => `not receiving events from sentinels: ${list(unheard)}`,
+  'forewarning-restored': () => 'receiving events from all sentinels again',
+  'quorum-lost': ({ reachable, known }) => `majority lost: ${reachable} of ${known} sentinels reachable`,
+  'quorum-restored': ({ reachable, known }) => `majority restored: ${reachable} of ${known} sentinels reachable`,
 }
 
 /** At first each sentinel counts as down until it has answered: for so long, only what comes out is told. */

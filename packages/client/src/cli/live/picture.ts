@@ -87,5 +87,8 @@ export const summary = (seen: Scene['seen']): string => {
   if ('problem' in seen) return seen.problem
   const { master, replicas, quorum } = seen
   const up = replicas.filter(({ state }) => state === 'up').length
-  return `master ${formatAddress(master)} ${master.state}, ${up} of ${replicas.length} replicas up, ${quorum.reachable} of ${quorum.known} sentinels answer`
+  return (
+    `master ${formatAddress(master)} ${master.state}, ${up} of ${replicas.length} replicas up, ` +
+    `${quorum.reachable} of ${quorum.known} sentinels reachable`
+  )
 }

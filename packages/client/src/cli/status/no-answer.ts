@@ -19,10 +19,11 @@ export const noAnswer = (observation: Observation): SwitchmasterError => {
   const strangers = sentinels.filter(({ seen }) => seen.type === 'answered').map(formatAddress)
   if (strangers.length > 0) {
     const known = masterNames(observation).map((one) => `'${one}'`)
-    const choice = known.length > 0 ? known.join(' or ') : 'a name that SENTINEL MASTERS lists'
+    const choice = known.length > 0 ? known.join(' or ') : 'a name listed by SENTINEL MASTERS'
     return new SwitchmasterError(
       'MASTER_NAME_UNKNOWN',
-      `no master called '${name}' is known to ${strangers.join(', ')}: set --name, or REDIS_SENTINEL_MASTER_NAME, to ${choice}`,
+      `no master named '${name}' is monitored by ${strangers.join(', ')}: set --name or ` +
+        `REDIS_SENTINEL_MASTER_NAME to ${choice}`,
     )
   }
   const problems = sentinels.flatMap(({ host, port, seen }) =>
@@ -32,6 +33,6 @@ export const noAnswer = (observation: Observation): SwitchmasterError => {
   const [first] = problems.filter(({ layer }) => layer === 'password' || layer === 'tls').concat(problems)
   return new SwitchmasterError(
     first ? CODES[first.layer] : 'SENTINEL_UNREACHABLE',
-    `no sentinel can be asked: ${problems.map(({ text }) => text).join(', ')}: switchmaster doctor says what to do`,
+    `cannot query any sentinel: ${problems.map(({ text }) => text).join(', ')}: run switchmaster doctor to diagnose`,
   )
 }

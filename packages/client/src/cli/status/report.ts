@@ -71,8 +71,8 @@ const stateOf = (isMaster: boolean, role: string, info: Fields): NodeReport['sta
 }
 
 const wordsFor = (state: NodeReport['state'], role: string, info: Fields): string | null => {
-  if (state === 'other-role') return `it says that it is a ${role === 'slave' ? 'replica' : role}`
-  return state === 'unlinked' ? `no link to ${info.master_host}:${info.master_port}` : null
+  if (state === 'other-role') return `it reports the ${role === 'slave' ? 'replica' : role} role`
+  return state === 'unlinked' ? `no replication link to ${info.master_host}:${info.master_port}` : null
 }
 
 const nodeReport = (observation: Observation, node: NodeSeen, isMaster: boolean, offset: number | null): NodeReport => {
@@ -117,13 +117,13 @@ const sentinelReport = ({ host, port, seen }: SentinelSeen): SentinelReport => {
     master: watches?.master ?? null,
     epoch: (watches && numberIn(watches.record, 'config-epoch')) ?? null,
     quorum: watches?.quorum ?? null,
-    problem: watches ? null : 'it does not know the name of this master',
+    problem: watches ? null : 'it does not monitor this master name',
   }
 }
 
 const missingFrom = (observation: Observation, master: NodeReport): string[] => {
   const standing = standingOf(observation)
-  const answer = `${standing.reachable} of ${standing.known} answer${apart(standing)}`
+  const answer = `${standing.reachable} of ${standing.known} reachable${apart(standing)}`
   return [
     ...(hasMajority(standing) ? [] : [`a majority of the sentinels (${answer})`]),
     ...(hasMajority(standing) && !canFailOver(standing)
@@ -141,7 +141,7 @@ export const report = (observation: Observation, master: Address): Report => {
   const standing = standingOf(observation)
   const { epoch, reachable, known } = standing
   const nodes = [...observation.nodes].sort(byAddress)
-  const absent: NodeSeen = { ...master, seen: { type: 'unreached', layer: 'route', reason: 'it was not asked' } }
+  const absent: NodeSeen = { ...master, seen: { type: 'unreached', layer: 'route', reason: 'it was not queried' } }
   const its = nodeReport(observation, nodes.find((node) => sameAddress(node, master)) ?? absent, true, null)
   const quorum = { status: canFailOver(standing) ? 'held' : 'lost', reachable, known } as const
   return {

@@ -44,7 +44,7 @@ export const reportAsText = (report: Report): string => {
   const facts = [
     ['name', name],
     ['epoch', String(epoch)],
-    ['quorum', `${quorum.status}, ${quorum.reachable} of ${quorum.known} sentinels answer`],
+    ['quorum', `${quorum.status}, ${quorum.reachable} of ${quorum.known} sentinels reachable`],
     ...missing.map((what) => ['missing', what]),
   ]
   return [

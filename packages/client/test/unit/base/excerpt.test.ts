@@ -10,6 +10,6 @@ it('what somebody else has said is quoted on one line, printable and short', () 
 
 it('a message of ours quotes a server in this way', () => {
   const { message } = dataError({ host: 'h', port: 1 }, new Error(`\u001b[31m${'x'.repeat(1_000_000)}`))
-  expect(message).toMatch(/^h:1, which the sentinels name, cannot be used \(\\u001b\[31mx+\.\.\.\): /)
+  expect(message).toMatch(/^cannot use h:1, the node that the sentinels report \(\\u001b\[31mx+\.\.\.\): /)
   expect(message.length).toBeLessThan(400)
 })

@@ -9,23 +9,21 @@ it('the worst comes first, and what is found at several servers is explained onc
   const observation = observed(...slow, replicaAt(6380, { info: { master_link_status: 'down' } }))
   const findings = CHECKS.flatMap((check) => apply(check, observation))
   expect(findingsAsText(findings, observation, 80)).toBe(`critical: replica-unlinked
-  10.0.0.1:6380: It has no link to 10.0.0.1:6379.
-  It gets no data any more, and the longer that lasts the more is lost if it is
-  promoted.
-  Its log says why: a wrong masterauth, no way to the master, or a copy that
-  never ends. See what it says:
+  10.0.0.1:6380: The replica has no replication link to 10.0.0.1:6379.
+  The replica receives no writes, so promoting it would cause data loss.
+  Check its log for authentication, network or resync errors. Show its state:
     redis-cli -h 10.0.0.1 -p 6380 INFO replication
 
 warning: down-after-long
-  10.0.0.1:26379: Its down-after is 2 min.
-  10.0.0.1:26380: Its down-after is 2 min.
-  When the master fails, nothing can be written for that long, and then for some
-  seconds more.
-  A few seconds are enough, on every sentinel:
-    redis-cli -h 10.0.0.1 -p 26379 SENTINEL SET main down-after-milliseconds 5000
-    redis-cli -h 10.0.0.1 -p 26380 SENTINEL SET main down-after-milliseconds 5000
+  10.0.0.1:26379: down-after is 2 min.
+  10.0.0.1:26380: down-after is 2 min.
+  After a master crash, write downtime lasts at least this long.
+  Use 2.5 s on every sentinel, or more if a command, script or stall can block
+  the master for 2 s:
+    redis-cli -h 10.0.0.1 -p 26379 SENTINEL SET main down-after-milliseconds 2500
+    redis-cli -h 10.0.0.1 -p 26380 SENTINEL SET main down-after-milliseconds 2500
 
-2 causes found, at 3 sentinels and 3 data nodes.
+2 problems found: checked 3 sentinels and 3 data nodes.
 `)
 })
 
@@ -34,7 +32,7 @@ it('does not say that nothing is wrong while a failover hides what is', () => {
   const observation = observed(leads, replicaAt(6380, { info: { master_link_status: 'down' } }))
   const findings = CHECKS.flatMap((check) => apply(check, observation))
   expect(findings.map(({ code }) => code)).toEqual(['failover-under-way'])
-  expect(findingsAsText(findings, observation, 80)).toMatch(/^warning: failover-under-way\n(.*\n)*1 cause found, /)
+  expect(findingsAsText(findings, observation, 80)).toMatch(/^warning: failover-under-way\n(.*\n)*1 problem found: /)
 })
 
 it('prints what a server reports as text on one line', () => {
@@ -44,5 +42,5 @@ it('prints what a server reports as text on one line', () => {
     observation,
     200,
   )
-  expect(text).toContain('It runs Redis 1\\u001b[2J\\u000acritical: forged,')
+  expect(text).toContain('The node runs Redis 1\\u001b[2J\\u000acritical: forged,')
 })

@@ -220,7 +220,7 @@ describe('what doctor finds', () => {
     const observation = observed(masterAt(6379, { config: { 'min-replicas-to-write': '0' } }))
     const [finding] = CHECKS.flatMap((check) => apply(check, observation))
     expect(finding?.found).toBe(
-      'Its min-replicas-to-write is 0, and down-after is 5 s: at 1.0 kB/s, as now, 5.0 kB before a new master is even looked for.',
+      'min-replicas-to-write is 0, and down-after is 5 s: at the current 1.0 kB/s, 5.0 kB would be written before a failover starts.',
     )
   })
 })

@@ -108,7 +108,7 @@ describe('what watch prints', () => {
     display.show(scene)
     display.show({ ...scene, happenings: [...scene.happenings, happening('third')] })
     expect(printed.split('\n')).toEqual([
-      '03:04:05  master 10.0.0.1:6379 up, 1 of 2 replicas up, 3 of 3 sentinels answer',
+      '03:04:05  master 10.0.0.1:6379 up, 1 of 2 replicas up, 3 of 3 sentinels reachable',
       '03:04:05  first',
       '03:04:05  second',
       '03:04:05  third',

@@ -47,7 +47,7 @@ describe('switchmaster', () => {
     [[], 'Expected a command.'],
     [['matser'], "Unknown command 'matser': did you mean 'master'?"],
     [['restart'], "Unknown command 'restart'."],
-    [['env', 'more'], "Expected nothing after 'env', got 'more'."],
+    [['env', 'more'], "Expected no arguments after 'env', got 'more'."],
     [['env', '--nonsense'], "Unknown option '--nonsense'. See"],
     [['env', '--jsn'], "Unknown option '--jsn': did you mean '--json'? See"],
     [['env', '--json=1'], 'Expected no value for --json. See'],
@@ -60,9 +60,9 @@ describe('switchmaster', () => {
     ],
     [['env', '--timeout', '2h'], 'Expected --timeout'],
     [['env', '--timeout', '1.5'], 'Expected --timeout'],
-    [['switchover', '--timeout', '500ms'], 'Expected --timeout to be a number from 1000 up'],
+    [['switchover', '--timeout', '500ms'], 'Expected --timeout to be at least 1000'],
     [['switchover', '--to', 'redis-1'], "Expected --to to be a replica's address"],
-    [['env', 'redis://:hunter2@h'], "Expected nothing after 'env', got something with an @ in it."],
+    [['env', 'redis://:hunter2@h'], "Expected no arguments after 'env', got a value containing @."],
     [['env', '--url', 'redis://h?colour=red'], "Unknown parameter 'colour' in the URL in --url"],
     [['env', '--timeout', '0'], 'Expected --timeout'],
     [['env', '--sentinels', 's1:x'], "Expected the port of 's1' in --sentinels to be a whole number"],
@@ -81,7 +81,7 @@ describe('switchmaster', () => {
   it('exits with 1, a sentence and a code, where there is no answer', async () => {
     const { exitCode, stdout, stderr } = await runIn({}, 'env')
     expect({ exitCode, stdout }).toEqual({ exitCode: 1, stdout: '' })
-    expect(stderr).toMatch(/^switchmaster: [^\n]* add --sentinels [^\n]*\(SENTINELS_NOT_CONFIGURED\)\n$/)
+    expect(stderr).toMatch(/^switchmaster: [^\n]* pass --sentinels [^\n]*\(SENTINELS_NOT_CONFIGURED\)\n$/)
   })
 
   it.each([

@@ -29,7 +29,7 @@ describe('the status of a cluster', () => {
         '',
         'name    main',
         'epoch   4',
-        'quorum  held, 3 of 3 sentinels answer',
+        'quorum  held, 3 of 3 sentinels reachable',
         '',
       ].join('\n'),
     )
@@ -42,7 +42,7 @@ describe('the status of a cluster', () => {
     expect(epoch).toBe(5)
     expect(master).toMatchObject({ port: 6380, state: 'up', role: 'master', runId: 'promoted' })
     expect(replicas).toMatchObject([
-      { port: 6379, state: 'other-role', problem: 'it says that it is a master' },
+      { port: 6379, state: 'other-role', problem: 'it reports the master role' },
       { port: 6381, state: 'up' },
     ])
     expect(sentinels.map((sentinel) => sentinel.master?.port)).toEqual([6380, 6379, 6379])
@@ -75,11 +75,11 @@ describe('the status of a cluster', () => {
       'a replica that can be promoted',
     ])
     expect(reported(observed(gone(26380), gone(26381))).missing).toEqual([
-      'a majority of the sentinels (1 of 3 answer)',
+      'a majority of the sentinels (1 of 3 reachable)',
     ])
     const strict = (port: number) => sentinelAt(port, { record: { quorum: '3' } })
     const { missing, quorum } = reported(observed(strict(26379), strict(26380), gone(26381)))
-    expect(missing).toEqual(['sentinels for the quorum of 3 (2 of 3 answer)'])
+    expect(missing).toEqual(['sentinels for the quorum of 3 (2 of 3 reachable)'])
     expect(quorum.status).toBe('lost')
   })
 })

@@ -53,11 +53,11 @@ it.each<[string, () => unknown, string]>([
   [
     'fails',
     () => Promise.reject(new Error('the vault is sealed')),
-    'a function among the options failed (the vault is sealed)',
+    'a function passed as an option threw an error (the vault is sealed)',
   ],
-  ['throws', () => JSON.parse('x'), 'a function among the options failed'],
-  ['gives nothing', () => undefined, 'Expected credentials() to give { username, password }'],
-  ['gives a number', () => ({ password: 12345 }), 'Expected credentials() to give { username, password }'],
+  ['throws', () => JSON.parse('x'), 'a function passed as an option threw an error'],
+  ['gives nothing', () => undefined, 'Expected credentials() to return { username, password }'],
+  ['gives a number', () => ({ password: 12345 }), 'Expected credentials() to return { username, password }'],
 ])('a provider that %s is CONFIG_INVALID, and shows no password', async (_how, provider, message) => {
   const error = await ProvidedCredentials.by(provider as CredentialsProvider)
     .known(signal)

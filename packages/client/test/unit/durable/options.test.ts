@@ -24,6 +24,6 @@ it('has the commands of ioredis, with their types, and nothing that is about a c
   expect('set' in durable).toBe(true)
   expect('then' in durable).toBe(false)
   const blpop = (durable as unknown as Redis).blpop('q', 0)
-  await expect(blpop).rejects.toThrow('durable() does not take blpop')
+  await expect(blpop).rejects.toThrow('durable() does not support the connection command blpop')
   await expect(durable.call('SUBSCRIBE', 'c')).rejects.toMatchObject({ code: 'CONFIG_INVALID' })
 })

@@ -19,7 +19,10 @@ describe('bad input is refused with what was expected, what was got and from whe
       [{ sentinels: [{ host: 's1' }, { host: 's2', port: Number.NaN }] }],
       'Expected sentinels[1].port (from options) to be a whole number from 1 to 65535, got NaN.',
     ],
-    [[{ sentinels: [{ host: '' }] }], "Expected sentinels[0].host (from options) to be a name or an address, got ''."],
+    [
+      [{ sentinels: [{ host: '' }] }],
+      "Expected sentinels[0].host (from options) to be a host name or an IP address, got ''.",
+    ],
     [
       [{ sentinels: [{ hostname: 's1', port: 1 }] }],
       "Expected sentinels[0] (from options) to have a host, got one with 'hostname' instead.",
@@ -49,15 +52,15 @@ describe('bad input is refused with what was expected, what was got and from whe
       [{ sentinels, resend: 'sometimes' }],
       "Expected resend to be 'safe', 'all', 'none', { also, not } or a function, got 'sometimes'.",
     ],
-    [[{ sentinels, resend: { only: ['get'] } }], "Unknown option 'resend.only': there are resend.also and resend.not."],
     [
-      [{ sentinels, resend: { also: 'incr' } }],
-      "Expected resend.also to be an array of names of commands, got 'incr'.",
+      [{ sentinels, resend: { only: ['get'] } }],
+      "Unknown option 'resend.only': valid options are resend.also and resend.not.",
     ],
+    [[{ sentinels, resend: { also: 'incr' } }], "Expected resend.also to be an array of command names, got 'incr'."],
     [[{ sentinels, resend: { not: ['evlsha'] } }], "Unknown command 'evlsha' in resend.not: did you mean 'evalsha'?"],
     [
       [{ sentinels, resend: { also: ['INCR'], not: ['incr'] } }],
-      "'incr' is in resend.also and in resend.not: it can only be in one of them.",
+      "'incr' is in both resend.also and resend.not: remove it from one of them.",
     ],
     [[{ sentinels, timing: 5 }], 'Expected timing to be an object, got 5.'],
     [
@@ -83,7 +86,7 @@ describe('bad input is refused with what was expected, what was got and from whe
     [{ REDIS_SENTINELS: '::1' }, "Expected host:port or [IPv6]:port in REDIS_SENTINELS, got '::1'."],
     [
       { REDIS_SENTINELS: 'redis://u:p@s1' },
-      'Expected host:port or [IPv6]:port in REDIS_SENTINELS, got something with an @ in it.',
+      'Expected host:port or [IPv6]:port in REDIS_SENTINELS, got a value containing @.',
     ],
     [
       { REDIS_SENTINEL_SERVICE_HOST: 'h', REDIS_SENTINEL_SERVICE_PORT: '0' },

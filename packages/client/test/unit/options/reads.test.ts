@@ -25,10 +25,10 @@ it.each([
   [{ reads: { maxLagBytes: -1 } }, 'Expected reads.maxLagBytes to be a number, 0 or more, got -1.'],
   [{ reads: { zone: '' } }, "Expected reads.zone to be the name of a zone, got ''."],
   [{ reads: { maxLag: 100 } }, "Unknown option 'reads.maxLag': did you mean 'reads.maxLagMs'?"],
-  [{ reads: { after: 1 } }, "Unknown option 'reads.after': there are maxLagMs, maxLagBytes, zone."],
+  [{ reads: { after: 1 } }, "Unknown option 'reads.after': valid options are maxLagMs, maxLagBytes, zone."],
   [
     { readFrom: 'nearest', role: 'slave' },
-    "readFrom is for clients of the master, and this one is connected to a replica (role: 'slave').",
+    "readFrom requires a connection to the master, but this client connects to a replica (role: 'slave').",
   ],
 ])('%j is refused at once', (given, message) => {
   expect(() => resolveReads(given, undefined)).toThrow(invalid(message))
@@ -41,7 +41,7 @@ it.each<[unknown, unknown, string]>([
     "Expected the first argument of from() to be 'master', 'masterPreferred', 'replica', 'replicaPreferred', 'nearest', got 'somebody'.",
   ],
   ['replica', { maxLagMs: '5' }, "Expected from().maxLagMs to be a number, 20 or more, got '5'."],
-  ['replica', { after: 5 }, 'Expected after of from() to be what a command has returned, a promise, got 5.'],
+  ['replica', { after: 5 }, 'Expected the after option of from() to be the promise returned by a command, got 5.'],
 ])('from(%j, %j) is refused at once', (nodes, options, message) => {
   const redis = new Redis({ sentinels: [{ host: '127.0.0.1', port: 1 }], lazyConnect: true })
   expect(() => redis.from(nodes as ReadFrom, options as FromOptions)).toThrow(invalid(message))
@@ -50,6 +50,6 @@ it.each<[unknown, unknown, string]>([
 it("from() is refused where the client is a replica's", () => {
   const redis = new Redis({ sentinels: [{ host: '127.0.0.1', port: 1 }], role: 'slave', lazyConnect: true })
   expect(() => redis.from('replica')).toThrow(
-    invalid("from() is for clients of the master, and this one is connected to a replica (role: 'slave')."),
+    invalid("from() requires a connection to the master, but this client connects to a replica (role: 'slave')."),
   )
 })

@@ -85,7 +85,7 @@ describe('a URL', () => {
     ['redis://a,b', 'several hosts'],
     ['redis://a:1,b:2', 'several hosts'],
     ['redis://a;redis://b', 'got several'],
-    ['redis://a/main', 'number of a database'],
+    ['redis://a/main', 'a database number'],
     ['rediss:/a', 'Malformed'],
     ['"rediss://a', 'nothing before the scheme'],
     ['redis://user:12#hunter2@a:6379', '%23'],

@@ -68,6 +68,6 @@ it('an earlier failover is over once every replica says that it is one, of this 
   })
   const master = { history: 'aaaa', offset: 7 }
   expect(wakeOf([replica({}), replica(undefined), replica({ linked: false, history: 'cccc' })], master)).toBeUndefined()
-  expect(wakeOf([replica({}), replica({ role: 'master', history: 'cccc' })], master)).toMatch(/says that it is master/)
-  expect(wakeOf([replica({ history: 'cccc' })], master)).toMatch(/follows another master/)
+  expect(wakeOf([replica({}), replica({ role: 'master', history: 'cccc' })], master)).toMatch(/reports the master role/)
+  expect(wakeOf([replica({ history: 'cccc' })], master)).toMatch(/replicates from another master/)
 })

@@ -46,7 +46,7 @@ const read = (more?: Partial<Record<number, Reply>>) => readSentinel('s1', repli
 
 it('a sentinel in TILT, without quorum or without the master does not lead', () => {
   expect(read()).toEqual(fit('s1', 'abc123'))
-  expect(read({ 5: [null, 'sentinel_tilt:1\r\n'] })).toMatchObject({ type: 'unfit', why: 'is in TILT' })
+  expect(read({ 5: [null, 'sentinel_tilt:1\r\n'] })).toMatchObject({ type: 'unfit', why: 'is in TILT mode' })
   expect(read({ 4: [new Error('NOQUORUM 1 usable Sentinels'), undefined] })).toMatchObject({ type: 'unfit' })
   expect(read({ 1: [null, ['flags', 'master,s_down', 'config-epoch', '3']] })).toMatchObject({ type: 'unfit' })
   expect(read({ 0: [null, null], 1: [new Error('ERR No such master with that name'), undefined] })).toMatchObject({
@@ -70,6 +70,6 @@ it('one sentinel that is failing over is enough for nobody to be asked', () => {
 it('a sentinel of another opinion is not asked, and the error says so of each', () => {
   const other = fit('s1', 'a', { host: '10.0.0.2', port: 6379 })
   expect(chooseLeader([other, fit('s2', 'b')], MASTER).sentinel).toBe('s2')
-  expect(() => chooseLeader([other], MASTER)).toThrow('s1 names 10.0.0.2:6379 as the master')
+  expect(() => chooseLeader([other], MASTER)).toThrow('s1 reports 10.0.0.2:6379 as the master')
   expect(() => chooseLeader([], MASTER)).toThrow(expect.objectContaining({ reason: 'no-leader' }))
 })

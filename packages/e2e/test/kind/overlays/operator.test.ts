@@ -133,7 +133,7 @@ test('doctor: nothing is wrong with a cluster that is well and has much to do', 
     scenario: 'kubectl switchmaster doctor',
     expected: { maxLost: 0, switches: 0 },
     doing: async (it) => {
-      expect(await operator(it, 'doctor')).toContain('Nothing is wrong: 3 sentinels and 3 data nodes were examined.')
+      expect(await operator(it, 'doctor')).toContain('No problems found: checked 3 sentinels and 3 data nodes.')
     },
   })
 })

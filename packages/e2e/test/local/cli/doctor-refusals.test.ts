@@ -37,7 +37,7 @@ describe.concurrent('switchmaster doctor, where servers refuse', () => {
     expect(await diagnosis(redis.env)).toEqual(['quorum-too-high', 'sentinel-gone'])
     expect(await switchmaster(redis.env, 'status', '--check')).toMatchObject({
       exitCode: 1,
-      stdout: expect.stringContaining('sentinels for the quorum of 4 (3 of 5 answer)'),
+      stdout: expect.stringContaining('sentinels for the quorum of 4 (3 of 5 reachable)'),
     })
   })
 

@@ -36,7 +36,7 @@ describe('switchmaster doctor, on settings that are wrong', () => {
     const { exitCode, stdout } = await switchmaster(redis.env, 'doctor')
     expect({ exitCode, stdout }).toEqual({
       exitCode: 0,
-      stdout: 'Nothing is wrong: 3 sentinels and 3 data nodes were examined.\n',
+      stdout: 'No problems found: checked 3 sentinels and 3 data nodes.\n',
     })
   })
 

@@ -66,7 +66,7 @@ describe.concurrent('a command', () => {
   it.each([
     ['switchmaster', '', /^switchmaster: Expected a command\. See switchmaster --help\.\n$/],
     ['switchmaster', 'statsu', /^switchmaster: Unknown command 'statsu': did you mean 'status'\? See .*\n$/],
-    ['switchmaster', 'status --to a:1', /^switchmaster: 'status' has no --to\. See .*\n$/],
+    ['switchmaster', 'status --to a:1', /^switchmaster: 'status' has no option --to\. See .*\n$/],
     ['switchmaster-e2e', '', /^Expected a command\.\n\nUsage: switchmaster-e2e COMMAND/],
     ['switchmaster-e2e', 'nonsense', /^Unknown command 'nonsense'\.\n\nUsage: switchmaster-e2e COMMAND/],
     ['switchmaster-e2e', 'run core --tmes 3', /^Unknown option '--tmes'\.\n\nUsage: switchmaster-e2e run/],

@@ -22,7 +22,7 @@ describe('switchmaster, in the hands of an operator', () => {
     const missing = await switchmaster(redis.env, 'exec', '--', 'no-such-program')
     expect(missing).toMatchObject({
       exitCode: 127,
-      stderr: expect.stringContaining("'no-such-program' cannot be started"),
+      stderr: expect.stringContaining("cannot start 'no-such-program'"),
     })
   })
 

@@ -15,7 +15,7 @@ const sessionIn = (page: string, part: string) =>
     })
 
 /** Nothing may have been written while doctor looked. */
-const withoutRate = (text: string): string => shape(text).replace(/: at .* looked for/, '')
+const withoutRate = (text: string): string => shape(text).replace(/: at the current .* failover starts/, '')
 
 /** They go on until Ctrl-C: other tests type that. */
 const ENDLESS = /^switchmaster (watch|events)$/

@@ -23,9 +23,9 @@ it('watch fits its terminal, follows its size, and leaves it as it was', async (
 
   await redis.failover()
   await terminal.shows(masterIs(await redis.findMaster()))
-  await terminal.shows(/^\d\d:\d\d:\d\d {2}\S+ is to become …$/m)
+  await terminal.shows(/^\d\d:\d\d:\d\d {2}\S+ was selected …$/m)
   terminal.resize(tty, { columns: 100, rows: 30 })
-  await terminal.shows(/^\d\d:\d\d:\d\d {2}\S+ is to become master$/m)
+  await terminal.shows(/^\d\d:\d\d:\d\d {2}\S+ was selected for promotion$/m)
 
   terminal.type('\x03')
   terminal.type('echo ended with $?; stty -g\n')

@@ -43,7 +43,7 @@ it('a program with another copy of ioredis is told why instanceof does not hold'
     await writeFile(join(folder, 'main.js'), program)
     const { stderr } = await run(process.execPath, [join(folder, 'main.js')], { timeout: 10_000 })
     expect(stderr.match(/SWITCHMASTER_TWO_IOREDIS.*/g)).toEqual([
-      expect.stringContaining('this program uses ioredis 5.9.1 beside the 6.2.'),
+      expect.stringContaining('this application loads ioredis 5.9.1 in addition to the ioredis 6.2.'),
     ])
   } finally {
     await rm(folder, { recursive: true, force: true })

@@ -78,7 +78,9 @@ it('waiting is bounded, and the error says how many wait and what to do', async 
   expect(await waiting).toMatchObject({
     code: 'POOL_TIMEOUT',
     outcome: 'not-executed',
-    message: expect.stringMatching(/500 ms: 1 of 1 connections are in use.*raise pool.max/),
+    message: expect.stringMatching(
+      /500 ms waiting for a pool connection: 1 of 1 connections are in use.*raise pool.max/,
+    ),
   })
   held.letGo()
   await held.used

@@ -22,7 +22,7 @@ it('a thawed old master behind the address of its successor is not written to', 
   await cluster.events.waitFor(isPromotion)
   await cluster.resume(old)
   const write = redis.set('written by', 'the second')
-  const isRefused = () => errors.some((error) => /replaced, known by its run id/.test(String(error))) || undefined
+  const isRefused = () => errors.some((error) => /has the run ID of a replaced master/.test(String(error))) || undefined
   await until(isRefused, { timeoutMs: 10_000, what: 'the old master to be refused' })
   // It is still a master, and would have taken the write.
   expect(await cluster.command(old, 'ROLE')).toContain('master')

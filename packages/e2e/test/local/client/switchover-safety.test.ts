@@ -158,7 +158,7 @@ it('lifts the pause once the leader has dropped its failover', async () => {
   })
   const error = await rejection(switching, 10_000)
   await command(candidate, 'ACL', 'SETUSER', 'default', '+@all')
-  expect(error).toMatchObject({ code: 'SWITCHOVER_TIMEOUT', message: expect.stringContaining('nothing was lost') })
+  expect(error).toMatchObject({ code: 'SWITCHOVER_TIMEOUT', message: expect.stringContaining('no data was lost') })
   expect(steps.at(-1)).toBe('undone')
   expect(await command(master, 'SET', 'after', '1')).toBe('OK')
 })

@@ -44,15 +44,15 @@ const rename = (server: string): Pick<Check, 'command' | 'commandFor' | 'scope'>
 
 export const loopbackAnnounced: Check = {
   code: 'loopback-announced',
-  trigger: 'The sentinels know a server by a loopback address, and the cluster spans several machines.',
+  trigger: 'A server is known by a loopback address, and the cluster spans several machines.',
   severity: 'critical',
-  means: 'Whoever is sent to this address reaches its own machine instead of the server.',
-  cure: 'Let each server announce an address that the others can reach, and let every sentinel watch the master by its own:',
+  means: 'Remote clients connect to their own machine instead.',
+  cure: 'Announce and monitor reachable addresses:',
   ...rename('-h ITS-REAL-HOST -p {port}'),
   find: (observation) =>
     announcedLoopback(observation).map((address) => ({
       ...address,
-      found: 'The sentinels name it by this address, and others are on other machines.',
+      found: 'The sentinels report this loopback address, but other servers are on other machines.',
       values: watchSettings(observation),
     })),
 }
@@ -61,8 +61,8 @@ export const boundToLoopback: Check = {
   code: 'bound-to-loopback',
   trigger: "A data node's `bind` has only loopback addresses, and the cluster spans several machines.",
   severity: 'critical',
-  means: 'Only programs on its own machine reach it: no replica can follow it from elsewhere.',
-  cure: 'On its own machine, let it listen on the address that the others know, and write the same into redis.conf. Without a password protected mode still turns them away:',
+  means: 'Remote clients and replicas cannot connect to this node.',
+  cure: 'Bind its reachable address, also in redis.conf. Protected mode additionally requires a password:',
   command: 'redis-cli -p {port} CONFIG SET bind "127.0.0.1 ITS-REAL-HOST"',
   find: (observation) => {
     if (!isSpread(observation)) return []
@@ -78,8 +78,8 @@ export const mixedAddresses: Check = {
   code: 'mixed-addresses',
   trigger: 'The sentinels know some servers by host name and others by IP address.',
   severity: 'warning',
-  means: 'Sentinels take one server for two when it is named in both ways, and TLS can verify only one of them.',
-  cure: 'Let it be known as the others are, by an address, or by a name where every sentinel has resolve-hostnames and announce-hostnames:',
+  means: 'Sentinel can count one server twice, and TLS verification can fail.',
+  cure: 'Use one form for all servers. Host names require resolve-hostnames and announce-hostnames on every sentinel:',
   ...rename('-h {host} -p {port}'),
   find: (observation) => {
     const all = announced(observation)
@@ -87,10 +87,10 @@ export const mixedAddresses: Check = {
     if (names.length === 0 || names.length === all.length) return []
     const rare = names.length * 2 <= all.length ? names : all.filter(({ host }) => isIP(host) !== 0)
     const values = watchSettings(observation)
-    const [kind, others] = rare === names ? ['a name', 'IP addresses'] : ['an IP address', 'names']
+    const [kind, others] = rare === names ? ['a host name', 'IP addresses'] : ['an IP address', 'names']
     return rare.map((address) => ({
       ...address,
-      found: `It is known by ${kind}, most of the others by ${others}.`,
+      found: `The server is announced by ${kind}, but most others by ${others}.`,
       values,
     }))
   },

@@ -21,22 +21,21 @@ export const failoverUnderWay: Check = {
   trigger: 'A sentinel has the flag `failover_in_progress` on the master.',
   // Not a note: what else is wrong is not looked for meanwhile, and a replica that gets no link makes it last for minutes.
   severity: 'warning',
-  means:
-    'The sentinels are replacing the master. Until they are done, nodes and sentinels contradict each other, and what is wrong with that is not examined.',
-  cure: 'Wait some ten seconds, and look again. Where it goes on, a replica gets no link to the new master, and its log says why:',
+  means: 'Servers disagree until the failover ends, so agreement checks are skipped.',
+  cure: "Run doctor again in ten seconds. If the finding persists, check the replicas' logs:",
   command: 'switchmaster doctor',
   find: (observation) =>
     failingOver(observation)
       .slice(0, 1)
-      .map(({ host, port }) => ({ host, port, found: 'This sentinel leads a failover at this moment.' })),
+      .map(({ host, port }) => ({ host, port, found: 'This sentinel is leading a failover.' })),
 }
 
 export const sentinelsDisagree: Check = {
   code: 'sentinels-disagree',
-  trigger: 'A sentinel reports another master than the configuration with the highest epoch.',
+  trigger: 'A sentinel reports a different master than the configuration with the highest epoch.',
   severity: 'critical',
-  means: 'Clients that ask this sentinel go to a node that is not the master, and it cannot help to elect a new one.',
-  cure: 'Make it forget its state and monitor the right master, with the settings of the other sentinels:',
+  means: 'This sentinel misdirects clients and cannot help elect a master.',
+  cure: 'Reset it to the correct master:',
   command: `redis-cli -h {host} -p {port} SENTINEL REMOVE {name} && ${NAME_THE_MASTER}`,
   find: outsideFailover((observation) => {
     const { master, epoch } = standingOf(observation)
@@ -46,7 +45,10 @@ export const sentinelsDisagree: Check = {
       .map(({ host, port, says }) => ({
         host,
         port,
-        found: `It names ${formatAddress(says.master)} (epoch ${numberIn(says.record, 'config-epoch') ?? 0}), the others ${formatAddress(master)} (epoch ${epoch}).`,
+        found:
+          `This sentinel reports ${formatAddress(says.master)} (epoch ` +
+          `${numberIn(says.record, 'config-epoch') ?? 0}), but the others report ${formatAddress(master)} (epoch ` +
+          `${epoch}).`,
         values: namingValues(observation, master),
       }))
   }),
@@ -54,24 +56,22 @@ export const sentinelsDisagree: Check = {
 
 export const nameUnknown: Check = {
   code: 'name-unknown',
-  trigger:
-    'A sentinel does not monitor a master of the configured name. The finding lists the names that it does monitor.',
+  trigger: 'A sentinel does not monitor the configured master name.',
   severity: 'critical',
-  means: 'This sentinel watches another master, or none: it has no vote, and clients that ask it find nothing.',
-  cure: 'Make it monitor the master:',
+  means: 'This sentinel cannot vote or direct clients to the master.',
+  cure: 'Add the master to this sentinel:',
   command: NAME_THE_MASTER,
   variants: {
     misspelt: {
-      when: 'If no sentinel knows the name, and they monitor other masters',
-      means:
-        'No sentinel monitors a master of this name, so it is probably misspelt. Clients that use it find no master.',
+      when: 'If the sentinels monitor only other names',
+      means: 'No sentinel monitors this name, so it is probably misspelled. Clients that use it find no master.',
       cure: 'Correct --name, REDIS_SENTINEL_MASTER_NAME or the name in the URL:',
       command: 'switchmaster doctor --name {known_name}',
     },
     unmonitored: {
-      when: 'If the sentinels list no master at all',
+      when: 'If the sentinels monitor no master',
       means: 'No sentinel monitors a master of this name. Clients find no master, and no failover can happen.',
-      cure: 'Check the name. If it is right, make every sentinel monitor the master, with auth-pass if that has a password:',
+      cure: 'Check the name, then add the master to every sentinel:',
       command: watchMaster('-h {host} -p {port}', 'MASTER-HOST MASTER-PORT'),
     },
   },
@@ -89,7 +89,7 @@ export const nameUnknown: Check = {
       if (seen.type !== 'answered' || seen.watches || seen.refused.includes('SENTINEL GET-MASTER-ADDR-BY-NAME'))
         return []
       const others = seen.masters?.length ? ` It monitors ${seen.masters.map((one) => `'${one}'`).join(', ')}.` : ''
-      return [{ host, port, found: `It does not know a master called '${name}'.${others}`, ...advice() }]
+      return [{ host, port, found: `This sentinel does not monitor a master named '${name}'.${others}`, ...advice() }]
     })
   },
 }

@@ -38,11 +38,10 @@ const REAL = '-h ITS-REAL-HOST -p ITS-REAL-PORT'
 
 export const wrongAddressAnnounced: Check = {
   code: 'wrong-address-announced',
-  trigger:
-    'A server is unreachable at its announced address, yet it replicates from the master or sends hello messages.',
+  trigger: 'A server is unreachable at its announced address, yet replicates or sends hello messages.',
   severity: 'critical',
-  means: 'The server lives, and tells the others an address at which nobody reaches it: to them it is down.',
-  cure: 'Let it announce the address that the others can reach, and write the same into its configuration:',
+  means: 'Its peers treat the running server as down.',
+  cure: 'Announce a reachable address, also in the configuration file:',
   command: announce(REAL, 'ITS-REAL-PORT'),
   commandFor: { sentinel: announceSentinel(REAL, 'ITS-REAL-PORT') },
   find: (observation) =>
@@ -51,6 +50,6 @@ export const wrongAddressAnnounced: Check = {
       .map(({ host, port }) => ({
         host,
         port,
-        found: 'It is connected itself, and cannot be reached at this address.',
+        found: 'The server is connected to its peers, but is unreachable at this address.',
       })),
 }

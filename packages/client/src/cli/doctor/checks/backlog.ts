@@ -13,8 +13,8 @@ export const backlogSmall: Check = {
   code: 'backlog-small',
   trigger: "The master's `repl-backlog-size` holds less than 10 seconds of writes at the current rate.",
   severity: 'warning',
-  means: 'A replica that was away for longer than the backlog reaches back needs a full copy of all data.',
-  cure: 'Make it hold a minute of writes, on every node, and write it into redis.conf:',
+  means: 'A replica that is disconnected for longer needs a full resync.',
+  cure: 'Size the backlog for a minute of writes, on every node and in redis.conf:',
   command: 'redis-cli -h {host} -p {port} CONFIG SET repl-backlog-size {enough}',
   scope: 'every node',
   find: (observation) => {
@@ -23,7 +23,9 @@ export const backlogSmall: Check = {
     const size = numberIn(master?.examined.config ?? {}, 'repl-backlog-size')
     if (master === undefined || size === undefined || rate === 0 || (size / rate) * 1000 >= LEAST_MS) return []
     const { host, port } = master
-    const found = `Its repl-backlog-size is ${bytes(size)}: at ${bytes(rate)}/s, as now, that is ${duration((size / rate) * 1000)}.`
+    const found =
+      `repl-backlog-size is ${bytes(size)}, which covers ${duration((size / rate) * 1000)} at the current ` +
+      `${bytes(rate)}/s.`
     return [{ host, port, found, values: { enough: Math.ceil(rate * ENOUGH_S) } }]
   },
 }

@@ -6,12 +6,14 @@ export const tilt: Check = {
   code: 'sentinel-in-tilt',
   trigger: 'A sentinel reports `sentinel_tilt:1`.',
   severity: 'warning',
-  means: 'Its clock jumped, or it stood still: for 30 s it watches, and takes no part in a failover.',
-  cure: 'It passes. Where it comes back, the machine is overloaded or its clock is set in leaps. See since when:',
+  means: 'After a clock jump or a stall, a sentinel takes no part in failovers for 30 s.',
+  cure: 'If this recurs, check for overload and clock jumps:',
   command: 'redis-cli -h {host} -p {port} INFO sentinel',
   find: ({ sentinels }) =>
     sentinels.flatMap(({ host, port, seen }) =>
-      seen.type === 'answered' && seen.info.sentinel_tilt === '1' ? [{ host, port, found: 'It is in TILT mode.' }] : [],
+      seen.type === 'answered' && seen.info.sentinel_tilt === '1'
+        ? [{ host, port, found: 'The sentinel is in TILT mode.' }]
+        : [],
     ),
 }
 
@@ -30,8 +32,8 @@ export const clocksApart: Check = {
   code: 'clocks-apart',
   trigger: "A server's clock is more than 2 seconds from the median of all servers.",
   severity: 'warning',
-  means: 'Keys expire at another time after a failover, and the times in the logs do not fit together.',
-  cure: 'Let its machine follow the time server that the others follow (with systemd: timedatectl set-ntp true). See what it takes for the time, in seconds and microseconds:',
+  means: 'Key expiry shifts after a failover, and log timestamps do not line up.',
+  cure: "Synchronize the clock with NTP (timedatectl set-ntp true). Show the server's time:",
   command: 'redis-cli -h {host} -p {port} TIME',
   // A sentinel has no TIME command. Its INFO has `server_time_usec`.
   commandFor: { sentinel: 'redis-cli -h {host} -p {port} INFO server' },
@@ -43,7 +45,7 @@ export const clocksApart: Check = {
       const apart = ms - median
       if (Math.abs(apart) <= MOST_APART_MS) return []
       const direction = apart > 0 ? 'ahead of' : 'behind'
-      return [{ host, port, found: `Its clock is ${duration(Math.abs(apart))} ${direction} the others.` }]
+      return [{ host, port, found: `The clock is ${duration(Math.abs(apart))} ${direction} the other servers.` }]
     })
   },
 }

@@ -19,11 +19,9 @@ const denials = ({ sentinels }: Observation): Case[] =>
 export const electionDenied: Check = {
   code: 'sentinel-election-denied',
   severity: 'critical',
-  trigger:
-    "A sentinel's ACL denies `PING` or `SENTINEL IS-MASTER-DOWN-BY-ADDR` to the user that the other sentinels connect as.",
-  means:
-    'This sentinel cannot confirm that the master is down or vote for a leader. Without enough votes no automatic failover starts, although a manual one works.',
-  cure: 'Grant the permissions, and add them to the ACL file or sentinel.conf as well:',
+  trigger: "A sentinel's ACL denies `PING` or `SENTINEL IS-MASTER-DOWN-BY-ADDR` to its peers' user.",
+  means: 'This sentinel cannot vote. Without enough votes, only a manual failover works.',
+  cure: 'Grant the permissions, also in the ACL file or sentinel.conf:',
   command:
     'redis-cli -h {host} -p {port} ACL SETUSER {peer_user} "&*" +ping +publish "+client|setname" "+sentinel|is-master-down-by-addr"',
   find: denials,
@@ -42,10 +40,9 @@ const repliesWithErrors = (peer: Fields): boolean => {
 export const peerAuthFails: Check = {
   code: 'sentinel-peer-auth-fails',
   severity: 'critical',
-  trigger: 'A sentinel gets error replies to its `PING` from another sentinel that accepts the connection of `doctor`.',
-  means:
-    'The sentinel cannot authenticate to its peers, so it cannot collect their votes. Without enough votes no automatic failover starts.',
-  cure: 'Give it credentials that the other sentinels accept, for a user that may call every command of an election:',
+  trigger: 'A sentinel gets error replies to `PING` from a peer that `doctor` can query.',
+  means: 'The sentinel cannot authenticate to collect votes, which can prevent automatic failover.',
+  cure: 'Set credentials that its peers accept, with election permissions:',
   command:
     'redis-cli -h {host} -p {port} SENTINEL CONFIG SET sentinel-user {user} && redis-cli -h {host} -p {port} SENTINEL CONFIG SET sentinel-pass {sentinel_password}',
   find: (observation) => {
@@ -57,7 +54,7 @@ export const peerAuthFails: Check = {
         .map(addressOf)
         .filter((peer) => accepting.some((one) => sameAddress(one, peer)))
       if (refusing.length === 0) return []
-      return [{ host, port, found: `Its PING is rejected by ${refusing.map(formatAddress).join(', ')}.` }]
+      return [{ host, port, found: `This sentinel's PING is rejected by ${refusing.map(formatAddress).join(', ')}.` }]
     })
   },
 }

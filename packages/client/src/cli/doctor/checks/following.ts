@@ -29,28 +29,30 @@ const following = (observation: Observation, whom: Following): Case[] => {
     .map(({ host, port, word: { info } }) => ({
       host,
       port,
-      found: `It follows ${formatAddress({ host: info.master_host ?? '', port: Number(info.master_port) })}, and the master is ${formatAddress(master)}.`,
+      found:
+        'The replica replicates from ' +
+        `${formatAddress({ host: info.master_host ?? '', port: Number(info.master_port) })}, but the master is ` +
+        `${formatAddress(master)}.`,
       values: { master_host: master.host, master_port: master.port },
     }))
 }
 
 export const chainedReplica: Check = {
   code: 'chained-replica',
-  trigger: 'A replica follows another replica.',
+  trigger: 'A replica replicates from another replica.',
   severity: 'warning',
-  means: 'It gets its data by way of another replica: later, and not at all when that one fails.',
-  cure: 'Let it follow the master:',
+  means: 'It lags further, and depends on that replica.',
+  cure: 'Replicate directly from the master:',
   command: FOLLOW,
   find: outsideFailover((observation) => following(observation, 'a replica')),
 }
 
 export const strayReplica: Check = {
   code: 'stray-replica',
-  trigger:
-    'A replica follows an address that the sentinels do not know, and has another replication ID than the master.',
+  trigger: 'A replica has another replication ID than the master, and a source unknown to the sentinels.',
   severity: 'critical',
-  means: 'It holds the data of somebody else: promoted, it would replace yours.',
-  cure: 'Let it follow the master. What it holds is thrown away:',
+  means: 'Promoting this replica would replace your data with another dataset.',
+  cure: "Replicate from the master, discarding the replica's data:",
   command: FOLLOW,
   find: outsideFailover((observation) => following(observation, 'a stranger')),
 }
@@ -59,8 +61,8 @@ export const replicaUnlinked: Check = {
   code: 'replica-unlinked',
   trigger: "A replica's `master_link_status` is not `up`, and the master is not down.",
   severity: 'critical',
-  means: 'It gets no data any more, and the longer that lasts the more is lost if it is promoted.',
-  cure: 'Its log says why: a wrong masterauth, no way to the master, or a copy that never ends. See what it says:',
+  means: 'The replica receives no writes, so promoting it would cause data loss.',
+  cure: 'Check its log for authentication, network or resync errors. Show its state:',
   command: 'redis-cli -h {host} -p {port} INFO replication',
   find: outsideFailover((observation) => {
     // No replica has a link to a master that is down, and none of them is at fault.
@@ -73,7 +75,7 @@ export const replicaUnlinked: Check = {
       )
       .map(({ host, port, word: { info } }) => {
         const isFilled = info.master_sync_in_progress === '1'
-        const link = isFilled ? 'It is being filled by' : 'It has no link to'
+        const link = isFilled ? 'The replica is in a full resync from' : 'The replica has no replication link to'
         return { host, port, found: `${link} ${info.master_host}:${info.master_port}.` }
       })
   }),
@@ -81,10 +83,10 @@ export const replicaUnlinked: Check = {
 
 export const secondMaster: Check = {
   code: 'second-master',
-  trigger: 'A node other than the one that the sentinels report has the role of master.',
+  trigger: "A node other than the sentinels' master has the master role.",
   severity: 'critical',
-  means: 'Two nodes take writes. What this one takes is thrown away as soon as it follows the other.',
-  cure: 'The sentinels see to it within some ten seconds after a failover. If they do not:',
+  means: 'Writes to this node are lost when it is demoted.',
+  cure: 'The sentinels normally demote it about ten seconds after a failover. If they do not:',
   command: FOLLOW,
   find: outsideFailover((observation) => {
     const { master } = standingOf(observation)
@@ -96,7 +98,7 @@ export const secondMaster: Check = {
       .map(({ host, port }) => ({
         host,
         port,
-        found: `It says that it is master, and the sentinels name ${formatAddress(master)}.`,
+        found: `The node has the master role, but the sentinels report ${formatAddress(master)}.`,
         values: { master_host: master.host, master_port: master.port },
       }))
   }),
@@ -104,10 +106,10 @@ export const secondMaster: Check = {
 
 export const wrongRole: Check = {
   code: 'wrong-role',
-  trigger: 'The node that the sentinels report as the master has another role.',
+  trigger: "The sentinels' master has another role.",
   severity: 'critical',
-  means: 'Clients that are sent there cannot write.',
-  cure: 'Tell the sentinels to choose anew:',
+  means: 'Clients cannot write to this node.',
+  cure: 'Start a failover:',
   command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL FAILOVER {name}',
   find: outsideFailover((observation) => {
     const { master } = standingOf(observation)
@@ -116,7 +118,7 @@ export const wrongRole: Check = {
       .map(({ host, port, word }) => ({
         host,
         port,
-        found: `The sentinels name it as the master, and it says that it is a ${word.role === 'slave' ? 'replica' : word.role}.`,
+        found: `The sentinels report this node as the master, but it is a ${word.role === 'slave' ? 'replica' : word.role}.`,
       }))
   }),
 }

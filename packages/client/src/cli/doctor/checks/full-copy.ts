@@ -22,11 +22,11 @@ const replicaLimits = (text = ''): { readonly hard: number; readonly soft: numbe
 export const replicaBufferSmall: Check = {
   code: 'replica-buffer-small',
   trigger:
-    "At the current write rate, the writes during a full resync (estimated at 50 MB/s) exceed both the backlog and the replicas' output buffer limit.",
+    'Writes at the current rate during a full resync (estimated at 50 MB/s) exceed both the backlog and the ' +
+    'replica output buffer limit.',
   severity: 'critical',
-  means:
-    'What is written while a replica gets a full copy has to wait in its output buffer. Beyond the limit the replica is cut off, and begins anew, for ever.',
-  cure: 'Give it room for twice as much, on every node, and write it into redis.conf:',
+  means: 'The buffer overflows, so the resync restarts indefinitely.',
+  cure: 'Allow twice the required buffer, on every node and in redis.conf:',
   command: 'redis-cli -h {host} -p {port} CONFIG SET client-output-buffer-limit "replica {room} {room} 60"',
   scope: 'every node',
   find: (observation) => {
@@ -41,7 +41,9 @@ export const replicaBufferSmall: Check = {
     const limit = hard > 0 && waiting > hard ? hard : soft > 0 && waiting > soft && ms > softMs ? soft : undefined
     if (limit === undefined) return []
     const { host, port } = master
-    const found = `A full copy takes some ${duration(ms)}; at ${bytes(bytesPerSecond)}/s that makes ${bytes(waiting)}, and the limit is ${bytes(limit)}.`
+    const found =
+      `A full resync takes about ${duration(ms)}. At ${bytes(bytesPerSecond)}/s it buffers ${bytes(waiting)}, ` +
+      `but the limit is ${bytes(limit)}.`
     return [{ host, port, found, values: { room: 2 * waiting } }]
   },
 }
@@ -50,16 +52,15 @@ export const failoverTimeoutShort: Check = {
   code: 'failover-timeout-short',
   trigger: "A sentinel's `failover-timeout` is shorter than one full resync, estimated at 50 MB/s.",
   severity: 'warning',
-  means:
-    'After a failover the replicas get a full copy, one after the other. When that takes longer than failover-timeout, all of them are filled at once, and none can be read or promoted meanwhile.',
-  cure: 'Give it the time, on every sentinel:',
+  means: 'After the timeout, all remaining replicas resync at once and are unavailable.',
+  cure: 'Raise the timeout on every sentinel:',
   command: 'redis-cli -h {host} -p {port} SENTINEL SET {name} failover-timeout {enough}',
   find: (observation) => {
     const ms = copyMs(observation)
     return watching(observation).flatMap(({ host, port, says }) => {
       const timeoutMs = numberIn(says.record, 'failover-timeout')
       if (timeoutMs === undefined || timeoutMs >= ms) return []
-      const found = `Its failover-timeout is ${duration(timeoutMs)}, and one copy takes some ${duration(ms)}.`
+      const found = `failover-timeout is ${duration(timeoutMs)}, but one full resync takes about ${duration(ms)}.`
       return [{ host, port, found, values: { enough: Math.ceil((ms * 3) / 1000) * 1000 } }]
     })
   },

@@ -21,10 +21,10 @@ const lost = (observation: Observation, servers: ReadonlyArray<NodeSeen | Sentin
 
 export const sentinelGone: Check = {
   code: 'sentinel-gone',
-  trigger: 'A sentinel is unreachable from here, and another one reports it as down or disconnected.',
+  trigger: 'A sentinel is unreachable, and another reports it as down or disconnected.',
   severity: 'warning',
-  means: 'It still counts as one of those of which a majority is needed to replace the master.',
-  cure: 'Start it again. If it is gone for good, let the others forget it, one after the other, 30 s apart:',
+  means: 'It still counts when the majority is calculated.',
+  cure: 'Restart it. If it was removed permanently, reset the other sentinels, 30 s apart:',
   command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL RESET {pattern}',
   scope: 'every sentinel',
   find: (observation) => lost(observation, observation.sentinels),
@@ -32,10 +32,10 @@ export const sentinelGone: Check = {
 
 export const replicaGone: Check = {
   code: 'replica-gone',
-  trigger: 'A replica is unreachable from here, and a sentinel reports it as down or disconnected.',
+  trigger: 'A replica is unreachable, and a sentinel reports it as down or disconnected.',
   severity: 'warning',
-  means: 'There is one copy less, and one candidate less for the next failover.',
-  cure: 'Start it again. If it is gone for good, let the sentinels forget it, one after the other, 30 s apart:',
+  means: 'One data copy and failover candidate is missing.',
+  cure: 'Restart it. If it was removed permanently, reset the sentinels, 30 s apart:',
   command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL RESET {pattern}',
   scope: 'every sentinel',
   find: (observation) => {
@@ -49,10 +49,10 @@ export const replicaGone: Check = {
 
 export const masterDown: Check = {
   code: 'master-down',
-  trigger: 'The master is unreachable from here, and a sentinel reports it as down or disconnected.',
+  trigger: 'The master is unreachable, and a sentinel reports it as down or disconnected.',
   severity: 'critical',
-  means: 'Nothing can be written until the sentinels promote a replica, or the master is back.',
-  cure: 'They do so within down-after and some seconds. If they do not, ask one, and read why in its log:',
+  means: 'Writes fail until a replica is promoted or the master returns.',
+  cure: "If no failover follows down-after, start one and check the sentinel's log:",
   command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL FAILOVER {name}',
   find: (observation) => {
     const { master } = standingOf(observation)

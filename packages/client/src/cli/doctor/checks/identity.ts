@@ -21,15 +21,15 @@ export const oneNodeTwice: Check = {
   code: 'one-node-twice',
   trigger: 'Two addresses lead to data nodes with the same `run_id`.',
   severity: 'warning',
-  means: 'The sentinels know one node by two addresses: they count a copy that is not there.',
-  cure: 'Let the sentinels forget the old address, one after the other, 30 s apart:',
+  means: 'The sentinels count a replica that does not exist.',
+  cure: 'Reset the sentinels, 30 s apart, to remove the old address:',
   command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL RESET {pattern}',
   scope: 'every sentinel',
   find: (observation) =>
     repeated(
       answering(observation),
       ({ word }) => word.info.run_id,
-      (first) => `It is the same process as ${first}.`,
+      (first) => `This address leads to the same process as ${first}.`,
     ),
 }
 
@@ -37,13 +37,13 @@ export const oneIdTwice: Check = {
   code: 'one-id-twice',
   trigger: 'Two sentinels return the same `SENTINEL MYID`.',
   severity: 'critical',
-  means: 'Two sentinels with one id, as when sentinel.conf was copied, are one to all others: a vote is missing.',
-  cure: 'Stop it, delete the line "sentinel myid" from its sentinel.conf, and start it again:',
+  means: 'Their peers count them as one, so a vote is missing.',
+  cure: 'Stop the sentinel, delete the copied ID from sentinel.conf, and restart it:',
   command: "sed -i '/^sentinel myid/d' sentinel.conf",
   find: ({ sentinels }) =>
     repeated(
       sentinels,
       ({ seen }) => (seen.type === 'answered' ? seen.id : undefined),
-      (first) => `It has the same id as ${first}.`,
+      (first) => `This sentinel has the same ID as ${first}.`,
     ),
 }

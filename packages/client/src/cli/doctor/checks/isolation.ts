@@ -12,9 +12,8 @@ export const minReplicas: Check = {
   code: 'min-replicas-missing',
   trigger: "The master's `min-replicas-to-write` is 0, and it has at least two replicas.",
   severity: 'warning',
-  means:
-    'A master that is cut off from its replicas goes on acknowledging writes. All that it takes until it is back is thrown away.',
-  cure: 'Let it refuse writes that no replica gets, on every node, and write it into redis.conf:',
+  means: 'In a network partition, an isolated master keeps acknowledging writes, which a failover discards.',
+  cure: 'Reject writes while no replica is connected, on every node and in redis.conf:',
   command:
     'redis-cli -h {host} -p {port} CONFIG SET min-replicas-max-lag 5 && redis-cli -h {host} -p {port} CONFIG SET min-replicas-to-write 1',
   scope: 'every node',
@@ -27,9 +26,10 @@ export const minReplicas: Check = {
     const rate = master.examined.bytesPerSecond ?? 0
     const loss =
       rate > 0
-        ? `: at ${bytes(rate)}/s, as now, ${bytes((rate * downAfterMs) / 1000)} before a new master is even looked for`
+        ? `: at the current ${bytes(rate)}/s, ${bytes((rate * downAfterMs) / 1000)} would be written before a ` +
+          'failover starts'
         : ''
     const { host, port } = master
-    return [{ host, port, found: `Its min-replicas-to-write is 0, and down-after is ${duration(downAfterMs)}${loss}.` }]
+    return [{ host, port, found: `min-replicas-to-write is 0, and down-after is ${duration(downAfterMs)}${loss}.` }]
   },
 }

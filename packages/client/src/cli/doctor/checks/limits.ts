@@ -9,9 +9,8 @@ export const memoryNearLimit: Check = {
   code: 'memory-near-limit',
   trigger: '`used_memory` is at least 90% of `maxmemory`.',
   severity: 'warning',
-  means:
-    'At the limit a master refuses writes (OOM) under the policy noeviction, and throws data away under any other.',
-  cure: 'Give it more memory, or keep less in it:',
+  means: 'At the limit, the master evicts keys or, with noeviction, rejects writes (OOM).',
+  cure: 'Raise maxmemory or store less data. List the largest keys:',
   command: 'redis-cli -h {host} -p {port} --bigkeys',
   find: (observation) =>
     answering(observation).flatMap(({ host, port, word: { info } }) => {
@@ -22,7 +21,7 @@ export const memoryNearLimit: Check = {
         {
           host,
           port,
-          found: `${bytes(used)} of ${bytes(limit)} are in use, and its policy is ${info.maxmemory_policy}.`,
+          found: `${bytes(used)} of ${bytes(limit)} is in use, and maxmemory-policy is ${info.maxmemory_policy}.`,
         },
       ]
     }),
@@ -32,8 +31,8 @@ export const evictionDiffers: Check = {
   code: 'eviction-differs',
   trigger: '`maxmemory` or `maxmemory-policy` differs between data nodes.',
   severity: 'warning',
-  means: 'After a failover other data is thrown away, or writes are refused that were taken before.',
-  cure: 'Set the same on every node, and write it into redis.conf:',
+  means: 'A failover changes which keys are evicted and which writes are rejected.',
+  cure: 'Use the same values on every node and in redis.conf:',
   command:
     'redis-cli -h {host} -p {port} CONFIG SET maxmemory-policy {policy} && redis-cli -h {host} -p {port} CONFIG SET maxmemory {maxmemory}',
   find: (observation) => {
@@ -45,7 +44,9 @@ export const evictionDiffers: Check = {
       .map(({ host, port, word: { info } }) => ({
         host,
         port,
-        found: `Its maxmemory is ${info.maxmemory} and its policy ${info.maxmemory_policy}; at ${first.host}:${first.port} they are ${maxmemory} and ${policy}.`,
+        found:
+          `maxmemory is ${info.maxmemory} and maxmemory-policy is ${info.maxmemory_policy}; on ` +
+          `${first.host}:${first.port} they are ${maxmemory} and ${policy}.`,
         values: { maxmemory, policy },
       }))
   },
@@ -57,14 +58,14 @@ export const clientsNearLimit: Check = {
   code: 'clients-near-limit',
   trigger: '`connected_clients` is at least 80% of `maxclients`.',
   severity: 'warning',
-  means: 'Beyond the limit every new connection is refused, those of sentinels and replicas too.',
-  cure: 'Find out who opens so many, and raise the limit where it is meant so:',
+  means: 'At the limit, the node rejects new connections, even from sentinels and replicas.',
+  cure: 'Close unneeded connections or raise maxclients:',
   command: 'redis-cli -h {host} -p {port} CLIENT LIST',
   find: (observation) =>
     answering(observation).flatMap(({ host, port, word: { info } }) => {
       const limit = numberIn(info, 'maxclients') ?? 0
       const connected = numberIn(info, 'connected_clients') ?? 0
       if (limit === 0 || connected < limit * CROWDED) return []
-      return [{ host, port, found: `${connected} of ${limit} connections are taken.` }]
+      return [{ host, port, found: `${connected} of ${limit} connections are in use.` }]
     }),
 }

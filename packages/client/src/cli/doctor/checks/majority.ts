@@ -7,24 +7,26 @@ export const majorityMissing: Check = {
   code: 'majority-missing',
   trigger: 'Fewer than a majority of the known sentinels reply, or can reach each other.',
   severity: 'critical',
-  means: 'No failover can happen: when the master fails, writing stops until somebody acts.',
-  cure: 'Start the missing sentinels, and let all of them reach each other. See which ones this one knows, and which it has lost:',
+  means: 'Automatic failover is impossible.',
+  cure: "Start or reconnect the missing sentinels. List this sentinel's peers:",
   command: 'redis-cli -h {host} -p {port} SENTINEL SENTINELS {name}',
   find: (observation) => {
     const standing = standingOf(observation)
     const [asked] = watching(observation)
     if (asked === undefined || hasMajority(standing)) return []
     const { host, port } = asked
-    return [{ host, port, found: `${standing.reachable} of ${standing.known} sentinels answer${apart(standing)}.` }]
+    return [
+      { host, port, found: `${standing.reachable} of ${standing.known} sentinels are reachable${apart(standing)}.` },
+    ]
   },
 }
 
 export const quorumTooHigh: Check = {
   code: 'quorum-too-high',
-  trigger: "A sentinel's quorum is greater than the number of sentinels that can vote.",
+  trigger: "A sentinel's quorum exceeds the number of sentinels that can vote.",
   severity: 'critical',
-  means: 'So many sentinels cannot agree that the master is down: no failover happens by itself.',
-  cure: 'Start those that are missing, or set the quorum to a majority, on every sentinel:',
+  means: 'Automatic failover is impossible.',
+  cure: 'Start the missing sentinels, or set the quorum to a majority on every sentinel:',
   command: 'redis-cli -h {host} -p {port} SENTINEL SET {name} quorum {majority}',
   find: (observation) => {
     const standing = standingOf(observation)
@@ -39,7 +41,7 @@ export const quorumTooHigh: Check = {
         {
           host,
           port,
-          found: `Its quorum is ${quorum}, and ${reachable} of ${known} sentinels answer${apart(standing)}.`,
+          found: `The quorum is ${quorum}, and ${reachable} of ${known} sentinels are reachable${apart(standing)}.`,
           values,
         },
       ]

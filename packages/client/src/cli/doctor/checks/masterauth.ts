@@ -5,9 +5,8 @@ import type { Case, Check } from '../check.js'
 
 const ADVICE = {
   severity: 'critical',
-  means:
-    'The node cannot replicate from them. As the master it works until the next failover and then never syncs again; as a replica it stops when it reconnects.',
-  cure: 'Set the replication credentials, and write them into redis.conf:',
+  means: 'The node cannot replicate after its next reconnect or demotion.',
+  cure: 'Set the replication credentials, also in redis.conf:',
   command:
     'redis-cli -h {host} -p {port} CONFIG SET masteruser {replication_user} && redis-cli -h {host} -p {port} CONFIG SET masterauth {password}',
 } as const
@@ -23,7 +22,7 @@ const rejected = (observation: Observation, isMissing: boolean): Case[] => {
     const user = (accepted?.config ?? config).masteruser ?? ''
     const own = config.masteruser ? `masteruser '${config.masteruser}'` : 'no masteruser'
     const has = isMissing ? 'no masterauth' : `a masterauth and ${own}`
-    const found = `It has ${has}, and is rejected by ${rejectedBy.map(formatAddress).join(', ')}: ${first.reason}`
+    const found = `The node has ${has}, and is rejected by ${rejectedBy.map(formatAddress).join(', ')}: ${first.reason}`
     const needsNone = !isMissing && accepted?.config.masterauth === ''
     const password = needsNone ? '' : ({ passwordOf: user || 'default', on: 'node' } as const)
     return [{ host, port, found, values: { replication_user: user, password } }]
@@ -33,7 +32,7 @@ const rejected = (observation: Observation, isMissing: boolean): Case[] => {
 export const masterauthMissing: Check = {
   ...ADVICE,
   code: 'masterauth-missing',
-  trigger: 'A data node has no `masterauth`, and another data node rejects `REPLCONF` without authentication.',
+  trigger: 'A data node has no `masterauth`, and another requires authentication for `REPLCONF`.',
   find: (observation) => rejected(observation, true),
 }
 
@@ -41,6 +40,7 @@ export const masterauthRejected: Check = {
   ...ADVICE,
   code: 'masterauth-rejected',
   trigger:
-    "Another data node rejects a node's `masterauth` and `masteruser`, or denies `REPLCONF` to that user. A missing `masteruser` is a common cause.",
+    "Another data node rejects a node's `masterauth` and `masteruser` (often missing), or denies `REPLCONF` to " +
+    'that user.',
   find: (observation) => rejected(observation, false),
 }

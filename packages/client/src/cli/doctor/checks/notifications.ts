@@ -8,10 +8,9 @@ const sorted = (flags: string): string => [...flags].sort().join('')
 export const notificationsDiffer: Check = {
   code: 'keyspace-events-differ',
   severity: 'warning',
-  trigger:
-    "A data node's `notify-keyspace-events` differs from the master's or, if the master has none, from the first node that has any.",
-  means: 'The setting is not replicated, so keyspace notifications stop or change after a failover, without an error.',
-  cure: 'Set the same value on every node, and write it into redis.conf:',
+  trigger: "A node's `notify-keyspace-events` differs from the master's (if empty, from the first node that sets it).",
+  means: 'Keyspace notifications silently stop or change after a failover.',
+  cure: 'Use the same value on every node and in redis.conf:',
   command: 'redis-cli -h {host} -p {port} CONFIG SET notify-keyspace-events {events}',
   find: (observation) => {
     const nodes = answering(observation).flatMap(({ host, port, word }) => {
@@ -26,7 +25,7 @@ export const notificationsDiffer: Check = {
       .map(({ host, port, events }) => ({
         host,
         port,
-        found: `Its notify-keyspace-events is '${events}'; at ${formatAddress(model)} it is '${model.events}'.`,
+        found: `notify-keyspace-events is '${events}'; on ${formatAddress(model)} it is '${model.events}'.`,
         values: { events: model.events },
       }))
   },

@@ -6,9 +6,8 @@ export const noPersistence: Check = {
   code: 'no-persistence',
   trigger: 'The master has an empty `save` and `appendonly no`.',
   severity: 'warning',
-  means:
-    'If it is restarted before the sentinels notice (systemd, Docker and Kubernetes do that by themselves), it comes back empty, and the replicas copy that: all data is gone.',
-  cure: 'Switch a kind of persistence on, on every node, and write it into redis.conf:',
+  means: 'If the master restarts before a failover, it and its replicas lose all data.',
+  cure: 'Enable persistence on every node and in redis.conf:',
   command: 'redis-cli -h {host} -p {port} CONFIG SET appendonly yes',
   scope: 'every node',
   find: (observation) => {
@@ -16,7 +15,7 @@ export const noPersistence: Check = {
     const { save, appendonly } = master?.examined.config ?? {}
     if (master === undefined || save !== '' || appendonly !== 'no') return []
     const { host, port } = master
-    return [{ host, port, found: 'The master writes neither snapshots (save) nor a log (appendonly).' }]
+    return [{ host, port, found: 'The master writes neither snapshots (save) nor an append-only file (appendonly).' }]
   },
 }
 
@@ -24,9 +23,8 @@ export const diskFails: Check = {
   code: 'disk-fails',
   trigger: '`rdb_last_bgsave_status` or `aof_last_write_status` is `err`.',
   severity: 'critical',
-  means:
-    'Redis cannot write its data to disk. Until it can, a master answers every write with MISCONF, after a failed snapshot unless stop-writes-on-bgsave-error is no.',
-  cure: 'Make room, or mend the rights of its folder (the log says which). Then, or to see whether it is over:',
+  means: 'A master rejects writes with MISCONF (after a failed snapshot, only with stop-writes-on-bgsave-error yes).',
+  cure: "Free disk space or fix the directory's permissions (see the log), then retry:",
   command: 'redis-cli -h {host} -p {port} BGSAVE',
   find: (observation) =>
     answering(observation).flatMap(({ host, port, word: { info } }) => {
@@ -34,7 +32,7 @@ export const diskFails: Check = {
         ...(info.rdb_last_bgsave_status === 'err' ? ['the last snapshot'] : []),
         ...(info.aof_last_write_status === 'err' ? ['the last write to the append-only file'] : []),
       ]
-      return failed.length > 0 ? [{ host, port, found: `It failed at ${failed.join(' and ')}.` }] : []
+      return failed.length > 0 ? [{ host, port, found: `Persistence failed for ${failed.join(' and ')}.` }] : []
     }),
 }
 
@@ -42,11 +40,11 @@ export const rewriteFails: Check = {
   code: 'rewrite-fails',
   trigger: '`aof_last_bgrewrite_status` is `err`.',
   severity: 'warning',
-  means: 'Redis goes on writing, into an append-only file that nothing makes shorter: it fills the disk one day.',
-  cure: 'Make room for a second copy, or mend the rights of its folder (the log says which). Then:',
+  means: 'The append-only file grows until it fills the disk.',
+  cure: "Free disk space or fix the directory's permissions (see the log), then retry:",
   command: 'redis-cli -h {host} -p {port} BGREWRITEAOF',
   find: (observation) =>
     answering(observation)
       .filter(({ word }) => word.info.aof_last_bgrewrite_status === 'err')
-      .map(({ host, port }) => ({ host, port, found: 'The last rewrite of its append-only file failed.' })),
+      .map(({ host, port }) => ({ host, port, found: 'The last rewrite of the append-only file failed.' })),
 }

@@ -2,4 +2,4 @@ import type { Unreached } from '../../cluster/visit.js'
 
 /** Why a server was not reached, with what that usually comes from. */
 export const reasonFor = ({ reason }: Unreached): string =>
-  reason.includes('ECONNREFUSED') ? `${reason}: it is not running, or its bind leaves this address out` : reason
+  reason.includes('ECONNREFUSED') ? `${reason}: the server is not running, or is not bound to this address` : reason

@@ -11,13 +11,13 @@ export const noReplica: Check = {
   code: 'no-replica',
   trigger: 'No sentinel knows a replica of the master.',
   severity: 'critical',
-  means: 'There is no copy of the data, and nobody can take over.',
-  cure: 'Start another Redis, and let it follow the master:',
+  means: 'The data has no copy, and failover is impossible.',
+  cure: 'Start another server and make it a replica:',
   command: 'redis-cli -h NEW-NODE -p 6379 REPLICAOF {host} {port}',
   find: (observation) => {
     const { master } = standingOf(observation)
     const isAlone = watching(observation).every(({ says }) => says.replicas.length === 0)
-    return master && isAlone ? [{ ...master, found: 'The sentinels know no replica of it.' }] : []
+    return master && isAlone ? [{ ...master, found: 'The sentinels report no replica of this master.' }] : []
   },
 }
 
@@ -30,16 +30,17 @@ const isUnavailable = (observation: Observation, node: NodeSeen): boolean => {
 
 export const noPromotableReplica: Check = {
   code: 'no-promotable-replica',
-  trigger: 'Every replica has `replica-priority` 0, is frozen (it accepts connections but does not reply), or is down.',
+  trigger: 'Every replica has `replica-priority` 0, is down, or does not reply.',
   severity: 'critical',
-  means: 'Sentinel never promotes a replica of priority 0: when the master fails, writing stops until somebody acts.',
-  cure: 'Give a replica a priority, and write it into its redis.conf:',
+  means: 'Sentinel never promotes a replica with priority 0.',
+  cure: 'Give a replica a nonzero priority, also in redis.conf:',
   command: 'redis-cli -h {host} -p {port} CONFIG SET replica-priority 100',
   variants: {
     unavailable: {
-      when: 'If every replica is down or frozen',
-      means: 'Sentinel promotes only a replica that replies: if the master fails now, writes stop until one is back.',
-      cure: 'Restart or unblock a replica, then check that it replies and follows the master:',
+      when: 'If every replica is down or unresponsive',
+      means:
+        'Sentinel promotes only a replica that replies. If the master fails now, writes stop until a server returns.',
+      cure: 'Restart or unblock a replica, then check its replication:',
       command: 'redis-cli -h {host} -p {port} INFO replication',
     },
   },

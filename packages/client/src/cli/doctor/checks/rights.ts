@@ -14,7 +14,7 @@ const refusing = ({ host, port }: Address, commands: readonly string[], found: s
 
 const forbidden = (observation: Observation, whose: keyof Forbidden): Case[] =>
   answering(observation).flatMap(({ word, ...node }) =>
-    refusing(node, word.examined?.forbidden[whose] ?? [], 'It may not call'),
+    refusing(node, word.examined?.forbidden[whose] ?? [], 'The user may not call'),
   )
 
 /** The same at the sentinels, of the commands that count. */
@@ -23,7 +23,7 @@ const refused = ({ sentinels }: Observation, counts: (command: string) => boolea
     refusing(
       sentinel,
       seen.type === 'answered' ? seen.refused.filter(counts) : [],
-      'The sentinel does not let it call',
+      'On this sentinel, the user may not call',
     ),
   )
 
@@ -32,15 +32,15 @@ const ADMINISTRATIVE: ReadonlySet<string> = new Set(['INFO', 'SENTINEL CKQUORUM'
 
 export const sentinelRights: Check = {
   code: 'sentinel-lacks-rights',
-  trigger: "A data node's ACL denies a command of a failover to the user that the sentinels connect as.",
+  trigger: "A data node's ACL denies a failover command to the sentinels' user.",
   severity: 'critical',
-  means: 'The user that the sentinels are logged on as cannot do all that a failover takes: it would stop half-way.',
-  cure: 'Give that user (sentinel auth-user) the rights:',
+  means: 'A failover would stop partway.',
+  cure: 'Grant the permissions to that user (sentinel auth-user):',
   command:
     'redis-cli -h {host} -p {port} ACL SETUSER {sentinel_user} "&*" +multi +exec +slaveof +ping +info +role +publish +subscribe "+config|rewrite" "+client|setname" "+client|kill" "+script|kill"',
   find: (observation) =>
     answering(observation).flatMap(({ word: { examined }, ...node }) =>
-      refusing(node, examined?.forbidden.sentinel ?? [], 'It may not call').map((one) => ({
+      refusing(node, examined?.forbidden.sentinel ?? [], 'The user may not call').map((one) => ({
         ...one,
         values: { sentinel_user: examined?.sentinelUser ?? 'default' },
       })),
@@ -49,10 +49,10 @@ export const sentinelRights: Check = {
 
 export const clientRights: Check = {
   code: 'client-lacks-rights',
-  trigger: 'The user of `doctor` is denied a command that the client sends to a data node or a sentinel.',
+  trigger: 'The user of `doctor` is denied a command that the client sends.',
   severity: 'warning',
-  means: 'Clients with this user know less than they could: see docs/acl.md for what each right is needed for.',
-  cure: 'Give the user the rights:',
+  means: 'Some client features do not work with this user; see docs/acl.md.',
+  cure: 'Grant the permissions:',
   command: 'redis-cli -h {host} -p {port} ACL SETUSER {user} {rights}',
   find: (observation) => [
     ...forbidden(observation, 'client'),
@@ -62,11 +62,10 @@ export const clientRights: Check = {
 
 export const switchoverRights: Check = {
   code: 'switchover-lacks-rights',
-  trigger: 'The user of `doctor` is denied a command that a switchover or a full examination needs.',
+  trigger: 'The user of `doctor` is denied a command that a switchover or a check needs.',
   severity: 'note',
-  means:
-    'That is as it should be for a program; but this user can do no switchover, and what it may not read could not be examined here.',
-  cure: 'For a switchover and a full examination use the users of docs/acl.md, or an administrator:',
+  means: 'This is normal for an application user. Some checks were skipped.',
+  cure: 'Use an administrator, or the users in docs/acl.md:',
   command: 'REDIS_USERNAME=default REDIS_PASSWORD=... switchmaster doctor',
   commandFor: {
     sentinel: 'REDIS_SENTINEL_USERNAME=default REDIS_SENTINEL_PASSWORD=... switchmaster doctor',

@@ -5,9 +5,8 @@ export const versionsDiffer: Check = {
   code: 'versions-differ',
   trigger: 'The data nodes run different servers or versions.',
   severity: 'warning',
-  means:
-    'An older replica may not be able to read what a newer master sends, and after a failover to a newer one there may be no way back.',
-  cure: 'Bring all nodes to one version, replicas first, the master last after a switchover:',
+  means: 'Older replicas may be unable to replicate from a newer master.',
+  cure: 'Upgrade the replicas, switch over, then upgrade the old master:',
   command: 'switchmaster switchover',
   find: (observation) => {
     const versions = answering(observation).map(({ host, port, word: { info } }) => ({
@@ -19,6 +18,10 @@ export const versionsDiffer: Check = {
     const common = [...versions].sort((a, b) => count(b.version) - count(a.version))[0]?.version
     return versions
       .filter(({ version }) => version !== common)
-      .map(({ host, port, version }) => ({ host, port, found: `It runs ${version}, most others ${common}.` }))
+      .map(({ host, port, version }) => ({
+        host,
+        port,
+        found: `The node runs ${version}, but most others run ${common}.`,
+      }))
   },
 }
