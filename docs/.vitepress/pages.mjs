@@ -101,11 +101,6 @@ export const SECTIONS = [
     pages: [
       client('performance', 'Performance'),
       { file: 'packages/lab/docs/benchmark.md', route: 'harness/benchmark', title: 'The benchmark' },
-      guide('failover-explained', 'Old'),
-      client('failover', 'Old'),
-      client('loaders', 'Old'),
-      client('coming-from-node-redis', 'Old'),
-      client('pool-durable-switchover', 'Old'),
     ],
   },
   {

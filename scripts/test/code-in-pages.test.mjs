@@ -8,7 +8,7 @@ import { markdown } from './markdown.mjs'
 /** JavaScript that other tests run, and that cares less for null than TypeScript does. */
 const RUN_ELSEWHERE = [
   'docs/start.md',
-  'packages/client/docs/coming-from-node-redis.md',
+  'packages/client/docs/migration.md',
   'packages/client/docs/integrations.md',
 ]
 

@@ -16,20 +16,20 @@ const EXPIRE_CONDITIONS = ['nx', 'xx', 'gt', 'lt']
  * once somebody has pushed one (LSET), what would take with it what others have written since (FLUSHDB, FLUSHALL).
  */
 export const IDEMPOTENT: Readonly<Record<string, Idempotence>> = {
-  set: { why: 'the value is the same, the reply OK', unless: ['nx', 'xx', 'get', 'ifeq', 'ifne', 'ifdeq', 'ifdne'] },
-  setex: { why: 'as SET; the time to live starts again' },
+  set: { why: 'same value and reply', unless: ['nx', 'xx', 'get', 'ifeq', 'ifne', 'ifdeq', 'ifdne'] },
+  setex: { why: 'as SET; the TTL restarts' },
   psetex: { why: 'as SETEX' },
   mset: { why: 'as SET, for each key' },
-  hmset: { why: 'the fields have the same values, the reply is OK' },
-  setrange: { why: 'the bytes are the same, the reply is the length' },
-  expire: { why: 'the time to live starts again, the reply is 1', unless: EXPIRE_CONDITIONS },
+  hmset: { why: 'same fields and reply' },
+  setrange: { why: 'same bytes and reply' },
+  expire: { why: 'same reply; the TTL restarts', unless: EXPIRE_CONDITIONS },
   pexpire: { why: 'as EXPIRE', unless: EXPIRE_CONDITIONS },
-  expireat: { why: 'the time is the same, the reply is 1', unless: EXPIRE_CONDITIONS },
+  expireat: { why: 'same expiry and reply', unless: EXPIRE_CONDITIONS },
   pexpireat: { why: 'as EXPIREAT', unless: EXPIRE_CONDITIONS },
-  publish: { why: 'a message is worth more twice than never; subscribers come back with the new master' },
+  publish: { why: 'a duplicate is better than a lost message' },
   spublish: { why: 'as PUBLISH' },
   script: {
-    why: 'the same script has the same name; what is forgotten stays forgotten',
+    why: 'same script cache',
     only: ['load', 'exists', 'flush'],
   },
 }

@@ -2,7 +2,14 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { type ErrorCode, SwitchmasterError } from '../../src/base/errors.js'
 import { COMMANDS } from '../../src/cli/commands.js'
-import { FAILOVER, TIMING } from '../../src/options/defaults.js'
+import { FAILOVER, JOURNAL } from '../../src/options/defaults.js'
+import type { Reads } from '../../src/options/reads.js'
+import { resolve } from '../../src/options/resolve.js'
+import type { ResolvedSentinel } from '../../src/options/resolved.js'
+import type { SwitchmasterOptions } from '../../src/options/types.js'
+import { resolvePool } from '../../src/pool/options.js'
+
+type Every<T> = Record<keyof T, unknown>
 
 const page = (name: string): string => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8')
 
@@ -57,22 +64,31 @@ describe('the page of errors', () => {
   })
 })
 
-describe('the page of settings', () => {
-  it('gives each timing option its default', () => {
-    const defaults = TIMING.resolve(undefined)
-    for (const name of TIMING.names) expect(page('configuration')).toContain(`| \`${name}\` | ${defaults[name]} |`)
-  })
-})
+describe('the table of client options', () => {
+  const [, table = ''] = /^## Options$(.*?)^## /ms.exec(page('configuration')) ?? []
+  const rows = [...table.matchAll(/^\| `([\w.]+)` \| `?(.*?)`? \|/gm)]
+  const documented = Object.fromEntries(rows.map(([, name, value]) => [name, value]))
 
-describe('the page of failovers', () => {
-  it('gives each failover option its default', () => {
-    const text = page('failover')
-    const { maxHeldBytes, ...defaults } = FAILOVER.resolve(undefined)
-    for (const name of FAILOVER.names) expect(text).toContain(`\`${name}\``)
-    for (const value of Object.values(defaults)) {
-      expect(text).toContain(typeof value === 'string' ? `\`'${value}'\`` : `${value}`)
-    }
-    expect(text).toContain(`${maxHeldBytes / 2 ** 20} MiB`)
+  /** The rows that the table should have for an option: one, or one for each member of a group. */
+  const rowsFor = (name: string, value: unknown): string[][] => {
+    if (value instanceof Object) return Object.entries(value).flatMap(([key, each]) => rowsFor(`${name}.${key}`, each))
+    if (value === undefined) return [[name, 'none']]
+    if (name.endsWith('Bytes')) return [[name, `${Number(value) / 2 ** 20} MiB`]]
+    return [[name, typeof value === 'string' ? `'${value}'` : String(value)]]
+  }
+
+  it('has every option with its default, and no other', () => {
+    const inPod = resolve([], { KUBERNETES_SERVICE_HOST: 'api' }, () => '') as ResolvedSentinel
+    const { seeds, timing, resend, joinWrites, credentials, sentinelCredentials, reads } = inPod
+    // Does not compile while an option is missing here.
+    const options = {
+      service: seeds[0]?.host, timing, resend, joinWrites, credentials, sentinelCredentials,
+      readFrom: reads.from,
+      reads: { maxLagMs: reads.maxLagMs, maxLagBytes: reads.maxLagBytes, zone: reads.zone } satisfies Every<Reads>,
+      failover: FAILOVER.resolve(undefined),
+    } satisfies Every<SwitchmasterOptions>
+    const all = { ...options, 'failover.journal': JOURNAL.resolve(undefined), pool: resolvePool(undefined) }
+    expect(documented).toEqual(Object.fromEntries(Object.entries(all).flatMap(([name, value]) => rowsFor(name, value))))
   })
 })
 

@@ -78,7 +78,7 @@ it('the documentation has every entry, and no other', () => {
     ]
     return `| ${name.toUpperCase()} | ${limits.filter(Boolean).join('; ')} | ${why} |`
   })
-  expect(text).toContain(`| command | | why a second time does no harm |\n|---|---|---|\n${rows.join('\n')}\n\n`)
+  expect(text).toContain(`| Command | Condition | Why a retry is safe |\n|---|---|---|\n${rows.join('\n')}\n\n`)
 })
 
 it('an expiry at a time that is over is a DEL', () => {

@@ -16,7 +16,7 @@ const OURS = [
 
 it('the page for those who come from ioredis names each of its options', () => {
   const page = readFileSync(new URL('../../../docs/migration.md', import.meta.url), 'utf8')
-  const [, options = ''] = page.split('## Every option of ioredis')
+  const [, options = ''] = /^## ioredis options$(.*?)^## /ms.exec(page) ?? []
   const missing = Object.keys(KIND_OF_OPTION).filter((name) => !OURS.includes(name) && !options.includes(`\`${name}\``))
   expect(missing).toEqual([])
 })

@@ -9,12 +9,12 @@ import { placeOf } from './support.js'
 const PAGES = [
   'README.md',
   ...[
-    'coming-from-ioredis',
-    'coming-from-node-redis',
+    'migration',
     'errors',
-    'failover',
     'observability',
-    'pool-durable-switchover',
+    'pool',
+    'durable-writes',
+    'switchover',
     'replica-reads',
     'configuration',
   ].map((name) => `docs/${name}.md`),

@@ -115,15 +115,15 @@ export const ROWS: readonly Row[] = [
     after: (redis) => redis.get('t:pipe'),
   },
   {
-    what: 'BLPOP that waits',
-    planned: 'waits on, and gets what is pushed to the new master',
-    killed: 'waits on, and gets what is pushed to the new master',
+    what: 'a waiting BLPOP',
+    planned: 'keeps waiting on the new master',
+    killed: 'keeps waiting on the new master',
     issue: (redis) => told(redis.blpop('t:jobs', 0)),
   },
   {
     what: 'SUBSCRIBE',
-    planned: 'subscribed again; what is published meanwhile is lost',
-    killed: 'subscribed again; what is published meanwhile is lost',
+    planned: 'resubscribed; messages in between are lost',
+    killed: 'resubscribed; messages in between are lost',
     prepare: (redis) => redis.subscribe('t:news'),
     issue: async (redis) => {
       const heard: string[] = []
@@ -134,8 +134,8 @@ export const ROWS: readonly Row[] = [
   },
   {
     what: 'SCAN',
-    planned: 'goes on without an error; keys can be missed, for a cursor means something to its own server only',
-    killed: 'goes on without an error; keys can be missed, for a cursor means something to its own server only',
+    planned: 'continues, but can miss keys',
+    killed: 'continues, but can miss keys',
     prepare: (redis) => redis.mset(Object.fromEntries(Array.from({ length: 500 }, (_, i) => [`t:scan:${i}`, i]))),
     issue: async (redis) => {
       const { port } = redis.topology.master ?? {}
@@ -185,15 +185,15 @@ export const wordsFor = ({ what }: Row, seen: unknown, after: unknown, killed: b
       return `${String(seen).replace('UNCERTAIN_WRITE', '`UNCERTAIN_WRITE`')}, ${done}`
     case 'WATCH before, EXEC after':
       return `${seen}, ${done}: as if the key had changed`
-    case 'BLPOP that waits':
+    case 'a waiting BLPOP':
       return JSON.stringify(seen) === '["t:jobs","after"]'
-        ? 'waits on, and gets what is pushed to the new master'
+        ? 'keeps waiting on the new master'
         : JSON.stringify(seen)
     case 'SUBSCRIBE':
-      return seen === 'heard' ? 'subscribed again; what is published meanwhile is lost' : String(seen)
+      return seen === 'heard' ? 'resubscribed; messages in between are lost' : String(seen)
     case 'SCAN':
       return seen === 'ended'
-        ? 'goes on without an error; keys can be missed, for a cursor means something to its own server only'
+        ? 'continues, but can miss keys'
         : String(seen)
     default:
       return code ? `${code}, ${done}` : done

@@ -99,7 +99,7 @@ describe('what becomes of commands', () => {
 })
 
 const table = [
-  '| command | planned failover | `kill -9`, executed and not answered |',
+  '| Command | Planned failover | Master killed before the reply |',
   '|---|---|---|',
   ...ROWS.map(({ what, planned, killed }) => `| ${what} | ${planned} | ${killed} |`),
 ].join('\n')
