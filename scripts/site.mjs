@@ -29,3 +29,6 @@ const [what = 'build', ...rest] = process.argv.slice(2)
 const env = setUp(toolchain, workspace, site)
 makeReference(env)
 await runInForeground(tool('vitepress'), [what, 'docs', ...rest], env)
+if (what === 'build' && process.exitCode === 0) {
+  await runInForeground('node', ['docs/.vitepress/search.check.mjs'], env)
+}

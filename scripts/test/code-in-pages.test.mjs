@@ -6,11 +6,7 @@ import { root } from '../setup/paths.mjs'
 import { markdown } from './markdown.mjs'
 
 /** JavaScript that other tests run, and that cares less for null than TypeScript does. */
-const RUN_ELSEWHERE = [
-  'docs/start.md',
-  'packages/client/docs/migration.md',
-  'packages/client/docs/integrations.md',
-]
+const RUN_ELSEWHERE = ['docs/start.md', 'packages/client/docs/migration.md', 'packages/client/docs/integrations.md']
 
 /** What a page leaves out because it stands further up, and the packages that are not installed here. */
 const BEFORE = `

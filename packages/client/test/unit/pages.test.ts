@@ -82,7 +82,12 @@ describe('the table of client options', () => {
     const { seeds, timing, resend, joinWrites, credentials, sentinelCredentials, reads } = inPod
     // Does not compile while an option is missing here.
     const options = {
-      service: seeds[0]?.host, timing, resend, joinWrites, credentials, sentinelCredentials,
+      service: seeds[0]?.host,
+      timing,
+      resend,
+      joinWrites,
+      credentials,
+      sentinelCredentials,
       readFrom: reads.from,
       reads: { maxLagMs: reads.maxLagMs, maxLagBytes: reads.maxLagBytes, zone: reads.zone } satisfies Every<Reads>,
       failover: FAILOVER.resolve(undefined),

@@ -186,15 +186,11 @@ export const wordsFor = ({ what }: Row, seen: unknown, after: unknown, killed: b
     case 'WATCH before, EXEC after':
       return `${seen}, ${done}: as if the key had changed`
     case 'a waiting BLPOP':
-      return JSON.stringify(seen) === '["t:jobs","after"]'
-        ? 'keeps waiting on the new master'
-        : JSON.stringify(seen)
+      return JSON.stringify(seen) === '["t:jobs","after"]' ? 'keeps waiting on the new master' : JSON.stringify(seen)
     case 'SUBSCRIBE':
       return seen === 'heard' ? 'resubscribed; messages in between are lost' : String(seen)
     case 'SCAN':
-      return seen === 'ended'
-        ? 'continues, but can miss keys'
-        : String(seen)
+      return seen === 'ended' ? 'continues, but can miss keys' : String(seen)
     default:
       return code ? `${code}, ${done}` : done
   }
