@@ -20,7 +20,7 @@ test('of two sentinels in the same seat one gives way, and takes the seat that i
   await namespace.exec(yields.pod, ['sh', '-c', sit], { container: 'sentinel' })
 
   const gaveWay = async () =>
-    (await namespace.logs(yields.pod, { container: 'sentinel' })).includes('Another sentinel had taken the same seat')
+    (await namespace.logs(yields.pod, { container: 'sentinel' })).includes('Another sentinel took the same ID')
   await until(async () => ((await gaveWay()) ? true : undefined), {
     timeoutMs: 120_000,
     everyMs: 500,

@@ -76,12 +76,10 @@ test('the master/sentinel pod is deleted: the new sentinel loops until the other
   classic.tell(`${master?.pod} is the master, with two replicas and three sentinels`)
 
   const log = await namespace.logs(name)
-  expect(log).toContain(
-    `${old.address}:6379 does not answer as a master: waiting until the others have elected another.`,
-  )
+  expect(log).toContain(`${old.address}:6379 does not reply as a master: waiting for a failover.`)
   // "no" where the two others had each voted for itself: then it joined to settle that.
   expect(log).toMatch(
-    new RegExp(`Joining at \\S+ \\(it answers: (yes|no)\\), in the seat of the dead sentinel ${seat}\\.`),
+    new RegExp(`Monitoring \\S+ \\(reachable: (yes|no)\\) with the ID of the failed sentinel ${seat}\\.`),
   )
   expect(sentinels.map(({ others }) => others)).toEqual([2, 2, 2])
   // A program with `new Redis()` goes on by itself.

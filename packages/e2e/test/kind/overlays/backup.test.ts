@@ -31,7 +31,7 @@ test('backup-s3: what is in the bucket outlives the cluster, and another one sta
   if (bucket === undefined) return skip('no node has the image of rclone, or can pull it')
   await old.namespace.apply(bucket)
   await fill(old, 100)
-  expect(await done(old, 'redis-backup')).toMatch(/in the bucket backups\/shop: 1 backups/)
+  expect(await done(old, 'redis-backup')).toMatch(/the bucket backups\/shop has 1 backups/)
 
   const next = await start({ hint: 'restored', overlays: ['backup-s3'] })
   await next.namespace.apply(bucket)

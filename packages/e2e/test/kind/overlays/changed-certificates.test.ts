@@ -44,7 +44,7 @@ const refused = async ({ nodes, sentinels }: KindCluster): Promise<void> => {
 const taken = async (cluster: KindCluster, pems: PemTexts): Promise<void> => {
   const { nodes, sentinels } = cluster
   const said = () =>
-    Promise.all(nodes.map(async (node) => (await node.wholeLog()).split('uses the changed certificate').length))
+    Promise.all(nodes.map(async (node) => (await node.wholeLog()).split('using the new certificate').length))
   const before = await said()
   const containers = sentinels.map(({ containerId }) => containerId)
   await give(cluster, pems)

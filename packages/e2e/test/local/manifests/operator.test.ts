@@ -25,7 +25,10 @@ describe('the scripts of the manifests', () => {
     set('hibernate', 'true')
     const { code, output } = await master.run('prestop.sh')
     set('hibernate', 'false')
-    expect({ code, output }).toEqual({ code: 0, output: expect.stringContaining('hibernates: stays the master') })
+    expect({ code, output }).toEqual({
+      code: 0,
+      output: expect.stringContaining('hibernating: this pod remains the master'),
+    })
     expect(await cluster.master()).toBe(master)
   })
 
@@ -40,7 +43,7 @@ describe('the scripts of the manifests', () => {
     const { code, output } = await master.run('prestop.sh')
     expect({ code, output }).toEqual({
       code: 0,
-      output: expect.stringMatching(/switched over to .*, asked sentinel-[12]/),
+      output: expect.stringMatching(/switched over to .*, through sentinel-[12]/),
     })
     master = await cluster.healthy()
   })
@@ -83,7 +86,7 @@ describe('the scripts of the manifests', () => {
     await elapse(13 * DOWN_AFTER_MS)
     for (const sentinel of cluster.sentinels) sentinel.start()
     const first = await Promise.race(watchers.map((pod) => pod.ended().then(() => pod)))
-    expect(first.output()).toMatch(/its link has been down for \d+ s, and its master does not answer/)
+    expect(first.output()).toMatch(/the replication link has been down for \d+ s, and the master does not reply/)
     // As the kubelet does; the other one may end as well, or find its new master first.
     first.start()
     await until(

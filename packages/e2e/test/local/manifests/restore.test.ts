@@ -40,7 +40,7 @@ test('a backup is restored the way that the operations page tells', async () => 
   renameSync(join(master.data, 'appendonlydir'), join(master.data, 'before', 'appendonlydir'))
   cpSync(backup, join(master.data, 'dump.rdb'))
   const adopted = await master.run('switchmaster.sh', 'adopt')
-  expect(adopted).toMatchObject({ code: 0, output: expect.stringContaining('adopted the 1 keys of dump.rdb') })
+  expect(adopted).toMatchObject({ code: 0, output: expect.stringContaining('adopted dump.rdb with 1 keys') })
   for (const pod of replicas) emptied(pod)
   for (const pod of [master, ...replicas]) await pod.run('switchmaster.sh', 'unfence')
 

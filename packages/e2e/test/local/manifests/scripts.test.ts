@@ -28,7 +28,7 @@ describe('the scripts of the manifests, on processes of this machine', () => {
   }
 
   test('make one master of a cold start', () => {
-    const masters = cluster.nodes.filter((node) => node.output().includes('starts as master'))
+    const masters = cluster.nodes.filter((node) => node.output().includes('starting as master'))
     expect(masters.map((node) => node.name)).toEqual(['redis-0'])
     expect(master.name).toBe('redis-0')
   })
@@ -42,8 +42,8 @@ describe('the scripts of the manifests, on processes of this machine', () => {
     master = await cluster.healthy()
     expect(master).not.toBe(old)
     const since = old.output(mark)
-    expect(since).toContain('YIELDS: outlived by')
-    expect(since).not.toContain('starts as master')
+    expect(since).toContain('REQUESTING FAILOVER: newer data may exist on')
+    expect(since).not.toContain('starting as master')
     await expectAllKeysEverywhere()
   })
 
@@ -57,7 +57,7 @@ describe('the scripts of the manifests, on processes of this machine', () => {
     await Promise.all(overloaded)
     master = await cluster.healthy()
     expect(master).not.toBe(old)
-    expect(old.output(mark)).not.toContain('starts as master')
+    expect(old.output(mark)).not.toContain('starting as master')
     await expectAllKeysEverywhere()
   })
 
@@ -135,7 +135,7 @@ describe('the scripts of the manifests, on processes of this machine', () => {
     old.start()
     master = await cluster.healthy()
     expect(master).not.toBe(old)
-    expect(old.output(mark)).toContain('YIELDS: this pod is empty, and there is data in')
+    expect(old.output(mark)).toContain('REQUESTING FAILOVER: this pod is empty, and there is data in')
     await expectAllKeysEverywhere()
   })
 
@@ -147,7 +147,7 @@ describe('the scripts of the manifests, on processes of this machine', () => {
     }
     expect(await cluster.healthy()).toBe(master)
     for (const sentinel of cluster.sentinels)
-      expect(sentinel.output()).toMatch(/named by \d of 3 redis pods|another sentinel/)
+      expect(sentinel.output()).toMatch(/reported by \d of 3 redis pods|another sentinel/)
   })
 
   // Which pod is master in the end depends on whether it is back before the sentinels take it for dead.
@@ -170,7 +170,7 @@ describe('the scripts of the manifests, on processes of this machine', () => {
     for (const replica of replicas) {
       const mark = replica.output().length
       replica.start()
-      await until(() => replica.output(mark).includes('nobody here has seen its end') || undefined, {
+      await until(() => replica.output(mark).includes('is unreachable and may have the newest data') || undefined, {
         timeoutMs: 20_000,
         what: `${replica.name} to wait for the master`,
         explain: () => replica.output(mark),
@@ -199,13 +199,13 @@ describe('the scripts of the manifests, on processes of this machine', () => {
     for (const pod of cluster.pods) pod.start()
     master = await cluster.healthy()
     const since = cluster.sentinels.map((sentinel) => sentinel.output(marks.get(sentinel))).join('')
-    expect(since).toContain(`of ${latest} whose data is the latest`)
+    expect(since).toContain(`(${latest}), which has the newest data`)
     await expectAllKeysEverywhere()
   })
 
   test('close the connections of sentinels once in the life of a server', async () => {
     const [node] = cluster.nodes
-    await until(() => node?.output().includes('closed the sentinels') || undefined, {
+    await until(() => node?.output().includes('sentinel connections once') || undefined, {
       timeoutMs: 10_000,
       what: 'redis-0 to have closed the connections of the sentinels',
     })

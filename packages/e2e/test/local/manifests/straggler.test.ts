@@ -23,5 +23,5 @@ test('no switchover begins while the sentinels would promote a replica that does
 
   const { output } = await (cluster.sentinels[0] as ScriptedPod).run('switchmaster.sh', 'switchover')
   expect(await (await cluster.master()).ask('GET', 'written'), output).toBe('since')
-  expect(output).toContain('knows no replica that may be promoted')
+  expect(output).toContain('knows no replica that is eligible for promotion')
 })

@@ -1,7 +1,7 @@
 import { until } from '../../../src/until.js'
 import type { ScriptedPod } from './scripted-pod.js'
 
-const WAITS = /WAITING: .*(refused by|another port|ports of the Services|the others know)/
+const WAITS = /WAITING: .*(refused by|a different port|the Service ports|the running pods know)/
 
 /** Waits until a pod says, behind this mark of its log, that it waits because it is not understood. */
 export const waiting = (pod: ScriptedPod, mark: number): Promise<true> =>

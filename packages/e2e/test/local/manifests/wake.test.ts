@@ -44,7 +44,7 @@ describe('in the wake of a plain failover', () => {
       timeoutMs: 20_000,
       what: 'the former master to follow',
     })
-    expect(former.output()).toContain(`have made 127.0.0.1:${promoted.port} master: follows it`)
+    expect(former.output()).toContain(`promoted 127.0.0.1:${promoted.port}: becoming its replica`)
     expect(await cluster.healthy()).toBe(promoted)
     expect(await former.ask('GET', 'written')).toBe('since')
   })

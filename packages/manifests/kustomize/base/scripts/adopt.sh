@@ -3,11 +3,11 @@
 # that and not the file.
 
 adopt() {
-  [ -f "$STATE_DIR/fenced" ] || { log 'not adopted: fence this pod first, so that no server uses its volume'; return 1; }
-  ! answers 127.0.0.1 "$(port_of "$SELF")" || { log 'not adopted: Redis has not ended yet'; return 1; }
+  [ -f "$STATE_DIR/fenced" ] || { log 'not adopted: this pod is not fenced. Fence it first, so that no server uses its volume'; return 1; }
+  ! answers 127.0.0.1 "$(port_of "$SELF")" || { log 'not adopted: Redis is still running. Retry when the log shows FENCED'; return 1; }
   [ -f "$DATA_DIR/dump.rdb" ] || { log "not adopted: there is no $DATA_DIR/dump.rdb"; return 1; }
   for aof in appendonlydir appendonly.aof; do
-    [ ! -e "$DATA_DIR/$aof" ] || { log "not adopted: remove $DATA_DIR/$aof, which would win"; return 1; }
+    [ ! -e "$DATA_DIR/$aof" ] || { log "not adopted: remove $DATA_DIR/$aof first, because Redis would load it instead of dump.rdb"; return 1; }
   done
   start_alone 'appendonly no'
   loads_alone || { log "not adopted: $(last_words_alone)"; return 1; }
@@ -18,5 +18,5 @@ adopt() {
   stop_alone
   [ "$written" = 1 ] || { log "not adopted: $(last_words_alone)"; return 1; }
   keep synced 'from a dump'
-  log "adopted the $keys keys of dump.rdb"
+  log "adopted dump.rdb with $keys keys"
 }

@@ -17,7 +17,7 @@ renew() {
   certificate_changed || return 0
   expired=''
   if ! understood_by_all "$1" && ! has_expired "$1"; then
-    [ -n "$told_unfit" ] || log 'the changed certificate in the Secret redis-tls is not understood by all that live: goes on with the one before it'
+    [ -n "$told_unfit" ] || log 'keeping the current certificate: not every running pod has accepted the new one in the Secret redis-tls. If this persists, check its CA'
     told_unfit=yes
     return 0
   fi
@@ -48,10 +48,10 @@ reload_certificate() {
   # The paths do not change, and setting one of them reloads all three files. Redis 6.2 accepts only one setting at a time.
   answer=$(near_redis CONFIG SET tls-cert-file "$RUN_DIR/tls/tls.crt")
   if [ "$answer" = OK ]; then
-    log 'uses the changed certificate'
+    log 'using the new certificate'
   else
     rm -rf "$RUN_DIR/tls" && mv "$RUN_DIR/tls.before" "$RUN_DIR/tls"
-    log "cannot use the changed certificate: ${answer:-no answer}"
+    log "cannot load the new certificate, keeping the current one: ${answer:-no reply}"
   fi
 }
 
@@ -62,6 +62,6 @@ its_turn() {
 }
 
 end_for_certificate() {
-  log 'ends, to start again with the changed certificate'
+  log 'restarting to load the new certificate'
   near_sentinel SHUTDOWN
 }

@@ -8,7 +8,7 @@ damage=''
 # look_for_damage: sets damage to what the server says of data that it cannot load.
 look_for_damage() {
   [ -z "$damage" ] && [ -f "$STATE_DIR/loading" ] || return 0
-  log 'the server before this one ended before it had loaded its data: looks whether it can be loaded'
+  log 'the previous server exited while loading its data: checking the data files'
   start_alone
   if ! loads_alone; then
     wait "$alone_pid"
@@ -20,7 +20,7 @@ look_for_damage() {
   fi
   stop_alone
   if [ -n "$damage" ]; then
-    log "DAMAGED: no server can load the data of this pod: $damage"
+    log "DAMAGED: the data files of this pod cannot be loaded: $damage"
   else
     rm -f "$STATE_DIR/loading"
   fi
@@ -40,11 +40,11 @@ set_aside() {
     [ ! -e "$file" ] || mv "$file" "$aside/"
   done
   rm -f "$STATE_DIR/synced" "$STATE_DIR/loading"
-  kept="put into $aside, until you remove it"
+  kept="moved to $aside. Delete them when you no longer need them"
   if [ "$(df -Pk "$DATA_DIR" | awk 'END { print $4 }')" -lt "$(du -sk "$aside" | cut -f 1)" ]; then
     rm -rf "$aside"
-    kept='removed, to make room for a copy'
+    kept='deleted to make room for a full resync'
   fi
-  log "what is damaged was $kept"
+  log "the damaged files were $kept"
   damage=''
 }

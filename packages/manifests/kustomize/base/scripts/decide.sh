@@ -53,31 +53,31 @@ decide() {
     }
     END {
       if (answers < int(sentinels / 2) + 1) {
-        print "board only", answers + 0, "of", sentinels, "sentinels name a master" (closed == "" ? "" : "; refused by" closed why)
+        print "board only", answers + 0, "of", sentinels, "sentinels report a master" (closed == "" ? "" : "; refused by" closed why)
         exit
       }
       for (candidate in votes) { candidates++; if (votes[candidate] > most) { most = votes[candidate]; named = candidate } }
       # At one and the same epoch the sentinels must agree. Nothing but a failover, which has a higher epoch, heals this.
       if (candidates > 1 && most < int(sentinels / 2) + 1) {
-        print "wait the sentinels name different masters at epoch", newest
+        print "wait the sentinels report different masters at epoch", newest
         exit
       }
       if (!asked) { print "peers", named, "named at epoch", newest; exit }
       # The Services have got other ports since the sentinels started. Whoever is looked for at the wrong one looks dead.
       if (!(named in known) && host(named) in hosts) {
-        print "wait the sentinels name", named, "and here that pod has another port: they have to start again"
+        print "wait the sentinels report", named, "as master, but its Service now has a different port: restart the sentinels"
         exit
       }
       # Where the master is gone, one that others refuse must not be there to be promoted.
       if (named != address && strangers != "" && !(named in served)) { print "wait refused by" strangers why; exit }
       # Everybody has ended, and the master last: it knows most. Whoever listens before it is back may be promoted.
       if (named != address && !blank && !(named in served) && witness == "" && gone != named && waited < await_for) {
-        print "wait the master", named, "is away, and nobody here has seen its end"
+        print "wait the master", named, "is unreachable and may have the newest data"
         exit
       }
       # What others hold is copied. Where nobody answers, this may be all there is, and a person has to look at it.
       if (named != address && damaged && !(named in served)) {
-        print "wait no server can load the data of this pod, and", named, "is not there to copy it from"
+        print "wait the data files of this pod cannot be loaded, and the master", named, "is unreachable for a full resync"
         exit
       }
       # What a pod has when it starts is as old as its end, and the sentinels cannot see that.
@@ -86,27 +86,27 @@ decide() {
         print (blank || surpassed ? "follow" : "inherit"), named
         exit
       }
-      if (strangers != "") { print "wait named master, and refused by" strangers why; exit }
+      if (strangers != "") { print "wait this pod is the elected master, but is refused by" strangers why; exit }
       # A replica is master a second before the sentinels say so.
-      if (promoted != "" && waited < yield_for) { print "wait the sentinels name this pod, and" promoted " is master already"; exit }
+      if (promoted != "" && waited < yield_for) { print "wait the sentinels still report this pod as master, but" promoted " has already been promoted"; exit }
 
       present = seen + counts(me)
       majority = int(pods / 2) + 1
       if (blank) {
-        lack = damaged ? "no server can load the data of this pod" : "this pod is empty"
+        lack = damaged ? "the data files of this pod cannot be loaded" : "this pod is empty"
         if (rich != "") print "yield", lack ", and there is data in" rich
-        else if (damaged) print "wait", lack ", and nobody who answers has any"
-        else if (present >= pods) print "serve named master, and all", pods, "pods are empty"
-        else if (present >= majority && waited >= await_for) print "serve named master, and all", present, "pods that answer are empty"
-        else print "wait this pod is empty, and only", present, "of", pods, "pods say what they have"
+        else if (damaged) print "wait", lack ", and no reachable pod has data"
+        else if (present >= pods) print "serve elected by the sentinels, and all", pods, "pods are empty"
+        else if (present >= majority && waited >= await_for) print "serve elected by the sentinels, and all", present, "reachable pods are empty"
+        else print "wait this pod is empty, and only", present, "of", pods, "pods have reported their state"
         exit
       }
       # Somebody still talks to a process under this address: the one before this has not ended.
-      if (linked != "" && waited < yield_for) { print "wait still linked to the process before this one:" linked; exit }
+      if (linked != "" && waited < yield_for) { print "wait replicas are still connected to the previous process of this pod:" linked; exit }
       # They go on with a newer history than the one on this disk as soon as one of them is promoted.
-      if (outlived != "" && waited < yield_for) { print "yield outlived by" outlived; exit }
+      if (outlived != "" && waited < yield_for) { print "yield newer data may exist on" outlived; exit }
       # A connection that leads nowhere, or a machine that is overloaded: three looks, each over new connections.
-      if (silent != "" && waited < 3) { print "wait no answer yet from" silent ", which may have outlived this pod"; exit }
-      print "serve named master, and nobody outlived this pod" (outlived == "" ? "" : " and was promoted in " waited " s")
+      if (silent != "" && waited < 3) { print "wait no reply yet from" silent ", which may have newer data"; exit }
+      print "serve elected by the sentinels, and " (outlived == "" ? "no reachable pod has newer data" : "no replica was promoted within " waited " s")
     }'
 }

@@ -8,7 +8,7 @@ for part in lib surroundings; do
   . "$SCRIPTS/$part.sh"
 done
 
-await_file "$AUTH_DIR/$1" "the Secret redis-auth has no key $1, or is not there."
+await_file "$AUTH_DIR/$1" "the Secret redis-auth is missing or has no key $1. Create it or add the key."
 password=$(SECRETS_FROM=$AUTH_DIR read_secret "$1" | sed 's/[\\"]/\\&/g')
 umask 077
 # With TLS and without: the exporter looks for the address that it was given.

@@ -11,15 +11,15 @@ check_external() {
     # Services that have no pod yet are there to be scaled up to.
     if [ -z "$external" ] && [ "$name" != "$SELF" ] && is_spare "$name"; then continue; fi
     if [ -z "$host" ] || [ "$host" = "$external" ] || ! whole_number "${external##*:}"; then
-      refuse "the setting $name-external is '$external'. All pods need one, or none: an address and a port, like 203.0.113.10:6379."
+      refuse "the setting $name-external is '$external'. Set it for all pods or for none, as an address and a port such as 203.0.113.10:6379."
     fi
     case $host in
       *:*) ;;
-      *[!0-9.]*) [ "$ANNOUNCE" = hostnames ] || refuse "the setting $name-external is '$external'. A name needs the component hostnames." ;;
+      *[!0-9.]*) [ "$ANNOUNCE" = hostnames ] || refuse "the setting $name-external is '$external'. A host name requires the hostnames component." ;;
     esac
   done
   for key in password sentinel-password; do
-    [ -n "$(read_secret "$key")" ] || refuse "the settings *-external let others in, and the Secret redis-auth has an empty $key. Set it."
+    [ -n "$(read_secret "$key")" ] || refuse "the *-external settings expose the cluster, but the Secret redis-auth has an empty $key. Set a password."
   done
 }
 
@@ -30,7 +30,7 @@ known_otherwise() {
   there=$(own_run_id with_password password "${1%:*}" "${1##*:}")
   for name in $(redis_names); do
     if [ "$1" = "$(host_of "$name"):$(port_of "$name")" ] || { [ -n "$there" ] && [ "$there" = "$(own_run_id ask_redis "$name")" ]; }; then
-      echo "the others know $name as $1, and here it is $(address_of "$name"): hibernate the cluster, and wake it"
+      echo "the running pods know $name as $1, but its address is now $(address_of "$name"): hibernate the cluster, then wake it"
       return 0
     fi
   done

@@ -5,7 +5,7 @@
 check_join() {
   joined=$(setting join '')
   { [ -z "$joined" ] || { [ "${joined%:*}" != "$joined" ] && whole_number "${joined##*:}"; }; } ||
-    refuse "the setting join is '$joined'. It is the address of a sentinel of the cluster to join, like redis.old:26379."
+    refuse "the setting join is '$joined'. Set it to the host and port of a sentinel of the cluster to join, such as redis.old:26379."
 }
 
 # joined_fact: what a sentinel there says, as gather.sh has it.

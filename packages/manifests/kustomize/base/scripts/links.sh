@@ -24,7 +24,7 @@ cut_links() {
   ids=$("near_$1" CLIENT LIST | sentinel_links)
   [ -n "$ids" ] || return 0
   for id in $ids; do echo "CLIENT KILL ID $id"; done | "near_$1" >/dev/null
-  log "closed the sentinels' connections once, so that none of them spins: $(echo "$ids" | wc -l)"
+  log "closed $(echo "$ids" | wc -l) sentinel connections once after startup, to prevent a busy loop in Sentinel"
 }
 
 # await_own_second: the beginning of it. A sentinel passes over a replica that it has no connection to, for the tenth of a second that a

@@ -40,7 +40,7 @@ $(peers "${1:-}")") ;;
 # request. An empty one would wipe even those that no sentinel knows.
 look_again() {
   if ! may_ask_again; then
-    verdict='wait for the failover that it has asked for'
+    verdict='wait the failover that this pod requested has not finished'
   elif has_data; then
     look
   else

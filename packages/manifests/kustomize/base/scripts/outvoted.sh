@@ -20,7 +20,7 @@ correct() {
   [ "${3:-}" = names ] || return 0
   named=$(outvoted "$4" "$5" "$(gather sentinels)")
   if [ -n "$named" ] && [ "$named" = "$named_otherwise" ]; then
-    log "ends, to start again with the master that the others name: $named, and not $4"
+    log "restarting: the other sentinels report $named as master, not $4"
     near_sentinel SHUTDOWN
   fi
   named_otherwise=$named

@@ -11,7 +11,7 @@ output=${PRESTOP_OUTPUT:-/proc/1/fd/1}
 if [ "$output" != - ] && (: >>"$output") 2>/dev/null; then exec >>"$output" 2>&1; fi
 
 role=$(near_redis ROLE | head -n 1)
-[ -n "$role" ] || log "does not say what it is: nothing can be handed over"
+[ -n "$role" ] || log "no switchover: the local server did not reply to ROLE"
 # Of the minute that the pod has (terminationGracePeriodSeconds), what comes after a switchover that fails takes up to 20 seconds:
 # the last writes (retire.sh), and Redis' own end (shutdown-timeout).
 # shellcheck disable=SC2034 # for switchover.sh

@@ -20,7 +20,7 @@ alive() {
     '' | *'Could not connect'*) ;;
     *) exit 0 ;;
   esac
-  echo "PING: ${answer:-no answer}"
+  echo "PING: ${answer:-no reply}"
   exit 1
 }
 
@@ -38,7 +38,7 @@ if [ "${1:-}" = ready ] && [ -f "$RUN_DIR/state" ]; then
   case $state in
     ready*)
       ! fresh "$RUN_DIR/state" || exit 0
-      echo 'not ready: no answer'
+      echo 'not ready: no reply'
       exit 1
       ;;
   esac

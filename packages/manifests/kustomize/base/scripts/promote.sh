@@ -7,33 +7,33 @@ switch_over_to() {
   chosen=$1
   old_name=$(name_of "$(named_master)")
   if [ -z "$old_name" ]; then
-    log "no switchover: no majority of the sentinels names a master among the pods"
+    log "no switchover: no majority of the sentinels reports one of these pods as master"
     return 1
   fi
-  [ "$old_name" != "$chosen" ] || { log "$chosen is the master already"; return 0; }
+  [ "$old_name" != "$chosen" ] || { log "$chosen is already the master"; return 0; }
   case $(ask_redis "$chosen" INFO replication) in
     *master_link_status:up*) ;;
-    *) log "no switchover: $chosen is not linked to the master"; return 1 ;;
+    *) log "no switchover: $chosen is not connected to the master"; return 1 ;;
   esac
   # Before that the script beside its server would put its priority back (tend-redis.sh).
   # shellcheck disable=SC2034 # for repeat, in switchover.sh
   switch_began=$(date +%s)
   if ! repeat 90 9 settled_there; then
-    log "no switchover: $chosen holds no whole copy yet"
+    log "no switchover: $chosen has not finished its initial sync"
     return 1
   fi
   trap 'put_back; exit 130' HUP INT TERM
   ask_redis "$chosen" CONFIG SET replica-priority 1 >/dev/null
   result=1
   if ! sentinels_have_seen "$chosen"; then
-    log "no switchover: the sentinels have not seen the priority of $chosen, or do not reach it"
+    log "no switchover: not every sentinel reaches $chosen and has seen its new priority"
   elif switch_over "$old_name" "$(address_of "$chosen")"; then
     # A sentinel passes over a replica whose connection it has lost at that moment.
     # shellcheck disable=SC2154 # new is set in switchover.sh
     if [ "$new" = "$(address_of "$chosen")" ]; then
       result=0
     else
-      log "the sentinels chose $new and not $chosen: ask again"
+      log "the sentinels promoted $new instead of $chosen: retry the switchover"
     fi
   fi
   put_back

@@ -9,7 +9,7 @@ for part in lib surroundings links gather decide memory look own-settings redis-
   . "$SCRIPTS/$part.sh"
 done
 
-trap 'stop_board; stop_alone; log "ended before it started"; exit 0' TERM INT
+trap 'stop_board; stop_alone; log "terminated before the server started"; exit 0' TERM INT
 check_surroundings
 check_own_settings
 rm -f "$RUN_DIR/state"
@@ -18,7 +18,7 @@ count_from_now
 # waits_for REASON: in the log, and in what the readiness probe says.
 waits_for() {
   say "WAITING: $1"
-  echo "waits: $1" >"$RUN_DIR/state"
+  echo "waiting: $1" >"$RUN_DIR/state"
 }
 
 # become MASTER-ADDRESS: a replica of it, or with an empty address the master.
@@ -66,7 +66,7 @@ run_server() {
     kill -0 "$server_pid" 2>/dev/null || break
   done
   if [ "$code" != 0 ] && [ -z "$ending" ]; then
-    log "the server has ended with code $code"
+    log "the server exited with code $code"
     count_from_now
     look
     case $verdict in yield\ *) yield "${verdict#yield }" ;; esac
@@ -83,7 +83,7 @@ while :; do
   if fenced; then
     stop_board
     damage=''
-    say "FENCED: the pod stays, Redis is not started. Take $POD_NAME off the list 'fenced' to start it."
+    say "FENCED: the pod is running without Redis. To start Redis, unfence $POD_NAME or remove it from the 'fenced' list."
     sleep 1
     continue
   fi
@@ -102,13 +102,13 @@ while :; do
       if reason=$(known_otherwise "${verdict#* }"); then
         waits_for "$reason"
       else
-        log "starts as a replica of ${verdict#* }"
+        log "starting as a replica of ${verdict#* }"
         become "${verdict#* }"
       fi
       ;;
     serve\ *)
       stop_board
-      log "starts as master: ${verdict#serve }"
+      log "starting as master: ${verdict#serve }"
       become ''
       ;;
     yield\ *)

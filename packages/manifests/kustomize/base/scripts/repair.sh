@@ -18,7 +18,7 @@ wrong_for() {
 }
 
 leave() {
-  log "shuts down to start again: $*"
+  log "restarting the server: $*"
   # Not with SIGTERM: a shutdown that fails would go unseen.
   ASK_TIMEOUT=15 near SHUTDOWN
   sleep 1
@@ -27,7 +27,7 @@ leave() {
 repair() {
   if fenced; then
     [ "$role" != master ] || retire
-    leave 'fenced'
+    leave 'the pod is fenced'
     # Still here: Redis does not end while it cannot save, which is just when somebody wants to look at the volume.
     if is_redis_6; then near SHUTDOWN NOSAVE; else near SHUTDOWN FORCE; fi
     return
@@ -52,26 +52,26 @@ repair() {
   elif [ "$role" = master ] && [ -n "$named" ] && [ "$named" != "$here" ]; then
     # A sentinel does this itself within ten seconds, where the named master looks sane to it.
     wrong_for superseded
-    [ "$lasted" -lt 15 ] || { log "a majority names $named: follows it"; near REPLICAOF "${named%:*}" "${named##*:}" >/dev/null; }
+    [ "$lasted" -lt 15 ] || { log "a majority of the sentinels reports $named as master: becoming its replica"; near REPLICAOF "${named%:*}" "${named##*:}" >/dev/null; }
   elif [ "$role" = slave ] && [ "$named" = "$here" ]; then
     # It answers, so it is not taken for dead; it is a replica, so nobody can write.
     wrong_for 'named master'
-    [ "$lasted" -lt $((DOWN_AFTER_MS / 1000 + 10)) ] || leave 'a majority names this replica as the master'
+    [ "$lasted" -lt $((DOWN_AFTER_MS / 1000 + 10)) ] || leave 'a majority of the sentinels reports this replica as master'
   elif [ "$role" = slave ] && [ -n "$named" ] && [ "$master" != "$named" ]; then
     # So does a sentinel, at the latest when the failover's time is up, unless it has forgotten this pod (SENTINEL RESET).
     wrong_for astray
-    [ "$lasted" -lt $((FAILOVER_TIMEOUT_MS / 1000 + 5)) ] || { log "follows $master, and a majority names $named: follows that"; near REPLICAOF "${named%:*}" "${named##*:}" >/dev/null; }
+    [ "$lasted" -lt $((FAILOVER_TIMEOUT_MS / 1000 + 5)) ] || { log "replicating from $master, but a majority of the sentinels reports $named as master: switching to it"; near REPLICAOF "${named%:*}" "${named##*:}" >/dev/null; }
   elif [ "$role" = slave ] && [ -n "$named" ] && [ "$down_for" -gt "$too_old" ] && ! answers "${named%:*}" "${named##*:}"; then
     # Sentinels promote no replica whose link has been down for longer than ten times down-after and the master's
     # absence together. Both grow at the same pace, so that a replica which is too old once stays so; a new process has
     # no such past.
     keep outlived "$named"
-    leave "its link has been down for $down_for s, and its master does not answer"
+    leave "the replication link has been down for $down_for s, and the master does not reply"
   elif [ "$role" = slave ] && [ -n "$named" ] && [ "$down_for" -lt 0 ] && [ -n "$keys" ] && ! answers "${named%:*}" "${named##*:}"; then
     # It may not be promoted (settle.sh), and is perhaps the last one that has anything. Its master is awaited here, and not once more
     # when it has started again.
     wrong_for orphaned
-    [ "$lasted" -lt "$(setting await-seconds 60)" ] || { keep outlived "$named"; leave "its master has not answered for $lasted s, and it has never followed it"; }
+    [ "$lasted" -lt "$(setting await-seconds 60)" ] || { keep outlived "$named"; leave "the master has not replied for $lasted s, and this replica has never synced with it"; }
   else
     wrong_state=''
   fi

@@ -7,14 +7,14 @@ retire() {
   # shellcheck disable=SC2034 # for old, in switchover.sh
   old_name=$SELF
   if [ "$(setting hibernate false)" = true ]; then
-    log "hibernates: stays the master"
+    log "hibernating: this pod remains the master"
   elif switch_over "$SELF"; then
     return
   fi
   # shellcheck disable=SC2034 # for repeat, in switchover.sh
   switch_began=$(date +%s) over_by=''
-  repeat 30 3 refuse_writes || log 'ends, and may accept writes until then: it did not answer'
-  repeat 50 5 nobody_behind || log "ends although a replica has not got everything"
+  repeat 30 3 refuse_writes || log 'WARNING: the server did not reply, so it may accept writes until it shuts down'
+  repeat 50 5 nobody_behind || log "WARNING: shutting down although a replica has not received all writes"
 }
 
 # nobody_behind: whoever still follows has all of it. No answer is not that.

@@ -26,9 +26,9 @@ rotate() {
       sentinel/sentinel-password) tell sentinel 'SENTINEL CONFIG SET sentinel-pass' "$new" ;;
     esac || continue
     (umask 077 && printf %s "$new" >"$RUN_DIR/auth/$key.new") && mv "$RUN_DIR/auth/$key.new" "$RUN_DIR/auth/$key"
-    log "uses the changed $key; the server here takes the one before it as well until it starts again"
+    log "using the new $key; this server also accepts its previous password until it restarts"
   done
-  [ -z "$unfit" ] || say "has changed in the Secret between empty and not empty, which only a cluster can take in that starts as a whole:$unfit"
+  [ -z "$unfit" ] || say "a password cannot be added or removed while the pods run (changed keys:$unfit). Hibernate the cluster, then wake it"
 }
 
 # passwords_taken_in: those that are mounted are in use.

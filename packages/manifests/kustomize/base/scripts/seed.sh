@@ -36,22 +36,22 @@ seed() {
     }
     END {
       majority = int(pods / 2) + 1
-      if (known != "") { print "watch", known, "named by another sentinel at epoch", epoch; exit }
-      if (alone != "") { print "wait the cluster that this one joins: its sentinel is", alone; exit }
-      for (claim in votes) if (votes[claim] >= majority) { print "watch", claim, "named by", votes[claim], "of", pods, "redis pods"; exit }
+      if (known != "") { print "watch", known, "reported by another sentinel at epoch", epoch; exit }
+      if (alone != "") { print "wait the cluster to join has not reported a master (" alone "): check the setting join"; exit }
+      for (claim in votes) if (votes[claim] >= majority) { print "watch", claim, "reported by", votes[claim], "of", pods, "redis pods"; exit }
       complete = seen >= pods
       if (!data) {
         if (complete) print "watch", first, "the first of", pods, "empty pods"
-        else if (seen >= majority && waited >= await_empty) print "watch", first, "the first;", seen, "of", pods, "pods answer, all empty"
-        else print "wait", seen + 0, "of", pods, "redis pods say what they have"
+        else if (seen >= majority && waited >= await_empty) print "watch", first, "the first;", seen, "of", pods, "pods replied, all empty"
+        else print "wait", seen + 0, "of", pods, "redis pods have reported their state"
         exit
       }
       if (!complete && (seen < majority || waited < await_data)) {
-        print "wait there is data and no sentinel remembers its master;", seen + 0, "of", pods, "redis pods say what they have"
+        print "wait the pods have data, but no sentinel knows the master;", seen + 0, "of", pods, "redis pods have reported their state"
         exit
       }
       for (claim in claims) if (claims[claim] > most || (claims[claim] == most && claim < claimed)) { most = claims[claim]; claimed = claim }
-      if (claimed != "") print "choose", claimed, "what the running pods follow"
-      else print "choose", best_address, "of", best, "whose data is the latest"
+      if (claimed != "") print "choose", claimed, "which the running pods use as master"
+      else print "choose", best_address, "(" best "), which has the newest data"
     }'
 }

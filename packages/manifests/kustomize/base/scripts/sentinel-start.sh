@@ -8,7 +8,7 @@ for part in lib surroundings links gather join seed redis-conf sentinel-conf out
   . "$SCRIPTS/$part.sh"
 done
 
-trap 'log "ended before it started"; exit 0' TERM INT
+trap 'log "terminated before the server started"; exit 0' TERM INT
 check_surroundings
 check_join
 conf=$DATA_DIR/sentinel.conf
@@ -19,7 +19,7 @@ become() {
   umask 077
   if ! replace "$conf" "$(sentinel_conf "$1" "$2")"; then
     [ -f "$conf" ] || refuse "cannot write $conf. Is the volume full?"
-    log "WARNING: cannot write $conf, and starts with the one before. Is the volume full?"
+    log "WARNING: cannot write $conf, starting with the previous version. Is the volume full?"
   fi
   addresses >"$STATE_DIR/addresses"
   rm -f "$RUN_DIR/waiting" "$RUN_DIR/past.conf"
@@ -50,7 +50,7 @@ understood() {
 arrived() {
   case $1 in *" $master serves "*) return 0 ;; esac
   [ "$former" != "$master" ] && answers "${former%:*}" "${former##*:}" || return 0
-  say "WAITING: the master listens at $former, and not at $master yet: have the ports of the Services changed?"
+  say "WAITING: the master still listens at $former instead of $master. Check whether the Service ports have changed"
   return 1
 }
 
@@ -68,7 +68,7 @@ agreed() {
 heeds() {
   named=$(outvoted "$master" "$(remembered_epoch "$RUN_DIR/past.conf")" "$1")
   [ -n "$named" ] || return 0
-  log "remembers $master, and the others name $named"
+  log "the saved master is $master, but the other sentinels report $named"
   master=$named former=$named
 }
 
@@ -81,7 +81,7 @@ if [ -n "$master" ]; then
     sleep 1
     take_secrets
   done
-  log "starts with what it remembers: the master is $master"
+  log "starting from saved state: the master is $master"
   become "$master" "$RUN_DIR/past.conf"
 fi
 
@@ -110,7 +110,7 @@ while :; do
   esac
   before=$verdict
   if [ -n "$chosen" ] && understood "$chosen" "$answers" && agreed "$answers"; then
-    log "starts without a past: the master is $rest"
+    log "starting without saved state: the master is $rest"
     become "$chosen" /nonexistent
   fi
   sleep 0.5

@@ -23,7 +23,7 @@ settle() {
   [ -n "$settled" ] || return 0
   if [ "$priority" != 100 ]; then
     near CONFIG SET replica-priority 100 >/dev/null
-    log "holds a whole copy and may be promoted"
+    log "in sync: this pod is eligible for promotion"
   fi
 }
 
@@ -49,9 +49,9 @@ unsettle() {
   near CONFIG SET replica-priority 0 >/dev/null
   settled='' followed_at=''
   if [ -n "$keys" ]; then
-    log "does not follow $master yet: may not be promoted until it does"
+    log "not yet replicating from $master: this pod is not eligible for promotion until it does"
   else
     rm -f "$STATE_DIR/synced"
-    log "is empty, and cannot take the copy of $master: may not be promoted. Is that one of a newer version?"
+    log "this pod is empty and cannot sync from $master, so it is not eligible for promotion. Check whether the master runs a newer version"
   fi
 }

@@ -50,12 +50,12 @@ step_down() {
   for follower in $followed; do
     [ "${follower%=*}" = "$1" ] || continue
     if replication_of "$1" | continues "$replid" "${follower#*=}"; then
-      log "the sentinels have made $1 master: follows it"
+      log "the sentinels promoted $1: becoming its replica"
       near REPLICAOF "${1%:*}" "${1##*:}" >/dev/null
       stepped_down=yes
       return
     fi
   done
-  say "the sentinels have made $1 master, which lacks what is here: accepts no more writes"
+  say "the sentinels promoted $1, which may lack writes that this pod has: rejecting further writes"
   refuse_writes
 }

@@ -15,7 +15,7 @@ whole_number() {
 }
 
 check_surroundings() {
-  mkdir -p "$RUN_DIR" "$STATE_DIR" || refuse "cannot write to $DATA_DIR or $RUN_DIR. Is the volume there, for user $(id -u)?"
+  mkdir -p "$RUN_DIR" "$STATE_DIR" || refuse "cannot write to $DATA_DIR or $RUN_DIR. Check that the volume is mounted and writable for user $(id -u)."
   # What a container before this one in the same pod was in the middle of.
   rm -rf "$RUN_DIR"/facts.* "$RUN_DIR"/picks.*
   [ -n "$SERVER" ] || refuse "this image has neither redis-server nor valkey-server on its PATH. Use redis:7.0 or later, or valkey/valkey:8."
@@ -24,15 +24,15 @@ check_surroundings() {
     *' v='[1-5].* | *' v=6.0.'*) refuse "the server of this image is older than Redis 6.2. Use redis:7.0 or later, or valkey/valkey:8." ;;
   esac
   { whole_number "$REPLICAS" && [ "$REPLICAS" -ge 1 ]; } ||
-    refuse "the setting replicas is '$REPLICAS'. It is the number of redis pods, at least 1."
+    refuse "the setting replicas is '$REPLICAS'. Set it to the number of redis pods, at least 1."
   { whole_number "$SENTINELS" && [ "$SENTINELS" -ge 3 ] && [ $((SENTINELS % 2)) -eq 1 ]; } ||
-    refuse "the setting sentinels is '$SENTINELS'. It has to be odd and at least 3: two sentinels have no majority once one is away."
+    refuse "the setting sentinels is '$SENTINELS'. It must be odd and at least 3, so that a majority remains when one sentinel is down."
   for time in down-after-ms failover-timeout-ms; do
-    whole_number "$(setting $time 1000)" || refuse "the setting $time is '$(setting $time '')'. It is a number of milliseconds."
+    whole_number "$(setting $time 1000)" || refuse "the setting $time is '$(setting $time '')'. Set it to a number of milliseconds."
   done
   case $ANNOUNCE in
     clusterip | hostnames) ;;
-    *) refuse "ANNOUNCE is '$ANNOUNCE'. It is clusterip or hostnames." ;;
+    *) refuse "ANNOUNCE is '$ANNOUNCE'. Set it to clusterip or hostnames." ;;
   esac
   check_addresses
   take_secrets
@@ -71,7 +71,7 @@ check_addresses() {
     [ -n "$(host_of "$name")" ] || missing="$missing ${PREFIX}$name"
   done
   # A container gets the variables of the Services that exist when it is created, so the next one will have them.
-  [ -z "$missing" ] || refuse "no variables of the Services$missing. Apply them; the container that comes next will see them."
+  [ -z "$missing" ] || refuse "the environment has no variables for the Services$missing. Create the Services; the container sees them after its next restart."
 }
 
 # await_file FILE TEXT: a mounted file appears some time after its Secret was created.
@@ -85,7 +85,7 @@ await_file() {
 
 # waiting: tells the probes that this container is alive although no server listens, and what for, as it was said last.
 waiting() {
-  echo "${said:-starts}" >"$RUN_DIR/waiting"
+  echo "${said:-starting}" >"$RUN_DIR/waiting"
 }
 
 for part in certificates external; do

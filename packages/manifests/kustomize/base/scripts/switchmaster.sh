@@ -29,11 +29,11 @@ status() {
   echo "$facts" | awk -v replicas="$REPLICAS" '!($1 == "redis" && ($4 == "silent" || $4 == "absent") && substr($2, 7) + 0 >= replicas)'
   named=$(named_master)
   if [ -z "$named" ]; then
-    echo 'PROBLEM: no majority of the sentinels names a master'
+    echo 'PROBLEM: no majority of the sentinels reports a master'
     return 1
   fi
   echo "master: $(name_of "$named") $named"
-  [ -n "$(pick_sentinel)" ] || { echo 'PROBLEM: no sentinel has a quorum and is out of TILT'; return 1; }
+  [ -n "$(pick_sentinel)" ] || { echo 'PROBLEM: no sentinel can run a failover (no quorum, or TILT mode)'; return 1; }
 }
 
 switchover() {
@@ -42,7 +42,7 @@ switchover() {
     return
   fi
   old=$(name_of "$(named_master)")
-  [ -n "$old" ] || { log 'no switchover: no majority of the sentinels names a master among the pods'; return 1; }
+  [ -n "$old" ] || { log 'no switchover: no majority of the sentinels reports one of these pods as master'; return 1; }
   switch_over "$old"
 }
 
@@ -54,7 +54,7 @@ case ${1:-} in
     ;;
   fence)
     : >"$STATE_DIR/fenced"
-    log 'fenced: Redis ends here within seconds. If it is the master, another pod takes over first, where there is one'
+    log 'fenced: Redis stops in this pod within seconds. A master first switches over to a replica, if one is available'
     ;;
   adopt) adopt ;;
   addresses) addresses ;;

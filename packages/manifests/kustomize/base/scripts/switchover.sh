@@ -13,30 +13,30 @@ switch_over() {
   old_name=$1 chosen_address=${2:-}
   switch_began=$(date +%s)
   if ! repeat 150 15 settled; then
-    log "no switchover: the failover before this one is not over,$others says that it is master as well"
+    log "no switchover: the previous failover has not finished:$others still has the master role"
     return 1
   fi
   if [ -n "$named" ] && [ "$named" != "$(address_of "$old_name")" ]; then
-    log "no switchover: a majority of the sentinels names $named, and not $old_name any more"
+    log "no switchover: a majority of the sentinels reports $named as master, not $old_name"
     return 1
   fi
   switch_began=$(date +%s)
   picked=$(pick_sentinel)
   if [ -z "$picked" ]; then
-    log "no switchover: no sentinel has a quorum and is out of TILT"
+    log "no switchover: no sentinel can run a failover (no quorum, or TILT mode)"
     return 1
   fi
   if ! repeat 50 5 replaceable; then
     if [ -z "$standing" ]; then
-      log "no switchover: $old_name does not answer"
+      log "no switchover: $old_name does not reply"
     else
-      log "no switchover: $picked knows no replica that may be promoted, or prefers one that $old_name does not list as following"
+      log "no switchover: $picked knows no replica that is eligible for promotion, or prefers one that is not connected to $old_name"
     fi
     return 1
   fi
   switch_began=$(date +%s)
   if ! repeat 30 3 paused; then
-    log "no switchover: $old_name does not answer"
+    log "no switchover: $old_name does not reply"
     return 1
   fi
   hand_over
@@ -46,7 +46,7 @@ switch_over() {
   [ "$handed" = 0 ] || return 1
   # Whoever asks the sentinels is told of the new master before this one goes.
   repeat 70 9 announced || log "the sentinels have not announced $new yet"
-  log "switched over to $new, asked $picked"
+  log "switched over to $new, through $picked"
 }
 
 # hand_over: 0 when it is done, 1 when the old master still is the only one, 2 when it is not and must accept nothing more.
@@ -57,7 +57,7 @@ hand_over() {
   fi
   followers=$(followers)
   if [ -z "$followers" ]; then
-    log "no switchover: the master does not say who follows it"
+    log "no switchover: the master reports no connected replica"
     return 1
   fi
   past=$(printf '%s\n' "$standing" | history)
@@ -66,7 +66,7 @@ hand_over() {
     # Silence is no refusal: a sentinel that hangs does what it was told as soon as it goes on.
     '' | OK | *INPROG*) ;;
     *)
-      log "no switchover: $picked says $answer"
+      log "no switchover: $picked replied $answer"
       return 1
       ;;
   esac
@@ -75,13 +75,13 @@ hand_over() {
   switch_began=$(date +%s)
   repeat 70 9 promoted || outlast || return
   if ! printf '%s\n' "$became" | continues "${past% *}" "${past#* }"; then
-    log "no switchover: the sentinels promoted $new, which had not got everything. Writes stay paused here until they demote this one"
+    log "no switchover: the sentinels promoted $new, which lacks some writes. $old_name is left paused for the sentinels to demote"
     return 2
   fi
   # At once, and not when the sentinels have told everybody: clients have waited long enough for an answer.
   switch_began=$(date +%s)
   if ! repeat 30 5 demoted; then
-    log "$new is master, and $old_name does not answer. Writes stay paused there until the sentinels demote it"
+    log "$new is master, but $old_name did not confirm its demotion. It is left paused for the sentinels to demote"
     return 2
   fi
 }
@@ -97,12 +97,12 @@ outlast() {
     paused
     if promoted; then return; fi
     if abandoned && ! promoted; then
-      log "no switchover: $picked said ${answer:-nothing}, and has promoted nobody"
+      log "no switchover: $picked ended the failover without a promotion (its reply: ${answer:-none})"
       return 1
     fi
     sleep 0.5
   done
-  log "no switchover: $picked said ${answer:-nothing}, and may still promote another one"
+  log "no switchover: $picked may still promote a replica (its reply: ${answer:-none}). If it does, writes accepted after the pause expires can be lost"
   return 2
 }
 
@@ -159,7 +159,7 @@ settled() {
       before == "flags" { reached = $0 == "slave" }
       before == "role-reported" && reached && $0 == "master" { found = 1 }
       { before = $0 }
-      END { if (found) print " a replica, as " name " has it," }')
+      END { if (found) print " a replica that " name " monitors" }')
     [ -z "$others" ] || return 1
   done
 }

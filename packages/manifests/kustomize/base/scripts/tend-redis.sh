@@ -72,9 +72,9 @@ introduced() {
 tell_probe() {
   case $role/$link/$loading in
     master//0 | slave/up/0)
-      if introduced; then state="ready $role"; else state='not ready: no majority of the sentinels has logged in yet'; fi
+      if introduced; then state="ready $role"; else state='not ready: no majority of the sentinels has connected yet'; fi
       ;;
-    *) state="not ready: ${role:-no answer} ${link:+with its link $link}" ;;
+    *) state="not ready: ${role:-no reply} ${link:+with replication link $link}" ;;
   esac
   echo "$state" >"$RUN_DIR/state"
 }

@@ -30,13 +30,13 @@ ask_again_in() { echo $(($(date +%s) + $1)) >"$RUN_DIR/ask-again-at"; }
 
 # yield REASON: asks once, and again when that has had its time.
 yield() {
-  say "YIELDS: $1"
+  say "REQUESTING FAILOVER: $1"
   may_ask_again || return 0
   # Sentinels ask each replica once a second.
   asked_by=$(($(date +%s) + 2))
   while whom=$(standings | whom_to_ask) && [ "$whom" = too-early ] && [ "$(date +%s)" -le "$asked_by" ]; do sleep 0.05; done
   case $whom in
-    nobody) say 'WAITING: no sentinel has a quorum and is out of TILT, to be asked for a failover' ;;
+    nobody) say 'WAITING: no sentinel can run a failover (no quorum, or TILT mode)' ;;
     under-way) ask_again_in 2 ;;
     ask\ *) ask_for_failover "${whom#ask }" ;;
   esac
@@ -46,7 +46,7 @@ ask_for_failover() {
   # Where somebody is silent, what the others have said is seconds old by now.
   ask_sentinel "$1" SENTINEL MASTER "$MASTER_NAME" | in_nobodys_way "$(address_of "$SELF")" || return 0
   answer=$(ask_sentinel "$1" SENTINEL FAILOVER "$MASTER_NAME")
-  log "asked $1 for a failover: ${answer:-no answer}"
+  log "asked $1 for a failover: ${answer:-no reply}"
   case $answer in
     OK | *INPROG*) ask_again_in 5 ;;
     *) ask_again_in 1 ;;

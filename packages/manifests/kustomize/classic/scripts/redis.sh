@@ -27,7 +27,7 @@ follow_whoever_is_named() {
     before=$heard heard=$master
     if echo "$link" | grep -q '^master_link_status:up$' && [ "$before" != "$master" ]; then continue; fi
     is_master "$ip" "$port" || continue
-    say "The sentinels name $ip:$port, which is not the one that it follows: following that one."
+    say "The sentinels report a different master, $ip:$port: replicating from it."
     asks "$POD_IP" "$REDIS_PORT" REPLICAOF "$ip" "$port" >/dev/null
   done
 }
@@ -55,22 +55,22 @@ while :; do
   if [ -z "$master" ]; then
     silent=$((silent + 1))
     if [ "${MASTER:-}" = true ] && ! served && [ "$silent" -ge 3 ]; then
-      say "No sentinel answers at $SERVICE_HOST:$SERVICE_PORT and this is the bootstrap pod: starting the first master."
+      say "No sentinel replies at $SERVICE_HOST:$SERVICE_PORT and this is the bootstrap pod: starting the first master."
       start
     fi
-    say "No sentinel answers at $SERVICE_HOST:$SERVICE_PORT yet: asking again in a second."
+    say "No sentinel replies at $SERVICE_HOST:$SERVICE_PORT yet: retrying in a second."
   elif [ "$ip" = "$POD_IP" ]; then
     if served; then
-      say "The sentinels name this pod: starting as the master again, with the data it has."
+      say "The sentinels report this pod as master: restarting as master with its existing data."
       start
     fi
     # A dead master's address, given to a new pod. Started empty, it would make every replica as empty.
-    say "The sentinels name this pod's address, but another pod had it then: waiting until they have elected another."
+    say "The sentinels report this address as master, but it belonged to an earlier pod: waiting for a failover."
   elif is_master "$ip" "$port"; then
     say "Starting as a replica of $ip:$port."
     start "$ip" "$port"
   else
-    say "$ip:$port does not answer as a master: waiting until the sentinels have elected another."
+    say "$ip:$port does not reply as a master: waiting for a failover."
   fi
   sleep 1
 done

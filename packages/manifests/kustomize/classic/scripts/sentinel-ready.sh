@@ -23,7 +23,7 @@ peers "$POD_IP" "$SENTINEL_PORT" | while read -r ip port _ state; do
     # The dead predecessor is still listed for a moment. It does not answer, a twin does.
     [ "$(asks "$twin_ip" "$twin_port" SENTINEL MYID)" = "$id" ] || continue
     if [ "$(printf '%s\n' "$twin_ip" "$POD_IP" | sort | tail -n 1)" = "$POD_IP" ]; then
-      echo "$twin_ip lives under the id $id as well: giving way." >/proc/1/fd/1
+      echo "The sentinel at $twin_ip also uses the ID $id: restarting with a different ID." >/proc/1/fd/1
       touch "$DATA/yielded"
       asks "$POD_IP" "$SENTINEL_PORT" SHUTDOWN NOSAVE
     fi

@@ -78,11 +78,11 @@ join() {
 }
 
 if [ -e "$DATA/yielded" ]; then
-  say "Another sentinel had taken the same seat: choosing again."
+  say "Another sentinel took the same ID: choosing a different one."
   rm -f "$CONF" "$DATA/yielded"
 fi
 if [ -e "$CONF" ]; then
-  say "Starting again with the id and the votes of before."
+  say "Restarting with the saved ID and votes."
   exec redis-server "$CONF" --sentinel
 fi
 
@@ -94,10 +94,10 @@ while sleep 1; do
 
   if [ -z "$master" ]; then
     if [ "${MASTER:-}" = true ] && is_master "$POD_IP" "$REDIS_PORT"; then
-      say "No sentinel answers at $SERVICE_HOST:$SERVICE_PORT: watching the master of this pod, $POD_IP:$REDIS_PORT."
+      say "No sentinel replies at $SERVICE_HOST:$SERVICE_PORT: monitoring the master in this pod, $POD_IP:$REDIS_PORT."
       join "$POD_IP" "$REDIS_PORT"
     fi
-    say "No sentinel answers at $SERVICE_HOST:$SERVICE_PORT yet: asking again in a second."
+    say "No sentinel replies at $SERVICE_HOST:$SERVICE_PORT yet: retrying in a second."
     continue
   fi
 
@@ -111,7 +111,7 @@ while sleep 1; do
     # The others elect within seconds. They can't where there is no quorum without this vote, and where each of two has
     # voted for itself they wait 40 s before they try again: then this one joins to settle it.
     if [ -z "$seat" ] || { [ "$(lines quorum)" ] && [ "$waited" -le 8 ]; }; then
-      say "$ip:$port does not answer as a master: waiting until the others have elected another."
+      say "$ip:$port does not reply as a master: waiting for a failover."
       continue
     fi
   fi
@@ -121,12 +121,12 @@ while sleep 1; do
     sleep "$(chance 3)"
     listen >"$HEARD"
     if [ "$(lines master | awk '{ print $2, $3 }')" != "$master" ] || ! lines peer down | grep -q " $seat "; then continue; fi
-    say "Joining at $ip:$port (it answers: $alive), in the seat of the dead sentinel $seat."
+    say "Monitoring $ip:$port (reachable: $alive) with the ID of the failed sentinel $seat."
     join "$ip" "$port" "$seat"
   elif [ "$peers" -lt $((SENTINELS - 1)) ] || [ "$waited" -gt 20 ]; then
-    say "Joining at $ip:$port, in a new seat beside $((peers + 1))."
+    say "Monitoring $ip:$port with a new ID (other sentinels: $((peers + 1)))."
     join "$ip" "$port"
   else
-    say "All $SENTINELS seats are taken: waiting until the others know which sentinel is dead."
+    say "All $SENTINELS sentinel IDs are in use: waiting until one of them is marked as down."
   fi
 done

@@ -11,8 +11,8 @@ name=${name%.sha256}
 if [ -n "$name" ]; then
   rclone copy --include "/$name*" "s3:$BUCKET/" .
 elif ls ./*.rdb.sha256 >/dev/null 2>&1; then
-  echo "WARNING: the bucket $BUCKET does not answer, or has no backup: one on the volume is taken"
+  echo "WARNING: the bucket $BUCKET is unreachable or has no backup: using a backup from the volume"
 else
-  echo "ERROR: there is no backup on the volume, nor in the bucket $BUCKET"
+  echo "ERROR: there is no backup on the volume or in the bucket $BUCKET"
   exit 1
 fi

@@ -11,7 +11,7 @@ take_secrets
 
 # Never the master: a copy costs it memory and time. The one that has been up for longest.
 source=$(gather peers | awk '$4 == "serves" && $5 == "slave" && $8 == "up" && $7 >= up { up = $7; name = $2 } END { print name }')
-[ -n "$source" ] || fail 'no backup: no replica is linked to its master'
+[ -n "$source" ] || fail 'no backup: no replica is connected to its master'
 
 # With the end of the pod's name, which no other has: several clusters may save into one bucket, all on the same second.
 file=redis-$(date -u +%Y%m%dT%H%M%SZ)_${POD_NAME##*-}.rdb
@@ -20,9 +20,9 @@ part=$BACKUP_DIR/unfinished-$POD_NAME
 find "$BACKUP_DIR" -name 'unfinished*' -mmin +720 -exec rm -f {} +
 trap 'rm -f "$part"' EXIT
 ASK_TIMEOUT=21600 ASK_ERRORS=told ask_redis "$source" --rdb "$part" >"$RUN_DIR/copy.log" ||
-  fail "no backup: the copy of $source was cut short: $(tail -n 1 "$RUN_DIR/copy.log")"
+  fail "no backup: the transfer from $source was interrupted: $(tail -n 1 "$RUN_DIR/copy.log")"
 check=$(command -v valkey-check-rdb || command -v redis-check-rdb) || fail 'no backup: this image has no redis-check-rdb'
-"$check" "$part" >"$RUN_DIR/check.log" || fail "no backup: the copy of $source cannot be read: $(tail -n 1 "$RUN_DIR/check.log")"
+"$check" "$part" >"$RUN_DIR/check.log" || fail "no backup: the RDB file from $source failed verification: $(tail -n 1 "$RUN_DIR/check.log")"
 
 mv "$part" "$BACKUP_DIR/$file"
 (cd "$BACKUP_DIR" && sha256sum "$file" >"$file.new" && sync && mv "$file.new" "$file.sha256") || {

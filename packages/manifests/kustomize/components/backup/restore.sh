@@ -14,22 +14,22 @@ take_secrets
 
 file=${BACKUP:-$(backups | tail -n 1)}
 [ -n "$file" ] || fail "nothing restored: there is no backup in $BACKUP_DIR"
-[ -f "$BACKUP_DIR/$file.sha256" ] || fail "nothing restored: there is no backup $file. There are: $(backups | tr '\n' ' ')"
+[ -f "$BACKUP_DIR/$file.sha256" ] || fail "nothing restored: there is no backup $file. Available backups: $(backups | tr '\n' ' ')"
 (cd "$BACKUP_DIR" && sha256sum -c "$file.sha256" >/dev/null 2>&1) ||
-  fail "nothing restored: $file is not what was backed up, by its checksum. Choose another one: $(backups | tr '\n' ' ')"
+  fail "nothing restored: $file does not match its checksum. Choose another backup: $(backups | tr '\n' ' ')"
 
 master=$(gather peers | awk '$4 == "serves" && $5 == "master" { print $2 }')
 case $master in
   redis-?) ;;
-  *) fail "nothing restored: there has to be one master, and there is '$master'" ;;
+  *) fail "nothing restored: expected exactly one master, found '$master'" ;;
 esac
 keyspace=$(ask_redis "$master" INFO keyspace)
 case $keyspace in
   *'# Keyspace'*) there=$(echo "$keyspace" | keys) ;;
-  *) fail "nothing restored: $master does not say what it has" ;;
+  *) fail "nothing restored: $master did not reply to INFO keyspace" ;;
 esac
 [ "$there" = 0 ] || [ "${REPLACE:-}" = yes ] ||
-  fail "nothing restored: the cluster has $there keys, which are newer than $file or of another origin. With REPLACE=yes they are backed up and removed first"
+  fail "nothing restored: the cluster has $there keys. To back them up and replace them with $file, run 'kubectl switchmaster replace', or run the Job with REPLACE=yes"
 
 ln -sf "$BACKUP_DIR/$file" "$DATA_DIR/dump.rdb"
 trap stop_alone EXIT
@@ -40,10 +40,10 @@ loads_alone || fail "nothing restored: $file cannot be loaded: $(last_words_alon
 
 if [ "$there" != 0 ]; then
   # And none before it goes for that, least of all the one that is being restored.
-  KEEP=9999 sh "$(dirname "$0")/backup.sh" || fail 'nothing restored: what is there could not be backed up'
+  KEEP=9999 sh "$(dirname "$0")/backup.sh" || fail 'nothing restored: the current data could not be backed up'
   # Not at once: a master that is busy with it for longer than down-after is replaced by one that still has the old data.
   [ "$(ASK_TIMEOUT=600 ask_redis "$master" FLUSHALL ASYNC)" = OK ] ||
-    fail "nothing restored: $master did not say that it has removed what it had. Look what is there; a backup of it was made"
+    fail "nothing restored: $master did not confirm FLUSHALL. Check whether it still has its data, which was backed up first"
 fi
 
 # hand_over DATABASE CURSOR: some of its keys; prints the next cursor, or what went wrong. The password comes by the standard input.
@@ -64,7 +64,7 @@ for database in $(alone INFO keyspace | sed -n 's/^db\([0-9]*\):.*/\1/p'); do
     cursor=$(hand_over "$database" "$cursor")
     case $cursor in
       0) break ;;
-      '' | *[!0-9]*) fail "restored in part: $master did not take all keys: ${cursor:-no answer}" ;;
+      '' | *[!0-9]*) fail "restore incomplete: $master did not accept all keys: ${cursor:-no reply}" ;;
     esac
   done
 done

@@ -25,7 +25,7 @@ authenticate() {
   tcp-check expect rstring ^[+-].*\\r\\n
   tcp-check set-var(check.answer) res.payload(0,1),hex
   tcp-check send-binary-lf %[var(check.answer),concat(/$1),map($LOGINS)]
-  tcp-check expect comment "logging in with the $1" string +PONG
+  tcp-check expect comment "authenticating with the $1" string +PONG
 EOF
 }
 
@@ -94,7 +94,7 @@ pods=$(numbers REDIS)
 sentinels=$(numbers SENTINEL)
 majority=$(($(echo "$sentinels" | wc -w) / 2 + 1))
 if [ -z "$pods" ] || [ -z "$sentinels" ]; then
-  echo "ERROR: no variables of the Services ${PREFIX}redis-0, ${PREFIX}sentinel-0 ... Apply them; the container that comes next will see them."
+  echo "ERROR: the environment has no variables for the Services ${PREFIX}redis-0, ${PREFIX}sentinel-0 and so on. Create the Services; the container sees them after its next restart."
   sleep 3
   exit 1
 fi

@@ -40,7 +40,7 @@ local function look()
       set('2B/' .. key, PING)
       set('2D/' .. key, earlier .. PING)
       set(key, login(password))
-      if #passwords > 1 then core.log(core.notice, 'uses the changed ' .. key) end
+      if #passwords > 1 then core.log(core.notice, 'using the new ' .. key) end
     end
   end
 end

@@ -15,7 +15,7 @@ groups:
         expr: count by (namespace, cluster) (redis_instance_info{role="master"}) > 1
         for: 30s
         labels: { severity: critical }
-        annotations: { summary: More than one redis pod says that it is the master. }
+        annotations: { summary: More than one redis pod has the master role. }
       - alert: RedisSentinelsDisagree
         expr: |
           count by (namespace, cluster, master_name) (
@@ -23,42 +23,42 @@ groups:
           ) > 1
         for: 1m
         labels: { severity: critical }
-        annotations: { summary: The sentinels name different masters. }
+        annotations: { summary: The sentinels report different masters. }
       - alert: RedisNoQuorum
         expr: redis_sentinel_master_ckquorum_status == 0
         for: 1m
         labels: { severity: critical }
-        annotations: { summary: A sentinel cannot have a failover done. }
+        annotations: { summary: A sentinel cannot reach the quorum that a failover requires. }
       - alert: RedisSentinelInTilt
         expr: redis_sentinel_tilt == 1
         for: 1m
         labels: { severity: warning }
-        annotations: { summary: A sentinel does not trust its clock and takes part in nothing. }
+        annotations: { summary: A sentinel is in TILT mode and does not take part in failovers. }
       - alert: RedisReplicaWithoutMaster
         expr: redis_master_link_up == 0
         for: 1m
         labels: { severity: warning }
-        annotations: { summary: A replica has no link to its master. }
+        annotations: { summary: A replica is disconnected from its master. }
       - alert: RedisReplicaNotPromotable
         expr: redis_slave_priority == 0
         for: 10m
         labels: { severity: warning }
-        annotations: { summary: A replica has not held a whole copy yet. }
+        annotations: { summary: A replica has not finished its initial sync and cannot be promoted. }
       - alert: RedisPodWithoutServer
         expr: redis_up == 0
         for: 2m
         labels: { severity: warning }
-        annotations: { summary: No server answers in a pod; its log says what it waits for. }
+        annotations: { summary: The server in a pod does not reply. Check the pod log for the reason. }
       - alert: RedisWritesRefused
         expr: redis_connected_slaves < 1 and on (instance) redis_instance_info{role="master"}
         for: 30s
         labels: { severity: critical }
-        annotations: { summary: The master has no replica and refuses writes. }
+        annotations: { summary: The master has no replica and rejects writes. }
       - alert: RedisMemoryNearlyFull
         expr: redis_memory_used_bytes / redis_memory_max_bytes > 0.9 and redis_memory_max_bytes > 0
         for: 5m
         labels: { severity: warning }
-        annotations: { summary: Nine tenths of maxmemory are used. }
+        annotations: { summary: Memory usage is above 90% of maxmemory. }
       # The applications export this metric, with recordMetrics() of the client.
       - alert: RedisWritesLost
         expr: |
@@ -77,4 +77,4 @@ groups:
           ) > 26 * 3600
         for: 5m
         labels: { severity: warning }
-        annotations: { summary: No backup has gone well for more than a day. }
+        annotations: { summary: No backup has succeeded for more than a day. }

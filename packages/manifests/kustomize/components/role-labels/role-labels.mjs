@@ -48,7 +48,7 @@ async function findMaster() {
 
 async function look() {
   const master = await findMaster()
-  if (!master) throw new Error('no majority of sentinels names a master, all labels stay as they are')
+  if (!master) throw new Error('no majority of the sentinels reports a master, so the labels are unchanged')
   const pods = await listPods({ 'app.kubernetes.io/name': 'switchmaster', 'app.kubernetes.io/component': 'redis' })
   const own = pods.filter(({ name }) => [...podsByAddress.values()].includes(name))
   const changes = own
@@ -67,7 +67,7 @@ while (!stop.signal.aborted) {
   let well = true
   const news = await look().catch((error) => {
     well = false
-    return `will try again: ${error.message}`
+    return `retrying: ${error.message}`
   })
   looked(well)
   if (news !== said) console.log(news)

@@ -107,9 +107,13 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test.each([
-    ['nothing for the others', {}, /^.*ERROR: the setting redis-1-external is ''\. All pods need one, or none/],
-    ['no port', { 'redis-1': '203.0.113.11' }, /redis-1-external is '203\.0\.113\.11'\. All pods need one/],
-    ['a name', { 'redis-1': 'redis.example.com:1' }, /redis-1-external .* A name needs the component hostnames/],
+    ['nothing for the others', {}, /^.*ERROR: the setting redis-1-external is ''\. Set it for all pods or for none/],
+    ['no port', { 'redis-1': '203.0.113.11' }, /redis-1-external is '203\.0\.113\.11'\. Set it for all pods/],
+    [
+      'a name',
+      { 'redis-1': 'redis.example.com:1' },
+      /redis-1-external .* A host name requires the hostnames component/,
+    ],
     ['no password', { 'redis-1': 'a::1:1', 'redis-2': '1.2.3.4:2' }, /the Secret redis-auth has an empty password/],
   ])('what cannot be announced is refused: %s', (_, pods, sentence) => {
     put('config/redis-0-external', '203.0.113.10:6379')

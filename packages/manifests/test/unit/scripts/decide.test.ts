@@ -33,16 +33,16 @@ const ASKED = 'asked peers'
 const MINE = named(ME, [4, 4, 4])
 
 const CASES: readonly Case[] = [
-  ['puts up its board when no sentinel answers', [self('data', 5, 0)], 'board only 0 of 3 sentinels name a master'],
+  ['puts up its board when no sentinel answers', [self('data', 5, 0)], 'board only 0 of 3 sentinels report a master'],
   [
     'never takes one sentinel for a majority, whatever it says',
     [self('data', 5, 999), ...named(ME, [4]), 'sentinel sentinel-1 silent', 'sentinel sentinel-2 unknowing'],
-    'board only 1 of 3 sentinels name a master',
+    'board only 1 of 3 sentinels report a master',
   ],
   [
     'counts no pod beyond its setting as proof that there is no data',
     [self('blank', 0, 0), ...MINE, ASKED, board(3, 'blank'), board(4, 'blank'), silent(1), silent(2)],
-    'wait this pod is empty, and only 1 of 3 pods say what they have',
+    'wait this pod is empty, and only 1 of 3 pods have reported their state',
   ],
   [
     'believes a pod beyond its setting that there is data',
@@ -62,63 +62,63 @@ const CASES: readonly Case[] = [
   [
     'waits when sentinels name different masters at one epoch, and no majority names either',
     [self('data', 5, 0), ...named(ME, [0]), `sentinel sentinel-1 names ${OTHER} 0`],
-    'wait the sentinels name different masters at epoch 0',
+    'wait the sentinels report different masters at epoch 0',
   ],
   ['asks the others before anything else', [self('data', 5, 0), ...MINE], `peers ${ME} named at epoch 4`],
   [
     'starts as master when nobody outlived it: all were restarted',
     [self('data', 20, 0), ...MINE, ASKED, peer(1, 9, 3, 'down'), peer(2, 9, 21, 'down')],
-    'serve named master, and nobody outlived this pod',
+    'serve elected by the sentinels, and no reachable pod has newer data',
   ],
   [
     'starts as master with its data when nobody listens: the sentinels name it, and there is nobody to promote',
     [self('data', 20, 0), ...MINE, ASKED, absent(1), absent(2)],
-    'serve named master, and nobody outlived this pod',
+    'serve elected by the sentinels, and no reachable pod has newer data',
   ],
   [
     'waits for a moment for those that may be alive and do not answer',
     [self('data', 20, 2), ...MINE, ASKED, absent(1), silent(2)],
-    'wait no answer yet from redis-2, which may have outlived this pod',
+    'wait no reply yet from redis-2, which may have newer data',
   ],
   [
     'starts as master when they have been silent for three seconds',
     [self('data', 20, 3), ...MINE, ASKED, absent(1), silent(2)],
-    'serve named master, and nobody outlived this pod',
+    'serve elected by the sentinels, and no reachable pod has newer data',
   ],
   [
     'yields to a peer that lived on while it was away',
     [self('data', 2, 0), ...MINE, ASKED, peer(1, 9, 300, 'down'), silent(2)],
-    'yield outlived by redis-1',
+    'yield newer data may exist on redis-1',
   ],
   [
     'waits for the sentinels to say so when a peer that lived on is master already: alone, and beside one that is not',
     [self('data', 2, 0), ...MINE, ASKED, promoted(1, 9, 300), silent(2)],
-    'wait the sentinels name this pod, and redis-1 is master already',
+    'wait the sentinels still report this pod as master, but redis-1 has already been promoted',
   ],
   [
     'asks for no second failover while a peer is master already',
     [self('data', 2, 0), ...MINE, ASKED, promoted(1, 9, 300), peer(2, 9, 300, 'down')],
-    'wait the sentinels name this pod, and redis-1 is master already',
+    'wait the sentinels still report this pod as master, but redis-1 has already been promoted',
   ],
   [
     'does not wait for ever for the sentinels to name a peer that somebody made master by hand',
     [self('data', 20, 15), ...MINE, ASKED, promoted(1, 9, 300), silent(2)],
-    'serve named master, and nobody outlived this pod',
+    'serve elected by the sentinels, and no reachable pod has newer data',
   ],
   [
     'does not yield to a peer without data',
     [self('data', 2, 0), ...MINE, ASKED, peer(1, 0, 300, 'down'), absent(2)],
-    'serve named master, and nobody outlived this pod',
+    'serve elected by the sentinels, and no reachable pod has newer data',
   ],
   [
     'ends its patience when nobody is promoted for long enough',
     [self('data', 20, 15), ...MINE, ASKED, peer(1, 9, 300, 'down'), silent(2)],
-    'serve named master, and nobody outlived this pod and was promoted in 15 s',
+    'serve elected by the sentinels, and no replica was promoted within 15 s',
   ],
   [
     'waits for the process before it to end: somebody is still linked to it',
     [self('data', 2, 0), ...MINE, ASKED, peer(1, 9, 300, 'up'), peer(2, 9, 300, 'down')],
-    'wait still linked to the process before this one: redis-1',
+    'wait replicas are still connected to the previous process of this pod: redis-1',
   ],
   [
     'is no source of emptiness: yields as long as anybody has data, however long that takes',
@@ -128,17 +128,17 @@ const CASES: readonly Case[] = [
   [
     'starts the first history when all pods say that they are empty',
     [self('blank', 10, 0), ...named(ME, [0, 0, 0]), ASKED, peer(1, 0, 3, 'down'), peer(2, 0, 3, 'down')],
-    'serve named master, and all 3 pods are empty',
+    'serve elected by the sentinels, and all 3 pods are empty',
   ],
   [
     'takes the word of the boards of others that wait as well, and not its own for another one',
     [self('blank', 10, 0), ...MINE, ASKED, board(0, 'blank'), board(1, 'blank'), peer(2, 0, 3, 'down'), silent(1)],
-    'serve named master, and all 3 pods are empty',
+    'serve elected by the sentinels, and all 3 pods are empty',
   ],
   [
     'counts a pod once that is seen on its board and then at work',
     [self('blank', 10, 0), ...MINE, ASKED, board(0, 'blank'), board(1, 'blank'), peer(1, 0, 3, 'down'), silent(2)],
-    'wait this pod is empty, and only 2 of 3 pods say what they have',
+    'wait this pod is empty, and only 2 of 3 pods have reported their state',
   ],
   [
     'yields to data that is on a board only',
@@ -148,22 +148,22 @@ const CASES: readonly Case[] = [
   [
     'takes no silence for emptiness',
     [self('blank', 10, 59), ...MINE, ASKED, peer(1, 0, 3, 'down'), silent(2)],
-    'wait this pod is empty, and only 2 of 3 pods say what they have',
+    'wait this pod is empty, and only 2 of 3 pods have reported their state',
   ],
   [
     'goes on with a majority of empty pods after a minute',
     [self('blank', 10, 60), ...MINE, ASKED, peer(1, 0, 3, 'down'), silent(2)],
-    'serve named master, and all 2 pods that answer are empty',
+    'serve elected by the sentinels, and all 2 reachable pods are empty',
   ],
   [
     'never goes on with a minority of empty pods',
     [self('blank', 10, 9999), ...MINE, ASKED, silent(1), silent(2)],
-    'wait this pod is empty, and only 1 of 3 pods say what they have',
+    'wait this pod is empty, and only 1 of 3 pods have reported their state',
   ],
   [
     'never starts as master beside a living pod that refuses it, however long that takes',
     [self('data', 20, 9999), ...MINE, ASKED, refuses(1), absent(2)],
-    'wait named master, and refused by redis-1 (NOAUTH Authentication required.)',
+    'wait this pod is the elected master, but is refused by redis-1 (NOAUTH Authentication required.)',
   ],
   [
     'follows no master that refuses it',
@@ -178,7 +178,7 @@ const CASES: readonly Case[] = [
   [
     'waits for the master that ended last: whoever listens before it is back may be promoted without its last writes',
     [self('data', 20, 59), ...named(OTHER, [1, 1]), ASKED, absent(1), peer(2, 9, 3, 'never', OTHER)],
-    `wait the master ${OTHER} is away, and nobody here has seen its end`,
+    `wait the master ${OTHER} is unreachable and may have the newest data`,
   ],
   [
     'waits for no master whose end somebody has seen, and leaves its place to that one',
@@ -215,22 +215,22 @@ const CASES: readonly Case[] = [
   [
     'follows nobody at a port that the Services do not have any more',
     [self('data', 20, 0), ...named('10.0.0.11:7000', [1, 1]), ASKED, absent(1), absent(2)],
-    'wait the sentinels name 10.0.0.11:7000 and here that pod has another port: they have to start again',
+    'wait the sentinels report 10.0.0.11:7000 as master, but its Service now has a different port: restart the sentinels',
   ],
   [
     'does not follow itself at the port that it had before',
     [self('data', 20, 0), ...named('10.0.0.10:7000', [1, 1]), ASKED, absent(1), absent(2)],
-    'wait the sentinels name 10.0.0.10:7000 and here that pod has another port: they have to start again',
+    'wait the sentinels report 10.0.0.10:7000 as master, but its Service now has a different port: restart the sentinels',
   ],
   [
     'hands over what nobody can load here, to those who have it as well',
     [self('damaged', 20, 9999), ...MINE, ASKED, peer(1, 9, 3, 'never'), peer(2, 0, 3, 'never')],
-    'yield no server can load the data of this pod, and there is data in redis-1',
+    'yield the data files of this pod cannot be loaded, and there is data in redis-1',
   ],
   [
     'never begins anew beside data that nobody can load',
     [self('damaged', 20, 9999), ...MINE, ASKED, peer(1, 0, 3, 'never'), peer(2, 0, 3, 'never')],
-    'wait no server can load the data of this pod, and nobody who answers has any',
+    'wait the data files of this pod cannot be loaded, and no reachable pod has data',
   ],
   [
     'copies what nobody can load here from a master that is there',
@@ -240,12 +240,12 @@ const CASES: readonly Case[] = [
   [
     'keeps what nobody can load here as long as there is no master to copy from',
     [self('damaged', 20, 9999), ...named(OTHER, [1, 1]), ASKED, absent(1), peer(2, 9, 900, 'down', OTHER)],
-    `wait no server can load the data of this pod, and ${OTHER} is not there to copy it from`,
+    `wait the data files of this pod cannot be loaded, and the master ${OTHER} is unreachable for a full resync`,
   ],
   [
     'is not outlived by a pod that has not been linked since it started',
     [self('data', 5, 0), ...MINE, ASKED, peer(1, 9, 10, 'never'), absent(2)],
-    'serve named master, and nobody outlived this pod',
+    'serve elected by the sentinels, and no reachable pod has newer data',
   ],
   [
     'follows a master that lets it in, whatever another replica says',
@@ -255,7 +255,7 @@ const CASES: readonly Case[] = [
   [
     'says which sentinels refuse it',
     [self('data', 20, 0), 'sentinel sentinel-0 refuses NOAUTH Authentication required.', 'sentinel sentinel-1 silent'],
-    'board only 0 of 3 sentinels name a master; refused by sentinel-0 (NOAUTH Authentication required.)',
+    'board only 0 of 3 sentinels report a master; refused by sentinel-0 (NOAUTH Authentication required.)',
   ],
 ]
 

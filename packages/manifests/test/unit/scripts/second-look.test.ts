@@ -85,16 +85,16 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   test('a pod that is named and that nobody outlived starts as master', { timeout: 15_000 }, async () => {
     answers('sentinels', named(ME, 4))
     answers('peers', peers('absent'))
-    expect(await startUntil(command, /the server starts[\s\S]*port/)).toContain('starts as master')
+    expect(await startUntil(command, /the server starts[\s\S]*port/)).toContain('starting as master')
   })
 
   test('one that is no longer named when it asks again follows', { timeout: 15_000 }, async () => {
     answers('sentinels', named(ME, 4), named(OTHER, 5))
     answers('peers', peers('absent'), ['redis redis-1 10.0.0.11:6379 serves master 9 900 - -'])
     const output = await startUntil(command, /the server starts[\s\S]*replicaof/)
-    expect(output).toContain(`starts as a replica of ${OTHER}`)
+    expect(output).toContain(`starting as a replica of ${OTHER}`)
     expect(output).toContain('replica-priority 0\n')
-    expect(output).not.toContain('starts as master')
+    expect(output).not.toContain('starting as master')
   })
 
   test('one that has seen the end of its master may be promoted at once', { timeout: 15_000 }, async () => {
@@ -108,15 +108,15 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   test('one whose peers were silent for a moment yields to them', { timeout: 15_000 }, async () => {
     answers('sentinels', named(ME, 4))
     answers('peers', peers('silent'), peers(`serves slave 9 900 down ${ME}`))
-    const output = await startUntil(command, /YIELDS|starts as/)
-    expect(output).toContain('YIELDS: outlived by redis-1 redis-2')
-    expect(output).not.toContain('starts as master')
+    const output = await startUntil(command, /REQUESTING FAILOVER|starting as/)
+    expect(output).toContain('REQUESTING FAILOVER: newer data may exist on redis-1 redis-2')
+    expect(output).not.toContain('starting as master')
   })
 
   test('one whose peer was promoted meanwhile waits for the sentinels to say so', { timeout: 15_000 }, async () => {
     answers('sentinels', named(ME, 4))
     answers('peers', peers('absent'), ['redis redis-1 10.0.0.11:6379 serves master 9 900 - -'])
-    const output = await startUntil(command, /is master already|starts as/)
-    expect(output).toContain('redis-1 is master already')
+    const output = await startUntil(command, /has already been promoted|starting as/)
+    expect(output).toContain('redis-1 has already been promoted')
   })
 })

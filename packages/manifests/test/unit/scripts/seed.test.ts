@@ -13,36 +13,36 @@ const nobody = [silent(0), silent(1), silent(2)]
 type Case = readonly [behaviour: string, facts: readonly string[], verdict: string]
 
 const CASES: readonly Case[] = [
-  ['waits when nobody says anything', [limits(9999), ...nobody], 'wait 0 of 3 redis pods say what they have'],
+  ['waits when nobody says anything', [limits(9999), ...nobody], 'wait 0 of 3 redis pods have reported their state'],
   [
     'takes the master that another sentinel remembers at the highest epoch',
     [limits(0), `sentinel sentinel-1 names ${address(1)} 3`, `sentinel sentinel-2 names ${address(2)} 5`],
-    `watch ${address(2)} named by another sentinel at epoch 5`,
+    `watch ${address(2)} reported by another sentinel at epoch 5`,
   ],
   [
     'founds nothing while the cluster that it joins is silent',
     [limits(9999), 'sentinel joined silent', blank(0), blank(1), blank(2)],
-    'wait the cluster that this one joins: its sentinel is silent',
+    'wait the cluster to join has not reported a master (silent): check the setting join',
   ],
   [
     'takes the master of the cluster that it joins',
     [limits(0), 'sentinel joined names 10.9.0.1:6379 7', blank(0), blank(1), blank(2)],
-    'watch 10.9.0.1:6379 named by another sentinel at epoch 7',
+    'watch 10.9.0.1:6379 reported by another sentinel at epoch 7',
   ],
   [
     'goes on without the cluster that it has joined',
     [limits(0), 'sentinel joined silent', `sentinel sentinel-1 names ${address(1)} 8`],
-    `watch ${address(1)} named by another sentinel at epoch 8`,
+    `watch ${address(1)} reported by another sentinel at epoch 8`,
   ],
   [
     'takes the master that two of three pods are or follow',
     [limits(0), serves(0, 'slave', 9, address(2)), serves(2, 'master', 9), silent(1)],
-    `watch ${address(2)} named by 2 of 3 redis pods`,
+    `watch ${address(2)} reported by 2 of 3 redis pods`,
   ],
   [
     'takes a dead master that two replicas follow, to fail over from it',
     [limits(0), serves(0, 'slave', 9, address(1)), serves(2, 'slave', 9, address(1)), silent(1)],
-    `watch ${address(1)} named by 2 of 3 redis pods`,
+    `watch ${address(1)} reported by 2 of 3 redis pods`,
   ],
   [
     'begins with the first pod when all boards say that their pods are empty',
@@ -52,22 +52,22 @@ const CASES: readonly Case[] = [
   [
     'takes no silence for emptiness',
     [limits(59), ...nobody, blank(0), blank(1)],
-    'wait 2 of 3 redis pods say what they have',
+    'wait 2 of 3 redis pods have reported their state',
   ],
   [
     'begins with a majority of empty pods after a minute, and with the first pod even if that is silent',
     [limits(60), ...nobody, blank(1), blank(2)],
-    `watch ${address(0)} the first; 2 of 3 pods answer, all empty`,
+    `watch ${address(0)} the first; 2 of 3 pods replied, all empty`,
   ],
   [
     'waits for all pods when there is data and nobody remembers the master',
     [limits(119), ...nobody, board(0, 'data 3 master 1000 -'), board(1, `data 4 slave 900 ${address(0)}`)],
-    'wait there is data and no sentinel remembers its master; 2 of 3 redis pods say what they have',
+    'wait the pods have data, but no sentinel knows the master; 2 of 3 redis pods have reported their state',
   ],
   [
     'chooses the later epoch',
     [limits(0), ...nobody, board(0, 'data 3 master 2000 -'), board(1, 'data 4 slave 900 x'), blank(2)],
-    `choose ${address(1)} of redis-1 whose data is the latest`,
+    `choose ${address(1)} (redis-1), which has the newest data`,
   ],
   [
     'chooses the master within one epoch, though a replica was alive a moment longer',
@@ -78,7 +78,7 @@ const CASES: readonly Case[] = [
       board(1, 'data 4 slave 1002 x'),
       board(2, 'data 4 master 1000 -'),
     ],
-    `choose ${address(2)} of redis-2 whose data is the latest`,
+    `choose ${address(2)} (redis-2), which has the newest data`,
   ],
   [
     'chooses whoever was alive last among replicas, and the lower name among equals',
@@ -89,12 +89,12 @@ const CASES: readonly Case[] = [
       board(1, 'data 4 slave 1002 x'),
       board(2, 'data 4 slave 1002 x'),
     ],
-    `choose ${address(1)} of redis-1 whose data is the latest`,
+    `choose ${address(1)} (redis-1), which has the newest data`,
   ],
   [
     'prefers what a running pod with data says to what boards say',
     [limits(0), serves(1, 'master', 9), silent(0), silent(2), board(0, 'data 9 master 2000 -'), blank(2)],
-    `choose ${address(1)} what the running pods follow`,
+    `choose ${address(1)} which the running pods use as master`,
   ],
 ]
 

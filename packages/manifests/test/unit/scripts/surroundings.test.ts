@@ -63,7 +63,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     writeFileSync(join(folder, 'config', 'sentinels'), sentinels)
     const { status, stdout } = check(command, {})
     expect(status).toBe(1)
-    expect(stdout).toContain(`ERROR: the setting sentinels is '${sentinels}'. It has to be odd and at least 3`)
+    expect(stdout).toContain(`ERROR: the setting sentinels is '${sentinels}'. It must be odd and at least 3`)
   })
 
   test.each(['0', 'many'])('does not start with %s replicas', (replicas) => {
@@ -77,7 +77,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const { REDIS_2_SERVICE_HOST: _, ...env } = SERVICES
     const { status, stdout } = check(command, { env })
     expect(status).toBe(1)
-    expect(stdout).toContain('ERROR: no variables of the Services redis-2.')
+    expect(stdout).toContain('ERROR: the environment has no variables for the Services redis-2.')
   })
 
   test('says that its image has no server', () => {

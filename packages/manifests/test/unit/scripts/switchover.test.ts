@@ -110,13 +110,16 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test('one that the sentinel has given up leaves the master as it was', () => {
     const told = handedOver(command, 'promoted() { return 1; }')
-    expect(told.slice(-2)).toEqual(['no switchover: sentinel-0 said OK, and has promoted nobody', 'ended with 1'])
+    expect(told.slice(-2)).toEqual([
+      'no switchover: sentinel-0 ended the failover without a promotion (its reply: OK)',
+      'ended with 1',
+    ])
   })
 
   test('one that ended with a master that did not follow leaves the old one paused, with what only it has', () => {
     const told = handedOver(command, 'promoted() { return 1; }\nNAMED=10.0.0.12 over_by=$(($(date +%s) + 1))')
     expect(told.slice(-2)).toEqual([
-      'no switchover: sentinel-0 said OK, and may still promote another one',
+      'no switchover: sentinel-0 may still promote a replica (its reply: OK). If it does, writes accepted after the pause expires can be lost',
       'ended with 2',
     ])
   })
@@ -178,14 +181,14 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       MASTER_NAME=mymaster
       switch_over redis-0 || :`,
     )
-    expect(said).toBe('no switchover: redis-0 does not answer\n')
+    expect(said).toBe('no switchover: redis-0 does not reply\n')
   })
 
   test('in a pod that has to end soon nothing is waited for any longer, and the master accepts nothing', () => {
     const told = handedOver(command, 'promoted() { return 1; }\nFLAGS=master,failover_in_progress over_by=0')
     expect(told).toEqual([
       'CLIENT PAUSE 10000 WRITE',
-      'no switchover: sentinel-0 said OK, and may still promote another one',
+      'no switchover: sentinel-0 may still promote a replica (its reply: OK). If it does, writes accepted after the pause expires can be lost',
       'ended with 2',
     ])
   })

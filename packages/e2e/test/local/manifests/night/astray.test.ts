@@ -12,5 +12,5 @@ test('a replica that follows a server which is gone, and that no sentinel rememb
   await astray.ask('REPLICAOF', '127.0.0.1', nowhere)
   for (const sentinel of cluster.sentinels) await sentinel.ask('SENTINEL', 'RESET', 'mymaster')
   expect(await cluster.healthy()).toBe(master)
-  expect(astray.output()).toContain(`a majority names 127.0.0.1:${master.port}: follows that`)
+  expect(astray.output()).toContain(`reports 127.0.0.1:${master.port} as master: switching to it`)
 })

@@ -99,7 +99,7 @@ describe('a backup', () => {
       expect(await backup()).toMatchObject({ code: 0 })
       expect(await cluster.job('backup-s3/upload.sh', volume, env)).toEqual({
         code: 0,
-        output: expect.stringMatching(/in the bucket backups\/shop: \d backups/),
+        output: expect.stringMatching(/the bucket backups\/shop has \d backups/),
       })
       await master.ask('FLUSHALL')
       expect(await cluster.job('backup-s3/download.sh', fresh, env)).toMatchObject({ code: 0 })
@@ -141,7 +141,7 @@ describe('a backup', () => {
     truncateSync(file, content.length / 2)
     expect(await restore({ BACKUP: name, REPLACE: 'yes' })).toEqual({
       code: 1,
-      output: expect.stringContaining('is not what was backed up, by its checksum'),
+      output: expect.stringContaining('does not match its checksum'),
     })
     content.write('REDIS0999')
     writeFileSync(file, content)
@@ -156,7 +156,10 @@ describe('a backup', () => {
   test('of a cluster without a replica that follows is none, and the ones before it stay', async () => {
     await Promise.all(cluster.nodes.map((node) => node !== master && node.kill()))
     const before = kept()
-    expect(await backup()).toEqual({ code: 1, output: expect.stringContaining('no replica is linked to its master') })
+    expect(await backup()).toEqual({
+      code: 1,
+      output: expect.stringContaining('no replica is connected to its master'),
+    })
     expect(kept()).toEqual(before)
   })
 })

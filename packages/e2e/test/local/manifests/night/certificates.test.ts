@@ -32,13 +32,13 @@ test('another authority in three steps: redis never restarts, sentinels do one b
     const marks = () => cluster.pods.map((pod) => pod.output().length)
     const first = marks()
     cluster.setCertificates(after)
-    await allSay(cluster.pods, first, 'is not understood by all that live')
+    await allSay(cluster.pods, first, 'keeping the current certificate')
 
     for (const step of [{ ...before, caFile: both }, { ...after, caFile: both }, after]) {
       const [nodes, sentinels] = [marks().slice(0, 3), marks().slice(3)]
       cluster.setCertificates(step)
-      await allSay(cluster.nodes, nodes, 'uses the changed certificate')
-      await allSay(cluster.sentinels, sentinels, 'starts with what it remembers')
+      await allSay(cluster.nodes, nodes, 'using the new certificate')
+      await allSay(cluster.sentinels, sentinels, 'starting from saved state')
       expect(await cluster.healthy()).toBe(master)
     }
     const runId = (info: unknown): string | undefined => /run_id:(\w+)/.exec(String(info))?.[1]

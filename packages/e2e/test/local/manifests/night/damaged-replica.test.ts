@@ -15,7 +15,7 @@ test('a replica whose data no server can load puts it aside and copies everythin
   damage(replica)
   await startTwice(replica)
   expect(await cluster.healthy()).toBe(master)
-  expect(replica.output()).toMatch(/DAMAGED: no server can load the data of this pod: .+\n[\s\S]*was put into /)
+  expect(replica.output()).toMatch(/DAMAGED: the data files of this pod cannot be loaded: .+\n[\s\S]*were moved to /)
   expect(existsSync(join(replica.data, 'damaged/appendonlydir'))).toBe(true)
   expect(await replica.ask('GET', 'kept')).toBe('yes')
 })

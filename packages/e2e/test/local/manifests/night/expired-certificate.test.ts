@@ -29,8 +29,7 @@ test('a certificate that expires is replaced in the Secret: all pods take it, an
     const marks = cluster.pods.map((pod) => pod.output().length)
     cluster.setCertificates(renewed)
     const taken = () =>
-      cluster.nodes.every((node, index) => node.output(marks[index]).includes('uses the changed certificate')) ||
-      undefined
+      cluster.nodes.every((node, index) => node.output(marks[index]).includes('using the new certificate')) || undefined
     await until(taken, { timeoutMs: 60_000, what: 'every redis pod to use the new certificate' })
     expect(await cluster.healthy(60_000)).toBe(master)
     expect(await master.ask('GET', 'kept')).toBe('yes')

@@ -79,7 +79,7 @@ test('HAProxy takes a changed password in before the servers or after them, and 
     expect(proxy.down()).toEqual(replicas)
     expect(await held.ask('CLIENT', 'ID')).toBe(id)
   }
-  const changes = (): number => proxy.output().split('uses the changed').length
+  const changes = (): number => proxy.output().split('using the new').length
   const mount = async (password: string): Promise<void> => {
     const before = changes()
     proxy.mount(password)
@@ -89,7 +89,7 @@ test('HAProxy takes a changed password in before the servers or after them, and 
   const serve = async (password: string, meanwhile = async () => {}): Promise<void> => {
     const marks = cluster.pods.map((pod) => pod.output().length)
     cluster.setPassword(password)
-    const uses = (key: string) => cluster.pods.every((pod, i) => pod.output(marks[i]).includes(`changed ${key}`))
+    const uses = (key: string) => cluster.pods.every((pod, i) => pod.output(marks[i]).includes(`using the new ${key}`))
     await wait('the pods to use it', () => uses('password') && uses('sentinel-password'))
     await meanwhile()
     for (const pod of cluster.pods) await pod.ask('ACL', 'SETUSER', 'default', 'resetpass', `>${password}`)

@@ -14,10 +14,12 @@ test('a sentinel that goes back to a master which is gone, at the epoch of the o
   await mistaken.ask('SENTINEL', 'REMOVE', 'mymaster')
   await mistaken.ask('SENTINEL', 'MONITOR', 'mymaster', '127.0.0.1', nowhere, 2)
   await mistaken.ended()
-  expect(mistaken.output()).toContain(`the master that the others name: 127.0.0.1:${master.port}, and not`)
+  expect(mistaken.output()).toContain(`the other sentinels report 127.0.0.1:${master.port} as master, not`)
   mistaken.start()
   expect(await cluster.healthy()).toBe(master)
-  expect(mistaken.output()).toContain(`remembers 127.0.0.1:${nowhere}, and the others name 127.0.0.1:${master.port}`)
+  expect(mistaken.output()).toContain(
+    `the saved master is 127.0.0.1:${nowhere}, but the other sentinels report 127.0.0.1:${master.port}`,
+  )
 })
 
 test('sentinels whose master is known by a name that leads nowhere start, and promote another one', async () => {

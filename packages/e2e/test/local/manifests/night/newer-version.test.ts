@@ -38,7 +38,7 @@ test('a master of a newer version: the replica that cannot read its copy is not 
   await old.kill()
   const mark = old.output().length
   old.start()
-  await until(() => old.output(mark).includes('may not be promoted. Is that one of a newer version?') || undefined, {
+  await until(() => old.output(mark).includes('Check whether the master runs a newer version') || undefined, {
     timeoutMs: 20_000,
     what: `${old.name} to have noticed that it cannot read its copy`,
     explain: () => old.output(mark),
