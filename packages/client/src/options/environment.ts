@@ -50,7 +50,7 @@ export interface OptionSources {
   readonly readFile: ReadFile
 }
 
-const readSecretFile = (variable: string, path: string, readFile: ReadFile): string => {
+const readSecretFile = (variable: string, path: string, readFile: ReadFile, mayBeEmpty: boolean): string => {
   const unreadable = (reason: string, cause?: unknown): Error =>
     configError(`Cannot read the file in ${variable}, '${path}': ${reason}`, cause)
   let text: string
@@ -62,7 +62,7 @@ const readSecretFile = (variable: string, path: string, readFile: ReadFile): str
   if (text.includes('\0')) throw unreadable('it contains NUL characters, as UTF-16 does. Save it as UTF-8.')
   // Editors add a byte order mark and a final newline, which are never part of the secret.
   const value = withoutBom(text).replace(/[\r\n]+$/, '')
-  if (value === '') throw configError(`The file that ${variable} names, '${path}', is empty.`)
+  if (value === '' && !mayBeEmpty) throw configError(`The file that ${variable} names, '${path}', is empty.`)
   return value
 }
 
@@ -87,7 +87,13 @@ export const variable = (name: string, { env, readFile }: OptionSources): Source
   if (value && path) throw configError(`Both ${name} and ${name}_FILE are set: unset one of them.`)
   if (value) return constant(clean(value), name, `value:${clean(value)}`)
   if (!path) return undefined
-  const read = (): string => clean(readSecretFile(`${name}_FILE`, path, readFile))
+  // A cluster without authentication has a Secret with empty passwords. A file that becomes empty is being rewritten.
+  let mayBeEmpty = name.endsWith('_PASSWORD')
+  const read = (): string => {
+    const text = clean(readSecretFile(`${name}_FILE`, path, readFile, mayBeEmpty))
+    mayBeEmpty &&= text === ''
+    return text
+  }
   return { source: `${name}_FILE`, identity: `file:${path}`, read }
 }
 

@@ -95,8 +95,19 @@ describe('a ..._FILE variable', () => {
   })
 
   it('that is empty is refused: something is missing', () => {
-    const world = { env: { ...SENTINELS, REDIS_PASSWORD_FILE: '/run/p' }, files: { '/run/p': '\n' } }
-    expect(() => resolveIn(world)).toThrow("The file that REDIS_PASSWORD_FILE names, '/run/p', is empty.")
+    const world = { env: { ...SENTINELS, REDIS_USERNAME_FILE: '/run/p' }, files: { '/run/p': '\n' } }
+    expect(() => resolveIn(world)).toThrow("The file that REDIS_USERNAME_FILE names, '/run/p', is empty.")
+  })
+
+  it('with an empty password means no password, until the file has held one', () => {
+    let password = ''
+    const env = { ...SENTINELS, REDIS_PASSWORD_FILE: '/run/p', REDIS_SENTINEL_PASSWORD_FILE: '/run/s' }
+    const resolved = resolve([], env, () => password)
+    expect(resolved.readSecrets()).toEqual({})
+    password = 'first\n'
+    expect(resolved.readSecrets()).toEqual({ password: 'first', sentinelPassword: 'first' })
+    password = ''
+    expect(() => resolved.readSecrets()).toThrow(expect.objectContaining({ code: 'CONFIG_INVALID' }))
   })
 
   it('beside the variable itself is refused: one of them is a leftover', () => {
