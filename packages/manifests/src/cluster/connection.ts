@@ -24,6 +24,8 @@ export interface Connection extends RetryLimits {
   readonly portForward: PortForward
   /** For a patch that changes what it has, and leaves the rest. */
   readonly merging: ConfigurationOptions
+  /** For a JSON patch (RFC 6902). */
+  readonly jsonPatching: ConfigurationOptions
   readonly server: string
 }
 
@@ -52,6 +54,7 @@ export const connect = async (
     exec: new Exec(kubeConfig),
     portForward: new PortForward(kubeConfig),
     merging: setHeaderOptions('Content-Type', PatchStrategy.MergePatch),
+    jsonPatching: setHeaderOptions('Content-Type', PatchStrategy.JsonPatch),
     server,
     clock,
     retryForMs: Math.min(Math.max(timeoutMs, RETRY_FOR_MS.least), RETRY_FOR_MS.most),

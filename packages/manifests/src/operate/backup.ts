@@ -46,6 +46,10 @@ export const failureIn = ({ status }: V1Pod): string | undefined => {
   return failed
 }
 
+/** The restore script advises its own variable, which a user of the plugin cannot set. */
+export const inPluginTerms = (message: string): string =>
+  message.replaceAll('REPLACE=yes', `\`kubectl switchmaster replace ${/redis-\w+\.rdb/.exec(message)?.[0] ?? 'FILE'}\``)
+
 const podOf = async ({ connection, namespace, signal }: LiveCluster, job: string): Promise<V1Pod | undefined> => {
   const list = () => connection.core.listNamespacedPod({ namespace, labelSelector: `job-name=${job}` })
   const { items } = await request(connection, `the pods of Job ${job}`, list, signal)
@@ -76,14 +80,17 @@ const runJob = async (
   const cron = `${prefix}redis-${which}`
   const look = () => connection.objects.read<V1CronJob>(at('CronJob', cron))
   const cronJob = await orMissing(request(connection, `a look at CronJob ${cron}`, look, signal))
-  if (cronJob === undefined) throw refuse(`There is no CronJob ${cron}: apply the cluster with the overlay backup.`)
+  if (cronJob === undefined)
+    throw refuse(
+      `There is no CronJob ${cron}: enable backups with the backup overlay, or backup.enabled=true with Helm.`,
+    )
   const name = `${cron}-${randomBytes(3).toString('hex')}`
   const job = jobOf({ ...cronJob, metadata: { ...cronJob.metadata, namespace } }, name, variables)
   const start = () => connection.objects.create(job as Parameters<typeof connection.objects.create>[0])
   await change(`start Job ${name}`, () => create(connection, `Job ${name}`, start, signal))
   // A Job that has failed may have taken its pod along.
-  let failure = 'it says nothing'
-  await until(`Job ${name} is over`, async () => {
+  let failure = 'it left no message'
+  await until(`Job ${name} has finished`, async () => {
     const read = () => connection.objects.read<V1Job>(at('Job', name))
     const { status } = await request(connection, `a look at Job ${name}`, read, signal)
     // After the Job: where its pod stays, that has ended by the time that the Job has failed.
@@ -91,8 +98,8 @@ const runJob = async (
     const failed = pod && failureIn(pod)
     if (failed) failure = failed
     const has = (type: string) => status?.conditions?.some((it) => it.type === type && it.status === 'True')
-    if (has('Failed')) throw new ManifestsError('NOT_DONE', `Job ${name} has failed: ${failure}`)
-    if (!has('Complete')) return failed ? `it tries again, for ${failed}` : 'it runs'
+    if (has('Failed')) throw new ManifestsError('NOT_DONE', `Job ${name} failed: ${inPluginTerms(failure)}`)
+    if (!has('Complete')) return failed ? `it is retrying after ${inPluginTerms(failed)}` : 'it is running'
     say(await logsOf(cluster, pod))
     return undefined
   })

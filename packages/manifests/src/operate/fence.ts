@@ -25,10 +25,10 @@ export const fence = async (cluster: LiveCluster, steps: Steps, names: readonly 
       // In a container that does not run nothing can be switched; what it reads at its start can be.
       const { fenced } = await readSwitches(cluster)
       const all = [...new Set([...listed(fenced), pod])].join()
-      await steps.change(`fence ${pod} from its next start on`, () => patchSwitches(cluster, { fenced: all }))
+      await steps.change(`fence ${pod} at its next start`, () => patchSwitches(cluster, { fenced: all }))
     }
-    await steps.until(`Redis is out of ${pod}`, async () =>
-      (await lastLine(cluster, pod)).includes('FENCED') ? undefined : 'it still runs, or has not said so yet',
+    await steps.until(`Redis has stopped in ${pod}`, async () =>
+      (await lastLine(cluster, pod)).includes('FENCED') ? undefined : 'the pod has not logged FENCED yet',
     )
   }
 }
@@ -39,7 +39,7 @@ export const unfence = async (cluster: LiveCluster, steps: Steps, names: readonl
   const fenced = listed((await readSwitches(cluster)).fenced)
   const rest = fenced.filter((name) => !pods.includes(name))
   if (rest.length < fenced.length)
-    await steps.change(`take ${pods.join(', ')} off the list of the fenced`, () =>
+    await steps.change(`remove ${pods.join(', ')} from the list of fenced pods`, () =>
       patchSwitches(cluster, { fenced: rest.join() }),
     )
   for (const pod of pods)

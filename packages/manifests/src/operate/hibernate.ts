@@ -26,10 +26,10 @@ const unaware = async (cluster: LiveCluster): Promise<string | undefined> => {
 /** Ends all pods and keeps the volumes. */
 export const hibernate = async (cluster: LiveCluster, steps: Steps): Promise<void> => {
   if (cluster.redis.spec?.replicas === 0 && cluster.sentinel.spec?.replicas === 0)
-    throw refuse('The cluster hibernates already.')
-  await steps.change('tell the pods that the cluster hibernates', () => patchSwitches(cluster, { hibernate: 'true' }))
+    throw refuse('The cluster is already hibernating.')
+  await steps.change('turn on the hibernate setting', () => patchSwitches(cluster, { hibernate: 'true' }))
   try {
-    await steps.until('every redis pod knows it, which takes up to a minute and a half', () => unaware(cluster))
+    await steps.until('every Redis pod has seen the setting (up to 90 s)', () => unaware(cluster))
   } catch (error) {
     // Else no master of this cluster would hand over any more. What has ended the waiting must not end this.
     await patchSwitches({ ...cluster, signal: AbortSignal.timeout(TAKE_BACK_MS) }, { hibernate: 'false' })
@@ -47,7 +47,7 @@ export const hibernate = async (cluster: LiveCluster, steps: Steps): Promise<voi
     )
     const names = items.map(({ metadata }) => metadata?.name ?? '').filter((name) => name.startsWith(prefix))
     const left = names.filter((name) => /^(redis|sentinel)-\d+$/.test(name.slice(prefix.length)))
-    return left.length === 0 ? undefined : `${left.join(', ')} are still there`
+    return left.length === 0 ? undefined : `still terminating: ${left.join(', ')}`
   })
 }
 
@@ -59,6 +59,6 @@ export const wake = async (cluster: LiveCluster, steps: Steps): Promise<void> =>
     const replicas = Number(set.metadata?.annotations?.[REPLICAS]) || cluster.configured[component]
     await steps.change(`scale ${cluster.prefix}${component} to ${replicas}`, () => scaled(cluster, component, replicas))
   }
-  await steps.change('tell the pods that the cluster is awake', () => patchSwitches(cluster, { hibernate: 'false' }))
+  await steps.change('turn off the hibernate setting', () => patchSwitches(cluster, { hibernate: 'false' }))
   await untilReady(cluster, steps)
 }

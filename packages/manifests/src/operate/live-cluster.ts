@@ -33,12 +33,12 @@ const instanceOf = ({ metadata }: V1StatefulSet): string => metadata?.labels?.[I
 const choose = (sets: readonly V1StatefulSet[], namespace: string, name: string | undefined): string => {
   const instances = [...new Set(sets.map(instanceOf))].sort()
   if (instances.length === 0)
-    throw refuse(`There is no cluster in the namespace ${namespace}: name another one with --namespace.`)
-  const known = instances.map((instance) => instance || 'one without a name').join(', ')
+    throw refuse(`There is no cluster in the namespace ${namespace}: choose another namespace with --namespace.`)
+  const known = instances.map((instance) => instance || 'an unnamed cluster').join(', ')
   if (name !== undefined && !instances.includes(name))
-    throw refuse(`There is no cluster ${name} in the namespace ${namespace}: there is ${known}.`)
+    throw refuse(`There is no cluster ${name} in the namespace ${namespace}. Found: ${known}.`)
   if (name === undefined && instances.length > 1)
-    throw refuse(`There are several clusters in the namespace ${namespace}: say with --name which of ${known}.`)
+    throw refuse(`There are several clusters in the namespace ${namespace}: choose one of ${known} with --name.`)
   return name ?? instances[0] ?? ''
 }
 
@@ -104,11 +104,16 @@ export const redisPod = ({ prefix, redis }: LiveCluster, text: string): string =
   const index = name.slice(`${prefix}redis-`.length)
   const count = redis.spec?.replicas ?? 0
   if (name.startsWith(`${prefix}redis-`) && /^\d+$/.test(index) && Number(index) < count) return name
-  throw refuse(`There is no redis pod ${text}: there are ${prefix}redis-0 to ${prefix}redis-${count - 1}.`)
+  throw refuse(`There is no redis pod ${text}: choose one from ${prefix}redis-0 to ${prefix}redis-${count - 1}.`)
 }
 
-/** Runs a script in the server's container of a pod, and gives what it printed. Raises what it said where it fails. */
-export const inPod = async (cluster: LiveCluster, pod: string, script: string, timeoutMs = 60_000): Promise<string> => {
+/** Runs a script in the server's container of a pod. Rejects only if the script cannot be run. */
+export const runInPod = async (
+  cluster: LiveCluster,
+  pod: string,
+  script: string,
+  timeoutMs: number,
+): Promise<{ readonly text: string; readonly succeeded: boolean }> => {
   const container = /sentinel-\d+$/.test(pod) ? 'sentinel' : 'redis'
   const there = { metadata: { name: pod, namespace: cluster.namespace } }
   const output = await execScript(
@@ -118,9 +123,19 @@ export const inPod = async (cluster: LiveCluster, pod: string, script: string, t
     `${script}\necho "exit code $?"`,
     timeoutMs,
   ).catch((error: unknown) => {
-    throw new ManifestsError('NOT_DONE', `${pod} cannot be asked: ${messageOf(error) || 'no connection'}`, error)
+    throw new ManifestsError(
+      'NOT_DONE',
+      `Cannot run a command in ${pod}: ${messageOf(error) || 'no connection'}`,
+      error,
+    )
   })
   const [, text = output, code] = /^([\s\S]*?)exit code (\d+)\s*$/.exec(output) ?? []
-  if (code === '0') return text.trimEnd()
-  throw new ManifestsError('NOT_DONE', `${pod} says: ${text.trim() || 'nothing'}`)
+  return { text: text.trimEnd(), succeeded: code === '0' }
+}
+
+/** Like {@link runInPod}, but returns only the output, and rejects with it if the script fails. */
+export const inPod = async (cluster: LiveCluster, pod: string, script: string, timeoutMs = 60_000): Promise<string> => {
+  const { text, succeeded } = await runInPod(cluster, pod, script, timeoutMs)
+  if (succeeded) return text
+  throw new ManifestsError('NOT_DONE', `The command failed in ${pod}: ${text.trim() || 'no output'}`)
 }

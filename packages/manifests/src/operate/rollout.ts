@@ -3,7 +3,7 @@ import { refuse } from '../errors.js'
 import { inPod, type LiveCluster, runningPods } from './live-cluster.js'
 import { patchSet } from './patches.js'
 import { untilReady } from './readiness.js'
-import { masterIn, statusOf } from './status.js'
+import { masterOf } from './status.js'
 import type { Steps } from './steps.js'
 import { switchOver } from './switchover.js'
 
@@ -22,20 +22,22 @@ export const restart = async (cluster: LiveCluster, steps: Steps): Promise<void>
 export const scale = async (cluster: LiveCluster, steps: Steps, replicas: number): Promise<void> => {
   const { connection, namespace, prefix, signal } = cluster
   const before = cluster.redis.spec?.replicas ?? 0
-  if (before === 0) throw refuse('The cluster hibernates: wake it first.')
+  if (before === 0) throw refuse('The cluster is hibernating: run wake first.')
   const last = `${prefix}redis-${replicas - 1}`
   const service = () => connection.core.readNamespacedService({ namespace, name: last })
   if ((await orMissing(request(connection, `a look at Service ${last}`, service, signal))) === undefined)
     throw refuse(
-      `There is no Service ${last}, by which the others would find that pod: apply the cluster with ${replicas} replicas.`,
+      `Cannot scale to ${replicas}, because each pod needs its own Service and there is no Service ${last}. Set ${replicas} replicas in your Helm values or installer options instead.`,
     )
-  const master = Number(masterIn(await statusOf(cluster)).replace(/^.*-/, ''))
+  const master = Number((await masterOf(cluster)).replace(/^.*-/, ''))
   if (master >= replicas) await switchOver(cluster, steps, 'redis-0')
   await steps.change(`scale ${prefix}redis from ${before} to ${replicas}`, () =>
     patchSet(cluster, 'redis', { spec: { replicas } }),
   )
   await untilReady(cluster, steps)
-  steps.say('Write the same number into your kustomization or values, or the next time they are applied undoes it.')
+  steps.say(
+    `Set ${replicas} replicas in your Helm values or kustomization too, or the next upgrade reverts this change.`,
+  )
 }
 
 /** Has the sentinels forget pods that are gone, one sentinel after the other. */
@@ -43,7 +45,7 @@ export const forget = async (cluster: LiveCluster, steps: Steps): Promise<void> 
   await untilReady(cluster, steps)
   for (const pod of await runningPods(cluster, 'sentinel')) {
     const reset = '. /scripts/lib.sh && ask_sentinel "$SELF" SENTINEL RESET "$MASTER_NAME"'
-    await steps.change(`have ${pod} forget what it does not see`, () => inPod(cluster, pod, reset))
+    await steps.change(`reset the list of known pods in ${pod}`, () => inPod(cluster, pod, reset))
     await untilReady(cluster, steps)
   }
 }

@@ -1,34 +1,65 @@
 import { diagnose } from '../cluster/diagnose.js'
 import { ManifestsError, messageOf } from '../errors.js'
-import { inPod, type LiveCluster, runningPods } from './live-cluster.js'
+import { type LiveCluster, runInPod, runningPods } from './live-cluster.js'
+import { factsIn, masterIn, problemsIn, type Report, withFullNames } from './status-report.js'
 
 const STATUS = 'sh /scripts/switchmaster.sh status'
-const PROBLEM = '\nPROBLEM: '
+const TIMEOUT_MS = 15_000
 
-/** The problem as the sentence that it is, and what the pods say below it. */
-const problemIn = (said: string): ManifestsError => {
-  const [facts = '', problem = ''] = said.split(PROBLEM)
-  return new ManifestsError('NOT_READY', `There is a problem: ${problem}.\n${facts.replace(/^\S+ says: /, '')}`)
-}
+const reportOf = (cluster: LiveCluster, pod: string): Promise<Report> =>
+  runInPod(cluster, pod, STATUS, TIMEOUT_MS).then(
+    ({ text, succeeded }) => ({ pod, text: withFullNames(text, cluster.prefix), succeeded }),
+    (error: unknown) => ({ pod, failure: messageOf(error) }),
+  )
 
-/** What the cluster says of itself, asked from the first pod that answers. */
-export const statusOf = async (cluster: LiveCluster): Promise<string> => {
+const podsToAsk = async (cluster: LiveCluster): Promise<string[]> => {
   const pods = [...(await runningPods(cluster, 'sentinel')), ...(await runningPods(cluster, 'redis'))]
   if (pods.length === 0 && cluster.redis.spec?.replicas === 0)
-    throw new ManifestsError('NOT_READY', 'The cluster hibernates: wake it, and it has the data that it had.')
-  const failures: string[] = []
-  for (const pod of pods) {
-    try {
-      return await inPod(cluster, pod, STATUS, 15_000)
-    } catch (error) {
-      // What the cluster says of a problem is an answer; that a pod cannot be asked is none.
-      if (messageOf(error).includes(PROBLEM)) throw problemIn(messageOf(error))
-      failures.push(`${pod}: ${messageOf(error)}`)
-    }
-  }
-  const details = await diagnose(cluster.connection, cluster.subject, cluster.signal)
-  throw new ManifestsError('NOT_READY', ['No pod can be asked.', ...failures, ...details].join('\n'))
+    throw new ManifestsError('NOT_READY', 'The cluster is hibernating. Run wake to start it with its data.')
+  return pods
 }
 
-/** The pod of the master, as `status` names it in its last line: `master: redis-0 10.96.156.83:6379`. */
-export const masterIn = (status: string): string => /^master: (\S+)/m.exec(status)?.[1] ?? ''
+const expectedPods = ({ redis, sentinel }: LiveCluster): string[] =>
+  [sentinel, redis].flatMap(({ metadata, spec }) =>
+    Array.from({ length: spec?.replicas ?? 0 }, (_, index) => `${metadata?.name}-${index}`),
+  )
+
+const notReady = async (cluster: LiveCluster, lines: readonly string[]): Promise<ManifestsError> => {
+  const details = await diagnose(cluster.connection, cluster.subject, cluster.signal)
+  return new ManifestsError('NOT_READY', [...lines, ...details].join('\n'))
+}
+
+/**
+ * The state of a healthy cluster; rejects with the problems of any other. Every pod is asked, because a pod with the wrong
+ * CA or password may look healthy to its peers and still be unable to reach them.
+ */
+export const statusOf = async (cluster: LiveCluster): Promise<string> => {
+  const running = await podsToAsk(cluster)
+  const confirmed = async (pod: string): Promise<Report> => {
+    const report = await reportOf(cluster, pod)
+    // A busy pod can miss the scripts' timeout once.
+    return 'text' in report && problemsIn(report, running).length > 0 ? reportOf(cluster, pod) : report
+  }
+  const reports = await Promise.all(running.map(confirmed))
+  const problems = [
+    ...expectedPods(cluster).flatMap((pod) => (running.includes(pod) ? [] : [`${pod} is not running`])),
+    ...reports.flatMap((report) => problemsIn(report, running)),
+  ]
+  const texts = reports.flatMap((report) => ('text' in report ? [factsIn(report.text)] : []))
+  const facts = texts.find((text) => masterIn(text) !== undefined) ?? texts[0] ?? ''
+  if (problems.length === 0) return facts
+  throw await notReady(cluster, ['The cluster is not healthy.', ...problems.map((it) => `PROBLEM: ${it}`), facts])
+}
+
+/** The pod that a majority of the sentinels names as master. This also works in a degraded cluster. */
+export const masterOf = async (cluster: LiveCluster): Promise<string> => {
+  const running = await podsToAsk(cluster)
+  const problems: string[] = []
+  for (const pod of running) {
+    const report = await reportOf(cluster, pod)
+    const master = 'text' in report ? masterIn(report.text) : undefined
+    if (master !== undefined) return master
+    problems.push(...problemsIn(report, running))
+  }
+  throw await notReady(cluster, ['No pod can name the master.', ...problems])
+}

@@ -1,6 +1,7 @@
 import { ManifestsError } from '../errors.js'
 import { inPod, type LiveCluster, redisPod, runningPods } from './live-cluster.js'
-import { masterIn, statusOf } from './status.js'
+import { masterOf } from './status.js'
+import { withFullNames } from './status-report.js'
 import type { Steps } from './steps.js'
 
 const ANSWER_MS = 5_000
@@ -15,19 +16,21 @@ const answering = async (cluster: LiveCluster): Promise<string> => {
     if (isThere) return pod
   }
   cluster.signal.throwIfAborted()
-  throw new ManifestsError('NOT_READY', 'No sentinel runs, and without them no master moves.')
+  throw new ManifestsError('NOT_READY', 'No sentinel is reachable, and a switchover needs one. Run status to see why.')
 }
 
 /** Moves the master to a pod, or to the best replica, without losing a write. */
 export const switchOver = async (cluster: LiveCluster, steps: Steps, to?: string): Promise<void> => {
   const target = to === undefined ? '' : redisPod(cluster, to)
-  const master = `${cluster.prefix}${masterIn(await statusOf(cluster))}`
+  const master = await masterOf(cluster)
   if (master === target) {
-    steps.say(`${target} is the master already`)
+    steps.say(`${target} is already the master`)
     return
   }
   const sentinel = await answering(cluster)
-  await steps.change(`hand over from ${master} to ${target || 'the best replica'}`, async () => {
-    steps.say(await inPod(cluster, sentinel, `sh /scripts/switchmaster.sh switchover ${target}`))
+  await steps.change(`switch over from ${master} to ${target || 'the best replica'}`, async () => {
+    steps.say(
+      withFullNames(await inPod(cluster, sentinel, `sh /scripts/switchmaster.sh switchover ${target}`), cluster.prefix),
+    )
   })
 }

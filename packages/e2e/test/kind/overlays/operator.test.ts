@@ -35,7 +35,7 @@ test('status, logs and a switchover: no write is lost', async () => {
   expect(await operator(cluster(), 'status')).toMatch(/^master: redis-\d /m)
   expect(await operator(cluster(), 'logs', '5')).toMatch(/Z redis-\d\s+\S/)
   const to = cluster().nodes.find((node) => node !== cluster().master)?.name ?? ''
-  expect(await operator(cluster(), 'switchover', to, '--dry-run')).toMatch(`would hand over from`)
+  expect(await operator(cluster(), 'switchover', to, '--dry-run')).toMatch(`would switch over from`)
   await underWriters(cluster(), {
     scenario: 'kubectl switchmaster switchover',
     expected: { maxLost: 0, switches: 1 },

@@ -29,9 +29,10 @@ const runProgram = async (
   // A terminal tells it itself; whoever ends this command by its id means both.
   signal.addEventListener('abort', () => program.kill('SIGTERM'), { once: true })
   const [code, by] = await once(program, 'close').catch((error: Error) => {
-    throw new ManifestsError('NOT_DONE', `${command} cannot be run: ${error.message}`, error)
+    throw new ManifestsError('NOT_DONE', `Cannot run ${command}: ${error.message}`, error)
   })
-  if (code !== 0 && !signal.aborted) throw new ManifestsError('NOT_DONE', `${command} ended with ${by ?? code}.`)
+  if (code !== 0 && !signal.aborted)
+    throw new ManifestsError('NOT_DONE', `${command} ${by ? `was ended by ${by}` : `exited with status ${code}`}.`)
 }
 
 /**
@@ -56,7 +57,7 @@ export const forward = async (cluster: LiveCluster, { say }: Steps, command: rea
       return
     }
     for (const line of exported(environment)) say(line)
-    say('# Programs with these variables reach the cluster until this command ends.')
+    say('# With these variables, applications can reach the cluster until you stop this command.')
     if (!signal.aborted) await once(signal, 'abort')
   } finally {
     for (const tunnel of tunnels) tunnel.close()

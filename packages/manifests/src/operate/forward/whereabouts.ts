@@ -47,6 +47,10 @@ export const readWhereabouts = (text: string): Whereabouts => {
 /** Asks the first pod that runs: all of them know it. */
 export const whereaboutsOf = async (cluster: LiveCluster): Promise<Whereabouts> => {
   const [pod] = [...(await runningPods(cluster, 'sentinel')), ...(await runningPods(cluster, 'redis'))]
-  if (pod === undefined) throw new ManifestsError('NOT_READY', 'No pod runs that could be asked for the addresses.')
+  if (pod === undefined)
+    throw new ManifestsError(
+      'NOT_READY',
+      'Cannot look up the addresses, because no pod is running. Run status to see why.',
+    )
   return readWhereabouts(await inPod(cluster, pod, SCRIPT))
 }

@@ -2,10 +2,11 @@ import type { V1Job } from '@kubernetes/client-node'
 import { describe, expect, it } from 'vitest'
 import { connect } from '../../../src/cluster/connection.js'
 import { ManifestsError } from '../../../src/errors.js'
-import { failureIn } from '../../../src/operate/backup.js'
+import { failureIn, inPluginTerms } from '../../../src/operate/backup.js'
 import { findCluster, redisPod } from '../../../src/operate/live-cluster.js'
 import { inTime, linesOf } from '../../../src/operate/logs.js'
 import { OPERATIONS, type OperationName } from '../../../src/operate/operations.js'
+import { patchSet } from '../../../src/operate/patches.js'
 import { doing, rehearsing } from '../../../src/operate/steps.js'
 import { render } from '../../../src/render/render.js'
 import { type FakeKubernetes, fakeKubernetes } from '../fake-kubernetes.js'
@@ -47,8 +48,8 @@ describe('the cluster that is meant', () => {
 
   it('has to be named where there are several, and has to be there', async () => {
     await using kubernetes = await clusters(['orders', 'carts'])
-    expect(await refusal(find(kubernetes))).toMatch(/several clusters .* say with --name which of carts, orders\.$/)
-    expect(await refusal(find(kubernetes, 'users'))).toMatch(/^There is no cluster users .*: there is carts, orders\.$/)
+    expect(await refusal(find(kubernetes))).toMatch(/several clusters .* choose one of carts, orders with --name\.$/)
+    expect(await refusal(find(kubernetes, 'users'))).toMatch(/^There is no cluster users .* Found: carts, orders\.$/)
     expect((await find(kubernetes, 'carts')).prefix).toBe('carts-')
     await using empty = await clusters([])
     expect(await refusal(find(empty))).toMatch(/^There is no cluster in the namespace shop/)
@@ -59,7 +60,7 @@ describe('the cluster that is meant', () => {
     const cluster = await find(kubernetes)
     expect([redisPod(cluster, 'redis-1'), redisPod(cluster, 'orders-redis-1')]).toEqual(Array(2).fill('orders-redis-1'))
     for (const other of ['redis-3', 'redis-x', 'sentinel-0', 'carts-redis-0'])
-      expect(() => redisPod(cluster, other)).toThrow(/: there are orders-redis-0 to orders-redis-2\.$/)
+      expect(() => redisPod(cluster, other)).toThrow(/: choose one from orders-redis-0 to orders-redis-2\.$/)
   })
 })
 
@@ -75,8 +76,8 @@ describe('an operation', () => {
   it('says what it would do and does nothing, where that is asked for', async () => {
     await using kubernetes = await clusters([''])
     expect(await run(kubernetes, 'hibernate')).toEqual([
-      'would tell the pods that the cluster hibernates',
-      expect.stringMatching(/^would wait until every redis pod knows it/),
+      'would turn on the hibernate setting',
+      expect.stringMatching(/^would wait until every Redis pod has seen/),
       'would scale redis to 0',
       'would scale sentinel to 0',
       'would wait until all pods are gone',
@@ -109,7 +110,7 @@ describe('an operation', () => {
       if (object.kind === 'CronJob')
         kubernetes.objects.set(`/apis/batch/v1/namespaces/shop/cronjobs/${object.metadata.name}`, object as never)
     expect(await refusal(OPERATIONS.replace.run(cluster, steps, ['redis-1.rdb']))).toMatch(
-      /^Timed out after 0 s .* it runs/,
+      /^Timed out after 0 s .* it is running/,
     )
     const [job] = [...kubernetes.objects]
       .filter(([path]) => path.includes('/jobs/'))
@@ -143,10 +144,35 @@ describe('an operation', () => {
     expect(failureIn(pod({ state: terminated(137) }))).toBe('upload: exit code 137')
   })
 
+  it("that is refused by the restore script advises the plugin's command", () => {
+    expect(inPluginTerms('newer than redis-1_a.rdb. With REPLACE=yes they are removed')).toBe(
+      'newer than redis-1_a.rdb. With `kubectl switchmaster replace redis-1_a.rdb` they are removed',
+    )
+  })
+
+  it('gives up the fields that it changed, even if a controller moves its entry meanwhile', async () => {
+    await using kubernetes = await clusters([''])
+    const cluster = await find(kubernetes)
+    let managers = ['helm', 'kube-controller-manager']
+    const patchNamespacedStatefulSet = async ({ body, fieldManager }: { body: object; fieldManager: string }) => {
+      if (Array.isArray(body)) {
+        const index = Number(body[0].path.split('/')[3])
+        if (managers[index] !== body[0].value) throw Object.assign(new Error('test failed'), { code: 422 })
+        managers.splice(Number(body[1].path.split('/')[3]), 1)
+      } else if ('spec' in body) managers.push(fieldManager)
+      const managedFields = managers.map((manager) => ({ manager }))
+      if ('spec' in body) managers = ['helm', fieldManager, 'kube-controller-manager']
+      return { metadata: { managedFields } }
+    }
+    Object.assign(cluster.connection.apps, { patchNamespacedStatefulSet })
+    await patchSet(cluster, 'redis', { spec: { replicas: 4 } })
+    expect(managers).toEqual(['helm', 'kube-controller-manager'])
+  })
+
   it('is refused where the cluster hibernates', async () => {
     await using kubernetes = await clusters([''], 0)
-    expect(await refusal(run(kubernetes, 'hibernate'))).toBe('The cluster hibernates already.')
-    expect(await refusal(run(kubernetes, 'status'))).toMatch(/^The cluster hibernates: wake it/)
+    expect(await refusal(run(kubernetes, 'hibernate'))).toBe('The cluster is already hibernating.')
+    expect(await refusal(run(kubernetes, 'status'))).toMatch(/^The cluster is hibernating/)
   })
 })
 

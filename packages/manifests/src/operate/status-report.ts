@@ -1,0 +1,33 @@
+/** What `switchmaster.sh status` printed in one pod, with full pod names, or why it could not be run there. */
+export type Report = { readonly pod: string } & (
+  | { readonly text: string; readonly succeeded: boolean }
+  | { readonly failure: string }
+)
+
+const PROBLEM = /^PROBLEM: (.*)$/gm
+const UNREACHED_PEER = /^(?:sentinel (\S+)|redis (\S+) \S+) (silent|refuses)\b ?(.*)$/gm
+
+/** Replaces the scripts' short pod names, such as `redis-1`, with the names that kubectl accepts. */
+export const withFullNames = (text: string, prefix: string): string =>
+  text.replace(/(?<![\w.-])(?:redis|sentinel)-\d+(?![\w-]|\.\w)/g, (name) => `${prefix}${name}`)
+
+/** The master's pod in the line `master: redis-0 10.96.156.83:6379`, or undefined if no majority names a master. */
+export const masterIn = (text: string): string | undefined => /^master: (\S+)/m.exec(text)?.[1]
+
+/** A report without its problems, which are listed separately. */
+export const factsIn = (text: string): string => text.replace(/^PROBLEM: .*\n?/gm, '').trimEnd()
+
+/** What is wrong from one pod's point of view. Of its peers, only those in `running` are expected to reply. */
+export const problemsIn = (report: Report, running: readonly string[]): string[] => {
+  if ('failure' in report) return [report.failure]
+  const { pod, text, succeeded } = report
+  const reported = [...text.matchAll(PROBLEM)].map(([, problem]) => `${pod}: ${problem}`)
+  if (reported.length > 0) return reported
+  if (!succeeded) return [`${pod}: ${text.trim().split('\n').at(-1) || 'the status script failed'}`]
+  // The scripts of earlier versions list such peers without reporting a problem.
+  return [...text.matchAll(UNREACHED_PEER)].flatMap(([, sentinel, redis = '', state, reason]) => {
+    const peer = sentinel ?? redis
+    if (!running.includes(peer)) return []
+    return [state === 'silent' ? `${pod}: no reply from ${peer}` : `${pod}: rejected by ${peer} (${reason})`]
+  })
+}

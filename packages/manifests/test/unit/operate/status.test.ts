@@ -1,0 +1,94 @@
+import type { Writable } from 'node:stream'
+import { describe, expect, it } from 'vitest'
+import { systemClock } from '../../../src/cluster/clock.js'
+import type { LiveCluster } from '../../../src/operate/live-cluster.js'
+import { masterOf, statusOf } from '../../../src/operate/status.js'
+import { withFullNames } from '../../../src/operate/status-report.js'
+
+const PODS = ['redis-0', 'redis-1', 'sentinel-0', 'sentinel-1', 'sentinel-2']
+const HEALTHY = [
+  'redis redis-0 10.0.0.1:6379 serves slave 0 9 up 10.0.0.2:6379',
+  'redis redis-1 10.0.0.2:6379 serves master 0 9 - -',
+  'redis redis-2 10.0.0.3:6379 silent',
+  'sentinel sentinel-0 names 10.0.0.2:6379 1',
+  'master: redis-1 10.0.0.2:6379',
+  'exit code 0',
+].join('\n')
+
+/** The cluster `orders`. Each pod prints the next of its `outputs`, then keeps printing the last one. */
+const clusterWith = (outputs: Record<string, (string | Error)[]>, running = PODS): LiveCluster => {
+  const items = running.map((pod) => {
+    const name = pod.replace(/-\d$/, '')
+    return {
+      metadata: { name: `orders-${pod}`, labels: { 'app.kubernetes.io/component': name } },
+      status: {
+        conditions: [{ type: 'Ready', status: 'True' }],
+        containerStatuses: [{ name, state: { running: {} } }],
+      },
+    }
+  })
+  const exec = async (_: string, pod: string, __: string, ___: string[], sink: Writable, ...rest: unknown[]) => {
+    const queue = outputs[pod.replace('orders-', '')] ?? [HEALTHY]
+    const output = queue.length > 1 ? queue.shift() : queue[0]
+    if (output instanceof Error) throw output
+    sink.write(output, rest.at(-1) as () => void)
+    return { on: () => {}, close: () => {} }
+  }
+  const core = {
+    listNamespacedPod: async () => ({ items }),
+    listNamespacedPersistentVolumeClaim: async () => ({ items: [] }),
+  }
+  return {
+    connection: { core, exec: { exec }, clock: systemClock, retryForMs: 0 },
+    prefix: 'orders-',
+    redis: { metadata: { name: 'orders-redis' }, spec: { replicas: 2 } },
+    sentinel: { metadata: { name: 'orders-sentinel' }, spec: { replicas: 3 } },
+    subject: { workloads: [{ labels: {} }] },
+    signal: new AbortController().signal,
+  } as unknown as LiveCluster
+}
+
+describe('status', () => {
+  it('prints pod names that kubectl accepts', async () => {
+    const text = await statusOf(clusterWith({}))
+    expect(text).toMatch(/^master: orders-redis-1 /m)
+    expect(text).toMatch(/^sentinel orders-sentinel-0 names /m)
+    expect(withFullNames('redis-0 a-redis-0.shop.svc:1 to redis-1.', 'a-')).toBe(
+      'a-redis-0 a-redis-0.shop.svc:1 to a-redis-1.',
+    )
+  })
+
+  it.each([
+    [
+      `sentinel sentinel-1 refuses SSL_connect failed\n${HEALTHY}`,
+      'rejected by orders-sentinel-1 (SSL_connect failed)',
+    ],
+    [`redis redis-1 10.0.0.2:6379 silent\n${HEALTHY}`, 'orders-sentinel-2: no reply from orders-redis-1'],
+    ['PROBLEM: no majority\nexit code 1', 'PROBLEM: orders-sentinel-2: no majority'],
+    ['sh: cannot fork\nexit code 2', 'orders-sentinel-2: sh: cannot fork'],
+    [new Error('node is gone'), 'Cannot run a command in orders-sentinel-2: node is gone'],
+  ])('fails if only the last sentinel reports %j', async (output, problem) => {
+    await expect(statusOf(clusterWith({ 'sentinel-2': [output] }))).rejects.toMatchObject({
+      code: 'NOT_READY',
+      message: expect.stringContaining(problem),
+    })
+  })
+
+  it('fails if a pod is not running', async () => {
+    await expect(statusOf(clusterWith({}, PODS.slice(1)))).rejects.toThrow('orders-redis-0 is not running')
+  })
+
+  it('passes if a peer misses only one timeout', async () => {
+    const slowOnce = { 'redis-0': [`sentinel sentinel-1 silent\n${HEALTHY}`, HEALTHY] }
+    expect(await statusOf(clusterWith(slowOnce))).toContain('master: ')
+  })
+})
+
+it('the master is found in a degraded cluster, so that a switchover remains possible', async () => {
+  const degraded = {
+    'sentinel-0': ['PROBLEM: no majority\nexit code 1'],
+    'sentinel-1': ['master: redis-0 10.0.0.1:6379\nPROBLEM: sentinel-0 refuses\nexit code 1'],
+  }
+  expect(await masterOf(clusterWith(degraded))).toBe('orders-redis-0')
+  await expect(masterOf(clusterWith(degraded, ['sentinel-0']))).rejects.toThrow('No pod can name the master')
+})
