@@ -94,19 +94,19 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     )
   }
 
-  /** What is known of the master, its replicas and the sentinels: one view for all clients of this process. */
+  /** The current master, replicas and sentinels. Clients of the same master in a process share this view. */
   get topology(): Topology {
     return this.#topology
   }
 
-  /** What this client has been through, as plain numbers: for a log, or an exporter of one's own. */
+  /** This client's counters, for logs or a custom metrics exporter. */
   stats(): Stats {
     return { ...NO_STATS, ...this.#delivery?.tally.stats, lost: this.#loss?.lost ?? NO_STATS.lost }
   }
 
   /**
-   * As in ioredis: resolves when the client is ready, rejects when the attempt fails (with the typed error that says
-   * why), after which it goes on trying all the same.
+   * Resolves when the client is ready, as in ioredis. If the attempt fails, it rejects with the reason and the client
+   * keeps retrying.
    */
   override connect(callback?: (error?: Error | null) => void): Promise<void> {
     if (#origin in this) {
@@ -135,7 +135,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     super.disconnect(reconnect)
   }
 
-  /** How many commands wait for the end of the event loop's turn, with `enableAutoPipelining`. */
+  /** The number of commands that `enableAutoPipelining` has queued for the end of this event loop iteration. */
   override get autoPipelineQueueSize(): number {
     const { connector } = internals(this)
     const isOurs = this.options.enableAutoPipelining && connector instanceof TopologyConnector

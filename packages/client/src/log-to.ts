@@ -1,7 +1,7 @@
 import { type Address, formatAddress } from './base/address.js'
 import { listen } from './listen.js'
 
-/** What `console`, pino, winston and most others have. */
+/** A logger such as `console`, pino or winston. */
 export interface Logger {
   info(message: string): void
   warn(message: string): void
@@ -10,8 +10,7 @@ export interface Logger {
 const nameOf = (master: Address | undefined): string => (master ? formatAddress(master) : 'the master')
 
 /**
- * Writes a line for everything that happens to the masters of this process, and for each write whose outcome is
- * uncertain, until the returned function is called.
+ * Logs failover events and uncertain writes for all clients in this process. Returns a function that stops logging.
  *
  * @example
  * ```ts

@@ -16,12 +16,12 @@ import type { SwitchoverOptions } from './switchover/options.js'
 import type { Switchover } from './switchover/progress.js'
 
 /**
- * ioredis' own class, connected through Redis Sentinel: every command, option and event of ioredis works as it does
- * there. What differs is which server it is connected to, and how soon.
+ * An ioredis client that connects through Redis Sentinel and follows failovers. It supports the commands, options and
+ * events of ioredis.
  *
- * Without an address in its arguments it looks into the environment: `REDIS_SENTINELS`, the Service `redis-sentinel`,
- * `REDIS_URL`. Throws `SwitchmasterError` with code `CONFIG_INVALID` or `SENTINELS_NOT_CONFIGURED` at once where that
- * makes no sense. What goes wrong later is an `error` event, and the client goes on trying.
+ * Without an address in its arguments, it uses `REDIS_SENTINELS`, the Service `redis-sentinel` or `REDIS_URL`, in that
+ * order. The constructor throws a `SwitchmasterError` with the code `CONFIG_INVALID` or `SENTINELS_NOT_CONFIGURED` if
+ * the configuration is invalid or missing. Later connection failures are `error` events, and the client keeps retrying.
  *
  * @example
  * ```ts
@@ -45,7 +45,7 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
     return super.connect(callback)
   }
 
-  /** A client of the same kind with the same options, and with the same view of the sentinels. */
+  /** Creates a client with the same options and the same shared topology. */
   override duplicate<O extends Partial<Options> | undefined = undefined>(override?: O): Redis<MappingOf<M, O>> {
     const inherited: Record<string, unknown> = { ...this.options, ...insidesOf(this).session.configured }
     for (const name of insidesOf(this).origin.fromEnvironment) delete inherited[name]
@@ -54,12 +54,12 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   }
 
   /**
-   * The same commands on the same connection, with another rule for what is sent again when it is lost: for a call, a
-   * pipeline or a transaction. Throws `CONFIG_INVALID` at once for a rule that makes no sense.
+   * Returns the commands of this connection with a different retry policy, for a call, pipeline or transaction. Throws
+   * `CONFIG_INVALID` if the policy is invalid.
    *
    * @example
    * ```ts
-   * await redis.with({ resend: 'all' }).incr('visits') // once too often rather than not at all
+   * await redis.with({ resend: 'all' }).incr('visits') // may count twice after a lost connection
    * ```
    */
   with(options: CallOptions): Commands<M> {
@@ -67,8 +67,8 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   }
 
   /**
-   * The same commands, of which those that only read are answered by whom `nodes` says. Writes, scripts, transactions,
-   * blocking commands and SCAN go to the master as ever. Throws `CONFIG_INVALID` at once for what makes no sense.
+   * Returns the commands of this client with reads routed to `nodes`. Writes, scripts, transactions, blocking commands
+   * and SCAN still go to the master. Throws `CONFIG_INVALID` if an argument is invalid.
    *
    * @example
    * ```ts
@@ -83,9 +83,9 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   }
 
   /**
-   * The answer to a command of this client, unless `signal` is aborted first. What still waits to be sent then is not
-   * sent any more; what has been sent cannot be called back, and nobody waits for its answer. The error has the code
-   * `ABORTED` and says by its `outcome` which of the two it was; of pipelines it says `unknown`.
+   * Returns a command's reply, or rejects with `ABORTED` if `signal` is aborted first. A command that has not been sent
+   * is cancelled, and the error's `outcome` is `not-executed`. A command that has been sent cannot be cancelled, so
+   * `outcome` is `unknown`. For pipelines it is always `unknown`.
    *
    * @example
    * ```ts
@@ -97,12 +97,12 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   }
 
   /**
-   * The same commands, in order with all others, each of which resolves only once `replicas` replicas hold the state
-   * that its reply describes. Many can be under way at once: one WAIT, on a second connection, serves them all.
+   * Returns commands that resolve only after `replicas` replicas hold the state that the reply describes. They stay in
+   * order with the client's other commands. Concurrent durable commands share one WAIT on a second connection.
    *
-   * Throws `CONFIG_INVALID` at once for numbers that make no sense. A command rejects with {@link DurabilityError}:
-   * `NOT_ENOUGH_REPLICAS` where there are not as many (nothing is sent), `DURABILITY_NOT_REACHED` where too few had it
-   * in time: then the master has executed it, and `outcome` is `unknown` because it may be lost with the master.
+   * Throws `CONFIG_INVALID` if an option is invalid. A command can reject with a {@link DurabilityError}:
+   * `NOT_ENOUGH_REPLICAS` if too few replicas are available (nothing is sent), or `DURABILITY_NOT_REACHED` if too few
+   * acknowledged in time (the master executed the write, but a failover can lose it).
    *
    * @example
    * ```ts
@@ -115,12 +115,14 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   }
 
   /**
-   * Makes a replica the master without losing a write, whatever clients there are: the master holds writes back until
-   * the replica has everything, the sentinels promote it, and the old master becomes its replica and answers READONLY
-   * to what it held back (not executed). Reads go on. It takes rights of its own: see docs/acl.md.
+   * Promotes a replica while the master pauses the writes of all clients, so that no acknowledged write is lost if the
+   * result's `sealed` is `true`. Once the replica has caught up, the sentinels promote it. The old master becomes a
+   * replica and rejects the paused writes with READONLY, without executing them. Reads continue. Requires additional
+   * ACL permissions; see docs/acl.md.
    *
-   * Rejects with `SWITCHOVER_REFUSED` ({@link SwitchoverRefusedError} says why), `FAILOVER_IN_PROGRESS`, or
-   * `SWITCHOVER_TIMEOUT`. A refusal changes nothing; a failover that a sentinel has begun is completed in the background.
+   * Rejects with `SWITCHOVER_REFUSED` (see {@link SwitchoverRefusedError}), `FAILOVER_IN_PROGRESS` or
+   * `SWITCHOVER_TIMEOUT`. A refusal changes nothing. A failover that a sentinel has started continues in the
+   * background.
    *
    * @example
    * ```ts
@@ -135,9 +137,9 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   }
 
   /**
-   * Closes the client for good: waits for the answers to what has been sent, then frees the socket, the timers and,
-   * with the last client of the process, the connections to the sentinels. Never rejects; calling it again returns the
-   * same promise.
+   * Closes the client permanently. It waits for outstanding replies, then releases the socket and timers. The last
+   * client in a process also closes the sentinel connections. It never rejects, and repeated calls return the same
+   * promise.
    *
    * @example
    * ```ts

@@ -1,4 +1,4 @@
-/** Where a server listens: a host name or an IP address, and a TCP port. */
+/** A server address: a host name or IP address, and a TCP port. */
 export interface Address {
   readonly host: string
   readonly port: number

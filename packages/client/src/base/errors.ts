@@ -1,12 +1,12 @@
 import { reasonOf } from './excerpt.js'
 
 /**
- * What can be said of a command when it fails: `not-executed` is certain (nothing was written), `unknown` is not
- * (the command may have been executed before its reply was lost).
+ * Whether a failed command ran. `not-executed` means that it certainly did not. `unknown` means that it may have run
+ * before its reply was lost.
  */
 export type Outcome = 'not-executed' | 'unknown'
 
-/** Every error there is, and whether trying again can help without anybody changing a setting. */
+/** Every error code, and whether a retry can succeed without a configuration change. */
 const RETRYABLE = {
   CONFIG_INVALID: false,
   SENTINELS_NOT_CONFIGURED: false,
@@ -40,37 +40,37 @@ const RETRYABLE = {
 }
 
 /**
- * The stable name of an error: one that docs/errors.md explains. Match on it rather than on a message.
+ * A stable error code, documented in docs/errors.md. Match on the code, because messages can change.
  *
  * @useDeclaredType
  */
 export type ErrorCode = keyof typeof RETRYABLE
 
-/** What else an error carries. */
+/** Optional properties of an error. */
 export interface ErrorDetails {
-  /** What is known of the command. Default: `not-executed`. */
+  /** Whether the command may have run. Default: `not-executed`. */
   readonly outcome?: Outcome | undefined
-  /** The error underneath: a socket's, the server's. */
+  /** The underlying error, such as a socket or server error. */
   readonly cause?: unknown
 }
 
 const BRAND: symbol = Symbol.for('switchmaster.error')
 
 /**
- * The base of every error that Switchmaster itself raises. Errors of the server and of ioredis pass
- * through as they are; a refusal (`NOREPLICAS` and the like) gets an `outcome`, too.
+ * The base class of Switchmaster's errors. Redis and ioredis errors pass through unchanged, except that a server
+ * rejection such as `NOREPLICAS` also gets an `outcome`.
  *
  * @example
  * ```ts
  * redis.on('error', (error) => {
- *   if (error instanceof SwitchmasterError && error.code === 'MASTER_NAME_UNKNOWN') process.exit(1)
+ *   if (error instanceof SwitchmasterError) console.error(error.code, error.message)
  * })
  * ```
  */
 export class SwitchmasterError extends Error {
-  /** The stable name of what happened; docs/errors.md has a heading for each. */
+  /** The stable error code, documented in docs/errors.md. */
   readonly code: ErrorCode
-  /** Whether the same call can succeed later without a change of settings. */
+  /** Whether a retry can succeed without a configuration change. */
   readonly retryable: boolean
   /** Whether the command may have been executed. */
   readonly outcome: Outcome
@@ -84,15 +84,15 @@ export class SwitchmasterError extends Error {
     Object.defineProperty(this, BRAND, { value: true })
   }
 
-  /** Holds across two copies of this package in one process. */
+  /** Makes `instanceof` work across copies of this package in one process. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     return typeof value === 'object' && value !== null && BRAND in value
   }
 }
 
 /**
- * A write was sent, and its connection was lost before it was answered: it may have been executed or not. It has the
- * code `UNCERTAIN_WRITE` and the outcome `unknown`.
+ * The connection was lost after a write was sent and before its reply, so the write may have been executed. `code` is
+ * `UNCERTAIN_WRITE` and `outcome` is `unknown`.
  */
 export class UncertainWriteError extends SwitchmasterError {
   constructor(message: string, details: ErrorDetails = {}) {

@@ -5,7 +5,7 @@ import { destroySocket } from '../ioredis/internals.js'
 /** Options of {@link Redis.close}. */
 export interface CloseOptions {
   /**
-   * How long to wait, in milliseconds, for the answers to what has been sent. 0 does not wait.
+   * How long to wait for outstanding replies, in milliseconds. 0 does not wait.
    * @default 1000
    */
   readonly drainMs?: number | undefined

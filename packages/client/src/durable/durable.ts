@@ -11,9 +11,9 @@ import { DurabilityError, notEnough } from './errors.js'
 
 /** Options of {@link Redis.durable}. */
 export interface DurableOptions {
-  /** How many replicas have to hold a write before it counts. With all of them it survives whichever is promoted. */
+  /** How many replicas must acknowledge a write. If all do, it survives the promotion of any of them. */
   readonly replicas: number
-  /** How long they may take, in milliseconds, from the moment at which the master has executed it. */
+  /** How long to wait for the replicas after the master has executed the write, in milliseconds. */
   readonly timeoutMs: number
 }
 
@@ -21,7 +21,7 @@ type ExcludedName = CommandThat<'not-durable'> | 'pipeline'
 
 const isNotDurable = commandIs('not-durable')
 
-/** The commands of ioredis, each of which resolves once it is durable. */
+/** The ioredis commands, each of which resolves once enough replicas have acknowledged it. */
 export type Durable = Omit<RedisCommander, ExcludedName | `${ExcludedName}Buffer`>
 
 /** Throws `CONFIG_INVALID` where that makes no sense. */

@@ -3,24 +3,24 @@ import { type ErrorDetails, SwitchmasterError } from '../base/errors.js'
 type DurabilityCode = 'DURABILITY_NOT_REACHED' | 'NOT_ENOUGH_REPLICAS'
 
 /**
- * A write that fewer replicas hold than were asked for.
+ * A write did not reach the required number of replicas.
  *
- * `DURABILITY_NOT_REACHED`: the master has executed it and it is there to be read, but `outcome` is `unknown`, because
- * it is lost if this master is replaced before its replicas have it. Where `reached` is `undefined` the connection went,
- * or the master was replaced, before anybody knew. `NOT_ENOUGH_REPLICAS`: nothing was sent.
+ * - `DURABILITY_NOT_REACHED`: the master executed the write, but `outcome` is `unknown` because a failover can lose it.
+ *   `reached` is `undefined` if the connection was lost or the master changed before the count was known.
+ * - `NOT_ENOUGH_REPLICAS`: the write was not sent.
  *
  * @example
  * ```ts
  * await redis.durable({ replicas: 2, timeoutMs: 500 }).set('k', 'v').catch((error) => {
- *   if (error instanceof DurabilityError && error.reached === 1) return // good enough, for once
+ *   if (error instanceof DurabilityError && error.code === 'DURABILITY_NOT_REACHED' && error.reached === 1) return
  *   throw error
  * })
  * ```
  */
 export class DurabilityError extends SwitchmasterError {
-  /** How many replicas were asked for. */
+  /** The required number of replicas. */
   readonly asked: number
-  /** How many had it in time, or are there at all; `undefined` where that is not known. */
+  /** The replicas that acknowledged in time or, for `NOT_ENOUGH_REPLICAS`, are available. `undefined` if unknown. */
   readonly reached: number | undefined
 
   constructor(

@@ -3,25 +3,25 @@ import type { Resolved } from './resolved.js'
 import { readTextFile } from './text.js'
 import type { Environment, ReadFile } from './types.js'
 
-/** What the environment says, before any option is looked at. */
+/** The connection settings found in the environment, before options are applied. */
 export type Discovered = Resolved
 
-/** Where {@link discover} looks. */
+/** Options of {@link discover}. */
 export interface DiscoverOptions {
-  /** As in `SwitchmasterOptions`. Default: `redis-sentinel`. */
+  /** The sentinels' Kubernetes Service, as in `SwitchmasterOptions`. Default: `redis-sentinel`. */
   readonly service?: string | undefined
   /** Default: `process.env`. */
   readonly env?: Environment | undefined
-  /** How the files of `..._FILE` variables are read. Default: from the file system. */
+  /** Reads the files of `..._FILE` variables. Default: reads from the file system. */
   readonly readFile?: ReadFile | undefined
 }
 
 /**
- * Tells what `new Redis()` would use here, and where it has that from. Reads variables and the files they name;
- * connects to nothing.
+ * Returns the settings that `new Redis()` would use, and the source of each. It reads environment variables and the
+ * files that they refer to, and opens no connections.
  *
- * Throws `SENTINELS_NOT_CONFIGURED` where nothing says where to go, and `CONFIG_INVALID` where a variable makes no
- * sense or a file cannot be read.
+ * Throws `SENTINELS_NOT_CONFIGURED` if no address is configured, and `CONFIG_INVALID` if a variable is invalid or a
+ * file is unreadable.
  *
  * @example
  * ```ts

@@ -3,21 +3,21 @@ import { anything, atLeast, type Group, group } from './group.js'
 import { show } from './show.js'
 
 /**
- * Who answers a read.
+ * Which nodes serve reads.
  *
- * - `'master'`: nobody else.
- * - `'masterPreferred'`: the master, and replicas while it does not answer.
- * - `'replica'`: never the master. While no replica is fit, reads wait, for `timing.discoveryTimeoutMs` at most, and are
- *   then rejected with `NO_REPLICA_AVAILABLE`.
- * - `'replicaPreferred'`: a replica, and the master while none is fit.
- * - `'nearest'`: the fastest node and those whose round trip is at most 10 ms longer, the master among them.
+ * - `'master'`: only the master.
+ * - `'masterPreferred'`: the master, or replicas while it is unavailable.
+ * - `'replica'`: only replicas. If none is eligible, reads wait up to `timing.discoveryTimeoutMs` and then reject with
+ *   `NO_REPLICA_AVAILABLE`.
+ * - `'replicaPreferred'`: a replica, or the master if none is eligible.
+ * - `'nearest'`: the node with the lowest latency and those within 10 ms of it, including the master.
  *
- * Until the client has connected for the first time nobody knows which commands only read, and the master gets them all.
+ * Until its first connection, the client cannot tell which commands are read-only and sends all of them to the master.
  */
 export type ReadFrom = 'master' | 'masterPreferred' | 'replica' | 'replicaPreferred' | 'nearest'
 
 /**
- * Which replicas are fit to answer reads.
+ * Which replicas are eligible to serve reads.
  *
  * @example
  * ```ts
@@ -26,29 +26,29 @@ export type ReadFrom = 'master' | 'masterPreferred' | 'replica' | 'replicaPrefer
  */
 export interface Reads {
   /**
-   * How old the data may be that a replica answers with, in milliseconds; 20 or more. It counts from the last moment of
-   * which the replica is known to have everything, so that one which is cut off is left in time. While the master is
-   * silent nobody knows what it has written, and no replica is fit for longer than this.
-   * @default none: a replica is left when it is measured to be ten seconds behind
+   * The maximum staleness of a replica, in milliseconds; at least 20. It is measured from the last time the replica was
+   * known to be up to date, so a partitioned replica is excluded in time. If the master is unreachable for longer than
+   * this, no replica is eligible.
+   * @default none: a replica is excluded once its measured lag reaches ten seconds
    */
   readonly maxLagMs?: number | undefined
-  /** How many bytes of replication a replica may lack, as measured last. */
+  /** The maximum replication lag in bytes, as last measured. */
   readonly maxLagBytes?: number | undefined
   /**
-   * The zone of this process. Nodes are preferred whose announced host name has it as a part, as `redis-1.eu-west-1a.example`
-   * has `eu-west-1a`: replicas, and with `'nearest'` the master, too.
+   * The availability zone of this process. The client prefers replicas (and with `'nearest'`, the master) whose
+   * announced host name contains the zone, as `redis-1.eu-west-1a.example` contains `eu-west-1a`.
    * @default REDIS_ZONE
    */
   readonly zone?: string | undefined
 }
 
-/** Options of {@link Redis.from}. Those left out are the client's own (`reads`). */
+/** Options of {@link Redis.from}. Omitted options default to the client's `reads`. */
 export interface FromOptions extends Reads {
-  /** A write that the reads have to see: until a replica is known to have it, they go to the master. */
+  /** A write that the reads must see. They go to the master until a replica is known to have it. */
   readonly after?: PromiseLike<unknown> | undefined
 }
 
-/** What a client was told about its reads. */
+/** A client's resolved read settings. */
 export interface ResolvedReads extends Reads {
   readonly from: ReadFrom
 }

@@ -4,17 +4,17 @@ import type { JournalLimits } from './loss.js'
 import type { ResolvedReads } from './reads.js'
 import type { CredentialsProvider, Failover, Resend, Timing } from './types.js'
 
-/** A sentinel as it was configured: a name stays a name, and is resolved again at each connection. */
+/** A configured sentinel address. Host names are resolved again for each connection. */
 export interface Seed {
   readonly host: string
   readonly port: number
   /** 4 or 6 to use addresses of one IP version only, 0 for both. */
   readonly family?: number
-  /** The name that its certificate is to hold. Default: the host, where that is a name. */
+  /** The name expected in the TLS certificate. Default: `host`, if it is a host name. */
   readonly servername?: string
 }
 
-/** What it takes to be let in, on either side. TLS is in use where `tls` (data nodes) or `sentinelTLS` is present. */
+/** Credentials and TLS settings. TLS is enabled if `tls` (data nodes) or `sentinelTLS` is present. */
 export interface Secrets {
   readonly username?: string
   readonly password?: string
@@ -27,34 +27,34 @@ export interface Secrets {
 /** What it takes to be let in by a data node. */
 export type DataSecrets = Pick<Secrets, 'username' | 'password' | 'tls'>
 
-/** One setting, and who said so. */
+/** A setting and its source. */
 export interface Provenance {
   readonly setting: string
-  /** As text; a secret is `******`. */
+  /** The value as text. Secrets are shown as `******`. */
   readonly value: string
   /** `'options'`, `'URL'`, `'arguments'`, `'default'`, or the name of an environment variable. */
   readonly source: string
 }
 
 interface ResolvedBase {
-  /** Ready for the constructor of ioredis, which fills in its own defaults. */
+  /** Options for the ioredis constructor, which applies its defaults. */
   readonly ioredis: RedisOptions
   readonly provenance: readonly Provenance[]
   /** Settings that are accepted but are probably mistakes, one sentence each. Absent if there are none. */
   readonly warnings?: readonly string[]
   /**
-   * The secrets as they are now: the files of `..._FILE` variables are read again at each call.
-   * Throws `CONFIG_INVALID` where one cannot be read.
+   * Returns the current secrets, reading the files of `..._FILE` variables on each call. Throws `CONFIG_INVALID` if a
+   * file is unreadable.
    */
   readonly readSecrets: () => Secrets
 }
 
-/** An address was named: ioredis, with nothing added. */
+/** Settings for a direct connection to one server, which behaves like plain ioredis. */
 export interface ResolvedPlain extends ResolvedBase {
   readonly kind: 'plain'
 }
 
-/** Sentinels were named, or found. */
+/** Settings for a connection through Sentinel. */
 export interface ResolvedSentinel extends ResolvedBase {
   readonly kind: 'sentinel'
   readonly seeds: readonly Seed[]
@@ -70,8 +70,8 @@ export interface ResolvedSentinel extends ResolvedBase {
   readonly sentinelCredentials: CredentialsProvider | undefined
   readonly joinWrites: boolean
   /**
-   * Equal for two clients of this process exactly where the sentinels are shown the same secrets, so that they can
-   * share connections to them. A keyed hash: it tells nothing about the secrets.
+   * A keyed hash of the sentinel secrets, which does not reveal them. Clients in a process share sentinel connections
+   * only if it is equal.
    */
   readonly secretsKey: string
 }

@@ -3,8 +3,7 @@ import type { LossReporting } from './loss.js'
 import type { ReadFrom, Reads } from './reads.js'
 
 /**
- * The limits on what Switchmaster waits for, all in milliseconds.
- * Each must be a positive, finite number; anything else is a `CONFIG_INVALID` error.
+ * Timeouts and intervals, in milliseconds. A value that is not a positive, finite number throws `CONFIG_INVALID`.
  *
  * @example
  * ```ts
@@ -13,51 +12,50 @@ import type { ReadFrom, Reads } from './reads.js'
  */
 export interface Timing {
   /**
-   * How long a discovery waits for the sentinels that do not answer, once it has asked all of them at the same time.
-   * Allowed: 50 to 5000.
+   * The sentinel query timeout: how long discovery waits for slow sentinels after querying all of them in parallel.
+   * Range: 50 to 5000.
    * @default 400
    */
   readonly askBudgetMs: number
   /**
-   * How long a data node may take to answer AUTH and ROLE before its connection is given up.
+   * The timeout for a data node's replies to AUTH and ROLE on a new connection.
    * @default 1000
    */
   readonly roleTimeoutMs: number
   /**
-   * How often every sentinel is asked again although nothing has happened. Jittered, so that clients do not ask in step.
+   * The interval for polling every sentinel in the absence of events. It is jittered to spread the load.
    * @default 5000
    */
   readonly pollIntervalMs: number
   /**
-   * How often a PING goes out on each connection to a sentinel, and how often a data connection is looked after.
+   * The interval for sending PING on sentinel connections and for checking data connections.
    * @default 1000
    */
   readonly heartbeatIntervalMs: number
   /**
-   * How long such a PING may go unanswered before the connection counts as dead.
+   * The timeout for that PING, after which the connection is considered dead.
    * @default 3000
    */
   readonly heartbeatTimeoutMs: number
   /**
-   * How long a data connection may owe an answer without receiving anything before it is replaced, provided that the
-   * node answers on another connection meanwhile. Blocking commands owe nothing.
+   * How long a data connection may receive nothing while a reply is outstanding. It is then replaced, provided that the
+   * node replies on another connection. Blocking commands are exempt.
    * @default 10000
    */
   readonly silenceTimeoutMs: number
   /**
-   * How long commands wait for the first master, or for a replica where there is none, before they are rejected with the
-   * error that says why there is none.
+   * How long commands wait for the first master, or for an available replica, before they reject with the reason.
    * @default 10000
    */
   readonly discoveryTimeoutMs: number
   /**
-   * How often the files of secrets are read again, and {@link CredentialsProvider} is asked, while a client is connected.
+   * The interval for reloading secret files and calling the {@link CredentialsProvider} while a client is connected.
    * @default 60000
    */
   readonly secretsIntervalMs: number
 }
 
-/** Who a client is to the data nodes, or to the sentinels. */
+/** Credentials for the data nodes or the sentinels. */
 export interface Credentials {
   /** Default: the configured user name, or else the user `default`. */
   readonly username?: string | undefined
@@ -65,10 +63,10 @@ export interface Credentials {
 }
 
 /**
- * Gives the credentials as they are now. It is asked before the first connection, once in `timing.secretsIntervalMs`, and
- * again when a server has refused what it gave. Where they have changed, open connections log on anew.
+ * Returns the current credentials. The client calls it before the first connection, every `timing.secretsIntervalMs`,
+ * and after an authentication failure. If the credentials change, open connections re-authenticate.
  *
- * All clients that are given the same function share its answers.
+ * Clients that use the same function share its results.
  *
  * @example
  * ```ts
@@ -78,7 +76,7 @@ export interface Credentials {
 export type CredentialsProvider = () => Credentials | Promise<Credentials>
 
 /**
- * What a client does while its master is being replaced.
+ * The client's behavior during a failover.
  *
  * @example
  * ```ts
@@ -87,80 +85,80 @@ export type CredentialsProvider = () => Credentials | Promise<Credentials>
  */
 export interface Failover {
   /**
-   * What waits from the moment in which the sentinels have chosen a candidate until it is master: `'writes'`, `'all'`
-   * commands, or nothing (`'off'`). Writes are what the server's COMMAND table calls so, scripts and functions among
-   * them; pipelines and transactions wait as a whole, and a read waits behind a held write of the same key.
+   * Which commands are paused from the selection of a candidate until its promotion: `'writes'`, `'all'` or none
+   * (`'off'`). Writes are identified by the server's COMMAND table, and include scripts and functions. Pipelines and
+   * transactions are paused as a whole, and a read waits behind a paused write to the same key.
    * @default 'writes'
    */
   readonly fence: 'writes' | 'all' | 'off'
   /**
-   * How long they wait for a failover that came to nothing, in milliseconds, before they go to the old master; twice as
-   * long if no sentinel is heard. While a promotion can still take effect they are rejected with `FENCE_TIMEOUT` after
-   * twice this time instead.
+   * How long commands stay paused in a failover that does not complete, in milliseconds, before they go to the old
+   * master. The time doubles if no sentinel is reachable. If the promotion can still take effect, they instead reject
+   * with `FENCE_TIMEOUT` after twice this time.
    * @default 2000
    */
   readonly fenceTimeoutMs: number
   /**
-   * When to go over: `'early'`, as soon as the candidate itself answers that it is master, about a second before a
-   * sentinel says so; or when one has (`'confirmed'`).
+   * When to switch to the new master. `'early'` switches as soon as the candidate reports the master role, about a
+   * second before Sentinel announces it. `'confirmed'` waits for that announcement.
    * @default 'early'
    */
   readonly promote: 'early' | 'confirmed'
   /**
-   * How long an early switch may go without a sentinel's confirmation, in milliseconds, before it is undone.
+   * How long to wait for a sentinel to confirm an early switch before rolling it back, in milliseconds.
    * @default 3000
    */
   readonly confirmTimeoutMs: number
   /**
-   * What a client does that hears less than a majority of the sentinels: go on with its master (`'serve'`), or hold
-   * its writes, and after `fenceTimeoutMs` reject them with `QUORUM_LOST` (`'fence'`): nothing is acknowledged by a
-   * master that may have been replaced. What was acknowledged before the cut was noticed, within three quarters of
-   * `down-after`, is lost if the others promote; {@link Redis.durable} does not acknowledge it.
+   * The policy in a network partition, when the client reaches fewer than a majority of the sentinels. `'serve'` keeps
+   * using the current master. `'fence'` pauses writes, and rejects them with `QUORUM_LOST` after `fenceTimeoutMs`.
+   * Detecting the partition takes up to three quarters of `down-after`; writes acknowledged in that time are lost if
+   * the majority fails over. {@link Redis.durable} does not acknowledge such writes.
    * @default 'serve'
    */
   readonly isolation: 'serve' | 'fence'
   /**
-   * How many commands of one client may wait. One more is rejected with `HELD_TOO_MUCH`.
+   * The maximum number of paused commands per client. Further commands reject with `HELD_TOO_MUCH`.
    * @default 100000
    */
   readonly maxHeldCommands: number
   /**
-   * How many bytes their arguments may have together.
+   * The maximum total size of the paused commands' arguments, in bytes.
    * @default 67108864 (64 MiB)
    */
   readonly maxHeldBytes: number
 }
 
 /**
- * Which commands are sent again when their connection is lost before they were answered: those that can be executed
- * twice without harm (`'safe'`), every one as ioredis does (`'all'`), or none (`'none'`). The others are rejected with
- * `UNCERTAIN_WRITE`. Commands that were refused, or never sent, are always sent again.
+ * Which commands are retried if the connection is lost before their reply: idempotent ones (`'safe'`), all as in
+ * ioredis (`'all'`), or `'none'`. Writes that are not retried reject with `UNCERTAIN_WRITE`. The rule does not affect
+ * commands that the server rejected or that were never sent.
  */
 export type ResendRule = 'safe' | 'all' | 'none'
 
-/** A command whose connection was lost before it was answered: it may have been executed. */
+/** A command whose connection was lost before its reply. It may have been executed. */
 export interface Unanswered {
-  /** In lower case. */
+  /** The command name, in lower case. */
   readonly name: string
   readonly args: readonly unknown[]
 }
 
-/** The rule `'safe'`, but for some commands. Names in any case; `'exec'` stands for MULTI/EXEC. */
+/** Exceptions to the `'safe'` rule. Names are case-insensitive, and `'exec'` means a MULTI/EXEC transaction. */
 export interface ResendList {
-  /** These are sent again, too, although they may have been executed. */
+  /** Commands to retry even though they may have been executed. */
   readonly also?: readonly string[] | undefined
-  /** These are not, although it would do no harm. */
+  /** Commands not to retry even though they are idempotent. */
   readonly not?: readonly string[] | undefined
 }
 
 /**
- * Decides for each command; a pipeline or transaction is sent again where all of its commands may be. Where the function
- * throws, the command is rejected, and the client emits an `error` event.
+ * Decides whether to retry a command. A pipeline or transaction is retried only if all of its commands may be. If the
+ * function throws, the command rejects and the client emits `error`.
  */
 export type ResendFunction = (command: Unanswered) => 'again' | 'reject'
 
 /**
- * Which commands are sent again: by a rule for all, with a list of exceptions, or by a function.
+ * The retry policy: a rule, a list of exceptions, or a function.
  *
  * @example
  * ```ts
@@ -171,7 +169,7 @@ export type ResendFunction = (command: Unanswered) => 'again' | 'reject'
 export type Resend = ResendRule | ResendList | ResendFunction
 
 /**
- * What Switchmaster adds to the options of ioredis.
+ * The options that Switchmaster adds to those of ioredis.
  *
  * @example
  * ```ts
@@ -180,54 +178,55 @@ export type Resend = ResendRule | ResendList | ResendFunction
  */
 export interface SwitchmasterOptions {
   /**
-   * The Kubernetes Service of the sentinels. `'cache'` reads `CACHE_SERVICE_HOST` and `CACHE_SERVICE_PORT`, and where
-   * these are not set, but the program runs in a pod, uses the name `cache`. A Service that is named here is the only
-   * one considered: `REDIS_SENTINELS` and `REDIS_URL`, which may belong to another cluster, are not read then.
-   * Ignored where the options say an address themselves (`sentinels`, `host`, `port`, `path` or a URL).
+   * The Kubernetes Service of the sentinels. `'cache'` reads `CACHE_SERVICE_HOST` and `CACHE_SERVICE_PORT`; in a pod
+   * without them, it uses the DNS name `cache`. If you set this option, the client ignores `REDIS_SENTINELS` and
+   * `REDIS_URL`, which may belong to another cluster. An explicit address (`sentinels`, `host`, `port`, `path` or a
+   * URL) overrides it.
    * @default 'redis-sentinel', after `REDIS_SENTINELS` and before `REDIS_URL`
    */
   readonly service?: string | undefined
-  /** Limits on what is waited for; those left out keep their defaults. See {@link Timing}. */
+  /** Timeouts and intervals. Omitted ones keep their defaults. See {@link Timing}. */
   readonly timing?: { readonly [K in keyof Timing]?: Timing[K] | undefined } | undefined
-  /** What to do while the master is being replaced; those left out keep their defaults. See {@link Failover}. */
+  /** The behavior during a failover. Omitted options keep their defaults. See {@link Failover}. */
   readonly failover?:
     | { readonly [K in keyof (Failover & LossReporting)]?: (Failover & LossReporting)[K] | undefined }
     | undefined
   /**
-   * Which commands are sent again when their connection is lost before they were answered. See {@link Resend}.
-   * @default 'safe'; `'all'` with `maxRetriesPerRequest: null`, which says that no command may fail for a lost connection
+   * Which commands are retried if the connection is lost before their reply. See {@link Resend}.
+   * @default 'safe', or 'all' with `maxRetriesPerRequest: null`
    */
   readonly resend?: Resend | undefined
   /**
-   * Whether commands that are issued in one tick leave together, in one write, which saves a
-   * system call for each of them. `false` leaves every write to the socket alone. With ioredis' `enableAutoPipelining`
-   * it is the commands of one turn of the event loop, whatever is said here. Only for clients that go through sentinels.
+   * Whether commands issued in the same tick are batched into one socket write, which saves system calls. With ioredis'
+   * `enableAutoPipelining`, the commands of one event loop iteration are batched regardless of this option. Applies
+   * only to connections through Sentinel.
    * @default true
    */
   readonly joinWrites?: boolean | undefined
   /**
-   * A function that gives the user name and password for the data nodes; it wins over `username` and `password`. See
-   * {@link CredentialsProvider}. Only for clients that go through sentinels.
+   * Provides the user name and password for the data nodes, overriding `username` and `password`. Requires a connection
+   * through Sentinel. See {@link CredentialsProvider}.
    */
   readonly credentials?: CredentialsProvider | undefined
   /**
-   * The same for the sentinels; it wins over `sentinelUsername` and `sentinelPassword`. It may be the same function.
+   * Provides the credentials for the sentinels, overriding `sentinelUsername` and `sentinelPassword`. It can be the
+   * same function as `credentials`.
    */
   readonly sentinelCredentials?: CredentialsProvider | undefined
   /**
-   * Who answers what only reads. See {@link ReadFrom}; {@link Redis.from} says it for a call.
+   * Which nodes serve read-only commands. See {@link ReadFrom}. {@link Redis.from} overrides it per call.
    * @default 'master'
    */
   readonly readFrom?: ReadFrom | undefined
-  /** Which replicas are fit to answer reads. See {@link Reads}. */
+  /** Which replicas are eligible to serve reads. See {@link Reads}. */
   readonly reads?: Reads | undefined
 }
 
-/** Every option of ioredis, under its own name, and {@link SwitchmasterOptions}. */
+/** All ioredis options, plus {@link SwitchmasterOptions}. */
 export type Options = RedisOptions & SwitchmasterOptions
 
-/** Environment variables, as in `process.env`. One that is set to nothing counts as not set. */
+/** Environment variables, as in `process.env`. An empty variable counts as unset. */
 export type Environment = Readonly<Record<string, string | undefined>>
 
-/** Gives the text of a file, or throws. */
+/** Returns the contents of a file, or throws. */
 export type ReadFile = (path: string) => string

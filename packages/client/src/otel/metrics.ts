@@ -4,8 +4,8 @@ import { listen } from '../listen.js'
 import { attributesOf } from './attributes.js'
 
 /**
- * Records what happens to the masters of this process as metrics of OpenTelemetry, until the returned function is called.
- * Call it once, after the SDK has been started.
+ * Records OpenTelemetry metrics for all clients in this process. Call it once, after starting the SDK. Returns a
+ * function that stops recording.
  *
  * | metric | kind | unit |
  * |---|---|---|
@@ -16,7 +16,7 @@ import { attributesOf } from './attributes.js'
  * | `switchmaster.reconnects` | counter | `{connection}` |
  * | `switchmaster.writes.lost` | counter, with `switchmaster.bound` | `{write}` |
  *
- * @param meter Default: one named `@switchmaster/client`, of the global provider.
+ * @param meter Default: the global provider's meter `@switchmaster/client`.
  *
  * @example
  * ```ts

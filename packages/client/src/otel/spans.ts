@@ -3,10 +3,10 @@ import { listen } from '../listen.js'
 import { attributesOf } from './attributes.js'
 
 /**
- * Records each time for which writes are held as a span `fence`, in a trace of its own, until the returned function is
- * called. Whatever span is active where a command has to wait gets a link to it: so a request that was slow shows why.
+ * Records each write pause as a root span named `fence`. The active span of each paused command links to it, so a trace
+ * shows why a request was slow. Returns a function that stops recording.
  *
- * @param tracer Default: one named `@switchmaster/client`, of the global provider.
+ * @param tracer Default: the global provider's tracer `@switchmaster/client`.
  *
  * @example
  * ```ts

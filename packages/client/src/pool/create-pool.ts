@@ -5,11 +5,11 @@ import { type PoolArguments, splitPoolArguments } from './options.js'
 import { Pool } from './pool.js'
 
 /**
- * A pool of connections for exclusive use: WATCH, blocking commands, long transactions. Everything else is served best
- * by one `Redis` for all. Takes what `new Redis()` takes, and `pool`; all connections share the process' connections to
- * the sentinels.
+ * Creates a pool of connections for exclusive use, such as WATCH, blocking commands and long transactions. For other
+ * work, share one `Redis` instance. It accepts the arguments of `new Redis()` plus `pool`. All connections share the
+ * process's sentinel connections.
  *
- * Throws `CONFIG_INVALID` (or `SENTINELS_NOT_CONFIGURED`) at once where that makes no sense.
+ * Throws `CONFIG_INVALID` or `SENTINELS_NOT_CONFIGURED` if the configuration is invalid or missing.
  *
  * @example
  * ```ts

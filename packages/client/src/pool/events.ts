@@ -1,42 +1,42 @@
-/** A connection that was not given back within `borrowLimitMs`. */
+/** A connection was not released within `borrowLimitMs`. */
 export interface BorrowOverdueEvent {
-  /** How long it has been out, in milliseconds. */
+  /** How long the connection has been in use, in milliseconds. */
   readonly heldMs: number
-  /** Where `use()` was called: a stack trace. */
+  /** The stack trace of the `use()` call. */
   readonly borrowedAt: string
 }
 
 /** The events of a pool, by name. */
 export interface PoolEvents {
-  /** Told once for each borrower that is late. */
+  /** Emitted once for each borrower that exceeds `borrowLimitMs`. */
   'borrow-overdue': (event: BorrowOverdueEvent) => void
-  /** A connection reported an error. It goes on by itself. */
+  /** A connection emitted an error. It reconnects automatically. */
   error: (error: unknown) => void
 }
 
-/** A pool in numbers. */
+/** A pool's counters. */
 export interface PoolStats {
   readonly min: number
   readonly max: number
-  /** Connections there are, those being opened included. */
+  /** All connections, including those being opened. */
   readonly size: number
-  /** Connections that nobody uses. */
+  /** Idle connections. */
   readonly idle: number
   /** Connections in use, and those being reset after use. */
   readonly borrowed: number
-  /** Callers that wait for a connection. */
+  /** Callers waiting for a connection. */
   readonly waiting: number
-  /** Connections opened since the start. */
+  /** Connections opened since the pool was created. */
   readonly created: number
-  /** Connections closed since the start, for whatever reason. */
+  /** Connections closed since the pool was created, for any reason. */
   readonly destroyed: number
-  /** Of these, those that could not be handed to the next borrower: dead, or left in a state that cannot be undone. */
+  /** Closed connections that could not be reused, because they were dead or could not be reset. */
   readonly replaced: number
-  /** How often a connection was handed out. */
+  /** Successful acquisitions. */
   readonly served: number
-  /** Callers that waited for too long. */
+  /** Acquisitions that rejected with `POOL_TIMEOUT`. */
   readonly timeouts: number
-  /** Callers that were turned away because too many waited. */
+  /** Acquisitions that rejected with `POOL_EXHAUSTED`. */
   readonly exhausted: number
   /** Borrowers that were reported as overdue. */
   readonly overdue: number

@@ -3,7 +3,7 @@ import { group, milliseconds, wholeNumber } from '../options/group.js'
 import type { Options } from '../options/types.js'
 
 /**
- * How large a pool is, and how long its callers wait. All times are in milliseconds.
+ * A pool's size limits and timeouts. All times are in milliseconds.
  *
  * @example
  * ```ts
@@ -12,12 +12,12 @@ import type { Options } from '../options/types.js'
  */
 export interface PoolSettings {
   /**
-   * Connections that are kept open although nobody needs them.
+   * The minimum number of connections, kept open even when idle.
    * @default 0
    */
   readonly min: number
   /**
-   * Connections at the same time, at most.
+   * The maximum number of connections.
    * @default 10
    */
   readonly max: number
@@ -27,24 +27,24 @@ export interface PoolSettings {
    */
   readonly acquireTimeoutMs: number
   /**
-   * Callers that wait at the same time, at most; the next one is turned away at once. 0: nobody waits for another.
+   * The maximum number of waiting callers. Further calls reject with `POOL_EXHAUSTED`. 0 disables queueing.
    * @default 1000
    */
   readonly maxWaiting: number
   /**
-   * How long a connection beyond `min` stays open without being used.
+   * How long an idle connection in excess of `min` stays open.
    * @default 30000
    */
   readonly idleTimeoutMs: number
   /**
-   * After how long a connection that has not been given back is reported (the event `borrow-overdue`). It is not taken
-   * away: nobody but the borrower knows whether it is at work.
+   * How long a connection may be in use before the pool emits `borrow-overdue`. The pool does not reclaim it, because
+   * it may still be busy.
    * @default 60000
    */
   readonly borrowLimitMs: number
 }
 
-/** Everything that `new Redis()` takes, and the pool's own. */
+/** The options of `new Redis()`, plus the pool settings. */
 export type PoolOptions = Options & { readonly pool?: Partial<PoolSettings> | undefined }
 
 /** As for `new Redis()`: options, or a URL and options. */

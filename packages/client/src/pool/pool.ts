@@ -17,8 +17,8 @@ import type { PoolSurroundings } from './surroundings.js'
 /** Options of {@link Pool.use}. */
 export interface UseOptions {
   /**
-   * Ends the waiting, or the use: `use()` rejects at once with its reason, and the connection is closed, because the
-   * callback may still be using it.
+   * Cancels the wait or the use. `use()` rejects immediately with the signal's reason, and the connection is closed
+   * because the callback may still be using it.
    */
   readonly signal?: AbortSignal | undefined
 }
@@ -37,7 +37,7 @@ const REPLACE_DRAIN_MS = 3000
 const evictionIntervalMs = (idleTimeoutMs: number): number =>
   Math.max(1, Math.min(10_000, Math.floor(idleTimeoutMs / 2)))
 
-/** Connections for exclusive use. Made by `createPool()`. */
+/** A pool of connections for exclusive use. Create one with `createPool()`. */
 export class Pool extends EventEmitter<PoolEvents> {
   readonly #settings: PoolSettings
   readonly #clock: Clock
@@ -77,7 +77,7 @@ export class Pool extends EventEmitter<PoolEvents> {
     })
   }
 
-  /** The view of the sentinels that all connections share; up to date while there is at least one. */
+  /** The topology that all connections share. It is updated while the pool has at least one connection. */
   get topology(): Topology {
     return this.#template.topology
   }
@@ -91,13 +91,12 @@ export class Pool extends EventEmitter<PoolEvents> {
   }
 
   /**
-   * Lends a connection to `callback` alone until what it returns has settled, and passes that on. The connection always
-   * comes back: reset where the callback left a WATCH or an open MULTI, replaced where it left a subscription, another
-   * database or a command that is not answered, or where it was lost.
+   * Runs `callback` with exclusive use of a connection, and returns its result. The connection is always released. The
+   * pool resets it if the callback left a WATCH or an open MULTI, and replaces it if it was lost or has a subscription,
+   * another database or an outstanding command.
    *
-   * Rejects with `POOL_TIMEOUT`, `POOL_EXHAUSTED`, `POOL_CLOSED`, and with whatever the callback rejects with. After a
-   * failover the callback goes on with the new master, on the same terms as any client: EXEC resolves with `null` where
-   * the WATCH was lost.
+   * Rejects with `POOL_TIMEOUT`, `POOL_EXHAUSTED`, `POOL_CLOSED` or the callback's error. After a failover, the
+   * callback continues on the new master like any client: EXEC resolves with `null` if the WATCH was lost.
    *
    * @example
    * ```ts
@@ -121,8 +120,8 @@ export class Pool extends EventEmitter<PoolEvents> {
   }
 
   /**
-   * Closes the pool for good: turns waiting callers away, gives borrowers `drainMs` (default: 1000) to come back, cuts
-   * off the rest, and closes every connection. Never rejects; calling it again returns the same promise.
+   * Closes the pool permanently. It rejects waiting callers, gives borrowers `drainMs` (default: 1000) to finish, and
+   * then closes every connection. It never rejects, and repeated calls return the same promise.
    */
   close({ drainMs = 1000 }: CloseOptions = {}): Promise<void> {
     this.#closed ??= this.#close(drainMs)

@@ -2,7 +2,7 @@ import { type Address, sameAddress } from '../base/address.js'
 import { PutAside } from './aside.js'
 import type { Claim } from './claim.js'
 
-/** One entry of SENTINEL SENTINELS or SENTINEL REPLICAS, under Redis' own field names. */
+/** An entry of SENTINEL SENTINELS or SENTINEL REPLICAS, with Redis' field names. */
 export type SentinelRecord = Readonly<Record<string, string>>
 
 /** Another sentinel, as one sentinel lists it. */
@@ -15,15 +15,15 @@ export const sameListed = (a: readonly Listed[], b: readonly Listed[]): boolean 
   a.length === b.length &&
   a.every(({ address, runId }, index) => runId === b[index]?.runId && sameAddress(address, b[index]?.address))
 
-/** A replica, as one sentinel lists it. */
+/** A replica, as reported by one sentinel. */
 export interface Replica extends Address {
-  /** `down` when Sentinel has lost it or holds it to be down. Says nothing of its link to the master: see `record`. */
+  /** `down` if Sentinel reports the replica as disconnected or down. For its replication link, see `record`. */
   readonly status: 'up' | 'down'
-  /** Replication offset, in bytes, as of Sentinel's last INFO of it. */
+  /** The replication offset in bytes, as of Sentinel's last INFO call. */
   readonly offset: number
-  /** `replica-priority`; 0 is never promoted. */
+  /** `replica-priority`. A replica with priority 0 is never promoted. */
   readonly priority: number
-  /** All that SENTINEL REPLICAS said of it. */
+  /** All fields that SENTINEL REPLICAS returned. */
   readonly record: SentinelRecord
 }
 

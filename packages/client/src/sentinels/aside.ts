@@ -1,6 +1,6 @@
 /**
- * Why a sentinel is put aside although it answers: it says more than any sentinel has to say, holds on to a master that
- * the majority contradicts, or announces failovers that come to nothing.
+ * Why a reachable sentinel is temporarily ignored: it sends too many messages, keeps reporting a master that the
+ * majority contradicts, or announces failovers that do not happen.
  */
 export type AsideReason = 'floods' | 'contradicts' | 'unfulfilled'
 

@@ -16,9 +16,9 @@ export interface Member {
   readonly listed: readonly Listed[]
 }
 
-/** A sentinel that may lead a failover and whose events do not get here. */
+/** A sentinel that can lead a failover, but whose events this process does not receive. */
 export interface UnheardSentinel extends Address {
-  /** The others know it, and there is no connection to it; or there is one, and its user lacks the right SUBSCRIBE. */
+  /** Whether there is no connection to the sentinel, or its user lacks the SUBSCRIBE permission. */
   readonly reason: 'unreachable' | 'may-not-subscribe'
 }
 

@@ -1,7 +1,7 @@
 import { type Address, formatAddress } from '../base/address.js'
 import { type ErrorDetails, SwitchmasterError } from '../base/errors.js'
 
-/** Why a switchover is not begun. */
+/** Why a switchover was refused. */
 export type RefusalReason =
   /** The client is not connected through sentinels. */
   | 'no-sentinels'
@@ -39,13 +39,12 @@ export type RefusalReason =
   | 'too-little-time'
 
 /**
- * A switchover was not begun, or given up before a sentinel was asked, and nothing is changed. `code` is
- * `SWITCHOVER_REFUSED`.
+ * A switchover was refused before a failover was requested, and nothing was changed. `code` is `SWITCHOVER_REFUSED`.
  *
  * @example
  * ```ts
  * await redis.switchover({ to: 'redis-1:6379' }).catch((error) => {
- *   if (error instanceof SwitchoverRefusedError && error.reason === 'lags') return // again later
+ *   if (error instanceof SwitchoverRefusedError && error.reason === 'lags') return // retry later
  *   throw error
  * })
  * ```

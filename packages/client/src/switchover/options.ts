@@ -4,22 +4,22 @@ import { configError } from '../base/errors.js'
 import { show } from '../options/show.js'
 import type { SwitchoverProgress } from './progress.js'
 
-/** What {@link Redis.switchover} can be told. */
+/** Options of {@link Redis.switchover}. */
 export interface SwitchoverOptions {
   /**
-   * The replica that is to become master, as `redis.topology.replicas` names it: an address, or `host:port`.
+   * The replica to promote, as listed in `redis.topology.replicas`: an address object or `host:port`.
    * @default the replica that the sentinels prefer: lowest `replica-priority`, then the most data
    */
   readonly to?: Address | string | undefined
   /**
-   * How long the call may take, in milliseconds. A failover that a sentinel has begun by then is completed in the
-   * background. Where `to` is named, sentinels before Redis 7.0 take up to 10 seconds to hear of it.
+   * The timeout of the call, in milliseconds. A failover that a sentinel has started by then continues in the
+   * background. If you set `to`, sentinels before Redis 7.0 need up to 10 seconds to notice the choice.
    * @default 20000
    */
   readonly timeoutMs?: number | undefined
-  /** Gives up and puts everything back, as long as no sentinel has been asked to begin. From then on it goes on. */
+  /** Cancels the switchover and reverts its changes. It has no effect once a sentinel has been asked to fail over. */
   readonly signal?: AbortSignal | undefined
-  /** Called for each step as it is done. What it throws is thrown again once the switchover is over. */
+  /** Called after each step. If it throws, the error is rethrown when the switchover ends. */
   readonly onProgress?: ((progress: SwitchoverProgress) => void) | undefined
 }
 

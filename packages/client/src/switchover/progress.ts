@@ -1,6 +1,6 @@
 import type { Address } from '../base/address.js'
 
-/** A step of a switchover that has been done. `atMs` is the time since the call, in milliseconds. */
+/** A completed step of a switchover. `atMs` is the time since the call, in milliseconds. */
 export type SwitchoverProgress = { readonly atMs: number } & SwitchoverStep
 
 export type SwitchoverStep =
@@ -23,22 +23,22 @@ export type SwitchoverStep =
   /** It was given up; what had been changed is as it was before, except for `left`. */
   | { readonly type: 'undone'; readonly left: readonly string[] }
 
-/** What a switchover came to. */
+/** The result of a switchover. */
 export interface Switchover {
   readonly from: Address
-  /** The replica that has become master. */
+  /** The new master. */
   readonly to: Address
-  /** How long the old master held writes back, in milliseconds. */
+  /** How long the old master paused writes, in milliseconds. */
   readonly pausedMs: number
-  /** The whole of it, in milliseconds. */
+  /** The total duration, in milliseconds. */
   readonly tookMs: number
   /**
-   * Whether the old master is known to have held writes back without a break. `false` where this process was itself
-   * stopped for longer than a pause lasts: then writes may have been acknowledged that the new master does not have,
-   * and the old one is left to the sentinels, who make it a replica within some ten seconds.
+   * Whether the old master is known to have paused writes without interruption. It is `false` if this process stalled
+   * for longer than the pause. Acknowledged writes may then be missing on the new master, and the sentinels demote the
+   * old one in about ten seconds.
    */
   readonly sealed: boolean
-  /** What could not be put back as it was, in words; empty but for servers that failed meanwhile. */
+  /** Descriptions of settings that could not be restored. Empty unless a server failed during the switchover. */
   readonly left: readonly string[]
 }
 

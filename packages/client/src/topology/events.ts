@@ -3,15 +3,15 @@ import type { AsideReason } from '../sentinels/aside.js'
 import type { UnheardSentinel } from '../sentinels/members.js'
 import type { TopologyReplica, TopologySentinel } from './snapshot.js'
 
-/** What every topology event carries. */
+/** The properties of every topology event. */
 export interface TopologyEventBase {
-  /** The name that the sentinels know the master by. */
+  /** The master name, as configured in Sentinel. */
   readonly masterName: string
-  /** The config-epoch that is believed at this moment; -1 before the first discovery. */
+  /** The current config-epoch, or -1 before the first discovery. */
   readonly epoch: number
-  /** When it was noticed: milliseconds since 1970, as `Date.now()`. */
+  /** When the client observed the event, as a `Date.now()` value. */
   readonly at: number
-  /** What brought it about: a sentinel's event (`+switch-master`), an answer, a lost connection. */
+  /** The trigger: a Sentinel event such as `+switch-master`, a reply or a lost connection. Intended for logs. */
   readonly cause: string
 }
 
@@ -31,9 +31,9 @@ export interface CandidateSelectedEvent extends TopologyEventBase {
 export interface SwitchedEvent extends TopologyEventBase {
   readonly from: Address
   readonly to: Address
-  /** Whether a sentinel has said so, or only the candidate itself (`failover.promote: 'early'`). */
+  /** Whether a sentinel has confirmed the promotion, or only the candidate reports it (`failover.promote: 'early'`). */
   readonly standing: 'confirmed' | 'provisional'
-  /** Milliseconds since `failover-detected`; `undefined` where the failover was not seen to begin. */
+  /** Milliseconds since `failover-detected`, or `undefined` if the client missed the start of the failover. */
   readonly tookMs: number | undefined
 }
 
@@ -55,9 +55,9 @@ export interface FencedEvent extends TopologyEventBase {
 }
 
 export interface ReleasedEvent extends TopologyEventBase {
-  /** There is a new master; the failover was given up; or it stalled, and its promotion is void or has expired. */
+  /** Why writes resumed: the master changed, the failover was aborted, or it stalled and can no longer take effect. */
   readonly reason: 'switched' | 'aborted' | 'timeout'
-  /** For how many milliseconds writes were held. */
+  /** How long writes were paused, in milliseconds. */
   readonly tookMs: number
 }
 
@@ -72,21 +72,21 @@ export interface SentinelsChangedEvent extends TopologyEventBase {
 export interface SentinelPutAsideEvent extends TopologyEventBase {
   readonly sentinel: Address
   /**
-   * It says more than a sentinel has to say (`floods`), holds on to a master that the majority does not know
-   * (`contradicts`), or has announced failovers that came to nothing (`unfulfilled`).
+   * The sentinel sent too many messages (`floods`), keeps reporting a master that the majority does not know
+   * (`contradicts`), or announced failovers that did not happen (`unfulfilled`).
    */
   readonly reason: AsideReason
 }
 
 export interface UnheardEvent extends TopologyEventBase {
-  /** The sentinels whose events do not get here, and why. */
+  /** The sentinels whose events this process does not receive, each with the reason. */
   readonly unheard: readonly UnheardSentinel[]
 }
 
 export interface QuorumEvent extends TopologyEventBase {
-  /** Sentinels that answer. */
+  /** The number of reachable sentinels. */
   readonly reachable: number
-  /** Sentinels there are. */
+  /** The number of known sentinels. */
   readonly known: number
 }
 
@@ -94,33 +94,33 @@ export interface QuorumEvent extends TopologyEventBase {
 export interface TopologyEvents {
   /** The first master was found. */
   discovered: (event: DiscoveredEvent) => void
-  /** A quorum holds the master to be down, or somebody asked for a failover. */
+  /** A quorum reports the master as down, or a manual failover was requested. */
   'failover-detected': (event: FailoverDetectedEvent) => void
-  /** The replica that is to become master has been chosen. */
+  /** The sentinels selected the replica to promote. */
   'candidate-selected': (event: CandidateSelectedEvent) => void
-  /** There is a new master; every client of this process is on its way to it. */
+  /** The master changed. All clients in this process are switching to it. */
   switched: (event: SwitchedEvent) => void
   /** A sentinel has confirmed an early switch. */
   confirmed: (event: ConfirmedEvent) => void
-  /** No sentinel has confirmed an early switch in time: every client is on its way back. */
+  /** No sentinel confirmed an early switch in time. All clients are returning to the previous master. */
   'rolled-back': (event: RolledBackEvent) => void
-  /** Writes are held from now on. */
+  /** Writes are paused. */
   fenced: (event: FencedEvent) => void
-  /** They go out again. */
+  /** Writes have resumed. */
   released: (event: ReleasedEvent) => void
-  /** The failover was given up: the master stays. */
+  /** The failover was aborted, and the master is unchanged. */
   aborted: (event: TopologyEventBase) => void
-  /** A replica came, went, or changed its state. Offsets alone do not count. */
+  /** A replica was added or removed, or its state changed. Offset changes do not emit this event. */
   'replicas-changed': (event: ReplicasChangedEvent) => void
-  /** A sentinel came, went, or changed its state. */
+  /** A sentinel was added or removed, or its state changed. */
   'sentinels-changed': (event: SentinelsChangedEvent) => void
-  /** A sentinel that answers is not listened to for a minute, or longer where it has happened before. */
+  /** A reachable sentinel is ignored for a minute, or longer if this has happened before. */
   'sentinel-put-aside': (event: SentinelPutAsideEvent) => void
-  /** A sentinel that may lead a failover is not heard: see `topology.unheard`. */
+  /** The client does not receive events from a sentinel that can lead a failover. See `topology.unheard`. */
   'forewarning-lost': (event: UnheardEvent) => void
-  /** Every sentinel is heard again: a planned failover is announced before it happens. */
+  /** The client receives events from all sentinels again, so it gets advance notice of planned failovers. */
   'forewarning-restored': (event: UnheardEvent) => void
-  /** Less than a majority of the sentinels answers. The present master is kept. */
+  /** Fewer than a majority of the sentinels are reachable. The client keeps the current master. */
   'quorum-lost': (event: QuorumEvent) => void
   'quorum-restored': (event: QuorumEvent) => void
 }

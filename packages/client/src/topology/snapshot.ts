@@ -3,21 +3,21 @@ import type { Replica } from '../sentinels/answer.js'
 import type { UnheardSentinel } from '../sentinels/members.js'
 import type { TopologyState } from './state.js'
 
-/** A replica, as the sentinels listed it last. */
+/** A replica, as last reported by the sentinels. */
 export type TopologyReplica = Replica
 
-/** A sentinel, as it is seen from here. */
+/** A sentinel, as seen from this process. */
 export interface TopologySentinel extends Address {
-  /** Whether its connection stands. */
+  /** Whether this process is connected to the sentinel. */
   readonly status: 'up' | 'down'
-  /** Its id (SENTINEL MYID), while it is up. */
+  /** The sentinel's ID (SENTINEL MYID), while it is up. */
   readonly runId: string | undefined
 }
 
-/** A moment's picture of what is known of one master name. */
+/** A snapshot of the topology of one master name. */
 export interface TopologySnapshot {
   readonly master: Address | undefined
-  /** -1 until a master was found. */
+  /** The config-epoch, or -1 until a master is discovered. */
   readonly epoch: number
   readonly replicas: readonly TopologyReplica[]
   readonly sentinels: readonly TopologySentinel[]

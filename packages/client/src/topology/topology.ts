@@ -5,8 +5,8 @@ import type { TopologyEvents } from './events.js'
 import { NOTHING_KNOWN, type TopologyReplica, type TopologySentinel, type TopologySnapshot } from './snapshot.js'
 
 /**
- * What this process knows of one master name: one view, shared by all its clients. Kept up to date while at least one
- * of them is connected or connecting. A client without sentinels has an empty one.
+ * The master, replicas and sentinels of one master name, shared by its clients in this process. It is updated while at
+ * least one client is connected or connecting. A client without sentinels has an empty topology.
  *
  * @example
  * ```ts
@@ -14,7 +14,7 @@ import { NOTHING_KNOWN, type TopologyReplica, type TopologySentinel, type Topolo
  * ```
  */
 export class Topology extends EventEmitter<TopologyEvents> {
-  /** The name that the sentinels know the master by; empty where there are no sentinels. */
+  /** The master name, as configured in Sentinel. Empty for a client without sentinels. */
   readonly masterName: string
   readonly #snapshot: () => TopologySnapshot
 
@@ -25,35 +25,35 @@ export class Topology extends EventEmitter<TopologyEvents> {
     this.#snapshot = snapshot
   }
 
-  /** The master, or `undefined` until one was found. */
+  /** The current master, or `undefined` until one is discovered. */
   get master(): Address | undefined {
     return this.#snapshot().master
   }
 
-  /** The master's config-epoch: grows with every failover. -1 until a master was found. */
+  /** The master's config-epoch, which increases with every failover. -1 until a master is discovered. */
   get epoch(): number {
     return this.#snapshot().epoch
   }
 
-  /** The replicas, as the sentinels listed them last. */
+  /** The replicas, as last reported by the sentinels. */
   get replicas(): readonly TopologyReplica[] {
     return this.#snapshot().replicas
   }
 
-  /** The sentinels, seeds and learnt ones, each once. */
+  /** The configured and discovered sentinels, without duplicates. */
   get sentinels(): readonly TopologySentinel[] {
     return this.#snapshot().sentinels
   }
 
   /**
-   * Sentinels whose events do not get here, and why; empty where all is well. While there is one, a
-   * failover that it leads is noticed a few milliseconds late, and what is written meanwhile can be lost.
+   * The sentinels whose events this process does not receive, each with the reason. Normally empty. The client notices
+   * a failover led by such a sentinel a few milliseconds late, and writes in that window can be lost.
    */
   get unheard(): readonly UnheardSentinel[] {
     return this.#snapshot().unheard
   }
 
-  /** Whether more than half of the sentinels answer. */
+  /** Whether a majority of the sentinels is reachable. */
   get quorum(): TopologySnapshot['quorum'] {
     return this.#snapshot().quorum
   }
