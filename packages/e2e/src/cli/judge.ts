@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { describeFigures, describeNotes } from '../explore/judge/describe.js'
 import { judgeFolder } from '../explore/judge/judge-folder.js'
 import { describeRun } from '../results/describe.js'
 import { judgeRunFolder } from '../run/folder.js'
@@ -37,13 +38,13 @@ const isRun = async (folder: string): Promise<boolean> => {
 }
 
 const judgeSchedule = async (folder: string): Promise<readonly string[]> => {
-  const { passed, failures, figures } = await judgeFolder(folder)
+  const verdict = await judgeFolder(folder)
+  const { passed, failures, figures } = verdict
   if (!passed) process.exitCode = 1
-  const { acknowledged, explained, reasons } = figures
   return [
-    `${passed ? 'right' : 'wrong'}, ${acknowledged} acknowledged, ${explained} explained`,
-    ...Object.entries(reasons).map(([reason, count]) => `  ${count} lost: ${reason}`),
-    ...failures.map((failure) => `  ${failure}`),
+    `${passed === null ? 'inconclusive' : passed ? 'pass' : 'fail'}, ${describeFigures(verdict)}`,
+    ...[...failures, ...describeNotes(verdict)].map((line) => `  ${line}`),
+    ...Object.entries(figures.reasons).map(([reason, count]) => `  likely cause of ${count} lost writes: ${reason}`),
   ]
 }
 

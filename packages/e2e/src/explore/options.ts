@@ -1,21 +1,21 @@
 import { parseArgs } from 'node:util'
 import { wholeNumber } from '../terminal/arguments.js'
-import { classOf } from './plan/draw.js'
+import { classOf, FIRST_SEED_OF_ALL_CLASSES } from './plan/draw.js'
 import { CLASSES } from './plan/plan.js'
 import type { ScheduleClass } from './record.js'
 
 export const USAGE: string = `Usage: switchmaster-e2e explore [OPTIONS]
 
-Plays random schedules of faults on real Redis and Sentinel processes, with a client under all kinds of traffic, and
-judges each: what is lost has to be explained. A seed makes the same schedule every time.
+Runs random fault schedules on real Redis and Sentinel processes while a client sends mixed traffic. Every lost write
+must be reported, and must lie within the documented loss window of a fault. A seed always generates the same plan.
 
-  --times N     schedules to play (default: 20)
-  --seeds A-B   these and no others: 17, 1-20 or 3,7,10-12
-  --class C     only schedules of this class; may be repeated: ${CLASSES.join(', ')}
-  --plan FILE   plays a plan.json that was kept, as often as --times says (default: once)
-  --jobs N      schedules at the same time (default: 1)
-  --report DIR  where failed schedules are kept (default: explore-report)
-  --no-shrink   keeps a failed schedule as it is, instead of leaving out the faults that it does not take
+  --times N     number of schedules to run (default: 20)
+  --seeds A-B   run only these seeds: 17, 1-20 or 3,7,10-12
+  --class C     run only this class (repeatable): ${CLASSES.join(', ')}
+  --plan FILE   run a saved plan.json, once or --times N times
+  --jobs N      number of schedules to run in parallel (default: 1)
+  --report DIR  folder for the failed schedules (default: explore-report)
+  --no-shrink   do not reduce a failed schedule to the faults that reproduce it
 `
 
 /** What to play. */
@@ -52,7 +52,7 @@ const seedsFrom = (first: number, times: number, classes: readonly ScheduleClass
 }
 
 /** Where the seeds begin that nobody has chosen: elsewhere each time, so that every run finds something new. */
-const anywhere = (): number => 1 + Math.floor(Math.random() * 1_000_000)
+const anywhere = (): number => FIRST_SEED_OF_ALL_CLASSES + Math.floor(Math.random() * 1_000_000)
 
 /** Reads the command line; `undefined` where help is asked for. Throws what is to be said to whoever wrote it. */
 export const readOptions = (args: readonly string[], start: () => number = anywhere): ExploreOptions | undefined => {
@@ -75,13 +75,16 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
   const shared = { jobs: wholeNumber('jobs', values.jobs), report, shrink }
   const times = values.times === undefined ? undefined : wholeNumber('times', values.times)
   if (plan !== undefined && (values.seeds ?? values.class) !== undefined) {
-    throw new Error('--plan names what to play: leave out --seeds and --class.')
+    throw new Error('--plan already specifies the schedule: leave out --seeds and --class.')
   }
   if (plan !== undefined) return { ...shared, choice: { from: 'file', file: plan, times: times ?? 1 } }
   const classes = values.class?.map(readClass) ?? CLASSES
   const named = values.seeds?.split(',').flatMap(readRange)
   const seeds =
     named?.filter((seed) => classes.includes(classOf(seed))).slice(0, times) ?? seedsFrom(start(), times ?? 20, classes)
-  if (seeds.length === 0) throw new Error(`None of the seeds ${values.seeds} is of the class ${classes.join(' or ')}.`)
+  if (seeds.length === 0) {
+    const hint = classes.includes('healthy') ? ` The seeds of healthy start above ${FIRST_SEED_OF_ALL_CLASSES}.` : ''
+    throw new Error(`None of the seeds ${values.seeds} is of the class ${classes.join(' or ')}.${hint}`)
+  }
   return { ...shared, choice: { from: 'seeds', seeds } }
 }

@@ -1,7 +1,8 @@
 import { printable, printableLine } from '../terminal/escape.js'
-import { count, duration } from '../terminal/numbers.js'
+import { duration } from '../terminal/numbers.js'
 import type { Screen } from '../terminal/screen.js'
 import { paint } from '../terminal/style.js'
+import { describeFigures, describeNotes } from './judge/describe.js'
 import { describePlan } from './plan/describe.js'
 import { describeFault } from './plan/fault.js'
 import type { Plan } from './plan/plan.js'
@@ -39,23 +40,18 @@ export class Progress {
     this.#results.push({ plan, result })
     const name = `seed ${plan.seed}  ${plan.class.padEnd(8)}`
     if (result.outcome === 'unplayed') {
-      this.#screen.print(
-        `${name}  ${paint('yellow', 'could not be played')}  ${folder}`,
-        `    ${printable(result.why)}`,
-      )
+      this.#screen.print(`${name}  ${paint('yellow', 'could not run')}  ${folder}`, `    ${printable(result.why)}`)
     } else {
-      const { figures, failures, excused } = result.verdict
-      const lost = figures.explained === 0 ? '' : `, ${count(figures.explained)} lost and explained`
-      const what = `${count(figures.acknowledged)} acknowledged${lost}`
+      const { failures } = result.verdict
+      const what = describeFigures(result.verdict)
+      const notes = describeNotes(result.verdict).map((line) => `    ${printable(line)}`)
       if (result.outcome === 'right') {
-        this.#screen.print(
-          `${name}  ${paint('green', 'right')}  ${what}`,
-          ...excused.map((line) => `    ${printable(line)}`),
-        )
+        this.#screen.print(`${name}  ${paint('green', 'pass')}  ${what}`, ...notes)
       } else {
         this.#screen.print(
-          `${name}  ${paint('red', 'wrong')}  ${what}  ${folder}`,
+          `${name}  ${paint('red', 'fail')}  ${what}  ${folder}`,
           ...failures.map((failure) => `    ${paint('red', firstLine(failure))}`),
+          ...notes,
           ...(this.#total === 1 ? [] : describePlan(plan).map((line) => `    ${line}`)),
         )
       }
@@ -65,7 +61,7 @@ export class Progress {
 
   shrunk(plan: Plan, smallest: Plan): void {
     this.#screen.print(
-      `seed ${plan.seed}  takes ${smallest.steps.length} of ${plan.steps.length} faults:`,
+      `seed ${plan.seed}  reproduces with ${smallest.steps.length} of ${plan.steps.length} faults:`,
       ...smallest.steps.map(
         ({ atMs, fault }) => `    ${(atMs / 1000).toFixed(2).padStart(6)} s  ${printableLine(describeFault(fault))}`,
       ),
@@ -76,10 +72,12 @@ export class Progress {
     this.#screen.live()
     const of = (outcome: Result['outcome']): number =>
       this.#results.filter(({ result }) => result.outcome === outcome).length
+    const unmet = this.#results.filter(({ result }) => 'verdict' in result && result.verdict.unmet.length > 0).length
     const parts = [
-      `${of('right')} of ${this.#total} schedules right`,
-      `${of('wrong')} wrong`,
-      ...(of('unplayed') === 0 ? [] : [`${of('unplayed')} could not be played`]),
+      `${of('right')} of ${this.#total} schedules passed`,
+      `${of('wrong')} failed`,
+      ...(unmet === 0 ? [] : [`${unmet} of the class healthy did not meet its precondition`]),
+      ...(of('unplayed') === 0 ? [] : [`${of('unplayed')} could not run`]),
       duration(performance.now() - this.#begunAt),
     ]
     this.#screen.print(parts.join(', '))
@@ -91,6 +89,6 @@ export class Progress {
     const seeds = [...this.#running].map(({ seed }) => seed).join(', ')
     const spentMs = performance.now() - this.#begunAt
     const left = done === 0 ? '' : `, ${duration((spentMs / done) * (this.#total - done))} left`
-    this.#screen.live(`${done} of ${this.#total} played, ${failed} failed${left}; seed ${seeds}`)
+    this.#screen.live(`${done} of ${this.#total} done, ${failed} failed${left}; seed ${seeds}`)
   }
 }

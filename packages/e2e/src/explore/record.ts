@@ -1,5 +1,6 @@
 import type { ClusterEvent } from '../cluster/events.js'
 import type { NamedAddress, NodeSample } from '../cluster/sample.js'
+import type { FaultKind } from './plan/fault.js'
 
 /**
  * What a schedule leaves behind, in a folder of its own, and all that its judge reads:
@@ -17,13 +18,25 @@ export interface Run {
   readonly seed: number
   readonly class: ScheduleClass
   readonly client: ClientOptions
+  /** Absent in the folders of earlier versions, which also have no loss reports. */
+  readonly cluster?: ClusterSettings
   /** The data nodes: `redis-0` and the address that clients use. */
   readonly nodes: readonly NamedAddress[]
   readonly sentinels: readonly NamedAddress[]
 }
 
-/** What may happen in a schedule, and thereby what it may cost. */
-export type ScheduleClass = 'planned' | 'replicas' | 'crash' | 'network' | 'hostile'
+/** Which faults a schedule draws from. */
+export type ScheduleClass = 'planned' | 'replicas' | 'crash' | 'network' | 'hostile' | 'healthy'
+
+/** What the cluster is made of. */
+export interface ClusterSettings {
+  readonly replicas: number
+  readonly sentinels: number
+  readonly downAfterMs: number
+  readonly failoverTimeoutMs: number
+  /** Whether a restarted data node loads its data from an append-only file, or starts empty. */
+  readonly persists: boolean
+}
 
 /** The options that are drawn for the client under test, under the names that it has for them. */
 export interface ClientOptions {
@@ -137,8 +150,29 @@ export interface StallReport {
   readonly at: number
 }
 
+/** A command from the client's journal. */
+export interface ListedCommand {
+  readonly name: string
+  readonly args: readonly string[]
+  readonly certain: boolean
+}
+
+/** A `writes-lost` report of any client in the process, with its times on the shared clock. */
+export interface LossReport {
+  readonly kind: 'writes-lost'
+  readonly at: number
+  readonly atLeast: number
+  readonly atMost: number
+  readonly from: string
+  readonly to: string
+  readonly since: number
+  readonly until: number
+  readonly commands: readonly ListedCommand[]
+}
+
 export type HistoryLine =
   | Call
+  | LossReport
   | Message
   | TopologyReport
   | UnhandledReport
@@ -154,6 +188,8 @@ export interface PlayedFault {
   readonly until: number
   /** Its name in the plan. */
   readonly fault: string
+  /** Its `kind` in the plan. Only the explorer records it. */
+  readonly type?: FaultKind
   /** Names of nodes, of sentinels, or `client`. */
   readonly on: readonly string[]
   /** What became of the link between these two: cut, or slower by so many milliseconds. */

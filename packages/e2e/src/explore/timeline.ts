@@ -1,6 +1,7 @@
 import type { NodeSample } from '../cluster/sample.js'
-import { type Loss, lossesOf } from './judge/loss.js'
-import type { Played } from './judge/played.js'
+import { missingWrites } from './judge/loss-rules/missing.js'
+import { lossWindows } from './judge/loss-rules/windows.js'
+import type { Acknowledged, Played } from './judge/played.js'
 import type { EvidenceLine } from './record.js'
 
 /** What sentinels publish all the time and what says nothing about a failover. */
@@ -12,7 +13,7 @@ type Entry = readonly [at: number, text: string]
 /** What a node says of itself, without what changes with every write. */
 const stateOf = ({ role, replid, replid2, follows, linked, runId }: NodeSample): string =>
   [
-    role === 'master' ? 'is master' : `follows ${follows}${linked ? '' : ', link down'}`,
+    role === 'master' ? 'is master' : `replicates ${follows}${linked ? '' : ', link down'}`,
     `history ${replid.slice(0, 6)}${/^0*$/.test(replid2) ? '' : ` after ${replid2.slice(0, 6)}`}`,
     `process ${runId.slice(0, 4)}`,
   ].join(', ')
@@ -30,7 +31,7 @@ const evidenceEntries = (evidence: readonly EvidenceLine[]): readonly Entry[] =>
       case 'sentinel':
         return UNINTERESTING.test(line.channel) ? [] : [[line.at, `${line.sentinel} ${line.channel} ${line.payload}`]]
       case 'played': {
-        const where = line.on.length === 0 ? 'in vain' : line.on.join(', ')
+        const where = line.on.length === 0 ? 'no effect' : line.on.join(', ')
         const detail = line.detail === undefined ? '' : ` (${line.detail})`
         return [
           [line.at, `FAULT ${line.fault}: ${where}${detail}`],
@@ -38,11 +39,11 @@ const evidenceEntries = (evidence: readonly EvidenceLine[]): readonly Entry[] =>
         ]
       }
       case 'exit':
-        return [[line.at, `${line.node} has ended (${line.signal ?? line.code})`]]
+        return [[line.at, `${line.node} exited (${line.signal ?? line.code})`]]
       case 'health':
-        return [[line.at, `the cluster is ${line.problems.length === 0 ? 'healthy' : line.problems.join('; ')}`]]
+        return [[line.at, `cluster health: ${line.problems.join('; ') || 'healthy'}`]]
       case 'client-exit':
-        return [[line.at, `the client's process was ended by ${line.by}`]]
+        return [[line.at, `the client's process ${line.by === 'itself' ? 'exited' : 'was killed'}`]]
       case 'fault':
         return []
       default:
@@ -55,19 +56,28 @@ const clientEntries = (reports: Played['reports']): readonly Entry[] =>
   reports.flatMap((line): readonly Entry[] => {
     if (line.kind === 'message') return []
     if (line.kind === 'topology') return [[line.at, `client: ${line.event} ${JSON.stringify(line.detail)}`]]
+    if (line.kind === 'writes-lost') {
+      return [[line.at, `client: writes-lost ${line.atLeast} to ${line.atMost}, from ${line.from} to ${line.to}`]]
+    }
     const { kind, at, ...rest } = line
     return [[at, `client: ${kind} ${JSON.stringify(rest)}`]]
   })
 
 /** What one server acknowledged and is lost, as a span: there can be thousands. */
-const lossEntries = (losses: readonly Loss[]): readonly Entry[] =>
-  [...Map.groupBy(losses, ({ call }) => call.settled.server)].flatMap(([server, lost]): readonly Entry[] => {
-    const times = lost.map(({ call }) => call.settled.at).sort((one, other) => one - other)
+const lossEntries = (losses: readonly Acknowledged[]): readonly Entry[] =>
+  [...Map.groupBy(losses, (call) => call.settled.server)].flatMap(([server, lost]): readonly Entry[] => {
+    const times = lost.map((call) => call.settled.at).sort((one, other) => one - other)
     return [
       [times[0] ?? 0, `LOST  the first of ${times.length} that ${server} acknowledged`],
       [times.at(-1) ?? 0, `LOST  the last of ${times.length} that ${server} acknowledged`],
     ]
   })
+
+const windowEntries = (played: Played): readonly Entry[] =>
+  (played.run.cluster ? lossWindows(played, played.run.cluster) : []).flatMap(({ cause, node, from, until }) => [
+    [from, `WINDOW opens on ${node}: ${cause}`] as const,
+    [until, `WINDOW closes on ${node}: ${cause}`] as const,
+  ])
 
 /** A played schedule as lines to read: seconds since its first command, and what happened. */
 export const timeline = (played: Played): readonly string[] => {
@@ -83,7 +93,12 @@ export const timeline = (played: Played): readonly string[] => {
       text,
     )
   const first = calls[0]?.issuedAt ?? 0
-  return [...evidenceEntries(evidence), ...clientEntries(reports), ...lossEntries(lossesOf(played))]
+  return [
+    ...evidenceEntries(evidence),
+    ...clientEntries(reports),
+    ...lossEntries(missingWrites(played)),
+    ...windowEntries(played),
+  ]
     .sort(([one], [other]) => one - other)
     .map(([at, text]) => `${((at - first) / 1000).toFixed(3).padStart(8)}  ${withNames(text)}`)
 }

@@ -8,7 +8,7 @@ type Opened = Omit<Call, 'settled'>
 export type Result = readonly [error: Error | null, answer?: unknown]
 
 /** What a transaction answers where a watched key has changed: nothing of it was executed. */
-const CHANGED = { code: 'CHANGED', outcome: 'not-executed', message: 'EXEC answered null' } as const
+const CHANGED = { code: 'CHANGED', outcome: 'not-executed', message: 'EXEC returned null' } as const
 
 const rejection = (error: unknown): Settlement => {
   const { code, name, outcome } = error as { code?: unknown; name?: unknown; outcome?: unknown }
@@ -73,7 +73,7 @@ export class Ledger {
     try {
       const results = await issue(calls.map(({ value }) => value))
       for (const [index, call] of calls.entries()) {
-        const [error, answer] = results?.[index] ?? [new Error('There is no result for this command.')]
+        const [error, answer] = results?.[index] ?? [new Error('The reply has no result for this command.')]
         if (results === null) this.#settle(call, { how: 'rejected', at: monotonicNow(), ...CHANGED })
         else this.#settle(call, error ? rejection(error) : this.#answer(answer))
       }

@@ -1,19 +1,14 @@
 import { readLines, writeLine } from '../../pod/lines.js'
-import { monotonicNow } from '../../pod/monotonic.js'
 import { HistoryFile } from './history-file.js'
 import { Program } from './program.js'
 import type { ClientSettings, Order, Word } from './protocol.js'
 import { reportUnhandled } from './reports.js'
+import { compute } from './traffic/load.js'
 
 const settings = JSON.parse(process.argv[2] ?? '') as ClientSettings
 const history = new HistoryFile(settings.history)
 const write = history.write.bind(history)
 const say = (word: Word['word']): void => writeLine(process.stdout, { word } satisfies Word)
-
-const compute = (ms: number): void => {
-  const until = monotonicNow() + ms
-  while (monotonicNow() < until);
-}
 
 let program: Program | undefined
 
@@ -25,6 +20,8 @@ const obey = async (order: Order): Promise<void> => {
       return say('started')
     case 'block':
       return compute(order.ms)
+    case 'load':
+      return program?.load(order.load)
     case 'switchover':
       await program?.switchover(order)
       return say('switched')

@@ -1,15 +1,17 @@
-import { setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import { createPool, type Options, type Pool, Redis } from '@switchmaster/client'
 import { messageOf } from '../../errors.js'
 import { monotonicNow } from '../../pod/monotonic.js'
+import type { Load } from '../plan/fault.js'
 import type { HistoryLine } from '../record.js'
 import { Answering } from './answering.js'
 import type { Ground } from './ground.js'
 import { Ledger } from './ledger.js'
 import { openResources, watchListeners } from './leftovers.js'
 import type { Order } from './protocol.js'
-import { reportTopology } from './reports.js'
+import { reportLosses, reportTopology } from './reports.js'
 import { watchForStalls } from './stalls.js'
+import { runLoad } from './traffic/load.js'
 import { ALL_TRAFFIC, work } from './traffic/traffic.js'
 
 const LOOK_MS = 20
@@ -17,6 +19,8 @@ const LOOK_MS = 20
 const SETTLE_MS = 20_000
 /** What `close()` lets go of, Node frees in one of its next turns. */
 const FREE_MS = 200
+/** The journal holds every write of a schedule, so that a report lists all of its commands. */
+const REPORTING = { reportLoss: true, journal: { maxCommands: 2_000_000, maxBytes: 2 ** 30 } }
 
 /** The program under test: one client as a service would have it, its pool and its subscribers, under all its traffic. */
 export class Program {
@@ -32,8 +36,10 @@ export class Program {
   readonly #traffic: Promise<void>
   /** Those that were asked for; they have connections of their own, which end with them. */
   readonly #switchovers: Promise<void>[] = []
+  readonly #loads: Promise<unknown>[] = []
 
-  constructor(options: Options, write: (line: HistoryLine) => void) {
+  constructor(drawn: Options, write: (line: HistoryLine) => void) {
+    const options = { ...drawn, failover: { ...drawn.failover, ...REPORTING } }
     this.#write = write
     this.#ledger = new Ledger(write, () => this.#answering.server)
     const leftOnProcess = watchListeners({ process })
@@ -43,13 +49,17 @@ export class Program {
     const { topology } = this.#redis
     const leftOnTopology = watchListeners({ topology })
     this.#leftListeners = () => [...leftOnProcess(), ...leftOnTopology()]
-    this.#endReports = [reportTopology(topology, write), watchForStalls(write)]
+    this.#endReports = [reportTopology(topology, write), reportLosses(write), watchForStalls(write)]
     this.#traffic = work(this.#ground(), this.#stop.signal)
   }
 
   /** Resolves when every kind of traffic has been acknowledged once. */
   async started(): Promise<void> {
     while (!ALL_TRAFFIC.every((kind) => this.#ledger.acknowledged.has(kind))) await sleep(LOOK_MS)
+  }
+
+  load(load: Load): void {
+    this.#loads.push(runLoad(this.#ground(), load))
   }
 
   switchover(order: Extract<Order, { order: 'switchover' }>): Promise<void> {
@@ -71,11 +81,13 @@ export class Program {
   async close(): Promise<void> {
     this.#stop.abort()
     await Promise.all(this.#switchovers)
-    await Promise.race([this.#traffic, sleep(SETTLE_MS, undefined, { ref: false })])
+    await Promise.race([Promise.all([this.#traffic, ...this.#loads]), sleep(SETTLE_MS, undefined, { ref: false })])
     const issuedAt = monotonicNow()
     const clients = [this.#pool, ...this.#others, this.#redis]
     await Promise.all(clients.map((client) => client.close()))
     const at = monotonicNow()
+    // A report that close() has flushed is published in a later tick.
+    await nextTurn()
     for (const end of this.#endReports) end()
     await sleep(FREE_MS)
     this.#ledger.close()

@@ -1,3 +1,4 @@
+import type { Load } from '../plan/fault.js'
 import type { ClientOptions } from '../record.js'
 
 /**
@@ -16,6 +17,7 @@ export type Order =
   | { readonly order: 'start' }
   /** Computes for so long, without looking at a socket. */
   | { readonly order: 'block'; readonly ms: number }
+  | { readonly order: 'load'; readonly load: Load }
   /** `to`: the replica's address; the client's choice without it. */
   | { readonly order: 'switchover'; readonly timeoutMs: number; readonly to?: string }
   /** Ends the traffic, closes everything; the process then has to end by itself. */

@@ -1,4 +1,5 @@
-import type { Redis, TopologyEvents } from '@switchmaster/client'
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import type { Redis, TopologyEvents, WritesLostEvent } from '@switchmaster/client'
 import { monotonicNow } from '../../pod/monotonic.js'
 import type { HistoryLine } from '../record.js'
 
@@ -30,6 +31,30 @@ export const reportTopology = (topology: Redis['topology'], write: Write): (() =
   return () => {
     for (const remove of listeners) remove()
   }
+}
+
+const WRITES_LOST = 'switchmaster:writes-lost'
+
+/** Records the loss reports of all clients, including those of the pool. The returned function stops that. */
+export const reportLosses = (write: Write): (() => void) => {
+  const listener = (message: unknown): void => {
+    const { atLeast, atMost, from, to, since, until, commands = [] } = message as WritesLostEvent
+    // `Date.now()` rounds down, and is read between the two other readings: the converted range contains the true one.
+    const [before, now, at] = [monotonicNow(), Date.now(), monotonicNow()]
+    write({
+      kind: 'writes-lost',
+      at,
+      atLeast,
+      atMost,
+      from: `${from.host}:${from.port}`,
+      to: `${to.host}:${to.port}`,
+      since: before + (since - now) - 1,
+      until: at + (until - now) + 1,
+      commands: commands.map(({ name, args, certain }) => ({ name, args: args.map(String), certain })),
+    })
+  }
+  subscribe(WRITES_LOST, listener)
+  return () => void unsubscribe(WRITES_LOST, listener)
 }
 
 /** Writes down what the client leaves to nobody, which would have ended another program. */

@@ -10,6 +10,7 @@ import { cut, delay, reset } from './links.js'
 import { crashLeader, failover, forgetMaster, resetSentinel, setSentinels } from './sentinels.js'
 import { freeze, kill } from './servers.js'
 import { script, set } from './settings.js'
+import { settle } from './settle.js'
 import type { ClusterStage, Effect, Stage } from './stage.js'
 import { switchover } from './switchover.js'
 import { findTarget, NOBODY } from './targets.js'
@@ -65,6 +66,13 @@ const act = async (stage: Stage, fault: Fault): Promise<Effect> => {
       stage.client.order({ order: 'block', ms: fault.forMs })
       await last(fault.forMs, stage.over)
       return { on: ['client'] }
+    case 'busy':
+    case 'slow-script':
+    case 'batch':
+      stage.client.order({ order: 'load', load: fault })
+      return { on: ['client'] }
+    case 'settle':
+      return settle(stage)
     case 'forget-master':
       return forgetMaster(stage, fault)
     case 'lie':
@@ -85,8 +93,10 @@ export const played = async (fault: string, act: () => Promise<Effect>): Promise
  * Inflicts a fault and resolves once it is over. What cannot be done is told and is no failure: a sentinel that is down
  * already refuses a failover, a replica that has just become the master is none.
  */
-export const inflict = (stage: Stage, fault: Fault): Promise<PlayedFault> =>
-  played(describeFault(fault), () => act(stage, fault))
+export const inflict = async (stage: Stage, fault: Fault): Promise<PlayedFault> => ({
+  ...(await played(describeFault(fault), () => act(stage, fault))),
+  type: fault.kind,
+})
 
 /** The same for what can be done under any client. */
 export const inflictOnCluster = (stage: ClusterStage, fault: ClusterFault): Promise<PlayedFault> =>

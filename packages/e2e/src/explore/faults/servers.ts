@@ -10,7 +10,7 @@ type Freeze = FaultOf<'freeze'>
 const isPaused = (node: LocalNode): boolean => node.state === 'paused'
 
 /** Two faults can meet at one server: the second finds it broken, and leaves it to the first. */
-const busy = (name: string, state: string): Effect => ({ on: [], detail: `${name} was ${state} already` })
+const busy = (name: string, state: string): Effect => ({ on: [], detail: `${name} was already ${state}` })
 
 export const kill = async ({ cluster, over }: ClusterStage, { target, signal, backAfterMs }: Kill): Promise<Effect> => {
   const node = await findTarget(cluster, target, over)

@@ -6,7 +6,7 @@ import type { SentinelName, Target } from '../plan/fault.js'
 import type { Effect } from './stage.js'
 
 /** What comes of a fault whose target was not found. */
-export const NOBODY: Effect = { on: [], detail: 'nobody came to play that part' }
+export const NOBODY: Effect = { on: [], detail: 'no server had that role' }
 
 export const sentinelAt = (cluster: LocalCluster, name: SentinelName): LocalNode =>
   cluster.sentinels.find((sentinel) => sentinel.name === name) as LocalNode

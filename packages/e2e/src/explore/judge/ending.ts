@@ -7,8 +7,8 @@ export const ending: Rule = ({ reports, evidence }) => {
   if (closed === undefined || exit === undefined) return ['the client was never closed']
   return [
     ...closed.resources.map((name) => `left open by close(): ${name}`),
-    ...closed.listeners.map((name) => `a listener was left by close(): ${name}`),
-    ...(exit.by === 'player' ? ['the process did not end by itself after close()'] : []),
-    ...(exit.by === 'itself' && exit.code !== 0 ? [`the process ended with ${exit.code}`] : []),
+    ...closed.listeners.map((name) => `listener not removed by close(): ${name}`),
+    ...(exit.by === 'player' ? ['the process did not exit after close()'] : []),
+    ...(exit.by === 'itself' && exit.code !== 0 ? [`the process exited with code ${exit.code}`] : []),
   ]
 }

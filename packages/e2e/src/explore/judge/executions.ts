@@ -4,7 +4,7 @@ import type { Played } from './played.js'
 type Contents = Played['final']['contents']
 
 /** How often each element is in a list, or each value in a stream. */
-const countElements = (contents: Contents): ReadonlyMap<string, ReadonlyMap<string, number>> => {
+export const countElements = (contents: Contents): ReadonlyMap<string, ReadonlyMap<string, number>> => {
   const counts = new Map<string, Map<string, number>>()
   for (const [key, elements] of Object.entries(contents)) {
     if (typeof elements === 'string') continue
@@ -19,7 +19,7 @@ const countElements = (contents: Contents): ReadonlyMap<string, ReadonlyMap<stri
  * How often a call was executed, as far as the final contents show it; `undefined` where they cannot: it has written
  * nothing, or what it wrote was overwritten or taken since.
  */
-export const executionsIn = ({ final: { contents } }: Played): ((call: Call) => number | undefined) => {
+export const executionsIn = ({ run, final: { contents } }: Played): ((call: Call) => number | undefined) => {
   const elements = countElements(contents)
   const countIn = (key: string, { value }: Call): number => elements.get(key)?.get(value) ?? 0
   return (call) => {
@@ -36,9 +36,10 @@ export const executionsIn = ({ final: { contents } }: Played): ((call: Call) => 
         return latest > call.id ? undefined : Number(latest === call.id)
       }
       case 'queue': {
-        // Whoever took an element may have lost the answer that told it.
         const waiting = countIn(key, call)
-        return key === 'moved' ? waiting + countIn('arrived', call) : waiting || undefined
+        if (key === 'moved') return waiting + countIn('arrived', call)
+        // Earlier versions kept no list `offered`, so an element that is gone may have been popped.
+        return run.cluster === undefined ? waiting || undefined : countIn('offered', call)
       }
       case 'burst':
       case 'pipeline':

@@ -74,7 +74,7 @@ export class Explainer {
   explain(call: Acknowledged): Explanation {
     const { server, at } = call.settled
     const history = this.#histories.writtenBy(server, call.issuedAt, at)
-    if (history === undefined) return unexplained(`${server} has acknowledged it and was never master`)
+    if (history === undefined) return unexplained(`${server} acknowledged it but was never a master`)
     const keptUpTo = this.#histories.keptUpTo(history)
     if (keptUpTo === 0) return this.#abandoned(call, history)
     const next = this.#histories.successor(history)
@@ -99,32 +99,32 @@ export class Explainer {
     const isOfIt = (one: Choice) => one.at <= next.at && this.#histories.isAt(next.node, one.candidate)
     const choice = this.#choices.findLast(isOfIt)
     if ([choice, this.#orders.findLast(isOfIt)].some((news) => news && this.#wasUnderWay(call, news, next))) {
-      return explained('under way when the client heard of the failover')
+      return explained('in flight when the client learned of the failover')
     }
     const { server, at } = call.settled
     const lateMs = choice === undefined ? 0 : latenessOf(this.#played, choice)
     const stale = at - next.at
     if (this.#wasChosenAgain(call, next) || this.#wasNeverDemoted(call))
-      return explained('Sentinel promoted a former master that nobody had demoted')
-    if (this.#wasUnfed(next)) return explained('Sentinel promoted a replica that its master had not begun to feed')
-    if (this.#wasRaised(call, next)) return explained('its replica was made master by hand')
+      return explained('Sentinel promoted a former master that had not been demoted')
+    if (this.#wasUnfed(next)) return explained('Sentinel promoted a replica directly after a full resync')
+    if (this.#wasRaised(call, next)) return explained('the replica was promoted manually')
     if (this.#played.run.class !== 'planned') {
-      if (this.#wasPaused(call, next)) return explained('a switchover() that came to nothing had held it back')
+      if (this.#wasPaused(call, next)) return explained('a failed switchover() had paused the write')
       if (this.#hadWaited(call, next, choice))
-        return explained('the promoted node fell silent, or was started anew, before a sentinel had confirmed it')
+        return explained('the new master froze or restarted before a sentinel confirmed it')
       if (this.#wasOutOfReach(call, next, choice))
-        return explained('its master was frozen, or cut off, when another one took its place')
+        return explained('the master was frozen or partitioned during the failover')
     }
     // While it stands still it cannot ask the nodes either.
     if (stale > lateMs && (lateMs === 0 || awakeMs(this.#played, next.at, at) > lateMs)) {
       return unexplained(`${server} acknowledged it ${Math.ceil(stale)} ms after another node was master`)
     }
-    if (lateMs > 0) return explained('the client did not hear the sentinel that led the failover')
+    if (lateMs > 0) return explained('the client could not reach the leading sentinel')
     const kind = this.#played.run.class
-    if (kind === 'planned') return unexplained('a planned failover may lose nothing')
+    if (kind === 'planned') return unexplained('a planned failover must not lose writes')
     return kind === 'replicas' && this.#isSwitchover(next)
-      ? unexplained('a switchover() may lose nothing')
-      : explained('not replicated when its master was replaced')
+      ? unexplained('a switchover() must not lose writes')
+      : explained('not replicated before the failover')
   }
 
   /**
@@ -266,10 +266,10 @@ export class Explainer {
   #abandoned(call: Acknowledged, history: string): Explanation {
     const undone = undoneBecause(this.#played, call.settled.server, this.#takenAt(call))
     if (undone !== undefined) return explained(undone)
-    if (this.#wasMadeByHand(call)) return explained('a chosen replica was made master by hand, and then turned back')
+    if (this.#wasMadeByHand(call)) return explained('the selected replica was promoted manually and then demoted')
     const node = this.#histories.before(call.settled.server, call.settled.at)?.node
     if (wasLiedTo(this.#played, node, this.#gaveUp, call))
-      return explained('a sentinel that lies had named a node that was made master by hand')
+      return explained('a faulty sentinel announced a manually promoted node')
     const others = [...this.#choices, ...this.#orders].filter(({ candidate }) => candidate !== call.settled.server)
     for (const { at, candidate } of others) {
       const then = this.#histories.before(candidate, at)
@@ -280,11 +280,11 @@ export class Explainer {
       // Written to a master that had been replaced by then: only a client that could not know does so.
       const isOld = at + ANSWER_MS < call.issuedAt
       if (!isOld && then?.role === 'master') {
-        return explained('Sentinel promoted a former master that nobody had demoted')
+        return explained('Sentinel promoted a former master that had not been demoted')
       }
       const why = next && this.#replaced(call, next)
       if (why?.explained || (why && !isOld)) return why
     }
-    return unexplained('its history was thrown away, and no sentinel had chosen a node that lacked it')
+    return unexplained('its replication history was discarded, but no sentinel had selected a node that lacked it')
   }
 }

@@ -14,25 +14,25 @@ const excuses = (played: Played): ((problem: string) => string | undefined) => {
   return (problem) => {
     const sentinel = behind.find((one) => problem.startsWith(`${one}: `))
     if (sentinel)
-      return `${sentinel} names another master for good: its failover was reversed or forgotten under way, or tied with another`
+      return `${sentinel} permanently reports a different master: its failover was reversed, reset or tied with another`
     if (unknown === undefined) return undefined
     const isMasterToo = problem.endsWith(' are both masters') && problem.split(' ').includes(unknown)
     if (!isMasterToo && !/ knows \d+ of \d+ replicas$/.test(problem)) return undefined
-    return `no sentinel knows ${unknown} any more: all were made to forget it while it followed nobody`
+    return `no sentinel knows ${unknown} any more: all of them were reset while it was not a replica`
   }
 }
 
 /** The cluster heals by itself once the faults are over. */
 export const healthy: Rule = (played) => {
   const report = reportIn(played.evidence)
-  if (report === undefined) return ['nobody has looked whether the cluster is healthy']
+  if (report === undefined) return ['the health of the cluster was not recorded']
   if (report.problems.length === 0) {
     const took = report.at - report.since
-    return took > WITHIN_MS ? [`the cluster took ${Math.round(took)} ms to heal`] : []
+    return took > WITHIN_MS ? [`the cluster took ${Math.round(took)} ms to recover`] : []
   }
   const excuse = excuses(played)
   const problems = report.problems.filter((problem) => excuse(problem) === undefined)
-  return problems.length === 0 ? [] : [`the cluster does not heal: ${problems.join('; ')}`]
+  return problems.length === 0 ? [] : [`the cluster did not recover: ${problems.join('; ')}`]
 }
 
 /** What does not heal by Sentinel's own doing. */

@@ -1,11 +1,16 @@
+import { diagnose } from './diagnosis.js'
 import { ending } from './ending.js'
 import { healthy, unhealed } from './healthy.js'
-import { type Loss, lossesOf } from './loss.js'
+import { falseSuccesses } from './loss-rules/false-success.js'
+import { droppedElements, missingWrites } from './loss-rules/missing.js'
+import { lossReportsIn, overstated, unreported } from './loss-rules/reported.js'
+import { lossWindows } from './loss-rules/windows.js'
+import { droppedWithoutFault, isWithin, outsideWindows, unmetPreconditions } from './loss-rules/within-windows.js'
 import { messages } from './messages.js'
 import { misled } from './misled.js'
 import { order } from './order.js'
 import { ownWrites } from './own-writes.js'
-import type { Played, Rule } from './played.js'
+import { isAcknowledged, type Played, type Rule } from './played.js'
 import { repeated } from './repeated.js'
 import { settled } from './settled.js'
 import { unhandled } from './unhandled.js'
@@ -31,27 +36,42 @@ const RULES: readonly Rule[] = [
 const summary = (broken: readonly string[]): string =>
   broken.length === 1 ? `${broken[0]}` : `${broken[0]} (and ${broken.length - 1} more)`
 
-const describeLoss = ({ call }: Loss, contradiction: string): string =>
-  `lost: ${call.traffic} ${call.id}, acknowledged by ${call.settled.server}: ${contradiction}`
+const NO_REPORTS =
+  'An earlier version recorded this schedule without loss reports, so its lost writes cannot be checked. Run its plan.json again with explore --plan.'
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0)
 
 /** Judges a schedule by its evidence alone. */
 export const judge = (played: Played): Verdict => {
-  const losses = lossesOf(played)
-  const reasons: Record<string, number> = {}
-  for (const { why } of losses) if (why.explained) reasons[why.reason] = (reasons[why.reason] ?? 0) + 1
-  const unexplained = losses.flatMap((loss) => (loss.why.explained ? [] : [describeLoss(loss, loss.why.contradiction)]))
+  const missing = missingWrites(played)
+  const { cluster } = played.run
+  // Earlier versions recorded neither the reports nor the settings that the windows depend on.
+  const windows = cluster ? lossWindows(played, cluster) : []
+  const dropped = droppedWithoutFault(played, droppedElements(played), windows)
   const broken = [
-    { name: 'losses', lines: unexplained },
+    { name: 'losses', lines: cluster ? [...outsideWindows(played, missing, windows), ...dropped] : [] },
+    { name: 'falseSuccesses', lines: falseSuccesses(played, missing) },
+    { name: 'unreported', lines: cluster ? unreported(played, missing) : [] },
+    { name: 'overstated', lines: overstated(played) },
     ...RULES.map((rule) => ({ name: rule.name, lines: rule(played) })),
   ].filter(({ lines }) => lines.length > 0)
+  const canJudge = cluster !== undefined || missing.length === 0
+  const used = windows.filter((window) => missing.some((call) => isWithin(played, call, window)))
+  const reports = lossReportsIn(played)
+  const reasons = diagnose(played, missing)
   return {
-    passed: broken.length === 0,
+    passed: broken.length > 0 ? false : canJudge || null,
+    ...(canJudge ? {} : { unjudged: NO_REPORTS }),
     broken: broken.map(({ name }) => name),
     failures: broken.map(({ lines }) => summary(lines)),
     excused: unhealed(played),
+    unmet: unmetPreconditions(played, windows),
+    windows: [...new Set(used.map(({ cause }) => cause))],
     figures: {
-      acknowledged: played.calls.filter((call) => call.settled.how === 'acknowledged').length,
-      explained: losses.length - unexplained.length,
+      acknowledged: played.calls.filter(isAcknowledged).length,
+      lost: missing.length,
+      reported: { atLeast: sum(reports.map((one) => one.atLeast)), atMost: sum(reports.map((one) => one.atMost)) },
+      explained: sum(Object.values(reasons)),
       reasons,
     },
   }

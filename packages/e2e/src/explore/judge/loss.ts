@@ -1,16 +1,13 @@
-import type { Call } from '../record.js'
 import { executionsIn } from './executions.js'
 import type { Explanation } from './explainer.js'
 import { Explainer } from './explainer.js'
-import type { Acknowledged, Played } from './played.js'
+import { type Acknowledged, isAcknowledged, type Played } from './played.js'
 
 /** An acknowledged write that the healed cluster does not have. */
 export interface Loss {
   readonly call: Acknowledged
   readonly why: Explanation
 }
-
-const isAcknowledged = (call: Call): call is Acknowledged => call.settled.how === 'acknowledged'
 
 /** What was acknowledged and is lost, each write with the explanation for it or with what contradicts it. */
 export const lossesOf = (played: Played): readonly Loss[] => {

@@ -8,8 +8,8 @@ export const messages: Rule = ({ run, reports }) => {
   const heard = reports.flatMap((report) => (report.kind === 'message' ? [Number(report.value)] : []))
   return heard.flatMap((value, index) => {
     const before = heard[index - 1] ?? 0
-    const mayRepeat = value === before && run.client.resend === 'safe' && run.class !== 'planned'
+    const mayRepeat = value === before && run.client.resend === 'safe' && !['planned', 'healthy'].includes(run.class)
     if (value > before || mayRepeat || run.client.resend === 'all') return []
-    return [`message ${value} was heard after ${before}`]
+    return [`message ${value} was received after ${before}`]
   })
 }

@@ -32,7 +32,7 @@ export const misled: Rule = (played) => {
     // Made master by hand while it was to be promoted: that looks like what the switchover waits for.
     const followed = nodeAt(played, follows)
     if (raisedAt(played, followed, since, at) !== undefined) return []
-    return [`a switchover() made ${node} follow ${follows}, which no sentinel had chosen`]
+    return [`a switchover() made ${node} a replica of ${follows}, which no sentinel had selected`]
   })
 }
 

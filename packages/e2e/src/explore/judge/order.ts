@@ -14,7 +14,7 @@ export const order: Rule = ({ calls, final }) => {
     const first = [...new Set(elements)].filter((value) => acknowledged.has(value)).map(Number)
     return first.flatMap((id, index) => {
       const before = first[index - 1] ?? 0
-      return id < before ? [`${key}: ${id} stands behind ${before}, which was issued later`] : []
+      return id < before ? [`${key}: ${id} is stored after ${before}, which was issued later`] : []
     })
   })
 }

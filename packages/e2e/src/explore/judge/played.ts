@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { readJsonLines } from '../../json-lines.js'
-import { arrayOf, including, oneOf, readJson, string } from '../../schema.js'
+import { arrayOf, including, oneOf, optional, readJson, string } from '../../schema.js'
 import { CLASSES } from '../plan/plan.js'
-import { CLIENT } from '../plan/read-plan.js'
+import { CLIENT, CLUSTER } from '../plan/read-plan.js'
 import type { Call, EvidenceLine, FinalContents, HistoryLine, Run, Settlement } from '../record.js'
 
 /** Everything that is known of a schedule that was played. */
@@ -18,11 +18,19 @@ export interface Played {
 /** A call that was answered without an error. */
 export type Acknowledged = Call & { readonly settled: Extract<Settlement, { how: 'acknowledged' }> }
 
+export const isAcknowledged = (call: Call): call is Acknowledged => call.settled.how === 'acknowledged'
+
 /** A rule: what is wrong with a schedule, one line each, and nothing where it has been kept. */
 export type Rule = (played: Played) => readonly string[]
 
 const SERVERS = arrayOf(including({ name: string }))
-const RUN = including({ class: oneOf(...CLASSES), client: CLIENT, nodes: SERVERS, sentinels: SERVERS })
+const RUN = including({
+  class: oneOf(...CLASSES),
+  client: CLIENT,
+  cluster: optional(CLUSTER),
+  nodes: SERVERS,
+  sentinels: SERVERS,
+})
 const FINAL = including({ master: string, contents: including({}) })
 
 /** Reads the folder that a player has left. */

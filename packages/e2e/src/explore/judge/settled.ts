@@ -14,7 +14,7 @@ const tookMs = ({ issuedAt, settled }: Call, stalls: readonly StallReport[]): nu
 export const settled: Rule = ({ calls, reports }: Played) => {
   const stalls = reports.filter((report) => report.kind === 'stall')
   return calls.flatMap((call) => {
-    if (call.settled.how === 'open') return [`${call.traffic} ${call.id} was never settled`]
+    if (call.settled.how === 'open') return [`${call.traffic} ${call.id} never settled`]
     const took = tookMs(call, stalls)
     return took > BOUND_MS ? [`${call.traffic} ${call.id} took ${Math.round(took)} ms`] : []
   })

@@ -19,13 +19,12 @@ export const undoneBecause = (played: Played, promoted: string, at: number): str
   const choice = choicesIn(played).findLast((one) => one.candidate === promoted && one.at <= at)
   if (choice === undefined) return undefined
   const isInTime = (over: number | undefined) => over !== undefined && at <= over + UNDER_WAY_MS
-  if (isInTime(forgottenAt(played, choice))) return 'the sentinel that had promoted it was lost before it told anybody'
+  if (isInTime(forgottenAt(played, choice))) return 'the leading sentinel failed before it announced the promotion'
   if (isInTime(undoneAt(played, choice)))
-    return 'the sentinel that had promoted it stood still, or could not reach it, before it told anybody'
-  if (isInTime(reversedAt(played, choice)))
-    return 'a sentinel that was still ending the failover before reversed this one'
+    return 'the leading sentinel was frozen or partitioned before it announced the promotion'
+  if (isInTime(reversedAt(played, choice))) return 'the leader of the previous failover reversed this one'
   if (played.run.client.failover.promote === 'early' && isInTime(endedAt(played, choice)))
-    return 'the promoted node ended, or stood still, before a sentinel had recorded the promotion'
+    return 'the new master crashed or froze before a sentinel recorded the promotion'
   return undefined
 }
 

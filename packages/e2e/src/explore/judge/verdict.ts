@@ -1,17 +1,26 @@
-/** What became of a schedule. */
+/** The result of checking a schedule. */
 export interface Verdict {
-  readonly passed: boolean
+  /** `null` if the folder lacks the evidence for a verdict. `unjudged` then has the reason. */
+  readonly passed: boolean | null
+  readonly unjudged?: string
   /** The names of the rules that were broken. */
   readonly broken: readonly string[]
-  /** One line for each of them, with examples. */
+  /** One line for each of them, with an example. */
   readonly failures: readonly string[]
-  /** What is wrong besides lost writes and is proved to be Sentinel's own doing, one line each. */
+  /** Problems of the final cluster that the logs attribute to Sentinel itself. They never concern lost writes. */
   readonly excused: readonly string[]
+  /** Why a schedule of the class `healthy` did not have a healthy cluster. The rules of the other classes then apply. */
+  readonly unmet: readonly string[]
+  /** The faults whose loss windows contain a lost write. */
+  readonly windows: readonly string[]
   readonly figures: {
     readonly acknowledged: number
-    /** Acknowledged writes that are gone, and had to be. */
+    /** Acknowledged writes that the final master lacks. */
+    readonly lost: number
+    /** The sums of the client's `writes-lost` reports. */
+    readonly reported: { readonly atLeast: number; readonly atMost: number }
+    /** The lost writes that have a diagnosis, and their number for each diagnosis. Neither affects `passed`. */
     readonly explained: number
-    /** The same by the reason for it. */
     readonly reasons: Readonly<Record<string, number>>
   }
 }

@@ -13,8 +13,9 @@ const transactions: Rule = ({ calls, final }) => {
     // Values are the numbers of their calls, and the group is that of the first of them.
     const group = groupOf.get(list[at] as string) ?? Number(list[at])
     const size = sizes.get(group) ?? 1
-    const piece = Array.from({ length: size }, (_, index) => String(group + index))
-    const isWhole = piece.every((value, index) => list[at + index] === value)
+    let found = 0
+    while (found < size && list[at + found] === String(group + found)) found++
+    const isWhole = found === size
     if (!isWhole) torn.push(`transaction ${group} was executed in part`)
     at += isWhole ? size : 1
   }
@@ -25,7 +26,7 @@ const transactions: Rule = ({ calls, final }) => {
 const comparisons: Rule = ({ final: { contents } }) => {
   const counted = Number(contents.watched ?? 0)
   const writers = contents.watchers?.length ?? 0
-  return counted === writers ? [] : [`${writers} transactions with a watched key have counted up to ${counted}`]
+  return counted === writers ? [] : [`${writers} WATCH transactions succeeded, but their counter is ${counted}`]
 }
 
 /** A pipeline that was acknowledged has an answer of its own for each command. */
@@ -33,7 +34,7 @@ const pipelines: Rule = ({ calls }) =>
   calls
     .filter(({ traffic, settled }) => traffic === 'pipeline' && settled.how === 'acknowledged')
     .filter(({ settled }) => typeof (settled as { answer: unknown }).answer !== 'number')
-    .map(({ id }) => `pipeline ${id} has another command's answer`)
+    .map(({ id }) => `pipeline ${id} received another command's reply`)
 
 /** Transactions and pipelines are whole. */
 export const whole: Rule = (played) => [...transactions(played), ...comparisons(played), ...pipelines(played)]

@@ -7,6 +7,6 @@ export const wrongClaims: Rule = (played) => {
   return played.calls.flatMap((call) => {
     const { traffic, id, settled } = call
     if (settled.how !== 'rejected' || settled.outcome !== 'not-executed' || !executions(call)) return []
-    return [`${traffic} ${id} was called not executed (${settled.code}), and was`]
+    return [`${traffic} ${id} was rejected as not-executed (${settled.code}), but was executed`]
   })
 }

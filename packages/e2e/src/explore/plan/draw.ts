@@ -1,11 +1,18 @@
-import type { ClientOptions, ScheduleClass } from '../record.js'
+import type { ClientOptions, ClusterSettings, ScheduleClass } from '../record.js'
+import { drawHealthySteps } from './draw-healthy.js'
 import { awaitsChoice } from './fault.js'
-import { drawFault, MOVES, TROUBLES } from './faults-of-class.js'
-import { CLASSES, type ClusterSettings, type Plan, type Step } from './plan.js'
+import { drawFault, type FaultyClass, MOVES, TROUBLES } from './faults-of-class.js'
+import { CLASSES, type Plan, type Step } from './plan.js'
 import { Random } from './random.js'
 
 /** When the last fault may begin. */
 const LATEST_MS = 9_000
+
+/** Smaller seeds keep the plans that they had before the class `healthy` existed. */
+export const FIRST_SEED_OF_ALL_CLASSES = 10_000_000
+
+/** A master that runs a slow script or a large batch must not be taken for down. */
+const HEALTHY_TIMEOUTS = { downAfterMs: 10_000, failoverTimeoutMs: 10_000 }
 
 const drawClient = (random: Random): ClientOptions => ({
   failover: {
@@ -23,7 +30,8 @@ const drawCluster = (random: Random, kind: ScheduleClass): ClusterSettings => ({
   sentinels: random.pick([3, 3, 3, 5]),
   downAfterMs: random.pick([1000, 1000, 2000]),
   failoverTimeoutMs: random.pick([4000, 6000]),
-  persists: kind !== 'planned',
+  persists: kind !== 'planned' && kind !== 'healthy',
+  ...(kind === 'healthy' ? HEALTHY_TIMEOUTS : {}),
 })
 
 /** The pause before the next failover: mostly in the wake of the one before, now and then in the same second. */
@@ -43,7 +51,7 @@ const drawLag = (random: Random): number =>
     random.between(1000, 8000),
   ])
 
-const drawSteps = (random: Random, kind: ScheduleClass, cluster: ClusterSettings): readonly Step[] => {
+const drawSteps = (random: Random, kind: FaultyClass, cluster: ClusterSettings): readonly Step[] => {
   const steps: Step[] = []
   const add = (atMs: number, fault: Step['fault']): void => {
     steps.push({ atMs: Math.min(Math.max(atMs, 0), LATEST_MS), fault })
@@ -62,7 +70,8 @@ const drawSteps = (random: Random, kind: ScheduleClass, cluster: ClusterSettings
 }
 
 /** The class of a seed: they take turns, so that any run of seeds has all of them. */
-export const classOf = (seed: number): ScheduleClass => CLASSES[seed % CLASSES.length] as ScheduleClass
+export const classOf = (seed: number): ScheduleClass =>
+  CLASSES[seed % (seed < FIRST_SEED_OF_ALL_CLASSES ? CLASSES.indexOf('healthy') : CLASSES.length)] as ScheduleClass
 
 /** The plan of a seed, always the same. */
 export const drawPlan = (seed: number): Plan => {
@@ -71,7 +80,7 @@ export const drawPlan = (seed: number): Plan => {
   const client = drawClient(random)
   const finds = random.chance(0.75) ? 'sentinels' : 'service'
   const cluster = drawCluster(random, kind)
-  const steps = drawSteps(random, kind, cluster)
+  const steps = kind === 'healthy' ? drawHealthySteps(random, cluster) : drawSteps(random, kind, cluster)
   const lastsMs = (steps.at(-1)?.atMs ?? 0) + random.between(1500, 3000)
   return { seed, class: kind, client, finds, cluster, steps, lastsMs }
 }

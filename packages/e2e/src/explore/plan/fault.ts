@@ -24,6 +24,14 @@ export type Fault =
   | { readonly kind: 'freeze'; readonly target: Target | 'client'; readonly forMs: number }
   /** The event loop of the client's process computes. */
   | { readonly kind: 'block'; readonly forMs: number }
+  /** The client's process computes in consecutive turns of its event loop, and writes at the end of each. */
+  | { readonly kind: 'busy'; readonly turnsMs: readonly number[] }
+  /** The client sends a script that runs for this long, and writes behind it. */
+  | { readonly kind: 'slow-script'; readonly forMs: number }
+  /** The client issues this many writes in one tick. */
+  | { readonly kind: 'batch'; readonly writes: number; readonly as: 'commands' | 'pipeline' | 'transaction' }
+  /** Ends the faults so far, and stops the schedule's clock until the cluster is healthy and all replicas are in sync. */
+  | { readonly kind: 'settle' }
   | {
       readonly kind: 'cut'
       readonly one: End
@@ -72,7 +80,10 @@ export type FaultKind = Fault['kind']
 export type FaultOf<Kind extends FaultKind> = Extract<Fault, { kind: Kind }>
 
 /** What is done to the cluster alone, so that it can be done under any client; freezing the client's process is part of it. */
-export type ClusterFault = Exclude<Fault, { kind: 'switchover' | 'block' | 'forget-master' | 'lie' }>
+export type ClusterFault = Exclude<Fault, Load | { kind: 'switchover' | 'block' | 'forget-master' | 'lie' | 'settle' }>
+
+/** Work that the client's process does on top of its steady traffic. */
+export type Load = FaultOf<'busy' | 'slow-script' | 'batch'>
 
 /** Whether a fault takes a network whose links can be broken. */
 export const concernsLinks = ({ kind }: Fault): boolean => kind === 'cut' || kind === 'delay' || kind === 'reset'
@@ -93,15 +104,23 @@ export const describeFault = (fault: Fault): string => {
     case 'switchover':
       return `switchover() by the ${fault.by}`
     case 'kill':
-      return `${fault.signal} to the ${fault.target}, back after ${fault.backAfterMs} ms`
+      return `${fault.signal} to the ${fault.target}, restart after ${fault.backAfterMs} ms`
     case 'freeze':
       return `the ${fault.target} is frozen for ${fault.forMs} ms`
     case 'block':
       return `the client's event loop is busy for ${fault.forMs} ms`
+    case 'busy':
+      return `the client writes after event loop turns of ${fault.turnsMs.join(', ')} ms`
+    case 'slow-script':
+      return `the client writes behind a script that runs for ${fault.forMs} ms`
+    case 'batch':
+      return `the client issues ${fault.writes} writes in one tick (${fault.as})`
+    case 'settle':
+      return 'wait until the cluster has settled'
     case 'cut':
-      return `no link between ${fault.one} and ${fault.other} for ${fault.forMs} ms (${fault.how})`
+      return `partition between ${fault.one} and ${fault.other} for ${fault.forMs} ms (${fault.how})`
     case 'delay':
-      return `${fault.ms} ms from ${fault.one} to ${fault.other} for ${fault.forMs} ms`
+      return `${fault.ms} ms of latency from ${fault.one} to ${fault.other} for ${fault.forMs} ms`
     case 'reset':
       return `connections between ${fault.one} and ${fault.other} are reset`
     case 'set':
@@ -123,7 +142,7 @@ export const describeFault = (fault: Fault): string => {
     case 'raise':
       return `REPLICAOF NO ONE on ${fault.target}`
     case 'rotate-password':
-      return 'a new password everywhere'
+      return 'password rotation on all nodes'
     case 'lie':
       return `sentinel-0 lies to the client for ${fault.forMs} ms (${fault.what})`
     default:

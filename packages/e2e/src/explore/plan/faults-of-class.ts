@@ -1,7 +1,9 @@
-import type { ScheduleClass } from '../record.js'
+import type { ClusterSettings, ScheduleClass } from '../record.js'
 import type { End, Fault, SentinelName, Target } from './fault.js'
-import type { ClusterSettings } from './plan.js'
 import type { Random } from './random.js'
+
+/** The classes that inflict faults on servers. */
+export type FaultyClass = Exclude<ScheduleClass, 'healthy'>
 
 /** Draws the details of one kind of fault. */
 type Draw = (random: Random, cluster: ClusterSettings) => Fault
@@ -99,7 +101,7 @@ const ofLinks: Urn = [
 ]
 
 /** What a schedule is about: what makes the master change, or ought not to. */
-export const MOVES: Readonly<Record<ScheduleClass, Urn>> = {
+export const MOVES: Readonly<Record<FaultyClass, Urn>> = {
   planned: [failover, failover, switchover],
   replicas: [failover, switchover, switchover],
   crash: [...ofMasters, failover],
@@ -116,7 +118,7 @@ export const MOVES: Readonly<Record<ScheduleClass, Urn>> = {
 }
 
 /** What comes on top of that. */
-export const TROUBLES: Readonly<Record<ScheduleClass, Urn>> = {
+export const TROUBLES: Readonly<Record<FaultyClass, Urn>> = {
   planned: [...ofSentinels, ...ofClient, ...ofClient, rotatePassword],
   replicas: [...ofReplicas, ...ofReplicas, ...ofSentinels, ...ofClient],
   crash: [...ofMasters, ...ofReplicas, ...ofSentinels, ...ofClient],

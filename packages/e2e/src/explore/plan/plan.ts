@@ -1,20 +1,10 @@
-import type { ClientOptions, ScheduleClass } from '../record.js'
+import type { ClientOptions, ClusterSettings, ScheduleClass } from '../record.js'
 import type { Fault } from './fault.js'
 
 /** The classes in the order in which seeds have them. */
-export const CLASSES: readonly ScheduleClass[] = ['planned', 'replicas', 'crash', 'network', 'hostile']
+export const CLASSES: readonly ScheduleClass[] = ['planned', 'replicas', 'crash', 'network', 'hostile', 'healthy']
 
-/** What the cluster is made of. */
-export interface ClusterSettings {
-  readonly replicas: number
-  readonly sentinels: number
-  readonly downAfterMs: number
-  readonly failoverTimeoutMs: number
-  /** Whether a data node that is started again has what it had (an append-only file), or nothing. */
-  readonly persists: boolean
-}
-
-/** One fault, and when it is inflicted: milliseconds after the traffic has begun. */
+/** One fault, and when it is inflicted: milliseconds after the traffic has begun, not counting `settle` steps. */
 export interface Step {
   readonly atMs: number
   readonly fault: Fault

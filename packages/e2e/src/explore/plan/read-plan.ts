@@ -13,9 +13,9 @@ import {
   validate,
 } from '../../schema.js'
 import { parseJson, readText } from '../../text-file.js'
-import type { ClientOptions } from '../record.js'
+import type { ClientOptions, ClusterSettings } from '../record.js'
 import type { FaultKind, FaultOf } from './fault.js'
-import { CLASSES, type ClusterSettings, type Plan, type Step } from './plan.js'
+import { CLASSES, type Plan, type Step } from './plan.js'
 
 /** The longest delay of a Node.js timer. A fault that outlasts its schedule ends with it. */
 const LONGEST_MS = 2 ** 31 - 1
@@ -23,6 +23,8 @@ const LONGEST_MS = 2 ** 31 - 1
 const LONGEST_PLAN_MS = 240_000
 /** Each server is a process on this machine. */
 const MOST_SERVERS = 50
+/** The client's journal has to hold every write of a schedule. */
+const LARGEST_BATCH = 300_000
 
 const milliseconds = (max: number): Schema =>
   matching(
@@ -30,7 +32,7 @@ const milliseconds = (max: number): Schema =>
     (value) => typeof value === 'number' && value >= 0 && value <= max,
   )
 
-const CLUSTER = exactly<ClusterSettings>({
+export const CLUSTER: Schema = exactly<ClusterSettings>({
   replicas: integer(0, MOST_SERVERS),
   sentinels: integer(1, MOST_SERVERS),
   downAfterMs: integer(1, LONGEST_MS),
@@ -67,6 +69,10 @@ const faultIn = (cluster: ClusterSettings): Schema => {
     kill: { target, signal: oneOf('SIGKILL', 'SIGTERM'), backAfterMs: forMs },
     freeze: { target: end, forMs },
     block: { forMs },
+    busy: { turnsMs: arrayOf(milliseconds(LONGEST_PLAN_MS)) },
+    'slow-script': { forMs: milliseconds(LONGEST_PLAN_MS) },
+    batch: { writes: integer(1, LARGEST_BATCH), as: oneOf('commands', 'pipeline', 'transaction') },
+    settle: {},
     cut: { one: end, other: oneOf('client', 'everybody', ...servers), how: oneOf('drop', 'reset'), forMs },
     delay: { one: end, other: end, ms: forMs, forMs },
     reset: { one: end, other: end },

@@ -54,10 +54,10 @@ export class ClientProcess {
     const look = (): true | undefined => {
       if (this.times(word) >= times) return true
       if (!this.#isGone) return undefined
-      throw new HarnessError('CLIENT_FAILED', `The client's process has ended before its time.\n${this.#output}`)
+      throw new HarnessError('CLIENT_FAILED', `The client's process exited unexpectedly.\n${this.#output}`)
     }
     const explain = (): string => this.#output
-    await until(look, { timeoutMs, what: `the client's process to say '${word}'`, explain, signal })
+    await until(look, { timeoutMs, what: `the client's process to report '${word}'`, explain, signal })
   }
 
   /** How often the process has said this word. */

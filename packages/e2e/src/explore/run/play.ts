@@ -15,6 +15,7 @@ import { heal, mend } from './mend.js'
 import { openClient } from './open-client.js'
 import { USER_LINE } from './passwords.js'
 import { playSteps } from './play-steps.js'
+import { roundsOf } from './rounds.js'
 import { sampleNodes } from './sampler.js'
 
 /** The first writes are acknowledged long before; a machine that is busy with other schedules takes its time. */
@@ -35,10 +36,11 @@ const startCluster = ({ cluster, steps }: Plan): Promise<LocalCluster> => {
   })
 }
 
-const runOf = ({ seed, class: kind, client }: Plan, { nodes, sentinels }: LocalCluster): Run => ({
+const runOf = ({ seed, class: kind, client, cluster }: Plan, { nodes, sentinels }: LocalCluster): Run => ({
   seed,
   class: kind,
   client,
+  cluster,
   nodes: addressesOf(nodes),
   sentinels: addressesOf(sentinels),
 })
@@ -59,7 +61,6 @@ export const play = async (plan: Plan, folder: string, signal: AbortSignal): Pro
     writeFile(join(folder, name), `${JSON.stringify(content, null, 2)}\n`)
   await using cluster = await startCluster(plan)
   await write('run.json', runOf(plan, cluster))
-  const over = new AbortController()
   const ended = new AbortController()
   const evidence = new EvidenceLog(join(folder, 'events.jsonl'))
   evidence.follow(cluster.events)
@@ -68,9 +69,13 @@ export const play = async (plan: Plan, folder: string, signal: AbortSignal): Pro
   try {
     client.order({ order: 'start' })
     await client.hears('started', START_MS, 1, signal)
-    const stage = { plan, cluster, client, liar, ...rest, over: over.signal }
-    const play = async (fault: Fault) => evidence.add(await inflict(stage, fault))
-    await playSteps(plan, play, over, signal)
+    const stage = { plan, cluster, client, liar, ...rest }
+    const play = async (fault: Fault, over: AbortSignal) => evidence.add(await inflict({ ...stage, over }, fault))
+    for (const [index, round] of roundsOf(plan).entries()) {
+      if (index > 0) await play({ kind: 'settle' }, signal)
+      const over = new AbortController()
+      await playSteps(round, (fault) => play(fault, over.signal), over, signal)
+    }
     await mend(cluster)
     evidence.add(await heal(cluster, signal))
     await sleep(AFTERMATH_MS, undefined, { signal })

@@ -42,5 +42,7 @@ export const playApart = async (plan: Plan, folder: string, signal: AbortSignal)
   clearTimeout(timer)
   signal.removeEventListener('abort', end)
   signal.throwIfAborted()
-  return code === 0 ? { kind: 'played' } : { kind: 'broken', why: said.trim() || `the player ended with ${code}` }
+  return code === 0
+    ? { kind: 'played' }
+    : { kind: 'broken', why: said.trim() || `the schedule's process exited with code ${code}` }
 }

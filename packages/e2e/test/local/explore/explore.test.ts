@@ -16,5 +16,5 @@ test('a client without a fence is caught losing writes in a planned failover', a
   }
   const file = join(report, 'plan.json')
   await writeFile(file, JSON.stringify(plan))
-  expect(await explore('--plan', file)).toMatch(/ wrong .*\n +lost: /)
+  expect(await explore('--plan', file)).toMatch(/ fail .*\n +lost: /)
 })

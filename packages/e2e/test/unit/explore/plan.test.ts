@@ -1,8 +1,11 @@
+import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
 import { describePlan } from '../../../src/explore/plan/describe.js'
-import { classOf, drawPlan } from '../../../src/explore/plan/draw.js'
+import { classOf, drawPlan, FIRST_SEED_OF_ALL_CLASSES } from '../../../src/explore/plan/draw.js'
 import type { Fault } from '../../../src/explore/plan/fault.js'
 import { CLASSES, type Plan } from '../../../src/explore/plan/plan.js'
+import { checkPlan } from '../../../src/explore/plan/read-plan.js'
+import { roundsOf } from '../../../src/explore/run/rounds.js'
 
 const plans: readonly Plan[] = Array.from({ length: 1_000 }, (_, index) => drawPlan(index + 1))
 
@@ -15,7 +18,7 @@ it('a seed always makes the same plan, and another one a different plan', () => 
 })
 
 it('the classes take turns, so that any few seeds in a row have all of them', () => {
-  for (const first of [1, 17, 123_456]) {
+  for (const first of [0, 17, 123_456].map((offset) => FIRST_SEED_OF_ALL_CLASSES + offset)) {
     expect(new Set(CLASSES.map((_, index) => classOf(first + index)))).toEqual(new Set(CLASSES))
   }
 })
@@ -51,4 +54,29 @@ it('failovers meet in the same second, and come in the wake of each other', () =
 
 it('a plan is printed with a line for each fault', () => {
   for (const plan of plans.slice(0, 50)) expect(describePlan(plan)).toHaveLength(2 + plan.steps.length)
+})
+
+it('the seeds 1 to 1000 have the plans that 8d0a972 drew for them', () => {
+  expect(createHash('sha256').update(JSON.stringify(plans)).digest('hex')).toBe(
+    'db91b54ae9434c556bfff055018bbc75ef25080e59bf6a830a2cb3054111d284',
+  )
+})
+
+it('a healthy schedule stresses only the client, and settles the cluster between its failovers', () => {
+  const healthy = plans
+    .map(({ seed }) => drawPlan(FIRST_SEED_OF_ALL_CLASSES + seed))
+    .filter((plan) => plan.class === 'healthy')
+  const faults = healthy.flatMap(({ steps }) => steps.map(({ fault }) => fault))
+  expect(new Set(faults.map(({ kind }) => kind))).toEqual(
+    new Set(['failover', 'switchover', 'settle', 'block', 'freeze', 'busy', 'slow-script', 'batch']),
+  )
+  expect(faults.filter((fault) => 'target' in fault && fault.target !== 'client')).toEqual([])
+  expect(Math.max(...faults.map((fault) => ('writes' in fault ? fault.writes : 0)))).toBe(300_000)
+  for (const plan of healthy) {
+    expect(checkPlan(plan, 'The plan')).toEqual(plan)
+    for (const { steps } of roundsOf(plan)) {
+      expect(steps.filter(({ fault }) => /over$/.test(fault.kind))).toHaveLength(1)
+      expect(steps[0]?.atMs).toBeGreaterThanOrEqual(200)
+    }
+  }
 })

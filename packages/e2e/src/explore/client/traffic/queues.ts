@@ -1,15 +1,19 @@
 import type { Worker } from '../ground.js'
+import type { Result } from '../ledger.js'
 
 const BLOCK_SECONDS = 1
 
-/** Elements for those who take them. */
+/** Elements for the consumers. BLPOP leaves no trace of an element, so the list `offered` proves that its push survived. */
 export const producers: Worker = {
   restMs: 20,
   count: 1,
   begin:
     ({ redis, ledger }) =>
     async () => {
-      await ledger.write('queue', 'taken', (value) => redis.lpush('taken', value))
+      await ledger.writeTogether('queue', 'taken', 1, async ([value = '']) => {
+        const commands = redis.multi().lpush('taken', value).rpush('offered', value)
+        return (await commands.exec()) as readonly Result[] | null
+      })
       await ledger.write('queue', 'moved', (value) => redis.lpush('moved', value))
     },
 }

@@ -11,7 +11,7 @@ describe('A write that is lost because a promotion was undone', () => {
     const forgot = selected(PROMOTION + 100, NEW, '-monitor')
     const own = { calls, class: 'planned' } as const
     expect(whyOf({ ...own, evidence: [...schedule({}).evidence, forgot, again] })).toEqual([
-      { explained: true, reason: 'Sentinel promoted a former master that nobody had demoted' },
+      { explained: true, reason: 'Sentinel promoted a former master that had not been demoted' },
     ])
     expect(whyOf({ ...own, evidence: [...schedule({}).evidence, again] })).toMatchObject([{ explained: false }])
   })
@@ -22,7 +22,7 @@ describe('A write that is lost because a promotion was undone', () => {
     const lost = (at: number, ...again: readonly EvidenceLine[]) =>
       whyOf({ calls: taken(at), class: 'planned', evidence: [...schedule({}).evidence, ...again] })
     expect(lost(PROMOTION + 500, ...choices)).toEqual([
-      { explained: true, reason: 'Sentinel promoted a former master that nobody had demoted' },
+      { explained: true, reason: 'Sentinel promoted a former master that had not been demoted' },
     ])
     // It had waited for the first of the two.
     const waited = taken(PROMOTION + 500, PROMOTION + 390)
@@ -39,7 +39,7 @@ describe('A write that is lost because a promotion was undone', () => {
     const evidence = [...schedule({}).evidence.slice(0, 4), reversal, ...demoted]
     const reports = [{ kind: 'stall', from: PROMOTION + 100, at: PROMOTION + 595 }] as const
     expect(whyOf({ calls, evidence, reports })).toEqual([
-      { explained: true, reason: 'a sentinel that was still ending the failover before reversed this one' },
+      { explained: true, reason: 'the leader of the previous failover reversed this one' },
     ])
     expect(whyOf({ calls, evidence })).toMatchObject([{ explained: false }])
   })
@@ -117,7 +117,7 @@ describe('A write that is lost because a promotion was undone', () => {
 
     test('is explained where Sentinel chose the former master, which still said that it was one', () => {
       expect(whyBack([...until, sample('redis-0', 1600, 'first'), selected(1700, OLD)])).toEqual([
-        { explained: true, reason: 'Sentinel promoted a former master that nobody had demoted' },
+        { explained: true, reason: 'Sentinel promoted a former master that had not been demoted' },
       ])
     })
 
@@ -160,7 +160,7 @@ describe('A write that is lost because a promotion was undone', () => {
       expect(whyBack(own.sort((one, other) => one.at - other.at))).toEqual([
         {
           explained: false,
-          contradiction: 'its history was thrown away, and no sentinel had chosen a node that lacked it',
+          contradiction: 'its replication history was discarded, but no sentinel had selected a node that lacked it',
         },
       ])
     })

@@ -18,7 +18,7 @@ describe('A write that is lost where the client may not have heard the leader', 
     const evidence = cutOff(1500)
     const acknowledgedAt = (at: number) => [call(1, 'set', at - 1, acknowledged(at, OLD))]
     expect(whyOf({ calls: acknowledgedAt(PROMOTION + 60), evidence, class: 'planned' })).toEqual([
-      { explained: true, reason: 'the client did not hear the sentinel that led the failover' },
+      { explained: true, reason: 'the client could not reach the leading sentinel' },
     ])
     const known = { reports: connected('down'), evidence, class: 'planned' } as const
     expect(whyOf({ ...known, calls: acknowledgedAt(PROMOTION + 300) })).toEqual([

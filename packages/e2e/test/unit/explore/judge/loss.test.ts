@@ -5,14 +5,12 @@ const before = call(1, 'set', PROMOTION - 100, acknowledged(PROMOTION - 99, OLD)
 
 describe('A write that was acknowledged and is lost', () => {
   test('is explained where its master was replaced before it was replicated', () => {
-    expect(whyOf({ calls: [before] })).toEqual([
-      { explained: true, reason: 'not replicated when its master was replaced' },
-    ])
+    expect(whyOf({ calls: [before] })).toEqual([{ explained: true, reason: 'not replicated before the failover' }])
   })
 
   test('is a failure where the failover was planned', () => {
     expect(whyOf({ calls: [before], class: 'planned' })).toEqual([
-      { explained: false, contradiction: 'a planned failover may lose nothing' },
+      { explained: false, contradiction: 'a planned failover must not lose writes' },
     ])
   })
 
@@ -27,7 +25,7 @@ describe('A write that was acknowledged and is lost', () => {
     } as const
     const evidence = [...schedule({}).evidence, done]
     expect(whyOf({ calls: [before], class: 'replicas', evidence })).toEqual([
-      { explained: false, contradiction: 'a switchover() may lose nothing' },
+      { explained: false, contradiction: 'a switchover() must not lose writes' },
     ])
     expect(whyOf({ calls: [before], class: 'replicas' })).toMatchObject([{ explained: true }])
   })
@@ -70,7 +68,7 @@ describe('A write that was acknowledged and is lost', () => {
     ]
     const own = { calls: [before], class: 'planned' } as const
     expect(whyOf({ ...own, evidence: evidence(replica(500, 500), replica(990, 500)) })).toEqual([
-      { explained: true, reason: 'Sentinel promoted a replica that its master had not begun to feed' },
+      { explained: true, reason: 'Sentinel promoted a replica directly after a full resync' },
     ])
     expect(whyOf({ ...own, evidence: evidence(replica(500, 480), replica(990, 500)) })).toMatchObject([
       { explained: false },
@@ -94,7 +92,7 @@ describe('A write that was acknowledged and is lost', () => {
 
     test('is explained until the client heard that it was chosen', () => {
       expect(whyOf({ ...own, calls: issuedAt(PROMOTION + 60), evidence: [...evidence, raised] })).toEqual([
-        { explained: true, reason: 'its replica was made master by hand' },
+        { explained: true, reason: 'the replica was promoted manually' },
       ])
     })
 
@@ -163,7 +161,7 @@ describe('A write that was acknowledged and is lost', () => {
     const own = { calls, reports: hear(PROMOTION - 40) }
     const evidence = [...schedule({}).evidence, { ...frozen, on: ['redis-0'] }]
     expect(whyOf({ ...own, evidence, class: 'crash' })).toEqual([
-      { explained: true, reason: 'its master was frozen, or cut off, when another one took its place' },
+      { explained: true, reason: 'the master was frozen or partitioned during the failover' },
     ])
     expect(whyOf({ ...own, evidence, class: 'planned' })).toMatchObject([{ explained: false }])
     expect(whyOf({ ...own, class: 'crash' })).toMatchObject([{ explained: false }])
@@ -198,7 +196,9 @@ describe('A write that was acknowledged and is lost', () => {
 
     test('is explained where it was under way when the client heard of the choice', () => {
       const underWay = { calls: issuedAt(PROMOTION - 40), reports: hear(PROMOTION - 30), class: 'planned' } as const
-      expect(whyOf(underWay)).toEqual([{ explained: true, reason: 'under way when the client heard of the failover' }])
+      expect(whyOf(underWay)).toEqual([
+        { explained: true, reason: 'in flight when the client learned of the failover' },
+      ])
     })
 
     test.each([10, 80])('is explained where the client stood still, and read the answer %i ms later', (ms) => {
@@ -232,7 +232,7 @@ describe('A write that was acknowledged and is lost', () => {
       sample('redis-1', PROMOTION, 'second', { replid2: 'first', secondOffset: 700 }),
     ]
     expect(whyOf({ calls: [before], evidence })).toEqual([
-      { explained: true, reason: 'not replicated when its master was replaced' },
+      { explained: true, reason: 'not replicated before the failover' },
     ])
     expect(whyOf({ calls: [before], evidence, class: 'planned' })).toMatchObject([{ explained: false }])
   })

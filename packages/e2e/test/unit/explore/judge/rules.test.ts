@@ -22,19 +22,21 @@ test('A schedule in which all is well passes', () => {
     broken: [],
     failures: [],
     excused: [],
-    figures: { acknowledged: 2, explained: 0, reasons: {} },
+    unmet: [],
+    windows: [],
+    figures: { acknowledged: 2, lost: 0, reported: { atLeast: 0, atMost: 0 }, explained: 0, reasons: {} },
   })
 })
 
 test('A schedule that breaks rules names them', () => {
   const calls = [call(1, 'set', 1500, acknowledged(1501, NEW)), call(2, 'incr', 100, { how: 'open' })]
-  expect(judge(schedule({ calls }))).toMatchObject({ passed: false, broken: ['losses', 'settled'] })
+  expect(judge(schedule({ calls }))).toMatchObject({ passed: false, broken: ['losses', 'unreported', 'settled'] })
 })
 
 test('A write that was called not executed, and was', () => {
   const calls = [call(1, 'burst', 100, rejected(101, 'not-executed')), call(2, 'burst', 100, rejected(101, 'unknown'))]
   expect(wrongClaims(schedule({ calls, contents: { burst: ['1', '2'] } }))).toEqual([
-    'burst 1 was called not executed (SOME_CODE), and was',
+    'burst 1 was rejected as not-executed (SOME_CODE), but was executed',
   ])
   expect(wrongClaims(schedule({ calls, contents: { burst: ['2'] } }))).toEqual([])
 })
@@ -46,22 +48,15 @@ test('A write that was executed twice, unless that was asked for', () => {
   expect(repeated(schedule({ calls, contents, resend: 'all' }))).toEqual([])
 })
 
-test('An element that was taken twice although nothing may be lost', () => {
-  const taken = (id: number) => call(id, 'blpop', 100, acknowledged(101, OLD, ['taken', '7']))
-  const calls = [taken(1), taken(2)]
-  expect(repeated(schedule({ calls, class: 'planned' }))).toEqual(['blpop 2 has answered 7 a second time'])
-  expect(repeated(schedule({ calls, class: 'crash' }))).toEqual([])
-})
-
 test('A message that was heard twice, or late', () => {
   const hearIn = (kind: 'planned' | 'crash', ...values: readonly string[]) =>
     messages(
       schedule({ class: kind, reports: values.map((value) => ({ kind: 'message', at: 1, channel: 'news', value })) }),
     )
   const hear = (...values: readonly string[]) => hearIn('crash', ...values)
-  expect(hearIn('planned', '1', '3', '3')).toEqual(['message 3 was heard after 3'])
+  expect(hearIn('planned', '1', '3', '3')).toEqual(['message 3 was received after 3'])
   expect(hear('1', '3', '3')).toEqual([])
-  expect(hear('1', '3', '2')).toEqual(['message 2 was heard after 3'])
+  expect(hear('1', '3', '2')).toEqual(['message 2 was received after 3'])
   expect(hear('1', '3', '4')).toEqual([])
 })
 
@@ -70,7 +65,7 @@ test('Two writes of a key that have changed places, unless one of them was given
   const second = call(2, 'burst', 100, acknowledged(102, OLD, 1))
   const contents = { burst: ['2', '1'] }
   expect(order(schedule({ calls: [first, second], contents }))).toEqual([
-    'burst: 1 stands behind 2, which was issued later',
+    'burst: 1 is stored after 2, which was issued later',
   ])
   const given = call(1, 'burst', 100, rejected(102, 'unknown'))
   expect(order(schedule({ calls: [given, second], contents }))).toEqual([])
@@ -99,7 +94,7 @@ describe('What belongs together', () => {
 
   test('A change that was overwritten although its key was watched', () => {
     expect(whole(schedule({ contents: { watched: '1', watchers: ['1', '2'] } }))).toEqual([
-      '2 transactions with a watched key have counted up to 1',
+      '2 WATCH transactions succeeded, but their counter is 1',
     ])
   })
 })
@@ -122,7 +117,7 @@ test('A call that takes too long, or for ever', () => {
   const late = call(1, 'set', 0, acknowledged(90_000, OLD))
   expect(settled(schedule({ calls: [late, call(2, 'incr', 0, { how: 'open' })] }))).toEqual([
     'set 1 took 90000 ms',
-    'incr 2 was never settled',
+    'incr 2 never settled',
   ])
   const stopped = schedule({ calls: [late], reports: [{ kind: 'stall', from: 10, at: 80_000 }] })
   expect(settled(stopped)).toEqual([])
@@ -139,13 +134,13 @@ describe('The end of the client', () => {
     const reports = [{ ...closed, resources: ['TCPSocketWrap'], listeners: ['topology: switched'] }]
     expect(ending(schedule({ reports }))).toEqual([
       'left open by close(): TCPSocketWrap',
-      'a listener was left by close(): topology: switched',
+      'listener not removed by close(): topology: switched',
     ])
   })
 
   test('A process that does not end by itself', () => {
     const evidence = [{ kind: 'client-exit', at: 9, code: null, by: 'player' } as const]
-    expect(ending(schedule({ evidence }))).toEqual(['the process did not end by itself after close()'])
+    expect(ending(schedule({ evidence }))).toEqual(['the process did not exit after close()'])
   })
 
   test('A client that was never closed', () => {
@@ -156,7 +151,7 @@ describe('The end of the client', () => {
 test('A cluster that does not heal', () => {
   const heals = (problems: readonly string[]) =>
     healthy(schedule({ evidence: [{ kind: 'health', since: 0, at: 9, problems }] }))
-  expect(heals(['no data node is a master'])).toEqual(['the cluster does not heal: no data node is a master'])
+  expect(heals(['no data node is a master'])).toEqual(['the cluster did not recover: no data node is a master'])
   expect(heals([])).toEqual([])
 })
 
@@ -180,7 +175,7 @@ describe('A sentinel whose failover was reversed before it had ended', () => {
     expect(judged([there, back, ends])).toEqual({
       failures: [],
       excused: [
-        'sentinel-0 names another master for good: its failover was reversed or forgotten under way, or tied with another',
+        'sentinel-0 permanently reports a different master: its failover was reversed, reset or tied with another',
       ],
     })
   })
@@ -201,7 +196,7 @@ describe('A sentinel whose failover was reversed before it had ended', () => {
 
   test('explains nothing that another sentinel says', () => {
     const other = 'sentinel-1: NOQUORUM'
-    expect(judged([there, back, ends], [problem, other]).failures).toEqual([`the cluster does not heal: ${other}`])
+    expect(judged([there, back, ends], [problem, other]).failures).toEqual([`the cluster did not recover: ${other}`])
   })
 
   test.each([
@@ -209,7 +204,7 @@ describe('A sentinel whose failover was reversed before it had ended', () => {
     ['it had ended before', [there, switches(150, 'sentinel-0', OLD, NEW), back]],
     ['it has heard of the next master since', [there, back, ends, switches(400, 'sentinel-0', NEW, OLD)]],
   ])('is no excuse where %s', (_, evidence) => {
-    expect(judged(evidence)).toEqual({ failures: [`the cluster does not heal: ${problem}`], excused: [] })
+    expect(judged(evidence)).toEqual({ failures: [`the cluster did not recover: ${problem}`], excused: [] })
   })
 })
 
@@ -227,7 +222,7 @@ test('A node that every sentinel was made to forget while it followed nobody is 
   const finds = others.flatMap(({ address }) => tells(200, '+slave', `slave ${address} @ mymaster`))
   expect(judged([...forgets, ...finds])).toEqual({
     failures: [],
-    excused: ['no sentinel knows redis-1 any more: all were made to forget it while it followed nobody'],
+    excused: ['no sentinel knows redis-1 any more: all of them were reset while it was not a replica'],
   })
   expect(judged([...forgets.slice(1), ...finds]).failures).toHaveLength(1)
   const [found = finds[0] as EvidenceLine] = tells(300, '+slave', `slave ${NEW} @ mymaster`)
@@ -251,7 +246,7 @@ test('A switchover() that made the master follow a node that no sentinel had cho
   ]
   const judged = (...more: readonly EvidenceLine[]) =>
     misled(schedule({ evidence: [...evidence, ...more].sort((one, other) => one.at - other.at) }))
-  expect(judged()).toEqual([`a switchover() made redis-1 follow ${OLD}, which no sentinel had chosen`])
+  expect(judged()).toEqual([`a switchover() made redis-1 a replica of ${OLD}, which no sentinel had selected`])
   expect(judged(selected(3200, OLD))).toEqual([])
   const refused = { kind: 'played', fault: 'switchover() by the client', on: [], at: 3300, until: 3600 } as const
   expect(judged(selected(3200, OLD), refused)).toEqual([])
@@ -269,7 +264,7 @@ test('A switchover() that made the master follow a node that no sentinel had cho
       }),
     )
   expect(first(OLD)).toEqual([])
-  const failure = [`a switchover() made redis-2 follow ${NEW}, which no sentinel had chosen`]
+  const failure = [`a switchover() made redis-2 a replica of ${NEW}, which no sentinel had selected`]
   expect(first(NEW)).toEqual(failure)
   const raised = (at: number): EvidenceLine => ({
     kind: 'played',

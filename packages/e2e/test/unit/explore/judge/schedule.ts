@@ -83,7 +83,7 @@ const failover: readonly EvidenceLine[] = [
   { kind: 'client-exit', at: 4000, code: 0, by: 'itself' },
 ]
 
-const ending: readonly Exclude<HistoryLine, Call>[] = [
+export const ending: readonly Exclude<HistoryLine, Call>[] = [
   { kind: 'closed', issuedAt: 3000, at: 3100, resources: [], listeners: [] },
 ]
 
@@ -105,6 +105,7 @@ export const schedule = (own: {
       joinWrites: true,
       enableAutoPipelining: false,
     },
+    cluster: { replicas: 1, sentinels: 1, downAfterMs: 1000, failoverTimeoutMs: 4000, persists: true },
     nodes: [
       { name: 'redis-0', address: OLD },
       { name: 'redis-1', address: NEW },

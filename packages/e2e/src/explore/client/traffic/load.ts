@@ -1,0 +1,55 @@
+import { monotonicNow } from '../../../pod/monotonic.js'
+import type { FaultOf, Load } from '../../plan/fault.js'
+import type { Ground } from '../ground.js'
+import type { Result } from '../ledger.js'
+
+const WRITES_PER_TURN = 100
+const WRITES_BEHIND_SCRIPT = 500
+
+const SLOW_PUSH = `
+local function now() local time = redis.call('TIME') return time[1] * 1000 + time[2] / 1000 end
+local from = now()
+while now() - from < tonumber(ARGV[1]) do end
+return redis.call('RPUSH', KEYS[1], ARGV[2])`
+
+/** Blocks the event loop. */
+export const compute = (ms: number): void => {
+  const until = monotonicNow() + ms
+  while (monotonicNow() < until);
+}
+
+const push = ({ redis, ledger }: Ground, length: number): Promise<unknown> =>
+  Promise.all(Array.from({ length }, () => ledger.write('burst', 'burst', (value) => redis.rpush('burst', value))))
+
+const busy = (ground: Ground, [ms, ...rest]: readonly number[]): Promise<unknown> =>
+  new Promise((resolve) => {
+    if (ms === undefined) return resolve(undefined)
+    setImmediate(() => {
+      // The next turn is scheduled first, so that it runs ahead of what the client schedules in this one.
+      const later = busy(ground, rest)
+      compute(ms)
+      resolve(Promise.all([push(ground, WRITES_PER_TURN), later]))
+    })
+  })
+
+const slowScript = (ground: Ground, forMs: number): Promise<unknown> =>
+  Promise.all([
+    ground.ledger.write('eval', 'slow', (value) => ground.redis.eval(SLOW_PUSH, 1, 'slow', forMs, value)),
+    push(ground, WRITES_BEHIND_SCRIPT),
+  ])
+
+const batch = (ground: Ground, { writes, as }: FaultOf<'batch'>): Promise<unknown> => {
+  if (as === 'commands') return push(ground, writes)
+  const traffic = as === 'pipeline' ? 'pipeline' : 'multi'
+  return ground.ledger.writeTogether(traffic, traffic, writes, async (values) => {
+    const commands = traffic === 'pipeline' ? ground.redis.pipeline() : ground.redis.multi()
+    for (const value of values) commands.rpush(traffic, value)
+    return (await commands.exec()) as readonly Result[] | null
+  })
+}
+
+/** Issues the load, and resolves when all of its writes have settled. */
+export const runLoad = (ground: Ground, load: Load): Promise<unknown> => {
+  if (load.kind === 'busy') return busy(ground, load.turnsMs)
+  return load.kind === 'batch' ? batch(ground, load) : slowScript(ground, load.forMs)
+}

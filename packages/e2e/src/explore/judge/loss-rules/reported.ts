@@ -1,0 +1,69 @@
+import type { Call, ListedCommand, LossReport } from '../../record.js'
+import { toldOn } from '../choices.js'
+import { executionsIn } from '../executions.js'
+import { Histories } from '../histories.js'
+import { type Acknowledged, isAcknowledged, type Played } from '../played.js'
+import { describeWrite, overlaps } from './missing.js'
+
+const POPS = ['blpop', 'brpoplpush']
+
+/** A call and its command in the journal have the same signature. That of a pop is not unique. */
+const signatureOfCall = ({ traffic, key, value }: Call): string => {
+  if (POPS.includes(traffic)) return traffic
+  return traffic === 'incr' ? key : `${key} ${value}`
+}
+
+const signatureOfCommand = ({ name, args }: ListedCommand): string => {
+  if (POPS.includes(name)) return name
+  return name === 'incr' ? `${args[0]}` : `${args[name.startsWith('eval') ? 2 : 0]} ${args.at(-1)}`
+}
+
+export const lossReportsIn = ({ reports }: Played): readonly LossReport[] =>
+  reports.filter((report) => report.kind === 'writes-lost')
+
+/** Rule 1, first half: a report lists each missing write, covers its time, and counts it toward `atMost`. */
+export const unreported = (played: Played, missing: readonly Acknowledged[]): readonly string[] => {
+  const reports = lossReportsIn(played).map(({ since, until, atMost, commands }) => ({
+    since,
+    until,
+    left: atMost,
+    listed: Map.groupBy(commands, signatureOfCommand),
+  }))
+  return missing.flatMap((call) => {
+    const signature = signatureOfCall(call)
+    const report = reports.find(
+      ({ since, until, left, listed }) => left > 0 && listed.get(signature)?.length && overlaps(call, since, until),
+    )
+    if (report === undefined) return [`lost but not reported: ${describeWrite(call)}`]
+    report.left--
+    report.listed.get(signature)?.pop()
+    return []
+  })
+}
+
+/**
+ * A report describes the master `to`. The final data cannot refute it if Sentinel recorded that promotion and later
+ * discarded that master's whole history, because the data then comes from another branch.
+ */
+const describesDiscardedMaster = (played: Played, { to, at }: LossReport): boolean => {
+  const histories = new Histories(played)
+  const recorded = toldOn(played, '+promoted-slave').findLast((one) => one.candidate === to && one.at <= at)
+  const master = recorded && histories.before(to, recorded.at)
+  return master?.role === 'master' && histories.keptUpTo(master.replid) === 0
+}
+
+/** Rule 1, second half: no write that is reported as certainly lost is present, and `atLeast` counts no others. */
+export const overstated = (played: Played): readonly string[] => {
+  const executions = executionsIn(played)
+  const present = new Set(played.calls.filter((call) => isAcknowledged(call) && executions(call)).map(signatureOfCall))
+  return lossReportsIn(played).flatMap((report) => {
+    const found = report.commands.filter((command) => present.has(signatureOfCommand(command)))
+    const wrong = found
+      .filter(({ certain }) => certain)
+      .map((command) => `reported as certainly lost but present: ${command.name} ${signatureOfCommand(command)}`)
+    const possible = report.atMost - found.length
+    if (report.atLeast > possible)
+      wrong.push(`a report has atLeast ${report.atLeast}, but at most ${possible} are lost`)
+    return wrong.length > 0 && describesDiscardedMaster(played, report) ? [] : wrong
+  })
+}
