@@ -24,8 +24,15 @@ export const outagesIn = ({ evidence }: Played): readonly Outage[] =>
     }
     if (line.kind !== 'played' || line.type === undefined || HARMLESS.includes(line.type)) return []
     const { type, on, at, until } = line
+    if (type === 'crash-leader') {
+      // This fault is armed at `at`, and the leader is down from `until` to its restart.
+      const restart = evidence.find(
+        (one) => one.kind === 'fault' && one.action === 'start' && on.includes(one.node) && one.at >= until,
+      )
+      return on.length === 0 ? [] : [{ type, on, at: until, until: restart?.at ?? Infinity }]
+    }
     // A stall of the client never permits a loss.
-    return type === 'cut' || on.some((name) => name !== 'client') ? [{ type, on, at, until }] : []
+    return on.some((name) => type === 'cut' || name !== 'client') ? [{ type, on, at, until }] : []
   })
 
 /** Whether an outage keeps two parties from talking: it hits one of them, or the link between them. */

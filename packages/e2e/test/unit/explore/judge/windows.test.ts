@@ -73,6 +73,14 @@ test('a leader that fails after the promotion permits no loss on the old master'
   expect(windowsWith([killed, adopted(1400)])).toEqual([])
 })
 
+test('a fault counts from when it strikes, and not at all if it had no effect', () => {
+  const restart = { kind: 'fault', action: 'start', node: 'sentinel-0', at: 6000 } as const
+  expect(windowsWith([fault('crash-leader', ['sentinel-0'], 0, 1500), restart])).toEqual([
+    'promotion interrupted: redis-1 1010..4110',
+  ])
+  expect(windowsWith([fault('cut', [], 0, 2000), fault('crash-leader', [], 0, 2000)])).toEqual([])
+})
+
 test('a leader that stays away', () => {
   expect(windowsWith([fault('kill', ['sentinel-0'], 1500, 20_000)])).toContain(
     'leader unreachable: redis-0 11500..22000',
