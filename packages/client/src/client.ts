@@ -72,7 +72,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     const loss = origin.resolved.kind === 'sentinel' ? origin.resolved.loss : undefined
     if (loss && this.#delivery && connector instanceof TopologyConnector && connector.isForMaster) {
       const { ledger } = this.#delivery
-      this.#loss = new LossReporter({ client: this, connector, ledger, session: this.#session, journal: loss.journal })
+      this.#loss = new LossReporter({ client: this, connector, ledger, journal: loss.journal })
     }
   }
 
@@ -147,7 +147,6 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     const delivery = this.#delivery
     const sendable = command as unknown as Sendable
     if (changesSession(command.name)) this.#session.issue(sendable, stream)
-    this.#loss?.issue(sendable)
     return delivery?.intercepts(sendable) ? delivery.submit(sendable, stream) : super.sendCommand(command, stream)
   }
 

@@ -78,6 +78,8 @@ export interface Internals {
   readonly stream: (Pick<Socket, 'bytesRead' | 'writable'> & { readonly readableEnded?: boolean }) | undefined
   /** Written and not answered yet. */
   readonly commandQueue: Queue
+  /** Hands the replies of the current connection to their commands. */
+  readonly dataHandler?: { returnReply(reply: unknown): void }
   /** Waiting for the connection to be ready. */
   readonly offlineQueue: Queue
   /** What HELLO, AUTH and SELECT have settled; `handshake` until they and the ready check are through. */

@@ -32,13 +32,31 @@ const RULES: ReadonlyMap<string, Rule> = new Map([
   ...(['publishes', 'transaction', 'alters', 'restored', 'answers-here'] as const).flatMap((trait) =>
     each(commandsThat(trait).join(' '), none),
   ),
+  ...each(commandsThat('runs-script').join(' '), possible),
   ['script', none],
   ['get', none],
   ['set', set],
   ['zadd', zadd],
 ])
 
-export const effectOf = (table: CommandTable, name: string, args: readonly unknown[], reply: unknown): Effect => {
-  const rule = RULES.get(name) ?? RULES.get(name.toLowerCase())
-  return (rule ?? (table.kindOf(name, args[0]) === 'write' ? possible : none))(args, reply)
+/** Finds the effects of one client's commands. */
+export class Effects {
+  readonly #table: () => CommandTable
+  readonly #rules = new Map(RULES)
+
+  constructor(table: () => CommandTable) {
+    this.#table = table
+  }
+
+  of(name: string, args: readonly unknown[], reply: unknown): Effect {
+    return (this.#rules.get(name) ?? this.#learn(name, args))(args, reply)
+  }
+
+  #learn(name: string, args: readonly unknown[]): Rule {
+    const table = this.#table()
+    // Without an argument, only a command that never writes is no write. Any other depends on the table of the moment.
+    const rule = RULES.get(name.toLowerCase()) ?? (table.kindOf(name) === 'write' ? undefined : none)
+    if (rule) this.#rules.set(name, rule)
+    return rule ?? (table.kindOf(name, args[0]) === 'write' ? possible : none)
+  }
 }

@@ -1,19 +1,19 @@
 import type { Address } from '../base/address.js'
 import { timeOfDay } from '../base/clock.js'
 import type { ClientSettings } from '../connection/settings.js'
-import type { HistoryPoint, ReplicationInfo } from '../server/replication.js'
 import { compact, cover, type Span } from './bounds.js'
-import { reachedIn, type Sample } from './sample.js'
+import { Floor } from './floor.js'
+import { type Position, reachedIn, type Sample } from './sample.js'
 import { Sampler, type Subscriber } from './sampler.js'
 
-/** How many spans beyond the replicas' offset keep their full precision: about 10 seconds of continuous writes. */
+/** How many spans beyond the replicas' offset keep their full precision: about 15 seconds of continuous writes. */
 const DETAIL = 1024
 const COMPACT_EVERY = 256
 
 export interface Master {
   readonly address: Address
   readonly runId: string
-  readonly replication: ReplicationInfo
+  readonly replication: Position
 }
 
 /** A client's acknowledged writes, placed in the history of one master. */
@@ -22,23 +22,24 @@ export class WriteRecord implements Subscriber {
   readonly master: Master
   readonly address: Address
   readonly sampler: Sampler
+  readonly floor: Floor
   spans: Span[] = []
   /** Called after each sample. */
   onSample: (sample: Sample) => void = () => {}
   /** The last span, until a sample is requested from the server. */
   #open: Span | undefined
-  #openedAfter: HistoryPoint | undefined
-  readonly #floor: number
+  /** The serial number of the last write that the requested sample covers. */
+  #awaited: number | undefined
   #replicated = -1
   #opened = 0
 
   /** `floor` is an offset that the master had reached before it executed any write that is added. */
   constructor(master: Master, floor: number, settings: ClientSettings) {
-    this.#floor = floor
+    this.floor = new Floor(floor)
     this.settings = settings
     this.master = master
     this.address = master.address
-    this.sampler = Sampler.join(master.runId, master.replication, this)
+    this.sampler = Sampler.join(master.runId, this)
   }
 
   /** Whether every write has a sample behind it. */
@@ -46,9 +47,10 @@ export class WriteRecord implements Subscriber {
     return this.spans.at(-1)?.upTo !== Infinity
   }
 
-  /** `sentAfter` is the latest sample at the time when the command was issued. */
-  add(serial: number, sentAfter: HistoryPoint, isChange: boolean): void {
-    const span = (sentAfter === this.#openedAfter && this.#open) || this.#begin(serial, sentAfter)
+  /** `after` is an offset that the master had reached before it executed the write. */
+  add(serial: number, after: number, isChange: boolean): void {
+    const open = this.#open
+    const span = open !== undefined && open.after === after ? open : this.#begin(serial, after)
     span.last = serial
     span.writes++
     if (isChange) span.changes++
@@ -60,27 +62,28 @@ export class WriteRecord implements Subscriber {
     this.#open = undefined
   }
 
-  sampling(): (sample: Sample) => void {
+  sampling(): void {
     this.seal()
-    const last = this.spans.at(-1)?.last ?? 0
-    return (sample) => {
-      const { history, offset } = this.master.replication
-      const reached = reachedIn(history, sample)
-      if (reached !== undefined && reached >= offset) cover(this.spans, last, reached)
-      this.#replicated = Math.max(this.#replicated, sample.replicated)
-      this.onSample(sample)
-    }
+    this.#awaited = this.spans.at(-1)?.last
   }
 
-  #begin(first: number, sentAfter: HistoryPoint): Span {
+  sampled(sample: Sample): void {
+    const { history, offset } = this.master.replication
+    const reached = reachedIn(history, sample)
+    if (this.#awaited !== undefined && reached !== undefined && reached >= offset)
+      cover(this.spans, this.#awaited, reached)
+    this.#awaited = undefined
+    this.#replicated = Math.max(this.#replicated, sample.replicated)
+    this.onSample(sample)
+  }
+
+  #begin(first: number, after: number): Span {
     this.seal()
     if (++this.#opened % COMPACT_EVERY === 0) this.spans = compact(this.spans, this.#replicated, DETAIL)
-    const after = Math.max(this.#floor, sentAfter.history === this.master.replication.history ? sentAfter.offset : -1)
     const since = timeOfDay()
     const span = { after, upTo: Infinity, writes: 0, changes: 0, first, last: first, since, until: since }
     this.spans.push(span)
     this.#open = span
-    this.#openedAfter = sentAfter
     this.sampler.request(this)
     return span
   }

@@ -5,8 +5,8 @@ export interface LostCommand {
   readonly name: string
   /** The arguments as they were sent, including `keyPrefix`. */
   readonly args: readonly (string | Buffer)[]
-  /** The database, or `undefined` if a SELECT ahead of the command had no reply yet. */
-  readonly db: number | undefined
+  /** The database in which the command was executed. */
+  readonly db: number
   /** `true` if the command counts toward `atLeast`. Otherwise the new master may have it. */
   readonly certain: boolean
   /** The commands of one MULTI/EXEC have the same number. */

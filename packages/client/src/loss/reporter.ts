@@ -3,92 +3,114 @@ import type { EventEmitter } from 'node:events'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { Ledger } from '../delivery/ledger.js'
 import type { Stats } from '../delivery/tally.js'
-import { membershipOf } from '../delivery/transactions/transaction.js'
+import { membershipOf, type Transaction } from '../delivery/transactions/transaction.js'
 import { internals, type Sendable } from '../ioredis/internals.js'
+import { observeReplies, type ReplyObserver } from '../ioredis/replies.js'
 import type { JournalLimits } from '../options/loss.js'
-import type { HistoryPoint } from '../server/replication.js'
-import type { Database } from '../session/database.js'
-import type { Session } from '../session/session.js'
-import { effectOf } from './effect.js'
+import { Effects } from './effect.js'
 import { Journal } from './journal.js'
 import type { WritesLostEvent } from './report.js'
 import { LossTracker } from './tracker.js'
 
 const writesLost = channel('switchmaster:writes-lost')
 
-/** These are properties of the command, because a closure or a WeakMap entry for each would cost throughput. */
-interface Observed extends Sendable {
-  sentAfter?: HistoryPoint
-  journalDatabase?: Database
+/** A command whose reply the client has withheld from its caller. */
+interface Withheld extends Sendable {
+  wasWithheld?: true
   transformReply(reply: unknown): unknown
 }
+
+const isSelect = ({ name }: Sendable): boolean => name.length === 6 && name.toLowerCase() === 'select'
+
+/** WATCH and MULTI are refused inside a transaction without aborting it, and have no element in EXEC's reply. */
+const queuedIn = ({ commands }: Transaction): Sendable[] =>
+  commands.filter(({ name }) => name.length < 4 || name.length > 5 || !/^(multi|watch|exec)$/i.test(name))
 
 export interface ReporterParts {
   readonly client: Pick<EventEmitter, 'emit'>
   readonly connector: TopologyConnector
   readonly ledger: Ledger
-  readonly session: Session
   readonly journal: JournalLimits | undefined
 }
 
 /** Shows the tracker each acknowledged write of one client, and tells the application about the lost ones. */
-export class LossReporter {
+export class LossReporter implements ReplyObserver {
   /** The sums of all reports so far. */
   lost: Stats['lost'] = { atLeast: 0, atMost: 0 }
   readonly #parts: ReporterParts
   readonly #tracker: LossTracker
-  readonly #transformReply: Observed['transformReply']
+  readonly #effects: Effects
+  /** The database in which the server has executed the command whose reply is next. */
+  #db = 0
 
   constructor(parts: ReporterParts) {
+    const { watch, settings } = parts.connector.access
+    const redis = internals(parts.client)
+    const journal = parts.journal && new Journal(parts.journal)
     this.#parts = parts
-    this.#tracker = new LossTracker({
-      redis: internals(parts.client),
-      settings: parts.connector.access.settings,
-      journal: parts.journal && new Journal(parts.journal),
-      report: (event) => this.#report(event),
-    })
-    const reporter = this
+    this.#effects = new Effects(() => watch.facts.commands)
+    this.#tracker = new LossTracker({ redis, settings, watch, journal, report: (event) => this.#report(event) })
+    observeReplies(redis, this)
+  }
+
+  opened(): void {
+    this.#db = 0
+  }
+
+  replied(command: Sendable, reply: unknown, wasAwaited: boolean): void {
+    if (wasAwaited && command.isResolved) {
+      if (!(command as Withheld).wasWithheld) this.#acknowledged(command, reply, this.#db, false)
+    } else if (!command.isSettled) this.#awaitDelivery(command as Withheld)
+    const { length } = command.name
+    if (length >= 4 && length <= 6) this.#followSession(command, reply)
+    this.#tracker.replied()
+  }
+
+  /** The command is acknowledged if its reply is delivered later, or if it is retried. */
+  #awaitDelivery(command: Withheld): void {
+    const { transformReply }: Withheld = Object.getPrototypeOf(command)
+    const db = this.#db
+    command.wasWithheld = true
     // ioredis calls this when a reply goes to its caller, and again for the settled commands of a transaction.
-    this.#transformReply = function (this: Observed, reply) {
-      if (!this.isSettled) reporter.#replied(this, reply)
-      return (Object.getPrototypeOf(this) as Observed).transformReply.call(this, reply)
+    command.transformReply = (reply) => {
+      if (!command.isSettled) this.#acknowledged(command, reply, db, true)
+      return transformReply.call(command, reply)
     }
   }
 
-  /** Called for every command, and again when a queue is replayed. */
-  issue(command: Sendable): void {
-    const observed = command as Observed
-    if (observed.sentAfter !== undefined) return
-    observed.sentAfter = this.#tracker.latest
-    observed.transformReply = this.#transformReply
-    if (this.#parts.journal) observed.journalDatabase = this.#parts.session.database
+  #followSession(command: Sendable, reply: unknown): void {
+    const transaction = membershipOf(command)?.transaction
+    if (transaction === undefined) {
+      if (isSelect(command)) this.#db = Number(command.args[0])
+      else if (command.name === 'reset') this.#db = 0
+      else if (command.name === 'auth') this.#tracker.authenticated()
+    } else if (command === transaction.end && Array.isArray(reply) && transaction.commands.some(isSelect)) {
+      for (const [index, member] of queuedIn(transaction).entries())
+        if (isSelect(member) && !(reply[index] instanceof Error)) this.#db = Number(member.args[0])
+    }
   }
 
-  #replied(command: Observed, reply: unknown): void {
-    if (command.name === 'auth') this.#tracker.authenticated()
+  #acknowledged(command: Sendable, reply: unknown, firstDb: number, isLate: boolean): void {
     const transaction = membershipOf(command)?.transaction
-    if (transaction === undefined) this.#executed(command, reply, command, command.journalDatabase?.index)
+    if (transaction === undefined) this.#executed(command, reply, command, isLate, firstDb)
     else if (command === transaction.end && Array.isArray(reply)) {
       const number = this.#tracker.nextSerial
-      // WATCH and MULTI are refused inside a transaction without aborting it, and have no element in EXEC's reply.
-      const queued = transaction.commands.filter(({ name }) => !/^(multi|watch|exec)$/i.test(name))
-      let db = command.journalDatabase && (transaction.commands[0] as Observed).journalDatabase?.index
-      for (const [index, member] of queued.entries()) {
+      let db = firstDb
+      for (const [index, member] of queuedIn(transaction).entries()) {
         if (reply[index] instanceof Error) continue
-        if (member.name.toLowerCase() === 'select') db = Number(member.args[0])
-        this.#executed(member, reply[index], command, db, number)
+        if (isSelect(member)) db = Number(member.args[0])
+        this.#executed(member, reply[index], command, isLate, db, number)
       }
     }
   }
 
   /** `trigger` is the command that made the server execute `command`: itself, or EXEC. */
-  #executed(command: Sendable, reply: unknown, trigger: Observed, db?: number, transaction?: number): void {
-    const { connector, ledger } = this.#parts
-    const effect = effectOf(connector.watch.facts.commands, command.name, command.args, reply)
-    if (effect === 'none' || trigger.sentAfter === undefined) return
+  #executed(command: Sendable, reply: unknown, trigger: Sendable, isLate: boolean, db: number, group?: number): void {
+    const effect = this.#effects.of(command.name, command.args, reply)
+    if (effect === 'none') return
     // The first execution of a retried command may have survived.
-    const isChange = effect === 'certain' && !ledger.mayHaveRun(trigger)
-    this.#tracker.acknowledged(command, trigger.sentAfter, isChange, db, transaction)
+    const isChange = effect === 'certain' && !this.#parts.ledger.mayHaveRun(trigger)
+    this.#tracker.acknowledged(command, isLate, isChange, db, group)
   }
 
   #report(event: WritesLostEvent): void {

@@ -1,9 +1,10 @@
+import { sameAddress } from '../base/address.js'
 import { afterSteps } from '../base/clock.js'
 import { serverOf } from '../connection/server-identity.js'
 import type { ClientSettings } from '../connection/settings.js'
 import { hook, type Internals, type Sendable } from '../ioredis/internals.js'
-import type { HistoryPoint } from '../server/replication.js'
-import { boundsOf, isBeyond } from './bounds.js'
+import type { MasterWatch } from '../topology/master-watch.js'
+import { boundsOf, cover, isBeyond, type Span } from './bounds.js'
 import type { Journal } from './journal.js'
 import { hasParent, type Lineage, sharedOffset, withBranch } from './lineage.js'
 import { type Master, WriteRecord } from './record.js'
@@ -12,15 +13,13 @@ import type { WritesLostEvent } from './report.js'
 /** How long a report waits for the last sample of a replaced master. */
 const LAST_SAMPLE_MS = 250
 
-const NO_SAMPLE: HistoryPoint = { history: '', offset: -1 }
-
 let hasWarned = false
 
 const warnWithoutInfo = (): void => {
   if (hasWarned) return
   hasWarned = true
   process.emitWarning(
-    'Lost writes are not reported, because this Redis user may not call INFO. Grant +info, or remove failover.reportLoss and failover.journal.',
+    'Lost writes are not reported, because this Redis user may not call INFO. Grant +info, or set failover.reportLoss to false.',
     { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_LOSS_NOT_REPORTED' },
   )
 }
@@ -28,6 +27,7 @@ const warnWithoutInfo = (): void => {
 export interface TrackerParts {
   readonly redis: Internals
   readonly settings: ClientSettings
+  readonly watch: MasterWatch
   readonly journal: Journal | undefined
   readonly report: (event: WritesLostEvent) => void
 }
@@ -40,8 +40,12 @@ export class LossTracker {
   #active: WriteRecord | undefined
   #lineage: Lineage = new Map()
   #serial = 0
+  /** The records of earlier masters that have not been compared with the current one, oldest first. */
+  #unsettled: WriteRecord[] = []
   /** Defined while a report waits for the last sample of the previous master. */
-  #conclude: (() => void) | undefined
+  #stopSampling: (() => void) | undefined
+  /** Defined while a report waits for the sentinels to confirm the current master. */
+  #stopWatching: (() => void) | undefined
 
   constructor(parts: TrackerParts) {
     this.#parts = parts
@@ -53,19 +57,21 @@ export class LossTracker {
     })
   }
 
-  /** A point that the master has passed before any command that is issued now. */
-  get latest(): HistoryPoint {
-    return this.#active?.sampler.latest ?? NO_SAMPLE
-  }
-
   /** The serial number of the next acknowledged write. */
   get nextSerial(): number {
     return this.#serial + 1
   }
 
-  acknowledged(write: Sendable, sentAfter: HistoryPoint, isChange: boolean, db?: number, transaction?: number): void {
-    if (this.#active) {
-      this.#active.add(++this.#serial, sentAfter, isChange)
+  /** Counts a reply of the connection, after the writes that it has acknowledged. */
+  replied(): void {
+    this.#active?.floor.replied()
+  }
+
+  /** `isLate` means that the reply was withheld, so that the write's place in the history is unknown. */
+  acknowledged(write: Sendable, isLate: boolean, isChange: boolean, db: number, transaction?: number): void {
+    const record = this.#active
+    if (record) {
+      record.add(++this.#serial, isLate ? -1 : record.floor.offset, isChange)
       this.#parts.journal?.add(this.#serial, write, db, isChange, transaction)
     } else if (this.#parts.redis.status === 'ready') warnWithoutInfo()
   }
@@ -82,21 +88,24 @@ export class LossTracker {
   }
 
   #stop(): void {
-    this.#conclude?.()
+    this.#stopSampling?.()
+    this.#settle()
     this.#active?.seal()
     this.#active?.sampler.leave(this.#active)
     this.#active = undefined
   }
 
   #moveTo(master: Master, floor: number): void {
-    this.#conclude?.()
+    this.#stopSampling?.()
     const previous = this.#record
     const canSample = this.#active !== undefined
     const next = new WriteRecord(master, floor, this.#parts.settings)
     next.onSample = (sample) => {
+      if (next !== this.#active || sample.role !== 'master') return
+      if (sample.history === master.replication.history)
+        next.floor.raise(sample.offset, this.#parts.redis.commandQueue.length)
       // Commands are in flight on the client's connection, so this sample is no lower bound for them.
-      if (next === this.#active && sample.role === 'master' && sample.history !== master.replication.history)
-        this.#moveTo({ ...master, replication: sample }, -1)
+      else this.#moveTo({ ...master, replication: sample }, -1)
     }
     this.#record = next
     this.#active = next
@@ -111,36 +120,61 @@ export class LossTracker {
     if (isSameServer && (isSameHistory || !hasParent(master.replication))) {
       next.spans = previous.spans
       previous.spans = []
-      previous.sampler.leave(previous)
       if (!next.isCovered) next.sampler.request(next)
-    } else if (previous.isCovered || isSameServer || !canSample) this.#compare(previous, next)
-    else this.#compareAfterSample(previous, next)
+    }
+    if (previous.spans.length > 0) this.#unsettled.push(previous)
+    if (previous.isCovered || isSameServer || !canSample) previous.sampler.leave(previous)
+    else this.#takeLastSample(previous)
+    this.#settleIfFinal()
   }
 
-  #compareAfterSample(previous: WriteRecord, next: WriteRecord): void {
-    const conclude = (): void => {
+  #takeLastSample(previous: WriteRecord): void {
+    const stop = (): void => {
       cancel()
-      previous.onSample = () => {}
-      this.#conclude = undefined
-      this.#compare(previous, next)
+      previous.sampler.leave(previous)
+      this.#stopSampling = undefined
     }
-    const cancel = afterSteps(this.#parts.settings.clock, LAST_SAMPLE_MS, conclude)
-    this.#conclude = conclude
+    const done = (): void => {
+      stop()
+      this.#settleIfFinal()
+    }
+    const cancel = afterSteps(this.#parts.settings.clock, LAST_SAMPLE_MS, done)
+    this.#stopSampling = stop
     previous.onSample = () => {
-      if (previous.isCovered) conclude()
+      if (previous.isCovered) done()
     }
     previous.sampler.request(previous)
   }
 
-  #compare(previous: WriteRecord, next: WriteRecord): void {
+  /** A report cannot be withdrawn, and a switch that is rolled back brings back the writes that its master lacked. */
+  readonly #settleIfFinal = (): void => {
+    if (this.#stopSampling || this.#unsettled.length === 0) return
+    const { watch } = this.#parts
+    const isLeaving = watch.master !== undefined && !sameAddress(watch.master, this.#record?.address)
+    if (watch.facts.isProvisional || isLeaving) this.#stopWatching ??= watch.onChange(this.#settleIfFinal)
+    else this.#settle()
+  }
+
+  #settle(): void {
+    this.#stopWatching?.()
+    this.#stopWatching = undefined
+    const current = this.#record
+    if (!current) return
+    const kept = this.#unsettled.splice(0).flatMap((previous) => this.#compare(previous, current))
+    // Up to the shared offset the histories are equal, so the offsets of the surviving writes stay valid.
+    current.spans = [...kept, ...current.spans]
+  }
+
+  /** Reports the writes of `previous` that `next` may lack, and returns the others. */
+  #compare(previous: WriteRecord, next: WriteRecord): Span[] {
     const { settings, journal, report } = this.#parts
-    previous.sampler.leave(previous)
-    const shared = sharedOffset(this.#lineage, previous.master.replication.history, next.master.replication.history)
+    const { history, offset } = next.master.replication
+    // The client is back on this history, and had all these replies before it connected again.
+    if (previous.master.replication.history === history) cover(previous.spans, Infinity, offset)
+    const shared = sharedOffset(this.#lineage, previous.master.replication.history, history)
     const { atLeast, atMost, kept, doubtful } = boundsOf(previous.spans, shared)
-    // Up to the shared offset the two histories are equal, so the offsets of these writes stay valid.
-    next.spans = [...kept, ...next.spans]
     const [first, last] = [doubtful[0], doubtful.at(-1)]
-    if (!first || !last) return
+    if (!first || !last) return kept
     report({
       masterName: settings.masterName,
       atLeast,
@@ -151,5 +185,6 @@ export class LossTracker {
       until: last.until,
       commands: journal?.take(doubtful, (span) => isBeyond(span, shared)),
     })
+    return kept
   }
 }

@@ -24,7 +24,7 @@ export const FAILOVER: Group<Failover & LossReporting> = group<Failover & LossRe
   isolation: ['serve', oneOf('serve', 'fence')],
   maxHeldCommands: [100_000, positive],
   maxHeldBytes: [64 * 1024 * 1024, positive],
-  reportLoss: [false, { expected: 'true or false', allows: (value) => typeof value === 'boolean' }],
+  reportLoss: [true, { expected: 'true or false', allows: (value) => typeof value === 'boolean' }],
   journal: [
     false,
     {

@@ -3,11 +3,11 @@ export interface LossReporting {
   /**
    * Whether the client emits `writes-lost` when a new master lacks acknowledged writes. This needs INFO, and one more
    * connection for each process and master.
-   * @default false
+   * @default true
    */
   readonly reportLoss: boolean
   /**
-   * Keeps the most recent writes in memory, so that `writes-lost` can list the lost ones. This implies `reportLoss`.
+   * Keeps the most recent writes in memory, so that `writes-lost` can list the lost ones. This needs `reportLoss`.
    * @default false
    */
   readonly journal: boolean | { readonly [K in keyof JournalLimits]?: JournalLimits[K] | undefined }

@@ -13,6 +13,8 @@ const LEAST_DOWN_AFTER_MS = 1000
 
 /** What is known of a master besides where it is, shared by all clients that watch it. */
 export class MasterFacts {
+  /** Whether the clients have switched to the master early, so that the switch can still be rolled back. */
+  isProvisional = false
   readonly scripts: LoadedScripts = new LoadedScripts()
   readonly #isolation: Failover['isolation']
   readonly #quarantine = new Quarantine()

@@ -47,16 +47,15 @@ export class MasterWatch {
   #stopLooking: () => void = () => {}
 
   constructor(name: string, timing: Timing, policy: Failover, world: World, sentinels: Sentinels) {
-    const { clock } = world
     this.name = name
     this.#timing = timing
     this.#policy = policy
     this.facts = new MasterFacts(policy)
     this.#world = world
     this.#sentinels = sentinels
-    this.#state = initialState(clock.now(), timing.askBudgetMs)
+    this.#state = initialState(world.clock.now(), timing.askBudgetMs)
     this.topology = new Topology(name, () => this.#snapshot())
-    this.#announcer = new Announcer(this.topology, clock)
+    this.#announcer = new Announcer(this.topology, world.clock)
     const prober = () => this.followers.first
     this.#nodes = new NodeWatches(prober, world, (observation, cause) => {
       this.#observe(observation, cause)
@@ -205,6 +204,7 @@ export class MasterWatch {
     const { state, consequences, lookAgainAt } = observe(this.#state, observation, clock.now(), this.#policy)
     const { phase } = this.#state
     this.#state = state
+    this.facts.isProvisional = state.belief?.type === 'provisional'
     if (phase.type === 'failing-over') this.#oldMasterAnswers = phase.reason === 'requested'
     this.#stopLooking()
     if (lookAgainAt !== undefined) {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { UNKNOWN_TABLE } from '../../../src/commands/command-table.js'
 import { ownCommand } from '../../../src/ioredis/own-command.js'
 import { boundsOf, compact, cover, type Span } from '../../../src/loss/bounds.js'
-import { effectOf } from '../../../src/loss/effect.js'
+import { Effects } from '../../../src/loss/effect.js'
 import { Journal } from '../../../src/loss/journal.js'
 import { type Lineage, sharedOffset, withBranch } from '../../../src/loss/lineage.js'
 import { resolveFailover } from '../../../src/options/failover.js'
@@ -80,17 +80,19 @@ it.each([
   ['publish', ['c', 'm'], 1, 'none'],
   ['evalsha', ['abc', '0'], 1, 'possible'],
 ])('the effect of %s %j with the reply %j is %s', (name, args, reply, effect) => {
-  expect(effectOf(UNKNOWN_TABLE, name, args, reply)).toBe(effect)
+  expect(new Effects(() => UNKNOWN_TABLE).of(name, args, reply)).toBe(effect)
 })
 
 it.each([
   [{ maxCommands: 2, maxBytes: 1e6 }, ['9', '10']],
-  [{ maxCommands: 100, maxBytes: 3000 }, ['10']],
+  [{ maxCommands: 100, maxBytes: 3000 }, ['9', '10']],
+  [{ maxCommands: 100, maxBytes: 2000 }, ['10']],
   [{ maxCommands: 100, maxBytes: 10 }, []],
 ])('a journal of %j keeps the newest commands', (limits, keys) => {
   const journal = new Journal(limits)
   for (let serial = 1; serial <= 10; serial++)
     journal.add(serial, ownCommand('set', [serial, 'x'.repeat(1000)]), 0, true)
+  expect(journal.bytes).toBeLessThanOrEqual(limits.maxBytes)
   const all = { after: 0, upTo: 1, writes: 10, changes: 10, first: 1, last: 10, since: 0, until: 0 }
   expect(journal.take([all], () => true).map(({ args }) => args[0])).toEqual(keys)
   expect(journal.take([all], () => true)).toEqual([])

@@ -127,9 +127,9 @@ it('clients share one sampling connection, which is silent when they are idle an
   const samplers = async () =>
     (await connectionsOf(cluster, cluster.master)).filter(({ user, resp }) => user === 'app' && resp !== '3')
   await cluster.command(cluster.master, 'ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '+@all')
-  const options = optionsFor(cluster, { username: 'app', password: 'secret', failover: { reportLoss: true } })
+  const options = optionsFor(cluster, { username: 'app', password: 'secret' })
   {
-    await using silent = open({ ...options, failover: {} })
+    await using silent = open({ ...options, failover: { reportLoss: false } })
     await using one = open(options)
     await using other = open(options)
     await Promise.all([silent.set('key', 1), one.get('key'), other.get('key')])
