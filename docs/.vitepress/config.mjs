@@ -4,7 +4,7 @@ import { defineConfig } from 'vitepress'
 import { anchorOf } from './anchor.mjs'
 import { followLinks } from './links.mjs'
 import { routeOf, SECTIONS } from './pages.mjs'
-import { searchOptions } from './search.mjs'
+import { miniSearch } from './search.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const { GITHUB_SERVER_URL = 'https://github.com', GITHUB_REPOSITORY, SITE_BASE = '/' } = process.env
@@ -57,7 +57,7 @@ export default defineConfig({
   },
   themeConfig: {
     logo: '/mark.svg',
-    search: { provider: 'local', options: { miniSearch: { searchOptions } } },
+    search: { provider: 'local', options: { miniSearch } },
     outline: { level: [2, 3], label: 'On this page' },
     sidebar: SECTIONS.map(({ title, pages }) => ({
       text: title,

@@ -4,7 +4,7 @@ import { globSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { test } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import { searchOptions } from './search.mjs'
+import { miniSearch } from './search.mjs'
 
 const FIRST_RESULTS = {
   retry: 'client/retries',
@@ -21,10 +21,11 @@ const FIRST_RESULTS = {
 const MiniSearch = createRequire(import.meta.resolve('vitepress'))('minisearch')
 const [file] = globSync(`${import.meta.dirname}/../dist/assets/chunks/@localSearchIndex*.js`)
 const { default: json } = await import(pathToFileURL(file))
-const index = MiniSearch.loadJSON(json, { fields: ['title', 'titles', 'text'], searchOptions })
+const { options, searchOptions } = miniSearch
+const index = MiniSearch.loadJSON(json, { fields: ['title', 'titles', 'text'], ...options, searchOptions })
 
 const base = process.env.SITE_BASE ?? '/'
-const routesFor = (query, options) => index.search(query, options).map(({ id }) => id.slice(base.length).split('#')[0])
+const routesFor = (query, ranking) => index.search(query, ranking).map(({ id }) => id.slice(base.length).split('#')[0])
 const isApi = (route) => route.startsWith('reference/')
 const guidesComeFirst = (routes) => routes.findLastIndex((route) => !isApi(route)) < routes.findIndex(isApi)
 

@@ -1,9 +1,16 @@
-/** How the search box ranks its results. VitePress sends the function to the browser as text, so it uses no outer names. */
-export const searchOptions = {
-  fuzzy: 0.2,
-  prefix: true,
-  combineWith: 'AND',
-  boost: { title: 4, text: 2, titles: 1 },
-  // The generated API pages repeat every term many times, and would otherwise outrank the guides.
-  boostDocument: (id) => (/\/reference\/\w+(#|$)/.test(id) ? 0.001 : 1),
+// VitePress sends these functions to the browser as text, so they must not use names from outside themselves.
+
+/** Indexes and searches a plural as its singular, so that "retry" and "timeout" find "Retries" and "Timeouts". */
+const processTerm = (term) =>
+  term
+    .toLowerCase()
+    .replace(/(?<=..)ies$/, 'y')
+    .replace(/(?<=..[^s])s$/, '')
+
+/** The generated API pages repeat every term many times, and would otherwise outrank the guides. */
+const boostDocument = (id) => (/\/reference\/\w+(#|$)/.test(id) ? 0.001 : 1)
+
+export const miniSearch = {
+  options: { processTerm },
+  searchOptions: { fuzzy: 0.2, prefix: true, boost: { title: 4, text: 2, titles: 1 }, boostDocument },
 }
