@@ -36,6 +36,9 @@ catalogs:
     '@xterm/headless':
       specifier: 6.0.0
       version: 6.0.0
+    commander:
+      specifier: 15.1.0
+      version: 15.1.0
     eventemitter3:
       specifier: 5.0.4
       version: 5.0.4
@@ -127,6 +130,9 @@ importers:
 
   packages/e2e:
     dependencies:
+      commander:
+        specifier: 'catalog:'
+        version: 15.1.0
       ioredis:
         specifier: 'catalog:'
         version: 6.2.0(supports-color@7.2.0)
@@ -194,6 +200,9 @@ importers:
       '@kubernetes/client-node':
         specifier: 'catalog:'
         version: 2.0.1(bare-buffer@3.7.3)(supports-color@7.2.0)
+      commander:
+        specifier: 'catalog:'
+        version: 15.1.0
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
@@ -1006,6 +1015,10 @@ packages:
   commander@10.0.1:
     resolution: {integrity: sha512-y4Mg2tXshplEbSGzx7amzPwKKOCGuoSRP/CjEdwwk0FOGlUbq6lKuoyDZTNZkmxHdJtp54hdfY/JUrdL7Xfdug==}
     engines: {node: '>=14'}
+
+  commander@15.1.0:
+    resolution: {integrity: sha512-cgnQ88TRrWcC7pVq46RzJVRMktu3W2RcbnoidnfBsl1bmDCBwJS/udcIZpKoCrbAYYaCqsz1yZCVIgbIaU3ddQ==}
+    engines: {node: '>=22.12.0'}
 
   debug@4.4.3:
     resolution: {integrity: sha512-RGwwWnwQvkVfavKVt22FGLw+xYSdzARwm0ru6DhTVA3umU5hZc28V3kO4stgYryrTlLpuvgI9GiijltAjNbcqA==}
@@ -2357,6 +2370,8 @@ snapshots:
       delayed-stream: 1.0.0
 
   commander@10.0.1: {}
+
+  commander@15.1.0: {}
 
   debug@4.4.3(supports-color@7.2.0):
     dependencies:

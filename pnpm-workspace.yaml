@@ -23,6 +23,7 @@ catalog:
   "@types/redis-parser": 3.0.3
   "@valkey/valkey-glide": 2.5.3
   "@xterm/headless": 6.0.0
+  commander: 15.1.0
   eventemitter3: 5.0.4
   fast-check: 4.10.2
   generic-pool: 3.9.0

@@ -1,12 +1,11 @@
-import { parseArgs } from 'node:util'
-import { messageOf } from '../errors.js'
-import { isOperation, OPERATIONS, type OperationName, whyNot } from '../operate/operations.js'
+import { type Command, CommanderError } from 'commander'
+import { isOperation, type OperationName } from '../operate/operations.js'
 import type { RenderOptions } from '../options/options.js'
+import { defineCommands, type INSTALL_COMMANDS } from './commands.js'
 import { parseDuration } from './duration.js'
 
-/** What the command can do to have a cluster, or none. */
-export const COMMANDS = ['render', 'apply', 'delete'] as const
-export type CommandName = (typeof COMMANDS)[number]
+/** A command that creates or deletes a cluster. */
+export type CommandName = keyof typeof INSTALL_COMMANDS
 
 /** What the command line says beside the cluster itself. */
 export interface Flags {
@@ -42,55 +41,35 @@ export interface Order {
 export type Request =
   | { readonly type: 'operate'; readonly order: Order }
   | { readonly type: 'run'; readonly command: CommandName; readonly flags: Flags }
-  | { readonly type: 'help' }
+  | { readonly type: 'help'; readonly text: string }
   | { readonly type: 'version' }
   | { readonly type: 'misuse'; readonly reason: string }
 
-const CLUSTER = {
-  namespace: { type: 'string', short: 'n' },
-  name: { type: 'string' },
-  overlay: { type: 'string', multiple: true, short: 'o' },
-  classic: { type: 'boolean' },
-  replicas: { type: 'string' },
-  sentinels: { type: 'string' },
-  image: { type: 'string' },
-  'master-name': { type: 'string' },
-  'down-after-ms': { type: 'string' },
-  'failover-timeout-ms': { type: 'string' },
-  'redis-conf': { type: 'string' },
-  secret: { type: 'string' },
-  'storage-size': { type: 'string' },
-  'storage-class': { type: 'string' },
-  label: { type: 'string', multiple: true },
-} as const
+type TextOption =
+  | 'namespace'
+  | 'name'
+  | 'replicas'
+  | 'sentinels'
+  | 'image'
+  | 'masterName'
+  | 'downAfterMs'
+  | 'failoverTimeoutMs'
+  | 'redisConf'
+  | 'secret'
+  | 'storageSize'
+  | 'storageClass'
+  | 'kustomization'
+  | 'chart'
+  | 'kubeconfig'
+  | 'context'
+  | 'timeout'
 
-const CONNECTION = { kubeconfig: { type: 'string' }, context: { type: 'string' }, timeout: { type: 'string' } } as const
-const ALWAYS = { help: { type: 'boolean', short: 'h' }, version: { type: 'boolean', short: 'v' } } as const
-
-const NO_PASSWORD = { 'no-password': { type: 'boolean' } } as const
-
-const OF_COMMAND = {
-  render: { ...NO_PASSWORD, kustomization: { type: 'string' }, chart: { type: 'string' } },
-  apply: {
-    ...CONNECTION,
-    ...NO_PASSWORD,
-    'create-namespace': { type: 'boolean' },
-    'no-wait': { type: 'boolean' },
-  },
-  delete: { ...CONNECTION, volumes: { type: 'boolean' } },
-} as const
-
-const { namespace, name } = CLUSTER
-const OF_OPERATIONS = { namespace, name, ...CONNECTION, 'dry-run': { type: 'boolean' } } as const
-
-const EVERY = {
-  ...CLUSTER,
-  ...OF_COMMAND.render,
-  ...OF_COMMAND.apply,
-  ...OF_COMMAND.delete,
-  ...OF_OPERATIONS,
-  ...ALWAYS,
-} as const
+/** The options as commander returns them. `password` and `wait` are false after their `--no-` flags. */
+type Values = Partial<
+  Record<TextOption, string> &
+    Record<'overlay' | 'label', string[]> &
+    Record<'classic' | 'password' | 'createNamespace' | 'wait' | 'volumes' | 'dryRun', boolean>
+>
 
 class Misuse extends Error {}
 
@@ -124,56 +103,44 @@ const pairs = (labels: readonly string[] | undefined): Record<string, string> | 
     }),
   )
 
-const isCommand = (name: string): name is CommandName => COMMANDS.some((command) => command === name)
+/** The long flags that were given, in their order. Refuses those that do not apply to the command. */
+const givenFlags = (root: Command, command: Command): string[] =>
+  Object.keys(root.opts()).flatMap((key) => {
+    const flag = root.options.find((option) => option.attributeName() === key)?.long
+    if (flag === undefined || root.getOptionValueSource(key) !== 'cli') return []
+    if (!command.options.some(({ long }) => long === flag))
+      throw new Misuse(`${flag} is not an option of ${command.name()}.`)
+    return [flag.slice(2)]
+  })
 
-const parse = (args: readonly string[]) => parseArgs({ args: [...args], options: EVERY, allowPositionals: true })
-
-const checkStray = (command: string, values: object, ...known: readonly object[]): void => {
-  const stray = Object.keys(values).find((name) => !known.some((options) => name in options))
-  if (stray !== undefined) throw new Misuse(`--${stray} is not an option of ${command}.`)
-}
-
-const orderOf = (
-  operation: OperationName,
-  rest: readonly string[],
-  { values }: Pick<ReturnType<typeof parse>, 'values'>,
-): Order => {
-  checkStray(operation, values, OF_OPERATIONS)
-  const reason = whyNot(operation, rest)
-  if (reason !== undefined) throw new Misuse(reason)
-  const { namespace, name, kubeconfig, context } = values
+const requestOf = (root: Command, chosen: Command, environment: NodeJS.ProcessEnv): Request => {
+  const values = root.opts<Values>()
+  const given = givenFlags(root, chosen)
+  const { namespace, name, kubeconfig, context, dryRun = false } = values
   const timeoutMs = timeout(values.timeout)
-  return { operation, rest, namespace, name, kubeconfig, context, timeoutMs, dryRun: values['dry-run'] ?? false }
-}
-
-const read = (args: readonly string[], environment: NodeJS.ProcessEnv): Request => {
-  const { values, positionals } = parse(args)
-  if (values.help) return { type: 'help' }
-  if (values.version) return { type: 'version' }
-  const [command, ...others] = positionals
-  const known = [...COMMANDS, ...Object.keys(OPERATIONS)].join(', ')
-  if (command === undefined) throw new Misuse(`Expected a command: ${known}.`)
-  if (isOperation(command)) return { type: 'operate', order: orderOf(command, others, { values }) }
-  if (!isCommand(command)) throw new Misuse(`There is no command '${command}': there are ${known}.`)
-  if (others.length > 0) throw new Misuse(`Expected nothing behind ${command}, got '${others[0]}'.`)
-  checkStray(command, values, CLUSTER, OF_COMMAND[command])
-  if (values['no-password'] && (environment.REDIS_PASSWORD || environment.REDIS_SENTINEL_PASSWORD || values.secret))
-    throw new Misuse('Expected no password beside --no-password: unset REDIS_PASSWORD and REDIS_SENTINEL_PASSWORD.')
+  const command = chosen.name()
+  if (isOperation(command))
+    return {
+      type: 'operate',
+      order: { operation: command, rest: chosen.args, namespace, name, kubeconfig, context, timeoutMs, dryRun },
+    }
+  if (!values.password && (environment.REDIS_PASSWORD || environment.REDIS_SENTINEL_PASSWORD || values.secret))
+    throw new Misuse('--no-password cannot be combined with --secret, REDIS_PASSWORD or REDIS_SENTINEL_PASSWORD.')
   const options: RenderOptions = {
-    namespace: values.namespace,
-    name: values.name,
+    namespace,
+    name,
     overlays: values.overlay?.flatMap((names) => names.trim().split(/\s*[,;\s]\s*/)),
     classic: values.classic,
     replicas: count('replicas', values.replicas),
     sentinels: count('sentinels', values.sentinels),
     image: values.image,
-    masterName: values['master-name'],
-    downAfterMs: milliseconds('down-after-ms', values['down-after-ms']),
-    failoverTimeoutMs: milliseconds('failover-timeout-ms', values['failover-timeout-ms']),
+    masterName: values.masterName,
+    downAfterMs: milliseconds('down-after-ms', values.downAfterMs),
+    failoverTimeoutMs: milliseconds('failover-timeout-ms', values.failoverTimeoutMs),
     secret: values.secret,
-    noPassword: values['no-password'],
-    storageSize: values['storage-size'],
-    storageClass: values['storage-class'],
+    noPassword: values.password ? undefined : true,
+    storageSize: values.storageSize,
+    storageClass: values.storageClass,
     labels: pairs(values.label),
     // Never on the command line, where every process of the machine can read it.
     ...(command === 'delete' || values.secret !== undefined
@@ -185,30 +152,56 @@ const read = (args: readonly string[], environment: NodeJS.ProcessEnv): Request 
   }
   return {
     type: 'run',
-    command,
+    command: command as CommandName,
     flags: {
       options,
-      redisConf: values['redis-conf'],
+      redisConf: values.redisConf,
       kustomization: values.kustomization,
       chart: values.chart,
-      unusedByChart: values.chart === undefined ? [] : Object.keys(values).filter((flag) => flag !== 'chart'),
-      kubeconfig: values.kubeconfig,
-      context: values.context,
-      createNamespace: values['create-namespace'] ?? false,
-      wait: !values['no-wait'],
+      unusedByChart: values.chart === undefined ? [] : given.filter((flag) => flag !== 'chart'),
+      kubeconfig,
+      context,
+      createNamespace: values.createNamespace ?? false,
+      wait: values.wait ?? true,
       volumes: values.volumes ?? false,
-      timeoutMs: timeout(values.timeout),
+      timeoutMs,
     },
   }
 }
 
-/** Takes the command line apart. */
-export const readFlags = (args: readonly string[], environment: NodeJS.ProcessEnv): Request => {
+/** Turns `error: unknown option '--nme'\n(Did you mean --name?)` into sentences on one line. */
+const sentenceOf = ({ code, message }: CommanderError, root: Command): string => {
+  if (code === 'commander.help') return `Expected a command: ${root.commands.map((it) => it.name()).join(', ')}.`
+  const text = message.replace(/^error: (.)/, (_, first: string) => first.toUpperCase()).replace(/\n\((.*)\)$/, '. $1')
+  return /[.?]$/.test(text) ? text : `${text}.`
+}
+
+/** Parses the command line. `calledAs` and `columns` only shape the help. */
+export const readFlags = (
+  args: readonly string[],
+  environment: NodeJS.ProcessEnv,
+  calledAs = 'switchmaster-manifests',
+  columns?: number,
+): Request => {
+  let request: Request = { type: 'version' }
+  const root: Command = defineCommands({
+    args,
+    calledAs,
+    columns,
+    onHelp: (text) => {
+      request = { type: 'help', text }
+    },
+    onCommand: (command) => {
+      request = requestOf(root, command, environment)
+    },
+  })
   try {
-    return read(args, environment)
+    root.parse(args, { from: 'user' })
+    return request
   } catch (error) {
-    const isOurs = error instanceof Misuse || (error instanceof Error && 'code' in error)
-    if (!isOurs) throw error
-    return { type: 'misuse', reason: messageOf(error).split('. ', 1)[0]?.replace(/\.?$/, '.') ?? '' }
+    if (error instanceof Misuse) return { type: 'misuse', reason: error.message }
+    if (!(error instanceof CommanderError)) throw error
+    if (error.code === 'commander.version') return { type: 'version' }
+    return error.exitCode === 0 ? request : { type: 'misuse', reason: sentenceOf(error, root) }
   }
 }

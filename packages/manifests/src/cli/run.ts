@@ -13,9 +13,7 @@ import { TIMEOUTS } from '../options/timeouts.js'
 import { kustomization } from '../render/kustomization-of.js'
 import { render } from '../render/render.js'
 import { toYamlDocuments } from '../yaml.js'
-import { fit } from './fit.js'
 import { type CommandName, type Flags, type Order, readFlags } from './flags.js'
-import { help } from './help.js'
 import { loadKubeConfig } from './kube-config.js'
 import { inFlags, printable, withConnection } from './messages.js'
 import { readText } from './text-file.js'
@@ -99,10 +97,10 @@ const operate = async (order: Order, { stdout, signal }: Surroundings): Promise<
 /** Does what the command line asks for; gives the exit code. Rejects only where the program itself is at fault. */
 export const run = async (args: readonly string[], surroundings: Surroundings): Promise<0 | 1 | 2> => {
   const { environment, stdout, stderr, calledAs = 'switchmaster-manifests' } = surroundings
-  const request = readFlags(args, environment)
+  const request = readFlags(args, environment, calledAs, surroundings.columns)
   switch (request.type) {
     case 'help':
-      stdout(fit(help(calledAs), surroundings.columns))
+      stdout(request.text)
       return 0
     case 'version':
       stdout(`${await version()}\n`)

@@ -76,24 +76,30 @@ describe('switchmaster-manifests', () => {
 
   it.each([
     ['', 'Expected a command'],
-    ['frob', "There is no command 'frob'"],
-    ['render now', "Expected nothing behind render, got 'now'"],
+    ['frob', "Unknown command 'frob'."],
+    ['statsu', "Unknown command 'statsu'. Did you mean status?"],
+    ['render --replica 3', "Unknown option '--replica'. Did you mean --replicas?"],
+    ['restart --context --dry-run', "Option '--context <name>' argument '--dry-run' is invalid."],
+    ['render --name', "Option '--name <name>' argument missing."],
+    ['replace ../x', "Command-argument value '../x' is invalid for argument 'backup'. Expected the name"],
+    ['-n shop', 'Expected a command'],
+    ['render now', "Too many arguments for 'render'"],
     ['render --replicas many', "Expected --replicas to be a whole number, got 'many'"],
     ['render --volumes', '--volumes is not an option of render'],
     ['apply --kustomization x', '--kustomization is not an option of apply'],
     ['render --nope', "Unknown option '--nope'"],
     ['apply --timeout 0', 'Expected --timeout to be 1 to 86400 seconds'],
     ['render --down-after-ms 2x', 'Expected --down-after-ms to be milliseconds'],
-    ['\x1b[2J', "There is no command '\\u001b[2J'"],
+    ['\x1b[2J', "Unknown command '\\u001b[2J'"],
     ['render --label x', 'Expected --label to be key=value'],
-    ['status redis-0', "Expected nothing behind status, got 'redis-0'"],
-    ['switchover redis-0 redis-1', 'Expected one pod behind switchover, got 2'],
-    ['fence', 'Expected the names of pods behind fence'],
-    ['scale many', "Expected a number behind scale, got 'many'"],
-    ['scale', "Expected a number behind scale, got ''"],
+    ['status redis-0', "Too many arguments for 'status'"],
+    ['switchover redis-0 redis-1', "Too many arguments for 'switchover'"],
+    ['fence', "Missing required argument 'pods'"],
+    ['scale many', "Command-argument value 'many' is invalid for argument 'replicas'. Expected a whole number"],
+    ['scale', "Missing required argument 'replicas'"],
     ['wake --overlay tls', '--overlay is not an option of wake'],
     ['delete --no-password', '--no-password is not an option of delete'],
-    ['apply --no-password --secret mine', 'Expected no password beside --no-password'],
+    ['apply --no-password --secret mine', '--no-password cannot be combined with --secret'],
     ['apply --dry-run', '--dry-run is not an option of apply'],
   ])('%j is wrong usage', async (args, reason) => {
     const { exitCode, stdout, stderr } = await command(args)
@@ -137,6 +143,21 @@ describe('switchmaster-manifests', () => {
     expect((await command('render', { REDIS_SENTINEL_PASSWORD: 'pw\n' })).stderr).toContain(
       'REDIS_SENTINEL_PASSWORD may',
     )
+  })
+
+  it('takes options before and after the command, in every form', () => {
+    const read = (args: string) => readFlags(args.split(' '), {})
+    const plain = read('apply --namespace shop --overlay tls,metrics --no-wait --label a=-b')
+    expect(plain).toMatchObject({
+      flags: { wait: false, options: { namespace: 'shop', overlays: ['tls', 'metrics'] } },
+    })
+    expect(read('-nshop --no-wait --label=a=-b -o tls apply --overlay=metrics')).toEqual(plain)
+    expect(read('--dry-run fence redis-0 -n shop redis-1')).toMatchObject({
+      order: { operation: 'fence', rest: ['redis-0', 'redis-1'], namespace: 'shop', dryRun: true },
+    })
+    expect(read('-n shop forward -- node --name x --help -v -- y')).toMatchObject({
+      order: { name: undefined, rest: ['node', '--name', 'x', '--help', '-v', '--', 'y'] },
+    })
   })
 
   it('takes durations with and without a unit', () => {

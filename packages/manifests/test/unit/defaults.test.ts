@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { help } from '../../src/cli/help.js'
+import { readFlags } from '../../src/cli/flags.js'
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
 
@@ -13,7 +13,9 @@ const { literals }: { literals: string[] } = configMapGenerator.find(
 // What the scripts fall back on is held to the same in scripts/style.test.ts.
 describe.each(literals.map((literal) => literal.split('=') as [string, string]))('%s of the base', (name, value) => {
   it('is the default that the help tells', () => {
-    expect(help('it').match(new RegExp(`--${name} .*\\((\\w+)\\)$`, 'm'))?.[1]).toBe(value)
+    expect(readFlags(['--help'], {}, 'it', 200)).toMatchObject({
+      text: expect.stringMatching(new RegExp(`--${name} .*\\(default: ${value}\\)$`, 'm')),
+    })
   })
 
   it('is the default that the option tells', () => {
