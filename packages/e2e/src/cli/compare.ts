@@ -1,5 +1,4 @@
 import { join } from 'node:path'
-import { parseArgs } from 'node:util'
 import { allClients, clientCommand } from '../program/command.js'
 import { FOREIGN, howToSetUp, isSetUp } from '../program/foreign.js'
 import { describeEntry } from '../results/comparison.js'
@@ -9,35 +8,30 @@ import { compareFolder } from '../run/report-folder.js'
 import { type Runs, runAll } from '../run/run-all.js'
 import { scenariosNamed } from '../scenarios/sets.js'
 import { listOf, wholeNumber } from '../terminal/arguments.js'
+import { commandLine } from '../terminal/command-line.js'
 import { printableLine } from '../terminal/escape.js'
 import type { Program } from '../terminal/program.js'
 import { table } from '../terminal/table.js'
 
-const USAGE = `Usage: switchmaster-e2e compare [OPTIONS]
+type Values = Readonly<Record<'clients' | 'scenarios' | 'times' | 'jobs' | 'report', string>>
 
-Puts clients through the same scenarios and prints them side by side. The table has every run that the folder holds, so
-that a comparison can be made in parts.
-
-  --clients A,B    names that \`list\` has (default: all that are set up)
-  --scenarios A,B  names that \`list\` has, or a set of them (default: core)
-  --times N        how often each is run; the worst counts (default: 1)
-  --jobs N         runs at the same time (default: 1): times are better where there is one
-  --report DIR     where the runs are kept (default: e2e-report)
-`
+const COMMAND_LINE = commandLine<Values>('switchmaster-e2e compare', (command) =>
+  command
+    .description(
+      'Runs several clients through the same scenarios and prints the results side by side. The table includes every ' +
+        'run in the report folder, so you can build a comparison in parts.',
+    )
+    .option('--clients <a,b>', 'clients from `list`, or all that are set up', 'all')
+    .option('--scenarios <a,b>', 'scenarios from `list`, or the set core or all', 'core')
+    .option('--times <n>', 'number of runs of each; the worst result counts', '1')
+    .option('--jobs <n>', 'number of runs in parallel; timings are more accurate with 1', '1')
+    .option('--report <dir>', 'folder for the results', 'e2e-report'),
+)
 
 export const readOptions = (args: readonly string[]): Runs | undefined => {
-  const { values } = parseArgs({
-    args: [...args],
-    options: {
-      clients: { type: 'string', default: 'all' },
-      scenarios: { type: 'string', default: 'core' },
-      times: { type: 'string', default: '1' },
-      jobs: { type: 'string', default: '1' },
-      report: { type: 'string', default: 'e2e-report' },
-      help: { type: 'boolean', short: 'h', default: false },
-    },
-  })
-  if (values.help) return undefined
+  const parsed = COMMAND_LINE.parse(args)
+  if (parsed === undefined) return undefined
+  const { values } = parsed
   return {
     scenarios: scenariosNamed(listOf(values.scenarios)).map(onProcesses),
     clients: values.clients === 'all' ? allClients() : listOf(values.clients).map(clientCommand),
@@ -68,4 +62,4 @@ const action = async (options: Runs, signal: AbortSignal): Promise<void> => {
   )
 }
 
-export const comparing: Program<Runs> = { name: 'The comparison', usage: USAGE, readOptions, action }
+export const comparing: Program<Runs> = { name: 'The comparison', usage: COMMAND_LINE.usage, readOptions, action }

@@ -1,33 +1,29 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseArgs } from 'node:util'
 import { describeFigures, describeNotes } from '../explore/judge/describe.js'
 import { judgeFolder } from '../explore/judge/judge-folder.js'
 import { describeRun } from '../results/describe.js'
 import { judgeRunFolder } from '../run/folder.js'
 import { including, readJson } from '../schema.js'
+import { commandLine } from '../terminal/command-line.js'
 import { printable } from '../terminal/escape.js'
 import type { Program } from '../terminal/program.js'
 
-const USAGE = `Usage: switchmaster-e2e judge FOLDER...
-
-Judges again what \`run\`, \`compare\` and \`explore\` have kept, by the evidence in each folder, and exits with 1 where
-one has failed.
-`
+const COMMAND_LINE = commandLine('switchmaster-e2e judge', (command) =>
+  command
+    .description('Checks the saved results of run, compare or explore again. Exits with 1 unless all of them pass.')
+    .argument('<folders...>', 'the folder of a run or of a schedule'),
+)
 
 interface JudgeOptions {
   readonly folders: readonly string[]
 }
 
 const readOptions = (args: readonly string[]): JudgeOptions | undefined => {
-  const { values, positionals } = parseArgs({
-    args: [...args],
-    options: { help: { type: 'boolean', short: 'h' } },
-    allowPositionals: true,
-  })
-  if (values.help) return undefined
-  if (positionals.length === 0) throw new Error('Expected the folder of a run, or of a schedule.')
-  return { folders: positionals }
+  const parsed = COMMAND_LINE.parse(args)
+  if (parsed === undefined) return undefined
+  const { operands } = parsed
+  return { folders: operands }
 }
 
 /** Runs name their scenario; schedules have a seed. */
@@ -62,4 +58,4 @@ const action = async ({ folders }: JudgeOptions): Promise<void> => {
 }
 
 /** The command that judges again what was kept. */
-export const judging: Program<JudgeOptions> = { name: 'The judgement', usage: USAGE, readOptions, action }
+export const judging: Program<JudgeOptions> = { name: 'The judgement', usage: COMMAND_LINE.usage, readOptions, action }

@@ -1,20 +1,18 @@
-import { parseArgs } from 'node:util'
 import { ADAPTERS } from '../clients/known.js'
 import { FOREIGN } from '../program/foreign.js'
 import { SCENARIOS } from '../scenarios/catalogue.js'
 import { KIND_SCENARIOS } from '../scenarios/kind/catalogue.js'
 import { CORE, KIND_CORE } from '../scenarios/sets.js'
+import { commandLine } from '../terminal/command-line.js'
 import type { Program } from '../terminal/program.js'
 import { paint } from '../terminal/style.js'
 
-const USAGE = `Usage: switchmaster-e2e list
-
-Lists the scenarios, and the clients that come with the harness.
-`
+const COMMAND_LINE = commandLine('switchmaster-e2e list', (command) =>
+  command.description('Lists the scenarios and the built-in clients.'),
+)
 
 const readOptions = (args: readonly string[]): object | undefined => {
-  const { values } = parseArgs({ args: [...args], options: { help: { type: 'boolean', short: 'h' } } })
-  return values.help ? undefined : {}
+  return COMMAND_LINE.parse(args)
 }
 
 const action = async (): Promise<void> => {
@@ -38,4 +36,4 @@ const action = async (): Promise<void> => {
   process.stdout.write(`${lines.join('\n')}\n`)
 }
 
-export const listing: Program<object> = { name: 'The list', usage: USAGE, readOptions, action }
+export const listing: Program<object> = { name: 'The list', usage: COMMAND_LINE.usage, readOptions, action }

@@ -1,48 +1,55 @@
 #!/usr/bin/env node
-import { printableLine } from '../terminal/escape.js'
 import { guardOutput, outputWritten } from '../terminal/output.js'
 import { runProgram } from '../terminal/program.js'
 import { nodeTooOld } from './node-version.js'
 
-const COMMANDS = `Usage: switchmaster-e2e COMMAND [OPTIONS]
+interface Subcommand {
+  readonly description: string
+  readonly run: (args: readonly string[]) => Promise<number>
+}
 
-  list     the scenarios and the clients there are
-  run      puts any client through scenarios on real processes, and judges it
-  compare  puts many clients through the same scenarios
-  judge    judges again what was kept
-  explore  random schedules of faults on real processes, each judged
+/** Each command is loaded only when it is called, so that a typo is reported without delay. */
+const COMMANDS: Readonly<Record<string, Subcommand>> = {
+  list: {
+    description: 'list the scenarios and clients',
+    run: async (args) => runProgram((await import('./list.js')).listing, args),
+  },
+  run: {
+    description: 'run a client through failure scenarios and check the results',
+    run: async (args) => runProgram((await import('./run.js')).running, args),
+  },
+  compare: {
+    description: 'run several clients through the same scenarios',
+    run: async (args) => runProgram((await import('./compare.js')).comparing, args),
+  },
+  judge: {
+    description: 'check saved results again',
+    run: async (args) => runProgram((await import('./judge.js')).judging, args),
+  },
+  explore: {
+    description: 'run random fault schedules and check each one',
+    run: async (args) => runProgram((await import('./explore.js')).exploring, args),
+  },
+}
 
-switchmaster-e2e COMMAND --help says more.
-`
-
-/** Each command is loaded when it is called: who has mistyped one is told at once. */
-const run = async ([command, ...args]: readonly string[]): Promise<number> => {
+const run = async (args: readonly string[]): Promise<number> => {
   const tooOld = nodeTooOld(process.versions.node)
   if (tooOld !== undefined) {
     process.stderr.write(`switchmaster-e2e: ${tooOld}\n`)
     return 1
   }
-  switch (command) {
-    case 'list':
-      return runProgram((await import('./list.js')).listing, args)
-    case 'run':
-      return runProgram((await import('./run.js')).running, args)
-    case 'compare':
-      return runProgram((await import('./compare.js')).comparing, args)
-    case 'judge':
-      return runProgram((await import('./judge.js')).judging, args)
-    case 'explore':
-      return runProgram((await import('./explore.js')).exploring, args)
-    case '--help':
-    case '-h':
-      process.stdout.write(COMMANDS)
-      return 0
-    default: {
-      const reason = command === undefined ? 'Expected a command.' : `Unknown command '${printableLine(command)}'.`
-      process.stderr.write(`${reason}\n\n${COMMANDS}`)
-      return 2
-    }
-  }
+  // Imported after the version check, because an older Node.js may fail to load commander.
+  const { commandLine } = await import('../terminal/command-line.js')
+  const { usage, parse } = commandLine('switchmaster-e2e', (root) => {
+    root.usage('COMMAND [options]').helpCommand(false)
+    root.description("Tests how a Redis client handles failovers. Run a command with --help for the command's options.")
+    for (const [name, { description }] of Object.entries(COMMANDS)) root.command(name).description(description)
+  })
+  const [name = '', ...rest] = args
+  const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
+  if (command) return command.run(rest)
+  // Without a known command, parsing ends in the help or in a usage error.
+  return runProgram({ name: 'The command', usage, readOptions: parse, action: async () => {} }, args.slice(0, 1))
 }
 
 guardOutput('switchmaster-e2e')

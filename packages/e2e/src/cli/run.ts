@@ -1,5 +1,4 @@
 import { join } from 'node:path'
-import { parseArgs } from 'node:util'
 import { clientCommand } from '../program/command.js'
 import { commandInPod } from '../run/kind/client-command.js'
 import type { KindWish } from '../run/kind/on-kind.js'
@@ -10,26 +9,41 @@ import type { Playable } from '../run/site.js'
 import type { Scenario } from '../scenarios/scenario.js'
 import { kindScenariosNamed, scenariosNamed } from '../scenarios/sets.js'
 import { wholeNumber } from '../terminal/arguments.js'
+import { commandLine, repeatable } from '../terminal/command-line.js'
 import { printableLine } from '../terminal/escape.js'
 import type { Program } from '../terminal/program.js'
 
-const USAGE = `Usage: switchmaster-e2e run SCENARIO... [OPTIONS]
+interface Values extends Readonly<Record<'times' | 'jobs' | 'report' | 'driver', string>> {
+  readonly client?: readonly string[]
+  readonly manifests?: string
+  readonly load?: readonly string[]
+  readonly clientImage?: string
+}
 
-Puts a client through scenarios on real Redis and Sentinel processes, and judges it. \`switchmaster-e2e list\` names the
-scenarios; core and all are sets of them. Exits with 1 where a run has failed.
-
-  --client NAME       a client that \`list\` names (default: switchmaster); may be repeated
-  --client 'COMMAND'  any other, as a program that speaks the protocol of docs/clients.md
-  --times N           how often each is run (default: 1)
-  --jobs N            runs at the same time (default: 1): times are better where there is one
-  --report DIR        where the runs are kept (default: e2e-report)
-  --driver kind       on pods of a kind cluster instead; it takes docker, kind and kubectl
-  --manifests PATH    ... of these manifests: a YAML file or a kustomization folder (default: Switchmaster's own)
-  --load IMAGE        ... with this image of your machine; may be repeated
-  --client-image IMAGE  ... with the client's COMMAND in this image
-
-With --manifests, REDIS_PASSWORD, REDIS_SENTINEL_PASSWORD and REDIS_SENTINEL_MASTER_NAME say how to get in.
-`
+const COMMAND_LINE = commandLine<Values>('switchmaster-e2e run', (command) =>
+  command
+    .description(
+      'Runs a client through failure scenarios on real Redis and Sentinel processes and checks the results. Exits with 1 ' +
+        'if a run fails.\n\nWith --manifests, the harness connects with REDIS_PASSWORD, REDIS_SENTINEL_PASSWORD and ' +
+        'REDIS_SENTINEL_MASTER_NAME.',
+    )
+    .usage('<scenarios...> [options]')
+    .argument('[scenarios...]', 'scenarios from `list`, or the set core or all')
+    .addOption(
+      repeatable(
+        '--client <client>',
+        'a client from `list` (default: switchmaster), or a command that implements the protocol in docs/clients.md',
+      ),
+    )
+    .option('--times <n>', 'number of runs of each scenario', '1')
+    .option('--jobs <n>', 'number of runs in parallel; timings are more accurate with 1', '1')
+    .option('--report <dir>', 'folder for the results', 'e2e-report')
+    .option('--driver <name>', 'local, or kind to run on Kubernetes (needs docker, kind and kubectl)', 'local')
+    .optionsGroup('Options for --driver kind:')
+    .option('--manifests <path>', "a YAML file or a kustomization folder (default: Switchmaster's manifests)")
+    .addOption(repeatable('--load <image>', 'load this local image into the cluster'))
+    .option('--client-image <image>', 'the image that contains the command given to --client'),
+)
 
 /** What to run, and on what. */
 export interface RunOptions extends Omit<Runs, 'scenarios'> {
@@ -41,33 +55,20 @@ export interface RunOptions extends Omit<Runs, 'scenarios'> {
 const DRIVERS = ['local', 'kind']
 
 export const readOptions = (args: readonly string[]): RunOptions | undefined => {
-  const { values, positionals } = parseArgs({
-    args: [...args],
-    allowPositionals: true,
-    options: {
-      client: { type: 'string', multiple: true, default: ['switchmaster'] },
-      times: { type: 'string', default: '1' },
-      jobs: { type: 'string', default: '1' },
-      report: { type: 'string', default: 'e2e-report' },
-      driver: { type: 'string', default: 'local' },
-      manifests: { type: 'string' },
-      load: { type: 'string', multiple: true, default: [] },
-      'client-image': { type: 'string' },
-      help: { type: 'boolean', short: 'h', default: false },
-    },
-  })
-  if (values.help) return undefined
+  const parsed = COMMAND_LINE.parse(args)
+  if (parsed === undefined) return undefined
+  const { values, operands: positionals } = parsed
   if (positionals.length === 0) throw new Error('Expected the name of a scenario.')
-  const { driver, manifests, load, 'client-image': clientImage } = values
+  const { driver, manifests, load = [], clientImage, client = ['switchmaster'] } = values
   if (!DRIVERS.includes(driver)) throw new Error(`Expected --driver local or kind, got "${driver}".`)
   const isKind = driver === 'kind'
   if (!isKind && (manifests ?? clientImage ?? load[0]) !== undefined) {
     throw new Error('--manifests, --load and --client-image are for --driver kind.')
   }
-  const clients = values.client.map(clientCommand)
+  const clients = client.map(clientCommand)
   // Before a cluster is made for it.
-  if (isKind) for (const client of clients) commandInPod(client, clientImage)
-  if (isKind && values.jobs !== '1') throw new Error('With --driver kind one run follows the other: leave out --jobs.')
+  if (isKind) for (const each of clients) commandInPod(each, clientImage)
+  if (isKind && values.jobs !== '1') throw new Error('--driver kind runs one scenario at a time: leave out --jobs.')
   return {
     on: isKind
       ? {
@@ -103,4 +104,4 @@ const action = async ({ on, ...runs }: RunOptions, signal: AbortSignal): Promise
   process.stdout.write(`See ${printableLine(join(runs.report, 'index.html'))}.\n`)
 }
 
-export const running: Program<RunOptions> = { name: 'The run', usage: USAGE, readOptions, action }
+export const running: Program<RunOptions> = { name: 'The run', usage: COMMAND_LINE.usage, readOptions, action }

@@ -1,17 +1,29 @@
-import { parseArgs } from 'node:util'
+import { Option } from 'commander'
 import { readRange } from '../explore/options.js'
 import { wholeNumber } from '../terminal/arguments.js'
+import { commandLine } from '../terminal/command-line.js'
 
-export const USAGE = `Usage: npm run differential -- [options]
+interface Values {
+  readonly seeds?: string
+  readonly jobs: string
+  readonly shrinkSeconds: string
+  readonly shrink: boolean
+}
 
-Runs random programs on the client through planned failovers, and on plain ioredis against a master that never changes.
-Every reply, every error and the final data must be equal. REDIS_SERVER_BIN chooses the server.
+const COMMAND_LINE = commandLine<Values>('npm run differential --', (command) =>
+  command
+    .description(
+      'Runs random programs on the client through planned failovers, and on plain ioredis against a master that never ' +
+        'changes. Every reply, every error and the final data must be equal. REDIS_SERVER_BIN selects the server.',
+    )
+    .option('--seeds <a-b>', 'the programs to run: 17, 1-20 or 3,7,10-12 (default: 60 from a random start)')
+    .option('--jobs <n>', 'number of programs that run through the same failover', '20')
+    .option('--shrink-seconds <n>', 'how long to shrink each of the first three failures', '60')
+    .addOption(new Option('--shrink').default(true).hideHelp())
+    .option('--no-shrink', 'print only the first difference of each failure'),
+)
 
-  --seeds A-B         the programs to run: 17, 1-20 or 3,7,10-12 (default: 60 from a random start)
-  --jobs N            programs that run through the same switch (default: 20)
-  --shrink-seconds N  how long to shrink each of the first three failures (default: 60)
-  --no-shrink         prints only the first difference of each failure
-`
+export const USAGE: string = COMMAND_LINE.usage
 
 export interface DifferentialOptions {
   readonly seeds: readonly number[]
@@ -23,21 +35,12 @@ export interface DifferentialOptions {
 /** Reads the command line. Returns `undefined` for `--help`, and throws on bad input. */
 export const readOptions = (args: readonly string[]): DifferentialOptions | undefined => {
   const first = 1 + Math.floor(Math.random() * 1_000_000)
-  const { values } = parseArgs({
-    args: [...args],
-    allowNegative: true,
-    options: {
-      seeds: { type: 'string', default: `${first}-${first + 59}` },
-      jobs: { type: 'string', default: '20' },
-      'shrink-seconds': { type: 'string', default: '60' },
-      shrink: { type: 'boolean', default: true },
-      help: { type: 'boolean', short: 'h', default: false },
-    },
-  })
-  if (values.help) return undefined
+  const parsed = COMMAND_LINE.parse(args)
+  if (parsed === undefined) return undefined
+  const { values } = parsed
   return {
-    seeds: [...new Set(values.seeds.split(',').flatMap(readRange))],
+    seeds: [...new Set((values.seeds ?? `${first}-${first + 59}`).split(',').flatMap(readRange))],
     jobs: wholeNumber('jobs', values.jobs),
-    shrinkSeconds: values.shrink ? wholeNumber('shrink-seconds', values['shrink-seconds']) : 0,
+    shrinkSeconds: values.shrink ? wholeNumber('shrink-seconds', values.shrinkSeconds) : 0,
   }
 }

@@ -1,22 +1,35 @@
-import { parseArgs } from 'node:util'
+import { Option } from 'commander'
 import { wholeNumber } from '../terminal/arguments.js'
+import { commandLine, repeatable } from '../terminal/command-line.js'
 import { classOf, FIRST_SEED_OF_ALL_CLASSES } from './plan/draw.js'
 import { CLASSES } from './plan/plan.js'
 import type { ScheduleClass } from './record.js'
 
-export const USAGE: string = `Usage: switchmaster-e2e explore [OPTIONS]
+interface Values extends Partial<Readonly<Record<'times' | 'seeds' | 'plan', string>>> {
+  readonly class?: readonly string[]
+  readonly jobs: string
+  readonly report: string
+  readonly shrink: boolean
+}
 
-Runs random fault schedules on real Redis and Sentinel processes while a client sends mixed traffic. Every lost write
-must be reported, and must lie within the documented loss window of a fault. A seed always generates the same plan.
+const COMMAND_LINE = commandLine<Values>('switchmaster-e2e explore', (command) =>
+  command
+    .description(
+      'Runs random fault schedules on real Redis and Sentinel processes while a client sends mixed traffic. Every lost ' +
+        'write must be reported, and must lie within the documented loss window of a fault. A seed always generates the ' +
+        'same plan.',
+    )
+    .option('--times <n>', 'number of schedules to run (default: 20)')
+    .option('--seeds <a-b>', 'run only these seeds: 17, 1-20 or 3,7,10-12')
+    .addOption(repeatable('--class <name>', `run only this class: ${CLASSES.join(', ')}`))
+    .option('--plan <file>', 'run a saved plan.json, once or as often as --times specifies')
+    .option('--jobs <n>', 'number of schedules to run in parallel', '1')
+    .option('--report <dir>', 'folder for the failed schedules', 'explore-report')
+    .addOption(new Option('--shrink').default(true).hideHelp())
+    .option('--no-shrink', 'do not reduce a failed schedule to the faults that reproduce it'),
+)
 
-  --times N     number of schedules to run (default: 20)
-  --seeds A-B   run only these seeds: 17, 1-20 or 3,7,10-12
-  --class C     run only this class (repeatable): ${CLASSES.join(', ')}
-  --plan FILE   run a saved plan.json, once or --times N times
-  --jobs N      number of schedules to run in parallel (default: 1)
-  --report DIR  folder for the failed schedules (default: explore-report)
-  --no-shrink   do not reduce a failed schedule to the faults that reproduce it
-`
+export const USAGE: string = COMMAND_LINE.usage
 
 /** What to play. */
 export type Choice =
@@ -56,21 +69,9 @@ const anywhere = (): number => FIRST_SEED_OF_ALL_CLASSES + Math.floor(Math.rando
 
 /** Reads the command line; `undefined` where help is asked for. Throws what is to be said to whoever wrote it. */
 export const readOptions = (args: readonly string[], start: () => number = anywhere): ExploreOptions | undefined => {
-  const { values } = parseArgs({
-    args: [...args],
-    allowNegative: true,
-    options: {
-      times: { type: 'string' },
-      seeds: { type: 'string' },
-      class: { type: 'string', multiple: true },
-      plan: { type: 'string' },
-      jobs: { type: 'string', default: '1' },
-      report: { type: 'string', default: 'explore-report' },
-      shrink: { type: 'boolean', default: true },
-      help: { type: 'boolean', short: 'h', default: false },
-    },
-  })
-  if (values.help) return undefined
+  const parsed = COMMAND_LINE.parse(args)
+  if (parsed === undefined) return undefined
+  const { values } = parsed
   const { plan, report, shrink } = values
   const shared = { jobs: wholeNumber('jobs', values.jobs), report, shrink }
   const times = values.times === undefined ? undefined : wholeNumber('times', values.times)

@@ -69,7 +69,11 @@ describe.concurrent('a command', () => {
     ['switchmaster', 'status --to a:1', /^switchmaster: 'status' has no option --to\. See .*\n$/],
     ['switchmaster-e2e', '', /^Expected a command\.\n\nUsage: switchmaster-e2e COMMAND/],
     ['switchmaster-e2e', 'nonsense', /^Unknown command 'nonsense'\.\n\nUsage: switchmaster-e2e COMMAND/],
-    ['switchmaster-e2e', 'run core --tmes 3', /^Unknown option '--tmes'\.\n\nUsage: switchmaster-e2e run/],
+    [
+      'switchmaster-e2e',
+      'run core --tmes 3',
+      /^Unknown option '--tmes'\. Did you mean --times\?\n\nUsage: switchmaster-e2e run/,
+    ],
     ['switchmaster-manifests', '', /^switchmaster-manifests: Expected a command: .*\n$/],
     ['switchmaster-manifests', 'render --replicas x', /^switchmaster-manifests: Expected --replicas to be .*\n$/],
   ] as const)('%s %s is wrong usage, and says why first', async (command, args, sentence) => {

@@ -30,6 +30,8 @@ it.each([
   [[], /name of a scenario/],
   [['master-kiled'], /no scenario master-kiled/],
   [['core', '--client', 'ioreds'], /no client ioreds\. There are .*ioredis/],
+  [['core', '--tims', '3'], /^Unknown option '--tims'\. Did you mean --times\?$/],
+  [['core', '--report', '--times=3'], /Expected a value, not an option/],
   [['core', '--times', '0'], /--times/],
   [['core', '--driver', 'docker'], /--driver local or kind/],
   [['core', '--manifests', 'redis.yaml'], /are for --driver kind/],
