@@ -1,27 +1,27 @@
-name: Redis Sentinel under fire
-description: Breaks a Redis Sentinel cluster on kind while a client writes to it, and says what was lost and for how long.
+name: Redis Sentinel failover test
+description: Injects faults into a Redis Sentinel cluster on kind while a client writes, and reports data loss and downtime.
 
 inputs:
   scenarios:
-    description: What to break, by the names of `switchmaster-e2e list`. `core` and `all` are sets of them.
+    description: Scenario names from `switchmaster-e2e list`, or the sets `core` and `all`.
     default: core
   manifests:
-    description: A YAML file or a kustomization folder, of anybody's making. By default Switchmaster's own.
+    description: A YAML file or a kustomization folder. Defaults to Switchmaster's manifests.
     default: ""
   images:
-    description: Images of the runner that the manifests need, and no registry has.
+    description: Local images that the manifests need, to load into kind.
     default: ""
   clients:
-    description: Names of clients, or command lines in the client image. One a line; by default Switchmaster's own.
+    description: Client names, or command lines in the client image, one per line. Defaults to Switchmaster's client.
     default: ""
   client-image:
-    description: The image that the client's command is in. It needs `sh` and `tail`.
+    description: The image that contains the client's command. It needs `sh` and `tail`.
     default: ""
   times:
-    description: How often each scenario is run with each client.
+    description: How many times to run each scenario with each client.
     default: "1"
   report:
-    description: The folder for the reports, one page for each run.
+    description: The folder for the reports, with one page per run.
     default: e2e-report
 
 runs:

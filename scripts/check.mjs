@@ -39,7 +39,7 @@ const weigh = ({ folder: source, manifest: { name } }, tarball) => {
   return {
     what: `${packages} packages, ${megabytes.toFixed(1)} MB`,
     ok: packages <= budget.packages && megabytes <= budget.megabytes,
-    output: `At most ${budget.packages} packages and ${budget.megabytes} MB were to come with it.`,
+    output: `The limit is ${budget.packages} packages and ${budget.megabytes} MB.`,
   }
 }
 

@@ -16,7 +16,7 @@ try {
   cpSync(join(root, 'packages/manifests/examples/client'), app, { recursive: true })
   runQuietly('npm', ['install', '--no-audit', '--no-fund', '--prefix', app, client], { env })
   runQuietly('docker', ['build', '--tag', image, app], { env })
-  say(`built ${image}; bring it to a kind cluster with \`kind load docker-image ${image}\``)
+  say(`built ${image}; load it into a kind cluster with \`kind load docker-image ${image}\``)
 } finally {
   rmSync(folder, { recursive: true, force: true })
 }

@@ -5,7 +5,7 @@ import { root } from './setup/paths.mjs'
 
 if (process.argv.length > 2) {
   console.error(
-    `npm run pack takes no arguments, and got '${process.argv.slice(2).join(' ')}'. It writes to tarballs/.`,
+    `npm run pack takes no arguments, but got '${process.argv.slice(2).join(' ')}'. It writes to tarballs/.`,
   )
   process.exit(1)
 }

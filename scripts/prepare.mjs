@@ -12,7 +12,7 @@ const OLDEST_NODE = '20.19.0'
 
 function buildClient(env) {
   if (!isAtLeast(process.versions.node, OLDEST_NODE))
-    throw new SetupError(`@switchmaster/client needs Node.js 22.12 or later, and this is ${process.versions.node}.`)
+    throw new SetupError(`@switchmaster/client needs Node.js 22.12 or later, but this is ${process.versions.node}.`)
   const PATH = [join(root, 'node_modules/.bin'), env.PATH].join(delimiter)
   const options = { env: { ...env, PATH }, cwd: join(root, 'packages/client') }
   // CI checks the types. Here the dependencies are not locked, and a change in their types must not fail an install.

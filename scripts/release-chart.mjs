@@ -9,7 +9,7 @@ import { findOnPath, runQuietly } from './setup/shell.mjs'
 const isRehearsal = process.argv.includes('--dry-run')
 const env = setUp(toolchain, workspace, build)
 if (!findOnPath('helm', env.PATH)) {
-  console.error('There is no helm on PATH: install it (https://helm.sh/docs/intro/install), then do this again.')
+  console.error('helm is not on PATH. Install it (https://helm.sh/docs/intro/install) and retry.')
   process.exit(1)
 }
 const folder = mkdtempSync(join(tmpdir(), 'switchmaster-chart-'))
@@ -31,7 +31,7 @@ try {
   console.log(`packed the chart of version ${version}`)
   publish('gh', 'release', 'upload', `${name}@${version}`, archive, '--clobber')
   if (env.CHART_REGISTRY) publish('helm', 'push', archive, env.CHART_REGISTRY)
-  else console.log('CHART_REGISTRY names no registry: the archive is all there is')
+  else console.log('CHART_REGISTRY is not set, so the chart was packed but not pushed')
 } finally {
   rmSync(folder, { recursive: true, force: true })
 }

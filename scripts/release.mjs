@@ -10,9 +10,7 @@ import { runQuietly } from './setup/shell.mjs'
 const isRehearsal = process.argv.includes('--dry-run')
 const place = placeOf(process.env)
 if (!place) {
-  console.error(
-    'Packages are published by the workflow `release`, which knows the repository that they name as theirs.',
-  )
+  console.error('Publish from the `release` workflow, which supplies the repository URL for the packages.')
   process.exit(1)
 }
 

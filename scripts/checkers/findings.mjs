@@ -6,7 +6,7 @@ const ask = (env, command, ...args) => {
   try {
     return JSON.parse(stdout)
   } catch {
-    throw error ?? new Error(`${command} said no JSON, but:\n${stdout}${stderr}`)
+    throw error ?? new Error(`${command} did not print JSON. Output:\n${stdout}${stderr}`)
   }
 }
 

@@ -49,8 +49,8 @@ try {
     [...page.matchAll(/^\| (`.*?) \|/gm)].flatMap(([, cell]) => cell.match(/(?<=`)[\w-]+(?=`)/g)),
   )
   const found = new Set(files.flatMap((file) => findingsIn(file, env)))
-  tell('checkov and kube-score: each finding has an answer in docs/security.md', [...found.difference(answered)])
-  tell('each answer there is to a finding', [...answered.difference(found)])
+  tell('checkov and kube-score: every finding is explained in docs/security.md', [...found.difference(answered)])
+  tell('every finding in docs/security.md is still reported', [...answered.difference(found)])
 } finally {
   rmSync(folder, { recursive: true, force: true })
 }

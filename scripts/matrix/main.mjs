@@ -23,10 +23,10 @@ try {
   const client = packed('client')
   const harness = chosen.some(({ example }) => example) ? packed('e2e') : undefined
 
-  console.log('| tool | works | does not |\n|---|---|---|')
+  console.log('| tool | passed | failed |\n|---|---|---|')
   for (const [index, tool] of chosen.entries()) {
     if (tool.needs && !works(tool.needs)) {
-      console.error(`${tool.name}: not tried, for \`${tool.needs.join(' ')}\` does not work here`)
+      console.error(`${tool.name}: skipped, because \`${tool.needs.join(' ')}\` failed on this machine`)
       continue
     }
     const project = join(folder, `project-${index}`)

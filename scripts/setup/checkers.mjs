@@ -16,7 +16,7 @@ const folderOf = (versioned) => join(root, '.toolchain/checkers', versioned)
 export const setUpCheckers = (env) => {
   for (const command of ['go', 'python3'])
     if (!findOnPath(command, env.PATH))
-      throw new SetupError(`There is no ${command} on PATH, with which the checkers are installed: install it.`)
+      throw new SetupError(`${command} is not on PATH. Install it: it is needed to install the checkers.`)
   const bins = MODULES.map((module) => {
     const versioned = module.slice(module.lastIndexOf('/') + 1)
     const bin = folderOf(versioned)

@@ -14,7 +14,7 @@ export function install({ folder, what, files, env }) {
   if (installed === wanted) return
   say(
     installed
-      ? `the lockfile or a manifest of ${what} has changed, installing with pnpm`
+      ? `installing with pnpm, because the lockfile or a package.json of ${what} has changed`
       : `installing ${what} with pnpm`,
   )
   // With CI set pnpm asks no questions.

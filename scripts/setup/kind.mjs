@@ -9,8 +9,8 @@ const advice =
  * @param look `has(name)`: whether there is such a program; `answers()`: whether a container engine does
  */
 export function whatKindLacks({ has, answers }) {
-  for (const name of ['docker', 'kind', 'kubectl']) if (!has(name)) return `there is no ${name} on PATH`
-  return answers() ? undefined : 'no container engine answers'
+  for (const name of ['docker', 'kind', 'kubectl']) if (!has(name)) return `${name} is not on PATH`
+  return answers() ? undefined : 'no container engine is running'
 }
 
 const lacks = (env) =>
@@ -24,7 +24,7 @@ export function setUpKind(env) {
   if (env.SWITCHMASTER_KIND === 'on') return setUpKindOrFail(env)
   const lacking = lacks(env)
   if (lacking === undefined) return env
-  console.log(`The tests on Kubernetes do not run, because ${lacking}: ${advice}.`)
+  console.log(`Skipping the Kubernetes tests, because ${lacking}: ${advice}.`)
   return { ...env, SWITCHMASTER_KIND: 'off' }
 }
 
@@ -32,5 +32,5 @@ export function setUpKind(env) {
 export function setUpKindOrFail(env) {
   const lacking = lacks(env)
   if (lacking === undefined) return env
-  throw new SetupError(`The tests on Kubernetes cannot run, because ${lacking}: ${advice}.`)
+  throw new SetupError(`The Kubernetes tests cannot run, because ${lacking}: ${advice}.`)
 }

@@ -58,15 +58,15 @@ export function install(wanted, env, orElse = '') {
     isRoot: process.getuid?.() === 0,
     canSudo: () => tryQuietly('sudo', ['-n', 'true'], { env }).ok,
   })
-  if (!how.command) throw new SetupError(`There is no ${wanted} here: ${how.advice}${orElse}.`)
-  say(`installing ${how.package} with ${how.name}, because there is no ${wanted} on PATH`)
+  if (!how.command) throw new SetupError(`${wanted} was not found: ${how.advice}${orElse}.`)
+  say(`installing ${how.package} with ${how.name}, because ${wanted} is not on PATH`)
   const [command, ...args] = how.command
   const { ok, output } = tryQuietly(command, args, { env })
   if (!ok) {
     process.stderr.write(output)
-    throw new SetupError(`${how.name} did not install ${how.package}, as it says above: ${how.advice}${orElse}.`)
+    throw new SetupError(`${how.name} failed to install ${how.package} (see its output above): ${how.advice}${orElse}.`)
   }
   const bin = findOnPath(wanted, env.PATH)
-  if (!bin) throw new SetupError(`${how.name} installed ${how.package}, and still there is no ${wanted} on PATH.`)
+  if (!bin) throw new SetupError(`${how.name} installed ${how.package}, but ${wanted} is still not on PATH.`)
   return bin
 }

@@ -11,7 +11,7 @@ export function setUpRedis(env) {
   const version = versionOf(bin, env)
   if (!isAtLeast(version, oldest)) {
     throw new SetupError(
-      `${bin} is Redis ${version}, and ${oldest} or later is needed: set REDIS_SERVER_BIN to a newer one.`,
+      `${bin} is Redis ${version}, but ${oldest} or later is required: set REDIS_SERVER_BIN to a newer server.`,
     )
   }
   return { ...env, REDIS_SERVER_BIN: bin }
@@ -21,13 +21,13 @@ function named(env) {
   const bin = env.REDIS_SERVER_BIN
   if (!bin) return undefined
   if (isExecutable(bin)) return bin
-  throw new SetupError(`REDIS_SERVER_BIN is ${bin}, and there is no such executable file.`)
+  throw new SetupError(`REDIS_SERVER_BIN is ${bin}, which is not an executable file.`)
 }
 
 function versionOf(bin, env) {
   const { ok, output } = tryQuietly(bin, ['--version'], { env })
   const version = /\bv=(\d+\.\d+\.\d+)/.exec(output)?.[1]
   if (!ok || !version)
-    throw new SetupError(`${bin} --version did not say a Redis version: set REDIS_SERVER_BIN to a redis-server.`)
+    throw new SetupError(`${bin} --version did not print a Redis version: set REDIS_SERVER_BIN to a redis-server.`)
   return version
 }

@@ -20,7 +20,7 @@ function installed({ folder, spec, program }, env) {
   const micromamba = findOnPath('micromamba', env.PATH)
   if (!micromamba)
     throw new SetupError(
-      'There is no micromamba on PATH, which installs the servers from conda-forge. Install it, or name the servers: ' +
+      'micromamba is not on PATH. Install it to fetch the servers from conda-forge, or pass their paths: ' +
         'npm run test:servers -- /path/to/redis-server /path/to/valkey-server',
     )
   say(`installing ${spec} from conda-forge into .toolchain/`)
@@ -32,11 +32,13 @@ function installed({ folder, spec, program }, env) {
 
 function nameOf(bin, env) {
   if (!isExecutable(bin))
-    throw new SetupError(`${bin} is not an executable file: name a redis-server or valkey-server.`)
+    throw new SetupError(`${bin} is not an executable file: pass the path of a redis-server or valkey-server.`)
   const [, product, version] = /^(\w+) server v=([\d.]+)/.exec(tryQuietly(bin, ['--version'], { env }).output) ?? []
   if (!version)
-    throw new SetupError(`${bin} --version printed no server version: name a redis-server or valkey-server.`)
-  if (!isAtLeast(version, '6.2')) throw new SetupError(`${bin} is ${product} ${version}, and 6.2 or later is needed.`)
+    throw new SetupError(
+      `${bin} --version printed no server version: pass the path of a redis-server or valkey-server.`,
+    )
+  if (!isAtLeast(version, '6.2')) throw new SetupError(`${bin} is ${product} ${version}, but 6.2 or later is required.`)
   return `${product.toLowerCase()}-${version}`
 }
 
@@ -45,7 +47,7 @@ function linked(name, bin, env) {
   const near = [dirname(bin), env.PATH].join(delimiter)
   const clis = near.split(delimiter).flatMap((folder) => [join(folder, 'valkey-cli'), join(folder, 'redis-cli')])
   const cli = clis.find(isExecutable)
-  if (!cli) throw new SetupError(`There is no redis-cli or valkey-cli beside ${bin} or on PATH: install one.`)
+  if (!cli) throw new SetupError(`No redis-cli or valkey-cli was found next to ${bin} or on PATH: install one.`)
   const folder = join(FOLDER, 'path', name)
   rmSync(folder, { recursive: true, force: true })
   mkdirSync(folder, { recursive: true })
@@ -63,7 +65,7 @@ export const setUpServers = (paths) => (env) => {
   const bins = given.length > 0 ? given : PACKAGES.map((one) => installed(one, env))
   const byName = new Map(bins.map((bin) => [nameOf(bin, env), bin]))
   if (byName.size < bins.length)
-    throw new SetupError('Two of the servers are the same version: name each version once.')
+    throw new SetupError('Two of the servers have the same version: pass each version once.')
   const servers = [...byName].map(([name, bin]) => ({ name, bin, folder: linked(name, bin, env) }))
   say(`testing ${[...byName.keys()].join(', ')}`)
   return { ...env, SWITCHMASTER_SERVERS: JSON.stringify(servers) }

@@ -12,7 +12,7 @@ export function runQuietly(command, args, { env = process.env, cwd } = {}) {
   const result = tryQuietly(command, args, { env, cwd })
   if (result.ok) return result.output
   process.stderr.write(result.output)
-  throw new SetupError(`\`${[command, ...args].join(' ')}\` failed (${result.reason}); what it said is above.`)
+  throw new SetupError(`\`${[command, ...args].join(' ')}\` failed (${result.reason}); see its output above.`)
 }
 
 /** The same, for commands that may fail. */

@@ -16,6 +16,6 @@ export function isAtLeast(version, minimum) {
 /** `pnpm@1.2.3+sha512.abc` is version 1.2.3. */
 export function pinnedVersion(packageManager) {
   const version = /^pnpm@(\d+\.\d+\.\d+[^+]*)/.exec(packageManager)?.[1]
-  if (!version) throw new Error(`packageManager should be pnpm@<version>, and is ${packageManager}`)
+  if (!version) throw new Error(`packageManager must be pnpm@<version>, but is ${packageManager}`)
   return version
 }

@@ -57,7 +57,7 @@ export default class Reporter extends DefaultReporter {
 
 function reason(test) {
   const { note } = test.result()
-  return note ?? (parents(test).some((suite) => suite.errors().length > 0) ? 'its set-up failed' : undefined)
+  return note ?? (parents(test).some((suite) => suite.errors().length > 0) ? 'its setup failed' : undefined)
 }
 
 function parents({ parent }) {

@@ -1,4 +1,4 @@
-/** What went wrong with the harness itself. An error of the client under test is never one of these. */
+/** The codes of {@link HarnessError}. Errors of the client under test never use them. */
 export type HarnessErrorCode =
   | 'OPTIONS_INVALID'
   | 'REDIS_SERVER_MISSING'
@@ -18,8 +18,7 @@ export type HarnessErrorCode =
   | 'CLOSED'
 
 /**
- * Raised by the harness: a server that does not start, a cluster that does not become healthy. The message carries
- * what the servers themselves said.
+ * An error of the harness itself, such as a server that does not start. The message includes the servers' output.
  *
  * @example
  * ```ts
@@ -29,7 +28,7 @@ export type HarnessErrorCode =
  * ```
  */
 export class HarnessError extends Error {
-  /** The stable name of what happened. */
+  /** A stable identifier for the error. */
   readonly code: HarnessErrorCode
 
   constructor(code: HarnessErrorCode, message: string, cause?: unknown) {

@@ -27,7 +27,7 @@ export const number: Schema = matching('a number', (value) => typeof value === '
 
 export const integer = (min: number, max: number): Schema =>
   matching(
-    `a whole number from ${min} to ${max}`,
+    `an integer from ${min} to ${max}`,
     (value) => Number.isInteger(value) && Number(value) >= min && Number(value) <= max,
   )
 

@@ -1,31 +1,31 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { HarnessError, messageOf } from './errors.js'
 
-/** A limit on something that waits. */
+/** Options that bound a wait. */
 export interface WaitOptions {
-  /** The limit in milliseconds. */
+  /** The timeout in milliseconds. */
   readonly timeoutMs?: number
-  /** Ends the wait early. */
+  /** Aborts the wait. */
   readonly signal?: AbortSignal
 }
 
-/** How long to look, and how often. */
+/** Options for {@link until}. */
 export interface UntilOptions {
-  /** The limit in milliseconds. */
+  /** The timeout in milliseconds. */
   readonly timeoutMs: number
-  /** Milliseconds between two looks. Default: 20. */
+  /** The polling interval in milliseconds. Default: 20. */
   readonly everyMs?: number
-  /** What is awaited, to be read in "Waited N ms for ...". */
+  /** Completes the message "Timed out after N ms waiting for ...". */
   readonly what: string
-  /** Says more when the time is up: what was seen last, what the servers wrote. */
+  /** Returns details for the timeout error, such as the last state or the servers' logs. */
   readonly explain?: () => string | Promise<string>
-  /** Ends the wait early. */
+  /** Aborts the wait. */
   readonly signal?: AbortSignal | undefined
 }
 
 /**
- * Looks until `look` returns something other than `undefined`. A look that throws is a look that saw nothing, except
- * for a {@link HarnessError}, which ends the wait.
+ * Polls `look` until it returns a value other than `undefined`. Errors are retried, except a {@link HarnessError},
+ * which ends the wait.
  */
 export const until = async <T>(
   look: () => Promise<T | undefined> | T | undefined,
@@ -47,6 +47,9 @@ export const until = async <T>(
     await sleep(options.everyMs ?? 20, undefined, options.signal ? { signal: options.signal } : {})
   }
   const details = [lastError === undefined ? '' : messageOf(lastError), (await options.explain?.()) ?? '']
-  const message = [`Waited ${options.timeoutMs} ms for ${options.what}.`, ...details.filter(Boolean)].join('\n')
+  const message = [
+    `Timed out after ${options.timeoutMs} ms waiting for ${options.what}.`,
+    ...details.filter(Boolean),
+  ].join('\n')
   throw new HarnessError('TIMED_OUT', message, lastError)
 }

@@ -3,16 +3,16 @@ import type { LocalCluster } from './drivers/local/cluster.js'
 import type { LocalOptions } from './drivers/local/options.js'
 import { startLocal } from './drivers/local/start.js'
 
-/** What {@link test} gives to each test that asks for it. */
+/** The fixtures that {@link test} provides. */
 export interface RedisFixtures {
-  /** What the cluster is started with: `test.override('redisOptions', { replicas: 1 })`. Default: `{}`. */
+  /** The cluster's options: `test.override('redisOptions', { replicas: 1 })`. Default: `{}`. */
   readonly redisOptions: LocalOptions
-  /** A cluster of its own for each test, healthy when the test begins and gone when it has ended. */
+  /** A new, healthy cluster for each test, closed when the test ends. */
   readonly redis: LocalCluster
 }
 
 /**
- * Vitest's `test` with a Redis Sentinel cluster that can be broken on purpose.
+ * Vitest's `test` with a Redis Sentinel cluster for fault injection.
  *
  * @example
  * ```ts

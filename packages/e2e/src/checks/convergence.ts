@@ -10,7 +10,7 @@ export const healed = ({ final, problems = [] }: Evidence): Check => {
   const behind = (final.behind ?? []).map((name) => `${name} has not caught up`)
   const wrong = [...problems, ...behind]
   return {
-    name: 'the cluster heals',
+    name: 'cluster health after recovery',
     passed: wrong.length === 0,
     expected: 'healthy',
     found: wrong.length === 0 ? 'healthy' : wrong.join('; '),
@@ -23,15 +23,15 @@ export const converged = ({ final }: Evidence): Check => {
   const different = [
     ...Object.entries(final.byNode)
       .filter(([, ids]) => !sameList(ids, final.survivors))
-      .map(([name, ids]) => `${name} holds ${ids.length}`),
+      .map(([name, ids]) => `${name} has a list of length ${ids.length}`),
     ...Object.entries(digests)
       .filter(([, digest]) => digest !== digests[final.master])
-      .map(([name]) => `${name} has another digest`),
+      .map(([name]) => `${name} has a different digest`),
   ]
   return {
-    name: 'every node holds the same',
+    name: 'data on all nodes',
     passed: different.length === 0,
-    expected: `${final.survivors.length} ids, as ${final.master} does`,
-    found: different.length === 0 ? 'the same' : different.join(', '),
+    expected: `the same ${final.survivors.length} ids as ${final.master}`,
+    found: different.length === 0 ? 'identical' : different.join(', '),
   }
 }

@@ -3,24 +3,24 @@ import type { NamedAddress, NodeSample } from '../cluster/sample.js'
 import type { FinalState } from '../traffic/final-state.js'
 import type { History } from '../traffic/history.js'
 
-/** All that a verdict is based on. It can be kept in files and judged again. */
+/** The input of {@link judge}. It can be stored and judged again. */
 export interface Evidence {
   readonly history: History
-  /** What was there after the cluster had healed. */
+  /** The data after the cluster recovered. */
   readonly final: FinalState
   /** The cluster's events since it was started. */
   readonly events: readonly ClusterEvent[]
-  /** The data nodes by their addresses, where these are known: clients tell by the address who has answered. */
+  /** The names and addresses of the data nodes, used to identify the server that acknowledged a write. */
   readonly nodes?: readonly NamedAddress[]
-  /** What the data nodes said of themselves, where they were asked all the time. */
+  /** Periodic samples of each data node's replication state, if recorded. */
   readonly samples?: readonly NodeSample[]
-  /** What was still wrong with the cluster when it had had its time to heal, one line each. */
+  /** Health problems that remained after the recovery period, one per entry. */
   readonly problems?: readonly string[]
-  /** Connections to all servers, before the fault and when the traffic had ended, where they were counted. */
+  /** The total number of server connections before the fault and after the traffic, if counted. */
   readonly connections?: { readonly before: number; readonly after: number }
 }
 
-/** One question about a run, and its answer. */
+/** The result of one check. */
 export interface Check {
   readonly name: string
   readonly passed: boolean

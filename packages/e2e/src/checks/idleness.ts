@@ -16,4 +16,4 @@ export const idleness = (jobs: readonly Job[], end: number): number => {
 }
 
 export const idleAtMost = ({ history }: Evidence, maxMs: number): Check =>
-  atMost('a blocked worker got no job', idleness(history.jobs ?? [], history.stoppedAt), maxMs, ' ms')
+  atMost('longest stall of a blocked worker', idleness(history.jobs ?? [], history.stoppedAt), maxMs, ' ms')

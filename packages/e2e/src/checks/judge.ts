@@ -25,40 +25,42 @@ import { longestGap, unavailability } from './unavailability.js'
 import { lostByNode, neverWritten } from './whereabouts.js'
 import { ackedSet, executedOnce, nothingRefuted, nothingUnexpected, uncertainAtMost } from './writes.js'
 
-/** What is asked of a run. Whatever is not named is not asked; times are in milliseconds. */
+/** The limits that a run must meet. Omitted limits are not checked. Times are in milliseconds. */
 export interface Expectations {
   readonly maxLost?: number
   readonly maxGapMs?: number
   readonly maxFirstAckMs?: number
   readonly maxStaleAckMs?: number
   readonly maxUncertain?: number
-  /** How often the master has to have changed, exactly. */
+  /** The exact number of master changes. */
   readonly switches?: number
-  /** The name of the node that has to be the master in the end. */
+  /** The name of the node that must end up as the master. */
   readonly promoted?: string
-  /** Whether no write may have been executed twice. Default: `false`. */
+  /** Whether a write that executed twice fails the run. Default: `false`. */
   readonly executedOnce?: boolean
-  /** Reads that may have been answered without the latest data, where the client was asked to read. */
+  /** The maximum number of stale reads, if the run includes reads. */
   readonly maxStaleReads?: number
-  /** How long a subscriber may miss what the master publishes, where the client was asked to subscribe. */
+  /** The longest period in which a subscriber may miss messages, if the run includes a subscriber. */
   readonly maxDeafMs?: number
-  /** How long a worker that is blocked in BLPOP may get no job although there is one, where the client was asked to take some. */
+  /**
+   * The longest time that a worker may stay blocked in BLPOP while a job is available, if the run includes a worker.
+   */
   readonly maxIdleMs?: number
-  /** How long two servers at once may say that they are master. */
+  /** The longest time for which two servers may both report the master role. */
   readonly maxTwoMastersMs?: number
-  /** How old the data of a replica may be. */
+  /** The maximum replica lag. */
   readonly maxReplicaLagMs?: number
-  /** Connections that a client may have more of in the end than before the fault. */
+  /** The maximum increase in connections between the start and the end of the run. */
   readonly maxMoreConnections?: number
-  /** Writes that have to be acknowledged before the fault. Default: 100. */
+  /** The minimum number of writes acknowledged before the fault. Default: 100. */
   readonly minAcknowledgedBefore?: number
 }
 
-/** A run in numbers. Times are in milliseconds; `null` is what did not happen. */
+/** The measurements of a run. Times are in milliseconds; `null` means that the event did not occur. */
 export interface Figures {
   readonly promotionMs: number | null
   readonly longestGapMs: number
-  /** The longest time in which no server was master, where they were asked: no client can have a shorter gap. */
+  /** The longest time without a master, if sampled. This is the lower bound for any client's downtime. */
   readonly floorMs?: number
   readonly firstAckAfterPromotionMs: number | null
   readonly staleAckMs: number
@@ -72,25 +74,25 @@ export interface Figures {
   readonly switches: number
 }
 
-/** Which run a verdict is about. */
+/** Identifies a run. */
 export interface RunName {
   readonly scenario: string
   readonly driver: string
   readonly client: string
 }
 
-/** What came out of a run: passed when every check did. */
+/** The result of a run. It passes if every check passes. */
 export interface Verdict extends RunName {
   readonly passed: boolean
   readonly figures: Figures
-  /** The ids of acknowledged writes that are gone, by the node that had acknowledged them. */
+  /** The ids of lost writes, grouped by the node that acknowledged them. */
   readonly lost: Readonly<Record<string, readonly string[]>>
   readonly checks: readonly Check[]
 }
 
 const rounded = (value: number | null): number | null => (value === null ? null : Math.round(value))
 
-/** The figures of a run, without any judgement on them. */
+/** Computes the measurements of a run without checking them. */
 export const figuresOf = (evidence: Evidence): Figures => {
   const account = accountFor(evidence.history, evidence.final)
   const gap = longestGap(evidence.history)
@@ -118,7 +120,7 @@ const optional = <T>(value: T | undefined, check: (value: T) => Check): Check[] 
   value === undefined ? [] : [check(value)]
 
 /**
- * Judges a run. It reads nothing but its arguments, so that a run that was kept can be judged again.
+ * Checks a run against expectations. It is a pure function, so a stored run can be judged again.
  *
  * @example
  * ```ts

@@ -1,21 +1,21 @@
 import type { FinalState } from '../traffic/final-state.js'
 import type { History, Op } from '../traffic/history.js'
 
-/** Every write of a run, set against what is there in the end. */
+/** The writes of a run, compared with the final data. */
 export interface Account {
   readonly attempted: number
   readonly acknowledged: number
-  /** Acknowledged, and not there. */
+  /** Acknowledged but missing. */
   readonly lost: readonly Op[]
-  /** There, and never attempted. */
+  /** Present but never attempted. */
   readonly unexpected: readonly string[]
-  /** Called not executed by the client, and there. */
+  /** Present although the client reported them as not executed. */
   readonly refuted: readonly Op[]
-  /** Of unknown outcome: may be there or not. */
+  /** Writes with an unknown outcome. */
   readonly uncertain: readonly Op[]
-  /** Those of unknown outcome that are there. */
+  /** Writes with an unknown outcome that are present. */
   readonly recovered: readonly Op[]
-  /** There more than once: executed more often than asked for. */
+  /** Present more than once. */
   readonly repeated: readonly string[]
 }
 
@@ -29,7 +29,7 @@ const repeatedIn = (ids: readonly string[]): readonly string[] => {
   return [...repeated]
 }
 
-/** Says of each write what became of it. */
+/** Classifies every write by comparing the history with the final data. */
 export const accountFor = (history: History, final: FinalState): Account => {
   const there = new Set(final.survivors)
   const attempted = new Set(history.ops.map((op) => op.id))

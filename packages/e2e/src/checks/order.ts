@@ -21,9 +21,9 @@ export const inOrder = ({ history, final }: Evidence): Check => {
     return sequence < before
   })
   return {
-    name: "each writer's writes in their order",
+    name: 'write order per writer',
     passed: late.length === 0,
     expected: 'in order',
-    found: late.length === 0 ? 'in order' : `${late.length} behind later ones: ${late.slice(0, 5).join(', ')}`,
+    found: late.length === 0 ? 'in order' : `${late.length} out of order: ${late.slice(0, 5).join(', ')}`,
   }
 }

@@ -51,20 +51,20 @@ export const staleAckWindow = (evidence: Evidence): number => {
 }
 
 export const firstAckWithin = (evidence: Evidence, maxMs: number): Check =>
-  atMost('from the promotion to the first acknowledgement', firstAckDelay(evidence), maxMs, ' ms')
+  atMost('time from promotion to first acknowledgement', firstAckDelay(evidence), maxMs, ' ms')
 
 export const staleAcksWithin = (evidence: Evidence, maxMs: number): Check =>
-  atMost('acknowledgements from a replaced master', staleAckWindow(evidence), maxMs, ' ms')
+  atMost('time spent writing to a replaced master', staleAckWindow(evidence), maxMs, ' ms')
 
 /** Whether the sentinels have chosen the node that they had to. */
 export const promotedNode = (evidence: Evidence, expected: string): Check => {
   const address = switchesDuring(evidence).at(-1)?.to
-  const found = evidence.nodes?.find((node) => node.address === address)?.name ?? address ?? 'nobody'
-  return { name: 'the new master', passed: found === expected, expected, found }
+  const found = evidence.nodes?.find((node) => node.address === address)?.name ?? address ?? 'none'
+  return { name: 'promoted node', passed: found === expected, expected, found }
 }
 
 /** How often the master changed while the writers were at work. */
 export const switchCount = (evidence: Evidence, expected: number): Check => {
   const found = switchesDuring(evidence).length
-  return { name: 'changes of master', passed: found === expected, expected: String(expected), found: String(found) }
+  return { name: 'master changes', passed: found === expected, expected: String(expected), found: String(found) }
 }

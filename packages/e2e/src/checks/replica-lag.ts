@@ -15,4 +15,4 @@ export const replicaLag = (samples: readonly NodeSample[]): number => {
 }
 
 export const replicaLagAtMost = ({ samples = [] }: Evidence, maxMs: number): Check =>
-  atMost('the data of a replica was older than that of the master', replicaLag(samples), maxMs, ' ms')
+  atMost('replica lag', replicaLag(samples), maxMs, ' ms')

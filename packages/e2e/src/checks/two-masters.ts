@@ -22,4 +22,4 @@ export const twoMasters = (samples: readonly NodeSample[]): number => {
 }
 
 export const twoMastersAtMost = ({ samples = [] }: Evidence, maxMs: number): Check =>
-  atMost('two masters at the same time', twoMasters(samples), maxMs, ' ms')
+  atMost('time with two masters', twoMasters(samples), maxMs, ' ms')

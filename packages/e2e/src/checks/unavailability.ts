@@ -1,15 +1,15 @@
 import { acknowledged, type History } from '../traffic/history.js'
 import { atMost, type Check, type Evidence } from './evidence.js'
 
-/** A stretch of time without an acknowledgement. */
+/** A period without an acknowledgement. */
 export interface Gap {
   readonly from: number
   readonly to: number
 }
 
 /**
- * The longest time without an acknowledgement by any worker, from the start of the writers to their stop, both
- * included: a client that never comes back has a gap up to the end.
+ * Returns the longest period in which no worker received an acknowledgement. If the client never recovers, the period
+ * lasts until the writers stop.
  */
 export const longestGap = (history: History): Gap => {
   const { startedAt, stoppedAt } = history
@@ -29,5 +29,5 @@ export const longestGap = (history: History): Gap => {
 /** How long nobody could write. */
 export const unavailability = ({ history }: Evidence, maxGapMs: number): Check => {
   const { from, to } = longestGap(history)
-  return atMost('longest time without an acknowledgement', to - from, maxGapMs, ' ms')
+  return atMost('longest write downtime', to - from, maxGapMs, ' ms')
 }

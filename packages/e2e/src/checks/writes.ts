@@ -13,12 +13,12 @@ export const ackedSet = (evidence: Evidence, maxLost: number): Check => {
 
 /** Ids that nobody wrote: a fault of the harness, or of what it reads. */
 export const nothingUnexpected = ({ history, final }: Evidence): Check =>
-  atMostOf('ids that nobody wrote', accountFor(history, final).unexpected, 0)
+  atMostOf('ids that were never written', accountFor(history, final).unexpected, 0)
 
 /** Writes that the client said were not executed, and that were. */
 export const nothingRefuted = ({ history, final }: Evidence): Check => {
   const refuted = accountFor(history, final).refuted.map((op) => op.id)
-  return atMostOf('writes called not executed that were', refuted, 0)
+  return atMostOf('executed writes reported as not executed', refuted, 0)
 }
 
 /** Writes that were executed more than once. */
@@ -28,5 +28,5 @@ export const executedOnce = ({ history, final }: Evidence): Check =>
 /** Writes whose fate the client could not tell. */
 export const uncertainAtMost = ({ history, final }: Evidence, max: number): Check => {
   const uncertain = accountFor(history, final).uncertain.map((op) => op.id)
-  return atMostOf('writes of unknown outcome', uncertain, max)
+  return atMostOf('writes with an unknown outcome', uncertain, max)
 }

@@ -29,7 +29,7 @@ const readOptions = (args: readonly string[]): JudgeOptions | undefined => {
 /** Runs name their scenario; schedules have a seed. */
 const isRun = async (folder: string): Promise<boolean> => {
   const file = join(folder, 'run.json')
-  if (!existsSync(file)) throw new Error(`${folder} is not the folder of a run or a schedule: it has no run.json.`)
+  if (!existsSync(file)) throw new Error(`${folder} is not a run or schedule folder: it has no run.json.`)
   return 'scenario' in (await readJson<object>(file, including({})))
 }
 

@@ -30,8 +30,8 @@ const action = async (): Promise<void> => {
     }),
     '',
     `Clients: ${ADAPTERS.map(({ name }) => name).join(', ')}`,
-    `Of other languages, once they are set up: ${FOREIGN.map(({ name }) => name).join(', ')}`,
-    'Any other program: by its command line',
+    `Clients in other languages (need setup): ${FOREIGN.map(({ name }) => name).join(', ')}`,
+    'To test any other client, pass its command line to --client.',
   ]
   process.stdout.write(`${lines.join('\n')}\n`)
 }

@@ -4,5 +4,5 @@ export const NEEDED = '22.19'
 /** Why this Node.js cannot run the command, or undefined if it can. `version` is as in `process.versions.node`. */
 export const nodeTooOld = (version: string): string | undefined =>
   version.localeCompare(NEEDED, 'en', { numeric: true }) < 0
-    ? `Node.js ${NEEDED} or later is needed, and this is ${version}.`
+    ? `Node.js ${NEEDED} or later is required, but this is ${version}.`
     : undefined

@@ -1,41 +1,41 @@
-/** What a client is told: where the sentinels are, and what to write to. */
+/** The cluster and key that a client writes to. */
 export interface ClientTarget {
-  /** The environment of the cluster: `cluster.env`, with `REDIS_SENTINELS` where the client is to know them all. */
+  /** The cluster's environment variables: `cluster.env`, optionally with `REDIS_SENTINELS`. */
   readonly env: Readonly<Record<string, string>>
-  /** The list that the ids are pushed on. */
+  /** The list that receives the ids. */
   readonly key: string
 }
 
-/** Something that can be listened to. */
+/** An event emitter. */
 export interface Emitter {
   eventNames(): readonly (string | symbol)[]
   listenerCount(name: string | symbol): number
 }
 
-/** A client at work. */
+/** An open client under test. */
 export interface TrafficClient {
-  /** Resolves once it can write. No limit: whoever waits brings one. */
+  /** Resolves when the client can write. It has no timeout. */
   ready(): Promise<void>
-  /** Pushes an id on the list and resolves when that is acknowledged, with `host:port` of the server where it is known. */
+  /** Appends an id to the list. Resolves on acknowledgement, with the server's `host:port` if known. */
   write(id: string): Promise<string | undefined>
-  /** Pushes an id as {@link write} does, and resolves once a replica holds it, where the client can tell. */
+  /** Like {@link write}, but resolves only after a replica has acknowledged the write. */
   durable?(id: string): Promise<unknown>
-  /** How many ids the list has, where the client is made to read. */
+  /** Returns the length of the list. */
   read?(): Promise<number>
-  /** Calls `listener` with each message of a channel; resolves once the client has subscribed to it. */
+  /** Calls `listener` for each message on a channel. Resolves once subscribed. */
   subscribe?(channel: string, listener: (message: string) => void): Promise<void>
-  /** Waits for a number in a queue as long as it takes, where the client is made to block. */
+  /** Blocks until the queue has a job, and returns it. */
   take?(queue: string): Promise<number>
-  /** Calls `listener` with what the client says of itself, from now on, where it says something. */
+  /** Calls `listener` whenever the client reports a state change. */
   watchState?(listener: (state: string) => void): void
-  /** Lets go of everything at once, whatever state it is in. Nothing is written afterwards. */
+  /** Closes the client immediately, in any state. Nothing is written afterwards. */
   close(): Promise<void>
-  /** The client and what it consists of at the moment, where it lets that be seen: to find listeners left behind. */
+  /** The client's current event emitters, used to detect leaked listeners. */
   emitters?(): readonly Emitter[]
 }
 
 /**
- * Any client, as the harness uses it.
+ * Adapts a Redis client to the harness.
  *
  * @example
  * ```ts
@@ -46,7 +46,7 @@ export interface TrafficClient {
  */
 export interface ClientAdapter {
   readonly name: string
-  /** Makes a client with the settings its users have by default. Returns at once; it connects on its own. */
+  /** Creates a client with its default settings. Returns immediately and connects in the background. */
   open(target: ClientTarget): TrafficClient
 }
 

@@ -65,7 +65,7 @@ export const trafficOf = (redis: IoredisLike, key: string, close?: () => Promise
           .exec()) ?? []
       const error = pushed?.[0] ?? waited?.[0]
       if (error) throw error
-      if (!(Number(waited?.[1]) >= 1)) throw new Error('no replica holds it')
+      if (!(Number(waited?.[1]) >= 1)) throw new Error('no replica acknowledged the write')
     },
     read: () => redis.llen(key),
     subscribe: async (channel, listener) => {
@@ -115,8 +115,8 @@ const adapter = (name: string, extra: IoredisOptions): ClientAdapter => ({
   open: ({ env, key }) => trafficOf(new Redis({ ...sentinelOptions(settingsFrom(env)), ...extra }), key),
 })
 
-/** ioredis as it comes. */
+/** ioredis with default options. */
 export const ioredis: ClientAdapter = adapter('ioredis', {})
 
-/** ioredis with its option `failoverDetector`, which listens to the sentinels. */
+/** ioredis with `failoverDetector`, which subscribes to the sentinels. */
 export const ioredisFailoverDetector: ClientAdapter = adapter('ioredis-failover-detector', { failoverDetector: true })

@@ -13,8 +13,8 @@ const adapter = (name: string, extra: { readonly failoverDetector?: boolean }): 
   },
 })
 
-/** iovalkey as it comes. */
+/** iovalkey with default options. */
 export const iovalkey: ClientAdapter = adapter('iovalkey', {})
 
-/** iovalkey with its option `failoverDetector`, which listens to the sentinels as that of ioredis does. */
+/** iovalkey with `failoverDetector`, which subscribes to the sentinels. */
 export const iovalkeyFailoverDetector: ClientAdapter = adapter('iovalkey-failover-detector', { failoverDetector: true })

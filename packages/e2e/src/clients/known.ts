@@ -22,5 +22,5 @@ export const ADAPTERS: readonly ClientAdapter[] = [
 export const adapterNamed = (name: string): ClientAdapter => {
   const adapter = ADAPTERS.find((candidate) => candidate.name === name)
   if (adapter) return adapter
-  throw new Error(`There is no client ${name}. There are: ${ADAPTERS.map((known) => known.name).join(', ')}.`)
+  throw new Error(`Unknown client ${name}. Available clients: ${ADAPTERS.map((known) => known.name).join(', ')}.`)
 }

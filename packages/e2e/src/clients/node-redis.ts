@@ -14,7 +14,7 @@ const atMost = async (ms: number, promise: Promise<unknown>): Promise<void> => {
   patience.abort()
 }
 
-/** The sentinel client of node-redis, as it comes. It does not tell which server answered. */
+/** The Sentinel client of node-redis with default options. It does not report which server replied. */
 export const nodeRedis: ClientAdapter = {
   name: 'node-redis',
   open: ({ env, key }) => {

@@ -13,14 +13,11 @@ const firstMaster = async ({ sentinels, name, sentinelPassword, tls }: ClientSet
   const link = await openLink({ ...sentinels[0], ...credentials })
   const address = (await link.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name)) as [string, string] | null
   link.disconnect()
-  if (address === null) throw new HarnessError('NO_MASTER', `The sentinel knows no master called ${name}.`)
+  if (address === null) throw new HarnessError('NO_MASTER', `The sentinel does not monitor a master named ${name}.`)
   return { host: address[0], port: Number(address[1]) }
 }
 
-/**
- * The planted fault: asks for the master once and never again, as a program does that has its address from a
- * configuration file. A harness that finds nothing wrong with it finds nothing.
- */
+/** A deliberately broken client that resolves the master only once. Use it to verify that the checks can fail. */
 export const pinned: ClientAdapter = {
   name: 'pinned',
   open: ({ env, key }) => {
@@ -29,7 +26,7 @@ export const pinned: ClientAdapter = {
     let closed = false
     const opening = observed(
       firstMaster(settings).then((address): TrafficClient => {
-        if (closed) throw new HarnessError('CLOSED', 'The client was closed before it was connected.')
+        if (closed) throw new HarnessError('CLOSED', 'The client was closed before it connected.')
         return trafficOf(new Redis({ ...address, ...userOf(settings), ...(tls ? { tls } : {}) }), key)
       }),
     )

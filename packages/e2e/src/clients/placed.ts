@@ -2,7 +2,7 @@ import type { ClientPlace } from '../cluster/network.js'
 import type { ClientAdapter } from './adapter.js'
 
 /**
- * The same client, at a place: it finds the sentinels as one does there, and all its connections come from there.
+ * Wraps an adapter so that its discovery and all its connections originate from a place.
  *
  * @example
  * ```ts

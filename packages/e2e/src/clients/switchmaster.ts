@@ -18,7 +18,7 @@ const FAILOVER_STATES = [
   'quorum-restored',
 ] as const
 
-/** Traffic over our own client, which also tells what it sees of the cluster. */
+/** An open Switchmaster client, which also exposes its view of the cluster. */
 export interface SwitchmasterTraffic extends TrafficClient {
   readonly topology: Topology
 }
@@ -60,15 +60,15 @@ const adapter = (name: string, options: Options): SwitchmasterAdapter => ({
   },
 })
 
-/** Switchmaster as it comes: `new Redis()`. */
+/** Switchmaster with default options: `new Redis()`. */
 export const switchmaster: SwitchmasterAdapter = adapter('switchmaster', {})
 
-/** Switchmaster that does not write while it is cut off from the majority of the sentinels. */
+/** Switchmaster that holds writes while it cannot reach a majority of the sentinels. */
 export const switchmasterIsolationFence: SwitchmasterAdapter = adapter('switchmaster-isolation-fence', {
   failover: { isolation: 'fence' },
 })
 
-/** Switchmaster whose writes count only once a replica holds them. */
+/** Switchmaster that waits for one replica on every write. */
 export const switchmasterDurable: ClientAdapter = {
   name: 'switchmaster-durable',
   open: ({ env, key }) => {

@@ -1,15 +1,15 @@
 import type { WaitOptions } from '../until.js'
 import type { EventLog } from './events.js'
 
-/** What a server does: hold data, or watch over those that do. */
+/** Whether a server is a data node or a sentinel. */
 export type NodeKind = 'redis' | 'sentinel'
 
-/** Whether a server runs, is frozen (it keeps its sockets and answers nothing), or is not there. */
+/** Whether a server is running, frozen (its sockets stay open but it does not reply) or stopped. */
 export type NodeState = 'running' | 'paused' | 'stopped'
 
 /** One server of a cluster. The handle stays the same through kills, restarts and failovers. */
 export interface ClusterNode {
-  /** `redis-0`, `sentinel-2`: says where the server runs, not what role it has. */
+  /** A stable name such as `redis-0` or `sentinel-2`, independent of the current role. */
   readonly name: string
   readonly kind: NodeKind
   readonly host: string
@@ -19,64 +19,64 @@ export interface ClusterNode {
   log(): Promise<string>
 }
 
-/** Signals that end a server. `SIGKILL` leaves it no time; `SIGTERM` is a request that it may take seconds to follow. */
+/** The signals that stop a server. `SIGKILL` is immediate; `SIGTERM` can take seconds. */
 export type KillSignal = 'SIGKILL' | 'SIGTERM' | 'SIGINT' | 'SIGSEGV' | 'SIGABRT'
 
-/** How to wait for health. */
+/** Options for {@link Cluster.waitHealthy}. */
 export interface HealthOptions extends WaitOptions {
   /**
-   * Makes the sentinels look and talk ten times a second during this wait, once no failover is on, so that an old master
-   * is turned into a replica within a second instead of ten. Not for what is being measured. Default: `false`.
+   * Makes the sentinels poll ten times a second once no failover is in progress, so that an old master is demoted
+   * within one second instead of ten. Do not use it while measuring. Default: `false`.
    */
   readonly hurry?: boolean
 }
 
-/** How to ask for a failover. */
+/** Options for {@link Cluster.failover}. */
 export interface FailoverOptions extends WaitOptions {
-  /** The sentinel to ask. Default: the first one that runs. */
+  /** The sentinel that receives the request. Default: the first running one. */
   readonly via?: ClusterNode
 }
 
 /**
- * A Redis Sentinel cluster that can be broken on purpose: what every driver offers, whatever its servers run on.
- * Servers are addressed by their handles, so a scenario names no host, port or process.
+ * A Redis Sentinel cluster with fault injection, as provided by every driver. Methods take server handles, so scenarios
+ * do not depend on hosts, ports or processes.
  */
 export interface Cluster extends AsyncDisposable {
-  /** The name the sentinels know the master by. */
+  /** The master name that the sentinels monitor. */
   readonly masterName: string
-  /** The environment a program in this cluster would have: the variables that clients discover the sentinels by. */
+  /** The environment variables that a client needs to discover the sentinels. */
   readonly env: Readonly<Record<string, string>>
   /** All sentinels as `host:port,host:port`, for `REDIS_SENTINELS`. */
   readonly sentinelList: string
   /** The data nodes, in a stable order. */
   readonly nodes: readonly ClusterNode[]
   readonly sentinels: readonly ClusterNode[]
-  /** The master as last announced or found. No round trip, hence possibly out of date: see {@link findMaster}. */
+  /** The last known master. It may be out of date; {@link findMaster} queries the sentinels. */
   readonly master: ClusterNode
   /** Every data node but {@link master}. */
   readonly replicas: readonly ClusterNode[]
-  /** Everything the sentinels published and everything done to the cluster, in the order of arrival. */
+  /** All sentinel events and injected faults, in order of arrival. */
   readonly events: EventLog
 
-  /** Asks all sentinels; the answer with the highest configuration epoch is the master. */
+  /** Queries all sentinels and returns the master with the highest configuration epoch. */
   findMaster(options?: WaitOptions): Promise<ClusterNode>
-  /** One command on one server, over a connection of the harness. */
+  /** Runs one command on one server, over the harness's connection. */
   command(node: ClusterNode, name: string, ...args: (string | number)[]): Promise<unknown>
 
-  /** Ends a server and waits until it is gone. Default signal: `SIGKILL`. */
+  /** Kills a server and waits for it to exit. Default signal: `SIGKILL`. */
   kill(node: ClusterNode, signal?: KillSignal): Promise<void>
-  /** Freezes a server: the kernel keeps its connections and accepts new ones, nothing is answered. */
+  /** Freezes a server. The kernel still accepts connections, but the server does not reply. */
   pause(node: ClusterNode): Promise<void>
-  /** Thaws a frozen server. */
+  /** Resumes a frozen server. */
   resume(node: ClusterNode): Promise<void>
-  /** Asks a server to end (SIGTERM) and waits until it has. */
+  /** Sends SIGTERM to a server and waits for it to exit. */
   stop(node: ClusterNode): Promise<void>
-  /** Starts a server again, with the folder and the address it had, and waits until it answers. */
+  /** Restarts a server with the same folder and address, and waits until it responds. */
   start(node: ClusterNode): Promise<void>
-  /** `SENTINEL FAILOVER`: resolves when a sentinel has accepted; the events tell how it goes on. */
+  /** Sends `SENTINEL FAILOVER` and resolves when a sentinel accepts it. Follow its progress in {@link events}. */
   failover(options?: FailoverOptions): Promise<void>
-  /** Waits until nothing is wrong with the cluster; the error says what was. */
+  /** Waits until the cluster is healthy. On timeout, the error lists the remaining problems. */
   waitHealthy(options?: HealthOptions): Promise<void>
-  /** Ends every server and removes what they left. May be called more than once. */
+  /** Stops every server and removes its files. It is safe to call more than once. */
   close(): Promise<void>
 }

@@ -1,17 +1,17 @@
 import { HarnessError } from '../errors.js'
 import type { WaitOptions } from '../until.js'
 
-/** Something a sentinel published: `channel` is the event's name with its sign, such as `+switch-master`. */
+/** An event published by a sentinel. `channel` is its name, such as `+switch-master`. */
 export interface SentinelEvent {
   readonly kind: 'sentinel'
-  /** When it arrived: milliseconds on this process's monotonic clock (`performance.now()`). */
+  /** The arrival time in milliseconds, from `performance.now()`. */
   readonly at: number
   readonly sentinel: string
   readonly channel: string
   readonly payload: string
 }
 
-/** Something the harness did to a server, or to the network. `at` is taken just before it is done. */
+/** A fault injected into a server or the network. `at` is recorded just before the injection. */
 export interface FaultEvent {
   readonly kind: 'fault'
   readonly at: number
@@ -32,14 +32,14 @@ export interface FaultEvent {
     | 'uncordon'
     | 'restart'
     | 'scale'
-  /** What it was done to; several are separated by commas. */
+  /** The targets, separated by commas. */
   readonly node: string
   readonly signal?: string
-  /** What else there is to know, in words. */
+  /** A description of the fault's parameters. */
   readonly detail?: string
 }
 
-/** A server's process ended, for whatever reason. */
+/** The exit of a server process, for any reason. */
 export interface ExitEvent {
   readonly kind: 'exit'
   readonly at: number
@@ -50,11 +50,11 @@ export interface ExitEvent {
 
 export type ClusterEvent = SentinelEvent | FaultEvent | ExitEvent
 
-/** Picks events. */
+/** A predicate that selects events. */
 export type EventMatch = (event: ClusterEvent) => boolean
 
 /**
- * Everything that happened to a cluster, with one clock for all of it.
+ * All events of a cluster, timed by one clock.
  *
  * @example
  * ```ts
@@ -78,18 +78,18 @@ export class EventLog {
     for (const listener of [...this.#listeners]) listener(event)
   }
 
-  /** Calls `listener` for each event from now on. The returned function ends that. */
+  /** Calls `listener` for each new event. Returns a function that unsubscribes. */
   listen(listener: (event: ClusterEvent) => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
 
-  /** The first event at or after `since` (default: ever) that matches. */
+  /** Returns the first matching event at or after `since` (default: the start). */
   first(match: EventMatch, since: number = 0): ClusterEvent | undefined {
     return this.#events.find((event) => event.at >= since && match(event))
   }
 
-  /** The same, awaited. Default limit: 30 seconds. */
+  /** Waits for the first matching event. Default timeout: 30 seconds. */
   waitFor(match: EventMatch, options: WaitOptions & { readonly since?: number } = {}): Promise<ClusterEvent> {
     const { since = 0, timeoutMs = 30_000, signal } = options
     const seen = this.first(match, since)
@@ -107,7 +107,7 @@ export class EventLog {
       })
       const timer = setTimeout(
         () =>
-          finish(() => reject(new HarnessError('TIMED_OUT', `Waited ${timeoutMs} ms for an event that did not come.`))),
+          finish(() => reject(new HarnessError('TIMED_OUT', `Timed out after ${timeoutMs} ms waiting for an event.`))),
         timeoutMs,
       )
       signal?.addEventListener('abort', aborted, { once: true })
@@ -116,15 +116,14 @@ export class EventLog {
   }
 }
 
-/** Matches what a sentinel published on one of these channels. */
+/** Matches sentinel events on any of these channels. */
 export const published =
   (...channels: string[]): EventMatch =>
   (event) =>
     event.kind === 'sentinel' && channels.includes(event.channel)
 
 /**
- * Matches the announcements that a replica is the master from now on. `+promoted-slave` comes from the sentinel that
- * leads the failover, a moment before `+switch-master` from the others; the leader's own `+switch-master` may be late
- * by seconds, so the first of either counts.
+ * Matches `+promoted-slave` and `+switch-master`. Both count, because the leading sentinel publishes the first
+ * immediately but may publish its `+switch-master` seconds after the other sentinels.
  */
 export const isPromotion: EventMatch = published('+promoted-slave', '+switch-master')

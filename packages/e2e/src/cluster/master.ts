@@ -50,14 +50,14 @@ export const masterAfter = (current: string, event: ClusterEvent): string => {
   return change !== undefined && change.from === current ? change.to : current
 }
 
-/** A change of master, with the moment at which the first sentinel announced it. */
+/** A master change, with the time of its first announcement. */
 export interface TimedSwitch extends MasterSwitch {
   readonly at: number
 }
 
 /**
- * The changes of master in a cluster's events, each of them once, however many sentinels announced it and however late.
- * The events have to be all there are: the first change tells who was master before.
+ * Returns each master change once, however many sentinels announced it. Pass the complete event log, because the first
+ * change identifies the original master.
  */
 export const switchesOf = (events: readonly ClusterEvent[]): readonly TimedSwitch[] => {
   const switches: TimedSwitch[] = []

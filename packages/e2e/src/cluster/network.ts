@@ -1,60 +1,55 @@
 import type { ClusterNode } from './cluster.js'
 
-/** Somewhere that clients run: a host of their own, as far as the network is concerned. */
+/** A simulated host for clients, which network faults can target. */
 export interface ClientPlace {
   readonly kind: 'client'
   readonly name: string
   /**
-   * The environment of a client there. The sentinels' Service has an address of its own at each place, so that two
-   * clients of one process that are at different places share no connection.
+   * The environment for clients at this place. Each place has a separate sentinel address, so clients at different
+   * places share no connection, even within one process.
    */
   readonly env: Readonly<Record<string, string>>
-  /** The same for a Node.js process of its own: all its connections come from this place. */
+  /** The environment for a Node.js child process whose connections all originate from this place. */
   readonly childEnv: Readonly<Record<string, string>>
   /**
-   * Everything that `action` opens, now or later, comes from this place: what it calls, awaits, or sets a timer for
-   * included. A client is made in here, and used in here.
+   * Runs `action` so that every connection it opens, including asynchronously, originates from this place. Create and
+   * use the client inside it.
    */
   run<T>(action: () => T): T
 }
 
-/** One end of a connection: a server, or a place of clients. */
+/** One end of a connection: a server or a client place. */
 export type Endpoint = ClusterNode | ClientPlace
 
 export type Endpoints = Endpoint | readonly Endpoint[]
 
-/** How to cut endpoints off. */
+/** Options for a network partition. */
 export interface IsolateOptions {
-  /** From whom. Default: from everybody who is not isolated with them, clients at no place included. */
+  /** The other side of the partition. Default: all other endpoints, including clients without a place. */
   readonly from?: Endpoints
-  /** What is cut: what goes to them (`'in'`), what comes from them (`'out'`), or both. Default: `'both'`. */
+  /** The traffic to block: inbound (`'in'`), outbound (`'out'`) or both. Default: `'both'`. */
   readonly direction?: 'both' | 'in' | 'out'
   /**
-   * `'drop'`: nothing arrives and nobody is told, as when a cable is pulled. What is sent waits at the sender, as TCP
-   * has it, and arrives after {@link NetworkFaults.heal}, unless the sender has reset the connection by then. What is
-   * dialled meanwhile looks open to whoever dials and carries nothing; it is forgotten if they give up before the network heals.
-   * `'reset'`: connections are reset, and new ones as soon as they are opened, as by a firewall that rejects. It concerns
-   * whole connections, so `direction` is here the one in which they were dialled.
-   * Default: `'drop'`.
+   * `'drop'` silently withholds traffic. As with TCP, sent data arrives after {@link NetworkFaults.heal} unless the
+   * sender resets the connection first. New connections appear open but carry no data, and are discarded if closed
+   * before the partition heals. `'reset'` resets existing and new connections, like a rejecting firewall; `direction`
+   * then refers to the side that opened the connection. Default: `'drop'`.
    */
   readonly how?: 'drop' | 'reset'
 }
 
-/** What can be done to the network between the endpoints of a cluster. */
+/** The network faults that can be injected between endpoints. */
 export interface NetworkFaults {
-  /** The place of this name; made when it is asked for first. */
+  /** Returns the place with this name, creating it on first use. */
   place(name: string): Promise<ClientPlace>
-  /** Cuts endpoints off, and resolves with a function that ends this isolation alone. What had been cut before stays cut. */
+  /** Partitions endpoints from the network. Resolves with a function that heals only this partition. */
   isolate(who: Endpoints, options?: IsolateOptions): Promise<() => void>
-  /**
-   * Delays what goes from one to the other, not what comes back, by `ms` plus or minus `jitterMs`, in order. The latest
-   * call for a pair is the one that counts.
-   */
+  /** Adds one-way latency of `ms` plus or minus `jitterMs`, preserving order. The latest call for a pair applies. */
   delay(from: Endpoints, to: Endpoints, ms: number, jitterMs?: number): Promise<void>
-  /** Resets the connections that there are between two, whoever dialled them. New ones can be opened at once. */
+  /** Resets all existing connections between two endpoints. New connections are allowed. */
   reset(one: Endpoints, other: Endpoints): Promise<void>
-  /** Ends every isolation and every delay. */
+  /** Removes all partitions and delays. */
   heal(): Promise<void>
-  /** How many connections the first has dialled to the second so far, those that came to nothing included. */
+  /** The number of connection attempts from the first endpoint to the second, including failed ones. */
   dialled(from: Endpoint, to: Endpoint): number
 }

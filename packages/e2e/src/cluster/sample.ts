@@ -1,11 +1,11 @@
-/** A server by its name, and where clients reach it. */
+/** A server's name and the address that clients use. */
 export interface NamedAddress {
   readonly name: string
   /** `host:port` */
   readonly address: string
 }
 
-/** One look at a data node: INFO replication and its run id. Its state was this at some time between the two. */
+/** One sample of a data node's `INFO replication` and run id, taken between the two timestamps. */
 export interface NodeSample {
   readonly kind: 'sample'
   readonly askedAt: number
@@ -15,11 +15,11 @@ export interface NodeSample {
   readonly role: 'master' | 'slave'
   readonly replid: string
   readonly replid2: string
-  /** `second_repl_offset`: up to here, exclusively, its history is that of `replid2`. -1 where there is none. */
+  /** `second_repl_offset`: the first offset that no longer belongs to `replid2`, or -1. */
   readonly secondOffset: number
-  /** `master_repl_offset`; of a replica, how far it has got. */
+  /** `master_repl_offset`, or the applied offset on a replica. */
   readonly offset: number
-  /** Of a replica: whom it follows, and whether the link is up. */
+  /** On a replica, its master and the state of the link. */
   readonly follows?: string
   readonly linked?: boolean
 }

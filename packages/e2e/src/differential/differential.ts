@@ -42,6 +42,6 @@ export const differential = async (options: DifferentialOptions, signal: AbortSi
   const all = [...verdicts.values()]
   print(`\n${all.length - failures.length} of ${all.length} seeds equal on ${rig.server}.\n${describeCoverage(all)}`)
   if (failures.length > 0) print(`Seeds that differ: ${failures.map(([seed]) => seed).join(',')}`)
-  if (!all.some(hasMetSwitch)) print('No command met a switch, so this run proves nothing. Run more seeds.')
+  if (!all.some(hasMetSwitch)) print('No command ran during a switch, so this run proves nothing. Run more seeds.')
   return failures.length === 0 && all.some(hasMetSwitch)
 }

@@ -30,7 +30,7 @@ export const describeCoverage = (verdicts: readonly Verdict[]): string => {
   const signals = verdicts.flatMap((verdict) => verdict.signals)
   const count = (signal: Signal): number => signals.filter((each) => each === signal).length
   return [
-    `${verdicts.filter(hasMetSwitch).length} of ${verdicts.length} programs met a switch: ${held} commands held, ${refused} refused, ${resent} resent.`,
+    `${verdicts.filter(hasMetSwitch).length} of ${verdicts.length} programs ran during a switch: ${held} commands held, ${refused} refused, ${resent} resent.`,
     `Documented signals: ${count('watch')} for WATCH, ${count('publish')} for PUBLISH, ${count('stale')} stale reads.`,
   ].join('\n')
 }

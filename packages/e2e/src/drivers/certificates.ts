@@ -8,7 +8,7 @@ import { findOpenssl } from './local/binary.js'
 
 const run = promisify(execFile)
 
-/** Certificates of one cluster: the files for the servers, the texts for clients. */
+/** A cluster's certificates, as files for the servers and as text for clients. */
 export interface Certificates {
   readonly caFile: string
   readonly certFile: string

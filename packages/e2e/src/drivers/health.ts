@@ -40,7 +40,7 @@ const dataProblems = (view: ClusterView): string[] => {
   return view.nodes.flatMap((node) => {
     if (node === master) return []
     if (node.role !== 'slave') return [`${node.name} has no role yet`]
-    if (node.follows !== master.address) return [`${node.name} follows ${node.follows}, not ${master.name}`]
+    if (node.follows !== master.address) return [`${node.name} replicates from ${node.follows}, not ${master.name}`]
     return node.linked ? [] : [`${node.name} is not in sync with ${master.name}`]
   })
 }
@@ -51,12 +51,12 @@ const sentinelProblems = (view: ClusterView, sentinel: SentinelView): string[] =
   const master = view.nodes.find((node) => node.role === 'master')
   const replicas = view.nodes.length - 1
   const others = view.sentinels.length + view.silent.filter(({ kind }) => kind === 'sentinel').length - 1
-  if (master && sentinel.master !== master.address) say(`names ${sentinel.master} as the master, not ${master.name}`)
-  if (sentinel.flags !== 'master') say(`has the flags ${sentinel.flags} on the master`)
+  if (master && sentinel.master !== master.address) say(`reports ${sentinel.master} as the master, not ${master.name}`)
+  if (sentinel.flags !== 'master') say(`flags the master as ${sentinel.flags}`)
   if (sentinel.replicas.length !== replicas) say(`knows ${sentinel.replicas.length} of ${replicas} replicas`)
   for (const replica of sentinel.replicas) {
-    if (replica.flags !== 'slave') say(`has the flags ${replica.flags} on the replica ${replica.address}`)
-    else if (!replica.linked) say(`has not seen the replica ${replica.address} linked yet`)
+    if (replica.flags !== 'slave') say(`flags the replica ${replica.address} as ${replica.flags}`)
+    else if (!replica.linked) say(`has not yet seen the replica ${replica.address} connect to the master`)
   }
   if (sentinel.otherSentinels.length !== others) {
     say(`knows ${sentinel.otherSentinels.length} of ${others} other sentinels`)
@@ -64,7 +64,7 @@ const sentinelProblems = (view: ClusterView, sentinel: SentinelView): string[] =
   for (const flags of sentinel.otherSentinels) {
     // `master_down` is the peer's last vote, which Valkey 9.1 never clears after a failover (valkey-io/valkey#2763).
     // The peer's current opinion is checked in its own view.
-    if (flags !== 'sentinel' && flags !== 'sentinel,master_down') say(`has the flags ${flags} on another sentinel`)
+    if (flags !== 'sentinel' && flags !== 'sentinel,master_down') say(`flags another sentinel as ${flags}`)
   }
   if (!sentinel.quorum.startsWith('OK')) say(sentinel.quorum)
   return problems

@@ -53,7 +53,7 @@ export const observe = async (ask: Ask, nodes: readonly ClusterNode[], masterNam
         if (node.kind !== kind) return undefined
         if (node.state !== 'running') return void silent.push({ name: node.name, kind, reason: `is ${node.state}` })
         return look(node).catch((error) => {
-          silent.push({ name: node.name, kind, reason: `does not answer (${messageOf(error)})` })
+          silent.push({ name: node.name, kind, reason: `does not respond (${messageOf(error)})` })
           return undefined
         })
       }),

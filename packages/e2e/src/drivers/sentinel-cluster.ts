@@ -18,8 +18,7 @@ interface Beginning {
 }
 
 /**
- * What clusters of all drivers have in common: they know their master from what the sentinels say, and are closed once.
- * A driver adds what its servers run on, and how that is broken.
+ * The base class of all drivers. It tracks the master from sentinel events; a driver adds the servers and their faults.
  */
 export abstract class SentinelCluster<Node extends ClusterNode> implements Cluster {
   readonly masterName: string
@@ -65,7 +64,7 @@ export abstract class SentinelCluster<Node extends ClusterNode> implements Clust
     if (node) return node
     throw new HarnessError(
       'NO_MASTER',
-      `The sentinels name ${this.#master} as the master, which is no server of this cluster.`,
+      `The sentinels report ${this.#master} as the master, which is not a server of this cluster.`,
     )
   }
 

@@ -9,7 +9,7 @@ const describeLogs = async (cluster: Cluster): Promise<string> => {
   const logs = [...cluster.nodes, ...cluster.sentinels].map(
     async (node) => `  ${node.name} (${node.state}):\n${tail(await node.log(), 8)}`,
   )
-  return `The servers' last lines:\n${(await Promise.all(logs)).join('\n')}`
+  return `Last log lines of the servers:\n${(await Promise.all(logs)).join('\n')}`
 }
 
 /** Waits until a cluster, of whatever driver, has no problem left. Default limit: 30 seconds. */

@@ -25,7 +25,7 @@ export class Writing {
   readonly #work = new Map<string, Work>()
 
   async start({ client: name, key, count, restMs, env }: WriteOrder): Promise<void> {
-    if (this.#work.has(key)) throw new Error(`This pod writes to ${key} already.`)
+    if (this.#work.has(key)) throw new Error(`This pod is already writing to ${key}.`)
     const client = adapterNamed(name).open({ env: { ...environment(), ...env }, key })
     const limit = new Promise<never>((_resolve, reject) =>
       setTimeout(
@@ -52,6 +52,6 @@ export class Writing {
   #of(key: string): Work {
     const work = this.#work.get(key)
     if (work) return work
-    throw new Error(`Nobody writes to ${key} in this pod.`)
+    throw new Error(`This pod has no writers for ${key}.`)
   }
 }

@@ -72,7 +72,7 @@ export class ClientProgram implements TrafficClient {
     endWithUs(child)
     this.#child = child
     const patience = setTimeout(() => {
-      this.#give(`has not said hello within ${helloTimeoutMs / 1000} s. Its first line has to be {"hello": ...}`)
+      this.#give(`did not send its hello within ${helloTimeoutMs / 1000} s. Its first line must be {"hello": ...}`)
     }, helloTimeoutMs)
     void this.#hello.then(() => clearTimeout(patience))
     this.#exited = new Promise((resolve) => {
@@ -83,8 +83,8 @@ export class ClientProgram implements TrafficClient {
       // Once all that it wrote has been read.
       child.once('close', (code, signal) => {
         clearTimeout(patience)
-        const when = this.#hasGreeted ? 'in the middle of the run' : 'before it said hello'
-        this.#give(`ended ${when}, ${signal === null ? `with exit code ${code}` : `by ${signal}`}`)
+        const when = this.#hasGreeted ? 'during the run' : 'before sending its hello'
+        this.#give(`exited ${when} (${signal === null ? `exit code ${code}` : signal})`)
         resolve()
       })
     })
@@ -152,7 +152,7 @@ export class ClientProgram implements TrafficClient {
   }
 
   #ask(action: Action, id?: string): Promise<Answer> {
-    if (this.#state !== 'open') return Promise.reject(new Error('the client program is gone'))
+    if (this.#state !== 'open') return Promise.reject(new Error('the client program has exited'))
     const n = ++this.#asked
     return new Promise((resolve, reject) => {
       this.#waiting.set(n, { action, resolve, reject })
@@ -179,8 +179,8 @@ export class ClientProgram implements TrafficClient {
         break
       case 'nonsense':
         this.#give(
-          `wrote ${excerpt(text)} on its standard output: ${line.why}. ` +
-            'Standard output is for answers alone; all else goes to standard error',
+          `wrote ${excerpt(text)} to standard output: ${line.why}. ` +
+            'Use standard output only for protocol messages, and log to standard error',
         )
         break
       default:
@@ -191,12 +191,12 @@ export class ClientProgram implements TrafficClient {
   #settle(answer: Answer): void {
     const waiting = this.#waiting.get(answer.n)
     if (waiting === undefined) {
-      const why = answer.n > this.#asked || answer.n < 1 ? 'which was never made' : 'which it had answered before'
-      this.#give(`answered request ${answer.n}, ${why}`)
+      const why = answer.n > this.#asked || answer.n < 1 ? 'which was never sent' : 'for the second time'
+      this.#give(`replied to request ${answer.n}, ${why}`)
       return
     }
     if (answer.outcome === 'ok' && VALUED.includes(waiting.action) && !Number.isInteger(answer.value)) {
-      this.#give(`answered request ${answer.n}, a ${waiting.action}, without a whole number as its "value"`)
+      this.#give(`replied to request ${answer.n}, a ${waiting.action}, without an integer "value"`)
       return
     }
     this.#waiting.delete(answer.n)

@@ -22,7 +22,7 @@ export const clientCommand = (text: string): ClientCommand => {
   // A command names a file or has arguments: one bare word is a name, and a wrong one.
   if (/[\s/]/.test(text)) return { name: text, command: text }
   const known = [...ADAPTERS, ...FOREIGN].map(({ name }) => name).join(', ')
-  throw new Error(`There is no client ${text}. There are ${known}; a program of your own is named by its path.`)
+  throw new Error(`Unknown client ${text}. Use one of ${known}, or the path of your own program.`)
 }
 
 /** Settings of one client, and the one that is meant to fail, are for those who name them. */

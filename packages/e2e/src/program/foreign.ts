@@ -64,7 +64,7 @@ export const isSetUp = (client: ForeignClient): boolean => existsSync(join(folde
 
 /** What to say where a client has not been set up. */
 export const howToSetUp = (client: ForeignClient): string =>
-  `${client.name} has to be set up first: cd ${shellQuote(folderOf(client))} && ${client.setUp}`
+  `${client.name} must be set up first: cd ${shellQuote(folderOf(client))} && ${client.setUp}`
 
 /** The command line that starts its program from anywhere. */
 export const commandLine = (client: ForeignClient): string =>

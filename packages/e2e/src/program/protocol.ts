@@ -82,11 +82,11 @@ const readHello = (message: {
   readonly can?: unknown
 }): Line => {
   const { hello, protocol, can } = message
-  if (typeof hello !== 'string' || hello === '') return nonsense('"hello" has to be the name of the client')
-  if (protocol !== PROTOCOL) return nonsense(`"protocol" has to be ${PROTOCOL}`)
+  if (typeof hello !== 'string' || hello === '') return nonsense('"hello" must be the name of the client')
+  if (protocol !== PROTOCOL) return nonsense(`"protocol" must be ${PROTOCOL}`)
   const isKnown = (action: unknown): boolean => ACTIONS.some((known) => known === action)
   if (can !== undefined && !(Array.isArray(can) && can.every(isKnown))) {
-    return nonsense(`"can" has to be a list of ${ACTIONS.join(', ')}`)
+    return nonsense(`"can" must be a list of ${ACTIONS.join(', ')}`)
   }
   return { kind: 'hello', hello: message as Hello }
 }
@@ -94,14 +94,14 @@ const readHello = (message: {
 /** Reads a line that a program has written on its standard output. */
 export const readLine = (text: string): Line => {
   const message = parse(text)
-  if (typeof message !== 'object' || message === null) return nonsense('it is no JSON object')
+  if (typeof message !== 'object' || message === null) return nonsense('it is not a JSON object')
   if ('hello' in message) return readHello(message)
   if ('heard' in message) return { kind: 'heard', message: String(message.heard) }
   if ('state' in message) return { kind: 'told', state: String(message.state) }
   if (!('n' in message) || !Number.isInteger(message.n))
     return nonsense('it has none of "hello", "heard", "state" and "n"')
   if (!('outcome' in message) || !OUTCOMES.includes(message.outcome)) {
-    return nonsense(`"outcome" has to be one of ${OUTCOMES.join(', ')}`)
+    return nonsense(`"outcome" must be one of ${OUTCOMES.join(', ')}`)
   }
   return { kind: 'answer', answer: message as Answer }
 }

@@ -19,8 +19,8 @@ export const indexPage = ({ scenarios, clients }: Comparison): string =>
     element(
       'p',
       {},
-      'How much longer than it had to each client did not write, acknowledged writes that are lost, writes that were ' +
-        'executed twice. “No verdict” says nothing of the client.',
+      'Each cell shows the write downtime beyond the time without a master, then any acknowledged writes lost or ' +
+        'executed twice. “No verdict” means that the run was inconclusive.',
     ),
     tableOf(
       ['Client', ...scenarios.map(escaped)],

@@ -27,7 +27,7 @@ const latency = (ms: number | null): Cell => number(ms === null ? '-' : ms < 10 
 
 const phaseTable = (recorded: Recorded): string =>
   tableOf(
-    ['', ...['lasts', 'acks/s', 'median', 'p99', 'not acked', 'lost'].map(number)],
+    ['Phase', ...['Duration', 'Acks/s', 'Median', 'p99', 'Not acked', 'Lost'].map(number)],
     phasesOf(recorded).map((phase) => [
       phase.name,
       number(duration(phase.lastsMs)),
@@ -41,9 +41,9 @@ const phaseTable = (recorded: Recorded): string =>
 
 const checkTable = ({ checks }: RunVerdict): string =>
   tableOf(
-    ['', 'Check', 'Expected', 'Found'],
+    ['Result', 'Check', 'Expected', 'Found'],
     checks.map(({ name, passed, expected, found }) => [
-      element('span', { class: passed ? 'passed' : 'failed' }, passed ? 'yes' : 'no'),
+      element('span', { class: passed ? 'passed' : 'failed' }, passed ? 'pass' : 'fail'),
       escaped(name),
       escaped(expected),
       escaped(found),
@@ -68,16 +68,16 @@ export const runPage = (recorded: Recorded, verdict: RunVerdict): string => {
     ),
     draw('wide'),
     draw('narrow'),
-    element('h2', {}, 'The client'),
+    element('h2', {}, 'Writes by phase'),
     phaseTable(recorded),
-    element('h2', {}, 'The checks'),
+    element('h2', {}, 'Checks'),
     checkTable(verdict),
     element(
       'p',
       { class: 'faint' },
       escaped(
-        `${nodes.length} data nodes and ${sentinels.length} sentinels of Redis ${redis}, ${writers} writers, ` +
-          `Node.js ${node}, ${processors} processors, ${date.slice(0, 16).replace('T', ' ')} UTC`,
+        `${nodes.length} data nodes and ${sentinels.length} sentinels, Redis ${redis}, ${writers} writers, ` +
+          `Node.js ${node}, ${processors} CPUs, ${date.slice(0, 16).replace('T', ' ')} UTC`,
       ),
     ),
   )

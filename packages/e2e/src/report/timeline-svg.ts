@@ -36,8 +36,8 @@ const DOING = { writes: 'acks', astray: 'stale', fails: 'errors', waits: 'silent
 const LEGEND: readonly (readonly [Role | 'lost' | 'errors', string])[] = [
   ['master', 'master'],
   ['replica', 'replica'],
-  ['stale', 'replaced master that still takes writes'],
-  ['silent', 'no answer'],
+  ['stale', 'replaced master, still accepting writes'],
+  ['silent', 'no reply'],
   ['errors', 'errors'],
   ['lost', 'lost writes'],
 ]
@@ -122,7 +122,7 @@ export const timelineSvg = (timeline: Timeline, headline: readonly string[], wid
   const clientY = lane('client')
   for (const { doing, at, until } of client) sheet.add(bar(DOING[doing], at, until, clientY + 2))
   sheet.y += LANE + 4
-  ticks(told, 'it says')
+  ticks(told, 'events')
 
   const chart = (name: string, unit: string, draw: (bottom: number) => readonly string[]): void => {
     const bottom = sheet.y + CHART
@@ -144,7 +144,7 @@ export const timelineSvg = (timeline: Timeline, headline: readonly string[], wid
   )
   // By powers of ten: 1 ms at the bottom, 10 s at the top.
   const height = (ms: number): number => (Math.min(Math.max(Math.log10(ms), 0), 4) / 4) * (CHART - 8)
-  chart('slowest', '1 ms-10 s', (bottom) =>
+  chart('latency', '1 ms-10 s', (bottom) =>
     slices.flatMap(({ at, slowestMs }) =>
       slowestMs === null
         ? []

@@ -44,11 +44,11 @@ export const SLICE = 0.05
 const LEAD = 1
 
 const STEPS: Readonly<Record<string, string>> = {
-  '+sdown': 'a sentinel misses the master',
-  '+odown': 'the quorum agrees',
-  '+selected-slave': 'a replica is chosen',
-  '+promoted-slave': 'its promotion is seen',
-  '+switch-master': 'the switch is announced',
+  '+sdown': 'a sentinel marks the master down',
+  '+odown': 'quorum reached',
+  '+selected-slave': 'replica selected',
+  '+promoted-slave': 'promotion confirmed',
+  '+switch-master': 'new master announced',
 }
 
 type Clock = (at: number) => number

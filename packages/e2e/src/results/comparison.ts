@@ -60,6 +60,6 @@ export const describeEntry = ({ worst: { verdict } }: Entry): string => {
   return [
     `+${duration(overFloor(verdict))}`,
     ...(lost > 0 ? [`${count(lost)} lost`] : []),
-    ...(repeated > 0 ? [`${count(repeated)} twice`] : []),
+    ...(repeated > 0 ? [`${count(repeated)} executed twice`] : []),
   ].join(', ')
 }

@@ -5,8 +5,8 @@ import type { RunVerdict } from './record.js'
 
 /** What happened, in one sentence or two. */
 export const sentenceOf = ({ longestGapMs, floorMs, lost, acknowledged }: Figures): string => {
-  const floor = floorMs === undefined ? '' : ` (floor ${duration(floorMs)})`
-  return `Unavailable ${duration(longestGapMs)}${floor}. ${count(lost)} of ${count(acknowledged)} acknowledged writes lost.`
+  const floor = floorMs === undefined ? '' : ` (${duration(floorMs)} without a master)`
+  return `Downtime ${duration(longestGapMs)}${floor}. ${count(lost)} of ${count(acknowledged)} acknowledged writes lost.`
 }
 
 /** The word for a verdict. */
@@ -19,7 +19,7 @@ export const describeRun = (verdict: RunVerdict): readonly string[] => {
   const failed = checks.filter(({ passed }) => !passed)
   return [
     `${wordOf(verdict)}. ${sentenceOf(figures)}`,
-    ...(unjudged === undefined ? [] : [`  This says nothing of the client: ${unjudged}.`]),
+    ...(unjudged === undefined ? [] : [`  The run is inconclusive: ${unjudged}.`]),
     ...failed.map(({ name, expected, found }) => `  ${name}: expected ${expected}, found ${found}`),
   ].map(printable)
 }

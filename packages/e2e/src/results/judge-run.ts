@@ -43,20 +43,20 @@ const whyUnjudged = (
   played: readonly PlayedFault[],
 ): string | undefined => {
   const missing = missingFrom(played)
-  if (missing) return `a fault did not happen: ${missing.fault} (${missing.detail ?? 'nobody was there'})`
+  if (missing) return `a fault was not injected: ${missing.fault} (${missing.detail ?? 'no matching target'})`
   const traffic = enoughTraffic(evidence, 100)
   if (!traffic.passed) {
     const error = evidence.history.ops.findLast((op) => op.error !== undefined)?.error
-    const last = error === undefined ? '' : `; the last that was not: ${error}`
-    return `only ${traffic.found} writes were acknowledged before the fault, and it takes 100${last}`
+    const last = error === undefined ? '' : `; last error: ${error}`
+    return `only ${traffic.found} of the required 100 writes were acknowledged before the fault${last}`
   }
   const { floorMs = 0 } = figures
   if (maxGapMs !== undefined && floorMs > maxGapMs) {
-    return `no server was master for ${floorMs} ms, or the machine was too busy to ask: no client could have kept the limit`
+    return `no server was master for ${floorMs} ms, or the machine was overloaded: no client could have met the limit`
   }
-  const changes = checks.find(({ name, passed }) => name === 'changes of master' && !passed)
+  const changes = checks.find(({ name, passed }) => name === 'master changes' && !passed)
   if (changes) return `the sentinels changed the master ${changes.found} times instead of ${changes.expected}`
-  const choice = checks.find(({ name, passed }) => name === 'the new master' && !passed)
+  const choice = checks.find(({ name, passed }) => name === 'promoted node' && !passed)
   return choice && `the sentinels promoted ${choice.found} instead of ${choice.expected}`
 }
 
@@ -73,9 +73,9 @@ export const judgeRun = (recorded: Recorded): RunVerdict => {
   const about = { scenario, driver, client, figures, lost }
   if (run.trouble !== undefined) {
     const kept: Check = {
-      name: 'the client goes through it',
+      name: 'client completes the run',
       passed: false,
-      expected: 'to the end',
+      expected: 'completed',
       found: run.trouble,
     }
     return { ...about, passed: false, checks: [kept, ...verdict.checks] }

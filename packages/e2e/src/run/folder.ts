@@ -54,7 +54,7 @@ export const keepFinal = (folder: string, final: FinalState): Promise<void> =>
 /** Reads the folder of a run. One that was broken off has no `final.json`, and cannot be judged. */
 export const readRun = async (folder: string): Promise<Recorded> => {
   if (!['run.json', 'final.json'].every((name) => existsSync(join(folder, name)))) {
-    throw new HarnessError('OPTIONS_INVALID', `${folder} is not the folder of a run that was played to its end.`)
+    throw new HarnessError('OPTIONS_INVALID', `${folder} does not contain a completed run.`)
   }
   const history = await readJsonLines<HistoryLine>(join(folder, 'history.jsonl'), HISTORY_LINE)
   return {

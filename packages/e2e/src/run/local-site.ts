@@ -54,7 +54,10 @@ const play = async (
   { program, traffic, tell, signal }: Playing,
 ): Promise<void> => {
   if (place && cluster.dialled(place, cluster.master) === 0) {
-    throw new HarnessError('CLIENT_FAILED', "A client's links can be cut only where it runs on Node.js.")
+    throw new HarnessError(
+      'CLIENT_FAILED',
+      "This scenario partitions the client's network, which works only with Node.js clients.",
+    )
   }
   // A sentinel tries a lost link again only when it is a ping period old: links as young as these would delay it.
   await sleep(PING_PERIOD_MS, undefined, { signal })

@@ -21,7 +21,7 @@ const readJudged = async (report: string, folder: string): Promise<JudgedRun | u
     return { folder, run: validate<Run>(run, RUN, runFile), verdict }
   } catch (error) {
     // One damaged folder must not cost the comparison of all others.
-    process.stderr.write(printable(`Left out of the comparison: ${messageOf(error)}\n`))
+    process.stderr.write(printable(`Excluded from the comparison: ${messageOf(error)}\n`))
     return undefined
   }
 }

@@ -27,7 +27,7 @@ const folderName = (text: string): string => text.replace(/[^\w.-]+/g, '-').slic
 /** A disk that is full is told with what lies on it; whoever is told can do something then. */
 const spaceTold = (error: NodeJS.ErrnoException, report: string): unknown =>
   error.code === 'ENOSPC'
-    ? new Error(`The disk is full. The runs are kept in ${report}, the files of the servers in ${tmpdir()}.`, {
+    ? new Error(`The disk is full. Free space in ${report} (runs) or ${tmpdir()} (server files).`, {
         cause: error,
       })
     : error
@@ -38,8 +38,7 @@ export const runAll = async (
   signal: AbortSignal,
 ): Promise<boolean> => {
   const screen = openScreen(process.stdout, process.env)
-  const interrupted = (): void =>
-    screen.print(`Interrupted. What was recorded so far stays in ${printableLine(report)}.`)
+  const interrupted = (): void => screen.print(`Interrupted. The results so far are in ${printableLine(report)}.`)
   signal.addEventListener('abort', interrupted, { once: true })
   const waiting = Array.from({ length: times }, (_, index) => index + 1)
     .flatMap((round) => scenarios.flatMap((scenario) => clients.map((client) => ({ round, scenario, client }))))

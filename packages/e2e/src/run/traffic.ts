@@ -37,7 +37,10 @@ export class ClientTraffic {
     const { signal } = this.#over
     program.watchState((state) => this.#states.push({ at: performance.now(), state }))
     if (writes === 'durable' && !can.includes('durable')) {
-      throw new HarnessError('CLIENT_FAILED', 'The client program does not say that it can do durable writes.')
+      throw new HarnessError(
+        'CLIENT_FAILED',
+        'This scenario needs durable writes, but the client program does not list "durable" in "can".',
+      )
     }
     const write = (id: string) => (writes === 'durable' ? program.durable(id) : program.write(id))
     this.#writers = startWriters({ write, count })

@@ -22,7 +22,7 @@ import { SERVER_SCENARIOS } from './servers.js'
 export const SCENARIOS: readonly Scenario[] = [
   {
     name: 'no-fault',
-    title: 'Nothing happens',
+    title: 'No fault is injected',
     steps: [],
     lastsMs: 5_000,
     expected: UNTOUCHED,
@@ -36,7 +36,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'master-killed-durable',
-    title: 'The master is killed, and each write waits until a replica holds it (WAIT 1)',
+    title: 'The master is killed while each write waits for one replica (WAIT 1)',
     writes: 'durable',
     steps: [{ atMs: 0, fault: kill('master') }],
     lastsMs: AFTER_DEATH_MS + WATCH_MS,
@@ -44,21 +44,21 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'master-terminated',
-    title: 'The master is asked to end with SIGTERM, and waits for its replicas first',
+    title: 'The master shuts down on SIGTERM after waiting for its replicas',
     steps: [{ atMs: 0, fault: { kind: 'kill', target: 'master', signal: 'SIGTERM', backAfterMs: TO_THE_END_MS } }],
     lastsMs: AFTER_DEATH_MS + WATCH_MS,
     expected: { ...FAILOVER, maxLost: 0, maxTwoMastersMs: 0, maxGapMs: AFTER_DEATH_MS + FIRST_ACK_MS },
   },
   {
     name: 'master-frozen',
-    title: 'The master is frozen until there is another one, and goes on as if nothing had been',
+    title: 'The master is frozen until it is replaced, then resumes',
     steps: [{ atMs: 0, fault: { kind: 'freeze', target: 'master', forMs: AFTER_FREEZE_MS } }],
     lastsMs: AFTER_FREEZE_MS + WATCH_MS,
     expected: { ...CRASH, maxGapMs: AFTER_FREEZE_MS + FIRST_ACK_MS },
   },
   {
     name: 'master-frozen-min-replicas',
-    title: 'The same with min-replicas-to-write 1: the old master refuses writes when it goes on',
+    title: 'The master is frozen and replaced, with min-replicas-to-write 1: it rejects writes when it resumes',
     config: MIN_REPLICAS,
     steps: [{ atMs: 0, fault: { kind: 'freeze', target: 'master', forMs: AFTER_FREEZE_MS } }],
     lastsMs: AFTER_FREEZE_MS + WATCH_MS,
@@ -66,21 +66,21 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'short-freeze',
-    title: 'The master is frozen for half of down-after: nobody is promoted',
+    title: 'The master is frozen for half of down-after: no failover occurs',
     steps: [{ atMs: 0, fault: { kind: 'freeze', target: 'master', forMs: DOWN_AFTER_MS / 2 } }],
     lastsMs: DOWN_AFTER_MS / 2 + WATCH_MS,
     expected: { ...UNTOUCHED, maxIdleMs: DOWN_AFTER_MS / 2 + NOISE_MS, maxGapMs: DOWN_AFTER_MS / 2 + NOISE_MS },
   },
   {
     name: 'planned-failover',
-    title: 'A failover is asked for with SENTINEL FAILOVER; the old master goes on taking writes for 11 s',
+    title: 'SENTINEL FAILOVER: the old master keeps accepting writes for 11 s',
     steps: [{ atMs: 0, fault: { kind: 'failover', by: 'sentinel-0' } }],
     lastsMs: 5_000,
     expected: { ...FAILOVER, maxLost: 0, maxGapMs: FIRST_ACK_MS },
   },
   {
     name: 'failover-asked-twice',
-    title: 'A failover is asked for twice at once, of the same sentinel',
+    title: 'One sentinel receives two failover requests at once',
     steps: [
       { atMs: 0, fault: { kind: 'failover', by: 'sentinel-0' } },
       { atMs: 0, fault: { kind: 'failover', by: 'sentinel-0' } },
@@ -107,7 +107,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'all-replicas-killed-min-replicas',
-    title: 'The same with min-replicas-to-write 1: the master refuses writes until they are back',
+    title: 'All replicas are killed, with min-replicas-to-write 1: the master rejects writes until they return',
     config: MIN_REPLICAS,
     steps: [
       { atMs: 0, fault: kill('replica-0', WATCH_MS) },
@@ -118,7 +118,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'nobody-to-promote',
-    title: 'The master is killed and no replica may take over; it comes back with what it had',
+    title: 'The master is killed, no replica is promotable, and the master restarts with its data',
     config: { 'replica-priority': '0', appendonly: 'yes', appendfsync: 'always' },
     steps: [{ atMs: 0, fault: kill('master', WATCH_MS) }],
     lastsMs: WATCH_MS + LONGEST_BACK_OFF_MS + WATCH_MS,
@@ -136,7 +136,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'sentinels-and-master-killed',
-    title: 'Two of three sentinels are killed, then the master: no failover before they are back',
+    title: 'Two of three sentinels are killed, then the master: failover waits for them to return',
     steps: [
       { atMs: 0, fault: kill('sentinel-1', WATCH_MS) },
       { atMs: 0, fault: kill('sentinel-2', WATCH_MS) },
@@ -147,7 +147,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'all-sentinels-killed',
-    title: 'All sentinels are killed: who has a master keeps it',
+    title: 'All sentinels are killed: connected clients keep using the master',
     steps: [
       { atMs: 0, fault: kill('sentinel-0', WATCH_MS) },
       { atMs: 0, fault: kill('sentinel-1', WATCH_MS) },
@@ -158,7 +158,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'leader-killed',
-    title: 'The master is killed, then the sentinel that leads the failover, once it has chosen a replica',
+    title: 'The master is killed, then the leading sentinel after it has selected a replica',
     steps: [
       { atMs: 0, fault: kill('master') },
       { atMs: 0, fault: kill('leader') },
@@ -168,7 +168,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'two-failovers',
-    title: 'Two failovers, one after the other, each asked of another sentinel',
+    title: 'Two consecutive failovers are requested from different sentinels',
     steps: [
       { atMs: 0, fault: { kind: 'failover', by: 'sentinel-0' } },
       { atMs: DEMOTED_MS, fault: { kind: 'failover', by: 'sentinel-1' } },
@@ -178,7 +178,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'empty-restart',
-    title: 'The master is killed and is back at once, empty: its replicas copy that, whatever the client does',
+    title: 'The master is killed and restarts empty: its replicas lose their data, regardless of the client',
     steps: [{ atMs: 0, fault: kill('master', 0) }],
     lastsMs: WATCH_MS,
     expected: { switches: 0, maxGapMs: WATCH_MS },

@@ -17,7 +17,7 @@ export const isOwn = (fault: ScenarioFault): fault is OwnFault =>
 export const describeOwnFault = (fault: OwnFault): string => {
   switch (fault.kind) {
     case 'renew-sentinel':
-      return `another sentinel in the place of ${fault.sentinel}, after ${fault.backAfterMs} ms`
+      return `${fault.sentinel} is replaced by a new sentinel after ${fault.backAfterMs} ms`
     case 'rotate-certificates':
       return 'a new certificate for each data node'
     default:

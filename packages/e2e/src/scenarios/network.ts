@@ -27,7 +27,7 @@ const OTHERS: readonly Target[] = [...SENTINELS, 'replica-0', 'replica-1']
 export const NETWORK_SCENARIOS: readonly Scenario[] = [
   {
     name: 'replicas-cut-off',
-    title: 'The master does not hear its replicas for two seconds',
+    title: 'Traffic from the replicas to the master is dropped for two seconds',
     steps: [
       { atMs: 0, fault: cut('master', 'replica-0', 2_000) },
       { atMs: 0, fault: cut('master', 'replica-1', 2_000) },
@@ -37,7 +37,7 @@ export const NETWORK_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'replica-behind',
-    title: 'A replica does not hear the master for a second, which is then killed: the other replica is promoted',
+    title: 'One replica is partitioned for a second before the master is killed: the other replica is promoted',
     steps: [
       { atMs: 0, fault: cut('master', 'replica-0', TO_THE_END_MS) },
       { atMs: 1_000, fault: kill('master') },
@@ -47,7 +47,7 @@ export const NETWORK_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'master-unheard',
-    title: 'The sentinels do not hear the master, which goes on serving its clients',
+    title: 'The master is partitioned from the sentinels and keeps serving its clients',
     steps: [
       { atMs: 0, fault: cut('master', 'sentinel-0', TO_THE_END_MS) },
       { atMs: 0, fault: cut('master', 'sentinel-1', TO_THE_END_MS) },
@@ -58,7 +58,7 @@ export const NETWORK_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'split-brain',
-    title: 'The master and the client are cut off from all others; it has min-replicas-to-write 1',
+    title: 'A network partition isolates the master and the client, with min-replicas-to-write 1',
     config: MIN_REPLICAS,
     steps: OTHERS.flatMap((other) => [
       { atMs: 0, fault: cut('master', other, SPLIT_MS) },
@@ -76,7 +76,8 @@ export const NETWORK_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'client-without-sentinels',
-    title: 'The client is cut off from all sentinels, its master dies, and two seconds later it hears them again',
+    title:
+      'The client is partitioned from the sentinels, the master is killed, and the partition heals after two seconds',
     steps: [
       ...SENTINELS.map((sentinel) => ({ atMs: 0, fault: cut('client', sentinel, 1_000 + AFTER_DEATH_MS + 2_000) })),
       { atMs: 1_000, fault: kill('master') },
@@ -105,7 +106,7 @@ export const NETWORK_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'slow-network',
-    title: 'Everything between the client and the master takes 100 ms, and their connections are reset now and then',
+    title: 'The link between client and master has 100 ms of latency and occasional connection resets',
     steps: [
       ...delay('client', 'master', 100).map((fault) => ({ atMs: 0, fault })),
       ...[1_500, 3_000, 4_500].map((atMs) => ({

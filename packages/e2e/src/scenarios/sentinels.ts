@@ -22,7 +22,7 @@ const JOINED_MS = SENTINELS.length * 1_000 + LEARNT_MS
 export const SENTINEL_SCENARIOS: readonly Scenario[] = [
   {
     name: 'sentinels-reset',
-    title: 'The sentinels forget all others, one after the other, and find them again',
+    title: 'The sentinels are reset one at a time and rediscover their peers',
     steps: SENTINELS.map((sentinel, round) => ({
       atMs: round * 1_000,
       fault: { kind: 'reset-sentinel', sentinel },
@@ -32,7 +32,7 @@ export const SENTINEL_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'sentinel-in-tilt',
-    title: 'A sentinel has stood still and mistrusts its clock; the master is killed',
+    title: 'A sentinel is in TILT mode when the master is killed',
     steps: [
       { atMs: 0, fault: { kind: 'freeze', target: 'sentinel-0', forMs: TILT_MS } },
       { atMs: TILT_MS + NOISE_MS, fault: kill('master') },
@@ -42,7 +42,7 @@ export const SENTINEL_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'sentinel-behind',
-    title: 'A sentinel is away during a failover, and names the old master when it is back',
+    title: 'A sentinel misses a failover and reports the old master when it returns',
     steps: [
       { atMs: 0, fault: kill('sentinel-0', 3_000) },
       { atMs: 500, fault: { kind: 'failover', by: 'sentinel-1' } },
@@ -52,7 +52,7 @@ export const SENTINEL_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'quorum-too-high',
-    title: 'The quorum is more than all sentinels when the master is killed: no failover before that is mended',
+    title: 'The quorum exceeds the number of sentinels when the master is killed: failover waits until it is corrected',
     steps: [
       { atMs: 0, fault: { kind: 'set-sentinels', name: 'quorum', value: SENTINELS.length + 1, forMs: NO_QUORUM_MS } },
       { atMs: 100, fault: kill('master') },
@@ -62,7 +62,7 @@ export const SENTINEL_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'quorum-of-all',
-    title: 'All three sentinels have to agree when the master is killed, and do',
+    title: 'The master is killed, with a quorum of all three sentinels',
     steps: [
       { atMs: 0, fault: { kind: 'set-sentinels', name: 'quorum', value: SENTINELS.length, forMs: TO_THE_END_MS } },
       { atMs: 100, fault: kill('master') },
@@ -72,7 +72,7 @@ export const SENTINEL_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'sentinel-replaced',
-    title: 'Another sentinel takes the place of one, at the same address; then the master is killed',
+    title: 'A new sentinel replaces one at the same address, then the master is killed',
     steps: [
       { atMs: 0, fault: { kind: 'renew-sentinel', sentinel: 'sentinel-0', backAfterMs: 500 } },
       { atMs: WATCH_MS, fault: kill('master') },
@@ -82,7 +82,7 @@ export const SENTINEL_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'replica-added',
-    title: 'A replica joins that nobody knows any more, and is promoted when all other servers are killed',
+    title: 'An unknown replica joins, and is promoted when all other servers are killed',
     steps: [
       { atMs: 0, fault: kill('replica-1', SENTINELS.length * 1_000) },
       ...SENTINELS.map((sentinel, round) => ({
@@ -97,7 +97,7 @@ export const SENTINEL_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'down-after-short',
-    title: 'Down-after is 300 ms when the master is killed: the sentinels may replace the new master as well',
+    title: 'The master is killed, with a down-after of 300 ms: the sentinels may also replace the new master',
     steps: [
       {
         atMs: 0,
@@ -111,7 +111,7 @@ export const SENTINEL_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'best-replica',
-    title: 'The master is killed, and one of the replicas has the better priority: it is promoted',
+    title: 'The master is killed, and the replica with the best priority is promoted',
     steps: [
       {
         atMs: 0,
@@ -124,7 +124,7 @@ export const SENTINEL_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'leader-crashed',
-    title: 'The master is killed, and the sentinel that leads the failover crashes once it has promoted a replica',
+    title: 'The master is killed, and the leading sentinel crashes after promoting a replica',
     steps: [
       { atMs: 0, fault: { kind: 'crash-leader' } },
       { atMs: 100, fault: kill('master') },

@@ -25,14 +25,14 @@ const CERTIFIED_MS = 3_000
 export const SERVER_SCENARIOS: readonly Scenario[] = [
   {
     name: 'memory-full',
-    title: 'The master has no memory left, and refuses writes for a while',
+    title: 'The master runs out of memory and temporarily rejects writes',
     steps: [{ atMs: 0, fault: { kind: 'set', target: 'master', name: 'maxmemory', value: '1', forMs: REFUSES_MS } }],
     lastsMs: REFUSES_MS + WATCH_MS,
     expected: { ...SAME_MASTER, maxGapMs: REFUSES_MS + NOISE_MS },
   },
   {
     name: 'slow-script',
-    title: 'A script keeps the master busy, which answers BUSY until a sentinel has killed the script',
+    title: 'A script blocks the master, which replies BUSY until a sentinel kills the script',
     config: { 'lua-time-limit': '100' },
     steps: [{ atMs: 0, fault: { kind: 'script', target: 'master' } }],
     lastsMs: DOWN_AFTER_MS + PING_PERIOD_MS + WATCH_MS,
@@ -40,7 +40,7 @@ export const SERVER_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'slow-loading',
-    title: 'The master is killed and is back at once, with all data, which takes a while to load',
+    title: 'The master is killed, restarts immediately, and loads its data slowly',
     config: { appendonly: 'yes', appendfsync: 'always', 'key-load-delay': '500' },
     steps: [{ atMs: 0, fault: kill('master', 0) }],
     lastsMs: LOADING_MS + WATCH_MS,
@@ -48,7 +48,7 @@ export const SERVER_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'disk-full',
-    title: 'The master cannot save its data any more and refuses writes, until the sentinels have replaced it',
+    title: 'The master cannot save to disk and rejects writes until the sentinels replace it',
     config: { save: '3600 1' },
     steps: [{ atMs: 0, fault: { kind: 'fail-disk', target: 'master', forMs: TO_THE_END_MS } }],
     lastsMs: AFTER_FREEZE_MS + WATCH_MS,
@@ -56,7 +56,7 @@ export const SERVER_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'clients-full',
-    title: 'The master has lost its clients, and accepts no new ones for a while',
+    title: 'The master drops its clients and temporarily refuses new connections',
     steps: [
       { atMs: 0, fault: { kind: 'set', target: 'master', name: 'maxclients', value: '1', forMs: REFUSES_MS } },
       { atMs: 100, fault: { kind: 'disconnect', target: 'master' } },
@@ -70,7 +70,7 @@ export const SERVER_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'password-rotated',
-    title: 'The client has a new password in its file, the old one is refused, and the master drops all connections',
+    title: "The client's password file is rotated, the old password is revoked, and the master drops all connections",
     steps: [
       { atMs: 0, fault: { kind: 'rotate-password' } },
       { atMs: 500, fault: { kind: 'disconnect', target: 'master' } },
@@ -80,7 +80,7 @@ export const SERVER_SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'certificates-rotated',
-    title: 'The servers have new certificates, and the master drops all connections',
+    title: 'The server certificates are rotated, and the master drops all connections',
     tls: true,
     steps: [
       { atMs: 0, fault: { kind: 'rotate-certificates' } },

@@ -18,7 +18,7 @@ const named = <Some extends { readonly name: string }>(
   const wanted = new Set(names.flatMap((name) => (name === 'all' ? all : name === 'core' ? core : [name])))
   const unknown = [...wanted].find((name) => !all.includes(name))
   if (unknown !== undefined) {
-    throw new Error(`There is no scenario ${unknown}: see switchmaster-e2e list. core and all are sets of them.`)
+    throw new Error(`Unknown scenario ${unknown}. Use core, all, or a name from switchmaster-e2e list.`)
   }
   return known.filter(({ name }) => wanted.has(name))
 }

@@ -2,18 +2,18 @@ import type { Cluster, ClusterNode } from '../cluster/cluster.js'
 import { HarnessError } from '../errors.js'
 import { until } from '../until.js'
 
-/** The ids that are there once the cluster has healed. An id is as often in a list as its write was executed. */
+/** The ids present after the cluster recovered. An id appears once for each time its write was executed. */
 export interface FinalState {
-  /** The name of the master it was read from: what it holds is what survived. */
+  /** The name of the master, whose data defines which writes survived. */
   readonly master: string
   readonly survivors: readonly string[]
-  /** What each data node holds, by its name, the master's included. */
+  /** The ids on each data node, including the master, by node name. */
   readonly byNode: Readonly<Record<string, readonly string[]>>
   /** Replicas that have not caught up with the master within a second. */
   readonly behind?: readonly string[]
-  /** What `DEBUG DIGEST` makes of all that each node holds, where the servers permit it. */
+  /** Each node's `DEBUG DIGEST`, if the servers permit it. */
   readonly digests?: Readonly<Record<string, string>>
-  /** What each data node has held at some time and is not there any more, where that was watched. */
+  /** The ids that each data node held earlier and later lost, if recorded. */
   readonly gone?: Readonly<Record<string, readonly string[]>>
 }
 
@@ -58,8 +58,8 @@ const digestsOf = async (cluster: Cluster, nodes: readonly ClusterNode[]): Promi
 }
 
 /**
- * Reads back what the writers left under `key`. The cluster has to be healthy: an old master that has not rejoined yet
- * would still hold what is lost. The clients have to be closed: one that still tries would write behind its back.
+ * Reads the ids stored under `key`. The cluster must be healthy, because an old master that has not rejoined still
+ * holds lost writes. Close the clients first, so that no retry changes the data.
  */
 export const readFinalState = async (cluster: Cluster, key: string): Promise<FinalState> => {
   const master = await cluster.findMaster()
@@ -68,7 +68,7 @@ export const readFinalState = async (cluster: Cluster, key: string): Promise<Fin
   const lists = await Promise.all(running.map((node) => readList(cluster, node, key)))
   const byNode = Object.fromEntries(running.map((node, index) => [node.name, lists[index] as readonly string[]]))
   const survivors = byNode[master.name]
-  if (survivors === undefined) throw new HarnessError('NO_MASTER', `${master.name} is the master, and it does not run.`)
+  if (survivors === undefined) throw new HarnessError('NO_MASTER', `The master ${master.name} is not running.`)
   const digests = await digestsOf(cluster, running)
   return { master: master.name, survivors, byNode, behind, ...(digests && { digests }) }
 }

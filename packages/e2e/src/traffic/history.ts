@@ -1,62 +1,60 @@
-/**
- * What is known of a write: `ok` it was acknowledged, `fail` it certainly was not executed, `unknown` it may have been.
- */
+/** The outcome of a write: acknowledged (`ok`), certainly not executed (`fail`), or possibly executed (`unknown`). */
 export type Outcome = 'ok' | 'fail' | 'unknown'
 
 /** One write. Times are milliseconds on this process's monotonic clock (`performance.now()`), as those of the events. */
 export interface Op {
   readonly worker: number
-  /** Never used twice in a run. */
+  /** Unique within a run. */
   readonly id: string
   readonly tInvoke: number
   readonly tDone: number
   readonly outcome: Outcome
-  /** `host:port` of the server that acknowledged, where the client can tell. */
+  /** The `host:port` of the acknowledging server, if the client reports it. */
   readonly server?: string
-  /** What the client said, where it did not acknowledge. */
+  /** The client's error message, if the write was not acknowledged. */
   readonly error?: string
 }
 
-/** One question for how many ids there are, and its answer. */
+/** One read of the list's length. */
 export interface Read {
   readonly tInvoke: number
   readonly tDone: number
   readonly count: number
 }
 
-/** A message that was published, and when a subscriber heard it, if it did. */
+/** A published message, and when the subscriber received it, if at all. */
 export interface Message {
   readonly at: number
   readonly heardAt?: number
 }
 
-/** A job that was put in a queue, and when a blocked worker got it, if it did; and when it last got it once more. */
+/** A queued job, with the times of its first delivery and its last redelivery, if any. */
 export interface Job {
   readonly at: number
   readonly takenAt?: number
   readonly takenAgainAt?: number
 }
 
-/** What the client said of itself, in its own words. */
+/** A state reported by the client. */
 export interface ClientState {
   readonly at: number
   readonly state: string
 }
 
-/** All writes of a run, in the order in which they were done. */
+/** All writes of a run, in order of completion. */
 export interface History {
-  /** From when on the client is judged: from the start of the writers, or once they write steadily. */
+  /** The start of the judged period: when the writers started or reached a steady rate. */
   readonly startedAt: number
   /** When the writers were told to stop. */
   readonly stoppedAt: number
   readonly ops: readonly Op[]
-  /** What was read meanwhile, where the client was asked to. */
+  /** The reads, if the run included any. */
   readonly reads?: readonly Read[]
-  /** What was published meanwhile, where the client was asked to subscribe. */
+  /** The published messages, if the run included a subscriber. */
   readonly messages?: readonly Message[]
-  /** What was queued meanwhile, where the client was asked to take jobs. */
+  /** The queued jobs, if the run included a worker. */
   readonly jobs?: readonly Job[]
-  /** What the client said of itself meanwhile, where it does. */
+  /** The states that the client reported, if any. */
   readonly states?: readonly ClientState[]
 }
 

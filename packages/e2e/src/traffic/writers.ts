@@ -7,34 +7,34 @@ import { outcomeOf } from './outcome.js'
 /** Writers, where nobody says how many. Each waits for its answer: so many writes are under way at most. */
 export const WRITERS: number = 20
 
-/** How to write, and how much. */
+/** Options for {@link startWriters}. */
 export interface WritersOptions {
   /**
-   * Performs one write and resolves when it is acknowledged, with the `host:port` of the server if that is known. It is
-   * called by each worker for one id at a time.
+   * Performs one write and resolves on acknowledgement, with the server's `host:port` if known. Each worker has one
+   * write in flight.
    */
   readonly write: (id: string, worker: number) => Promise<string | undefined>
   /** Number of workers. Default: 20. */
   readonly count?: number
-  /** Milliseconds a worker rests after an acknowledged write. Default: 5. */
+  /** The pause after each acknowledged write, in milliseconds. Default: 5. */
   readonly restMs?: number
   /**
-   * The longest rest after writes that failed one after the other, in milliseconds: it doubles from 1 up to this. Keep
-   * it short: it is time in which a recovered client is not noticed. Default: 20.
+   * The maximum backoff after consecutive failures, in milliseconds; it doubles from 1. A long backoff inflates the
+   * measured downtime. Default: 20.
    */
   readonly maxRestMs?: number
 }
 
-/** Writers at work. */
+/** Running writers. */
 export interface Writers {
   /** The writes done so far. It grows while the writers run. */
   readonly ops: readonly Op[]
-  /** Resolves once `count` more writes are acknowledged, to be sure of traffic before a fault; rejects after `timeoutMs`. */
-  acknowledge(count: number, options?: { readonly timeoutMs?: number }): Promise<void>
   /**
-   * Issues no more writes, gives those under way `drainMs` (default: 2000) to end, and counts the rest as unknown.
-   * May be called more than once.
+   * Resolves once `count` more writes are acknowledged; rejects after `timeoutMs`. Use it to ensure traffic before a
+   * fault.
    */
+  acknowledge(count: number, options?: { readonly timeoutMs?: number }): Promise<void>
+  /** Stops writing and waits `drainMs` (default: 2000) for writes in flight; the rest count as unknown. Idempotent. */
   stop(options?: { readonly drainMs?: number }): Promise<History>
 }
 
@@ -44,7 +44,7 @@ interface Waiter {
 }
 
 /**
- * Starts workers that write one id after the other, each as soon as the one before is answered.
+ * Starts workers that write unique ids in a closed loop: each waits for a reply before its next write.
  *
  * @example
  * ```ts
@@ -109,7 +109,7 @@ export const startWriters = (options: WritersOptions): Writers => {
     await Promise.race([workers, sleep(drainMs, undefined, { signal: drained.signal }).catch(() => {})])
     drained.abort()
     for (const [worker, { id, tInvoke }] of pending) {
-      record({ worker, id, tInvoke, tDone: performance.now(), outcome: 'unknown', error: 'never answered' })
+      record({ worker, id, tInvoke, tDone: performance.now(), outcome: 'unknown', error: 'no reply received' })
     }
     pending.clear()
     return { startedAt, stoppedAt, ops }

@@ -186,7 +186,7 @@ describe('a node', () => {
   test('is not taken away from under the harness', async () => {
     const name = await controlPlane(shared().namespace.api)
     await expect(shared().faults.drain(name)).rejects.toThrow(HarnessError)
-    await expect(shared().faults.pauseNode(name)).rejects.toThrow(/probe runs there/)
+    await expect(shared().faults.pauseNode(name)).rejects.toThrow(/runs the harness's probe pod/)
   })
 })
 

@@ -59,7 +59,7 @@ test('a pod that restricted pod security forbids is refused with its reason', as
 test('a wait for a pod that cannot start says why it does not', async () => {
   await using namespace = await openNamespace(api, kubeconfig, { name: 'smoke' })
   await namespace.applyYaml(sleeper('a').replace('redis:8.0', 'no-such-image').replace('IfNotPresent', 'Never'))
-  await expect(namespace.podReady('a', { timeoutMs: 3_000 })).rejects.toThrow(/main waits: ErrImageNeverPull/)
+  await expect(namespace.podReady('a', { timeoutMs: 3_000 })).rejects.toThrow(/main is waiting: ErrImageNeverPull/)
 })
 
 test('a NetworkPolicy is applied with those it lets in', async () => {

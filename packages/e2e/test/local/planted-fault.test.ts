@@ -45,8 +45,8 @@ test('a writer that ignores the sentinels is caught losing writes in a planned f
   const failures = checks.filter((check) => !check.passed).map((check) => check.name)
   expect(failures).toEqual([
     'acknowledged writes lost',
-    'from the promotion to the first acknowledgement',
-    'acknowledgements from a replaced master',
+    'time from promotion to first acknowledgement',
+    'time spent writing to a replaced master',
   ])
   // Everything after the promotion is lost, and nothing but the client is to blame.
   expect(figures.staleAckMs).toBeGreaterThan(WATCH_MS * 0.9)

@@ -84,5 +84,5 @@ test('a start that fails says what the server said, and leaves nothing', async (
     (reason: unknown) => reason,
   )
   expect(error).toMatchObject({ code: 'START_FAILED', message: expect.stringContaining("'no-such-setting yes'") })
-  expect(error).toMatchObject({ message: expect.stringMatching(/^redis-0 \(127\.0\.0\.1:\d+\) ended at once/) })
+  expect(error).toMatchObject({ message: expect.stringMatching(/^redis-0 \(127\.0\.0\.1:\d+\) exited during startup/) })
 })

@@ -17,7 +17,7 @@ test('a limit that passes says what was awaited, and why it did not come', async
   })
   await expect(waiting).rejects.toMatchObject({
     code: 'TIMED_OUT',
-    message: 'Waited 1 ms for the moon.\nrefused\nclouds',
+    message: 'Timed out after 1 ms waiting for the moon.\nrefused\nclouds',
   })
 })
 

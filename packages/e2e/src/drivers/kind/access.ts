@@ -5,7 +5,7 @@ import { found } from './api.js'
 import type { KindNamespace } from './namespace.js'
 import type { Credentials } from './servers.js'
 
-/** What the servers show, as text. */
+/** The servers' certificates in PEM format. */
 export type PemTexts = Pick<Certificates, 'ca' | 'cert' | 'key'>
 
 /** How to get in to a cluster. */
@@ -34,7 +34,7 @@ const passwordsIn = async (namespace: KindNamespace, secret: string): Promise<Re
   )
 }
 
-/** Passwords of the data nodes and of the sentinels, where they want any. */
+/** The passwords of the data nodes and the sentinels, if any. */
 export interface Passwords {
   readonly password?: string | undefined
   readonly sentinelPassword?: string | undefined

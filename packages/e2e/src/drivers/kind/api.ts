@@ -17,7 +17,7 @@ export interface KubernetesApi {
   readonly objects: KubernetesObjectApi
 }
 
-/** Opens the API of the cluster that a kubeconfig file names. */
+/** Connects to the Kubernetes API with a kubeconfig file. */
 export const openApi = (kubeconfig: string): KubernetesApi => {
   const { AppsV1Api, CoreV1Api, KubeConfig, KubernetesObjectApi, PolicyV1Api } = kubernetesClient()
   const kubeConfig = new KubeConfig()

@@ -9,47 +9,49 @@ import type { Pod } from './ground.js'
 import type { KindNamespace } from './namespace.js'
 import type { Ran } from './run.js'
 
-/** How to make a pod of clients. */
+/** Options for a client pod. */
 export interface ClientPodOptions {
   /** Default: `client`. */
   readonly name?: string
-  /** The Kubernetes node that it runs on. Default: the control plane, which no fault takes away. */
+  /** The Kubernetes node to run on. Default: the control plane, which faults do not target. */
   readonly node?: string
-  /** More labels than what makes it a client. Default: none. */
+  /** Additional pod labels. Default: none. */
   readonly labels?: Readonly<Record<string, string>>
-  /** More environment than Kubernetes gives it. Default: the passwords, where the cluster has any. */
+  /** Additional environment variables. Default: the cluster's passwords, if any. */
   readonly env?: readonly V1EnvVar[]
 }
 
-/** What to write with, and how much. */
+/** Options for writers in a pod. */
 export interface KindWritersOptions {
-  /** The client: the name of an adapter. Default: `switchmaster`, which is `new Redis()` and nothing else. */
+  /** The name of a client adapter. Default: `switchmaster`. */
   readonly client?: string
-  /** The list that the ids are pushed on. Default: `ids`. */
+  /** The list that receives the ids. Default: `ids`. */
   readonly key?: string
   /** Number of workers. Default: 20. */
   readonly count?: number
-  /** Milliseconds a worker rests after an acknowledged write. Default: 5. */
+  /** The pause after each acknowledged write, in milliseconds. Default: 5. */
   readonly restMs?: number
-  /** What this client is told beside the pod's environment. Default: nothing. */
+  /** Additional environment variables for this client. Default: none. */
   readonly env?: Readonly<Record<string, string>>
 }
 
-/** Writers at work in a pod. */
+/** Writers running in a pod. */
 export interface KindWriters {
   /** The list they write to. */
   readonly key: string
   readonly client: string
   /** Resolves once `count` more writes are acknowledged; rejects after `timeoutMs` (default: 30 seconds). */
   acknowledge(count: number, options?: { readonly timeoutMs?: number }): Promise<void>
-  /** Ends them and fetches what they wrote down, in the times of this process. May be called more than once. */
+  /**
+   * Stops the writers and returns their history, converted to this process's clock. It is safe to call more than once.
+   */
   stop(options?: { readonly drainMs?: number }): Promise<History>
 }
 
 /** What the answer may take beyond what was asked for. */
 const SLACK_MS = 10_000
 
-/** A pod whose programs know of the cluster what their environment says. */
+/** A pod that discovers the cluster through its environment variables. */
 export class ClientPod implements Pod {
   readonly name: string
   readonly pod: V1Pod
@@ -80,7 +82,7 @@ export class ClientPod implements Pod {
     return this.pod.spec?.nodeName
   }
 
-  /** Runs a program in it. */
+  /** Runs a command in the pod. */
   exec(command: readonly string[], options?: ExecOptions): Promise<Ran> {
     return this.#namespace.exec(this.name, command, options)
   }

@@ -34,9 +34,9 @@ const HEALTH_TIMEOUT_MS = 120_000
 
 /** A cluster of pods, applied from the manifests. Made by {@link startKind}. */
 export class KindCluster extends SentinelCluster<KindNode> {
-  /** Where all of it is: for whatever else Kubernetes can do. */
+  /** The cluster's namespace, for direct Kubernetes operations. */
   readonly namespace: KindNamespace
-  /** What only Kubernetes has. */
+  /** Kubernetes-specific faults. */
   readonly faults: KubernetesFaults
   readonly #parts: KindParts
   readonly #clients = new Map<string, Promise<ClientPod>>()
@@ -61,7 +61,7 @@ export class KindCluster extends SentinelCluster<KindNode> {
     return this.#parts.probe.command(this.#known(node), name, ...args)
   }
 
-  /** A pod of clients; made when it is asked for first by this name. */
+  /** Returns the client pod with this name, creating it on first use. */
   client(options: ClientPodOptions = {}): Promise<ClientPod> {
     const { name = 'client' } = options
     const known = this.#clients.get(name)
@@ -73,8 +73,8 @@ export class KindCluster extends SentinelCluster<KindNode> {
   }
 
   /**
-   * A pod with the environment of a client, in which programs can be run. Default image: the harness' own, with its
-   * clients; any other has to have `tail`.
+   * Creates an idle pod with a client's environment. The default image contains the harness and its clients; a custom
+   * image needs `tail`.
    */
   async idlePod(name: string, image: string = this.#parts.agentImage): Promise<Pod> {
     const { node, env = [] } = this.#parts.clientOptions
@@ -95,25 +95,25 @@ export class KindCluster extends SentinelCluster<KindNode> {
     return this.faults.resume(this.#known(node))
   }
 
-  /** Deletes the pod with the grace that it asks for. Kubernetes makes another: see {@link start}. */
+  /** Deletes the pod gracefully. Kubernetes recreates it: see {@link start}. */
   stop(node: ClusterNode): Promise<void> {
     return this.faults.deletePods(this.#known(node))
   }
 
-  /** Waits until Kubernetes has started the server again, and it answers. */
+  /** Waits until Kubernetes has restarted the server and it responds. */
   async start(node: ClusterNode): Promise<void> {
     const server = this.#known(node)
     note(this.#parts.ground, 'start', server.name)
     const answers = async () => (await this.command(server, 'PING')) === 'PONG' || undefined
-    await until(answers, { timeoutMs: START_TIMEOUT_MS, everyMs: 100, what: `${server.name} to answer` })
+    await until(answers, { timeoutMs: START_TIMEOUT_MS, everyMs: 100, what: `${server.name} to respond` })
   }
 
-  /** Restarts all pods of a StatefulSet, one after the other, and waits for the last. */
+  /** Performs a rolling restart of a StatefulSet and waits for it to finish. */
   rollingRestart(what: Workload): Promise<void> {
     return rollingRestart(this.#parts.ground, this.#parts.servers.setOf(what))
   }
 
-  /** Changes the number of pods, and with it {@link nodes}. */
+  /** Changes the number of pods and updates {@link nodes}. */
   async scale(what: Workload, count: number): Promise<void> {
     const { ground, servers, probe } = this.#parts
     await scale(ground, servers.setOf(what), count)

@@ -65,7 +65,10 @@ export const joinNetwork = async (node: string, address: string): Promise<void> 
   if ((await lookAtMachine(node)).address === undefined) await output('docker', ['network', 'connect', NETWORK, node])
   const { prefix } = await lookAtMachine(node)
   if (prefix === undefined) {
-    throw new HarnessError('KIND_UNAVAILABLE', `${node} was connected to the network ${NETWORK} and is not on it.`)
+    throw new HarnessError(
+      'KIND_UNAVAILABLE',
+      `${node} did not join the Docker network ${NETWORK} after being connected.`,
+    )
   }
   await onNode(node, KEEP_ADDRESS, address, String(prefix))
 }

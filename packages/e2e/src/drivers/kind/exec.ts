@@ -12,11 +12,11 @@ export interface ExecTarget {
   readonly container: string
 }
 
-/** How to run a program in a pod. */
+/** Options for running a command in a pod. */
 export interface ExecOptions {
-  /** The container, where the pod has several. Default: its first. */
+  /** The container to use. Default: the first. */
   readonly container?: string
-  /** The limit in milliseconds. What runs on in the pod afterwards is not ended. Default: 30000. */
+  /** The timeout in milliseconds. The command is not killed when it expires. Default: 30000. */
   readonly timeoutMs?: number
   readonly signal?: AbortSignal
 }
@@ -73,7 +73,7 @@ export const execInPod = (
     const fail = (code: 'TIMED_OUT' | 'POD_FAILED', what: string, cause?: unknown) =>
       settle(() => reject(new HarnessError(code, `${where}: ${what}`, cause)))
     const aborted = () => settle(() => reject(signal?.reason))
-    const timer = setTimeout(() => fail('TIMED_OUT', `no end within ${timeoutMs} ms`), timeoutMs)
+    const timer = setTimeout(() => fail('TIMED_OUT', `timed out after ${timeoutMs} ms`), timeoutMs)
     const tooMuch = () => fail('POD_FAILED', `more than ${MAX_OUTPUT} bytes of output`)
     const [stdout, stderr] = [new Collected(tooMuch), new Collected(tooMuch)]
     const ended = (status: V1Status) => {
@@ -93,7 +93,8 @@ export const execInPod = (
         (socket) => {
           close = () => socket.close()
           if (over) return close()
-          socket.onclose = () => setImmediate(() => fail('POD_FAILED', 'the connection was closed before its end'))
+          socket.onclose = () =>
+            setImmediate(() => fail('POD_FAILED', 'the connection closed before the command finished'))
         },
         (error) => fail('POD_FAILED', `could not be started (${reasonOf(error)})`, error),
       )

@@ -4,10 +4,10 @@ import type { PodWatch } from './pod-watch.js'
 import type { Progress } from './progress.js'
 import type { Undo } from './undo.js'
 
-/** Something in the cluster that the harness itself needs, wherever it is cut off from. */
+/** A pod that a fault can target. */
 export interface Pod {
   readonly name: string
-  /** Where the pod has another name. */
+  /** The pod's name, if it differs from `name`. */
   readonly podName?: string
   readonly podIp: string | undefined
   readonly kubernetesNode: string | undefined

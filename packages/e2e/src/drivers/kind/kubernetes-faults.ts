@@ -7,38 +7,38 @@ import { killServer, pauseServer, resumeServer } from './faults/processes.js'
 import type { Ground } from './ground.js'
 import type { KindNode } from './node.js'
 
-/** What can be done to a cluster on Kubernetes. Whatever is not put right by a test is when the cluster is closed. */
+/** The faults that can be injected on Kubernetes. Closing the cluster reverts any that remain. */
 export interface KubernetesFaults {
-  /** Deletes pods, all in the same moment, and waits until they are gone; whatever owns them makes new ones. */
+  /** Deletes pods simultaneously and waits for the deletion. Their controllers recreate them. */
   deletePods(nodes: KindNode | readonly KindNode[], options?: DeleteOptions): Promise<void>
-  /** Evicts a pod through the API, as a drain does: when its disruption budget permits. */
+  /** Evicts a pod through the API, as soon as its disruption budget permits. */
   evict(node: KindNode): Promise<void>
-  /** Sends a signal to a server's process and waits for its end. The kubelet starts the container again. */
+  /** Signals a server's process and waits for it to exit. The kubelet restarts the container. */
   kill(node: KindNode, signal?: KillSignal): Promise<void>
-  /** SIGSTOP, SIGCONT. */
+  /** Freezes a server's process with SIGSTOP. */
   pause(node: KindNode): Promise<void>
   resume(node: KindNode): Promise<void>
-  /** Cuts pods off by iptables rules in their network namespaces. The harness itself goes on reaching them. */
+  /** Partitions pods with iptables rules in their network namespaces. The harness can still reach them. */
   isolate(who: Pods, options?: PodIsolation): Promise<void>
-  /** Ends every isolation. */
+  /** Removes all partitions. */
   heal(): Promise<void>
-  /** Closes a Kubernetes node and evicts its pods; waits until they are gone. */
+  /** Cordons a Kubernetes node, evicts its pods and waits for their deletion. */
   drain(kubernetesNode: string): Promise<void>
   uncordon(kubernetesNode: string): Promise<void>
-  /** `docker pause` and `unpause`: the whole node stands still. */
+  /** Freezes a whole node with `docker pause`. */
   pauseNode(kubernetesNode: string): Promise<void>
   resumeNode(kubernetesNode: string): Promise<void>
-  /** `docker restart` without grace: the power is cut, and is back. Its pods are started again. */
+  /** Simulates a power loss with an immediate `docker restart`. The node's pods restart. */
   restartNode(kubernetesNode: string): Promise<void>
-  /** `docker network disconnect` and `connect`. */
+  /** Disconnects a node with `docker network disconnect`. */
   disconnectNode(kubernetesNode: string): Promise<void>
   connectNode(kubernetesNode: string): Promise<void>
-  /** CoreDNS at 0 replicas: names are refused at once. */
+  /** Scales CoreDNS to 0, so that lookups fail immediately. */
   removeDns(): Promise<void>
-  /** CoreDNS that does not answer: names take as long as the resolver waits. */
+  /** Drops queries to CoreDNS, so that lookups time out. */
   silenceDns(): Promise<void>
   restoreDns(): Promise<void>
-  /** Puts right whatever is still wrong: what {@link KindCluster.close} does, too. */
+  /** Reverts all remaining faults. {@link KindCluster.close} also calls it. */
   restore(): Promise<void>
 }
 

@@ -30,6 +30,6 @@ export const layoutOf = (objects: readonly KubernetesObject[], kind: NodeKind): 
   }
   throw new HarnessError(
     'OPTIONS_INVALID',
-    `The manifests have no StatefulSet with a container that declares the port ${port}, where a ${kind === 'redis' ? 'Redis server' : 'sentinel'} would be.`,
+    `The manifests have no ${kind === 'redis' ? 'Redis server' : 'sentinel'}: no StatefulSet has a container that declares the port ${port}.`,
   )
 }

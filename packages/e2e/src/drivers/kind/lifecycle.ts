@@ -47,7 +47,7 @@ const dnsReady = async ({ apps }: KubernetesApi): Promise<void> => {
   const look = async () => {
     const { spec, status } = await apps.readNamespacedDeployment({ name: 'coredns', namespace: 'kube-system' })
     const [wanted, ready] = [spec?.replicas ?? 0, status?.readyReplicas ?? 0]
-    seen = `${ready} of ${wanted} name servers are ready.`
+    seen = `${ready} of ${wanted} CoreDNS pods are ready.`
     return (wanted > 0 && ready === wanted) || undefined
   }
   await until(look, { ...READY_WAIT, what: 'CoreDNS to be ready', explain: () => seen })
@@ -70,7 +70,7 @@ const arrange = async ({ core }: KubernetesApi): Promise<void> => {
 }
 
 const waitUntilUsable = async (api: KubernetesApi, progress: Progress): Promise<void> => {
-  await withProgress(progress, 'waiting for the nodes and for names to resolve', async () => {
+  await withProgress(progress, 'waiting for the nodes and DNS', async () => {
     await allNodesReady(api)
     await arrange(api)
     await dnsReady(api)
@@ -122,7 +122,7 @@ export const closeKind = async (
   const { name, keep, kubeconfig } = settings
   if (!(await isThere(name))) return
   if (!isOurs(settings, wasThere)) {
-    if (keep) progress(`keeping the cluster ${name}: KIND_CLUSTER=${name} KEEP_CLUSTER=1 uses it again`)
+    if (keep) progress(`keeping the cluster ${name}: reuse it with KIND_CLUSTER=${name} KEEP_CLUSTER=1`)
     return
   }
   await withProgress(progress, `deleting the cluster ${name}`, () =>

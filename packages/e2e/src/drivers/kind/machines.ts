@@ -13,10 +13,10 @@ export const controlPlane = async ({ core }: KubernetesApi): Promise<string> => 
   throw new HarnessError('KIND_UNAVAILABLE', 'The cluster has no control plane node.')
 }
 
-/** The Kubernetes node that a pod is on. */
+/** Returns the Kubernetes node that a pod runs on. */
 export const machineOf = ({ name, kubernetesNode }: KindNode): string => {
   if (kubernetesNode) return kubernetesNode
-  throw new HarnessError('NODE_STATE', `${name} is on no node.`)
+  throw new HarnessError('NODE_STATE', `${name} is not scheduled on a node.`)
 }
 
 /** Those of the servers that are on a worker: on a node that may be taken away. */
@@ -28,12 +28,12 @@ export const onWorkers = async (
   return servers.filter((server) => machineOf(server) !== keeper)
 }
 
-/** Moves the master to a worker, because the control plane is not to be taken away, and says which one. */
+/** Moves the master to a worker node, because faults must not target the control plane. Returns that node. */
 export const masterOnWorker = async (cluster: KindCluster): Promise<string> => {
   const candidates = await onWorkers(cluster, cluster.nodes)
   if (!candidates.includes(cluster.master)) {
     const [target] = candidates
-    if (target === undefined) throw new HarnessError('NODE_STATE', 'No redis pod is on a worker.')
+    if (target === undefined) throw new HarnessError('NODE_STATE', 'No Redis pod runs on a worker node.')
     await moveMaster(cluster, target.name)
     await cluster.waitHealthy()
   }
@@ -49,5 +49,5 @@ export const masterToWorker = async (cluster: KindCluster): Promise<void> => {
     await cluster.events.waitFor(isPromotion, { since, timeoutMs: 30_000 })
     await cluster.waitHealthy({ hurry: true })
   }
-  throw new HarnessError('NODE_STATE', 'The master did not get onto a worker node in five failovers.')
+  throw new HarnessError('NODE_STATE', 'The master did not move to a worker node within five failovers.')
 }

@@ -35,24 +35,24 @@ const asModel = (object: KubernetesObject): KubernetesObject => {
 const defaultContainer = (pod: V1Pod | undefined): string | undefined =>
   pod?.metadata?.annotations?.['kubectl.kubernetes.io/default-container'] ?? pod?.spec?.containers[0]?.name
 
-/** How to make a namespace. */
+/** Options for creating a namespace. */
 export interface NamespaceOptions {
-  /** What the name begins with; random digits follow. Default: `test`. */
+  /** The prefix of the name, followed by random digits. Default: `test`. */
   readonly name?: string
-  /** The whole name, where what is applied depends on it. One that is still being deleted is waited for. */
+  /** The full name, for manifests that depend on it. If that namespace is terminating, creation waits. */
   readonly exactName?: string | undefined
-  /** The pod security that is enforced in it. Default: `restricted`. */
+  /** The Pod Security Standard to enforce. Default: `restricted`. */
   readonly podSecurity?: 'restricted' | 'baseline' | 'privileged'
 }
 
-/** What to read of a pod's log. */
+/** Options for reading a pod's log. */
 export interface LogOptions {
   readonly container?: string
   /** The log of the container before its last restart. */
   readonly previous?: boolean
 }
 
-/** A namespace of one test's own, with what Kubernetes can do in it. It goes with {@link close}. */
+/** A namespace for one test, with helpers for Kubernetes operations. {@link close} deletes it. */
 export class KindNamespace implements AsyncDisposable {
   readonly name: string
   readonly api: KubernetesApi
@@ -65,7 +65,7 @@ export class KindNamespace implements AsyncDisposable {
     this.kubeconfig = kubeconfig
   }
 
-  /** Applies objects, server-side and in order. What names no namespace gets this one. */
+  /** Applies objects server-side, in order. Objects without a namespace get this one. */
   async apply(...objects: readonly KubernetesObject[]): Promise<void> {
     for (const object of objects) {
       const metadata = CLUSTER_WIDE.test(object.kind ?? '')
@@ -98,12 +98,12 @@ export class KindNamespace implements AsyncDisposable {
     await this.applyYaml(await output('kubectl', ['kustomize', folder]))
   }
 
-  /** `kubectl`, with this cluster and this namespace: for what users do by hand. */
+  /** Runs `kubectl` against this cluster and namespace. */
   kubectl(...args: readonly string[]): Promise<string> {
     return output('kubectl', ['--kubeconfig', this.kubeconfig, '-n', this.name, ...args])
   }
 
-  /** The pods, by a label selector where one is given. */
+  /** Lists the pods, optionally filtered by a label selector. */
   async pods(labelSelector?: string): Promise<readonly V1Pod[]> {
     const { items } = await this.api.core.listNamespacedPod({
       namespace: this.name,
@@ -112,12 +112,12 @@ export class KindNamespace implements AsyncDisposable {
     return items
   }
 
-  /** A pod, or `undefined` where there is none. */
+  /** Returns a pod, or `undefined` if it does not exist. */
   pod(name: string): Promise<V1Pod | undefined> {
     return found(this.api.core.readNamespacedPod({ namespace: this.name, name }))
   }
 
-  /** Waits until there is a pod of this name that is ready, and not `not` (the uid of the one before it). */
+  /** Waits for a ready pod with this name whose uid is not `not`. */
   async podReady(name: string, options: WaitOptions & { readonly not?: string | undefined } = {}): Promise<V1Pod> {
     const { timeoutMs = 120_000, signal, not } = options
     let problem = ''
@@ -131,7 +131,7 @@ export class KindNamespace implements AsyncDisposable {
     )
   }
 
-  /** Waits until all pods of a StatefulSet, Deployment or ReplicationController are ready and as it wants them. */
+  /** Waits until all pods of a StatefulSet, Deployment or ReplicationController are ready and up to date. */
   async rolledOut(
     kind: 'StatefulSet' | 'Deployment' | 'ReplicationController',
     name: string,
@@ -156,14 +156,14 @@ export class KindNamespace implements AsyncDisposable {
     )
   }
 
-  /** Runs a program in a pod's container and returns what it said, however it ended. */
+  /** Runs a command in a container and returns its output, whatever its exit code. */
   async exec(pod: string, command: readonly string[], options: ExecOptions = {}): Promise<Ran> {
     const container = options.container ?? defaultContainer(await this.pod(pod))
     if (container === undefined) throw new HarnessError('POD_FAILED', `There is no pod ${pod} in ${this.name}.`)
     return execInPod(this.api, { namespace: this.name, pod, container }, command, options)
   }
 
-  /** What a container has logged. Empty where it has not run, or is gone. */
+  /** Returns a container's log, which is empty if the container has not run or no longer exists. */
   async logs(pod: string, { container, previous = false }: LogOptions = {}): Promise<string> {
     const asked = { namespace: this.name, name: pod, previous, ...(container === undefined ? {} : { container }) }
     return this.api.core.readNamespacedPodLog(asked).then(
@@ -175,7 +175,7 @@ export class KindNamespace implements AsyncDisposable {
     )
   }
 
-  /** Deletes a pod and waits until it is gone: no pod of the name, or one with another uid. `graceSeconds: 0` is at once. */
+  /** Deletes a pod and waits until it is gone or replaced. `graceSeconds: 0` force-deletes it. */
   async deletePod(name: string, options: WaitOptions & { readonly graceSeconds?: number } = {}): Promise<void> {
     const { graceSeconds, timeoutMs = 120_000, signal } = options
     const uid = (await this.pod(name))?.metadata?.uid
@@ -190,15 +190,12 @@ export class KindNamespace implements AsyncDisposable {
     await until(async () => (await this.pod(name))?.metadata?.uid !== uid || undefined, {
       timeoutMs,
       everyMs: 100,
-      what: `${name} to be gone`,
+      what: `${name} to be deleted`,
       signal,
     })
   }
 
-  /**
-   * Deletes everything in it, and the namespace, without grace, and waits for the pods: what is left is in nobody's way,
-   * and Kubernetes takes its time with it. May be called more than once.
-   */
+  /** Force-deletes the namespace and its contents, and waits only for the pods. It is safe to call more than once. */
   close(): Promise<void> {
     this.#closing ??= this.#delete()
     return this.#closing
@@ -218,7 +215,7 @@ export class KindNamespace implements AsyncDisposable {
         await core.deleteCollectionNamespacedPod({ namespace: this.name, gracePeriodSeconds: 0 })
         return undefined
       },
-      { timeoutMs: 90_000, everyMs: 500, what: `the pods of ${this.name} to be gone` },
+      { timeoutMs: 90_000, everyMs: 500, what: `the pods of ${this.name} to be deleted` },
     )
   }
 }
@@ -236,14 +233,11 @@ const created = async (
     if (!isAnswer(error, CONFLICT)) throw error
     const { status } = await core.readNamespace({ name })
     if (status?.phase === 'Terminating') return undefined
-    throw new HarnessError(
-      'OPTIONS_INVALID',
-      `There is a namespace ${name} already: delete it, or use another cluster.`,
-    )
+    throw new HarnessError('OPTIONS_INVALID', `The namespace ${name} already exists. Delete it or use another cluster.`)
   }
 }
 
-/** Makes a namespace with a name of its own. */
+/** Creates a namespace with a unique name. */
 export const openNamespace = async (
   api: KubernetesApi,
   kubeconfig: string,
@@ -254,7 +248,7 @@ export const openNamespace = async (
   await until(() => created(api, unique, labels), {
     timeoutMs: 120_000,
     everyMs: 500,
-    what: `the namespace ${unique} of an earlier run to be gone`,
+    what: `the namespace ${unique} of an earlier run to be deleted`,
   })
   return new KindNamespace(unique, api, kubeconfig)
 }

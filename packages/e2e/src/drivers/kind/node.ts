@@ -12,7 +12,7 @@ export class KindNode implements ClusterNode {
   readonly name: string
   readonly kind: NodeKind
   readonly port: number
-  /** The pod that it runs in: servers of both kinds may share one. */
+  /** The pod that runs the server. A data node and a sentinel may share one. */
   readonly podName: string
   readonly #container: string
   readonly #namespace: KindNamespace
@@ -43,17 +43,17 @@ export class KindNode implements ClusterNode {
     this.#pods = pods
   }
 
-  /** What the server goes by in the cluster: what it announces, the address of its Service, or the pod's own. */
+  /** The server's address in the cluster: its announced host, its Service address or its pod IP. */
   get host(): string {
     return this.#announced ?? this.#address ?? this.podIp ?? this.name
   }
 
-  /** Everything it may be called by. */
+  /** All names and addresses of the server. */
   get hosts(): readonly string[] {
     return [this.#announced, this.#address, this.podIp].filter((host) => host !== undefined)
   }
 
-  /** The pod as it is, or `undefined` while there is none. */
+  /** The current pod, or `undefined` if there is none. */
   get pod(): V1Pod | undefined {
     return this.#pods.get(this.podName)
   }
@@ -67,7 +67,7 @@ export class KindNode implements ClusterNode {
     return this.pod?.spec?.nodeName
   }
 
-  /** The container that the server runs in, while it does. */
+  /** The id of the server's container, while it is running. */
   get containerId(): string | undefined {
     const status = this.pod?.status?.containerStatuses?.find(({ name }) => name === this.#container)
     return status?.state?.running ? idOf(status.containerID) : undefined
@@ -79,25 +79,25 @@ export class KindNode implements ClusterNode {
   }
 
   /**
-   * The output of the pod's present container and of the one before it. That of a pod that was deleted is gone. Where
-   * Kubernetes does not tell it, it says so instead: it is asked for where something else has gone wrong already.
+   * Returns the logs of the pod's current and previous containers. If Kubernetes cannot provide them, it returns an
+   * explanation instead of rejecting, so it is safe to use in error reports.
    */
   log(): Promise<string> {
     return this.wholeLog().catch((error) => `(The log of ${this.name} cannot be read: ${messageOf(error)})\n`)
   }
 
-  /** The same, for those who draw conclusions from it: rejects where Kubernetes does not tell it. */
+  /** Like {@link log}, but rejects if Kubernetes cannot provide the logs. */
   async wholeLog(): Promise<string> {
     const of = (previous: boolean) => this.#namespace.logs(this.podName, { container: this.#container, previous })
     return (await of(true)) + (await of(false))
   }
 
-  /** Remembers what the server calls itself. */
+  /** Records the address that the server announces. */
   announced(host: string): void {
     this.#announced = host || this.podIp
   }
 
-  /** Remembers that the present container is frozen, or is not any more. */
+  /** Records whether the current container is frozen. */
   paused(is: boolean): void {
     this.#pausedContainer = is ? this.containerId : undefined
   }

@@ -1,7 +1,7 @@
 import type { KindCluster } from './cluster.js'
 import type { DeleteOptions } from './faults/pods.js'
 
-/** Deletes every pod by force and says how many milliseconds it took until the cluster was healthy again. */
+/** Force-deletes every pod and returns the milliseconds until the cluster was healthy again. */
 export const outage = async (
   cluster: KindCluster,
   { volumes = false }: Pick<DeleteOptions, 'volumes'> = {},

@@ -1,6 +1,6 @@
 import { printable } from '../../terminal/escape.js'
 
-/** Says in a line what is under way, with the seconds it took once it is done. */
+/** Reports the progress of a step and its duration. */
 export type Progress = (line: string) => void
 
 /** Lines on the standard output, as the rest of a test run has them. */

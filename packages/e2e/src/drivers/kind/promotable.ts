@@ -8,7 +8,7 @@ type Replicas = readonly (readonly string[])[]
 export const refused = (sentinel: string, replicas: Replicas): readonly string[] =>
   replicas.flatMap((fields) => {
     const at = fields.indexOf('slave-priority')
-    if (at === -1) throw new HarnessError('COMMAND_FAILED', `${sentinel} does not tell the priority of a replica.`)
+    if (at === -1) throw new HarnessError('COMMAND_FAILED', `${sentinel} did not report the priority of a replica.`)
     return fields[at + 1] === '0' ? [`${sentinel} would not promote ${fields[1]}`] : []
   })
 

@@ -10,10 +10,10 @@ read -r _ && exit 0
 sleep 1
 kind get clusters -q | grep -qxF -- "$1" || exit 0
 if [ "$3" = ours ]; then
-  echo "kind: the run was ended before its time: deleting the cluster $1"
-  kind delete cluster --name "$1" --kubeconfig "$2" || echo "kind: delete it: kind delete cluster --name $1"
+  echo "kind: the run was interrupted: deleting the cluster $1"
+  kind delete cluster --name "$1" --kubeconfig "$2" || echo "kind: delete it manually: kind delete cluster --name $1"
 else
-  echo "kind: the run was ended before its time: its pods are left in the cluster $1, which the next run repairs; kind delete cluster --name $1 deletes it"
+  echo "kind: the run was interrupted: its pods remain in the cluster $1 until the next run. To delete the cluster: kind delete cluster --name $1"
 fi
 `
 

@@ -19,7 +19,10 @@ const knownAddress = async ({ core }: KubernetesApi, node: string): Promise<stri
   const addresses = (await core.readNode({ name: node })).status?.addresses ?? []
   const address = addresses.find(({ type }) => type === 'InternalIP')?.address
   if (address) return address
-  throw new HarnessError('KIND_UNAVAILABLE', `Kubernetes knows no address of ${node}, which is off the network.`)
+  throw new HarnessError(
+    'KIND_UNAVAILABLE',
+    `${node} is disconnected from the network, and Kubernetes has no address for it. Recreate the kind cluster.`,
+  )
 }
 
 const repairNode = async (api: KubernetesApi, cluster: string, node: string, progress: Progress): Promise<void> => {
@@ -29,18 +32,18 @@ const repairNode = async (api: KubernetesApi, cluster: string, node: string, pro
     case 'nothing':
       return
     case 'thaw':
-      progress(`${node} is paused, as an earlier run left it: resuming it`)
+      progress(`resuming ${node}, which an earlier run left paused`)
       await thaw(node)
       // It may be off the network as well.
       return repairNode(api, cluster, node, progress)
     case 'network':
-      progress(`${node} is off the network, as an earlier run left it: connecting it`)
+      progress(`reconnecting ${node}, which an earlier run left disconnected`)
       return joinNetwork(node, await knownAddress(api, node))
     case 'impossible': {
-      const cure = `\`docker start ${node}\`, or \`kind delete cluster --name ${cluster}\` and have another one made`
+      const cure = `Run \`docker start ${node}\`, or \`kind delete cluster --name ${cluster}\` to start over`
       throw new HarnessError(
         'KIND_UNAVAILABLE',
-        `The node ${node} of ${cluster} does not run, it is ${machine.status}: ${cure}.`,
+        `The node ${node} of ${cluster} is not running (${machine.status}). ${cure}.`,
       )
     }
     default:
@@ -54,7 +57,7 @@ const NAME_SERVERS = 2
 const repairDns = async ({ apps }: KubernetesApi, progress: Progress): Promise<void> => {
   const deployment = { name: 'coredns', namespace: 'kube-system' }
   if ((await apps.readNamespacedDeployment(deployment)).spec?.replicas !== 0) return
-  progress('CoreDNS is scaled to 0, as an earlier run left it: scaling it up')
+  progress('scaling up CoreDNS, which an earlier run left at 0 replicas')
   await apps.patchNamespacedDeployment({ ...deployment, body: { spec: { replicas: NAME_SERVERS } } }, mergePatch())
 }
 

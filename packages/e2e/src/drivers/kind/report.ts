@@ -64,6 +64,6 @@ export const report = async (subject: ReportSubject, progress: Progress): Promis
     const target = join(await rootFolder(), 'kind')
     await run('kind', ['export', 'logs', target, '--name', kindCluster], { timeoutMs: 120_000 }).catch(() => {})
   }
-  progress(`what is known of "${title}" is in ${folder}`)
+  progress(`diagnostics for "${title}" are in ${folder}`)
   return folder
 }

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { HarnessError } from '../../errors.js'
 
-/** What a program said and how it ended. */
+/** The output and exit code of a command. */
 export interface Ran {
   readonly code: number
   readonly stdout: string
@@ -41,8 +41,8 @@ export const run = (command: string, args: readonly string[], options: RunOption
     child.on('close', (code, signal) => {
       if (signal === null) resolve({ code: code ?? 1, stdout, stderr })
       else {
-        const what = `${[command, ...args].join(' ')} was ended by ${signal} (limit: ${timeoutMs} ms)`
-        reject(new HarnessError('COMMAND_FAILED', `${what}. It said:\n${stdout}${stderr}`))
+        const what = `${[command, ...args].join(' ')} was killed by ${signal} (timeout: ${timeoutMs} ms)`
+        reject(new HarnessError('COMMAND_FAILED', `${what}. Output:\n${stdout}${stderr}`))
       }
     })
     // A program that does not read to the end is none of ours.
@@ -56,6 +56,6 @@ export const output = async (command: string, args: readonly string[], options?:
   if (code === 0) return stdout
   throw new HarnessError(
     'COMMAND_FAILED',
-    `${[command, ...args].join(' ')} ended with ${code}. It said:\n${stderr || stdout}`,
+    `${[command, ...args].join(' ')} exited with code ${code}. Output:\n${stderr || stdout}`,
   )
 }

@@ -78,7 +78,7 @@ export class Servers {
         until(() => learn(node), {
           timeoutMs,
           everyMs: 100,
-          what: `${node.name} to answer`,
+          what: `${node.name} to respond`,
           explain: () => node.log(),
           signal,
         }),

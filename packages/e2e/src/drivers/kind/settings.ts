@@ -25,7 +25,7 @@ const readKeep = (value: string | undefined): boolean => {
   if (!value || value === '0' || value === '1') return value === '1'
   throw new HarnessError(
     'OPTIONS_INVALID',
-    `Expected KEEP_CLUSTER=1, which keeps the cluster, or no KEEP_CLUSTER, got "${value}".`,
+    `Expected KEEP_CLUSTER to be 1 (keep the cluster) or unset, got "${value}".`,
   )
 }
 
@@ -35,7 +35,7 @@ export const resolveKindSettings = (env: NodeJS.ProcessEnv): KindSettings => {
   if (!/^[a-z0-9][a-z0-9.-]*$/.test(name)) {
     throw new HarnessError(
       'OPTIONS_INVALID',
-      `Expected KIND_CLUSTER of small letters, digits, "." and "-", got "${name}".`,
+      `Expected KIND_CLUSTER to contain only lowercase letters, digits, "." and "-", got "${name}".`,
     )
   }
   const cache = env.XDG_CACHE_HOME || join(homedir(), '.cache')

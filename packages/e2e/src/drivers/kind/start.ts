@@ -16,32 +16,32 @@ import { type Progress, printed, withProgress } from './progress.js'
 import { Servers } from './servers.js'
 import { Undo } from './undo.js'
 
-/** What {@link startKind} can be told: what the manifests' loader takes, and where it is to run. */
+/** Options for {@link startKind}: those of `@switchmaster/manifests`, plus the target cluster. */
 export interface KindOptions extends Omit<RenderOptions, 'namespace' | 'classic'> {
-  /** The file that says how to reach the cluster. */
+  /** The path of the kubeconfig file. */
   readonly kubeconfig: string
   /** The name of the kind cluster. */
   readonly kindCluster: string
-  /** What the namespace's name begins with. Default: `test`. */
+  /** The prefix of the namespace's name. Default: `test`. */
   readonly hint?: string
-  /** Makes what the servers of a namespace show, where there is TLS: the Secret `redis-tls`. Default: no such Secret. */
+  /** Creates the certificates for a namespace's `redis-tls` Secret. Default: no Secret. */
   readonly certificatesFor?: (namespace: string) => Promise<PemTexts>
-  /** More objects, applied before those of the manifests: a Secret, a ConfigMap. Default: none. */
+  /** Additional objects to apply before the manifests, such as a Secret. Default: none. */
   readonly objects?: readonly KubernetesObject[]
-  /** Changes what is applied, last of all. */
+  /** Modifies the objects just before they are applied. */
   readonly amend?: (objects: KubernetesObject[]) => KubernetesObject[]
   /**
-   * Somebody else's manifests, to be applied in place of those of @switchmaster/manifests, with how to log in. The
-   * servers are in StatefulSets, and declare the ports 6379 and 26379.
+   * Third-party manifests to apply instead, with their credentials. The servers must be in StatefulSets and declare the
+   * ports 6379 and 26379.
    */
   readonly foreign?: { readonly objects: readonly KubernetesObject[] } & Passwords
   /** Whether to wait until the cluster is healthy. Default: `true`. */
   readonly waitHealthy?: boolean
-  /** Limit on the wait until all of it is healthy, once it is applied, in milliseconds. Default: 180000. */
+  /** How long to wait for health after applying, in milliseconds. Default: 180000. */
   readonly startTimeoutMs?: number
-  /** Called when the start fails, while there is still something to look at. */
+  /** Called if the start fails, before the namespace is deleted. */
   readonly onStartFailed?: (namespace: KindNamespace, events: EventLog) => Promise<void>
-  /** Where lines about what is under way go. Default: the standard output. */
+  /** Receives progress lines. Default: standard output. */
   readonly progress?: Progress
 }
 
@@ -119,8 +119,8 @@ const dispose = async ({ undo, opened }: Pick<Site, 'undo' | 'opened'>): Promise
 }
 
 /**
- * Applies the manifests in a namespace of their own on a kind cluster and waits until Redis and Sentinel are healthy.
- * The namespace goes with {@link KindCluster.close}, and every fault with it.
+ * Applies the manifests in a new namespace on a kind cluster and waits until Redis and Sentinel are healthy.
+ * {@link KindCluster.close} deletes the namespace and reverts all faults.
  *
  * @example
  * ```ts

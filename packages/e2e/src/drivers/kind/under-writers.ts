@@ -7,37 +7,34 @@ import type { KindNode } from './node.js'
 /** Acknowledged before something is done to a cluster, and after it. */
 const PLENTY = 500
 
-/** What is done while writers are at work. */
+/** An action to perform while writers are running. */
 export interface Deed {
-  /** The client's name. Default: `switchmaster`, which knows the Service's variables and nothing else. */
+  /** The name of a client adapter. Default: `switchmaster`. */
   readonly client?: string
-  /** What the client is told beside the pod's environment. Default: nothing. */
+  /** Additional environment variables for the client. Default: none. */
   readonly env?: Readonly<Record<string, string>>
   readonly doing: (cluster: KindCluster) => Promise<unknown>
-  /** Milliseconds within which writes are acknowledged again. Default: 60000. */
+  /** How soon writes must be acknowledged again, in milliseconds. Default: 60000. */
   readonly againWithinMs?: number
-  /** What to put right once the writers have stopped. */
+  /** Reverts the fault after the writers have stopped. */
   readonly heal?: (cluster: KindCluster) => Promise<unknown>
 }
 
-/** The master's pod is deleted, with grace, and comes back. */
+/** Deletes the master's pod gracefully and waits for it to return. */
 export const masterDeleted = async (cluster: KindCluster): Promise<void> => {
   const old = cluster.master
   await cluster.faults.deletePods(old)
   await cluster.start(old)
 }
 
-/** The master's process is killed, and comes back. */
+/** Kills the master's process and waits for it to return. */
 export const masterKilled = async (cluster: KindCluster): Promise<void> => {
   const old = cluster.master
   await cluster.faults.kill(old)
   await cluster.start(old)
 }
 
-/**
- * Replaces a pod whose process was killed. The kubelet lets a container that has died before wait, ten seconds and then
- * twice as long each time; in a new pod it is started at once again.
- */
+/** Replaces a pod whose process was killed, to avoid the kubelet's restart backoff. */
 export const replacePod = async (cluster: KindCluster, node: KindNode): Promise<void> => {
   await cluster.faults.deletePods(node)
   await cluster.start(node)
@@ -67,7 +64,7 @@ export const amidWrites = async (
 
 let lists = 0
 
-/** Has writers at work in a pod while something is done, and gathers what became of their writes. */
+/** Runs writers in a pod during an action and collects the evidence. */
 export const evidenceUnderWriters = async (cluster: KindCluster, deed: Deed): Promise<Evidence> => {
   const { client: name = 'switchmaster', env = {}, doing, againWithinMs = 60_000, heal } = deed
   const key = `ids-${lists++}`

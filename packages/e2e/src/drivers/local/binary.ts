@@ -31,9 +31,9 @@ export const findRedisServer = (option: string | undefined, env: NodeJS.ProcessE
   throw new HarnessError(
     'REDIS_SERVER_MISSING',
     named
-      ? `${named}, which was to be the Redis server, is not an executable file.`
+      ? `The Redis server ${named} is not an executable file. Check the redisServer option or REDIS_SERVER_BIN.`
       : 'No redis-server on the PATH. Install Redis 7 or Valkey (apt-get install redis-server, apk add redis, ' +
-          'dnf install redis, brew install redis), or name the file in REDIS_SERVER_BIN.',
+          'dnf install redis, brew install redis), or set REDIS_SERVER_BIN to its path.',
   )
 }
 
@@ -45,5 +45,5 @@ export const isRedis6 = (redisServer: string): boolean =>
 export const findOpenssl = (env: NodeJS.ProcessEnv): string => {
   const found = onPath('openssl', env.PATH ?? '')
   if (found) return found
-  throw new HarnessError('OPENSSL_MISSING', 'A cluster with TLS needs the command openssl, and it is not on the PATH.')
+  throw new HarnessError('OPENSSL_MISSING', 'A TLS cluster needs openssl, which is not on the PATH. Install it.')
 }

@@ -31,7 +31,7 @@ const RESTART_TIMEOUT_MS = 10_000
 
 /** A cluster of real processes on this machine. Made by {@link startLocal}. */
 export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkFaults {
-  /** Where the servers keep their files. Removed by {@link close}. */
+  /** The folder with the servers' files. {@link close} removes it. */
   readonly folder: string
   readonly #parts: LocalParts
   readonly #network: LocalNetwork | undefined
@@ -85,7 +85,9 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
     await process.end('SIGTERM')
   }
 
-  /** `asNew`: with the configuration that it had first, so that a sentinel is another one, at the same address. */
+  /**
+   * Restarts a server. `asNew` restores its initial configuration, which gives a sentinel a new id at the same address.
+   */
   async start(node: ClusterNode, { asNew = false }: { readonly asNew?: boolean } = {}): Promise<void> {
     const process = this.#process(node)
     if (asNew) process.renew()
@@ -143,7 +145,7 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
     if (this.#network) return this.#network
     throw new HarnessError(
       'NETWORK_DIRECT',
-      "Nothing is between the servers: start the cluster with network: 'proxied'.",
+      "Network faults need a proxy between the servers: start the cluster with network: 'proxied'.",
     )
   }
 

@@ -2,53 +2,52 @@ import { majorityOf } from '../../cluster/master.js'
 import { HarnessError } from '../../errors.js'
 import { findRedisServer, isRedis6 } from './binary.js'
 
-/** What {@link startLocal} can be told. */
+/** Options for {@link startLocal}. */
 export interface LocalOptions {
-  /** Number of replicas beside the master. Default: 2. */
+  /** Number of replicas, excluding the master. Default: 2. */
   readonly replicas?: number
   /** Number of sentinels. Default: 3. */
   readonly sentinels?: number
   /**
-   * Milliseconds without an answer after which a sentinel takes a server for down. Below 1200 one crash can make
-   * several failovers, because a sentinel reaches out for the new master once a second only. Default: 1500.
+   * Milliseconds without a reply before a sentinel marks a server down. Below 1200, one crash can cause several
+   * failovers, because sentinels reconnect only once a second. Default: 1500.
    */
   readonly downAfterMs?: number
-  /** How many sentinels have to take the master for down before a failover begins. Default: a majority. */
+  /** How many sentinels must mark the master down to start a failover. Default: a majority. */
   readonly quorum?: number
-  /** The name the sentinels know the master by. Default: `mymaster`. */
+  /** The master name that the sentinels monitor. Default: `mymaster`. */
   readonly masterName?: string
-  /** The sentinels' own `failover-timeout`, in milliseconds. Default: 180000, which is Redis' own. */
+  /** Sentinel's `failover-timeout`, in milliseconds. Default: 180000, as in Redis. */
   readonly failoverTimeoutMs?: number
-  /** What clients and replicas log in to the data nodes with. Default: no password. */
+  /** The password of the data nodes. Default: none. */
   readonly password?: string
-  /** What clients and other sentinels log in to the sentinels with. Default: no password. */
+  /** The password of the sentinels. Default: none. */
   readonly sentinelPassword?: string
   /**
-   * `true`: every port speaks TLS and nothing else, with certificates made for this cluster. `'mutual'`: clients have to
-   * show a certificate, too. Needs the command `openssl`. Default: `false`.
+   * `true` enables TLS on every port, with generated certificates. `'mutual'` also requires client certificates. Needs
+   * `openssl`. Default: `false`.
    */
   readonly tls?: boolean | 'mutual'
   /**
-   * More lines for the data nodes' redis.conf, as written there: `{ 'min-replicas-to-write': '1' }`. They win over the
-   * harness' own. Default: none.
+   * Directives for the data nodes' redis.conf, such as `{ 'min-replicas-to-write': '1' }`. They override the harness's
+   * defaults. Default: none.
    */
   readonly config?: Readonly<Record<string, string>>
-  /** The same for the sentinels. Default: none. */
+  /** Directives for sentinel.conf. Default: none. */
   readonly sentinelConfig?: Readonly<Record<string, string>>
   /**
-   * `'direct'`: everything on 127.0.0.1, as simple as it gets. `'proxied'`: each server has an address of its own and
-   * is known to all others by a further one, at which this process takes the connections and passes them on: then links
-   * can be cut, delayed and reset. Needs the whole of 127.0.0.0/8, as Linux has it. Default: `'direct'`.
+   * `'direct'` runs everything on 127.0.0.1. `'proxied'` gives each server a separate address behind a proxy in this
+   * process, which enables network faults. It needs all of 127.0.0.0/8, as on Linux. Default: `'direct'`.
    */
   readonly network?: 'direct' | 'proxied'
   /** Path of the server to run, redis-server or valkey-server. Default: `REDIS_SERVER_BIN`, else found on the `PATH`. */
   readonly redisServer?: string
   /**
-   * Lets the sentinels look ten times a second until the cluster has formed, which takes one second instead of up to
-   * ten; from then on they keep Redis' own times. Default: `true`.
+   * Makes the sentinels poll ten times a second until the cluster has formed, then restores the standard periods.
+   * Startup takes one second instead of up to ten. Default: `true`.
    */
   readonly fastStart?: boolean
-  /** Limit on the whole start, in milliseconds. Default: 30000. */
+  /** The startup timeout in milliseconds. Default: 30000. */
   readonly startTimeoutMs?: number
 }
 
@@ -76,7 +75,7 @@ export interface LocalSettings {
 
 const whole = (name: keyof LocalOptions, value: number, minimum: number): number => {
   if (Number.isInteger(value) && value >= minimum) return value
-  throw new HarnessError('OPTIONS_INVALID', `Expected ${name} to be a whole number from ${minimum} up, got ${value}.`)
+  throw new HarnessError('OPTIONS_INVALID', `Expected ${name} to be an integer of at least ${minimum}, got ${value}.`)
 }
 
 const TLS = { false: 'off', true: 'server', mutual: 'mutual' } as const
@@ -88,7 +87,7 @@ export const resolveLocalOptions = (options: LocalOptions, env: NodeJS.ProcessEn
   if (!/^[A-Za-z0-9._-]+$/.test(masterName)) {
     throw new HarnessError(
       'OPTIONS_INVALID',
-      `Expected masterName of letters, digits, ".", "_" and "-", got "${masterName}".`,
+      `Expected masterName to contain only letters, digits, ".", "_" and "-", got "${masterName}".`,
     )
   }
   const network = options.network ?? 'direct'

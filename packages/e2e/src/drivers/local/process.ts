@@ -13,7 +13,7 @@ import { refusedLine } from './refused-line.js'
 
 /** A server that is a process on this machine. */
 export interface LocalNode extends ClusterNode {
-  /** The id of its process, while there is one. */
+  /** The process id, while the server is running. */
   readonly pid: number | undefined
 }
 
@@ -105,7 +105,7 @@ export class ServerProcess implements LocalNode {
         const info = String(await this.ask('INFO', 'server'))
         return info.includes(`process_id:${pid}\r`) || undefined
       },
-      { timeoutMs, everyMs: 10, what: `${this.name} to answer`, explain: () => this.#explain('does not answer') },
+      { timeoutMs, everyMs: 10, what: `${this.name} to respond`, explain: () => this.#explain('does not respond') },
     )
   }
 
@@ -135,7 +135,7 @@ export class ServerProcess implements LocalNode {
     })
     const winner = await Promise.race([running.exited, limit])
     clearTimeout(timer)
-    if (winner === 'late') throw new HarnessError('TIMED_OUT', await this.#explain(`survives ${signal}`))
+    if (winner === 'late') throw new HarnessError('TIMED_OUT', await this.#explain(`is still running after ${signal}`))
   }
 
   dropLink(): void {
@@ -169,14 +169,14 @@ export class ServerProcess implements LocalNode {
 
   #expect(state: NodeState): Running {
     if (this.state === state) return this.#running as Running
-    throw new HarnessError('NODE_STATE', `Expected ${this.name} to be ${state}, and it is ${this.state}.`)
+    throw new HarnessError('NODE_STATE', `Expected ${this.name} to be ${state}, but it is ${this.state}.`)
   }
 
   async #failedStart(): Promise<HarnessError> {
     const log = await this.log()
     const portTaken = tail(log, 5).includes('Address already in use')
     const refused = refusedLine(log)
-    const what = refused === undefined ? 'ended at once' : `ended at once: ${refused}`
+    const what = refused === undefined ? 'exited during startup' : `exited during startup: ${refused}`
     return new HarnessError(portTaken ? 'PORT_TAKEN' : 'START_FAILED', await this.#explain(what))
   }
 

@@ -4,5 +4,7 @@
  */
 export const refusedLine = (output: string): string | undefined => {
   const [, server, line, why] = /FATAL CONFIG FILE ERROR \((.+?)\).*?>>> '([^\n]*)'\n([^\n]*)/s.exec(output) ?? []
-  return line === undefined ? undefined : `${server} does not take '${line}': ${why}. Another version may`
+  return line === undefined
+    ? undefined
+    : `${server} rejects '${line}': ${why}. Check that this version supports the directive`
 }

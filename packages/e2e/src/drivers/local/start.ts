@@ -139,8 +139,8 @@ const waitUntilFormed = async (cluster: LocalCluster, { fastStart, startTimeoutM
 }
 
 /**
- * Starts a Redis Sentinel cluster of real processes on 127.0.0.1 and waits until it is healthy. The processes and their
- * files go with {@link LocalCluster.close}, or with this process, however that ends.
+ * Starts a Redis Sentinel cluster of local processes and waits until it is healthy. The processes and their files are
+ * removed by {@link LocalCluster.close}, or when this process exits for any reason.
  *
  * @example
  * ```ts

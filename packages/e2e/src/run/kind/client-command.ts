@@ -14,6 +14,6 @@ export const commandInPod = ({ name, command }: ClientCommand, image: string | u
   if (image !== undefined && typeof command === 'string') return { image, command: ['/bin/sh', '-c', command] }
   throw new HarnessError(
     'OPTIONS_INVALID',
-    `On Kubernetes ${name} needs an image that it is in: name it by --client-image.`,
+    `On Kubernetes, ${name} needs an image that contains it. Pass one with --client-image.`,
   )
 }

@@ -11,13 +11,13 @@ export const forgetRemoved = async (cluster: KindCluster): Promise<void> => {
   const others = cluster.sentinels.length - 1
   for (const sentinel of cluster.sentinels) {
     const answers = () => watchedBy(cluster, sentinel).catch(() => undefined)
-    const seen = await until(answers, { timeoutMs: 60_000, what: `${sentinel.name} to answer` })
+    const seen = await until(answers, { timeoutMs: 60_000, what: `${sentinel.name} to respond` })
     if (Number(seen['num-slaves']) <= replicas) continue
     await cluster.command(sentinel, 'SENTINEL', 'RESET', cluster.masterName)
     const knows = async () => {
       const now = await watchedBy(cluster, sentinel)
       return (now['num-slaves'] === `${replicas}` && now['num-other-sentinels'] === `${others}`) || undefined
     }
-    await until(knows, { timeoutMs: 30_000, what: `${sentinel.name} to know the others again` })
+    await until(knows, { timeoutMs: 30_000, what: `${sentinel.name} to rediscover its peers` })
   }
 }

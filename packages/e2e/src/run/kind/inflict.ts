@@ -30,7 +30,7 @@ const targetOf = (cluster: KindCluster, target: KindTarget): KindNode => {
     neighbour: beside ?? elsewhere[0],
   }[target]
   if (found) return found
-  throw new HarnessError('NODE_STATE', `The cluster has no ${target} that could be broken.`)
+  throw new HarnessError('NODE_STATE', `The cluster has no ${target} to inject the fault into.`)
 }
 
 const on = (...nodes: readonly KindNode[]): Effect => ({ on: nodes.map(({ name }) => name) })
@@ -53,7 +53,7 @@ const sentinelsApart = (cluster: KindCluster): readonly KindNode[] => {
   if (!cluster.sentinels.some(({ podName }) => withData.has(podName))) return cluster.sentinels
   throw new HarnessError(
     'NODE_STATE',
-    'The sentinels share their pods with the data nodes: nobody can be cut off from them alone.',
+    'The sentinels share pods with the data nodes, so this scenario cannot isolate the sentinels alone.',
   )
 }
 

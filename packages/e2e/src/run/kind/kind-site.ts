@@ -61,7 +61,7 @@ const heal = async (cluster: KindCluster, signal: AbortSignal): Promise<HealthRe
     return { ...report, at: monotonicNow(), problems: [] }
   } catch (error) {
     signal.throwIfAborted()
-    return { ...report, at: monotonicNow(), problems: ['it did not heal'], said: messageOf(error) }
+    return { ...report, at: monotonicNow(), problems: ['the cluster did not recover'], said: messageOf(error) }
   }
 }
 

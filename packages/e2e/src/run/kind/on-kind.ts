@@ -37,7 +37,11 @@ const needTools = async (): Promise<void> => {
     ['kubectl', 'version', '--client'],
   ] as const) {
     await output(tool, args).catch((error) => {
-      throw new HarnessError('KIND_UNAVAILABLE', `It takes docker, kind and kubectl. ${messageOf(error)}`, error)
+      throw new HarnessError(
+        'KIND_UNAVAILABLE',
+        `The kind driver needs docker, kind and kubectl. ${messageOf(error)}`,
+        error,
+      )
     })
   }
 }

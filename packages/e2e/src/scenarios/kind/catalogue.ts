@@ -49,40 +49,40 @@ const anew = (): Expectations => ({ maxLost: WRITERS, executedOnce: true, maxGap
 
 /** Every scenario on Kubernetes, in the order in which they are listed. */
 export const KIND_SCENARIOS: readonly KindScenario[] = [
-  { name: 'no-fault', title: 'Nothing happens', steps: [], expected: untouched },
+  { name: 'no-fault', title: 'No fault is injected', steps: [], expected: untouched },
   {
     name: 'master-killed',
-    title: "The master's process is killed; the kubelet starts it again",
+    title: "The master's process is killed and the kubelet restarts it",
     steps: [{ kind: 'kill', target: 'master' }],
     expected: crash,
   },
   {
     name: 'master-frozen',
-    title: "The master's process is frozen until there is another one, and goes on as if nothing had been",
+    title: "The master's process is frozen until it is replaced, then resumes",
     steps: [{ kind: 'freeze', target: 'master' }],
     expected: crash,
   },
   {
     name: 'planned-failover',
-    title: 'A failover is asked for with SENTINEL FAILOVER',
+    title: 'A failover is requested with SENTINEL FAILOVER',
     steps: [{ kind: 'failover' }],
     expected: planned,
   },
   {
     name: 'master-deleted',
-    title: "The master's pod is deleted, with the grace that it asks for",
+    title: "The master's pod is deleted gracefully",
     steps: [{ kind: 'delete', targets: ['master'], how: 'with grace' }],
     expected: orderly,
   },
   {
     name: 'master-deleted-by-force',
-    title: "The master's pod is deleted without grace",
+    title: "The master's pod is force-deleted",
     steps: [{ kind: 'delete', targets: ['master'], how: 'by force' }],
     expected: crash,
   },
   {
     name: 'master-and-sentinel-deleted',
-    title: "The master's pod and a sentinel on the same node are deleted without grace",
+    title: "The master's pod and a sentinel on the same node are force-deleted",
     steps: [{ kind: 'delete', targets: ['master', 'neighbour'], how: 'by force' }],
     expected: crash,
   },
@@ -103,7 +103,7 @@ export const KIND_SCENARIOS: readonly KindScenario[] = [
   },
   {
     name: 'sentinel-in-tilt',
-    title: "A sentinel has stood still and mistrusts its clock; the master's pod is deleted without grace",
+    title: "A sentinel is in TILT mode when the master's pod is force-deleted",
     steps: [
       { kind: 'stall', target: 'sentinel', forMs: TILT_MS },
       { kind: 'delete', targets: ['master'], how: 'by force' },
@@ -112,7 +112,7 @@ export const KIND_SCENARIOS: readonly KindScenario[] = [
   },
   {
     name: 'no-quorum',
-    title: "Most of the sentinels are off the network when the master's pod is deleted, and back ten seconds later",
+    title: "Most sentinels are partitioned when the master's pod is deleted, and return after ten seconds",
     steps: [
       { kind: 'cut-off-quorum' },
       { kind: 'delete', targets: ['master'], how: 'by force' },
@@ -128,37 +128,37 @@ export const KIND_SCENARIOS: readonly KindScenario[] = [
   },
   {
     name: 'node-disconnected',
-    title: "The master's node is off the network until there is another master",
+    title: "The master's node is disconnected until the master is replaced",
     steps: [{ kind: 'lose-node', how: 'disconnected' }],
     expected: crash,
   },
   {
     name: 'node-frozen',
-    title: "The master's node stands still until there is another master",
+    title: "The master's node is frozen until the master is replaced",
     steps: [{ kind: 'lose-node', how: 'frozen' }],
     expected: crash,
   },
   {
     name: 'node-restarted',
-    title: "The master's node loses its power, and starts again",
+    title: "The master's node loses power and restarts",
     steps: [{ kind: 'restart-node' }],
     expected: crash,
   },
   {
     name: 'redis-restarted',
-    title: 'All redis pods are restarted, one after the other',
+    title: 'Rolling restart of the Redis pods',
     steps: [{ kind: 'restart', what: 'redis' }],
     expected: orderly,
   },
   {
     name: 'sentinels-restarted',
-    title: 'All sentinels are restarted, one after the other',
+    title: 'Rolling restart of the sentinels',
     steps: [{ kind: 'restart', what: 'sentinel' }],
     expected: orderly,
   },
   {
     name: 'scaled',
-    title: 'Two redis pods are added, and taken away again',
+    title: 'Two Redis pods are added, then removed',
     steps: [
       { kind: 'scale', by: 2 },
       { kind: 'scale', by: -2 },
@@ -167,19 +167,19 @@ export const KIND_SCENARIOS: readonly KindScenario[] = [
   },
   {
     name: 'client-without-sentinels',
-    title: 'The client does not reach the sentinels any more: who has a master keeps it',
+    title: 'The client is partitioned from the sentinels and keeps using the master',
     steps: [{ kind: 'deny-sentinels' }],
     expected: untouched,
   },
   {
     name: 'no-names',
-    title: 'No name is resolved, and the master is killed',
+    title: 'DNS is down when the master is killed',
     steps: [{ kind: 'take-names' }, { kind: 'kill', target: 'master' }],
     expected: crash,
   },
   {
     name: 'all-deleted',
-    title: 'All pods are deleted at once, without grace: what was acknowledged is still there',
+    title: 'All pods are force-deleted at once: acknowledged writes must survive',
     steps: [{ kind: 'delete', targets: 'all', how: 'by force' }],
     expected: anew,
   },

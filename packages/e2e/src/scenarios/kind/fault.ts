@@ -41,29 +41,29 @@ export const describeKindFault = (fault: KindFault): string => {
     case 'kill':
       return `SIGKILL to the ${fault.target}`
     case 'freeze':
-      return `the ${fault.target} is frozen until there is another one`
+      return `the ${fault.target} is frozen until it is replaced`
     case 'stall':
       return `a ${fault.target} is frozen for ${fault.forMs} ms`
     case 'delete':
-      return `pods deleted ${fault.how}: ${fault.targets === 'all' ? 'all' : fault.targets.join(', ')}`
+      return `pods ${fault.how === 'by force' ? 'force-deleted' : 'deleted gracefully'}: ${fault.targets === 'all' ? 'all' : fault.targets.join(', ')}`
     case 'drain':
       return "the master's node is drained"
     case 'lose-node':
-      return `the master's node is ${fault.how} until there is another master`
+      return `the master's node is ${fault.how} until the master is replaced`
     case 'restart-node':
       return "the master's node is restarted"
     case 'restart':
       return `rolling restart of ${fault.what}`
     case 'scale':
-      return `${Math.abs(fault.by)} redis pods ${fault.by > 0 ? 'more' : 'less'}`
+      return `${Math.abs(fault.by)} Redis pods ${fault.by > 0 ? 'added' : 'removed'}`
     case 'deny-sentinels':
-      return 'the client does not reach the sentinels'
+      return 'the client is partitioned from the sentinels'
     case 'cut-off-quorum':
-      return 'most sentinels are off the network'
+      return 'most sentinels are partitioned'
     case 'restore-quorum':
-      return `the sentinels are back after ${fault.afterMs} ms`
+      return `the sentinels return after ${fault.afterMs} ms`
     case 'take-names':
-      return 'no name is resolved'
+      return 'DNS is down'
     default:
       return fault satisfies never
   }

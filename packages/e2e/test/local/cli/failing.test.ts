@@ -84,7 +84,7 @@ describe.concurrent('a command', () => {
     ['switchmaster', 'master', /^switchmaster: .*nowhere\.invalid.* \(SENTINEL_UNREACHABLE\)\n$/],
     ['switchmaster', 'status', /^switchmaster: .*nowhere\.invalid.* \(SENTINEL_UNREACHABLE\)\n$/],
     ['switchmaster', 'switchover', /^switchmaster: .*nowhere\.invalid.* \(SENTINEL_UNREACHABLE\)\n$/],
-    ['switchmaster-e2e', 'judge /nowhere', /^The judgement failed: \/nowhere is not the folder of a run .*\n$/],
+    ['switchmaster-e2e', 'judge /nowhere', /^The judgement failed: \/nowhere is not a run or schedule folder.*\n$/],
     ['switchmaster-manifests', 'status', /^switchmaster-manifests: .*nowhere\.invalid.* \(CLUSTER_UNREACHABLE\)\n$/],
   ] as const)('%s %s finds nothing there, and says what', async (command, args, sentence) => {
     expect(await run(command, args)).toEqual({ exitCode: 1, stdout: '', stderr: expect.stringMatching(sentence) })

@@ -122,7 +122,7 @@ describe('a cluster on a network that can be cut', () => {
     await cluster.heal()
     const faults = cluster.events.all.filter((event) => event.kind === 'fault' && event.at >= since)
     expect(faults).toMatchObject([
-      { action: 'isolate', node: `${cluster.master.name}, A`, detail: 'from everybody else, in, reset' },
+      { action: 'isolate', node: `${cluster.master.name}, A`, detail: 'from all other endpoints, in, reset' },
       { action: 'delay', node: 'A', detail: 'to redis-0, redis-1, redis-2, 10 ms, plus or minus 5 ms' },
       { action: 'reset', node: 'A', detail: `and ${cluster.master.name}` },
       { action: 'heal', node: 'network' },
@@ -164,7 +164,7 @@ test('a machine that has no more than 127.0.0.1 is told so', async () => {
   await expect(requireAddress('192.0.2.1')).rejects.toMatchObject({
     code: 'NETWORK_UNAVAILABLE',
     message: expect.stringMatching(
-      /^network: 'proxied' needs the whole of 127\.0\.0\.0\/8, .* cannot listen on 192\.0\.2\.1/,
+      /^network: 'proxied' needs all of 127\.0\.0\.0\/8, .* cannot listen on 192\.0\.2\.1/,
     ),
   })
 })

@@ -34,18 +34,18 @@ test.each<[string, string, RegExp]>([
   [
     'dies at once',
     'console.error("no module redis"); process.exit(3)',
-    /before it said hello, with exit code 3.*\n.*\nno module redis/s,
+    /before sending its hello \(exit code 3\).*\n.*\nno module redis/s,
   ],
-  ['is not a program at all', 'syntax error', /before it said hello, with exit code 1/],
+  ['is not a program at all', 'syntax error', /before sending its hello \(exit code 1\)/],
   [
     'says something else first',
     'console.log("Connecting..."); setInterval(() => {}, 1e3)',
-    /wrote "Connecting\.\.\." .*no JSON object/,
+    /wrote "Connecting\.\.\." .*not a JSON object/,
   ],
   [
     'speaks another version',
     `console.log('{"hello":"x","protocol":9}'); setInterval(() => {}, 1e3)`,
-    /"protocol" has to be 1/,
+    /"protocol" must be 1/,
   ],
 ])('one that %s is told as such', async (_, code, sentence) => {
   await expect(run(code).hello()).rejects.toMatchObject({
@@ -55,29 +55,29 @@ test.each<[string, string, RegExp]>([
 })
 
 test('one that never says hello is not waited for', async () => {
-  await expect(run('setInterval(() => {}, 1000)', 200).hello()).rejects.toThrow(/has not said hello within 0\.2 s/)
+  await expect(run('setInterval(() => {}, 1000)', 200).hello()).rejects.toThrow(/did not send its hello within 0\.2 s/)
 })
 
 test.each<[string, string, RegExp]>([
-  ['dies', 'process.kill(process.pid, "SIGKILL")', /ended in the middle of the run, by SIGKILL/],
-  ['answers rubbish', 'console.log("<html>")', /wrote "<html>" on its standard output: it is no JSON object/],
-  ['answers without an outcome', 'say({ n: r.n, ok: true })', /"outcome" has to be one of ok, fail, unknown/],
+  ['dies', 'process.kill(process.pid, "SIGKILL")', /exited during the run \(SIGKILL\)/],
+  ['answers rubbish', 'console.log("<html>")', /wrote "<html>" to standard output: it is not a JSON object/],
+  ['answers without an outcome', 'say({ n: r.n, ok: true })', /"outcome" must be one of ok, fail, unknown/],
   [
     'acknowledges what it was never asked for',
     `say({ n: 17, outcome: 'ok' })`,
-    /answered request 17, which was never made/,
+    /replied to request 17, which was never sent/,
   ],
   [
     'acknowledges twice',
     `for (const _ of 'ab') say({ n: r.n, outcome: 'ok' })`,
-    /answered request 1, which it had answered before/,
+    /replied to request 1, for the second time/,
   ],
 ])('one that %s in the middle ends the run with a sentence', async (_, code, sentence) => {
   const bad = run(answering(code))
   await bad.hello()
   bad.write('a').catch(() => {})
   await expect(bad.failed).rejects.toThrow(sentence)
-  await expect(bad.write('b')).rejects.toThrow('the client program is gone')
+  await expect(bad.write('b')).rejects.toThrow('the client program has exited')
 })
 
 test.each<['read' | 'take', string]>([
@@ -86,7 +86,7 @@ test.each<['read' | 'take', string]>([
 ])('one that answers a %s with %s ends the run with a sentence', async (action, answer) => {
   const bad = run(answering(`say({ n: r.n, outcome: 'ok', ...${answer} })`))
   await bad.hello()
-  await expect(bad[action]()).rejects.toThrow(`answered request 1, a ${action}, without a whole number as its "value"`)
+  await expect(bad[action]()).rejects.toThrow(`replied to request 1, a ${action}, without an integer "value"`)
 })
 
 test('one that ignores the end of its input is ended', async () => {

@@ -44,7 +44,7 @@ test('a client that survives the death of its master passes, and the run leaves 
 test('a client that stays with the old master is caught: by what it loses, and for how long', async () => {
   const verdict = await run({ ...only('planned-failover'), lastsMs: 3_000 }, 'pinned', 'pinned')
   expect(verdict.passed).toBe(false)
-  expect(found(verdict)).toEqual(['acknowledged writes lost', 'acknowledgements from a replaced master'])
+  expect(found(verdict)).toEqual(['acknowledged writes lost', 'time spent writing to a replaced master'])
   expect(Object.keys(verdict.lost)).toEqual(['redis-0'])
 })
 
@@ -74,6 +74,6 @@ test('a client that acknowledges what it has never written, and takes a job twic
   const command = `'${process.execPath}' -e '${liar.replaceAll("'", `'"'"'`)}'`
   const verdict = await run({ ...only('no-fault'), lastsMs: 300 }, command, 'liar')
   expect(verdict).toMatchObject({ client: 'liar', passed: false })
-  expect(found(verdict)).toContain('writes called acknowledged that no server ever had')
-  expect(found(verdict)).toContain('jobs taken more than once')
+  expect(found(verdict)).toContain('acknowledged writes that no server received')
+  expect(found(verdict)).toContain('jobs delivered more than once')
 })

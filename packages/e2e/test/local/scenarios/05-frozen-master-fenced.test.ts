@@ -27,7 +27,7 @@ test('5: the master freezes, and min-replicas-to-write keeps it from taking anyt
   await elapse(WATCH_MS)
   const history = await stubborn.stop({ drainMs: 0 })
   await naive.close()
-  const answered = history.ops.filter(({ tInvoke, error }) => tInvoke > thawedAt && error !== 'never answered')
+  const answered = history.ops.filter(({ tInvoke, error }) => tInvoke > thawedAt && error !== 'no reply received')
   const stale = history.ops.filter(({ tDone, outcome }) => tDone > thawedAt && outcome === 'ok')
   const staleMs = stale.reduce((max, { tDone }) => Math.max(max, tDone - thawedAt), 0)
   await stage.end({

@@ -13,12 +13,12 @@ test('a cluster whose nodes hold the same has converged', () => {
 test('a replica with another list has not', () => {
   const byNode = { 'redis-0': ['a'], 'redis-1': ['a', 'b'] }
   const check = converged({ ...good, final: { ...good.final, byNode } })
-  expect(check).toMatchObject({ passed: false, found: expect.stringContaining('redis-0 holds 1') })
+  expect(check).toMatchObject({ passed: false, found: expect.stringContaining('redis-0 has a list of length 1') })
 })
 
 test('nor has one that differs in anything else', () => {
   const check = converged({ ...good, final: { ...good.final, digests: { ...digests, 'redis-0': 'd2' } } })
-  expect(check).toMatchObject({ passed: false, found: expect.stringContaining('redis-0 has another digest') })
+  expect(check).toMatchObject({ passed: false, found: expect.stringContaining('redis-0 has a different digest') })
 })
 
 test('what is wrong with roles, epochs or offsets is told', () => {

@@ -43,7 +43,7 @@ test('nodes that hold different things fail', () => {
   const split = { ...evidence(before, survivors), final: { ...final(survivors), byNode: { 'redis-0': ['other'] } } }
   const verdict = judge(run, split, {})
   expect(verdict.passed).toBe(false)
-  expect(verdict.checks.find((check) => !check.passed)).toMatchObject({ found: 'redis-0 holds 1' })
+  expect(verdict.checks.find((check) => !check.passed)).toMatchObject({ found: 'redis-0 has a list of length 1' })
 })
 
 test('nodes that hold the same in another order fail', () => {

@@ -11,7 +11,7 @@ test('writes of several writers may stand between each other', () => {
 test('a write behind a later one of the same writer is found', () => {
   expect(inOrder(evidence(ops, ['0-0', '0-2', '0-1', '1-0']))).toMatchObject({
     passed: false,
-    found: '1 behind later ones: 0-1',
+    found: '1 out of order: 0-1',
   })
 })
 

@@ -28,8 +28,8 @@ it('compares everybody in the core scenarios, but none that is meant to fail', (
 
 it.each([
   [[], /name of a scenario/],
-  [['master-kiled'], /no scenario master-kiled/],
-  [['core', '--client', 'ioreds'], /no client ioreds\. There are .*ioredis/],
+  [['master-kiled'], /Unknown scenario master-kiled/],
+  [['core', '--client', 'ioreds'], /Unknown client ioreds\. Use one of .*ioredis/],
   [['core', '--tims', '3'], /^Unknown option '--tims'\. Did you mean --times\?$/],
   [['core', '--report', '--times=3'], /Expected a value, not an option/],
   [['core', '--times', '0'], /--times/],
@@ -37,7 +37,7 @@ it.each([
   [['core', '--manifests', 'redis.yaml'], /are for --driver kind/],
   [['core', '--driver', 'kind', '--jobs', '2'], /leave out --jobs/],
   [['core', '--driver', 'kind', '--client', './mine'], /mine needs an image/],
-  [['short-freeze', '--driver', 'kind'], /no scenario short-freeze/],
+  [['short-freeze', '--driver', 'kind'], /Unknown scenario short-freeze/],
 ])('%j is refused with a sentence', (args, sentence) => {
   expect(() => readRun(args)).toThrow(sentence)
 })

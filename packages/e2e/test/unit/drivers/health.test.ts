@@ -39,7 +39,7 @@ test('a healthy cluster has no problem', () => {
 test("a peer's stale vote is no problem, but a peer that is down is one", () => {
   expect(problemsOf(withSentinel({ otherSentinels: ['sentinel,master_down'] }))).toEqual([])
   expect(problemsOf(withSentinel({ otherSentinels: ['s_down,sentinel,master_down'] }))).toEqual([
-    'sentinel-0: has the flags s_down,sentinel,master_down on another sentinel',
+    'sentinel-0: flags another sentinel as s_down,sentinel,master_down',
   ])
 })
 
@@ -51,24 +51,28 @@ test.each<[string, ClusterView, string]>([
   ],
   ['nobody is master', { ...healthy, nodes: [replica] }, 'no data node is a master'],
   ['there are two masters', withReplica({ role: 'master' }), 'redis-0 and redis-1 are both masters'],
-  ['a replica follows somebody else', withReplica({ follows: 'x:1' }), 'redis-1 follows x:1, not redis-0'],
+  ['a replica follows somebody else', withReplica({ follows: 'x:1' }), 'redis-1 replicates from x:1, not redis-0'],
   ['a replica is not in sync', withReplica({ linked: false }), 'redis-1 is not in sync with redis-0'],
-  ['a sentinel names another master', withSentinel({ master: B }), `sentinel-0: names ${B} as the master, not redis-0`],
+  [
+    'a sentinel names another master',
+    withSentinel({ master: B }),
+    `sentinel-0: reports ${B} as the master, not redis-0`,
+  ],
   [
     'a failover is on',
     withSentinel({ flags: 'master,failover_in_progress' }),
-    'sentinel-0: has the flags master,failover_in_progress on the master',
+    'sentinel-0: flags the master as master,failover_in_progress',
   ],
   ['a sentinel does not know a replica', withSentinel({ replicas: [] }), 'sentinel-0: knows 0 of 1 replicas'],
   [
     'a sentinel takes a replica for down',
     withSentinel({ replicas: [{ address: B, flags: 's_down,slave', linked: true }] }),
-    `sentinel-0: has the flags s_down,slave on the replica ${B}`,
+    `sentinel-0: flags the replica ${B} as s_down,slave`,
   ],
   [
     'a sentinel has not heard of the replica yet',
     withSentinel({ replicas: [{ address: B, flags: 'slave', linked: false }] }),
-    `sentinel-0: has not seen the replica ${B} linked yet`,
+    `sentinel-0: has not yet seen the replica ${B} connect to the master`,
   ],
   [
     'a sentinel does not know another',

@@ -30,7 +30,9 @@ test('a missing server is one clear sentence', () => {
   expect(() => resolveLocalOptions({}, { PATH: '/nowhere' })).toThrow(
     /No redis-server on the PATH\. Install .*REDIS_SERVER_BIN/,
   )
-  expect(() => resolveLocalOptions({}, { REDIS_SERVER_BIN: '/nowhere/redis' })).toThrow(/^\/nowhere\/redis, which/)
+  expect(() => resolveLocalOptions({}, { REDIS_SERVER_BIN: '/nowhere/redis' })).toThrow(
+    /^The Redis server \/nowhere\/redis is not/,
+  )
 })
 
 test('a replica follows the master, with its password', () => {

@@ -26,7 +26,7 @@ test('a master that goes on after another one has been promoted is stale, and si
 test('a timeline counts from the fault, and has each step of the failover once', () => {
   const { from, to, nodes, sentinels } = timelineOf(recorded())
   expect([from, to]).toEqual([-1, 4])
-  expect(sentinels).toEqual([{ at: 1.4, text: 'its promotion is seen' }])
+  expect(sentinels).toEqual([{ at: 1.4, text: 'promotion confirmed' }])
   expect(nodes.map(({ name, roles }) => [name, ...roles.map(({ role }) => role)])).toEqual([
     ['redis-0', 'master', 'silent'],
     ['redis-1', 'replica', 'master'],
@@ -52,6 +52,6 @@ test('the page needs no script and nothing beside itself, and a name is text in 
   const verdict = judgeRun(hostile)
   for (const markup of [runPage(hostile, verdict), pictureOf(hostile, verdict)]) {
     expect(markup).not.toMatch(/<script|<link|src=|@import|https?:\/\/(?!www\.w3\.org\/2000\/svg)/)
-    expect(markup).toContain('Unavailable 1.46 s (floor 1.41 s). 0 of 454 acknowledged writes lost.')
+    expect(markup).toContain('Downtime 1.46 s (1.41 s without a master). 0 of 454 acknowledged writes lost.')
   }
 })

@@ -4,7 +4,7 @@ import type { Recorded } from '../../../src/results/record.js'
 import { A, B, ok } from '../evidence.js'
 import { recorded, run } from './recorded.js'
 
-const NAME = 'lost writes that replication does not explain'
+const NAME = 'lost writes not explained by replication'
 
 /** A run whose servers have the histories that Redis gives them: redis-1 goes on from where it was promoted, at 1900. */
 const withHistories = (): Recorded => {

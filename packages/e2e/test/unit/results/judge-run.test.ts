@@ -8,7 +8,7 @@ test('a run in which all is as it should be has passed, and says so in a sentenc
   const verdict = judgeRun(recorded())
   expect(verdict).toMatchObject({ scenario: 'master-killed', client: 'mine', passed: true })
   expect(describeRun(verdict)).toEqual([
-    'passed. Unavailable 1.46 s (floor 1.41 s). 0 of 454 acknowledged writes lost.',
+    'passed. Downtime 1.46 s (1.41 s without a master). 0 of 454 acknowledged writes lost.',
   ])
 })
 
@@ -23,8 +23,11 @@ test('a lost write fails it', () => {
 test('with next to no traffic before the fault there is no verdict', () => {
   const good = recorded()
   const verdict = judgeRun({ ...good, evidence: [fault(50), ...good.evidence] })
-  expect(verdict).toMatchObject({ passed: null, unjudged: expect.stringMatching(/^only 5 writes .* takes 100$/) })
-  expect(describeRun(verdict)[1]).toMatch(/says nothing of the client/)
+  expect(verdict).toMatchObject({
+    passed: null,
+    unjudged: expect.stringMatching(/^only 5 of the required 100 writes .* fault$/),
+  })
+  expect(describeRun(verdict)[1]).toMatch(/is inconclusive/)
 })
 
 test('where a fault of several did not happen there is no verdict, but for a failover that is refused beside another', () => {
@@ -38,7 +41,7 @@ test('where a fault of several did not happen there is no verdict, but for a fai
   expect(judged(disconnected)).toMatchObject({ passed: true })
   expect(judged(['a new certificate for each data node', []], disconnected)).toMatchObject({
     passed: null,
-    unjudged: 'a fault did not happen: a new certificate for each data node (nobody was there)',
+    unjudged: 'a fault was not injected: a new certificate for each data node (no matching target)',
   })
   expect(judged([refused[0], ['sentinel-0']], refused)).toMatchObject({ passed: true })
   expect(judged(refused, refused)).toMatchObject({ passed: null })

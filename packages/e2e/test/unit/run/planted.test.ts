@@ -39,21 +39,15 @@ test('a run with nothing planted passes every check', () => {
 })
 
 test.each<[string, Partial<Recorded>]>([
-  ['writes of unknown outcome', { ops: [...good.ops, unknown('1-0', 1_000)] }],
+  ['writes with an unknown outcome', { ops: [...good.ops, unknown('1-0', 1_000)] }],
   ['writes executed more than once', { final: withSurvivors([...good.final.survivors, first]) }],
-  ['reads without the latest data', { reads: [{ tInvoke: 1_000, tDone: 1_001, count: 1 }] }],
-  ['a subscriber missed what was published', { messages: [{ at: 5 }] }],
-  ['a blocked worker got no job', { jobs: [{ at: 5 }] }],
-  ['jobs taken more than once', { jobs: [{ at: 5, takenAt: 6, takenAgainAt: 7 }] }],
-  [
-    'two masters at the same time',
-    { evidence: [...good.evidence, sample('redis-0', 3_500), sample('redis-0', 3_600)] },
-  ],
-  [
-    'the data of a replica was older than that of the master',
-    { evidence: [...good.evidence, { ...sample('redis-1', 1_900, 'slave'), offset: 100 }] },
-  ],
-  ['more connections than before the fault', { run: { ...good.run, connections: { before: 9, after: 10 } } }],
+  ['stale reads', { reads: [{ tInvoke: 1_000, tDone: 1_001, count: 1 }] }],
+  ['longest period of missed messages', { messages: [{ at: 5 }] }],
+  ['longest stall of a blocked worker', { jobs: [{ at: 5 }] }],
+  ['jobs delivered more than once', { jobs: [{ at: 5, takenAt: 6, takenAgainAt: 7 }] }],
+  ['time with two masters', { evidence: [...good.evidence, sample('redis-0', 3_500), sample('redis-0', 3_600)] }],
+  ['replica lag', { evidence: [...good.evidence, { ...sample('redis-1', 1_900, 'slave'), offset: 100 }] }],
+  ['connections leaked', { run: { ...good.run, connections: { before: 9, after: 10 } } }],
 ])('%s: planted, it fails that check and no other', (name, planted) => {
   const { passed, checks } = judgeRun({ ...good, ...planted })
   expect(passed).toBe(false)

@@ -11,5 +11,5 @@ test('they are found by their names, and by those of the sets', () => {
   expect(scenariosNamed(['core']).map(({ name }) => name)).toEqual(expect.arrayContaining([...CORE]))
   expect(scenariosNamed(['core'])).toHaveLength(CORE.length)
   expect(scenariosNamed(['all', 'no-fault'])).toEqual(SCENARIOS)
-  expect(() => scenariosNamed(['master-kiled'])).toThrow(/no scenario master-kiled/)
+  expect(() => scenariosNamed(['master-kiled'])).toThrow(/Unknown scenario master-kiled/)
 })

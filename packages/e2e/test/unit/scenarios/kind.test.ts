@@ -10,7 +10,7 @@ test('each scenario on Kubernetes has a name of its own', () => {
 test('they are found by their names, and by those of the sets', () => {
   expect(kindScenariosNamed(['core'])).toHaveLength(KIND_CORE.length)
   expect(kindScenariosNamed(['all'])).toEqual(KIND_SCENARIOS)
-  expect(() => kindScenariosNamed(['short-freeze'])).toThrow(/no scenario short-freeze/)
+  expect(() => kindScenariosNamed(['short-freeze'])).toThrow(/Unknown scenario short-freeze/)
 })
 
 test('the time that a client has grows with what the sentinels wait for', () => {

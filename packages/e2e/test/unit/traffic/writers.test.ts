@@ -41,7 +41,7 @@ test('a write that is never answered is unknown, and its late answer changes not
   })
   const writers = startWriters({ count: 1, write: () => late })
   const history = await writers.stop({ drainMs: 1 })
-  expect(history.ops).toMatchObject([{ outcome: 'unknown', error: 'never answered' }])
+  expect(history.ops).toMatchObject([{ outcome: 'unknown', error: 'no reply received' }])
   answer(undefined)
   await late
   expect((await writers.stop()).ops).toHaveLength(1)

@@ -48,7 +48,8 @@ export class Agent {
 
   /** What to add to the agent's times to have those of `performance.now()` here. */
   get shift(): number {
-    if (this.#shift === undefined) throw new HarnessError('CLOSED', `${this.#target.pod} has not been connected.`)
+    if (this.#shift === undefined)
+      throw new HarnessError('CLOSED', `The agent in ${this.#target.pod} is not connected.`)
     return this.#shift
   }
 
@@ -96,7 +97,7 @@ export class Agent {
     try {
       this.#shift ??= await this.#compareClocks(channel)
       await this.#onOpen?.(channel)
-      if (channel.closed) throw new Error(`The connection to ${this.#target.pod} ended as soon as it was made.`)
+      if (channel.closed) throw new Error(`The connection to ${this.#target.pod} closed immediately after opening.`)
     } catch (error) {
       channel.close()
       // An error of the harness would end the wait, and another attempt may do.
@@ -116,7 +117,7 @@ export class Agent {
   }
 
   #over(): HarnessError {
-    return new HarnessError('CLOSED', `${this.#target.pod} is not used any more.`)
+    return new HarnessError('CLOSED', `The agent in ${this.#target.pod} has been closed.`)
   }
 
   async #compareClocks(channel: Channel): Promise<number> {

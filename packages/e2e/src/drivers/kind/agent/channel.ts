@@ -73,7 +73,7 @@ export class Channel {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => {
         this.#pending.delete(id)
-        reject(new HarnessError('TIMED_OUT', `${this.#name} did not answer "${op}" within ${timeoutMs} ms.`))
+        reject(new HarnessError('TIMED_OUT', `${this.#name} did not reply to "${op}" within ${timeoutMs} ms.`))
       }, timeoutMs)
       const settle =
         <T>(then: (value: T) => void) =>

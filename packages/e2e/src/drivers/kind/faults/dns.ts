@@ -39,7 +39,7 @@ const LET_PASS = `[ -d "/proc/$1" ] || exit 0\n${DROP}`
 
 /** Makes the name servers deaf: whoever asks waits for an answer that does not come. */
 export const silenceDns = async (ground: Ground): Promise<void> => {
-  note(ground, 'isolate', DEPLOYMENT, 'answers nobody')
+  note(ground, 'isolate', DEPLOYMENT, 'drops all queries')
   for (const { metadata, spec } of await serversOf(ground)) {
     const node = spec?.nodeName ?? ''
     const pid = String(await processOfPod(node, metadata?.uid ?? ''))

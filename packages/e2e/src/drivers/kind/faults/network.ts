@@ -4,12 +4,12 @@ import { type Ground, note, type Pod } from '../ground.js'
 import { onNode, processOfPod } from '../kubernetes-node.js'
 import { type Cut, cutting, healing } from './rules.js'
 
-/** Whom to cut off: servers, or pods of clients. */
+/** The servers or client pods to isolate. */
 export type Pods = Pod | readonly Pod[]
 
 /** {@link IsolateOptions} for pods. */
 export interface PodIsolation extends Pick<IsolateOptions, 'direction' | 'how'> {
-  /** From whom. Default: from everybody who is not isolated with them. */
+  /** The other side of the partition. Default: all other pods. */
   readonly from?: Pods
 }
 
@@ -17,7 +17,7 @@ const list = (pods: Pods): readonly Pod[] => ('name' in pods ? [pods] : pods)
 
 const required = <T>(value: T | undefined, what: string): T => {
   if (value !== undefined) return value
-  throw new HarnessError('NODE_STATE', `${what} at the moment.`)
+  throw new HarnessError('NODE_STATE', `Cannot change the network: ${what}.`)
 }
 
 const ipOf = (pod: Pod): string => required(pod.podIp, `${pod.name} has no address`)
@@ -27,8 +27,8 @@ let cuts = 0
 /** Applies rules in the network namespace of a pod, and remembers how to take them away. */
 const cutIn = async (ground: Ground, pod: Pod, rules: Omit<Cut, 'id'>): Promise<void> => {
   const cut: Cut = { id: ++cuts, ...rules }
-  const node = required(pod.kubernetesNode, `${pod.name} is on no node`)
-  const uid = required(ground.pods.get(pod.podName ?? pod.name)?.metadata?.uid, `There is no pod ${pod.name}`)
+  const node = required(pod.kubernetesNode, `${pod.name} is not scheduled on a node`)
+  const uid = required(ground.pods.get(pod.podName ?? pod.name)?.metadata?.uid, `the pod ${pod.name} does not exist`)
   const pid = await processOfPod(node, uid)
   const apply = (text: string) =>
     onNode(node, `nsenter -t "$1" -n iptables-restore --noflush << 'END'\n${text}END\n`, String(pid))
@@ -61,7 +61,7 @@ export const isolate = async (ground: Ground, who: Pods, options: PodIsolation =
   if (outside === undefined) {
     const gateways = inside.map((pod) => gatewayOf(ground, pod))
     const addresses = [...new Set([ipOf(ground.probe), ...gateways, ...addressesOf(inside)])]
-    note(ground, 'isolate', names, `from everybody, ${direction}, ${how}`)
+    note(ground, 'isolate', names, `from all other pods, ${direction}, ${how}`)
     await Promise.all(inside.map((pod) => cutIn(ground, pod, { scope: 'except', addresses, incoming, outgoing, how })))
     return
   }
@@ -79,7 +79,7 @@ export const isolate = async (ground: Ground, who: Pods, options: PodIsolation =
 /** Where the kubelet's own probes come from. */
 const gatewayOf = (ground: Ground, pod: Pod): string => {
   const ip = ground.pods.get(pod.podName ?? pod.name)?.status?.hostIP
-  return required(ip, `${pod.name} is on no node`)
+  return required(ip, `${pod.name} is not scheduled on a node`)
 }
 
 /** Ends every isolation. */

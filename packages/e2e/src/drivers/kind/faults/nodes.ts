@@ -13,7 +13,10 @@ const stays = ({ metadata }: V1Pod): boolean =>
 /** The harness loses what runs beside it: the probe, and what it hears. */
 const notOurs = (ground: Ground, node: string, what: string): void => {
   if (ground.probe.kubernetesNode !== node) return
-  throw new HarnessError('OPTIONS_INVALID', `${node} cannot be ${what}: the harness' own probe runs there.`)
+  throw new HarnessError(
+    'OPTIONS_INVALID',
+    `${node} cannot be ${what}, because it runs the harness's probe pod. Choose a worker node.`,
+  )
 }
 
 const setSchedulable = async (ground: Ground, node: string, schedulable: boolean): Promise<void> => {
@@ -57,7 +60,7 @@ export const resumeNode = async (ground: Ground, node: string): Promise<void> =>
 
 const addressOf = async (node: string): Promise<string> => {
   const { address } = await lookAtMachine(node)
-  if (address === undefined) throw new HarnessError('NODE_STATE', `${node} is off the network already.`)
+  if (address === undefined) throw new HarnessError('NODE_STATE', `${node} is already disconnected from the network.`)
   return address
 }
 

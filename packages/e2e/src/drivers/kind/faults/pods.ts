@@ -3,13 +3,13 @@ import { until } from '../../../until.js'
 import { found, isAnswer, NOT_FOUND } from '../api.js'
 import { type Ground, note } from '../ground.js'
 
-/** How to delete pods. */
+/** Options for deleting pods. */
 export interface DeleteOptions {
-  /** Seconds for them to end. `0`: at once, by force. Default: what the pod says. */
+  /** The grace period in seconds; `0` force-deletes. Default: the pod's own setting. */
   readonly graceSeconds?: number
-  /** Whether their volumes go with them. Default: `false`. */
+  /** Whether to delete their volumes too. Default: `false`. */
   readonly volumes?: boolean
-  /** Whether to wait until they are gone. Default: `true`. */
+  /** Whether to wait for the deletion. Default: `true`. */
   readonly wait?: boolean
 }
 
@@ -26,7 +26,7 @@ const claimsOf = (ground: Ground, name: string): readonly string[] =>
 const uidOf = (ground: Ground, name: string): string => {
   const uid = ground.pods.get(name)?.metadata?.uid
   if (uid) return uid
-  throw new HarnessError('NODE_STATE', `There is no pod ${name} at the moment.`)
+  throw new HarnessError('NODE_STATE', `The pod ${name} does not exist.`)
 }
 
 /** Deletes pods, all in the same moment. */
@@ -38,7 +38,7 @@ export const deletePods = async (
   const { name: namespace, api } = ground.namespace
   const uids = names.map((name) => uidOf(ground, name))
   const claims = volumes ? names.flatMap((name) => claimsOf(ground, name)) : []
-  const how = graceSeconds === undefined ? 'with grace' : `with ${graceSeconds} s of grace`
+  const how = graceSeconds === undefined ? 'gracefully' : `with a grace period of ${graceSeconds} s`
   note(ground, 'delete', names.join(','), volumes ? `${how}, with their volumes` : how)
   // A claim that is in use goes as soon as its pod has: the pod that follows gets a new one.
   await Promise.all(claims.map((name) => api.core.deleteNamespacedPersistentVolumeClaim({ namespace, name })))
@@ -71,9 +71,12 @@ export const evictPod = async (ground: Ground, namespace: string, name: string):
   // It has ended since it was listed.
   if (uid === undefined) return
   const limit = { timeoutMs: GONE_TIMEOUT_MS, everyMs: 500 }
-  await until(() => tryEvict(ground, namespace, name), { ...limit, what: `a budget to let ${name} be evicted` })
+  await until(() => tryEvict(ground, namespace, name), {
+    ...limit,
+    what: `the disruption budget to allow evicting ${name}`,
+  })
   const gone = async () => (await uidNow()) !== uid || undefined
-  await until(gone, { ...limit, everyMs: 200, what: `${name} to be gone` })
+  await until(gone, { ...limit, everyMs: 200, what: `${name} to be deleted` })
 }
 
 /** Evicts a pod of the cluster. */

@@ -11,7 +11,7 @@ const SERVER = /^(redis|valkey)-(server|sentinel)/
 const placeOf = (node: KindNode): { readonly on: string; readonly container: string } => {
   const { kubernetesNode: on, containerId: container } = node
   if (on !== undefined && container !== undefined) return { on, container }
-  throw new HarnessError('NODE_STATE', `${node.name} has no container that runs at the moment.`)
+  throw new HarnessError('NODE_STATE', `${node.name} has no running container.`)
 }
 
 /** The process of a server, seen from the node that it runs on. */
@@ -21,7 +21,7 @@ const serverProcess = async (node: KindNode): Promise<number> => {
   const server = processes.find(({ program }) => SERVER.test(program))
   if (server) return server.pid
   const there = processes.map(({ program }) => program).join(', ') || 'nothing'
-  throw new HarnessError('NODE_STATE', `${node.name} runs no server at the moment (${there}).`)
+  throw new HarnessError('NODE_STATE', `${node.name} has no running server process (${there}).`)
 }
 
 /** Sends a signal to a server's process, from outside its container: nothing in it can keep it from arriving. */
@@ -36,7 +36,7 @@ export const killServer = async (ground: Ground, node: KindNode, name: KillSigna
   ground.events.record({ kind: 'fault', at: performance.now(), action: 'kill', node: node.name, signal: name })
   await signal(node, pid, name)
   const gone = async () => (await onNode(on, '[ -d "/proc/$1" ] || echo gone', String(pid))).trim() || undefined
-  await until(gone, { timeoutMs: 60_000, everyMs: 50, what: `the process of ${node.name} to end` })
+  await until(gone, { timeoutMs: 60_000, everyMs: 50, what: `the process of ${node.name} to exit` })
 }
 
 // A process that was killed in the meantime needs no thaw; every other failure is one.

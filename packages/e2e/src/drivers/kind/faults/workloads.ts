@@ -2,7 +2,7 @@ import { mergePatch } from '../api.js'
 import { type Ground, note } from '../ground.js'
 import { withProgress } from '../progress.js'
 
-/** A set of pods that belong together. */
+/** The Redis or the sentinel StatefulSet. */
 export type Workload = 'redis' | 'sentinel'
 
 const ROLLOUT_TIMEOUT_MS = 300_000
@@ -16,7 +16,7 @@ const waitFor = (ground: Ground, what: string, name: string): Promise<void> =>
 export const rollingRestart = async (ground: Ground, name: string): Promise<void> => {
   const annotations = { 'kubectl.kubernetes.io/restartedAt': new Date().toISOString() }
   const body = { spec: { template: { metadata: { annotations } } } }
-  note(ground, 'restart', name, 'one pod after the other')
+  note(ground, 'restart', name, 'one pod at a time')
   const { api, name: namespace } = ground.namespace
   await api.apps.patchNamespacedStatefulSet({ namespace, name, body }, mergePatch())
   await waitFor(ground, `rolling restart of ${name}`, name)

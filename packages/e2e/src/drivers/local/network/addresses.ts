@@ -37,7 +37,7 @@ export const requireAddress = (host: string): Promise<void> =>
     const server = createServer()
     server.once('error', (cause) => {
       const why = `this machine cannot listen on ${host} (${cause.message})`
-      const what = `network: 'proxied' needs the whole of 127.0.0.0/8, as Linux has it, and ${why}.`
+      const what = `network: 'proxied' needs all of 127.0.0.0/8, as on Linux, but ${why}.`
       reject(new HarnessError('NETWORK_UNAVAILABLE', what, cause))
     })
     server.listen({ host, port: 0, exclusive: true }, () => server.close(() => resolve()))

@@ -39,7 +39,7 @@ export class LocalNetwork {
   isolate(who: Endpoints, { from, direction = 'both', how = 'drop' }: IsolateOptions = {}): () => void {
     const group = this.#names(who)
     const others = from === undefined ? 'everybody-else' : this.#names(from)
-    const separated = others === 'everybody-else' ? 'everybody else' : say(others)
+    const separated = others === 'everybody-else' ? 'all other endpoints' : say(others)
     this.#note('isolate', say(group), `from ${separated}, ${direction}, ${how}`)
     const end = this.#parts.network.add({ type: 'isolation', group, from: others, direction, how })
     return () => {
@@ -76,8 +76,8 @@ export class LocalNetwork {
     const { network, sentinels, envAt } = this.#parts
     const taken = name === ELSEWHERE || this.#servers.some((server) => server.name === name)
     if (taken || !/^[\w.-]+$/.test(name)) {
-      const why = taken ? 'that is the name of something else' : 'letters, digits, "_", "." and "-" are allowed'
-      throw new HarnessError('OPTIONS_INVALID', `A place cannot be called '${name}': ${why}.`)
+      const why = taken ? 'the name is already in use' : 'only letters, digits, "_", "." and "-" are allowed'
+      throw new HarnessError('OPTIONS_INVALID', `Invalid place name '${name}': ${why}.`)
     }
     let turn = 0
     const { source, service } = await network.place(name, () => {

@@ -67,7 +67,10 @@ export class Network {
    */
   async place(name: string, next: () => string | undefined): Promise<{ source: string; service: Address }> {
     if (this.#places === MAX_PLACES) {
-      throw new HarnessError('OPTIONS_INVALID', `Expected at most ${MAX_PLACES} places, and '${name}' is one more.`)
+      throw new HarnessError(
+        'OPTIONS_INVALID',
+        `Cannot create the place '${name}': a cluster has at most ${MAX_PLACES} places.`,
+      )
     }
     const index = this.#places++
     const source = this.#addresses.of('place', index)

@@ -32,5 +32,5 @@ test('so are those that share their pods', () => {
 test('manifests without sentinels are refused with a sentence', () => {
   const alone = structuredClone(shared)
   alone.spec?.template.spec?.containers.pop()
-  expect(() => layoutOf([alone], 'sentinel')).toThrow(/no StatefulSet .* port 26379, where a sentinel would be/)
+  expect(() => layoutOf([alone], 'sentinel')).toThrow(/no sentinel: no StatefulSet .* port 26379/)
 })

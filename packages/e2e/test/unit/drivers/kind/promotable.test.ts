@@ -20,5 +20,5 @@ test('a replica of priority 0 is named, with the sentinel that would not promote
 })
 
 test('a replica of which no priority is told is not taken for promotable', () => {
-  expect(() => refused('sentinel-0', [['name', '10.0.0.1:6379']])).toThrow('sentinel-0 does not tell the priority')
+  expect(() => refused('sentinel-0', [['name', '10.0.0.1:6379']])).toThrow('sentinel-0 did not report the priority')
 })

@@ -21,7 +21,7 @@ test.each([
 })
 
 test("what may mean that a cluster is to be kept is not taken for the opposite, and a name has to be kind's", () => {
-  expect(() => resolveKindSettings({ KEEP_CLUSTER: 'true' })).toThrow(/Expected KEEP_CLUSTER=1, .* got "true"/)
+  expect(() => resolveKindSettings({ KEEP_CLUSTER: 'true' })).toThrow(/Expected KEEP_CLUSTER to be 1 .* got "true"/)
   expect(() => resolveKindSettings({ KIND_CLUSTER: 'My cluster' })).toThrow(/Expected KIND_CLUSTER/)
 })
 
