@@ -7,6 +7,8 @@ export interface Ground {
   readonly redis: Redis
   readonly pool: Pool
   readonly ledger: Ledger
+  /** The steady traffic begins no new round while this has an entry. */
+  readonly pauses: Set<object>
   /** A connection of its own, for what blocks or subscribes. Closed with the others. */
   open(): Redis
   hear(message: Omit<Message, 'kind' | 'at'>): void

@@ -32,6 +32,7 @@ export class Program {
   readonly #endReports: readonly (() => void)[]
   readonly #redis: Redis
   readonly #pool: Pool
+  readonly #pauses = new Set<object>()
   readonly #others: Redis[] = []
   readonly #traffic: Promise<void>
   /** Those that were asked for; they have connections of their own, which end with them. */
@@ -100,6 +101,7 @@ export class Program {
       redis: this.#redis,
       pool: this.#pool,
       ledger: this.#ledger,
+      pauses: this.#pauses,
       open: () => {
         const redis = this.#redis.duplicate() as Redis
         redis.on('error', () => {})

@@ -1,5 +1,5 @@
 import type { ClusterSettings } from '../record.js'
-import type { Fault } from './fault.js'
+import { type Fault, QUIET_MS } from './fault.js'
 import type { Step } from './plan.js'
 import type { Random } from './random.js'
 
@@ -13,8 +13,8 @@ const stall: Stress = (random) => {
 }
 
 const busy: Stress = (random) => {
-  const turnsMs = Array.from({ length: random.between(2, 10) }, () => random.between(30, 60))
-  const leadMs = turnsMs.reduce((sum, ms) => sum + ms) + random.between(-50, 200)
+  const turnsMs = Array.from({ length: random.between(1, 10) }, () => random.between(30, 60))
+  const leadMs = turnsMs.reduce((sum, ms) => sum + ms, QUIET_MS) + random.between(-50, 200)
   return { leadMs, fault: { kind: 'busy', turnsMs: [...turnsMs, random.between(400, 900)] } }
 }
 

@@ -8,6 +8,9 @@ export type SentinelName = `sentinel-${number}`
  */
 export type Target = 'master' | 'former' | 'candidate' | 'leader' | `replica-${number}` | SentinelName
 
+/** How long the steady traffic is paused before the first turn of a `busy` fault. */
+export const QUIET_MS = 200
+
 /** One end of a link: a server, or the client under test. */
 export type End = 'client' | Target
 
@@ -24,7 +27,7 @@ export type Fault =
   | { readonly kind: 'freeze'; readonly target: Target | 'client'; readonly forMs: number }
   /** The event loop of the client's process computes. */
   | { readonly kind: 'block'; readonly forMs: number }
-  /** The client's process computes in consecutive turns of its event loop, and writes at the end of each. */
+  /** After {@link QUIET_MS}, the client's process computes in consecutive turns of its event loop and writes in each. */
   | { readonly kind: 'busy'; readonly turnsMs: readonly number[] }
   /** The client sends a script that runs for this long, and writes behind it. */
   | { readonly kind: 'slow-script'; readonly forMs: number }

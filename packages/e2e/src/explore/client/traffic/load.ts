@@ -1,5 +1,6 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { monotonicNow } from '../../../pod/monotonic.js'
-import type { FaultOf, Load } from '../../plan/fault.js'
+import { type FaultOf, type Load, QUIET_MS } from '../../plan/fault.js'
 import type { Ground } from '../ground.js'
 import type { Result } from '../ledger.js'
 
@@ -21,16 +22,25 @@ export const compute = (ms: number): void => {
 const push = ({ redis, ledger }: Ground, length: number): Promise<unknown> =>
   Promise.all(Array.from({ length }, () => ledger.write('burst', 'burst', (value) => redis.rpush('burst', value))))
 
-const busy = (ground: Ground, [ms, ...rest]: readonly number[]): Promise<unknown> =>
+const turns = (ground: Ground, [ms, ...rest]: readonly number[]): Promise<unknown> =>
   new Promise((resolve) => {
     if (ms === undefined) return resolve(undefined)
     setImmediate(() => {
       // The next turn is scheduled first, so that it runs ahead of what the client schedules in this one.
-      const later = busy(ground, rest)
+      const later = turns(ground, rest)
       compute(ms)
       resolve(Promise.all([push(ground, WRITES_PER_TURN), later]))
     })
   })
+
+/** The steady traffic is paused, so that the plan decides in which turn the client begins to fall behind. */
+const busy = async (ground: Ground, { turnsMs }: FaultOf<'busy'>): Promise<void> => {
+  const pause = {}
+  ground.pauses.add(pause)
+  await sleep(QUIET_MS)
+  await turns(ground, turnsMs)
+  ground.pauses.delete(pause)
+}
 
 const slowScript = (ground: Ground, forMs: number): Promise<unknown> =>
   Promise.all([
@@ -50,6 +60,6 @@ const batch = (ground: Ground, { writes, as }: FaultOf<'batch'>): Promise<unknow
 
 /** Issues the load, and resolves when all of its writes have settled. */
 export const runLoad = (ground: Ground, load: Load): Promise<unknown> => {
-  if (load.kind === 'busy') return busy(ground, load.turnsMs)
+  if (load.kind === 'busy') return busy(ground, load)
   return load.kind === 'batch' ? batch(ground, load) : slowScript(ground, load.forMs)
 }

@@ -45,9 +45,14 @@ export const ALL_TRAFFIC: readonly Traffic[] = [
   'durable',
 ]
 
-const keepOn = async (round: () => Promise<unknown>, restMs: number, stop: AbortSignal): Promise<void> => {
+const keepOn = async (
+  round: () => Promise<unknown>,
+  restMs: number,
+  { pauses }: Ground,
+  stop: AbortSignal,
+): Promise<void> => {
   while (!stop.aborted) {
-    await round()
+    if (pauses.size === 0) await round()
     // With no rest at all, a client that rejects at once would leave the event loop no turn.
     await sleep(Math.max(restMs, 1))
   }
@@ -56,7 +61,7 @@ const keepOn = async (round: () => Promise<unknown>, restMs: number, stop: Abort
 /** Keeps all kinds of traffic going until `stop`, and resolves when what was issued by then is settled. */
 export const work = async (ground: Ground, stop: AbortSignal): Promise<void> => {
   const rounds = WORKERS.flatMap(({ restMs, count, begin }) =>
-    Array.from({ length: count }, (_, worker) => keepOn(begin(ground, worker), restMs, stop)),
+    Array.from({ length: count }, (_, worker) => keepOn(begin(ground, worker), restMs, ground, stop)),
   )
   await Promise.all(rounds)
 }

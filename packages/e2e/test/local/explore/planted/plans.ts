@@ -1,0 +1,94 @@
+import type { Fault } from '../../../../src/explore/plan/fault.js'
+import type { Plan, Step } from '../../../../src/explore/plan/plan.js'
+import type { Defect } from './defects.js'
+
+/** A defect with a plan that has to reveal it in every run. */
+export interface PlannedDefect extends Omit<Defect, 'class'> {
+  readonly plan: Plan
+}
+
+const FAILOVER: Fault = { kind: 'failover', by: 'sentinel-0' }
+
+const HEALTHY: Omit<Plan, 'steps' | 'lastsMs'> = {
+  seed: 0,
+  class: 'healthy',
+  finds: 'sentinels',
+  client: {
+    failover: { promote: 'early', fence: 'writes', isolation: 'serve' },
+    resend: 'safe',
+    joinWrites: true,
+    enableAutoPipelining: false,
+  },
+  cluster: { replicas: 2, sentinels: 3, downAfterMs: 10_000, failoverTimeoutMs: 10_000, persists: false },
+}
+
+const ROUND_MS = 2200
+
+/** One failover for each fault, `leadMs` after that fault begins. Several rounds make up for a promotion that comes late. */
+const during = (leadMs: number, ...faults: readonly Fault[]): Plan => ({
+  ...HEALTHY,
+  lastsMs: faults.length * ROUND_MS,
+  steps: faults.flatMap((fault, round): Step[] => [
+    ...(round > 0 ? [{ atMs: round * ROUND_MS, fault: { kind: 'settle' } } as const] : []),
+    { atMs: round * ROUND_MS + 200, fault },
+    { atMs: round * ROUND_MS + 200 + leadMs, fault: FAILOVER },
+  ]),
+})
+
+const busy = (shortTurns: number): Fault => ({ kind: 'busy', turnsMs: [...Array(shortTurns).fill(40), 1200] })
+
+export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
+  {
+    name: 'after a stall, the client writes before it reads the sentinel events',
+    found: /^lost: /,
+    changes: [{ file: 'base/reading.js', replace: 'return age <= RECENT_MS;', by: 'return true;' }],
+    plan: during(200, { kind: 'block', forMs: 1200 }, { kind: 'block', forMs: 1200 }),
+  },
+  {
+    name: 'replies of a replaced master resolve without a check',
+    found: /^false success: /,
+    changes: [
+      { file: 'delivery/changeover.js', replace: 'get replyTiming() {', by: "get replyTiming() { return 'steady';" },
+    ],
+    plan: during(30, { kind: 'slow-script', forMs: 500 }, { kind: 'slow-script', forMs: 700 }),
+  },
+  {
+    name: 'a busy process stops waiting for sentinel events after four turns',
+    found: /^lost: /,
+    changes: [{ file: 'base/reading.js', replace: 'this.#ping(1);', by: ';' }],
+    plan: during(650, busy(4), busy(4), busy(3)),
+  },
+  {
+    name: 'a timer sends writes back to the old master while a promotion is pending',
+    found: /^lost: /,
+    changes: [
+      { file: 'topology/pending.js', replace: 'const latest = state.pending.at(-1);', by: 'const latest = undefined;' },
+    ],
+    plan: {
+      ...HEALTHY,
+      class: 'planned',
+      cluster: { ...HEALTHY.cluster, failoverTimeoutMs: 4000 },
+      steps: [
+        { atMs: 0, fault: { kind: 'crash-leader' } },
+        { atMs: 300, fault: FAILOVER },
+      ],
+      lastsMs: 5500,
+    },
+  },
+  {
+    name: 'a report understates the loss',
+    found: /^lost but not reported: /,
+    changes: [{ file: 'loss/bounds.js', replace: 'atMost += span.writes;', by: 'atMost += span.writes >> 1;' }],
+    plan: {
+      ...HEALTHY,
+      class: 'network',
+      cluster: { ...HEALTHY.cluster, downAfterMs: 2000, failoverTimeoutMs: 4000, persists: true },
+      steps: [
+        { atMs: 200, fault: { kind: 'cut', one: 'master', other: 'replica-0', how: 'reset', forMs: 3000 } },
+        { atMs: 200, fault: { kind: 'cut', one: 'master', other: 'replica-1', how: 'reset', forMs: 3000 } },
+        { atMs: 1700, fault: { kind: 'kill', target: 'master', signal: 'SIGKILL', backAfterMs: 6000 } },
+      ],
+      lastsMs: 7700,
+    },
+  },
+]
