@@ -44,6 +44,10 @@ export default defineConfig({
   outDir: './dist',
   cacheDir: './node_modules/.vitepress',
   rewrites: (file) => `${routeOf(file) ?? file.replace(/\.md$/, '')}.md`,
+  // The table of faults has six columns, and needs the width of the outline.
+  transformPageData: ({ relativePath, frontmatter }) => {
+    if (relativePath === 'guarantees.md') frontmatter.aside = false
+  },
   vite: {
     publicDir: fileURLToPath(new URL('../public', import.meta.url)),
     plugins: [vueFromHere],
