@@ -71,7 +71,12 @@ export class Reading {
     return age <= RECENT_MS
   }
 
-  /** Calls `done` as soon as that is so: at once, or after a few turns of the loop. */
+  /** By how much the last complete read misses being recent. */
+  get behindMs(): number {
+    return this.isRecent ? 0 : this.#now() - this.#readUntil - RECENT_MS
+  }
+
+  /** Calls `done` as soon as {@link isRecent} is true: at once, or after a few turns of the loop. */
   whenRecent(done: () => void): void {
     if (this.isRecent) done()
     else this.#waiting.push(done)

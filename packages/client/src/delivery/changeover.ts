@@ -22,6 +22,18 @@ const DRAIN_MS = 500
 const REASONS = ['replaced', 'refused', 'unwanted'] as const
 type Reason = (typeof REASONS)[number]
 
+/**
+ * Sentinel promotes a replica 53 ms after it has announced its choice, at the earliest. A reply that arrives within this time
+ * after the announcement was sent before the promotion.
+ */
+const PROMPT_MS = 40
+
+/** With more commands than this in flight, the replica may lag too far behind for that reasoning. */
+const MOST_PROMPT_COMMANDS = 1000
+
+/** When a reply arrives: outside of a failover, certainly before its promotion, or perhaps after it. */
+export type ReplyTiming = 'steady' | 'prompt' | 'late'
+
 const subscribes = commandIs('subscribes')
 
 /** How a connection has ended. */
@@ -34,14 +46,15 @@ export interface Departure {
   readonly isRestUnexecuted: boolean
 }
 
-export interface ChangeoverParts extends Pick<DeliveryOptions, 'redis' | 'connector' | 'failover' | 'clock'> {
+export interface ChangeoverParts
+  extends Pick<DeliveryOptions, 'redis' | 'connector' | 'failover' | 'clock' | 'behindMs'> {
   readonly ledger: Ledger
   readonly gate: Gate
   /** What later writes have to wait for. */
   readonly unfinished: () => GateInput['unfinished']
   /** Gets the commands that were written and have never left the process. */
   readonly takenBack: (items: readonly Item[]) => void
-  /** Called once when the connected master is about to be replaced. */
+  /** Called when the connected master is about to be replaced, and again when it has been. */
   readonly failingOver: () => void
 }
 
@@ -55,6 +68,7 @@ export class Changeover implements Owner {
   #reason: Reason | undefined
   #isReplaced = false
   #isFailingOver = false
+  #promptUntil = 0
   /** How many bytes had arrived when this side of the connection was closed. */
   #halfClosedAt: number | undefined
   /** Whether the last connection has ended in a planned move. */
@@ -69,20 +83,26 @@ export class Changeover implements Owner {
     this.#subscribers = MovingSubscribers.of(parts.connector.watch)
   }
 
-  get isFailingOver(): boolean {
-    return this.#isFailingOver
+  get replyTiming(): ReplyTiming {
+    if (!this.#isFailingOver) return 'steady'
+    const { failover, clock } = this.#parts
+    // Without a fence the application has chosen to write to the old master until the switch.
+    return this.#isReplaced || (failover.fence !== 'off' && clock.now() >= this.#promptUntil) ? 'late' : 'prompt'
   }
 
   /** The topology has changed, or what this client waits for. */
   reconsider(): void {
-    const { connector, redis, gate, failingOver } = this.#parts
+    const { connector, redis, gate, failingOver, clock, behindMs } = this.#parts
     const input = this.#input()
-    const wasFailingOver = this.#isFailingOver
+    const [wasFailingOver, wasReplaced] = [this.#isFailingOver, this.#isReplaced]
     if (connector.leadsTo !== 'none') {
       this.#isReplaced = connector.leadsTo === 'wrong'
       this.#isFailingOver = this.#isReplaced || connector.watch.isFenced
     }
-    if (this.#isFailingOver && !wasFailingOver) failingOver()
+    const hasBegun = this.#isFailingOver && !wasFailingOver
+    if (hasBegun)
+      this.#promptUntil = clock.now() + (redis.commandQueue.length > MOST_PROMPT_COMMANDS ? 0 : PROMPT_MS - behindMs())
+    if (hasBegun || (this.#isReplaced && !wasReplaced)) failingOver()
     if (connector.isForMaster) gate.update(input)
     connector.takeBack()
     if (input.connection === 'wrong') void this.#leave('replaced')
@@ -101,6 +121,12 @@ export class Changeover implements Owner {
   reconnect(): void {
     void this.#leave('unwanted')
     this.reconsider()
+  }
+
+  /** Replaces a connection on which a blocking command keeps withheld replies from their callers. */
+  unblock(): void {
+    const { connector, ledger } = this.#parts
+    if (connector.leadsTo === 'right' && ledger.in('in-flight').some(({ command }) => blocks(command))) this.reconnect()
   }
 
   /** The node has refused a command because it is not the master. */

@@ -2,16 +2,14 @@ import { timeOfDay } from '../base/clock.js'
 import type { SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
 import { changesData } from '../commands/command-table.js'
-import { keysOf } from '../commands/keys.js'
 import { detach } from '../ioredis/command.js'
 import type { Item, Sendable } from '../ioredis/internals.js'
 import { unsentCommands } from '../ioredis/waiting.js'
 import type { Departure } from './changeover.js'
 import { endsConnections, lostError } from './errors.js'
-import { decideResends, type InFlight } from './fate.js'
+import { decideResends, describe } from './fate.js'
 import type { Ledger } from './ledger.js'
 import type { DeliveryOptions } from './options.js'
-import { ruleFor } from './resend.js'
 import type { Retries } from './retry/retries.js'
 import type { Tally } from './tally.js'
 import { membershipOf, type Transaction } from './transactions/transaction.js'
@@ -120,21 +118,6 @@ const decideOn = (items: readonly Item[], departure: Departure, parts: LossParts
     else if (i === 0 && losses > mostLosses(parts))
       reject(command, endsConnections(command.name, losses, parts.ledger.mayHaveRun(command)))
     else tally.count('resent', command)
-  }
-}
-
-const describe = ({ command, stream }: Item, parts: LossParts): InFlight => {
-  const member = membershipOf(command)
-  const isByTransaction = member !== undefined && stream === undefined
-  return {
-    name: command.name,
-    args: command.args,
-    unit: isByTransaction ? member.transaction : stream,
-    index: isByTransaction ? member.position : command.pipelineIndex,
-    isSettled: command.isSettled ?? false,
-    isWatched: member?.transaction.watch !== undefined,
-    resend: ruleFor(command, parts),
-    keys: () => keysOf(command),
   }
 }
 

@@ -12,7 +12,7 @@ import { Gate } from './gate.js'
 import { Ledger } from './ledger.js'
 import type { DeliveryOptions } from './options.js'
 import { Retries } from './retry/retries.js'
-import { isBlockingRead, isMessage, type Refused } from './retry/tail.js'
+import { isBlockingRead, type Refused } from './retry/tail.js'
 import { ScriptCache } from './script-cache.js'
 import { Sender } from './sender.js'
 import { Tally } from './tally.js'
@@ -58,14 +58,16 @@ export class Delivery {
       write: sender.send,
       releaseFirst: () => gate.releaseFirst(),
       requeue: (items) => this.#requeue(items),
+      reject: this.#reject,
       onRefusal: (command, refused) => this.#refused(command, refused),
+      onUnproven: () => this.changeover.unblock(),
     })
     this.changeover = new Changeover({
       ...shared,
       gate,
       unfinished: () => (retries.isUnfinished ? 'refused' : transactions.isUndecided ? 'transaction' : 'nothing'),
       takenBack: (items) => this.#takenBack(items),
-      failingOver: () => this.#examineMessages(),
+      failingOver: () => this.#examineReplies(),
     })
     connector.owner = this.changeover
     this.ledger = ledger
@@ -172,7 +174,7 @@ export class Delivery {
 
   /** Takes the successful reply of a diverted command. */
   readonly #replied = (command: Sendable, value: unknown): void => {
-    if (this.#retries.valueReply({ command }, value, this.changeover.isFailingOver)) return
+    if (this.#retries.valueReply({ command }, value, this.changeover.replyTiming)) return
     const transaction = membershipOf(command)?.transaction
     if (transaction && Array.isArray(value)) this.#scripts.executed(transaction, value)
     // The key may be missing only because the first attempt has made it expire.
@@ -222,13 +224,16 @@ export class Delivery {
     if (!connector.isDisconnecting && items.some(isQuit)) redis.manuallyClosing = false
   }
 
-  /** A message that a paused master publishes after its demotion is not refused, so its reply has to be examined. */
-  #examineMessages(): void {
-    const inFlight = this.ledger.in('in-flight')
-    for (const { command } of inFlight) {
+  /**
+   * Has the replies of a master that is being replaced examined. A write may come too late for the next master, and a
+   * message that is published after the demotion is not refused.
+   */
+  #examineReplies(): void {
+    const { connector } = this.#options
+    for (const { command } of connector.isForMaster ? this.ledger.in('in-flight') : []) {
       const transaction = membershipOf(command)?.transaction
-      const message = transaction ? command === transaction.end && transaction.commands[1] : command
-      if (message && isMessage(message.name)) divertReply(command, this.#replied)
+      if (transaction ? command === transaction.end : changesData(connector.watch.facts.commands, command))
+        divertReply(command, this.#replied)
     }
   }
 }

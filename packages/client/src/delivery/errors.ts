@@ -19,6 +19,11 @@ export const lostError = (name: string, decision: Exclude<ResendDecision, 'resen
   }
 }
 
+export const unprovenWrite = (name: string): SwitchmasterError =>
+  new UncertainWriteError(
+    `the old master executed ${name.toUpperCase()} during a failover, and the next master may not have this write. It is not retried: check whether it took effect before you repeat it`,
+  )
+
 export const heldTooMuch = (commands: number, bytes: number): SwitchmasterError =>
   new SwitchmasterError(
     'HELD_TOO_MUCH',

@@ -21,8 +21,8 @@ export type GateState =
   | { readonly type: 'overdue'; readonly until: number; readonly isConnected: boolean }
   /** Waiting until the connection is through with what it has been sent, which whoever leaves it bounds. */
   | { readonly type: 'leaving' }
-  /** Waiting until writes that were refused are answered, which whoever sends them again bounds. */
-  | { readonly type: 'refused' }
+  /** Waiting for the decision on withheld replies, which has its own limit. Without a connection, the time to move runs meanwhile. */
+  | { readonly type: 'refused'; readonly movingUntil?: number }
   /** The connection was lost in the middle of a transaction: what belongs to it must not be executed. */
   | { readonly type: 'broken' }
   /** Cut off from the majority. */
@@ -62,12 +62,15 @@ export const decide = (before: GateState, event: Event, now: number, policy: Fai
         const decision = expired(isConnected, now, policy)
         return event.type === 'ready' ? wait(decision.state) : decision
       }
+      if (reason === 'refused' && input.connection === 'none')
+        return wait({ type: reason, movingUntil: movingUntil(before, now, policy) })
       if (reason) return wait(entered(before, reason, now, policy))
       if (before.type === 'open') return wait(before)
       const isRight = input.connection === 'right'
       // What waits is sent behind the rest, by whoever has told that the connection is ready.
       if (event.type === 'ready') return wait(isRight ? OPEN : before)
-      return isRight ? { state: OPEN, held: 'leave' } : wait(entered(before, 'moving', now, policy))
+      if (isRight) return { state: OPEN, held: 'leave' }
+      return wait(before.type === 'moving' ? before : { type: 'moving', until: movingUntil(before, now, policy) })
     }
     case 'time-passed':
       if (before.type === 'overdue') return expired(before.isConnected, now, policy)
@@ -83,6 +86,12 @@ const expired = (isConnected: boolean, now: number, { fenceTimeoutMs }: Failover
   state: { type: 'overdue', until: now + fenceTimeoutMs, isConnected },
   held: isConnected ? 'reject' : 'leave',
 })
+
+const movingUntil = (before: GateState, now: number, { fenceTimeoutMs }: Failover): number => {
+  if (before.type === 'moving') return before.until
+  const until = before.type === 'refused' ? before.movingUntil : undefined
+  return until !== undefined && until > now ? until : now + fenceTimeoutMs
+}
 
 type Reason = Exclude<GateState['type'], 'open' | 'refusing' | 'overdue'>
 

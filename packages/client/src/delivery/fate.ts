@@ -1,10 +1,13 @@
 import { blocks, latestEntryIds } from '../commands/blocking.js'
 import { type CommandTable, changesData } from '../commands/command-table.js'
 import { isIdempotent } from '../commands/idempotent.js'
-import { KeySet, type Keys } from '../commands/keys.js'
+import { KeySet, type Keys, keysOf } from '../commands/keys.js'
 import { commandIs } from '../commands/traits.js'
+import type { Item } from '../ioredis/internals.js'
 import type { Resend } from '../options/types.js'
-import { saidOf } from './resend.js'
+import type { DeliveryOptions } from './options.js'
+import { ruleFor, saidOf } from './resend.js'
+import { membershipOf } from './transactions/transaction.js'
 
 /** A command that was written and not answered when its connection was lost. */
 export interface InFlight {
@@ -22,6 +25,21 @@ export interface InFlight {
   readonly resend: Resend
   /** Worked out only where it matters. */
   keys(): Keys
+}
+
+export const describe = ({ command, stream }: Item, parts: DeliveryOptions): InFlight => {
+  const member = membershipOf(command)
+  const isByTransaction = member !== undefined && stream === undefined
+  return {
+    name: command.name,
+    args: command.args,
+    unit: isByTransaction ? member.transaction : stream,
+    index: isByTransaction ? member.position : command.pipelineIndex,
+    isSettled: command.isSettled ?? false,
+    isWatched: member?.transaction.watch !== undefined,
+    resend: ruleFor(command, parts),
+    keys: () => keysOf(command),
+  }
 }
 
 /** What becomes of it. */

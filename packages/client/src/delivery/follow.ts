@@ -1,6 +1,7 @@
 import type { EventEmitter } from 'node:events'
 import type { Redis as IORedis } from 'ioredis'
 import { systemClock } from '../base/clock.js'
+import { reading } from '../base/reading.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import { SilenceGuard } from '../connection/silence-guard.js'
 import { keepLoggedOn } from '../credentials/log-on.js'
@@ -31,6 +32,7 @@ export const follow = (
     clock: systemClock,
     ...base,
     waitedMs: (command) => silence.waitedMs(command),
+    behindMs: () => reading.behindMs,
     tellRejected: (error, name) => process.nextTick(() => client.emit('rejected', error, name)),
   })
   keepLoggedOn({

@@ -16,6 +16,8 @@ export interface DeliveryOptions {
   readonly fail: (error: Error, item: Item) => void
   /** Since when the first command in flight has been the first. */
   readonly waitedMs: (command: Sendable) => number
+  /** How late this process may be in reading what the sentinels have sent, for example after a stall. */
+  readonly behindMs: () => number
   /** Tells the program of a command that is given up, and its name: perhaps nobody waits for the answer. */
   readonly tellRejected: (error: SwitchmasterError, name: string) => void
 }

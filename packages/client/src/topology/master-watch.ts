@@ -32,6 +32,8 @@ export class MasterWatch {
   readonly facts: MasterFacts
   readonly name: string
   readonly followers: Followers = new Followers()
+  /** Whether a master that is being replaced is expected to reply: the failover was requested, and it is not down. */
+  oldMasterAnswers = true
   readonly #timing: Timing
   readonly #world: World
   readonly #sentinels: Sentinels
@@ -42,7 +44,6 @@ export class MasterWatch {
   #state: TopologyState
   readonly #replicas = new ReplicaLists()
   #unheard: readonly UnheardSentinel[] = []
-  #oldMasterAnswers = true
   #stopPolling: () => void = () => {}
   #stopLooking: () => void = () => {}
 
@@ -74,6 +75,11 @@ export class MasterWatch {
     return this.#state.belief?.claim.address
   }
 
+  /** The replica that a failover under way is going to promote, or has promoted. */
+  get candidate(): Address | undefined {
+    return this.#state.pending.at(-1)?.candidate
+  }
+
   get replicas(): readonly Replica[] {
     return this.#replicas.agreed
   }
@@ -92,14 +98,6 @@ export class MasterWatch {
   /** Whether less than a majority of the sentinels is heard, and what they may have decided is unknown. */
   get isIsolated(): boolean {
     return this.#state.quorum === 'lost'
-  }
-
-  /**
-   * Whether a master that is being replaced can be expected to answer what it was sent: nobody holds it to be down,
-   * somebody has merely asked for another one.
-   */
-  get oldMasterAnswers(): boolean {
-    return this.#oldMasterAnswers
   }
 
   /** A node that was believed to be master has said that it is not. */
@@ -205,7 +203,7 @@ export class MasterWatch {
     const { phase } = this.#state
     this.#state = state
     this.facts.isProvisional = state.belief?.type === 'provisional'
-    if (phase.type === 'failing-over') this.#oldMasterAnswers = phase.reason === 'requested'
+    if (phase.type === 'failing-over') this.oldMasterAnswers = phase.reason === 'requested'
     this.#stopLooking()
     if (lookAgainAt !== undefined) {
       const wait = Math.max(0, lookAgainAt - clock.now())

@@ -4,6 +4,7 @@ import type { Ledger } from '../ledger.js'
 import { membershipOf } from '../transactions/transaction.js'
 import type { NodeCheck } from './node-check.js'
 import { causeOf, type Refusal, refusalOf } from './refusal.js'
+import type { SurvivalCheck } from './survival.js'
 import { type Entry, isScript, type Refused, receiversOf, Tail } from './tail.js'
 
 /** ioredis counts the replies to these itself, and restores the subscriptions on the next connection. */
@@ -37,19 +38,29 @@ export const refusalInValue = (command: Sendable, value: unknown, isFailingOver:
 export interface CollectorParts {
   readonly ledger: Ledger
   readonly check: NodeCheck
+  readonly survival: SurvivalCheck
   /** Gets the successful replies of the commands in the tail. */
   readonly onReply: (command: Sendable, value: unknown) => void
   /** Called for each refusal when it is certain. */
   readonly onRefusal: (entry: Entry, refused: Refused) => void
+  /** Called once if a late write cannot be proven to outlast the failover. */
+  readonly onUnproven: () => void
 }
 
-/** Gathers the replies to everything that was in flight behind a refusal, and has the node confirm the suspected ones. */
+/**
+ * Gathers the replies to everything that was in flight behind a refusal or a late write. It has the node confirm the
+ * suspected refusals, and the next master the late writes.
+ */
 export class Collector {
   readonly tail: Tail = new Tail()
   readonly #parts: CollectorParts
   readonly #confirmed = new Set<Refusal>()
   #suspected: Entry[] = []
+  #late: Entry[] = []
+  #hasRefusal = false
+  #hasSurvived = true
   #checks: Promise<void> = Promise.resolve()
+  readonly #cleared = Promise.withResolvers<'cleared'>()
 
   constructor(head: Item, parts: CollectorParts) {
     this.#parts = parts
@@ -60,15 +71,26 @@ export class Collector {
     }
   }
 
-  record(entry: Entry, reply: NonNullable<Entry['reply']>, refused: Refused | undefined): void {
-    Object.assign(entry, { reply, refused })
+  record(entry: Entry, reply: NonNullable<Entry['reply']>, refused: Refused | undefined, isLate: boolean): void {
+    // A node that has refused a write as a replica has executed no write behind it.
+    const isUnproven = isLate && !this.#confirmed.has('moved')
+    Object.assign(entry, { reply, refused, isUnproven })
+    if (isUnproven && this.#late.push(entry) === 1) this.#checks = this.#checks.then(() => this.#prove())
     if (refused === undefined) return
+    this.#hasRefusal = true
     if (refused.certainty === 'certain' || this.#confirmed.has(refused.refusal)) this.#confirm(entry, refused)
     else if (this.#suspected.push(entry) === 1) this.#checks = this.#checks.then(() => this.#check())
   }
 
-  /** Resolves when nothing is in flight any more and every suspected refusal has been checked. */
-  async complete(): Promise<void> {
+  /**
+   * `complete`: nothing is in flight any more, and every check has ended. `cleared`: the replies so far are all good, so they
+   * need not wait for the rest, which may block for a long time.
+   */
+  end(): Promise<'complete' | 'cleared'> {
+    return Promise.race([this.#cleared.promise, this.#complete()]).finally(() => this.#parts.survival.end())
+  }
+
+  async #complete(): Promise<'complete'> {
     const { ledger } = this.#parts
     // The other replies of the same packet are handled first.
     await undefined
@@ -77,6 +99,18 @@ export class Collector {
       await new Promise<void>((resolve) => ledger.whenGone(awaited, resolve))
     }
     await this.#checks
+    return 'complete'
+  }
+
+  /** A proof covers only the replies that arrived before it began. */
+  async #prove(): Promise<void> {
+    const entries = this.#late
+    this.#late = []
+    if (!this.#hasSurvived) return
+    this.#hasSurvived = await this.#parts.survival.run()
+    if (!this.#hasSurvived) return this.#parts.onUnproven()
+    for (const entry of entries) entry.isUnproven = false
+    if (this.#late.length === 0 && !this.#hasRefusal && !this.tail.isCutOff) this.#cleared.resolve('cleared')
   }
 
   /** A check speaks only for the replies that arrived before it began. */

@@ -2,6 +2,7 @@ import { within } from '../../base/within.js'
 import type { Sendable } from '../../ioredis/internals.js'
 import type { Ledger } from '../ledger.js'
 import type { DeliveryOptions } from '../options.js'
+import { askNode } from './ask-node.js'
 import { type Refusal, refusalOf } from './refusal.js'
 
 /** A script that declares that it may write, and does nothing. Redis 7 and later refuse it whenever they refuse writes. */
@@ -28,17 +29,11 @@ export const nodeCheck = (
 ): NodeCheck => {
   const { target } = connector
 
-  // The client's own connection may be paused behind a write, and would reply only after a demotion.
   const isNotServingAsMaster = async (attempts = ATTEMPTS): Promise<boolean> => {
     if (target === undefined) return false
     return within({ clock, ms: connector.access.settings.roleTimeoutMs }, async (signal) => {
-      const interview = await connector.interview(target, signal)
-      try {
-        const answer = await interview.askRoleAndIdentity(signal)
-        return answer.type === 'role' && (answer.role === 'slave' || answer.hasLoaded === false)
-      } finally {
-        interview.end()
-      }
+      const answer = await askNode(connector, target, signal)
+      return answer.type === 'role' && (answer.role === 'slave' || answer.hasLoaded === false)
     }).catch(() => attempts > 1 && isNotServingAsMaster(attempts - 1))
   }
 

@@ -18,7 +18,10 @@ export interface Unit {
   keys(): Keys
 }
 
-/** `deliver`: the caller gets the server's reply. `reject`: it gets the refusal, as an error with an outcome. */
+/**
+ * `deliver`: the caller gets the server's reply, or `UNCERTAIN_WRITE` if that acknowledges an unproven write. `reject`: it
+ * gets the refusal, as an error with an outcome.
+ */
 export type Action = 'deliver' | 'retry' | 'reject'
 
 /** Whether a script or a write behind a refusal has a reply. Only the node's state can tell if it has changed anything. */

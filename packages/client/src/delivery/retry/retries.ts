@@ -1,14 +1,15 @@
-import { latestEntryIds } from '../../commands/blocking.js'
-import { deliverReply, detach } from '../../ioredis/command.js'
 import type { Item, Sendable } from '../../ioredis/internals.js'
-import { lostError, transactionLost, withOutcome } from '../errors.js'
+import type { ReplyTiming } from '../changeover.js'
 import type { DeliveryOptions } from '../options.js'
 import { Collector, refusalInError, refusalInValue } from './collector.js'
 import { type NodeCheck, type NodeCheckParts, nodeCheck } from './node-check.js'
 import { type Action, hasDoubtfulReplies, planRetry, type Unit } from './plan.js'
 import { endsConnection } from './refusal.js'
 import { ReplicaWait, type ReplicaWaitParts } from './replica-wait.js'
+import { cannotResume, type SettleParts, settle } from './settle.js'
+import { SurvivalCheck } from './survival.js'
 import {
+  acknowledgesWrite,
   certainRefusalOf,
   type Entry,
   effectOf,
@@ -19,23 +20,22 @@ import {
   receiversOf,
   type Tail,
 } from './tail.js'
+import { withoutUnproven } from './unproven.js'
 
-export interface RetriesParts
-  extends Pick<DeliveryOptions, 'redis' | 'failover' | 'fail'>,
-    NodeCheckParts,
-    ReplicaWaitParts {
+export interface RetriesParts extends DeliveryOptions, SettleParts, NodeCheckParts, ReplicaWaitParts {
   readonly onReply: (command: Sendable, value: unknown) => void
   /** Called for each refusal. Returns whether the application allows a retry. */
   readonly onRefusal: (command: Sendable, refused: Refused) => boolean
+  /** Called when a late write cannot be proven to outlast the failover. */
+  readonly onUnproven: () => void
   /** Puts commands ahead of everything that is held. */
   readonly requeue: (items: readonly Item[]) => void
 }
 
-const isWait = (name: string): boolean => /^wait(aof)?$/i.test(name)
-
 /**
  * Retries a refused command together with what was sent behind it, so that no caller sees a result out of order. It
- * withholds those replies, decides on all of them at once, and hands what is retried back to the gate.
+ * withholds those replies, decides on all of them at once, and hands what is retried back to the gate. A write that a
+ * master replies to late in its failover is withheld in the same way, until the next master is known to have it.
  */
 export class Retries {
   readonly #parts: RetriesParts
@@ -70,8 +70,10 @@ export class Retries {
   }
 
   /** Takes a successful reply of a diverted command. Returns whether the reply is withheld. */
-  valueReply(item: Item, value: unknown, isFailingOver: boolean): boolean {
-    return this.#withholds(item, { value }, refusalInValue(item.command, value, isFailingOver))
+  valueReply(item: Item, value: unknown, timing: ReplyTiming): boolean {
+    const { command } = item
+    const isLate = timing === 'late' && acknowledgesWrite(command, value, this.#parts.connector.watch.facts.commands)
+    return this.#withholds(item, { value }, refusalInValue(command, value, timing !== 'steady'), isLate)
   }
 
   /** Tells for each command without a reply whether the refusals so far prove that it was not executed. */
@@ -97,40 +99,52 @@ export class Retries {
     return true
   }
 
-  #withholds(item: Item, reply: NonNullable<Entry['reply']>, refused: Refused | undefined): boolean {
+  #withholds(item: Item, reply: NonNullable<Entry['reply']>, refused: Refused | undefined, isLate = false): boolean {
     const { ledger, connector, redis } = this.#parts
     const { command } = item
     const isProbe = ledger.isDisposable(command)
-    if (!this.#collector && refused && !isProbe && connector.isForMaster && redis.status === 'ready')
+    if (!this.#collector && (refused || isLate) && !isProbe && connector.isForMaster && redis.status === 'ready')
       this.#collect(item)
     const entry = this.tail?.entryOf(command)
-    if (entry) this.#collector?.record(entry, reply, isProbe ? undefined : refused)
+    if (entry) this.#collector?.record(entry, reply, isProbe ? undefined : refused, isLate && !isProbe)
     return entry !== undefined
   }
 
   #collect(head: Item): void {
-    const { redis, ledger, onReply, onRefusal, changed } = this.#parts
+    const { redis, ledger, onReply, onRefusal, onUnproven, changed } = this.#parts
     const check = nodeCheck(this.#parts, () => !collector.tail.isCutOff && redis.stream?.writable === true)
+    const survival = new SurvivalCheck(this.#parts)
     const collector: Collector = new Collector(head, {
       ledger,
       check,
+      survival,
       onReply,
+      onUnproven,
       onRefusal: ({ item }, refused) => {
         if (!onRefusal(item.command, refused)) this.#passedOn.add(refused)
       },
     })
     this.#collector = collector
     changed()
-    void collector.complete().then(() => this.#finish(collector.tail, check))
+    const { tail } = collector
+    void collector.end().then((how) => (how === 'cleared' ? this.#release(tail) : this.#finish(tail, check, survival)))
   }
 
-  async #finish(tail: Tail, check: NodeCheck): Promise<void> {
+  #release({ entries }: Tail): void {
+    const replied = entries.filter(({ reply }) => reply !== undefined)
+    settle({ entries: replied, transaction: undefined }, 'deliver', this.#parts)
+    this.#collector = undefined
+    this.#parts.changed()
+  }
+
+  async #finish(tail: Tail, check: NodeCheck, survival: SurvivalCheck): Promise<void> {
     const { ledger, requeue, changed } = this.#parts
     const { groups } = tail
     const units = groups.map((group) => this.#unitOf(group))
     const refusal = groups.map(certainRefusalOf).findLast(Boolean)?.refusal
-    const actions = planRetry(units, refusal !== undefined && hasDoubtfulReplies(units) && (await check(refusal)))
-    const again = groups.flatMap((group, i) => this.#apply(group, actions[i] as Action))
+    const plan = planRetry(units, refusal !== undefined && hasDoubtfulReplies(units) && (await check(refusal)))
+    const actions = survival.isReplaced ? withoutUnproven(groups, plan, this.#parts) : plan
+    const again = groups.flatMap((group, i) => settle(group, actions[i] as Action, this.#parts))
     const waiting = groups.find((group, i) => actions[i] === 'retry' && certainRefusalOf(group))
     this.#collector = undefined
     this.#replicaWait.cancel()
@@ -176,35 +190,8 @@ export class Retries {
     const { maxRetriesPerRequest: most } = redis.options
     return typeof most !== 'number' || most < 0 || times < most
   }
-
-  /** Settles the commands of a group, or returns those that are to be sent again. */
-  #apply(group: Group, action: Action): Item[] {
-    const { ledger, fail } = this.#parts
-    const waiting = group.entries.filter(({ item }) => !item.command.isSettled)
-    if (action === 'retry')
-      return waiting.flatMap(({ item }) => (ledger.isDisposable(item.command) ? [] : detach(item)))
-    const refused = action === 'reject' ? certainRefusalOf(group) : undefined
-    for (const { item, reply, refused: own } of waiting) {
-      const { command } = item
-      // A refused command must leave a gap in its transaction: a copy of it would be accepted by the next master.
-      if (reply && 'error' in reply && !(refused && own)) ledger.record(command, { hasFailedOnServer: true })
-      if (reply && 'value' in reply) deliverReply(command, reply.value)
-      else if (refused && cannotResume(command, refused)) ledger.reject(command, lostError(command.name, 'reply-lost'))
-      else if (refused && (own || !reply || command === group.transaction?.end)) {
-        const error = reply?.error ?? refused.cause
-        if (error !== refused.cause) error.cause = refused.cause
-        command.reject(withOutcome(error, ledger.mayHaveRun(command)))
-      } else if (reply) fail(reply.error, item)
-      else ledger.reject(command, transactionLost(command.name, ledger.mayHaveRun(command)))
-    }
-    return []
-  }
 }
 
 /** The command that carries a group's count of refusals. */
 const leaderOf = ({ entries, transaction }: Group): Sendable =>
   transaction?.commands[0] ?? (entries[0] as Entry).item.command
-
-/** An interrupted WAIT would count no writes on another connection, and `$` would mean a later entry there. */
-const cannotResume = (command: Sendable, { cause }: Refused): boolean =>
-  endsConnection(cause) && (isWait(command.name) || latestEntryIds(command).length > 0)

@@ -20,6 +20,8 @@ export interface Entry {
   readonly item: Item
   reply?: { readonly value: unknown } | { readonly error: Error }
   refused?: Refused | undefined
+  /** It has written on a master that was being replaced, and there is no proof yet that the next master has that write. */
+  isUnproven?: boolean
 }
 
 /** What is retried or delivered together: one command, or the part of a transaction that is in the tail. */
@@ -35,7 +37,7 @@ export const isBlockingRead = (command: Sendable): boolean =>
   /^xread$/i.test(command.name) && blocks(command) && !membershipOf(command)
 const isFrame = commandIs('bounds')
 
-/** A refused command and all commands that were in flight behind it, whose replies are withheld from their callers. */
+/** A refused or late command and all commands that were in flight behind it, whose replies are withheld from their callers. */
 export class Tail {
   readonly #entries = new Map<Sendable, Entry>()
   /** Whether its connection is gone, so that no more replies can arrive. */
@@ -82,6 +84,8 @@ export const receiversOf = (command: Sendable, reply: unknown): number[] => {
 export const certainRefusalOf = ({ entries }: Group): Refused | undefined =>
   entries.find(({ refused }) => refused?.certainty === 'certain')?.refused
 
+export const isUnproven = ({ entries }: Group): boolean => entries.some((entry) => entry.isUnproven)
+
 const commandsOf = ({ entries, transaction }: Group): Sendable[] =>
   transaction ? transaction.commands.filter(({ name }) => !isFrame(name)) : entries.map(({ item }) => item.command)
 
@@ -96,6 +100,14 @@ const effectOfCommand = ({ name, args }: Sendable, table: CommandTable): Effect 
 export const effectOf = (group: Group, table: CommandTable): Effect => {
   const effects = new Set(commandsOf(group).map((command) => effectOfCommand(command, table)))
   return EFFECTS.findLast((effect) => effects.has(effect)) ?? 'none'
+}
+
+/** Whether a successful reply tells its caller that data may have changed. In a transaction only EXEC's reply does. */
+export const acknowledgesWrite = (command: Sendable, reply: unknown, table: CommandTable): boolean => {
+  const transaction = membershipOf(command)?.transaction
+  if (transaction ? !Array.isArray(reply) : reply === null && blocks(command)) return false
+  const commands = commandsOf({ entries: [{ item: { command } }], transaction })
+  return commands.some((member) => ['script', 'write'].includes(effectOfCommand(member, table)))
 }
 
 export const keysOfGroup = (group: Group): Keys => {

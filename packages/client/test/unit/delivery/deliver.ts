@@ -1,3 +1,4 @@
+import type { Address } from '../../../src/base/address.js'
 import type { Clock } from '../../../src/base/clock.js'
 import type { TopologyConnector } from '../../../src/connection/connector.js'
 import { Delivery } from '../../../src/delivery/delivery.js'
@@ -5,15 +6,24 @@ import type { Item, Sendable } from '../../../src/ioredis/internals.js'
 import { takeAll } from '../../../src/ioredis/waiting.js'
 import { FAILOVER } from '../../../src/options/defaults.js'
 import type { Failover, Resend } from '../../../src/options/types.js'
+import type { ReplicationInfo } from '../../../src/server/replication.js'
 import { command, FakeQueue, FakeRedis, lineOf, table } from './fake.js'
 import { ManualClock } from './manual-clock.js'
 
 const watchOf = () => ({
+  master: { host: 'master', port: 6379 },
+  candidate: { host: 'candidate', port: 6379 },
   isFenced: false,
   isIsolated: false,
   oldMasterAnswers: true,
   facts: { commands: table },
+  isOverdue: false,
+  listeners: new Set<() => void>(),
   refresh: () => {},
+  onChange(listener: () => void) {
+    this.listeners.add(listener)
+    return () => this.listeners.delete(listener)
+  },
 })
 
 /** What a connector reports of its connection, to be set as a test needs it. */
@@ -26,6 +36,8 @@ class FakeConnector {
   leadsTo = 'right'
   /** What the node replies on a second connection. */
   role = 'master'
+  /** What each host reports of its replication. */
+  replication: Record<string, Partial<ReplicationInfo>> = {}
   unsentWrites = 0
   drops = 0
   halfCloses = 0
@@ -37,8 +49,9 @@ class FakeConnector {
   drop(): void {
     this.drops++
   }
-  async interview() {
-    return { askRoleAndIdentity: async () => ({ type: 'role', role: this.role }), end: () => {} }
+  async interview({ host }: Address) {
+    const answer = { type: 'role', role: this.role, replication: this.replication[host] }
+    return { askRoleAndIdentity: async () => answer, end: () => {} }
   }
 }
 
@@ -46,6 +59,7 @@ interface Settings {
   readonly clock?: Clock
   readonly failover?: Partial<Failover>
   readonly resend?: Resend
+  readonly behindMs?: number
   /** Another client of the same process. */
   readonly beside?: { readonly connector: FakeConnector }
 }
@@ -53,7 +67,13 @@ interface Settings {
 export const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 
 /** A client that is connected to the master, in which the test plays ioredis' queues and the server. */
-export const deliver = ({ clock = new ManualClock(), failover = {}, resend = 'safe', beside }: Settings = {}) => {
+export const deliver = ({
+  clock = new ManualClock(),
+  failover = {},
+  resend = 'safe',
+  behindMs = 0,
+  beside,
+}: Settings = {}) => {
   const connector = new FakeConnector()
   if (beside) connector.watch = beside.connector.watch
   const redis = new FakeRedis()
@@ -77,6 +97,7 @@ export const deliver = ({ clock = new ManualClock(), failover = {}, resend = 'sa
     send,
     fail: (error, item) => item.command.reject(error),
     waitedMs: () => 0,
+    behindMs: () => behindMs,
     tellRejected: () => {},
   })
   const sendCommand = (sendable: Sendable, stream?: unknown): Sendable => {
@@ -84,7 +105,12 @@ export const deliver = ({ clock = new ManualClock(), failover = {}, resend = 'sa
     else send(sendable, stream)
     return sendable
   }
+  const topologyChanged = (): void => {
+    for (const listener of connector.watch.listeners) listener()
+    delivery.changeover.reconsider()
+  }
   return {
+    topologyChanged,
     connector,
     redis,
     sent,
@@ -107,13 +133,14 @@ export const deliver = ({ clock = new ManualClock(), failover = {}, resend = 'sa
     },
     fence: (isFenced = true): void => {
       connector.watch.isFenced = isFenced
-      delivery.changeover.reconsider()
+      topologyChanged()
     },
     /** Another node has become the master. */
     replace: (): void => {
       connector.watch.isFenced = false
+      connector.watch.master = connector.watch.candidate
       connector.leadsTo = 'wrong'
-      delivery.changeover.reconsider()
+      topologyChanged()
     },
     lose: (): Promise<void> => {
       connector.leadsTo = 'none'

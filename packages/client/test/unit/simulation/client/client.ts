@@ -114,6 +114,7 @@ export class Client {
       send: (command) => this.commands.send(command),
       fail: (error, { command }) => command.reject(error),
       waitedMs: () => 0,
+      behindMs: () => 0,
       tellRejected: () => {},
     })
     this.#judge = createJudge(this)

@@ -42,6 +42,7 @@ export class PooledClient extends EventEmitter {
       send: (command) => this.#commands.send(command),
       fail: (error, { command }) => command.reject(error),
       waitedMs: () => 0,
+      behindMs: () => 0,
       tellRejected: ignore,
     })
     this.#commands.start(this.connector, delivery)

@@ -1,0 +1,95 @@
+import { type Address, sameAddress } from '../../base/address.js'
+import { afterSteps } from '../../base/clock.js'
+import { sleep } from '../../base/sleep.js'
+import { serverOf } from '../../connection/server-identity.js'
+import { hasAll, isSuccessor, type ReplicationInfo } from '../../server/replication.js'
+import type { Identity } from '../../server/role.js'
+import type { DeliveryOptions } from '../options.js'
+import { askNode } from './ask-node.js'
+
+const POLL_MS = 10
+
+/** A sentinel closes all client connections of a node that it reconfigures, which can hit the one that asks. */
+const ATTEMPTS = 3
+
+/** Whether the next master has everything that the old one has executed. `undefined`: that is not decided yet. */
+export const hasSurvived = (old: ReplicationInfo, next: ReplicationInfo | undefined): boolean | undefined => {
+  // A demoted master is granted a partial resync, and keeps its former history, only if it is not ahead of the new one.
+  if (old.role === 'slave') return old.linked ? old.formerEnd > 0 : undefined
+  if (next?.role === 'master') return isSuccessor(next, old.history) && hasAll(next, old)
+  return next?.history === old.history && next.offset >= old.offset ? true : undefined
+}
+
+export type SurvivalParts = Pick<DeliveryOptions, 'redis' | 'connector' | 'clock' | 'failover'>
+
+/** Finds out whether the writes on the node that is connected now outlast its failover. */
+export class SurvivalCheck {
+  readonly #parts: SurvivalParts
+  readonly #node: Address | undefined
+  readonly #runId: string | undefined
+  readonly #limit = new AbortController()
+  #stopWatching: (() => void) | undefined
+  #stopTimer: (() => void) | undefined
+
+  constructor(parts: SurvivalParts) {
+    this.#parts = parts
+    this.#node = parts.connector.target
+    this.#runId = serverOf(parts.redis.stream)?.runId
+  }
+
+  get isReplaced(): boolean {
+    return !sameAddress(this.#parts.connector.watch.master, this.#node)
+  }
+
+  /**
+   * Resolves with `true` if the next master has everything that the node has executed so far, or if the failover ends
+   * without a switch. It waits no longer than a held write does, and never rejects.
+   */
+  async run(): Promise<boolean> {
+    const { connector, clock } = this.#parts
+    const { watch } = connector
+    this.#stopWatching ??= watch.onChange(this.#applyLimit)
+    this.#applyLimit()
+    // The first offset of a master is kept: it is the lowest one that is certainly behind these writes.
+    let old = await this.#askOld()
+    while (!this.#isCalledOff) {
+      if (this.#limit.signal.aborted || connector.isDisconnecting) return false
+      const isMaster = old?.role === 'master'
+      const next = isMaster ? await this.#ask(this.isReplaced ? watch.master : watch.candidate) : undefined
+      const verdict = old ? hasSurvived(old, next?.replication) : false
+      // Until the switch, the failover can still be called off.
+      if (verdict || (verdict === false && this.isReplaced)) return verdict
+      await sleep(clock, POLL_MS)
+      if (old?.role === 'slave') old = await this.#askOld()
+    }
+    return true
+  }
+
+  end(): void {
+    this.#stopWatching?.()
+    this.#stopTimer?.()
+  }
+
+  get #isCalledOff(): boolean {
+    return !this.isReplaced && !this.#parts.connector.watch.isFenced
+  }
+
+  /** After the switch, held writes wait for nothing but this check, so it gets only half of their time. */
+  readonly #applyLimit = (): void => {
+    const { connector, clock, failover } = this.#parts
+    if (this.#isCalledOff || connector.watch.isOverdue) this.#limit.abort()
+    else if (this.isReplaced)
+      this.#stopTimer ??= afterSteps(clock, failover.fenceTimeoutMs / 2, () => this.#limit.abort())
+  }
+
+  async #askOld(attempts = ATTEMPTS): Promise<ReplicationInfo | undefined> {
+    const answer = await this.#ask(this.#node)
+    if (answer === undefined) return attempts > 1 ? this.#askOld(attempts - 1) : undefined
+    // A server that has restarted knows nothing about the writes of its predecessor.
+    return answer.runId === this.#runId ? answer.replication : undefined
+  }
+
+  async #ask(node: Address | undefined): Promise<Identity | undefined> {
+    return node && askNode(this.#parts.connector, node, this.#limit.signal).catch(() => undefined)
+  }
+}
