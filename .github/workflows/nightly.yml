@@ -16,6 +16,9 @@ jobs:
       KIND_REPORT: ${{ github.workspace }}/kind-report
     steps:
       - uses: actions/checkout@v4
+        # The stored-data tests install earlier commits.
+        with:
+          fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
           node-version: 24
