@@ -30,6 +30,7 @@ configMapGenerator:
       - scripts/ask.sh
       - scripts/board.sh
       - scripts/certificates.sh
+      - scripts/consent.sh
       - scripts/damage.sh
       - scripts/decide.sh
       - scripts/doze.sh
@@ -46,6 +47,7 @@ configMapGenerator:
       - scripts/own-settings.sh
       - scripts/own-settings.txt
       - scripts/pick-sentinel.sh
+      - scripts/preflight.sh
       - scripts/prestop.sh
       - scripts/probe.sh
       - scripts/promote.sh
@@ -54,6 +56,7 @@ configMapGenerator:
       - scripts/repair.sh
       - scripts/retire.sh
       - scripts/rotate.sh
+      - scripts/scale.sh
       - scripts/seed.sh
       - scripts/sentinel-conf.sh
       - scripts/sentinel-prestop.sh

@@ -11,3 +11,6 @@ data:
   hibernate: "false"
   # Names of pods, with commas between them, that stay and do not run Redis.
   fenced: ""
+  # The number of redis pods, as in the StatefulSet. Empty: the setting replicas of redis-config, a change of which restarts
+  # every pod.
+  redis-pods: ""

@@ -121,11 +121,16 @@ export class ScriptedPod implements ClusterNode {
 
   /** Stops the container's processes for a while: nothing ends, and nothing gets on. */
   async freeze(ms: number): Promise<void> {
+    using _stopped = this.stop()
+    await elapse(ms)
+  }
+
+  /** Stops the container's processes until the result is disposed. Connections to it are accepted and get no reply. */
+  stop(): Disposable {
     const pid = this.#child?.pid
     if (pid === undefined) throw new Error(`${this.name} does not run.`)
     process.kill(-pid, 'SIGSTOP')
-    await elapse(ms)
-    process.kill(-pid, 'SIGCONT')
+    return { [Symbol.dispose]: () => process.kill(-pid, 'SIGCONT') }
   }
 
   /** Waits for the container to end by itself; resolves with its exit code. */

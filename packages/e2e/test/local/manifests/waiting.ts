@@ -11,6 +11,24 @@ export const waiting = (pod: ScriptedPod, mark: number): Promise<true> =>
     explain: () => pod.output(mark),
   })
 
+/** Waits until a pod has logged this text behind the mark. */
+export const logged = (pod: ScriptedPod, text: string, mark = 0, timeoutMs = 30_000): Promise<true> =>
+  until(() => pod.output(mark).includes(text) || undefined, {
+    timeoutMs,
+    what: `${pod.name} to log "${text}"`,
+    explain: () => pod.output(mark),
+  })
+
+/** Makes these pods too slow to reply, until the result is disposed. */
+export const slow = (pods: readonly ScriptedPod[]): Disposable => {
+  const stopped = pods.map((pod) => pod.stop())
+  return {
+    [Symbol.dispose]: () => {
+      for (const one of stopped) one[Symbol.dispose]()
+    },
+  }
+}
+
 /** Starts a pod again after a SIGKILL; resolves with the mark of its log. */
 export const restarted = async (pod: ScriptedPod): Promise<number> => {
   await pod.kill()

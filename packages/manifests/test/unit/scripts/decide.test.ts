@@ -86,6 +86,16 @@ const CASES: readonly Case[] = [
     'serve elected by the sentinels, and no reachable pod has newer data',
   ],
   [
+    'waits longer for a silent peer that a sentinel still reaches',
+    [self('data', 20, 14), ...MINE, 'replica 10.0.0.12:6379 up', ASKED, absent(1), silent(2)],
+    'wait no reply yet from redis-2, which may have newer data',
+  ],
+  [
+    'does not wait longer for one that the sentinels have lost too',
+    [self('data', 20, 3), ...MINE, 'replica 10.0.0.12:6379 down', ASKED, absent(1), silent(2)],
+    'serve elected by the sentinels, and no reachable pod has newer data',
+  ],
+  [
     'yields to a peer that lived on while it was away',
     [self('data', 2, 0), ...MINE, ASKED, peer(1, 9, 300, 'down'), silent(2)],
     'yield newer data may exist on redis-1',

@@ -17,12 +17,12 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   /** How far a master with one replica was when it last saw that replica, once it looks again. */
   const followedUpTo = (answers: readonly string[], meanwhile = ':'): number => {
     const script = `cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT; RUN_DIR=. STATE_DIR=. AUTH_DIR=. CONFIG_DIR=.
-      role=master link='' online=1 replid=one state='ready master' present=' fd00::1:6379 ' followed='fd00::1:6379=0 '
+      pods_applied=3 role=master link='' online=1 replid=one state='ready master' present=' fd00::1:6379 ' followed='fd00::1:6379=0 '
       near() { printf %s "$ANSWERS"; }
       ${meanwhile}
       doze 5
       echo "\${followed#fd00::1:6379=}"`
-    const parts = ['lib', 'settle', 'rotate', 'certificates', 'doze']
+    const parts = ['lib', 'settle', 'rotate', 'certificates', 'scale', 'doze']
     return Number(shell(command, parts, script, { env: { ANSWERS: answers.join('') } }))
   }
   const steady = [1, 2, 3, 4, 5, 6, 7, 8].map((offset) => info(offset))

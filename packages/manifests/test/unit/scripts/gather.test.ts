@@ -28,6 +28,18 @@ describe.each(SHELLS.map((command) => ({ command, name: command.join(' ') })))('
       ).toBe('127.0.0.1\n')
   })
 
+  test('a sentinel says which replicas it reaches, and is absent if nothing listens', () => {
+    const replica = (ip: string, flags: string) => `name\nany\nip\n${ip}\nport\n6379\nflags\n${flags}\n`
+    const replicas = replica('10.0.0.1', 'slave') + replica('10.0.0.2', 's_down,slave')
+    expect(factOf(`10.0.0.7\n6379\n${MASTER}${replicas}`).split('\n').slice(1)).toEqual([
+      'replica 10.0.0.1:6379 up',
+      'replica 10.0.0.2:6379 down',
+    ])
+    expect(factOf('Could not connect to Redis at 10.0.1.1:26379: Connection refused\n')).toBe(
+      'sentinel sentinel-1 absent',
+    )
+  })
+
   test('half an answer is none: the first question may be lost while the server starts', () => {
     expect(factOf(MASTER)).toBe('sentinel sentinel-1 silent')
     expect(factOf('10.0.0.7\n6379\n')).toBe('sentinel sentinel-1 silent')

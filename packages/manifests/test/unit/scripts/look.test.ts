@@ -22,7 +22,9 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       redis_fact() { echo "$1" >&3; }
       board_fact() { :; }; has_data() { ${hasData}; }; verdict_of() { echo 'peers first'; }
       look_again 3>&1`
-    const printed = shell(command, ['lib', 'gather', 'look', 'yield'], script, { env: { ...SERVICES, ANSWER } })
+    const printed = shell(command, ['lib', 'gather', 'consent', 'look', 'yield'], script, {
+      env: { ...SERVICES, ANSWER },
+    })
     expect(printed.trim().split('\n').toSorted()).toEqual(asked)
   })
 })

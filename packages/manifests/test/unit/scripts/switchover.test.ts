@@ -174,7 +174,8 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       ['switchover'],
       `log() { echo "$*"; }
       sleep() { :; }
-      settled() { named=; }
+      settled() { named=10.0.0.10:6379; }
+      address_of() { echo 10.0.0.10:6379; }
       pick_sentinel() { echo sentinel-0; }
       old() { :; }
       ask_sentinel() { :; }
@@ -191,6 +192,52 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       'no switchover: sentinel-0 may still promote a replica (its reply: OK). If it does, writes accepted after the pause expires can be lost',
       'ended with 2',
     ])
+  })
+
+  /** A whole switchover with servers that do this; returns its log, what it told the master, and its exit status. */
+  const switched = (servers: string): string =>
+    shell(
+      command,
+      ['switchover'],
+      `MASTER_NAME=mymaster now=100
+      date() { echo $now; }; log() { echo "$*"; }; sleep() { :; }
+      address_of() { echo 10.0.0.10:6379; }; named_master() { :; }; pick_sentinel() { echo sentinel-0; }
+      settled() { named=10.0.0.10:6379; }; replaceable() { :; }; preflight() { :; }; announced() { :; }
+      caught_up() { standing=; }; followers() { echo 10.0.0.11:6379; }; continues() { :; }
+      promoted() { new=10.0.0.11:6379 became=; }
+      old() { echo "$1 $2" >&3; echo OK; }
+      ask_sentinel() { echo "$3" >&3; echo OK; }
+      ${servers}
+      { switch_over redis-0; echo "status $?"; } 3>&1`,
+    )
+
+  test('the pause is lifted after the demotion is confirmed', () => {
+    expect(switched(':')).toMatch(
+      /^CLIENT PAUSE\nFAILOVER\nCLIENT PAUSE\nREPLICAOF .*\nCLIENT UNPAUSE\nswitched over.*\nstatus 0/,
+    )
+  })
+
+  test.each([
+    ['the sentinels are too slow to report a master', 'settled() { named=; }', 'no majority of the sentinels'],
+    ['the pod has to end within five seconds', 'over_by=105', 'too little of the termination grace period'],
+  ])('nothing is paused if %s', (_, servers, reason) => {
+    expect(switched(servers)).toMatch(new RegExp(`^no switchover: ${reason}.*\nstatus 1\n$`))
+  })
+
+  test('no sentinel is asked once most of the pause has passed', () => {
+    expect(switched('caught_up() { standing= now=107; }')).toMatch(
+      /^CLIENT PAUSE\nno switchover: too little of the write pause.*\nCLIENT UNPAUSE\nstatus 1/,
+    )
+  })
+
+  test('a pause that expired before the demotion is not reported as a success', () => {
+    expect(switched('promoted() { new=10.0.0.11:6379 became= now=111; }')).toMatch(/may have expired.*\nstatus 1/)
+  })
+
+  test('a master that does not confirm its demotion is paused again, and never unpaused', () => {
+    const told = switched('old() { echo "$1 $2" >&3; [ "$1" = REPLICAOF ] || echo OK; }')
+    expect(told).toMatch(/REPLICAOF .*\nCLIENT PAUSE\n.*did not confirm its demotion.*\nstatus 1/)
+    expect(told).not.toContain('UNPAUSE')
   })
 
   test('a master that does not answer any more accepts nothing once another one is promoted', () => {
