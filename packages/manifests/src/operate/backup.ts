@@ -46,10 +46,6 @@ export const failureIn = ({ status }: V1Pod): string | undefined => {
   return failed
 }
 
-/** The restore script advises its own variable, which a user of the plugin cannot set. */
-export const inPluginTerms = (message: string): string =>
-  message.replaceAll('REPLACE=yes', `\`kubectl switchmaster replace ${/redis-\w+\.rdb/.exec(message)?.[0] ?? 'FILE'}\``)
-
 const podOf = async ({ connection, namespace, signal }: LiveCluster, job: string): Promise<V1Pod | undefined> => {
   const list = () => connection.core.listNamespacedPod({ namespace, labelSelector: `job-name=${job}` })
   const { items } = await request(connection, `the pods of Job ${job}`, list, signal)
@@ -79,7 +75,7 @@ const runJob = async (
   const at = (kind: string, name: string) => ({ apiVersion: 'batch/v1', kind, metadata: { name, namespace } })
   const cron = `${prefix}redis-${which}`
   const look = () => connection.objects.read<V1CronJob>(at('CronJob', cron))
-  const cronJob = await orMissing(request(connection, `a look at CronJob ${cron}`, look, signal))
+  const cronJob = await orMissing(request(connection, `a read of CronJob ${cron}`, look, signal))
   if (cronJob === undefined)
     throw refuse(
       `There is no CronJob ${cron}: enable backups with the backup overlay, or backup.enabled=true with Helm.`,
@@ -92,14 +88,14 @@ const runJob = async (
   let failure = 'it left no message'
   await until(`Job ${name} has finished`, async () => {
     const read = () => connection.objects.read<V1Job>(at('Job', name))
-    const { status } = await request(connection, `a look at Job ${name}`, read, signal)
+    const { status } = await request(connection, `a read of Job ${name}`, read, signal)
     // After the Job: where its pod stays, that has ended by the time that the Job has failed.
     const pod = await podOf(cluster, name)
     const failed = pod && failureIn(pod)
     if (failed) failure = failed
     const has = (type: string) => status?.conditions?.some((it) => it.type === type && it.status === 'True')
-    if (has('Failed')) throw new ManifestsError('NOT_DONE', `Job ${name} failed: ${inPluginTerms(failure)}`)
-    if (!has('Complete')) return failed ? `it is retrying after ${inPluginTerms(failed)}` : 'it is running'
+    if (has('Failed')) throw new ManifestsError('NOT_DONE', `Job ${name} failed: ${failure}`)
+    if (!has('Complete')) return failed ? `it is retrying after ${failed}` : 'it is running'
     say(await logsOf(cluster, pod))
     return undefined
   })

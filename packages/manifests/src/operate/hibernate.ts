@@ -41,7 +41,7 @@ export const hibernate = async (cluster: LiveCluster, steps: Steps): Promise<voi
     const { connection, namespace, prefix, signal } = cluster
     const { items } = await request(
       connection,
-      `the pods of ${namespace}`,
+      `the list of pods in ${namespace}`,
       () => connection.core.listNamespacedPod({ namespace }),
       signal,
     )

@@ -46,7 +46,7 @@ const configOf = async (connection: Connection, namespace: string, set: V1Statef
   const volume = set.spec?.template.spec?.volumes?.find(({ name }) => name === 'config')
   const name = volume?.projected?.sources?.find(({ configMap }) => configMap)?.configMap?.name ?? 'redis-config'
   const read = () => connection.core.readNamespacedConfigMap({ namespace, name })
-  return orMissing(request(connection, `a look at ConfigMap ${name}`, read, signal))
+  return orMissing(request(connection, `a read of ConfigMap ${name}`, read, signal))
 }
 
 /** Looks for a cluster in a namespace. `name` may be left out where there is one only. */
@@ -57,7 +57,7 @@ export const findCluster = async (
   signal: AbortSignal,
 ): Promise<LiveCluster> => {
   const list = () => connection.apps.listNamespacedStatefulSet({ namespace, labelSelector: `${NAME}=${SWITCHMASTER}` })
-  const { items } = await request(connection, `the StatefulSets of ${namespace}`, list, signal)
+  const { items } = await request(connection, `the list of StatefulSets in ${namespace}`, list, signal)
   const instance = choose(items, namespace, name)
   const setOf = (component: string): V1StatefulSet => {
     const found = items.find((set) => instanceOf(set) === instance && set.metadata?.labels?.[COMPONENT] === component)
@@ -67,14 +67,17 @@ export const findCluster = async (
   const [redis, sentinel] = [setOf('redis'), setOf('sentinel')]
   const objects = [redis, sentinel].map((set) => ({ ...set, kind: 'StatefulSet' }) as ManifestObject)
   const config = await configOf(connection, namespace, redis, signal)
+  const prefix = (redis.metadata?.name ?? '').replace(/redis$/, '')
+  const read = () => connection.core.readNamespacedConfigMap({ namespace, name: `${prefix}redis-switches` })
+  const switches = await orMissing(request(connection, `a read of ConfigMap ${prefix}redis-switches`, read, signal))
   return {
     connection,
     namespace,
-    prefix: (redis.metadata?.name ?? '').replace(/redis$/, ''),
+    prefix,
     redis,
     sentinel,
     configured: {
-      redis: Number(config?.data?.replicas) || DEFAULT_PODS,
+      redis: Number(switches?.data?.['redis-pods']) || Number(config?.data?.replicas) || DEFAULT_PODS,
       sentinel: Number(config?.data?.sentinels) || DEFAULT_PODS,
     },
     subject: {

@@ -1,7 +1,7 @@
 import { orMissing, request } from '../cluster/connection.js'
 import { refuse } from '../errors.js'
 import { inPod, type LiveCluster, runningPods } from './live-cluster.js'
-import { patchSet } from './patches.js'
+import { patchSet, patchSwitches } from './patches.js'
 import { untilReady } from './readiness.js'
 import { masterOf } from './status.js'
 import type { Steps } from './steps.js'
@@ -25,15 +25,16 @@ export const scale = async (cluster: LiveCluster, steps: Steps, replicas: number
   if (before === 0) throw refuse('The cluster is hibernating: run wake first.')
   const last = `${prefix}redis-${replicas - 1}`
   const service = () => connection.core.readNamespacedService({ namespace, name: last })
-  if ((await orMissing(request(connection, `a look at Service ${last}`, service, signal))) === undefined)
+  if ((await orMissing(request(connection, `a read of Service ${last}`, service, signal))) === undefined)
     throw refuse(
       `Cannot scale to ${replicas}, because each pod needs its own Service and there is no Service ${last}. Set ${replicas} replicas in your Helm values or installer options instead.`,
     )
   const master = Number((await masterOf(cluster)).replace(/^.*-/, ''))
   if (master >= replicas) await switchOver(cluster, steps, 'redis-0')
-  await steps.change(`scale ${prefix}redis from ${before} to ${replicas}`, () =>
-    patchSet(cluster, 'redis', { spec: { replicas } }),
-  )
+  await steps.change(`scale ${prefix}redis from ${before} to ${replicas}`, async () => {
+    await patchSwitches(cluster, { 'redis-pods': String(replicas) })
+    await patchSet(cluster, 'redis', { spec: { replicas } })
+  })
   await untilReady(cluster, steps)
   steps.say(
     `Set ${replicas} replicas in your Helm values or kustomization too, or the next upgrade reverts this change.`,

@@ -4,7 +4,7 @@ import { type LiveCluster, runInPod, runningPods } from './live-cluster.js'
 import { factsIn, masterIn, problemsIn, type Report, withFullNames } from './status-report.js'
 
 const STATUS = 'sh /scripts/switchmaster.sh status'
-const TIMEOUT_MS = 15_000
+const TIMEOUT_MS = 30_000
 
 const reportOf = (cluster: LiveCluster, pod: string): Promise<Report> =>
   runInPod(cluster, pod, STATUS, TIMEOUT_MS).then(
@@ -40,7 +40,12 @@ export const statusOf = async (cluster: LiveCluster): Promise<string> => {
     // A busy pod can miss the scripts' timeout once.
     return 'text' in report && problemsIn(report, running).length > 0 ? reportOf(cluster, pod) : report
   }
-  const reports = await Promise.all(running.map(confirmed))
+  // Each script queries all pods. Running them together overloads a busy node, and healthy peers then miss their timeouts.
+  const reports: Report[] = []
+  for (const pod of running) {
+    cluster.signal.throwIfAborted()
+    reports.push(await confirmed(pod))
+  }
   const problems = [
     ...expectedPods(cluster).flatMap((pod) => (running.includes(pod) ? [] : [`${pod} is not running`])),
     ...reports.flatMap((report) => problemsIn(report, running)),

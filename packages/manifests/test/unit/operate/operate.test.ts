@@ -2,7 +2,7 @@ import type { V1Job } from '@kubernetes/client-node'
 import { describe, expect, it } from 'vitest'
 import { connect } from '../../../src/cluster/connection.js'
 import { ManifestsError } from '../../../src/errors.js'
-import { failureIn, inPluginTerms } from '../../../src/operate/backup.js'
+import { failureIn } from '../../../src/operate/backup.js'
 import { findCluster, redisPod } from '../../../src/operate/live-cluster.js'
 import { inTime, linesOf } from '../../../src/operate/logs.js'
 import { OPERATIONS, type OperationName } from '../../../src/operate/operations.js'
@@ -142,12 +142,6 @@ describe('an operation', () => {
       'upload: AccessDenied',
     )
     expect(failureIn(pod({ state: terminated(137) }))).toBe('upload: exit code 137')
-  })
-
-  it("that is refused by the restore script advises the plugin's command", () => {
-    expect(inPluginTerms('newer than redis-1_a.rdb. With REPLACE=yes they are removed')).toBe(
-      'newer than redis-1_a.rdb. With `kubectl switchmaster replace redis-1_a.rdb` they are removed',
-    )
   })
 
   it('gives up the fields that it changed, even if a controller moves its entry meanwhile', async () => {
