@@ -1,4 +1,4 @@
-/** What was refused or what went wrong. Match on it rather than on a message. */
+/** Identifies the kind of failure. Match on the code, because messages may change. */
 export type ManifestsErrorCode =
   | 'OPTIONS_INVALID'
   | 'OVERLAY_UNKNOWN'
@@ -13,9 +13,8 @@ export type ManifestsErrorCode =
   | 'ABORTED'
 
 /**
- * Raised by the loader. The message says what happened and what to do; nothing has been applied where the code is
- * `OPTIONS_INVALID`, `OVERLAY_UNKNOWN`, `OVERLAYS_EXCLUDE`, `KUSTOMIZATION_INVALID`, `NAMESPACE_MISSING` or
- * `SECRET_MISSING`.
+ * The error that this package throws. Nothing has been applied if the code is `OPTIONS_INVALID`, `OVERLAY_UNKNOWN`,
+ * `OVERLAYS_EXCLUDE`, `KUSTOMIZATION_INVALID`, `NAMESPACE_MISSING` or `SECRET_MISSING`.
  *
  * @example
  * ```ts
@@ -25,7 +24,7 @@ export type ManifestsErrorCode =
  * ```
  */
 export class ManifestsError extends Error {
-  /** The stable name of what happened. */
+  /** The kind of failure, which is stable across versions. */
   readonly code: ManifestsErrorCode
 
   constructor(code: ManifestsErrorCode, message: string, cause?: unknown) {
@@ -35,7 +34,7 @@ export class ManifestsError extends Error {
   }
 }
 
-/** For options that cannot work: the message says why, and what can. */
+/** Creates an `OPTIONS_INVALID` error. */
 export const refuse = (message: string): ManifestsError => new ManifestsError('OPTIONS_INVALID', message)
 
 /** The message of anything that can be thrown. */

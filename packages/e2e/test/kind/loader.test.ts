@@ -56,7 +56,7 @@ test('a cluster is applied with a password until every sentinel agrees, applied 
   expect((await space.pod(leader))?.status?.containerStatuses?.[0]?.restartCount).toBe(0)
 
   expect(await refusal(apply(kubeConfig, small(name, { masterName: 'orders' }).options))).toMatch(
-    /^OPTIONS_INVALID .*none where there is one/,
+    /^OPTIONS_INVALID .*turn authentication on or off/,
   )
 
   const gone = small(name)

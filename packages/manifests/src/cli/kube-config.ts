@@ -33,12 +33,15 @@ export const loadKubeConfig = async (file: string | undefined, context: string |
   if (file === undefined && kubeConfig.getCurrentCluster()?.server === 'http://localhost:8080')
     throw new ManifestsError(
       'CLUSTER_UNREACHABLE',
-      'There is no kubeconfig: KUBECONFIG is not set, and ~/.kube/config is not there. Name the file with --kubeconfig.',
+      'There is no kubeconfig: KUBECONFIG is not set, and ~/.kube/config does not exist. Specify the file with --kubeconfig.',
     )
   if (context === undefined) return kubeConfig
   const known = kubeConfig.getContexts().map(({ name }) => name)
   if (!known.includes(context))
-    throw new ManifestsError('CLUSTER_UNREACHABLE', `There is no context ${context}: there are ${known.join(', ')}.`)
+    throw new ManifestsError(
+      'CLUSTER_UNREACHABLE',
+      `There is no context ${context}: the contexts are ${known.join(', ')}.`,
+    )
   kubeConfig.setCurrentContext(context)
   return kubeConfig
 }

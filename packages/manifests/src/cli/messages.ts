@@ -29,10 +29,10 @@ const flagFor = (option: string): string => FLAGS.get(option) ?? option
 
 /** Rewrites an error of the library in terms of flags. Values that it quotes are left alone. */
 export const inFlags = ({ code, message }: ManifestsError): string => {
-  if (code === 'NAMESPACE_MISSING') return message.replace('ask for it to be made', 'add --create-namespace')
+  if (code === 'NAMESPACE_MISSING') return message.replace('set createNamespace', 'add --create-namespace')
   if (code !== 'OPTIONS_INVALID' && code !== 'OVERLAYS_EXCLUDE') return message
   return message
-    .replace(/^(classic is as it is: .*, not )(.*)/, (_, start, options) => start + options.replace(/\w+/g, flagFor))
+    .replace(/^(classic takes only .*, not )(.*)/, (_, start, options) => start + options.replace(/\w+/g, flagFor))
     .replace(/^The (\w+)(?= ")/, (whole, option) => FLAGS.get(option) ?? whole)
     .replace(/^\w+/, flagFor)
     .replace(/the option name\.$/, '--name.')

@@ -9,5 +9,5 @@ export const nodeTooOld = (version: string): string | undefined => {
   const [major = 0, minor = 0] = version.split('.').map(Number)
   const [needed = 0, least = 0] = NEEDED.split('.').map(Number)
   if (major > needed || (major === needed && minor >= least)) return undefined
-  return `Node.js ${NEEDED} or later is needed, and this is ${version}.`
+  return `Node.js ${NEEDED} or later is required, but this is ${version}.`
 }

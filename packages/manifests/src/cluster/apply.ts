@@ -15,25 +15,25 @@ import { checkStorageClasses } from './storage-classes.js'
 import { waitReady } from './wait-ready.js'
 import { masterNameOf, workloadsOf } from './workloads.js'
 
-/** How to apply. */
+/** The options of {@link apply}. */
 export interface ApplyOptions extends RenderOptions {
-  /** Whether the namespace is made where it is not there. Default: false. */
+  /** Creates the namespace if it does not exist. Default: false. */
   readonly createNamespace?: boolean | undefined
   /** Whether to wait until Redis is ready. Default: true. */
   readonly wait?: boolean | undefined
   /** How long to wait, in milliseconds. Default: 300,000. */
   readonly timeoutMs?: number | undefined
-  /** Ends everything early; what was applied stays. */
+  /** Aborts the operation. Objects that were already applied remain. */
   readonly signal?: AbortSignal | undefined
-  /** Is told what happens. */
+  /** Called for each progress event. */
   readonly onProgress?: ((progress: Progress) => void) | undefined
 }
 
-/** What was applied. */
+/** The result of {@link apply}. */
 export interface Applied {
   readonly namespace: string
   readonly objects: readonly ManifestObject[]
-  /** `host:port` of the master as all sentinels name it; undefined when nobody waited. */
+  /** The `host:port` of the master that all sentinels report, or undefined if `wait` is false. */
   readonly master: string | undefined
 }
 
@@ -51,7 +51,7 @@ const patch = async (connection: Connection, object: ManifestObject, dryRun: boo
     if (!isMissing(error)) throw error
     throw new ManifestsError(
       'REFUSED',
-      `Kubernetes refused ${what}: this cluster has no such kind, or the namespace went away.`,
+      `Kubernetes refused ${what}: the API server does not know this kind, or the namespace was deleted.`,
       error,
     )
   }
@@ -64,21 +64,16 @@ export const ending = async <T>(signal: AbortSignal, work: () => Promise<T>): Pr
     return await work()
   } catch (error) {
     if (signal.aborted && !(error instanceof ManifestsError))
-      throw new ManifestsError(
-        'ABORTED',
-        'Ended before it was done; what was applied or deleted so far stays so.',
-        error,
-      )
+      throw new ManifestsError('ABORTED', 'The operation was aborted. Changes that it had already made remain.', error)
     throw error
   }
 }
 
 /**
- * Applies a cluster server-side and waits until Redis itself is ready: every pod up, every sentinel of one opinion, and
- * each of them sure of its quorum. A new cluster gets a password where the options say nothing about one; one that is
- * there keeps what its Secret says. Applying again changes what differs. Whatever can be refused is refused before
- * anything is changed; a namespace that was asked for is made before Kubernetes can look at the objects, and stays
- * where it refuses one of them.
+ * Applies a cluster with server-side apply and waits until all pods are ready, all sentinels agree on the master, and
+ * each has a quorum. A new cluster gets a generated password unless the options specify one or disable it; an
+ * existing cluster keeps its Secret. All checks run before anything changes, except that `createNamespace` creates
+ * the namespace before the server-side dry run. Transient API errors are retried.
  *
  * @throws {@link ManifestsError}
  *
@@ -108,7 +103,7 @@ export const apply = async (kubeConfig: KubeConfig, options: ApplyOptions = {}):
       if (!createNamespace)
         throw new ManifestsError(
           'NAMESPACE_MISSING',
-          `There is no namespace ${namespace}: create it, or ask for it to be made.`,
+          `There is no namespace ${namespace}: create it, or set createNamespace.`,
         )
       checkWithoutNamespace(namespace, objects)
       const body = { metadata: { name: namespace } }

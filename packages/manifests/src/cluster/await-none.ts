@@ -13,7 +13,7 @@ export const awaitNone = async (
   signal: AbortSignal,
 ): Promise<void> => {
   const check = async (): Promise<Check<undefined>> => {
-    const { items } = await request(connection, `listing the ${what}`, list, signal)
+    const { items } = await request(connection, `the list of ${what}`, list, signal)
     return items.length === 0 ? { result: undefined } : { missing: items.map(({ metadata }) => metadata?.name ?? '') }
   }
   const outcome = await poll(check, { clock: connection.clock, timeoutMs, everyMs: EVERY_MS, signal })

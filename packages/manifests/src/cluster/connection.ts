@@ -42,7 +42,7 @@ export const connect = async (
   if (!server)
     throw new ManifestsError(
       'CLUSTER_UNREACHABLE',
-      'The kubeconfig names no cluster: set KUBECONFIG, or --kubeconfig and --context.',
+      'The kubeconfig has no current cluster: set KUBECONFIG, or --kubeconfig and --context.',
     )
   const library = await import('@kubernetes/client-node')
   const { ObjectApi } = await import('./object-api.js')

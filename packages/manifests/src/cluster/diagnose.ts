@@ -35,7 +35,7 @@ export const diagnose = async (connection: Connection, subject: Subject, signal:
   const { namespace, workloads } = subject
   const pods = (await podsOf(connection, subject, signal)).filter((pod) => !isReady(pod))
   const list = () => connection.core.listNamespacedPersistentVolumeClaim({ namespace })
-  const claims = await request(connection, `the volumes of ${namespace}`, list, signal)
+  const claims = await request(connection, `the list of volumes in ${namespace}`, list, signal)
   // Advice only: what is wrong with a pod is said without it, too.
   const versions = await versionsOf(connection, namespace, workloads, pods, signal).catch(() => [])
   const parts = pods.map(async (pod) => {

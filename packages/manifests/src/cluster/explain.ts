@@ -5,11 +5,11 @@ const container = ({ name, state, lastState, restartCount }: V1ContainerStatus):
   const waiting = state?.waiting
   const ended = state?.terminated ?? lastState?.terminated
   if (waiting) {
-    const last = ended ? `, it ended with ${ended.reason ?? 'exit code'} ${ended.exitCode}` : ''
-    return [`container ${name} waits: ${[waiting.reason, waiting.message].filter(Boolean).join(': ')}${last}`]
+    const last = ended ? `, last terminated with ${ended.reason ?? 'exit code'} ${ended.exitCode}` : ''
+    return [`container ${name} is waiting: ${[waiting.reason, waiting.message].filter(Boolean).join(': ')}${last}`]
   }
-  if (state?.terminated) return [`container ${name} ended with exit code ${state.terminated.exitCode}`]
-  return [`container ${name} runs${restartCount > 0 ? ` after ${restartCount} restarts` : ''} and is not ready`]
+  if (state?.terminated) return [`container ${name} terminated with exit code ${state.terminated.exitCode}`]
+  return [`container ${name} is running${restartCount > 0 ? ` after ${restartCount} restarts` : ''} but is not ready`]
 }
 
 /** Whether a pod serves. */

@@ -9,7 +9,7 @@ export const failuresOf = async (
   signal: AbortSignal,
 ): Promise<readonly CoreV1Event[]> => {
   const list = () => connection.core.listNamespacedEvent({ namespace, fieldSelector: 'reason=FailedCreate' })
-  return (await request(connection, `the events of ${namespace}`, list, signal)).items
+  return (await request(connection, `the list of events in ${namespace}`, list, signal)).items
 }
 
 // An event that happens again keeps its id and gets another version.

@@ -48,8 +48,8 @@ export const growthOf = (
     if (before === undefined || bytesOf(sizeOf(before)) === bytesOf(sizeOf(template))) return []
     if (bytesOf(sizeOf(before)) > bytesOf(sizeOf(template)))
       throw refuse(
-        `The volumes of StatefulSet ${name} have ${sizeOf(before)} and cannot shrink to ${sizeOf(template)}: no volume can. ` +
-          `Ask for ${sizeOf(before)}, or start a second cluster with smaller ones and copy the data.`,
+        `The volumes of StatefulSet ${name} have ${sizeOf(before)} and cannot shrink to ${sizeOf(template)}, because Kubernetes can only expand volumes. ` +
+          `Keep ${sizeOf(before)}, or start a second cluster with smaller ones and copy the data.`,
       )
     return [template]
   })
@@ -77,7 +77,7 @@ export const findGrowths = async (
     const live = await liveSet(connection, namespace, name, signal)
     if (live === undefined) continue
     const list = () => connection.core.listNamespacedPersistentVolumeClaim({ namespace })
-    const { items } = await request(connection, `the volumes of ${namespace}`, list, signal)
+    const { items } = await request(connection, `the list of volumes in ${namespace}`, list, signal)
     const growth = growthOf(object, live, items)
     if (growth) growths.push(growth)
   }

@@ -9,5 +9,5 @@ export const liveSet = (
   signal: AbortSignal,
 ): Promise<V1StatefulSet | undefined> => {
   const read = () => connection.apps.readNamespacedStatefulSet({ namespace, name })
-  return orMissing(request(connection, `a look at StatefulSet ${name}`, read, signal))
+  return orMissing(request(connection, `a read of StatefulSet ${name}`, read, signal))
 }

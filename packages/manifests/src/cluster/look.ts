@@ -28,7 +28,7 @@ const statusOf = async (
     if (kind === 'Deployment') return connection.apps.readNamespacedDeployment(at)
     return connection.core.readNamespacedReplicationController(at)
   }
-  const object = await orMissing(request(connection, `a look at ${kind} ${name}`, read, signal))
+  const object = await orMissing(request(connection, `a read of ${kind} ${name}`, read, signal))
   const status = object?.status
   if (!object || !status || !isObserved(object)) return undefined
   const total = status.replicas ?? 0
@@ -44,7 +44,7 @@ export const podsOf = async (
   signal: AbortSignal,
 ): Promise<V1Pod[]> => {
   const list = () => connection.core.listNamespacedPod({ namespace })
-  const { items } = await request(connection, `the pods of ${namespace}`, list, signal)
+  const { items } = await request(connection, `the list of pods in ${namespace}`, list, signal)
   return items.filter(
     (pod) => !pod.metadata?.deletionTimestamp && workloads.some((workload) => belongsTo(pod, workload)),
   )
@@ -59,7 +59,7 @@ const viewOf = async (connection: Connection, pod: V1Pod, masterName: string): P
     const output = await execScript(connection, pod, 'sentinel', sentinelScript(masterName), EXEC_TIMEOUT_MS)
     return readSentinelView(name, output)
   } catch (error) {
-    return { pod: name, type: 'silent', reason: messageOf(error) || 'it could not be asked' }
+    return { pod: name, type: 'silent', reason: messageOf(error) || 'it could not be queried' }
   }
 }
 

@@ -20,6 +20,6 @@ export const makePassword = async (
   if (passwordSource(options) !== 'unsaid') return undefined
   const name = options.name === undefined ? AUTH : `${options.name}-${AUTH}`
   const read = () => connection.core.readNamespacedSecret({ namespace, name })
-  const isThere = await orMissing(request(connection, `a look at Secret ${name}`, read, signal))
+  const isThere = await orMissing(request(connection, `a read of Secret ${name}`, read, signal))
   return isThere ? undefined : { password: randomBytes(24).toString('base64url'), name }
 }

@@ -35,7 +35,7 @@ export const checkPasswordStays = async (
 ): Promise<void> => {
   const stored = async (name: string): Promise<Data | undefined> => {
     const read = () => connection.core.readNamespacedSecret({ namespace, name })
-    const secret = await orMissing(request(connection, `a look at Secret ${name}`, read, signal))
+    const secret = await orMissing(request(connection, `a read of Secret ${name}`, read, signal))
     return secret && textsOf(secret)
   }
   const applied = (name: string): Data | undefined => {
@@ -52,7 +52,11 @@ export const checkPasswordStays = async (
     if (!had || !has || !passwordComesOrGoes(had, has)) continue
     throw new ManifestsError(
       'OPTIONS_INVALID',
-      REFUSALS.passwordComesOrGoes(namespace, after, 'set REDIS_PASSWORD and REDIS_SENTINEL_PASSWORD to what they are'),
+      REFUSALS.passwordComesOrGoes(
+        namespace,
+        after,
+        'set REDIS_PASSWORD and REDIS_SENTINEL_PASSWORD to the current passwords',
+      ),
     )
   }
 }

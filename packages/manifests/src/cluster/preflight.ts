@@ -17,7 +17,7 @@ const checkSecret = async (
   signal: AbortSignal,
 ) => {
   const read = () => connection.core.readNamespacedSecret({ namespace, name })
-  const secret = await orMissing(request(connection, `a look at Secret ${name}`, read, signal))
+  const secret = await orMissing(request(connection, `a read of Secret ${name}`, read, signal))
   if (!secret)
     throw new ManifestsError(
       'SECRET_MISSING',
@@ -31,7 +31,7 @@ const checkSecret = async (
 /** Looks whether the namespace is there. */
 export const hasNamespace = async (connection: Connection, name: string, signal: AbortSignal): Promise<boolean> => {
   const read = () => connection.core.readNamespace({ name })
-  const namespace = await orMissing(request(connection, `a look at Namespace ${name}`, read, signal))
+  const namespace = await orMissing(request(connection, `a read of Namespace ${name}`, read, signal))
   if (namespace?.status?.phase === 'Terminating')
     throw new ManifestsError('NAMESPACE_MISSING', `The namespace ${name} is being deleted: wait until it is gone.`)
   return namespace !== undefined
@@ -43,7 +43,7 @@ export const checkWithoutNamespace = (namespace: string, objects: readonly Manif
   if (secret)
     throw new ManifestsError(
       'SECRET_MISSING',
-      `There is no namespace ${namespace} yet, and so no Secret ${secret.name} in it: create both first.`,
+      `The pods need the Secret ${secret.name}, but there is no namespace ${namespace} yet: create both first.`,
     )
 }
 
@@ -63,7 +63,7 @@ const checkNamesAreFree = async (
   if (foreign.length === 0) return
   const taken = foreign.map(({ kind, name, reason }) => `${kind} ${name} (${reason})`).join(', ')
   throw refuse(
-    `In the namespace ${namespace} something else has these names: ${taken}. Give this cluster a name, which is put in front of all of them, or another namespace.`,
+    `In the namespace ${namespace}, another application uses these names: ${taken}. Give this cluster a name, which prefixes its objects, or use another namespace.`,
   )
 }
 
@@ -80,14 +80,14 @@ export const checkSurroundings = async (
   await checkDataStaysReadable(connection, namespace, objects, signal)
   const list = () =>
     connection.apps.listNamespacedStatefulSet({ namespace, labelSelector: conflictingSelector(options.name) })
-  const { items } = await request(connection, `the StatefulSets of ${namespace}`, list, signal)
+  const { items } = await request(connection, `the list of StatefulSets in ${namespace}`, list, signal)
   const [other] = items
   if (other)
     throw new ManifestsError(
       'OPTIONS_INVALID',
       options.name === undefined
-        ? `In the namespace ${namespace} there is the cluster of StatefulSet ${other.metadata?.name}: a second one needs a name.`
-        : `In the namespace ${namespace} there is a cluster without a name (StatefulSet ${other.metadata?.name}), whose Services would select these pods too: use another namespace.`,
+        ? `The namespace ${namespace} already has a cluster (StatefulSet ${other.metadata?.name}): a second one needs a name.`
+        : `The namespace ${namespace} has a cluster without a name (StatefulSet ${other.metadata?.name}), whose Services would select these pods too: use another namespace.`,
     )
   await checkNamesAreFree(connection, namespace, options, objects, signal)
 }

@@ -1,31 +1,31 @@
-/** What `apply` and `remove` tell while they work. */
+/** A progress event of `apply` or `remove`. */
 export type Progress =
   | { readonly type: 'namespace-created'; readonly name: string }
-  /** In this Secret, because none was given. */
+  /** A password was generated and stored in this Secret. */
   | { readonly type: 'password-made'; readonly name: string }
   | { readonly type: 'applied'; readonly kind: string; readonly name: string }
-  /** Deleted without its pods, to be applied with bigger volumes. */
+  /** A StatefulSet was deleted without its pods, to be recreated with larger volumes. */
   | { readonly type: 'released'; readonly kind: string; readonly name: string }
-  /** What is not as it shall be yet; told when it changes. */
+  /** The conditions that are not met yet. Emitted whenever they change. */
   | { readonly type: 'waiting'; readonly for: readonly string[] }
   | { readonly type: 'ready'; readonly master: string; readonly redis: number; readonly sentinels: number }
   | { readonly type: 'deleted'; readonly kind: string; readonly name: string }
-  /** Has the name of an object of the cluster and is not one. */
+  /** An object has a matching name but does not belong to the cluster, and was not deleted. */
   | { readonly type: 'left-alone'; readonly kind: string; readonly name: string; readonly reason: string }
   | { readonly type: 'kept'; readonly kind: string; readonly names: readonly string[] }
   | { readonly type: 'gone' }
 
-/** One line for people. */
+/** Formats a progress event as one line of text. */
 export const progressLine = (progress: Progress): string => {
   switch (progress.type) {
     case 'namespace-created':
       return `Namespace ${progress.name} created`
     case 'password-made':
-      return `Secret ${progress.name} has a new password, which programs need`
+      return `Secret ${progress.name} created with a generated password; your applications need it`
     case 'applied':
       return `${progress.kind} ${progress.name} applied`
     case 'released':
-      return `${progress.kind} ${progress.name} is made anew for its bigger volumes; its pods run on`
+      return `${progress.kind} ${progress.name} is being recreated with larger volumes; its pods keep running`
     case 'waiting':
       return `waiting: ${progress.for.join('; ')}`
     case 'ready':
@@ -33,7 +33,7 @@ export const progressLine = (progress: Progress): string => {
     case 'deleted':
       return `${progress.kind} ${progress.name} deleted`
     case 'left-alone':
-      return `${progress.kind} ${progress.name} left alone: ${progress.reason}`
+      return `${progress.kind} ${progress.name} not deleted: ${progress.reason}`
     case 'kept':
       return `${progress.kind} kept: ${progress.names.join(', ')}`
     case 'gone':

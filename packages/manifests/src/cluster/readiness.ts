@@ -24,10 +24,10 @@ const sum = (rollouts: readonly Rollout[], which: 'hasRedis' | 'hasSentinel'): n
 
 const rolloutGaps = ({ rollouts }: Seen): string[] =>
   rollouts.flatMap(({ workload: { kind, name, replicas }, status }) => {
-    if (!status) return [`${kind} ${name} has not been looked at yet`]
+    if (!status) return [`${kind} ${name} has not been reconciled yet`]
     if (status.updated < replicas) return [`${name}: ${status.updated} of ${replicas} pods are up to date`]
     if (status.ready < replicas) return [`${name}: ${status.ready} of ${replicas} pods are ready`]
-    return status.total > replicas ? [`${name}: ${status.total - replicas} pods more than wanted`] : []
+    return status.total > replicas ? [`${name}: ${status.total - replicas} surplus pods`] : []
   })
 
 const viewGaps = (view: SentinelView, redis: number, sentinels: number): string[] => {
@@ -36,7 +36,7 @@ const viewGaps = (view: SentinelView, redis: number, sentinels: number): string[
   if (flags !== 'master') return [`${pod}: the master is ${flags.replaceAll(',', ', ')}`]
   if (replicas < redis - 1) return [`${pod}: knows ${replicas} of ${redis - 1} replicas`]
   if (otherSentinels < sentinels - 1) return [`${pod}: knows ${otherSentinels} of ${sentinels - 1} other sentinels`]
-  return quorum.startsWith('OK') ? [] : [`${pod}: ${quorum || 'no answer to CKQUORUM'}`]
+  return quorum.startsWith('OK') ? [] : [`${pod}: ${quorum || 'no reply to CKQUORUM'}`]
 }
 
 /** Every pod ready, every sentinel asked, all of them of one opinion, and each of them sure of its quorum. */
@@ -46,12 +46,12 @@ export const judgeReadiness = (seen: Seen): Readiness => {
   const gaps = rolloutGaps(seen)
   if (gaps.length > 0) return { type: 'waiting', for: gaps }
   if (seen.sentinels.length < sentinels)
-    return { type: 'waiting', for: [`${seen.sentinels.length} of ${sentinels} sentinels can be asked`] }
+    return { type: 'waiting', for: [`${seen.sentinels.length} of ${sentinels} sentinels are reachable`] }
   const opinions = seen.sentinels.flatMap((view) => viewGaps(view, redis, sentinels))
   if (opinions.length > 0) return { type: 'waiting', for: opinions }
   const masters = [...new Set(seen.sentinels.map((view) => (view.type === 'sees' ? view.master : '')))]
   const [master = ''] = masters
   if (masters.length !== 1)
-    return { type: 'waiting', for: [`the sentinels name different masters: ${masters.join(', ')}`] }
+    return { type: 'waiting', for: [`the sentinels report different masters: ${masters.join(', ')}`] }
   return { type: 'ready', master, redis, sentinels }
 }

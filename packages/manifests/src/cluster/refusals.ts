@@ -9,16 +9,16 @@ export const REFUSALS: Readonly<Record<Refusal, (...words: string[]) => string>>
     `The Secret ${secret} in the namespace ${namespace} has no key ${keys}: add it first.`,
 
   dataUnreadable: (set: string, before: string, after: string): string =>
-    `StatefulSet ${set} runs ${before}, whose data ${after} cannot read: its pods would stay empty. Stay with that version ` +
+    `StatefulSet ${set} runs ${before}, whose data ${after} cannot read, so the new pods would stay empty. Use that version ` +
     'or a later one, or start a second cluster and copy the keys.',
 
   passwordComesOrGoes: (namespace: string, secret: string, way: string): string =>
-    `In the cluster in ${namespace} there would be a password where there is none, or none where there is one (Secret ${secret}): ` +
-    `its pods can take in another one while they run, and not that. Hibernate it first (docs/operations.md), or ${way}.`,
+    `This change would turn authentication on or off for the cluster in ${namespace} (Secret ${secret}). ` +
+    `Running pods can only switch from one password to another. Hibernate it first (docs/operations.md), or ${way}.`,
 
   storageClassChanges: (set: string, before: string, after: string): string =>
-    `The volumes of StatefulSet ${set} are of ${before}, and Kubernetes cannot change that to ${after}. Leave it as it is, or ` +
-    'start a second cluster and move over (docs/migration.md).',
+    `The volumes of StatefulSet ${set} use ${before}, and Kubernetes cannot change that to ${after}. Keep the class, or ` +
+    'start a second cluster and migrate to it (docs/migration.md).',
 }
 
 /** How several keys stand in `secretLacksKeys`. */

@@ -12,23 +12,23 @@ import { hasNamespace } from './preflight.js'
 import type { Progress } from './progress.js'
 import { findTargets, type Target } from './targets.js'
 
-/** What to delete. */
+/** The options of {@link remove}. */
 export interface RemoveOptions extends RenderOptions {
-  /** Whether the volumes go too, and with them the data. Default: false. */
+  /** Also deletes the volumes and their data. Default: false. */
   readonly volumes?: boolean | undefined
   /** How long to wait until the pods are gone, in milliseconds. Default: 180,000. */
   readonly timeoutMs?: number | undefined
-  /** Ends everything early. */
+  /** Aborts the operation. */
   readonly signal?: AbortSignal | undefined
-  /** Is told what happens. */
+  /** Called for each progress event. */
   readonly onProgress?: ((progress: Progress) => void) | undefined
 }
 
-/** What was deleted, and what is left. */
+/** The result of {@link remove}. */
 export interface Removed {
   readonly namespace: string
   readonly deleted: readonly { readonly kind: string; readonly name: string }[]
-  /** What has the name of an object of this cluster, and does not say that it belongs to it. */
+  /** Objects that were not deleted, because they have a matching name but not this cluster's labels. */
   readonly leftAlone: readonly { readonly kind: string; readonly name: string; readonly reason: string }[]
   readonly keptVolumes: readonly string[]
 }
@@ -45,9 +45,9 @@ const deleteOne = async (connection: Connection, target: Target, signal: AbortSi
 }
 
 /**
- * Deletes a cluster: what {@link apply} has applied for this namespace and name, and what these options render and is
- * labelled as the manifests label it. What has such a name only is left alone and told. Volumes stay unless `volumes`
- * says otherwise. What is gone already is no error.
+ * Deletes a cluster: the objects that {@link apply} created for this namespace and name, and the objects that these
+ * options render if they carry the manifests' labels. Other objects with the same names are kept and reported.
+ * Volumes are kept unless `volumes` is true. Objects that no longer exist are skipped.
  *
  * @throws {@link ManifestsError}
  *
@@ -67,7 +67,10 @@ export const remove = async (kubeConfig: KubeConfig, options: RemoveOptions = {}
   const connection = await connect(kubeConfig, timeoutMs)
   return ending(signal, async () => {
     if (!(await hasNamespace(connection, namespace, signal)))
-      throw new ManifestsError('NAMESPACE_MISSING', `There is no namespace ${namespace}, and so nothing to delete.`)
+      throw new ManifestsError(
+        'NAMESPACE_MISSING',
+        `There is no namespace ${namespace}, so there is nothing to delete.`,
+      )
     const { own, foreign } = await findTargets(connection, namespace, options.name, rendered, signal)
     for (const what of foreign) onProgress({ type: 'left-alone', ...what })
     const deleted: { kind: string; name: string }[] = []
@@ -82,7 +85,7 @@ export const remove = async (kubeConfig: KubeConfig, options: RemoveOptions = {}
     await awaitNone(connection, 'pods', () => connection.core.listNamespacedPod(at), timeoutMs, signal)
     onProgress({ type: 'gone' })
     const list = () => connection.core.listNamespacedPersistentVolumeClaim(at)
-    const claims = await request(connection, `the volumes of ${namespace}`, list, signal)
+    const claims = await request(connection, `the list of volumes in ${namespace}`, list, signal)
     const names = claims.items.map(({ metadata }) => metadata?.name ?? '')
     if (volumes) {
       for (const name of names)

@@ -43,7 +43,7 @@ export const readSentinelView = (pod: string, output: string): SentinelView => {
   const [quorum = '', master = ''] = output.split(`${SEPARATOR}\n`).map((part) => part.trim())
   const fields = splitPairs(master)
   if (!fields.ip || !fields.flags)
-    return { pod, type: 'silent', reason: [master, quorum].find(Boolean)?.split('\n', 1)[0] ?? 'no answer' }
+    return { pod, type: 'silent', reason: [master, quorum].find(Boolean)?.split('\n', 1)[0] ?? 'no reply' }
   return {
     pod,
     type: 'sees',

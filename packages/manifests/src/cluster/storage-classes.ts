@@ -13,7 +13,7 @@ const isThere = async (connection: Connection, name: string, signal: AbortSignal
   const { core, objects } = connection
   const wanted = { apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: { name } }
   try {
-    const what = `a look at StorageClass ${name}`
+    const what = `a read of StorageClass ${name}`
     if (await orMissing(request(connection, what, () => objects.read(wanted), signal))) return true
     const { items } = await request(connection, 'the PersistentVolumes', () => core.listPersistentVolume(), signal)
     return items.some(({ spec }) => spec?.storageClassName === name)
@@ -33,7 +33,7 @@ export const checkStorageClasses = async (
   for (const name of new Set(objects.flatMap(claimedBy))) {
     if (!name || (await isThere(connection, name, signal))) continue
     throw refuse(
-      `There is no StorageClass ${name}: see \`kubectl get storageclasses\`, or leave it out for the default.`,
+      `There is no StorageClass ${name}: see \`kubectl get storageclasses\`, or omit the class to use the default.`,
     )
   }
 }

@@ -32,11 +32,11 @@ const advice = (pod: V1Pod, { workload: { kind, name }, replacing }: Version): s
   const remedy = `kubectl -n ${namespace} delete pod ${own}`
   switch (replacing) {
     case 'in turn':
-      return `${kind} ${name} replaces it in its turn; if not: ${remedy}`
+      return `${kind} ${name} should replace it during the rollout; if not, run: ${remedy}`
     case 'once it is ready':
-      return `${kind} ${name} (OrderedReady) waits until it is ready, which may be never: ${remedy}`
+      return `${kind} ${name} (OrderedReady) will not replace it until it is ready; run: ${remedy}`
     case 'once it is deleted':
-      return `${kind} ${name} replaces no pod by itself: ${remedy}`
+      return `${kind} ${name} does not replace pods automatically; run: ${remedy}`
     default:
       return replacing satisfies never
   }
@@ -46,7 +46,7 @@ const advice = (pod: V1Pod, { workload: { kind, name }, replacing }: Version): s
 export const whatToDo = (pod: V1Pod, versions: readonly Version[]): string | undefined => {
   const version = versionOf(pod, versions)
   if (version === undefined || standing(pod, version) !== 'before') return undefined
-  return `it is of the version before; ${advice(pod, version)}`
+  return `it belongs to the previous revision; ${advice(pod, version)}`
 }
 
 /**
@@ -63,7 +63,7 @@ export const judgeHopeless = (pods: readonly V1Pod[], versions: readonly Version
     const which = standing(pod, version)
     if (which === 'before') hints.push(`${what} (${whatToDo(pod, versions)})`)
     if (which !== 'last') continue
-    const never = version.replacing === 'once it is deleted' ? ` (once that is mended: ${advice(pod, version)})` : ''
+    const never = version.replacing === 'once it is deleted' ? ` (after you fix that: ${advice(pod, version)})` : ''
     return { type: 'refused', reason: `${what}${never}` }
   }
   return { type: 'open', hints }

@@ -47,7 +47,7 @@ const managed = async (connection: Connection, namespace: string, name: string |
     const selector = managedSelector(name)
     const list = () =>
       connection.objects.list(apiVersion, kind, namespace, undefined, undefined, undefined, undefined, selector)
-    const { items } = await request(connection, `the ${kind} objects of ${namespace}`, list, signal)
+    const { items } = await request(connection, `the list of ${kind} objects in ${namespace}`, list, signal)
     return items.map(({ metadata }) => ({ apiVersion, kind, metadata: { name: metadata?.name ?? '', namespace } }))
   })
   return (await Promise.all(lists)).flat()
@@ -56,7 +56,7 @@ const managed = async (connection: Connection, namespace: string, name: string |
 const liveOf = (connection: Connection, target: Target, signal: AbortSignal): Promise<Owned | undefined> => {
   // The name alone may be anybody's: what it is has to be seen.
   const read = () => connection.objects.read({ ...target } as KubernetesObject & { metadata: Target['metadata'] })
-  return orMissing(request(connection, `a look at ${target.kind} ${target.metadata.name}`, read, signal))
+  return orMissing(request(connection, `a read of ${target.kind} ${target.metadata.name}`, read, signal))
 }
 
 /** Looks for what was applied for the cluster of this name, and for what is rendered and is there. */

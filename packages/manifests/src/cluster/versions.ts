@@ -67,7 +67,7 @@ export const versionsOf = async (
   }
   const concerned = workloads.filter((workload) => pods.some((pod) => belongsTo(pod, workload)))
   const found = concerned.map((workload) =>
-    orMissing(request(connection, `a look at ${workload.kind} ${workload.name}`, () => read(workload), signal)),
+    orMissing(request(connection, `a read of ${workload.kind} ${workload.name}`, () => read(workload), signal)),
   )
   return (await Promise.all(found)).filter((version) => version !== undefined)
 }

@@ -39,7 +39,7 @@ export const waitReady = async (
     if (readiness.type === 'ready') return { result: readiness }
     const verdict = await findVerdict(connection, subject, before, signal)
     if (verdict.type === 'open') return { missing: [...readiness.for, ...verdict.hints] }
-    throw new ManifestsError('REFUSED', `Kubernetes refuses the pods. ${verdict.reason}`)
+    throw new ManifestsError('REFUSED', `Kubernetes cannot start the pods. ${verdict.reason}`)
   }
   const onWaiting = (missing: readonly string[]) => onProgress({ type: 'waiting', for: missing })
   const outcome = await poll(check, { clock: connection.clock, timeoutMs, everyMs: EVERY_MS, signal, onWaiting })

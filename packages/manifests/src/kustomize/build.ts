@@ -3,7 +3,7 @@ import { type Files, kustomizationPath, pathFrom, readFile } from './files.js'
 import { absorb, generate } from './generate.js'
 import { nameHash } from './hash.js'
 import { changeImage } from './images.js'
-import { invalid } from './invalid.js'
+import { invalid, UNSUPPORTED } from './invalid.js'
 import type { JsonObject } from './json.js'
 import { type Kustomization, toKustomization } from './kustomization.js'
 import { addLabels } from './labels.js'
@@ -17,16 +17,18 @@ const append = (resources: Resource[], more: readonly Resource[], where: string)
   for (const resource of more) {
     const id = idOf(resource.object)
     if (resources.some((other) => sameId(idOf(other.object), id)))
-      throw invalid(where, `${describeId(id)} is there twice.`)
+      throw invalid(where, `${describeId(id)} is defined twice.`)
     resources.push(resource)
   }
 }
 
 const load = (files: Files, folder: string, namedBy: string): { kustomization: Kustomization; path: string } => {
   const path = kustomizationPath(files, folder)
+  if (path === undefined && /(^|\/)(https?:|ssh:|file:|git@|github\.com\/)/.test(folder))
+    throw invalid(namedBy, `a remote resource or component ${UNSUPPORTED}`)
   if (path === undefined) throw invalid(namedBy, `there is no kustomization in ${folder}.`)
   const documents = parseDocuments(readFile(files, path, namedBy), path)
-  if (documents.length !== 1) throw invalid(path, 'a kustomization is one document.')
+  if (documents.length !== 1) throw invalid(path, 'a kustomization must be a single YAML document.')
   return { kustomization: toKustomization(documents[0], path), path }
 }
 

@@ -25,14 +25,14 @@ const oldBoolean: ScalarTag = {
 // An unresolved alias fails only in toJS(), and a circular one only when the value is serialized.
 const toValue = (document: Document.Parsed, where: string): Json => {
   const [error] = document.errors
-  if (error) throw invalid(where, `this is not YAML: ${messageOf(error)}`)
+  if (error) throw invalid(where, `invalid YAML: ${messageOf(error)}`)
   try {
     const value = document.toJS() as Json
     JSON.stringify(value)
     return value
   } catch (cause) {
-    const what = cause instanceof ReferenceError ? messageOf(cause) : 'an alias stands in what it is for.'
-    throw invalid(where, `this is not YAML of Kubernetes: ${what}`)
+    const what = cause instanceof ReferenceError ? messageOf(cause) : 'an alias refers to a node that contains it.'
+    throw invalid(where, `invalid YAML: ${what}`)
   }
 }
 

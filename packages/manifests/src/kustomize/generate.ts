@@ -79,7 +79,8 @@ export const absorb = (resources: Resource[], made: Resource, behavior: Generato
     resources.push(made)
     return
   }
-  if (behavior !== 'merge' && behavior !== 'replace') throw invalid(where, `${describeId(id)} is there already.`)
+  if (behavior !== 'merge' && behavior !== 'replace')
+    throw invalid(where, `${describeId(id)} already exists: set behavior to merge or replace.`)
   const before = metadataOf(old.object)
   const after = metadataOf(made.object)
   for (const key of ['labels', 'annotations'])

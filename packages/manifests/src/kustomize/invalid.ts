@@ -1,5 +1,9 @@
 import { ManifestsError } from '../errors.js'
 
-/** The error of a kustomization that says something which is wrong, or which this interpreter does not know. */
+/** Follows the name of a feature that is outside the subset in docs/installer.md. */
+export const UNSUPPORTED =
+  'is not supported by the built-in kustomize. Use kubectl kustomize with a kustomization of your own instead.'
+
+/** The error for a kustomization that is invalid or uses an unsupported feature. */
 export const invalid = (where: string, what: string): ManifestsError =>
   new ManifestsError('KUSTOMIZATION_INVALID', `${where}: ${what}`)

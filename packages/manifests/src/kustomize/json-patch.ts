@@ -5,7 +5,7 @@ const plainToken = (token: string): string => token.replaceAll('~1', '/').replac
 
 const tokensOf = (pointer: unknown, where: string): string[] => {
   if (typeof pointer !== 'string' || !pointer.startsWith('/'))
-    throw invalid(where, `${JSON.stringify(pointer)} is not a path of a JSON patch.`)
+    throw invalid(where, `${JSON.stringify(pointer)} is not a valid path in a JSON patch.`)
   return pointer.slice(1).split('/').map(plainToken)
 }
 
@@ -24,16 +24,16 @@ const placeOf = (object: JsonObject, pointer: unknown, where: string): Place => 
   const tokens = tokensOf(pointer, where)
   const key = tokens.pop() ?? ''
   const parent = tokens.reduce<Json | undefined>(childOf, object)
-  if (!Array.isArray(parent) && !isObject(parent)) throw invalid(where, `there is nothing at ${String(pointer)}.`)
+  if (!Array.isArray(parent) && !isObject(parent)) throw invalid(where, `the path ${String(pointer)} does not exist.`)
   if (Array.isArray(parent) && key !== '-' && !/^\d+$/.test(key))
-    throw invalid(where, `${String(pointer)} is in a list, and ${key} is no index.`)
+    throw invalid(where, `${String(pointer)} is in a list, but ${key} is not an index.`)
   return { parent, key }
 }
 
 const valueAt = (object: JsonObject, pointer: unknown, where: string): Json => {
   const { parent, key } = placeOf(object, pointer, where)
   const value = childOf(parent, key)
-  if (value === undefined) throw invalid(where, `there is nothing at ${String(pointer)}.`)
+  if (value === undefined) throw invalid(where, `the path ${String(pointer)} does not exist.`)
   return value
 }
 
@@ -44,7 +44,7 @@ const add = (object: JsonObject, pointer: unknown, value: Json, where: string): 
     return
   }
   const index = key === '-' ? parent.length : Number(key)
-  if (index > parent.length) throw invalid(where, `${String(pointer)} is behind the end of its list.`)
+  if (index > parent.length) throw invalid(where, `${String(pointer)} is past the end of its list.`)
   parent.splice(index, 0, value)
 }
 
@@ -56,7 +56,8 @@ const remove = (object: JsonObject, pointer: unknown, where: string): void => {
 }
 
 const operand = (operation: JsonObject, where: string): Json => {
-  if (operation.value === undefined) throw invalid(where, `a ${String(operation.op)} of a JSON patch has no value.`)
+  if (operation.value === undefined)
+    throw invalid(where, `the ${String(operation.op)} operation of a JSON patch has no value.`)
   return structuredClone(operation.value)
 }
 
@@ -79,7 +80,7 @@ export const jsonPatch = (object: JsonObject, operations: readonly Json[], where
       add(object, path, value, where)
     } else if (op === 'test') {
       if (!sameJson(valueAt(object, path, where), operand(operation, where)))
-        throw invalid(where, `the value at ${String(path)} is not the one that the patch tests for.`)
+        throw invalid(where, `the value at ${String(path)} fails the patch's test operation.`)
     } else throw invalid(where, `${JSON.stringify(op)} is not an operation of a JSON patch.`)
   }
 }

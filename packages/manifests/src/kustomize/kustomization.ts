@@ -1,7 +1,7 @@
-import { invalid } from './invalid.js'
+import { invalid, UNSUPPORTED } from './invalid.js'
 import { isObject, type JsonObject } from './json.js'
 
-/** Which objects a patch is for: regular expressions that must fit whole, and selectors. */
+/** Selects the targets of a patch. The selectors use label syntax; other fields are anchored regular expressions. */
 export interface Selector {
   readonly group?: string
   readonly version?: string
@@ -12,7 +12,7 @@ export interface Selector {
   readonly annotationSelector?: string
 }
 
-/** A strategic merge patch (a mapping) or a JSON patch (a list of operations), as a text or in a file. */
+/** A strategic merge patch (a mapping) or a JSON patch (a list of operations), inline or in a file. */
 export interface Patch {
   readonly patch?: string
   readonly path?: string
@@ -144,7 +144,7 @@ const check = (value: unknown, shape: Shape, at: string, where: string): void =>
     const name = at === '' ? key : `${at}.${key}`
     const next = shape === 'map' ? 'string' : (shape as { readonly [key: string]: Shape })[key]
     if (next === undefined || !(shape === 'map' || Object.hasOwn(shape as object, key)))
-      throw invalid(where, `the field ${name} is not one that this loader knows; kubectl kustomize may know it.`)
+      throw invalid(where, `the field ${name} ${UNSUPPORTED}`)
     if (item !== null && item !== undefined) check(item, next, name, where)
   }
 }

@@ -1,4 +1,4 @@
-import { invalid } from './invalid.js'
+import { invalid, UNSUPPORTED } from './invalid.js'
 import { isObject, type Json, type JsonObject } from './json.js'
 import { mergeKeysOf } from './merge-keys.js'
 
@@ -66,8 +66,7 @@ function mergeObjects(into: JsonObject, patch: JsonObject, path: string, context
   const result: JsonObject = directive === 'replace' ? {} : { ...into }
   for (const [key, value] of Object.entries(patch)) {
     if (key === DIRECTIVE) continue
-    if (key.startsWith('$'))
-      throw invalid(context.where, `the directive ${key} in a patch is not one that this loader knows.`)
+    if (key.startsWith('$')) throw invalid(context.where, `the directive ${key} ${UNSUPPORTED}`)
     const at = path === '' ? key : `${path}/${key}`
     const old = result[key]
     const merged =

@@ -22,8 +22,9 @@ const theOne = (resources: readonly Resource[], patch: JsonObject, where: string
   const id = idOf(patch)
   const matching = resources.filter((resource) => idsOf(resource).some((other) => sameId(other, id)))
   const [only, another] = matching
-  if (only === undefined) throw invalid(where, `the patch is for ${describeId(id)}, which is not there.`)
-  if (another !== undefined) throw invalid(where, `the patch is for ${describeId(id)}, and there are several.`)
+  if (only === undefined) throw invalid(where, `the patch targets ${describeId(id)}, which does not exist.`)
+  if (another !== undefined)
+    throw invalid(where, `the patch matches several objects named ${describeId(id)}: add a target.`)
   return only
 }
 
@@ -37,7 +38,7 @@ const isPattern = (target: Selector): boolean => Object.values(target).some((val
 const targetsOf = (resources: readonly Resource[], target: Selector, where: string): Resource[] => {
   const targets = select(resources, target, where)
   if (targets.length === 0 && !isPattern(target))
-    throw invalid(where, `a patch is for ${JSON.stringify(target)}, and nothing is like that.`)
+    throw invalid(where, `the patch target ${JSON.stringify(target)} matches no object.`)
   return targets
 }
 
@@ -61,9 +62,10 @@ export const applyPatch = (
     for (const resource of targetsOf(resources, target, where)) jsonPatch(resource.object, operations, source)
     return
   }
-  if (target !== undefined && documents.length !== 1) throw invalid(source, 'a patch with a target is one document.')
+  if (target !== undefined && documents.length !== 1)
+    throw invalid(source, 'a patch with a target must be a single YAML document.')
   for (const document of documents) {
-    if (!isObject(document)) throw invalid(source, 'a patch is a mapping or a list of operations.')
+    if (!isObject(document)) throw invalid(source, 'a patch must be a mapping or a list of operations.')
     const targets = target ? targetsOf(resources, target, where) : [theOne(resources, document, source)]
     for (const resource of targets) mergeInto(resources, resource, document, source)
   }

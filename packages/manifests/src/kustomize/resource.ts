@@ -1,4 +1,4 @@
-import { invalid } from './invalid.js'
+import { invalid, UNSUPPORTED } from './invalid.js'
 import { isObject, type JsonObject } from './json.js'
 
 /** What tells one object from all others. */
@@ -85,10 +85,11 @@ export const describeId = (id: ResourceId): string => `${id.kind} ${id.name}`
 
 /** Wraps a parsed document. */
 export const toResource = (value: unknown, where: string): Resource => {
-  if (!isObject(value)) throw invalid(where, 'a document here is not a mapping.')
+  if (!isObject(value)) throw invalid(where, 'a document is not a mapping.')
   const id = idOf(value)
-  if (!id.version || !id.kind) throw invalid(where, 'a document here has no apiVersion or no kind.')
-  if (!id.name) throw invalid(where, `a ${id.kind} here has no metadata.name.`)
+  if (!id.version || !id.kind) throw invalid(where, 'a document has no apiVersion or no kind.')
+  if (id.kind === 'List') throw invalid(where, `the kind List ${UNSUPPORTED}`)
+  if (!id.name) throw invalid(where, `a ${id.kind} has no metadata.name.`)
   return { object: value, previous: [], needsHash: false }
 }
 

@@ -24,7 +24,7 @@ const requirement = (text: string, labels: JsonObject, where: string): boolean =
   if (pair) return (labels[pair[1] ?? ''] === pair[3]) === (pair[2] !== '!=')
   const existence = /^(!?)([^\s=!]+)$/.exec(text)
   if (existence) return (labels[existence[2] ?? ''] !== undefined) === (existence[1] === '')
-  throw invalid(where, `${JSON.stringify(text)} is not a selector of labels.`)
+  throw invalid(where, `${JSON.stringify(text)} is not a valid label selector.`)
 }
 
 const fitsLabels = (selector: string, labels: unknown, where: string): boolean =>

@@ -26,15 +26,15 @@ const checkSentinels = (sentinels: number | undefined): void => {
   if (sentinels === undefined) return
   whole('sentinels', sentinels, 0, 99)
   if (sentinels < 3)
-    throw refuse(`sentinels is ${sentinels}: without three of them no majority survives the loss of one.`)
+    throw refuse(`sentinels is ${sentinels}, but at least 3 are needed to keep a majority when one fails.`)
   if (sentinels % 2 === 0)
     throw refuse(
-      `sentinels is ${sentinels}, an even number, which survives no more losses than ${sentinels - 1}: use ${sentinels - 1} or ${sentinels + 1}.`,
+      `sentinels is ${sentinels}, an even number, which tolerates no more failures than ${sentinels - 1}: use ${sentinels - 1} or ${sentinels + 1}.`,
     )
 }
 
 /** What to do about an image without a shell. */
-export const NEEDS_SHELL = 'Scripts start the servers: use redis:7.0 or later, or valkey/valkey:8.'
+export const NEEDS_SHELL = 'The pods run shell scripts: use redis:7.0 or later, or valkey/valkey:8.'
 
 /** An image as kustomize wants it, in parts. */
 export interface ImageReference {
@@ -50,14 +50,14 @@ export const parseImage = (image: string): ImageReference => {
   const name = colon < 0 ? before : before.slice(0, colon)
   const tag = colon < 0 ? undefined : before.slice(colon + 1)
   if (name === '') throw refuse(`The image ${shown(image)} has no name: write redis:8.0 or redis@sha256:...`)
-  if (!NAME_OF_IMAGE.test(name) || more.length > 0) throw refuse(`${shown(image)} is not the name of an image.`)
-  if (tag !== undefined && !TAG.test(tag)) throw refuse(`The image ${shown(image)} has a tag that cannot be one.`)
+  if (!NAME_OF_IMAGE.test(name) || more.length > 0) throw refuse(`${shown(image)} is not a valid image name.`)
+  if (tag !== undefined && !TAG.test(tag)) throw refuse(`The image ${shown(image)} has an invalid tag.`)
   if (digest !== undefined && !DIGEST.test(digest))
-    throw refuse(`The image ${shown(image)} has a digest that is not sha256: and 64 hexadecimal digits.`)
+    throw refuse(`The image ${shown(image)} has an invalid digest: expected sha256: and 64 hexadecimal digits.`)
   if (tag === undefined && digest === undefined)
-    throw refuse(`The image ${shown(image)} needs a tag or a digest, or pods of one cluster may run different ones.`)
+    throw refuse(`The image ${shown(image)} needs a tag or a digest, so that all pods run the same version.`)
   if (digest === undefined && !/[0-9]/.test(tag ?? ''))
-    throw refuse(`The image ${shown(image)} is another one from time to time: write a tag with a version, like 8.0.`)
+    throw refuse(`The image ${shown(image)} has a moving tag: use a tag with a version, such as 8.0.`)
   // What others have no shell either is only seen by the first pod that starts.
   if (name.split('/').at(-1)?.includes('distroless'))
     throw refuse(`The image ${shown(image)} has no shell. ${NEEDS_SHELL}`)
@@ -66,14 +66,14 @@ export const parseImage = (image: string): ImageReference => {
 
 const checkPassword = (what: string, password: string | undefined): void => {
   if (password === undefined) return
-  if (password === '') throw refuse(`${what} is empty; leave it out for none.`)
+  if (password === '') throw refuse(`${what} is empty: set a password, or leave the option out.`)
   if (!/^[\x20-\x7e]{1,512}$/.test(password)) throw refuse(`${what} may have up to 512 printable ASCII characters.`)
 }
 
 const checkName = (what: string, value: string | undefined, pattern: RegExp, longest: number): void => {
   if (value === undefined) return
   if (value.length > longest)
-    throw refuse(`${what} ${shown(value)} has ${value.length} characters, ${longest} at most.`)
+    throw refuse(`${what} ${shown(value)} has ${value.length} characters, but the limit is ${longest}.`)
   if (!pattern.test(value))
     throw refuse(
       `${what} ${shown(value)} must be lower-case letters, digits and dashes, with a letter or digit at both ends.`,
@@ -85,17 +85,12 @@ const forClassic = new Set(['classic', 'namespace', 'image', 'overlays'])
 const checkClassic = (options: RenderOptions): void => {
   if (!options.classic) return
   if (options.overlays?.length)
-    throw new ManifestsError(
-      'OVERLAYS_EXCLUDE',
-      `classic takes no overlays, so not ${options.overlays.join(', ')} either.`,
-    )
+    throw new ManifestsError('OVERLAYS_EXCLUDE', `classic takes no overlays: remove ${options.overlays.join(', ')}.`)
   const others = Object.entries(options).filter(
     ([key, value]) => value !== undefined && ofCluster(key) && !forClassic.has(key),
   )
   if (others.length > 0)
-    throw refuse(
-      `classic is as it is: it takes a namespace and an image, not ${others.map(([key]) => key).join(', ')}.`,
-    )
+    throw refuse(`classic takes only a namespace and an image, not ${others.map(([key]) => key).join(', ')}.`)
 }
 
 /** Refuses options that cannot work, in a sentence, before anything is rendered. */
@@ -104,7 +99,7 @@ export const checkOptions = (options: RenderOptions): void => {
   checkName('The namespace', options.namespace, LABEL, 63)
   checkName('The name', options.name, LABEL, 63)
   if (options.name !== undefined && /^[0-9]/.test(options.name))
-    throw refuse(`The name ${shown(options.name)} must begin with a letter, since names of Services begin with it.`)
+    throw refuse(`The name ${shown(options.name)} must begin with a letter, because Service names begin with it.`)
   // The scripts look for the Services of ten pods.
   whole('replicas', options.replicas, 1, 10)
   checkSentinels(options.sentinels)
@@ -119,10 +114,11 @@ export const checkOptions = (options: RenderOptions): void => {
   checkPassword('sentinelPassword', options.sentinelPassword)
   checkName('The secret', options.secret, SUBDOMAIN, 253)
   if (options.secret !== undefined && (options.password ?? options.sentinelPassword) !== undefined)
-    throw refuse('Either a password or a secret that has it, not both.')
-  if (options.noPassword && passwordSource(options) !== 'none') throw refuse('Either a password or none, not both.')
+    throw refuse('Set either a password or an existing Secret, not both.')
+  if (options.noPassword && passwordSource(options) !== 'none')
+    throw refuse('noPassword cannot be combined with a password or an existing Secret.')
   if (options.storageSize !== undefined && !QUANTITY.test(options.storageSize))
-    throw refuse(`storageSize ${shown(options.storageSize)} is not a quantity with its unit, like 10Gi.`)
+    throw refuse(`storageSize ${shown(options.storageSize)} must be a quantity with a unit, such as 10Gi.`)
   checkName('The storageClass', options.storageClass, SUBDOMAIN, 253)
   checkLabelKeys(options)
   checkClassic(options)

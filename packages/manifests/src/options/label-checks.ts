@@ -20,11 +20,11 @@ export const checkLabelKeys = ({ labels = {}, name }: RenderOptions): void => {
     const shown = JSON.stringify(key)
     if (!isLabelKey(key))
       throw refuse(
-        `${shown} cannot be the key of a label: up to 63 letters, digits, dashes, dots and underscores, in front of them a domain and a slash if you like.`,
+        `${shown} is not a valid label key: use up to 63 letters, digits, dashes, dots and underscores, optionally after a domain and a slash.`,
       )
     if (OWN_LABELS.has(key))
-      throw refuse(`The label ${shown} is the manifests' own, by which they find pods: use another key.`)
+      throw refuse(`The label ${shown} is reserved, because the manifests select pods by it: use another key.`)
     if (key === INSTANCE && value !== name)
-      throw refuse(`The label ${shown} is the manifests' own: it is the name of the cluster, so use the option name.`)
+      throw refuse(`The label ${shown} is reserved for the name of the cluster, so use the option name.`)
   }
 }

@@ -4,27 +4,33 @@ import { nearest } from './nearest.js'
 import type { RenderOptions } from './options.js'
 
 /** What an option may hold. Numbers have a range each, and are looked at together with it. */
-type Type = 'text' | 'number' | 'true or false' | 'a list of texts' | 'texts by their keys' | 'a list of patches'
+type Type =
+  | 'a string'
+  | 'number'
+  | 'true or false'
+  | 'a list of strings'
+  | 'an object with string values'
+  | 'a list of patches'
 
 const TYPES: Readonly<Record<keyof RenderOptions, Type>> = {
   classic: 'true or false',
-  overlays: 'a list of texts',
-  namespace: 'text',
-  name: 'text',
+  overlays: 'a list of strings',
+  namespace: 'a string',
+  name: 'a string',
   replicas: 'number',
   sentinels: 'number',
-  image: 'text',
-  masterName: 'text',
+  image: 'a string',
+  masterName: 'a string',
   downAfterMs: 'number',
   failoverTimeoutMs: 'number',
-  redisConf: 'text',
+  redisConf: 'a string',
   noPassword: 'true or false',
-  password: 'text',
-  sentinelPassword: 'text',
-  secret: 'text',
-  storageSize: 'text',
-  storageClass: 'text',
-  labels: 'texts by their keys',
+  password: 'a string',
+  sentinelPassword: 'a string',
+  secret: 'a string',
+  storageSize: 'a string',
+  storageClass: 'a string',
+  labels: 'an object with string values',
   patches: 'a list of patches',
 }
 
@@ -35,15 +41,15 @@ const isText = (value: unknown): boolean => typeof value === 'string'
 
 const fits = (value: unknown, type: Type): boolean => {
   switch (type) {
-    case 'text':
+    case 'a string':
       return isText(value)
     case 'number':
       return true
     case 'true or false':
       return typeof value === 'boolean'
-    case 'a list of texts':
+    case 'a list of strings':
       return Array.isArray(value) && value.every(isText)
-    case 'texts by their keys':
+    case 'an object with string values':
       return isObject(value) && Object.values(value).every(isText)
     case 'a list of patches':
       return Array.isArray(value) && value.every(isObject)
@@ -55,8 +61,9 @@ const fits = (value: unknown, type: Type): boolean => {
 // Its type and not the value: that may be a password.
 const described = (value: unknown, wanted?: Type): string => {
   if (value === null) return 'null'
-  if (Array.isArray(value)) return wanted?.startsWith('a list') ? 'a list of other things' : 'a list'
-  if (typeof value === 'object') return wanted === 'texts by their keys' ? 'other things' : 'an object'
+  if (Array.isArray(value)) return wanted?.startsWith('a list') ? 'a list with other items' : 'a list'
+  if (typeof value === 'object')
+    return wanted === 'an object with string values' ? 'an object with other values' : 'an object'
   return `a ${typeof value}`
 }
 
@@ -68,7 +75,7 @@ export const ofCluster = (key: string): boolean => !OF_OTHERS.includes(key)
 const unknownOption = (key: string): ManifestsError => {
   const known = [...Object.keys(TYPES), ...OF_OTHERS]
   const meant = nearest(key, known)
-  const hint = meant === undefined ? `there are ${known.join(', ')}.` : `is it ${meant}?`
+  const hint = meant === undefined ? `the options are ${known.join(', ')}.` : `did you mean ${meant}?`
   return refuse(`There is no option ${JSON.stringify(key)}: ${hint}`)
 }
 

@@ -1,7 +1,7 @@
 import type { Patch } from '../kustomize/kustomization.js'
 
 /**
- * What the cluster shall be like. Everything may be left out: then it is the base as it is.
+ * Describes a cluster. All options are optional; without any, the base manifests are rendered unchanged.
  *
  * @example
  * ```ts
@@ -9,54 +9,56 @@ import type { Patch } from '../kustomize/kustomization.js'
  * ```
  */
 export interface RenderOptions {
-  /** The original walkthrough instead of the base. It takes `namespace` and `image` and nothing else. Default: false. */
+  /** Renders the classic walkthrough, which accepts only `namespace` and `image`. Default: false. */
   readonly classic?: boolean | undefined
-  /** Overlays by name, in any order: `tls`, `valkey`, ... Default: none. */
+  /** Overlay names, such as `tls` or `valkey`, in any order. Default: none. */
   readonly overlays?: readonly string[] | undefined
-  /** The namespace of every object. Default: none is written, so that `kubectl apply -n` decides. */
+  /**
+   * The namespace of every object. Default: none for `render`, and the kubeconfig context's for `apply` and `remove`.
+   */
   readonly namespace?: string | undefined
   /**
-   * A name for this cluster, so that several fit into one namespace: the prefix of every name (`orders` makes the
-   * Service `orders-redis-sentinel`) and the label `app.kubernetes.io/instance` in every selector. Default: none.
+   * A name that lets several clusters share a namespace. It prefixes every object name (`orders` gives the Service
+   * `orders-redis-sentinel`) and adds the label `app.kubernetes.io/instance` to every selector. Default: none.
    */
   readonly name?: string | undefined
-  /** Redis pods, the master among them. Minimum: 1, maximum: 10. Default: 3. */
+  /** The number of Redis pods, including the master, from 1 to 10. Default: 3. */
   readonly replicas?: number | undefined
-  /** Sentinel pods, an odd number. Minimum: 3, maximum: 99. Default: 3. */
+  /** The number of sentinel pods, an odd number from 3 to 99. Default: 3. */
   readonly sentinels?: number | undefined
-  /** The image of the redis and sentinel containers, with a tag or a digest. Default: the one in the manifests. */
+  /** The image of the Redis and sentinel containers, with a version tag or a digest. Default: the manifests'. */
   readonly image?: string | undefined
-  /** What the sentinels call the master. Default: `mymaster`. */
+  /** The master name in Sentinel. Default: `mymaster`. */
   readonly masterName?: string | undefined
-  /** How long a master may be silent before a sentinel calls it down. 500 to 300,000. Default: 2500. */
+  /** How long a master may be unresponsive before a sentinel marks it down, from 500 to 300,000. Default: 2500. */
   readonly downAfterMs?: number | undefined
-  /** The sentinels' failover-timeout. 1000 to 3,600,000. Default: 10000. */
+  /** Sentinel's `failover-timeout`, from 1000 to 3,600,000. Default: 10000. */
   readonly failoverTimeoutMs?: number | undefined
   /**
-   * Lines for the redis.conf of every redis pod, beside the manifests' own: `maxmemory 4gb`. Lines with which the cluster
-   * could not keep its promises are refused. Default: none.
+   * Additional lines for the redis.conf of every Redis pod, such as `maxmemory 4gb`. Settings that would break
+   * failover or the pod scripts are refused. Default: none.
    */
   readonly redisConf?: string | undefined
-  /** No password: whoever reaches the pods gets in. Default: false, but for the overlay `kind`. */
+  /** Disables authentication. Default: false, except with the `kind` overlay. */
   readonly noPassword?: boolean | undefined
   /**
-   * The password of Redis. Default: what the Secret `redis-auth` says. `apply` makes one for a new cluster; else the pods
-   * wait for it.
+   * The Redis password. Default: the one in the Secret `redis-auth`, which `apply` generates for a new cluster. Pods
+   * wait until that Secret exists.
    */
   readonly password?: string | undefined
-  /** The password of the sentinels. Default: that of Redis. */
+  /** The Sentinel password. Default: the Redis password. */
   readonly sentinelPassword?: string | undefined
   /**
-   * A Secret that is there already, with the keys `password` and `sentinel-password`, instead of the manifests' own.
-   * `apply` looks whether it is there.
+   * The name of an existing Secret with the keys `password` and `sentinel-password`, to use instead of `redis-auth`.
+   * `apply` checks that it exists.
    */
   readonly secret?: string | undefined
-  /** How much every redis pod asks for: `10Gi`. Default: what the manifests say. */
+  /** The size of each Redis volume, such as `10Gi`. Default: the manifests'. */
   readonly storageSize?: string | undefined
-  /** The StorageClass of every volume. Default: that of the Kubernetes cluster. */
+  /** The StorageClass of every volume. Default: the Kubernetes cluster's default class. */
   readonly storageClass?: string | undefined
-  /** Labels for every object, beside those of the manifests. Default: none. */
+  /** Additional labels for every object. Default: none. */
   readonly labels?: Readonly<Record<string, string>> | undefined
-  /** Whatever else: kustomize patches, applied last. Default: none. */
+  /** Kustomize patches, applied after the patches that the other options generate. Default: none. */
   readonly patches?: readonly Patch[] | undefined
 }

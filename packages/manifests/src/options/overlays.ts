@@ -3,8 +3,8 @@ import type { Files } from '../kustomize/files.js'
 
 /** Overlays that do not go together, and why. */
 export const EXCLUDE_EACH_OTHER: readonly { readonly names: readonly [string, string]; readonly why: string }[] = [
-  { names: ['haproxy', 'tls'], why: 'the proxy asks the pods without TLS who is master' },
-  { names: ['role-labels', 'tls'], why: 'what sets the labels asks the pods without TLS who is master' },
+  { names: ['haproxy', 'tls'], why: 'the health checks of HAProxy do not use TLS' },
+  { names: ['role-labels', 'tls'], why: 'the role labeller queries the pods without TLS' },
 ]
 
 /** What an overlay brings with it, so that it is not applied twice. */
@@ -36,11 +36,14 @@ const check = (wanted: readonly string[], known: readonly string[]): void => {
     )
   for (const name of wanted) {
     if (name === 'classic')
-      throw new ManifestsError('OVERLAYS_EXCLUDE', 'classic is not an overlay: it stands alone, ask for it by itself.')
+      throw new ManifestsError(
+        'OVERLAYS_EXCLUDE',
+        'classic is a separate option, not an overlay: set it without any overlays.',
+      )
     if (!known.includes(name))
       throw new ManifestsError(
         'OVERLAY_UNKNOWN',
-        `There is no overlay ${JSON.stringify(name)}: there are ${known.join(', ')}.`,
+        `There is no overlay ${JSON.stringify(name)}: the overlays are ${known.join(', ')}.`,
       )
   }
 }

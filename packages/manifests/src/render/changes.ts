@@ -97,7 +97,7 @@ const checkStorage = (objects: readonly JsonObject[], { storageSize, storageClas
   )
     throw new ManifestsError(
       'OPTIONS_INVALID',
-      'With these overlays redis has no volumes, so none can have a size or a class.',
+      'These overlays give Redis no volumes, so a storage size or class cannot be set. Remove it, or remove the cache overlay.',
     )
 }
 

@@ -87,8 +87,8 @@ export const writeKustomization = (options: RenderOptions, files: Files, to: str
 }
 
 /**
- * What {@link render} renders, written down for `kubectl apply -k`: the text of each file, by its name, for a folder
- * at `folder`, from which the paths to the manifests lead.
+ * Returns the files of a kustomization for `kubectl apply -k`, as a map from file name to text. It produces the same
+ * objects as {@link render}. Its paths to the manifests are relative to `folder`, so write the files there.
  *
  * @example
  * ```ts

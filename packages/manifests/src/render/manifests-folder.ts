@@ -19,6 +19,10 @@ export const readFolder = (folder: string): Files => {
       }),
     )
   } catch (error) {
-    throw new ManifestsError('KUSTOMIZATION_INVALID', `The manifests are not in ${folder}.`, error)
+    throw new ManifestsError(
+      'KUSTOMIZATION_INVALID',
+      `Cannot read the manifests in ${folder}. Reinstall the package.`,
+      error,
+    )
   }
 }

@@ -11,7 +11,7 @@ const checkLabels = (object: JsonObject): void => {
   for (const [key, value] of Object.entries(isObject(metadata.labels) ? metadata.labels : {})) {
     if (typeof value === 'string' && value.length <= 63 && LABEL_VALUE.test(value)) continue
     throw refuse(
-      `The label ${key} of ${describeId(idOf(object))} cannot be ${JSON.stringify(value)}: up to 63 letters, digits, dashes, dots and underscores.`,
+      `The label ${key} of ${describeId(idOf(object))} cannot be ${JSON.stringify(value)}: use up to 63 letters, digits, dashes, dots and underscores.`,
     )
   }
 }
@@ -23,10 +23,10 @@ export const checkNames = (objects: readonly JsonObject[]): void => {
     const longest = LONGEST[id.kind] ?? 253
     if (id.name.length > longest)
       throw refuse(
-        `The name of ${describeId(id)} has ${id.name.length} characters, ${longest} at most: choose a shorter name.`,
+        `The name of ${describeId(id)} has ${id.name.length} characters, but the limit is ${longest}: choose a shorter name.`,
       )
     const pattern = id.kind === 'Service' ? SERVICE : SUBDOMAIN
-    if (!pattern.test(id.name)) throw refuse(`${JSON.stringify(id.name)} cannot be the name of a ${id.kind}.`)
+    if (!pattern.test(id.name)) throw refuse(`${JSON.stringify(id.name)} is not a valid name for a ${id.kind}.`)
     checkLabels(object)
   }
 }

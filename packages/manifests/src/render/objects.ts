@@ -27,14 +27,14 @@ import type {
   V1StorageClass,
 } from '@kubernetes/client-node'
 
-/** As Kubernetes has it; the library's type has another name for `from`. */
+/** A NetworkPolicy as the API defines it. The client library's type renames `from` to `_from`. */
 type PlainNetworkPolicy = Omit<V1NetworkPolicy, 'spec'> & {
   spec?: Omit<V1NetworkPolicySpec, 'ingress'> & {
     ingress?: (Omit<V1NetworkPolicyIngressRule, '_from'> & { from?: V1NetworkPolicyPeer[] })[]
   }
 }
 
-/** The kinds of objects that the manifests have, and kinds that patches may bring. */
+/** Maps each kind that the manifests or a patch may produce to its type. */
 export interface ObjectsByKind {
   ClusterRole: V1ClusterRole
   ClusterRoleBinding: V1ClusterRoleBinding
@@ -63,7 +63,7 @@ export interface ObjectsByKind {
   ServiceMonitor: KubernetesObject
 }
 
-/** One rendered object; its `kind` says which. */
+/** A rendered object, discriminated by `kind`. */
 export type ManifestObject = {
   [K in keyof ObjectsByKind]: Omit<ObjectsByKind[K], 'apiVersion' | 'kind' | 'metadata'> & {
     apiVersion: string

@@ -21,10 +21,10 @@ export const renderFiles = (options: RenderOptions, files: Files): JsonObject[] 
 }
 
 /**
- * The objects of a cluster, in an order in which they can be applied. The same as what `kubectl kustomize` makes of
- * {@link kustomization}.
+ * Returns the objects of a cluster in an order in which they can be applied. They equal the output of `kubectl
+ * kustomize` for {@link kustomization}.
  *
- * @throws {@link ManifestsError} when the options cannot work.
+ * @throws {@link ManifestsError} if the options are invalid.
  *
  * @example
  * ```ts

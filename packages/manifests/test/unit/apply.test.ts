@@ -33,7 +33,7 @@ describe('apply', () => {
     await using kubernetes = await fakeKubernetes()
     for (const more of [{ overlays: ['tls'] }, { secret: 'mine' }])
       expect(await refusal(apply(kubernetes.kubeConfig, options({ createNamespace: true, ...more })))).toMatch(
-        /^SECRET_MISSING There is no namespace shop yet, and so no Secret (redis-tls|mine) in it/,
+        /^SECRET_MISSING The pods need the Secret (redis-tls|mine), but there is no namespace shop yet/,
       )
     expect(kubernetes.changes).toEqual([])
   })
@@ -60,7 +60,7 @@ describe('apply', () => {
     const service = `${NAMESPACE}/services/redis-headless`
     await using kubernetes = await fakeKubernetes({ [NAMESPACE]: {}, [service]: theirs })
     expect(await refusal(apply(kubernetes.kubeConfig, options()))).toMatch(
-      /^OPTIONS_INVALID In the namespace shop something else has these names: Service redis-headless \(/,
+      /^OPTIONS_INVALID In the namespace shop, another application uses these names: Service redis-headless \(/,
     )
     expect(kubernetes.changes).toEqual([])
     // What kubectl has applied of these manifests is taken over.

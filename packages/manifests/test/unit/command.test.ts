@@ -132,7 +132,7 @@ describe('switchmaster-manifests', () => {
     ['--storage-class A', '--storage-class "A"'],
     [
       '--classic --master-name m --label a=b',
-      '--classic is as it is: it takes a namespace and an image, not --master-name, --label.',
+      '--classic takes only a namespace and an image, not --master-name, --label.',
     ],
     ['--label app.kubernetes.io/instance=x', 'so use --name.'],
   ])('names the flag in its refusal of %s', async (args, reason) => {

@@ -55,9 +55,7 @@ describe('volumes', () => {
     await using kubernetes = await running()
     const refusal = await resized(kubernetes, '4Gi').catch((error) => error)
     expect(refusal).toBeInstanceOf(ManifestsError)
-    expect(refusal.message).toMatch(
-      /^The volumes of StatefulSet redis have 8Gi and cannot shrink to 4Gi: .*Ask for 8Gi/,
-    )
+    expect(refusal.message).toMatch(/^The volumes of StatefulSet redis have 8Gi and cannot shrink to 4Gi, .*Keep 8Gi/)
     expect(kubernetes.changes).toEqual([])
   })
 
@@ -65,9 +63,7 @@ describe('volumes', () => {
     await using kubernetes = await running()
     kubernetes.objects.set('/apis/storage.k8s.io/v1/storageclasses/fast', {})
     const asked = apply(kubernetes.kubeConfig, { namespace: 'shop', wait: false, storageClass: 'fast' })
-    await expect(asked).rejects.toThrow(
-      /are of the default StorageClass, .* cannot change that to StorageClass fast\. /,
-    )
+    await expect(asked).rejects.toThrow(/use the default StorageClass, .* cannot change that to StorageClass fast\. /)
     expect(kubernetes.changes).toEqual([])
   })
 

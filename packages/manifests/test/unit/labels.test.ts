@@ -23,7 +23,7 @@ describe('a label of the user', () => {
     expect(keys.size).toBeGreaterThan(5)
     for (const key of [...keys, 'app.kubernetes.io/managed-by'])
       expect(refusal({ labels: { [key]: 'mine' }, name: 'orders' })).toMatch(
-        /^OPTIONS_INVALID The label "\S+" is the manifests' own/,
+        /^OPTIONS_INVALID The label "\S+" is reserved/,
       )
   })
 
@@ -36,7 +36,7 @@ describe('a label of the user', () => {
   it.each(['', '-a', 'a b', 'a/b/c', '/a', 'a/', 'A.b/c', 'a'.repeat(64), `${'a'.repeat(254)}/b`])(
     'cannot have the key %j',
     (key) => {
-      expect(refusal({ labels: { [key]: 'mine' } })).toMatch(/^OPTIONS_INVALID ".*" cannot be the key of a label: /)
+      expect(refusal({ labels: { [key]: 'mine' } })).toMatch(/^OPTIONS_INVALID ".*" is not a valid label key: /)
     },
   )
 

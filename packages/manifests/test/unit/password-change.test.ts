@@ -34,7 +34,7 @@ test('a password neither comes nor goes while pods run, in their Secret or by an
     const objects = [wanted as ManifestObject, ...applied]
     return checkPasswordStays(connection, 'shop', objects, AbortSignal.timeout(20_000)).then(
       () => true,
-      (error: Error) => !/there would be a password where there is none/.test(error.message),
+      (error: Error) => !/would turn authentication on or off/.test(error.message),
     )
   }
   const changed = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'open' }, ...secret('x') } as ManifestObject

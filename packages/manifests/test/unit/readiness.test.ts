@@ -53,11 +53,11 @@ describe('Redis is ready', () => {
   it.each<[string, Seen, string]>([
     ['a pod is not ready', seen(three(), 2), 'redis: 2 of 3 pods are ready'],
     ['a pod is of the version before', seen(three(), 3, 2), 'redis: 2 of 3 pods are up to date'],
-    ['a sentinel could not be asked', seen([view('a'), view('b')]), '2 of 3 sentinels can be asked'],
+    ['a sentinel could not be asked', seen([view('a'), view('b')]), '2 of 3 sentinels are reachable'],
     [
       'a sentinel names another master',
       seen(three({ ip: '10.0.0.2' })),
-      'the sentinels name different masters: 10.0.0.1:6379, 10.0.0.2:6379',
+      'the sentinels report different masters: 10.0.0.1:6379, 10.0.0.2:6379',
     ],
     ['a sentinel calls the master down', seen(three({ flags: 's_down,master' })), 'c: the master is s_down, master'],
     ['a sentinel does not know all replicas', seen(three({ 'num-slaves': '1' })), 'c: knows 1 of 2 replicas'],
@@ -76,7 +76,7 @@ describe('Redis is ready', () => {
       ]),
       'c: NOAUTH Authentication required.',
     ],
-    ['a sentinel says nothing', seen([view('a'), view('b'), readSentinelView('c', '\n--\n')]), 'c: no answer'],
+    ['a sentinel says nothing', seen([view('a'), view('b'), readSentinelView('c', '\n--\n')]), 'c: no reply'],
   ])('not while %s', (_, what, gap) => {
     expect(gaps(what)).toEqual([gap])
   })
@@ -98,7 +98,7 @@ const waiting = (reason: string, message = '') =>
 describe('why a pod is not ready', () => {
   it('is an image that cannot be pulled', () => {
     expect(whyNotReady(waiting('ImagePullBackOff', 'no such image'), [])).toEqual([
-      'container redis waits: ImagePullBackOff: no such image',
+      'container redis is waiting: ImagePullBackOff: no such image',
     ])
   })
 

@@ -29,7 +29,10 @@ describe('a pod that will never start', () => {
 
   it('does not when it is of the version before, which is being mended', () => {
     const verdict = judgeHopeless([pod('old')], [version('in turn')])
-    expect(verdict).toMatchObject({ type: 'open', hints: [expect.stringContaining('replaces it in its turn')] })
+    expect(verdict).toMatchObject({
+      type: 'open',
+      hints: [expect.stringContaining('should replace it during the rollout')],
+    })
   })
 
   it('does not end the look: one of the last version behind it is seen', () => {
@@ -49,16 +52,19 @@ describe('a pod that will never start', () => {
     const controller: Version = { ...version('once it is deleted'), label: 'any' }
     expect(judgeHopeless([pod('old')], [controller])).toMatchObject({
       type: 'refused',
-      reason: expect.stringMatching(/replaces no pod by itself: kubectl -n shop delete pod redis-2\)$/),
+      reason: expect.stringMatching(/does not replace pods automatically; run: kubectl -n shop delete pod redis-2\)$/),
     })
   })
 })
 
 describe('what to do about a pod of the version before', () => {
   it.each([
-    ['in turn', /replaces it in its turn; if not: kubectl -n shop delete pod redis-2$/],
-    ['once it is ready', /\(OrderedReady\) waits until it is ready, .*: kubectl -n shop delete pod redis-2$/],
-    ['once it is deleted', /replaces no pod by itself: kubectl -n shop delete pod redis-2$/],
+    ['in turn', /should replace it during the rollout; if not, run: kubectl -n shop delete pod redis-2$/],
+    [
+      'once it is ready',
+      /\(OrderedReady\) will not replace it until it is ready; run: kubectl -n shop delete pod redis-2$/,
+    ],
+    ['once it is deleted', /does not replace pods automatically; run: kubectl -n shop delete pod redis-2$/],
   ] as const)('is said where it is replaced %s', (replacing, expected) => {
     expect(whatToDo(pod('old', 'ImagePullBackOff'), [version(replacing)])).toMatch(expected)
   })

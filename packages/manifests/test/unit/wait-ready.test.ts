@@ -41,7 +41,7 @@ describe('the wait for Redis', () => {
   it('goes on over a pod of the version before that will never start, and tells what to do about it', async () => {
     await using kubernetes = await withPod('old')
     expect(await applied(kubernetes)).toMatch(
-      /^NOT_READY [^\n]*InvalidImageName[^\n]*replaces it in its turn; if not: kubectl -n shop delete pod redis-2\)\.\nPod redis-2: .*of the version before/,
+      /^NOT_READY [^\n]*InvalidImageName[^\n]*should replace it during the rollout; if not, run: kubectl -n shop delete pod redis-2\)\.\nPod redis-2: .*belongs to the previous revision/,
     )
   })
 
@@ -49,7 +49,7 @@ describe('the wait for Redis', () => {
     await using kubernetes = await withPod('old')
     const patch = '- { op: replace, path: /spec/podManagementPolicy, value: OrderedReady }'
     expect(await applied(kubernetes, { patches: [{ target: { kind: 'StatefulSet' }, patch }] })).toMatch(
-      /^NOT_READY [^\n]*\(OrderedReady\) waits until it is ready, which may be never: kubectl -n shop delete pod redis-2/,
+      /^NOT_READY [^\n]*\(OrderedReady\) will not replace it until it is ready; run: kubectl -n shop delete pod redis-2/,
     )
   })
 
@@ -72,7 +72,7 @@ describe('the wait for Redis', () => {
     expect(await applied(kubernetes)).toMatch(/^NOT_READY /)
     const onProgress = () => kubernetes.objects.set(`${NAMESPACE}/events/it`, refused('2'))
     expect(await applied(kubernetes, { onProgress })).toMatch(
-      /^REFUSED Kubernetes refuses the pods\. StatefulSet redis: exceeded quota: few/,
+      /^REFUSED Kubernetes cannot start the pods\. StatefulSet redis: exceeded quota: few/,
     )
   })
 })

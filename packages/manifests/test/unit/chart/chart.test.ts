@@ -122,7 +122,10 @@ describe('the chart', { timeout: 60_000 }, () => {
       { master: { count: 1 }, replica: { replicacount: 1 } },
       /\n- master is .*\n- there is no value replica\.replicacount: /,
     ],
-    [{ ...VALUES.tls, ...VALUES.haproxy }, /\n- haproxy\.enabled and tls\.enabled exclude each other: the proxy asks/],
+    [
+      { ...VALUES.tls, ...VALUES.haproxy },
+      /\n- haproxy\.enabled and tls\.enabled exclude each other: the health checks of HAProxy/,
+    ],
     [{ image: { tag: 'latest' } }, /\n- image\.tag is "latest": .* write one with a version, like 8\.0\n/],
     [{ persistence: { size: 8 } }, /\n- persistence\.size is "8": write a quantity with its unit, like 10Gi\n/],
     [{}, /\n- there is no password: name a Secret .* or set auth\.enabled to false\n/],
