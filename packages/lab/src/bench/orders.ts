@@ -23,7 +23,7 @@ export const ordersOf = <Kind extends string>(
   const measurable = (name: string): Kind => {
     const kind = kinds.find((candidate) => candidate === name)
     if (kind) return kind
-    throw new Error(`Nothing called ${name} is measured: there are ${kinds.join(', ')}.`)
+    throw new Error(`Unknown scenario ${name}. Choose from: ${kinds.join(', ')}.`)
   }
   return { runs: wholeNumber('runs', runs), kinds: only ? only.map(measurable) : kinds, json }
 }

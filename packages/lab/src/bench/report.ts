@@ -26,7 +26,9 @@ const verdictOn = ({ met, median }: Figure, goal: Goal): string => {
   if (met) return paint('green', 'met')
   // What must never happen is not half met.
   const limit = goal.median ?? goal.worst
-  return limit && median !== null && median <= limit ? paint('yellow', 'met by the median') : paint('red', 'missed')
+  return limit && median !== null && median <= limit
+    ? paint('yellow', 'met by the median only')
+    : paint('red', 'missed')
 }
 
 const cellsOf = (figure: Figure, { goal, unit }: Metric): readonly string[] => [

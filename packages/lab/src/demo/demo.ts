@@ -1,9 +1,8 @@
 import { createRequire } from 'node:module'
-import { type Cluster, startLocal } from '@switchmaster/e2e'
+import { type LocalCluster, startLocal } from '@switchmaster/e2e'
 import { duration, paint, type Screen, WRITERS } from '../harness.js'
-import { FAULTS } from './faults.js'
-import { runRound } from './round.js'
-import type { Stage } from './stage.js'
+import { FAULTS, type Fault } from './faults.js'
+import { type RoundResult, runRound } from './round.js'
 import { legend } from './strip.js'
 import { type Round, summary } from './summary.js'
 
@@ -17,33 +16,39 @@ export interface DemoOptions {
   readonly signal: AbortSignal
 }
 
-const start = async ({ screen, signal }: DemoOptions): Promise<Cluster> => {
+const start = async ({ screen, signal }: DemoOptions, network: 'direct' | 'proxied'): Promise<LocalCluster> => {
   screen.live(paint('dim', 'starting 1 master, 2 replicas and 3 sentinels ...'))
   const since = performance.now()
-  const cluster = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 1000 })
+  const cluster = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 1000, network })
   if (signal.aborted) await cluster.close()
   signal.throwIfAborted()
   screen.live()
-  const took = duration(performance.now() - since)
-  screen.print(`1 master, 2 replicas and 3 sentinels run on this machine, started in ${took}.`)
+  const where = network === 'direct' ? 'on this machine' : 'behind a network proxy'
+  screen.print(`Started 1 master, 2 replicas and 3 sentinels ${where} in ${duration(performance.now() - since)}.`)
   return cluster
+}
+
+/** A partition needs the proxied network, which would slow the other rounds down and which only Linux has. */
+const runPartition = async (fault: Fault, options: DemoOptions): Promise<RoundResult> => {
+  await using cluster = await start(options, 'proxied')
+  return await runRound(fault, { ...options, cluster })
 }
 
 /** The whole demo, from the start of the cluster to its end. */
 export const demo = async (options: DemoOptions): Promise<void> => {
   const { screen, unicode } = options
   const since = performance.now()
-  await using cluster = await start(options)
-  const stage: Stage = { ...options, cluster }
-  screen.print(
-    `${WRITERS} writers on new Redis() and ${WRITERS} on plain ioredis ${IOREDIS} go through ${FAULTS.length} faults.`,
-  )
+  const faults = FAULTS.filter(({ partitionMs }) => partitionMs === undefined || process.platform === 'linux')
+  await using cluster = await start(options, 'direct')
+  screen.print(`Switchmaster and ioredis ${IOREDIS} each run ${WRITERS} writers through ${faults.length} faults.`)
+  if (faults.length < FAULTS.length) screen.print('The network partition is skipped, because it needs Linux.')
   const rounds: Round[] = []
-  for (const [index, fault] of FAULTS.entries()) {
-    screen.print('', paint('bold', `${index + 1}/${FAULTS.length}  ${fault.title}`))
-    rounds.push({ fault: fault.name, outcomes: await runRound(fault, stage) })
+  for (const [index, fault] of faults.entries()) {
+    screen.print('', paint('bold', `${index + 1}/${faults.length}  ${fault.title}`))
+    const result = await (fault.partitionMs ? runPartition(fault, options) : runRound(fault, { ...options, cluster }))
+    rounds.push({ fault: fault.name, ...result })
   }
   screen.print('', paint('dim', legend(unicode)), '', ...summary(rounds, screen.width), '')
   await cluster.close()
-  screen.print(paint('dim', `${duration(performance.now() - since)}; nothing is left running.`))
+  screen.print(paint('dim', `Finished in ${duration(performance.now() - since)}. All servers have been stopped.`))
 }

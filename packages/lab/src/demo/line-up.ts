@@ -1,5 +1,5 @@
 import type { Topology } from '@switchmaster/client'
-import { type Cluster, ioredis, switchmaster } from '@switchmaster/e2e'
+import { type ClientPlace, type Cluster, ioredis, switchmaster } from '@switchmaster/e2e'
 import { Contender } from './contender.js'
 
 /** The clients that go through a fault together, each writing to a list of its own. */
@@ -10,17 +10,20 @@ export interface LineUp {
 }
 
 /** Makes both clients from the same environment and sets their writers to work. */
-export const lineUp = (cluster: Cluster, occasion: string): LineUp => {
-  const { env, master } = cluster
-  const home = `${master.host}:${master.port}`
+export const lineUp = (cluster: Cluster, occasion: string, place: ClientPlace | undefined): LineUp => {
+  const { env } = place ?? cluster
+  const home = `${cluster.master.host}:${cluster.master.port}`
   const key = (name: string): string => `${occasion}:${name}`
-  const ours = switchmaster.open({ env, key: key('switchmaster') })
-  const theirs = ioredis.open({ env, key: key('ioredis') })
-  return {
-    contenders: [
-      new Contender('switchmaster', key('switchmaster'), ours, home),
-      new Contender('plain ioredis', key('ioredis'), theirs, home),
-    ],
-    topology: ours.topology,
+  const open = (): LineUp => {
+    const ours = switchmaster.open({ env, key: key('switchmaster') })
+    const theirs = ioredis.open({ env, key: key('ioredis') })
+    return {
+      contenders: [
+        new Contender('switchmaster', key('switchmaster'), ours, home),
+        new Contender('plain ioredis', key('ioredis'), theirs, home),
+      ],
+      topology: ours.topology,
+    }
   }
+  return place ? place.run(open) : open()
 }

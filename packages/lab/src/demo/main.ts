@@ -5,9 +5,10 @@ import { demo } from './demo.js'
 
 const USAGE = `Usage: npm run demo [-- --quick]
 
-A Redis Sentinel cluster on this machine, and what becomes of two clients' writes when its master is replaced.
+Starts a local Redis Sentinel cluster and compares the downtime and data loss of Switchmaster and ioredis in
+a planned failover, a crash, a frozen master and a network partition.
 
-  --quick   looks for 3 s at most after each fault
+  --quick   observe each fault for at most 3 s
 `
 
 const QUICK_MS = 3_000
@@ -43,7 +44,7 @@ const run = async (args: readonly string[]): Promise<number> => {
     return 0
   } catch (error) {
     if (interrupt.exitCode !== undefined) {
-      screen.print('Stopped; nothing is left running.')
+      screen.print('Interrupted. All servers have been stopped.')
       return interrupt.exitCode
     }
     process.stderr.write(`The demo failed: ${messageOf(error)}\n`)

@@ -13,14 +13,15 @@ export const narrateTopology = (topology: Topology, nameOf: NameOf, say: (text: 
     discovered: ({ master, epoch }) => say(`discovered: ${name(master)} is the master, epoch ${epoch}`),
     'failover-detected': ({ cause }) => say(`failover-detected: ${cause.split(' ')[0]}`),
     'candidate-selected': ({ candidate }) => say(`candidate-selected: ${name(candidate)}`),
-    fenced: () => say('fenced: new writes wait'),
-    released: ({ reason, tookMs }) => say(`released: ${reason}, they have waited ${tookMs} ms`),
+    fenced: () => say('fenced: new writes are held'),
+    released: ({ reason, tookMs }) => say(`released: ${reason}, writes were held for ${tookMs} ms`),
     confirmed: ({ tookMs, epoch }) => say(`confirmed: ${tookMs} ms later, epoch ${epoch}`),
     'rolled-back': ({ from, to }) => say(`rolled-back: ${name(from)} -> ${name(to)}`),
     switched: ({ from, to, standing }) => say(`switched: ${name(from)} -> ${name(to)}, ${standing}`),
-    aborted: () => say('aborted: the master stays'),
-    'quorum-lost': ({ reachable, known }) => say(`quorum-lost: ${reachable} of ${known} sentinels answer`),
-    'quorum-restored': ({ reachable, known }) => say(`quorum-restored: ${reachable} of ${known} sentinels answer`),
+    aborted: () => say('aborted: the master is unchanged'),
+    'quorum-lost': ({ reachable, known }) => say(`quorum-lost: ${reachable} of ${known} sentinels are reachable`),
+    'quorum-restored': ({ reachable, known }) =>
+      say(`quorum-restored: ${reachable} of ${known} sentinels are reachable`),
   }
   const entries = Object.entries(narrator) as [keyof TopologyEvents, () => void][]
   for (const [event, listener] of entries) topology.on(event, listener)
@@ -44,7 +45,7 @@ export const narrateSentinel = (event: ClusterEvent, nameOf: NameOf): string | u
     case '+switch-master':
       return `announce ${nameOf(`${words[3]}:${words[4]}`)} as the new master`
     case '+convert-to-slave':
-      return `turn ${subject} into a replica, which cuts its clients off`
+      return `demote ${subject} to a replica and disconnect its clients`
     default:
       return undefined
   }

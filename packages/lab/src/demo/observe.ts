@@ -11,12 +11,13 @@ import type { Stage } from './stage.js'
 const EPILOGUE_MS = 400
 /** Without an acknowledgement for this long a client is as good as silent. */
 const SILENT_MS = 500
+const REPORT_TIMEOUT_MS = 10_000
 
 /** Describes a client that has not reached a new master. `replaced` is false if no new master was announced either. */
 export const whereItIs = (ops: readonly Op[], master: string, replaced: boolean, now: number): string => {
   const last = ops.findLast(({ outcome }) => outcome === 'ok')
   const silent = last === undefined || now - last.tDone > SILENT_MS
-  if (silent) return 'gets nothing acknowledged'
+  if (silent) return 'no writes are acknowledged'
   return `still writes to ${master}, which has ${replaced ? 'been replaced' : 'not been replaced yet'}`
 }
 
@@ -38,13 +39,19 @@ export const observe = async (
   for (const contender of contenders) {
     contender.onMove = (at) => {
       const announcement = events.first(isPromotion, faultAt)
-      const when = announcement ? `${duration(at - announcement.at)} after the announcement` : 'before it is announced'
+      const when = announcement ? `${duration(at - announcement.at)} after the announcement` : 'before the announcement'
       feed.say(at, contender.label, `writes to the new master, ${when}`)
     }
   }
   await fault.inflict(cluster, master, signal)
+  if (fault.partitionMs) feed.say(performance.now(), 'fault', 'the network is restored')
   const bound = AbortSignal.any([signal, AbortSignal.timeout(observeMs)])
   await Promise.all(contenders.map((contender) => contender.settled(bound))).catch(() => signal.throwIfAborted())
+  // Switchmaster can only report the loss once it has reached the new master, so --quick does not cut that short.
+  if (fault.partitionMs) {
+    const limit = AbortSignal.any([signal, AbortSignal.timeout(REPORT_TIMEOUT_MS)])
+    await contenders[0]?.settled(limit).catch(() => signal.throwIfAborted())
+  }
   const now = performance.now()
   for (const contender of contenders) {
     if (contender.hasMoved) continue

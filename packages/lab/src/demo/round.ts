@@ -1,31 +1,47 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { readFinalState } from '@switchmaster/e2e'
 import { WRITERS } from '../harness.js'
-import type { Fault } from './faults.js'
+import { type Fault, PLACE } from './faults.js'
 import { Feed } from './feed.js'
 import { lineUp } from './line-up.js'
 import { type NameOf, narrateTopology } from './narrate.js'
 import { observe } from './observe.js'
 import { type Outcome, outcomeOf } from './outcome.js'
 import { LEAD_MS } from './picture.js'
+import { type Bounds, Reports } from './reports.js'
 import type { Stage } from './stage.js'
 import { Watch } from './watch.js'
 
+/** What a fault meant to each client, and how much loss Switchmaster reported. */
+export interface RoundResult {
+  readonly outcomes: readonly Outcome[]
+  readonly reported: Bounds
+}
+
 /** Lets both clients go through a fault together, and says what it meant to each of them. */
-export const runRound = async (fault: Fault, stage: Stage): Promise<readonly Outcome[]> => {
+export const runRound = async (fault: Fault, stage: Stage): Promise<RoundResult> => {
   const { cluster, screen, signal } = stage
   const { master } = cluster
   const feed = new Feed(screen)
   const nameOf: NameOf = (address) =>
     cluster.nodes.find(({ host, port }) => `${host}:${port}` === address)?.name ?? address
-  const { contenders, topology } = lineUp(cluster, fault.name)
+  const { contenders, topology } = lineUp(
+    cluster,
+    fault.name,
+    fault.partitionMs ? await cluster.place(PLACE) : undefined,
+  )
   await using _clients = {
     [Symbol.asyncDispose]: async () => void (await Promise.all(contenders.map((contender) => contender.stop()))),
   }
   using _narration = narrateTopology(topology, nameOf, (text) => feed.say(performance.now(), 'topology', text))
-  using watch = new Watch(stage, contenders, fault.observeMs)
+  using watch = new Watch(
+    stage,
+    contenders,
+    Math.min(fault.observeMs, stage.observeAtMostMs) + (fault.partitionMs ?? 0),
+  )
+  using reports = new Reports((text) => feed.say(performance.now(), 'switchmaster', text))
 
-  watch.phase = `${WRITERS} writers on each client are at work`
+  watch.phase = `warming up with ${WRITERS} writers per client`
   await Promise.all(contenders.map((contender) => contender.warmUp(signal)))
   await sleep(LEAD_MS, undefined, { signal })
 
@@ -35,12 +51,12 @@ export const runRound = async (fault: Fault, stage: Stage): Promise<readonly Out
   await observe(fault, { stage, contenders, feed, nameOf })
 
   watch.freeze()
-  watch.phase = 'the cluster heals'
+  watch.phase = 'waiting for the cluster to recover'
   const histories = await Promise.all(contenders.map((contender) => contender.stop()))
   await fault.undo(cluster, master)
   await cluster.waitHealthy({ hurry: true, signal })
 
-  watch.phase = 'counting what has survived'
+  watch.phase = 'reading the data back'
   const finals = await Promise.all(contenders.map(({ key }) => readFinalState(cluster, key)))
   const outcomes = contenders.flatMap(({ label }, index) => {
     const history = histories[index]
@@ -48,5 +64,5 @@ export const runRound = async (fault: Fault, stage: Stage): Promise<readonly Out
     return history && final ? [outcomeOf(label, history, final, faultAt)] : []
   })
   watch.end(outcomes)
-  return outcomes
+  return { outcomes, reported: reports.total }
 }

@@ -1,9 +1,9 @@
-import type { Cluster } from '@switchmaster/e2e'
+import type { LocalCluster } from '@switchmaster/e2e'
 import type { Screen } from '../harness.js'
 
 /** Where the demo plays. */
 export interface Stage {
-  readonly cluster: Cluster
+  readonly cluster: LocalCluster
   readonly screen: Screen
   /** Whether the terminal shows more than ASCII. */
   readonly unicode: boolean

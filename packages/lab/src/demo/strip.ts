@@ -65,7 +65,7 @@ export const strip = (cells: readonly Cell[], peak: number, unicode: boolean): s
 /** What the characters of {@link strip} mean. */
 export const legend = (unicode: boolean): string => {
   const kind = unicode ? 'unicode' : 'ascii'
-  return `${BARS[kind].at(-1)} acknowledged   x acknowledged, and lost   ${NONE[kind]} nothing acknowledged`
+  return `${BARS[kind].at(-1)} acknowledged   x acknowledged but lost   ${NONE[kind]} no writes acknowledged`
 }
 
 /** The seconds after `zero`, written above the pieces of time they are. */

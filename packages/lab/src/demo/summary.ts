@@ -1,38 +1,41 @@
 import { type Column, count, duration, paint, table, WRITERS, wrap } from '../harness.js'
 import type { Outcome } from './outcome.js'
+import { showBounds } from './reports.js'
+import type { RoundResult } from './round.js'
 
 /** A fault and what it meant to each client. */
-export interface Round {
+export interface Round extends RoundResult {
   readonly fault: string
-  readonly outcomes: readonly Outcome[]
 }
 
 const COLUMNS: readonly Column[] = [
   { heading: 'fault', align: 'left' },
   { heading: 'client', align: 'left' },
-  { heading: 'without an ack', align: 'right' },
+  { heading: 'downtime', align: 'right' },
   { heading: 'acknowledged', align: 'right' },
   { heading: 'lost', align: 'right' },
+  { heading: 'reported', align: 'right' },
 ]
 
 const EXPLANATION =
-  `Both clients wrote through the same faults at the same moments, ${WRITERS} writers each. "without an ack" is the longest ` +
-  'time in which none of them got an acknowledgement ("over": they were still waiting when the round ended); ' +
-  '"lost" was acknowledged and is not there after the cluster has healed, counted by reading back. ' +
-  'In a planned failover the old master stays up and goes on acknowledging: ' +
-  'what it is sent after the promotion is lost.'
+  `Both clients ran through the same faults at the same time, with ${WRITERS} writers each. "downtime" is the longest ` +
+  'time without an acknowledged write ("over" means that the client had not recovered when the round ended). ' +
+  '"lost" counts the acknowledged writes that were missing when the data was read back. ' +
+  '"reported" is the range that Switchmaster gave the application in its writes-lost event; ioredis has no such event. ' +
+  'In a planned failover or a partition, the old master keeps acknowledging writes that the new master never receives.'
 
 const gap = ({ gapMs, ended }: Outcome): string => (ended ? duration(gapMs) : paint('red', `over ${duration(gapMs)}`))
 
 const lost = ({ lost: { size } }: Outcome): string => paint(size === 0 ? 'green' : 'red', count(size))
 
-const rowsOf = ({ fault, outcomes }: Round): readonly (readonly string[])[] =>
+const rowsOf = ({ fault, outcomes, reported }: Round): readonly (readonly string[])[] =>
   outcomes.map((outcome, index) => [
     index === 0 ? fault : '',
     outcome.client,
     gap(outcome),
     count(outcome.acknowledged),
     lost(outcome),
+    outcome.client === 'switchmaster' ? showBounds(reported) : '-',
   ])
 
 /** The table at the end, and what it says. */

@@ -28,7 +28,7 @@ export class Watch implements Disposable {
   constructor(stage: Stage, contenders: readonly Contender[], observeMs: number) {
     this.#stage = stage
     this.#contenders = contenders
-    this.#observeMs = Math.min(observeMs, stage.observeAtMostMs)
+    this.#observeMs = observeMs
     this.#timer = setInterval(() => this.#draw(), EVERY_MS)
   }
 

@@ -47,18 +47,18 @@ const whatIsLeft = async (): Promise<readonly string[]> => [
   ...(await readdir(folder)),
 ]
 
-/** The rows of the table at the end: fault, client, and the three figures. */
+/** The rows of the table at the end: fault, client, and the figures. */
 const rowsOf = (output: string): readonly (readonly string[])[] => {
   const lines = output.split('\n')
   const rule = lines.findIndex((line) => line.startsWith('-----'))
-  return lines.slice(rule + 1, rule + 7).map((line) => line.trim().split(/ {2,}/))
+  return lines.slice(rule + 1, rule + 9).map((line) => line.trim().split(/ {2,}/))
 }
 
-it('the demo shows both clients through three faults, ends with a table, and leaves nothing', async () => {
+it('the demo shows both clients through four faults, ends with a table, and leaves nothing', async () => {
   const { child, output } = startDemo('--quick')
   const [code] = await once(child, 'close')
   expect(code, output()).toBe(0)
-  const figures = [expect.stringMatching(/^(\d.* m?s|over 3\.\d\d s)$/), expect.any(String), expect.any(String)]
+  const figures = [expect.stringMatching(/^(\d.* m?s|over 3\.\d\d s)$/), ...Array(3).fill(expect.any(String))]
   expect(rowsOf(output())).toEqual([
     ['planned failover', 'switchmaster', ...figures],
     ['plain ioredis', ...figures],
@@ -66,7 +66,15 @@ it('the demo shows both clients through three faults, ends with a table, and lea
     ['plain ioredis', ...figures],
     ['frozen master', 'switchmaster', ...figures],
     ['plain ioredis', ...figures],
+    ['partition', 'switchmaster', ...figures],
+    ['plain ioredis', ...figures],
   ])
+  const [lost = 0, atLeast = 0, atMost = atLeast] = (rowsOf(output())[6] ?? [])
+    .slice(-2)
+    .flatMap((cell) => cell.replaceAll(',', '').split('-').map(Number))
+  expect(atLeast, output()).toBeGreaterThan(0)
+  expect(lost).toBeGreaterThanOrEqual(atLeast)
+  expect(lost).toBeLessThanOrEqual(atMost)
   expect(output()).not.toContain('\x1b')
   expect(await whatIsLeft()).toEqual([])
 })

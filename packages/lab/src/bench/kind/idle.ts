@@ -42,7 +42,8 @@ export const idleBetween = (before: Usage, after: Usage): { readonly cores: numb
   let [cores, memory] = [0, 0]
   for (const [name, now] of after) {
     const then = before.get(name)
-    if (then === undefined || then.at === now.at) throw new Error(`The kubelet has not looked at ${name} twice.`)
+    if (then === undefined || then.at === now.at)
+      throw new Error(`The kubelet reported only one CPU sample for ${name}. Run the benchmark again.`)
     cores += (now.cpuNs - then.cpuNs) / 1e6 / (now.at - then.at)
     memory += now.memory
   }

@@ -26,14 +26,14 @@ const measure = async (
   const wasThere = await isThere(settings.name)
   const load = loadavg()[0] ?? 0
   try {
-    await withProgress(say, 'getting the kind cluster ready', async () => {
+    await withProgress(say, 'preparing the kind cluster', async () => {
       await openKind(settings, () => {})
       // Here, so that it is not taken for a part of the first cold start.
       await provideAgentImage(settings.name, [await controlPlane(openApi(settings.kubeconfig))], () => {})
     })
     const samples = await measureAll({ settings, runs, kinds }, say, signal)
     const { nodeInfo } = (await openApi(settings.kubeconfig).core.listNode()).items[0]?.status ?? {}
-    const where = `Kubernetes ${nodeInfo?.kubeletVersion} on kind, ${settings.workers + 1} nodes, load ${load.toFixed(2)} before, the base's settings, ${WRITERS} writers in a pod`
+    const where = `Kubernetes ${nodeInfo?.kubeletVersion} on kind, ${settings.workers + 1} nodes, load ${load.toFixed(2)} before, base settings, ${WRITERS} writers in a pod`
     return { where: [where], samples, details: { where, samples } }
   } finally {
     await closeKind(settings, { wasThere }, say)

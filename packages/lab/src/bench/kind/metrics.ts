@@ -4,37 +4,42 @@ import type { Benchmark, Metric } from '../benchmark.js'
 export const KINDS = ['cold-start', 'idle', 'deleted', 'killed', 'gone', 'outage'] as const
 export type Kind = (typeof KINDS)[number]
 
-const AGAIN = 'writers get no answer for'
+const AGAIN = 'write downtime'
 const LOST = 'acknowledged writes lost'
 
 const METRICS: readonly Metric[] = [
-  { name: 'cold-start', title: 'cold start of the base, to CKQUORUM OK', unit: 'ms', goal: { median: 15_000 } },
-  { name: 'deleted-gap', title: `master's pod deleted: ${AGAIN}`, unit: 'ms', goal: { median: 1_000, worst: 1_500 } },
-  { name: 'deleted-lost', title: `master's pod deleted: ${LOST}`, unit: 'count', goal: { worst: 0 } },
-  { name: 'deleted-uncertain', title: "master's pod deleted: writes of unknown outcome", unit: 'count' },
+  {
+    name: 'cold-start',
+    title: 'cold start of the base manifests: time until CKQUORUM succeeds',
+    unit: 'ms',
+    goal: { median: 15_000 },
+  },
+  { name: 'deleted-gap', title: `master pod deleted: ${AGAIN}`, unit: 'ms', goal: { median: 1_000, worst: 1_500 } },
+  { name: 'deleted-lost', title: `master pod deleted: ${LOST}`, unit: 'count', goal: { worst: 0 } },
+  { name: 'deleted-uncertain', title: 'master pod deleted: uncertain writes', unit: 'count' },
   {
     name: 'killed-gap',
-    title: `master's process killed, and started by the kubelet: ${AGAIN}`,
+    title: `master process killed and restarted by the kubelet: ${AGAIN}`,
     unit: 'ms',
     goal: { worst: 2_000 },
   },
-  { name: 'killed-lost', title: `master's process killed: ${LOST}`, unit: 'count' },
-  { name: 'killed-uncertain', title: "master's process killed: writes of unknown outcome", unit: 'count' },
+  { name: 'killed-lost', title: `master process killed: ${LOST}`, unit: 'count' },
+  { name: 'killed-uncertain', title: 'master process killed: uncertain writes', unit: 'count' },
   {
     name: 'gone-gap',
-    title: `master's node off the network for good: ${AGAIN}`,
+    title: `master node disconnected: ${AGAIN}`,
     unit: 'ms',
     goal: { median: 4_000 },
   },
-  { name: 'gone-promoted', title: "master's node off the network: until a replica is promoted", unit: 'ms' },
-  { name: 'gone-lost', title: `master's node off the network: ${LOST}`, unit: 'count' },
+  { name: 'gone-promoted', title: 'master node disconnected: time until a replica is promoted', unit: 'ms' },
+  { name: 'gone-lost', title: `master node disconnected: ${LOST}`, unit: 'count' },
   {
     name: 'outage',
-    title: 'all pods deleted by force: until all is healthy again',
+    title: 'all pods force-deleted: time until the cluster is healthy',
     unit: 'ms',
     goal: { median: 8_000, worst: 12_000 },
   },
-  { name: 'idle-cpu', title: 'idle: processor time of all six pods', unit: 'cores', goal: { median: 0.04 } },
+  { name: 'idle-cpu', title: 'idle: CPU usage of all six pods', unit: 'cores', goal: { median: 0.04 } },
   { name: 'idle-memory', title: 'idle: memory of all six pods (working set)', unit: 'bytes' },
 ]
 

@@ -4,12 +4,12 @@ import { KINDS, type Kind } from './metrics.js'
 
 export const USAGE: string = `Usage: npm run bench:kind [-- OPTIONS]
 
-Measures the manifests' cluster on kind, under the writers of the client. KIND_CLUSTER, KIND_NODE_IMAGE and KEEP_CLUSTER
-say which kind cluster is used, as in npm run test:kind.
+Measures the Redis cluster of the manifests on kind while the client writes. KIND_CLUSTER, KIND_NODE_IMAGE and
+KEEP_CLUSTER select the kind cluster, as in npm run test:kind.
 
-  --runs N     how often each is measured (default: 10)
-  --only WHAT  measures this only; may be repeated: ${KINDS.join(', ')}
-  --json FILE  keeps every value as well
+  --runs N     runs per scenario (default: 10)
+  --only NAME  run only this scenario; repeatable: ${KINDS.join(', ')}
+  --json FILE  also write every measured value to this file
 `
 
 /** Reads the command line; `undefined` where help is asked for. Throws what is to be said to whoever wrote it. */

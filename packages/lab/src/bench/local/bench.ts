@@ -18,9 +18,11 @@ const attempt = async (job: Job, say: (line: string) => void, signal: AbortSigna
   for (let left = ATTEMPTS; left > 0; left--) {
     const result = await runJob(job, signal)
     if (result) return result
-    say(`  ${job.kind} of ${job.clients.join(', ')} came to nothing${left > 1 ? '; once more' : ''}`)
+    say(`  ${job.kind} with ${job.clients.join(', ')} failed${left > 1 ? '; retrying' : ''}`)
   }
-  throw new Error(`${job.kind} could not be measured with ${job.clients.join(', ')}.`)
+  throw new Error(
+    `The scenario ${job.kind} failed ${ATTEMPTS} times with ${job.clients.join(', ')}. See the errors above.`,
+  )
 }
 
 /** Performs all jobs, one after the other. */
@@ -35,7 +37,7 @@ export const measureAll = async (
     const result = await attempt(job, say, signal)
     runs.push({ ...job, ...result, load: loadavg()[0] ?? 0 })
     const found = inWords(result.samples, CLIENTS_COMPARED.metrics) || 'measured'
-    say(`${index + 1}/${jobs.length}  ${job.kind}: ${found}${result.apart ? ` (apart: ${result.apart})` : ''}`)
+    say(`${index + 1}/${jobs.length}  ${job.kind}: ${found}${result.apart ? ` (excluded: ${result.apart})` : ''}`)
   }
   return runs
 }
@@ -47,7 +49,7 @@ export const samplesOf = (runs: readonly Run[]): readonly Sample[] =>
 /** What the figures leave out, one line for each run. */
 export const reportApart = (runs: readonly Run[]): readonly string[] =>
   runs.flatMap(({ kind, clients, apart }) =>
-    apart === undefined ? [] : [`Apart, ${kind} of ${clients.join(', ')}: ${apart}.`],
+    apart === undefined ? [] : [`Excluded from the results, ${kind} with ${clients.join(', ')}: ${apart}.`],
   )
 
 /** How many rejections the clients have left to nobody: a line for each client that did. */

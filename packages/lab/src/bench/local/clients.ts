@@ -49,7 +49,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
 export const clientCalled = (name: string): ClientAdapter => {
   const client = KNOWN.find((candidate) => candidate.name === name)
   if (client) return client
-  throw new Error(`There is no client called ${name}: there are ${KNOWN.map((known) => known.name).join(', ')}.`)
+  throw new Error(`Unknown client ${name}. Choose from: ${KNOWN.map((known) => known.name).join(', ')}.`)
 }
 
 const versionOf = createRequire(import.meta.url)

@@ -16,6 +16,7 @@ export const KINDS = [
   'staleness',
   'replica-kill',
   'throughput',
+  'loss-cost',
   'import',
   'soak',
 ] as const
@@ -30,6 +31,8 @@ export interface Job {
   readonly run: number
   /** How many failovers there are in it, where it is about many. */
   readonly failovers?: number
+  /** How often each client is measured in each case of `throughput`. */
+  readonly rounds?: number
 }
 
 /** What was measured. */

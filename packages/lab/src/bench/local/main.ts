@@ -11,7 +11,7 @@ import { throughputReport } from './throughput-report.js'
 const measure = async (plan: BenchOptions, say: (line: string) => void, signal: AbortSignal): Promise<Results> => {
   const jobs = schedule(plan)
   const minutes = Math.max(1, Math.round(estimate(jobs) / 60))
-  say(`Measurements to make: ${jobs.length}, in about ${minutes} ${minutes === 1 ? 'minute' : 'minutes'}.`)
+  say(`Measurements: ${jobs.length}. Estimated time: ${minutes} ${minutes === 1 ? 'minute' : 'minutes'}.`)
   const where = await surroundings()
   const all = await measureAll(jobs, say, signal)
   const throughput = all.flatMap((run) => run.throughput ?? [])
@@ -21,7 +21,7 @@ const measure = async (plan: BenchOptions, say: (line: string) => void, signal: 
     where: [
       `1 master, 2 replicas, 3 sentinels, down-after 1 s, ${WRITERS} writers, ${plan.runs} ${plan.runs === 1 ? 'run' : 'runs'}`,
       `redis ${where.redis}, ${names.join(', ')}, Node.js ${where.node}, ` +
-        `${where.processors} processors, load ${where.load.toFixed(2)} before, ${load.toFixed(2)} meanwhile`,
+        `${where.processors} CPUs, load average ${where.load.toFixed(2)} before, ${load.toFixed(2)} during the runs`,
     ],
     samples: samplesOf(all),
     below: [

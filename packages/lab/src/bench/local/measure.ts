@@ -5,6 +5,7 @@ import { measureFrozenSentinel } from './frozen-sentinel.js'
 import { measureHeldWrites } from './held-writes.js'
 import { measureImports } from './import-cost.js'
 import type { Findings, Job, JobResult } from './job.js'
+import { measureLossCost } from './loss-cost.js'
 import { measureMasterFault } from './master-fault.js'
 import { measurePartition } from './partition.js'
 import { measurePlannedFailover } from './planned-failover.js'
@@ -23,10 +24,10 @@ const tellCase = ({ command, inFlight, autoPipelining }: ThroughputCase): void =
   process.stderr.write(`  throughput: ${command}, ${inFlight} in flight${autoPipelining ? ', autopipelining' : ''}\n`)
 }
 
-const perform = async ({ kind, clients, run, failovers = 0 }: Job): Promise<Findings> => {
+const perform = async ({ kind, clients, run, failovers = 0, rounds = 20 }: Job): Promise<Findings> => {
   const adapters = clients.map(clientCalled)
   const [only] = adapters
-  if (!only) throw new Error(`Nobody is to be measured in ${kind}.`)
+  if (!only) throw new Error(`The scenario ${kind} has no client to measure. Choose another --client.`)
   switch (kind) {
     case 'planned':
       return measurePlannedFailover(only, run, signal)
@@ -52,7 +53,9 @@ const perform = async ({ kind, clients, run, failovers = 0 }: Job): Promise<Find
     case 'replica-kill':
       return { samples: await measureReplicaKill(adapters) }
     case 'throughput':
-      return { samples: [], throughput: await measureThroughput({ onCase: tellCase }) }
+      return { samples: [], throughput: await measureThroughput({ rounds, onCase: tellCase }) }
+    case 'loss-cost':
+      return { samples: await measureLossCost() }
     case 'import':
       return { samples: await measureImports(adapters) }
     case 'soak':

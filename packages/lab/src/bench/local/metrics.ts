@@ -28,39 +28,58 @@ export const ENTRIES = [
 export const SCALING_SIZES = [10_000, 100_000] as const
 /** The paths through the client whose cost must grow linearly with the number of commands. */
 export const SCALING_PATHS = {
-  multi: 'a MULTI that is refused',
+  multi: 'a rejected MULTI',
   abort: 'abortable() on held commands',
   overflow: 'a pipeline beyond maxHeldCommands',
   after: "from('replica', { after })",
 } as const
 
+/** The numbers of commands in flight at which the cost of loss reporting is measured. */
+export const LOSS_DEPTHS = [1, 16, 256] as const
+/** The clients that are compared with one that has `reportLoss: false`. */
+export const LOSS_MODES = {
+  on: { title: 'reportLoss on', limit: 1.02 },
+  journal: { title: 'journal on', limit: 1.15 },
+  noise: { title: 'second client with reportLoss off (noise)', limit: undefined },
+} as const
+
 const NONE: Goal = { worst: 0 }
 const AFTER_PROMOTION: Goal = { median: 10, worst: 50 }
-const FIRST_ACK = 'from the moment the candidate answers ROLE master to the first ack there'
+const FIRST_ACK = 'time from the promotion to the first write acknowledged by the new master'
 
 const METRICS: readonly Metric[] = [
   { name: 'planned-lost', title: 'planned failover: acknowledged writes lost', unit: 'count', goal: NONE },
-  { name: 'planned-gap', title: 'planned failover: longest time without an ack', unit: 'ms', goal: { worst: 150 } },
+  { name: 'planned-gap', title: 'planned failover: write downtime', unit: 'ms', goal: { worst: 150 } },
   { name: 'switchover-lost', title: 'switchover(): acknowledged writes lost', unit: 'count', goal: NONE },
-  { name: 'switchover-gap', title: 'switchover(): longest time without an ack', unit: 'ms' },
+  { name: 'switchover-gap', title: 'switchover(): write downtime', unit: 'ms' },
   { name: 'kill-first-ack', title: `kill -9: ${FIRST_ACK}`, unit: 'ms', goal: AFTER_PROMOTION },
-  { name: 'kill-uncertain', title: `kill -9: writes of unknown outcome (${WRITERS} writers)`, unit: 'count' },
-  { name: 'kill-uncertain-each', title: 'kill -9: the same, most of one writer', unit: 'count', goal: { worst: 1 } },
-  { name: 'kill-gap', title: 'kill -9: longest time without an ack', unit: 'ms' },
-  { name: 'pause-first-ack', title: `SIGSTOP: ${FIRST_ACK}`, unit: 'ms', goal: AFTER_PROMOTION },
-  { name: 'pause-stale', title: 'SIGSTOP: acks from the thawed master afterwards', unit: 'count', goal: NONE },
-  { name: 'pause-gap', title: 'SIGSTOP: longest time without an ack', unit: 'ms' },
-  { name: 'partition-lost', title: 'cut off with the master: acknowledged writes lost', unit: 'count', goal: NONE },
+  { name: 'kill-uncertain', title: `kill -9: uncertain writes (${WRITERS} writers)`, unit: 'count' },
   {
-    name: 'partition-lost-after',
-    title: 'cut off with the master: the same, acknowledged later than down-after (1 s) after the cut',
+    name: 'kill-uncertain-each',
+    title: 'kill -9: most uncertain writes of one writer',
+    unit: 'count',
+    goal: { worst: 1 },
+  },
+  { name: 'kill-gap', title: 'kill -9: write downtime', unit: 'ms' },
+  { name: 'pause-first-ack', title: `SIGSTOP: ${FIRST_ACK}`, unit: 'ms', goal: AFTER_PROMOTION },
+  {
+    name: 'pause-stale',
+    title: 'SIGSTOP: writes acknowledged by the old master after it resumes',
     unit: 'count',
     goal: NONE,
   },
-  { name: 'partition-window', title: 'cut off with the master: from the cut to the last ack that is lost', unit: 'ms' },
+  { name: 'pause-gap', title: 'SIGSTOP: write downtime', unit: 'ms' },
+  { name: 'partition-lost', title: 'network partition: acknowledged writes lost', unit: 'count', goal: NONE },
+  {
+    name: 'partition-lost-after',
+    title: 'network partition: lost writes acknowledged more than down-after (1 s) after its start',
+    unit: 'count',
+    goal: NONE,
+  },
+  { name: 'partition-window', title: 'network partition: length of the data loss window', unit: 'ms' },
   {
     name: 'held',
-    title: `${HELD} writes held in a fence: from the promotion to the last answer`,
+    title: `${HELD} writes held during a failover: time from the promotion to the last reply`,
     unit: 'ms',
     goal: { worst: 50 },
   },
@@ -68,15 +87,20 @@ const METRICS: readonly Metric[] = [
     ...SCALING_SIZES.map(
       (size): Metric => ({
         name: `scaling-${path}-${size}`,
-        title: `${title}, ${size} commands: processor time`,
+        title: `${title}, ${size} commands: CPU time`,
         unit: 'ms',
       }),
     ),
-    { name: `scaling-${path}`, title: `${title}: cost of ten times the size`, unit: 'times', goal: { median: 15 } },
+    {
+      name: `scaling-${path}`,
+      title: `${title}: CPU time ratio for 10 times as many commands`,
+      unit: 'times',
+      goal: { median: 15 },
+    },
   ]),
   {
     name: 'frozen-sentinel',
-    title: 'first sentinel of the list frozen: time to the first ack',
+    title: 'first listed sentinel frozen: time to the first acknowledged write',
     unit: 'ms',
     goal: { worst: 500 },
   },
@@ -89,64 +113,79 @@ const METRICS: readonly Metric[] = [
   ...[1, 2, 3].map(
     (nodes): Metric => ({
       name: `reads-${nodes}`,
-      title: `${READS} reads of ${READERS.processes} processes with ${READERS.callers} callers each, nodes with a tenth of a processor each: ${nodes} of them`,
+      title: `time for ${READS} reads from ${nodes} of 3 nodes at 0.1 CPU each (${READERS.processes} processes, ${READERS.callers} callers each)`,
       unit: 'ms',
     }),
   ),
   ...REPLICATION_DELAYS_MS.map(
     (ms): Metric => ({
       name: `stale-${ms}`,
-      title: `replicas that get everything ${ms} ms late: oldest data read (ours: maxLagMs ${MAX_LAG_MS})`,
+      title: `replication lag of ${ms} ms: age of the oldest data read (switchmaster: maxLagMs ${MAX_LAG_MS})`,
       unit: 'ms',
       goal: { worst: 150 },
     }),
   ),
   {
     name: 'replica-kill-p99',
-    title: 'kill -9 of a replica: 99 of 100 reads in the second after it are answered within',
+    title: 'kill -9 of a replica: p99 read latency in the next second',
     unit: 'ms',
     goal: { worst: 50 },
   },
-  { name: 'replica-kill-worst', title: 'kill -9 of a replica: slowest of these reads', unit: 'ms' },
-  { name: 'replica-kill-failed', title: 'kill -9 of a replica: reads that fail', unit: 'count', goal: NONE },
-  { name: 'import', title: 'import: processor time', unit: 'ms', goal: { median: 150 } },
+  { name: 'replica-kill-worst', title: 'kill -9 of a replica: maximum read latency in the next second', unit: 'ms' },
+  { name: 'replica-kill-failed', title: 'kill -9 of a replica: failed reads', unit: 'count', goal: NONE },
+  ...LOSS_DEPTHS.flatMap((depth) =>
+    Object.entries(LOSS_MODES).flatMap(([mode, { title, limit }]): Metric[] => [
+      {
+        name: `loss-${mode}-${depth}`,
+        title: `${title}, ${depth} in flight: time per SET relative to reportLoss off`,
+        unit: 'times',
+        ...(limit === undefined ? {} : { goal: { median: limit } }),
+      },
+      { name: `loss-${mode}-${depth}-cpu`, title: `${title}, ${depth} in flight: relative CPU time`, unit: 'times' },
+    ]),
+  ),
+  { name: 'import', title: 'import: CPU time', unit: 'ms', goal: { median: 150 } },
   ...ENTRIES.flatMap(({ name, from }): Metric[] => [
-    { name: `import-${name}`, title: `import of ${name} (${from}), and of what it needs: processor time`, unit: 'ms' },
+    {
+      name: `import-${name}`,
+      title: `import of ${name} (${from}) and of its dependencies alone: CPU time`,
+      unit: 'ms',
+    },
     {
       name: `import-${name}-ratio`,
-      title: `import of ${name}: the one divided by the other`,
+      title: `import of ${name}: CPU time relative to its dependencies alone`,
       unit: 'times',
       goal: { median: 1.5 },
     },
   ]),
   {
     name: 'soak-through',
-    title: 'many failovers: how many it went through before it wrote nothing for 30 s',
+    title: 'soak test: failovers completed before writes stopped for 30 s',
     unit: 'count',
   },
   {
     name: 'soak-heap-before',
-    title: 'many failovers: growth of the heap in the second third, per failover',
+    title: 'soak test: heap growth in the second third, per failover',
     unit: 'bytes',
   },
   {
     name: 'soak-heap',
-    title: 'many failovers: growth of the heap in the last third, per failover',
+    title: 'soak test: heap growth in the last third, per failover',
     unit: 'bytes',
     goal: { worst: 1024 },
   },
   {
     name: 'soak-rss-before',
-    title: 'many failovers: growth of the resident memory in the second third, per failover',
+    title: 'soak test: RSS growth in the second third, per failover',
     unit: 'bytes',
   },
   {
     name: 'soak-rss',
-    title: 'many failovers: growth of the resident memory in the last third, per failover',
+    title: 'soak test: RSS growth in the last third, per failover',
     unit: 'bytes',
   },
-  { name: 'soak-sockets', title: 'many failovers: sockets more than at first', unit: 'count', goal: NONE },
-  { name: 'soak-listeners', title: 'many failovers: listeners more than at first', unit: 'count', goal: NONE },
+  { name: 'soak-sockets', title: 'soak test: leaked sockets', unit: 'count', goal: NONE },
+  { name: 'soak-listeners', title: 'soak test: leaked listeners', unit: 'count', goal: NONE },
 ]
 
 /** To lose nothing to a partition is promised with one setting only. */

@@ -7,13 +7,13 @@ import type { Plan } from './schedule.js'
 
 export const USAGE: string = `Usage: npm run bench [-- OPTIONS]
 
-Measures clients side by side on a Redis Sentinel cluster on this machine.
+Compares Redis clients on a local Redis Sentinel cluster.
 
-  --runs N        how often each is measured (default: 10)
-  --client NAME   measures this one only; may be repeated: ${KNOWN.map(({ name }) => name).join(', ')}
-  --only WHAT     measures this only; may be repeated: ${KINDS.join(', ')}
-  --failovers N   how many failovers the cluster of 'soak' goes through (default: 200)
-  --json FILE     keeps every run as well
+  --runs N        runs per scenario; throughput makes two rounds per run (default: 10)
+  --client NAME   measure only this client; repeatable: ${KNOWN.map(({ name }) => name).join(', ')}
+  --only NAME     run only this scenario; repeatable: ${KINDS.join(', ')}
+  --failovers N   number of failovers in the soak scenario (default: 200)
+  --json FILE     also write the results of every run to this file
 `
 
 /** What to measure, and where to keep it. */

@@ -16,7 +16,7 @@ const BYTES = 500_000
 const done = (child: ChildProcess): Promise<unknown> =>
   new Promise((resolve, reject) => {
     child.once('message', resolve)
-    child.once('exit', (code) => reject(new Error(`A process that was to read has ended with ${code}.`)))
+    child.once('exit', (code) => reject(new Error(`A reader process exited with status ${code}.`)))
   })
 
 /** By several processes at once, so that no client is the limit. The first time is for getting ready. */

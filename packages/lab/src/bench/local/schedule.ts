@@ -39,6 +39,7 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
     case 'held':
     case 'scaling':
     case 'throughput':
+    case 'loss-cost':
       return clients.filter((name) => name === OURS)
     case 'reads':
     case 'staleness':
@@ -67,6 +68,7 @@ export const schedule = ({ kinds, clients, runs, failovers }: Plan): readonly Jo
       const order = rotate(participants(kind, clients), run)
       if (order.length === 0 || (ONCE.has(kind) && run > 0)) return []
       if (kind === 'soak') return [{ kind, clients: order, run, failovers }]
+      if (kind === 'throughput') return [{ kind, clients: order, run, rounds: 2 * runs }]
       return SHARED.has(kind)
         ? [{ kind, clients: order, run }]
         : order.map((client): Job => ({ kind, clients: [client], run }))
@@ -74,7 +76,7 @@ export const schedule = ({ kinds, clients, runs, failovers }: Plan): readonly Jo
   )
 
 /** Seconds as they were seen; a client that does not come back takes all the time there is. */
-const secondsFor = ({ kind, clients, failovers = 0 }: Job): number => {
+const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number => {
   switch (kind) {
     case 'planned':
       return 11
@@ -101,7 +103,9 @@ const secondsFor = ({ kind, clients, failovers = 0 }: Job): number => {
     case 'replica-kill':
       return 5 * clients.length
     case 'throughput':
-      return 280
+      return 15 * (rounds + 1)
+    case 'loss-cost':
+      return 17
     case 'import':
       return 2
     case 'soak':

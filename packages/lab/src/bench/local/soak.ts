@@ -56,7 +56,7 @@ const measure = async (patient: Patient, failovers: number, signal: AbortSignal)
   } catch (error) {
     if (!limit.aborted) throw error
     patient.stuckAfter = failovers
-    process.stderr.write(`  soak: ${name} does not write any more\n`)
+    process.stderr.write(`  soak: ${name} has stopped writing\n`)
   }
 }
 

@@ -44,15 +44,15 @@ export const throughputGoal = ({ inFlight, autoPipelining }: Omit<ThroughputCase
 }
 
 const COLUMNS: readonly Column[] = [
-  { heading: 'throughput, in flight', align: 'left' },
+  { heading: 'command, in flight', align: 'left' },
   { heading: 'client', align: 'left' },
   { heading: 'ops/s', align: 'right' },
-  { heading: 'to ioredis', align: 'right' },
+  { heading: 'vs. ioredis', align: 'right' },
   { heading: 'worst', align: 'right' },
   { heading: 'goal', align: 'left' },
-  { heading: 'of the limit', align: 'right' },
+  { heading: 'vs. raw socket', align: 'right' },
   { heading: 'CPU us/op', align: 'right' },
-  { heading: 'to ioredis', align: 'right' },
+  { heading: 'vs. ioredis', align: 'right' },
   { heading: 'p50 ms', align: 'right' },
   { heading: 'p99 ms', align: 'right' },
   { heading: 'worst', align: 'right' },
@@ -61,12 +61,12 @@ const COLUMNS: readonly Column[] = [
 const LABELS: Readonly<Record<Contestant, string>> = {
   bare: 'ioredis',
   ours: 'switchmaster',
-  plain: 'switchmaster, a second one without autopipelining',
-  second: 'ioredis, a second one: the noise',
+  plain: 'switchmaster without autopipelining',
+  second: 'ioredis, second instance (noise)',
   iovalkey: 'iovalkey',
   nodeRedis: 'node-redis',
   glide: 'valkey-glide',
-  limit: 'a socket without a client: the limit',
+  limit: 'raw socket (upper limit)',
 }
 
 /** To the hundredth: what is less is noise. */

@@ -106,18 +106,18 @@ const open = async ({ master, sentinels, masterName: name }: LocalCluster, enabl
   return { measures, close }
 }
 
-const interleave = async (
-  measures: Readonly<Record<Contestant, Measure>>,
+/** Measures each contestant once per round, and reverses the order after each round. */
+export const interleave = async <Name extends string>(
+  measures: Readonly<Record<Name, Measure>>,
   rounds: number,
   load: Load,
-): Promise<Record<Contestant, Sample[]>> => {
-  const samples = Object.fromEntries(CONTESTANTS.map((name) => [name, []])) as unknown as Record<Contestant, Sample[]>
-  // The compiler takes its time: what is measured first would pay for all.
-  for (const name of CONTESTANTS) await measures[name](load)
+): Promise<Record<Name, Sample[]>> => {
+  const names = Object.keys(measures) as Name[]
+  const samples = Object.fromEntries(names.map((name) => [name, []])) as unknown as Record<Name, Sample[]>
+  // The first pass is discarded, because it pays for the compiler.
+  for (const name of names) await measures[name](load)
   for (let round = 0; round < rounds; round++) {
-    for (const name of round % 2 === 0 ? CONTESTANTS : CONTESTANTS.toReversed()) {
-      samples[name].push(await measures[name](load))
-    }
+    for (const name of round % 2 === 0 ? names : names.toReversed()) samples[name].push(await measures[name](load))
   }
   return samples
 }

@@ -9,11 +9,12 @@ export const promotedSince = (events: readonly ClusterEvent[], since: number): r
 
 /** What became of a run in which the sentinels promoted more than one: who acknowledged what was lost. */
 export const describeTwice = (promoted: readonly string[], lost: readonly Op[]): string => {
-  const byServer = Map.groupBy(lost, ({ server }) => server ?? 'a server that the client does not name')
+  const byServer = Map.groupBy(lost, ({ server }) => server ?? 'an unknown server')
   const who = [...byServer].map(([server, ops]) => {
     const turn = promoted.indexOf(server)
-    return `${ops.length} by ${turn < 0 ? server : `${server}, number ${turn + 1} of them`}`
+    return `${ops.length} by ${turn < 0 ? server : `${server} (promotion ${turn + 1})`}`
   })
-  const loss = lost.length === 0 ? 'nothing was lost' : `lost were ${lost.length}, acknowledged ${who.join('; ')}`
-  return `${promoted.length} replicas were promoted one after the other, ${promoted.join(', ')}: ${loss}`
+  const loss =
+    lost.length === 0 ? 'nothing was lost' : `${lost.length} acknowledged writes were lost, ${who.join('; ')}`
+  return `${promoted.length} replicas were promoted in sequence, ${promoted.join(', ')}: ${loss}`
 }

@@ -22,11 +22,11 @@ const acks = (from: number, to: number): Op[] =>
 
 const unanswered = op(STOPPED_AT + 200, 'unknown')
 
-/** The column "without an ack" of the final table. */
+/** The column "downtime" of the final table. */
 const printed = (ops: Op[]): string | undefined => {
   const final = { survivors: ops.map(({ id }) => id) } as unknown as FinalState
   const outcome = outcomeOf('client', { startedAt: 0, stoppedAt: STOPPED_AT, ops }, final, FAULT_AT)
-  const [, , row = ''] = summary([{ fault: 'fault', outcomes: [outcome] }], 100)
+  const [, , row = ''] = summary([{ fault: 'fault', outcomes: [outcome], reported: { atLeast: 0, atMost: 0 } }], 100)
   return stripVTControlCharacters(row).split(/ {2,}/)[2]
 }
 
@@ -48,5 +48,5 @@ it.each([
 it('the demo calls a master replaced only after the announcement', () => {
   expect(whereItIs([op(990)], 'redis-0', true, 1000)).toBe('still writes to redis-0, which has been replaced')
   expect(whereItIs([op(990)], 'redis-0', false, 1000)).toBe('still writes to redis-0, which has not been replaced yet')
-  expect(whereItIs([op(10)], 'redis-0', true, 1000)).toBe('gets nothing acknowledged')
+  expect(whereItIs([op(10)], 'redis-0', true, 1000)).toBe('no writes are acknowledged')
 })

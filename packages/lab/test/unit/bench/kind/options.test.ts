@@ -16,5 +16,5 @@ it('takes what is said', () => {
 
 it('says what is wrong with it', () => {
   expect(() => readOptions(['--runs', '0'])).toThrow('Expected --runs to be a whole number from 1 up, got 0.')
-  expect(() => readOptions(['--only', 'nothing'])).toThrow('Nothing called nothing is measured: there are cold-start')
+  expect(() => readOptions(['--only', 'nothing'])).toThrow('Unknown scenario nothing. Choose from: cold-start')
 })

@@ -12,7 +12,7 @@ const lines = (metric: string, ...values: number[]) =>
 
 it('tells median, worst and number of runs, and what has come of the goal', () => {
   expect(lines('deleted-gap', 900, 1_000, 1_200)[2]).toMatch(/1\.00 s +1\.20 s +3 +median 1\.00 s, worst 1\.50 s: met$/)
-  expect(lines('deleted-gap', 900, 1_000, 1_700)[2]).toMatch(/1\.50 s: met by the median$/)
+  expect(lines('deleted-gap', 900, 1_000, 1_700)[2]).toMatch(/1\.50 s: met by the median only$/)
   expect(lines('deleted-gap', 1_600, 1_700)[2]).toMatch(/1\.50 s: missed$/)
   expect(lines('idle-cpu', 0.0214)[2]).toMatch(/21 mCPU +21 mCPU +1 +median 40 mCPU: met$/)
 })

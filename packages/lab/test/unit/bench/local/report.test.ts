@@ -50,7 +50,7 @@ describe('figures', () => {
       run('switchmaster', { 'kill-first-ack': 9_000 }, { apart: 'two were promoted' }),
     ]
     expect(figuresOf(runs)[0]).toMatchObject({ count: 1, worst: 4, met: true })
-    expect(reportApart(runs)).toEqual(['Apart, kill of switchmaster: two were promoted.'])
+    expect(reportApart(runs)).toEqual(['Excluded from the results, kill with switchmaster: two were promoted.'])
   })
 })
 
@@ -67,7 +67,7 @@ describe('the report', () => {
       ['planned failover: acknowledged writes lost'],
       ['switchmaster', '0', '0', '1', '0: met'],
       ['node-redis', '5,892', '5,892', '1'],
-      ['kill -9: from the moment the candidate answers ROLE master to the first ack there'],
+      ['kill -9: time from the promotion to the first write acknowledged by the new master'],
       ['switchmaster', '4.8 ms', '4.8 ms', '1', 'median 10 ms, worst 50 ms: met'],
       ['ioredis', 'not within 20 s', 'not within 20 s', '1'],
       ['node-redis', '2.87 s', '2.87 s', '1'],

@@ -30,8 +30,8 @@ describe('two promotions after one fault', () => {
   it('are described with who acknowledged what was lost', () => {
     const promoted = promotedSince(events, 10)
     expect(describeTwice(promoted, [ack(30, '127.0.0.1:1'), ack(31, '127.0.0.1:1'), ack(32)])).toBe(
-      '2 replicas were promoted one after the other, 127.0.0.1:1, 127.0.0.1:3: lost were 3, acknowledged ' +
-        '2 by 127.0.0.1:1, number 1 of them; 1 by a server that the client does not name',
+      '2 replicas were promoted in sequence, 127.0.0.1:1, 127.0.0.1:3: 3 acknowledged writes were lost, ' +
+        '2 by 127.0.0.1:1 (promotion 1); 1 by an unknown server',
     )
     expect(describeTwice(promoted, [])).toMatch(/nothing was lost$/)
   })
