@@ -25,6 +25,7 @@ export interface Insides {
   readonly origin: Origin
   readonly delivery: Delivery | undefined
   readonly session: Session
+  readonly loss: LossReporter | undefined
 }
 
 export let insidesOf: (client: object) => Insides
@@ -81,6 +82,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       origin: (client as Client).#origin,
       delivery: (client as Client).#delivery,
       session: (client as Client).#session,
+      loss: (client as Client).#loss,
     })
     // What `console.log` shows: ioredis would print its options, and the passwords among them.
     const value = function (this: Client): string {

@@ -8,6 +8,7 @@ import { connectionClosed } from '../delivery/errors.js'
 import { commandsThrough } from '../delivery/with.js'
 import type { Method } from '../ioredis/command-view.js'
 import { internals } from '../ioredis/internals.js'
+import type { WritesLostEvent } from '../loss/report.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
 import { type Client, WaitConnection } from './connection.js'
@@ -31,6 +32,8 @@ const call = (commands: object, name: string, args: readonly unknown[]): Promise
  */
 export class DurableWrites implements SideConnections {
   readonly parent: Client
+  /** Gets the reports about the writes that the second connection has sent. */
+  onWritesLost: ((event: WritesLostEvent) => void) | undefined
   readonly #session: Session
   readonly #clock: Clock
   /** The commands of the main connection, whatever `readFrom` says. */
@@ -111,6 +114,7 @@ export class DurableWrites implements SideConnections {
     if (this.#session.shutdown.state === 'closed') return undefined
     if (!this.#connection || this.#connection.client.status === 'end') {
       this.#connection = new WaitConnection(this.parent, this.#clock)
+      this.#connection.client.on('writes-lost', (event: WritesLostEvent) => this.onWritesLost?.(event))
     }
     return this.#connection
   }

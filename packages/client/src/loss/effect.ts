@@ -43,16 +43,26 @@ const RULES: ReadonlyMap<string, Rule> = new Map([
 export class Effects {
   readonly #table: () => CommandTable
   readonly #rules = new Map(RULES)
+  /** Bulk traffic repeats one command, and even a lookup in a map is measurable there. */
+  #lastName = ''
+  #lastRule = none
 
   constructor(table: () => CommandTable) {
     this.#table = table
   }
 
   of(name: string, args: readonly unknown[], reply: unknown): Effect {
-    return (this.#rules.get(name) ?? this.#learn(name, args))(args, reply)
+    const rule = name === this.#lastName ? this.#lastRule : this.#find(name, args)
+    return rule(args, reply)
   }
 
-  #learn(name: string, args: readonly unknown[]): Rule {
+  #find(name: string, args: readonly unknown[]): Rule {
+    const known = this.#rules.get(name)
+    if (known) {
+      this.#lastName = name
+      this.#lastRule = known
+      return known
+    }
     const table = this.#table()
     // Without an argument, only a command that never writes is no write. Any other depends on the table of the moment.
     const rule = RULES.get(name.toLowerCase()) ?? (table.kindOf(name) === 'write' ? undefined : none)

@@ -47,6 +47,11 @@ export class WriteRecord implements Subscriber {
     return this.spans.at(-1)?.upTo !== Infinity
   }
 
+  /** Whether the connected replicas have acknowledged every write. */
+  get isReplicated(): boolean {
+    return (this.spans.at(-1)?.upTo ?? -1) <= this.#replicated
+  }
+
   /** `after` is an offset that the master had reached before it executed the write. */
   add(serial: number, after: number, isChange: boolean): void {
     const open = this.#open

@@ -8,6 +8,7 @@ import { internals, type Sendable } from '../ioredis/internals.js'
 import { observeReplies, type ReplyObserver } from '../ioredis/replies.js'
 import type { JournalLimits } from '../options/loss.js'
 import { Effects } from './effect.js'
+import type { LossGroup } from './group.js'
 import { Journal } from './journal.js'
 import type { WritesLostEvent } from './report.js'
 import { LossTracker } from './tracker.js'
@@ -51,6 +52,16 @@ export class LossReporter implements ReplyObserver {
     this.#effects = new Effects(() => watch.facts.commands)
     this.#tracker = new LossTracker({ redis, settings, watch, journal, report: (event) => this.#report(event) })
     observeReplies(redis, this)
+  }
+
+  join(group: LossGroup): void {
+    this.#tracker.group = group
+  }
+
+  /** Emits a report of a side connection, which has published it already, as a report of this client. */
+  forward(event: WritesLostEvent): void {
+    this.#count(event)
+    this.#parts.client.emit('writes-lost', event)
   }
 
   opened(): void {
@@ -113,8 +124,12 @@ export class LossReporter implements ReplyObserver {
     this.#tracker.acknowledged(command, isLate, isChange, db, group)
   }
 
+  #count({ atLeast, atMost }: WritesLostEvent): void {
+    this.lost = { atLeast: this.lost.atLeast + atLeast, atMost: this.lost.atMost + atMost }
+  }
+
   #report(event: WritesLostEvent): void {
-    this.lost = { atLeast: this.lost.atLeast + event.atLeast, atMost: this.lost.atMost + event.atMost }
+    this.#count(event)
     process.nextTick(() => {
       writesLost.publish(event)
       this.#parts.client.emit('writes-lost', event)

@@ -5,6 +5,7 @@ import type { ClientSettings } from '../connection/settings.js'
 import { hook, type Internals, type Sendable } from '../ioredis/internals.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 import { boundsOf, cover, isBeyond, type Span } from './bounds.js'
+import type { LossGroup, Orphan } from './group.js'
 import type { Journal } from './journal.js'
 import { hasParent, type Lineage, sharedOffset, withBranch } from './lineage.js'
 import { type Master, WriteRecord } from './record.js'
@@ -33,7 +34,8 @@ export interface TrackerParts {
 }
 
 /** Carries a client's record of writes from each master to the next, and reports what the next one lacks. */
-export class LossTracker {
+export class LossTracker implements Orphan {
+  group: LossGroup | undefined
   readonly #parts: TrackerParts
   #record: WriteRecord | undefined
   /** The record while it takes writes: not after the client has ended, nor on a connection without INFO. */
@@ -52,7 +54,7 @@ export class LossTracker {
     hook(parts.redis, 'setStatus', (base, status, argument) => {
       if (status === 'ready') this.#connected()
       else if (status === 'close') this.#active?.seal()
-      else if (status === 'end') this.#stop()
+      else if (status === 'end') this.#ended()
       base(status, argument)
     })
   }
@@ -83,11 +85,27 @@ export class LossTracker {
 
   #connected(): void {
     const { address, runId, replication } = serverOf(this.#parts.redis.stream) ?? {}
-    if (address && runId && replication) this.#moveTo({ address, runId, replication }, replication.offset)
-    else this.#stop()
+    if (address && runId && replication) {
+      const master = { address, runId, replication }
+      this.#moveTo(master, replication.offset)
+      this.group?.connected(master)
+    } else this.stop()
   }
 
-  #stop(): void {
+  #ended(): void {
+    if (!this.#hasWritesAtRisk || !this.group?.adopt(this)) this.stop()
+  }
+
+  get #hasWritesAtRisk(): boolean {
+    return this.#unsettled.length > 0 || this.#active?.isReplicated === false
+  }
+
+  follow(master: Master): void {
+    if (master.replication.history !== this.#record?.master.replication.history) this.#moveTo(master, -1)
+  }
+
+  stop(): void {
+    this.group?.release(this)
     this.#stopSampling?.()
     this.#settle()
     this.#active?.seal()
@@ -102,8 +120,9 @@ export class LossTracker {
     const next = new WriteRecord(master, floor, this.#parts.settings)
     next.onSample = (sample) => {
       if (next !== this.#active || sample.role !== 'master') return
-      if (sample.history === master.replication.history)
-        next.floor.raise(sample.offset, this.#parts.redis.commandQueue.length)
+      const { status, commandQueue } = this.#parts.redis
+      if (status === 'end' && !this.#hasWritesAtRisk) this.stop()
+      else if (sample.history === master.replication.history) next.floor.raise(sample.offset, commandQueue.length)
       // Commands are in flight on the client's connection, so this sample is no lower bound for them.
       else this.#moveTo({ ...master, replication: sample }, -1)
     }
@@ -149,10 +168,13 @@ export class LossTracker {
   /** A report cannot be withdrawn, and a switch that is rolled back brings back the writes that its master lacked. */
   readonly #settleIfFinal = (): void => {
     if (this.#stopSampling || this.#unsettled.length === 0) return
-    const { watch } = this.#parts
-    const isLeaving = watch.master !== undefined && !sameAddress(watch.master, this.#record?.address)
-    if (watch.facts.isProvisional || isLeaving) this.#stopWatching ??= watch.onChange(this.#settleIfFinal)
-    else this.#settle()
+    if (this.#isFinal) this.#settle()
+    else this.#stopWatching ??= this.#parts.watch.onChange(this.#settleIfFinal)
+  }
+
+  get #isFinal(): boolean {
+    const { master, facts } = this.#parts.watch
+    return !facts.isProvisional && (master === undefined || sameAddress(master, this.#record?.address))
   }
 
   #settle(): void {
@@ -175,15 +197,17 @@ export class LossTracker {
     const { atLeast, atMost, kept, doubtful } = boundsOf(previous.spans, shared)
     const [first, last] = [doubtful[0], doubtful.at(-1)]
     if (!first || !last) return kept
+    // A client that is closed in the middle of a switch cannot know which master will remain.
+    const isFinal = this.#isFinal
     report({
       masterName: settings.masterName,
-      atLeast,
+      atLeast: isFinal ? atLeast : 0,
       atMost,
       from: previous.address,
       to: next.address,
       since: first.since,
       until: last.until,
-      commands: journal?.take(doubtful, (span) => isBeyond(span, shared)),
+      commands: journal?.take(doubtful, (span) => isFinal && isBeyond(span, shared)),
     })
     return kept
   }

@@ -1,4 +1,8 @@
 import { systemClock } from '../base/clock.js'
+import { tellListeners } from '../base/tell-listeners.js'
+import { insidesOf } from '../client.js'
+import { LossGroup } from '../loss/group.js'
+import type { WritesLostEvent } from '../loss/report.js'
 import type { Redis } from '../redis.js'
 import { PooledRedis } from './connection.js'
 import { type PoolArguments, splitPoolArguments } from './options.js'
@@ -22,6 +26,14 @@ export const createPool = (...args: PoolArguments): Pool => {
   const lazy = rest.map((arg) => (typeof arg === 'object' && arg !== null ? { ...arg, lazyConnect: true } : arg))
   if (!lazy.some((arg) => typeof arg === 'object' && arg !== null)) lazy.push({ lazyConnect: true })
   const template = new PooledRedis(...lazy.filter((arg) => arg !== undefined))
-  const make = () => template.duplicate({ lazyConnect: true }) as Redis as PooledRedis
-  return new Pool(settings, { clock: systemClock, random: Math.random, template, make })
+  const group = new LossGroup()
+  // The pool ends its template when it has closed.
+  template.once('end', () => group.close())
+  const make = (): PooledRedis => {
+    const client = template.duplicate({ lazyConnect: true }) as Redis as PooledRedis
+    insidesOf(client).loss?.join(group)
+    return client.on('writes-lost', (event: WritesLostEvent) => tellListeners(() => pool.emit('writes-lost', event)))
+  }
+  const pool: Pool = new Pool(settings, { clock: systemClock, random: Math.random, template, make })
+  return pool
 }

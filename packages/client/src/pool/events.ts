@@ -1,3 +1,5 @@
+import type { WritesLostEvent } from '../loss/report.js'
+
 /** A connection was not released within `borrowLimitMs`. */
 export interface BorrowOverdueEvent {
   /** How long the connection has been in use, in milliseconds. */
@@ -12,6 +14,8 @@ export interface PoolEvents {
   'borrow-overdue': (event: BorrowOverdueEvent) => void
   /** A connection emitted an error. It reconnects automatically. */
   error: (error: unknown) => void
+  /** A new master lacks, or may lack, acknowledged writes of one of the pool's connections. */
+  'writes-lost': (event: WritesLostEvent) => void
 }
 
 /** A pool's counters. */

@@ -1,0 +1,40 @@
+import type { Master } from './record.js'
+
+/** The tracker of a closed connection whose writes may not be replicated yet. */
+export interface Orphan {
+  follow(master: Master): void
+  stop(): void
+}
+
+/** Without replicas no write is ever replicated, so the oldest orphans are dropped. */
+const MAX_ORPHANS = 100
+
+/**
+ * The connections of a pool. A pool closes a connection that hangs, which is just when writes are lost, so the
+ * remaining connections show the closed one's tracker which master comes next.
+ */
+export class LossGroup {
+  readonly #orphans = new Set<Orphan>()
+  #isClosed = false
+
+  /** Returns whether the group keeps the orphan. */
+  adopt(orphan: Orphan): boolean {
+    if (this.#isClosed) return false
+    const [oldest] = this.#orphans.add(orphan)
+    if (this.#orphans.size > MAX_ORPHANS) oldest?.stop()
+    return true
+  }
+
+  release(orphan: Orphan): void {
+    this.#orphans.delete(orphan)
+  }
+
+  connected(master: Master): void {
+    for (const orphan of this.#orphans) orphan.follow(master)
+  }
+
+  close(): void {
+    this.#isClosed = true
+    for (const orphan of this.#orphans) orphan.stop()
+  }
+}
