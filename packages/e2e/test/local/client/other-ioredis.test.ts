@@ -15,7 +15,7 @@ it('a plain ioredis that was made from the same options is told of, once; our ow
   const program = `
     const { Redis } = require('@switchmaster/client')
     const IORedis = require('ioredis')
-    process.on('warning', ({ code, message }) => console.log(code, message.includes('127.0.0.1:1,')))
+    process.on('warning', ({ code, message }) => console.log(code, message.includes('sentinel 127.0.0.1:1 ')))
     const main = async () => {
       const options = { sentinels: [{ host: '127.0.0.1', port: 1 }], name: 'mymaster', sentinelRetryStrategy: () => null }
       for (const Class of [Redis, IORedis, IORedis]) {

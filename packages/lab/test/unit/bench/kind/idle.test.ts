@@ -22,6 +22,6 @@ it('counts the containers of these pods alone, by the time between the looks of 
 
 it('says so where the kubelet has not looked again', () => {
   const once = usage('2026-01-01T00:00:00Z', 1e9, 100)
-  expect(() => idleBetween(once, once)).toThrow('The kubelet has not looked at redis-0/redis twice.')
-  expect(() => idleBetween(new Map(), once)).toThrow('twice')
+  expect(() => idleBetween(once, once)).toThrow('only one CPU sample for redis-0/redis')
+  expect(() => idleBetween(new Map(), once)).toThrow('only one CPU sample')
 })
