@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { setTimeout as elapse } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
 import { expect, test } from 'vitest'
-import { type ClusterNode, isPromotion, type LocalCluster, startLocal } from '../../../../src/index.js'
+import { type ClusterNode, isPromotion, type LocalCluster, type LocalNode, startLocal } from '../../../../src/index.js'
 import { until } from '../../../../src/until.js'
 import { cutReplication, fillQueues, mixedWrites } from '../mixed-writes.js'
 import { failOver, optionsFor, told } from '../support.js'
@@ -71,7 +71,7 @@ test('a partition', LONG, async () => {
 
 test('a stale replica is promoted although another one has every write', LONG, async () => {
   await using cluster = await startLocal({ network: 'proxied' })
-  const [stale, fresh] = cluster.replicas as [ClusterNode, ClusterNode]
+  const [stale, fresh] = cluster.replicas as readonly [LocalNode, LocalNode]
   await cluster.command(stale, 'CONFIG', 'SET', 'replica-priority', 1)
   await cluster.command(fresh, 'CONFIG', 'SET', 'replica-priority', 0)
   await fillQueues(cluster)
