@@ -1,13 +1,13 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { build, setUp, toolchain, workspace } from './setup/index.mjs'
+import { setUp, toolchain } from './setup/index.mjs'
 import { root } from './setup/paths.mjs'
 import { findOnPath, runQuietly } from './setup/shell.mjs'
 
 // Puts the Helm chart beside the release of the manifests, and into the registry that CHART_REGISTRY names (oci://...).
 const isRehearsal = process.argv.includes('--dry-run')
-const env = setUp(toolchain, workspace, build)
+const env = setUp(toolchain)
 if (!findOnPath('helm', env.PATH)) {
   console.error('helm is not on PATH. Install it (https://helm.sh/docs/intro/install) and retry.')
   process.exit(1)
@@ -23,8 +23,7 @@ const publish = (command, ...args) => {
 }
 
 try {
-  const chart = join(folder, 'switchmaster')
-  runQuietly('node', [join(manifests, 'dist/cli/main.js'), 'render', '--chart', chart], { env })
+  const chart = join(root, 'charts/switchmaster')
   runQuietly('helm', ['lint', '--strict', '--set', 'auth.enabled=false', chart], { env })
   runQuietly('helm', ['package', chart, '--destination', folder], { env })
   const archive = join(folder, readdirSync(folder).find((file) => file.endsWith('.tgz')) ?? '')

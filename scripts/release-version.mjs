@@ -10,3 +10,6 @@ await runInForeground('changeset', ['version'], setUp(toolchain, workspace))
 const { version } = JSON.parse(readFileSync(join(root, 'packages/client/package.json'), 'utf8'))
 const manifest = join(root, 'package.json')
 writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(/"version": ".*?"/, `"version": "${version}"`))
+
+// The committed chart carries the version too.
+await runInForeground('node', [join(root, 'scripts/chart.mjs')], process.env)

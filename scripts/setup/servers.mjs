@@ -1,7 +1,8 @@
 import { mkdirSync, rmSync, symlinkSync } from 'node:fs'
 import { delimiter, dirname, join, resolve } from 'node:path'
+import { fromCondaForge } from './conda.mjs'
 import { root } from './paths.mjs'
-import { findOnPath, isExecutable, runQuietly, SetupError, say, tryQuietly } from './shell.mjs'
+import { isExecutable, SetupError, say, tryQuietly } from './shell.mjs'
 import { isAtLeast } from './version.mjs'
 
 const FOLDER = join(root, '.toolchain/servers')
@@ -14,20 +15,12 @@ const PACKAGES = [
 ]
 
 function installed({ folder, spec, program }, env) {
-  const prefix = join(FOLDER, folder)
-  const bin = join(prefix, 'bin', program)
-  if (isExecutable(bin)) return bin
-  const micromamba = findOnPath('micromamba', env.PATH)
-  if (!micromamba)
-    throw new SetupError(
-      'micromamba is not on PATH. Install it to fetch the servers from conda-forge, or pass their paths: ' +
-        'npm run test:servers -- /path/to/redis-server /path/to/valkey-server',
-    )
-  say(`installing ${spec} from conda-forge into .toolchain/`)
-  rmSync(prefix, { recursive: true, force: true })
-  const channel = ['--override-channels', '--channel', 'conda-forge']
-  runQuietly(micromamba, ['create', '--yes', '--quiet', '--prefix', prefix, ...channel, spec], { env })
-  return bin
+  const bin = fromCondaForge(join(FOLDER, folder), spec, program, env)
+  if (bin) return bin
+  throw new SetupError(
+    'micromamba is not on PATH. Install it to fetch the servers from conda-forge, or pass their paths: ' +
+      'npm run test:servers -- /path/to/redis-server /path/to/valkey-server',
+  )
 }
 
 function nameOf(bin, env) {

@@ -46,7 +46,7 @@ it.each([
 
 it('no page, message, script or workflow fetches one of our names from a registry', () => {
   const sources = [
-    'packages/*/{src,kustomize,chart,examples}/**/*.*',
+    'packages/*/{src,kustomize,chart-source,examples}/**/*.*',
     'packages/*/examples/**/Dockerfile',
     'scripts/{.,!(test|node_modules)/**}/*.mjs',
     '.github/**/*.yml',

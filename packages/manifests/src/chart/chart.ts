@@ -4,36 +4,61 @@ import { buildKustomization } from '../kustomize/build.js'
 import type { Files } from '../kustomize/files.js'
 import { splitImage } from '../kustomize/images.js'
 import { manifestsFolder, readFolder } from '../render/manifests-folder.js'
-import { checksText } from './checks-text.js'
-import { serverImage } from './openings.js'
+import { toYaml } from '../yaml.js'
+import { bitnamiPage } from './bitnami-page.js'
+import { RENAMED } from './bitnami-values.js'
+import { imageOf } from './openings.js'
+import { messagesFile, rulesFile } from './rules.js'
 import { schemaFile, settle, valuesFile } from './settled-values.js'
-import { SWITCHES } from './switches.js'
 import { templatesFor } from './templates.js'
 import { valuesOf } from './values.js'
 import { variantsOf } from './variants.js'
 
-/** What the chart has beside the objects of the manifests: its name, its checks, its notes, its test. */
-const ownFolder = (): string => fileURLToPath(new URL('../../chart', import.meta.url))
+const README = `# Switchmaster
 
-/**
- * The Helm chart of the manifests: the text of each file, by its path. The templates render what `render` does, for every
- * set of overlays.
- */
+Redis with Sentinel, whose master hands over before its pod stops.
+
+\`\`\`sh
+helm install orders ./charts/switchmaster --set auth.existingSecret=redis-auth --wait
+\`\`\`
+
+The Secret needs the keys \`password\` and \`sentinel-password\`. See [values.yaml](values.yaml) and the
+[table of bitnami's values](BITNAMI.md).
+
+\`npm run chart\` generates this folder from \`packages/manifests\`; do not edit it.
+`
+
+const chartFile = (version: string, appVersion: string): string =>
+  toYaml({
+    apiVersion: 'v2',
+    name: 'switchmaster',
+    description: 'Redis with Sentinel, whose master hands over before its pod stops.',
+    type: 'application',
+    kubeVersion: '>=1.30.0-0',
+    keywords: ['redis', 'valkey', 'sentinel', 'high-availability'],
+    version,
+    appVersion,
+  })
+
+/** The helpers, checks and Helm-only objects, which are copied as they are. */
+const copiedFiles = (): [string, string][] =>
+  [...readFolder(fileURLToPath(new URL('../../chart-source', import.meta.url)))].filter(([path]) => path.includes('/'))
+
+/** Returns the Helm chart as the text of each file by its path. Its templates yield the same objects as `render`. */
 export const chart = (version: string): Files => {
   const source = readFolder(realpathSync(manifestsFolder()))
-  const base = buildKustomization(source, 'base')
-  const image = splitImage(serverImage(base))
-  const values = valuesOf(image)
-  const settled = settle(values, [...base, ...buildKustomization(source, 'overlays/backup')])
-  const own = [...readFolder(ownFolder())].map(
-    ([path, text]) =>
-      [path, path === 'Chart.yaml' ? `${text}version: ${version}\nappVersion: "${image.tag}"\n` : text] as const,
-  )
+  const objects = ['backup', 'metrics', 'tls'].flatMap((name) => buildKustomization(source, `overlays/${name}`))
+  const server = splitImage(imageOf(objects, 'redis'))
+  const values = settle(valuesOf(server, splitImage(imageOf(objects, 'exporter'))), objects)
   return new Map([
-    ...own,
-    ['values.yaml', valuesFile(settled)],
-    ['values.schema.json', schemaFile(settled)],
-    ['templates/_known.tpl', checksText(values)],
-    ...templatesFor(variantsOf(source, Object.keys(SWITCHES), values), source),
+    ...copiedFiles(),
+    ['Chart.yaml', chartFile(version, server.tag)],
+    ['README.md', README],
+    ['BITNAMI.md', bitnamiPage(values)],
+    ['values.yaml', valuesFile(values)],
+    ['values.schema.json', schemaFile(values, new Map([...RENAMED].map(([path, [to = '']]) => [path, to])))],
+    ['files/rules.yaml', rulesFile(values, objects, source)],
+    ['templates/_messages.tpl', messagesFile()],
+    ...templatesFor(variantsOf(source, values), source),
   ])
 }

@@ -1,34 +1,51 @@
-/** Strings that stand in an object where its template has something else than text. None of them can be in a manifest. */
-const SIGNS = { template: '\u0001', optional: '\u0002', optionalText: '\u0003', spread: '\u0004' } as const
+/**
+ * The generator puts marked strings into rendered objects where the template has something other than plain text. A mark
+ * starts with a control character, which no manifest contains.
+ */
+const SIGN = '\u0001'
 
-/** What a string of an object stands for in a template. */
-export type Meaning =
-  | { readonly type: 'text' }
-  /** A template, written as it is. */
-  | { readonly type: 'template'; readonly template: string }
-  /** A value of the chart, left out with its key where it is empty. */
-  | { readonly type: 'optional'; readonly value: string; readonly written: string }
-  /** A value of the chart whose entries stand beside the others of the mapping; the key says nothing. */
-  | { readonly type: 'spread'; readonly value: string }
+/** What a string in an object means for the template. */
+export type Mark =
+  /** Template text, written as it is. */
+  | { readonly type: 'template'; readonly text: string }
+  /** An expression that is left out together with its key if it is empty. `pipe` writes its result. */
+  | { readonly type: 'optional'; readonly expression: string; readonly pipe: string }
+  /** An expression whose entries or items are added to the surrounding mapping or list. */
+  | { readonly type: 'spread'; readonly expression: string; readonly pipe: string }
+  /** An expression that always yields lines of YAML. As an entry under an {@link inline} key, it has no key. */
+  | { readonly type: 'block'; readonly expression: string }
+  /** A key whose entry is written only under a condition. */
+  | { readonly type: 'conditional'; readonly key: string; readonly condition: string; readonly holds: boolean }
+  /** A key that is not written. `id` only keeps it apart from other such keys. */
+  | { readonly type: 'inline'; readonly id: string }
 
-/** Marks a template: `{{ .Release.Namespace | quote }}`. */
-export const template = (text: string): string => `${SIGNS.template}${text}`
+const marked = (mark: Mark): string => `${SIGN}${JSON.stringify(mark)}`
 
-/** Marks a value that is left out with its key where it is empty: `.Values.replica.tolerations`. */
-export const optional = (value: string): string => `${SIGNS.optional}${value}`
+/** Marks template text, such as `{{ .Values.image.pullPolicy }}`. */
+export const template = (text: string): string => marked({ type: 'template', text })
 
-/** The same for a value that is text. */
-export const optionalText = (value: string): string => `${SIGNS.optionalText}${value}`
+/** Marks a mapping, list or long text that may be empty, such as `.Values.replica.tolerations`. */
+export const optional = (expression: string): string => marked({ type: 'optional', expression, pipe: 'toYaml .' })
 
-/** Marks a value whose entries stand beside the others: `.Values.commonLabels`. */
-export const spread = (value: string): string => `${SIGNS.spread}${value}`
+/** Marks a string that may be empty. */
+export const optionalText = (expression: string): string => marked({ type: 'optional', expression, pipe: 'quote .' })
 
-/** What a scalar of an object means. */
-export const meaningOf = (scalar: unknown): Meaning => {
-  const text = typeof scalar === 'string' ? scalar : ''
-  const rest = text.slice(1)
-  if (text.startsWith(SIGNS.template)) return { type: 'template', template: rest }
-  if (text.startsWith(SIGNS.optional)) return { type: 'optional', value: rest, written: 'toYaml .' }
-  if (text.startsWith(SIGNS.optionalText)) return { type: 'optional', value: rest, written: 'trim . | toJson' }
-  return text.startsWith(SIGNS.spread) ? { type: 'spread', value: rest } : { type: 'text' }
-}
+/** Marks a helper that yields YAML or nothing. */
+export const optionalYaml = (expression: string): string => marked({ type: 'optional', expression, pipe: '.' })
+
+/** Marks a mapping or list that is added to the one around it, such as `.Values.commonLabels`. */
+export const spread = (expression: string): string => marked({ type: 'spread', expression, pipe: 'toYaml .' })
+
+/** Marks a helper that yields lines of YAML. */
+export const block = (expression: string): string => marked({ type: 'block', expression })
+
+/** Marks a key that is written only if `condition` has the result `holds`. */
+export const keyIf = (condition: string, key: string, holds = true): string =>
+  marked({ type: 'conditional', key, condition, holds })
+
+/** Marks the key of a {@link spread} or {@link block} that continues the surrounding mapping. */
+export const inline = (id: string): string => marked({ type: 'inline', id })
+
+/** Returns the mark that a scalar or key carries, if any. */
+export const markOf = (scalar: unknown): Mark | undefined =>
+  typeof scalar === 'string' && scalar.startsWith(SIGN) ? (JSON.parse(scalar.slice(1)) as Mark) : undefined

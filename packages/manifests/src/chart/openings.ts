@@ -1,25 +1,37 @@
 import { nameHash } from '../kustomize/hash.js'
-import { isObject, type JsonObject } from '../kustomize/json.js'
+import { isObject, type Json, type JsonObject } from '../kustomize/json.js'
 import { idOf } from '../kustomize/resource.js'
-import { optional, optionalText, spread, template } from './marks.js'
-import { mapStrings, putAt, valueAt } from './places.js'
+import { INSTANCE, NAME } from '../options/own-labels.js'
+import { block, inline, optional, optionalText, optionalYaml, spread, template } from './marks.js'
+import { mapObjects, mapStrings, objectAt, putAt, valueAt } from './places.js'
+import { openPod } from './pod-openings.js'
 import type { ChartValue } from './values.js'
 
-/** What the objects are rendered with where the release says it: found again in them, and replaced by its template. */
+/** The objects are rendered with these placeholders, which are then replaced by templates. */
 export const RELEASE = 'name-of-release'
 export const NAMESPACE = 'namespace-of-release'
-export const COMMON_LABEL = 'common-label'
 
-const NAME = '{{ include "switchmaster.name" . }}'
+const COMPONENT = 'app.kubernetes.io/component'
+const POD_INDEX = 'apps.kubernetes.io/pod-index'
 
-/** Places that more than one value has a part in. */
-const MADE_OF_SEVERAL: Readonly<Record<string, string>> = {
-  'Secret/redis-auth/data/password': '{{ .Values.auth.password | b64enc | quote }}',
-  'Secret/redis-auth/data/sentinel-password':
+const storageClass = (value: string): string => optionalYaml(`include "switchmaster.storageClass" (list . "${value}")`)
+
+/** Places that are computed from several values. A place is the key of an object and a path in it. */
+const COMPUTED: Readonly<Record<string, string>> = {
+  'Secret/redis-auth/data/password': template('{{ .Values.auth.password | b64enc | quote }}'),
+  'Secret/redis-auth/data/sentinel-password': template(
     '{{ .Values.auth.sentinelPassword | default .Values.auth.password | b64enc | quote }}',
+  ),
+  'ConfigMap/redis-config/data/redis.conf': optional('include "switchmaster.redisConf" .'),
+  [`ConfigMap/redis-config/data/${inline('external')}`]: spread(
+    'include "switchmaster.externalAddresses" . | fromYaml',
+  ),
+  'StatefulSet/redis/spec/volumeClaimTemplates/data/spec/storageClassName': storageClass('redis'),
+  'StatefulSet/sentinel/spec/volumeClaimTemplates/data/spec/storageClassName': storageClass('sentinel'),
+  'PersistentVolumeClaim/redis-backup/spec/storageClassName': storageClass('backup'),
 }
 
-/** `ConfigMap/redis-config`, whatever the cluster is called and the ConfigMap says. */
+/** Returns `ConfigMap/redis-config`, without the cluster's name and the content hash. */
 export const keyOf = (object: JsonObject): string => {
   const { kind, name } = idOf(object)
   const hash = `-${nameHash(object)}`
@@ -29,60 +41,102 @@ export const keyOf = (object: JsonObject): string => {
 
 const nameIn = (key: string): string => key.slice(key.indexOf('/') + 1)
 
-/** Whether the name of an object follows from its content. */
 const isHashed = (object: JsonObject): boolean => idOf(object).name.endsWith(`-${nameHash(object)}`)
 
-const written = ({ path, allows, initially }: ChartValue, before: unknown): string => {
+const markFor = ({ path, allows, initially }: ChartValue, before: Json | undefined): string => {
   const value = `.Values.${path}`
-  if (isObject(before) || (before === undefined && initially !== undefined))
-    return typeof initially === 'string' ? optionalText(value) : optional(value)
-  // What comes from a file of values is a float for Helm, and would be written as 3.6e+06.
+  if (isObject(before) || before === undefined) return (typeof initially === 'string' ? optionalText : optional)(value)
+  // Helm reads numbers in a values file as floats, and would write 3600000 as 3.6e+06.
   const text = typeof before === 'number' || allows?.type === 'integer' ? `int64 ${value}` : value
   return template(typeof before === 'number' ? `{{ ${text} }}` : `{{ ${text} | quote }}`)
 }
 
+/** Replaces the three labels that identify a component by a call of the helper that writes them. */
+const withLabelHelper = (labels: JsonObject): JsonObject => {
+  if (labels[INSTANCE] !== RELEASE || labels[NAME] === undefined) return labels
+  const { [NAME]: _name, [INSTANCE]: _instance, [COMPONENT]: component = '', ...rest } = labels
+  const index = rest[POD_INDEX] === undefined ? {} : { [POD_INDEX]: template('{{ $index | quote }}') }
+  return { [inline('own')]: block(`include "switchmaster.selectorLabels" (list . "${component}")`), ...rest, ...index }
+}
+
+const annotationsOf = (key: string): string => {
+  if (key.startsWith('StatefulSet/')) return block('include "switchmaster.statefulSetAnnotations" .')
+  // Backups outlive the release, as the data volumes do.
+  if (key.startsWith('PersistentVolumeClaim/'))
+    return optional('merge (dict "helm.sh/resource-policy" "keep") .Values.commonAnnotations')
+  const own = key.startsWith('Secret/') ? 'secretAnnotations' : undefined
+  const value = /^Service\/.*-external$/.test(key) ? 'externalAccess.service.annotations' : own
+  return optional(value ? `merge (dict) .Values.${value} .Values.commonAnnotations` : '.Values.commonAnnotations')
+}
+
+const openMetadata = (object: JsonObject, key: string): void => {
+  const { name = '', namespace = '', labels, annotations } = objectAt(object, 'metadata') ?? {}
+  if (annotations !== undefined) throw new Error(`${key} has annotations, which the chart would overwrite.`)
+  const own = isObject(labels) ? labels : {}
+  // A label of the manifests wins over a common label with the same key.
+  const taken = Object.keys(own).filter((label) => label !== inline('own') && label !== INSTANCE)
+  const common = taken.length === 0 ? '.Values.commonLabels' : `omit .Values.commonLabels "${taken.join('" "')}"`
+  object.metadata = {
+    name,
+    namespace,
+    labels: { ...own, [inline('common')]: spread(common) },
+    annotations: annotationsOf(key),
+  }
+}
+
+const openBudget = (spec: JsonObject, group: string): JsonObject => {
+  const { maxUnavailable = 1, ...rest } = spec
+  const limit = `include "switchmaster.disruptionLimit" (list .Values.${group}.pdb ${maxUnavailable})`
+  return { [inline('limit')]: block(limit), ...rest }
+}
+
 const fill = (object: JsonObject, key: string, values: readonly ChartValue[]): void => {
+  const pathIn = (place: string): string[] | undefined =>
+    place.startsWith(`${key}/`) ? place.slice(key.length + 1).split('/') : undefined
   for (const value of values)
-    for (const place of value.at ?? []) {
-      if (!place.startsWith(`${key}/`)) continue
-      const path = place.slice(key.length + 1).split('/')
-      putAt(object, path, written(value, valueAt(object, path)))
-    }
-  for (const [place, text] of Object.entries(MADE_OF_SEVERAL))
-    if (place.startsWith(`${key}/`)) putAt(object, place.slice(key.length + 1).split('/'), template(text))
-  for (const path of ['spec/template/spec', 'spec/jobTemplate/spec/template/spec'])
-    putAt(object, `${path}/imagePullSecrets`.split('/'), optional('.Values.global.imagePullSecrets'))
-  // Backups outlive the release, as the data do.
-  if (object.kind === 'PersistentVolumeClaim')
-    putAt(object, ['metadata', 'annotations'], { 'helm.sh/resource-policy': 'keep' })
+    for (const path of (value.at ?? []).map(pathIn))
+      if (path) putAt(object, path, markFor(value, valueAt(object, path)))
+  for (const [place, mark] of Object.entries(COMPUTED)) putAt(object, pathIn(place) ?? [], mark)
+  const spec = objectAt(object, 'spec') ?? {}
+  if (key === 'PodDisruptionBudget/redis') object.spec = openBudget(spec, 'replica')
+  if (key === 'PodDisruptionBudget/sentinel') object.spec = openBudget(spec, 'sentinel')
+  const pod = objectAt(spec, 'template') ?? objectAt(spec, 'jobTemplate/spec/template')
+  if (pod) openPod(pod, key)
+  openMetadata(object, key)
 }
 
-/** The image of the servers, which other pods have as well. */
-export const serverImage = (objects: readonly JsonObject[]): string => {
-  const images = objects.map((object) => valueAt(object, ['spec', 'template', 'spec', 'containers', 'redis', 'image']))
-  return String(images.find((image) => image !== undefined))
+/** Returns the image of a container of the redis StatefulSet. */
+export const imageOf = (objects: readonly JsonObject[], container: string): string => {
+  const path = ['spec', 'template', 'spec', 'containers', container, 'image']
+  return String(objects.map((object) => valueAt(object, path)).find((image) => image !== undefined))
 }
 
-/** The templates for names that the release decides, and for those that follow from what an object says. */
+/** The templates that replace whole strings: names that depend on the release, on values or on a content hash. */
 const namesIn = (objects: readonly JsonObject[]): ReadonlyMap<string, string> =>
   new Map([
-    [RELEASE, '{{ include "switchmaster.name" . | quote }}'],
-    [NAMESPACE, '{{ .Release.Namespace | quote }}'],
-    [`${RELEASE}-redis-auth`, '{{ include "switchmaster.secret" . }}'],
-    ['redis-tls', '{{ .Values.tls.existingSecret | quote }}'],
+    [RELEASE, '{{ $name | quote }}'],
+    [NAMESPACE, '{{ include "switchmaster.namespace" . | quote }}'],
     ['redis-backup-s3', '{{ .Values.backup.s3.existingSecret | quote }}'],
-    [serverImage(objects), '{{ include "switchmaster.image" . }}'],
+    [imageOf(objects, 'redis'), '{{ include "switchmaster.image" (list . .Values.image) | quote }}'],
+    [imageOf(objects, 'exporter'), '{{ include "switchmaster.image" (list . .Values.metrics.image) | quote }}'],
     ...objects
       .filter(isHashed)
       .map(
         (object) =>
-          [idOf(object).name, `{{ include "switchmaster.hashed" (list . "${nameIn(keyOf(object))}") }}`] as const,
+          [idOf(object).name, `{{ include "switchmaster.hashedName" (list . "${nameIn(keyOf(object))}") }}`] as const,
       ),
   ])
 
+/** Lets the values choose the Secret of a volume, and the names of its keys. */
+const withSecretHelper = (source: JsonObject): JsonObject => {
+  const { secretName, ...rest } = source
+  const helper = { [`${RELEASE}-redis-auth`]: 'authSecret', 'redis-tls': 'tlsSecret' }[String(secretName)]
+  return helper ? { [inline('secret')]: block(`include "switchmaster.${helper}" .`), ...rest } : source
+}
+
 /**
- * Opens rendered objects for the values of the chart: each by its key, with templates where something may be said. What a
- * name follows from stands by itself, under `data/` and the name.
+ * Puts marks into rendered objects wherever a value of the chart applies, and returns the objects by key. The data of a
+ * hashed ConfigMap gets the separate key `data/NAME`, because the templates need it for the name as well.
  */
 export const open = (
   objects: readonly JsonObject[],
@@ -91,22 +145,25 @@ export const open = (
   const names = namesIn(objects)
   const opened = (text: string, key: string): string => {
     const known = names.get(text)
-    if (key === COMMON_LABEL) return spread('.Values.commonLabels')
     if (known !== undefined) return template(known)
-    if (text.startsWith(`${RELEASE}-`)) return template(`${NAME}${text.slice(RELEASE.length)}`)
+    if (text.startsWith(`${RELEASE}-`))
+      return template(`{{ $name }}${text.slice(RELEASE.length).replace(/-0(?=-|$)/, '-{{ $index }}')}`)
     return key === 'image' ? template(`{{ include "switchmaster.registry" . }}${text}`) : text
   }
   return new Map(
     objects.flatMap((object) => {
       const key = keyOf(object)
-      const copy = mapStrings(object, opened) as JsonObject
+      const helped = mapObjects(object, (part) => withSecretHelper(withLabelHelper(part)))
+      const copy = mapStrings(helped, opened) as JsonObject
       fill(copy, key, values)
-      if (!isHashed(object)) return [[key, copy]]
+      const { apiVersion = '', kind = '', metadata = {}, ...rest } = copy
+      const ordered = { apiVersion, kind, metadata, ...rest }
+      if (!isHashed(object)) return [[key, ordered]]
+      const data = objectAt(copy, 'data') ?? {}
       const name = nameIn(key)
-      const data = template(`{{- include "switchmaster.data.${name}" . | nindent 2 }}`)
       return [
-        [key, { ...copy, data }],
-        [`data/${name}`, copy.data as JsonObject],
+        [key, { ...ordered, data: block(`include "switchmaster.data.${name}" . | fromYaml | toYaml`) }],
+        [`data/${name}`, data],
       ]
     }),
   )

@@ -26,3 +26,16 @@ export const mapStrings = (value: Json, change: (text: string, key: string) => s
   if (!isObject(value)) return value
   return Object.fromEntries(Object.entries(value).map(([name, item = null]) => [name, mapStrings(item, change, name)]))
 }
+
+/** Returns the mapping at a path such as `containers/redis`, if there is one. */
+export const objectAt = (from: Json | undefined, path: string): JsonObject | undefined => {
+  const found = valueAt(from, path.split('/'))
+  return isObject(found) ? found : undefined
+}
+
+/** Returns a copy in which `change` has replaced every mapping, innermost first. */
+export const mapObjects = (value: Json, change: (object: JsonObject) => JsonObject): Json => {
+  if (Array.isArray(value)) return value.map((item) => mapObjects(item, change))
+  if (!isObject(value)) return value
+  return change(Object.fromEntries(Object.entries(value).map(([key, item = null]) => [key, mapObjects(item, change)])))
+}

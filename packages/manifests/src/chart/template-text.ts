@@ -1,82 +1,96 @@
+import type { Json } from '../kustomize/json.js'
 import { toYaml } from '../yaml.js'
-import { meaningOf } from './marks.js'
+import { conditionalText, type Piece, type Test } from './conditions.js'
+import { markOf } from './marks.js'
 import type { Tree } from './superpose.js'
+import { IMPLIES, SWITCHES } from './switches.js'
 
 type Of<T extends Tree['type']> = Extract<Tree, { type: T }>
+type Settled = Exclude<Tree, { type: 'choice' }>
 
-/** What the text of a template needs beside the tree. */
-export interface Writing {
-  /** The condition of a switch, as a template has it behind `if`. */
-  readonly condition: (name: string) => string
-  /** The template that stands for a long text, which the chart keeps in a file. */
-  readonly longText: (text: string) => string
-}
+/** Returns the template text for a string of several lines, which the chart keeps in a file. */
+export type LongText = (text: string) => string
+
+const LINE_WIDTH = 110
 
 const pad = (indent: number): string => ' '.repeat(indent)
 
-const negated = (condition: string): string => (condition.includes(' ') ? `not (${condition})` : `not ${condition}`)
-
-/** The part of the template for a choice; `write` writes one side of it. */
-const choice = ({ by, on, off }: Of<'choice'>, { condition }: Writing, write: (tree: Tree) => string): string => {
-  const when = condition(by)
-  if (on === undefined) return off === undefined ? '' : `{{- if ${negated(when)} }}\n${write(off)}{{- end }}\n`
-  return `{{- if ${when} }}\n${write(on)}${off === undefined ? '' : `{{- else }}\n${write(off)}`}{{- end }}\n`
+/** Resolves the choices at the top of a tree into one piece for each outcome. */
+const piecesOf = (tree: Tree | undefined, write: (tree: Settled) => string, tests: readonly Test[] = []): Piece[] => {
+  if (tree === undefined) return []
+  if (tree.type !== 'choice') return [{ tests, text: write(tree) }]
+  const condition = SWITCHES[tree.by] ?? tree.by
+  const implied = SWITCHES[IMPLIES[tree.by] ?? '']
+  const needed = tests.filter((test) => test.condition !== implied)
+  return [
+    ...piecesOf(tree.on, write, [...needed, { condition, holds: true }]),
+    ...piecesOf(tree.off, write, [...tests, { condition, holds: false }]),
+  ]
 }
 
-const scalar = ({ value }: Of<'scalar'>, { longText }: Writing): string => {
-  const meaning = meaningOf(value)
-  if (meaning.type === 'template') return meaning.template
-  return typeof value === 'string' && value.includes('\n') ? longText(value) : toYaml(value).trim()
+/** The plain value of a tree without choices, marks or long texts. */
+const constantOf = (tree: Tree): Json | undefined => {
+  if (tree.type === 'choice') return undefined
+  if (tree.type === 'scalar') return markOf(tree.value) || String(tree.value).includes('\n') ? undefined : tree.value
+  const entries = tree.type === 'list' ? [...tree.items.entries()] : tree.entries
+  const constants = entries.map(([key, item]) => [key, markOf(key) ? undefined : constantOf(item)] as const)
+  if (constants.some(([, value]) => value === undefined)) return undefined
+  return (tree.type === 'list' ? constants.map(([, value]) => value) : Object.fromEntries(constants)) as Json
 }
 
-const entry = (key: string, tree: Tree, indent: number, writing: Writing): string => {
-  const head = `${pad(indent)}${toYaml(key).trim()}:`
-  switch (tree.type) {
-    case 'choice':
-      return choice(tree, writing, (side) => entry(key, side, indent, writing))
-    case 'mapping':
-      return tree.entries.length === 0 ? `${head} {}\n` : `${head}\n${mapping(tree, indent + 2, writing)}`
-    case 'list':
-      return `${head}\n${tree.items.map((item) => element(item, key, indent + 2, writing)).join('')}`
-    case 'scalar': {
-      const meaning = meaningOf(tree.value)
-      if (meaning.type === 'optional')
-        return `{{- with ${meaning.value} }}\n${head} {{- ${meaning.written} | nindent ${indent + 2} }}\n{{- end }}\n`
-      if (meaning.type === 'spread') return `{{- with ${meaning.value} }}{{ toYaml . | nindent ${indent} }}{{ end }}\n`
-      return `${head} ${scalar(tree, writing)}\n`
-    }
-    default:
-      return tree satisfies never
+/** A constant in brackets if it fits on the line, as the kustomize source writes it. */
+const oneLine = (tree: Tree, column: number): string | undefined => {
+  const constant = constantOf(tree)
+  if (constant === undefined) return undefined
+  const text = toYaml(constant, { flow: tree.type !== 'scalar' }).trim()
+  return tree.type === 'scalar' || (!text.includes('\n') && column + text.length <= LINE_WIDTH) ? text : undefined
+}
+
+/** Writes a scalar that is no constant. `head` is its key or dash with the indentation. */
+const markedText = (head: string, { value }: Of<'scalar'>, indent: number, longText: LongText): string => {
+  const mark = markOf(value)
+  const margin = pad(indent)
+  const ifSet = (expression: string, line: string): string =>
+    `${margin}{{- with ${expression} }}\n${line}\n${margin}{{- end }}\n`
+  if (mark === undefined) return `${head} ${longText(String(value))}\n`
+  if (mark.type === 'template') return `${head} ${mark.text}\n`
+  if (mark.type === 'optional' && mark.pipe === 'quote .') return ifSet(mark.expression, `${head} {{ quote . }}`)
+  if (mark.type === 'optional') return ifSet(mark.expression, `${head} {{- ${mark.pipe} | nindent ${indent + 2} }}`)
+  if (mark.type === 'spread') return ifSet(mark.expression, `${margin}{{- ${mark.pipe} | nindent ${indent} }}`)
+  if (mark.type !== 'block') throw new Error(`A mark of type ${mark.type} belongs on a key, not on a value.`)
+  if (head === '') return `${margin}{{- ${mark.expression} | nindent ${indent} }}\n`
+  return `${head} {{- ${mark.expression} | nindent ${indent + 2} }}\n`
+}
+
+const valueText = (head: string, tree: Settled, indent: number, longText: LongText): string => {
+  const short = oneLine(tree, head.length + 1)
+  if (short !== undefined) return `${head} ${short}\n`
+  if (tree.type === 'scalar') return markedText(head, tree, indent, longText)
+  if (tree.type === 'list') {
+    const margin = indent + 2
+    const write = (item: Settled): string => valueText(`${pad(margin)}-`, item, margin, longText)
+    const pieces = tree.items.flatMap((item) => piecesOf(item, write))
+    return `${head}\n${conditionalText(pieces, pad(margin))}`
   }
+  const lines = mappingText(tree, indent + 2, longText)
+  // A list item starts on the line of its dash, unless it starts with a template action.
+  return head.endsWith('-') && !lines.trimStart().startsWith('{{')
+    ? `${head} ${lines.trimStart()}`
+    : `${head}\n${lines}`
 }
 
-const element = (tree: Tree, key: string, indent: number, writing: Writing): string => {
-  switch (tree.type) {
-    case 'choice':
-      return choice(tree, writing, (side) => element(side, key, indent, writing))
-    case 'mapping':
-      return `${pad(indent)}- ${mapping(tree, indent + 2, writing).trimStart()}`
-    case 'list':
-      throw new Error(`${key} is a list of lists, which no manifest has.`)
-    case 'scalar':
-      return `${pad(indent)}- ${scalar(tree, writing)}\n`
-    default:
-      return tree satisfies never
-  }
+/** Writes the entries of a mapping. */
+export const mappingText = ({ entries }: Of<'mapping'>, indent: number, longText: LongText): string => {
+  const pieces = entries.flatMap(([key, tree]) => {
+    const mark = markOf(key)
+    const name = mark?.type === 'conditional' ? mark.key : key
+    const head = mark?.type === 'inline' ? '' : `${pad(indent)}${toYaml(name).trim()}:`
+    const tests = mark?.type === 'conditional' ? [{ condition: mark.condition, holds: mark.holds }] : []
+    return piecesOf(tree, (side) => valueText(head, side, indent, longText), tests)
+  })
+  return conditionalText(pieces, pad(indent))
 }
 
-const isAlwaysThere = (tree: Tree): boolean =>
-  tree.type !== 'choice' && !(tree.type === 'scalar' && /optional|spread/.test(meaningOf(tree.value).type))
-
-/** The template of a whole object, with the line in front of it that sets it apart from others. */
-export const documentText = (tree: Tree, writing: Writing): string =>
-  tree.type === 'choice'
-    ? choice(tree, writing, (side) => documentText(side, writing))
-    : `---\n${mapping(tree as Of<'mapping'>, 0, writing)}`
-
-/** The lines of a mapping. What is always there comes first: in a list it stands on the line of the dash. */
-export const mapping = ({ entries }: Of<'mapping'>, indent: number, writing: Writing): string => {
-  const first = entries.findIndex(([, tree]) => isAlwaysThere(tree))
-  const inOrder = first <= 0 ? entries : [...entries.slice(first, first + 1), ...entries.toSpliced(first, 1)]
-  return inOrder.map(([key, tree]) => entry(key, tree, indent, writing)).join('')
-}
+/** Writes one object as a YAML document, in a piece for each set of switches under which it exists. */
+export const documentPieces = (tree: Tree, longText: LongText): Piece[] =>
+  piecesOf(tree, (side) => `---\n${mappingText(side as Of<'mapping'>, 0, longText)}`)

@@ -1,258 +1,236 @@
 import type { ImageParts } from '../kustomize/images.js'
 import type { Json, JsonObject } from '../kustomize/json.js'
-import { DIGEST, MASTER_NAME, QUANTITY } from '../options/checks.js'
-import { SERVICE } from '../options/kubernetes-names.js'
+import { MASTER_NAME } from '../options/checks.js'
+import { LABEL, SERVICE } from '../options/kubernetes-names.js'
+import { featureValues } from './feature-values.js'
+import { podValues } from './pod-values.js'
+import { SECRETS } from './secret-values.js'
+import { imageValues, OBJECT_NAME, SIZE } from './value-forms.js'
 
 /** A value of the chart. */
 export interface ChartValue {
-  /** `replica.replicaCount`. */
+  /** For example `replica.replicaCount`. */
   readonly path: string
-  /** A sentence for whoever sets it. */
-  readonly says: string
-  /** The places in the manifests that it fills. What stands in the first of them is its default. */
+  /** The comment in values.yaml and the description in the schema. */
+  readonly description: string
+  /** The places in the manifests that it fills. The content of the first place is its default. */
   readonly at?: readonly string[]
-  /** The default where the manifests have none. */
+  /** The default if the manifests have none. */
   readonly initially?: Json
-  /** What it may be beside what its default's type says, in the words of JSON schema. */
+  /** JSON Schema keywords beyond the type of the default. */
   readonly allows?: JsonObject
-  /** What its text has to be like, and a sentence for one that is not: a schema would show the pattern alone. */
+  /** A pattern for its text, and the advice for a mismatch. A schema error would show only the pattern. */
   readonly form?: { readonly pattern: string; readonly otherwise: string }
+  /** Whether its strings may be Helm templates. */
+  readonly templated?: true
+  /** Whether it is a map of labels or annotations, whose values Kubernetes accepts only as strings. */
+  readonly map?: 'labels' | 'annotations'
 }
 
-const POD = 'spec/template/spec'
-const PASSWORD = { pattern: '^[ -~]{0,512}$', otherwise: 'it may have up to 512 printable ASCII characters' }
+const NAME_FORM = { pattern: `^$|${LABEL.source}`, otherwise: 'use lower-case letters, digits and dashes' }
 
-const ofPods = (group: string, set: string): ChartValue[] => [
+const claimSize = (set: string): string =>
+  `StatefulSet/${set}/spec/volumeClaimTemplates/data/spec/resources/requests/storage`
+
+// The names come first, because templates in later values may use them.
+const NAMES: readonly ChartValue[] = [
   {
-    path: `${group}.resources`,
-    says: 'Requests and limits. Redis takes 65 % of the memory limit for data; a limit of CPU makes sentinels take living masters for dead.',
-    at: [`StatefulSet/${set}/${POD}/containers/${set}/resources`],
-  },
-  {
-    path: `${group}.nodeSelector`,
-    says: 'Labels that a node has to have.',
-    at: [`StatefulSet/${set}/${POD}/nodeSelector`],
-    initially: {},
-  },
-  {
-    path: `${group}.tolerations`,
-    says: 'Taints of nodes that are tolerated.',
-    at: [`StatefulSet/${set}/${POD}/tolerations`],
-    initially: [],
-  },
-  {
-    path: `${group}.priorityClassName`,
-    says: 'A PriorityClass that is there.',
-    at: [`StatefulSet/${set}/${POD}/priorityClassName`],
+    path: 'namespaceOverride',
+    description: "The namespace of all objects, instead of the release's. Fixed at install.",
     initially: '',
+    form: NAME_FORM,
+    templated: true,
+  },
+  {
+    path: 'nameOverride',
+    description:
+      'Makes the prefix of all names RELEASE-nameOverride. A subchart uses its alias by default. Fixed at install.',
+    initially: '',
+    form: NAME_FORM,
+    templated: true,
+  },
+  {
+    path: 'fullnameOverride',
+    description: 'The prefix of all names, instead of the release name. Fixed at install.',
+    initially: '',
+    form: {
+      pattern: `^$|${SERVICE.source}`,
+      otherwise: 'use lower-case letters, digits and dashes, and start with a letter',
+    },
+    templated: true,
+  },
+  {
+    path: 'commonLabels',
+    description: 'Labels for all objects and pods. They stay out of selectors and volume claim templates.',
+    initially: {},
+    map: 'labels',
+    templated: true,
+  },
+  {
+    path: 'commonAnnotations',
+    description: 'Annotations for all objects and pods.',
+    initially: {},
+    map: 'annotations',
+    templated: true,
+  },
+  {
+    path: 'secretAnnotations',
+    description: 'Annotations for the Secret that holds auth.password.',
+    initially: {},
+    map: 'annotations',
+    templated: true,
+  },
+  {
+    path: 'extraDeploy',
+    description: 'More objects to deploy with the release, each as a mapping or as a string of YAML.',
+    initially: [],
+    allows: { items: { type: ['object', 'string'] } },
+    templated: true,
+  },
+  {
+    path: 'global.imageRegistry',
+    description: 'A registry for all images, such as mirror.example.com/docker. Overrides image.registry.',
+    initially: '',
+  },
+  {
+    path: 'global.imagePullSecrets',
+    description: 'Pull secrets for all pods, as [regcred] or [{name: regcred}].',
+    initially: [],
+    allows: { items: { type: ['object', 'string'], required: ['name'] } },
+    templated: true,
+  },
+  {
+    path: 'global.storageClass',
+    description: 'The StorageClass of all volumes if persistence.storageClass is empty.',
+    initially: '',
+  },
+  {
+    path: 'global.defaultStorageClass',
+    description: 'The StorageClass of all volumes if global.storageClass is empty too.',
+    initially: '',
+  },
+  {
+    path: 'global.compatibility.openshift.adaptSecurityContext',
+    description: 'force sets userAssigned.enabled; auto does so on OpenShift.',
+    initially: 'disabled',
+    allows: { enum: ['auto', 'force', 'disabled', ''] },
   },
 ]
 
-/** Every value of the chart. Those that bitnami's chart has as well have its names. `image` is that of the manifests. */
-export const valuesOf = (image: ImageParts): readonly ChartValue[] => [
+const SERVERS: readonly ChartValue[] = [
+  {
+    path: 'commonConfiguration',
+    description:
+      "Lines for redis.conf. They override the chart's defaults; settings that would break failover are refused.",
+    initially: '',
+    templated: true,
+  },
+  {
+    path: 'persistence.size',
+    description: "The size of each Redis pod's volume. Kubernetes cannot change it in an existing StatefulSet.",
+    at: [claimSize('redis')],
+    ...SIZE,
+  },
+  {
+    path: 'persistence.storageClass',
+    description:
+      'The StorageClass of all volumes. Empty means the default class; "-" disables dynamic provisioning. Fixed at install.',
+    initially: '',
+  },
+  {
+    path: 'podAntiAffinityPreset',
+    description:
+      'soft prefers separate nodes for the Redis pods and for the sentinels. hard requires them, and leaves a pod Pending otherwise.',
+    initially: 'soft',
+    allows: { enum: ['soft', 'hard'] },
+  },
   {
     path: 'replica.replicaCount',
-    says: 'Redis pods, the master among them.',
+    description: 'The number of Redis pods, including the master.',
     at: ['StatefulSet/redis/spec/replicas', 'ConfigMap/redis-config/data/replicas'],
     allows: { minimum: 1, maximum: 10 },
   },
-  ...ofPods('replica', 'redis'),
+  {
+    path: 'replica.configuration',
+    description: 'More lines for redis.conf, after commonConfiguration.',
+    initially: '',
+    templated: true,
+  },
+  ...podValues('replica', 'redis'),
   {
     path: 'sentinel.replicaCount',
-    says: 'Sentinel pods. Decided once: each sentinel counts the others that it knows.',
+    description: 'The number of sentinel pods. Fixed at install, because each sentinel remembers the others.',
     at: ['StatefulSet/sentinel/spec/replicas', 'ConfigMap/redis-config/data/sentinels'],
     allows: { enum: [3, 5, 7, 9] },
   },
   {
     path: 'sentinel.quorum',
-    says: 'Always the majority of the sentinels, so that it may be left out (0). Another number is refused.',
+    description: 'Always the majority of the sentinels. 0 computes it; any other number is refused.',
     initially: 0,
     allows: { minimum: 0 },
   },
   {
     path: 'sentinel.masterSet',
-    says: 'What the sentinels call the master, and clients ask for.',
+    description: 'The master name that clients ask the sentinels for.',
     at: ['ConfigMap/redis-config/data/master-name'],
     form: { pattern: MASTER_NAME.source, otherwise: 'use up to 63 letters, digits, dots, dashes and underscores' },
   },
   {
     path: 'sentinel.downAfterMilliseconds',
-    says: 'How long a master may be silent before a sentinel calls it down.',
+    description: 'How long the master may fail to reply before a sentinel considers it down.',
     at: ['ConfigMap/redis-config/data/down-after-ms'],
     allows: { type: 'integer', minimum: 500, maximum: 300_000 },
   },
   {
     path: 'sentinel.failoverTimeout',
-    says: 'In milliseconds; a vote that was split is taken again after twice this time.',
+    description: 'The failover timeout in milliseconds. A split vote is repeated after twice this time.',
     at: ['ConfigMap/redis-config/data/failover-timeout-ms'],
     allows: { type: 'integer', minimum: 1_000, maximum: 3_600_000 },
   },
-  ...ofPods('sentinel', 'sentinel'),
   {
-    path: 'persistence.size',
-    says: "Of each redis pod's volume. Kubernetes lets nobody change it in a StatefulSet that is there.",
-    at: [`StatefulSet/redis/spec/volumeClaimTemplates/data/spec/resources/requests/storage`],
-    allows: { type: ['string', 'number'] },
-    form: { pattern: QUANTITY.source, otherwise: 'write a quantity with its unit, like 10Gi' },
+    path: 'sentinel.persistence.size',
+    description: "The size of each sentinel's volume. Raise it if your StorageClass has a minimum. Fixed at install.",
+    at: [claimSize('sentinel')],
+    ...SIZE,
   },
   {
-    path: 'persistence.storageClass',
-    says: 'The StorageClass of every volume. Empty: that of the Kubernetes cluster.',
-    at: [
-      ...['redis', 'sentinel'].map((set) => `StatefulSet/${set}/spec/volumeClaimTemplates/data/spec/storageClassName`),
-      'PersistentVolumeClaim/redis-backup/spec/storageClassName',
-    ],
+    path: 'sentinel.persistence.storageClass',
+    description: "The StorageClass of the sentinels' volumes. Empty means persistence.storageClass.",
     initially: '',
   },
+  ...podValues('sentinel', 'sentinel'),
   {
-    path: 'commonConfiguration',
-    says: 'Lines for redis.conf of every redis pod. They win over those of the chart; what would break the cluster is refused by the pods.',
-    at: ['ConfigMap/redis-config/data/redis.conf'],
-    initially: '',
-  },
-  {
-    path: 'join',
-    says: 'A sentinel of the cluster that programs move over from, like shop-redis:26379. Afterwards empty again.',
-    at: ['ConfigMap/redis-config/data/join'],
-    initially: '',
-    form: { pattern: '^$|:[0-9]+$', otherwise: 'write the address of a sentinel with its port, like shop-redis:26379' },
-  },
-  {
-    path: 'auth.enabled',
-    says: 'Whether there are passwords: existingSecret or password says them. False: whoever reaches the pods gets in.',
-    initially: true,
-  },
-  {
-    path: 'auth.password',
-    says: 'The password of Redis.',
-    initially: '',
-    form: PASSWORD,
-  },
-  {
-    path: 'auth.sentinelPassword',
-    says: 'The password of the sentinels. Empty: that of Redis.',
-    initially: '',
-    form: PASSWORD,
-  },
-  {
-    path: 'auth.existingSecret',
-    says: 'A Secret that is there already, with the keys password and sentinel-password.',
-    initially: '',
-  },
-  { path: 'tls.enabled', says: 'TLS for everything; clients need the certificate authority alone.', initially: false },
-  {
-    path: 'tls.existingSecret',
-    says: 'With the keys ca.crt, tls.crt and tls.key, as cert-manager writes it.',
-    initially: 'redis-tls',
-    allows: { minLength: 1 },
-  },
-  {
-    path: 'metrics.enabled',
-    says: 'An exporter beside each server on port 9121, for pods with the label redis-monitoring: "true", and alerts.',
+    path: 'serviceAccount.create',
+    description: 'Creates a ServiceAccount for the Redis, sentinel and backup pods.',
     initially: false,
   },
   {
-    path: 'metrics.serviceMonitor.enabled',
-    says: "A ServiceMonitor for Prometheus' operator. Needs metrics.enabled.",
-    initially: false,
+    path: 'serviceAccount.name',
+    description:
+      "The ServiceAccount's name. Empty means PREFIX-redis if the chart creates it, else the namespace's default.",
+    initially: '',
+    form: OBJECT_NAME,
+    templated: true,
   },
   {
-    path: 'metrics.serviceMonitor.additionalLabels',
-    says: 'Labels by which Prometheus finds the ServiceMonitor.',
+    path: 'serviceAccount.annotations',
+    description: 'Annotations for the ServiceAccount that the chart creates.',
     initially: {},
+    map: 'annotations',
+    templated: true,
   },
   {
-    path: 'metrics.prometheusRule.enabled',
-    says: "The alerts as a PrometheusRule for Prometheus' operator. Needs metrics.enabled.",
+    path: 'serviceAccount.automountServiceAccountToken',
+    description: 'Mounts the API token into the Redis and sentinel pods. Only sidecars can need it.',
     initially: false,
   },
-  {
-    path: 'metrics.prometheusRule.additionalLabels',
-    says: 'Labels by which Prometheus finds the PrometheusRule.',
-    initially: {},
-  },
-  {
-    path: 'podAntiAffinityPreset',
-    says: 'hard: no two redis pods and no two sentinels on one node; a pod without such a node stays Pending. soft: where it can be.',
-    initially: 'soft',
-    allows: { enum: ['soft', 'hard'] },
-  },
-  { path: 'useHostnames', says: 'Pods announce the names of their Services, not the addresses.', initially: false },
-  {
-    path: 'haproxy.enabled',
-    says: 'The Service redis-haproxy, which is always the master, for programs that know no Sentinel. Not with tls.',
-    initially: false,
-  },
-  {
-    path: 'roleLabels.enabled',
-    says: 'The Services redis-rw and redis-ro, by a label on the pods, which takes permission to set it. Not with tls.',
-    initially: false,
-  },
-  {
-    path: 'userAssigned.enabled',
-    says: "For namespaces that assign the user of every pod, as OpenShift's restricted-v2 does.",
-    initially: false,
-  },
-  {
-    path: 'cache.enabled',
-    says: "For data that can be had again: evicts when full, on the node's own disk, writes without any replica.",
-    initially: false,
-  },
-  {
-    path: 'backup.enabled',
-    says: 'Copies a replica each night to a volume of its own, which stays when the release goes.',
-    initially: false,
-  },
-  { path: 'backup.schedule', says: 'When, as a CronJob has it.', at: ['CronJob/redis-backup/spec/schedule'] },
-  {
-    path: 'backup.size',
-    says: 'Of the volume for backups.',
-    at: ['PersistentVolumeClaim/redis-backup/spec/resources/requests/storage'],
-    allows: { type: ['string', 'number'] },
-    form: { pattern: QUANTITY.source, otherwise: 'write a quantity with its unit, like 10Gi' },
-  },
-  { path: 'backup.s3.enabled', says: 'Copies each backup into an S3 bucket as well.', initially: false },
-  {
-    path: 'backup.s3.existingSecret',
-    says: 'Says which bucket, in the variables of rclone.',
-    initially: 'redis-backup-s3',
-  },
-  {
-    path: 'image.repository',
-    says: 'The image of redis and sentinel. valkey/valkey is one, too.',
-    initially: image.name,
-  },
-  {
-    path: 'image.tag',
-    says: 'With a version in it, or pods of one cluster may run different ones.',
-    initially: image.tag,
-    form: {
-      pattern: '^$|[0-9]',
-      otherwise: 'that is another image from time to time: write one with a version, like 8.0',
-    },
-  },
-  {
-    path: 'image.digest',
-    says: 'sha256:... of the image.',
-    initially: '',
-    form: { pattern: `^$|${DIGEST.source}`, otherwise: 'write sha256: and 64 hexadecimal digits' },
-  },
-  {
-    path: 'global.imageRegistry',
-    says: 'In front of every image, for a mirror: mirror.example.com/docker.',
-    initially: '',
-  },
-  {
-    path: 'global.imagePullSecrets',
-    says: 'Secrets with which images are pulled: - name: mine',
-    initially: [],
-    allows: { items: { type: 'object', required: ['name'] } },
-  },
-  { path: 'commonLabels', says: 'Labels for every object and pod.', initially: {} },
-  {
-    path: 'fullnameOverride',
-    says: 'In front of every name, in the place of the name of the release.',
-    initially: '',
-    form: { pattern: `^$|${SERVICE.source}`, otherwise: 'use lower-case letters, digits and dashes, a letter first' },
-  },
+]
+
+/** Returns every value of the chart, in the order of values.yaml. The images are those of the manifests. */
+export const valuesOf = (server: ImageParts, exporter: ImageParts = server): readonly ChartValue[] => [
+  ...NAMES,
+  ...imageValues('image', server, 'The image of Redis and Sentinel. valkey/valkey works too.'),
+  ...SECRETS,
+  ...SERVERS,
+  ...featureValues(exporter),
 ]

@@ -2,45 +2,62 @@ import type { Files } from '../kustomize/files.js'
 import { type JsonObject, sameJson } from '../kustomize/json.js'
 import { excludesOf } from '../options/overlays.js'
 import { renderFiles } from '../render/render.js'
-import { COMMON_LABEL, NAMESPACE, open, RELEASE } from './openings.js'
+import { NAMESPACE, open, RELEASE } from './openings.js'
 import type { Variant } from './superpose.js'
+import { IMPLIES, SWITCHES } from './switches.js'
 import type { ChartValue } from './values.js'
 
-/** The most pods that the chart has Services for. */
-const MOST = { replicas: 10, sentinels: 9 }
+/** One object of the manifests under every set of switches that changes it. */
+export interface ChartObject {
+  /** Kind and name, such as `StatefulSet/redis`. */
+  readonly key: string
+  /** The folder of its template. */
+  readonly group: string
+  readonly variants: readonly Variant[]
+}
 
 const subsets = (names: readonly string[]): string[][] =>
   names.reduce<string[][]>((all, name) => all.concat(all.map((some) => some.concat(name))), [[]])
 
+const withImplied = (names: readonly string[]): string[] =>
+  [...new Set(names.flatMap((name) => [name, IMPLIES[name] ?? name]))].sort()
+
+const baseGroupOf = (key: string): string => {
+  if (key.includes('sentinel')) return 'sentinel'
+  return /^(ConfigMap|Secret)\//.test(key) ? 'config' : 'redis'
+}
+
 /**
- * Every object of the manifests with each set of overlays that changes it, by its key. An overlay that does nothing to an
- * object by itself does nothing to it beside others either.
+ * Renders the manifests under every set of switches that matters. This relies on one property of the source: a switch
+ * that leaves an object unchanged on its own also leaves it unchanged together with others.
  */
-export const variantsOf = (
-  files: Files,
-  overlays: readonly string[],
-  values: readonly ChartValue[],
-): ReadonlyMap<string, readonly Variant[]> => {
+export const variantsOf = (source: Files, values: readonly ChartValue[]): ChartObject[] => {
+  const switches = Object.keys(SWITCHES)
+  // `render` takes only overlays, and two of the switches are components without one.
+  const files = new Map([...switches.map((name) => [`overlays/${name}/kustomization.yaml`, ''] as const), ...source])
   const rendered = new Map<string, ReadonlyMap<string, JsonObject>>()
   const renderedWith = (some: readonly string[]): ReadonlyMap<string, JsonObject> => {
-    const key = some.join()
-    const known = rendered.get(key)
-    if (known) return known
-    const about = { name: RELEASE, namespace: NAMESPACE, labels: { [COMMON_LABEL]: '' }, ...MOST }
-    // The Secret is there, for the values to fill.
-    const options = { overlays: some, noPassword: true, ...about }
-    const made = open(renderFiles(options, files), values)
-    rendered.set(key, made)
-    return made
+    const overlays = withImplied(some)
+    // `noPassword` adds the Secret, which the values then fill.
+    const options = { overlays, noPassword: true, name: RELEASE, namespace: NAMESPACE }
+    const objects = rendered.get(overlays.join()) ?? open(renderFiles(options, files), values)
+    rendered.set(overlays.join(), objects)
+    return objects
   }
-  const plain = renderedWith([])
-  const alone = overlays.map((overlay) => ({ overlay, objects: renderedWith([overlay]) }))
-  const keys = new Set(alone.flatMap(({ objects }) => [...objects.keys()]))
-  return new Map(
-    [...keys].map((key) => {
-      const changing = alone.filter(({ objects }) => !sameJson(objects.get(key), plain.get(key)))
-      const sets = subsets(changing.map(({ overlay }) => overlay)).filter((some) => excludesOf(some) === undefined)
-      return [key, sets.map((some) => ({ on: new Set(some), value: renderedWith(some).get(key) }))]
-    }),
-  )
+  const keys = new Set(switches.flatMap((name) => [...renderedWith([name]).keys()]))
+  return [...keys].map((key) => {
+    const under = (...some: string[]): JsonObject | undefined => renderedWith(some).get(key)
+    const changing = switches.filter((name) => {
+      const implied = IMPLIES[name]
+      return !sameJson(under(name), implied === undefined ? under() : under(implied))
+    })
+    const isClosed = (some: readonly string[]): boolean =>
+      withImplied(some).every((name) => some.includes(name) || !changing.includes(name))
+    const sets = subsets(changing).filter((some) => isClosed(some) && excludesOf(some) === undefined)
+    return {
+      key,
+      group: under() === undefined ? (changing[0] ?? '') : baseGroupOf(key),
+      variants: sets.map((some) => ({ on: new Set(some), value: under(...some) })),
+    }
+  })
 }

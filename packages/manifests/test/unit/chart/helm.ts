@@ -1,70 +1,103 @@
 import { execFile, spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import type { KubeConfig } from '@kubernetes/client-node'
-import { stringify } from 'yaml'
-import { parseDocuments } from '../../../src/kustomize/documents.js'
-import type { Files } from '../../../src/kustomize/files.js'
-import { isObject, type Json, type JsonObject } from '../../../src/kustomize/json.js'
+import { parseAllDocuments } from 'yaml'
+import type { JsonObject } from '../../../src/kustomize/json.js'
 
-/** Why no chart can be tried here, or undefined when it can. */
-export const helmMissing: string | undefined =
-  spawnSync('helm', ['version']).status === 0 ? undefined : 'helm is not on the PATH'
+/** The committed chart. */
+export const CHART = fileURLToPath(new URL('../../../../../charts/switchmaster', import.meta.url))
 
-/** A chart in a folder, for Helm. */
-export interface HelmChart extends Disposable {
-  readonly lint: (values: JsonObject) => string
-  /** The objects of a release, without its tests and what is said to Helm alone. Throws what Helm says. */
-  readonly template: (release: string, values: JsonObject) => Json[]
-  /** What Helm says of a release where it can look at a cluster: nothing where it would go on. */
-  readonly refusal: (kubeConfig: KubeConfig, release: string, values: JsonObject) => Promise<string>
-  /** What `helm test` makes. */
-  readonly tests: (release: string, values: JsonObject) => Json[]
+/** The Helm programs that the set-up has installed, or else the one on PATH. */
+export const HELMS: readonly string[] = (process.env.SWITCHMASTER_HELMS ?? 'helm').split(delimiter)
+
+/** Whether the chart's tests have to be skipped. */
+export const helmMissing = process.env.SWITCHMASTER_HELMS === undefined && spawnSync('helm', ['version']).status !== 0
+
+/** How to run Helm. */
+export interface HelmRun {
+  readonly helm?: string
+  readonly chart?: string
+  /** Lets `lookup` see this cluster, and makes the release an upgrade. */
+  readonly cluster?: KubeConfig
+  readonly command?: readonly string[]
 }
 
-const isTest = (object: Json): boolean => isObject(object) && JSON.stringify(object.metadata).includes('helm.sh/hook')
+/** A temporary folder with these files. */
+export const folderWith = (files: Iterable<readonly [string, string]>): Disposable & { readonly path: string } => {
+  const path = mkdtempSync(join(tmpdir(), 'chart-'))
+  for (const [name, text] of files) {
+    mkdirSync(dirname(join(path, name)), { recursive: true })
+    writeFileSync(join(path, name), text)
+  }
+  return { path, [Symbol.dispose]: () => rmSync(path, { recursive: true, force: true }) }
+}
 
-/** The annotation of what stays when a release goes. */
-const KEPT = /^ {2}annotations:\n {4}helm\.sh\/resource-policy: keep\n/gm
+/** A parent chart that depends on the chart under these aliases. */
+export const parentOf = (...aliases: string[]): ReturnType<typeof folderWith> => {
+  const dependencies = aliases.map((alias) => ({
+    name: 'switchmaster',
+    version: '*',
+    alias,
+    condition: `${alias}.enabled`,
+  }))
+  const parent = folderWith([
+    ['Chart.yaml', JSON.stringify({ apiVersion: 'v2', name: 'shop', version: '1.0.0', dependencies })],
+  ])
+  cpSync(CHART, join(parent.path, 'charts/switchmaster'), { recursive: true })
+  return parent
+}
 
-/** Writes a chart down. */
-export const openChart = (files: Files): HelmChart => {
-  const folder = mkdtempSync(join(tmpdir(), 'chart-'))
-  const write = (path: string, text: string) => {
-    mkdirSync(dirname(join(folder, path)), { recursive: true })
-    writeFileSync(join(folder, path), text)
-  }
-  for (const [path, text] of files) write(`switchmaster/${path}`, text)
-  const withValues = (command: readonly string[], values: JsonObject): string[] => {
-    write('values.yaml', stringify(values))
-    return [...command, '--namespace', 'shop', '--values', join(folder, 'values.yaml')]
-  }
-  const helm = (command: readonly string[], values: JsonObject): string => {
-    const args = withValues(command, values)
-    const { status, stdout, stderr } = spawnSync('helm', args, { encoding: 'utf8' })
-    if (status !== 0) throw new Error(`${stderr}${stdout}`)
-    return stdout
-  }
-  const chart = join(folder, 'switchmaster')
-  const template = (release: string) => ['template', release, chart, '--kube-version', 'v1.34.0']
-  const all = (release: string, values: JsonObject): Json[] =>
-    parseDocuments(helm(template(release), values).replace(KEPT, ''), 'helm template')
-  return {
-    lint: (values) => helm(['lint', '--strict', chart], values),
-    template: (release, values) => all(release, values).filter((object) => !isTest(object)),
-    refusal: async (kubeConfig, release, values) => {
-      write('kubeconfig', kubeConfig.exportConfig())
-      const command = [...template(release), '--dry-run=server', '--kubeconfig', join(folder, 'kubeconfig')]
-      // Not in one go: the server that it asks may be in this process.
-      const asked = promisify(execFile)('helm', withValues(command, values), { maxBuffer: 2 ** 24 })
-      return asked.then(
-        () => '',
-        ({ stderr }) => String(stderr),
-      )
+/** Runs `helm template` for the release orders in the namespace shop, or another command. Rejects with Helm's message. */
+export const runHelm = async (values: JsonObject, options: HelmRun = {}): Promise<string> => {
+  const { helm = HELMS[0] ?? '', chart = CHART, cluster, command = ['template', 'orders'] } = options
+  using folder = folderWith([
+    ['values.json', JSON.stringify(values)],
+    ['kubeconfig', cluster?.exportConfig() ?? ''],
+  ])
+  const args = [...command, chart, '--namespace', 'shop', '--kube-version', 'v1.34.0']
+  args.push('--values', join(folder.path, 'values.json'), '--kubeconfig', join(folder.path, 'kubeconfig'))
+  if (cluster) args.push('--dry-run=server', '--is-upgrade')
+  const env = { ...process.env, KUBECACHEDIR: folder.path }
+  const { stdout } = await promisify(execFile)(helm, args, { maxBuffer: 2 ** 24, env }).catch(({ stderr, stdout }) => {
+    throw new Error(`${stderr}${stdout}`)
+  })
+  return stdout
+}
+
+/** The objects of a release, read as Kubernetes reads YAML. A duplicate key is an error. */
+export const objectsOf = async (values: JsonObject, options?: HelmRun): Promise<JsonObject[]> =>
+  parseAllDocuments(await runHelm(values, options), { version: '1.1' }).flatMap((document) => {
+    if (document.errors.length > 0) throw document.errors[0]
+    return document.toJS() ?? []
+  })
+
+/** The problems for which the chart refuses the values, one per item. */
+export const problemsOf = (values: JsonObject, options?: HelmRun): Promise<string[]> =>
+  runHelm(values, options).then(
+    () => [],
+    (error: Error) => {
+      if (!error.message.includes('nothing was changed')) throw error
+      return [...error.message.matchAll(/^- (.*)$/gm)].map(([, problem = '']) => problem)
     },
-    tests: (release, values) => all(release, values).filter(isTest),
-    [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }),
+  )
+
+/** Builds nested values from paths such as `auth.password`. */
+export const nested = (entries: Iterable<readonly [string, unknown]>): JsonObject => {
+  const root: JsonObject = {}
+  for (const [path, value] of entries) {
+    const keys = path.split('.')
+    const group = keys
+      .slice(0, -1)
+      .reduce((at, key) => Object.assign(at, { [key]: at[key] ?? {} })[key] as JsonObject, root)
+    Object.assign(group, { [keys.at(-1) ?? '']: value })
   }
+  return root
 }
+
+/** Finds an object by its kind and name. */
+export const find = (objects: readonly JsonObject[], kind: string, name: string): JsonObject | undefined =>
+  objects.find((object) => object.kind === kind && (object.metadata as JsonObject).name === name)

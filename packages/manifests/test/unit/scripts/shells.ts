@@ -13,7 +13,7 @@ export const scriptFiles = (): readonly string[] =>
 
 /** Those of the walkthrough, of the components and of the chart. */
 export const otherScriptFiles = (): readonly string[] =>
-  ['kustomize/classic/scripts', 'kustomize/components/haproxy', 'kustomize/components/backup', 'chart/files']
+  ['kustomize/classic/scripts', 'kustomize/components/haproxy', 'kustomize/components/backup', 'chart-source/files']
     .map((folder) => fileURLToPath(new URL(`../../../${folder}/`, import.meta.url)))
     .flatMap((folder) => readdirSync(folder).flatMap((name) => (name.endsWith('.sh') ? [`${folder}${name}`] : [])))
 

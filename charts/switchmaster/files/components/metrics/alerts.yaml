@@ -1,0 +1,80 @@
+# Rules for Prometheus, to be taken into its rule files or into a PrometheusRule. What each alert means and what to do
+# about it stands in docs/operations.md, under its name. `cluster` tells several clusters in one namespace apart: Prometheus
+# has to set it, from the label app.kubernetes.io/instance of the pods; with one cluster in a namespace it may be absent.
+groups:
+  - name: switchmaster
+    rules:
+      - alert: RedisNoMaster
+        expr: |
+          (count by (namespace, cluster) (redis_up) unless count by (namespace, cluster) (redis_instance_info{role="master"}))
+          or absent(redis_up)
+        for: 30s
+        labels: { severity: critical }
+        annotations: { summary: No redis pod is the master. }
+      - alert: RedisTwoMasters
+        expr: count by (namespace, cluster) (redis_instance_info{role="master"}) > 1
+        for: 30s
+        labels: { severity: critical }
+        annotations: { summary: More than one redis pod has the master role. }
+      - alert: RedisSentinelsDisagree
+        expr: |
+          count by (namespace, cluster, master_name) (
+            count by (namespace, cluster, master_name, master_address) (redis_sentinel_master_status)
+          ) > 1
+        for: 1m
+        labels: { severity: critical }
+        annotations: { summary: The sentinels report different masters. }
+      - alert: RedisNoQuorum
+        expr: redis_sentinel_master_ckquorum_status == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations: { summary: A sentinel cannot reach the quorum that a failover requires. }
+      - alert: RedisSentinelInTilt
+        expr: redis_sentinel_tilt == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations: { summary: A sentinel is in TILT mode and does not take part in failovers. }
+      - alert: RedisReplicaWithoutMaster
+        expr: redis_master_link_up == 0
+        for: 1m
+        labels: { severity: warning }
+        annotations: { summary: A replica is disconnected from its master. }
+      - alert: RedisReplicaNotPromotable
+        expr: redis_slave_priority == 0
+        for: 10m
+        labels: { severity: warning }
+        annotations: { summary: A replica has not finished its initial sync and cannot be promoted. }
+      - alert: RedisPodWithoutServer
+        expr: redis_up == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations: { summary: The server in a pod does not reply. Check the pod log for the reason. }
+      - alert: RedisWritesRefused
+        expr: redis_connected_slaves < 1 and on (instance) redis_instance_info{role="master"}
+        for: 30s
+        labels: { severity: critical }
+        annotations: { summary: The master has no replica and rejects writes. }
+      - alert: RedisMemoryNearlyFull
+        expr: redis_memory_used_bytes / redis_memory_max_bytes > 0.9 and redis_memory_max_bytes > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations: { summary: Memory usage is above 90% of maxmemory. }
+      # The applications export this metric, with recordMetrics() of the client.
+      - alert: RedisWritesLost
+        expr: |
+          sum by (namespace, switchmaster_master_name) (
+            increase(switchmaster_writes_lost_total{switchmaster_bound="at_most"}[10m])
+          ) > 0
+        labels: { severity: critical }
+        annotations: { summary: A new master may lack writes that were acknowledged to an application. }
+      # By the figures of kube-state-metrics, where that is; without the overlay backup there is no such CronJob.
+      # One that has never succeeded has no time of its last success: its own age counts then.
+      - alert: RedisBackupTooOld
+        expr: |
+          time() - (
+            kube_cronjob_status_last_successful_time{cronjob=~".*redis-backup"}
+            or kube_cronjob_created{cronjob=~".*redis-backup"}
+          ) > 26 * 3600
+        for: 5m
+        labels: { severity: warning }
+        annotations: { summary: No backup has succeeded for more than a day. }

@@ -1,0 +1,20 @@
+{{- /* Generated from packages/manifests/kustomize by `npm run chart`. Do not edit. */}}
+{{- include "switchmaster.init" . }}
+{{- $name := include "switchmaster.name" . }}
+{{- if .Values.backup.s3.enabled }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "switchmaster.hashedName" (list . "redis-backup-s3") }}
+  namespace: {{ include "switchmaster.namespace" . | quote }}
+  labels:
+    app.kubernetes.io/instance: {{ $name | quote }}
+    {{- with .Values.commonLabels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+  {{- with .Values.commonAnnotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+data: {{- include "switchmaster.data.redis-backup-s3" . | fromYaml | toYaml | nindent 2 }}
+{{- end }}

@@ -1,0 +1,5 @@
+{{- include "switchmaster.init" . }}
+{{- range include "switchmaster.extraObjects" .Values.extraDeploy | fromJsonArray }}
+---
+{{ toYaml . }}
+{{- end }}

@@ -1,0 +1,30 @@
+{{- /* Generated from packages/manifests/kustomize by `npm run chart`. Do not edit. */}}
+{{- include "switchmaster.init" . }}
+{{- $name := include "switchmaster.name" . }}
+{{- if and .Values.metrics.enabled .Values.networkPolicy.enabled }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ $name }}-redis-metrics
+  namespace: {{ include "switchmaster.namespace" . | quote }}
+  labels:
+    {{- include "switchmaster.selectorLabels" (list . "") | nindent 4 }}
+    {{- with .Values.commonLabels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+  {{- with .Values.commonAnnotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "switchmaster.selectorLabels" (list . "") | nindent 6 }}
+    matchExpressions: [ { key: app.kubernetes.io/component, operator: In, values: [ redis, sentinel ] } ]
+  policyTypes: [ Ingress ]
+  ingress:
+    - from:
+        - namespaceSelector: {}
+          podSelector: { matchExpressions: [ { key: redis-monitoring, operator: In, values: [ "true" ] } ] }
+      ports: [ { port: 9121, protocol: TCP } ]
+{{- end }}

@@ -1,0 +1,299 @@
+{{- /* Generated from packages/manifests/kustomize by `npm run chart`. Do not edit. */}}
+{{- include "switchmaster.init" . }}
+{{- $name := include "switchmaster.name" . }}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}-sentinel
+  namespace: {{ include "switchmaster.namespace" . | quote }}
+  labels:
+    {{- include "switchmaster.selectorLabels" (list . "sentinel") | nindent 4 }}
+    {{- with .Values.commonLabels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+  annotations: {{- include "switchmaster.statefulSetAnnotations" . | nindent 4 }}
+spec:
+  replicas: {{ int64 .Values.sentinel.replicaCount }}
+  serviceName: {{ $name }}-sentinel-headless
+  podManagementPolicy: Parallel
+  updateStrategy: { type: RollingUpdate }
+  minReadySeconds: 15
+  persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
+  selector:
+    matchLabels:
+      {{- include "switchmaster.selectorLabels" (list . "sentinel") | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- include "switchmaster.selectorLabels" (list . "sentinel") | nindent 8 }}
+        {{- with merge (dict) .Values.sentinel.podLabels .Values.commonLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      {{- if .Values.metrics.enabled }}
+      {{- with merge (dict) .Values.sentinel.podAnnotations .Values.commonAnnotations (dict "prometheus.io/scrape" "true" "prometheus.io/port" "9121" "kubectl.kubernetes.io/default-container" "sentinel") }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- else }}
+      {{- with merge (dict) .Values.sentinel.podAnnotations .Values.commonAnnotations }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- end }}
+    spec:
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: {{ .Values.serviceAccount.automountServiceAccountToken }}
+      enableServiceLinks: true
+      securityContext:
+        runAsNonRoot: true
+        {{- if not .Values.userAssigned.enabled }}
+        runAsUser: 999
+        runAsGroup: 999
+        fsGroup: 999
+        {{- end }}
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
+      dnsConfig:
+        options:
+          - { name: ndots, value: "2" }
+          - { name: timeout, value: "1" }
+          - { name: attempts, value: "2" }
+      affinity:
+        {{- if not (hasKey .Values.sentinel.affinity "podAntiAffinity") }}
+        podAntiAffinity:
+          {{- if eq .Values.podAntiAffinityPreset "hard" }}
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  {{- include "switchmaster.selectorLabels" (list . "sentinel") | nindent 18 }}
+          {{- else }}
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    {{- include "switchmaster.selectorLabels" (list . "sentinel") | nindent 20 }}
+          {{- end }}
+        {{- end }}
+        {{- with .Values.sentinel.affinity }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      containers:
+        {{- if and (not .Values.tls.enabled) .Values.metrics.enabled }}
+        - name: exporter
+          image: {{ include "switchmaster.image" (list . .Values.metrics.image) | quote }}
+          imagePullPolicy: {{ .Values.metrics.image.pullPolicy }}
+          env:
+            - { name: REDIS_ADDR, value: "redis://127.0.0.1:26379" }
+            - { name: REDIS_PASSWORD_FILE, value: /run/exporter/passwords.json }
+            {{- with .Values.metrics.extraEnvVars }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          ports: [ { name: metrics, containerPort: 9121 } ]
+          livenessProbe: { httpGet: { path: /health, port: metrics }, periodSeconds: 20, timeoutSeconds: 5 }
+          {{- with .Values.metrics.resources }}
+          resources: {{- toYaml . | nindent 12 }}
+          {{- end }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
+          volumeMounts: [ { name: exporter, mountPath: /run/exporter, readOnly: true } ]
+        {{- end }}
+        - name: sentinel
+          image: {{ include "switchmaster.image" (list . .Values.image) | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          command: [ sh, /scripts/sentinel-start.sh ]
+          env:
+            {{- if .Values.tls.enabled }}
+            - { name: TLS, value: required }
+            {{- end }}
+            {{- if or .Values.useHostnames .Values.tls.enabled }}
+            - { name: ANNOUNCE, value: hostnames }
+            {{- end }}
+            - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+            {{- if not (or .Values.useHostnames .Values.tls.enabled) }}
+            - { name: ANNOUNCE, value: clusterip }
+            {{- end }}
+            - name: MEMORY_LIMIT_BYTES
+              valueFrom: { resourceFieldRef: { containerName: sentinel, resource: limits.memory } }
+            {{- with .Values.sentinel.extraEnvVars }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          ports: [ { name: sentinel, containerPort: 26379 } ]
+          lifecycle: { preStop: { exec: { command: [ sh, /scripts/sentinel-prestop.sh ] } } }
+          startupProbe:
+            exec: { command: [ sh, /scripts/probe.sh, ready ] }
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 1800
+          livenessProbe:
+            exec: { command: [ sh, /scripts/probe.sh, alive ] }
+            initialDelaySeconds: 10
+            periodSeconds: 20
+            timeoutSeconds: 5
+            failureThreshold: 3
+          readinessProbe:
+            {{- if not .Values.tls.enabled }}
+            tcpSocket: { port: sentinel }
+            {{- end }}
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 2
+            {{- if .Values.tls.enabled }}
+            exec: { command: [ sh, /scripts/probe.sh, ready ] }
+            {{- end }}
+          {{- with .Values.sentinel.resources }}
+          resources: {{- toYaml . | nindent 12 }}
+          {{- end }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
+          volumeMounts:
+            {{- if .Values.tls.enabled }}
+            - { name: tls, mountPath: /tls, readOnly: true }
+            {{- end }}
+            - { name: data, mountPath: /data }
+            - { name: run, mountPath: /run/switchmaster }
+            - { name: run, mountPath: /tmp }
+            - { name: scripts, mountPath: /scripts, readOnly: true }
+            - { name: config, mountPath: /config, readOnly: true }
+            - { name: auth, mountPath: /auth, readOnly: true }
+            {{- with .Values.sentinel.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          {{- with include "switchmaster.envFrom" .Values.sentinel }}
+          envFrom: {{- . | nindent 12 }}
+          {{- end }}
+        {{- if and .Values.tls.enabled .Values.metrics.enabled }}
+        - name: exporter
+          image: {{ include "switchmaster.image" (list . .Values.metrics.image) | quote }}
+          imagePullPolicy: {{ .Values.metrics.image.pullPolicy }}
+          env:
+            - { name: REDIS_ADDR, value: "rediss://127.0.0.1:26379" }
+            - { name: REDIS_EXPORTER_SKIP_TLS_VERIFICATION, value: "true" }
+            - { name: REDIS_PASSWORD_FILE, value: /run/exporter/passwords.json }
+            {{- with .Values.metrics.extraEnvVars }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          ports: [ { name: metrics, containerPort: 9121 } ]
+          livenessProbe: { httpGet: { path: /health, port: metrics }, periodSeconds: 20, timeoutSeconds: 5 }
+          {{- with .Values.metrics.resources }}
+          resources: {{- toYaml . | nindent 12 }}
+          {{- end }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
+          volumeMounts: [ { name: exporter, mountPath: /run/exporter, readOnly: true } ]
+        {{- end }}
+        {{- with .Values.sentinel.sidecars }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      volumes:
+        {{- if .Values.tls.enabled }}
+        - name: tls
+          secret:
+            {{- include "switchmaster.tlsSecret" . | nindent 12 }}
+            optional: true
+            defaultMode: 288
+        {{- end }}
+        {{- if .Values.metrics.enabled }}
+        - { name: exporter, emptyDir: { medium: Memory, sizeLimit: 1Mi } }
+        {{- end }}
+        - { name: run, emptyDir: { medium: Memory, sizeLimit: 64Mi } }
+        - name: scripts
+          configMap:
+            name: {{ include "switchmaster.hashedName" (list . "redis-scripts") }}
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: {{ include "switchmaster.hashedName" (list . "redis-config") }}
+              - configMap:
+                  name: {{ $name }}-redis-switches
+                  optional: true
+        - name: auth
+          secret:
+            {{- include "switchmaster.authSecret" . | nindent 12 }}
+            optional: true
+            defaultMode: 288
+        {{- with .Values.sentinel.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      {{- with .Values.sentinel.nodeSelector }}
+      nodeSelector: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- with .Values.sentinel.tolerations }}
+      tolerations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- with .Values.sentinel.priorityClassName }}
+      priorityClassName: {{ quote . }}
+      {{- end }}
+      {{- with .Values.sentinel.schedulerName }}
+      schedulerName: {{ quote . }}
+      {{- end }}
+      {{- with .Values.sentinel.hostAliases }}
+      hostAliases: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- with include "switchmaster.imagePullSecrets" . }}
+      imagePullSecrets: {{- . | nindent 8 }}
+      {{- end }}
+      {{- with include "switchmaster.serviceAccountName" . }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
+      {{- if .Values.metrics.enabled }}
+      initContainers:
+        - name: exporter-password
+          image: {{ include "switchmaster.image" (list . .Values.image) | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          env: [ { name: RUN_DIR, value: /run/exporter } ]
+          resources: { requests: { cpu: 10m, memory: 32Mi }, limits: { memory: 64Mi } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
+          volumeMounts:
+            - { name: exporter, mountPath: /run/exporter }
+            - { name: scripts, mountPath: /scripts, readOnly: true }
+            - { name: auth, mountPath: /auth, readOnly: true }
+          command: [ sh, /scripts/exporter-password.sh, sentinel-password, "127.0.0.1:26379" ]
+        {{- with .Values.sentinel.initContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      {{- else }}
+      {{- with .Values.sentinel.initContainers }}
+      initContainers: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- end }}
+      {{- if .Values.sentinel.topologySpreadConstraints }}
+      topologySpreadConstraints: {{- toYaml .Values.sentinel.topologySpreadConstraints | nindent 8 }}
+      {{- else }}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              {{- include "switchmaster.selectorLabels" (list . "sentinel") | nindent 14 }}
+      {{- end }}
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+        labels:
+          app.kubernetes.io/instance: {{ $name | quote }}
+      spec:
+        accessModes: [ ReadWriteOnce ]
+        resources:
+          requests:
+            storage: {{ .Values.sentinel.persistence.size | quote }}
+        volumeMode: Filesystem
+        {{- with include "switchmaster.storageClass" (list . "sentinel") }}
+        storageClassName: {{- . | nindent 10 }}
+        {{- end }}
+      status: { phase: Pending }

@@ -1,0 +1,38 @@
+# shellcheck shell=sh
+# Does what a client does first: asks a sentinel for the master, then checks that server's role. It retries, because a new
+# cluster needs some time to elect a master.
+cli=$(command -v valkey-cli || command -v redis-cli)
+
+# ask PASSWORD-KEY HOST PORT COMMAND...: prints the reply or the error.
+ask() {
+  REDISCLI_AUTH=$(head -n 1 "/auth/$1")
+  export REDISCLI_AUTH
+  [ -n "$REDISCLI_AUTH" ] || unset REDISCLI_AUTH
+  host=$2 port=$3
+  shift 3
+  [ ! -f /tls/ca.crt ] || set -- --tls --cacert /tls/ca.crt "$@"
+  timeout 5 "$cli" -h "$host" -p "$port" "$@" 2>&1
+}
+
+# check: sets quorum, address and role, and succeeds if the cluster is usable.
+check() {
+  address=unknown role=unknown
+  quorum=$(ask sentinel-password "$SENTINEL_HOST" 26379 SENTINEL CKQUORUM "$MASTER_NAME")
+  case $quorum in OK*) ;; *) return 1 ;; esac
+  address=$(ask sentinel-password "$SENTINEL_HOST" 26379 SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | paste -s -d ' ' -)
+  role=$(ask password "${address% *}" "${address##* }" ROLE | head -n 1)
+  [ "$role" = master ]
+}
+
+status=0
+deadline=$(($(date +%s) + WAIT_SECONDS))
+until check; do
+  if [ "$(date +%s)" -ge "$deadline" ]; then
+    echo "The cluster was not usable within $WAIT_SECONDS seconds. Check the logs of its pods."
+    status=1
+    break
+  fi
+  sleep 2
+done
+printf '%s\n' "quorum: ${quorum:-no reply}" "master: $address" "role: ${role:-no reply}"
+exit "$status"

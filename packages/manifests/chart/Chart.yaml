@@ -1,6 +1,0 @@
-apiVersion: v2
-name: switchmaster
-description: Redis with Sentinel, whose master hands over before its pod ends.
-type: application
-kubeVersion: ">=1.30.0-0"
-keywords: [redis, valkey, sentinel, high-availability]

@@ -1,0 +1,41 @@
+import { toYaml } from '../yaml.js'
+import { REFUSED, RENAMED } from './bitnami-values.js'
+import type { ChartValue } from './values.js'
+
+/** Values of this chart that bitnami's does not have. Every other value has the same name and meaning in both. */
+export const OWN_VALUES: RegExp =
+  /^(backup|cache|externalAccess|haproxy|join|persistence|podAntiAffinityPreset|roleLabels|userAssigned)\b|^auth\.(sentinelPassword|existingSecretSentinelPasswordKey)$|^sentinel\.(replicaCount|pod|nodeSelector|tolerations|affinity|topology|priority|scheduler|hostAliases|initContainers|sidecars|pdb)/
+
+const code = (text: string): string => `\`${text}\``
+
+const INTRODUCTION = `# Values of bitnami's redis chart
+
+This table covers every value of bitnami's \`redis\` chart 23.1.1, and a few that other charts use.
+
+- **same**: the value has the same name here. Defaults can differ; see values.yaml.
+- **renamed**: the chart accepts the value and applies it to the one shown. Setting both differently is refused.
+- **refused**: the chart fails with the reason shown, unless the value is empty or has a setting listed as accepted.
+
+\`{a,b}.c\` means \`a.c\` and \`b.c\`. A row for a group covers the values in it that have no row. Sentinels run in separate
+pods here, so \`replica.*\` does not apply to them: set the same keys under \`sentinel\`.
+
+| Value | Here | Details |
+|---|---|---|
+`
+
+/** Returns the text of BITNAMI.md, from the same tables that the chart's checks read. */
+export const bitnamiPage = (values: readonly ChartValue[]): string => {
+  const same = Map.groupBy(
+    values.map(({ path }) => path).filter((path) => !OWN_VALUES.test(path)),
+    (path) => (path.includes('.') ? path.slice(0, path.lastIndexOf('.') + 1) : ''),
+  )
+  const rows = [
+    ...[...same.values()].map((paths) => [paths.map(code).join(', '), 'same', '']),
+    ...[...RENAMED].map(([path, to]) => [code(path), 'renamed', to.map(code).join(' and ')]),
+    ...REFUSED.map(([paths, reason, ...accepts]) => {
+      const accepted = accepts.map((setting) => code(toYaml(setting, { flow: true }).trim())).join(', ')
+      return [code(paths), 'refused', `${reason}${accepted && ` (accepted: ${accepted})`}`]
+    }),
+  ]
+  return INTRODUCTION + rows.map((cells) => `| ${cells.join(' | ')} |\n`).join('')
+}

@@ -1,0 +1,68 @@
+import { isObject, type Json, type JsonObject } from '../kustomize/json.js'
+import { block, inline, keyIf, optional, optionalText, optionalYaml, spread, template } from './marks.js'
+import { objectAt, valueAt } from './places.js'
+
+/** The group of values for the pods of each StatefulSet. */
+export const POD_GROUPS: Readonly<Record<string, string>> = { redis: 'replica', sentinel: 'sentinel' }
+
+/** Adds the items of a value to a list, which the manifests may not have. */
+const extend = (parent: JsonObject | undefined, key: string, expression: string): void => {
+  if (parent === undefined) return
+  const own = parent[key]
+  parent[key] = Array.isArray(own) ? [...own, spread(expression)] : optional(expression)
+}
+
+/** Keeps an entry of the manifests unless `condition` holds. */
+const keepUnless = (parent: JsonObject, key: string, condition: string): void => {
+  parent[keyIf(condition, key, false)] = parent[key] ?? null
+  Reflect.deleteProperty(parent, key)
+}
+
+const merged = (maps: readonly string[]): string => (maps.length === 1 ? maps.join() : `merge (dict) ${maps.join(' ')}`)
+
+const dictOf = (entries: Json | undefined): string[] =>
+  isObject(entries)
+    ? [
+        `(dict ${Object.entries(entries)
+          .flatMap((pair) => pair.map((text) => JSON.stringify(text)))
+          .join(' ')})`,
+      ]
+    : []
+
+const openServerPod = (spec: JsonObject, container: string, values: string): void => {
+  const server = objectAt(spec, `containers/${container}`)
+  extend(server, 'env', `${values}.extraEnvVars`)
+  extend(server, 'volumeMounts', `${values}.extraVolumeMounts`)
+  if (server) server.envFrom = optionalYaml(`include "switchmaster.envFrom" ${values}`)
+  extend(objectAt(spec, 'containers/exporter'), 'env', '.Values.metrics.extraEnvVars')
+  extend(spec, 'containers', `${values}.sidecars`)
+  extend(spec, 'initContainers', `${values}.initContainers`)
+  extend(spec, 'volumes', `${values}.extraVolumes`)
+  const affinity = objectAt(spec, 'affinity') ?? {}
+  keepUnless(affinity, 'podAntiAffinity', `hasKey ${values}.affinity "podAntiAffinity"`)
+  affinity[inline('affinity')] = spread(`${values}.affinity`)
+  const spreading = `${values}.topologySpreadConstraints`
+  keepUnless(spec, 'topologySpreadConstraints', spreading)
+  spec[keyIf(spreading, 'topologySpreadConstraints')] = block(`toYaml ${spreading}`)
+  spec.automountServiceAccountToken = template('{{ .Values.serviceAccount.automountServiceAccountToken }}')
+}
+
+/** Puts marks into the pod template of the workload with this key. */
+export const openPod = (pod: JsonObject, key: string): void => {
+  const [kind, name = ''] = key.split('/')
+  const group = kind === 'StatefulSet' ? POD_GROUPS[name] : undefined
+  const own = (value: string): string[] => (group === undefined ? [] : [`.Values.${group}.${value}`])
+  const metadata = objectAt(pod, 'metadata') ?? {}
+  const spec = objectAt(pod, 'spec') ?? {}
+  const labels = merged([...own('podLabels'), '.Values.commonLabels'])
+  const annotations = merged([...own('podAnnotations'), '.Values.commonAnnotations', ...dictOf(metadata.annotations)])
+  metadata.labels = { ...objectAt(metadata, 'labels'), [inline('common')]: spread(labels) }
+  metadata.annotations = optional(annotations)
+  for (const container of [spec.containers, spec.initContainers].flat().filter(isObject)) {
+    const image = valueAt(container, ['name']) === 'exporter' ? 'metrics.image' : 'image'
+    container.imagePullPolicy = template(`{{ .Values.${image}.pullPolicy }}`)
+  }
+  spec.imagePullSecrets = optionalYaml('include "switchmaster.imagePullSecrets" .')
+  if (kind !== 'Deployment') spec.serviceAccountName = optionalText('include "switchmaster.serviceAccountName" .')
+  if (group !== undefined) openServerPod(spec, name, `.Values.${group}`)
+}

@@ -1,0 +1,109 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { OWN_VALUES } from '../../../src/chart/bitnami-page.js'
+import { expand, RENAMED, refusedByPath } from '../../../src/chart/bitnami-values.js'
+import { valuesOf } from '../../../src/chart/values.js'
+import { helmMissing, nested, problemsOf, runHelm } from './helm.js'
+
+const BITNAMI = readFileSync(new URL('bitnami-paths.txt', import.meta.url), 'utf8')
+  .trim()
+  .split('\n')
+  .slice(1)
+  .flatMap(expand)
+const OURS = valuesOf({ name: 'redis', tag: '8.0', digest: '' }).map(({ path }) => path)
+const REFUSED = refusedByPath()
+
+const isWithin = (path: string, group: string): boolean => `${path}.`.startsWith(`${group}.`)
+const isAccepted = (path: string): boolean =>
+  [...OURS, ...RENAMED.keys()].some((known) => isWithin(path, known) || isWithin(known, path))
+const rowOf = (path: string): string | undefined =>
+  Object.keys(REFUSED)
+    .filter((row) => isWithin(path, row))
+    .sort((a, b) => b.length - a.length)[0]
+
+/** For each value of ours, a setting whose effect can be found in the output by a unique word or number. */
+const SAMPLES: Readonly<Record<string, (word: string) => unknown>> = {
+  'resources|restoreResources': (word) => ({ limits: { [`example.com/${word}`]: 1 } }),
+  '(?<!honor)Labels|[aA]nnotations|nodeSelector': (word) => ({ [word]: 'x' }),
+  affinity: (word) => ({ nodeAffinity: { word } }),
+  extraDeploy: (word) => [{ apiVersion: 'v1', kind: word, metadata: {} }],
+  extraVolumeMounts: (word) => [{ name: 'data', mountPath: `/${word}` }],
+  'tolerations|Constraints|hostAliases|extraEnvVars|extraVolumes|[iI]nitContainers|sidecars|[pP]ullSecrets|gress|elabelings|rules':
+    (word) => [{ name: word }],
+  SourceRanges: (word) => [word],
+  'Secret|CM|Key|Filename|Name|name|Override|Class|namespace|repository|registry|masterSet|[cC]onfiguration|tag': (
+    word,
+  ) => word,
+}
+const sampleFor = (path: string, word: string): unknown =>
+  Object.entries(SAMPLES).find(([names]) => new RegExp(`(${names})$`).test(path))?.[1](word)
+
+/** These give way to another value, and are tested with their precedence in values.test.ts. */
+const OVERRIDDEN = /^(nameOverride|secretAnnotations|global\.(storageClass|defaultStorageClass)|.*allowExternal.*)$/
+const ON = ['tls', 'metrics', 'metrics.serviceMonitor', 'metrics.prometheusRule', 'backup.s3', 'externalAccess'].map(
+  (group) => [`${group}.enabled`, true] as const,
+)
+
+it("the table has exactly one row for each of bitnami's values", () => {
+  expect(BITNAMI.length).toBeGreaterThan(500)
+  expect(BITNAMI.filter((path) => !isAccepted(path) && rowOf(path) === undefined)).toEqual([])
+  expect([...RENAMED.keys(), ...Object.keys(REFUSED)].filter((path) => OURS.includes(path))).toEqual([])
+  expect([...RENAMED.keys()].filter((path) => path in REFUSED)).toEqual([])
+  expect([...RENAMED.values()].flat().filter((path) => !OURS.includes(path))).toEqual([])
+  expect(OURS.filter((path) => OWN_VALUES.test(path) === BITNAMI.some((theirs) => isWithin(theirs, path)))).toEqual([])
+})
+
+describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
+  it('refuses every refused value with the reason in the table', async () => {
+    const paths = BITNAMI.filter((path) => !isAccepted(path))
+    const problems = await problemsOf(nested([['auth.password', 'x'], ...paths.map((path) => [path, 'set'] as const)]))
+    const reported = problems.map((problem) => problem.split(' is not supported: '))
+    const isReported = (path: string) =>
+      reported.some(([name = '', reason]) => isWithin(path, name) && reason === REFUSED[rowOf(path) ?? '']?.reason)
+    expect(paths.filter((path) => !isReported(path))).toEqual([])
+  })
+
+  it('accepts the settings that the table lists as accepted', async () => {
+    const accepted = Object.entries(REFUSED).flatMap(([path, { accepts }]) =>
+      accepts ? [[path, accepts[0]] as const] : [],
+    )
+    expect(await problemsOf(nested([['auth.password', 'x'], ...accepted]))).toEqual([])
+  })
+
+  it('puts every text, map and list value into the objects', async () => {
+    const samples = OURS.filter((path) => !OVERRIDDEN.test(path))
+      .map((path, index) => ({ path, word: `w${index}w`, sample: sampleFor(path, `w${index}w`) }))
+      .filter(({ sample }) => sample !== undefined)
+    const output = await runHelm(
+      nested([...ON, ['serviceAccount.create', true], ...samples.map(({ path, sample }) => [path, sample] as const)]),
+    )
+    expect(samples.length).toBeGreaterThan(75)
+    expect(samples.filter(({ word }) => !output.includes(word)).map(({ path }) => path)).toEqual([])
+  })
+
+  it('gives every renamed value the same effect as the values that it sets', async () => {
+    const OTHERS: Readonly<Record<string, unknown>> = {
+      password: 'x',
+      podAntiAffinityPreset: 'hard',
+      size: '3Gi',
+      type: 'LoadBalancer',
+      minAvailable: 2,
+      maxUnavailable: '',
+    }
+    const sample = (path: string) => sampleFor(path, 'word') ?? OTHERS[path.split('.').at(-1) ?? ''] ?? true
+    const base = [
+      ...ON.slice(0, -1),
+      ['auth.password', 'x'],
+      ['serviceAccount.create', true],
+      ['externalAccess.enabled', true],
+    ] as const
+    for (const prefix of [/^master\./, /^(replica|sentinel)\./, /^(?!master\.|replica\.|sentinel\.)/]) {
+      const rows = [...RENAMED].filter(([path]) => prefix.test(path))
+      const targets = rows.flatMap(([, to]) => to)
+      const rest = base.filter(([path]) => !targets.includes(path))
+      const theirs = rows.map(([path, [to = '']]) => [path, sample(to)] as const)
+      const ours = targets.map((path) => [path, sample(path)] as const)
+      expect(await runHelm(nested([...rest, ...theirs]))).toBe(await runHelm(nested([...rest, ...ours])))
+    }
+  })
+})

@@ -1,0 +1,174 @@
+import { describe, expect, it } from 'vitest'
+import { valueAt } from '../../../src/chart/places.js'
+import { REFUSALS } from '../../../src/cluster/refusals.js'
+import type { JsonObject } from '../../../src/kustomize/json.js'
+import { fakeKubernetes } from '../fake-kubernetes.js'
+import { find, helmMissing, objectsOf, parentOf, problemsOf } from './helm.js'
+
+const OWNER = { 'meta.helm.sh/release-name': 'orders', 'meta.helm.sh/release-namespace': 'shop' }
+
+/** The release orders as the API server shows it. Without `chart`, an earlier version of the chart has installed it. */
+const running = ({
+  chart = 'root' as string | null,
+  storageClassName = 'fast' as string | null,
+  replicas = 3,
+} = {}) => {
+  const set = (component: string, storage: string) => ({
+    apiVersion: 'apps/v1',
+    kind: 'StatefulSet',
+    metadata: {
+      name: `orders-${component}`,
+      namespace: 'shop',
+      labels: {
+        'app.kubernetes.io/name': 'switchmaster',
+        'app.kubernetes.io/instance': 'orders',
+        'app.kubernetes.io/component': component,
+      },
+      annotations: { ...OWNER, ...(chart && { 'switchmaster.dev/chart': chart }) },
+    },
+    spec: {
+      replicas,
+      template: {
+        spec: {
+          containers: [
+            { name: component, image: 'valkey/valkey:9.0', env: [{ name: 'ANNOUNCE', value: 'clusterip' }] },
+          ],
+          volumes: [
+            { name: 'auth', secret: { secretName: 'mine' } },
+            { name: 'config', projected: { sources: [{ configMap: { name: 'orders-redis-config-abc' } }] } },
+          ],
+        },
+      },
+      volumeClaimTemplates: [
+        { spec: { ...(storageClassName && { storageClassName }), resources: { requests: { storage } } } },
+      ],
+    },
+    status: { replicas, readyReplicas: replicas, currentRevision: 'a', updateRevision: 'a' },
+  })
+  const object = (kind: string, data: JsonObject) => ({ apiVersion: 'v1', kind, data })
+  const [x, y] = [btoa('x'), btoa('y')]
+  return fakeKubernetes({
+    '/apis/apps/v1/namespaces/shop/statefulsets/orders-redis': set('redis', '8Gi'),
+    '/apis/apps/v1/namespaces/shop/statefulsets/orders-sentinel': set('sentinel', '64Mi'),
+    '/api/v1/namespaces/shop/configmaps/orders-redis-config-abc': object('ConfigMap', {
+      'master-name': 'mymaster',
+      sentinels: '3',
+    }),
+    '/api/v1/namespaces/shop/secrets/mine': object('Secret', { password: x, 'sentinel-password': x, next: y }),
+    '/api/v1/namespaces/shop/secrets/copy': object('Secret', { 'redis-password': x }),
+    '/api/v1/namespaces/shop/secrets/other': object('Secret', { password: y, 'sentinel-password': y }),
+    '/api/v1/namespaces/shop/secrets/half': object('Secret', { password: x }),
+  })
+}
+
+const SAME = {
+  auth: { existingSecret: 'mine' },
+  persistence: { storageClass: 'fast' },
+  image: { repository: 'valkey/valkey', tag: '9.0' },
+}
+const NEW_PASSWORD = 'the passwords cannot change together with the Secret or its keys'
+const classChanges = (set: string) =>
+  REFUSALS.storageClassChanges(`orders-${set}`, 'StorageClass fast', 'StorageClass slow')
+
+describe.skipIf(helmMissing)('an upgrade of a running release', { timeout: 60_000 }, () => {
+  it.for<[string, JsonObject, string[]]>([
+    ['no change', {}, []],
+    [
+      'another Secret with the same password, and more pods',
+      { auth: { existingSecret: 'copy', existingSecretPasswordKey: 'redis-password' }, replica: { replicaCount: 5 } },
+      [],
+    ],
+    [
+      'an image that cannot read the data, another StorageClass, and no password',
+      {
+        image: { repository: 'valkey/valkey', tag: '8.1' },
+        persistence: { storageClass: 'slow' },
+        auth: { enabled: false },
+      },
+      [
+        classChanges('sentinel'),
+        classChanges('redis'),
+        REFUSALS.dataUnreadable('orders-redis', 'valkey/valkey:9.0', 'valkey/valkey:8.1'),
+        REFUSALS.passwordComesOrGoes('shop', 'orders-redis-auth', 'leave auth as it was'),
+      ],
+    ],
+    [
+      'other sizes, TLS, and a Secret without a key',
+      {
+        persistence: { storageClass: 'fast', size: '9Gi' },
+        sentinel: { persistence: { size: '1Gi' } },
+        tls: { enabled: true },
+        auth: { existingSecret: 'half' },
+      },
+      [
+        REFUSALS.secretLacksKeys('half', 'shop', 'sentinel-password'),
+        'sentinel.persistence.size is 1Gi, the volumes have 64Mi',
+        'persistence.size is 9Gi, the volumes have 8Gi',
+        'tls.enabled cannot change',
+      ],
+    ],
+    [
+      'cache, other sentinels, another master name, host names, and another Secret with a new password',
+      {
+        cache: { enabled: true },
+        sentinel: { replicaCount: 5, masterSet: 'shop' },
+        useHostnames: true,
+        auth: { existingSecret: 'other' },
+      },
+      [
+        'cache.enabled cannot change',
+        'sentinel.replicaCount cannot change from 3 to 5',
+        'sentinel.masterSet cannot change from mymaster to shop',
+        NEW_PASSWORD,
+        'useHostnames cannot change',
+      ],
+    ],
+    ['a new password in the values instead of the Secret', { auth: { password: 'other' } }, [NEW_PASSWORD]],
+    [
+      'another key with a new password',
+      { auth: { existingSecret: 'mine', existingSecretPasswordKey: 'next' } },
+      [NEW_PASSWORD],
+    ],
+    [
+      'a Secret that does not exist',
+      { auth: { existingSecret: 'typo' } },
+      ['names the Secret typo, which does not exist'],
+    ],
+    ['another name', { fullnameOverride: 'basket' }, ['would change from shop/orders to shop/basket']],
+    ['another namespace', { namespaceOverride: 'data' }, ['would change from shop/orders to data/orders']],
+  ])('with %s', async ([, changed, problems]) => {
+    await using kubernetes = await running()
+    expect(await problemsOf({ ...SAME, ...changed }, { cluster: kubernetes.kubeConfig })).toEqual(
+      problems.map((problem) => expect.stringContaining(problem)),
+    )
+  })
+
+  it('may change passwords, addresses and the master name while the cluster is hibernated', async () => {
+    await using kubernetes = await running({ replicas: 0 })
+    const changed = { auth: { enabled: false }, useHostnames: true, sentinel: { masterSet: 'shop' } }
+    expect(await problemsOf({ ...SAME, ...changed }, { cluster: kubernetes.kubeConfig })).toEqual([])
+  })
+
+  it('keeps the names and claim templates of an alias that an earlier version installed', async () => {
+    await using kubernetes = await running({ chart: null, storageClassName: null })
+    using parent = parentOf('cache')
+    const values = { global: { storageClass: 'ignored-before' }, cache: { ...SAME, persistence: {} } }
+    const objects = await objectsOf(values, { chart: parent.path, cluster: kubernetes.kubeConfig })
+    const set = find(objects, 'StatefulSet', 'orders-redis')
+    expect(valueAt(set, ['spec', 'volumeClaimTemplates', 'data', 'spec'])).not.toHaveProperty('storageClassName')
+    expect(valueAt(set, ['metadata', 'annotations'])).toEqual({
+      'switchmaster.dev/chart': 'charts/cache',
+      'switchmaster.dev/ignores-global-storage-class': 'true',
+    })
+  })
+
+  it('may add a second alias beside the first', async () => {
+    await using kubernetes = await running({ chart: 'charts/cache' })
+    using parent = parentOf('cache', 'queue')
+    const objects = await objectsOf(
+      { cache: SAME, queue: SAME },
+      { chart: parent.path, cluster: kubernetes.kubeConfig },
+    )
+    expect(['orders-redis', 'orders-queue-redis'].filter((name) => !find(objects, 'StatefulSet', name))).toEqual([])
+  })
+})
