@@ -62,6 +62,7 @@ export const kind = ['packages/e2e/test/kind/**/*.test.ts']
 
 export const kindAtNight = [
   'packages/e2e/test/kind/overlays/**',
+  'packages/e2e/test/kind/helm/**',
   'packages/e2e/test/kind/classic/images.test.ts',
   'packages/e2e/test/kind/hold/{images,neighbours,size}.test.ts',
   'packages/e2e/test/kind/foreign.test.ts',
