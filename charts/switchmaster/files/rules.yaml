@@ -1359,11 +1359,11 @@ exclusions:
   - values:
       - haproxy.enabled
       - tls.enabled
-    why: the proxy asks the pods without TLS who is master
+    why: the health checks of HAProxy do not use TLS
   - values:
       - roleLabels.enabled
       - tls.enabled
-    why: what sets the labels asks the pods without TLS who is master
+    why: the role labeller queries the pods without TLS
 refusedSettings:
   - settings:
       - aclfile

@@ -2,7 +2,7 @@
 
 {{- define "switchmaster.data.redis-config" }}
 master-name: {{ .Values.sentinel.masterSet | quote }}
-replicas: {{ .Values.replica.replicaCount | quote }}
+replicas: {{ gt (int .Values.replica.replicaCount) 5 | ternary (int .Values.replica.replicaCount) 3 | quote }}
 sentinels: {{ .Values.sentinel.replicaCount | quote }}
 down-after-ms: {{ int64 .Values.sentinel.downAfterMilliseconds | quote }}
 failover-timeout-ms: {{ int64 .Values.sentinel.failoverTimeout | quote }}
@@ -32,6 +32,7 @@ alone.sh: {{ .Files.Get "files/base/scripts/alone.sh" | toJson }}
 ask.sh: {{ .Files.Get "files/base/scripts/ask.sh" | toJson }}
 board.sh: {{ .Files.Get "files/base/scripts/board.sh" | toJson }}
 certificates.sh: {{ .Files.Get "files/base/scripts/certificates.sh" | toJson }}
+consent.sh: {{ .Files.Get "files/base/scripts/consent.sh" | toJson }}
 damage.sh: {{ .Files.Get "files/base/scripts/damage.sh" | toJson }}
 decide.sh: {{ .Files.Get "files/base/scripts/decide.sh" | toJson }}
 doze.sh: {{ .Files.Get "files/base/scripts/doze.sh" | toJson }}
@@ -48,6 +49,7 @@ outvoted.sh: {{ .Files.Get "files/base/scripts/outvoted.sh" | toJson }}
 own-settings.sh: {{ .Files.Get "files/base/scripts/own-settings.sh" | toJson }}
 own-settings.txt: {{ .Files.Get "files/base/scripts/own-settings.txt" | toJson }}
 pick-sentinel.sh: {{ .Files.Get "files/base/scripts/pick-sentinel.sh" | toJson }}
+preflight.sh: {{ .Files.Get "files/base/scripts/preflight.sh" | toJson }}
 prestop.sh: {{ .Files.Get "files/base/scripts/prestop.sh" | toJson }}
 probe.sh: {{ .Files.Get "files/base/scripts/probe.sh" | toJson }}
 promote.sh: {{ .Files.Get "files/base/scripts/promote.sh" | toJson }}
@@ -56,6 +58,7 @@ redis-start.sh: {{ .Files.Get "files/base/scripts/redis-start.sh" | toJson }}
 repair.sh: {{ .Files.Get "files/base/scripts/repair.sh" | toJson }}
 retire.sh: {{ .Files.Get "files/base/scripts/retire.sh" | toJson }}
 rotate.sh: {{ .Files.Get "files/base/scripts/rotate.sh" | toJson }}
+scale.sh: {{ .Files.Get "files/base/scripts/scale.sh" | toJson }}
 seed.sh: {{ .Files.Get "files/base/scripts/seed.sh" | toJson }}
 sentinel-conf.sh: {{ .Files.Get "files/base/scripts/sentinel-conf.sh" | toJson }}
 sentinel-prestop.sh: {{ .Files.Get "files/base/scripts/sentinel-prestop.sh" | toJson }}

@@ -5,13 +5,13 @@ The Secret {{ index . 0 }} in the namespace {{ index . 1 }} has no key {{ index 
 {{- end }}
 
 {{- define "switchmaster.message.dataUnreadable" -}}
-StatefulSet {{ index . 0 }} runs {{ index . 1 }}, whose data {{ index . 2 }} cannot read: its pods would stay empty. Stay with that version or a later one, or start a second cluster and copy the keys.
+StatefulSet {{ index . 0 }} runs {{ index . 1 }}, whose data {{ index . 2 }} cannot read, so the new pods would stay empty. Use that version or a later one, or start a second cluster and copy the keys.
 {{- end }}
 
 {{- define "switchmaster.message.passwordComesOrGoes" -}}
-In the cluster in {{ index . 0 }} there would be a password where there is none, or none where there is one (Secret {{ index . 1 }}): its pods can take in another one while they run, and not that. Hibernate it first (docs/operations.md), or {{ index . 2 }}.
+This change would turn authentication on or off for the cluster in {{ index . 0 }} (Secret {{ index . 1 }}). Running pods can only switch from one password to another. Hibernate it first (docs/operations.md), or {{ index . 2 }}.
 {{- end }}
 
 {{- define "switchmaster.message.storageClassChanges" -}}
-The volumes of StatefulSet {{ index . 0 }} are of {{ index . 1 }}, and Kubernetes cannot change that to {{ index . 2 }}. Leave it as it is, or start a second cluster and move over (docs/migration.md).
+The volumes of StatefulSet {{ index . 0 }} use {{ index . 1 }}, and Kubernetes cannot change that to {{ index . 2 }}. Keep the class, or start a second cluster and migrate to it (docs/migration.md).
 {{- end }}

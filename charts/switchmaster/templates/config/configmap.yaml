@@ -45,4 +45,7 @@ metadata:
   {{- with .Values.commonAnnotations }}
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
-data: { hibernate: "false", fenced: "" }
+data:
+  hibernate: "false"
+  fenced: ""
+  redis-pods: {{ include "switchmaster.podCountSwitch" . | quote }}

@@ -22,6 +22,7 @@ const COMPUTED: Readonly<Record<string, string>> = {
   'Secret/redis-auth/data/sentinel-password': template(
     '{{ .Values.auth.sentinelPassword | default .Values.auth.password | b64enc | quote }}',
   ),
+  'ConfigMap/redis-switches/data/redis-pods': template('{{ include "switchmaster.podCountSwitch" . | quote }}'),
   'ConfigMap/redis-config/data/redis.conf': optional('include "switchmaster.redisConf" .'),
   [`ConfigMap/redis-config/data/${inline('external')}`]: spread(
     'include "switchmaster.externalAddresses" . | fromYaml',
@@ -90,6 +91,12 @@ const openBudget = (spec: JsonObject, group: string): JsonObject => {
   return { [inline('limit')]: block(limit), ...rest }
 }
 
+/** The hashed ConfigMap has the count only if new Services are needed, so that other scaling restarts no pod. */
+const openReplicas = (data: JsonObject, services: number): void => {
+  const count = 'int .Values.replica.replicaCount'
+  data.replicas = template(`{{ gt (${count}) ${services} | ternary (${count}) ${data.replicas} | quote }}`)
+}
+
 const fill = (object: JsonObject, key: string, values: readonly ChartValue[]): void => {
   const pathIn = (place: string): string[] | undefined =>
     place.startsWith(`${key}/`) ? place.slice(key.length + 1).split('/') : undefined
@@ -150,6 +157,7 @@ export const open = (
       return template(`{{ $name }}${text.slice(RELEASE.length).replace(/-0(?=-|$)/, '-{{ $index }}')}`)
     return key === 'image' ? template(`{{ include "switchmaster.registry" . }}${text}`) : text
   }
+  const services = objects.filter((object) => /^Service\/redis-\d+$/.test(keyOf(object))).length
   return new Map(
     objects.flatMap((object) => {
       const key = keyOf(object)
@@ -160,6 +168,7 @@ export const open = (
       const ordered = { apiVersion, kind, metadata, ...rest }
       if (!isHashed(object)) return [[key, ordered]]
       const data = objectAt(copy, 'data') ?? {}
+      if (key === 'ConfigMap/redis-config') openReplicas(data, services)
       const name = nameIn(key)
       return [
         [key, { ...ordered, data: block(`include "switchmaster.data.${name}" . | fromYaml | toYaml`) }],

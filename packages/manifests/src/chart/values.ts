@@ -147,7 +147,7 @@ const SERVERS: readonly ChartValue[] = [
   {
     path: 'replica.replicaCount',
     description: 'The number of Redis pods, including the master.',
-    at: ['StatefulSet/redis/spec/replicas', 'ConfigMap/redis-config/data/replicas'],
+    at: ['StatefulSet/redis/spec/replicas'],
     allows: { minimum: 1, maximum: 10 },
   },
   {

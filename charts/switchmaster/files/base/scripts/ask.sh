@@ -10,7 +10,7 @@ tls() { [ "${TLS:-}" = required ]; }
 
 # ask HOST PORT COMMAND...: one answer within a second, or nothing. Silence is an answer that has to be expected:
 # while a pod is replaced its address may swallow every packet. With ASK_ERRORS=told it prints what kept the command line
-# from asking as well, and with ASK_ERRORS=checked not that somebody hung up where no server is.
+# from asking as well, and with ASK_ERRORS=checked it also tells a proxy's hang-up from a server's (explain_hang_up).
 ask() {
   ask_host=$1 ask_port=$2
   shift 2
@@ -25,16 +25,24 @@ ask() {
     told) "$@" 2>&1 ;;
     checked)
       answer=$("$@" 2>&1)
-      case $answer in *'Error: '*) tls || speaks_tls || return 0 ;; esac
+      case $answer in *'Error: '*) tls || explain_hang_up ;; esac
       printf '%s\n' "$answer"
       ;;
     *) "$@" 2>/dev/null ;;
   esac
 }
 
-# speaks_tls: who hung up without a word. A server that does so is alive, and does not understand this pod. A proxy that does, as the
-# sidecar of a mesh, stands before nobody.
-speaks_tls() { [ -n "$(timeout 1 "$CLI" -h "$ask_host" -p "$ask_port" --tls --insecure PING 2>/dev/null)" ]; }
+# explain_hang_up: the peer closed a plain connection. Leaves answer as it is if the peer is a server that requires TLS. Sets it to
+# "Closed by a proxy" if the peer hangs up on TLS too, as the sidecar of a service mesh does when no server listens behind it, and
+# to nothing if the peer is slow or has too many clients.
+explain_hang_up() {
+  tls_reply=$(timeout 1 "$CLI" -h "$ask_host" -p "$ask_port" --tls --insecure PING 2>/dev/null)
+  case $?/$tls_reply/$answer in
+    1//*'max number of clients'*) answer='' ;;
+    1//*) answer='Closed by a proxy' ;;
+    *) [ -n "$tls_reply" ] || answer='' ;;
+  esac
+}
 
 # ask_redis redis-0 COMMAND... and ask_sentinel sentinel-0 COMMAND...: with the password of the one or the other. The server in this
 # pod not by its Service: there are networks in which no pod reaches itself by that, and it leads nowhere once the pod is to end.

@@ -28,10 +28,11 @@ renew() {
   esac
 }
 
-# understood_by_all KIND: the new certificate is one, the server here and all others that live accept it, and it accepts theirs.
+# understood_by_all KIND: succeeds if the server in this pod and the other pods (consent.sh) accept the mounted certificate, and it
+# accepts theirs.
 understood_by_all() (
   export TLS_FROM="$TLS_DIR"
-  [ -n "$("near_$1" PING)" ] && ! gather 'sentinels peers' | grep -q ' refuses '
+  [ -n "$("near_$1" PING)" ] && peers_accept certificate 'sentinels peers' "$(setting await-seconds 60)"
 )
 
 # has_expired KIND: what the server here shows is not believed by those who have the same authority. Silence is not that.
@@ -48,6 +49,7 @@ reload_certificate() {
   # The paths do not change, and setting one of them reloads all three files. Redis 6.2 accepts only one setting at a time.
   answer=$(near_redis CONFIG SET tls-cert-file "$RUN_DIR/tls/tls.crt")
   if [ "$answer" = OK ]; then
+    remember_credentials
     log 'using the new certificate'
   else
     rm -rf "$RUN_DIR/tls" && mv "$RUN_DIR/tls.before" "$RUN_DIR/tls"

@@ -23,33 +23,37 @@ decide() {
     function reason() { sub(/^.* refuses /, ""); return " (" $0 ")" }
     function host(address) { sub(/:[0-9]+$/, "", address); return address }
     function heard(name) { if (counts(name) && !(name in answered)) { answered[name] = 1; seen++ } }
-    $1 == "self" { me = $2; address = $3; known[$3]; hosts[host($3)]; blank = $4 != "data"; damaged = $4 == "damaged"; away = $5; waited = $6 }
-    $1 == "asked" { asked = 1 }
-    $1 == "outlived" { gone = $2 }
-    $1 == "limits" { sentinels = $2; pods = $3; yield_for = $4; await_for = $5 }
-    $1 == "sentinel" && $3 == "names" {
+    { kind = $1; name = $2; state = kind == "sentinel" ? $3 : $4 }
+    kind == "self" { me = name; address = $3; known[address]; hosts[host(address)]; blank = state != "data"; damaged = state == "damaged"; away = $5; waited = $6 }
+    kind == "asked" { asked = 1 }
+    kind == "outlived" { gone = $2 }
+    kind == "limits" { sentinels = $2; pods = $3; yield_for = $4; await_for = $5 }
+    kind == "sentinel" && state == "names" {
+      reported = $4; epoch = $5 + 0
       answers++
-      epoch = $5 + 0
       if (answers == 1 || epoch > newest) { newest = epoch; split("", votes) }
-      if (epoch == newest) votes[$4]++
+      if (epoch == newest) votes[reported]++
     }
-    $1 == "redis" { known[$3]; hosts[host($3)] }
-    $1 == "redis" && $4 == "serves" {
-      served[$3]
-      if ($8 != "never") { witness = $2; if ($6 > 0) richer = $2 }
-      heard($2)
-      if ($6 > 0) rich = rich " " $2
-      if ($6 > 0 && $8 == "down" && $7 > away + 1) outlived = outlived " " $2
-      if ($6 > 0 && $5 == "master" && $7 > away + 1) promoted = promoted " " $2
-      if ($8 == "up" && $9 == address) linked = linked " " $2
+    kind == "replica" { peer = $2; link = $3; if (link == "up") reached[peer] }
+    kind == "redis" { peer = $3; known[peer]; hosts[host(peer)] }
+    kind == "redis" && state == "serves" {
+      role = $5; keys = $6; uptime = $7; link = $8; its_master = $9
+      served[peer]
+      if (link != "never") { witness = name; if (keys > 0) richer = name }
+      heard(name)
+      if (keys > 0) rich = rich " " name
+      if (keys > 0 && link == "down" && uptime > away + 1) outlived = outlived " " name
+      if (keys > 0 && role == "master" && uptime > away + 1) promoted = promoted " " name
+      if (link == "up" && its_master == address) linked = linked " " name
     }
-    $1 == "redis" && $4 == "silent" { silent = silent " " $2 }
-    $1 == "sentinel" && $3 == "refuses" { closed = closed " " $2; why = reason() }
-    $1 == "redis" && $4 == "refuses" { strangers = strangers " " $2; why = reason() }
+    # The facts of the sentinels come first, so it is known here whether one of them reaches the peer.
+    kind == "redis" && state == "silent" { silent = silent " " name; if (peer in reached && $NF != "proxy") slow = 1 }
+    kind == "sentinel" && state == "refuses" { closed = closed " " name; why = reason() }
+    kind == "redis" && state == "refuses" { strangers = strangers " " name; why = reason() }
     # A pod that does not listen yet either says on its board what it has.
-    $1 == "board" && $2 != me && ($4 == "data" || $4 == "blank") {
-      heard($2)
-      if ($4 == "data") rich = rich " " $2
+    kind == "board" && name != me && (state == "data" || state == "blank") {
+      heard(name)
+      if (state == "data") rich = rich " " name
     }
     END {
       if (answers < int(sentinels / 2) + 1) {
@@ -105,8 +109,9 @@ decide() {
       if (linked != "" && waited < yield_for) { print "wait replicas are still connected to the previous process of this pod:" linked; exit }
       # They go on with a newer history than the one on this disk as soon as one of them is promoted.
       if (outlived != "" && waited < yield_for) { print "yield newer data may exist on" outlived; exit }
-      # A connection that leads nowhere, or a machine that is overloaded: three looks, each over new connections.
-      if (silent != "" && waited < 3) { print "wait no reply yet from" silent ", which may have newer data"; exit }
+      # A connection that leads nowhere, or a machine that is overloaded: three looks, each over new connections. A peer that a
+      # sentinel still reaches is slow and not gone, and gets as long as one that is known to have newer data.
+      if (silent != "" && waited < (slow ? yield_for : 3)) { print "wait no reply yet from" silent ", which may have newer data"; exit }
       print "serve elected by the sentinels, and " (outlived == "" ? "no reachable pod has newer data" : "no replica was promoted within " waited " s")
     }'
 }

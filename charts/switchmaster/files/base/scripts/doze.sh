@@ -51,4 +51,4 @@ read_replication() {
 }
 
 # is_called_for: by something that a person has changed.
-is_called_for() { fenced || ! passwords_taken_in || certificate_changed; }
+is_called_for() { fenced || ! passwords_taken_in || certificate_changed || is_rescaled; }

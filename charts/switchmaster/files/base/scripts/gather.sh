@@ -1,9 +1,9 @@
 # shellcheck shell=sh
 # Asks every sentinel and every redis pod at once what it knows, and prints the answers as lines of text, the facts that
 # the decisions are made from:
-#   sentinel NAME silent | unknowing | refuses TEXT | names ADDRESS CONFIG-EPOCH
-#   replica ADDRESS, for each that such a sentinel knows
-#   redis NAME ADDRESS silent | absent | refuses TEXT | serves master|slave KEYS UPTIME up|down|never|- MASTER-ADDRESS|-
+#   sentinel NAME silent | absent | unknowing | refuses TEXT | names ADDRESS CONFIG-EPOCH
+#   replica ADDRESS up|down, for each that such a sentinel knows, and whether that sentinel reaches it
+#   redis NAME ADDRESS silent [proxy] | absent | refuses TEXT | serves master|slave KEYS UPTIME up|down|never|- MASTER-ADDRESS|-
 #   board NAME ADDRESS silent | data|blank EPOCH ROLE TIME MASTER-ADDRESS
 # Absent is who certainly does not listen; who is silent may be alive; who refuses is alive, and the two do not understand
 # each other. At once, because a pod that is being replaced may be silent for the whole time limit, and three of them would
@@ -59,31 +59,39 @@ whom_it_names() {
   printf 'SENTINEL %s %s\n' GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" |
     ASK_ERRORS=checked "$@" | awk -v name="$name" "$REFUSAL"'
     /No such master/ { unknowing = 1 }
+    /Connection refused|^Closed by a proxy/ { nobody = 1 }
     { line++ }
     line == 1 { ip = $0 }
     line == 2 { port = $0 }
     # The answer to the second question begins here, unless the first one was lost while the server started.
     line == 3 { whole = port ~ /^[0-9]+$/ && $0 == "name" }
     line > 2 && line % 2 { key = $0 }
-    line > 2 && !(line % 2) { value[key] = $0; if (key == "port" && servers++) replicas = replicas "replica " value["ip"] ":" $0 "\n" }
+    line > 2 && !(line % 2) {
+      value[key] = $0
+      if (key == "port") address[++servers] = value["ip"] ":" $0
+      if (key == "flags") flags[servers] = $0
+    }
     END {
       if (unknowing) fact = "unknowing"
       else if (whole) fact = "names " ip ":" port " " (value["config-epoch"] + 0)
-      else fact = refusal != "" ? "refuses " refusal : "silent"
+      else fact = refusal != "" ? "refuses " refusal : nobody ? "absent" : "silent"
       print "sentinel", name, fact
-      if (whole) printf "%s", replicas
+      # The first server is the master.
+      if (whole) for (n = 2; n <= servers; n++) print "replica", address[n], (flags[n] == "slave" ? "up" : "down")
     }'
 }
 
+# redis_fact redis-0: prints the fact about that pod, from its INFO.
 redis_fact() {
   ASK_ERRORS=checked ask_redis "$1" INFO | awk -v name="$1" -v address="$(address_of "$1")" "$REFUSAL"'
     { sub(/\r$/, "") }
     /Connection refused/ { nobody = 1 }
+    /^Closed by a proxy/ { proxy = " proxy" }
     { colon = index($0, ":"); value[substr($0, 1, colon - 1)] = substr($0, colon + 1) }
     /^db[0-9]+:keys=/ { split($0, part, /[=,]/); keys += part[2] }
     END {
       if (refusal != "") { print "redis", name, address, "refuses", refusal; exit }
-      if (value["role"] == "") { print "redis", name, address, nobody ? "absent" : "silent"; exit }
+      if (value["role"] == "") { print "redis", name, address, nobody ? "absent" : "silent" proxy; exit }
       # Whoever is loading has something to load.
       if (value["loading"] == 1 && !keys) keys = 1
       master = value["role"] == "slave" ? value["master_host"] ":" value["master_port"] : "-"
@@ -93,6 +101,7 @@ redis_fact() {
     }'
 }
 
+# board_fact redis-0: prints what that pod has written on its board (board.sh).
 board_fact() {
   seen=$(with_password password "$(host_of "$1")" "$(board_port_of "$1")" GET board)
   case $seen in

@@ -80,6 +80,18 @@ service_variable() {
   eval "value=\${$variable:-}"
 }
 
+# count_pods: sets REPLICAS to the switch redis-pods, which may change while the pod runs. The setting replicas applies if the switch
+# is empty or invalid, or if it counts a pod whose Service was created after this container.
+REPLICAS_SETTING=$REPLICAS
+count_pods() {
+  REPLICAS=$REPLICAS_SETTING
+  read_line "$CONFIG_DIR/redis-pods"
+  case $line in [1-9] | 10) ;; *) return 0 ;; esac
+  service_variable "redis-$((line - 1))" HOST
+  [ -z "$value" ] || REPLICAS=$line
+}
+count_pods
+
 # cluster_domain: the end of all names in this Kubernetes, as the kubelet has written it: search shop.svc.cluster.local svc.cluster.local
 cluster_domain() {
   domain=cluster.local

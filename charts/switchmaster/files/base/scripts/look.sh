@@ -25,14 +25,18 @@ self_facts() {
   echo "limits $SENTINELS $REPLICAS $yield_seconds $await_seconds"
 }
 
-# look [everywhere]: asks the sentinels, and the other redis pods before anything is started; sets verdict. Those last, because a
-# replica is master a second before the sentinels say so.
+# look [everywhere]: asks the sentinels, then the other redis pods, and sets verdict (decide.sh). The redis pods come last, because a
+# replica is master a second before the sentinels report it. A pod with data starts only with credentials that are proven
+# (consent.sh); an empty one cannot be promoted, and becomes master only on the replies of its peers.
 look() {
   sentinels_say=$(gather sentinels)
   verdict=$(verdict_of "$sentinels_say")
+  case $verdict in peers\ *) ;; *) return 0 ;; esac
+  weigh "$(peers "${1:-}")"
+  verdict=$(verdict_of "$sentinels_say
+$weighed")
   case $verdict in
-    peers\ *) verdict=$(verdict_of "$sentinels_say
-$(peers "${1:-}")") ;;
+    follow\ * | inherit\ * | serve\ *) if has_data && reason=$(unproven "$await_seconds"); then verdict="wait $reason"; fi ;;
   esac
 }
 
@@ -62,6 +66,7 @@ peers() (
 tell_of_others() {
   CONFIGURED=$(for name in $(redis_names); do is_spare "$name" || address_of "$name"; done) awk '
     BEGIN { for (n = split(ENVIRON["CONFIGURED"], address); n; n--) configured[address[n]] }
-    $1 == "replica" && !($2 in configured) || $3 == "names" && !($4 in configured) { other = 1 }
+    { server = $1 == "replica" ? $2 : $3 == "names" ? $4 : "" }
+    server != "" && !(server in configured) { other = 1 }
     END { exit !other }'
 }

@@ -4,7 +4,7 @@
 # shellcheck disable=SC2154,SC2034 # verdict and times are those of look.sh
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib surroundings links gather decide memory look own-settings redis-conf board pick-sentinel yield alone damage; do
+for part in lib surroundings links gather consent decide memory look own-settings redis-conf board pick-sentinel yield alone damage; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done
@@ -39,6 +39,7 @@ become() {
     rm -f "$STATE_DIR/outlived"
   fi
   umask 077
+  remember_credentials
   redis_conf "$1" "$priority" >"$RUN_DIR/redis.conf"
   rm -f "$RUN_DIR/waiting"
   ! has_files || : >"$STATE_DIR/loading"
@@ -56,7 +57,7 @@ run_server() {
   [ -z "$ending" ] || kill "$server_pid"
   # Again, should it ever die before the server does.
   while kill -0 "$server_pid" 2>/dev/null; do
-    sh "$SCRIPTS/tend-redis.sh" "$server_pid"
+    sh "$SCRIPTS/tend-redis.sh" "$server_pid" "$REPLICAS"
     sleep 1
   done &
   # A signal ends the wait, and the server takes its time.
@@ -76,6 +77,7 @@ run_server() {
 
 while :; do
   waiting
+  count_pods
   if secrets_changed; then
     stop_board
     take_secrets

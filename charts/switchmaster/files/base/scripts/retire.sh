@@ -4,8 +4,8 @@
 # retire: another one becomes master first. Where nobody is there to take over, it accepts no more writes and waits for those
 # that still follow: whoever ends last knows most, and leads again when all come back (decide.sh).
 retire() {
-  # shellcheck disable=SC2034 # for old, in switchover.sh
-  old_name=$SELF
+  # shellcheck disable=SC2034 # for switchover.sh and preflight.sh
+  old_name=$SELF retiring=yes
   if [ "$(setting hibernate false)" = true ]; then
     log "hibernating: this pod remains the master"
   elif switch_over "$SELF"; then

@@ -26,6 +26,7 @@ rotate() {
       sentinel/sentinel-password) tell sentinel 'SENTINEL CONFIG SET sentinel-pass' "$new" ;;
     esac || continue
     (umask 077 && printf %s "$new" >"$RUN_DIR/auth/$key.new") && mv "$RUN_DIR/auth/$key.new" "$RUN_DIR/auth/$key"
+    remember_credentials
     log "using the new $key; this server also accepts its previous password until it restarts"
   done
   [ -z "$unfit" ] || say "a password cannot be added or removed while the pods run (changed keys:$unfit). Hibernate the cluster, then wake it"
@@ -52,9 +53,10 @@ let_in() {
 # taken it is told again on the next look.
 tell() { [ "$(printf '%s %s\n' "$2" "$(quoted "$3")" | "near_$1")" = OK ]; }
 
-# all_accept KEY: every server that lives lets this pod in with what is mounted now.
+# all_accept KEY: succeeds if the servers that ask for this key of the Secret accept its mounted value (consent.sh). A silent one is
+# waited for only briefly, because a pod that restarts meanwhile accepts nothing but the new password.
 all_accept() (
   export SECRETS_FROM="$AUTH_DIR"
   case $1 in password) kind=peers ;; *) kind=sentinels ;; esac
-  ! gather "$kind" | grep -q ' refuses '
+  peers_accept "$1" "$kind" 15
 )

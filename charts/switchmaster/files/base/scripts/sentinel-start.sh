@@ -3,7 +3,7 @@
 # agree on (seed.sh).
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib surroundings links gather join seed redis-conf sentinel-conf outvoted; do
+for part in lib surroundings links gather consent join seed redis-conf sentinel-conf outvoted; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done
@@ -15,8 +15,10 @@ conf=$DATA_DIR/sentinel.conf
 begun=$(date +%s)
 await_seconds=$(setting await-seconds 60)
 
+# become MASTER-ADDRESS STATE-FILE: writes the configuration and replaces this shell with the sentinel.
 become() {
   umask 077
+  remember_credentials
   if ! replace "$conf" "$(sentinel_conf "$1" "$2")"; then
     [ -f "$conf" ] || refuse "cannot write $conf. Is the volume full?"
     log "WARNING: cannot write $conf, starting with the previous version. Is the volume full?"
@@ -27,22 +29,12 @@ become() {
   exec "$SERVER" "$conf" --sentinel
 }
 
-# understood MASTER-ADDRESS FACTS: no sentinel refuses this one, and the master lets it in, or, where that is gone, all who live.
-# It would call everybody down that it cannot talk to, and once a majority of the sentinels is like that, they promote another
-# master beside the one that is there.
-understood() {
-  refusal=$(echo "$2" | awk -v master="$1" '
-    $1 == "redis" && $3 == master && $4 == "serves" { served = 1 }
-    $1 == "sentinel" && $3 == "refuses" || $1 == "redis" && $4 == "refuses" {
-      who = $2
-      kind = $1
-      sub(/^.* refuses /, "")
-      refusal[kind] = "refused by " who " (" $0 ")"
-    }
-    END { if (refusal["sentinel"] != "") print refusal["sentinel"]; else if (!served) print refusal["redis"] }')
-  [ -n "$refusal" ] || return 0
-  say "WAITING: $refusal"
-  return 1
+# survey: asks all other pods, and sets answers to their facts (gather.sh), with earlier refusals carried over.
+survey() {
+  count_pods
+  weigh "$(gather 'sentinels peers boards'; [ -n "$master" ] || joined_fact)"
+  # shellcheck disable=SC2154 # set in consent.sh
+  answers=$weighed
 }
 
 # arrived FACTS: where the Services have changed, the master is at its address of today, or gone. A sentinel that looks for it where
@@ -76,7 +68,7 @@ translated "$conf" "$STATE_DIR/addresses" >"$RUN_DIR/past.conf"
 former=$(remembered_master "$conf")
 master=$(remembered_master "$RUN_DIR/past.conf")
 if [ -n "$master" ]; then
-  until answers=$(gather 'sentinels peers') && heeds "$answers" && understood "$master" "$answers" && agreed "$answers" && arrived "$answers"; do
+  until survey && heeds "$answers" && admitted "$master" && agreed "$answers" && arrived "$answers"; do
     waiting
     sleep 1
     take_secrets
@@ -90,7 +82,7 @@ while :; do
   waiting
   take_secrets
   waited=$(($(date +%s) - begun))
-  answers=$(gather 'sentinels peers boards'; joined_fact)
+  survey
   verdict=$({
     echo "limits $SENTINELS $REPLICAS $waited $await_seconds $((2 * await_seconds))"
     echo "$answers"
@@ -109,7 +101,7 @@ while :; do
       ;;
   esac
   before=$verdict
-  if [ -n "$chosen" ] && understood "$chosen" "$answers" && agreed "$answers"; then
+  if [ -n "$chosen" ] && admitted "$chosen" && agreed "$answers"; then
     log "starting without saved state: the master is $rest"
     become "$chosen" /nonexistent
   fi

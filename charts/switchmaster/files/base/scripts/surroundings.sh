@@ -25,6 +25,10 @@ check_surroundings() {
   esac
   { whole_number "$REPLICAS" && [ "$REPLICAS" -ge 1 ]; } ||
     refuse "the setting replicas is '$REPLICAS'. Set it to the number of redis pods, at least 1."
+  count_pods
+  read_line "$CONFIG_DIR/redis-pods"
+  [ "${line:-$REPLICAS}" = "$REPLICAS" ] ||
+    refuse "redis-pods in the ConfigMap redis-switches is '$line'. Set it to the number of redis pods, 1 to 10, and create a Service for each."
   { whole_number "$SENTINELS" && [ "$SENTINELS" -ge 3 ] && [ $((SENTINELS % 2)) -eq 1 ]; } ||
     refuse "the setting sentinels is '$SENTINELS'. It must be odd and at least 3, so that a majority remains when one sentinel is down."
   for time in down-after-ms failover-timeout-ms; do

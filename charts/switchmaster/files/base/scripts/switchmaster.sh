@@ -7,7 +7,7 @@
 #   kubectl exec redis-1 -- sh /scripts/switchmaster.sh adopt                  (the dump.rdb in its volume, while fenced)
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib gather pick-sentinel switchover named-master promote memory own-settings alone adopt; do
+for part in lib gather pick-sentinel switchover preflight named-master promote memory own-settings alone adopt; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done
@@ -33,6 +33,8 @@ status() {
     return 1
   fi
   echo "master: $(name_of "$named") $named"
+  strangers=$(echo "$facts" | awk '{ name = $2; state = $1 == "sentinel" ? $3 : $4 } state == "refuses" { printf " %s", name }')
+  [ -z "$strangers" ] || { echo "PROBLEM: $SELF is refused by$strangers: the pods use different passwords or certificates"; return 1; }
   [ -n "$(pick_sentinel)" ] || { echo 'PROBLEM: no sentinel can run a failover (no quorum, or TILT mode)'; return 1; }
 }
 

@@ -5,18 +5,30 @@
 # By when a switchover has to be over, in seconds since 1970: where the pod ends anyway. Its steps share that time then.
 over_by=''
 
-in_time() { [ -z "$over_by" ] || [ "$(date +%s)" -lt "$over_by" ]; }
+# Set if the master shuts down afterwards (retire.sh).
+# shellcheck disable=SC2034 # for preflight.sh
+retiring=''
+# When the current pause was requested, and whether the master was unpaused at any time since the first request.
+paused_at='' pause_lapsed=''
+
+# in_time [SECONDS]: succeeds if more than that is left.
+in_time() { [ -z "$over_by" ] || [ $(($(date +%s) + ${1:-0})) -lt "$over_by" ]; }
 
 # switch_over redis-0 [ADDRESS]: of the master in that pod. ADDRESS is the replica that the sentinels are going to choose,
-# where that is known. Succeeds if another one is master afterwards.
+# where that is known. Succeeds if another one is master afterwards and has every acknowledged write.
 switch_over() {
-  old_name=$1 chosen_address=${2:-}
+  old_name=$1 chosen_address=${2:-} paused_at='' pause_lapsed=''
   switch_began=$(date +%s)
   if ! repeat 150 15 settled; then
     log "no switchover: the previous failover has not finished:$others still has the master role"
     return 1
   fi
-  if [ -n "$named" ] && [ "$named" != "$(address_of "$old_name")" ]; then
+  switch_began=$(date +%s)
+  if ! repeat 5 3 master_is_reported; then
+    log "no switchover: no majority of the sentinels reports a master"
+    return 1
+  fi
+  if [ "$named" != "$(address_of "$old_name")" ]; then
     log "no switchover: a majority of the sentinels reports $named as master, not $old_name"
     return 1
   fi
@@ -35,8 +47,19 @@ switch_over() {
     return 1
   fi
   switch_began=$(date +%s)
+  if ! repeat 2 5 preflight; then
+    # shellcheck disable=SC2154 # set in preflight.sh
+    log "no switchover: $obstacle"
+    return 1
+  fi
+  # A request to a sentinel cannot be withdrawn, so there must be time to see it through.
+  if ! in_time 5; then
+    log "no switchover: too little of the termination grace period is left"
+    return 1
+  fi
+  switch_began=$(date +%s)
   if ! repeat 30 3 paused; then
-    log "no switchover: $old_name does not reply"
+    log "no switchover: $old_name did not accept CLIENT PAUSE: ${pause_reply:-no reply}"
     return 1
   fi
   hand_over
@@ -46,6 +69,10 @@ switch_over() {
   [ "$handed" = 0 ] || return 1
   # Whoever asks the sentinels is told of the new master before this one goes.
   repeat 70 9 announced || log "the sentinels have not announced $new yet"
+  if [ -n "$pause_lapsed" ]; then
+    log "WARNING: $new is master, but the write pause on $old_name may have expired before its demotion: writes accepted in between are lost"
+    return 1
+  fi
   log "switched over to $new, through $picked"
 }
 
@@ -61,7 +88,11 @@ hand_over() {
     return 1
   fi
   past=$(printf '%s\n' "$standing" | history)
-  repeat 20 7 heeded
+  if ! pause_lasts 3; then
+    log "no switchover: too little of the write pause is left. Retry when the pods are less busy"
+    return 1
+  fi
+  repeat 20 6 heeded
   case $answer in
     # Silence is no refusal: a sentinel that hangs does what it was told as soon as it goes on.
     '' | OK | *INPROG*) ;;
@@ -73,7 +104,7 @@ hand_over() {
   # What has begun is waited for under a pause of its own: what the master accepted after the first one would be lost.
   paused
   switch_began=$(date +%s)
-  repeat 70 9 promoted || outlast || return
+  repeat 70 5 promoted || outlast || return
   if ! printf '%s\n' "$became" | continues "${past% *}" "${past#* }"; then
     log "no switchover: the sentinels promoted $new, which lacks some writes. $old_name is left paused for the sentinels to demote"
     return 2
@@ -86,14 +117,35 @@ hand_over() {
   fi
 }
 
-paused() { [ "$(old CLIENT PAUSE 10000 WRITE)" = OK ]; }
+# paused: starts or extends the write pause of ten seconds. Succeeds if the master confirms it, and sets pause_reply.
+paused() {
+  requested_at=$(date +%s)
+  pause_reply=$(old CLIENT PAUSE 10000 WRITE)
+  [ "$pause_reply" = OK ] || return 1
+  pause_lasts 0 || pause_lapsed=yes
+  paused_at=$requested_at
+}
 
-demoted() { case $(old REPLICAOF "${new%:*}" "${new##*:}") in OK*) ;; *) return 1 ;; esac; }
+# pause_lasts SECONDS: succeeds if the pause certainly holds for that much longer, or has not begun.
+pause_lasts() { [ -z "$paused_at" ] || [ $(($(date +%s) + $1 - paused_at)) -lt 10 ]; }
+
+# demoted: makes the old master a replica of new. Succeeds if it confirms that, and otherwise extends the pause.
+demoted() {
+  case $(old REPLICAOF "${new%:*}" "${new##*:}") in
+    OK*) pause_lasts 0 || pause_lapsed=yes ;;
+    *) paused && false ;;
+  esac
+}
+
+# master_is_reported: sets named to the master that a majority of the sentinels reports, unless it is known. Fails without one.
+master_is_reported() { [ -n "$named" ] || { named=$(named_master) && [ -n "$named" ]; }; }
 
 # outlast: a failover that takes long is waited for under one pause after the other, until a replica is promoted or the sentinel has
 # given up. 1 when it has, 2 when nobody knows.
 outlast() {
-  while [ $(($(date +%s) - switch_began)) -lt 25 ] && in_time; do
+  # A sentinel gives up after its failover-timeout.
+  patience=$((${FAILOVER_TIMEOUT_MS:-10000} / 1000 + 15))
+  while [ $(($(date +%s) - switch_began)) -lt "$patience" ] && in_time; do
     paused
     if promoted; then return; fi
     if abandoned && ! promoted; then

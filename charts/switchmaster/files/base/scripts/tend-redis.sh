@@ -1,15 +1,17 @@
 #!/bin/sh
 # What has to be done while a redis server runs, each as a state to be reached and not as an
 # event to be caught: may it be promoted, is it what the sentinels think it is, was it fenced.
-# tend-redis.sh SERVER-PID
+# tend-redis.sh SERVER-PID REDIS-PODS, the number of pods for which the server was configured.
 # shellcheck disable=SC2154 # of its parts
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib gather memory links pick-sentinel switchover writes retire named-master settle step-down repair redis-conf rotate certificates doze; do
+for part in lib gather consent memory links pick-sentinel switchover preflight writes retire named-master settle step-down repair redis-conf rotate certificates own-settings scale doze; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done
 server=$1
+# shellcheck disable=SC2034 # for scale.sh
+pods_applied=${2:-$REPLICAS}
 looks=0
 known=''
 was=''
@@ -138,6 +140,7 @@ while lives; do
   tell_probe
   if [ -z "$role" ] || [ "$loading" != 0 ]; then continue; fi
   [ ! -f "$STATE_DIR/loading" ] || rm -f "$STATE_DIR/loading"
+  apply_scale
   unsettle
   [ -n "$settled" ] || settle
   vouch

@@ -5,7 +5,7 @@
 # tend-sentinel.sh SERVER-PID
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib links gather redis-conf rotate certificates outvoted; do
+for part in lib links gather consent redis-conf rotate certificates outvoted; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done
@@ -51,8 +51,13 @@ end_patience
 cure sentinel &
 correct_in=10
 while lives; do
+  count_pods
   rotate sentinel
   renew sentinel
+  if is_locked_out; then
+    log 'restarting: the redis pods refuse the credentials that this sentinel started with, and accept those in the Secrets'
+    near_sentinel SHUTDOWN
+  fi
   correct_in=$((correct_in - 1))
   if [ "$correct_in" -eq 0 ]; then
     correct

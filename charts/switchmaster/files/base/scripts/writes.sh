@@ -6,6 +6,10 @@ accepted_with=''
 
 # refuse_writes: succeeds once the server does.
 refuse_writes() {
+  # Redis ignores min-replicas-to-write while min-replicas-max-lag is 0.
+  if [ "$(near_redis CONFIG GET min-replicas-max-lag | tail -n 1)" = 0 ]; then
+    [ "$(near_redis CONFIG SET min-replicas-max-lag 3)" = OK ] || return 1
+  fi
   before=$(near_redis CONFIG GET min-replicas-to-write | tail -n 1)
   case $before in
     '') return 1 ;;

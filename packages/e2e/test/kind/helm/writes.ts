@@ -5,8 +5,7 @@ import { ClientPod } from '../../../src/drivers/kind/client-pod.js'
 import { controlPlane } from '../../../src/drivers/kind/machines.js'
 import type { KindNamespace } from '../../../src/drivers/kind/namespace.js'
 import { printed } from '../../../src/drivers/kind/progress.js'
-
-type Ask = (...command: (string | number)[]) => Promise<unknown>
+import type { Ask } from '../overlays/stored-data.js'
 
 /** A cluster that Helm has installed, with three Redis pods. */
 export interface Installed {

@@ -139,6 +139,15 @@ describe.skipIf(helmMissing)('the values of the chart', { timeout: 60_000 }, () 
     expect(at('StatefulSet/orders-cart-redis/spec/volumeClaimTemplates/data/spec/storageClassName')).toBe('slow')
   })
 
+  it('scale without changing a pod template', async () => {
+    const [three, five] = [
+      placesIn(await objectsOf({ auth })),
+      placesIn(await objectsOf({ auth, replica: { replicaCount: 5 } })),
+    ]
+    expect([five(REDIS), five(SENTINEL)]).toEqual([three(REDIS), three(SENTINEL)])
+    expect(five('StatefulSet/orders-redis/spec/replicas')).toBe(5)
+  })
+
   it('have their defaults even if values.yaml lacks them, as with --reuse-values after an older chart', async () => {
     const old =
       'replica: { resources: { requests: { cpu: 100m, memory: 512Mi }, limits: { memory: 512Mi } } }\nsentinel: { resources: { requests: { cpu: 50m, memory: 64Mi }, limits: { memory: 64Mi } } }'
