@@ -30,11 +30,19 @@ const listAt = (object: JsonObject, ...path: readonly string[]): JsonObject[] =>
 const ofKind = (objects: readonly JsonObject[], kind: string): JsonObject[] =>
   objects.filter((object) => object.kind === kind)
 
+/** The base has this many redis pods, and Services for more. Pods learn the address of any further Service only by a restart. */
+const BASE_PODS = 3
+const BASE_SERVICES = 5
+
+/** The number of redis pods goes into the ConfigMap without a hash in its name, so that scaling restarts no pod. */
+const podCount = ({ replicas = BASE_PODS }: RenderOptions): Patch[] =>
+  replicas === BASE_PODS ? [] : [merge('ConfigMap', 'redis-switches', { data: { 'redis-pods': String(replicas) } })]
+
 /** The values that the pods read at their start. */
 const config = (options: RenderOptions): Patch[] => {
   const values: [string, string | number | undefined][] = [
     ['master-name', options.masterName],
-    ['replicas', options.replicas],
+    ['replicas', (options.replicas ?? 0) > BASE_SERVICES ? options.replicas : undefined],
     ['sentinels', options.sentinels],
     ['down-after-ms', options.downAfterMs],
     ['failover-timeout-ms', options.failoverTimeoutMs],
@@ -148,6 +156,7 @@ export const patchesFor = (objects: readonly JsonObject[], options: RenderOption
   checkStorage(objects, options)
   return [
     ...config(options),
+    ...podCount(options),
     ...otherSecret(objects, options.secret),
     ...storage(objects, options),
     ...clientsAsTheyAre(objects, options),
