@@ -3,16 +3,18 @@ import type { ResendDecision } from './fate.js'
 
 /** For a command that was sent, and is not sent again. */
 export const lostError = (name: string, decision: Exclude<ResendDecision, 'resend'>): SwitchmasterError => {
-  const what = `the connection was lost before ${name.toUpperCase()} was answered`
+  const what = `the connection was lost before the reply to ${name.toUpperCase()}`
   switch (decision) {
     case 'uncertain':
       return new UncertainWriteError(
-        `${what}: it may have been executed or not, so it is not sent again (option resend)`,
+        `${what}: the command may have been executed, so it was not retried. Check its effect before you retry ` +
+          '(see the resend option)',
       )
     case 'reply-lost':
       return new SwitchmasterError(
         'REPLY_LOST',
-        `${what}: it has changed nothing, and is not sent again (option resend, a pipeline that was answered in part, or XREAD from $)`,
+        `${what}: the command changed nothing and is safe to retry. It was not retried automatically (because of ` +
+          'the resend option, a partly completed pipeline, or XREAD from $)',
       )
     default:
       return decision satisfies never
@@ -27,31 +29,36 @@ export const unprovenWrite = (name: string): SwitchmasterError =>
 export const heldTooMuch = (commands: number, bytes: number): SwitchmasterError =>
   new SwitchmasterError(
     'HELD_TOO_MUCH',
-    `${commands} commands with ${bytes} bytes wait for the end of a failover already, and one more is over the limit (failover.maxHeldCommands, failover.maxHeldBytes): try again in a moment`,
+    `the failover buffer is full (${commands} commands, ${bytes} bytes), so this command was not sent: retry ` +
+      'shortly, or raise failover.maxHeldCommands or failover.maxHeldBytes',
   )
 
 export const fenceTimeout = (ms: number): SwitchmasterError =>
   new SwitchmasterError(
     'FENCE_TIMEOUT',
-    `the failover has not ended within ${ms} ms (failover.fenceTimeoutMs), and there is no master to send this to: try again`,
+    `the failover did not finish within ${ms} ms (failover.fenceTimeoutMs) and no master is connected, so this ` +
+      'command was not sent: retry it',
   )
 
 export const promotionPending = (): SwitchmasterError =>
   new SwitchmasterError(
     'FENCE_TIMEOUT',
-    'the failover has stalled, and its promotion could still discard a write to the old master, so this command was not sent: try again, or raise failover.fenceTimeoutMs to wait longer',
+    'the failover has stalled, and its promotion could still discard a write to the old master, so this ' +
+      'command was not sent: retry it, or raise failover.fenceTimeoutMs to wait longer',
   )
 
 export const quorumLost = (): SwitchmasterError =>
   new SwitchmasterError(
     'QUORUM_LOST',
-    "less than a majority of the sentinels can be heard, and another master may have been promoted: writes are refused until they can (failover.isolation: 'fence')",
+    'fewer than a majority of the sentinels are reachable, and another master may have been promoted: writes ' +
+      "are rejected until a majority is reachable (failover.isolation: 'fence')",
   )
 
 /** For a write that was sent before, and now cannot be sent again: what is true of the second time is not of the first. */
 export const notSentAgain = (name: string, why: SwitchmasterError): SwitchmasterError =>
   new UncertainWriteError(
-    `the connection was lost before ${name.toUpperCase()} was answered: it may have been executed or not, and it cannot be sent again (${why.code}: ${why.message})`,
+    `the connection was lost before the reply to ${name.toUpperCase()}: the command may have been executed, ` +
+      `and could not be retried (${why.code}: ${why.message})`,
     { cause: why },
   )
 
@@ -73,7 +80,8 @@ export const transactionLost = (name: string, mayHaveRun: boolean): Switchmaster
     ? lostError(name, 'uncertain')
     : new SwitchmasterError(
         'TRANSACTION_LOST',
-        'the connection was lost after MULTI, or a command of the transaction could not be sent: nothing of it was executed. End it with DISCARD, or start again with MULTI',
+        'the transaction was not executed: the connection was lost after MULTI, or one of its commands could not ' +
+          'be sent. Call DISCARD, or start again with MULTI',
       )
 
 /** For a command that was the first in flight each time that the server closed the connection. */
@@ -84,14 +92,15 @@ export const endsConnections = (name: string, times: number, mayHaveRun: boolean
 
 export const expiryUncertain = (name: string): SwitchmasterError =>
   new UncertainWriteError(
-    `the connection was lost before ${name.toUpperCase()} was replied to, and the retry found no key: the first attempt may have made the key expire`,
+    `the connection was lost before the reply to ${name.toUpperCase()}, and the retry found no key: the first ` +
+      'attempt may have made the key expire',
   )
 
 export const aborted = (outcome: Outcome, cause: unknown): SwitchmasterError =>
   new SwitchmasterError(
     'ABORTED',
     outcome === 'unknown'
-      ? 'the signal was aborted after this was sent: it may be executed or not'
-      : 'the signal was aborted before this was sent: it is not going to be executed',
+      ? 'the signal was aborted after the command was sent: it may have been executed'
+      : 'the signal was aborted before the command was sent: it will not be executed',
     { outcome, cause },
   )

@@ -33,7 +33,7 @@ export const ruleFor = (command: Sendable, { redis, resend: ofClient }: Delivery
     } catch (cause) {
       const { name } = unanswered
       const error = configError(
-        `the function resend failed for ${name}, which is not sent again: ${reasonOf(cause)}`,
+        `the resend function failed for ${name}, so the command was not retried: ${reasonOf(cause)}`,
         cause,
       )
       process.nextTick(() => redis.silentEmit('error', error))

@@ -2,23 +2,23 @@ import { type Channel, channel } from 'node:diagnostics_channel'
 import type { Sendable } from '../ioredis/internals.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 
-/** What a client has been through since it was made, as plain numbers. */
+/** A client's counters since it was created. */
 export interface Stats {
-  /** Commands that waited here because the master was being replaced. */
+  /** Commands that were buffered during a failover. */
   readonly held: number
-  /** How often a command was sent again after its connection was lost. */
+  /** Retries of commands after a lost connection. */
   readonly resent: number
-  /** Commands that may have been executed or not, and were rejected with `UNCERTAIN_WRITE`. */
+  /** Commands that were rejected with `UNCERTAIN_WRITE`. */
   readonly uncertain: number
-  /** How often a server refused a command because of its role or its replicas: `READONLY`, `NOREPLICAS`. */
+  /** Server rejections caused by its role or missing replicas, such as `READONLY` and `NOREPLICAS`. */
   readonly refused: number
-  /** Connections after the first. */
+  /** Reconnections. */
   readonly reconnects: number
-  /** How often the clients of this process were switched to another master. */
+  /** Master changes that the clients of this process followed. */
   readonly failovers: number
-  /** For how long they held writes in all, in milliseconds, without a time that has not ended yet. */
+  /** The total duration of completed write pauses, in milliseconds. */
   readonly fencedMs: number
-  /** Sentinels that answer just now. */
+  /** Sentinels that are currently reachable. */
   readonly sentinelsHeard: number
   /** Bounds on the acknowledged writes that were lost: the sums of all `writes-lost` events. */
   readonly lost: { readonly atLeast: number; readonly atMost: number }

@@ -10,7 +10,7 @@ import type { Resend } from '../options/types.js'
 
 /** Options of {@link Redis.with}. */
 export interface CallOptions {
-  /** Which of the commands are sent again when their connection is lost before they were answered. See {@link Resend}. */
+  /** Which commands are retried if the connection is lost before their reply. See {@link Resend}. */
   readonly resend: Resend
 }
 
@@ -24,7 +24,7 @@ const OF_THE_CONNECTION: ReadonlySet<string> = new Set([...commandsThat('transac
 const readOptions = (options: CallOptions): Resend => {
   const names = Object.keys(options ?? {})
   if (names.length === 1 && options.resend) return resolveResend(options.resend)
-  throw configError(`Expected with() to get { resend }, and nothing else, got ${show(options)}.`)
+  throw configError(`Expected the argument of with() to be { resend }, got ${show(options)}.`)
 }
 
 /** Sends a command of such a view. `pipeline` has all those that it leaves with, where there are any. */

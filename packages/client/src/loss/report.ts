@@ -1,6 +1,6 @@
 import type { Address } from '../base/address.js'
 
-/** A write from the journal that the new master lacks, or may lack. */
+/** A journaled write that is, or may be, missing on the new master. */
 export interface LostCommand {
   readonly name: string
   /** The arguments as they were sent, including `keyPrefix`. */
@@ -15,7 +15,7 @@ export interface LostCommand {
 
 /** The event `writes-lost` of a client, and the message on the channel `switchmaster:writes-lost`. */
 export interface WritesLostEvent {
-  /** The name that the sentinels know the master by. */
+  /** The master name, as configured in Sentinel. */
   readonly masterName: string
   /** The new master lacks at least this many of this client's acknowledged writes. */
   readonly atLeast: number

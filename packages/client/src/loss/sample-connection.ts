@@ -53,7 +53,7 @@ export class SampleConnection {
     this.#auth = authCommand(settings.secrets())
     const replies = await exchange(socket, [...(this.#auth ? [this.#auth] : []), ['INFO', 'server']], signal)
     signal.throwIfAborted()
-    if (!String(replies.at(-1)).includes(`run_id:${runId}`)) throw new Error('another server has this address')
+    if (!String(replies.at(-1)).includes(`run_id:${runId}`)) throw new Error('a different server now has this address')
     socket.on('data', this.#read).on('close', this.#fail).resume()
     this.#listener.opened()
   }

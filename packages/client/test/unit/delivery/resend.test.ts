@@ -37,6 +37,6 @@ it.each<[string, unknown, string]>([
 ])('a function that %s has its command rejected, and the client tells it', async (_, rule, reason) => {
   expect(await ask(rule as Resend)).toEqual({
     said: false,
-    errors: [`the function resend failed for incr, which is not sent again: ${reason}`],
+    errors: [`the resend function failed for incr, so the command was not retried: ${reason}`],
   })
 })

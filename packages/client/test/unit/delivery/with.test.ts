@@ -40,9 +40,9 @@ it('has the commands and nothing else, so that it can be awaited', async () => {
 })
 
 it.each<[unknown, string]>([
-  [undefined, 'Expected with() to get { resend }, and nothing else, got undefined.'],
-  [{}, 'Expected with() to get { resend }, and nothing else, got an object.'],
-  [{ resend: 'all', timeoutMs: 5 }, 'Expected with() to get { resend }, and nothing else, got an object.'],
+  [undefined, 'Expected the argument of with() to be { resend }, got undefined.'],
+  [{}, 'Expected the argument of with() to be { resend }, got an object.'],
+  [{ resend: 'all', timeoutMs: 5 }, 'Expected the argument of with() to be { resend }, got an object.'],
   [{ resend: 'twice' }, "Expected resend to be 'safe', 'all', 'none', { also, not } or a function, got 'twice'."],
 ])('%j is refused at once', (options, message) => {
   expect(() => commandsWith(recording().redis, options as CallOptions)).toThrow(
