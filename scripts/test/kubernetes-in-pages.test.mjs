@@ -70,3 +70,13 @@ it.each(yaml)('%j is YAML, and renders where it is a kustomization', (code) => {
   const own = new Map([...files, ['own/kustomization.yaml', kustomization], ['own/redis.conf', 'maxmemory 4gb\n']])
   expect(buildKustomization(own, 'own')).not.toEqual([])
 })
+
+it('the runbook quotes only log messages that the pod scripts contain', () => {
+  const scripts = [...files].flatMap(([path, text]) => (path.startsWith('base/scripts/') ? [text] : [])).join('\n')
+  const [, table] = readFileSync(join(root, 'packages/manifests/docs/runbook.md'), 'utf8').split('## Log messages')
+  const quoted = [...table.matchAll(/^\| (`.*?) \|/gm)]
+    .flatMap(([, cell]) => [...cell.matchAll(/`([^`]+)`/g)])
+    .flatMap(([, message]) => message.split('...').map((part) => part.trim()))
+  expect(quoted.length).toBeGreaterThan(20)
+  expect(quoted.filter((part) => !scripts.includes(part))).toEqual([])
+})

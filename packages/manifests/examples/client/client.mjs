@@ -1,5 +1,4 @@
-// Writes a number every few milliseconds and tells what it sees: how many writes were acknowledged, how long the longest
-// wait for one was, and what the cluster is doing.
+// Writes a number every few milliseconds, and logs failover events, acknowledged writes and the highest latency.
 import { Redis } from '@switchmaster/client'
 
 // The environment of the pod is all the configuration.
@@ -8,14 +7,14 @@ redis.on('error', (error) => console.log(`error: ${error.message}`))
 
 const { topology } = redis
 topology.on('discovered', ({ master }) => console.log(`the master is ${master.host}:${master.port}`))
-topology.on('candidate-selected', ({ candidate }) => console.log(`a failover: ${candidate.host} is to be the master`))
-topology.on('fenced', () => console.log('writes wait'))
-topology.on('switched', ({ from, to }) => console.log(`the master was ${from.host} and is ${to.host}`))
+topology.on('candidate-selected', ({ candidate }) => console.log(`failover: promoting ${candidate.host}`))
+topology.on('fenced', () => console.log('writes paused'))
+topology.on('switched', ({ from, to }) => console.log(`switched from ${from.host} to ${to.host}`))
 
 let acknowledged = 0
 let longest = 0
 setInterval(() => {
-  console.log(`${acknowledged} writes acknowledged, the longest wait was ${Math.round(longest)} ms`)
+  console.log(`${acknowledged} writes acknowledged, max latency ${Math.round(longest)} ms`)
   longest = 0
 }, 1_000).unref()
 

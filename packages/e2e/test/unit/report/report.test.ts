@@ -55,3 +55,12 @@ test('the page needs no script and nothing beside itself, and a name is text in 
     expect(markup).toContain('Downtime 1.46 s (1.41 s without a master). 0 of 454 acknowledged writes lost.')
   }
 })
+
+test('the page marks each check as pass or fail', () => {
+  const checks = [true, false].map((passed) => ({ name: 'stale reads', passed, expected: '0', found: '0' }))
+  const page = runPage(recorded(), { ...judgeRun(recorded()), checks })
+  expect(page.match(/<span class="(passed|failed)">\w+/g)).toEqual([
+    '<span class="passed">pass',
+    '<span class="failed">fail',
+  ])
+})
