@@ -15,6 +15,7 @@ const MAX_ORPHANS = 100
  */
 export class LossGroup {
   readonly #orphans = new Set<Orphan>()
+  #master: Master | undefined
   #isClosed = false
 
   /** Returns whether the group keeps the orphan. */
@@ -22,6 +23,8 @@ export class LossGroup {
     if (this.#isClosed) return false
     const [oldest] = this.#orphans.add(orphan)
     if (this.#orphans.size > MAX_ORPHANS) oldest?.stop()
+    // Another connection may have reached the next master while this one was closing.
+    if (this.#master) orphan.follow(this.#master)
     return true
   }
 
@@ -30,6 +33,7 @@ export class LossGroup {
   }
 
   connected(master: Master): void {
+    this.#master = master
     for (const orphan of this.#orphans) orphan.follow(master)
   }
 

@@ -14,6 +14,12 @@ import type { WritesLostEvent } from './report.js'
 /** How long a report waits for the last sample of a replaced master. */
 const LAST_SAMPLE_MS = 250
 
+/**
+ * How long the writes of a closed pool connection are tracked after the replicas have acknowledged them. When a
+ * partition ends, a replica can still acknowledge writes of a master that has been replaced.
+ */
+const ORPHAN_MS = 60_000
+
 let hasWarned = false
 
 const warnWithoutInfo = (): void => {
@@ -42,6 +48,8 @@ export class LossTracker implements Orphan {
   #active: WriteRecord | undefined
   #lineage: Lineage = new Map()
   #serial = 0
+  /** For a closed pool connection: since when all its writes are known to be replicated. */
+  #replicatedSince: number | undefined
   /** The records of earlier masters that have not been compared with the current one, oldest first. */
   #unsettled: WriteRecord[] = []
   /** Defined while a report waits for the last sample of the previous master. */
@@ -93,15 +101,19 @@ export class LossTracker implements Orphan {
   }
 
   #ended(): void {
-    if (!this.#hasWritesAtRisk || !this.group?.adopt(this)) this.stop()
+    const hasWrites = this.#unsettled.length > 0 || Boolean(this.#active?.spans.length)
+    if (!hasWrites || !this.group?.adopt(this)) this.stop()
   }
 
-  get #hasWritesAtRisk(): boolean {
-    return this.#unsettled.length > 0 || this.#active?.isReplicated === false
+  #hasExpired(record: WriteRecord): boolean {
+    const now = this.#parts.settings.clock.now()
+    this.#replicatedSince =
+      record.isReplicated && this.#unsettled.length === 0 ? (this.#replicatedSince ?? now) : undefined
+    return now - (this.#replicatedSince ?? now) > ORPHAN_MS
   }
 
   follow(master: Master): void {
-    if (master.replication.history !== this.#record?.master.replication.history) this.#moveTo(master, -1)
+    if (master.runId !== this.#record?.master.runId) this.#moveTo(master, -1)
   }
 
   stop(): void {
@@ -121,7 +133,7 @@ export class LossTracker implements Orphan {
     next.onSample = (sample) => {
       if (next !== this.#active || sample.role !== 'master') return
       const { status, commandQueue } = this.#parts.redis
-      if (status === 'end' && !this.#hasWritesAtRisk) this.stop()
+      if (status === 'end' && this.#hasExpired(next)) this.stop()
       else if (sample.history === master.replication.history) next.floor.raise(sample.offset, commandQueue.length)
       // Commands are in flight on the client's connection, so this sample is no lower bound for them.
       else this.#moveTo({ ...master, replication: sample }, -1)

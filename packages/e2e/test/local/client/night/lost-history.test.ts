@@ -10,6 +10,9 @@ import { failOver, optionsFor, told } from '../support.js'
 
 const LONG = { timeout: 150_000 }
 
+/** One sentinel cannot split the vote, and it promotes a replica that has been cut off for up to ten times down-after. */
+const ONE_VOTER = { network: 'proxied', sentinels: 1, downAfterMs: 3000 } as const
+
 const infoOf = async (cluster: LocalCluster, node: ClusterNode, section: string) =>
   String(await cluster.command(node, 'INFO', section))
 
@@ -70,7 +73,7 @@ test('a partition', LONG, async () => {
 })
 
 test('a stale replica is promoted although another one has every write', LONG, async () => {
-  await using cluster = await startLocal({ network: 'proxied' })
+  await using cluster = await startLocal(ONE_VOTER)
   const [stale, fresh] = cluster.replicas as readonly [LocalNode, LocalNode]
   await cluster.command(stale, 'CONFIG', 'SET', 'replica-priority', 1)
   await cluster.command(fresh, 'CONFIG', 'SET', 'replica-priority', 0)
@@ -88,7 +91,7 @@ test('a stale replica is promoted although another one has every write', LONG, a
 })
 
 test.each([true, false])('two crashes in a row; the client sees the master between them: %s', LONG, async (sees) => {
-  await using cluster = await startLocal({ network: 'proxied' })
+  await using cluster = await startLocal(ONE_VOTER)
   await using writes = await writersAt(cluster)
   await writes.more()
   await cutReplication(cluster)
