@@ -185,8 +185,9 @@ export class LossTracker implements Orphan {
   }
 
   get #isFinal(): boolean {
-    const { master, facts } = this.#parts.watch
-    return !facts.isProvisional && (master === undefined || sameAddress(master, this.#record?.address))
+    const { master, facts, isFenced } = this.#parts.watch
+    // While writes are held, a promotion that was rolled back can still take effect.
+    return !facts.isProvisional && !isFenced && (master === undefined || sameAddress(master, this.#record?.address))
   }
 
   #settle(): void {
