@@ -97,13 +97,6 @@ export const SECTIONS = [
     ],
   },
   {
-    title: 'To be removed',
-    pages: [
-      client('performance', 'Performance'),
-      { file: 'packages/lab/docs/benchmark.md', route: 'harness/benchmark', title: 'The benchmark' },
-    ],
-  },
-  {
     // `npm run site` generates these pages from the doc comments.
     title: 'API',
     pages: ['client', 'e2e', 'manifests'].map((name) =>
