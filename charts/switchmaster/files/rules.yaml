@@ -863,7 +863,7 @@ refused:
     accepts:
       - false
   diagnosticMode:
-    reason: use `kubectl switchmaster fence` to keep a pod running without Redis
+    reason: use `kubectl switchmaster fence redis-0` to keep a pod running without Redis
     accepts:
       - enabled: false
   image.debug:

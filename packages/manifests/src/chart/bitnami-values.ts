@@ -76,7 +76,7 @@ export const REFUSED: readonly (readonly [paths: string, reason: string, ...acce
   ['{nameResolutionThreshold,nameResolutionTimeout}', 'pods announce stable Services and do not wait for DNS'],
   ['configmapChecksumAnnotations', 'a changed configuration always restarts the pods', true],
   ['secretChecksumAnnotations', 'pods pick up a changed password without a restart', false],
-  ['diagnosticMode', 'use `kubectl switchmaster fence` to keep a pod running without Redis', OFF],
+  ['diagnosticMode', 'use `kubectl switchmaster fence redis-0` to keep a pod running without Redis', OFF],
   ['{image,sentinel.image}.debug', 'set loglevel in commonConfiguration', false],
   ['sentinel.image', 'sentinels run the image of Redis; set image'],
   [
