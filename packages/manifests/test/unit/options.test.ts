@@ -136,6 +136,15 @@ describe('options reach the objects', () => {
     expect(find(objects, 'Service', /^(redis-7|sentinel-5)$/)).toBeUndefined()
   })
 
+  it.each([1, 4, 5])('%i Redis pods leave the pod templates unchanged, so that scaling restarts no pod', (replicas) => {
+    const [before, after] = [render(), render({ replicas })]
+    expect(find(after, 'ConfigMap', /^redis-switches$/)?.data?.['redis-pods']).toBe(String(replicas))
+    for (const name of [/^redis$/, /^sentinel$/])
+      expect(find(after, 'StatefulSet', name)?.spec?.template).toEqual(
+        find(before, 'StatefulSet', name)?.spec?.template,
+      )
+  })
+
   it('lines for redis.conf stand beside those of the manifests', () => {
     const data = find(render({ redisConf: 'maxmemory 1gb\n' }), 'ConfigMap', /^redis-config-/)?.data
     expect(data?.['redis.conf']).toBe('maxmemory 1gb')

@@ -1,27 +1,20 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
-import { afterAll, beforeAll, expect, inject, test } from 'vitest'
+import { delimiter } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { expect, inject, test } from 'vitest'
 import { openApi } from '../../../src/drivers/kind/api.js'
 import { openNamespace } from '../../../src/drivers/kind/namespace.js'
 import { output } from '../../../src/drivers/kind/run.js'
 import { LOADER } from './loader-program.js'
 
 const kubeconfig = inject('kubeconfig')
+const CHART = fileURLToPath(new URL('../../../../../charts/switchmaster', import.meta.url))
 const HELMS = (process.env.SWITCHMASTER_HELMS ?? 'helm').split(delimiter)
 
 const SMALL = [
   'replica.resources.requests.cpu=20m,replica.resources.requests.memory=96Mi,replica.resources.limits.memory=256Mi',
   'sentinel.resources.requests.cpu=10m,sentinel.resources.requests.memory=32Mi,sentinel.resources.limits.memory=64Mi',
 ].flatMap((values) => ['--set', values])
-
-let chart = ''
-beforeAll(async () => {
-  chart = await mkdtemp(join(tmpdir(), 'switchmaster-chart-'))
-  await output(process.execPath, [LOADER, 'render', '--chart', chart])
-})
-afterAll(() => rm(chart, { recursive: true, force: true }))
 
 test.for(HELMS)(
   "%s upgrades a release after the plugin's scale and hibernate",
@@ -32,7 +25,7 @@ test.for(HELMS)(
     const where = ['--kubeconfig', kubeconfig, '--namespace', space.name]
     const limit = { timeoutMs: 310_000 }
     const helm = (command: string, values: string) =>
-      output(program, [...where, command, 'orders', chart, ...SMALL, '--set', values, '--wait'], limit)
+      output(program, [...where, command, 'orders', CHART, ...SMALL, '--set', values, '--wait'], limit)
     const plugin = (...args: string[]) => output(process.execPath, [LOADER, ...where, ...args], limit)
     const replicas = () => output('kubectl', [...where, 'get', 'sts', '-o', 'jsonpath={.items[*].spec.replicas}'])
     const cli = async (...command: string[]) =>
