@@ -50,7 +50,7 @@ export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
     changes: [
       { file: 'delivery/changeover.js', replace: 'get replyTiming() {', by: "get replyTiming() { return 'steady';" },
     ],
-    plan: during(30, { kind: 'slow-script', forMs: 500 }, { kind: 'slow-script', forMs: 700 }),
+    plan: during(200, ...[900, 750, 1050].map((forMs): Fault => ({ kind: 'slow-script', forMs }))),
   },
   {
     name: 'a busy process stops waiting for sentinel events after four turns',
