@@ -52,5 +52,10 @@ const run = async (args: readonly string[]): Promise<number> => {
   }
 }
 
+// The demo runs plain ioredis beside Switchmaster on purpose, so that warning would only break up its output.
+process.removeAllListeners('warning').on('warning', (warning) => {
+  if (Reflect.get(warning, 'code') !== 'SWITCHMASTER_PLAIN_IOREDIS') process.stderr.write(`${warning}\n`)
+})
+
 // Nothing is worth waiting for any more, and a client under test may have left something that would be waited for.
 process.exit(await run(process.argv.slice(2)))

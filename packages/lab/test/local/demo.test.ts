@@ -76,6 +76,7 @@ it('the demo shows both clients through four faults, ends with a table, and leav
   expect(lost).toBeGreaterThanOrEqual(atLeast)
   expect(lost).toBeLessThanOrEqual(atMost)
   expect(output()).not.toContain('\x1b')
+  expect(output()).not.toContain('SWITCHMASTER_PLAIN_IOREDIS')
   expect(await whatIsLeft()).toEqual([])
 })
 
