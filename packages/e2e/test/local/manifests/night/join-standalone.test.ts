@@ -13,14 +13,17 @@ import type { ScriptedPod } from '../scripted-pod.js'
 import { unassignedPorts } from '../unassigned-ports.js'
 import { logged } from '../waiting.js'
 
-const HOST = '127.0.0.1'
+/** What the old pods announce, and the address of their Service. */
+const HOST = '127.0.0.2'
+const SERVICE = '127.0.0.1'
 const password = 'old'
 
 /** Starts a server as bitnami's chart does without Sentinel; the result stops it. */
 const bitnami = (port: number, ...more: string[]): (() => void) => {
   const dir = mkdtempSync(join(tmpdir(), 'switchmaster-standalone-'))
   const settings = [
-    ...['--port', String(port), '--bind', HOST, '--dir', dir, '--appendonly', 'yes', '--repl-diskless-sync-delay', '0'],
+    ...['--port', String(port), '--dir', dir, '--appendonly', 'yes', '--repl-diskless-sync-delay', '0'],
+    ...['--bind', HOST, SERVICE, '--replica-announce-ip', HOST],
     ...['--requirepass', password, '--masterauth', password],
     ...['--rename-command', 'FLUSHDB', '', '--rename-command', 'FLUSHALL', ''],
   ]
@@ -35,13 +38,12 @@ const bitnami = (port: number, ...more: string[]): (() => void) => {
 
 test('applications move over from a master without Sentinel, and lose no write', async () => {
   const [port, replicaPort] = (await unassignedPorts(2)) as [number, number]
-  const stops = [bitnami(port, '--replica-announce-ip', HOST), bitnami(replicaPort, '--replicaof', HOST, String(port))]
+  const stops = [bitnami(port), bitnami(replicaPort, '--replicaof', HOST, String(port))]
   const old = new Link({ host: HOST, port, password })
   onTestFinished(() => old.drop())
   await until(() => old.ask('SET', 'before', 'kept'), { timeoutMs: 10_000, what: 'the old master to start' })
 
-  // A Service's name in place of the address that the master announces.
-  await using cluster = await ScriptedCluster.prepare({ join: `localhost:${port}`, 'down-after-ms': '5000' }, password)
+  await using cluster = await ScriptedCluster.prepare({ join: `${SERVICE}:${port}`, 'down-after-ms': '5000' }, password)
   for (const pod of cluster.pods) pod.start()
   for (const pod of cluster.nodes) await logged(pod, 'in sync', 0, 60_000)
 
