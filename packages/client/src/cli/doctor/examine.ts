@@ -18,6 +18,7 @@ const SETTINGS = [
   'client-output-buffer-limit',
   'repl-backlog-size',
   'min-replicas-to-write',
+  'min-replicas-max-lag',
   'notify-keyspace-events',
   'masteruser',
   'masterauth',

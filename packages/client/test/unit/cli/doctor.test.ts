@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Observation } from '../../../src/cli/cluster/observation.js'
 import type { Layer } from '../../../src/cli/cluster/visit.js'
 import { apply } from '../../../src/cli/doctor/check.js'
+import { minReplicas } from '../../../src/cli/doctor/checks/isolation.js'
 import { CHECKS } from '../../../src/cli/doctor/checks.js'
 import { HOST, masterAt, observed, recorded, replicaAt, sentinelAt, unreached } from './observations.js'
 
@@ -213,6 +214,13 @@ describe('what doctor finds', () => {
   it('gives each right as the shell and Redis take it', () => {
     expect(commandsIn(observed(sentinelAt(26379, { refused: ['SENTINEL REPLICAS', 'PING', 'SUBSCRIBE'] })))).toEqual([
       "redis-cli -h 10.0.0.1 -p 26379 ACL SETUSER default '+sentinel|replicas' +ping '&*' +subscribe",
+    ])
+  })
+
+  it('warns if min-replicas-max-lag 0 disables min-replicas-to-write', () => {
+    const config = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '0' }
+    expect(minReplicas.find(observed(masterAt(6379, { config })))).toMatchObject([
+      { found: expect.stringMatching(/^min-replicas-max-lag is 0, /) },
     ])
   })
 

@@ -8,9 +8,12 @@ import type { Check } from '../check.js'
 /** With a single replica the setting would make that one as important as the master: its end would stop all writes. */
 const ENOUGH_REPLICAS = 2
 
+/** A value of 0 for either setting disables the protection. */
+const SETTINGS = ['min-replicas-to-write', 'min-replicas-max-lag']
+
 export const minReplicas: Check = {
   code: 'min-replicas-missing',
-  trigger: "The master's `min-replicas-to-write` is 0, and it has at least two replicas.",
+  trigger: "The master's `min-replicas-to-write` or `min-replicas-max-lag` is 0, and it has at least two replicas.",
   severity: 'warning',
   means: 'In a network partition, an isolated master keeps acknowledging writes, which a failover discards.',
   cure: 'Reject writes while no replica is connected, on every node and in redis.conf:',
@@ -19,7 +22,8 @@ export const minReplicas: Check = {
   scope: 'every node',
   find: (observation) => {
     const master = masterNode(observation)
-    if (master?.examined.config['min-replicas-to-write'] !== '0') return []
+    const disabled = SETTINGS.find((name) => master?.examined.config[name] === '0')
+    if (master === undefined || disabled === undefined) return []
     const [sentinel] = watching(observation)
     if (sentinel === undefined || sentinel.says.replicas.length < ENOUGH_REPLICAS) return []
     const downAfterMs = numberIn(sentinel.says.record, 'down-after-milliseconds') ?? 0
@@ -30,6 +34,6 @@ export const minReplicas: Check = {
           'failover starts'
         : ''
     const { host, port } = master
-    return [{ host, port, found: `min-replicas-to-write is 0, and down-after is ${duration(downAfterMs)}${loss}.` }]
+    return [{ host, port, found: `${disabled} is 0, and down-after is ${duration(downAfterMs)}${loss}.` }]
   },
 }
