@@ -34,7 +34,7 @@ at once, before Helm changes anything. Helpers that check something print one "-
   {{- else if and $isEmpty (or $reason (has $path $rules.groups)) }}
   {{- else if include "switchmaster.isAccepted" (list $value $refusal.accepts) }}
   {{- else if $reason }}
-- {{ $path }} is not supported: {{ $reason }}
+- {{ $path }} is not supported{{ with $refusal.accepts }} except as {{ first . | toJson }}{{ end }}: {{ $reason }}
   {{- else if hasPrefix "global." $path }}
     {{- include "switchmaster.unknownGlobal" (list $root $path) }}
   {{- else if has $path $rules.groups }}

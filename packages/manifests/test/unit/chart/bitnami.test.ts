@@ -57,7 +57,7 @@ describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
   it('refuses every refused value with the reason in the table', async () => {
     const paths = BITNAMI.filter((path) => !isAccepted(path))
     const problems = await problemsOf(nested([['auth.password', 'x'], ...paths.map((path) => [path, 'set'] as const)]))
-    const reported = problems.map((problem) => problem.split(' is not supported: '))
+    const reported = problems.map((problem) => problem.split(/ is not supported(?: except as \S+)?: /))
     const isReported = (path: string) =>
       reported.some(([name = '', reason]) => isWithin(path, name) && reason === REFUSED[rowOf(path) ?? '']?.reason)
     expect(paths.filter((path) => !isReported(path))).toEqual([])
