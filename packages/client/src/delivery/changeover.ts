@@ -29,7 +29,7 @@ type Reason = (typeof REASONS)[number]
 const PROMPT_MS = 40
 
 /** With more commands than this in flight, the replica may lag too far behind for that reasoning. */
-const MOST_PROMPT_COMMANDS = 1000
+export const MOST_PROMPT_COMMANDS = 1000
 
 /** When a reply arrives: outside of a failover, certainly before its promotion, or perhaps after it. */
 export type ReplyTiming = 'steady' | 'prompt' | 'late'

@@ -1,4 +1,5 @@
 import type { EventEmitter } from 'node:events'
+import { Readable } from 'node:stream'
 import type { Redis as IORedis } from 'ioredis'
 import { systemClock } from '../base/clock.js'
 import { reading } from '../base/reading.js'
@@ -6,10 +7,11 @@ import type { TopologyConnector } from '../connection/connector.js'
 import { SilenceGuard } from '../connection/silence-guard.js'
 import { keepLoggedOn } from '../credentials/log-on.js'
 import type { SecretsKeeper } from '../credentials/secrets-keeper.js'
-import { internals } from '../ioredis/internals.js'
+import { hook, internals } from '../ioredis/internals.js'
 import { skipReadyCheck } from '../ioredis/ready-check.js'
 import type { ResolvedSentinel } from '../options/resolved.js'
 import { Delivery } from './delivery.js'
+import { readNewsBeforeReplies } from './news-before-replies.js'
 import type { DeliveryOptions } from './options.js'
 import { Recovery } from './recovery.js'
 
@@ -34,6 +36,11 @@ export const follow = (
     waitedMs: (command) => silence.waitedMs(command),
     behindMs: () => reading.behindMs,
     tellRejected: (error, name) => process.nextTick(() => client.emit('rejected', error, name)),
+  })
+  hook(redis, 'setStatus', (setStatus, status, argument) => {
+    if (status === 'ready' && connector.isForMaster && redis.stream instanceof Readable)
+      readNewsBeforeReplies(redis.stream, redis, reading)
+    setStatus(status, argument)
   })
   keepLoggedOn({
     client,

@@ -1,3 +1,5 @@
+import { once } from 'node:events'
+import { connect } from 'node:net'
 import { setTimeout as elapse } from 'node:timers/promises'
 import { type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -58,6 +60,25 @@ it('writes that the old master executes after the promotion are retried or rejec
   expect(await early.mget(hundred((i) => `key:${i}`))).toEqual(hundred(String))
   expect(await early.get('retried')).toBe('1')
   expect([await early.llen('pipeline'), await early.llen('unfenced')]).toEqual(acknowledged)
+})
+
+it('a process that stalls during a slow script reads the failover before the late replies', async () => {
+  await using redis = await client()
+  await ready(cluster)
+  const sentinel = connect({ host: cluster.sentinels[0].host, port: cluster.sentinels[0].port })
+  await once(sentinel, 'connect')
+  // The socket that was read last is read first after the stall.
+  for (let i = 0; i < 3; i++) await redis.ping()
+  const since = performance.now()
+  const replies = [redis.eval(SLOW, 0, 450), ...hundred((i) => redis.rpush('stalled', i))].map(outcome)
+  await new Promise((resolve) => process.nextTick(resolve))
+  sentinel.write('SENTINEL FAILOVER mymaster\r\n')
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 700)
+  const acknowledged = (await Promise.all(replies)).slice(1).filter((reply) => reply !== 'UNCERTAIN_WRITE')
+  await cluster.events.waitFor(isPromotion, { since })
+  sentinel.destroy()
+  await ready(cluster)
+  expect(await redis.llen('stalled')).toBeGreaterThanOrEqual(acknowledged.length)
 })
 
 it('late replies of a switchover are delivered, because the new master has their writes', async () => {
