@@ -155,6 +155,7 @@ export class Delivery {
 
   ended(): void {
     this.changeover.ended()
+    this.#retries.ended()
     this.transactions.reset()
     this.#rejectAll(this.gate.end(), connectionClosed())
   }
@@ -173,8 +174,9 @@ export class Delivery {
   }
 
   /** Takes the successful reply of a diverted command. */
-  readonly #replied = (command: Sendable, value: unknown): void => {
-    if (this.#retries.valueReply({ command }, value, this.changeover.replyTiming)) return
+  readonly #replied = (item: Item, value: unknown): void => {
+    if (this.#retries.valueReply(item, value, this.changeover.replyTiming)) return
+    const { command } = item
     const transaction = membershipOf(command)?.transaction
     if (transaction && Array.isArray(value)) this.#scripts.executed(transaction, value)
     // The key may be missing only because the first attempt has made it expire.
@@ -230,10 +232,11 @@ export class Delivery {
    */
   #examineReplies(): void {
     const { connector } = this.#options
-    for (const { command } of connector.isForMaster ? this.ledger.in('in-flight') : []) {
+    for (const item of connector.isForMaster ? this.ledger.in('in-flight') : []) {
+      const { command } = item
       const transaction = membershipOf(command)?.transaction
       if (transaction ? command === transaction.end : changesData(connector.watch.facts.commands, command))
-        divertReply(command, this.#replied)
+        divertReply(item, this.#replied)
     }
   }
 }

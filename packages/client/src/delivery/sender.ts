@@ -16,7 +16,7 @@ export interface SenderParts extends Pick<DeliveryOptions, 'redis' | 'clock' | '
   readonly writer: TransactionWriter
   readonly scripts: ScriptCache
   /** Gets the successful replies that have to be examined before their callers see them. */
-  readonly onReply: (command: Sendable, value: unknown) => void
+  readonly onReply: (item: Item, value: unknown) => void
 }
 
 /** Hands a command that has passed the gate to ioredis, and first adapts it to the connection that it is written to. */
@@ -28,7 +28,7 @@ export class Sender {
   }
 
   readonly send = (command: Sendable, stream?: unknown): unknown => {
-    const { redis, ledger, writer, scripts, onReply } = this.#parts
+    const { redis, ledger, writer, scripts } = this.#parts
     if (redis.status !== 'ready' || redis.stream?.writable !== true) return this.#queue(command, stream)
     const { isRetry, mayHaveRun, waitingSince } = ledger.historyOf(command)
     const member = membershipOf(command)
@@ -37,11 +37,11 @@ export class Sender {
       const { transaction, position } = member
       scripts.beforeQueueing(command, transaction, position)
       const mayHideRefusal = command === transaction.end && transaction.commands.some(({ name }) => isScript(name))
-      if (mayHideRefusal) divertReply(command, onReply)
+      if (mayHideRefusal) this.#divert(command)
       return writer.write(command, stream)
     }
     if (isRetry) scripts.beforeRetry(command)
-    if (mayHaveRun && isExpiry(command.name)) divertReply(command, onReply)
+    if (mayHaveRun && isExpiry(command.name)) this.#divert(command)
     if (waitingSince !== undefined) this.#shorten(command, waitingSince)
     // A command cannot be written in the middle of a pipeline.
     if (stream === undefined) pinStreamPositions(command, ledger, (lookup) => writer.write(lookup, undefined))
@@ -59,6 +59,11 @@ export class Sender {
       ledger.record(command, {
         waitingSince: ledger.historyOf(command).waitingSince ?? clock.now() - waitedMs(command),
       })
+  }
+
+  #divert(command: Sendable): void {
+    const { redis, onReply } = this.#parts
+    divertReply({ command, select: redis.condition?.select ?? 0 }, onReply)
   }
 
   #shorten(command: Sendable, waitingSince: number): void {

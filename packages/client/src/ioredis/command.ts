@@ -26,10 +26,11 @@ export const detach = ({ command, select }: Item): Item => {
 type Diverted = Sendable & { ownResolve?: Sendable['resolve'] }
 
 /** Hands a command's successful replies to `handler`, which passes one on with {@link deliverReply}. */
-export const divertReply = (command: Diverted, handler: (command: Sendable, reply: unknown) => void): void => {
+export const divertReply = (item: Item, handler: (item: Item, reply: unknown) => void): void => {
+  const command: Diverted = item.command
   if (command.ownResolve) return
   command.ownResolve = command.resolve
-  command.resolve = (reply) => handler(command, reply)
+  command.resolve = (reply) => handler(item, reply)
 }
 
 /** Resolves a command, whether or not its replies are diverted. */

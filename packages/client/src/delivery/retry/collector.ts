@@ -40,7 +40,7 @@ export interface CollectorParts {
   readonly check: NodeCheck
   readonly survival: SurvivalCheck
   /** Gets the successful replies of the commands in the tail. */
-  readonly onReply: (command: Sendable, value: unknown) => void
+  readonly onReply: (item: Item, value: unknown) => void
   /** Called for each refusal when it is certain. */
   readonly onRefusal: (entry: Entry, refused: Refused) => void
   /** Called once if a late write cannot be proven to outlast the failover. */
@@ -59,6 +59,7 @@ export class Collector {
   #late: Entry[] = []
   #hasRefusal = false
   #hasSurvived = true
+  #isCleared = false
   #checks: Promise<void> = Promise.resolve()
   readonly #cleared = Promise.withResolvers<'cleared'>()
 
@@ -67,7 +68,7 @@ export class Collector {
     for (const item of [head, ...parts.ledger.in('in-flight')]) {
       if (item !== head && isSubscription(item.command.name) && !membershipOf(item.command)) continue
       this.tail.add(item)
-      divertReply(item.command, parts.onReply)
+      divertReply(item, parts.onReply)
     }
   }
 
@@ -90,11 +91,16 @@ export class Collector {
     return Promise.race([this.#cleared.promise, this.#complete()]).finally(() => this.#parts.survival.end())
   }
 
+  /** The client has ended, so the late writes wait for no proof. */
+  abort(): void {
+    this.#parts.survival.abort()
+  }
+
   async #complete(): Promise<'complete'> {
     const { ledger } = this.#parts
     // The other replies of the same packet are handled first.
     await undefined
-    for (let last = ledger.lastInFlight; last && !this.tail.isCutOff; last = ledger.lastInFlight) {
+    for (let last = ledger.lastInFlight; last && !this.tail.isCutOff && !this.#isCleared; last = ledger.lastInFlight) {
       const awaited = last
       await new Promise<void>((resolve) => ledger.whenGone(awaited, resolve))
     }
@@ -110,7 +116,8 @@ export class Collector {
     this.#hasSurvived = await this.#parts.survival.run()
     if (!this.#hasSurvived) return this.#parts.onUnproven()
     for (const entry of entries) entry.isUnproven = false
-    if (this.#late.length === 0 && !this.#hasRefusal && !this.tail.isCutOff) this.#cleared.resolve('cleared')
+    this.#isCleared ||= this.#late.length === 0 && !this.#hasRefusal && !this.tail.isCutOff
+    if (this.#isCleared) this.#cleared.resolve('cleared')
   }
 
   /** A check speaks only for the replies that arrived before it began. */

@@ -23,7 +23,7 @@ import {
 import { withoutUnproven } from './unproven.js'
 
 export interface RetriesParts extends DeliveryOptions, SettleParts, NodeCheckParts, ReplicaWaitParts {
-  readonly onReply: (command: Sendable, value: unknown) => void
+  readonly onReply: (item: Item, value: unknown) => void
   /** Called for each refusal. Returns whether the application allows a retry. */
   readonly onRefusal: (command: Sendable, refused: Refused) => boolean
   /** Called when a late write cannot be proven to outlast the failover. */
@@ -97,6 +97,10 @@ export class Retries {
     for (const item of again) tail.add(item)
     tail.isCutOff = true
     return true
+  }
+
+  ended(): void {
+    this.#collector?.abort()
   }
 
   #withholds(item: Item, reply: NonNullable<Entry['reply']>, refused: Refused | undefined, isLate = false): boolean {

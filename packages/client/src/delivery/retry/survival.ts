@@ -65,6 +65,10 @@ export class SurvivalCheck {
     return true
   }
 
+  abort(): void {
+    this.#limit.abort()
+  }
+
   end(): void {
     this.#stopWatching?.()
     this.#stopTimer?.()

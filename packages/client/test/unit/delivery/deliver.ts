@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import type { Address } from '../../../src/base/address.js'
 import type { Clock } from '../../../src/base/clock.js'
 import type { TopologyConnector } from '../../../src/connection/connector.js'
@@ -49,7 +50,13 @@ class FakeConnector {
   drop(): void {
     this.drops++
   }
-  async interview({ host }: Address) {
+  /** The host that accepts a connection and never replies. */
+  frozen: string | undefined
+  async interview({ host }: Address, signal: AbortSignal) {
+    if (host === this.frozen) {
+      if (!signal.aborted) await once(signal, 'abort')
+      throw signal.reason
+    }
     const answer = { type: 'role', role: this.role, replication: this.replication[host] }
     return { askRoleAndIdentity: async () => answer, end: () => {} }
   }

@@ -108,6 +108,21 @@ describe('a reply to a write during the fence', () => {
     expect(rig.connector.watch.listeners.size).toBe(0)
   })
 
+  it('is uncertain once the client has ended, even if the old master is frozen', async () => {
+    const { connector, delivery, redis, issue, fence, reply, lose } = failingOver(undefined, { behindMs: 40 })
+    const commands = issue('incr a')
+    connector.frozen = 'master'
+    fence()
+    await reply(1)
+    redis.manuallyClosing = true
+    Object.assign(connector, { isDisconnecting: true })
+    await lose()
+    delivery.ended()
+    await settle()
+    expect(await resultsOf(commands)).toEqual(['UNCERTAIN_WRITE'])
+    expect(connector.watch.listeners.size).toBe(0)
+  })
+
   it('is uncertain if the new master gives no proof within half of fenceTimeoutMs', async () => {
     const { issue, replace, reply, elapse } = failingOver(undefined, { failover: { fenceTimeoutMs: 100 } })
     const commands = issue('incr a')
@@ -141,6 +156,17 @@ describe('replies of a replaced master', () => {
     const uncertain = 'UNCERTAIN_WRITE'
     expect(await resultsOf(commands)).toEqual(['z', 'OK', uncertain, null, uncertain, uncertain, uncertain])
     expect(delivery.ledger.mayHaveRun(commands[1] as never)).toBe(true)
+  })
+
+  it('are retried in the database that they were issued for', async () => {
+    const { issue, replace, reply, lose, reconnect, written } = failingOver(promotedAt(99))
+    issue('set a 1', 'select 1', 'set b 1')
+    written()
+    replace()
+    await reply('OK', 'OK', 'OK')
+    await lose()
+    reconnect()
+    expect(written()).toEqual(['select 0', 'set a 1', 'select 1', 'set b 1'])
   })
 
   it('need no proof if they acknowledge no write', async () => {

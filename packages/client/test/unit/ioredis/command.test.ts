@@ -44,7 +44,7 @@ it('a defined script can be made to send its source once to a socket that has se
 it('a diverted reply reaches the caller only when it is delivered', async () => {
   const [, , , command] = commands()
   const seen: unknown[] = []
-  divertReply(command, (_, reply) => seen.push(reply))
+  divertReply({ command }, (_, reply) => seen.push(reply))
   command.resolve(1)
   expect([seen, command.isSettled]).toEqual([[1], false])
   deliverReply(command, 2)
