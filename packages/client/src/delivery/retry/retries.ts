@@ -1,3 +1,4 @@
+import type { SwitchmasterError } from '../../base/errors.js'
 import type { Item, Sendable } from '../../ioredis/internals.js'
 import type { ReplyTiming } from '../changeover.js'
 import type { DeliveryOptions } from '../options.js'
@@ -148,7 +149,8 @@ export class Retries {
     const refusal = groups.map(certainRefusalOf).findLast(Boolean)?.refusal
     const plan = planRetry(units, refusal !== undefined && hasDoubtfulReplies(units) && (await check(refusal)))
     const actions = survival.isReplaced ? withoutUnproven(groups, plan, this.#parts) : plan
-    const again = groups.flatMap((group, i) => settle(group, actions[i] as Action, this.#parts))
+    const errors = new Map<string, SwitchmasterError>()
+    const again = groups.flatMap((group, i) => settle(group, actions[i] as Action, this.#parts, errors))
     const waiting = groups.find((group, i) => actions[i] === 'retry' && certainRefusalOf(group))
     this.#collector = undefined
     this.#replicaWait.cancel()

@@ -23,8 +23,16 @@ const isWait = (name: string): boolean => /^wait(aof)?$/i.test(name)
 export const cannotResume = (command: Sendable, { cause }: Refused): boolean =>
   endsConnection(cause) && (isWait(command.name) || latestEntryIds(command).length > 0)
 
-/** Settles the commands of a group, or returns those that are to be sent again. */
-export const settle = (group: Group, action: Action, { ledger, tally, fail, reject }: SettleParts): Item[] => {
+/**
+ * Settles the commands of a group, or returns those that are to be sent again. Unproven writes of one name share an error
+ * through `unproven`, because a stack trace for each command of a large batch blocks the process for seconds.
+ */
+export const settle = (
+  group: Group,
+  action: Action,
+  { ledger, tally, fail, reject }: SettleParts,
+  unproven: Map<string, SwitchmasterError> = new Map(),
+): Item[] => {
   const waiting = group.entries.filter(({ item }) => !item.command.isSettled)
   if (action === 'retry') {
     const again = waiting.flatMap(({ item }) => (ledger.isDisposable(item.command) ? [] : detach(item)))
@@ -39,8 +47,11 @@ export const settle = (group: Group, action: Action, { ledger, tally, fail, reje
     const { command } = item
     // A refused command must leave a gap in its transaction: a copy of it would be accepted by the next master.
     if (reply && 'error' in reply && !(refused && own)) ledger.record(command, { hasFailedOnServer: true })
-    if (isDoubtful && !refused) reject(command, unprovenWrite(command.name))
-    else if (reply && 'value' in reply) deliverReply(command, reply.value)
+    if (isDoubtful && !refused) {
+      const error = unproven.get(command.name) ?? unprovenWrite(command.name)
+      unproven.set(command.name, error)
+      reject(command, error)
+    } else if (reply && 'value' in reply) deliverReply(command, reply.value)
     else if (refused && cannotResume(command, refused)) ledger.reject(command, lostError(command.name, 'reply-lost'))
     else if (refused && (own || !reply || command === group.transaction?.end)) {
       const error = reply?.error ?? refused.cause

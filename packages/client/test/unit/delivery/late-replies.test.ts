@@ -169,6 +169,16 @@ describe('replies of a replaced master', () => {
     expect(written()).toEqual(['select 0', 'set a 1', 'select 1', 'set b 1'])
   })
 
+  it('share one error for each command name', async () => {
+    const { issue, replace, reply } = failingOver(promotedAt(99))
+    const commands = issue('incr a', 'decr b', 'incr c')
+    replace()
+    await reply(1, -1, 1)
+    const [a, b, c] = await Promise.all(commands.map(({ promise }) => promise.catch((error) => error)))
+    expect([a.message, b.message]).toEqual([expect.stringContaining('INCR'), expect.stringContaining('DECR')])
+    expect(c).toBe(a)
+  })
+
   it('need no proof if they acknowledge no write', async () => {
     const { issue, replace, reply } = failingOver(promotedAt(99))
     const commands = issue('blpop queue 1', 'get a', 'publish news 1', 'incr text')
