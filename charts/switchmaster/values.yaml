@@ -109,7 +109,7 @@ replica:
   podAnnotations: {}
   # Labels that a node must have. (tpl)
   nodeSelector: {}
-  # Node taints that the pods tolerate. (tpl)
+  # Node taints that the pods tolerate. The backup, HAProxy, role-labels and test pods use them too. (tpl)
   tolerations: []
   # Affinity rules. A podAntiAffinity here replaces the one of podAntiAffinityPreset. (tpl)
   affinity: {}

@@ -287,7 +287,7 @@ values:
   replica.nodeSelector:
     default: {}
     templated: true
-    map: annotations
+    map: labels
   replica.tolerations:
     default: []
     templated: true
@@ -336,13 +336,13 @@ values:
   replica.pdb.minAvailable:
     default: ""
     form:
-      pattern: ^$|^[0-9]+%?$
-      otherwise: write a number of pods or a percentage
+      pattern: ^([0-9]*|[0-9]{1,2}%|100%)$
+      otherwise: write a number of pods or a percentage up to 100%
   replica.pdb.maxUnavailable:
     default: ""
     form:
-      pattern: ^$|^[0-9]+%?$
-      otherwise: write a number of pods or a percentage
+      pattern: ^([0-9]*|[0-9]{1,2}%|100%)$
+      otherwise: write a number of pods or a percentage up to 100%
   sentinel.replicaCount:
     default: 3
   sentinel.quorum:
@@ -381,7 +381,7 @@ values:
   sentinel.nodeSelector:
     default: {}
     templated: true
-    map: annotations
+    map: labels
   sentinel.tolerations:
     default: []
     templated: true
@@ -430,13 +430,13 @@ values:
   sentinel.pdb.minAvailable:
     default: ""
     form:
-      pattern: ^$|^[0-9]+%?$
-      otherwise: write a number of pods or a percentage
+      pattern: ^([0-9]*|[0-9]{1,2}%|100%)$
+      otherwise: write a number of pods or a percentage up to 100%
   sentinel.pdb.maxUnavailable:
     default: ""
     form:
-      pattern: ^$|^[0-9]+%?$
-      otherwise: write a number of pods or a percentage
+      pattern: ^([0-9]*|[0-9]{1,2}%|100%)$
+      otherwise: write a number of pods or a percentage up to 100%
   serviceAccount.create:
     default: false
   serviceAccount.name:

@@ -87,6 +87,9 @@ is refused if it is under global.redis or at most two characters away from a kno
 {{/* Applies values that were given under another chart's name. */}}
 {{- define "switchmaster.rename" }}
 {{- $given := .Switchmaster.given }}
+{{- /* In a parent chart, global.redis.password may belong to another Redis, so a subchart's auth values take precedence. */}}
+{{- $hasAuth := or (get $given "auth.password") (get $given "auth.existingSecret") (eq (toString (get $given "auth.enabled")) "false") }}
+{{- if and $hasAuth (include "switchmaster.isSubchart" .) }}{{ $_ := unset $given "global.redis.password" }}{{ end }}
 {{- $setBy := dict }}
 {{- range $path, $targets := .Switchmaster.rules.renamed }}
   {{- if hasKey $given $path }}

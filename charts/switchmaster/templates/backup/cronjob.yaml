@@ -129,6 +129,9 @@ spec:
           {{- with include "switchmaster.serviceAccountName" . }}
           serviceAccountName: {{ quote . }}
           {{- end }}
+          {{- with .Values.replica.tolerations }}
+          tolerations: {{- toYaml . | nindent 12 }}
+          {{- end }}
           {{- if .Values.backup.s3.enabled }}
           initContainers:
             - name: backup
@@ -262,6 +265,9 @@ spec:
           {{- end }}
           {{- with include "switchmaster.serviceAccountName" . }}
           serviceAccountName: {{ quote . }}
+          {{- end }}
+          {{- with .Values.replica.tolerations }}
+          tolerations: {{- toYaml . | nindent 12 }}
           {{- end }}
           {{- if .Values.backup.s3.enabled }}
           initContainers:

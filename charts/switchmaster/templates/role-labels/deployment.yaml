@@ -74,4 +74,7 @@ spec:
       {{- with include "switchmaster.imagePullSecrets" . }}
       imagePullSecrets: {{- . | nindent 8 }}
       {{- end }}
+      {{- with .Values.replica.tolerations }}
+      tolerations: {{- toYaml . | nindent 8 }}
+      {{- end }}
 {{- end }}

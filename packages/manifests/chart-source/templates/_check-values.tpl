@@ -82,6 +82,11 @@
 {{- if and .Values.serviceAccount.annotations (not .Values.serviceAccount.create) }}
 - serviceAccount.annotations needs a ServiceAccount that the chart creates: set serviceAccount.create to true
 {{- end }}
+{{- range $path := list "tls" "backup.s3" }}
+  {{- if and (get $given (print $path ".enabled")) (not (get $given (print $path ".existingSecret"))) }}
+- {{ $path }}.existingSecret is empty, or its template gives an empty name: name a Secret
+  {{- end }}
+{{- end }}
 {{- range $index, $item := .Values.extraDeploy }}
   {{- range $object := include "switchmaster.extraObjects" (list $item) | fromJsonArray }}
     {{- if not (and $object.apiVersion $object.kind) }}
@@ -96,7 +101,7 @@
 {{- $objects := list }}
 {{- range . }}
   {{- if kindIs "string" . }}
-    {{- range regexSplit `(?m)^---\s*$` . -1 }}{{ $objects = append $objects (fromYaml .) }}{{ end }}
+    {{- range regexSplit `(?m)^---([ \t\r]+|$)` . -1 }}{{ $objects = append $objects (fromYaml .) }}{{ end }}
   {{- else }}
     {{- $objects = append $objects . }}
   {{- end }}
@@ -175,11 +180,16 @@
   {{- end }}
 {{- end }}
 {{- $volumes := $reserved.extraVolumes }}
+{{- if not (index . 0).Values.tls.enabled }}{{ $volumes = without $volumes "tls" }}{{ end }}
+{{- if not (index . 0).Values.metrics.enabled }}{{ $volumes = without $volumes "exporter" }}{{ end }}
 {{- range $pods.extraVolumes }}{{ $volumes = append $volumes .name }}{{ end }}
 {{- $mounts := $pods.extraVolumeMounts }}
 {{- range concat $pods.sidecars $pods.initContainers }}{{ $mounts = concat $mounts (.volumeMounts | default list) }}{{ end }}
 {{- range $mounts }}
-  {{- if not (has .name $volumes) }}
+  {{- if has .name $volumes }}
+  {{- else if has .name $reserved.extraVolumes }}
+- a container under {{ $group }} mounts the volume {{ .name }}, which exists only with {{ eq .name "tls" | ternary "tls" "metrics" }}.enabled: set that, or remove the mount
+  {{- else }}
 - a container under {{ $group }} mounts the volume {{ .name }}, which does not exist: add it to {{ $group }}.extraVolumes (the data volume is called data)
   {{- end }}
 {{- end }}

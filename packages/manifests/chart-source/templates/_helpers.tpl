@@ -139,6 +139,9 @@ serviceAccountName: {{ quote . }}
 {{- with include "switchmaster.imagePullSecrets" . }}
 imagePullSecrets: {{- . | nindent 2 }}
 {{- end }}
+{{- with .Values.replica.tolerations }}
+tolerations: {{- toYaml . | nindent 2 }}
+{{- end }}
 {{- end }}
 
 {{- define "switchmaster.taskContainer" -}}

@@ -64,5 +64,7 @@ export const openPod = (pod: JsonObject, key: string): void => {
   }
   spec.imagePullSecrets = optionalYaml('include "switchmaster.imagePullSecrets" .')
   if (kind !== 'Deployment') spec.serviceAccountName = optionalText('include "switchmaster.serviceAccountName" .')
-  if (group !== undefined) openServerPod(spec, name, `.Values.${group}`)
+  // Without tolerations, the other pods would stay Pending in a cluster whose nodes are all tainted.
+  if (group === undefined) extend(spec, 'tolerations', '.Values.replica.tolerations')
+  else openServerPod(spec, name, `.Values.${group}`)
 }

@@ -6,13 +6,14 @@ const NAMED = { items: { type: 'object', required: ['name'] } }
 const COUNT_OR_PERCENT: Pick<ChartValue, 'initially' | 'allows' | 'form'> = {
   initially: '',
   allows: { type: ['integer', 'string'] },
-  form: { pattern: '^$|^[0-9]+%?$', otherwise: 'write a number of pods or a percentage' },
+  form: { pattern: '^([0-9]*|[0-9]{1,2}%|100%)$', otherwise: 'write a number of pods or a percentage up to 100%' },
 }
 
 /** Returns the values that the Redis pods and the sentinel pods both have. `set` is the name of their StatefulSet. */
 export const podValues = (group: string, set: string): ChartValue[] => {
   const at = (path: string): string[] => [`StatefulSet/${set}/spec/template/spec/${path}`]
   const memory = set === 'redis' ? ' Redis uses 65% of the memory limit for data.' : ''
+  const others = set === 'redis' ? ' The backup, HAProxy, role-labels and test pods use them too.' : ''
   const values: ChartValue[] = [
     {
       path: 'resources',
@@ -32,12 +33,12 @@ export const podValues = (group: string, set: string): ChartValue[] => {
       description: 'Labels that a node must have.',
       at: at('nodeSelector'),
       initially: {},
-      map: 'annotations',
+      map: 'labels',
       templated: true,
     },
     {
       path: 'tolerations',
-      description: 'Node taints that the pods tolerate.',
+      description: `Node taints that the pods tolerate.${others}`,
       at: at('tolerations'),
       initially: [],
       allows: OBJECTS,

@@ -41,6 +41,7 @@ describe.skipIf(helmMissing)('the values of the chart', { timeout: 60_000 }, () 
       extraDeploy: [
         { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: texts },
         'apiVersion: v1\nkind: Secret\nmetadata: { name: {{ .Release.Name }} }',
+        ['b', 'c'].map((name) => `--- # ${name}\napiVersion: v1\nkind: Secret\nmetadata: { name: ${name} }\n`).join(''),
       ],
     }
     const at = placesIn(await objectsOf(values, { helm }))
@@ -54,7 +55,7 @@ describe.skipIf(helmMissing)('the values of the chart', { timeout: 60_000 }, () 
     expect(at(`${REDIS}/spec/priorityClassName`)).toBe('off')
     expect(at('Secret/orders-redis-auth/data/password')).toBe(btoa('{{ .Release.Name }}'))
     expect(at('ConfigMap/a/data')).toEqual(texts)
-    expect(at('Secret/orders/kind')).toBe('Secret')
+    for (const name of ['orders', 'b', 'c']) expect(at(`Secret/${name}/kind`)).toBe('Secret')
   })
 
   it('fit the defaults to what is given, and follow the precedence of global values', async () => {
@@ -137,6 +138,53 @@ describe.skipIf(helmMissing)('the values of the chart', { timeout: 60_000 }, () 
     expect(JSON.stringify(objects)).toContain('"sentinel-2-external":"203.0.113.4:6379"')
     expect(at('Secret/orders-cart-redis-auth/metadata/annotations')).toEqual({ a: 'b' })
     expect(at('StatefulSet/orders-cart-redis/spec/volumeClaimTemplates/data/spec/storageClassName')).toBe('slow')
+  })
+
+  it('let every pod run on tainted nodes', async () => {
+    const tolerations = [{ key: 'pool', operator: 'Exists' }]
+    const on = { enabled: true }
+    const objects = await objectsOf({ auth, tolerations, backup: on, haproxy: on, roleLabels: on })
+    const pods = objects
+      .flatMap((object) =>
+        ['spec', 'spec/template/spec', 'spec/jobTemplate/spec/template/spec'].map((at) =>
+          valueAt(object, at.split('/')),
+        ),
+      )
+      .filter((spec) => valueAt(spec, ['containers']))
+    expect(pods).toMatchObject(Array(8).fill({ tolerations }))
+  })
+
+  it('are refused if Kubernetes would reject an object halfway through an upgrade', async () => {
+    const problems = await problemsOf({
+      auth,
+      replica: {
+        nodeSelector: { pool: 'a b' },
+        pdb: { minAvailable: '101%' },
+        extraVolumeMounts: [{ name: 'tls', mountPath: '/x' }],
+      },
+      backup: { s3: { enabled: true, existingSecret: '{{ .Values.global.missing }}' } },
+    })
+    expect(problems).toEqual([
+      expect.stringContaining('replica.nodeSelector.pool is "a b"'),
+      expect.stringContaining('replica.pdb.minAvailable is "101%"'),
+      expect.stringContaining('backup.s3.existingSecret is empty'),
+      expect.stringContaining('exists only with tls.enabled'),
+    ])
+  })
+
+  it("use a parent's global.redis.password only in a subchart without auth values", async () => {
+    using parent = parentOf('plain', 'own', 'secret', 'open')
+    const values = {
+      global: { redis: { password: 'shared' } },
+      own: { auth },
+      secret: { auth: { existingSecret: 'mine' } },
+      open: { auth: { enabled: false } },
+    }
+    const at = placesIn(await objectsOf(values, { chart: parent.path }))
+    const passwords = ['plain', 'own', 'secret', 'open'].map((name) =>
+      at(`Secret/orders-${name}-redis-auth/data/password`),
+    )
+    expect(passwords).toEqual([btoa('shared'), btoa('x'), undefined, ''])
   })
 
   it('scale without changing a pod template', async () => {
