@@ -23,8 +23,9 @@ export const misled: Rule = (played) => {
     if (line.kind !== 'sample') return []
     const before = latest.get(line.node)
     latest.set(line.node, line)
-    const { node, at, follows } = line
-    if (before?.role !== 'master' || follows === undefined) return []
+    const { node, at } = line
+    if (before?.role !== 'master' || line.follows === undefined) return []
+    const follows = destinationOf(played, line) ?? line.follows
     // One may be under way when a second one is refused.
     const during = switchovers.filter(({ from, until }) => from <= at && at <= until + LOOK_MS)
     const since = Math.min(...during.map(({ from }) => from))
@@ -35,6 +36,15 @@ export const misled: Rule = (played) => {
     return [`a switchover() made ${node} a replica of ${follows}, which no sentinel had selected`]
   })
 }
+
+/**
+ * The first real address that a node follows from this sample on. `switchover()` points a master with paused scripts at
+ * port 0 while it releases them. A node that is never pointed anywhere else has no destination.
+ */
+const destinationOf = ({ evidence }: Played, { node, at }: { node: string; at: number }): string | undefined =>
+  evidence
+    .flatMap((line) => (line.kind === 'sample' && line.node === node && line.at >= at ? [line.follows] : []))
+    .find((follows) => !follows?.endsWith(':0'))
 
 /** Whether the sentinels called a node master, or had chosen it to be the next. */
 const isNamed = (played: Played, address: string, since: number, at: number): boolean => {

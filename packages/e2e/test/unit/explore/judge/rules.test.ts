@@ -266,6 +266,21 @@ test('A switchover() that made the master follow a node that no sentinel had cho
   expect(first(OLD)).toEqual([])
   const failure = [`a switchover() made redis-2 a replica of ${NEW}, which no sentinel had selected`]
   expect(first(NEW)).toEqual(failure)
+  const viaPortZero = (...destinations: readonly string[]) =>
+    misled(
+      schedule({
+        evidence: [
+          sample('redis-2', 1100, 'first'),
+          { kind: 'played', fault: 'switchover() by the operator', on: [], at: 3000, until: 4000 },
+          ...['127.0.0.1:0', ...destinations].map((follows, i) =>
+            sample('redis-2', 3500 + i, 'first', { role: 'slave', follows }),
+          ),
+        ],
+      }),
+    )
+  expect(viaPortZero(OLD)).toEqual([])
+  expect(viaPortZero(NEW)).toEqual(failure)
+  expect(viaPortZero()).toHaveLength(1)
   const raised = (at: number): EvidenceLine => ({
     kind: 'played',
     fault: 'REPLICAOF NO ONE on replica-0',
