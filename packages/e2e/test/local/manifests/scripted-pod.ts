@@ -80,11 +80,11 @@ export class ScriptedPod implements ClusterNode {
    */
   start(more: Readonly<Record<string, string>> = {}): void {
     this.#more = more
-    const { folder, scripts, kind, reaper } = this.#spec
+    const { folder, kind, reaper } = this.#spec
     rmSync(join(folder, 'run'), { recursive: true, force: true })
     for (const part of ['run', 'data']) mkdirSync(join(folder, part), { recursive: true })
     const output = openSync(join(folder, 'output.log'), 'a')
-    const child = spawn('/bin/sh', [join(scripts, `${kind}-start.sh`)], {
+    const child = spawn('/bin/sh', [this.#script(`${kind}-start.sh`)], {
       cwd: folder,
       env: this.#environment(),
       stdio: ['ignore', output, output],
@@ -161,7 +161,12 @@ export class ScriptedPod implements ClusterNode {
 
   /** Runs one of the scripts in the pod, as `kubectl exec` and the kubelet's hooks do, and resolves with its output. */
   run(script: string, ...args: string[]): Promise<Outcome> {
-    return runScript(join(this.#spec.scripts, script), args, this.#environment())
+    return runScript(this.#script(script), args, this.#environment())
+  }
+
+  /** The path of a script, from the folder in the variable SCRIPTS if the pod was started with one. */
+  #script(name: string): string {
+    return join(this.#more.SCRIPTS ?? this.#spec.scripts, name)
   }
 
   /** With the password and the authority that the pod uses now, which its scripts keep in its run folder. */
