@@ -51,9 +51,9 @@ async function commandsOf(folder, { bin = {} }) {
         flags.split(', ').map((flag) => `flag ${prefix} ${flag}`),
       )
     const overview = await help()
-    const commands = captures(overview, /^ {2}([a-z][a-z-]*)(?: [A-Z[]\S*(?: \S+)?)? {2}/gm)
+    const commands = captures(overview, /^ {2}([a-z][a-z-]*)(?: [A-Z[<]\S*(?: \S+)?)? {2}/gm)
     lines.push(...flagsIn(overview, name), ...commands.map((command) => `command ${name} ${command}`))
-    if (!overview.includes('COMMAND --help')) continue
+    if (!/COMMAND --help|a command with --help/.test(overview)) continue
     const flags = await Promise.all(commands.map(async (each) => flagsIn(await help(each), `${name} ${each}`)))
     lines.push(...flags.flat())
   }

@@ -175,7 +175,7 @@ describe('replies of a replaced master', () => {
     replace()
     await reply(1, -1, 1)
     const [a, b, c] = await Promise.all(commands.map(({ promise }) => promise.catch((error) => error)))
-    expect([a.message, b.message]).toEqual([expect.stringContaining('INCR'), expect.stringContaining('DECR')])
+    expect([a, b].map(String)).toEqual([expect.stringContaining('INCR'), expect.stringContaining('DECR')])
     expect(c).toBe(a)
   })
 

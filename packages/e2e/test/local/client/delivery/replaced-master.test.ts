@@ -3,7 +3,7 @@ import { connect } from 'node:net'
 import { setTimeout as elapse } from 'node:timers/promises'
 import { type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { isPromotion, type LocalCluster, startLocal } from '../../../../src/index.js'
+import { isPromotion, type LocalCluster, type LocalNode, startLocal } from '../../../../src/index.js'
 import { errorsOf, optionsFor, reached } from '../support.js'
 import { ready } from './staged.js'
 
@@ -65,7 +65,8 @@ it('writes that the old master executes after the promotion are retried or rejec
 it('a process that stalls during a slow script reads the failover before the late replies', async () => {
   await using redis = await client()
   await ready(cluster)
-  const sentinel = connect({ host: cluster.sentinels[0].host, port: cluster.sentinels[0].port })
+  const { host, port } = cluster.sentinels[0] as LocalNode
+  const sentinel = connect({ host, port })
   await once(sentinel, 'connect')
   // The socket that was read last is read first after the stall.
   for (let i = 0; i < 3; i++) await redis.ping()
