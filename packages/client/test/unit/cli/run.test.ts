@@ -53,7 +53,7 @@ describe('switchmaster', () => {
     [['env', '--json=1'], 'Expected no value for --json. See'],
     [['env', '--timeout'], 'Expected a value after --timeout. See'],
     [['env', '--timeout', '--json'], 'Expected a value after --timeout. See'],
-    [['env', '--check'], "'env' has no --check."],
+    [['env', '--check'], "'env' has no option --check."],
     [
       ['env', '--timeout', 'soon'],
       "Expected --timeout to be a duration such as 500ms, 5s or 2m (milliseconds without a unit), at most 1h, got 'soon'.",

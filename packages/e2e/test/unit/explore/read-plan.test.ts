@@ -45,7 +45,7 @@ test.each([
   [withFault({ kind: 'block', forMs: '1s' }), 'steps[0].fault.forMs to be a number of milliseconds'],
   [withFault({ kind: 'block', forMs: -1 }), 'got -1'],
   [withFault({ kind: 'reset', one: 'master', other: 'master' }), 'master at both ends'],
-  [{ ...PLAN, seed: '../x' }, 'expected seed to be a whole number'],
+  [{ ...PLAN, seed: '../x' }, 'expected seed to be an integer'],
   [{ ...PLAN, lastsMs: undefined }, 'got nothing'],
   [{ ...PLAN, client: { ...PLAN.client, resend: 'never' } }, 'client.resend'],
   [{ ...PLAN, cluster: { ...PLAN.cluster, sentinels: 0 } }, 'cluster.sentinels'],
