@@ -7,4 +7,4 @@ const lines = []
 const stop = logTo(pino({}, { write: (line) => lines.push(JSON.parse(line).msg) }))
 channel('switchmaster:command-uncertain').publish({ masterName: 'mymaster', command: 'incr' })
 stop()
-equal(lines.join(), 'mymaster: INCR may have been executed, or not')
+equal(lines.join(), 'mymaster: INCR may have been executed: its reply was lost')

@@ -34,7 +34,7 @@ export const DEFECTS: readonly Defect[] = [
   {
     name: 'two held writes swapped',
     class: 'planned',
-    found: /stands behind \d+, which was issued later/,
+    found: /is stored after \d+, which was issued later/,
     changes: [
       {
         file: 'delivery/held.js',
@@ -49,7 +49,7 @@ export const DEFECTS: readonly Defect[] = [
   {
     name: 'a listener left behind',
     class: 'planned',
-    found: /^a listener was left by close\(\): topology: switched/,
+    found: /^listener not removed by close\(\): topology: switched/,
     changes: [
       {
         file: 'client.js',
