@@ -68,7 +68,11 @@ export class Client {
     this.watch = this.#watcher.master(MASTER_NAME, settings.failover)
     const gateMayHaveMoved = () => this.#judge?.gateMayHaveMoved()
     this.commands = new Commands(process, {
-      issued: (write, node, connection) => this.#judge.issued(write, node, connection),
+      issued: (write, node, connection) => {
+        // The proof for a late reply opens the gate from a promise, which no other hook sees.
+        gateMayHaveMoved()
+        this.#judge.issued(write, node, connection)
+      },
       refused: (write) => {
         this.#judge.refused(write)
         this.connector.refused()
