@@ -32,7 +32,12 @@ export const refusalInValue = (command: Sendable, value: unknown, isFailingOver:
   // A transaction with other commands may have written before the demotion, and must not run again.
   const hasOnlyMessages = receivers.length === (transaction ? transaction.commands.length - 2 : 1)
   if (receivers.length === 0 || !hasOnlyMessages || receivers.some(Boolean)) return undefined
-  return { refusal: 'moved', cause: new Error('the message was published on a replica'), certainty: 'suspected' }
+  return {
+    refusal: 'moved',
+    cause: new Error('the message was published on a replica'),
+    certainty: 'suspected',
+    isMessage: true,
+  }
 }
 
 export interface CollectorParts {
@@ -136,7 +141,7 @@ export class Collector {
 
   #confirm(entry: Entry, refused: Refused): void {
     refused.certainty = 'certain'
-    this.#confirmed.add(refused.refusal)
+    if (!refused.isMessage) this.#confirmed.add(refused.refusal)
     this.#parts.onRefusal(entry, refused)
   }
 }

@@ -38,10 +38,13 @@ export const hasDoubtfulReplies = (units: readonly Unit[]): boolean => {
 export const planRetry = (units: readonly Unit[], stillRefuses: boolean): Action[] => {
   let behind: Refusal | undefined
   let hasAcceptedWrites = !stillRefuses
+  // A message without subscribers may have been executed before the demotion, and so may the writes behind it.
+  let hasRefusedWrite = false
   const actions = units.map(({ effect, result }): Action => {
     if (result.type === 'pending') return 'retry'
     if (result.type === 'refused') {
       behind = result.refusal
+      hasRefusedWrite ||= effect !== 'message'
       return result.mayRetry ? 'retry' : 'reject'
     }
     if (behind === undefined || effect === 'server') return 'deliver'
@@ -49,7 +52,7 @@ export const planRetry = (units: readonly Unit[], stillRefuses: boolean): Action
     // A master without enough replicas still publishes. A replica passes a message on to no other node.
     if (effect === 'message') return behind === 'moved' ? 'retry' : 'deliver'
     if (effect === 'write' && behind === 'not-now') hasAcceptedWrites = true
-    return hasAcceptedWrites ? 'deliver' : 'retry'
+    return hasAcceptedWrites || !hasRefusedWrite ? 'deliver' : 'retry'
   })
   return withoutOvertaken(units, actions)
 }
@@ -59,7 +62,8 @@ const withoutOvertaken = (units: readonly Unit[], actions: Action[]): Action[] =
   const final = new KeySet()
   for (let i = units.length - 1; i >= 0; i--) {
     const { effect, result, keys } = units[i] as Unit
-    if (actions[i] === 'retry' && result.type !== 'pending' && !final.isEmpty && final.overlaps(keys()))
+    const isOrdered = result.type !== 'pending' && effect !== 'message'
+    if (actions[i] === 'retry' && isOrdered && !final.isEmpty && final.overlaps(keys()))
       actions[i] = result.type === 'refused' ? 'reject' : 'deliver'
     if (actions[i] === 'deliver' && effect !== 'server') final.add(keys())
   }

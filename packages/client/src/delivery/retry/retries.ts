@@ -83,7 +83,8 @@ export class Retries {
     let isClosedToWrites = false
     for (const group of this.tail?.groups ?? []) {
       const refused = certainRefusalOf(group)
-      if (refused) isClosedToWrites ||= endsConnection(refused.cause) || (isReplaced && refused.refusal === 'moved')
+      if (refused && !refused.isMessage)
+        isClosedToWrites ||= endsConnection(refused.cause) || (isReplaced && refused.refusal === 'moved')
       if (refused || isClosedToWrites) for (const { item } of group.entries) unexecuted.add(item.command)
     }
     // A blocking read behind a refusal starts over after the retry, also from `$`.

@@ -13,6 +13,11 @@ export interface Refused {
   readonly cause: Error
   /** `suspected` until the node's state has confirmed a reply that a master could have given as well. */
   certainty: 'certain' | 'suspected'
+  /**
+   * It is a message that has reached no subscriber. The node may have been demoted only later, so this proves nothing
+   * about the commands behind it.
+   */
+  readonly isMessage?: true
 }
 
 /** A command of the tail, with its reply once that has arrived. */

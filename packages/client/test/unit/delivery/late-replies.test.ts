@@ -72,6 +72,15 @@ describe('a reply to a write during the fence', () => {
     expect(await resultsOf(commands)).toEqual([1])
   })
 
+  it('needs a proof at once if the fence begins with the promotion, as after a frozen leader', async () => {
+    const { connector, issue, fence, reply } = failingOver(replicaAt(99))
+    const commands = issue('incr a')
+    connector.watch.isChoiceFresh = false
+    fence()
+    await reply(1)
+    expect(await resultsOf(commands)).toEqual(['pending'])
+  })
+
   it('does not wait for a command that blocks behind it, and lets reads continue', async () => {
     const { issue, fence, reply, written } = failingOver(replicaAt(100), { behindMs: 40 })
     const commands = issue('incr a', 'blpop queue 0')
@@ -177,6 +186,20 @@ describe('replies of a replaced master', () => {
     const [a, b, c] = await Promise.all(commands.map(({ promise }) => promise.catch((error) => error)))
     expect([a, b].map(String)).toEqual([expect.stringContaining('INCR'), expect.stringContaining('DECR')])
     expect(c).toBe(a)
+  })
+
+  it('are not retried because a message ahead of them found no subscriber before the demotion', async () => {
+    const { connector, issue, replace, reply, lose, reconnect, written } = failingOver(undefined)
+    connector.role = 'slave'
+    connector.replication.master = node({ role: 'slave', linked: true, formerEnd: 101 })
+    const commands = issue('publish news 1', 'incr a', 'incr b')
+    written()
+    replace()
+    await reply(0, 1)
+    await lose()
+    reconnect()
+    expect(written()).toEqual(['publish news 1'])
+    expect(await resultsOf(commands)).toEqual(['pending', 1, 'UNCERTAIN_WRITE'])
   })
 
   it('need no proof if they acknowledge no write', async () => {
