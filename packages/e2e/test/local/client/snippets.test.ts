@@ -57,7 +57,7 @@ it.each(snippets)('$page: $code', async ({ code }) => {
 })
 
 it("the harness' first example ends with a passed verdict", async () => {
-  const page = readFileSync(new URL('../../../README.md', import.meta.url), 'utf8')
+  const page = readFileSync(new URL('../../../docs/checks.md', import.meta.url), 'utf8')
   const [, example = ''] = /^```ts\n(.*?)^```/ms.exec(page) ?? []
   expect(await run(example, {})).toMatch(/^ {2}passed: true,$/m)
 })
