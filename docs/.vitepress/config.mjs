@@ -32,6 +32,12 @@ const untilTheEnd = {
   },
 }
 
+/** Vue would evaluate the braces of a Helm template in inline code. */
+const literalCode = (md) => {
+  const render = md.renderer.rules.code_inline
+  md.renderer.rules.code_inline = (...args) => render(...args).replace('<code', '<code v-pre')
+}
+
 export default defineConfig({
   title: 'Switchmaster',
   description:
@@ -55,7 +61,7 @@ export default defineConfig({
   head: [['link', { rel: 'icon', type: 'image/svg+xml', href: `${SITE_BASE}mark.svg` }]],
   markdown: {
     anchor: { slugify: anchorOf },
-    config: (md) => md.use(followLinks(repository)),
+    config: (md) => md.use(followLinks(repository)).use(literalCode),
     codeTransformers: [untilTheEnd],
     theme: { light: 'github-light', dark: 'github-dark-dimmed' },
   },
