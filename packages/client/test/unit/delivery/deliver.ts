@@ -19,7 +19,6 @@ const watchOf = () => ({
   oldMasterAnswers: true,
   facts: { commands: table },
   isOverdue: false,
-  isChoiceFresh: true,
   listeners: new Set<() => void>(),
   refresh: () => {},
   onChange(listener: () => void) {
