@@ -100,8 +100,8 @@ export class Changeover implements Owner {
       this.#isFailingOver = this.#isReplaced || connector.watch.isFenced
     }
     const hasBegun = this.#isFailingOver && !wasFailingOver
-    if (hasBegun)
-      this.#promptUntil = clock.now() + (redis.commandQueue.length > MOST_PROMPT_COMMANDS ? 0 : PROMPT_MS - behindMs())
+    const isAhead = connector.watch.isChoiceFresh && redis.commandQueue.length <= MOST_PROMPT_COMMANDS
+    if (hasBegun) this.#promptUntil = clock.now() + (isAhead ? PROMPT_MS - behindMs() : 0)
     if (hasBegun || (this.#isReplaced && !wasReplaced)) failingOver()
     if (connector.isForMaster) gate.update(input)
     connector.takeBack()

@@ -34,6 +34,8 @@ export class MasterWatch {
   readonly followers: Followers = new Followers()
   /** Whether a master that is being replaced is expected to reply: the failover was requested, and it is not down. */
   oldMasterAnswers = true
+  /** Whether the last news of a candidate was its choice, which precedes the promotion, and not a later step. */
+  isChoiceFresh = false
   readonly #timing: Timing
   readonly #world: World
   readonly #sentinels: Sentinels
@@ -133,8 +135,7 @@ export class MasterWatch {
 
   /** Whether an answer can still come that would make a master known. */
   get mayLearn(): boolean {
-    const views = [...this.#state.views.values()]
-    return views.length === 0 || views.some((view) => view.status === 'pending')
+    return this.#state.views.size === 0 || [...this.#state.views.values()].some(({ status }) => status === 'pending')
   }
 
   /**
@@ -202,6 +203,7 @@ export class MasterWatch {
     const { state, consequences, lookAgainAt } = observe(this.#state, observation, clock.now(), this.#policy)
     const { phase } = this.#state
     this.#state = state
+    if (observation.type === 'candidate-seen') this.isChoiceFresh = observation.by === undefined
     this.facts.isProvisional = state.belief?.type === 'provisional'
     if (phase.type === 'failing-over') this.oldMasterAnswers = phase.reason === 'requested'
     this.#stopLooking()

@@ -19,6 +19,7 @@ const watchOf = () => ({
   oldMasterAnswers: true,
   facts: { commands: table },
   isOverdue: false,
+  isChoiceFresh: true,
   listeners: new Set<() => void>(),
   refresh: () => {},
   onChange(listener: () => void) {

@@ -72,6 +72,15 @@ describe('a reply to a write during the fence', () => {
     expect(await resultsOf(commands)).toEqual([1])
   })
 
+  it('needs a proof at once if the fence begins with the promotion, as after a frozen leader', async () => {
+    const { connector, issue, fence, reply } = failingOver(replicaAt(99))
+    const commands = issue('incr a')
+    connector.watch.isChoiceFresh = false
+    fence()
+    await reply(1)
+    expect(await resultsOf(commands)).toEqual(['pending'])
+  })
+
   it('does not wait for a command that blocks behind it, and lets reads continue', async () => {
     const { issue, fence, reply, written } = failingOver(replicaAt(100), { behindMs: 40 })
     const commands = issue('incr a', 'blpop queue 0')

@@ -1,3 +1,4 @@
+import { Changeover } from '../../../../src/delivery/changeover.js'
 import type { GateInput } from '../../../../src/delivery/failover.js'
 import { Gate } from '../../../../src/delivery/gate.js'
 import { Held, type HeldItem } from '../../../../src/delivery/held.js'
@@ -33,6 +34,13 @@ const withInput = (change: (input: GateInput) => GateInput) => () => {
   })
 }
 
+/** Late replies are withheld, which would hide a write that has gone to a replaced master. */
+const trustingLateReplies = () => {
+  const original = Object.getOwnPropertyDescriptor(Changeover.prototype, 'replyTiming') as PropertyDescriptor
+  Object.defineProperty(Changeover.prototype, 'replyTiming', { ...original, get: () => 'steady' })
+  return () => void Object.defineProperty(Changeover.prototype, 'replyTiming', original)
+}
+
 export const DEFECTS: readonly Defect[] = [
   {
     name: 'there is no fence',
@@ -53,6 +61,7 @@ export const DEFECTS: readonly Defect[] = [
   {
     name: 'a program that has stood still sends what was held before it has heard the news',
     breaks: ['a planned failover loses nothing'],
+    plant: trustingLateReplies,
     observe: (state, observation, now, policy) => {
       const { fence } = state
       const hasted = fence.type === 'closed' ? { ...fence, stage: 'put-off' as const } : fence
