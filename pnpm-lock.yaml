@@ -54,6 +54,9 @@ catalogs:
     iovalkey:
       specifier: 0.4.0
       version: 0.4.0
+    lru.min:
+      specifier: 1.1.5
+      version: 1.1.5
     publint:
       specifier: 0.3.25
       version: 0.3.25
@@ -89,6 +92,9 @@ importers:
       ioredis:
         specifier: ~6.2.0
         version: 6.2.0(supports-color@7.2.0)
+      lru.min:
+        specifier: 1.1.5
+        version: 1.1.5
       redis-parser:
         specifier: 3.0.0
         version: 3.0.0
@@ -114,6 +120,9 @@ importers:
       ioredis:
         specifier: 'catalog:'
         version: 6.2.0(supports-color@7.2.0)
+      lru.min:
+        specifier: 'catalog:'
+        version: 1.1.5
       redis-parser:
         specifier: 'catalog:'
         version: 3.0.0
@@ -1320,6 +1329,10 @@ packages:
   lru-cache@11.5.3:
     resolution: {integrity: sha512-U4N8FgzmWxc8k1VH8Kr6lQg18U7Fjvby6wXHVRX/ZZ7IwWbRMgrRbP0Wrb5q5NVinryp4SQampHKdvtecItxUg==}
     engines: {node: 20 || >=22}
+
+  lru.min@1.1.5:
+    resolution: {integrity: sha512-5J9ysMYUpYIg9RF2vJpy9SinEmSviFSe0GyPpCQ4L5QSkLAgeLXlTAOu2ZwWUU5m+0SBl6gUU1R1ZQB3aKypfA==}
+    engines: {bun: '>=1.0.0', deno: '>=1.30.0', node: '>=8.0.0'}
 
   magic-string@1.4.5:
     resolution: {integrity: sha512-oLLC2+YvQUfAa+vxoufE/yc1icb87M9iXIRqAoR/2EhE/8cb3SF/+Gi0c2By1B+5Vz2e2vQtUvHiu1+63Znh+w==}
@@ -2629,6 +2642,8 @@ snapshots:
   long@5.3.2: {}
 
   lru-cache@11.5.3: {}
+
+  lru.min@1.1.5: {}
 
   magic-string@1.4.5:
     dependencies:

@@ -30,6 +30,7 @@ catalog:
   # One copy with the one that an application and its other packages have.
   ioredis: ~6.2.0
   iovalkey: 0.4.0
+  lru.min: 1.1.5
   publint: 0.3.25
   redis: 6.3.1
   redis-parser: 3.0.0

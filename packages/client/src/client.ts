@@ -3,6 +3,7 @@ import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { type Origin, readOrigin } from './arguments.js'
 import { formatAddress } from './base/address.js'
 import { systemClock } from './base/clock.js'
+import type { ClientCache } from './cache/client-cache.js'
 import { TopologyConnector } from './connection/connector.js'
 import type { Delivery } from './delivery/delivery.js'
 import { follow } from './delivery/follow.js'
@@ -13,6 +14,7 @@ import { nextAttempt } from './ioredis/next-attempt.js'
 import { override } from './ioredis/override.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
 import { LossReporter } from './loss/reporter.js'
+import type { ResolvedCache } from './options/cache.js'
 import { changesSession, Session } from './session/session.js'
 import { Topology } from './topology/topology.js'
 
@@ -26,6 +28,7 @@ export interface Insides {
   readonly delivery: Delivery | undefined
   readonly session: Session
   readonly loss: LossReporter | undefined
+  readonly cache: ClientCache | undefined
 }
 
 export let insidesOf: (client: object) => Insides
@@ -38,6 +41,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
   readonly #topology: Topology
   readonly #session: Session
   readonly #loss: LossReporter | undefined
+  readonly #cache: ClientCache | undefined
 
   constructor(port: number, host: string, options: OptionsFor<M>)
   constructor(path: string, options: OptionsFor<M>)
@@ -75,6 +79,24 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       const { ledger } = this.#delivery
       this.#loss = new LossReporter({ client: this, connector, ledger, journal: loss.journal })
     }
+    if (origin.resolved.cache) this.#cache = this.#openCache(origin.resolved.cache)
+  }
+
+  /** The cache and its LRU library are loaded only by clients that use them. */
+  #openCache(settings: ResolvedCache): ClientCache {
+    const loaded = require('./cache/client-cache.js') as typeof import('./cache/client-cache.js')
+    const { resolved } = this.#origin
+    const delivery = this.#delivery
+    return new loaded.ClientCache({
+      redis: internals(this),
+      session: this.#session,
+      delivery,
+      settings,
+      reads: resolved.kind === 'sentinel' ? resolved.reads : undefined,
+      clock: systemClock,
+      send: (command) =>
+        delivery?.intercepts(command) ? delivery.submit(command, undefined) : super.sendCommand(command as Command),
+    })
   }
 
   static {
@@ -83,6 +105,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       delivery: (client as Client).#delivery,
       session: (client as Client).#session,
       loss: (client as Client).#loss,
+      cache: (client as Client).#cache,
     })
     // What `console.log` shows: ioredis would print its options, and the passwords among them.
     const value = function (this: Client): string {
@@ -103,7 +126,8 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
 
   /** This client's counters, for logs or a custom metrics exporter. */
   stats(): Stats {
-    return { ...NO_STATS, ...this.#delivery?.tally.stats, lost: this.#loss?.lost ?? NO_STATS.lost }
+    const lost = this.#loss?.lost ?? NO_STATS.lost
+    return { ...NO_STATS, ...this.#delivery?.tally.stats, lost, cache: this.#cache?.stats ?? NO_STATS.cache }
   }
 
   /**
@@ -149,12 +173,14 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     const delivery = this.#delivery
     const sendable = command as unknown as Sendable
     if (changesSession(command.name)) this.#session.issue(sendable, stream)
+    if (this.#cache?.answers(sendable, stream)) return command.promise
     return delivery?.intercepts(sendable) ? delivery.submit(sendable, stream) : super.sendCommand(command, stream)
   }
 
   /** @ignore */
   override handleReconnection(error: Error, item: CommandItem): void {
-    if (this.#delivery?.errorReply(error, item as unknown as Item)) return
-    super.handleReconnection(error, item)
+    if (!this.#delivery?.errorReply(error, item as unknown as Item)) super.handleReconnection(error, item)
+    // A refused write is retried behind reads that were issued after it.
+    else if (this.#delivery.gate.isClosed) this.#cache?.flush()
   }
 }

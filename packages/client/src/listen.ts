@@ -1,5 +1,5 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
-import type { CommandMessage, ReconnectedMessage } from './delivery/tally.js'
+import type { CacheMessage, CommandMessage, ReconnectedMessage } from './delivery/tally.js'
 import type { WritesLostEvent } from './loss/report.js'
 import type { TopologyEvents } from './topology/events.js'
 
@@ -10,6 +10,7 @@ export type Messages = { readonly [Name in keyof TopologyEvents]: Parameters<Top
   readonly 'command-uncertain': CommandMessage
   readonly 'command-refused': CommandMessage
   readonly 'writes-lost': WritesLostEvent
+  readonly cache: CacheMessage
   readonly reconnected: ReconnectedMessage
 }
 

@@ -22,6 +22,18 @@ export interface Stats {
   readonly sentinelsHeard: number
   /** Bounds on the acknowledged writes that were lost: the sums of all `writes-lost` events. */
   readonly lost: { readonly atLeast: number; readonly atMost: number }
+  /** The counters of the client-side cache; all zero without the `cache` option. */
+  readonly cache: CacheStats
+}
+
+/** The counters of a client's cache. */
+export interface CacheStats {
+  /** Reads that the cache answered. */
+  readonly hits: number
+  /** Cacheable reads that went to the server. */
+  readonly misses: number
+  /** Keys that were dropped because a client changed them, or they expired on the server. */
+  readonly invalidations: number
 }
 
 export const NO_STATS: Stats = {
@@ -34,6 +46,7 @@ export const NO_STATS: Stats = {
   fencedMs: 0,
   sentinelsHeard: 0,
   lost: Object.freeze({ atLeast: 0, atMost: 0 }),
+  cache: Object.freeze({ hits: 0, misses: 0, invalidations: 0 }),
 }
 
 /** What can become of a command, beside being answered. */
@@ -52,6 +65,9 @@ export interface ReconnectedMessage {
   /** The name that the sentinels know the master by. */
   readonly masterName: string
 }
+
+/** What is published of a cache: the increase of its counters. `masterName` is empty without sentinels. */
+export interface CacheMessage extends ReconnectedMessage, CacheStats {}
 
 /** What is published of a command. */
 export interface CommandMessage extends ReconnectedMessage {
@@ -72,7 +88,7 @@ export class Tally {
     this.#watch = watch
   }
 
-  get stats(): Omit<Stats, 'lost'> {
+  get stats(): Omit<Stats, 'lost' | 'cache'> {
     const { past, topology } = this.#watch()
     return {
       ...this.#counts,

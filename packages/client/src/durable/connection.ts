@@ -52,6 +52,7 @@ export class WaitConnection {
       enableOfflineQueue: true,
       enableAutoPipelining: false,
       readFrom: 'master',
+      cache: false,
       db: this.#database,
       ...(connectionName ? { connectionName } : {}),
     })

@@ -58,6 +58,8 @@ export interface Condition {
   readonly handshake: boolean
   readonly protocol?: number
   subscriber?: unknown
+  /** Whether a WATCH has been written, and nothing that ends it. */
+  readonly watching?: boolean
   /** What the connection logs on with, or has: a password, or a user name and a password. */
   auth?: string | readonly [username: string, password: string | undefined] | undefined
 }
@@ -79,7 +81,7 @@ export interface Internals {
   /** Written and not answered yet. */
   readonly commandQueue: Queue
   /** Hands the replies of the current connection to their commands. */
-  readonly dataHandler?: { returnReply(reply: unknown): void }
+  readonly dataHandler?: { returnReply(reply: unknown): void; returnPush(push: unknown): void }
   /** Waiting for the connection to be ready. */
   readonly offlineQueue: Queue
   /** What HELLO, AUTH and SELECT have settled; `handshake` until they and the ready check are through. */

@@ -27,6 +27,7 @@ const OURS: Readonly<Record<string, OptionKind>> = {
   joinWrites: 'boolean',
   readFrom: 'string',
   reads: 'other',
+  cache: 'other',
   credentials: 'other',
   sentinelCredentials: 'other',
 }

@@ -1,5 +1,6 @@
 import { configError } from '../base/errors.js'
 import { checkSeeds } from './address.js'
+import { resolveCache } from './cache.js'
 import { checkJoinWrites, checkPlainUrl, checkPort, checkService } from './checks.js'
 import { TIMING } from './defaults.js'
 import { locate, type OptionSources, VARIABLES } from './environment.js'
@@ -98,6 +99,13 @@ const interpret = (settings: Settings, env: Environment): Resolved => {
   return environment ? plainFromEnvironment(merged, tlsScheme, environment) : plainFromArguments(merged)
 }
 
+/** The cache works with and without sentinels. */
+const withCache = (resolved: Resolved, { values }: Merged): Resolved => {
+  const readFrom = resolved.kind === 'sentinel' ? resolved.reads.from : 'master'
+  const cache = resolveCache(values, readFrom, TIMING.resolve(values.timing).heartbeatIntervalMs)
+  return cache ? { ...resolved, cache } : resolved
+}
+
 /**
  * Settles what a client is to do, from what was passed to its constructor and from the environment. The first that
  * names an address wins: the arguments, `REDIS_SENTINELS`, `REDIS_SENTINEL_SERVICE_HOST`, `REDIS_URL`, the name
@@ -113,8 +121,8 @@ export const resolve = (args: readonly unknown[], env: Environment, readFile: Re
   const given = readArguments(args)
   refuseTypos(Object.keys(given.values))
   const settings = gather(given, { env, readFile })
-  const resolved = interpret(settings, env)
   const { merged, environment } = settings
+  const resolved = withCache(interpret(settings, env), merged)
   const warnings = warningsFor(resolved, { merged, urlAsksForTls: given.plainTls, env: environment?.env })
   return warnings.length === 0 ? resolved : { ...resolved, warnings }
 }

@@ -1,5 +1,6 @@
 import type { ConnectionOptions } from 'node:tls'
 import type { RedisOptions } from 'ioredis'
+import type { ResolvedCache } from './cache.js'
 import type { JournalLimits } from './loss.js'
 import type { ResolvedReads } from './reads.js'
 import type { CredentialsProvider, Failover, Resend, Timing } from './types.js'
@@ -42,6 +43,8 @@ interface ResolvedBase {
   readonly provenance: readonly Provenance[]
   /** Settings that are accepted but are probably mistakes, one sentence each. Absent if there are none. */
   readonly warnings?: readonly string[]
+  /** Absent without a client-side cache. */
+  readonly cache?: ResolvedCache
   /**
    * Returns the current secrets, reading the files of `..._FILE` variables on each call. Throws `CONFIG_INVALID` if a
    * file is unreadable.

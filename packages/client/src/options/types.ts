@@ -1,4 +1,5 @@
 import type { RedisOptions } from 'ioredis'
+import type { CacheOption } from './cache.js'
 import type { LossReporting } from './loss.js'
 import type { ReadFrom, Reads } from './reads.js'
 
@@ -220,6 +221,11 @@ export interface SwitchmasterOptions {
   readonly readFrom?: ReadFrom | undefined
   /** Which replicas are eligible to serve reads. See {@link Reads}. */
   readonly reads?: Reads | undefined
+  /**
+   * Keeps the replies of reads in this process until the server invalidates them. Requires protocol 3.
+   * @default false
+   */
+  readonly cache?: CacheOption | undefined
 }
 
 /** All ioredis options, plus {@link SwitchmasterOptions}. */

@@ -1,5 +1,5 @@
 import { type Meter, metrics } from '@opentelemetry/api'
-import type { CommandMessage, Fate } from '../delivery/tally.js'
+import type { CacheMessage, CommandMessage, Fate } from '../delivery/tally.js'
 import { listen } from '../listen.js'
 import { attributesOf } from './attributes.js'
 
@@ -15,6 +15,8 @@ import { attributesOf } from './attributes.js'
  * | `switchmaster.commands` | counter, with `switchmaster.fate` | `{command}` |
  * | `switchmaster.reconnects` | counter | `{connection}` |
  * | `switchmaster.writes.lost` | counter, with `switchmaster.bound` | `{write}` |
+ * | `switchmaster.cache.reads` | counter, with `switchmaster.result` | `{command}` |
+ * | `switchmaster.cache.invalidations` | counter | `{key}` |
  *
  * @param meter Default: the global provider's meter `@switchmaster/client`.
  *
@@ -51,10 +53,23 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     unit: '{write}',
     description: 'Lower and upper bounds on the acknowledged writes lost in failovers.',
   })
+  const cacheReads = meter.createCounter('switchmaster.cache.reads', {
+    unit: '{command}',
+    description: 'Cacheable reads, answered by the client-side cache or by the server.',
+  })
+  const invalidations = meter.createCounter('switchmaster.cache.invalidations', {
+    unit: '{key}',
+    description: 'Keys dropped from the client-side cache because they changed.',
+  })
 
   const countLost = (event: { readonly masterName: string }, atLeast: number, atMost: number): void => {
     lost.add(atLeast, { ...attributesOf(event), 'switchmaster.bound': 'at_least' })
     lost.add(atMost, { ...attributesOf(event), 'switchmaster.bound': 'at_most' })
+  }
+  const countCache = (event: CacheMessage): void => {
+    cacheReads.add(event.hits, { ...attributesOf(event), 'switchmaster.result': 'hit' })
+    cacheReads.add(event.misses, { ...attributesOf(event), 'switchmaster.result': 'miss' })
+    invalidations.add(event.invalidations, attributesOf(event))
   }
   const countAs = (fate: Fate) => (event: CommandMessage) =>
     commands.add(1, { ...attributesOf(event), 'switchmaster.fate': fate })
@@ -67,6 +82,7 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
         commands.add(0, { ...attributesOf(event), 'switchmaster.fate': fate })
       reconnects.add(0, attributesOf(event))
       countLost(event, 0, 0)
+      countCache({ ...event, hits: 0, misses: 0, invalidations: 0 })
     },
     switched: (event) => failovers.add(1, { ...attributesOf(event), 'switchmaster.standing': event.standing }),
     released: (event) =>
@@ -78,6 +94,7 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     'command-uncertain': countAs('uncertain'),
     'command-refused': countAs('refused'),
     'writes-lost': (event) => countLost(event, event.atLeast, event.atMost),
+    cache: countCache,
     reconnected: (event) => reconnects.add(1, attributesOf(event)),
   })
 }

@@ -1,4 +1,5 @@
 import { systemClock } from '../base/clock.js'
+import { configError } from '../base/errors.js'
 import { tellListeners } from '../base/tell-listeners.js'
 import { insidesOf } from '../client.js'
 import { LossGroup } from '../loss/group.js'
@@ -26,6 +27,13 @@ export const createPool = (...args: PoolArguments): Pool => {
   const lazy = rest.map((arg) => (typeof arg === 'object' && arg !== null ? { ...arg, lazyConnect: true } : arg))
   if (!lazy.some((arg) => typeof arg === 'object' && arg !== null)) lazy.push({ lazyConnect: true })
   const template = new PooledRedis(...lazy.filter((arg) => arg !== undefined))
+  if (insidesOf(template).cache) {
+    template.disconnect()
+    throw configError(
+      'A pool does not support the cache option: one connection could serve what another has just overwritten. ' +
+        'Set cache: false for the pool, and read through one shared client.',
+    )
+  }
   const group = new LossGroup()
   // The pool ends its template when it has closed.
   template.once('end', () => group.close())

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { type ErrorCode, SwitchmasterError } from '../../src/base/errors.js'
 import { COMMANDS } from '../../src/cli/commands.js'
+import { CACHE } from '../../src/options/cache.js'
 import { FAILOVER, JOURNAL } from '../../src/options/defaults.js'
 import type { Reads } from '../../src/options/reads.js'
 import { resolve } from '../../src/options/resolve.js'
@@ -89,11 +90,13 @@ describe('the table of client options', () => {
       credentials,
       sentinelCredentials,
       readFrom: reads.from,
+      cache: inPod.cache ?? false,
       reads: { maxLagMs: reads.maxLagMs, maxLagBytes: reads.maxLagBytes, zone: reads.zone } satisfies Every<Reads>,
       failover: FAILOVER.resolve(undefined),
     } satisfies Every<SwitchmasterOptions>
     const all = { ...options, 'failover.journal': JOURNAL.resolve(undefined), pool: resolvePool(undefined) }
-    expect(documented).toEqual(Object.fromEntries(Object.entries(all).flatMap(([name, value]) => rowsFor(name, value))))
+    const groups = [...Object.entries(all), ['cache', CACHE.resolve(undefined)] as const]
+    expect(documented).toEqual(Object.fromEntries(groups.flatMap(([name, value]) => rowsFor(name, value))))
   })
 })
 

@@ -10,6 +10,7 @@ const OURS = [
   'joinWrites',
   'readFrom',
   'reads',
+  'cache',
   'credentials',
   'sentinelCredentials',
 ]

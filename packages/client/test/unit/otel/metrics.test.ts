@@ -18,6 +18,7 @@ it('a failover is counted, and how long writes were held, until nobody wants to 
     channel('switchmaster:command-uncertain').publish({ masterName: 'mymaster', command: 'incr' })
     channel('switchmaster:reconnected').publish({ masterName: 'mymaster' })
     channel('switchmaster:writes-lost').publish({ masterName: 'mymaster', atLeast: 3, atMost: 5 })
+    channel('switchmaster:cache').publish({ masterName: 'mymaster', hits: 9, misses: 2, invalidations: 1 })
   }
 
   const stop = recordMetrics(meter as unknown as Meter)
@@ -34,6 +35,9 @@ it('a failover is counted, and how long writes were held, until nobody wants to 
     ['switchmaster.reconnects', 1, common],
     ['switchmaster.writes.lost', 3, { ...common, 'switchmaster.bound': 'at_least' }],
     ['switchmaster.writes.lost', 5, { ...common, 'switchmaster.bound': 'at_most' }],
+    ['switchmaster.cache.reads', 9, { ...common, 'switchmaster.result': 'hit' }],
+    ['switchmaster.cache.reads', 2, { ...common, 'switchmaster.result': 'miss' }],
+    ['switchmaster.cache.invalidations', 1, common],
   ])
 })
 
@@ -57,5 +61,8 @@ it('every counter is there from the beginning, with each of its attributes', () 
     'switchmaster.reconnects 0',
     'switchmaster.writes.lost at_least 0',
     'switchmaster.writes.lost at_most 0',
+    'switchmaster.cache.reads hit 0',
+    'switchmaster.cache.reads miss 0',
+    'switchmaster.cache.invalidations 0',
   ])
 })

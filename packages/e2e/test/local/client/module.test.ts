@@ -66,7 +66,10 @@ it.each([
 })
 
 it.each([
-  ['require.js', ['generic-pool', 'client/dist/reads', 'client/dist/switchover/switchover.js']],
+  [
+    'require.js',
+    ['generic-pool', 'lru.min', 'client/dist/cache', 'client/dist/reads', 'client/dist/switchover/switchover.js'],
+  ],
   ['cli/status/status.js', ['ioredis/built']],
   ['cli/doctor/doctor.js', ['ioredis/built']],
 ])('%s loads nothing of what only some need', async (file, parts) => {

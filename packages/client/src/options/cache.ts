@@ -1,0 +1,77 @@
+import { configError } from '../base/errors.js'
+import { type Group, group, milliseconds, wholeNumber } from './group.js'
+import type { ReadFrom } from './reads.js'
+import { show } from './show.js'
+
+/**
+ * The limits of a client's cache. Beyond a size limit, it evicts the least recently used keys.
+ *
+ * @example
+ * ```ts
+ * new Redis({ cache: { maxEntries: 50_000, ttlMs: 10_000 } })
+ * ```
+ */
+export interface CacheLimits {
+  /**
+   * The maximum number of cached keys. The replies of different commands for one key count once.
+   * @default 10000
+   */
+  readonly maxEntries: number
+  /**
+   * The maximum size of the cached keys and replies, as an estimate of their memory.
+   * @default 33554432 (32 MiB)
+   */
+  readonly maxBytes: number
+  /**
+   * How long a reply is cached at most, in milliseconds.
+   * @default 60000
+   */
+  readonly ttlMs: number
+}
+
+/** The option `cache`: `true` for the default limits, or the limits that differ. */
+export type CacheOption = boolean | { readonly [K in keyof CacheLimits]?: CacheLimits[K] | undefined }
+
+/** A client's resolved cache settings. */
+export interface ResolvedCache extends CacheLimits {
+  /** How long after the server last confirmed the connection a cached reply may be served. */
+  readonly leaseMs: number
+}
+
+/** A `Map` holds fewer than 2^24 keys. */
+const MOST_ENTRIES = 10_000_000
+
+export const CACHE: Group<CacheLimits> = group<CacheLimits>('cache', {
+  maxEntries: [
+    10_000,
+    {
+      expected: `a whole number from 1 to ${MOST_ENTRIES}`,
+      allows: (value) => wholeNumber(1).allows(value) && Number(value) <= MOST_ENTRIES,
+    },
+  ],
+  maxBytes: [32 * 1024 * 1024, wholeNumber(1)],
+  ttlMs: [60_000, milliseconds],
+})
+
+/** The option `cache`, checked against the options that it depends on; `undefined` if it is off. */
+export const resolveCache = (
+  { cache, protocol }: { readonly cache?: unknown; readonly protocol?: unknown },
+  readFrom: ReadFrom,
+  leaseMs: number,
+): ResolvedCache | undefined => {
+  if (cache === undefined || cache === null || cache === false) return undefined
+  if (cache !== true && typeof cache !== 'object') {
+    throw configError(`Expected cache to be true, false or { maxEntries, maxBytes, ttlMs }, got ${show(cache)}.`)
+  }
+  const limits = CACHE.resolve(cache === true ? undefined : cache)
+  if (protocol !== undefined && protocol !== 3) {
+    throw configError(`The cache option requires protocol 3, got ${show(protocol)}: remove one of the two options.`)
+  }
+  if (readFrom !== 'master' && readFrom !== 'masterPreferred') {
+    throw configError(
+      `The cache holds only the master's replies, but readFrom: '${readFrom}' sends reads to replicas. Use ` +
+        "'master' or 'masterPreferred', with from() for the reads that may go to a replica, or set cache: false.",
+    )
+  }
+  return { ...limits, leaseMs }
+}

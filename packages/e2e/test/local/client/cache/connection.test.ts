@@ -1,0 +1,125 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import { setImmediate as endOfTurn } from 'node:timers/promises'
+import { createPool, type Redis } from '@switchmaster/client'
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { type LocalCluster, startLocal } from '../../../../src/index.js'
+import { until } from '../../../../src/until.js'
+import { replicated } from '../delivery/staged.js'
+import { codeOf, cutOff, optionsFor, reached } from '../support.js'
+import { cached, traced, warm } from './support.js'
+
+let cluster: LocalCluster
+const onMaster = (name: string, ...args: string[]) => cluster.command(cluster.master, name, ...args)
+beforeAll(async () => {
+  cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 30_000 })
+})
+beforeEach(() => onMaster('SET', 'k', 'old'))
+afterAll(() => cluster?.close())
+
+describe.each(['sentinel', 'plain'])('the cache of a %s client', (kind) => {
+  it('is empty after a lost connection, and works on the next one', async () => {
+    await using redis = await cached(cluster, {}, kind)
+    await warm(redis, () => redis.get('k'))
+    await cutOff(cluster, redis)
+    await onMaster('SET', 'k', 'new')
+    expect(await redis.get('k')).toBe('new')
+    await onMaster('SET', 'k', 'newer')
+    expect(await warm(redis, () => redis.get('k'))).toBe('newer')
+  })
+
+  it.each<[string, (redis: Redis) => Promise<unknown>]>([
+    ['CLIENT TRACKING', (redis) => redis.client('TRACKING', 'OFF')],
+    ['CLIENT TRACKING', (redis) => redis.multi().call('client', 'tracking', 'off').exec()],
+    ['RESET', (redis) => redis.reset()],
+    ['HELLO 2', (redis) => redis.hello(2)],
+  ])('is off after %s until the next connection, and says so', async (name, send) => {
+    await using redis = await cached(cluster, {}, kind)
+    await warm(redis, () => redis.get('k'))
+    await Promise.all([send(redis), redis.get('k')])
+    await redis.get('k')
+    await onMaster('SET', 'k', 'new')
+    expect(await traced(redis, () => redis.get('k'))).toEqual(['new', 'server'])
+    expect(redis.errors).toMatchObject([{ code: 'CONFIG_INVALID', message: expect.stringContaining(name) }])
+    await cutOff(cluster, redis)
+    await reached(redis, 'ready')
+    await warm(redis, () => redis.get('k'))
+  })
+
+  it.each(['client', 'pttl'])('is off for a user without %s, and says so once', async (command) => {
+    await onMaster('ACL', 'SETUSER', 'app', 'reset', 'on', '>secret', '~*', '&*', '+@all', `-${command}`)
+    await using redis = await cached(cluster, { username: 'app', password: 'secret' }, kind)
+    expect(await Promise.all([redis.get('k'), redis.get('k')])).toEqual(['old', 'old'])
+    await onMaster('SET', 'k', 'new')
+    expect([await redis.get('k'), await redis.get('k'), redis.stats().cache.hits]).toEqual(['new', 'new', 0])
+    expect(redis.errors).toMatchObject([{ code: 'CONFIG_INVALID', message: expect.stringContaining('NOPERM') }])
+  })
+
+  it('does not show one user what another has read', async () => {
+    await onMaster('ACL', 'SETUSER', 'guest', 'reset', 'on', '>secret', '~public', '+@all')
+    await using redis = await cached(cluster, {}, kind)
+    await warm(redis, () => redis.get('k'))
+    void redis.auth('guest', 'secret')
+    await expect(redis.get('k')).rejects.toThrow('NOPERM')
+    await warm(redis, () => redis.get('public'))
+    expect(redis.errors).toEqual([])
+  })
+
+  it('answers nothing after quit(), and a duplicate has a cache of its own', async () => {
+    const redis = await cached(cluster, {}, kind)
+    await warm(redis, () => redis.get('k'))
+    await using twin = redis.duplicate()
+    await redis.quit()
+    await expect(redis.get('k')).rejects.toThrow('closed')
+    await warm(twin, () => twin.get('k'))
+    expect(twin.stats().cache).toEqual({ hits: 1, misses: 1, invalidations: 0 })
+  })
+})
+
+it('from() and durable() pass the cache, and their writes are seen', async () => {
+  await using redis = await cached(cluster)
+  await replicated(cluster)
+  const durable = redis.durable({ replicas: 1, timeoutMs: 5000 })
+  await warm(redis, () => redis.get('k'))
+  for (const view of [redis.from('master'), redis.from('replica'), redis.from('masterPreferred'), durable])
+    expect(await traced(redis, () => view.get('k'))).toEqual(['old', 'server'])
+  expect(await Promise.all([durable.set('k', 'new'), redis.get('k')])).toEqual(['OK', 'new'])
+})
+
+it("caches with readFrom: 'masterPreferred', and on a client of a replica", async () => {
+  await using preferring = await cached(cluster, { readFrom: 'masterPreferred' })
+  await using replica = await cached(cluster, { role: 'slave' })
+  await replicated(cluster)
+  for (const redis of [preferring, replica]) await warm(redis, () => redis.get('k'))
+  await onMaster('SET', 'k', 'new')
+  await replicated(cluster)
+  for (const redis of [preferring, replica]) expect(await warm(redis, () => redis.get('k'))).toBe('new')
+})
+
+it('sees its own write that is retried after a refusal', async () => {
+  await using redis = await cached(cluster)
+  await warm(redis, () => redis.get('k'))
+  await onMaster('CONFIG', 'SET', 'min-replicas-to-write', '9')
+  const first = Promise.all([redis.set('k', 'new'), redis.get('k')])
+  await until(() => redis.stats().refused > 0 || undefined, { timeoutMs: 5000, what: 'the refusal', everyMs: 2 })
+  const second = redis.get('k')
+  await onMaster('CONFIG', 'SET', 'min-replicas-to-write', '0')
+  expect([await first, await second, await redis.get('k')]).toEqual([['OK', 'new'], 'new', 'new'])
+})
+
+it('a pool refuses the option', () => {
+  expect(() => createPool(optionsFor(cluster, { cache: true }))).toThrow(
+    expect.toSatisfy((error) => codeOf(error) === 'CONFIG_INVALID'),
+  )
+})
+
+it('publishes the counts of each turn in one message', async () => {
+  await using redis = await cached(cluster)
+  await warm(redis, () => redis.get('k'))
+  const messages: unknown[] = []
+  const listener = (message: unknown) => messages.push(message)
+  subscribe('switchmaster:cache', listener)
+  await Promise.all([redis.get('k'), redis.get('k'), redis.del('k'), redis.get('k')])
+  await endOfTurn()
+  unsubscribe('switchmaster:cache', listener)
+  expect(messages).toEqual([{ masterName: cluster.masterName, hits: 2, misses: 1, invalidations: 1 }])
+})

@@ -1,0 +1,32 @@
+import { type Options, Redis } from '@switchmaster/client'
+import { expect } from 'vitest'
+import type { LocalCluster } from '../../../../src/index.js'
+import { errorsOf, optionsFor, placeOf, reached } from '../support.js'
+
+export type Cached = Redis & { readonly errors: unknown[] }
+
+/** A ready client with a cache. Its lease is long, so that a busy machine cannot turn a hit into a miss. */
+export const cached = async (cluster: LocalCluster, more: Options = {}, kind = 'sentinel'): Promise<Cached> => {
+  const options = { cache: true, timing: { heartbeatIntervalMs: 30_000 }, ...more }
+  const redis = new Redis(kind === 'plain' ? { ...placeOf(cluster.master), ...options } : optionsFor(cluster, options))
+  const errors = errorsOf(redis)
+  await reached(redis, 'ready')
+  return Object.assign(redis, { errors })
+}
+
+/** The reply to a read, and whether it came from the cache. */
+export const traced = async <T>(redis: Redis, read: () => Promise<T>): Promise<[T, 'hit' | 'server']> => {
+  const before = redis.stats().cache.hits
+  const reply = read()
+  const source = redis.stats().cache.hits > before ? 'hit' : 'server'
+  return [await reply, source]
+}
+
+/** Reads twice, and requires the second reply to come from the cache. */
+export const warm = async <T>(redis: Redis, read: () => Promise<T>): Promise<T> => {
+  // The reply to PING follows the invalidations of earlier writes, which would discard the first read.
+  await redis.ping()
+  const first = await read()
+  expect(await traced(redis, read)).toEqual([first, 'hit'])
+  return first
+}
