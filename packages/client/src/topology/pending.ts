@@ -16,6 +16,9 @@ export const ORPHANED_MS = 60_000
 /** A leader aborts after its `failover-timeout`, by default within six minutes. This limit is for one that never does. */
 export const PENDING_MS = 600_000
 
+/** A leader tells the other sentinels of a promotion within a tick of its timer, whatever it tells this client. */
+const DISPUTED_MS = 1000
+
 /** An answer that arrives this soon after a choice may have been given before it. */
 const OVERTAKEN_MS = 500
 
@@ -34,10 +37,16 @@ const isBacked = ({ candidate, leaders }: PendingPromotion, { views }: TopologyS
   leaders.some((leader) => isLive(views.get(leader))) || [...views.values()].some((view) => names(view, candidate))
 
 /** When a promotion is given up although no evidence has come. */
-export const expiresAt = ({ since, orphanedAt, masterAt = since }: PendingPromotion): number =>
-  orphanedAt === undefined
-    ? since + PENDING_MS
-    : Math.min(Math.max(orphanedAt, masterAt) + ABANDONED_MS, orphanedAt + ORPHANED_MS, since + PENDING_MS)
+export const expiresAt = ({ since, orphanedAt, masterAt = since, disputedAt }: PendingPromotion): number => {
+  const limit = Math.min(since + PENDING_MS, (disputedAt ?? Number.POSITIVE_INFINITY) + DISPUTED_MS)
+  if (orphanedAt === undefined) return limit
+  return Math.min(Math.max(orphanedAt, masterAt) + ABANDONED_MS, orphanedAt + ORPHANED_MS, limit)
+}
+
+/** Whether a sentinel reports a result of a failover. One that merely gives its failover up keeps the epoch. */
+const reportsResult = ({ epoch }: PendingPromotion, observation: Observation): boolean =>
+  observation.type === 'announced' ||
+  (observation.type === 'answered' && observation.answer !== 'unknown-name' && observation.answer.epoch > epoch)
 
 /** The sentinel that an observation shows not to pursue this promotion, if there is one. */
 const disownedBy = (
@@ -79,7 +88,11 @@ const reviewed = (
   if (isAgreed || isSuperseded || isDenied) return undefined
 
   const gone = disownedBy(before, observation, now)
-  const leaders = before.leaders.filter((leader) => leader !== gone)
+  const remaining = before.leaders.filter((leader) => leader !== gone)
+  // One sentinel's word for another result does not send writes back before the others could contradict it.
+  const isDisputed =
+    remaining.length === 0 && reportsResult(before, observation) && !sameAddress(belief?.claim.address, candidate)
+  const leaders = isDisputed ? before.leaders : remaining
   if (leaders.length === 0) return undefined
   const role =
     observation.type === 'candidate-role' && sameAddress(observation.candidate, candidate)
@@ -93,6 +106,7 @@ const reviewed = (
     leaders,
     orphanedAt: isOrphan ? (before.orphanedAt ?? now) : undefined,
     masterAt: role === 'master' ? now : before.masterAt,
+    disputedAt: before.disputedAt ?? (isDisputed ? now : undefined),
   }
   return now < expiresAt(after) ? after : undefined
 }

@@ -99,6 +99,8 @@ export interface PendingPromotion {
   readonly orphanedAt?: number | undefined
   /** When the candidate last answered as a master. */
   readonly masterAt?: number | undefined
+  /** When its last leader first said that the failover had ended with another master. */
+  readonly disputedAt?: number | undefined
 }
 
 /**

@@ -33,6 +33,26 @@ describe.each(['early', 'confirmed'] as const)("promote: '%s', a leader that wai
   })
 })
 
+describe('a leader that reports the old master as the result of its failover', () => {
+  const disputed = () =>
+    failingOver({ promote: 'confirmed' })
+      .wait(900)
+      .hear({ type: 'announced', sentinel: 's1', to: node(1) })
+      .answer('s1', claim(1, 2))
+
+  it('does not send writes back before the others have heard of the promotion', () => {
+    const world = disputed().wait(100)
+    expect(world.tellings('released')).toEqual([])
+    world.answer('s2', claim(2, 2)).answer('s3', claim(2, 2))
+    expect([world.master, world.tellings('released')]).toMatchObject([node(2), [{ reason: 'switched' }]])
+  })
+
+  it('is believed if nobody contradicts it', () => {
+    const world = seconds(disputed(), 2)
+    expect([world.master, world.state.fence.type]).toEqual([node(1), 'open'])
+  })
+})
+
 describe.each([
   ['recorded', () => failingOver().proven('s1', claim(2, 2))],
   ['only seen', () => failingOver().hear({ type: 'candidate-promoted', candidate: node(2) })],
