@@ -15,6 +15,7 @@ import { override } from './ioredis/override.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
 import { LossReporter } from './loss/reporter.js'
 import type { ResolvedCache } from './options/cache.js'
+import type { ExactlyOnce } from './once/exactly-once.js'
 import { changesSession, Session } from './session/session.js'
 import { Topology } from './topology/topology.js'
 
@@ -42,6 +43,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
   readonly #session: Session
   readonly #loss: LossReporter | undefined
   readonly #cache: ClientCache | undefined
+  readonly #once: ExactlyOnce | undefined
 
   constructor(port: number, host: string, options: OptionsFor<M>)
   constructor(path: string, options: OptionsFor<M>)
@@ -59,11 +61,28 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     const { connector } = internals(this)
     if (connector instanceof TopologyConnector && origin.resolved.kind === 'sentinel') {
       this.#topology = connector.watch.topology
-      const send = (command: Sendable, stream: unknown) => super.sendCommand(command as Command, stream as Stream)
+      const write = (command: Sendable, stream: unknown) => super.sendCommand(command as Command, stream as Stream)
+      const { once: options } = origin.resolved
+      const send = options ? (command: Sendable, stream: unknown) => this.#once?.send(command, stream) : write
       const fail = (error: Error, item: Item) => super.handleReconnection(error, item as unknown as CommandItem)
       const { delivery, recovery } = follow(this, connector, origin.resolved, origin.secrets, { send, fail })
       this.#delivery = delivery
       this.#recovery = recovery
+      if (options) {
+        // Most clients do not use it, and load faster without it.
+        const { ExactlyOnce } = require('./once/exactly-once.js') as typeof import('./once/exactly-once.js')
+        const onReplyGone = (command: Sendable) => this.#loss?.executedWithoutReply(command)
+        const redis = internals(this)
+        this.#once = new ExactlyOnce({
+          redis,
+          connector,
+          delivery,
+          clock: systemClock,
+          options,
+          send: write,
+          onReplyGone,
+        })
+      }
     } else {
       this.#topology = new Topology()
     }
@@ -150,7 +169,8 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       if (this.#delivery?.changeover.hasMoved && this.status !== 'end') return nextAttempt(this, error).catch(failed)
       throw error
     }
-    const connected = super.connect().catch(failed)
+    const ready = super.connect().catch(failed)
+    const connected = #once in this && this.#once ? ready.then(() => this.#once?.permitted) : ready
     if (callback) connected.then(() => callback(null), callback)
     return connected
   }
@@ -174,7 +194,8 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     const sendable = command as unknown as Sendable
     if (changesSession(command.name)) this.#session.issue(sendable, stream)
     if (this.#cache?.answers(sendable, stream)) return command.promise
-    return delivery?.intercepts(sendable) ? delivery.submit(sendable, stream) : super.sendCommand(command, stream)
+    if (delivery?.intercepts(sendable)) return delivery.submit(sendable, stream)
+    return this.#once ? this.#once.send(sendable, stream) : super.sendCommand(command, stream)
   }
 
   /** @ignore */

@@ -55,6 +55,7 @@ export type { LostCommand, WritesLostEvent } from './loss/report.js'
 export type { CacheLimits } from './options/cache.js'
 export { type Discovered, type DiscoverOptions, discover } from './options/discover.js'
 export type { JournalLimits, LossReporting } from './options/loss.js'
+export type { Durability, MarkerOptions, ReplicaCount } from './options/once.js'
 export type { FromOptions, ReadFrom, Reads } from './options/reads.js'
 export type { Provenance, Seed } from './options/resolved.js'
 export type {

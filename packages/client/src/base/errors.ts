@@ -2,9 +2,9 @@ import { reasonOf } from './excerpt.js'
 
 /**
  * Whether a failed command ran. `not-executed` means that it certainly did not. `unknown` means that it may have run
- * before its reply was lost.
+ * before its reply was lost. `executed` means that it ran once, and that only its reply was lost.
  */
-export type Outcome = 'not-executed' | 'unknown'
+export type Outcome = 'not-executed' | 'unknown' | 'executed'
 
 /** Every error code, and whether a retry can succeed without a configuration change. */
 const RETRYABLE = {
@@ -37,6 +37,7 @@ const RETRYABLE = {
   QUORUM_LOST: true,
   TRANSACTION_LOST: true,
   ABORTED: false,
+  MARKER_NOT_PERMITTED: false,
 }
 
 /**
@@ -79,7 +80,7 @@ export class SwitchmasterError extends Error {
     super(message, details.cause === undefined ? undefined : { cause: details.cause })
     this.name = 'SwitchmasterError'
     this.code = code
-    this.retryable = RETRYABLE[code]
+    this.retryable = RETRYABLE[code] && details.outcome !== 'executed'
     this.outcome = details.outcome ?? 'not-executed'
     Object.defineProperty(this, BRAND, { value: true })
   }

@@ -106,7 +106,7 @@ export class TopologyConnector extends AbstractConnector implements Follower {
       this.lastError = undefined
       this.#state = { type: 'connected', target, socket, since: this.#settings.clock.now() }
       socket.once('close', () => this.#lost(socket))
-      this.#joined = new JoinedWrites(socket, this.#settings.joining)
+      this.#joined = this.#settings.joining && new JoinedWrites(socket, this.#settings.joining)
       this.stream = socket
       return socket
     } catch (error) {

@@ -22,7 +22,8 @@ export interface ClientSettings {
   readonly connectTimeoutMs: number
   readonly disconnectTimeoutMs: number
   readonly roleTimeoutMs: number
-  readonly joining: Joining
+  /** `undefined` if `resend: 'once'` writes to the socket in its own way. */
+  readonly joining: Joining | undefined
   /** As they are now. */
   readonly secrets: () => DataSecrets
   /** Where a function of the program gives the user name and password. */
@@ -46,7 +47,7 @@ export const clientSettings = (
   connectTimeoutMs: options.connectTimeout ?? 10_000,
   disconnectTimeoutMs: options.disconnectTimeout ?? 2000,
   roleTimeoutMs: resolved.timing.roleTimeoutMs,
-  joining: joiningOf(resolved, options),
+  joining: resolved.once ? undefined : joiningOf(resolved, options),
   secrets: () => {
     keeper.tryRefresh(options)
     return {

@@ -9,7 +9,7 @@ import type { Departure } from './changeover.js'
 import { endsConnections, lostError } from './errors.js'
 import { decideResends, describe } from './fate.js'
 import type { Ledger } from './ledger.js'
-import type { DeliveryOptions } from './options.js'
+import type { DeliveryOptions, Tracking } from './options.js'
 import type { Retries } from './retry/retries.js'
 import type { Tally } from './tally.js'
 import { membershipOf, type Transaction } from './transactions/transaction.js'
@@ -30,13 +30,15 @@ export interface LossParts extends DeliveryOptions {
   readonly retrying: (item: Item) => void
 }
 
+type TrackingOf = (command: Sendable) => Tracking
+
 export const isQuit = ({ command }: Item): boolean => command.name.toLowerCase() === 'quit'
 
 /** DISCARD was written in place of an EXEC that has its reply while other commands of it are in flight. */
 const isDiscarded = ({ end }: Transaction): boolean => end?.isResolved === true || end?.name.toLowerCase() === 'discard'
 
 /** Decides on every command that was in flight on a connection that is lost, before ioredis looks at its queues. */
-export const handleConnectionLoss = (departure: Departure, parts: LossParts): void => {
+export const handleConnectionLoss = (departure: Departure, parts: LossParts, trackingOf?: TrackingOf): void => {
   const { redis, connector, ledger, transactions, writer, retries } = parts
   const items = ledger.take('in-flight')
   const mayResend = redis.options.autoResendUnfulfilledCommands
@@ -46,6 +48,8 @@ export const handleConnectionLoss = (departure: Departure, parts: LossParts): vo
   const quitAt = items.findIndex(isQuit)
   const isRuledOut = retries.provesUnexecuted(departure.isReplaced)
   const isUnexecuted = ({ command }: Item, i: number): boolean => {
+    const tracking = trackingOf?.(command) ?? 'untracked'
+    if (tracking !== 'untracked') return tracking === 'unsent'
     if (i >= firstUnsent || departure.isRestUnexecuted || (quitAt >= 0 && i >= quitAt)) return true
     const transaction = membershipOf(command)?.transaction
     return (
@@ -71,7 +75,7 @@ export const handleConnectionLoss = (departure: Departure, parts: LossParts): vo
   }
   for (const { command } of items) if (ledger.isDisposable(command)) command.reject(new Error('Connection lost'))
   const unsettled = [...doubtful].filter(({ command }) => !ledger.isDisposable(command))
-  decideOn(unsettled, departure, parts)
+  decideOn(unsettled, departure, parts, trackingOf)
 
   const again = items.filter(({ command }) => !command.isSettled).map(detach)
   if (isQuitting && !retries.tail && again[0] && isQuit(again[0])) {
@@ -107,17 +111,18 @@ export const handleHandshakeLoss = (handshake: readonly Item[], { connector, led
 }
 
 /** Rejects the commands that may have been executed and must not be sent again. */
-const decideOn = (items: readonly Item[], departure: Departure, parts: LossParts): void => {
+const decideOn = (items: readonly Item[], departure: Departure, parts: LossParts, trackingOf?: TrackingOf): void => {
   const { connector, tally, reject } = parts
   const inFlight = items.map((item) => describe(item, parts))
   const decisions = decideResends(inFlight, connector.watch.facts.commands, timeOfDay())
   for (const [i, { command }] of items.entries()) {
-    const decision = decisions[i] ?? 'resend'
+    const isTracked = trackingOf?.(command) === 'tracked'
+    const decision = isTracked ? 'resend' : (decisions[i] ?? 'resend')
     const losses = departure.isPlanned ? 0 : countLoss(command, parts)
     if (decision !== 'resend') reject(command, lostError(command.name, decision))
     else if (i === 0 && losses > mostLosses(parts))
       reject(command, endsConnections(command.name, losses, parts.ledger.mayHaveRun(command)))
-    else tally.count('resent', command)
+    else if (!isTracked) tally.count('resent', command)
   }
 }
 

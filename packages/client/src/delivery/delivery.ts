@@ -1,4 +1,4 @@
-import type { SwitchmasterError } from '../base/errors.js'
+import { SwitchmasterError } from '../base/errors.js'
 import { changesData } from '../commands/command-table.js'
 import { isExpiry } from '../commands/idempotent.js'
 import { deliverReply, divertReply } from '../ioredis/command.js'
@@ -10,7 +10,7 @@ import { handleConnectionLoss, handleHandshakeLoss, isQuit, type LossParts } fro
 import { connectionClosed, expiryUncertain, notSentAgain, withOutcome } from './errors.js'
 import { Gate } from './gate.js'
 import { Ledger } from './ledger.js'
-import type { DeliveryOptions } from './options.js'
+import type { DeliveryOptions, Tracker } from './options.js'
 import { Retries } from './retry/retries.js'
 import { isBlockingRead, type Refused } from './retry/tail.js'
 import { ScriptCache } from './script-cache.js'
@@ -34,6 +34,7 @@ export class Delivery {
   readonly transactions: Transactions
   readonly changeover: Changeover
   readonly tally: Tally = new Tally(() => this.#options.connector.watch)
+  tracker: Tracker | undefined
   readonly #options: DeliveryOptions
   readonly #writer: TransactionWriter
   readonly #scripts = new ScriptCache()
@@ -58,7 +59,7 @@ export class Delivery {
       write: sender.send,
       releaseFirst: () => gate.releaseFirst(),
       requeue: (items) => this.#requeue(items),
-      reject: this.#reject,
+      reject: this.reject,
       onRefusal: (command, refused) => this.#refused(command, refused),
       onUnproven: () => this.changeover.unblock(),
     })
@@ -77,7 +78,7 @@ export class Delivery {
     this.#writer = writer
     this.#sender = sender
     this.#retries = retries
-    this.#lossParts = { ...shared, transactions, writer, retries, reject: this.#reject, retrying: sender.retrying }
+    this.#lossParts = { ...shared, transactions, writer, retries, reject: this.reject, retrying: sender.retrying }
   }
 
   /** Asked for every command. If it is `false`, the command goes straight to ioredis. */
@@ -121,11 +122,12 @@ export class Delivery {
   lost(): void {
     const { ledger } = this
     const departure = this.changeover.lost()
+    const trackingOf = this.tracker?.lost(departure.isRestUnexecuted)
     this.#scripts.reset()
     if (this.#options.redis.status === 'connect' && this.#handshake)
       handleHandshakeLoss(this.#handshake, this.#lossParts)
     if (this.#options.redis.status === 'ready') {
-      handleConnectionLoss(departure, this.#lossParts)
+      handleConnectionLoss(departure, this.#lossParts, trackingOf)
       this.changeover.reconsider()
     }
     // ioredis rejects a queued EXEC unless its MULTI is in the same queue.
@@ -141,7 +143,7 @@ export class Delivery {
 
   /** Rejects a command that waits here, or for a connection, and is not going to be sent. */
   readonly notSent = (command: Sendable, why: SwitchmasterError): void =>
-    this.#reject(command, this.ledger.mayHaveRun(command) ? notSentAgain(command.name, why) : why)
+    this.reject(command, this.ledger.mayHaveRun(command) ? notSentAgain(command.name, why) : why)
 
   /** ioredis is about to reject its queues with one error. Each command gets that error with its own outcome first. */
   flush(error: Error, { offlineQueue = true, commandQueue = true }: FlushOptions = {}): void {
@@ -166,9 +168,9 @@ export class Delivery {
     for (const { command } of items) command.reject(this.ledger.mayHaveRun(command) ? unknown : notExecuted)
   }
 
-  readonly #reject = (command: Sendable, error: SwitchmasterError): void => {
+  readonly reject = (command: Sendable, error: Error): void => {
     this.ledger.reject(command, error)
-    if (this.ledger.historyOf(command).isInternal) return
+    if (this.ledger.historyOf(command).isInternal || !(error instanceof SwitchmasterError)) return
     if (error.code === 'UNCERTAIN_WRITE') this.tally.count('uncertain', command)
     this.#options.tellRejected(error, command.name)
   }
@@ -180,8 +182,9 @@ export class Delivery {
     const transaction = membershipOf(command)?.transaction
     if (transaction && Array.isArray(value)) this.#scripts.executed(transaction, value)
     // The key may be missing only because the first attempt has made it expire.
-    const isAmbiguous = isExpiry(command.name) && this.ledger.mayHaveRun(command) && String(value) === '0'
-    if (isAmbiguous) this.#reject(command, expiryUncertain(command.name))
+    const isAmbiguous =
+      !this.tracker && isExpiry(command.name) && this.ledger.mayHaveRun(command) && String(value) === '0'
+    if (isAmbiguous) this.reject(command, expiryUncertain(command.name))
     else deliverReply(command, value)
   }
 
@@ -232,7 +235,7 @@ export class Delivery {
    */
   #examineReplies(): void {
     const { connector } = this.#options
-    for (const item of connector.isForMaster ? this.ledger.in('in-flight') : []) {
+    for (const item of connector.isForMaster && !this.tracker ? this.ledger.in('in-flight') : []) {
       const { command } = item
       const transaction = membershipOf(command)?.transaction
       if (transaction ? command === transaction.end : changesData(connector.watch.facts.commands, command))

@@ -104,6 +104,10 @@ export class Ledger {
     return this.#redis.commandQueue.peekFront()
   }
 
+  firstInFlights(count: number): Item[] {
+    return Array.from({ length: count }, (_, i) => this.#redis.commandQueue.peekAt(i) ?? []).flat()
+  }
+
   get lastInFlight(): Item | undefined {
     return this.#redis.commandQueue.peekBack()
   }

@@ -4,6 +4,18 @@ import type { TopologyConnector } from '../connection/connector.js'
 import type { Internals, Item, Sendable } from '../ioredis/internals.js'
 import type { Failover, Resend } from '../options/types.js'
 
+/**
+ * What is known of a command that was in flight when its connection was lost. A `tracked` one may be sent again,
+ * because the marker shows whether it was executed.
+ */
+export type Tracking = 'unsent' | 'tracked' | 'untracked'
+
+/** Decides on late replies and lost connections for a client with `resend: 'once'`. */
+export interface Tracker {
+  /** `isRestUnexecuted` means that the server has executed no command to which it has not replied. */
+  lost(isRestUnexecuted: boolean): (command: Sendable) => Tracking
+}
+
 export interface DeliveryOptions {
   readonly redis: Internals
   readonly connector: TopologyConnector

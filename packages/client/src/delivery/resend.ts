@@ -7,7 +7,7 @@ import type { DeliveryOptions } from './options.js'
 
 /** What the option `resend` says of one command; `undefined` where it is left to what a second time would do. */
 export const saidOf = (resend: Resend, { name, args }: Unanswered): boolean | undefined => {
-  if (resend === 'safe') return undefined
+  if (resend === 'safe' || resend === 'once') return undefined
   if (typeof resend === 'string') return resend === 'all'
   const lower = name.toLowerCase()
   if (typeof resend === 'function')

@@ -23,6 +23,7 @@ const OF_THE_CONNECTION: ReadonlySet<string> = new Set([...commandsThat('transac
 /** Throws `CONFIG_INVALID` where that makes no sense. */
 const readOptions = (options: CallOptions): Resend => {
   const names = Object.keys(options ?? {})
+  if (options?.resend === 'once') throw configError("resend: 'once' is an option of the client, and not of with().")
   if (names.length === 1 && options.resend) return resolveResend(options.resend)
   throw configError(`Expected the argument of with() to be { resend }, got ${show(options)}.`)
 }

@@ -9,12 +9,14 @@ import { commandsThrough } from '../delivery/with.js'
 import type { Method } from '../ioredis/command-view.js'
 import { internals } from '../ioredis/internals.js'
 import type { WritesLostEvent } from '../loss/report.js'
+import type { ReplicaCount } from '../options/once.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
 import { type Client, WaitConnection } from './connection.js'
 import type { Demand } from './count-replicas.js'
 import { notReached } from './errors.js'
 import { OffsetProbe } from './offset-probe.js'
+import { RequiredReplicas } from './required-replicas.js'
 import { type ExecutedWrite, judge, type WaitResult } from './verdict.js'
 
 /** A WAIT that fails, or is cut short by a failover, is sent again, but not for ever. */
@@ -32,6 +34,7 @@ const call = (commands: object, name: string, args: readonly unknown[]): Promise
  */
 export class DurableWrites implements SideConnections {
   readonly parent: Client
+  readonly required: RequiredReplicas
   /** Gets the reports about the writes that the second connection has sent. */
   onWritesLost: ((event: WritesLostEvent) => void) | undefined
   readonly #session: Session
@@ -50,6 +53,7 @@ export class DurableWrites implements SideConnections {
     this.parent = parent as Client
     this.#session = session
     this.#clock = clock
+    this.required = new RequiredReplicas(() => this.parent.topology.replicas.length, clock)
     this.#main = commandsThrough(parent as IORedis, (command) => {
       command.isRouted = true
       return internals(parent).sendCommand(command)
@@ -72,7 +76,11 @@ export class DurableWrites implements SideConnections {
   }
 
   /** Calls a method of the client, and resolves with its reply once enough replicas hold the state that it describes. */
-  async execute(name: string, args: readonly unknown[], demand: Demand): Promise<unknown> {
+  async execute(
+    name: string,
+    args: readonly unknown[],
+    demand: { readonly replicas: ReplicaCount; readonly timeoutMs: number },
+  ): Promise<unknown> {
     this.#pending++
     try {
       // The second connection is opened while the write is under way.
@@ -81,7 +89,8 @@ export class DurableWrites implements SideConnections {
       const write = isDiverted ? this.#divert(name, args) : call(this.#main, name, args)
       const probe = isDiverted ? undefined : this.#joinProbe()
       const reply = await write
-      await this.#confirm(client, probe, demand)
+      // The replicas are known only once there is a master.
+      await this.#confirm(client, probe, { ...demand, replicas: this.required.for(demand.replicas) })
       return reply
     } finally {
       this.#pending--

@@ -3,16 +3,16 @@ import { LONGEST_TIMER_MS } from '../base/clock.js'
 import { configError, SwitchmasterError } from '../base/errors.js'
 import { type CommandThat, commandIs } from '../commands/traits.js'
 import { commandView, type Method } from '../ioredis/command-view.js'
+import { type ReplicaCount, replicaCount } from '../options/once.js'
 import { show } from '../options/show.js'
 import { mayBeUp } from '../sentinels/replica-health.js'
-import type { Demand } from './count-replicas.js'
 import type { DurableWrites } from './durable-writes.js'
 import { DurabilityError, notEnough } from './errors.js'
 
 /** Options of {@link Redis.durable}. */
 export interface DurableOptions {
   /** How many replicas must acknowledge a write. If all do, it survives the promotion of any of them. */
-  readonly replicas: number
+  readonly replicas: ReplicaCount
   /** How long to wait for the replicas after the master has executed the write, in milliseconds. */
   readonly timeoutMs: number
 }
@@ -25,9 +25,17 @@ const isNotDurable = commandIs('not-durable')
 export type Durable = Omit<RedisCommander, ExcludedName | `${ExcludedName}Buffer`>
 
 /** Throws `CONFIG_INVALID` where that makes no sense. */
-const readDemand = ({ replicas, timeoutMs }: DurableOptions, role: string | undefined): Demand => {
-  if (!(Number.isSafeInteger(replicas) && replicas >= 1)) {
-    throw configError(`Expected replicas of durable() to be a whole number, 1 or more, got ${show(replicas)}.`)
+const readDemand = (
+  { replicas, timeoutMs }: DurableOptions,
+  { options: { role }, topology }: DurableWrites['parent'],
+): DurableOptions => {
+  if (!replicaCount.allows(replicas)) {
+    throw configError(`Expected replicas of durable() to be ${replicaCount.expected}, got ${show(replicas)}.`)
+  }
+  if (typeof replicas === 'string' && topology.masterName === '') {
+    throw configError(
+      `durable({ replicas: '${replicas}' }) requires sentinels, which list the replicas: pass a number.`,
+    )
   }
   if (!(Number.isSafeInteger(timeoutMs) && timeoutMs >= 1 && timeoutMs <= LONGEST_TIMER_MS - 2000)) {
     throw configError(
@@ -43,7 +51,7 @@ const readDemand = ({ replicas, timeoutMs }: DurableOptions, role: string | unde
 
 /** The commands of a client, each of which waits for replicas. */
 export const durableCommands = (writes: DurableWrites, options: DurableOptions): Durable => {
-  const demand = readDemand(options, writes.parent.options.role)
+  const demand = readDemand(options, writes.parent)
   const methodOf =
     (name: string): Method =>
     (...args) =>
@@ -51,7 +59,7 @@ export const durableCommands = (writes: DurableWrites, options: DurableOptions):
   return commandView(writes.parent, methodOf) as Durable
 }
 
-const run = (writes: DurableWrites, demand: Demand, name: string, args: readonly unknown[]): unknown => {
+const run = (writes: DurableWrites, demand: DurableOptions, name: string, args: readonly unknown[]): unknown => {
   const callback =
     typeof args.at(-1) === 'function' ? (args.at(-1) as (error: unknown, reply?: unknown) => void) : undefined
   const done: Promise<unknown> = execute(writes, demand, name, callback ? args.slice(0, -1) : args).catch((error) => {
@@ -75,7 +83,7 @@ const run = (writes: DurableWrites, demand: Demand, name: string, args: readonly
 
 const execute = async (
   writes: DurableWrites,
-  demand: Demand,
+  demand: DurableOptions,
   name: string,
   args: readonly unknown[],
 ): Promise<unknown> => {
@@ -89,8 +97,10 @@ const execute = async (
 }
 
 /** What the sentinels know, where there are any: the server would let the write happen and wait in vain. */
-const refuseTooMany = ({ parent: { topology } }: DurableWrites, { replicas }: Demand): void => {
+const refuseTooMany = (writes: DurableWrites, demand: DurableOptions): void => {
+  const { topology } = writes.parent
   if (topology.master === undefined) return
+  const replicas = writes.required.for(demand.replicas)
   const available = topology.replicas.filter(mayBeUp).length
   if (available < replicas) throw notEnough(replicas, available)
 }

@@ -65,6 +65,15 @@ export const notReached = (
   )
 }
 
+export const notAcknowledging = (asked: number, reached: number, timeoutMs: number): DurabilityError =>
+  new DurabilityError(
+    'NOT_ENOUGH_REPLICAS',
+    `the option durable requires ${replicas(asked)}, but ${reached} kept up with the master for ${timeoutMs} ms, so ` +
+      'the write was not sent: retry later, or require fewer replicas',
+    asked,
+    reached,
+  )
+
 export const notEnough = (asked: number, available: number): DurabilityError =>
   new DurabilityError(
     'NOT_ENOUGH_REPLICAS',

@@ -64,6 +64,12 @@ export interface Condition {
   auth?: string | readonly [username: string, password: string | undefined] | undefined
 }
 
+export interface ReplyHandler {
+  returnReply(reply: unknown): void
+  returnError(error: Error): void
+  returnPush(push: unknown): void
+}
+
 export interface FlushOptions {
   readonly offlineQueue?: boolean
   readonly commandQueue?: boolean
@@ -81,7 +87,7 @@ export interface Internals {
   /** Written and not answered yet. */
   readonly commandQueue: Queue
   /** Hands the replies of the current connection to their commands. */
-  readonly dataHandler?: { returnReply(reply: unknown): void; returnPush(push: unknown): void }
+  readonly dataHandler?: ReplyHandler
   /** Waiting for the connection to be ready. */
   readonly offlineQueue: Queue
   /** What HELLO, AUTH and SELECT have settled; `handshake` until they and the ready check are through. */

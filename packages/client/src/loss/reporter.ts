@@ -21,6 +21,9 @@ interface Withheld extends Sendable {
   transformReply(reply: unknown): unknown
 }
 
+/** No command takes this for a reply which shows that nothing has changed. */
+const UNKNOWN_REPLY = 1
+
 const isSelect = ({ name }: Sendable): boolean => name.length === 6 && name.toLowerCase() === 'select'
 
 /** WATCH and MULTI are refused inside a transaction without aborting it, and have no element in EXEC's reply. */
@@ -62,6 +65,17 @@ export class LossReporter implements ReplyObserver {
   forward(event: WritesLostEvent): void {
     this.#count(event)
     this.#parts.client.emit('writes-lost', event)
+  }
+
+  /** Counts a write whose caller has been told that it was executed, although its reply is lost. */
+  executedWithoutReply(command: Sendable): void {
+    const transaction = membershipOf(command)?.transaction
+    this.#acknowledged(
+      command,
+      transaction ? queuedIn(transaction).map(() => UNKNOWN_REPLY) : UNKNOWN_REPLY,
+      this.#db,
+      true,
+    )
   }
 
   opened(): void {

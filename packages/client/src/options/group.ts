@@ -4,7 +4,7 @@ import { show } from './show.js'
 import { suggest } from './typos.js'
 
 /** What a value may be: in words, for the error, and as a test. */
-interface Check {
+export interface Check {
   readonly expected: string
   readonly allows: (value: unknown) => boolean
 }

@@ -24,6 +24,8 @@ const OURS: Readonly<Record<string, OptionKind>> = {
   timing: 'other',
   failover: 'other',
   resend: 'string',
+  durable: 'other',
+  marker: 'other',
   joinWrites: 'boolean',
   readFrom: 'string',
   reads: 'other',

@@ -3,7 +3,7 @@ import { show } from './show.js'
 import type { Resend, ResendList, ResendRule } from './types.js'
 import { suggest } from './typos.js'
 
-const RULES: readonly ResendRule[] = ['safe', 'all', 'none']
+const RULES: readonly ResendRule[] = ['safe', 'once', 'all', 'none']
 const LISTS: readonly (keyof ResendList)[] = ['also', 'not']
 
 /** The `resend` option, checked. ioredis' `maxRetriesPerRequest: null` says that no command may fail for a lost connection. */
@@ -13,7 +13,9 @@ export const resolveResend = (given: unknown, maxRetriesPerRequest?: unknown): R
   if (typeof given === 'object' && !Array.isArray(given)) return checkList(given)
   const rule = RULES.find((choice) => choice === given)
   if (rule) return rule
-  throw configError(`Expected resend to be 'safe', 'all', 'none', { also, not } or a function, got ${show(given)}.`)
+  throw configError(
+    `Expected resend to be 'safe', 'once', 'all', 'none', { also, not } or a function, got ${show(given)}.`,
+  )
 }
 
 const checkList = (given: object): ResendList => {

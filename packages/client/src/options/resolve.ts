@@ -6,6 +6,7 @@ import { TIMING } from './defaults.js'
 import { locate, type OptionSources, VARIABLES } from './environment.js'
 import { resolveFailover } from './failover.js'
 import { fillIn, type Layer, type Merged, merge, type Values } from './layers.js'
+import { resolveOnce } from './once.js'
 import { plainFromArguments, plainFromEnvironment } from './plain.js'
 import { resolveReads } from './reads.js'
 import { resolveResend } from './resend.js'
@@ -87,7 +88,8 @@ const interpret = (settings: Settings, env: Environment): Resolved => {
   const behaviour = {
     timing: TIMING.resolve(values.timing),
     ...resolveFailover(values.failover),
-    resend: resolveResend(values.resend, values.maxRetriesPerRequest),
+    resend: resolveResend(values.resend ?? (values.durable && 'once'), values.maxRetriesPerRequest),
+    once: resolveOnce(values, !values.Connector && isNamed(merged, 'sentinels')),
     reads: resolveReads(values, unquote(env[VARIABLES.zone] ?? '')),
   }
   if (values.Connector) return plainFromArguments(merged)

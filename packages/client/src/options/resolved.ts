@@ -2,6 +2,7 @@ import type { ConnectionOptions } from 'node:tls'
 import type { RedisOptions } from 'ioredis'
 import type { ResolvedCache } from './cache.js'
 import type { JournalLimits } from './loss.js'
+import type { ResolvedOnce } from './once.js'
 import type { ResolvedReads } from './reads.js'
 import type { CredentialsProvider, Failover, Resend, Timing } from './types.js'
 
@@ -68,6 +69,7 @@ export interface ResolvedSentinel extends ResolvedBase {
   /** `undefined` if lost writes are not reported. */
   readonly loss: { readonly journal: JournalLimits | undefined } | undefined
   readonly resend: Resend
+  readonly once: ResolvedOnce | undefined
   readonly reads: ResolvedReads
   readonly credentials: CredentialsProvider | undefined
   readonly sentinelCredentials: CredentialsProvider | undefined

@@ -7,7 +7,7 @@ import { sentinelProvenance } from './provenance.js'
 import type { ResolvedSentinel, Secrets, Seed } from './resolved.js'
 import { readSecrets, type SecretSources, secretsKey, textSource, tlsSources } from './secrets.js'
 
-type Behaviour = Pick<ResolvedSentinel, 'timing' | 'failover' | 'loss' | 'resend' | 'reads'>
+type Behaviour = Pick<ResolvedSentinel, 'timing' | 'failover' | 'loss' | 'resend' | 'once' | 'reads'>
 
 interface Choice {
   readonly merged: Merged

@@ -1,6 +1,7 @@
 import type { RedisOptions } from 'ioredis'
 import type { CacheOption } from './cache.js'
 import type { LossReporting } from './loss.js'
+import type { Durability, MarkerOptions } from './once.js'
 import type { ReadFrom, Reads } from './reads.js'
 
 /**
@@ -133,9 +134,10 @@ export interface Failover {
 /**
  * Which commands are retried if the connection is lost before their reply: idempotent ones (`'safe'`), all as in
  * ioredis (`'all'`), or `'none'`. Writes that are not retried reject with `UNCERTAIN_WRITE`. The rule does not affect
- * commands that the server rejected or that were never sent.
+ * commands that the server rejected or that were never sent. With `'once'`, a marker key shows which writes were
+ * executed, and only the others are retried.
  */
-export type ResendRule = 'safe' | 'all' | 'none'
+export type ResendRule = 'safe' | 'once' | 'all' | 'none'
 
 /** A command whose connection was lost before its reply. It may have been executed. */
 export interface Unanswered {
@@ -197,6 +199,10 @@ export interface SwitchmasterOptions {
    * @default 'safe', or 'all' with `maxRetriesPerRequest: null`
    */
   readonly resend?: Resend | undefined
+  /** Makes every write wait for replicas, and implies `resend: 'once'`. See {@link Durability}. */
+  readonly durable?: Durability | undefined
+  /** The marker key of `resend: 'once'`. See {@link MarkerOptions}. */
+  readonly marker?: MarkerOptions | undefined
   /**
    * Whether commands issued in the same tick are batched into one socket write, which saves system calls. With ioredis'
    * `enableAutoPipelining`, the commands of one event loop iteration are batched regardless of this option. Applies

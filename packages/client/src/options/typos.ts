@@ -22,7 +22,8 @@ export const editDistance = (a: string, b: string): number => {
 }
 
 // Two letters of `name` or `role` are half of it: far too many words would look like them.
-const tolerance = (name: string): number => (name.length < 6 ? 1 : 2)
+// The same holds for `durable` and `marker`, which are two letters from `disable` and `worker`.
+const tolerance = (name: string): number => (name.length < 6 || name === 'durable' || name === 'marker' ? 1 : 2)
 
 /** The name that somebody who wrote `unknown` is likely to have meant. */
 export const suggest = (unknown: string, names: readonly string[]): string | undefined => {

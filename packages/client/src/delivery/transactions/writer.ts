@@ -48,7 +48,9 @@ export class TransactionWriter {
     const isLast = transaction.end === transaction.commands[position]
     this.#expected = isLast ? undefined : { transaction, position: position + 1 }
     const isUnguarded = transaction.watch !== undefined && transaction.watch.connection !== this.#connection
-    if (!isLast || !isUnguarded || command.name.toLowerCase() !== 'exec') return send(command, stream)
+    // The marker decides on a watched transaction that may have run, and never lets it run on another connection.
+    const mustDiscard = isLast && isUnguarded && !ledger.mayHaveRun(command)
+    if (!mustDiscard || command.name.toLowerCase() !== 'exec') return send(command, stream)
     // The keys may have changed unseen, so the caller gets the reply of a transaction whose watched key has changed.
     send(setMembership(ledger.internal('discard'), member), stream)
     deliverReply(command, null)

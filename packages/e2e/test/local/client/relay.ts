@@ -18,6 +18,7 @@ export class Relay implements AsyncDisposable {
   readonly #server: Server
   readonly #sockets = new Set<Socket>()
   #isDeaf = false
+  readonly #links = new Map<Socket, Socket>()
 
   private constructor(targets: readonly Place[]) {
     this.#server = createServer((from) => {
@@ -27,6 +28,7 @@ export class Relay implements AsyncDisposable {
         this.sent += data
       })
       from.pipe(to)
+      this.#links.set(from, to)
       to.on('data', (data) => {
         if (!this.#isDeaf) from.write(data)
       })
@@ -38,7 +40,7 @@ export class Relay implements AsyncDisposable {
         socket.on('error', () => {})
         socket.on('close', () => {
           this.#sockets.delete(socket)
-          other.destroy()
+          if (this.#links.delete(from)) other.destroy()
         })
       }
     })
@@ -65,6 +67,31 @@ export class Relay implements AsyncDisposable {
 
   hear(): void {
     this.#isDeaf = false
+  }
+
+  /**
+   * Keeps back what the open connections send from now on. `abandon` closes them towards the client only, and `release`
+   * then passes it all on and resolves when the server has handled it.
+   */
+  delay(): { readonly held: () => string; abandon(): void; release(): Promise<void> } {
+    const links = [...this.#links].map(([from, to]) => {
+      const chunks: Buffer[] = []
+      from
+        .unpipe(to)
+        .on('data', (chunk: Buffer) => chunks.push(chunk))
+        .resume()
+      this.#links.delete(from)
+      return { from, to, chunks }
+    })
+    return {
+      held: () => links.map(({ chunks }) => chunks.join('')).join(''),
+      abandon: () => {
+        for (const { from } of links) from.destroy()
+      },
+      release: async () => {
+        await Promise.all(links.map(({ to, chunks }) => next(to.end(Buffer.concat(chunks)), 'close')))
+      },
+    }
   }
 
   cut(): void {

@@ -1,0 +1,90 @@
+import type { Sendable } from '../ioredis/internals.js'
+import type { Entry } from './entry.js'
+
+/** What is known of a command whose connection was lost before its reply was delivered. */
+export interface Doubt {
+  readonly position: number
+  /** The reply that had arrived. `isFinal` means that it depends on no write, and so holds on every master. */
+  readonly reply: { readonly value: unknown; readonly isFinal: boolean } | undefined
+  /** The replication ID of the master that it was last sent to, if the user may read that. */
+  readonly history: string | undefined
+  /** Whether it was sent to another history before, where it may have had another reply. */
+  readonly isForked: boolean
+  readonly isUnbatched: boolean
+}
+
+/** What a marker shows: the position of the last write in this history, or that it was missing when `upTo` was the last. */
+export type Progress =
+  | { readonly type: 'known'; readonly done: number }
+  | { readonly type: 'missing'; readonly upTo: number }
+
+export type Verdict =
+  /** It is not in this history, and the old connection can no longer put it there. */
+  | { readonly type: 'send' }
+  | { readonly type: 'reply'; readonly value: unknown }
+  /** It is in this history, and its reply is gone. */
+  | { readonly type: 'executed' }
+  | { readonly type: 'unknown'; readonly because: 'marker-missing' | 'unbatched' | 'message' }
+
+const SEND: Verdict = { type: 'send' }
+
+const isSameHistory = (doubt: Doubt, history: string | undefined): boolean =>
+  history !== undefined && history === doubt.history
+
+/** The doubt about an entry of a connection that is lost. `earlier` is the one that it had when it was queued there. */
+export const doubtOf = (entry: Entry, earlier: Doubt | undefined, history: string | undefined): Doubt => ({
+  position: entry.position,
+  reply: entry.hasReply ? { value: entry.reply, isFinal: entry.ticket === 0 && entry.kind !== 'read' } : undefined,
+  history,
+  isForked: earlier !== undefined && (earlier.isForked || !isSameHistory(earlier, history)),
+  isUnbatched: entry.isUnbatched,
+})
+
+/**
+ * Decides on a command by the marker of the current master. Writes keep their positions and are executed in order, so
+ * a history that has one of them has every earlier one that is still in doubt.
+ */
+export const judge = (
+  { command, kind }: Pick<Entry, 'command' | 'kind'>,
+  doubt: Doubt,
+  progress: Progress,
+  history: string | undefined,
+): Verdict => {
+  const isSame = isSameHistory(doubt, history)
+  const kept: Verdict | undefined = doubt.reply && { type: 'reply', value: doubt.reply.value }
+  const trusted = isSame || !doubt.isForked ? kept : undefined
+  const isExecuted = progress.type === 'known' && progress.done >= doubt.position
+  const isUnknown = progress.type === 'missing' && progress.upTo >= doubt.position
+  // A read that is executed again would see the later writes of its batch.
+  if (kind === 'read') return (isExecuted && trusted) || SEND
+  if (isExecuted) return trusted ?? derivedReply(command) ?? { type: 'executed' }
+  // The subscribers of another server have received a message whether or not it was replicated.
+  if (kind === 'message' && (kept || !isSame)) return kept ?? { type: 'unknown', because: 'message' }
+  if (kind === 'blocking' && !(isUnknown && kept)) return SEND
+  if (isUnknown) return { type: 'unknown', because: 'marker-missing' }
+  return doubt.isUnbatched ? { type: 'unknown', because: 'unbatched' } : SEND
+}
+
+/** Redis rejects an expiry that overflows, so longer numbers are not derived. */
+const isExpiry = (value: unknown): boolean => /^[1-9]\d{0,14}$/.test(String(value))
+
+/** Whether a command replies OK whatever the server holds. Commands that can fail with WRONGTYPE do not. */
+const alwaysSucceeds = ({ name, args }: Sendable): boolean => {
+  switch (name.toLowerCase()) {
+    case 'set': {
+      const option = String(args[2]).toLowerCase()
+      if (args.length === 4) return /^[ep]x(at)?$/.test(option) && isExpiry(args[3])
+      return args.length === 2 || (args.length === 3 && option === 'keepttl')
+    }
+    case 'setex':
+    case 'psetex':
+      return isExpiry(args[1])
+    case 'mset':
+      return args.length % 2 === 0
+    default:
+      return false
+  }
+}
+
+const derivedReply = (command: Sendable): Verdict | undefined =>
+  alwaysSucceeds(command) ? { type: 'reply', value: Buffer.from('OK') } : undefined

@@ -1,0 +1,87 @@
+import { blocks } from '../commands/blocking.js'
+import type { CommandTable } from '../commands/command-table.js'
+import { commandIs } from '../commands/traits.js'
+import { membershipOf } from '../delivery/transactions/transaction.js'
+import type { Sendable } from '../ioredis/internals.js'
+import type { Doubt } from './doubt.js'
+
+/** A command as ioredis has encoded it. */
+export type Data = string | Uint8Array
+
+/**
+ * How a command is sent.
+ *
+ * - `read`: it can be executed again, so it goes anywhere, also into a batch.
+ * - `write`, `message`: it goes into a batch.
+ * - `blocking`: it changes data, but would not block inside MULTI, so it is sent alone.
+ * - `member`: it belongs to a transaction of the application.
+ * - `direct`: it changes the connection or the server. It is sent after every earlier reply has been delivered.
+ */
+export type Kind = 'read' | 'write' | 'message' | 'blocking' | 'member' | 'direct'
+
+/** A command that ioredis has queued, and whose reply it has not been given yet. */
+export class Entry {
+  readonly command: Sendable
+  /** When it was queued on this connection. */
+  readonly since: number
+  data: Data
+  kind: Kind
+  next: Entry | undefined
+  /** Its place in the order of the client's commands, from 1. It is assigned at the first send, and kept for retries. */
+  position = 0
+  /** Whether this connection's server may have executed it. */
+  isSent = false
+  hasReply = false
+  reply: unknown
+  /** The write that the replicas must acknowledge before the reply is delivered; 0 if the reply depends on none. */
+  ticket = 0
+  /** Whether it is sent outside a batch, because the server is full or the application is watching keys. */
+  isUnbatched = false
+  /** What is known from an earlier connection, until the marker has been consulted. */
+  doubt: Doubt | undefined
+  /** The same, kept for the case that this connection is lost as well. */
+  earlier: Doubt | undefined
+
+  constructor(command: Sendable, data: Data, kind: Kind, since: number) {
+    this.command = command
+    this.data = data
+    this.kind = kind
+    this.since = since
+  }
+
+  inherit(doubt: Doubt): void {
+    this.position = doubt.position
+    this.doubt = doubt
+    this.earlier = doubt
+    if (doubt.reply?.isFinal) this.setReply(doubt.reply.value)
+  }
+
+  setReply(reply: unknown, ticket = 0): void {
+    this.hasReply = true
+    this.reply = reply
+    this.ticket = ticket
+    this.doubt = undefined
+  }
+}
+
+const isAboutConnection = commandIs('not-durable')
+const isHarmless = commandIs('harmless')
+const isMessage = commandIs('publishes')
+
+export const isWrite = ({ kind }: Entry): boolean => kind !== 'read' && kind !== 'direct'
+
+export const isExec = ({ name }: Sendable): boolean => name.toLowerCase() === 'exec'
+
+export const isSelect = ({ name }: Sendable): boolean => name.toLowerCase() === 'select'
+
+export const kindOf = (command: Sendable, table: CommandTable): Kind => {
+  if (membershipOf(command)) return 'member'
+  const { name, args } = command
+  const kind = table.kindOf(name, args[0])
+  if (isAboutConnection(name)) {
+    if (blocks(command)) return kind === 'write' ? 'blocking' : 'direct'
+    if (!name.toLowerCase().startsWith('xread')) return 'direct'
+  }
+  if (kind === 'write') return isMessage(name) ? 'message' : 'write'
+  return kind === 'read' || isHarmless(name) ? 'read' : 'direct'
+}

@@ -1,0 +1,36 @@
+import { SwitchmasterError, UncertainWriteError } from '../base/errors.js'
+import type { Verdict } from './doubt.js'
+
+export const replyGone = (name: string): SwitchmasterError =>
+  new SwitchmasterError(
+    'REPLY_LOST',
+    `${name.toUpperCase()} was executed once, but the connection was lost before its reply: do not repeat it`,
+    { outcome: 'executed' },
+  )
+
+const REASONS: Readonly<Record<Extract<Verdict, { type: 'unknown' }>['because'], string>> = {
+  'marker-missing': "the client's marker key is missing on the master (evicted, flushed, expired or not replicated)",
+  unbatched: 'it was sent without the marker, because keys were being watched or the server was full',
+  message: 'subscribers of the previous master may have received the message',
+}
+
+export const undecided = (name: string, because: keyof typeof REASONS): SwitchmasterError =>
+  new UncertainWriteError(
+    `the connection was lost before the reply to ${name.toUpperCase()}, and ${REASONS[because]}: the command may ` +
+      'have been executed, so it was not retried',
+  )
+
+export const undecidedInTime = (name: string, ms: number, cause: Error | undefined): SwitchmasterError =>
+  new UncertainWriteError(
+    `${name.toUpperCase()} was sent before a failover or a lost connection, and no master has confirmed or ` +
+      `accepted it within ${ms} ms: check whether it took effect before you repeat it`,
+    { cause },
+  )
+
+export const markerForbidden = (pattern: string, isDurable: boolean, cause: Error): SwitchmasterError =>
+  new SwitchmasterError(
+    'MARKER_NOT_PERMITTED',
+    `the Redis user may not use the marker key of resend: 'once' (${cause.message}). Grant ~${pattern} +watch +multi ` +
+      `+exec +zadd +zscore +pexpire +del${isDurable ? ' +wait' : ''}, or set marker.prefix to one that the user may write`,
+    { cause },
+  )

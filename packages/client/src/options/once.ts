@@ -1,0 +1,92 @@
+import { LONGEST_TIMER_MS } from '../base/clock.js'
+import { configError } from '../base/errors.js'
+import { type Check, type Group, group, millisecondsFrom } from './group.js'
+import type { Values } from './layers.js'
+
+/**
+ * How many replicas must have a write. `'majority'` makes a majority of the data nodes together with the master. Both
+ * words count every replica that the sentinels list, including those that are down, and require at least one.
+ */
+export type ReplicaCount = number | 'majority' | 'all'
+
+/** The option `durable`: every write waits for replicas. It implies `resend: 'once'`. */
+export interface Durability {
+  readonly replicas: ReplicaCount
+  /**
+   * How long a write waits for the replicas, in milliseconds. It starts again on a new connection.
+   * @default 30000
+   */
+  readonly timeoutMs?: number | undefined
+}
+
+/** The key in which the server records the progress of a client with `resend: 'once'`. */
+export interface MarkerOptions {
+  /**
+   * The start of the key's name, after `keyPrefix`.
+   * @default 'switchmaster:once:'
+   */
+  readonly prefix?: string | undefined
+  /**
+   * How long the key outlives its client, in milliseconds. An outage of more than three quarters of this time can leave
+   * the writes in flight uncertain.
+   * @default 600000
+   */
+  readonly ttlMs?: number | undefined
+}
+
+type Complete<T> = { readonly [K in keyof T]-?: Exclude<T[K], undefined> }
+
+export interface ResolvedOnce {
+  readonly marker: Complete<MarkerOptions>
+  readonly durable: Complete<Durability> | undefined
+}
+
+export const DURABLE_TIMEOUT_MS = 30_000
+
+export const replicaCount: Check = {
+  expected: "a whole number, 1 or more, 'majority' or 'all'",
+  allows: (value) => value === 'majority' || value === 'all' || (Number.isSafeInteger(value) && Number(value) >= 1),
+}
+
+export const DURABLE: Group<Complete<Durability>> = group<Complete<Durability>>('durable', {
+  replicas: [0, replicaCount],
+  timeoutMs: [
+    DURABLE_TIMEOUT_MS,
+    {
+      expected: 'a whole number, 1 or more (milliseconds)',
+      allows: (value) => Number.isInteger(value) && Number(value) >= 1 && Number(value) <= LONGEST_TIMER_MS,
+    },
+  ],
+})
+
+export const MARKER: Group<Complete<MarkerOptions>> = group<Complete<MarkerOptions>>('marker', {
+  prefix: [
+    'switchmaster:once:',
+    { expected: 'a string that is not empty', allows: (value) => typeof value === 'string' && value !== '' },
+  ],
+  ttlMs: [
+    600_000,
+    {
+      expected: `a whole number from 100 to ${LONGEST_TIMER_MS} (milliseconds)`,
+      allows: (value) => Number.isInteger(value) && millisecondsFrom(100, LONGEST_TIMER_MS).allows(value),
+    },
+  ],
+})
+
+/** `undefined` for a client that uses no marker. */
+export const resolveOnce = (values: Values, hasSentinels: boolean): ResolvedOnce | undefined => {
+  const durable = values.durable === undefined || values.durable === null ? undefined : DURABLE.resolve(values.durable)
+  const marker = MARKER.resolve(values.marker)
+  if (durable?.replicas === 0) throw configError(`The option durable needs replicas: ${replicaCount.expected}.`)
+  if (!durable && values.resend !== 'once') {
+    if (values.marker) throw configError("The option marker has no effect without resend: 'once' or durable.")
+    return undefined
+  }
+  const option = durable ? 'The option durable' : "resend: 'once'"
+  if (!hasSentinels)
+    throw configError(`${option} requires sentinels, but this client connects directly to a data node.`)
+  if (values.role === 'slave-master')
+    throw configError(`${option} cannot be used with role: 'slave-master', which may connect to a replica.`)
+  // A replica accepts no writes, so a duplicate that reads from one has no use for these options.
+  return values.role === 'slave' ? undefined : { marker, durable }
+}

@@ -1,0 +1,89 @@
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { ready, valueOn } from '../delivery/staged.js'
+import { failOver } from '../support.js'
+import { result, results, Stage } from './stage.js'
+
+let stage: Stage
+beforeEach(async () => {
+  stage = await Stage.start(2)
+  await ready(stage.cluster)
+})
+afterEach(() => stage?.close())
+
+const executed = (key: string, value: string) =>
+  stage.until('the master to execute the write', async () => (await stage.ask('GET', key)) === value)
+
+it('counts replicas, and tells an executed write from one that it has kept back', async () => {
+  const { cluster } = stage
+  const all = await stage.client({ durable: { replicas: 'all', timeoutMs: 400 } })
+  const majority = await stage.client({ durable: { replicas: 'majority' } })
+  expect(await all.incr('n')).toBe(1)
+  for (const node of cluster.replicas) expect(await valueOn(cluster, node, 'n')).toBe('1')
+
+  const frozen = cluster.replicas[0]
+  await cluster.pause(frozen)
+  const first = result(all.incr('n'))
+  await executed('n', '2')
+  expect(await results([first, all.incr('n'), all.get('n')])).toEqual([
+    'DURABILITY_NOT_REACHED unknown',
+    'NOT_ENOUGH_REPLICAS not-executed',
+    '2',
+  ])
+  expect(await majority.incr('n')).toBe(3)
+  const perCall = (replicas) => result(majority.durable({ replicas, timeoutMs: 200 }).set('k', 1))
+  expect(await perCall('majority')).toBe('OK')
+  expect(await perCall('all')).toMatch(/^(DURABILITY_NOT_REACHED unknown|NOT_ENOUGH_REPLICAS not-executed)$/)
+  await cluster.resume(frozen)
+  await ready(cluster)
+  expect(await all.incr('n')).toBe(4)
+})
+
+it('delivers the real reply of a write that the next master has inherited', async () => {
+  const { cluster } = stage
+  const redis = await stage.client({ durable: { replicas: 2 } })
+  await redis.set('n', 41)
+  const [old, frozen, healthy] = [cluster.master, ...cluster.replicas]
+  await cluster.pause(frozen)
+  const answers = results([redis.get('n'), redis.incr('n'), redis.get('n'), redis.incr('n')])
+  await stage.until('a replica to have it', async () => (await valueOn(cluster, healthy, 'n')) === '43')
+  await cluster.kill(old)
+  await cluster.resume(frozen)
+  await stage.until('a new master', () => redis.topology.master?.port !== stage.relays.of(old).place.port)
+  await cluster.start(old)
+  await cluster.waitHealthy({ hurry: true })
+  expect([await answers, await redis.get('n')]).toEqual([['41', 42, '42', 43], '43'])
+})
+
+it('executes a write again that no replica had, and acknowledges it only then', async () => {
+  const { cluster } = stage
+  const redis = await stage.client({ durable: { replicas: 1 } })
+  await redis.set('n', 41)
+  await ready(cluster)
+  await stage.ask('ACL', 'SETUSER', 'default', '-psync', '-sync')
+  await stage.ask('CLIENT', 'KILL', 'TYPE', 'replica')
+  const answer = result(redis.incr('n'))
+  await executed('n', '42')
+  await cluster.kill(cluster.master)
+  expect([await answer, await redis.get('n'), redis.stats().lost.atMost]).toEqual([42, '42', 0])
+})
+
+it.each([{}, { durable: { replicas: 1 } }])('a failover and a switchover are invisible with %j', async (options) => {
+  const { cluster } = stage
+  const redis = await stage.client({ ...options, natMap: undefined })
+  let isRunning = true
+  const writers = Array.from({ length: 8 }, async (_, writer) => {
+    for (let expected = 1; isRunning; expected++) {
+      const replies = await Promise.all([redis.get(`n${writer}`), redis.incr(`n${writer}`)])
+      expect([Number(replies[0]), replies[1]]).toEqual([expected - 1, expected])
+    }
+  })
+  const changes = (async () => {
+    await failOver(cluster, redis)
+    await cluster.waitHealthy({ hurry: true })
+    await redis.switchover()
+    await redis.incr('after')
+  })().finally(() => {
+    isRunning = false
+  })
+  await Promise.all([...writers, changes])
+})
