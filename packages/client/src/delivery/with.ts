@@ -11,7 +11,7 @@ import type { Resend } from '../options/types.js'
 /** Options of {@link Redis.with}. */
 export interface CallOptions {
   /** Which commands are retried if the connection is lost before their reply. See {@link Resend}. */
-  readonly resend: Resend
+  readonly resend: Exclude<Resend, 'once'>
 }
 
 /** The commands of a client, with its pipelines and transactions. */
@@ -23,8 +23,7 @@ const OF_THE_CONNECTION: ReadonlySet<string> = new Set([...commandsThat('transac
 /** Throws `CONFIG_INVALID` where that makes no sense. */
 const readOptions = (options: CallOptions): Resend => {
   const names = Object.keys(options ?? {})
-  if (options?.resend === 'once') throw configError("resend: 'once' is an option of the client, and not of with().")
-  if (names.length === 1 && options.resend) return resolveResend(options.resend)
+  if (names.length === 1 && options.resend) return resolveResend(options.resend, undefined, ['safe', 'all', 'none'])
   throw configError(`Expected the argument of with() to be { resend }, got ${show(options)}.`)
 }
 

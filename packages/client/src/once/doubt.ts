@@ -1,17 +1,5 @@
 import type { Sendable } from '../ioredis/internals.js'
-import type { Entry } from './entry.js'
-
-/** What is known of a command whose connection was lost before its reply was delivered. */
-export interface Doubt {
-  readonly position: number
-  /** The reply that had arrived. `isFinal` means that it depends on no write, and so holds on every master. */
-  readonly reply: { readonly value: unknown; readonly isFinal: boolean } | undefined
-  /** The replication ID of the master that it was last sent to, if the user may read that. */
-  readonly history: string | undefined
-  /** Whether it was sent to another history before, where it may have had another reply. */
-  readonly isForked: boolean
-  readonly isUnbatched: boolean
-}
+import type { Doubt, Entry } from './entry.js'
 
 /** What a marker shows: the position of the last write in this history, or that it was missing when `upTo` was the last. */
 export type Progress =
@@ -24,7 +12,7 @@ export type Verdict =
   | { readonly type: 'reply'; readonly value: unknown }
   /** It is in this history, and its reply is gone. */
   | { readonly type: 'executed' }
-  | { readonly type: 'unknown'; readonly because: 'marker-missing' | 'unbatched' | 'message' }
+  | { readonly type: 'unknown'; readonly because: 'marker-missing' | 'unbatched' }
 
 const SEND: Verdict = { type: 'send' }
 
@@ -50,16 +38,15 @@ export const judge = (
   progress: Progress,
   history: string | undefined,
 ): Verdict => {
-  const isSame = isSameHistory(doubt, history)
   const kept: Verdict | undefined = doubt.reply && { type: 'reply', value: doubt.reply.value }
-  const trusted = isSame || !doubt.isForked ? kept : undefined
+  const trusted = isSameHistory(doubt, history) || !doubt.isForked ? kept : undefined
   const isExecuted = progress.type === 'known' && progress.done >= doubt.position
   const isUnknown = progress.type === 'missing' && progress.upTo >= doubt.position
   // A read that is executed again would see the later writes of its batch.
   if (kind === 'read') return (isExecuted && trusted) || SEND
   if (isExecuted) return trusted ?? derivedReply(command) ?? { type: 'executed' }
   // The subscribers of another server have received a message whether or not it was replicated.
-  if (kind === 'message' && (kept || !isSame)) return kept ?? { type: 'unknown', because: 'message' }
+  if (kind === 'message') return kept ?? SEND
   if (kind === 'blocking' && !(isUnknown && kept)) return SEND
   if (isUnknown) return { type: 'unknown', because: 'marker-missing' }
   return doubt.isUnbatched ? { type: 'unknown', because: 'unbatched' } : SEND

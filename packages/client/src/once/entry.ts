@@ -3,7 +3,6 @@ import type { CommandTable } from '../commands/command-table.js'
 import { commandIs } from '../commands/traits.js'
 import { membershipOf } from '../delivery/transactions/transaction.js'
 import type { Sendable } from '../ioredis/internals.js'
-import type { Doubt } from './doubt.js'
 
 /** A command as ioredis has encoded it. */
 export type Data = string | Uint8Array
@@ -18,6 +17,18 @@ export type Data = string | Uint8Array
  * - `direct`: it changes the connection or the server. It is sent after every earlier reply has been delivered.
  */
 export type Kind = 'read' | 'write' | 'message' | 'blocking' | 'member' | 'direct'
+
+/** What is known of a command whose connection was lost before its reply was delivered. */
+export interface Doubt {
+  readonly position: number
+  /** The reply that had arrived. `isFinal` means that it depends on no write, and so holds on every master. */
+  readonly reply: { readonly value: unknown; readonly isFinal: boolean } | undefined
+  /** The replication ID of the master that it was last sent to, if the user may read that. */
+  readonly history: string | undefined
+  /** Whether it was sent to another history before, where it may have had another reply. */
+  readonly isForked: boolean
+  readonly isUnbatched: boolean
+}
 
 /** A command that ioredis has queued, and whose reply it has not been given yet. */
 export class Entry {

@@ -7,15 +7,17 @@ const RULES: readonly ResendRule[] = ['safe', 'once', 'all', 'none']
 const LISTS: readonly (keyof ResendList)[] = ['also', 'not']
 
 /** The `resend` option, checked. ioredis' `maxRetriesPerRequest: null` says that no command may fail for a lost connection. */
-export const resolveResend = (given: unknown, maxRetriesPerRequest?: unknown): Resend => {
+export const resolveResend = (
+  given: unknown,
+  maxRetriesPerRequest?: unknown,
+  rules: readonly ResendRule[] = RULES,
+): Resend => {
   if (given === undefined || given === null) return maxRetriesPerRequest === null ? 'all' : 'safe'
   if (typeof given === 'function') return given as Resend
   if (typeof given === 'object' && !Array.isArray(given)) return checkList(given)
-  const rule = RULES.find((choice) => choice === given)
+  const rule = rules.find((choice) => choice === given)
   if (rule) return rule
-  throw configError(
-    `Expected resend to be 'safe', 'once', 'all', 'none', { also, not } or a function, got ${show(given)}.`,
-  )
+  throw configError(`Expected resend to be '${rules.join("', '")}', { also, not } or a function, got ${show(given)}.`)
 }
 
 const checkList = (given: object): ResendList => {

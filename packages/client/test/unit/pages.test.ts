@@ -4,6 +4,7 @@ import { type ErrorCode, SwitchmasterError } from '../../src/base/errors.js'
 import { COMMANDS } from '../../src/cli/commands.js'
 import { CACHE } from '../../src/options/cache.js'
 import { FAILOVER, JOURNAL } from '../../src/options/defaults.js'
+import { DURABLE, MARKER } from '../../src/options/once.js'
 import type { Reads } from '../../src/options/reads.js'
 import { resolve } from '../../src/options/resolve.js'
 import type { ResolvedSentinel } from '../../src/options/resolved.js'
@@ -45,6 +46,7 @@ const CODES = Object.keys({
   POOL_CLOSED: true,
   DURABILITY_NOT_REACHED: true,
   NOT_ENOUGH_REPLICAS: true,
+  MARKER_NOT_PERMITTED: true,
 } satisfies Record<ErrorCode, true>)
 
 describe('the page of errors', () => {
@@ -86,6 +88,8 @@ describe('the table of client options', () => {
       service: seeds[0]?.host,
       timing,
       resend,
+      durable: { ...DURABLE.resolve(undefined), replicas: undefined },
+      marker: MARKER.resolve(undefined),
       joinWrites,
       credentials,
       sentinelCredentials,

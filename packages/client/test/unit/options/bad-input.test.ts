@@ -50,7 +50,7 @@ describe('bad input is refused with what was expected, what was got and from whe
     [[{ port: 6379, joinWrites: 1 }], 'Expected joinWrites (from options) to be true or false, got 1.'],
     [
       [{ sentinels, resend: 'sometimes' }],
-      "Expected resend to be 'safe', 'all', 'none', { also, not } or a function, got 'sometimes'.",
+      "Expected resend to be 'safe', 'once', 'all', 'none', { also, not } or a function, got 'sometimes'.",
     ],
     [
       [{ sentinels, resend: { only: ['get'] } }],

@@ -7,6 +7,8 @@ const OURS = [
   'timing',
   'failover',
   'resend',
+  'durable',
+  'marker',
   'joinWrites',
   'readFrom',
   'reads',

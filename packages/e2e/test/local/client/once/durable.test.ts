@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import type { LocalNode } from '../../../../src/index.js'
 import { ready, valueOn } from '../delivery/staged.js'
 import { failOver } from '../support.js'
 import { result, results, Stage } from './stage.js'
@@ -20,7 +21,7 @@ it('counts replicas, and tells an executed write from one that it has kept back'
   expect(await all.incr('n')).toBe(1)
   for (const node of cluster.replicas) expect(await valueOn(cluster, node, 'n')).toBe('1')
 
-  const frozen = cluster.replicas[0]
+  const frozen = cluster.replicas[0] as LocalNode
   await cluster.pause(frozen)
   const first = result(all.incr('n'))
   await executed('n', '2')
@@ -30,7 +31,7 @@ it('counts replicas, and tells an executed write from one that it has kept back'
     '2',
   ])
   expect(await majority.incr('n')).toBe(3)
-  const perCall = (replicas) => result(majority.durable({ replicas, timeoutMs: 200 }).set('k', 1))
+  const perCall = (replicas: 'majority' | 'all') => result(majority.durable({ replicas, timeoutMs: 200 }).set('k', 1))
   expect(await perCall('majority')).toBe('OK')
   expect(await perCall('all')).toMatch(/^(DURABILITY_NOT_REACHED unknown|NOT_ENOUGH_REPLICAS not-executed)$/)
   await cluster.resume(frozen)
@@ -42,7 +43,7 @@ it('delivers the real reply of a write that the next master has inherited', asyn
   const { cluster } = stage
   const redis = await stage.client({ durable: { replicas: 2 } })
   await redis.set('n', 41)
-  const [old, frozen, healthy] = [cluster.master, ...cluster.replicas]
+  const [old, frozen, healthy] = [cluster.master, ...cluster.replicas] as [LocalNode, LocalNode, LocalNode]
   await cluster.pause(frozen)
   const answers = results([redis.get('n'), redis.incr('n'), redis.get('n'), redis.incr('n')])
   await stage.until('a replica to have it', async () => (await valueOn(cluster, healthy, 'n')) === '43')

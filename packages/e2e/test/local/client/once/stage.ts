@@ -7,12 +7,13 @@ import { errorsOf, optionsFor, reached, within } from '../support.js'
 /** The reply, or the code and the outcome of the error. A server's error has its first word in place of a code. */
 export const result = (answer: Promise<unknown>): Promise<unknown> => within(20_000, 'a result', answer.catch(describe))
 
-const describe = (error): string => [error.code ?? error.message.split(' ')[0], error.outcome].join(' ').trim()
+const describe = (error: Error & { code?: string; outcome?: string }): string =>
+  [error.code ?? error.message.split(' ')[0], error.outcome].join(' ').trim()
 
 export const results = (answers: Array<Promise<unknown>>): Promise<unknown[]> => Promise.all(answers.map(result))
 
-export const piped = async (pipeline): Promise<unknown[]> =>
-  (await pipeline.exec()).map(([error, value]) => (error ? describe(error) : value))
+export const piped = async (pipeline: ReturnType<Redis['pipeline']>): Promise<unknown[]> =>
+  ((await pipeline.exec()) ?? []).map(([error, value]) => (error ? describe(error) : value))
 
 export const EXECUTED = 'REPLY_LOST executed'
 export const UNKNOWN = 'UNCERTAIN_WRITE unknown'

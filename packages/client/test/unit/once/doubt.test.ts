@@ -1,0 +1,80 @@
+import { describe, expect, it } from 'vitest'
+import { ownCommand } from '../../../src/ioredis/own-command.js'
+import { doubtOf, judge } from '../../../src/once/doubt.js'
+import { type Doubt, Entry, type Kind } from '../../../src/once/entry.js'
+import { readProgress } from '../../../src/once/marker.js'
+
+const entryOf = (line: string, kind: Kind = 'write') => {
+  const [name = '', ...args] = line.split(' ')
+  return Object.assign(new Entry(ownCommand(name, args), '', kind, 0), { position: 5 })
+}
+
+const KEPT = { reply: { value: 7, isFinal: false } }
+
+/** The verdict on a command at position 5 that was sent to history `a`, by a marker with this score on `history`. */
+const verdict = (entry: Entry, score: number | null, doubt: Partial<Doubt> = {}, history = 'b') => {
+  const found = judge(entry, { ...doubtOf(entry, undefined, 'a'), ...doubt }, readProgress(score), history)
+  return found.type === 'reply' ? String(found.value) : found.type
+}
+
+describe('a write in doubt', () => {
+  it.each([
+    [4, 'send'],
+    [5, 'executed'],
+    [9, 'executed'],
+    [-4, 'send'],
+    [-5, 'unknown'],
+    [null, 'unknown'],
+  ])('is judged by the score %s as %s', (score, expected) => {
+    expect(verdict(entryOf('incr n'), score)).toBe(expected)
+  })
+
+  it('gets its own reply only from a history that has that execution', () => {
+    const entry = entryOf('incr n')
+    const forked = { ...KEPT, isForked: true }
+    const verdicts = [verdict(entry, 5, KEPT), verdict(entry, 4, KEPT), verdict(entry, 5, forked)]
+    expect([...verdicts, verdict(entry, 5, forked, 'a')]).toEqual(['7', 'send', 'executed', '7'])
+  })
+
+  it('is forked for good once it has been sent to two histories', () => {
+    const entry = entryOf('incr n')
+    const first = doubtOf(entry, undefined, 'a')
+    const second = doubtOf(entry, first, 'b')
+    const doubts = [first, doubtOf(entry, first, 'a'), second, doubtOf(entry, second, 'b')]
+    expect(doubts.map(({ isForked }) => isForked)).toEqual([false, false, true, true])
+  })
+
+  it('is not retried if it was sent outside a batch, unless it blocks', () => {
+    const unbatched = { ...KEPT, isUnbatched: true }
+    const pop = entryOf('blpop list 0', 'blocking')
+    const verdicts = [verdict(entryOf('incr n'), 4, unbatched), verdict(pop, 4, unbatched), verdict(pop, -5, unbatched)]
+    expect(verdicts).toEqual(['unknown', 'send', 'unknown'])
+  })
+
+  it.each([
+    ['set k v', 'OK'],
+    ['SET k v PX 10', 'OK'],
+    ['set k v KEEPTTL', 'OK'],
+    ['setex k 1 v', 'OK'],
+    ['mset a 1 b 2', 'OK'],
+    ['set k v NX', 'executed'],
+    ['set k v IFEQ 10', 'executed'],
+    ['set k v EX 0', 'executed'],
+    ['set k v EX 10 GET', 'executed'],
+    ['setex k soon v', 'executed'],
+    ['mset a 1 b', 'executed'],
+    ['hmset h f v', 'executed'],
+  ])('%s gives %s without a reply', (line, expected) => {
+    expect(verdict(entryOf(line), 5)).toBe(expected)
+  })
+})
+
+it('a message that the old master has published is not repeated', () => {
+  const message = entryOf('publish channel text', 'message')
+  expect([verdict(message, 4, KEPT), verdict(message, 4)]).toEqual(['7', 'send'])
+})
+
+it('a read keeps its reply only if the write behind it has survived', () => {
+  const read = entryOf('get n', 'read')
+  expect([verdict(read, 6, KEPT), verdict(read, 4, KEPT), verdict(read, 6)]).toEqual(['7', 'send', 'send'])
+})

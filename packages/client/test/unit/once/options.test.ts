@@ -1,0 +1,56 @@
+import { describe, expect, it } from 'vitest'
+import { RequiredReplicas, replicasFor } from '../../../src/durable/required-replicas.js'
+import { resolve } from '../../../src/options/resolve.js'
+
+const sentinels = [{ host: 's1', port: 26379 }]
+const resolved = (options: object) => resolve([{ sentinels, ...options }], {}, () => '')
+
+describe('the options', () => {
+  it("durable implies resend: 'once', also with maxRetriesPerRequest: null", () => {
+    expect(resolved({ durable: { replicas: 'all' }, maxRetriesPerRequest: null })).toMatchObject({
+      resend: 'once',
+      once: { durable: { replicas: 'all', timeoutMs: 30_000 } },
+    })
+  })
+
+  it('a client of a replica uses no marker, and unrelated options still pass', () => {
+    expect(resolved({ resend: 'once', role: 'slave', worker: 1, disable: false })).toMatchObject({ once: undefined })
+  })
+
+  it.each([
+    [{ durable: true }, 'Expected durable to be an object'],
+    [{ durable: {} }, 'needs replicas'],
+    [{ durable: { replicas: 0 } }, "'majority' or 'all', got 0"],
+    [{ durable: { replicas: '1' } }, "'majority' or 'all', got '1'"],
+    [{ durable: { replicas: 1, timeoutMs: 0.5 } }, 'durable.timeoutMs'],
+    [{ durable: { replica: 1 } }, "did you mean 'durable.replicas'"],
+    [{ durabel: { replicas: 1 } }, "did you mean 'durable'"],
+    [{ resend: 'once', marker: { prefix: '' } }, 'marker.prefix'],
+    [{ resend: 'once', marker: { ttlMs: 1 } }, 'marker.ttlMs'],
+    [{ marker: { ttlMs: 1000 } }, 'no effect'],
+    [{ resend: 'once', role: 'slave-master' }, 'slave-master'],
+    [{ resend: 'once', sentinels: undefined, host: 'redis' }, 'requires sentinels'],
+  ])('%j is refused', (options, message) => {
+    const expected = { code: 'CONFIG_INVALID', message: expect.stringContaining(message) }
+    expect(() => resolved(options)).toThrow(expect.objectContaining(expected))
+  })
+})
+
+describe('the number of required replicas', () => {
+  it('is at least one', () => {
+    expect([0, 1, 2, 3, 4].map((known) => replicasFor('majority', known))).toEqual([1, 1, 1, 2, 2])
+    expect([0, 1, 2].map((known) => replicasFor('all', known))).toEqual([1, 1, 2])
+  })
+
+  it('rises at once, and falls only when the sentinels have had time to find the replicas again', () => {
+    let [listed, now] = [2, 0]
+    const required = new RequiredReplicas(() => listed, { now: () => now, after: () => () => {} })
+    const at = (time: number, count: number) => {
+      ;[now, listed] = [time, count]
+      return required.for('all')
+    }
+    expect([at(0, 2), at(1, 3), at(2, 0), at(9000, 3), at(9001, 2), at(24_000, 2), at(24_001, 2)]).toEqual([
+      2, 3, 3, 3, 3, 3, 2,
+    ])
+  })
+})
