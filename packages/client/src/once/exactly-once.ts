@@ -113,8 +113,10 @@ export class ExactlyOnce implements Tracker {
       if (redis.options.enableAutoPipelining) setImmediate(this.#endTick)
       else process.nextTick(this.#endTick)
     }
-    const kind = delivery.ledger.isDisposable(command) ? 'direct' : kindOf(command, connector.watch.facts.commands)
-    const entry = new Entry(command, data, kind, this.#tickBeganAt)
+    const kind = kindOf(command, connector.watch.facts.commands)
+    // The client's own probes need the server's refusal, which a batch would wait out.
+    const isProbe = kind === 'write' && delivery.ledger.isDisposable(command)
+    const entry = new Entry(command, data, isProbe ? 'direct' : kind, this.#tickBeganAt)
     if (command.doubt) {
       entry.inherit(command.doubt)
       command.doubt = undefined
