@@ -105,16 +105,16 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
   #openCache(settings: ResolvedCache): ClientCache {
     const loaded = require('./cache/client-cache.js') as typeof import('./cache/client-cache.js')
     const { resolved } = this.#origin
-    const delivery = this.#delivery
     return new loaded.ClientCache({
       redis: internals(this),
       session: this.#session,
-      delivery,
+      delivery: this.#delivery,
       settings,
       reads: resolved.kind === 'sentinel' ? resolved.reads : undefined,
       clock: systemClock,
-      send: (command) =>
-        delivery?.intercepts(command) ? delivery.submit(command, undefined) : super.sendCommand(command as Command),
+      send: (command) => this.#send(command, undefined),
+      client: this,
+      usualMethods: USUAL_METHODS,
     })
   }
 
@@ -190,18 +190,24 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
 
   /** @ignore */
   override sendCommand(command: Command, stream?: Stream): unknown {
-    const delivery = this.#delivery
     const sendable = command as unknown as Sendable
     if (changesSession(command.name)) this.#session.issue(sendable, stream)
-    if (this.#cache?.answers(sendable, stream)) return command.promise
-    if (delivery?.intercepts(sendable)) return delivery.submit(sendable, stream)
-    return this.#once ? this.#once.send(sendable, stream) : super.sendCommand(command, stream)
+    return this.#cache?.answers(sendable, stream) ? command.promise : this.#send(sendable, stream)
+  }
+
+  #send(command: Sendable, stream: Stream): unknown {
+    const delivery = this.#delivery
+    if (delivery?.intercepts(command)) return delivery.submit(command, stream)
+    return this.#once ? this.#once.send(command, stream) : super.sendCommand(command as Command, stream)
   }
 
   /** @ignore */
   override handleReconnection(error: Error, item: CommandItem): void {
     if (!this.#delivery?.errorReply(error, item as unknown as Item)) super.handleReconnection(error, item)
     // A refused write is retried behind reads that were issued after it.
-    else if (this.#delivery.gate.isClosed) this.#cache?.flush()
+    else if (this.#delivery.gate.isClosed) this.#cache?.connection.interrupt()
   }
 }
+
+/** Captured before the application can patch them. */
+const USUAL_METHODS = { get: Client.prototype.get, sendCommand: Client.prototype.sendCommand }

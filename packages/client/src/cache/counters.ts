@@ -20,12 +20,25 @@ export class Counters implements CacheStats {
     return { hits: this.hits, misses: this.misses, invalidations: this.invalidations }
   }
 
-  add(name: keyof CacheStats, count: number): void {
-    if (this.#before === undefined && activity.hasSubscribers) {
-      this.#before = this.stats
-      setImmediate(() => this.#publish())
-    }
-    this[name] += count
+  hit(): void {
+    this.#publishLater()
+    this.hits++
+  }
+
+  miss(): void {
+    this.#publishLater()
+    this.misses++
+  }
+
+  invalidated(keys: number): void {
+    this.#publishLater()
+    this.invalidations += keys
+  }
+
+  #publishLater(): void {
+    if (this.#before !== undefined || !activity.hasSubscribers) return
+    this.#before = this.stats
+    setImmediate(() => this.#publish())
   }
 
   #publish(): void {

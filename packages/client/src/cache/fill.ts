@@ -1,7 +1,8 @@
 import type { Sendable } from '../ioredis/internals.js'
 import { fieldsIn, fieldsRead } from './commands.js'
+import type { Answered, Ask } from './question.js'
 import type { Entry, Slot, Store } from './store.js'
-import type { Ask, Tracking } from './tracking.js'
+import type { Tracking } from './tracking.js'
 import { copyReply, sizeOf } from './values.js'
 
 /** A command as the cache sees it. */
@@ -71,7 +72,7 @@ export class Fill implements Entry {
     for (let index = 0; index < keyCount; index++) parts.ask('pttl', [args[index]], answered)
     if (fields === 'named') askFieldExpiry(args[0], args.slice(1), tracking, parts.ask, answered)
     command.resolve = (reply) => {
-      const isUsable = this.#unanswered === 0 && !tracking.hasEnded && parts.isInOrder(command)
+      const isUsable = this.#unanswered === 0 && tracking.isOn && parts.isInOrder(command)
       // Only the first reply counts.
       this.#unanswered = -1
       if (!isUsable) return resolve.call(command, reply)
@@ -116,14 +117,8 @@ export class Fill implements Entry {
 /** What HPTTL replies for a field that does not exist. */
 const MISSING = -2
 
-const askFieldExpiry = (
-  key: unknown,
-  fields: readonly unknown[],
-  tracking: Tracking,
-  ask: Ask,
-  done: Parameters<Ask>[2],
-) =>
-  ask('hpttl', [key, 'fields', fields.length, fields], (error, reply) => {
+const askFieldExpiry = (key: unknown, fields: readonly unknown[], tracking: Tracking, ask: Ask, done: Answered) =>
+  ask('hpttl', [key, 'fields', String(fields.length), ...fields], (error, reply) => {
     const isUnknown = error?.message.startsWith('ERR unknown command')
     if (isUnknown) tracking.hasFieldExpiry = false
     done(isUnknown ? undefined : error, reply ?? [])

@@ -1,13 +1,7 @@
 import type { Clock } from '../base/clock.js'
 import { blocks } from '../commands/blocking.js'
-import type { Internals } from '../ioredis/internals.js'
-
-/** Sends a command of the cache's own behind those that have been issued, and reports how it ended. */
-export type Ask = (
-  name: string,
-  args: readonly unknown[],
-  done: (error: Error | undefined, reply?: unknown) => void,
-) => void
+import type { Internals, ReplyHandler } from '../ioredis/internals.js'
+import type { Ask } from './question.js'
 
 export interface TrackingParts {
   readonly redis: Internals
@@ -40,37 +34,36 @@ export class Tracking {
   /** Cleared when the server turns out not to know HPTTL. */
   hasFieldExpiry: boolean
   readonly #parts: TrackingParts
-  #state: 'off' | 'on' | 'ended' = 'off'
+  #state: 'starting' | 'on' | 'ended' = 'starting'
   #isPinging = false
   #cancelHeartbeat: () => void = () => {}
+  #stopListening: () => void = () => {}
 
   constructor(parts: TrackingParts) {
-    const { stream, dataHandler } = parts.redis
     this.#parts = parts
-    this.stream = stream
+    this.stream = parts.redis.stream
     this.hasFieldExpiry = parts.hasFieldExpiry
-    if (!dataHandler) return
-    const { returnPush } = dataHandler
-    dataHandler.returnPush = (push) => {
-      if (!Array.isArray(push) || String(push[0]) !== 'invalidate') returnPush.call(dataHandler, push)
-      else if (this.#state === 'on') parts.invalidated(Array.isArray(push[1]) ? push[1] : null)
-    }
   }
 
-  get hasEnded(): boolean {
-    return this.#state === 'ended'
+  get isOn(): boolean {
+    return this.#state === 'on'
   }
 
-  /** Turns tracking on ahead of the first cacheable read, so a connection that has none costs the server nothing. */
+  /** Turns tracking on. That waits for the first cacheable read, so a connection without one costs the server nothing. */
   start(): void {
-    if (this.#state !== 'off') return
-    this.#state = 'on'
+    const { redis, ask, invalidated, failed } = this.#parts
+    const handler = redis.dataHandler as ReplyHandler
+    const { returnPush } = handler
+    handler.returnPush = (push) => {
+      if (!Array.isArray(push) || String(push[0]) !== 'invalidate') returnPush.call(handler, push)
+      else invalidated(Array.isArray(push[1]) ? push[1] : null)
+    }
+    this.#stopListening = () => Object.assign(handler, { returnPush })
     this.#scheduleHeartbeat()
-    this.#parts.ask('client', ['tracking', 'on'], (error) => {
-      if (!error || this.#state !== 'on') return
-      this.#state = 'off'
-      this.#cancelHeartbeat()
-      this.#parts.failed(error)
+    ask('client', ['tracking', 'on'], (error) => {
+      if (this.#state === 'ended') return
+      if (error) failed(error)
+      else this.#state = 'on'
     })
   }
 
@@ -88,6 +81,7 @@ export class Tracking {
   end(): void {
     this.#state = 'ended'
     this.#cancelHeartbeat()
+    this.#stopListening()
     this.revoke()
   }
 

@@ -112,4 +112,5 @@ export const ALIASES: ReadonlyMap<string, string> = new Map([
   ['sentinelauth', 'sentinelPassword'],
   ['preferredreplicas', 'preferredSlaves'],
   ['timeouts', 'timing'],
+  ['clientsidecache', 'cache'],
 ])

@@ -16,7 +16,7 @@ beforeAll(async () => {
 beforeEach(() => onMaster('SET', 'k', 'old'))
 afterAll(() => cluster?.close())
 
-describe.each(['sentinel', 'plain'])('the cache of a %s client', (kind) => {
+describe.each(['sentinel', 'plain', 'durable'])('the cache of a %s client', (kind) => {
   it('is empty after a lost connection, and works on the next one', async () => {
     await using redis = await cached(cluster, {}, kind)
     await warm(redis, () => redis.get('k'))

@@ -2,14 +2,16 @@ import { setTimeout as elapse } from 'node:timers/promises'
 import { Command, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../../src/index.js'
+import { ready } from '../delivery/staged.js'
 import { optionsFor, placeOf } from '../support.js'
-import { cached, traced, warm } from './support.js'
+import { cached, extraOptions, traced, warm } from './support.js'
 
 let cluster: LocalCluster
 let other: Redis
 beforeAll(async () => {
   cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 30_000 })
   other = new Redis(placeOf(cluster.master))
+  await ready(cluster)
 })
 beforeEach(() => other.flushall())
 afterAll(async () => {
@@ -20,7 +22,7 @@ afterAll(async () => {
 /** Among so many keys that expire late, the server takes minutes to find one that has expired. */
 const hideExpiry = () => other.eval("for i = 1, 20000 do redis.call('set', 'filler' .. i, 1, 'ex', 999) end", 0)
 
-describe.each(['sentinel', 'plain'])('a %s client with a cache', (kind) => {
+describe.each(['sentinel', 'plain', 'durable'])('a %s client with a cache', (kind) => {
   const open = (more = {}) => cached(cluster, more, kind)
 
   it('answers a repeated read itself, until another client changes the key', async () => {
@@ -36,7 +38,9 @@ describe.each(['sentinel', 'plain'])('a %s client with a cache', (kind) => {
   it('caches a read that was issued before the connection, unless a write followed it', async () => {
     const more = { cache: true, timing: { heartbeatIntervalMs: 30_000 } }
     await using redis = new Redis(
-      kind === 'plain' ? { ...placeOf(cluster.master), ...more } : optionsFor(cluster, more),
+      kind === 'plain'
+        ? { ...placeOf(cluster.master), ...more }
+        : optionsFor(cluster, { ...more, ...extraOptions(kind) }),
     )
     await Promise.all([redis.get('a'), redis.get('b'), redis.set('b', 1)])
     expect(await traced(redis, () => redis.get('a'))).toEqual([null, 'hit'])
@@ -67,7 +71,8 @@ describe.each(['sentinel', 'plain'])('a %s client with a cache', (kind) => {
   it('keeps the other keys through a write and a script', async () => {
     await using redis = await open()
     await warm(redis, () => redis.get('k'))
-    await Promise.all([redis.set('x', 1), redis.eval('return 1', 0), redis.get('x')])
+    await Promise.all([redis.set('x', 1), redis.eval('return 1', 0)])
+    await redis.get('x')
     expect(await traced(redis, () => redis.get('k'))).toEqual([null, 'hit'])
   })
 
@@ -132,6 +137,8 @@ describe.each(['sentinel', 'plain'])('a %s client with a cache', (kind) => {
     await other.call('hpexpire', 'h', 500, 'fields', 1, 'a')
     const read = () => Promise.all([redis.hget('h', 'a'), redis.hgetall('h'), redis.hkeys('h')])
     await warm(redis, read)
+    // The expiries of a whole hash are known one round trip after its reply.
+    await redis.ping()
     // While this process sleeps, it cannot read the invalidation.
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 510)
     expect(await read()).toEqual([null, { b: '2' }, ['b']])

@@ -5,9 +5,12 @@ import { errorsOf, optionsFor, placeOf, reached } from '../support.js'
 
 export type Cached = Redis & { readonly errors: unknown[] }
 
+export const extraOptions = (kind: string): Options =>
+  kind === 'durable' ? { resend: 'once', durable: { replicas: 1, timeoutMs: 10_000 } } : {}
+
 /** A ready client with a cache. Its lease is long, so that a busy machine cannot turn a hit into a miss. */
 export const cached = async (cluster: LocalCluster, more: Options = {}, kind = 'sentinel'): Promise<Cached> => {
-  const options = { cache: true, timing: { heartbeatIntervalMs: 30_000 }, ...more }
+  const options = { cache: true, timing: { heartbeatIntervalMs: 30_000 }, ...extraOptions(kind), ...more }
   const redis = new Redis(kind === 'plain' ? { ...placeOf(cluster.master), ...options } : optionsFor(cluster, options))
   const errors = errorsOf(redis)
   await reached(redis, 'ready')
