@@ -8,6 +8,8 @@ export type Ask = (name: string, args: readonly unknown[], done: Answered) => vo
 
 const SETTLED: Promise<unknown> = Promise.resolve()
 
+const ignore = (): void => {}
+
 /**
  * A command of the cache's own. Every miss sends one, and a Command of ioredis, with its promise and its timer, would cost
  * as much as the read itself.
@@ -44,9 +46,9 @@ export class Question implements Sendable {
   }
 
   /** No caller waits for it, so it has no time limit. */
-  setTimeout(): void {}
-  extendTimeout(): void {}
-  setReplyContext(): void {}
+  readonly setTimeout: () => void = ignore
+  readonly extendTimeout: () => void = ignore
+  readonly setReplyContext: () => void = ignore
 
   #settle(error: Error | undefined, reply: unknown): void {
     if (this.isSettled) return
