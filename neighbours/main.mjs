@@ -4,16 +4,22 @@ import { faults, round } from './round.mjs'
 import { trySnippets } from './snippets.mjs'
 import { isWorse } from './worse.mjs'
 
+/** The client as an instance, an unmodified program under `register`, and that same program without it. */
+const CLIENTS = ['@switchmaster/client', 'register', 'ioredis']
+
 const { values } = parseArgs({
   options: {
     only: { type: 'string', multiple: true },
     fault: { type: 'string', default: Object.keys(faults), multiple: true },
     times: { type: 'string', default: '1' },
-    together: { type: 'string', default: '4' },
+    together: { type: 'string', default: '3' },
+    client: { type: 'string', default: CLIENTS, multiple: true },
     ours: { type: 'boolean' },
   },
 })
-const clients = values.ours ? ['@switchmaster/client'] : ['@switchmaster/client', 'ioredis']
+const clients = values.ours ? ['@switchmaster/client'] : values.client
+const unknown = clients.find((client) => !CLIENTS.includes(client))
+if (unknown) throw new Error(`Expected --client to be one of ${CLIENTS.join(', ')}, got ${unknown}.`)
 const times = Number(values.times)
 
 const show = ({ end, done, lost, twice, rejected, longestMs, defects }) => {
@@ -31,12 +37,14 @@ while (neighbours.length > 0) {
   for (const fault of values.fault) {
     const { figures, promotionMs } = await round({ neighbours: together, fault, times, clients })
     for (const [i, { title }] of together.entries()) {
-      const [ours, plain] = figures[i]
       console.log(`| ${title} | ${fault} | ${figures[i].map(show).join(' | ')} |`)
-      const worse = isWorse({ fault, promotionMs, ours, plain })
-      if (!worse) continue
-      console.error(`${title}, ${fault}: ${worse}`, ours.written ?? ours.rejected ?? '')
-      process.exitCode = 1
+      const plain = figures[i][clients.indexOf('ioredis')]
+      for (const [column, ours] of figures[i].entries()) {
+        const worse = ours !== plain && isWorse({ fault, promotionMs, ours, plain })
+        if (!worse) continue
+        console.error(`${title}, ${fault}, ${clients[column]}: ${worse}`, ours.written ?? ours.rejected ?? '')
+        process.exitCode = 1
+      }
     }
   }
 }

@@ -4,10 +4,16 @@ import { setTimeout as sleep } from 'node:timers/promises'
 /** A program as people write it, with one neighbour and one client. An unhandled rejection ends it, as it would theirs. */
 
 const { name, library, program, client, sentinels } = JSON.parse(process.argv[2])
-const { Redis } = await import(client)
 
-const connect = (options = {}) => {
-  const redis = new Redis({ sentinels, name: 'mymaster', ...options })
+// With `register` and with `ioredis` the program is the same, and knows nothing of Switchmaster. Only NODE_OPTIONS differs.
+const isUnmodified = client !== '@switchmaster/client'
+const { Redis } = await import(isUnmodified ? 'ioredis' : client)
+
+/** What an unmodified program passes to a library that can make its own connections. */
+const options = isUnmodified ? { sentinels, name: 'mymaster' } : undefined
+
+const connect = (more = {}) => {
+  const redis = new Redis({ sentinels, name: 'mymaster', ...more })
   redis.on('error', () => {})
   return redis
 }
@@ -18,7 +24,11 @@ await connect().ping()
 const { start } = await import(`./with/${program}.mjs`)
 // Bull takes what follows an @ for something else.
 const prefix = `${name}:${client}`.replaceAll('@', '')
-const { work, found, defects = () => ({}) } = await start({ name, library: await import(library), connect, prefix })
+const {
+  work,
+  found,
+  defects = () => ({}),
+} = await start({ name, library: await import(library), connect, options, prefix })
 
 const done = []
 const rejected = {}

@@ -1,9 +1,12 @@
 import { fork } from 'node:child_process'
+import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { Redis } from '@switchmaster/client'
 import { isPromotion, startLocal } from '../packages/e2e/dist/index.js'
 
 const program = fileURLToPath(new URL('program.mjs', import.meta.url))
+
+const REGISTER = '--require @switchmaster/client/register'
 
 const sentinelsOf = (cluster) => cluster.sentinels.map(({ host, port }) => ({ host, port }))
 
@@ -44,7 +47,7 @@ export async function round({ neighbours, fault, times, clients }) {
   const programs = neighbours.map((neighbour) => clients.map((client) => begin({ ...neighbour, client, sentinels })))
   const all = programs.flat()
   // Between faults, or where no other client is to lose what Sentinel's own pace costs it, nobody has to wait for it.
-  const hurry = times > 1 || clients.length === 1
+  const hurry = times > 1 || !clients.includes('ioredis')
   try {
     await Promise.all(all.map((child) => told(child)))
     let promotionMs = 0
@@ -59,7 +62,8 @@ export async function round({ neighbours, fault, times, clients }) {
 
 /** Starts a program. What it writes is kept for the case that it dies: most of it tells that the master is gone. */
 function begin(task) {
-  const child = fork(program, [JSON.stringify(task)], { silent: true })
+  const env = { ...process.env, ...(task.client === 'register' && { NODE_OPTIONS: REGISTER }) }
+  const child = fork(program, [JSON.stringify(task)], { silent: true, cwd: dirname(program), env })
   child.written = ''
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding('utf8').on('data', (text) => {

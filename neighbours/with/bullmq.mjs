@@ -1,12 +1,12 @@
 import { defectsOf } from '../shared/defects.mjs'
 
 /** Jobs and flows. A job is there when its processor has returned. */
-export const start = async ({ library: { FlowProducer, Queue, QueueEvents, Worker }, connect, prefix }) => {
+export const start = async ({ library: { FlowProducer, Queue, QueueEvents, Worker }, connect, options, prefix }) => {
   const ran = []
   const told = new Set()
-  const patient = () => connect({ maxRetriesPerRequest: null })
-  const queue = new Queue('jobs', { connection: connect(), prefix })
-  const flows = new FlowProducer({ connection: connect(), prefix })
+  const patient = () => options ?? connect({ maxRetriesPerRequest: null })
+  const queue = new Queue('jobs', { connection: options ?? connect(), prefix })
+  const flows = new FlowProducer({ connection: options ?? connect(), prefix })
   const events = new QueueEvents('jobs', { connection: patient(), prefix })
   events.on('completed', ({ jobId }) => told.add(jobId))
   // Stalled jobs are noticed within seconds instead of half a minute.

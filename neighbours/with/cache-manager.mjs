@@ -1,6 +1,6 @@
 import { createKeyv } from '@keyv/valkey'
 import { values } from '../shared/values.mjs'
 
-/** A cache on a Keyv whose store is given the client. */
-export const start = async ({ library: { createCache }, connect, prefix }) =>
-  values(createCache({ stores: [createKeyv(connect({ resend: 'all' }))] }), prefix)
+/** A cache on a Keyv whose store is given the client, or options for iovalkey. */
+export const start = async ({ library: { createCache }, connect, options, prefix }) =>
+  values(createCache({ stores: [createKeyv(options ?? connect({ resend: 'all' }))] }), prefix)

@@ -1,9 +1,9 @@
 import fastify from 'fastify'
 
 /** Requests that write. */
-export const start = async ({ library: { default: redisPlugin }, connect, prefix }) => {
+export const start = async ({ library: { default: redisPlugin }, connect, options, prefix }) => {
   const app = fastify()
-  await app.register(redisPlugin, { client: connect() })
+  await app.register(redisPlugin, options ?? { client: connect() })
   app.get('/:id', ({ params }) => app.redis.rpush(prefix, params.id))
   await app.ready()
   return {

@@ -3,7 +3,7 @@ import { Inject, Module } from '@nestjs/common'
 import { NestFactory } from '@nestjs/core'
 
 /** An application with a client as a provider, and jobs. What a processor has stored by that client is there. */
-export const start = async ({ library, connect, prefix }) => {
+export const start = async ({ library, connect, options, prefix }) => {
   const { BullModule, getQueueToken, Processor, WorkerHost } = library
   class Runner extends WorkerHost {
     constructor(redis) {
@@ -17,7 +17,7 @@ export const start = async ({ library, connect, prefix }) => {
   class App {}
   Module({
     imports: [
-      BullModule.forRoot({ connection: connect({ maxRetriesPerRequest: null }), prefix }),
+      BullModule.forRoot({ connection: options ?? connect({ maxRetriesPerRequest: null }), prefix }),
       BullModule.registerQueue({ name: 'jobs' }),
     ],
     providers: [Runner, { provide: 'redis', useFactory: () => connect() }],

@@ -4,8 +4,8 @@ import { firstValueFrom, timeout } from 'rxjs'
 
 Logger.overrideLogger(false)
 
-/** The Redis transport, which makes its connections itself: the two methods that do so are replaced. */
-export const start = async ({ library: { ClientRedis, ServerRedis }, connect, prefix }) => {
+/** The Redis transport, which makes its connections itself. To give it clients, the two methods that do so are replaced. */
+export const start = async ({ library: { ClientRedis, ServerRedis }, connect, options, prefix }) => {
   class Service extends ServerRedis {
     createRedisClient = async () => connect({ lazyConnect: true })
   }
@@ -15,13 +15,15 @@ export const start = async ({ library: { ClientRedis, ServerRedis }, connect, pr
     registerReconnectListener() {}
   }
   const answered = []
-  const service = new Service({})
+  // Without `retryAttempts` NestJS never reconnects.
+  const transport = { ...options, retryAttempts: 100, retryDelay: 100 }
+  const service = options ? new ServerRedis(transport) : new Service({})
   service.addHandler(prefix, async (id) => {
     answered.push(id)
     return id
   })
   await new Promise((resolve, reject) => service.listen((error) => (error ? reject(error) : resolve())))
-  const caller = new Caller({})
+  const caller = options ? new ClientRedis(transport) : new Caller({})
   await caller.connect()
   return {
     work: (id) => firstValueFrom(caller.send(prefix, id).pipe(timeout(500))),

@@ -61,6 +61,38 @@ const testKit = (runner, packages, command) => ({
   uses: [{ name: 'job-queue', commands: [command] }],
 })
 
+const tracing = {
+  '@opentelemetry/instrumentation-ioredis': '0',
+  '@opentelemetry/instrumentation': '0',
+  '@opentelemetry/api': '1',
+  '@opentelemetry/context-async-hooks': '3',
+  '@opentelemetry/sdk-trace': '3',
+}
+
+const REGISTER = '@switchmaster/client/register'
+
+/** An application on ioredis 5 under `register`, alone and beside other tools that hook into module loading. */
+const register = (node) => {
+  const replaced = (name, ...flags) => ({ name, commands: [['node', ...flags, 'unmodified.mjs']] })
+  const traced = (name, ...flags) => ({ name, commands: [['node', ...flags, 'unmodified.mjs', 'traced']] })
+  const bundle = ['esbuild', 'unmodified-bundled.cjs', '--bundle', '--platform=node', '--outfile=bundle.cjs']
+  return {
+    name: 'register on Node',
+    versionOf: 'node',
+    packages: { node, ioredis: '5', tsx: '4', esbuild: '0.28', ...tracing },
+    uses: [
+      replaced('--require', '--require', REGISTER),
+      replaced('--import', '--import', REGISTER),
+      replaced('tsx', '--import', 'tsx', '--import', REGISTER),
+      traced('before OpenTelemetry', '--require', REGISTER, '--require', './tracing.cjs'),
+      traced('after OpenTelemetry', '--require', './tracing.cjs', '--require', REGISTER),
+      traced('before its ESM hook', '--import', REGISTER, '--import', './tracing-hook.mjs'),
+      traced('after its ESM hook', '--import', './tracing-hook.mjs', '--import', REGISTER),
+      { name: 'warns of a bundle', commands: [bundle, ['node', '--require', REGISTER, 'bundle.cjs']] },
+    ],
+  }
+}
+
 /** TypeScript up to 5.9 has the resolution that projects from before `exports` use. */
 const node10 = { types: '20', commonjs: ['--moduleResolution', 'node', '--esModuleInterop'] }
 
@@ -81,6 +113,7 @@ export const tools = [
   runtime('Node', { node: '22' }),
   runtime('Node', { node: '24' }, ['node'], { here: true }),
   runtime('Node', { node: '26' }),
+  ...['22.12', '24', '26'].map(register),
   runtime('Bun', { bun: '1' }),
   runtime('Deno', { deno: '2' }, ['deno', 'run', '--allow-all']),
   {
@@ -104,13 +137,7 @@ export const tools = [
   {
     name: 'OpenTelemetry for ioredis',
     versionOf: '@opentelemetry/instrumentation-ioredis',
-    packages: {
-      '@opentelemetry/instrumentation-ioredis': '0',
-      '@opentelemetry/instrumentation': '0',
-      '@opentelemetry/api': '1',
-      '@opentelemetry/context-async-hooks': '3',
-      '@opentelemetry/sdk-trace': '3',
-    },
+    packages: tracing,
     uses: ['require', 'import'].map((name) => ({ name, commands: [['node', 'traced.cjs', name]] })),
   },
   {

@@ -7,14 +7,20 @@ import { build } from 'rolldown'
 /** The types, and the two that pass on `index.js` to `require()` and to `import`. */
 const asTscWroteIt = /\.d\.m?ts$|^dist\/(require\.js|import\.mjs)$/
 
+/** All packages but the one that tells an older Node.js what `using` means. */
+const packages = /^(?!@oxc-project)[\w@]/
+
+/** `register` loads the client that applications import, because a copy of its own would have a second topology. */
+const sharedBy = { 'register/index': ['../index.js'] }
+
 rmSync('lib', { recursive: true, force: true })
 cpSync('dist', 'lib', { recursive: true, filter: (path) => statSync(path).isDirectory() || asTscWroteIt.test(path) })
-for (const entry of ['index', 'otel/index', 'cli/main']) {
+for (const entry of ['index', 'otel/index', 'register/index', 'cli/main']) {
   await build({
     input: `src/${entry}.ts`,
     platform: 'node',
-    // All packages but the one that tells an older Node.js what `using` means.
-    external: /^(?!@oxc-project)[\w@]/,
+    external: [packages, ...(sharedBy[entry] ?? [])],
+    makeAbsoluteExternalsRelative: false,
     transform: { target: 'node22' },
     output: { dir: `lib/${entry}/..`, format: 'cjs', chunkFileNames: '[name].js' },
   })

@@ -1,4 +1,5 @@
 import type { RedisOptions } from 'ioredis'
+import { markConnector, withoutCopiedConnector } from './base/own-connector.js'
 import { TopologyConnector } from './connection/connector.js'
 import { clientSettings } from './connection/settings.js'
 import { SecretsKeeper } from './credentials/secrets-keeper.js'
@@ -8,9 +9,6 @@ import type { Resolved, ResolvedSentinel } from './options/resolved.js'
 import { readTextFile } from './options/text.js'
 import { emitWarnings } from './options/warnings.js'
 import { watcherOf } from './topology/registry.js'
-
-/** The class that ioredis makes a client's connector with; known again when options travel from client to client. */
-const OURS = new WeakSet<object>()
 
 /**
  * Keeps ioredis from pipelines of its own with `enableAutoPipelining`: here the connection joins what is written in one
@@ -31,7 +29,7 @@ export interface Origin {
 
 /** Reads the arguments of `new Redis(...)`; `ioredis` is what its constructor gets. */
 export const readOrigin = (args: readonly unknown[]): Origin & { readonly ioredis: RedisOptions } => {
-  const given = args.map(withoutConnector)
+  const given = args.map(withoutCopiedConnector)
   const resolved = resolve(given, process.env, readTextFile)
   emitWarnings(resolved.warnings)
   const secrets = new SecretsKeeper(
@@ -51,25 +49,17 @@ export const readOrigin = (args: readonly unknown[]): Origin & { readonly ioredi
   }
 }
 
-/** Options that were taken from another client of ours carry its connector, which is that client's alone. */
-const withoutConnector = (arg: unknown): unknown => {
-  if (typeof arg !== 'object' || arg === null || !('Connector' in arg)) return arg
-  const { Connector, ...rest } = arg
-  return typeof Connector === 'function' && OURS.has(Connector) ? rest : arg
-}
-
 const withConnector = (resolved: ResolvedSentinel, secrets: SecretsKeeper): RedisOptions => {
   warnOfSecondCopy()
   // ioredis calls it with `new`. A class for each client would make every object of theirs one of a kind to the engine.
   function Connector(options: RedisOptions): TopologyConnector {
     return new TopologyConnector(watcherOf(resolved, options), clientSettings(resolved, options, secrets))
   }
-  OURS.add(Connector)
-  return {
+  return markConnector({
     ...resolved.ioredis,
     autoPipeliningIgnoredCommands: EVERY_COMMAND,
     // They come from Redis Cloud, where no sentinel is.
     maintNotifications: 'disabled',
     Connector,
-  } as unknown as RedisOptions
+  }) as unknown as RedisOptions
 }

@@ -1,14 +1,6 @@
-const { trace, context } = require('@opentelemetry/api')
-const { AsyncLocalStorageContextManager } = require('@opentelemetry/context-async-hooks')
-const { registerInstrumentations } = require('@opentelemetry/instrumentation')
-const { IORedisInstrumentation } = require('@opentelemetry/instrumentation-ioredis')
-const { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } = require('@opentelemetry/sdk-trace')
 const { deepEqual } = require('node:assert')
-
-const exporter = new InMemorySpanExporter()
-trace.setGlobalTracerProvider(new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] }))
-context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable())
-registerInstrumentations({ instrumentations: [new IORedisInstrumentation()] })
+const { trace } = require('@opentelemetry/api')
+const { exporter } = require('./tracing.cjs')
 
 /** `require` or `import`. */
 const load = async () =>

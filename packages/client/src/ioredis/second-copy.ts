@@ -6,6 +6,9 @@ const ioredisOf = (file: string) => {
   return { path, isLoaded: path in load.cache, version: String(load('ioredis/package.json').version) }
 }
 
+/** `@switchmaster/client/register` sets this global. It makes `instanceof` hold for the clients of every copy. */
+export const REGISTERED: unique symbol = Symbol.for('switchmaster.register')
+
 let isChecked = false
 
 /**
@@ -13,7 +16,7 @@ let isChecked = false
  * here are not `instanceof` that one's class, and TypeScript refuses them where it is asked for.
  */
 export const warnOfSecondCopy = (program: string | undefined = process.argv[1]): void => {
-  if (isChecked || program === undefined) return
+  if (isChecked || program === undefined || REGISTERED in globalThis) return
   isChecked = true
   try {
     const [ours, other] = [ioredisOf(__filename), ioredisOf(program)]

@@ -108,6 +108,14 @@ describe('installed outside the checkout: from git, and from the tarballs with n
     )
   })
 
+  it.each(WAYS)('%s: register gives ioredis the client that the application imports', async (way) => {
+    const ioredis = join(ROOT, 'neighbours/node_modules/ioredis-5')
+    const client = `new (require('${ioredis}'))({ sentinels: [{ host: '127.0.0.1' }], lazyConnect: true })`
+    const code = `${client} instanceof require('@switchmaster/client').Redis`
+    for (const flag of ['--require', '--import'])
+      expect(await sh(`node ${flag} @switchmaster/client/register -p "${code}"`, join(base, way))).toBe('true')
+  })
+
   it.each(TARBALL_WAYS)('%s: the harness finds the client and the manifests beside it', async (way) => {
     const cwd = join(base, way)
     expect(await sh('node_modules/.bin/switchmaster-e2e list', cwd)).toContain('master-killed')

@@ -16,3 +16,10 @@ it.each(['planned failover', 'kill -9'])(
     expect(stdout.match(/\d lost/g)).toHaveLength(NEIGHBOURS.length)
   },
 )
+
+it('unmodified BullMQ 5 and NestJS applications lose nothing in a planned failover under register', async () => {
+  const only = ['bullmq-5', '@nestjs/bullmq'].flatMap((name) => ['--only', name])
+  const args = [MAIN, '--client', 'register', '--fault', 'planned failover', ...only]
+  const { stdout } = await promisify(execFile)(process.execPath, args)
+  expect(stdout.match(/\| 0 lost, 0 twice, 0 rejected of/g)).toHaveLength(2)
+})

@@ -1,0 +1,23 @@
+/** A registered symbol, because `register` is bundled apart from the client and may even belong to another install. */
+const MADE_FOR = Symbol.for('switchmaster.connector')
+
+/** Marks the `Connector` of the options that a client is about to hand to the constructor of ioredis. */
+export const markConnector = <Options extends { readonly Connector: object }>(options: Options): Options => {
+  Object.defineProperty(options.Connector, MADE_FOR, { value: options })
+  return options
+}
+
+/** Whether these options were copied from a client of ours, and so carry a connector that is that client's alone. */
+const hasCopiedConnector = (options: unknown): options is { readonly Connector: unknown } => {
+  if (typeof options !== 'object' || options === null || !('Connector' in options)) return false
+  const { Connector } = options
+  if (typeof Connector !== 'function' || !(MADE_FOR in Connector)) return false
+  return Connector[MADE_FOR] !== options
+}
+
+/** Removes a copied connector from one of a constructor's arguments. */
+export const withoutCopiedConnector = (arg: unknown): unknown => {
+  if (!hasCopiedConnector(arg)) return arg
+  const { Connector: _, ...rest } = arg
+  return rest
+}

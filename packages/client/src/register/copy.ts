@@ -1,0 +1,48 @@
+import type { Redis } from 'ioredis'
+
+export type Members = Record<PropertyKey, unknown>
+
+/** The class `Redis` of some version of ioredis. */
+export interface RedisClass {
+  new (...args: unknown[]): Redis
+  readonly prototype: Members
+  readonly defaultOptions: Members
+  readonly Command: CommandClass
+  createClient(...args: unknown[]): Redis
+}
+
+/** The class `Command` of some version of ioredis. */
+export interface CommandClass {
+  readonly prototype: Members
+  readonly _transformer: { readonly reply: Members }
+  setArgumentTransformer(name: string, transformer: unknown): void
+}
+
+/** One installed copy of ioredis. An application often has several. */
+export interface Copy {
+  /** The package's name and version, for messages. */
+  readonly title: string
+  readonly folder: string
+  /** The major version of ioredis whose API it has. */
+  readonly major: 5 | 6
+  /** The copy's own class, which makes its clients without sentinels. */
+  readonly Original: RedisClass
+  /** The methods of `Original` before anybody could patch them. */
+  readonly methods: ReadonlyMap<string, unknown>
+  /** Loads a file of the copy by its path in `built`. */
+  load(path: string): Members
+}
+
+/** The major version of ioredis whose API a package has, if it can be replaced. iovalkey is a fork of ioredis 5. */
+export const majorOf = (name: string, version: string): Copy['major'] | undefined => {
+  const major = Number.parseInt(version, 10)
+  if (name === 'iovalkey') return major === 0 ? 5 : undefined
+  return major === 5 || major === 6 ? major : undefined
+}
+
+export const methodsOf = ({ prototype }: RedisClass): Map<string, unknown> =>
+  new Map(Object.entries(Object.getOwnPropertyDescriptors(prototype)).map(([name, { value }]) => [name, value]))
+
+/** The methods that the application, or its instrumentation, has added to a copy's class or replaced in it. */
+export const patchesOf = ({ Original, methods }: Copy): string[] =>
+  [...methodsOf(Original)].filter(([name, method]) => methods.get(name) !== method).map(([name]) => name)

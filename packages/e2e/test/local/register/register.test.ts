@@ -1,0 +1,151 @@
+import { mkdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { type LocalCluster, startLocal } from '../../../src/index.js'
+import { optionsFor, placeOf } from '../client/support.js'
+import { createProject, IMPORT, type Project, type Ran, REQUIRE, resultOf } from './project.js'
+
+let cluster: LocalCluster
+let project: Project
+let OPTIONS: string
+
+beforeAll(async () => {
+  project = await createProject()
+  cluster = await startLocal({ replicas: 1, sentinels: 1 })
+  OPTIONS = JSON.stringify(optionsFor(cluster))
+})
+
+afterAll(async () => {
+  await cluster.close()
+  await project.remove()
+})
+
+const registered = (code: string, env: Record<string, string> = {}): Promise<Ran> =>
+  project.run(['-e', `const options = ${OPTIONS}\n${code}`], { NODE_OPTIONS: REQUIRE, ...env })
+
+describe.each(['ioredis-5', 'ioredis-6', 'ioredis'])('a package that uses %s', (name) => {
+  it.each(['with', 'without'])('sees the same under register, %s sentinels', async (kind) => {
+    const args = ['observe.cjs', name, kind === 'with' ? OPTIONS : JSON.stringify(placeOf(cluster.master))]
+    const [before, after] = await Promise.all([project.run(args), project.run(args, { NODE_OPTIONS: REQUIRE })])
+    const { seen, replaced } = resultOf(after)
+    expect(seen).toEqual(resultOf(before).seen)
+    expect(seen).toMatchObject({ protocol: name === 'ioredis-5' ? 2 : 3, error: [true, false, expect.any(String)] })
+    expect(new Set(Object.values(replaced as object))).toEqual(new Set([kind === 'with']))
+    expect(after.stderr.includes('Warning')).toBe(kind === 'without')
+  })
+})
+
+it.each([REQUIRE, IMPORT])('%s reaches ES modules, worker threads and child processes', async (NODE_OPTIONS) => {
+  const all = [true, true, true, true]
+  expect(resultOf(await project.run(['imports.mjs'], { NODE_OPTIONS, OPTIONS }))).toEqual({
+    replaced: all,
+    worker: all,
+    child: all,
+    shared: true,
+    others: ['function', 'function', 'Connection is closed.'],
+  })
+})
+
+it('new Redis() and Cluster stay as they are, even where the environment names sentinels', async () => {
+  const code = `
+    const Redis = require('ioredis')
+    const redis = new Redis({ lazyConnect: true })
+    const nodes = new Redis.Cluster([], { lazyConnect: true })
+    const isOwn = Object.getPrototypeOf(redis) === Redis.prototype && Object.getPrototypeOf(nodes) === Redis.Cluster.prototype
+    const isLoaded = Object.keys(require.cache).some((file) => file.endsWith('topology.js'))
+    console.log(JSON.stringify({ isOwn, isLoaded, host: redis.options.host, port: redis.options.port }))`
+  const ran = await registered(code, cluster.env)
+  expect(resultOf(ran)).toEqual({ isOwn: true, isLoaded: false, host: 'localhost', port: 6379 })
+  expect(ran.stderr).toMatch(/NOT_REPLACED.*has loaded ioredis 6\.2\.\d+, but has made no client/)
+})
+
+it('a sentinel URL, or a duplicate that adds or removes sentinels, decides the class', async () => {
+  const [sentinel] = cluster.sentinels
+  const code = `
+    const Redis = require('ioredis-5')
+    const master = ${JSON.stringify(placeOf(cluster.master))}
+    const byUrl = new Redis('redis+sentinel://${sentinel?.host}:${sentinel?.port}/${cluster.masterName}?resend=none')
+    const plain = new Redis(master)
+    const clients = [byUrl, plain.duplicate(options), byUrl.duplicate({ ...master, sentinels: null })]
+    Promise.all([plain, ...clients].map((client) => client.ping().then(() => client.quit()))).then(() => {
+      console.log(JSON.stringify({ replaced: clients.map((client) => 'topology' in client), resend: byUrl.options.resend }))
+    })`
+  expect(resultOf(await registered(code))).toEqual({ replaced: [true, true, false], resend: 'none' })
+})
+
+describe('a write whose reply is lost', () => {
+  const cut = async (env: Record<string, string> = {}) =>
+    resultOf(await project.run(['cut.cjs'], { NODE_OPTIONS: REQUIRE, OPTIONS, ...env }))
+
+  it('is sent again by default, as in ioredis', async () => {
+    expect(await cut()).toEqual({ outcome: 2, count: 2, resend: 'all' })
+  })
+
+  it('is uncertain with SWITCHMASTER_RESEND=safe', async () => {
+    const env = { SWITCHMASTER_RESEND: 'safe', SWITCHMASTER_FAILOVER_FENCE_TIMEOUT_MS: '500' }
+    expect(await cut(env)).toMatchObject({ outcome: 'UNCERTAIN_WRITE', count: 1, failover: { fenceTimeoutMs: 500 } })
+  })
+})
+
+describe('what it says', () => {
+  const twoClients =
+    "for (const n of [1, 2]) { const redis = new (require('ioredis-5'))(options); redis.ping().then(() => redis.quit()) }"
+
+  it('names each copy that it replaced once, and logs the master', async () => {
+    const { stderr } = await registered(twoClients, { NODE_OPTIONS: `${REQUIRE} ${IMPORT}` })
+    expect(stderr.trimEnd().split('\n')).toEqual([
+      expect.stringMatching(/^switchmaster: replaced ioredis 5\.\d+\.\d+ \(.*ioredis\) for clients with sentinels$/),
+      `switchmaster: ${cluster.masterName}: the master is ${cluster.master.host}:${cluster.master.port}`,
+    ])
+  })
+
+  it('is nothing with SWITCHMASTER_LOG=warn while all is well', async () => {
+    expect(await registered(twoClients, { SWITCHMASTER_LOG: 'warn' })).toMatchObject({ status: 0, stderr: '' })
+  })
+
+  const lazy = 'Object.assign(options, { lazyConnect: true })'
+  it.each([
+    ['ioredis is never loaded', 'process.exit()', /NOT_REPLACED.*inside a bundle/],
+    [
+      'a Connector overrides sentinels',
+      `new (require('ioredis'))({ ...${lazy}, Connector: class {} })`,
+      /its Connector option/,
+    ],
+    [
+      'an option looks misspelt',
+      `new (require('ioredis'))({ ...${lazy}, sentinelPass: 'x' })`,
+      /'sentinelPass'.*ignored/,
+    ],
+    [
+      'a patch of ioredis 5 does not apply',
+      `const Redis = require('ioredis-5'); Redis.prototype.connect = () => {}; new Redis(${lazy})`,
+      /UNUSED_PATCH.*connect\(\) of ioredis 5/,
+    ],
+  ])('warns where %s', async (_, code, warning) => {
+    expect(await registered(code)).toMatchObject({ status: 0, stderr: expect.stringMatching(warning) })
+  })
+
+  it('warns of an unsupported major version, and leaves it alone', async () => {
+    const copy = join(project.folder, 'node_modules/old')
+    await mkdir(join(copy, 'built'), { recursive: true })
+    await writeFile(join(copy, 'package.json'), '{ "name": "ioredis", "version": "4.28.5", "main": "built/index.js" }')
+    await writeFile(join(copy, 'built/index.js'), 'module.exports = 4')
+    const ran = await registered("console.log(require('old'))")
+    expect(ran).toMatchObject({ stdout: '4\n', stderr: expect.stringMatching(/ioredis 4\.28\.5 .* is not replaced/) })
+  })
+
+  it('warns of a copy that was loaded earlier, and replaces it for later modules', async () => {
+    const code = `console.log('topology' in new (require('ioredis-5'))(${lazy}))`
+    const ran = await registered(code, { NODE_OPTIONS: `--require ioredis-5 ${REQUIRE}` })
+    expect(ran).toMatchObject({ stdout: 'true\n', stderr: expect.stringContaining('was loaded before') })
+  })
+
+  it('stops the process before the application runs if a variable is misspelt', async () => {
+    const ran = await registered("console.log('ran')", { SWITCHMASTER_RESENT: 'all' })
+    expect(ran).toMatchObject({
+      status: 1,
+      stdout: '',
+      stderr: expect.stringContaining('did you mean SWITCHMASTER_RESEND?'),
+    })
+  })
+})
