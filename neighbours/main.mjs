@@ -40,7 +40,7 @@ while (neighbours.length > 0) {
       console.log(`| ${title} | ${fault} | ${figures[i].map(show).join(' | ')} |`)
       const plain = figures[i][clients.indexOf('ioredis')]
       for (const [column, ours] of figures[i].entries()) {
-        const worse = ours !== plain && isWorse({ fault, promotionMs, ours, plain })
+        const worse = ours !== plain && isWorse({ client: clients[column], fault, promotionMs, ours, plain })
         if (!worse) continue
         console.error(`${title}, ${fault}, ${clients[column]}: ${worse}`, ours.written ?? ours.rejected ?? '')
         process.exitCode = 1

@@ -58,7 +58,8 @@ async function worker() {
       const longestMs = now.at - last.at
       if (longestMs > longest.longestMs) longest = { longestMs, starvedMs: now.starvedMs - last.starvedMs }
       last = now
-    } catch ({ message }) {
+    } catch (error) {
+      const message = error.message ?? error
       rejected[message] = (rejected[message] ?? 0) + 1
     }
     await sleep(20)

@@ -1,13 +1,17 @@
+/** The Redis transport of NestJS refuses requests by itself while any client reconnects, unless its code is changed. */
+const REFUSED_BY_NESTJS = 'Error: Connection lost. Trying to reconnect...'
+
 /**
  * Why a row may not stand: in no respect may a program be worse off than with ioredis. Writes whose fate is unknown are
  * told by a rejection, which is the client's contract and no fault; replication may cost a master that is killed its last
  * writes with any client. Nor can anybody write before there is a new master: who was answered sooner has written to the
  * old one, and lost it.
  */
-export function isWorse({ fault, promotionMs, ours, plain }) {
+export function isWorse({ client, fault, promotionMs, ours, plain }) {
   if (ours.end !== 'works') return `the program ${ours.end}`
   if (fault !== 'kill -9' && ours.lost > 0) return `${ours.lost} lost in a planned failover`
-  if (fault === 'switchover()' && Object.keys(ours.rejected).length > 0) return 'work was rejected in a switchover'
+  const rejections = Object.keys(ours.rejected).filter((why) => client !== 'register' || why !== REFUSED_BY_NESTJS)
+  if (fault === 'switchover()' && rejections.length > 0) return 'work was rejected in a switchover'
   const defect = Object.entries(ours.defects).find(([what, count]) => count > (plain?.defects?.[what] ?? 0))
   if (defect) return `${defect[1]} ${defect[0]}`
   if (plain?.end !== 'works') return undefined

@@ -6,7 +6,7 @@ const { exporter } = require('./tracing.cjs')
 const load = async () =>
   process.argv[2] === 'import' ? import('@switchmaster/client') : require('@switchmaster/client')
 
-/** A command that is never answered has its span in the trace of the request, too, and nothing else has one there. */
+/** A command that is never answered has its span in the trace of the request, too, as has the QUIT of close(). */
 const main = async () => {
   const { Redis } = await load()
   const redis = new Redis({ sentinels: [{ host: '127.0.0.1', port: 1 }], lazyConnect: true })
@@ -20,7 +20,7 @@ const main = async () => {
   const spans = exporter.getFinishedSpans()
   deepEqual(
     spans.map(({ name }) => name).filter((name) => name !== 'connect'),
-    ['get', 'request'],
+    ['get', 'quit', 'request'],
   )
   deepEqual(new Set(spans.map((span) => span.spanContext().traceId)).size, 1)
 }

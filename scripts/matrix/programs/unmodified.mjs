@@ -9,7 +9,7 @@ process.on('warning', ({ name, message }) => name === 'SwitchmasterWarning' && w
 
 const address = { host: '127.0.0.1', port: 1 }
 const replaced = new Redis({ sentinels: [address], name: 'mymaster', lazyConnect: true })
-const plain = new Redis({ ...address, lazyConnect: true, retryStrategy: null })
+const plain = new Redis({ ...address, port: 2, lazyConnect: true, retryStrategy: null })
 ok(replaced instanceof Redis)
 ok(replaced instanceof (await import('@switchmaster/client')).Redis)
 ok(!('topology' in plain))
@@ -22,6 +22,6 @@ await trace.getTracer('program').startActiveSpan('request', async (request) => {
 if (process.argv[2] === 'traced') {
   const { exporter } = (await import('./tracing.cjs')).default
   const names = exporter.getFinishedSpans().map(({ name }) => name)
-  deepEqual(names.filter((name) => name !== 'connect').sort(), ['del', 'get', 'request'])
+  deepEqual(names.filter((name) => name !== 'connect').sort(), ['del', 'get', 'quit', 'request'])
 }
 deepEqual(warnings, [])
