@@ -4,6 +4,7 @@ import { openScreen } from '../terminal/screen.js'
 import type { Verdict } from './judge/verdict.js'
 import type { ExploreOptions } from './options.js'
 import { drawPlan } from './plan/draw.js'
+import { withDurability } from './plan/durable.js'
 import type { Plan } from './plan/plan.js'
 import { readPlan } from './plan/read-plan.js'
 import { Progress } from './progress.js'
@@ -12,7 +13,14 @@ import { shrink } from './shrink.js'
 
 /** What is to be played: each plan with the name of its folder. */
 const plansOf = async ({ choice }: ExploreOptions): Promise<readonly (readonly [string, Plan])[]> => {
-  if (choice.from === 'seeds') return choice.seeds.map((seed) => [`seed-${seed}`, drawPlan(seed)])
+  if (choice.from === 'seeds') {
+    const { seeds, durable } = choice
+    return seeds.map((seed) =>
+      durable
+        ? [`seed-${seed}-durable-${durable}`, withDurability(drawPlan(seed), durable)]
+        : [`seed-${seed}`, drawPlan(seed)],
+    )
+  }
   const plan = await readPlan(choice.file)
   return Array.from({ length: choice.times }, (_, index) => [`seed-${plan.seed}-${index + 1}`, plan])
 }

@@ -3,9 +3,9 @@ import { wholeNumber } from '../terminal/arguments.js'
 import { commandLine, repeatable } from '../terminal/command-line.js'
 import { classOf, FIRST_SEED_OF_ALL_CLASSES } from './plan/draw.js'
 import { CLASSES } from './plan/plan.js'
-import type { ScheduleClass } from './record.js'
+import type { Durability, ScheduleClass } from './record.js'
 
-interface Values extends Partial<Readonly<Record<'times' | 'seeds' | 'plan', string>>> {
+interface Values extends Partial<Readonly<Record<'times' | 'seeds' | 'plan' | 'durable', string>>> {
   readonly class?: readonly string[]
   readonly jobs: string
   readonly report: string
@@ -22,6 +22,7 @@ const COMMAND_LINE = commandLine<Values>('switchmaster-e2e explore', (command) =
     .option('--times <n>', 'number of schedules to run (default: 20)')
     .option('--seeds <a-b>', 'run only these seeds: 17, 1-20 or 3,7,10-12')
     .addOption(repeatable('--class <name>', `run only this class: ${CLASSES.join(', ')}`))
+    .option('--durable <replicas>', "give the clients resend: 'once' and durable, with all replicas or 1")
     .option('--plan <file>', 'run a saved plan.json, once or as often as --times specifies')
     .option('--jobs <n>', 'number of schedules to run in parallel', '1')
     .option('--report <dir>', 'folder for the failed schedules', 'explore-report')
@@ -33,7 +34,7 @@ export const USAGE: string = COMMAND_LINE.usage
 
 /** What to play. */
 export type Choice =
-  | { readonly from: 'seeds'; readonly seeds: readonly number[] }
+  | { readonly from: 'seeds'; readonly seeds: readonly number[]; readonly durable?: Durability['replicas'] }
   | { readonly from: 'file'; readonly file: string; readonly times: number }
 
 export interface ExploreOptions {
@@ -47,6 +48,12 @@ const readClass = (name: string): ScheduleClass => {
   const known = CLASSES.find((candidate) => candidate === name)
   if (known) return known
   throw new Error(`Expected --class to be ${CLASSES.join(', ')}, got ${name}.`)
+}
+
+const readDurable = (text: string): Durability['replicas'] => {
+  if (text === 'all') return text
+  if (text === '1') return 1
+  throw new Error(`Expected --durable to be all or 1, got ${text}.`)
 }
 
 /** Reads one part of `--seeds`: a number, or a range A-B. */
@@ -78,6 +85,9 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
   if (plan !== undefined && (values.seeds ?? values.class) !== undefined) {
     throw new Error('--plan already specifies the schedule: leave out --seeds and --class.')
   }
+  if (plan !== undefined && values.durable !== undefined) {
+    throw new Error("--plan already specifies the client's options: leave out --durable.")
+  }
   if (plan !== undefined) return { ...shared, choice: { from: 'file', file: plan, times: times ?? 1 } }
   const classes = values.class?.map(readClass) ?? CLASSES
   const named = values.seeds?.split(',').flatMap(readRange)
@@ -87,5 +97,6 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
     const hint = classes.includes('healthy') ? ` The seeds of healthy start above ${FIRST_SEED_OF_ALL_CLASSES}.` : ''
     throw new Error(`None of the seeds ${values.seeds} is of the class ${classes.join(' or ')}.${hint}`)
   }
-  return { ...shared, choice: { from: 'seeds', seeds } }
+  const durable = values.durable === undefined ? {} : { durable: readDurable(values.durable) }
+  return { ...shared, choice: { from: 'seeds', seeds, ...durable } }
 }

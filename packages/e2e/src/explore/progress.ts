@@ -2,7 +2,7 @@ import { printable, printableLine } from '../terminal/escape.js'
 import { duration } from '../terminal/numbers.js'
 import type { Screen } from '../terminal/screen.js'
 import { paint } from '../terminal/style.js'
-import { describeFigures, describeNotes } from './judge/describe.js'
+import { describeDurableTotals, describeFigures, describeNotes } from './judge/describe.js'
 import { describePlan } from './plan/describe.js'
 import { describeFault } from './plan/fault.js'
 import type { Plan } from './plan/plan.js'
@@ -80,7 +80,8 @@ export class Progress {
       ...(of('unplayed') === 0 ? [] : [`${of('unplayed')} could not run`]),
       duration(performance.now() - this.#begunAt),
     ]
-    this.#screen.print(parts.join(', '))
+    const verdicts = this.#results.flatMap(({ result }) => ('verdict' in result ? [result.verdict] : []))
+    this.#screen.print(...describeDurableTotals(verdicts), parts.join(', '))
   }
 
   #live(): void {

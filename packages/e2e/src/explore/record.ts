@@ -38,6 +38,12 @@ export interface ClusterSettings {
   readonly persists: boolean
 }
 
+/** How many replicas have to confirm each write, and how long a call waits for them. */
+export interface Durability {
+  readonly replicas: number | 'all'
+  readonly timeoutMs: number
+}
+
 /** The options that are drawn for the client under test, under the names that it has for them. */
 export interface ClientOptions {
   readonly failover: {
@@ -45,7 +51,9 @@ export interface ClientOptions {
     readonly fence: 'writes' | 'all' | 'off'
     readonly isolation: 'serve' | 'fence'
   }
-  readonly resend: 'safe' | 'all' | 'none'
+  readonly resend: 'safe' | 'all' | 'none' | 'once'
+  readonly durable?: Durability
+  readonly maxRetriesPerRequest?: number | null
   readonly joinWrites: boolean
   readonly enableAutoPipelining: boolean
 }

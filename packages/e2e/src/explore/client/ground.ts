@@ -1,5 +1,5 @@
 import type { Pool, Redis } from '@switchmaster/client'
-import type { Message } from '../record.js'
+import type { Durability, Message } from '../record.js'
 import type { Ledger } from './ledger.js'
 
 /** What the kinds of traffic have in common. */
@@ -7,6 +7,8 @@ export interface Ground {
   readonly redis: Redis
   readonly pool: Pool
   readonly ledger: Ledger
+  /** What the `durable()` writes ask for. */
+  readonly durability: Durability
   /** The steady traffic begins no new round while this has an entry. */
   readonly pauses: Set<object>
   /** A connection of its own, for what blocks or subscribes. Closed with the others. */

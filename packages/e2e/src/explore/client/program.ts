@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
-import { createPool, type Options, type Pool, Redis } from '@switchmaster/client'
+import { createPool, type Pool, Redis } from '@switchmaster/client'
 import { messageOf } from '../../errors.js'
 import { monotonicNow } from '../../pod/monotonic.js'
 import type { Load } from '../plan/fault.js'
-import type { HistoryLine } from '../record.js'
+import type { ClientOptions, Durability, HistoryLine } from '../record.js'
 import { Answering } from './answering.js'
 import type { Ground } from './ground.js'
 import { Ledger } from './ledger.js'
@@ -32,6 +32,7 @@ export class Program {
   readonly #endReports: readonly (() => void)[]
   readonly #redis: Redis
   readonly #pool: Pool
+  readonly #durability: Durability
   readonly #pauses = new Set<object>()
   readonly #others: Redis[] = []
   readonly #traffic: Promise<void>
@@ -39,9 +40,10 @@ export class Program {
   readonly #switchovers: Promise<void>[] = []
   readonly #loads: Promise<unknown>[] = []
 
-  constructor(drawn: Options, write: (line: HistoryLine) => void) {
+  constructor(drawn: ClientOptions, write: (line: HistoryLine) => void) {
     const options = { ...drawn, failover: { ...drawn.failover, ...REPORTING } }
     this.#write = write
+    this.#durability = drawn.durable ?? { replicas: 1, timeoutMs: 500 }
     this.#ledger = new Ledger(write, () => this.#answering.server)
     const leftOnProcess = watchListeners({ process })
     this.#redis = new Redis(options)
@@ -101,6 +103,7 @@ export class Program {
       redis: this.#redis,
       pool: this.#pool,
       ledger: this.#ledger,
+      durability: this.#durability,
       pauses: this.#pauses,
       open: () => {
         const redis = this.#redis.duplicate() as Redis

@@ -4,7 +4,7 @@ import type { ClusterStage, Effect } from './stage.js'
 const LIMIT_MS = 60_000
 
 /** Waits until the cluster is healthy and every replica receives writes, which after a full resync takes up to a second more. */
-export const settle = async ({ cluster, over: signal }: ClusterStage): Promise<Effect> => {
+export const settle = async ({ cluster, over: signal }: Pick<ClusterStage, 'cluster' | 'over'>): Promise<Effect> => {
   await cluster.waitHealthy({ timeoutMs: LIMIT_MS, hurry: true, signal })
   const { master, replicas } = cluster
   const isInSync = async (): Promise<true | undefined> => {

@@ -1,12 +1,36 @@
 import { count } from '../../terminal/numbers.js'
-import type { Verdict } from './verdict.js'
+import type { DurableFigures, Verdict } from './verdict.js'
+
+const DURABLE_COUNTS = [
+  ['repeated', 'repeated'],
+  ['uncertain', 'uncertain'],
+  ['uncertainMessages', 'uncertain messages'],
+  ['executed', 'executed without a reply'],
+  ['notExecuted', 'not executed'],
+] as const
+
+const describeDurable = (all: readonly DurableFigures[]): readonly string[] =>
+  DURABLE_COUNTS.map(([name, label]) => `${count(all.reduce((sum, one) => sum + one[name], 0))} ${label}`)
+
+/** The totals of the schedules with durable clients: one line for those that may lose nothing, and one for the others. */
+export const describeDurableTotals = (verdicts: readonly Verdict[]): readonly string[] =>
+  [false, true].flatMap((mayLose) => {
+    const all = verdicts.map(({ figures }) => figures).filter(({ durable }) => durable?.mayLose === mayLose)
+    if (all.length === 0) return []
+    const totals = (['acknowledged', 'lost'] as const).map(
+      (name) => `${count(all.reduce((sum, one) => sum + one[name], 0))} ${name}`,
+    )
+    const parts = [...totals, ...describeDurable(all.flatMap(({ durable }) => durable ?? []))]
+    return [`${all.length} ${mayLose ? 'with overlapping faults' : 'that may lose nothing'}: ${parts.join(', ')}`]
+  })
 
 /** The counts of a schedule in one line. */
-export const describeFigures = ({ figures: { acknowledged, lost, reported } }: Verdict): string =>
+export const describeFigures = ({ figures: { acknowledged, lost, reported, durable } }: Verdict): string =>
   [
     `${count(acknowledged)} acknowledged`,
     `${count(lost)} lost`,
     ...(reported.atMost > 0 ? [`${count(reported.atLeast)} to ${count(reported.atMost)} reported`] : []),
+    ...(durable ? describeDurable([durable]).filter((part) => !part.startsWith('0 ')) : []),
   ].join(', ')
 
 /** What a reader should know about a schedule besides its failures. */

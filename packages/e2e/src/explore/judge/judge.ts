@@ -1,4 +1,5 @@
 import { diagnose } from './diagnosis.js'
+import { judgeDurable } from './durable/durable.js'
 import { ending } from './ending.js'
 import { healthy, unhealed } from './healthy.js'
 import { falseSuccesses } from './loss-rules/false-success.js'
@@ -44,11 +45,13 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) 
 /** Judges a schedule by its evidence alone. */
 export const judge = (played: Played): Verdict => {
   const missing = missingWrites(played)
-  const { cluster } = played.run
+  const { cluster, client } = played.run
   // Earlier versions recorded neither the reports nor the settings that the windows depend on.
   const windows = cluster ? lossWindows(played, cluster) : []
   const dropped = droppedWithoutFault(played, droppedElements(played), windows)
+  const durable = client.durable && judgeDurable(played, client.durable, missing)
   const broken = [
+    ...Object.entries(durable?.rules ?? {}).map(([name, lines]) => ({ name, lines })),
     { name: 'losses', lines: cluster ? [...outsideWindows(played, missing, windows), ...dropped] : [] },
     { name: 'falseSuccesses', lines: falseSuccesses(played, missing) },
     { name: 'unreported', lines: cluster ? unreported(played, missing) : [] },
@@ -73,6 +76,7 @@ export const judge = (played: Played): Verdict => {
       reported: { atLeast: sum(reports.map((one) => one.atLeast)), atMost: sum(reports.map((one) => one.atMost)) },
       explained: sum(Object.values(reasons)),
       reasons,
+      ...(durable && { durable: durable.figures }),
     },
   }
 }

@@ -1,3 +1,16 @@
+/** What became of the calls of clients with `resend: 'once'` and `durable`. */
+export interface DurableFigures {
+  /** Fewer than all replicas were required and faults overlapped, so a reported loss passes. */
+  readonly mayLose: boolean
+  readonly repeated: number
+  /** Rejected calls, by their outcome. A transaction whose watched key changed is not counted. */
+  readonly executed: number
+  readonly notExecuted: number
+  readonly uncertain: number
+  /** `PUBLISH` calls that were rejected with `UNCERTAIN_WRITE`. They are not part of `uncertain`. */
+  readonly uncertainMessages: number
+}
+
 /** The result of checking a schedule. */
 export interface Verdict {
   /** `null` if the folder lacks the evidence for a verdict. `unjudged` then has the reason. */
@@ -22,5 +35,6 @@ export interface Verdict {
     /** The lost writes that have a diagnosis, and their number for each diagnosis. Neither affects `passed`. */
     readonly explained: number
     readonly reasons: Readonly<Record<string, number>>
+    readonly durable?: DurableFigures
   }
 }

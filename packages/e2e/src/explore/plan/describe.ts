@@ -3,12 +3,13 @@ import { describeFault } from './fault.js'
 import type { Plan } from './plan.js'
 
 const optionsOf = ({ client, finds }: Plan): string => {
-  const { failover, resend, joinWrites, enableAutoPipelining } = client
+  const { failover, resend, durable, joinWrites, enableAutoPipelining } = client
   return [
     `promote ${failover.promote}`,
     `fence ${failover.fence}`,
     `isolation ${failover.isolation}`,
     `resend ${resend}`,
+    ...(durable ? [`durable ${durable.replicas} within ${durable.timeoutMs} ms`] : []),
     ...(joinWrites ? [] : ['joinWrites off']),
     ...(enableAutoPipelining ? ['enableAutoPipelining'] : []),
     ...(finds === 'service' ? ['one address for all sentinels'] : []),

@@ -8,12 +8,13 @@ import {
   integer,
   matching,
   oneOf,
+  optional,
   type Schema,
   string,
   validate,
 } from '../../schema.js'
 import { parseJson, readText } from '../../text-file.js'
-import type { ClientOptions, ClusterSettings } from '../record.js'
+import type { ClientOptions, ClusterSettings, Durability } from '../record.js'
 import type { FaultKind, FaultOf } from './fault.js'
 import { CLASSES, type Plan, type Step } from './plan.js'
 
@@ -47,7 +48,17 @@ export const CLIENT: Schema = exactly<ClientOptions>({
     fence: oneOf('writes', 'all', 'off'),
     isolation: oneOf('serve', 'fence'),
   }),
-  resend: oneOf('safe', 'all', 'none'),
+  resend: oneOf('safe', 'all', 'none', 'once'),
+  durable: optional(
+    exactly<Durability>({
+      replicas: matching(
+        'all or a positive integer',
+        (value) => value === 'all' || (Number.isInteger(value) && Number(value) > 0),
+      ),
+      timeoutMs: integer(1, LONGEST_MS),
+    }),
+  ),
+  maxRetriesPerRequest: optional(integer(0, Number.MAX_SAFE_INTEGER)),
   joinWrites: boolean,
   enableAutoPipelining: boolean,
 })
@@ -102,8 +113,8 @@ const planOn = (cluster: ClusterSettings): Schema =>
     lastsMs: milliseconds(LONGEST_PLAN_MS),
   })
 
-/** Finds steps that are well-formed but would not be played as written. */
-const contradictions = ({ steps, lastsMs }: Plan): readonly string[] =>
+/** Finds steps that are well-formed but would not be played as written, or that break a precondition of the client's options. */
+const contradictions = ({ steps, lastsMs, client, cluster }: Plan): readonly string[] =>
   steps.flatMap(({ atMs, fault }, index) => [
     ...(atMs < (steps[index - 1]?.atMs ?? 0)
       ? [`steps[${index}].atMs is before the previous step: order the steps by time`]
@@ -111,6 +122,9 @@ const contradictions = ({ steps, lastsMs }: Plan): readonly string[] =>
     ...(atMs > lastsMs ? [`steps[${index}].atMs is after the end of the plan: raise lastsMs`] : []),
     ...('one' in fault && fault.one === fault.other
       ? [`steps[${index}].fault has ${fault.one} at both ends of a link`]
+      : []),
+    ...(client.durable && !cluster.persists && fault.kind === 'kill' && !/^(sentinel|leader)/.test(fault.target)
+      ? [`steps[${index}].fault restarts a data node empty, which no durable write survives: set cluster.persists`]
       : []),
   ])
 

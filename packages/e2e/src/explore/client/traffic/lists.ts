@@ -80,12 +80,12 @@ export const script: Worker = {
       ),
 }
 
-/** RPUSH that counts only once a replica has it. */
+/** RPUSH that counts only once replicas have it. */
 export const durable: Worker = {
   restMs: 20,
   count: 2,
-  begin: ({ redis, ledger }, worker) => {
-    const held = redis.durable({ replicas: 1, timeoutMs: 500 })
+  begin: ({ redis, ledger, durability }, worker) => {
+    const held = redis.durable(durability)
     return () => ledger.write('durable', `durable:${worker}`, (value) => held.rpush(`durable:${worker}`, value))
   },
 }
