@@ -19,7 +19,6 @@ export class Question implements Sendable {
   readonly args: readonly unknown[]
   readonly promise: Promise<unknown> = SETTLED
   readonly bufferMode: boolean
-  readonly onlyReads: boolean
   readonly isTraced = true
   isSettled = false
   isResolved = false
@@ -29,7 +28,6 @@ export class Question implements Sendable {
     this.name = name
     this.args = args
     this.bufferMode = args.some(Buffer.isBuffer)
-    this.onlyReads = name !== 'client'
     this.#done = done
   }
 

@@ -24,8 +24,6 @@ export interface Sendable {
   isInSession?: boolean
   /** Ours: its node has been chosen, and `readFrom` leaves it alone when it passes again. */
   isRouted?: boolean
-  /** Ours: an internal command that changes neither data nor the connection, and so can be batched. */
-  readonly onlyReads?: boolean
   readonly isSettled?: boolean
   /** Told of on the tracing channel already. */
   readonly isTraced?: boolean
