@@ -43,7 +43,7 @@ const EFFECTS: ReadonlyMap<string, Effect> = new Map([
   // The arguments of these do not show every key that they can change.
   ...having('barrier', 'eval evalsha fcall sort georadius georadiusbymember migrate msetex himport wait waitaof'),
   ...having('flush', 'flushall flushdb swapdb auth acl debug'),
-  ...having('ends-tracking', 'reset monitor'),
+  ...having('ends-tracking', 'reset'),
 ])
 
 const TRACKING_SUBCOMMANDS = /^(?:tracking|caching|reply)$/i

@@ -2,7 +2,7 @@ import { createLRU } from 'lru.min'
 import type { CacheLimits } from '../options/cache.js'
 
 /** Roughly what a slot or an entry takes besides its strings. */
-const OVERHEAD_BYTES = 128
+const OVERHEAD_BYTES = 160
 
 /** The LRU list allocates its whole capacity, so it starts small and doubles. */
 const FIRST_CAPACITY = 1024

@@ -105,6 +105,12 @@ const interpret = (settings: Settings, env: Environment): Resolved => {
 const withCache = (resolved: Resolved, { values }: Merged): Resolved => {
   const readFrom = resolved.kind === 'sentinel' ? resolved.reads.from : 'master'
   const cache = resolveCache(values, readFrom, TIMING.resolve(values.timing).heartbeatIntervalMs)
+  if (cache && resolved.kind === 'plain' && values.enableAutoPipelining) {
+    throw configError(
+      'Without sentinels, enableAutoPipelining puts every read into a pipeline, which the cache cannot answer: ' +
+        'remove one of the two options.',
+    )
+  }
   return cache ? { ...resolved, cache } : resolved
 }
 

@@ -106,6 +106,25 @@ it('sees its own write that is retried after a refusal', async () => {
   expect([await first, await second, await redis.get('k')]).toEqual([['OK', 'new'], 'new', 'new'])
 })
 
+it("with resend: 'once', a read in the batch of a script does not vouch for the script's invalidations", async () => {
+  await using redis = await cached(cluster, { resend: 'once' })
+  await warm(redis, () => redis.get('k'))
+  await Promise.all([redis.eval('return 1', 0), redis.get('x')])
+  expect(await traced(redis, () => redis.get('k'))).toEqual(['old', 'server'])
+})
+
+it('monitor() works, and shows that a hit sends nothing', async () => {
+  await using redis = await cached(cluster)
+  const monitor = await redis.monitor()
+  const seen: string[] = []
+  monitor.on('monitor', (_time, args: string[]) => args[1] === 'k' && seen.push(args.join(' ')))
+  await warm(redis, () => redis.get('k'))
+  await redis.ttl('k')
+  await until(() => seen.includes('ttl k') || undefined, { timeoutMs: 5000, what: 'the monitor', everyMs: 2 })
+  monitor.disconnect()
+  expect(seen).toEqual(['pttl k', 'get k', 'ttl k'])
+})
+
 it('a pool refuses the option', () => {
   expect(() => createPool(optionsFor(cluster, { cache: true }))).toThrow(
     expect.toSatisfy((error) => codeOf(error) === 'CONFIG_INVALID'),
