@@ -1,4 +1,6 @@
 import { deepEqual, ok } from 'node:assert'
+import { once } from 'node:events'
+import { createServer } from 'node:net'
 import { trace } from '@opentelemetry/api'
 import Redis from 'ioredis'
 
@@ -7,9 +9,16 @@ import Redis from 'ioredis'
 const warnings = []
 process.on('warning', ({ name, message }) => name === 'SwitchmasterWarning' && warnings.push(message))
 
-const address = { host: '127.0.0.1', port: 1 }
-const replaced = new Redis({ sentinels: [address], name: 'mymaster', lazyConnect: true })
-const plain = new Redis({ ...address, port: 2, lazyConnect: true, retryStrategy: null })
+/** The address of a server that closes every connection. */
+const refusing = async () => {
+  const server = createServer((socket) => socket.destroy()).unref()
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  return { host: '127.0.0.1', port: server.address().port }
+}
+
+const [sentinel, node] = [await refusing(), await refusing()]
+const replaced = new Redis({ sentinels: [sentinel], name: 'mymaster', lazyConnect: true })
+const plain = new Redis({ ...node, lazyConnect: true, retryStrategy: null })
 ok(replaced instanceof Redis)
 ok(replaced instanceof (await import('@switchmaster/client')).Redis)
 ok(!('topology' in plain))

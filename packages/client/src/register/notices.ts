@@ -35,7 +35,7 @@ export class Notices {
           : `it has loaded ${[...this.#loaded].join(' and ')}, but has made no client that uses the sentinels option.`
       warn(
         'SWITCHMASTER_NOT_REPLACED',
-        `no Redis client of ${process.argv[1] ?? 'this process'} has been replaced so far: ${reason}`,
+        `no Redis client has been replaced so far in the main thread of ${process.argv[1] ?? 'this process'}: ${reason}`,
       )
     }
     void delay(PATIENCE_MS, undefined, { ref: false }).then(check)

@@ -51,9 +51,8 @@ export class Replacement {
     const { args, ignored } = route(given, defaults, copy.major === 5 ? { protocol: 2 } : {})
     for (const problem of ignored.values()) notices.ignoredOption(problem)
     if (Base.prototype !== copy.Original.prototype) this.#copyPatches(this.#loaded)
-    const client: IORedis = Reflect.construct(Class, args, Subclass ? subclasses.targetFor(Subclass) : Class)
     notices.replaced(copy)
-    return client
+    return Reflect.construct(Class, args, Subclass ? subclasses.targetFor(Subclass) : Class)
   }
 
   /** The client is loaded for the first use, so that instrumentation that starts after `register` sees its ioredis load. */

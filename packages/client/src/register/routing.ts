@@ -45,6 +45,12 @@ const problemOf = (name: string, known: readonly string[]): string | undefined =
   }
 }
 
+/** ioredis takes any falsy value of these for unset, such as the NaN of `parseInt(process.env.REDIS_PORT)`. */
+const UNSET_IF_FALSY = ['port', 'db', 'username', 'password', 'sentinelUsername', 'sentinelPassword']
+
+const withoutBlanks = (options: Members): Members =>
+  Object.fromEntries(Object.entries(options).filter(([name, value]) => value || !UNSET_IF_FALSY.includes(name)))
+
 /** What the client's constructor gets. */
 export interface Routed {
   readonly args: readonly unknown[]
@@ -54,7 +60,9 @@ export interface Routed {
 
 /** Puts `defaults` beneath the application's arguments, and `fixed` above its options. */
 export const route = (args: readonly unknown[], defaults: Members, fixed: Members): Routed => {
-  const given = optionsIn(args)
+  const given = withoutBlanks(optionsIn(args))
+  if (Array.isArray(given.sentinels))
+    given.sentinels = given.sentinels.map((seed) => (isObject(seed) ? withoutBlanks(seed) : seed))
   const known = Object.keys(given).filter((name) => Object.hasOwn(KIND_OF_OPTION, name))
   const ignored = new Map<string, string>()
   for (const name of Object.keys(given)) {
@@ -69,7 +77,7 @@ export const route = (args: readonly unknown[], defaults: Members, fixed: Member
   }
   // A URL comes first, so that it wins over the defaults.
   return {
-    args: [...args.filter((arg) => arg !== undefined && typeof arg !== 'object'), withResendDefault(options)],
+    args: [...args.filter((arg) => arg && typeof arg !== 'object'), withResendDefault(options)],
     ignored,
   }
 }

@@ -1,5 +1,6 @@
 import { configError } from '../base/errors.js'
 import { FAILOVER, JOURNAL } from '../options/defaults.js'
+import { DURABLE, MARKER } from '../options/once.js'
 import { resolve } from '../options/resolve.js'
 import { show } from '../options/show.js'
 import { readTextFile, unquote } from '../options/text.js'
@@ -27,10 +28,8 @@ const variableOf = (option: string): string =>
 export const OPTIONS: ReadonlyMap<string, string> = new Map(
   [
     'resend',
-    'durable.replicas',
-    'durable.timeoutMs',
-    'marker.prefix',
-    'marker.ttlMs',
+    ...DURABLE.names.map((name) => `durable.${name}`),
+    ...MARKER.names.map((name) => `marker.${name}`),
     ...FAILOVER.names.map((name) => `failover.${name}`),
     ...JOURNAL.names.map((name) => `failover.journal.${name}`),
   ].map((option) => [variableOf(option), option]),

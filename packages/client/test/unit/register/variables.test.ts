@@ -25,6 +25,9 @@ it.each([
     /^Invalid SWITCHMASTER_FAILOVER_FENCE_TIMEOUT_MS: /,
   ],
   [{ SWITCHMASTER_FAILOVER_JOURNAL: 'false', SWITCHMASTER_FAILOVER_JOURNAL_MAX_BYTES: '1' }, /MAX_BYTES has no effect/],
+  [{ SWITCHMASTER_DURABLE_REPLICAS: '0' }, /^Invalid SWITCHMASTER_DURABLE_REPLICAS: /],
+  [{ SWITCHMASTER_DURABLE_TIMEOUT_MS: '5' }, /^Invalid SWITCHMASTER_DURABLE_TIMEOUT_MS: .*needs replicas/],
+  [{ SWITCHMASTER_MARKER_PREFIX: 'a:' }, /^Invalid SWITCHMASTER_MARKER_PREFIX: .*no effect/],
   [{ SWITCHMASTER_LOG: 'debug' }, /SWITCHMASTER_LOG to be 'info', 'warn' or 'off'/],
   [{ SWITCHMASTER_FAILOVER_FENCETIMEOUTMS: '1' }, /did you mean SWITCHMASTER_FAILOVER_FENCE_TIMEOUT_MS\?/],
   [{ SWITCHMASTER_DURABLE: '1' }, /did you mean SWITCHMASTER_DURABLE_REPLICAS\?/],
@@ -52,6 +55,19 @@ it("leaves out the default resend: 'all' beside durable", () => {
   expect(route([{}], {}, {}).args).toEqual([{ resend: 'all' }])
   expect(route([{}], { durable: { replicas: 1 } }, {}).args).toEqual([{ durable: { replicas: 1 } }])
   expect(route([{ durable: { replicas: 1 } }], {}, {}).args).toEqual([{ durable: { replicas: 1 } }])
+})
+
+it('drops the values that ioredis takes for unset', () => {
+  const given = {
+    port: Number.NaN,
+    db: '',
+    password: false,
+    keepAlive: 0,
+    sentinels: [{ host: 's1', port: Number.NaN }],
+  }
+  expect(route([Number.NaN, '', given], {}, {}).args).toEqual([
+    { keepAlive: 0, sentinels: [{ host: 's1' }], resend: 'all' },
+  ])
 })
 
 it('has every variable that its page names', () => {

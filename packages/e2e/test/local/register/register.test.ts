@@ -81,6 +81,21 @@ describe('a write whose reply is lost', () => {
     expect(await cut()).toEqual({ outcome: 2, count: 2, resend: 'all' })
   })
 
+  it('runs once with SWITCHMASTER_RESEND=once', async () => {
+    const env = { SWITCHMASTER_RESEND: 'once', SWITCHMASTER_MARKER_PREFIX: '7', SWITCHMASTER_MARKER_TTL_MS: '60000' }
+    expect(await cut(env)).toEqual({
+      outcome: 'REPLY_LOST',
+      count: 1,
+      resend: 'once',
+      marker: { prefix: '7', ttlMs: 60_000 },
+    })
+  })
+
+  it('runs once with SWITCHMASTER_DURABLE_REPLICAS alone', async () => {
+    const env = { SWITCHMASTER_DURABLE_REPLICAS: 'all', SWITCHMASTER_DURABLE_TIMEOUT_MS: '9000' }
+    expect(await cut(env)).toEqual({ outcome: 'REPLY_LOST', count: 1, durable: { replicas: 'all', timeoutMs: 9000 } })
+  })
+
   it('is uncertain with SWITCHMASTER_RESEND=safe', async () => {
     const env = { SWITCHMASTER_RESEND: 'safe', SWITCHMASTER_FAILOVER_FENCE_TIMEOUT_MS: '500' }
     expect(await cut(env)).toMatchObject({ outcome: 'UNCERTAIN_WRITE', count: 1, failover: { fenceTimeoutMs: 500 } })
