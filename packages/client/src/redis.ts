@@ -1,6 +1,7 @@
 import type { Redis as IORedis } from 'ioredis'
 import { systemClock } from './base/clock.js'
 import { Client, insidesOf } from './client.js'
+import { commandsThat } from './commands/traits.js'
 import { TopologyConnector } from './connection/connector.js'
 import { type CloseOptions, closeClient } from './connection/goodbye.js'
 import { abortable } from './delivery/abortable.js'
@@ -8,7 +9,9 @@ import { type CallOptions, type Commands, commandsWith } from './delivery/with.j
 import { type Durable, type DurableOptions, durableCommands } from './durable/durable.js'
 import { DurableWrites } from './durable/durable-writes.js'
 import { internals } from './ioredis/internals.js'
+import { override } from './ioredis/override.js'
 import type { MappingOf, ReplyMapping } from './ioredis/reply-mapping.js'
+import { wrapPageReader } from './ioredis/scan.js'
 import type { FromOptions, ReadFrom } from './options/reads.js'
 import type { Options } from './options/types.js'
 import type { ClientReads } from './reads/client-reads.js'
@@ -34,6 +37,16 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   #closing: Promise<void> | undefined
   #durable: DurableWrites | undefined
   #reads: ClientReads<M> | undefined = readsElsewhere(this) ? this.#openReads() : undefined
+
+  static {
+    const streams = commandsThat('scans').flatMap((name) => [`${name}Stream`, `${name}BufferStream`] as const)
+    override(Redis, streams, (redis, _method, _args, create) => {
+      const stream = create()
+      const { session, delivery } = insidesOf(redis)
+      if (delivery) wrapPageReader(stream, (read, name) => session.cursors.restarting(read, name))
+      return stream
+    })
+  }
 
   /** As in ioredis, for compatibility with node-redis; the same as `new Redis(...)`. */
   static override createClient(...args: ConstructorParameters<typeof IORedis>): Redis {
@@ -67,8 +80,8 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   }
 
   /**
-   * Returns the commands of this client with reads routed to `nodes`. Writes, scripts, transactions, blocking commands
-   * and SCAN still go to the master. Throws `CONFIG_INVALID` if an argument is invalid.
+   * Returns the commands of this client with reads routed to `nodes`. Writes, scripts that are not read-only,
+   * transactions, blocking commands and SCAN still go to the master. Throws `CONFIG_INVALID` if an argument is invalid.
    *
    * @example
    * ```ts

@@ -36,6 +36,7 @@ const RETRYABLE = {
   FENCE_TIMEOUT: true,
   QUORUM_LOST: true,
   TRANSACTION_LOST: true,
+  CURSOR_INVALID: false,
   ABORTED: false,
   MARKER_NOT_PERMITTED: false,
 }

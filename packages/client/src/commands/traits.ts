@@ -6,6 +6,10 @@ export type Trait =
   | 'bounds'
   /** Runs a script, which can return any error text. */
   | 'runs-script'
+  /** Runs a script that the server keeps from writing. */
+  | 'reads-by-script'
+  /** Takes and returns a cursor that is valid on one server process only. */
+  | 'scans'
   /** Sends a message to subscribers; a replica accepts it, too. */
   | 'publishes'
   /** Its answer counts for the connection that asked: on another one it would be about nothing. */
@@ -20,7 +24,7 @@ export type Trait =
   | 'writes'
   /** Is about no key, whatever its arguments. */
   | 'keyless'
-  /** Only reads, and is bound to one server all the same: a cursor means nothing to another one, a script may not be there. */
+  /** Has the flag `readonly`, but holds, changes or reports the state of one server: cursors, access times, settings. */
   | 'one-server'
   /** Known not to write where the server's table is not known. */
   | 'harmless'
@@ -34,7 +38,10 @@ export type Trait =
  * be executed twice (idempotent.ts).
  */
 const COMMANDS = {
+  '_ft.config': ['one-server'],
+  '_ft.debug': ['one-server'],
   auth: ['alters', 'harmless', 'reader', 'not-durable'],
+  'bf.scandump': ['one-server'],
   blmove: ['not-durable'],
   blmovem: ['not-durable'],
   blmpop: ['not-durable'],
@@ -45,24 +52,37 @@ const COMMANDS = {
   bzmpop: ['not-durable'],
   bzpopmax: ['not-durable'],
   bzpopmin: ['not-durable'],
+  'cf.compact': ['one-server'],
+  'cf.scandump': ['one-server'],
   client: ['harmless', 'reader', 'not-durable'],
+  clusterscan: ['one-server'],
   command: ['harmless'],
   discard: ['transaction', 'bounds', 'answers-here', 'not-durable'],
   echo: ['harmless'],
   eval: ['writes', 'runs-script'],
-  eval_ro: ['one-server'],
+  eval_ro: ['reads-by-script'],
   evalsha: ['writes', 'runs-script'],
-  evalsha_ro: ['one-server'],
+  evalsha_ro: ['reads-by-script'],
   exec: ['transaction', 'bounds', 'answers-here', 'not-durable'],
   failover: ['not-durable'],
   fcall: ['writes', 'runs-script'],
-  fcall_ro: ['one-server'],
+  fcall_ro: ['reads-by-script'],
+  'ft.config': ['one-server'],
+  'ft.cursor': ['one-server'],
+  'ft.debug': ['one-server'],
+  'ft.dictadd': ['one-server'],
+  'ft.dictdel': ['one-server'],
   function: ['keyless'],
+  'graph.config': ['one-server'],
+  'graph.slowlog': ['one-server'],
   hello: ['alters', 'harmless', 'reader', 'not-durable'],
-  hscan: ['one-server'],
+  hscan: ['one-server', 'scans'],
   info: ['harmless', 'reader'],
+  memory: ['one-server'],
   monitor: ['alters', 'not-durable'],
   multi: ['transaction', 'bounds', 'answers-here', 'not-durable'],
+  object: ['one-server'],
+  pfcount: ['one-server'],
   ping: ['harmless'],
   psubscribe: ['subscribes', 'restored', 'not-durable'],
   psync: ['alters', 'not-durable'],
@@ -74,17 +94,18 @@ const COMMANDS = {
   replicaof: ['not-durable'],
   reset: ['alters', 'not-durable'],
   role: ['harmless'],
-  scan: ['one-server'],
+  scan: ['one-server', 'scans'],
   script: ['keyless'],
   select: ['restored', 'alters', 'reader', 'not-durable'],
   shutdown: ['not-durable'],
   slaveof: ['not-durable'],
   spublish: ['writes', 'keyless', 'publishes'],
-  sscan: ['one-server'],
+  sscan: ['one-server', 'scans'],
   ssubscribe: ['subscribes', 'restored', 'not-durable'],
   subscribe: ['subscribes', 'restored', 'harmless', 'not-durable'],
   sunsubscribe: ['not-durable'],
   sync: ['alters', 'not-durable'],
+  touch: ['one-server'],
   unsubscribe: ['not-durable'],
   unwatch: ['transaction', 'answers-here', 'not-durable'],
   wait: ['answers-here', 'not-durable'],
@@ -92,7 +113,7 @@ const COMMANDS = {
   watch: ['transaction', 'answers-here', 'not-durable'],
   xread: ['not-durable'],
   xreadgroup: ['not-durable'],
-  zscan: ['one-server'],
+  zscan: ['one-server', 'scans'],
 } as const
 
 type Known = typeof COMMANDS

@@ -1,4 +1,6 @@
 import type { Clock } from '../base/clock.js'
+import { commandsThat } from '../commands/traits.js'
+import { serverOf } from '../connection/server-identity.js'
 import { authOf } from '../credentials/log-on.js'
 import type { SecretsKeeper } from '../credentials/secrets-keeper.js'
 import { hook, type Internals, type Sendable } from '../ioredis/internals.js'
@@ -6,11 +8,12 @@ import { onReply } from '../ioredis/on-reply.js'
 import { isOfHandshake } from '../ioredis/own-command.js'
 import { ReadyHandler } from '../ioredis/ready-handler.js'
 import type { LoadedScripts } from '../server/loaded-scripts.js'
+import { Cursors } from './cursors.js'
 import { Database, indexOf, selectedByTransaction } from './database.js'
 import { Shutdown } from './shutdown.js'
 
 const NAMES = ['select', 'multi', 'exec', 'discard', 'reset', 'script', 'eval', 'eval_ro', 'auth', 'client', 'quit']
-const SESSION_COMMANDS: ReadonlySet<string> = new Set(NAMES)
+const SESSION_COMMANDS: ReadonlySet<string> = new Set([...NAMES, ...commandsThat('scans')])
 
 /** The one question that every command is asked. */
 export const changesSession = (name: string): boolean => SESSION_COMMANDS.has(name.toLowerCase())
@@ -31,6 +34,7 @@ const isReplyError = (error: Error | undefined): boolean => error?.name === 'Rep
  */
 export class Session {
   readonly shutdown: Shutdown
+  readonly cursors: Cursors = new Cursors(() => serverOf(this.#parts.redis.stream))
   readonly #parts: SessionParts
   readonly #readyHandler: ReadyHandler
   readonly #configuredName: string | undefined
@@ -97,6 +101,12 @@ export class Session {
       case 'eval':
       case 'eval_ro':
         this.#cacheScript(command, name)
+        break
+      case 'scan':
+      case 'hscan':
+      case 'sscan':
+      case 'zscan':
+        this.cursors.guard(command)
         break
       case 'auth':
         this.#authenticate(command)

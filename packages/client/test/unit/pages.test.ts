@@ -34,6 +34,7 @@ const CODES = Object.keys({
   UNCERTAIN_WRITE: true,
   REPLY_LOST: true,
   TRANSACTION_LOST: true,
+  CURSOR_INVALID: true,
   ABORTED: true,
   HELD_TOO_MUCH: true,
   FENCE_TIMEOUT: true,

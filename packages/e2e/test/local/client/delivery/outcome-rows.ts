@@ -45,6 +45,9 @@ const pipelineOf = (redis: Redis, command: (pipeline: ReturnType<Redis['pipeline
   return pipeline.exec()
 }
 
+/** The cursor that each client has got before the fault. */
+const cursors = new WeakMap<Redis, string>()
+
 export const ROWS: readonly Row[] = [
   {
     what: 'SET (idempotent)',
@@ -134,15 +137,16 @@ export const ROWS: readonly Row[] = [
   },
   {
     what: 'SCAN',
-    planned: 'continues, but can miss keys',
-    killed: 'continues, but can miss keys',
-    prepare: (redis) => redis.mset(Object.fromEntries(Array.from({ length: 500 }, (_, i) => [`t:scan:${i}`, i]))),
+    planned: '`CURSOR_INVALID`; a stream restarts',
+    killed: '`CURSOR_INVALID`; a stream restarts',
+    prepare: async (redis) => {
+      await redis.mset(Object.fromEntries(Array.from({ length: 500 }, (_, i) => [`t:scan:${i}`, i])))
+      cursors.set(redis, (await redis.scan(0))[0])
+    },
     issue: async (redis) => {
       const { port } = redis.topology.master ?? {}
-      let [cursor] = await redis.scan(0, 'MATCH', 't:scan:*', 'COUNT', 10)
       await until(() => redis.topology.master?.port !== port || undefined, { timeoutMs: 15_000, what: 'the switch' })
-      while (cursor !== '0') [cursor] = await redis.scan(cursor, 'MATCH', 't:scan:*', 'COUNT', 10)
-      return 'ended'
+      return told(redis.scan(cursors.get(redis) ?? 0))
     },
   },
   {
@@ -190,7 +194,7 @@ export const wordsFor = ({ what }: Row, seen: unknown, after: unknown, killed: b
     case 'SUBSCRIBE':
       return seen === 'heard' ? 'resubscribed; messages in between are lost' : String(seen)
     case 'SCAN':
-      return seen === 'ended' ? 'continues, but can miss keys' : String(seen)
+      return code ? `${code}; a stream restarts` : String(seen)
     default:
       return code ? `${code}, ${done}` : done
   }
