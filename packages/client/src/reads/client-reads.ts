@@ -2,19 +2,24 @@ import type { Redis as IORedis } from 'ioredis'
 import { systemClock } from '../base/clock.js'
 import { configError } from '../base/errors.js'
 import { UNKNOWN_TABLE } from '../commands/command-table.js'
+import { commandIs } from '../commands/traits.js'
 import { TopologyConnector } from '../connection/connector.js'
 import type { Delivery } from '../delivery/delivery.js'
 import { type Commands, commandsThrough, redirect, type Send } from '../delivery/with.js'
 import { internals, type Sendable } from '../ioredis/internals.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
+import { readOnlyScriptOf } from '../ioredis/script.js'
 import { checkReadFrom, FROM_OPTIONS, type FromOptions, type ReadFrom, type ResolvedReads } from '../options/reads.js'
 import type { Resolved } from '../options/resolved.js'
 import { show } from '../options/show.js'
 import { changesSession, type Session } from '../session/session.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { After, Demand } from './choose.js'
+import { EarlyReads } from './early-reads.js'
 import { ReadRouter } from './read-router.js'
 import { isReadable } from './readable.js'
+
+const isScan = commandIs('scans')
 
 const checkWrite = (write: unknown): PromiseLike<unknown> => {
   if (typeof (write as PromiseLike<unknown> | null)?.then === 'function') return write as PromiseLike<unknown>
@@ -24,6 +29,7 @@ const checkWrite = (write: unknown): PromiseLike<unknown> => {
 /** What it takes to choose a node: a client without sentinels has one server, and none of this. */
 interface Routing {
   readonly router: ReadRouter
+  readonly early: EarlyReads
   readonly delivery: Delivery
   readonly facts: MasterFacts
 }
@@ -65,7 +71,17 @@ export class ClientReads<M extends ReplyMapping> {
       toMaster: (command) => this.#toMaster(command, undefined),
       reject: delivery.notSent,
     })
-    this.#routing = { router, delivery, facts: connector.watch.facts }
+    const { facts } = connector.watch
+    const early = new EarlyReads({
+      redis: internals(client),
+      session,
+      ledger: delivery.ledger,
+      router,
+      clock: systemClock,
+      hasFailed: () => connector.lastError !== undefined,
+      isReadable: (command) => this.#isReadable(command, facts),
+    })
+    this.#routing = { router, early, delivery, facts }
     if (this.#reads.from !== 'master') this.#redirectAll(this.#sendTo(this.#routing, this.#reads))
   }
 
@@ -121,8 +137,8 @@ export class ClientReads<M extends ReplyMapping> {
     return (command, stream, pipeline) => {
       if (command.isRouted || (stream !== undefined && pipeline === undefined)) return this.#toMaster(command, stream)
       // A pipeline with a write goes to the master whole: it may read what it has written.
-      if (stream === undefined) isReadOnly = this.#mayLeaveMaster(command, routing)
-      else if (command.pipelineIndex === 0) isReadOnly = !!pipeline?.every((one) => this.#mayLeaveMaster(one, routing))
+      if (stream === undefined) isReadOnly = this.#mayLeaveMaster([command], demand, routing)
+      else if (pipeline && command.pipelineIndex === 0) isReadOnly = this.#mayLeaveMaster(pipeline, demand, routing)
       if (isReadOnly) {
         command.pipelineIndex = undefined
         return routing.router.send(command, demand)
@@ -133,17 +149,27 @@ export class ClientReads<M extends ReplyMapping> {
   }
 
   /** The main connection starts a lazy client, rejects what comes after the end, and owns transactions. */
-  #mayLeaveMaster(command: Sendable, { delivery, facts }: Routing): boolean {
+  #mayLeaveMaster(commands: readonly Sendable[], demand: Demand, { delivery, facts, early }: Routing): boolean {
     const session = this.#session
     const { status, condition } = internals(this.#client)
-    if (status === 'wait' || !session.isOpen || session.isInMulti || delivery.transactions.isUnderWay) return false
+    if (!session.isOpen || session.isInMulti || delivery.transactions.isUnderWay) return false
     if (condition?.subscriber && condition.protocol !== 3) return false
-    return isReadable(command, facts.commands)
+    if (status === 'ready' || (status !== 'wait' && facts.commands !== UNKNOWN_TABLE))
+      return commands.every((command) => this.#isReadable(command, facts))
+    if (demand.from !== 'master' && !demand.after) early.add(commands, demand)
+    return false
+  }
+
+  /** `undefined` while no server has said what its commands do. */
+  #isReadable(command: Sendable, { commands }: MasterFacts): boolean | undefined {
+    if (commands === UNKNOWN_TABLE) return undefined
+    return isReadable(command, commands) || readOnlyScriptOf(command, this.#client) !== undefined
   }
 
   /** A read that only the master can answer has to see the write of `after` all the same. */
   #mustWait({ name, args }: Sendable, { after }: Demand, { facts: { commands } }: Routing): boolean {
     if (after?.at !== Number.POSITIVE_INFINITY || this.#session.isInMulti || !this.#session.isOpen) return false
-    return commands === UNKNOWN_TABLE ? !changesSession(name) : commands.kindOf(name, args[0]) === 'read'
+    if (commands === UNKNOWN_TABLE) return isScan(name) || !changesSession(name)
+    return commands.kindOf(name, args[0]) === 'read'
   }
 }

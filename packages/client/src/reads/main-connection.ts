@@ -67,7 +67,8 @@ export class MainConnection implements MasterNode {
   send(read: Read): void {
     read.route.owner = this
     if (this.#reads.push(read) >= this.#compactAt) this.unanswered()
-    this.#send(read)
+    // A script that returns from a replica still waits here. It may write although it is declared read-only.
+    if (!(read.route.script && read.isRouted)) this.#send(read)
   }
 
   /** The reads that wait here. Forgets the others. */

@@ -4,12 +4,15 @@ import { afterReading, type Clock } from '../base/clock.js'
 import type { Access } from '../connection/access.js'
 import { closeClient } from '../connection/goodbye.js'
 import { authOf, logOnAnew } from '../credentials/log-on.js'
+import { refusalOf } from '../delivery/retry/refusal.js'
 import { destroySocket, hook, internals, type Sendable } from '../ioredis/internals.js'
+import { sendAs, type WireForm } from '../ioredis/script.js'
 import { takeAll } from '../ioredis/waiting.js'
 import { parseReplication, type ReplicationInfo } from '../server/replication.js'
 import { isOwn, NodeClient } from './node-client.js'
 import { NodeConnector } from './node-connector.js'
 import type { Read } from './read.js'
+import { bySha, bySource, isNoScript, isScriptRead, needsMaster } from './scripts.js'
 
 /** What a connection tells whoever has opened it. */
 export interface NodeEvents {
@@ -17,6 +20,8 @@ export interface NodeEvents {
   measured(connection: NodeConnection, info: ReplicationInfo, askedAt: number): void
   /** The node cannot answer reads now: it is loading, or has lost its master. */
   refused(connection: NodeConnection, read: Read): void
+  /** The node cannot run a script that the master may be able to run. */
+  unable(connection: NodeConnection, read: Read, error: Error): void
   /** The probe is overdue and nothing arrives: the node is frozen, cut off, or busy with a slow command. */
   stalled(connection: NodeConnection): void
   /** The connection is gone for good. */
@@ -37,6 +42,8 @@ const CONNECT_TIMEOUT_MS = 2000
 
 /** A way can become longer: so much of the shortest round trip is forgotten with each question that waits behind no read. */
 const FORGETTING = 1.1
+
+const MAX_SCRIPT_REFUSALS = 10
 
 /** One connection to one node, for reads and for the questions how far it is: opened once and never revived. */
 export class NodeConnection {
@@ -86,7 +93,7 @@ export class NodeConnection {
   }
 
   /** Sends a read, for the database that it was bound to. */
-  send(command: Read): void {
+  send(command: Read, form: WireForm | undefined = command.route.script && bySha(command, command.route.script)): void {
     const db = command.route.database.index ?? 0
     command.route.owner = this
     if (db !== this.#db) {
@@ -95,7 +102,8 @@ export class NodeConnection {
     }
     const { commandTimeout } = this.#parts.client.options
     if (commandTimeout !== undefined) command.setTimeout(commandTimeout)
-    this.#client.sendCommand(command as never)
+    if (form) sendAs(this.#client, command, form)
+    else this.#client.sendCommand(command as never)
   }
 
   /** Asks the node how far it is, unless it owes that answer already. */
@@ -161,7 +169,7 @@ export class NodeConnection {
       scripts: undefined,
       retryStrategy: () => null,
     } as unknown as RedisOptions & { replyMapping?: 'legacy' })
-    client.onRefused = (command) => events.refused(this, command as Read)
+    client.onReadFailed = (command, error) => this.#failed(command as Read, error)
     client.on('error', (error) => {
       this.problem ??= error
     })
@@ -179,6 +187,26 @@ export class NodeConnection {
       () => {},
     )
     return client
+  }
+
+  #failed(read: Read, error: Error): void {
+    if (isScriptRead(read)) this.#scriptFailed(read, error)
+    else if (refusalOf(error)) this.#parts.events.refused(this, read)
+    else read.reject(error)
+  }
+
+  /** A script can return any of these errors itself, so each remedy is limited. */
+  #scriptFailed(read: Read, error: Error): void {
+    const { events, access } = this.#parts
+    const { route, args } = read
+    const mayLoad = isNoScript(error) && route.owner === this && route.loadedOn !== this
+    const source = mayLoad ? (route.script?.lua ?? access.watch.facts.scripts.sourceOf(String(args[0]))) : undefined
+    if (source !== undefined) {
+      route.loadedOn = this
+      this.send(read, bySource(read, source))
+    } else if (needsMaster(error)) events.unable(this, read, error)
+    else if (refusalOf(error) && ++route.refusals <= MAX_SCRIPT_REFUSALS) events.refused(this, read)
+    else read.reject(error)
   }
 
   #takeUnanswered(): readonly Sendable[] {

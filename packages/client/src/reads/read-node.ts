@@ -72,7 +72,10 @@ export class ReadNode implements ReplicaNode {
 
   /** It says that it is a replica, and this far. */
   measured(info: ReplicationInfo, marks: MasterMarks): void {
-    this.isMeasured = info.role === 'slave' && !info.hasNeverSynced
+    // A replica forgets its offset when it begins a full copy. Without a master to compare with, only that shows a copy
+    // that was cut short, which may have left it empty.
+    const mayBeEmpty = info.hasNeverSynced || (!info.linked && info.offset <= 1 && marks.latest === undefined)
+    this.isMeasured = info.role === 'slave' && !mayBeEmpty
     this.isLinked = info.linked
     this.answersAlone ||= info.linked
     this.freshAt = Math.max(this.freshAt, marks.reachedBy(info))

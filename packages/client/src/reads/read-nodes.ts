@@ -6,12 +6,12 @@ import type { Access } from '../connection/access.js'
 import { mayBeUp } from '../sentinels/replica-health.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { MasterMarks } from './lag.js'
-import { NodeConnection } from './node-connection.js'
+import { NodeConnection, type NodeEvents } from './node-connection.js'
 import { ProbeSchedule } from './probe-schedule.js'
 import type { Read } from './read.js'
 import { ReadNode } from './read-node.js'
 
-export interface ReadNodesParts {
+export interface ReadNodesParts extends Pick<NodeEvents, 'unable'> {
   /** Whose reads they are. */
   readonly client: IORedis
   readonly access: Access
@@ -176,6 +176,7 @@ export class ReadNodes {
       events: {
         measured: (connection, info, askedAt) => this.#measured(connection, info, askedAt),
         refused: (connection, read) => this.#refused(connection, read),
+        unable: this.#parts.unable,
         stalled: (connection) => this.#stalled(connection),
         lost: (connection) => this.#lost(connection),
       },

@@ -5,6 +5,7 @@ import type { Access } from '../connection/access.js'
 import { connectionClosed, lostError } from '../delivery/errors.js'
 import type { Sendable } from '../ioredis/internals.js'
 import type { Timing } from '../options/types.js'
+import type { Database } from '../session/database.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
 import type { Demand } from './choose.js'
@@ -13,6 +14,7 @@ import { MainConnection } from './main-connection.js'
 import type { NodeConnection } from './node-connection.js'
 import { isExpensive, type Read, type Route } from './read.js'
 import { ReadNodes } from './read-nodes.js'
+import { prepareScript } from './scripts.js'
 import { TargetSelector } from './target-selector.js'
 
 export interface RouterParts {
@@ -63,12 +65,28 @@ export class ReadRouter implements SideConnections {
   }
 
   /** Binds a read to the session as it is now, and sends it or lets it wait. */
-  send(command: Sendable, demand: Demand): unknown {
-    const route: Route = { demand, database: this.#parts.session.database, owner: undefined, sentAt: 0, losses: 0 }
+  send(command: Sendable, demand: Demand, database: Database = this.#parts.session.database): unknown {
+    const { client, access } = this.#parts
+    const script = prepareScript(command, client, access.watch.facts)
     const read = command as Sendable & { route: Route }
-    read.route = route
+    read.route = { demand, database, script, owner: undefined, sentAt: 0, losses: 0, refusals: 0, loadedOn: undefined }
     this.#route(read)
     return command.promise
+  }
+
+  /** Connects to the nodes ahead of the first read, and starts the time for which the master is waited for. */
+  connect(): void {
+    this.#selector.updateMain(this.#open(), this.#clock.now())
+  }
+
+  get isMasterExpected(): boolean {
+    return this.#main.isExpectedBack(this.#clock.now())
+  }
+
+  /** Whether a replica would take such a read now. */
+  hasReplica(demand: Demand): boolean {
+    const target = this.#selector.select(demand, true, this.#clock.now())
+    return target !== undefined && target !== this.#main
   }
 
   async end(): Promise<void> {
@@ -141,6 +159,13 @@ export class ReadRouter implements SideConnections {
       intervalMs: timing.heartbeatIntervalMs,
       changed: this.#changed,
       refused: (connection, read) => read.route.owner === connection && this.#route(read),
+      unable: (connection, read, error) => {
+        const { route } = read
+        if (route.owner !== connection) return
+        if (route.demand.from === 'master') return read.reject(error)
+        route.demand = { from: 'master', after: route.demand.after }
+        this.#route(read)
+      },
       abandoned: (connection) => {
         for (const read of owedBy(connection)) {
           if (isExpensive(read)) this.#slow.set(read, connection)

@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto'
+
 /** A program that builds a new script for each call must not make every connection slow to open. */
 const MAX_EVALUATED = 100
 const MAX_EVALUATED_LENGTH = 65_536
@@ -7,13 +9,14 @@ const MAX_EVALUATED_LENGTH = 65_536
  * on whichever node is master: all that SCRIPT LOAD has loaded, and the latest that EVAL has run.
  */
 export class LoadedScripts {
-  readonly #loaded = new Set<string>()
-  readonly #evaluated = new Set<string>()
+  /** Each source, with its SHA-1 once that has been needed. */
+  readonly #loaded = new Map<string, string | undefined>()
+  readonly #evaluated = new Map<string, string | undefined>()
 
   /** SCRIPT has succeeded with these arguments. */
   called([subcommand, source]: readonly unknown[]): void {
     const name = String(subcommand).toLowerCase()
-    if (name === 'load') this.#loaded.add(String(source))
+    if (name === 'load') this.#loaded.set(String(source), undefined)
     if (name !== 'flush') return
     this.#loaded.clear()
     this.#evaluated.clear()
@@ -22,13 +25,25 @@ export class LoadedScripts {
   /** EVAL has run this script. */
   evaluated(source: string): void {
     if (source.length > MAX_EVALUATED_LENGTH || this.#evaluated.has(source)) return
-    this.#evaluated.add(source)
-    const [oldest = ''] = this.#evaluated
+    this.#evaluated.set(source, undefined)
+    const [oldest = ''] = this.#evaluated.keys()
     if (this.#evaluated.size > MAX_EVALUATED) this.#evaluated.delete(oldest)
+  }
+
+  /** The script that EVALSHA means by `sha`, if it is one of these. */
+  sourceOf(sha: string): string | undefined {
+    const wanted = sha.toLowerCase()
+    for (const scripts of [this.#loaded, this.#evaluated]) {
+      for (const [source, known] of scripts) {
+        if (known === undefined) scripts.set(source, createHash('sha1').update(source).digest('hex'))
+        if (scripts.get(source) === wanted) return source
+      }
+    }
+    return undefined
   }
 
   /** The commands that load them again. */
   get commands(): string[][] {
-    return [...new Set([...this.#loaded, ...this.#evaluated])].map((source) => ['SCRIPT', 'LOAD', source])
+    return [...new Set([...this.#loaded.keys(), ...this.#evaluated.keys()])].map((source) => ['SCRIPT', 'LOAD', source])
   }
 }

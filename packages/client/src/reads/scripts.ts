@@ -1,0 +1,39 @@
+import type { Redis as IORedis } from 'ioredis'
+import { commandIs } from '../commands/traits.js'
+import type { Sendable } from '../ioredis/internals.js'
+import { readOnlyScriptOf, type WireForm } from '../ioredis/script.js'
+import type { MasterFacts } from '../topology/master-facts.js'
+import type { DefinedScript, Read } from './read.js'
+
+const readsByScript = commandIs('reads-by-script')
+
+/** Returns the defined script of a read, if any. The source of an EVAL_RO is kept for an EVALSHA_RO on another replica. */
+export const prepareScript = (command: Sendable, client: IORedis, facts: MasterFacts): DefinedScript | undefined => {
+  if (command.name.toLowerCase() === 'eval_ro') facts.scripts.evaluated(String(command.args[0]))
+  const script = readOnlyScriptOf(command, client)
+  return script && { lua: script.lua, sha: script.sha, hasEvalRo: facts.commands.kindOf('eval_ro') === 'read' }
+}
+
+export const isScriptRead = ({ name, route }: Read): boolean => route.script !== undefined || readsByScript(name)
+
+/** With EVALSHA_RO the server enforces what the program has declared, even on a writable replica. */
+export const bySha = ({ args }: Read, { sha, hasEvalRo }: DefinedScript): WireForm => ({
+  name: hasEvalRo ? 'evalsha_ro' : 'evalsha',
+  args: args.with(0, sha),
+})
+
+export const bySource = ({ args, route }: Read, lua: string): WireForm => ({
+  name: route.script?.hasEvalRo === false ? 'eval' : 'eval_ro',
+  args: args.with(0, lua),
+})
+
+export const isNoScript = ({ message }: Error): boolean => message.startsWith('NOSCRIPT')
+
+/** The script was loaded on the master alone, the function is not replicated yet, or the replica is older or stricter. */
+const MISSING = /^(?:NOSCRIPT|NOPERM|ERR Function not found|ERR unknown command)/
+
+/** The script writes or publishes, or its `#!lua` line does not say `no-writes`. */
+const WRITES = /(?:^|-)READONLY |Write commands are not allowed from read-only scripts|script with write flag/
+
+/** Whether the master has to decide on a script that has failed on a replica. */
+export const needsMaster = ({ message }: Error): boolean => MISSING.test(message) || WRITES.test(message)
