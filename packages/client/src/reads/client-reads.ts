@@ -8,7 +8,6 @@ import type { Delivery } from '../delivery/delivery.js'
 import { type Commands, commandsThrough, redirect, type Send } from '../delivery/with.js'
 import { internals, type Sendable } from '../ioredis/internals.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
-import { readOnlyScriptOf } from '../ioredis/script.js'
 import { checkReadFrom, FROM_OPTIONS, type FromOptions, type ReadFrom, type ResolvedReads } from '../options/reads.js'
 import type { Resolved } from '../options/resolved.js'
 import { show } from '../options/show.js'
@@ -18,6 +17,7 @@ import type { After, Demand } from './choose.js'
 import { EarlyReads } from './early-reads.js'
 import { ReadRouter } from './read-router.js'
 import { isReadable } from './readable.js'
+import { isReadableScript } from './scripts.js'
 
 const isScan = commandIs('scans')
 
@@ -163,7 +163,7 @@ export class ClientReads<M extends ReplyMapping> {
   /** `undefined` while no server has said what its commands do. */
   #isReadable(command: Sendable, { commands }: MasterFacts): boolean | undefined {
     if (commands === UNKNOWN_TABLE) return undefined
-    return isReadable(command, commands) || readOnlyScriptOf(command, this.#client) !== undefined
+    return isReadable(command, commands) || isReadableScript(command, this.#client as IORedis, commands)
   }
 
   /** A read that only the master can answer has to see the write of `after` all the same. */

@@ -1,4 +1,5 @@
 import type { Redis as IORedis } from 'ioredis'
+import type { CommandTable } from '../commands/command-table.js'
 import { commandIs } from '../commands/traits.js'
 import type { Sendable } from '../ioredis/internals.js'
 import { readOnlyScriptOf, type WireForm } from '../ioredis/script.js'
@@ -7,19 +8,27 @@ import type { DefinedScript, Read } from './read.js'
 
 const readsByScript = commandIs('reads-by-script')
 
+const hasEvalRo = (table: CommandTable): boolean => table.kindOf('eval_ro') === 'read'
+
+/** Without EVAL_RO, a replica lets a script publish, and the master's subscribers would miss the message. */
+export const isReadableScript = (command: Sendable, client: IORedis, table: CommandTable): boolean => {
+  const script = readOnlyScriptOf(command, client)
+  return script !== undefined && (hasEvalRo(table) || !/publish/i.test(script.lua))
+}
+
 /** Returns the defined script of a read, if any. The source of an EVAL_RO is kept for an EVALSHA_RO on another replica. */
 export const prepareScript = (command: Sendable, client: IORedis, facts: MasterFacts): DefinedScript | undefined => {
   if (command.name.toLowerCase() === 'eval_ro') facts.scripts.evaluated(String(command.args[0]))
   const script = readOnlyScriptOf(command, client)
-  return script && { lua: script.lua, sha: script.sha, hasEvalRo: facts.commands.kindOf('eval_ro') === 'read' }
+  return script && { lua: script.lua, sha: script.sha, hasEvalRo: hasEvalRo(facts.commands) }
 }
 
 export const isScriptRead = ({ name, route }: Read): boolean => route.script !== undefined || readsByScript(name)
 
 /** With EVALSHA_RO the server enforces what the program has declared, even on a writable replica. */
-export const bySha = ({ args }: Read, { sha, hasEvalRo }: DefinedScript): WireForm => ({
-  name: hasEvalRo ? 'evalsha_ro' : 'evalsha',
-  args: args.with(0, sha),
+export const bySha = ({ args }: Read, script: DefinedScript): WireForm => ({
+  name: script.hasEvalRo ? 'evalsha_ro' : 'evalsha',
+  args: args.with(0, script.sha),
 })
 
 export const bySource = ({ args, route }: Read, lua: string): WireForm => ({

@@ -67,6 +67,12 @@ it('a readOnly script that writes runs once, on the master, and the replicas kee
   expect(await nodesOf(() => redis.get('key'))).toEqual(namesOf(cluster.replicas))
 })
 
+it("a readOnly script that publishes reaches the master's subscribers", async () => {
+  await using subscriber = new Redis(optionsFor(cluster))
+  await subscriber.subscribe('news')
+  expect(await define("return redis.call('PUBLISH', KEYS[1], 'hello')")('news')).toBe(1)
+})
+
 it.each(['MINE failed', 'NOSCRIPT mine', 'LOADING Redis is loading the dataset in memory'])(
   "a script's own error reaches its caller: %s",
   async (message) => {
