@@ -8,6 +8,7 @@ import { healthOf } from '../sentinels/replica-health.js'
 import { exchange } from '../server/exchange.js'
 import { askRoleAndIdentity } from '../server/role.js'
 import type { Access } from './access.js'
+import { readDirectly } from './direct-reads.js'
 import { dataError, notTheRole, quarantined, refusedError } from './errors.js'
 import { rememberServer } from './server-identity.js'
 import type { ClientSettings } from './settings.js'
@@ -114,6 +115,7 @@ const attempt = async (
     if (access.watch.isDeaf) await reunited(socket, access.watch, cancel.signal)
     // The same word that has ended the waiting may have made the connection useless.
     cancel.signal.throwIfAborted()
+    readDirectly(socket)
     return socket
   } catch (error) {
     socket?.destroy()

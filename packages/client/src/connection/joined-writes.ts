@@ -4,10 +4,13 @@ import { NewsFirst } from './news-first.js'
 import { nativeReading, type Readings, showReadings } from './readings.js'
 
 /**
- * What is joined: nothing; what is written in one tick; or, for programs whose commands come one by one from many
- * callbacks (`enableAutoPipelining`), what is written in one turn of the event loop.
+ * What is joined: nothing; what is written in a tick of more than {@link FEW} writes; what is written in any tick; or, for
+ * programs whose commands come one by one from many callbacks (`enableAutoPipelining`), in one turn of the event loop.
  */
-export type Joining = 'nothing' | 'tick' | 'turn'
+export type Joining = 'nothing' | 'large-tick' | 'tick' | 'turn'
+
+/** Joining this many writes makes client and server take turns, which costs more than the system calls that it saves. */
+const FEW = 3
 
 /** The most that is joined, in characters or bytes. Measured: less costs more system calls, more costs copies. */
 const PORTION = 65_536
@@ -26,8 +29,8 @@ type Write = (this: Socket, data: Data, callback?: () => void) => boolean
 /**
  * Joins what is written to a socket in one tick, by `write` and `end` of its own on this one socket.
  *
- * - A tick is expected to write as much as the one before. A write that is expected to stay alone leaves at once. Others leave
- *   in one at the end of the tick (`process.nextTick`), or as soon as there are enough of them ({@link mostJoined}), or 64 kB.
+ * - A tick is expected to write as much as the one before. If that is too little to join, so many writes leave at once.
+ *   Others leave in one at the end of the tick, or as soon as there are enough of them ({@link mostJoined}), or 64 kB.
  * - Everything leaves in the order of the calls, strings and binary data alike. A write with an encoding or a callback
  *   is passed on as it is, behind everything before it, and so is one that the socket refuses, by an error thrown or
  *   emitted.
@@ -50,6 +53,8 @@ export class JoinedWrites implements Readings {
   #isAwaited = false
   #writesOfTick = 0
   #expected = 1
+  /** How many writes of this tick leave at once. */
+  #unjoined = 1
   #owesDrain = false
   #news: NewsFirst | undefined
 
@@ -123,7 +128,7 @@ export class JoinedWrites implements Readings {
       return Reflect.apply(this.#write, this.#socket, [data, encoding, callback])
     }
     if (this.#writesOfTick++ === 0) this.#awaitEndOfTick()
-    const leavesAtOnce = (this.#expected === 1 && this.#writesOfTick === 1) || this.#joining === 'nothing'
+    const leavesAtOnce = this.#writesOfTick <= this.#unjoined || this.#joining === 'nothing'
     if (leavesAtOnce && this.#outbox.writes === 0 && this.#mayWrite) return this.#write.call(this.#socket, data)
     if (this.#outbox.size + data.length > PORTION) this.#flush()
     this.#outbox.add(data)
@@ -135,13 +140,14 @@ export class JoinedWrites implements Readings {
 
   #awaitEndOfTick(): void {
     if (this.#joining === 'turn') setImmediate(this.#endTick)
-    else if (this.#expected > 1) process.nextTick(this.#endTick)
+    else if (this.#unjoined === 0) process.nextTick(this.#endTick)
     // Where there is probably nothing to join, a microtask ends the tick: it costs less.
     else void RESOLVED.then(this.#endTick)
   }
 
   readonly #endTick = (): void => {
     this.#expected = this.#writesOfTick
+    this.#unjoined = this.#expected <= (this.#joining === 'large-tick' ? FEW : 1) ? this.#expected : 0
     this.#writesOfTick = 0
     this.#advance()
   }

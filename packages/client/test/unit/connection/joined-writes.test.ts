@@ -141,6 +141,24 @@ describe('writes, by what the tick before wrote', () => {
     expect(pair.handed.map((text) => text.split(' ').length - 1)).toEqual(portions)
   })
 
+  it.each([
+    { before: 2, now: 2, portions: [1, 1] },
+    { before: 3, now: 3, portions: [1, 1, 1] },
+    { before: 4, now: 4, portions: [4] },
+    { before: 3, now: 50, portions: [1, 1, 1, 47] },
+  ])(
+    'leave as $portions where $now follow $before, if only large ticks are joined',
+    async ({ before, now, portions }) => {
+      await using pair = await openPair('TCP', 'large-tick')
+      for (const count of [before, now]) {
+        pair.handed.length = 0
+        for (const text of numbers(count)) pair.socket.write(text)
+        await nextTurn()
+      }
+      expect(pair.handed.map((text) => text.split(' ').length - 1)).toEqual(portions)
+    },
+  )
+
   it('leave at once again after a tick that had only one', async () => {
     await using pair = await openPair('TCP')
     for (const count of [8, 1]) {
