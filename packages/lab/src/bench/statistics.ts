@@ -21,6 +21,20 @@ export const summarize = (values: readonly (number | null)[]): Summary => {
 /** The median of numbers that are all there. */
 export const medianOf = (values: readonly number[]): number => summarize(values).median ?? Number.NaN
 
+/** A median, and half the width of its 95 % confidence interval. */
+export interface Estimate {
+  readonly median: number
+  readonly margin: number
+}
+
+/** The interval comes from the ranks of the values, so it assumes no distribution and ignores outliers. */
+export const estimateOf = (values: readonly number[]): Estimate => {
+  const sorted = values.toSorted((a, b) => a - b)
+  const outside = Math.max(0, Math.floor((sorted.length - 1.96 * Math.sqrt(sorted.length)) / 2) - 1)
+  const [low = Number.NaN, high = Number.NaN] = [sorted[outside], sorted.at(-1 - outside)]
+  return { median: medianOf(values), margin: (high - low) / 2 }
+}
+
 /** A value, and where along the way it was measured. */
 export interface Point {
   readonly x: number

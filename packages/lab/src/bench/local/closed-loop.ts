@@ -7,6 +7,7 @@ export type CommandName = 'SET' | 'GET'
 
 /** One measurement. */
 export interface Sample {
+  readonly operations: number
   readonly opsPerSecond: number
   /** User and system time of the whole process, in microseconds. */
   readonly cpuPerOpUs: number
@@ -25,7 +26,15 @@ export interface Load {
 const quantile = (sorted: Float64Array, part: number): number => sorted[Math.floor(sorted.length * part)] ?? 0
 
 /** Runs one client for a while, with nothing else in the process. */
-export const closedLoop = async (client: Client, { command, inFlight, durationMs, value }: Load): Promise<Sample> => {
+export const closedLoop = (client: Client, { command, inFlight, durationMs, value }: Load): Promise<Sample> =>
+  callInLoop((key) => (command === 'SET' ? client.set(key, value) : client.get(key)), inFlight, durationMs)
+
+/** Runs `inFlight` callers for a while. Each has its own key, and awaits one call before it makes the next. */
+export const callInLoop = async (
+  call: (key: string) => Promise<unknown>,
+  inFlight: number,
+  durationMs: number,
+): Promise<Sample> => {
   const latencies: number[] = []
   const started = performance.now()
   const end = started + durationMs
@@ -33,7 +42,7 @@ export const closedLoop = async (client: Client, { command, inFlight, durationMs
   const caller = async (n: number): Promise<void> => {
     const key = `throughput:${n}`
     for (let issued = performance.now(); issued < end; ) {
-      await (command === 'SET' ? client.set(key, value) : client.get(key))
+      await call(key)
       const answered = performance.now()
       latencies.push(answered - issued)
       issued = answered
@@ -51,6 +60,7 @@ export const sampleOf = (
 ): Sample => {
   const sorted = Float64Array.from(latencies).sort()
   return {
+    operations: sorted.length,
     opsPerSecond: (sorted.length / elapsedMs) * 1000,
     cpuPerOpUs: (user + system) / sorted.length,
     p50Ms: quantile(sorted, 0.5),

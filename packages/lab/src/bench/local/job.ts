@@ -1,4 +1,5 @@
 import type { Sample } from '../benchmark.js'
+import type { ResultTable } from './result-table.js'
 import type { ThroughputCase } from './throughput.js'
 
 /** What can be measured. */
@@ -16,7 +17,10 @@ export const KINDS = [
   'staleness',
   'replica-kill',
   'throughput',
+  'few-in-flight',
   'loss-cost',
+  'exactly-once',
+  'cache',
   'import',
   'soak',
 ] as const
@@ -31,7 +35,7 @@ export interface Job {
   readonly run: number
   /** How many failovers there are in it, where it is about many. */
   readonly failovers?: number
-  /** How often each client is measured in each case of `throughput`. */
+  /** How often each client is measured in each case, where the clients take turns. */
   readonly rounds?: number
 }
 
@@ -41,6 +45,7 @@ export interface Findings {
   /** Why these are figures of something else than what was to be measured: they are reported apart. */
   readonly apart?: string
   readonly throughput?: readonly ThroughputCase[]
+  readonly table?: ResultTable
   /** What the samples were made of, to be kept with them. */
   readonly details?: unknown
 }

@@ -1,38 +1,37 @@
 import { Redis } from '@switchmaster/client'
 import { startLocal } from '@switchmaster/e2e'
-import type { Sample } from '../benchmark.js'
-import { medianOf } from '../statistics.js'
-import { OURS } from './clients.js'
-import { closedLoop, type Sample as Measurement } from './closed-loop.js'
-import { LOSS_DEPTHS, LOSS_MODES } from './metrics.js'
-import { interleave } from './throughput.js'
+import { closedLoop } from './closed-loop.js'
+import { interleave, ratioOf } from './interleave.js'
+import { type ResultTable, showRate, showRatio, type Target } from './result-table.js'
+import { sentinelOptions } from './target.js'
 
-const ROUNDS = 12
-/** Several of the client's sampling intervals, so that each measurement pays for its share of the samples. */
-const DURATION_MS = 100
+/** One sampling interval of the client, so that each measurement pays for one sample. */
+const DURATION_MS = 30
 
 /** Compares clients that differ only in how they report lost writes, in alternating order on one master. */
-export const measureLossCost = async (): Promise<readonly Sample[]> => {
+export const measureLossCost = async (rounds: number): Promise<ResultTable> => {
   await using cluster = await startLocal({ replicas: 0, sentinels: 1 })
-  const common = { sentinels: cluster.sentinels.map(({ host, port }) => ({ host, port })), name: cluster.masterName }
+  const common = sentinelOptions(cluster)
   await using off = new Redis({ ...common, failover: { reportLoss: false } })
-  await using noise = new Redis({ ...common, failover: { reportLoss: false } })
+  await using second = new Redis({ ...common, failover: { reportLoss: false } })
   await using on = new Redis(common)
   await using journal = new Redis({ ...common, failover: { journal: true } })
-  const samples: Sample[] = []
-  for (const inFlight of LOSS_DEPTHS) {
+  const rows: string[][] = []
+  const targets: Target[] = []
+  for (const inFlight of [1, 16, 256]) {
     const load = { command: 'SET', inFlight, durationMs: DURATION_MS, value: 'x'.repeat(64) } as const
-    const measure = (redis: Redis) => () => closedLoop(redis, load)
-    const measures = { off: measure(off), on: measure(on), noise: measure(noise), journal: measure(journal) }
-    const found = await interleave(measures, ROUNDS, load)
-    for (const mode of Object.keys(LOSS_MODES) as (keyof typeof LOSS_MODES)[]) {
-      const ratio = (name: keyof Measurement): number =>
-        medianOf(found[mode].map((own, round) => own[name] / (found.off[round]?.[name] ?? Number.NaN)))
-      samples.push(
-        { metric: `loss-${mode}-${inFlight}`, client: OURS, value: 1 / ratio('opsPerSecond') },
-        { metric: `loss-${mode}-${inFlight}-cpu`, client: OURS, value: ratio('cpuPerOpUs') },
-      )
-    }
+    const found = await interleave({ off, on, second, journal }, rounds, (redis) => closedLoop(redis, load))
+    const ratios = [found.on, found.journal, found.second].map((own) => ratioOf(own, found.off))
+    rows.push([String(inFlight), showRate(found.off), ...ratios.map(showRatio)])
+    targets.push(
+      { title: `Default, ${inFlight}`, ratio: ratioOf(found.on, found.off), atLeast: 0.98 },
+      { title: `Journal, ${inFlight}`, ratio: ratioOf(found.journal, found.off), atLeast: 0.85 },
+    )
   }
-  return samples
+  return {
+    title: `loss-cost: SET throughput relative to reportLoss: false, ${rounds} rounds of ${DURATION_MS} ms`,
+    headings: ['In flight', 'Reporting off (ops/s)', 'Default', 'With the journal', 'Second client, reporting off'],
+    rows,
+    targets,
+  }
 }

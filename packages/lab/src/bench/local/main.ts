@@ -4,6 +4,7 @@ import { type Results, runBenchmark } from '../run-benchmark.js'
 import { measureAll, reportApart, samplesOf, unhandledRejectionsOf } from './bench.js'
 import { CLIENTS_COMPARED } from './metrics.js'
 import { type BenchOptions, readOptions, USAGE } from './options.js'
+import { showTable } from './result-table.js'
 import { estimate, schedule } from './schedule.js'
 import { surroundings } from './surroundings.js'
 import { throughputReport } from './throughput-report.js'
@@ -26,6 +27,7 @@ const measure = async (plan: BenchOptions, say: (line: string) => void, signal: 
     samples: samplesOf(all),
     below: [
       throughput.length > 0 ? throughputReport(throughput) : [],
+      ...all.flatMap(({ table }) => (table ? [showTable(table)] : [])),
       [...reportApart(all), ...unhandledRejectionsOf(all)],
     ],
     details: { ...where, all },

@@ -1,6 +1,9 @@
 import { listenForInterrupt, messageOf } from '../../harness.js'
+import { measureCache } from './cache.js'
 import { clientCalled } from './clients.js'
 import { measureConnections } from './connections.js'
+import { measureExactlyOnce } from './exactly-once.js'
+import { measureFewInFlight } from './few-in-flight.js'
 import { measureFrozenSentinel } from './frozen-sentinel.js'
 import { measureHeldWrites } from './held-writes.js'
 import { measureImports } from './import-cost.js'
@@ -54,8 +57,14 @@ const perform = async ({ kind, clients, run, failovers = 0, rounds = 20 }: Job):
       return { samples: await measureReplicaKill(adapters) }
     case 'throughput':
       return { samples: [], throughput: await measureThroughput({ rounds, onCase: tellCase }) }
+    case 'few-in-flight':
+      return { samples: [], table: await measureFewInFlight(rounds) }
     case 'loss-cost':
-      return { samples: await measureLossCost() }
+      return { samples: [], table: await measureLossCost(rounds) }
+    case 'exactly-once':
+      return { samples: [], table: await measureExactlyOnce(rounds) }
+    case 'cache':
+      return { samples: [], table: await measureCache(rounds) }
     case 'import':
       return { samples: await measureImports(adapters) }
     case 'soak':

@@ -34,15 +34,6 @@ export const SCALING_PATHS = {
   after: "from('replica', { after })",
 } as const
 
-/** The numbers of commands in flight at which the cost of loss reporting is measured. */
-export const LOSS_DEPTHS = [1, 16, 256] as const
-/** The clients that are compared with one that has `reportLoss: false`. */
-export const LOSS_MODES = {
-  on: { title: 'reportLoss on', limit: 1.02 },
-  journal: { title: 'journal on', limit: 1.15 },
-  noise: { title: 'second client with reportLoss off (noise)', limit: undefined },
-} as const
-
 const NONE: Goal = { worst: 0 }
 const AFTER_PROMOTION: Goal = { median: 10, worst: 50 }
 const FIRST_ACK = 'time from the promotion to the first write acknowledged by the new master'
@@ -133,17 +124,6 @@ const METRICS: readonly Metric[] = [
   },
   { name: 'replica-kill-worst', title: 'kill -9 of a replica: maximum read latency in the next second', unit: 'ms' },
   { name: 'replica-kill-failed', title: 'kill -9 of a replica: failed reads', unit: 'count', goal: NONE },
-  ...LOSS_DEPTHS.flatMap((depth) =>
-    Object.entries(LOSS_MODES).flatMap(([mode, { title, limit }]): Metric[] => [
-      {
-        name: `loss-${mode}-${depth}`,
-        title: `${title}, ${depth} in flight: time per SET relative to reportLoss off`,
-        unit: 'times',
-        ...(limit === undefined ? {} : { goal: { median: limit } }),
-      },
-      { name: `loss-${mode}-${depth}-cpu`, title: `${title}, ${depth} in flight: relative CPU time`, unit: 'times' },
-    ]),
-  ),
   { name: 'import', title: 'import: CPU time', unit: 'ms', goal: { median: 150 } },
   ...ENTRIES.flatMap(({ name, from }): Metric[] => [
     {

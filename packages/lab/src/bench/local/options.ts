@@ -9,7 +9,7 @@ export const USAGE: string = `Usage: npm run bench [-- OPTIONS]
 
 Compares Redis clients on a local Redis Sentinel cluster.
 
-  --runs N        runs per scenario; throughput makes two rounds per run (default: 10)
+  --runs N        runs per scenario; where clients take turns, it multiplies the rounds (default: 10)
   --client NAME   measure only this client; repeatable: ${KNOWN.map(({ name }) => name).join(', ')}
   --only NAME     run only this scenario; repeatable: ${KINDS.join(', ')}
   --failovers N   number of failovers in the soak scenario (default: 200)

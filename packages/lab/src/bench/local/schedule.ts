@@ -28,8 +28,14 @@ const SHARED: ReadonlySet<Kind> = new Set<Kind>([
   'soak',
 ])
 
-/** Kinds that are about many repetitions themselves. */
-const ONCE: ReadonlySet<Kind> = new Set<Kind>(['throughput', 'soak'])
+/** Kinds in which the clients take turns within one job, with the number of rounds that each run adds. */
+const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
+  throughput: 2,
+  'few-in-flight': 30,
+  'loss-cost': 25,
+  'exactly-once': 5,
+  cache: 5,
+}
 
 /** Those of the clients that a kind is about. */
 const participants = (kind: Kind, clients: readonly string[]): readonly string[] => {
@@ -39,7 +45,10 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
     case 'held':
     case 'scaling':
     case 'throughput':
+    case 'few-in-flight':
     case 'loss-cost':
+    case 'exactly-once':
+    case 'cache':
       return clients.filter((name) => name === OURS)
     case 'reads':
     case 'staleness':
@@ -66,9 +75,11 @@ export const schedule = ({ kinds, clients, runs, failovers }: Plan): readonly Jo
   Array.from({ length: runs }, (_, run) => run).flatMap((run) =>
     kinds.flatMap((kind): readonly Job[] => {
       const order = rotate(participants(kind, clients), run)
-      if (order.length === 0 || (ONCE.has(kind) && run > 0)) return []
+      const rounds = ROUNDS_PER_RUN[kind]
+      const repeatsItself = rounds !== undefined || kind === 'soak'
+      if (order.length === 0 || (repeatsItself && run > 0)) return []
       if (kind === 'soak') return [{ kind, clients: order, run, failovers }]
-      if (kind === 'throughput') return [{ kind, clients: order, run, rounds: 2 * runs }]
+      if (rounds !== undefined) return [{ kind, clients: order, run, rounds: rounds * runs }]
       return SHARED.has(kind)
         ? [{ kind, clients: order, run }]
         : order.map((client): Job => ({ kind, clients: [client], run }))
@@ -104,8 +115,14 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
       return 5 * clients.length
     case 'throughput':
       return 15 * (rounds + 1)
+    case 'few-in-flight':
+      return 3 + 0.5 * rounds
     case 'loss-cost':
-      return 17
+      return 3 + 0.4 * rounds
+    case 'exactly-once':
+      return 5 + 1.1 * rounds
+    case 'cache':
+      return 5 + rounds
     case 'import':
       return 2
     case 'soak':

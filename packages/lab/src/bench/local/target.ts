@@ -13,3 +13,12 @@ export const targetOf = (cluster: LocalCluster, key: string): ClientTarget => ({
   env: { ...cluster.env, REDIS_SENTINELS: cluster.sentinelList },
   key,
 })
+
+/** The options with which our client finds a cluster. */
+export const sentinelOptions = ({
+  sentinels,
+  masterName,
+}: LocalCluster): { sentinels: { host: string; port: number }[]; name: string } => ({
+  sentinels: sentinels.map(({ host, port }) => ({ host, port })),
+  name: masterName,
+})

@@ -40,7 +40,7 @@ export const compare = ({ samples }: ThroughputCase, contestant: Contestant): Co
 export const throughputGoal = ({ inFlight, autoPipelining }: Omit<ThroughputCase, 'samples'>): number => {
   if (autoPipelining) return 1
   if (inFlight >= 512) return 2.5
-  return inFlight >= 64 ? 2 : 0.97
+  return inFlight >= 64 ? 2 : 0.98
 }
 
 const COLUMNS: readonly Column[] = [

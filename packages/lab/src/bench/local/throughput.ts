@@ -4,6 +4,7 @@ import { Redis as IORedis } from 'ioredis'
 import { Redis as Valkey } from 'iovalkey'
 import { createClient } from 'redis'
 import { type Client, type CommandName, closedLoop, type Load, type Sample } from './closed-loop.js'
+import { interleave } from './interleave.js'
 import { RawSocket } from './raw-socket.js'
 
 /** What {@link measureThroughput} can be told. */
@@ -60,7 +61,7 @@ export const measureThroughput = async (options: ThroughputOptions = {}): Promis
       for (const inFlight of depths) {
         for (const command of commands) {
           const load = { command, inFlight, durationMs, value }
-          const samples = await interleave(measures, rounds, load)
+          const samples = await interleave(measures, rounds, (measure) => measure(load))
           const result = { command, inFlight, autoPipelining: enableAutoPipelining, samples }
           cases.push(result)
           onCase?.(result)
@@ -104,20 +105,4 @@ const open = async ({ master, sentinels, masterName: name }: LocalCluster, enabl
     limit.close()
   }
   return { measures, close }
-}
-
-/** Measures each contestant once per round, and reverses the order after each round. */
-export const interleave = async <Name extends string>(
-  measures: Readonly<Record<Name, Measure>>,
-  rounds: number,
-  load: Load,
-): Promise<Record<Name, Sample[]>> => {
-  const names = Object.keys(measures) as Name[]
-  const samples = Object.fromEntries(names.map((name) => [name, []])) as unknown as Record<Name, Sample[]>
-  // The first pass is discarded, because it pays for the compiler.
-  for (const name of names) await measures[name](load)
-  for (let round = 0; round < rounds; round++) {
-    for (const name of round % 2 === 0 ? names : names.toReversed()) samples[name].push(await measures[name](load))
-  }
-  return samples
 }

@@ -4,6 +4,7 @@ import type { ThroughputCase } from '../../../../src/bench/local/throughput.js'
 import { compare, throughputGoal, throughputReport } from '../../../../src/bench/local/throughput-report.js'
 
 const sample = (opsPerSecond: number, cpuPerOpUs: number, p99Ms: number): Sample => ({
+  operations: opsPerSecond,
   opsPerSecond,
   cpuPerOpUs,
   p50Ms: 1,
@@ -50,7 +51,7 @@ describe('throughput', () => {
   it('is to be as much as that of ioredis at least, and a multiple where much is in flight', () => {
     const goal = (inFlight: number, autoPipelining = false) =>
       throughputGoal({ command: 'GET', inFlight, autoPipelining })
-    expect([1, 64, 512].map((inFlight) => goal(inFlight))).toEqual([0.97, 2, 2.5])
+    expect([1, 64, 512].map((inFlight) => goal(inFlight))).toEqual([0.98, 2, 2.5])
     expect([1, 64, 512].map((inFlight) => goal(inFlight, true))).toEqual([1, 1, 1])
   })
 })
