@@ -14,7 +14,7 @@ import { nextAttempt } from './ioredis/next-attempt.js'
 import { override } from './ioredis/override.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
 import { LossReporter } from './loss/reporter.js'
-import type { ExactlyOnce } from './once/exactly-once.js'
+import type { ExactlyOnce, ExactlyOnceParts } from './once/exactly-once.js'
 import type { ResolvedCache } from './options/cache.js'
 import { changesSession, Session } from './session/session.js'
 import { Topology } from './topology/topology.js'
@@ -68,21 +68,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       const { delivery, recovery } = follow(this, connector, origin.resolved, origin.secrets, { send, fail })
       this.#delivery = delivery
       this.#recovery = recovery
-      if (options) {
-        // Most clients do not use it, and load faster without it.
-        const { ExactlyOnce } = require('./once/exactly-once.js') as typeof import('./once/exactly-once.js')
-        const onReplyGone = (command: Sendable) => this.#loss?.executedWithoutReply(command)
-        const redis = internals(this)
-        this.#once = new ExactlyOnce({
-          redis,
-          connector,
-          delivery,
-          clock: systemClock,
-          options,
-          send: write,
-          onReplyGone,
-        })
-      }
+      if (options) this.#once = this.#openOnce({ connector, delivery, options, send: write })
     } else {
       this.#topology = new Topology()
     }
@@ -99,6 +85,13 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       this.#loss = new LossReporter({ client: this, connector, ledger, journal: loss.journal })
     }
     if (origin.resolved.cache) this.#cache = this.#openCache(origin.resolved.cache)
+  }
+
+  /** This layer is loaded only by clients that use it. */
+  #openOnce(parts: Pick<ExactlyOnceParts, 'connector' | 'delivery' | 'options' | 'send'>): ExactlyOnce {
+    const loaded = require('./once/exactly-once.js') as typeof import('./once/exactly-once.js')
+    const onReplyGone = (command: Sendable) => this.#loss?.executedWithoutReply(command)
+    return new loaded.ExactlyOnce({ ...parts, redis: internals(this), clock: systemClock, onReplyGone })
   }
 
   /** The cache and its LRU library are loaded only by clients that use them. */

@@ -106,7 +106,12 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * ```
    */
   abortable<T>(answer: Promise<T>, signal: AbortSignal): Promise<T> {
-    return abortable(answer, signal, (given, error) => insidesOf(this).delivery?.ledger.giveUp(given, error) ?? false)
+    const { ledger, tracker } = insidesOf(this).delivery ?? {}
+    return abortable(
+      answer,
+      signal,
+      (given, error) => ledger?.giveUp(given, error, tracker?.findUnsent(given)) ?? false,
+    )
   }
 
   /**

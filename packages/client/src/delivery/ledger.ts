@@ -129,8 +129,8 @@ export class Ledger {
   }
 
   /** Rejects a single command that still waits and has certainly not been executed. Returns whether there was one. */
-  giveUp(reply: Reply, error: Error): boolean {
-    const command = reply[UNSENT]
+  giveUp(reply: Reply, error: Error, unsent?: Sendable): boolean {
+    const command = reply[UNSENT] ?? unsent
     if (command === undefined || command.isSettled || this.mayHaveRun(command)) return false
     command.reject(error)
     return true

@@ -1,6 +1,8 @@
 import { transactionLost, withOutcome } from '../delivery/errors.js'
 import { refusalOf } from '../delivery/retry/refusal.js'
 import { isScript } from '../delivery/retry/tail.js'
+import { definedScriptOf } from '../ioredis/command.js'
+import { stopBlockingTimeout } from '../ioredis/timeouts.js'
 import type { Acknowledgements } from './acknowledgements.js'
 import type { Backlog } from './backlog.js'
 import type { Chain } from './chain.js'
@@ -32,15 +34,24 @@ export interface Opening {
 /** Sends entries, which must begin at the cursor, and records what the server makes of them. */
 export class Batches {
   readonly #parts: BatchesParts
+  /** The sources of the scripts that ioredis takes for loaded, although they were never sent. */
+  readonly #unloaded = new Set<string>()
 
   constructor(parts: BatchesParts) {
     this.#parts = parts
   }
 
+  /** Gives an entry its reply without sending it. */
+  skip(entry: Entry, reply: unknown, ticket = 0): void {
+    const { command, isSent } = entry
+    if (!isSent && command.name === 'eval' && definedScriptOf(command)) this.#unloaded.add(String(command.args[0]))
+    entry.setReply(reply, ticket)
+  }
+
   sendReads(reads: readonly Entry[]): void {
     const { wire, backlog } = this.#parts
     const { epoch } = backlog
-    this.#number(reads)
+    this.#begin(reads)
     for (const entry of reads) {
       wire.add(entry.data)
       // A read behind a failed batch has not seen its writes.
@@ -50,7 +61,7 @@ export class Batches {
 
   /** Sends writes, and the reads between them, as one transaction. */
   sendBatch(entries: readonly Entry[]): void {
-    this.#number(entries)
+    this.#begin(entries)
     const last = entries.findLast(({ kind }) => kind !== 'read') as Entry
     this.#transact(last.position, entries, (outcome, queued, ticket) => {
       for (const [i, entry] of entries.entries()) {
@@ -64,7 +75,7 @@ export class Batches {
   sendTransaction(entries: readonly Entry[], isWatched: boolean): void {
     const members = entries.slice(1, -1)
     const [multi, exec] = [entries[0], entries.at(-1)] as [Entry, Entry]
-    this.#number(entries)
+    this.#begin(entries)
     this.#transact(exec.position, members, (outcome, queued, ticket, replies) => {
       const hasFailed = outcome.type === 'skipped' || outcome.type === 'refused'
       // The failure has ended the application's WATCH, so a retry would not be guarded.
@@ -79,7 +90,7 @@ export class Batches {
   /** Sends the MULTI of a transaction whose other commands the application has yet to issue. */
   open(multi: Entry): Opening {
     const { wire, marker } = this.#parts
-    this.#number([multi])
+    this.#begin([multi])
     const opening: Opening = { position: multi.position, replies: [] }
     wire.add(marker.opening(opening.position))
     wire.expect(OPENING_REPLIES, (replies) => {
@@ -94,7 +105,7 @@ export class Batches {
     const { wire, acknowledgements, reject } = this.#parts
     const ticket = acknowledgements.issue()
     exec.position = opening.position
-    this.#number([exec])
+    this.#begin([exec])
     wire.add(exec.data)
     wire.expect(1, ([reply]) => {
       const outcome = readOutcome([...opening.replies, reply])
@@ -109,7 +120,8 @@ export class Batches {
   /** Sends a write outside MULTI. Nothing else may be outstanding, or be sent before its reply. */
   sendAlone(entry: Entry): void {
     const { wire, marker, acknowledgements, onResult } = this.#parts
-    this.#number([entry])
+    this.#begin([entry])
+    entry.isUnbatched = true
     wire.add(entry.data)
     wire.expect(1, ([reply]) => {
       // A script can have written before it returns the text of a refusal.
@@ -119,19 +131,33 @@ export class Batches {
         entry.position = 0
         this.#startOver()
         onResult(reply)
-      } else entry.setReply(reply, reply === null && entry.kind === 'blocking' ? 0 : acknowledgements.issue())
+      } else if (entry.kind === 'blocking' && reply === null) entry.setReply(null)
+      else {
+        stopBlockingTimeout(entry.command)
+        entry.setReply(reply, acknowledgements.issue())
+      }
     })
     wire.add(marker.trailer(entry.position))
-    wire.expect(1)
+    wire.expect(2)
   }
 
-  #number(entries: readonly Entry[]): void {
+  #begin(entries: readonly Entry[]): void {
     const { marker, backlog } = this.#parts
+    if (this.#unloaded.size > 0 && entries[0]?.kind !== 'member') this.#loadScripts()
     for (const entry of entries) {
+      entry.isUnbatched = false
       entry.position ||= marker.nextPosition()
       entry.isSent = true
       backlog.cursor = entry.next
     }
+  }
+
+  /** NOSCRIPT would make ioredis retry a script behind later commands. */
+  #loadScripts(): void {
+    const { wire } = this.#parts
+    for (const source of this.#unloaded) wire.add(encode('script', 'load', source))
+    wire.expect(this.#unloaded.size)
+    this.#unloaded.clear()
   }
 
   #transact(

@@ -1,12 +1,14 @@
 import type { Acknowledgements } from './acknowledgements.js'
 import type { Progress } from './doubt.js'
 import { encode, type Marker, readProgress } from './marker.js'
+import type { OldConnections } from './old-connections.js'
 import { isError } from './outcome.js'
 import type { Wire } from './wire.js'
 
 export type ChainState =
   /** No batch may be sent. If `isDue`, the marker is reset even though no write waits. */
   | { readonly type: 'broken'; readonly isDue: boolean }
+  /** No batch may follow yet: if the network delayed both, the reset would let that batch run after its retry. */
   | { readonly type: 'resetting' }
   /** `ticket` covers everything that `progress` shows. */
   | { readonly type: 'linked'; readonly progress: Progress; readonly ticket: number }
@@ -15,6 +17,7 @@ export interface ChainParts {
   readonly wire: Wire
   readonly marker: Marker
   readonly acknowledgements: Acknowledgements
+  readonly oldConnections: OldConnections
   readonly isDurable: boolean
   /** Called after each reset, with the first error among its replies. */
   readonly onReset: (error: Error | undefined) => void
@@ -25,6 +28,7 @@ export class Chain {
   state: ChainState = { type: 'broken', isDue: true }
   readonly #parts: ChainParts
   #isPermitted = false
+  #isFirstReset = true
 
   constructor(parts: ChainParts) {
     this.#parts = parts
@@ -36,7 +40,9 @@ export class Chain {
 
   /** Starts a new chain. The check of permissions ends a WATCH, so it is left out while the application is watching. */
   reset(isWatching: boolean): void {
-    const { wire, marker, acknowledgements, onReset } = this.#parts
+    const { wire, marker, acknowledgements, oldConnections, onReset } = this.#parts
+    if (this.#isFirstReset) oldConnections.opened(wire)
+    this.#isFirstReset = false
     const checks = this.#isPermitted || isWatching ? [] : this.#permissionChecks()
     const commands = [...checks, ...marker.reset()]
     const resetting: ChainState = { type: 'resetting' }

@@ -5,6 +5,7 @@ import { serverOf } from '../connection/server-identity.js'
 import type { Delivery } from '../delivery/delivery.js'
 import { membershipOf } from '../delivery/transactions/transaction.js'
 import type { Internals, Sendable } from '../ioredis/internals.js'
+import { type SocketTimeout, takeSocketTimeout } from '../ioredis/timeouts.js'
 import { Acknowledgements, type AcknowledgementsParts } from './acknowledgements.js'
 import { Backlog, GONE, REJECTED } from './backlog.js'
 import { Batches } from './batches.js'
@@ -16,6 +17,7 @@ import { type Data, type Doubt, type Entry, isExec } from './entry.js'
 import { replyGone, undecided } from './errors.js'
 import { encode, type Marker } from './marker.js'
 import { type Limits, Obstacles, RETRY_MS } from './obstacles.js'
+import type { OldConnections } from './old-connections.js'
 import { Wire } from './wire.js'
 
 export interface ChannelParts extends Pick<AcknowledgementsParts, 'durable'> {
@@ -24,6 +26,7 @@ export interface ChannelParts extends Pick<AcknowledgementsParts, 'durable'> {
   readonly delivery: Delivery
   readonly clock: Clock
   readonly marker: Marker
+  readonly oldConnections: OldConnections
   readonly limits: Limits
   readonly forbidden: (cause: Error) => Error
   /** Gets what ioredis writes. */
@@ -46,6 +49,8 @@ export class Channel {
   readonly #dispatcher: Dispatcher
   readonly #acknowledgements: Acknowledgements
   readonly #obstacles: Obstacles
+  readonly #batches: Batches
+  readonly #socketTimeout: SocketTimeout | undefined
   #isClosed = false
   #stopPolling: (() => void) | undefined
   #stopRefreshing: () => void = () => {}
@@ -64,10 +69,12 @@ export class Channel {
     this.#acknowledgements = acknowledgements
     this.#obstacles = new Obstacles(shared)
     this.#direct = new DirectCommands({ ...shared, chain, onDone: advance, onQuit: () => this.#deleteMarker() })
+    this.#batches = new Batches({ ...shared, marker, chain, onResult: (error) => this.#result(error) })
+    this.#socketTimeout = takeSocketTimeout(redis)
     this.#dispatcher = new Dispatcher({
       ...shared,
       chain,
-      batches: new Batches({ ...shared, marker, chain, onResult: (error) => this.#result(error) }),
+      batches: this.#batches,
       direct: this.#direct,
       table: () => connector.watch.facts.commands,
       isSubscriber: () => Boolean(redis.condition?.subscriber) && redis.condition?.protocol !== 3,
@@ -111,6 +118,7 @@ export class Channel {
     this.#isClosed = true
     this.#stopPolling?.()
     this.#stopRefreshing()
+    this.#socketTimeout?.release()
   }
 
   get #isLeaving(): boolean {
@@ -136,6 +144,7 @@ export class Channel {
     if (acknowledgements.isDue && backlog.hasWrites && this.#mayUseSocket && this.#dispatcher.isFree)
       acknowledgements.request()
     wire.flush()
+    if (wire.owed > 0 || this.#direct.isRunning) this.#socketTimeout?.arm()
     if (backlog.first && !this.#dispatcher.isOccupied) this.#awaitProgress()
     else this.#obstacles.forget()
   }
@@ -177,7 +186,7 @@ export class Channel {
     entry.doubt = undefined
     if (verdict.type === 'unknown') this.#reject(entry, undecided(entry.command.name, verdict.because))
     else if (verdict.type === 'send') this.#parts.delivery.tally.count('resent', entry.command)
-    else entry.setReply(verdict.type === 'reply' ? verdict.value : GONE, ticket)
+    else this.#batches.skip(entry, verdict.type === 'reply' ? verdict.value : GONE, ticket)
     return verdict.type === 'send'
   }
 
@@ -192,7 +201,7 @@ export class Channel {
       if (!command.isSettled) delivery.reject(command, error)
       // The server would go on watching the keys of a transaction that it never gets.
       if (transaction?.watch && isExec(command)) Object.assign(member, { kind: 'direct', data: encode('unwatch') })
-      else member.setReply(REJECTED)
+      else this.#batches.skip(member, REJECTED)
     }
   }
 

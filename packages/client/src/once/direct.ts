@@ -4,11 +4,8 @@ import type { Item, Sendable } from '../ioredis/internals.js'
 import type { Backlog } from './backlog.js'
 import type { Opening } from './batches.js'
 import type { Chain } from './chain.js'
-import type { Entry } from './entry.js'
+import { type Entry, isSelect } from './entry.js'
 import type { Wire } from './wire.js'
-
-/** After these the marker is in another database, or belongs to another user. */
-const MOVES_MARKER: ReadonlySet<string> = new Set(['select', 'reset', 'auth', 'hello'])
 
 export interface DirectParts {
   readonly wire: Wire
@@ -63,13 +60,16 @@ export class DirectCommands {
     for (const command of this.#sent) {
       const event = controlEventOf(command.name)
       const hasFailed = ledger.historyOf(command).hasFailedOnServer
-      if (MOVES_MARKER.has(command.name.toLowerCase())) chain.break()
+      // Each database has a marker of its own.
+      if (isSelect(command) || event === 'reset') chain.break()
       if (event === 'end' || event === 'reset') {
         if (this.opening) chain.break()
         this.endTransaction()
       } else if (hasFailed || this.isInMulti) continue
       else if (event === 'multi') this.isInMulti = true
       else if (event !== undefined) this.isWatching = event === 'watch'
+      // A marker that has been flushed since the last write would abort the transaction.
+      if (event === 'watch') chain.break(true)
     }
     this.#sent = []
   }

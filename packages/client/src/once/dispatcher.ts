@@ -2,7 +2,7 @@ import { type CommandTable, changesData } from '../commands/command-table.js'
 import { controlEventOf } from '../delivery/transactions/states.js'
 import { membershipOf, type Transaction } from '../delivery/transactions/transaction.js'
 import type { Acknowledgements } from './acknowledgements.js'
-import type { Backlog } from './backlog.js'
+import { type Backlog, REJECTED } from './backlog.js'
 import type { Batches } from './batches.js'
 import type { Chain } from './chain.js'
 import type { DirectCommands } from './direct.js'
@@ -44,15 +44,24 @@ const membersFrom = (first: Entry): Entry[] => {
   return members
 }
 
-/** The commands of modules may need to block, which Redis does not allow inside MULTI. */
-const isBatchable = ({ kind, command, isUnbatched }: Entry): boolean =>
-  kind === 'read' ? !command.name.includes('.') : (kind === 'write' || kind === 'message') && !isUnbatched
+/** These remove the marker, or put the marker of another database in its place. */
+const replacesDatabase = ({ command: { name } }: Entry): boolean =>
+  name.length >= 6 && name.length <= 8 && /^(flushall|flushdb|swapdb)$/i.test(name)
+
+const isBatchable = (entry: Entry): boolean => {
+  const { kind, command, needsNoMarker } = entry
+  // The commands of modules may need to block, which Redis does not allow inside MULTI.
+  if (kind === 'read') return !command.name.includes('.')
+  return (kind === 'write' || kind === 'message') && !needsNoMarker && !command.isSettled && !replacesDatabase(entry)
+}
 
 /** Decides what is sent next on one connection. Each step returns whether it has moved on. */
 export class Dispatcher {
   readonly #parts: DispatcherParts
   /** The write that was sent outside a batch, until it has its reply. */
   #alone: Entry | undefined
+  /** The MULTI for which the marker has been reset. */
+  #prepared: Entry | undefined
   #mayWrite = false
 
   constructor(parts: DispatcherParts) {
@@ -90,6 +99,11 @@ export class Dispatcher {
       return false
     }
     if (entry.kind === 'member') return this.#transaction(entry)
+    if (entry.command.isSettled && entry.kind !== 'read') {
+      // Its caller has given up, for example at `commandTimeout`.
+      batches.skip(entry, REJECTED)
+      return true
+    }
     if (entry.doubt) {
       // A read does not wait for a marker that cannot be reset.
       if (entry.kind === 'read' && !this.#mayWrite) entry.doubt = undefined
@@ -97,7 +111,7 @@ export class Dispatcher {
       return entry.doubt === undefined
     }
     if (entry.kind === 'read') batches.sendReads(this.#gather(entry, ({ kind }) => kind === 'read'))
-    else if (entry.kind === 'blocking' || entry.isUnbatched || direct.isWatching) return this.#sendAlone(entry)
+    else if (direct.isWatching || !isBatchable(entry)) return this.#sendAlone(entry)
     else if (this.#isOpen()) batches.sendBatch(this.#gather(entry, isBatchable))
     return entry.isSent
   }
@@ -122,24 +136,23 @@ export class Dispatcher {
   #gather(first: Entry, belongs: (entry: Entry) => boolean): Entry[] {
     const entries = [first]
     let bytes = first.data.length
-    for (let entry = first.next; entry && entries.length < MOST_COMMANDS && bytes < MOST_BYTES; entry = entry.next) {
-      if (!belongs(entry)) break
+    for (let entry = first.next; entry && entries.length < MOST_COMMANDS; entry = entry.next) {
+      bytes += entry.data.length
+      if (bytes > MOST_BYTES || !belongs(entry)) break
       if (entry.doubt && this.#parts.chain.state.type === 'linked') this.#parts.resolve(entry)
       if (entry.hasReply || entry.doubt) break
       entries.push(entry)
-      bytes += entry.data.length
     }
     return entries
   }
 
   #sendAlone(entry: Entry): boolean {
-    const { backlog, batches, acknowledgements } = this.#parts
-    // A full server refuses the marker's reset, too.
-    const isOpen = entry.isUnbatched ? this.#mayWrite && !acknowledgements.shortage : this.#isOpen()
+    const { backlog, batches, chain, acknowledgements } = this.#parts
+    const isOpen = entry.needsNoMarker ? this.#mayWrite && !acknowledgements.shortage : this.#isOpen()
     if (entry !== backlog.first || !isOpen) return false
-    entry.isUnbatched = true
     this.#alone = entry
     batches.sendAlone(entry)
+    if (replacesDatabase(entry)) chain.break()
     return false
   }
 
@@ -150,9 +163,9 @@ export class Dispatcher {
     const { commands } = transactionOf(first) as Transaction
     const hasWrites = commands.some((command) => !isExec(command) && changesData(table(), command))
     if (isExec(first.command)) return this.#commit(first, hasWrites)
-    if (!isEnd(last) && !first.isUnbatched) return this.#open(first)
+    if (!isEnd(last) && !first.needsNoMarker) return this.#open(first)
     if (last.doubt || last.hasReply) return this.#resolveTransaction(members)
-    if (hasWrites && isExec(last.command) && !first.isUnbatched) return this.#sendTransaction(members)
+    if (hasWrites && isExec(last.command) && !first.needsNoMarker) return this.#sendTransaction(members)
     for (const member of members) if (!isExec(member.command) || !hasWrites) member.kind = 'direct'
     return true
   }
@@ -162,7 +175,7 @@ export class Dispatcher {
     if (!this.#isOpen()) return false
     batches.sendTransaction(members, direct.isWatching)
     direct.endTransaction()
-    if (members.some(({ command }) => isSelect(command))) chain.break()
+    if (members.some((member) => isSelect(member.command) || replacesDatabase(member))) chain.break()
     return true
   }
 
@@ -184,8 +197,12 @@ export class Dispatcher {
   }
 
   #open(multi: Entry): boolean {
-    const { backlog, batches, direct } = this.#parts
-    if (multi !== backlog.first || !this.#isOpen()) return false
+    const { backlog, batches, direct, chain } = this.#parts
+    if (multi !== backlog.first) return false
+    // This transaction cannot be sent again if the marker turns out to have been flushed.
+    if (this.#prepared !== multi) chain.break()
+    this.#prepared = multi
+    if (!this.#isOpen()) return false
     direct.opening = batches.open(multi)
     direct.isInMulti = true
     this.#alone = multi
@@ -200,8 +217,7 @@ export class Dispatcher {
       exec.kind = 'direct'
       return true
     }
-    exec.isUnbatched = !opening || isError(opening.replies[2])
-    if (opening && !exec.isUnbatched) batches.commit(exec, opening, isWatching)
+    if (opening && !isError(opening.replies[2])) batches.commit(exec, opening, isWatching)
     else batches.sendAlone(exec)
     this.#alone = exec
     direct.endTransaction()

@@ -46,8 +46,10 @@ export class Entry {
   reply: unknown
   /** The write that the replicas must acknowledge before the reply is delivered; 0 if the reply depends on none. */
   ticket = 0
-  /** Whether it is sent outside a batch, because the server is full or the application is watching keys. */
+  /** Whether it was sent outside a batch. */
   isUnbatched = false
+  /** Whether it is sent although the server refuses the marker, because it is full. */
+  needsNoMarker = false
   /** What is known from an earlier connection, until the marker has been consulted. */
   doubt: Doubt | undefined
   /** The same, kept for the case that this connection is lost as well. */
@@ -62,7 +64,8 @@ export class Entry {
 
   inherit(doubt: Doubt): void {
     this.position = doubt.position
-    this.doubt = doubt
+    // A read without a reply is sent again whatever the marker shows.
+    if (this.kind !== 'read' || doubt.reply) this.doubt = doubt
     this.earlier = doubt
     if (doubt.reply?.isFinal) this.setReply(doubt.reply.value)
   }

@@ -14,6 +14,7 @@ import { doubtOf } from './doubt.js'
 import { type Data, type Doubt, Entry, isExec, kindOf } from './entry.js'
 import { markerForbidden } from './errors.js'
 import { Marker } from './marker.js'
+import { OldConnections } from './old-connections.js'
 import { obstacleOf } from './outcome.js'
 
 /** The doubt stays with a command while it passes through the queues of ioredis and the gate. */
@@ -37,6 +38,7 @@ export class ExactlyOnce implements Tracker {
   readonly #parts: ExactlyOnceParts
   readonly #marker: Marker
   readonly #replicas: RequiredReplicas
+  readonly #oldConnections = new OldConnections()
   #channel: Channel | undefined
   #release: () => void = () => {}
   /** The command that ioredis is writing. */
@@ -96,12 +98,20 @@ export class ExactlyOnce implements Tracker {
       if (isDoubtful)
         command.doubt = isSent && isTracked ? doubtOf(entry, entry.earlier, channel?.history) : entry.earlier
       this.#marker.isContested ||= isSent && !entry.hasReply && entry.kind !== 'read'
+      if (isSent && !entry.hasReply && entry.isUnbatched) this.#oldConnections.lost()
       states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')
     }
     return (command) => {
       const end = membershipOf(command)?.transaction.end
       return (end && states.get(end)) ?? states.get(command) ?? 'untracked'
     }
+  }
+
+  findUnsent(reply: Promise<unknown>): Sendable | undefined {
+    let entry = this.#channel?.backlog.cursor
+    while (entry && entry.command.promise !== reply) entry = entry.next
+    const isSingle = entry?.kind !== 'member' && entry?.kind !== 'direct' && entry?.command.pipelineIndex === undefined
+    return isSingle && !entry?.hasReply ? entry?.command : undefined
   }
 
   readonly #queue = (data: Data): boolean => {
@@ -140,6 +150,7 @@ export class ExactlyOnce implements Tracker {
     const channel = new Channel({
       ...this.#parts,
       marker: this.#marker,
+      oldConnections: this.#oldConnections,
       durable: durable && { timeoutMs: durable.timeoutMs, required: () => this.#replicas.for(durable.replicas) },
       limits: {
         doubtMs: limitMs ?? DURABLE_TIMEOUT_MS,

@@ -70,9 +70,12 @@ export class Marker {
     return `${check}${MULTI}${this.#setTwo}${number(++this.#link)}${LINK}${number(position)}${DONE}`
   }
 
-  /** Follows a write outside a batch. It neither creates the key nor moves it back, because it can arrive late. */
+  /**
+   * The two commands that follow a write outside a batch. They can run much later, behind a command that blocks, so they
+   * never lower the position, and they give an expiry to a key that they may have created.
+   */
   trailer(position: number): string {
-    return encode('zadd', this.key, 'xx', 'gt', position, 'done')
+    return encode('zadd', this.key, 'gt', position, 'done') + encode('pexpire', this.key, this.ttlMs)
   }
 }
 

@@ -74,8 +74,9 @@ export class Obstacles {
     this.#refusal = undefined
     const failure = obstacle === 'forbidden' ? forbidden(error) : error
     for (const entry of backlog) {
-      if (!isWrite(entry) || entry.hasReply || entry.isSent) continue
-      if (obstacle === 'full' && !entry.doubt) entry.isUnbatched = true
+      if (entry.hasReply || entry.isSent) continue
+      if (!isWrite(entry)) entry.doubt = undefined
+      else if (obstacle === 'full' && !entry.doubt) entry.needsNoMarker = true
       else reject(entry, withOutcome(failure, this.#mayHaveRun(entry)))
     }
   }

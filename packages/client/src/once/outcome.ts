@@ -13,11 +13,11 @@ import { OPENING_REPLIES } from './marker.js'
 export type Obstacle = 'moved' | 'not-now' | 'full' | 'forbidden' | 'broken'
 
 export const obstacleOf = (error: Error): Obstacle => {
-  const { message } = error
+  const { message } = causeOf(error)
   if (message.startsWith('ERR WAIT cannot be used with')) return 'moved'
   if (message.startsWith('BUSY ')) return 'not-now'
   if (message.startsWith('OOM ')) return 'full'
-  return refusalOf(error) ?? (message.startsWith('NOPERM ') ? 'forbidden' : 'broken')
+  return refusalOf(causeOf(error)) ?? (message.startsWith('NOPERM ') ? 'forbidden' : 'broken')
 }
 
 export const isError = (reply: unknown): reply is Error => reply instanceof Error

@@ -89,7 +89,9 @@ export class Relay implements AsyncDisposable {
         for (const { from } of links) from.destroy()
       },
       release: async () => {
-        await Promise.all(links.map(({ to, chunks }) => next(to.end(Buffer.concat(chunks)), 'close')))
+        await Promise.all(
+          links.filter(({ to }) => !to.destroyed).map(({ to, chunks }) => next(to.end(Buffer.concat(chunks)), 'close')),
+        )
       },
     }
   }

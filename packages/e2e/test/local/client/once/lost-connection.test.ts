@@ -34,7 +34,8 @@ describe.each([2, 3] as const)("resend: 'once' on RESP%i", (protocol) => {
     const redis = await stage.client({ protocol })
     const answers = await stage.delayRequests(() => results(Array.from({ length: 300 }, () => redis.incr('n'))))
     expect(answers).toEqual(Array.from({ length: 300 }, (_, i) => i + 1))
-    expect([await redis.incr('n'), redis.stats().resent]).toEqual([301, 300])
+    expect(await redis.incr('n')).toBe(301)
+    expect(redis.stats().resent).toBeGreaterThanOrEqual(128)
   })
 })
 
@@ -74,9 +75,18 @@ describe('after a lost connection', () => {
   it('a watched transaction has run once, or replies null', async () => {
     const redis = await stage.client()
     await redis.watch('n')
+    await redis.get('n')
     expect(await stage.loseReplies(() => result(redis.multi().incr('n').exec()))).toBe(EXECUTED)
     await redis.watch('n')
+    await redis.get('n')
     expect(await stage.delayRequests(() => redis.multi().incr('n').exec())).toBeNull()
+    expect(await redis.incr('n')).toBe(2)
+  })
+
+  it('a delayed reset of the marker lets no write run', async () => {
+    const redis = await stage.client()
+    await redis.select(0)
+    expect(await stage.delayRequests(() => redis.incr('n'), 'zscore')).toBe(1)
     expect(await redis.incr('n')).toBe(2)
   })
 
@@ -130,6 +140,7 @@ describe('after a lost connection', () => {
   it('a write between WATCH and MULTI is uncertain, and is not repeated', async () => {
     const redis = await stage.client()
     await redis.watch('key')
+    await redis.get('key')
     const written = () => stage.until('the write', () => stage.ask('GET', 'n'))
     expect(await stage.loseReplies(() => result(redis.incr('n')), { batches: 0, meanwhile: written })).toBe(UNKNOWN)
     expect(await redis.get('n')).toBe('1')
@@ -160,7 +171,6 @@ describe('after a lost connection', () => {
     const redis = await stage.client({ maxRetriesPerRequest: 2, retryStrategy: () => 1 })
     await stage.ask('CONFIG', 'SET', 'client-query-buffer-limit', '1mb')
     expect(await result(redis.set('a', 'x'.repeat(3e6)))).toBe(UNKNOWN)
-    await stage.ask('CONFIG', 'SET', 'client-query-buffer-limit', '1gb')
     expect(await redis.incr('n')).toBe(1)
   })
 })

@@ -101,9 +101,11 @@ export class Stage {
   }
 
   async reset(): Promise<void> {
-    await Promise.all(this.#clients.splice(0).map((redis) => redis.close()))
+    this.relay.hear()
     await this.ask('CONFIG', 'SET', 'maxmemory', 0)
     await this.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
+    await this.ask('CONFIG', 'SET', 'client-query-buffer-limit', '1gb')
+    await Promise.all(this.#clients.splice(0).map((redis) => redis.close()))
     await this.ask('FLUSHALL')
   }
 
