@@ -6,9 +6,12 @@ export type Keys = readonly string[] | 'any'
 
 const isKeyless = commandIs('keyless')
 
-export const keysOf = (command: Pick<Sendable, 'name' | 'getKeys'>): Keys => {
+export const keysOf = (command: Pick<Sendable, 'name' | 'args' | 'getKeys'>): Keys => {
   if (isKeyless(command.name)) return []
+  const { length } = command.args
   const keys = command.getKeys().map(String)
+  // ioredis adds `undefined` to the arguments for a key that is missing, and could not write the command afterwards.
+  ;(command.args as unknown[]).length = length
   return keys.length > 0 ? keys : 'any'
 }
 
