@@ -24,6 +24,7 @@ export const SECTIONS = [
     pages: [
       { file: 'packages/client/README.md', route: 'client/index', title: 'Overview' },
       client('migration', 'Migration'),
+      client('register', 'Without a code change'),
       client('integrations', 'Integrations'),
       client('configuration', 'Configuration'),
       client('retries', 'Retries and ordering'),

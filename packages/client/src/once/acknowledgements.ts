@@ -48,8 +48,9 @@ export class Acknowledgements {
     this.#barrier = this.#issued
   }
 
-  get isDue(): boolean {
-    return !this.isWaiting && this.confirmed < this.#issued
+  /** A new write gets its WAIT at once. It is repeated only while a write waits, because it would hold up reads. */
+  isDue(isWriteWaiting: boolean): boolean {
+    return !this.isWaiting && this.confirmed < this.#issued && (isWriteWaiting || this.#issued > this.#barrier)
   }
 
   /** Sends a WAIT for everything that was sent so far. */

@@ -16,10 +16,10 @@ export class Backlog {
   epoch = 0
   #last: Entry | undefined
 
-  get hasWrites(): boolean {
-    let entry = this.first
-    while (entry && !isWrite(entry)) entry = entry.next
-    return entry !== undefined
+  /** Whether the next delivery or the next send is that of a write. */
+  get isHeldByWrite(): boolean {
+    const { first, cursor } = this
+    return (first !== undefined && isWrite(first)) || (cursor !== undefined && isWrite(cursor))
   }
 
   add(entry: Entry): void {

@@ -78,6 +78,7 @@ export class Channel {
       direct: this.#direct,
       table: () => connector.watch.facts.commands,
       isSubscriber: () => Boolean(redis.condition?.subscriber) && redis.condition?.protocol !== 3,
+      mayBeInterrupted: () => Boolean(redis.condition?.subscriber) && connector.watch.facts.splitsReplies,
       resolve: (entry) => this.#resolve(entry),
     })
     this.#refreshLater()
@@ -141,7 +142,7 @@ export class Channel {
     do {
       if (this.#mayUseSocket) this.#dispatcher.run(this.#obstacles.mayWrite)
     } while (this.#deliver(releasable) && backlog.cursor)
-    if (acknowledgements.isDue && backlog.hasWrites && this.#mayUseSocket && this.#dispatcher.isFree)
+    if (acknowledgements.isDue(backlog.isHeldByWrite) && this.#mayUseSocket && this.#dispatcher.isFree)
       acknowledgements.request()
     wire.flush()
     if (wire.owed > 0 || this.#direct.isRunning) this.#socketTimeout?.arm()

@@ -27,6 +27,8 @@ export interface DispatcherParts {
   readonly table: () => CommandTable
   /** A subscriber on RESP2 gets messages in place of replies, and may send no command of this layer. */
   readonly isSubscriber: () => boolean
+  /** Whether a message for this client could arrive inside the reply to a batch. */
+  readonly mayBeInterrupted: () => boolean
   /** Consults the marker about an entry with a doubt. Returns whether the entry has to be sent. */
   readonly resolve: (entry: Entry) => boolean
 }
@@ -89,7 +91,7 @@ export class Dispatcher {
   }
 
   #step(entry: Entry): boolean {
-    const { backlog, batches, direct, resolve } = this.#parts
+    const { backlog, batches, direct, resolve, mayBeInterrupted } = this.#parts
     if (entry.hasReply) {
       backlog.cursor = entry.next
       return true
@@ -111,7 +113,7 @@ export class Dispatcher {
       return entry.doubt === undefined
     }
     if (entry.kind === 'read') batches.sendReads(this.#gather(entry, ({ kind }) => kind === 'read'))
-    else if (direct.isWatching || !isBatchable(entry)) return this.#sendAlone(entry)
+    else if (direct.isWatching || !isBatchable(entry) || mayBeInterrupted()) return this.#sendAlone(entry)
     else if (this.#isOpen()) batches.sendBatch(this.#gather(entry, isBatchable))
     return entry.isSent
   }

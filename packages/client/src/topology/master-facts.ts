@@ -38,6 +38,11 @@ export class MasterFacts {
     this.#runId = masterRunId
   }
 
+  /** Before 7.2, Redis puts a message for the client that has caused it into the middle of EXEC's reply. */
+  get splitsReplies(): boolean {
+    return !/redis_version:(7\.[2-9]|[89]|\d\d)/.test(this.#software)
+  }
+
   /** A connection to a master stands: sees to it that the commands of its version are known. */
   async learnCommands(software = '', ask: () => Promise<unknown>): Promise<void> {
     this.#software = software

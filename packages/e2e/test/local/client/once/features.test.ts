@@ -188,3 +188,18 @@ it.each(['command', 'info'])('a user without %s gets the reply to a read after a
   const pipeline = () => piped(redis.pipeline().incr('n').get('n'))
   expect(await stage.loseReplies(pipeline)).toEqual([EXECUTED, '1'])
 })
+
+it('a subscriber on RESP3 receives its own messages between its writes', async () => {
+  const redis = await stage.client({ protocol: 3 })
+  const messages: string[] = []
+  redis.on('message', (_, message) => messages.push(message))
+  await redis.subscribe('channel')
+  const answers = [redis.incr('n'), redis.publish('channel', 'a'), redis.incr('n'), redis.publish('channel', 'b')]
+  expect([await results(answers), await redis.ping(), messages]).toEqual([[1, 1, 2, 1], 'PONG', ['a', 'b']])
+})
+
+it.each(['safe', 'once'] as const)('a command without its key is retried as it was with %s', async (resend) => {
+  const redis = await stage.client({ resend })
+  const answers = await stage.delayRequests(() => results([redis.call('get'), redis.get('n'), redis.incr('n')]), 'incr')
+  expect([answers[0], await soon(redis.ping())]).toEqual(['ERR', 'PONG'])
+})
