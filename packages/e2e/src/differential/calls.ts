@@ -183,6 +183,10 @@ export const anyCall: fc.Arbitrary<CallDraw> = callsOf(
 /** A command that writes data and does not block. */
 export const anyWrite: fc.Arbitrary<CallDraw> = callsOf(templateIn(WRITES.slice(0, 20)))
 
+/** Every read, on the keys and in the style of a draw. */
+export const everyRead = (draw: CallDraw): readonly CallDraw[] =>
+  READS.map((template) => ({ ...draw, template: TEMPLATES.indexOf(template) }))
+
 /** A command that gives the server a script or a function, and a command that calls it by name. */
 export const anyLoadAndCall: fc.Arbitrary<readonly CallDraw[]> = fc
   .tuple(anyCall, fc.constantFrom([loadScript, evalSha], [evalScript, evalSha], [loadFunction, callFunction]))

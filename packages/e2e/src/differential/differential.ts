@@ -11,10 +11,10 @@ const print = (text: string): boolean => process.stdout.write(`${text}\n`)
 
 /** Runs the seeds and prints the result. Resolves with whether the run has passed. */
 export const differential = async (options: DifferentialOptions, signal: AbortSignal): Promise<boolean> => {
-  const { seeds, jobs, shrinkSeconds } = options
+  const { seeds, mode, jobs, shrinkSeconds } = options
   await using rig = await Rig.start()
   const verdicts = new Map<number, Verdict>()
-  const draws = seeds.map((seed) => ({ seed, drawn: draw(seed) }))
+  const draws = seeds.map((seed) => ({ seed, drawn: draw(seed, mode) }))
   let switches = 0
   for (const kind of ['switchover', 'failover'] as const) {
     const waiting = draws.filter(({ drawn }) => drawn.kind === kind)
@@ -43,5 +43,12 @@ export const differential = async (options: DifferentialOptions, signal: AbortSi
   print(`\n${all.length - failures.length} of ${all.length} seeds equal on ${rig.server}.\n${describeCoverage(all)}`)
   if (failures.length > 0) print(`Seeds that differ: ${failures.map(([seed]) => seed).join(',')}`)
   if (!all.some(hasMetSwitch)) print('No command ran during a switch, so this run proves nothing. Run more seeds.')
-  return failures.length === 0 && all.some(hasMetSwitch)
+  const hits = all.reduce((sum, { cacheHits }) => sum + cacheHits, 0)
+  if (mode === 'cache')
+    print(
+      hits > 0
+        ? `${hits} reads were served from the cache.`
+        : 'No read was served from the cache, so this run proves nothing.',
+    )
+  return failures.length === 0 && all.some(hasMetSwitch) && (mode !== 'cache' || hits > 0)
 }

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import type { Action } from './action.js'
+import { CACHE_ACTIONS } from './cache-actions.js'
 import { CLIENT_ACTIONS, closing } from './client-actions.js'
 import { CONNECTION_ACTIONS, collectMessages } from './connection-actions.js'
 import { MOMENTS, type SwitchKind } from './moments.js'
@@ -8,9 +9,15 @@ import type { ProgramOptions } from './side.js'
 
 type Commands = Iterable<fc.Command<Program, undefined>>
 
+/** Optional features of the client that a run can turn on for all its programs. */
+export const MODES = ['default', 'durable', 'cache'] as const
+
+export type Mode = (typeof MODES)[number]
+
 /** What a seed has drawn. fast-check keeps what it needs for shrinking beside each value. */
 export interface Draw {
   readonly kind: SwitchKind
+  readonly mode: Mode
   readonly options: fc.Value<ProgramOptions>
   readonly commands: fc.Value<Commands>
 }
@@ -37,9 +44,13 @@ const anyOptions: fc.Arbitrary<ProgramOptions> = fc.record({
   unaware: fc.constantFrom(false, false, true),
 })
 
-const anyAction = fc.oneof(...CLIENT_ACTIONS, ...CONNECTION_ACTIONS, { arbitrary: closing, weight: 1 })
-const anyCommands = (): fc.Arbitrary<Commands> =>
-  fc.commands([anyAction], { maxCommands: 100, size: 'max', disableReplayLog: true })
+const ACTIONS = [...CLIENT_ACTIONS, ...CONNECTION_ACTIONS, { arbitrary: closing, weight: 1 }]
+const anyCommands = (mode: Mode): fc.Arbitrary<Commands> =>
+  fc.commands([fc.oneof(...ACTIONS, ...(mode === 'cache' ? CACHE_ACTIONS : []))], {
+    maxCommands: 100,
+    size: 'max',
+    disableReplayLog: true,
+  })
 
 /** Like `fc.sample`, but keeps the context for shrinking. */
 const generate = <T>(arbitrary: fc.Arbitrary<T>, seed: number): fc.Value<T> => {
@@ -58,21 +69,31 @@ const generate = <T>(arbitrary: fc.Arbitrary<T>, seed: number): fc.Value<T> => {
 }
 
 /** Draws the program of a seed. Every third seed runs through `SENTINEL FAILOVER`. */
-export const draw = (seed: number): Draw => ({
+export const draw = (seed: number, mode: Mode = 'default'): Draw => ({
+  mode,
   kind: seed % 3 === 0 ? 'failover' : 'switchover',
   options: generate(anyOptions, seed),
-  commands: generate(anyCommands(), -seed),
+  commands: generate(anyCommands(mode), -seed),
 })
 
 /** fast-check wraps each command, to note whether it has run. */
 const momentOf = (wrapper: fc.Command<Program, undefined>): number =>
   MOMENTS.indexOf((Reflect.get(wrapper, 'cmd') as Action).moment)
 
+/** The options of a mode. With `durable`, the drawn retry policy has no use, so it chooses the number of replicas. */
+const optionsOf = (mode: Mode, { resend }: ProgramOptions): Partial<ProgramOptions> => {
+  if (mode === 'default') return {}
+  // A cache needs RESP3, and its reads go to the master.
+  if (mode === 'cache')
+    return { protocol: 3, readFrom: 'master', cache: { maxEntries: 1000, maxBytes: 2 ** 20, ttlMs: 60_000 } }
+  return { resend: 'once', durable: { replicas: resend === 'safe' ? 1 : resend === 'all' ? 'all' : 'majority' } }
+}
+
 /** Turns a draw into steps, for a server of the given version. */
-export const compile = ({ kind, options, commands }: Draw, namespace: string, version: number): Program => {
+export const compile = ({ kind, mode, options, commands }: Draw, namespace: string, version: number): Program => {
   // Only switchover() stops the old master, so only there is it safe for a client to ignore the sentinels' news.
   const unaware = options.value_.unaware && kind === 'switchover'
-  const program = new Program({ ...options.value_, unaware }, namespace, version)
+  const program = new Program({ ...options.value_, ...optionsOf(mode, options.value_), unaware }, namespace, version)
   const inOrder = [...commands.value_].sort((one, other) => momentOf(one) - momentOf(other))
   fc.modelRun(() => ({ model: program, real: undefined }), inOrder)
   program.advanceTo('healthy')
@@ -85,10 +106,12 @@ const MOST_CANDIDATES = 1500
 /** Simpler variants of a draw that has been compiled. */
 export const simplerThan = (drawn: Draw): readonly Draw[] => [
   ...[...anyOptions.shrink(drawn.options.value_, drawn.options.context)].map((options) => ({ ...drawn, options })),
-  ...[...anyCommands().shrink(drawn.commands.value_, drawn.commands.context).take(MOST_CANDIDATES)].map((commands) => ({
-    ...drawn,
-    commands,
-  })),
+  ...[...anyCommands(drawn.mode).shrink(drawn.commands.value_, drawn.commands.context).take(MOST_CANDIDATES)].map(
+    (commands) => ({
+      ...drawn,
+      commands,
+    }),
+  ),
 ]
 
 const DEFAULTS: ProgramOptions = {

@@ -2,9 +2,11 @@ import { Option } from 'commander'
 import { readRange } from '../explore/options.js'
 import { wholeNumber } from '../terminal/arguments.js'
 import { commandLine } from '../terminal/command-line.js'
+import { MODES, type Mode } from './draw.js'
 
 interface Values {
   readonly seeds?: string
+  readonly mode: Mode
   readonly jobs: string
   readonly shrinkSeconds: string
   readonly shrink: boolean
@@ -17,6 +19,7 @@ const COMMAND_LINE = commandLine<Values>('npm run differential --', (command) =>
         'changes. Every reply, every error and the final data must be equal. REDIS_SERVER_BIN selects the server.',
     )
     .option('--seeds <a-b>', 'the programs to run: 17, 1-20 or 3,7,10-12 (default: 60 from a random start)')
+    .addOption(new Option('--mode <name>', 'the client option to turn on').choices(MODES).default('default'))
     .option('--jobs <n>', 'number of programs that run through the same failover', '20')
     .option('--shrink-seconds <n>', 'how long to shrink each of the first three failures', '60')
     .addOption(new Option('--shrink').default(true).hideHelp())
@@ -27,6 +30,7 @@ export const USAGE: string = COMMAND_LINE.usage
 
 export interface DifferentialOptions {
   readonly seeds: readonly number[]
+  readonly mode: Mode
   readonly jobs: number
   /** 0 turns shrinking off. */
   readonly shrinkSeconds: number
@@ -40,6 +44,7 @@ export const readOptions = (args: readonly string[]): DifferentialOptions | unde
   const { values } = parsed
   return {
     seeds: [...new Set((values.seeds ?? `${first}-${first + 59}`).split(',').flatMap(readRange))],
+    mode: values.mode,
     jobs: wholeNumber('jobs', values.jobs),
     shrinkSeconds: values.shrink ? wholeNumber('shrink-seconds', values.shrinkSeconds) : 0,
   }

@@ -22,6 +22,7 @@ export interface Verdict {
   readonly program: Program
   readonly difference: Difference | undefined
   readonly encounters: Encounters
+  readonly cacheHits: number
   /** The documented signals that the client gave. */
   readonly signals: readonly Signal[]
 }
@@ -31,6 +32,9 @@ const FAILOVER_EVENTS: Readonly<Record<string, Moment>> = {
   '+failover-state-wait-promotion': 'promoted',
   '+promoted-slave': 'released',
 }
+
+/** The marker of a client with `resend: 'once'`, in any database, with or without the key prefix. */
+const MARKER = /^db\d+ (app:)?switchmaster:once:/
 
 const withConnection = async <T>({ host, port }: ClusterNode, use: (redis: Redis) => Promise<T>): Promise<T> => {
   const redis = new Redis({ host, port, protocol: 2, retryStrategy: null })
@@ -98,7 +102,8 @@ export class Rig implements AsyncDisposable {
       await Promise.race([Promise.all(runs.map(({ subject }) => subject.waiting.promise)), patience()])
       await this.#replaceMaster(kind, progress)
       const traces = await playing
-      const data = await withConnection(this.#cluster.master, readData)
+      const stored = await withConnection(this.#cluster.master, readData)
+      const data = draws.some(({ mode }) => mode === 'durable') ? stored.filter(([key]) => !MARKER.test(key)) : stored
       const expected = await Promise.all(
         runs.map(({ program, reference }, index) => play(program, reference, patience(), traces[index])),
       )
@@ -115,7 +120,7 @@ export class Rig implements AsyncDisposable {
         const signals = program.steps.flatMap(({ unavoidable }) =>
           unavoidable?.isSignalled(actual.trace) ? [unavoidable.signal] : [],
         )
-        return { drawn, program, difference, encounters: subject.encounters, signals }
+        return { drawn, program, difference, encounters: subject.encounters, cacheHits: subject.cacheHits, signals }
       })
     } finally {
       await Promise.all(runs.flatMap(({ subject, reference }) => [subject.dispose(), reference.dispose()]))

@@ -14,7 +14,9 @@ export interface ProgramOptions {
   readonly lazyConnect: boolean
   readonly enableOfflineQueue: boolean
   readonly readFrom: ReadFrom
-  readonly resend: 'safe' | 'all' | 'none'
+  readonly resend: 'safe' | 'all' | 'none' | 'once'
+  readonly durable?: NonNullable<Options['durable']>
+  readonly cache?: NonNullable<Options['cache']>
   /** The client ignores the sentinels' early news, and learns of a switchover when the old master refuses a write. */
   readonly unaware: boolean
 }
@@ -70,7 +72,7 @@ export abstract class Side {
 
   protected abstract create(): IORedis
   abstract from(name: string, nodes: ReadFrom, options?: FromOptions): object
-  abstract with(resend: ProgramOptions['resend']): object
+  abstract with(resend: Exclude<ProgramOptions['resend'], 'once'>): object
   abstract durable(): object
   abstract borrow<T>(use: (redis: IORedis) => Promise<T>): Promise<T>
   abstract close(): Promise<void>
@@ -157,6 +159,10 @@ export class Subject extends Side {
     return sumOf([...this.connections.keys()].map((name) => this.#client(name).stats()))
   }
 
+  get cacheHits(): number {
+    return this.connections.has('redis') ? (this.#client('redis').stats().cache?.hits ?? 0) : 0
+  }
+
   /** Whether a connection has been replaced by a new one. */
   hasMoved(name: string): boolean {
     return this.connections.has(name) && this.#client(name).stats().reconnects > 0
@@ -170,7 +176,7 @@ export class Subject extends Side {
     return this.#client(name).from(nodes, options)
   }
 
-  with(resend: ProgramOptions['resend']): object {
+  with(resend: Exclude<ProgramOptions['resend'], 'once'>): object {
     return this.#client('redis').with({ resend })
   }
 
@@ -182,6 +188,7 @@ export class Subject extends Side {
     this.#pool ??= createPool({
       ...this.#settings,
       readFrom: 'master',
+      cache: false,
       pool: { max: 2, acquireTimeoutMs: PATIENCE_MS },
     })
     return this.#pool.use(use)

@@ -8,3 +8,13 @@ it('gives random programs the replies and data of plain ioredis through planned 
   expect(output).toMatch(/[1-9]\d* commands held, [1-9]\d* refused/)
   expect(code).toBe(0)
 })
+
+// These seeds share one switchover. The run itself fails if no command meets it, or if the cache serves no read.
+it.for(['durable', 'cache'])('does so with the option %s', async (mode, { signal }) => {
+  const { code, output } = await runDifferential(
+    ['--mode', mode, '--seeds', '1,2,4,5,7,8,10,11', '--no-shrink'],
+    signal,
+  )
+  expect(output).toContain('8 of 8 seeds equal')
+  expect(code).toBe(0)
+})

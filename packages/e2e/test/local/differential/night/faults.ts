@@ -1,7 +1,10 @@
+import type { Mode } from '../../../../src/differential/draw.js'
 import type { Defect } from '../../explore/planted/defects.js'
 
-/** Faults that the client once had. `found` matches the report of a difference that this fault causes. */
-export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number })[] = [
+const STALE_READ = /^ {2}at +reply.*(get|exists|range|smembers|bitcount).*\n {2}client +(?!.*error)/im
+
+/** Faults that the client once had, or could have. `found` matches the report of a difference that this fault causes. */
+export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number; readonly mode?: Mode })[] = [
   {
     name: 'a retried transaction names its script by a hash that the new master lacks',
     found: /^ {2}at .*exec.*\n {2}client .*NOSCRIPT/im,
@@ -28,7 +31,7 @@ export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number 
     name: 'a read overtakes a refused write',
     // If any program is paused at a script, the demoted master refuses reads too, and hides this fault.
     jobs: 2,
-    found: /^ {2}at +reply.*(get|exists|range|smembers|bitcount).*\n {2}client +(?!.*error)/im,
+    found: STALE_READ,
     changes: [
       {
         file: 'delivery/retry/plan.js',
@@ -48,5 +51,23 @@ export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number 
         by: 'database: ((client) => ({ get index() { return client.condition?.select ?? 0 } }))(this.#parts.client),',
       },
     ],
+  },
+  {
+    name: "an exactly-once batch ends the application's WATCH",
+    mode: 'durable',
+    found: /^ {2}at .*exec.*\n.*\n {2}ioredis +null/im,
+    changes: [{ file: 'once/dispatcher.js', replace: ' || direct.isWatching)', by: ')' }],
+  },
+  {
+    name: "the cache ignores the server's invalidations",
+    mode: 'cache',
+    found: STALE_READ,
+    changes: [{ file: 'cache/client-cache.js', replace: '(keys) => this.#invalidate(keys)', by: '() => {}' }],
+  },
+  {
+    name: "the cache waits for the server to invalidate the client's own write",
+    mode: 'cache',
+    found: STALE_READ,
+    changes: [{ file: 'cache/client-cache.js', replace: 'this.#invalidate(command.getKeys());', by: ';' }],
   },
 ]

@@ -12,7 +12,15 @@ test.for(FAULTS)('the differential test finds that $name', { timeout: 15 * 60_00
   try {
     let found: string | undefined
     for (const seeds of BATCHES) {
-      const args = ['--seeds', seeds, '--jobs', String(fault.jobs ?? 20), '--no-shrink']
+      const args = [
+        '--seeds',
+        seeds,
+        '--jobs',
+        String(fault.jobs ?? 20),
+        '--mode',
+        fault.mode ?? 'default',
+        '--no-shrink',
+      ]
       const { code, output } = await runDifferential(args, context.signal, copy)
       found = output.match(/^seed \d+ differs.*\n.*\n.*\n.*/gm)?.find((report) => fault.found.test(report))
       if (found === undefined) continue
