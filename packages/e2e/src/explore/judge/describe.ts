@@ -5,6 +5,7 @@ const DURABLE_COUNTS = [
   ['repeated', 'repeated'],
   ['uncertain', 'uncertain'],
   ['uncertainMessages', 'uncertain messages'],
+  ['repeatedMessages', 'repeated messages'],
   ['executed', 'executed without a reply'],
   ['notExecuted', 'not executed'],
 ] as const

@@ -1,14 +1,33 @@
-import type { Rule } from './played.js'
+import type { Played, Rule } from './played.js'
+
+/** The messages that the subscriber received, in order. */
+export const heardIn = ({ reports }: Played): readonly number[] =>
+  reports.flatMap((report) => (report.kind === 'message' ? [Number(report.value)] : []))
+
+/** With `resend: 'once'`, a message is sent again only to a master that lacks it, so a broken connection is not enough. */
+const metAnotherMaster = ({ calls, reports, evidence, run }: Played, message: number): boolean => {
+  const call = calls.find(({ id }) => id === message)
+  if (call === undefined || !('at' in call.settled)) return false
+  const { issuedAt, settled } = call
+  const changes = [
+    ...reports.filter((line) => line.kind === 'topology' && ['switched', 'rolled-back'].includes(line.event)),
+    ...evidence.filter((line) => line.kind === 'exit' && run.nodes.some(({ name }) => name === line.node)),
+  ]
+  return changes.some(({ at }) => issuedAt <= at && at <= settled.at)
+}
 
 /**
  * A subscriber hears messages in the order in which they were published one after the other, and each of them once: twice only
  * where a connection was lost with the answer to PUBLISH, which is sent again unless `resend` is `'none'`.
  */
-export const messages: Rule = ({ run, reports }) => {
-  const heard = reports.flatMap((report) => (report.kind === 'message' ? [Number(report.value)] : []))
+export const messages: Rule = (played) => {
+  const { run } = played
+  const heard = heardIn(played)
+  const mayResend = (message: number): boolean =>
+    run.client.resend === 'once' ? metAnotherMaster(played, message) : run.client.resend === 'safe'
   return heard.flatMap((value, index) => {
     const before = heard[index - 1] ?? 0
-    const mayRepeat = value === before && run.client.resend === 'safe' && !['planned', 'healthy'].includes(run.class)
+    const mayRepeat = value === before && mayResend(value) && !['planned', 'healthy'].includes(run.class)
     if (value > before || mayRepeat || run.client.resend === 'all') return []
     return [`message ${value} was received after ${before}`]
   })

@@ -9,6 +9,8 @@ export interface DurableFigures {
   readonly uncertain: number
   /** `PUBLISH` calls that were rejected with `UNCERTAIN_WRITE`. They are not part of `uncertain`. */
   readonly uncertainMessages: number
+  /** Messages that the subscriber received again. They are not part of `repeated`. */
+  readonly repeatedMessages: number
 }
 
 /** The result of checking a schedule. */

@@ -2,6 +2,7 @@ import type { Call, Durability, Settlement } from '../../record.js'
 import { executionsIn } from '../executions.js'
 import { describeWrite, droppedElements } from '../loss-rules/missing.js'
 import { unreported } from '../loss-rules/reported.js'
+import { heardIn } from '../messages.js'
 import { order } from '../order.js'
 import type { Acknowledged, Played } from '../played.js'
 import type { DurableFigures } from '../verdict.js'
@@ -57,6 +58,7 @@ export const judgeDurable = (
   const rejected = played.calls.filter(isRejected)
   const executed = rejected.filter(({ settled }) => settled.outcome === 'executed').map(asAcknowledged)
   const lost = [...missing, ...executed.filter((call) => executions(call) === 0)]
+  const heard = heardIn(played)
   const inOrder = { ...played, calls: [...played.calls, ...executed] }
   return {
     rules: {
@@ -79,6 +81,7 @@ export const judgeDurable = (
         .length,
       uncertain: rejected.filter(isUncertainWrite).length,
       uncertainMessages: rejected.filter(isUncertainMessage).length,
+      repeatedMessages: heard.length - new Set(heard).size,
     },
   }
 }

@@ -114,3 +114,21 @@ it('a crash does not excuse a queue element that nobody received', () => {
   const calls = [{ ...call(1, 'queue', 850, acknowledged(860, OLD)), key: 'taken' }]
   expect(verdictOf('all', { calls, contents: { offered: ['1'] } }, CRASH).broken).toEqual(['droppedElements'])
 })
+
+it.each([
+  [1000, []],
+  [500, ['messages']],
+])('a message arrives twice only if the master changed during its call: switched at %d', (at, broken) => {
+  const message = { kind: 'message', at: 900, channel: 'news', value: '1' } as const
+  const switched = {
+    kind: 'topology',
+    at,
+    event: 'switched',
+    detail: { to: { host: '127.0.0.1', port: 7001 } },
+  } as const
+  const own = {
+    calls: [call(1, 'publish', 850, acknowledged(1100, NEW, 1))],
+    reports: [...ending, message, message, switched],
+  }
+  expect(verdictOf('all', own)).toMatchObject({ broken, figures: { durable: { repeatedMessages: 1 } } })
+})
