@@ -1,4 +1,4 @@
-import type { Options, Redis, Topology } from '@switchmaster/client'
+import type { Options, Redis, Topology, WritesLostEvent } from '@switchmaster/client'
 import type { ClientAdapter, ClientTarget, TrafficClient } from './adapter.js'
 import { clientHere } from './client-here.js'
 import { DURABLE_MS, sentinelOptions, trafficOf } from './ioredis.js'
@@ -21,6 +21,8 @@ const FAILOVER_STATES = [
 /** An open Switchmaster client, which also exposes its view of the cluster. */
 export interface SwitchmasterTraffic extends TrafficClient {
   readonly topology: Topology
+  /** Listens to this client's `writes-lost` reports. */
+  watchLoss(listener: (report: WritesLostEvent) => void): void
 }
 
 /** Makes a client the way a program in a pod does: with the address from the environment, and from nothing else. */
@@ -41,7 +43,8 @@ interface SwitchmasterAdapter extends ClientAdapter {
   open(target: ClientTarget): SwitchmasterTraffic
 }
 
-const adapter = (name: string, options: Options): SwitchmasterAdapter => ({
+/** Switchmaster with these options. */
+export const switchmasterWith = (name: string, options: Options): SwitchmasterAdapter => ({
   name,
   open: ({ env, key }) => {
     const redis = fromEnvironment(env, options)
@@ -51,6 +54,7 @@ const adapter = (name: string, options: Options): SwitchmasterAdapter => ({
     return {
       ...traffic,
       topology,
+      watchLoss: (listener) => void redis.on('writes-lost', listener),
       durable: (id) => durable.rpush(key, id),
       watchState: (listener) => {
         for (const state of FAILOVER_STATES) topology.on(state, () => listener(state))
@@ -61,10 +65,10 @@ const adapter = (name: string, options: Options): SwitchmasterAdapter => ({
 })
 
 /** Switchmaster with default options: `new Redis()`. */
-export const switchmaster: SwitchmasterAdapter = adapter('switchmaster', {})
+export const switchmaster: SwitchmasterAdapter = switchmasterWith('switchmaster', {})
 
 /** Switchmaster that holds writes while it cannot reach a majority of the sentinels. */
-export const switchmasterIsolationFence: SwitchmasterAdapter = adapter('switchmaster-isolation-fence', {
+export const switchmasterIsolationFence: SwitchmasterAdapter = switchmasterWith('switchmaster-isolation-fence', {
   failover: { isolation: 'fence' },
 })
 

@@ -5,6 +5,7 @@ const COLOURS = {
   sentinels: 'yellow',
   topology: 'cyan',
   switchmaster: 'green',
+  'once + durable': 'green',
   'plain ioredis': 'magenta',
 } as const
 

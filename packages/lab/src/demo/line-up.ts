@@ -1,6 +1,10 @@
 import type { Topology } from '@switchmaster/client'
 import { type ClientPlace, type Cluster, ioredis, switchmaster } from '@switchmaster/e2e'
-import { Contender } from './contender.js'
+import { switchmasterWith } from '../harness.js'
+import { Contender, type Label } from './contender.js'
+import type { Bounds } from './reports.js'
+
+const durable = switchmasterWith('switchmaster-once-durable', { resend: 'once', durable: { replicas: 1 } })
 
 /** The clients that go through a fault together, each writing to a list of its own. */
 export interface LineUp {
@@ -9,20 +13,31 @@ export interface LineUp {
   readonly topology: Topology
 }
 
-/** Makes both clients from the same environment and sets their writers to work. */
-export const lineUp = (cluster: Cluster, occasion: string, place: ClientPlace | undefined): LineUp => {
+/** Makes the clients from the same environment and starts their writers. A partition, which has a place, gets a durable one too. */
+export const lineUp = (
+  cluster: Cluster,
+  occasion: string,
+  place: ClientPlace | undefined,
+  onLoss: (label: Label, report: Bounds) => void,
+): LineUp => {
   const { env } = place ?? cluster
   const home = `${cluster.master.host}:${cluster.master.port}`
-  const key = (name: string): string => `${occasion}:${name}`
+  const openOurs = (label: Label, adapter: typeof switchmaster) => {
+    const key = `${occasion}:${label}`
+    const client = adapter.open({ env, key })
+    client.watchLoss((report) => onLoss(label, report))
+    return { contender: new Contender(label, key, client, home), topology: client.topology }
+  }
   const open = (): LineUp => {
-    const ours = switchmaster.open({ env, key: key('switchmaster') })
-    const theirs = ioredis.open({ env, key: key('ioredis') })
+    const { contender, topology } = openOurs('switchmaster', switchmaster)
+    const key = `${occasion}:ioredis`
     return {
       contenders: [
-        new Contender('switchmaster', key('switchmaster'), ours, home),
-        new Contender('plain ioredis', key('ioredis'), theirs, home),
+        contender,
+        ...(place ? [openOurs('once + durable', durable).contender] : []),
+        new Contender('plain ioredis', key, ioredis.open({ env, key }), home),
       ],
-      topology: ours.topology,
+      topology,
     }
   }
   return place ? place.run(open) : open()

@@ -7,7 +7,7 @@ import type { Feed } from './feed.js'
 import { type NameOf, narrateSentinel } from './narrate.js'
 import type { Stage } from './stage.js'
 
-/** How long to go on after both clients have come back. */
+/** How long to go on after all clients have come back. */
 const EPILOGUE_MS = 400
 /** Without an acknowledgement for this long a client is as good as silent. */
 const SILENT_MS = 500
@@ -47,10 +47,11 @@ export const observe = async (
   if (fault.partitionMs) feed.say(performance.now(), 'fault', 'the network is restored')
   const bound = AbortSignal.any([signal, AbortSignal.timeout(observeMs)])
   await Promise.all(contenders.map((contender) => contender.settled(bound))).catch(() => signal.throwIfAborted())
-  // Switchmaster can only report the loss once it has reached the new master, so --quick does not cut that short.
+  // Switchmaster can only report the loss once it has reached the new master, and a durable write only resumes there, so --quick does not cut that short.
   if (fault.partitionMs) {
     const limit = AbortSignal.any([signal, AbortSignal.timeout(REPORT_TIMEOUT_MS)])
-    await contenders[0]?.settled(limit).catch(() => signal.throwIfAborted())
+    const ours = contenders.filter(({ label }) => label !== 'plain ioredis')
+    await Promise.all(ours.map((contender) => contender.settled(limit))).catch(() => signal.throwIfAborted())
   }
   const now = performance.now()
   for (const contender of contenders) {

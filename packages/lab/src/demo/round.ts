@@ -8,27 +8,32 @@ import { type NameOf, narrateTopology } from './narrate.js'
 import { observe } from './observe.js'
 import { type Outcome, outcomeOf } from './outcome.js'
 import { LEAD_MS } from './picture.js'
-import { type Bounds, Reports } from './reports.js'
+import { type Bounds, showBounds } from './reports.js'
 import type { Stage } from './stage.js'
 import { Watch } from './watch.js'
 
-/** What a fault meant to each client, and how much loss Switchmaster reported. */
+/** What a fault meant to each client, and the losses that the clients reported. */
 export interface RoundResult {
   readonly outcomes: readonly Outcome[]
-  readonly reported: Bounds
+  readonly reports: readonly (Bounds & { readonly client: string })[]
 }
 
-/** Lets both clients go through a fault together, and says what it meant to each of them. */
+/** Lets the clients go through a fault together, and says what it meant to each of them. */
 export const runRound = async (fault: Fault, stage: Stage): Promise<RoundResult> => {
   const { cluster, screen, signal } = stage
   const { master } = cluster
   const feed = new Feed(screen)
   const nameOf: NameOf = (address) =>
     cluster.nodes.find(({ host, port }) => `${host}:${port}` === address)?.name ?? address
+  const reports: RoundResult['reports'][number][] = []
   const { contenders, topology } = lineUp(
     cluster,
     fault.name,
     fault.partitionMs ? await cluster.place(PLACE) : undefined,
+    (client, report) => {
+      reports.push({ ...report, client })
+      feed.say(performance.now(), client, `writes-lost: ${showBounds(report)} acknowledged writes`)
+    },
   )
   await using _clients = {
     [Symbol.asyncDispose]: async () => void (await Promise.all(contenders.map((contender) => contender.stop()))),
@@ -39,13 +44,12 @@ export const runRound = async (fault: Fault, stage: Stage): Promise<RoundResult>
     contenders,
     Math.min(fault.observeMs, stage.observeAtMostMs) + (fault.partitionMs ?? 0),
   )
-  using reports = new Reports((text) => feed.say(performance.now(), 'switchmaster', text))
 
   watch.phase = `warming up with ${WRITERS} writers per client`
   await Promise.all(contenders.map((contender) => contender.warmUp(signal)))
   await sleep(LEAD_MS, undefined, { signal })
 
-  watch.phase = 'waiting until both clients write to the new master'
+  watch.phase = 'waiting until the clients write to the new master'
   watch.begin()
   const faultAt = performance.now()
   await observe(fault, { stage, contenders, feed, nameOf })
@@ -64,5 +68,5 @@ export const runRound = async (fault: Fault, stage: Stage): Promise<RoundResult>
     return history && final ? [outcomeOf(label, history, final, faultAt)] : []
   })
   watch.end(outcomes)
-  return { outcomes, reported: reports.total }
+  return { outcomes, reports }
 }

@@ -51,7 +51,7 @@ const whatIsLeft = async (): Promise<readonly string[]> => [
 const rowsOf = (output: string): readonly (readonly string[])[] => {
   const lines = output.split('\n')
   const rule = lines.findIndex((line) => line.startsWith('-----'))
-  return lines.slice(rule + 1, rule + 9).map((line) => line.trim().split(/ {2,}/))
+  return lines.slice(rule + 1, rule + 10).map((line) => line.trim().split(/ {2,}/))
 }
 
 it('the demo shows both clients through four faults, ends with a table, and leaves nothing', async () => {
@@ -67,6 +67,7 @@ it('the demo shows both clients through four faults, ends with a table, and leav
     ['frozen master', 'switchmaster', ...figures],
     ['plain ioredis', ...figures],
     ['partition', 'switchmaster', ...figures],
+    ['once + durable', expect.stringMatching(/^\d.* m?s$/), expect.any(String), '0', expect.stringMatching(/^0/)],
     ['plain ioredis', ...figures],
   ])
   const [lost = 0, atLeast = 0, atMost = atLeast] = (rowsOf(output())[6] ?? [])

@@ -26,7 +26,7 @@ const unanswered = op(STOPPED_AT + 200, 'unknown')
 const printed = (ops: Op[]): string | undefined => {
   const final = { survivors: ops.map(({ id }) => id) } as unknown as FinalState
   const outcome = outcomeOf('client', { startedAt: 0, stoppedAt: STOPPED_AT, ops }, final, FAULT_AT)
-  const [, , row = ''] = summary([{ fault: 'fault', outcomes: [outcome], reported: { atLeast: 0, atMost: 0 } }], 100)
+  const [, , row = ''] = summary([{ fault: 'fault', outcomes: [outcome], reports: [] }], 100)
   return stripVTControlCharacters(row).split(/ {2,}/)[2]
 }
 
