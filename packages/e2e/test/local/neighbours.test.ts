@@ -21,5 +21,6 @@ it('unmodified BullMQ 5 and NestJS applications lose nothing in a planned failov
   const only = ['bullmq-5', '@nestjs/bullmq'].flatMap((name) => ['--only', name])
   const args = [MAIN, '--client', 'register', '--fault', 'planned failover', ...only]
   const { stdout } = await promisify(execFile)(process.execPath, args)
-  expect(stdout.match(/\| 0 lost, 0 twice, 0 rejected of/g)).toHaveLength(2)
+  // A job can be added twice, because register resends every command whose outcome is unknown.
+  expect(stdout.match(/\| 0 lost, \d+ twice, 0 rejected of/g)).toHaveLength(2)
 })

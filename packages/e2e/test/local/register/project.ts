@@ -13,6 +13,7 @@ const PACKAGES = {
   ioredis: 'packages/client/node_modules/ioredis',
   'ioredis-5': 'neighbours/node_modules/ioredis-5',
   'ioredis-6': 'neighbours/node_modules/ioredis',
+  bullmq: 'neighbours/node_modules/bullmq-5',
 }
 
 export interface Ran {
