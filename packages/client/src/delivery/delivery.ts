@@ -1,7 +1,7 @@
 import { SwitchmasterError } from '../base/errors.js'
 import { changesData } from '../commands/command-table.js'
 import { isExpiry } from '../commands/idempotent.js'
-import { deliverReply, divertReply } from '../ioredis/command.js'
+import { deliverReply, detach, divertReply } from '../ioredis/command.js'
 import type { FlushOptions, Item, Sendable } from '../ioredis/internals.js'
 import { isOfHandshake } from '../ioredis/own-command.js'
 import { stillWaiting } from '../ioredis/waiting.js'
@@ -131,7 +131,11 @@ export class Delivery {
       this.changeover.reconsider()
     }
     // ioredis rejects a queued EXEC unless its MULTI is in the same queue.
-    else if (ledger.has('left-behind')) ledger.put('left-behind', ledger.take('queued'))
+    else if (ledger.has('left-behind')) {
+      const queued = ledger.take('queued')
+      // With a tracker a pipeline can be sent in part, and ioredis would reject the rest.
+      ledger.put('left-behind', this.tracker ? queued.map(detach) : queued)
+    }
   }
 
   /** The next connection is ready, and ioredis is about to send its queues. */

@@ -45,7 +45,7 @@ export class WaitConnection {
     this.#parent = parent
     this.#clock = clock
     this.#counter = new ReplicaCounter(clock)
-    const { username, password, connectionName, durable }: Options = parent.options
+    const { username, password, connectionName } = parent.options
     this.client = parent.duplicate({
       lazyConnect: false,
       // The first WAIT is issued while this connection is being opened, although its parent is ready.
@@ -53,8 +53,6 @@ export class WaitConnection {
       enableAutoPipelining: false,
       readFrom: 'master',
       cache: false,
-      // This connection counts the replicas itself.
-      ...(durable ? { durable: undefined, resend: 'once' } : {}),
       db: this.#database,
       ...(connectionName ? { connectionName } : {}),
     })

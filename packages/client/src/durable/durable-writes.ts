@@ -10,6 +10,7 @@ import type { Method } from '../ioredis/command-view.js'
 import { internals } from '../ioredis/internals.js'
 import type { WritesLostEvent } from '../loss/report.js'
 import type { ReplicaCount } from '../options/once.js'
+import type { Options } from '../options/types.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
 import { type Client, WaitConnection } from './connection.js'
@@ -53,7 +54,8 @@ export class DurableWrites implements SideConnections {
     this.parent = parent as Client
     this.#session = session
     this.#clock = clock
-    this.required = new RequiredReplicas(() => this.parent.topology.replicas.length, clock)
+    const { connector } = internals(parent)
+    this.required = new RequiredReplicas(connector instanceof TopologyConnector ? connector.watch : undefined, clock)
     this.#main = commandsThrough(parent as IORedis, (command) => {
       command.isRouted = true
       return internals(parent).sendCommand(command)
@@ -90,7 +92,10 @@ export class DurableWrites implements SideConnections {
       const probe = isDiverted ? undefined : this.#joinProbe()
       const reply = await write
       // The replicas are known only once there is a master.
-      await this.#confirm(client, probe, { ...demand, replicas: this.required.for(demand.replicas) })
+      const replicas = this.required.for(demand.replicas)
+      const { durable }: Options = this.parent.options
+      const isConfirmed = durable && this.required.for(durable.replicas) >= replicas
+      if (!isConfirmed) await this.#confirm(client, probe, { ...demand, replicas })
       return reply
     } finally {
       this.#pending--

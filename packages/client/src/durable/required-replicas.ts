@@ -1,3 +1,4 @@
+import { type Address, sameAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import type { ReplicaCount } from '../options/once.js'
 
@@ -9,15 +10,25 @@ export const replicasFor = (count: ReplicaCount, known: number): number => {
   return Math.max(1, count === 'all' ? known : Math.ceil(known / 2))
 }
 
+interface Watch {
+  readonly master: Address | undefined
+  readonly replicas: readonly Address[]
+  readonly facts: { readonly isProvisional: boolean }
+}
+
+/** While a failover spreads, the lists name the new master, first in place of the old one and then beside it. */
+const countReplicas = ({ master, replicas, facts }: Watch): number =>
+  replicas.filter((replica) => facts.isProvisional || !sameAddress(replica, master)).length
+
 /** Turns `'majority'` and `'all'` into a number. A shorter list of replicas counts only once it has lasted. */
 export class RequiredReplicas {
-  readonly #listed: () => number
+  readonly #watch: Watch | undefined
   readonly #clock: Clock
   #known = 0
   #fewerSince: number | undefined
 
-  constructor(listed: () => number, clock: Clock) {
-    this.#listed = listed
+  constructor(watch: Watch | undefined, clock: Clock) {
+    this.#watch = watch
     this.#clock = clock
   }
 
@@ -27,7 +38,7 @@ export class RequiredReplicas {
   }
 
   observe(): void {
-    const [listed, now] = [this.#listed(), this.#clock.now()]
+    const [listed, now] = [this.#watch ? countReplicas(this.#watch) : 0, this.#clock.now()]
     this.#fewerSince = listed < this.#known ? (this.#fewerSince ?? now) : undefined
     if (this.#fewerSince === undefined || now - this.#fewerSince >= REDISCOVERY_MS) this.#known = listed
   }

@@ -6,7 +6,7 @@ import { stopBlockingTimeout } from '../ioredis/timeouts.js'
 import type { Acknowledgements } from './acknowledgements.js'
 import type { Backlog } from './backlog.js'
 import type { Chain } from './chain.js'
-import type { Entry } from './entry.js'
+import { type Entry, isExec } from './entry.js'
 import { encode, type Marker, OPENING_REPLIES } from './marker.js'
 import { isError, type Outcome, readOutcome } from './outcome.js'
 import type { Wire } from './wire.js'
@@ -143,7 +143,7 @@ export class Batches {
 
   #begin(entries: readonly Entry[]): void {
     const { marker, backlog } = this.#parts
-    if (this.#unloaded.size > 0 && entries[0]?.kind !== 'member') this.#loadScripts()
+    if (this.#unloaded.size > 0 && !isExec((entries[0] as Entry).command)) this.#loadScripts()
     for (const entry of entries) {
       entry.isUnbatched = false
       entry.position ||= marker.nextPosition()

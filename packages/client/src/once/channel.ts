@@ -220,7 +220,7 @@ export class Channel {
   #refreshLater(): void {
     const { clock, marker } = this.#parts
     this.#stopRefreshing = clock.after(marker.ttlMs / 4, () => {
-      this.#chain.break(true)
+      if (!this.isResetting) this.#chain.break(true)
       this.#refreshLater()
       this.advance()
     })

@@ -193,7 +193,7 @@ export class Dispatcher {
     for (const [i, member] of members.slice(0, -1).entries()) {
       // This connection has to end in the database that the transaction has selected.
       if (isSelect(member.command) && exec.ticket > 0) member.kind = 'direct'
-      else if (!member.hasReply) member.setReply(Buffer.from(i === 0 ? 'OK' : 'QUEUED'))
+      else if (!member.hasReply) this.#parts.batches.skip(member, Buffer.from(i === 0 ? 'OK' : 'QUEUED'))
     }
     return true
   }

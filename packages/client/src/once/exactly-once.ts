@@ -53,7 +53,7 @@ export class ExactlyOnce implements Tracker {
     this.#parts = parts
     parts.delivery.tracker = this
     this.#marker = new Marker(`${redis.options.keyPrefix ?? ''}${options.marker.prefix}`, options.marker.ttlMs)
-    this.#replicas = new RequiredReplicas(() => parts.connector.watch.replicas.length, clock)
+    this.#replicas = new RequiredReplicas(parts.connector.watch, clock)
     hook(redis, 'setStatus', (base, status, argument) => {
       if (status === 'ready' && !redis.options.monitor) this.#open()
       base(status, argument)

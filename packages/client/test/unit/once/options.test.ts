@@ -3,6 +3,7 @@ import { RequiredReplicas, replicasFor } from '../../../src/durable/required-rep
 import { resolve } from '../../../src/options/resolve.js'
 
 const sentinels = [{ host: 's1', port: 26379 }]
+const node = (port: number) => ({ host: 'redis', port })
 const resolved = (options: object) => resolve([{ sentinels, ...options }], {}, () => '')
 
 describe('the options', () => {
@@ -43,10 +44,13 @@ describe('the number of required replicas', () => {
   })
 
   it('rises at once, and falls only when the sentinels have had time to find the replicas again', () => {
-    let [listed, now] = [2, 0]
-    const required = new RequiredReplicas(() => listed, { now: () => now, after: () => () => {} })
+    let now = 0
+    const watch = { master: node(0), replicas: [node(1)], facts: { isProvisional: false } }
+    const required = new RequiredReplicas(watch, { now: () => now, after: () => () => {} })
     const at = (time: number, count: number) => {
-      ;[now, listed] = [time, count]
+      now = time
+      // The lists can still name the node that has become the master.
+      watch.replicas = Array.from({ length: count + 1 }, (_, port) => node(port))
       return required.for('all')
     }
     expect([at(0, 2), at(1, 3), at(2, 0), at(9000, 3), at(9001, 2), at(24_000, 2), at(24_001, 2)]).toEqual([

@@ -88,3 +88,10 @@ it.each([{}, { durable: { replicas: 1 } }])('a failover and a switchover are inv
   })
   await Promise.all([...writers, changes])
 })
+
+it("'all' asks for no more replicas than there are after a switchover", async () => {
+  const redis = await stage.client({ durable: { replicas: 'all', timeoutMs: 5000 }, natMap: undefined })
+  await redis.switchover()
+  await stage.cluster.waitHealthy({ hurry: true })
+  expect(await result(redis.incr('n'))).toBe(1)
+})

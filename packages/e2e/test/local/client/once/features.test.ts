@@ -203,3 +203,18 @@ it.each(['safe', 'once'] as const)('a command without its key is retried as it w
   const answers = await stage.delayRequests(() => results([redis.call('get'), redis.get('n'), redis.incr('n')]), 'incr')
   expect([answers[0], await soon(redis.ping())]).toEqual(['ERR', 'PONG'])
 })
+
+it('a long pipeline whose socket fails in the middle is completed after a failed attempt to connect', async () => {
+  const redis = await stage.client()
+  const { relay } = stage
+  const pipeline = redis.pipeline(Array.from({ length: 1000 }, () => ['incr', 'n']))
+  for (let i = 0; i < 20; i++) await redis.ping()
+  const { passed } = relay
+  relay.deafen()
+  relay.cut()
+  const answers = piped(pipeline)
+  await stage.until('the next attempt', () => relay.passed > passed)
+  relay.cut()
+  relay.hear()
+  expect([...new Set(await answers)].filter((answer) => typeof answer !== 'number')).toEqual([])
+})
