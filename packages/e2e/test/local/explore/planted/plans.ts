@@ -37,6 +37,33 @@ const during = (leadMs: number, ...faults: readonly Fault[]): Plan => ({
 
 const busy = (shortTurns: number): Fault => ({ kind: 'busy', turnsMs: [...Array(shortTurns).fill(40), 1200] })
 
+const DURABLE: Omit<Plan, 'steps' | 'lastsMs'> = {
+  ...HEALTHY,
+  class: 'network',
+  client: { ...HEALTHY.client, resend: 'once', durable: { replicas: 'all', timeoutMs: 45_000 } },
+  cluster: { ...HEALTHY.cluster, downAfterMs: 2000, failoverTimeoutMs: 4000, persists: true },
+}
+
+/** Connections break while the replies to executed writes are on their way. */
+export const LOST_REPLIES: Plan = {
+  ...DURABLE,
+  steps: [0, 700, 1400, 2100].flatMap((atMs): Step[] => [
+    { atMs, fault: { kind: 'delay', one: 'master', other: 'client', ms: 300, forMs: 250 } },
+    { atMs: atMs + 200, fault: { kind: 'reset', one: 'client', other: 'master' } },
+  ]),
+  lastsMs: 2800,
+}
+
+/** The master goes on without its replicas, and then crashes. */
+const UNREPLICATED: Pick<Plan, 'steps' | 'lastsMs'> = {
+  steps: [
+    { atMs: 200, fault: { kind: 'cut', one: 'master', other: 'replica-0', how: 'reset', forMs: 3000 } },
+    { atMs: 200, fault: { kind: 'cut', one: 'master', other: 'replica-1', how: 'reset', forMs: 3000 } },
+    { atMs: 1700, fault: { kind: 'kill', target: 'master', signal: 'SIGKILL', backAfterMs: 6000 } },
+  ],
+  lastsMs: 7700,
+}
+
 export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
   {
     name: 'after a stall, the client writes before it reads the sentinel events',
@@ -83,12 +110,25 @@ export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
       ...HEALTHY,
       class: 'network',
       cluster: { ...HEALTHY.cluster, downAfterMs: 2000, failoverTimeoutMs: 4000, persists: true },
-      steps: [
-        { atMs: 200, fault: { kind: 'cut', one: 'master', other: 'replica-0', how: 'reset', forMs: 3000 } },
-        { atMs: 200, fault: { kind: 'cut', one: 'master', other: 'replica-1', how: 'reset', forMs: 3000 } },
-        { atMs: 1700, fault: { kind: 'kill', target: 'master', signal: 'SIGKILL', backAfterMs: 6000 } },
-      ],
-      lastsMs: 7700,
+      ...UNREPLICATED,
     },
+  },
+  {
+    name: 'an exactly-once client ignores its marker and resends',
+    found: /was executed 2 times/,
+    changes: [{ file: 'once/doubt.js', replace: 'const isExecuted = ', by: 'const isExecuted = false && ' }],
+    plan: LOST_REPLIES,
+  },
+  {
+    name: 'an exactly-once client never finds its marker',
+    found: /^uncertain: /,
+    changes: [{ file: 'once/marker.js', replace: 'score === null ?', by: 'true ?' }],
+    plan: LOST_REPLIES,
+  },
+  {
+    name: 'a durable client skips WAIT',
+    found: /^durable write lost: /,
+    changes: [{ file: 'once/acknowledgements.js', replace: 'parts.durable ? 0', by: 'false ? 0' }],
+    plan: { ...DURABLE, ...UNREPLICATED },
   },
 ]
