@@ -1,4 +1,4 @@
-import { createLRU } from 'lru.min'
+import type { createLRU } from 'lru.min'
 import type { CacheLimits } from '../options/cache.js'
 
 /** Roughly what a slot or an entry takes besides its strings. */
@@ -50,7 +50,9 @@ export class Store {
 
   constructor(limits: CacheLimits) {
     this.#limits = limits
-    this.#slots = createLRU<string, Slot>({
+    // The published bundle would load an imported package for every client.
+    const lru = require('lru.min') as typeof import('lru.min')
+    this.#slots = lru.createLRU<string, Slot>({
       max: Math.min(FIRST_CAPACITY, limits.maxEntries),
       onEviction: (_key, slot) => {
         this.#bytes -= slot.bytes
