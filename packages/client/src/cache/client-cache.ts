@@ -3,7 +3,7 @@ import type { CacheStats } from '../delivery/tally.js'
 import type { Sendable } from '../ioredis/internals.js'
 import { isOfHandshake } from '../ioredis/own-command.js'
 import type { ResolvedCache } from '../options/cache.js'
-import { type Effect, effectOf } from './commands.js'
+import { type Effect, effectOf, namedKeys } from './commands.js'
 import { CacheConnection, type ConnectionParts } from './connection.js'
 import { Counters } from './counters.js'
 import { Fill, type FillParts, type Read } from './fill.js'
@@ -142,7 +142,7 @@ export class ClientCache {
     const { connection } = this
     // Without sentinels, ioredis resends the cache's own commands after a lost connection.
     if (effect === 'none' || command instanceof Question) return
-    if (effect === 'writes-keys') this.#invalidate(command.getKeys())
+    if (effect === 'writes-keys') this.#invalidate(namedKeys(command))
     else if (effect === 'barrier') connection.barrier(command)
     else if (effect === 'ends-tracking') connection.endsTracking(command)
     else if (!isOfHandshake(this.#parts.redis, command, stream)) this.#invalidate(null)

@@ -42,6 +42,8 @@ const EFFECTS: ReadonlyMap<string, Effect> = new Map([
   ),
   // The arguments of these do not show every key that they can change.
   ...having('barrier', 'eval evalsha fcall sort georadius georadiusbymember migrate msetex himport wait waitaof'),
+  // ioredis would list as many keys as an argument of these claims, however few there are.
+  ...having('barrier', 'lmpop zmpop blmpop bzmpop zdiffstore zinterstore zunionstore sdiffcard sunioncard'),
   ...having('flush', 'flushall flushdb swapdb auth acl debug'),
   ...having('ends-tracking', 'reset'),
 ])
@@ -49,6 +51,15 @@ const EFFECTS: ReadonlyMap<string, Effect> = new Map([
 const TRACKING_SUBCOMMANDS = /^(?:tracking|caching|reply)$/i
 
 type Classified = Pick<Sendable, 'name' | 'args' | 'getKeys'>
+
+/** Unlike `keysOf()`, this keeps Buffers, whose text would not identify a binary key. */
+export const namedKeys = (command: Classified): readonly unknown[] => {
+  const { length } = command.args
+  const keys = command.getKeys()
+  // ioredis adds `undefined` to the arguments for a key that is missing, and could not write the command afterwards.
+  if (command.args.length > length) (command.args as unknown[]).length = length
+  return keys
+}
 
 /** An unknown command is a barrier, so a module or a later server cannot hide a write. */
 export const effectOf = (command: Classified): Effect => EFFECTS.get(command.name) ?? effectOfOther(command)
@@ -60,7 +71,7 @@ const effectOfOther = (command: Classified): Effect => {
   if (name === 'hello') return String(first) === '2' ? 'ends-tracking' : 'flush'
   const listed = EFFECTS.get(name)
   if (listed) return listed
-  return name.includes('.') || blocks(command) || command.getKeys().length === 0 ? 'barrier' : 'writes-keys'
+  return name.includes('.') || blocks(command) || namedKeys(command).length === 0 ? 'barrier' : 'writes-keys'
 }
 
 /**

@@ -197,6 +197,13 @@ describe.each(['sentinel', 'plain', 'durable'])('a %s client with a cache', (kin
     expect(redis.stats().cache.hits).toBe(0)
   })
 
+  it('leaves malformed writes to the server', async () => {
+    await using redis = await open()
+    await warm(redis, () => redis.get('k'))
+    for (const [name = '', ...args] of [['incr'], ['rename', 'k'], ['zunionstore', 'k', '2000000000']])
+      await expect(redis.call(name, args)).rejects.toThrow('ERR wrong number of arguments')
+  })
+
   it('reads invalidations during a loop of hits', async () => {
     await using redis = await open()
     await warm(redis, () => redis.get('k'))
