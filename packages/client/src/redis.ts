@@ -130,6 +130,7 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
   durable(options: DurableOptions): Durable {
     this.#durable ??= new DurableWrites(this, insidesOf(this).session)
     this.#durable.onWritesLost ??= (event) => insidesOf(this).loss?.forward(event)
+    this.#durable.onDiverted ??= () => insidesOf(this).cache?.connection.interrupt()
     return durableCommands(this.#durable, options)
   }
 

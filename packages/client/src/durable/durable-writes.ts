@@ -38,6 +38,8 @@ export class DurableWrites implements SideConnections {
   readonly required: RequiredReplicas
   /** Gets the reports about the writes that the second connection has sent. */
   onWritesLost: ((event: WritesLostEvent) => void) | undefined
+  /** Called when a write on the second connection has ended. The client's cache has not seen that write. */
+  onDiverted: (() => void) | undefined
   readonly #session: Session
   readonly #clock: Clock
   /** The commands of the main connection, whatever `readFrom` says. */
@@ -121,6 +123,7 @@ export class DurableWrites implements SideConnections {
       return await call(connection.client, name, args)
     } finally {
       this.#diverted--
+      this.onDiverted?.()
     }
   }
 

@@ -85,6 +85,15 @@ it('from() and durable() pass the cache, and their writes are seen', async () =>
   expect(await Promise.all([durable.set('k', 'new'), redis.get('k')])).toEqual(['OK', 'new'])
 })
 
+it('forgets its replies after a durable write that has taken the second connection', async () => {
+  await using redis = await cached(cluster)
+  await warm(redis, () => redis.get('other'))
+  await redis.multi({ pipeline: false })
+  await redis.durable({ replicas: 1, timeoutMs: 5000 }).set('k', 'new')
+  await redis.discard()
+  expect(await traced(redis, () => redis.get('other'))).toEqual([null, 'server'])
+})
+
 it("caches with readFrom: 'masterPreferred', and on a client of a replica", async () => {
   await using preferring = await cached(cluster, { readFrom: 'masterPreferred' })
   await using replica = await cached(cluster, { role: 'slave' })
