@@ -9,14 +9,12 @@ import Redis from 'ioredis'
 const warnings = []
 process.on('warning', ({ name, message }) => name === 'SwitchmasterWarning' && warnings.push(message))
 
-/** The address of a server that closes every connection. */
-const refusing = async () => {
-  const server = createServer((socket) => socket.destroy()).unref()
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  return { host: '127.0.0.1', port: server.address().port }
-}
+// Two servers that have stopped: a handshake would add spans of its own.
+const servers = [0, 1].map(() => createServer().listen(0, '127.0.0.1'))
+await Promise.all(servers.map((server) => once(server, 'listening')))
+const [sentinel, node] = servers.map((server) => ({ host: '127.0.0.1', port: server.address().port }))
+await Promise.all(servers.map((server) => once(server.close(), 'close')))
 
-const [sentinel, node] = [await refusing(), await refusing()]
 const replaced = new Redis({ sentinels: [sentinel], name: 'mymaster', lazyConnect: true })
 const plain = new Redis({ ...node, lazyConnect: true, retryStrategy: null })
 ok(replaced instanceof Redis)
