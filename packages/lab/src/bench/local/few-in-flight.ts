@@ -7,8 +7,8 @@ import { interleave, ratioOf } from './interleave.js'
 import { type ResultTable, showRate, showRatio, type Target } from './result-table.js'
 import { sentinelOptions } from './target.js'
 
-/** Many short rounds cancel more noise than a few long ones. */
-const DURATION_MS = 15
+/** Short rounds cancel the most noise. One shorter than the client's sampling interval would overstate its cost. */
+const DURATION_MS = 30
 
 /** Compares the clients with one to four commands in flight, where they differ by a few percent. */
 export const measureFewInFlight = async (rounds: number): Promise<ResultTable> => {

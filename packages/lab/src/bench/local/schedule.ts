@@ -31,8 +31,8 @@ const SHARED: ReadonlySet<Kind> = new Set<Kind>([
 /** Kinds in which the clients take turns within one job, with the number of rounds that each run adds. */
 const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
   throughput: 2,
-  'few-in-flight': 30,
-  'loss-cost': 25,
+  'few-in-flight': 15,
+  'loss-cost': 20,
   'exactly-once': 5,
   cache: 5,
 }
@@ -116,13 +116,13 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
     case 'throughput':
       return 15 * (rounds + 1)
     case 'few-in-flight':
-      return 3 + 0.5 * rounds
+      return 3 + rounds
     case 'loss-cost':
       return 3 + 0.4 * rounds
     case 'exactly-once':
       return 5 + 1.1 * rounds
     case 'cache':
-      return 5 + rounds
+      return 5 + 0.7 * rounds
     case 'import':
       return 2
     case 'soak':
