@@ -1,6 +1,6 @@
 import type { ConnectionOptions } from 'node:tls'
 import type { RedisOptions } from 'ioredis'
-import { type Clock, systemClock } from '../base/clock.js'
+import { type Clock, LONGEST_TIMER_MS, systemClock } from '../base/clock.js'
 import type { Random } from '../base/random.js'
 import type { ProvidedCredentials } from '../credentials/provided.js'
 import type { SecretsKeeper } from '../credentials/secrets-keeper.js'
@@ -44,7 +44,8 @@ export const clientSettings = (
   failover: resolved.failover,
   preferredSlaves: options.preferredSlaves,
   family: options.family ?? 0,
-  connectTimeoutMs: options.connectTimeout ?? 10_000,
+  // As in ioredis, 0 turns the limit off.
+  connectTimeoutMs: (options.connectTimeout ?? 10_000) || LONGEST_TIMER_MS,
   disconnectTimeoutMs: options.disconnectTimeout ?? 2000,
   roleTimeoutMs: resolved.timing.roleTimeoutMs,
   joining: resolved.once ? undefined : joiningOf(resolved, options),

@@ -38,7 +38,7 @@ export const watcherOf = (resolved: ResolvedSentinel, options: RedisOptions): Wa
     family: options.family ?? 0,
     natMap: options.natMap,
     learn: options.updateSentinels !== false,
-    connectTimeoutMs: Math.min(options.connectTimeout ?? CONNECT_TIMEOUT_MS, CONNECT_TIMEOUT_MS),
+    connectTimeoutMs: Math.min(options.connectTimeout || CONNECT_TIMEOUT_MS, CONNECT_TIMEOUT_MS),
   }
   watchForStrangers(seeds)
   const addresses = seeds.map((seed) => identify(seed)).sort()

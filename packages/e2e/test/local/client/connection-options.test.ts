@@ -22,6 +22,12 @@ beforeAll(async () => {
 })
 afterAll(() => cluster?.close())
 
+it('connectTimeout: 0 turns the limit off, as in ioredis', async () => {
+  await using redis = new Redis(optionsFor(cluster, { connectTimeout: 0, lazyConnect: true }))
+  await redis.connect()
+  expect(await redis.ping()).toBe('PONG')
+})
+
 it('db is selected on every connection', async () => {
   await using redis = new Redis(optionsFor(cluster, { db: 3 }))
   await redis.set('in-db-3', '1')
