@@ -56,7 +56,7 @@ export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number;
     name: "an exactly-once batch ends the application's WATCH",
     mode: 'durable',
     found: /^ {2}at .*exec.*\n.*\n {2}ioredis +null/im,
-    changes: [{ file: 'once/dispatcher.js', replace: ' || direct.isWatching)', by: ')' }],
+    changes: [{ file: 'once/dispatcher.js', replace: 'if (direct.isWatching || ', by: 'if (' }],
   },
   {
     name: "the cache ignores the server's invalidations",
@@ -68,6 +68,8 @@ export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number;
     name: "the cache waits for the server to invalidate the client's own write",
     mode: 'cache',
     found: STALE_READ,
-    changes: [{ file: 'cache/client-cache.js', replace: 'this.#invalidate(command.getKeys());', by: ';' }],
+    changes: [
+      { file: 'cache/client-cache.js', replace: 'this.#invalidate((0, commands_js_1.namedKeys)(command));', by: ';' },
+    ],
   },
 ]

@@ -44,14 +44,14 @@ const DURABLE: Omit<Plan, 'steps' | 'lastsMs'> = {
   cluster: { ...HEALTHY.cluster, downAfterMs: 2000, failoverTimeoutMs: 4000, persists: true },
 }
 
-/** Connections break while the replies to executed writes are on their way. */
+/** Connections break while the replies to executed writes are on their way. Not every round catches one. */
 export const LOST_REPLIES: Plan = {
   ...DURABLE,
-  steps: [0, 700, 1400, 2100].flatMap((atMs): Step[] => [
+  steps: [0, 500, 1000, 1500, 2000, 2500, 3000, 3500, 4000].flatMap((atMs): Step[] => [
     { atMs, fault: { kind: 'delay', one: 'master', other: 'client', ms: 300, forMs: 250 } },
     { atMs: atMs + 200, fault: { kind: 'reset', one: 'client', other: 'master' } },
   ]),
-  lastsMs: 2800,
+  lastsMs: 4500,
 }
 
 /** The master goes on without its replicas, and then crashes. */
