@@ -6,12 +6,13 @@ import { stopBlockingTimeout } from '../ioredis/timeouts.js'
 import type { Acknowledgements } from './acknowledgements.js'
 import type { Backlog } from './backlog.js'
 import type { Chain } from './chain.js'
-import { type Entry, isExec } from './entry.js'
+import { type Entry, isExec, type Unbatched } from './entry.js'
 import { encode, type Marker, OPENING_REPLIES } from './marker.js'
 import { isError, type Outcome, readOutcome } from './outcome.js'
 import type { Wire } from './wire.js'
 
 const EXEC = encode('exec')
+const ROLE = encode('role')
 
 export interface BatchesParts {
   readonly wire: Wire
@@ -121,7 +122,8 @@ export class Batches {
   sendAlone(entry: Entry): void {
     const { wire, marker, acknowledgements, onResult } = this.#parts
     this.#begin([entry])
-    entry.isUnbatched = true
+    const unbatched: Unbatched = { offset: undefined, isMarked: false }
+    entry.unbatched = unbatched
     wire.add(entry.data)
     wire.expect(1, ([reply]) => {
       // A script can have written before it returns the text of a refusal.
@@ -137,15 +139,20 @@ export class Batches {
         entry.setReply(reply, acknowledgements.issue())
       }
     })
-    wire.add(marker.trailer(entry.position))
-    wire.expect(2)
+    wire.add(ROLE + marker.trailer(entry.position))
+    wire.expect(1, ([role]) => {
+      if (Array.isArray(role) && String(role[0]) === 'master') unbatched.offset = Number(role[1])
+    })
+    wire.expect(2, ([update]) => {
+      unbatched.isMarked = !isError(update)
+    })
   }
 
   #begin(entries: readonly Entry[]): void {
     const { marker, backlog } = this.#parts
     if (this.#unloaded.size > 0 && !isExec((entries[0] as Entry).command)) this.#loadScripts()
     for (const entry of entries) {
-      entry.isUnbatched = false
+      entry.unbatched = undefined
       entry.position ||= marker.nextPosition()
       entry.isSent = true
       backlog.cursor = entry.next

@@ -6,6 +6,7 @@ import type { Delivery } from '../delivery/delivery.js'
 import { membershipOf } from '../delivery/transactions/transaction.js'
 import type { Internals, Sendable } from '../ioredis/internals.js'
 import { type SocketTimeout, takeSocketTimeout } from '../ioredis/timeouts.js'
+import type { ReplicationInfo } from '../server/replication.js'
 import { Acknowledgements, type AcknowledgementsParts } from './acknowledgements.js'
 import { Backlog, GONE, REJECTED } from './backlog.js'
 import { Batches } from './batches.js'
@@ -40,8 +41,8 @@ export interface ChannelParts extends Pick<AcknowledgementsParts, 'durable'> {
 /** One connection of a client with `resend: 'once'`: it sends the backlog, and delivers each reply when it is safe. */
 export class Channel {
   readonly backlog: Backlog = new Backlog()
-  /** The replication ID of the server. */
-  readonly history: string | undefined
+  /** What the server said of its history when this connection was opened. */
+  readonly server: ReplicationInfo | undefined
   readonly #parts: ChannelParts
   readonly #wire: Wire
   readonly #chain: Chain
@@ -63,7 +64,7 @@ export class Channel {
     const shared = { ...parts, wire, backlog, acknowledgements, ledger: delivery.ledger, reject: this.#reject }
     const chain = new Chain({ ...shared, isDurable: durable !== undefined, onReset: (error) => this.#reset(error) })
     this.#parts = parts
-    this.history = serverOf(redis.stream)?.replication?.history
+    this.server = serverOf(redis.stream)?.replication
     this.#wire = wire
     this.#chain = chain
     this.#acknowledgements = acknowledgements
@@ -182,7 +183,7 @@ export class Channel {
   #resolve(entry: Entry): boolean {
     const { state } = this.#chain
     if (state.type !== 'linked') return false
-    const verdict = judge(entry, entry.doubt as Doubt, state.progress, this.history)
+    const verdict = judge(entry, entry.doubt as Doubt, state.progress, this.server)
     const ticket = entry.kind === 'read' ? 0 : state.ticket
     entry.doubt = undefined
     if (verdict.type === 'unknown') this.#reject(entry, undecided(entry.command.name, verdict.because))

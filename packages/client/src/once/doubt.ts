@@ -1,4 +1,5 @@
 import type { Sendable } from '../ioredis/internals.js'
+import { hasAll, isSuccessor, type ReplicationInfo } from '../server/replication.js'
 import type { Doubt, Entry } from './entry.js'
 
 /** What a marker shows: the position of the last write in this history, or that it was missing when `upTo` was the last. */
@@ -25,8 +26,15 @@ export const doubtOf = (entry: Entry, earlier: Doubt | undefined, history: strin
   reply: entry.hasReply ? { value: entry.reply, isFinal: entry.ticket === 0 && entry.kind !== 'read' } : undefined,
   history,
   isForked: earlier !== undefined && (earlier.isForked || !isSameHistory(earlier, history)),
-  isUnbatched: entry.isUnbatched,
+  unbatched: entry.unbatched,
 })
+
+/** Whether the offset behind an unbatched write shows that this master has it. */
+const hasInherited = ({ history, unbatched }: Doubt, server: ReplicationInfo | undefined): boolean => {
+  const offset = unbatched?.offset
+  if (history === undefined || offset === undefined || server === undefined) return false
+  return isSuccessor(server, history) && hasAll(server, { history, offset })
+}
 
 /**
  * Decides on a command by the marker of the current master. Writes keep their positions and are executed in order, so
@@ -36,10 +44,11 @@ export const judge = (
   { command, kind }: Pick<Entry, 'command' | 'kind'>,
   doubt: Doubt,
   progress: Progress,
-  history: string | undefined,
+  server: ReplicationInfo | undefined,
 ): Verdict => {
+  const isSame = isSameHistory(doubt, server?.history)
   const kept: Verdict | undefined = doubt.reply && { type: 'reply', value: doubt.reply.value }
-  const trusted = isSameHistory(doubt, history) || !doubt.isForked ? kept : undefined
+  const trusted = isSame || !doubt.isForked ? kept : undefined
   const isExecuted = progress.type === 'known' && progress.done >= doubt.position
   const isUnknown = progress.type === 'missing' && progress.upTo >= doubt.position
   // A read that is executed again would see the later writes of its batch.
@@ -47,9 +56,11 @@ export const judge = (
   if (isExecuted) return trusted ?? derivedReply(command) ?? { type: 'executed' }
   // The subscribers of another server have received a message whether or not it was replicated.
   if (kind === 'message') return kept ?? SEND
-  if (kind === 'blocking' && !(isUnknown && kept)) return SEND
+  if (kept && (isSame || hasInherited(doubt, server))) return kept
+  if (kind === 'blocking' && !kept) return SEND
   if (isUnknown) return { type: 'unknown', because: 'marker-missing' }
-  return doubt.isUnbatched ? { type: 'unknown', because: 'unbatched' } : SEND
+  // The marker can show that a write is missing only if the old master has updated it for that write.
+  return doubt.unbatched && !doubt.unbatched.isMarked ? { type: 'unknown', because: 'unbatched' } : SEND
 }
 
 /** Redis rejects an expiry that overflows, so longer numbers are not derived. */

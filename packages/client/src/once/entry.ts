@@ -27,7 +27,15 @@ export interface Doubt {
   readonly history: string | undefined
   /** Whether it was sent to another history before, where it may have had another reply. */
   readonly isForked: boolean
-  readonly isUnbatched: boolean
+  readonly unbatched: Readonly<Unbatched> | undefined
+}
+
+/** What has followed a write outside a batch. The marker's update is a separate command, which a pause can hold up. */
+export interface Unbatched {
+  /** A replication offset at or after the write. */
+  offset: number | undefined
+  /** Whether the server has updated the marker. */
+  isMarked: boolean
 }
 
 /** A command that ioredis has queued, and whose reply it has not been given yet. */
@@ -46,8 +54,8 @@ export class Entry {
   reply: unknown
   /** The write that the replicas must acknowledge before the reply is delivered; 0 if the reply depends on none. */
   ticket = 0
-  /** Whether it was sent outside a batch. */
-  isUnbatched = false
+  /** Defined if it was sent outside a batch. */
+  unbatched: Unbatched | undefined
   /** Whether it is sent although the server refuses the marker, because it is full. */
   needsNoMarker = false
   /** What is known from an earlier connection, until the marker has been consulted. */

@@ -10,7 +10,7 @@ export const replyGone = (name: string): SwitchmasterError =>
 
 const REASONS: Readonly<Record<Extract<Verdict, { type: 'unknown' }>['because'], string>> = {
   'marker-missing': "the client's marker key is missing on the master (evicted, flushed, expired or not replicated)",
-  unbatched: 'it was sent without the marker, because keys were being watched or the server was full',
+  unbatched: 'it had to be sent outside a batch, so the marker does not show whether this master has it',
 }
 
 export const undecided = (name: string, because: keyof typeof REASONS): SwitchmasterError =>

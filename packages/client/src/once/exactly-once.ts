@@ -93,12 +93,12 @@ export class ExactlyOnce implements Tracker {
     for (const entry of channel?.backlog ?? []) {
       const command: Doubted = entry.command
       const isSent = entry.isSent && (entry.hasReply || !isRestUnexecuted)
-      const isTracked = entry.hasReply || !entry.isUnbatched || entry.kind === 'blocking'
+      const isTracked = entry.hasReply || !entry.unbatched || entry.kind === 'blocking'
       const isDoubtful = entry.kind !== 'member' || isExec(command)
       if (isDoubtful)
-        command.doubt = isSent && isTracked ? doubtOf(entry, entry.earlier, channel?.history) : entry.earlier
+        command.doubt = isSent && isTracked ? doubtOf(entry, entry.earlier, channel?.server?.history) : entry.earlier
       this.#marker.isContested ||= isSent && !entry.hasReply && entry.kind !== 'read'
-      if (isSent && !entry.hasReply && entry.isUnbatched) this.#oldConnections.lost()
+      if (isSent && !entry.hasReply && entry.unbatched) this.#oldConnections.lost()
       states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')
     }
     return (command) => {

@@ -4,16 +4,23 @@ import { doubtOf, judge } from '../../../src/once/doubt.js'
 import { type Doubt, Entry, type Kind } from '../../../src/once/entry.js'
 import { readProgress } from '../../../src/once/marker.js'
 
+import { parseReplication } from '../../../src/server/replication.js'
+
 const entryOf = (line: string, kind: Kind = 'write') => {
   const [name = '', ...args] = line.split(' ')
   return Object.assign(new Entry(ownCommand(name, args), '', kind, 0), { position: 5 })
 }
 
+const SUCCESSOR = parseReplication('role:master\nmaster_replid2:a\nsecond_repl_offset:101')
+
 const KEPT = { reply: { value: 7, isFinal: false } }
 
 /** The verdict on a command at position 5 that was sent to history `a`, by a marker with this score on `history`. */
 const verdict = (entry: Entry, score: number | null, doubt: Partial<Doubt> = {}, history = 'b') => {
-  const found = judge(entry, { ...doubtOf(entry, undefined, 'a'), ...doubt }, readProgress(score), history)
+  const found = judge(entry, { ...doubtOf(entry, undefined, 'a'), ...doubt }, readProgress(score), {
+    ...SUCCESSOR,
+    history,
+  })
   return found.type === 'reply' ? String(found.value) : found.type
 }
 
@@ -44,11 +51,14 @@ describe('a write in doubt', () => {
     expect(doubts.map(({ isForked }) => isForked)).toEqual([false, false, true, true])
   })
 
-  it('is not retried if it was sent outside a batch, unless it blocks', () => {
-    const unbatched = { ...KEPT, isUnbatched: true }
-    const pop = entryOf('blpop list 0', 'blocking')
-    const verdicts = [verdict(entryOf('incr n'), 4, unbatched), verdict(pop, 4, unbatched), verdict(pop, -5, unbatched)]
-    expect(verdicts).toEqual(['unknown', 'send', 'unknown'])
+  it.each([
+    ['the marker shows it', 5, { offset: undefined, isMarked: false }, '7'],
+    ['the next master has its offset', 4, { offset: 100, isMarked: false }, '7'],
+    ["the marker's update has not survived", 4, { offset: 101, isMarked: true }, 'send'],
+    ['the marker was never updated', 4, { offset: 101, isMarked: false }, 'unknown'],
+    ['the marker is missing', -5, { offset: 101, isMarked: true }, 'unknown'],
+  ])('is judged outside a batch where %s', (_, score, unbatched, expected) => {
+    expect(verdict(entryOf('blpop list 0', 'blocking'), score, { ...KEPT, unbatched })).toBe(expected)
   })
 
   it.each([

@@ -95,3 +95,16 @@ it("'all' asks for no more replicas than there are after a switchover", async ()
   await stage.cluster.waitHealthy({ hurry: true })
   expect(await result(redis.incr('n'))).toBe(1)
 })
+
+it('delivers the element of a pop that was served just before the writes were paused', async () => {
+  const redis = await stage.client({ durable: { replicas: 1 }, natMap: undefined })
+  const operator = await stage.client({ resend: 'safe', natMap: undefined })
+  const popped = result(redis.blpop('list', 0))
+  await stage.until('the pop to block', async () =>
+    /blocked_clients:1/.test(String(await stage.ask('INFO', 'clients'))),
+  )
+  await operator.pipeline().rpush('list', 'a').call('client', 'pause', 10_000, 'write').exec()
+  await ready(stage.cluster)
+  await stage.cluster.failover()
+  expect(await popped).toEqual(['list', 'a'])
+})
