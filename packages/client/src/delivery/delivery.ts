@@ -53,7 +53,8 @@ export class Delivery {
     const writer = new TransactionWriter({ ...shared, transactions })
     const sender = new Sender({ ...shared, writer, scripts: this.#scripts })
     const isCollecting = () => retries.isCollecting
-    const gate = new Gate({ ...shared, send: sender.send, isCollecting, reject: this.notSent })
+    const keepsWaiting = (command: Sendable) => this.tracker?.keepsWaiting(command) ?? false
+    const gate = new Gate({ ...shared, send: sender.send, isCollecting, keepsWaiting, reject: this.notSent })
     const retries: Retries = new Retries({
       ...shared,
       write: sender.send,

@@ -20,6 +20,8 @@ export interface GateParts extends Pick<DeliveryOptions, 'redis' | 'failover' | 
   readonly facts: Pick<MasterFacts, 'commands'>
   /** Whether replies are being withheld. A command that was sent now would overtake their commands' retry. */
   readonly isCollecting: () => boolean
+  /** Whether a command has a longer limit of its own, because rejecting it here would leave it uncertain. */
+  readonly keepsWaiting: (command: Sendable) => boolean
   /** Rejects a command that cannot be sent, or not again. */
   readonly reject: (command: Sendable, why: SwitchmasterError) => void
   readonly tally: Pick<Tally, 'count'>
@@ -137,7 +139,7 @@ export class Gate {
     if (!this.isClosed) return send(command, stream)
     const kind = this.#kindOf(command)
     if (this.#goesAhead(command, stream, kind)) return send(command, stream)
-    if (this.#state.type === 'refusing') {
+    if (this.#state.type === 'refusing' && !this.#outwaits(command, ledger.held.commands > 0)) {
       reject(command, quorumLost())
       return command.promise
     }
@@ -182,13 +184,23 @@ export class Gate {
   }
 
   #decide(event: Event): void {
-    const { ledger, clock, failover, reject } = this.#parts
+    const { ledger, clock, failover, reject, keepsWaiting } = this.#parts
     const { state, held } = decide(this.#state, event, clock.now(), failover)
     this.#enter(state)
     if (held === 'leave') this.#release()
     if (held !== 'reject') return
     const why = state.type === 'overdue' ? promotionPending : quorumLost
-    for (const { command } of ledger.held.take()) reject(command, why())
+    const items = ledger.held.take()
+    const keepsAny = items.some(({ command }) => keepsWaiting(command))
+    for (const item of items) {
+      if (this.#outwaits(item.command, keepsAny)) this.#readmit([item])
+      else reject(item.command, why())
+    }
+  }
+
+  /** A command that goes on waiting needs the SELECT commands around it. */
+  #outwaits(command: Sendable, keepsAny: boolean): boolean {
+    return this.#parts.keepsWaiting(command) || (keepsAny && databaseOf(command) !== undefined)
   }
 
   #enter(state: GateState): void {

@@ -14,6 +14,8 @@ export type Tracking = 'unsent' | 'tracked' | 'untracked'
 export interface Tracker {
   /** `isRestUnexecuted` means that the server has executed no command to which it has not replied. */
   lost(isRestUnexecuted: boolean): (command: Sendable) => Tracking
+  /** Whether the gate must go on holding a command that may have run. The tracker then rejects it at its own limit. */
+  keepsWaiting(command: Sendable): boolean
   /** The single command with this promise, if it is in ioredis' queue and has not been sent. */
   findUnsent(reply: Promise<unknown>): Sendable | undefined
 }

@@ -12,8 +12,9 @@ import { Channel, type ChannelParts } from './channel.js'
 import { MOST_COMMANDS } from './dispatcher.js'
 import { doubtOf } from './doubt.js'
 import { type Data, type Doubt, Entry, isExec, kindOf } from './entry.js'
-import { markerForbidden } from './errors.js'
+import { markerForbidden, undecidedInTime } from './errors.js'
 import { Marker } from './marker.js'
+import type { Limits } from './obstacles.js'
 import { OldConnections } from './old-connections.js'
 import { obstacleOf } from './outcome.js'
 
@@ -39,6 +40,9 @@ export class ExactlyOnce implements Tracker {
   readonly #marker: Marker
   readonly #replicas: RequiredReplicas
   readonly #oldConnections = new OldConnections()
+  readonly #limits: Limits
+  /** The commands that the gate holds beyond its own limit. */
+  readonly #overdue = new WeakSet<Sendable>()
   #channel: Channel | undefined
   #release: () => void = () => {}
   /** The command that ioredis is writing. */
@@ -54,6 +58,9 @@ export class ExactlyOnce implements Tracker {
     parts.delivery.tracker = this
     this.#marker = new Marker(`${redis.options.keyPrefix ?? ''}${options.marker.prefix}`, options.marker.ttlMs)
     this.#replicas = new RequiredReplicas(parts.connector.watch, clock)
+    const { fenceTimeoutMs } = parts.connector.access.settings.failover
+    const limitMs = options.durable?.timeoutMs
+    this.#limits = { doubtMs: limitMs ?? DURABLE_TIMEOUT_MS, waitMs: limitMs ?? fenceTimeoutMs }
     hook(redis, 'setStatus', (base, status, argument) => {
       if (status === 'ready' && !redis.options.monitor) this.#open()
       base(status, argument)
@@ -107,6 +114,21 @@ export class ExactlyOnce implements Tracker {
     }
   }
 
+  keepsWaiting(command: Doubted): boolean {
+    const { clock, delivery } = this.#parts
+    const write: Doubted = membershipOf(command)?.transaction.end ?? command
+    if (write.doubt === undefined || !delivery.ledger.mayHaveRun(write)) return false
+    if (this.#overdue.has(command)) return true
+    this.#overdue.add(command)
+    const ms = this.#limits.doubtMs
+    const cancel = clock.after(ms, () => {
+      this.#overdue.delete(command)
+      if (write.doubt && !command.isSettled) delivery.reject(command, undecidedInTime(command.name, ms, undefined))
+    })
+    command.promise.then(cancel, cancel)
+    return true
+  }
+
   findUnsent(reply: Promise<unknown>): Sendable | undefined {
     let entry = this.#channel?.backlog.cursor
     while (entry && entry.command.promise !== reply) entry = entry.next
@@ -143,7 +165,6 @@ export class ExactlyOnce implements Tracker {
   #open(): void {
     const { redis, connector, options } = this.#parts
     const { durable } = options
-    const limitMs = durable?.timeoutMs
     const socket = redis.stream as Socket
     this.#firstReset = Promise.withResolvers()
     this.#firstReset.promise.catch(() => {})
@@ -152,10 +173,7 @@ export class ExactlyOnce implements Tracker {
       marker: this.#marker,
       oldConnections: this.#oldConnections,
       durable: durable && { timeoutMs: durable.timeoutMs, required: () => this.#replicas.for(durable.replicas) },
-      limits: {
-        doubtMs: limitMs ?? DURABLE_TIMEOUT_MS,
-        waitMs: limitMs ?? connector.access.settings.failover.fenceTimeoutMs,
-      },
+      limits: this.#limits,
       forbidden: this.#forbidden,
       onCommand: this.#queue,
       onReset: (error) => this.#reset(error),

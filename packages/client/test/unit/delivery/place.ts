@@ -36,6 +36,7 @@ export class Place {
       send: (sendable, stream) => this.#send(sendable, stream),
       facts: { commands: table },
       isCollecting: () => false,
+      keepsWaiting: () => false,
       failover: FAILOVER.resolve(policy),
       clock: this.clock,
       reject: (sendable, why) =>

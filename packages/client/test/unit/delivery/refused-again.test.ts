@@ -19,6 +19,7 @@ const refusing = () => {
     send: () => {},
     facts: { commands: { kindOf: () => 'write' } },
     isCollecting: () => false,
+    keepsWaiting: () => false,
     failover: FAILOVER.resolve({ isolation: 'fence' }),
     clock,
     reject: (command, why) => command.reject(ledger.mayHaveRun(command) ? notSentAgain(command.name, why) : why),

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import type { LocalNode } from '../../../../src/index.js'
-import { ready, valueOn } from '../delivery/staged.js'
-import { failOver } from '../support.js'
+import { holdFailover, ready, valueOn } from '../delivery/staged.js'
+import { failOver, next } from '../support.js'
 import { result, results, Stage } from './stage.js'
 
 let stage: Stage
@@ -107,4 +107,22 @@ it('delivers the element of a pop that was served just before the writes were pa
   await ready(stage.cluster)
   await stage.cluster.failover()
   expect(await popped).toEqual(['list', 'a'])
+})
+
+it('keeps a write that is in doubt through a failover that outlasts fenceTimeoutMs', async () => {
+  const { cluster } = stage
+  const redis = await stage.client({ failover: { fenceTimeoutMs: 100 }, db: 1 })
+  await redis.set('n', 1)
+  const delay = stage.relay.delay()
+  const answer = result(redis.incr('n'))
+  await stage.until('the write to be sent', () => delay.held().includes('exec'))
+  const nodeAt = (port: number) => cluster.nodes.find((node) => stage.relays.of(node).place.port === port)
+  const meanwhile = async () => {
+    const reconnected = next(redis, 'ready')
+    delay.abandon()
+    await reconnected
+    expect(await result(redis.incr('later'))).toBe('FENCE_TIMEOUT not-executed')
+  }
+  await holdFailover(cluster, redis, meanwhile, nodeAt)
+  expect(await answer).toBe(2)
 })
