@@ -19,7 +19,8 @@ export class Pacer {
   }
 
   defer(deliver: () => void): void {
-    this.#waiting.push(deliver)
+    // A test's fake timers can have swallowed the callback that ends the slice, and every later hit would wait forever.
+    if (this.#waiting.push(deliver) === 1) setImmediate(this.#endTurn)
   }
 
   readonly #endTurn = (): void => {

@@ -1,11 +1,11 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import type { Redis } from '@switchmaster/client'
-import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../../src/index.js'
 import { until } from '../../../../src/until.js'
 import { holdFailover, PATIENT, ready } from '../delivery/staged.js'
 import { Relays } from '../relay.js'
-import { nodeOf } from '../support.js'
+import { nodeOf, within } from '../support.js'
 import { cached, traced, warm } from './support.js'
 
 const LEASE_MS = 600
@@ -68,6 +68,23 @@ it('a process that has stalled for the bound does not answer from its cache', as
   await warm(redis, () => redis.get('k'))
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LEASE_MS)
   expect(await traced(redis, () => redis.get('k'))).toEqual(['old', 'server'])
+})
+
+it('hits go on after fake timers have been used and removed', async () => {
+  await using redis = await cached(cluster)
+  await warm(redis, () => redis.get('k'))
+  await elapse(2)
+  vi.useFakeTimers({ toFake: ['setImmediate'] })
+  await redis.get('k').finally(() => vi.useRealTimers())
+  // The slice of that hit is over.
+  await elapse(2)
+  expect(
+    await within(
+      5000,
+      'the hit',
+      traced(redis, () => redis.get('k')),
+    ),
+  ).toEqual(['old', 'hit'])
 })
 
 it('a held write is seen, and the new master is tracked from an empty cache', async () => {
