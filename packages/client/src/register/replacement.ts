@@ -43,16 +43,22 @@ export class Replacement {
   }
 
   create(given: readonly unknown[], Subclass: RedisClass | undefined): IORedis {
-    const { copy, options, notices } = this.#parts
+    const { copy, notices } = this.#parts
     this.#loaded ??= this.#load()
     const { Class, Base, subclasses } = this.#loaded
+    if (Base.prototype !== copy.Original.prototype) this.#copyPatches(this.#loaded)
+    notices.replaced(copy)
+    return Reflect.construct(Class, given, Subclass ? subclasses.targetFor(Subclass) : Class)
+  }
+
+  /** Turns the arguments of a client of the copy, or of a duplicate, into those of ours. */
+  #adapt(given: readonly unknown[], Base: RedisClass): readonly unknown[] {
+    const { copy, options, notices } = this.#parts
     const defaults = { ...differingDefaults(copy.Original.defaultOptions, Base.defaultOptions), ...options }
     // ioredis 5 speaks RESP2 whatever its options say, and its reply transformers expect that.
     const { args, ignored } = route(given, defaults, copy.major === 5 ? { protocol: 2 } : {})
     for (const problem of ignored.values()) notices.ignoredOption(problem)
-    if (Base.prototype !== copy.Original.prototype) this.#copyPatches(this.#loaded)
-    notices.replaced(copy)
-    return Reflect.construct(Class, args, Subclass ? subclasses.targetFor(Subclass) : Class)
+    return args
   }
 
   /** The client is loaded for the first use, so that instrumentation that starts after `register` sees its ioredis load. */
@@ -61,7 +67,7 @@ export class Replacement {
     const client = require('../index.js') as typeof import('../index.js')
     const Base = require('ioredis') as RedisClass
     const isForeign = Base.prototype !== copy.Original.prototype
-    const Class = classFor(copy, client.Redis as unknown as RedisClass)
+    const Class = classFor(copy, client.Redis as unknown as RedisClass, (given) => this.#adapt(given, Base))
     const subclasses = new Subclasses(copy.Original, Class)
     if (isForeign) {
       this.#commands.install(Class, Base.Command)
@@ -92,8 +98,16 @@ export class Replacement {
   }
 }
 
-const classFor = (copy: Copy, Client: new (...args: unknown[]) => IORedis): RedisClass => {
+const classFor = (
+  copy: Copy,
+  Client: new (...args: unknown[]) => IORedis,
+  adapt: (given: readonly unknown[]) => readonly unknown[],
+): RedisClass => {
   class Redis extends Client {
+    constructor(...given: unknown[]) {
+      super(...adapt(given))
+    }
+
     /** As in ioredis, the duplicate of a subclass's client is not made by the subclass, whose constructor may take anything. */
     override duplicate(override?: Members): never {
       if (override && 'sentinels' in override && !override.sentinels)

@@ -73,6 +73,15 @@ it('a sentinel URL, or a duplicate that adds or removes sentinels, decides the c
   expect(resultOf(await registered(code))).toEqual({ replaced: [true, true, false], resend: 'none' })
 })
 
+it('a duplicate gets the defaults and the leniency of a new client', async () => {
+  const code = `
+    const redis = new (require('ioredis-5'))({ ...options, db: 1, lazyConnect: true })
+    const duplicate = redis.duplicate({ db: NaN, protocol: undefined, resend: undefined, sentinelPass: 'x' })
+    const { db, protocol, resend } = duplicate.options
+    duplicate.ping().then(() => duplicate.quit()).then(() => console.log(JSON.stringify({ db, protocol, resend })))`
+  expect(resultOf(await registered(code))).toEqual({ db: 0, protocol: 2, resend: 'all' })
+})
+
 describe('a write whose reply is lost', () => {
   const cut = async (env: Record<string, string> = {}) =>
     resultOf(await project.run(['cut.cjs'], { NODE_OPTIONS: REQUIRE, OPTIONS, ...env }))
