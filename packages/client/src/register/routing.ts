@@ -1,6 +1,7 @@
 import { KIND_OF_OPTION } from '../options/known-options.js'
 import { merge } from '../options/layers.js'
 import { refuseTypos } from '../options/typos.js'
+import { parseUrl } from '../options/url.js'
 import type { Members } from './copy.js'
 
 /** ioredis cannot read such a URL, so it never stood for a client without sentinels. */
@@ -51,18 +52,28 @@ const UNSET_IF_FALSY = ['port', 'db', 'username', 'password', 'sentinelUsername'
 const withoutBlanks = (options: Members): Members =>
   Object.fromEntries(Object.entries(options).filter(([name, value]) => value || !UNSET_IF_FALSY.includes(name)))
 
+/** The fields of a sentinel may be getters or inherited, which a copy of its own properties would lose. */
+const withoutBlankPort = (seed: unknown): unknown =>
+  isObject(seed) && !seed.port ? { ...seed, host: seed.host, family: seed.family, port: undefined } : seed
+
+/** Whether a client with these arguments writes a marker. A URL wins over the options. */
+const usesMarker = (addresses: readonly unknown[], options: Members): boolean => {
+  const url = addresses.find((arg): arg is string => typeof arg === 'string' && SENTINEL_URL.test(arg))
+  const resend = (url && parseUrl(url, 'the arguments of new Redis()').values.resend) ?? options.resend
+  return resend === 'once' || Boolean(options.durable)
+}
+
 /** What the client's constructor gets. */
 export interface Routed {
   readonly args: readonly unknown[]
-  /** Unknown options that the client would refuse as misspelt. ioredis ignores them, and the application may not be ours to fix. */
+  /** Options that the client would refuse, with the reasons. ioredis ignores them, and the application may not be ours to fix. */
   readonly ignored: ReadonlyMap<string, string>
 }
 
 /** Puts `defaults` beneath the application's arguments, and `fixed` above its options. */
 export const route = (args: readonly unknown[], defaults: Members, fixed: Members): Routed => {
   const given = withoutBlanks(optionsIn(args))
-  if (Array.isArray(given.sentinels))
-    given.sentinels = given.sentinels.map((seed) => (isObject(seed) ? withoutBlanks(seed) : seed))
+  if (Array.isArray(given.sentinels)) given.sentinels = given.sentinels.map(withoutBlankPort)
   const known = Object.keys(given).filter((name) => Object.hasOwn(KIND_OF_OPTION, name))
   const ignored = new Map<string, string>()
   for (const name of Object.keys(given)) {
@@ -71,13 +82,17 @@ export const route = (args: readonly unknown[], defaults: Members, fixed: Member
     ignored.set(name, problem)
     delete given[name]
   }
+  if (given.cache && fixed.protocol === 2) {
+    ignored.set('cache', 'The cache option requires RESP3, which ioredis 5 does not speak.')
+    delete given.cache
+  }
   const options = { ...defaults, ...given, ...fixed }
   for (const [name, group] of Object.entries(defaults)) {
     if (isObject(group) && !Array.isArray(group) && isObject(given[name])) options[name] = { ...group, ...given[name] }
   }
+  const addresses = args.filter((arg) => arg && typeof arg !== 'object')
+  // The application can choose another policy than the one that the environment's marker was meant for.
+  if (options.marker === defaults.marker && !usesMarker(addresses, options)) delete options.marker
   // A URL comes first, so that it wins over the defaults.
-  return {
-    args: [...args.filter((arg) => arg && typeof arg !== 'object'), withResendDefault(options)],
-    ignored,
-  }
+  return { args: [...addresses, withResendDefault(options)], ignored }
 }
