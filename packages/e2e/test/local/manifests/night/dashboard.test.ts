@@ -64,9 +64,16 @@ const startProgram = async (sentinels: readonly ClusterNode[]) => {
   const [port = 0] = await freePorts('127.0.0.1', 1)
   const provider = new MeterProvider({ readers: [new PrometheusExporter({ host: '127.0.0.1', port })] })
   const stop = recordMetrics(provider.getMeter('@switchmaster/client'))
-  const redis = new Redis({ sentinels: sentinels.map(({ host, port }) => ({ host, port })) })
+  const redis = new Redis({ sentinels: sentinels.map(({ host, port }) => ({ host, port })), cache: true })
   redis.on('error', () => {})
-  const writes = setInterval(() => void redis.incr('visits').catch(() => {}), 10)
+  const writes = setInterval(
+    () =>
+      void redis
+        .incr('visits')
+        .then(() => redis.get('visits'))
+        .catch(() => {}),
+    10,
+  )
   return {
     address: `127.0.0.1:${port}`,
     async [Symbol.asyncDispose]() {
