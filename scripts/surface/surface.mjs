@@ -35,7 +35,10 @@ async function exportsOf(entries) {
   const lines = []
   for (const [subpath, file] of entries) {
     // Importing vitest outside a test run fails, so only the declarations of that entry point are listed.
-    const names = subpath === './vitest' ? [] : Object.keys(await load(file)).filter((name) => !INTEROP.has(name))
+    // `./register` exports nothing, and would replace ioredis in this process.
+    const names = ['./vitest', './register'].includes(subpath)
+      ? []
+      : Object.keys(await load(file)).filter((name) => !INTEROP.has(name))
     lines.push(`subpath ${subpath}`, ...names.map((name) => `export ${subpath} ${name}`))
   }
   return lines

@@ -15,6 +15,8 @@ const REPEATED_MS = 200
  * written here; the program's writes go by `Connection`.
  */
 export class NodeSocket extends EventEmitter {
+  /** The client wraps this method of a real socket. Simulated replies do not pass through it. */
+  push = (): boolean => true
   readonly node: DataNode
   readonly connection: Connection
   readonly writableHighWaterMark = 16_384
