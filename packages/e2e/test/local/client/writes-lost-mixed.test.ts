@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { startLocal } from '../../../src/index.js'
+import { until } from '../../../src/until.js'
 import { cutReplication, fillQueues, mixedWrites } from './mixed-writes.js'
 import { optionsFor, told } from './support.js'
 
@@ -15,6 +16,8 @@ it('a crash is reported for pipelines, transactions, scripts, blocking pops, dur
   await cluster.kill(cluster.master)
   await switched
   await writes.more()
+  // A report waits until the sentinels have confirmed the switch, which gives the master its new epoch.
+  await until(() => writes.redis.topology.epoch > 0 || undefined, { timeoutMs: 15_000, what: 'the confirmation' })
 
   const { missing, atLeast } = await writes.verify()
   const ways = new Set(missing.map((id) => id.split('-')[0]))
