@@ -15,7 +15,7 @@ const transformers = (Command as unknown as { _transformer: Record<'argument' | 
  * Lets `get(key)` ask the cache before ioredis builds a Command, which costs several times as much as the lookup. Any call
  * that the application has customized takes the usual way, on which the cache answers too.
  *
- * @param usual The methods of a client that nobody has subclassed or patched.
+ * @param usual The client's original methods, before any subclass or patch.
  */
 export const shortcutGet = (
   client: Client,

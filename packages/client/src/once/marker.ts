@@ -1,18 +1,16 @@
 import { randomUUID } from 'node:crypto'
+import { encodeCommand, encodeWord } from '../server/exchange.js'
 import type { Progress } from './doubt.js'
 
-const bulk = (word: string | number): string => `$${Buffer.byteLength(String(word))}\r\n${word}\r\n`
-
-export const encode = (...words: ReadonlyArray<string | number>): string =>
-  `*${words.length}\r\n${words.map(bulk).join('')}`
+export const encode = (...words: ReadonlyArray<string | number>): string => encodeCommand(words.map(String))
 
 const number = (value: number): string => {
   const text = `${value}`
   return `$${text.length}\r\n${text}\r\n`
 }
 
-const LINK = bulk('link')
-const DONE = bulk('done')
+const LINK = encodeWord('link')
+const DONE = encodeWord('done')
 const MULTI = encode('multi')
 
 /** The replies to {@link Marker.opening}: WATCH, the check of the link, MULTI, and the marker's update. */
@@ -42,8 +40,8 @@ export class Marker {
     this.key = `${prefix}${randomUUID()}`
     this.ttlMs = ttlMs
     this.#watch = encode('watch', this.key)
-    this.#setOne = `*4\r\n${bulk('zadd')}${bulk(this.key)}`
-    this.#setTwo = `*6\r\n${bulk('zadd')}${bulk(this.key)}`
+    this.#setOne = `*4\r\n${encodeWord('zadd')}${encodeWord(this.key)}`
+    this.#setTwo = `*6\r\n${encodeWord('zadd')}${encodeWord(this.key)}`
   }
 
   nextPosition(): number {

@@ -1,8 +1,10 @@
 import type { Socket } from 'node:net'
 import RedisParser from 'redis-parser'
 
-const encode = (command: readonly string[]): string =>
-  `*${command.length}\r\n${command.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`).join('')}`
+export const encodeWord = (word: string): string => `$${Buffer.byteLength(word)}\r\n${word}\r\n`
+
+export const encodeCommand = (command: readonly string[]): string =>
+  `*${command.length}\r\n${command.map(encodeWord).join('')}`
 
 /**
  * Sends commands in one write on a socket that nobody else uses yet, and resolves with as many replies, error replies
@@ -47,5 +49,5 @@ export const exchange = (
     socket.on('close', onClose)
     // An earlier exchange has left it paused, and then a listener alone does not make it flow.
     socket.resume()
-    socket.write(commands.map(encode).join(''))
+    socket.write(commands.map(encodeCommand).join(''))
   })
