@@ -21,15 +21,6 @@ const DEPARTURE_MS = 500
 
 const DEPARTURE_POLL_MS = 20
 
-export interface Demotion {
-  readonly pause: WritePause
-  /** The new master, at the address where the old one reaches it. */
-  readonly to: Address
-  /** The old master's settings. */
-  readonly config: Config
-  readonly clock: Clock
-}
-
 /**
  * `released`: the old master has refused the paused commands. `writable`: it is a replica that would execute them, so it
  * stays paused.
@@ -54,13 +45,14 @@ const serveStaleData = (value: 'yes' | 'no'): readonly string[] => ['CONFIG', 'S
 
 /**
  * Makes the old master a replica of the new one, and lifts the pause only once the node has confirmed that it is a
- * read-only replica. Rejects, with the pause still in place, where it could not be demoted.
+ * read-only replica. Rejects, with the pause still in place, where it could not be demoted. `to` is the address at
+ * which the old master reaches the new one, and `config` holds the old master's settings.
  *
  * A replica starts a script and refuses only its writes, so a paused script that just publishes, or that ignores errors,
  * would succeed there. A replica that has no link and serves no stale data refuses the whole script with MASTERDOWN.
  * Where a script is waiting, the node is therefore first pointed at port 0, which keeps its link down until the release.
  */
-export const demote = async ({ pause, to, config, clock }: Demotion): Promise<Demoted> => {
+export const demote = async (pause: WritePause, to: Address, config: Config, clock: Clock): Promise<Demoted> => {
   const deadline = clock.now() + DEMOTION_MS
   const tell = async (commands: Commands): Promise<unknown[]> => {
     for (;;) {

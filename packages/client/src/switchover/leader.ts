@@ -1,5 +1,5 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
-import { asRecord, type Replica, type Reply, readAnswer, type Translate } from '../sentinels/answer.js'
+import { asRecord, questions, type Replica, type Reply, readAnswer, type Translate } from '../sentinels/answer.js'
 import { inProgress, SwitchoverRefusedError } from './errors.js'
 
 /** What one sentinel says when it is asked whether it could lead a failover. */
@@ -20,10 +20,7 @@ export type SentinelReport = { readonly sentinel: string } & (
 
 /** The questions that {@link readSentinel} reads the answers to, in one round trip. */
 export const leaderQuestions = (name: string): ReadonlyArray<readonly string[]> => [
-  ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name],
-  ['SENTINEL', 'MASTER', name],
-  ['SENTINEL', 'SENTINELS', name],
-  ['SENTINEL', 'REPLICAS', name],
+  ...questions(name),
   ['SENTINEL', 'CKQUORUM', name],
   ['INFO', 'sentinel'],
   ['INFO', 'server'],

@@ -1,89 +1,150 @@
 import { type Address, formatAddress } from '../base/address.js'
+import { reasonOf } from '../base/excerpt.js'
 import { sleep } from '../base/sleep.js'
+import { within } from '../base/within.js'
 import type { Access } from '../connection/access.js'
-import type { ReplicationInfo } from '../server/replication.js'
-import type { AdminConnection } from './admin.js'
-import { type RefusalReason, SwitchoverRefusedError } from './errors.js'
+import { dialNode } from '../connection/connect-to.js'
+import type { ClientSettings } from '../connection/settings.js'
+import { exchange } from '../server/exchange.js'
+import { authCommand } from '../server/role.js'
+import { AdminConnection } from './admin.js'
+import { commandRefused, inProgress, type RefusalReason, SwitchoverRefusedError } from './errors.js'
 import { askConfig, askReplication, inspectHidden, inspectReplicas } from './inspect.js'
-import { chooseLeader } from './leader.js'
+import { chooseLeader, type SentinelReport } from './leader.js'
 import { checkCommands, checkPriorityChanges } from './permissions.js'
 import { planSwitchover, type SwitchoverPlan } from './plan.js'
-import { type Config, checkHiddenReplicas, checkReadOnly } from './preflight.js'
-import { checkReplicationLogin } from './replication-login.js'
+import { type Config, checkHiddenReplicas, checkReadOnly, lacksMasterauth, replicationLogin } from './preflight.js'
 import type { ReplicaReport } from './report.js'
 import type { SwitchoverSentinels } from './sentinels.js'
 import { unawareOf, wakeOf } from './wake.js'
 
 /** What is known and decided before anything is changed. */
-export interface Prepared extends Planned {
+export interface Prepared extends SwitchoverPlan {
+  readonly master: Address
   /** The master's settings. */
   readonly config: Config
-}
-
-interface Planned extends SwitchoverPlan, Seen {
-  readonly master: Address
-}
-
-interface Seen {
   /** The sentinel that is going to lead. */
-  readonly leader: string
+  readonly leader: Extract<SentinelReport, { type: 'fit' }>
   readonly replicas: readonly ReplicaReport[]
   /** The replicas that the sentinels know and do not list. All of them have priority 0. */
   readonly hidden: readonly ReplicaReport[]
-  /** After how long without an answer the sentinels take the master for down. */
-  readonly downAfterMs: number
-  /** After how long the leader aborts a failover. */
-  readonly failoverTimeoutMs: number
 }
 
-export interface Preparation {
+interface Preparation {
   readonly access: Access
   readonly sentinels: SwitchoverSentinels
   /** The replica that was asked for. */
   readonly to: Address | undefined
   readonly master: AdminConnection
-  /** Until when the wake of an earlier failover is waited for, by the injected clock. */
-  readonly patientUntil: number
+  /** The time, on the injected clock, until which an earlier failover may take to finish. */
+  readonly waitUntil: number
 }
 
-/** Between two looks at all nodes, while the wake of an earlier failover is waited for. */
-const LOOK_AGAIN_MS = 250
+/** How long a new client waits for its connections to the remaining sentinels. */
+const ALL_SENTINELS_MS = 400
 
-/** What a former master is for a moment once it has been demoted: its link is new, and it is filled. */
-const PASSING: ReadonlySet<RefusalReason> = new Set(['down', 'not-linked', 'lags', 'no-replica'])
+/** The interval for inspecting all nodes while an earlier failover finishes. */
+const INSPECT_EVERY_MS = 250
 
-/** Throws {@link SwitchoverRefusedError}, with everything as it was, where something speaks against a switchover. */
+const LOGIN_TIMEOUT_MS = 1000
+
+const LOCK_NAME = 'switchmaster-switchover'
+
+/** These refusals apply briefly to a master that was just demoted, while it connects and resyncs. */
+const TRANSIENT: ReadonlySet<RefusalReason> = new Set(['down', 'not-linked', 'lags', 'no-replica'])
+
+/** Connects to the master, once it and the sentinels have been discovered. */
+export const connectToMaster = async ({ watch, settings }: Access, signal: AbortSignal): Promise<AdminConnection> => {
+  if (watch.master === undefined) await watch.settled(signal)
+  if (watch.master === undefined) throw watch.problem()
+  // A new client reaches one sentinel before the others, but the leader must be chosen among all of them.
+  const deadline = settings.clock.now() + ALL_SENTINELS_MS
+  while (settings.clock.now() < deadline) {
+    const { reachable, known } = watch.topology.quorum
+    if (reachable === known) break
+    await sleep(settings.clock, 10, signal)
+  }
+  const { master } = watch
+  try {
+    return await AdminConnection.open(master, settings)
+  } catch (cause) {
+    const reason = reasonOf(cause instanceof Error ? (cause.cause ?? cause) : cause)
+    throw new SwitchoverRefusedError(
+      'master-down',
+      `the master ${formatAddress(master)} cannot be reached (${reason}): wait for the sentinels to fail over ` +
+        'automatically',
+      { cause },
+    )
+  }
+}
+
+/** Locks the master and plans the switchover, or throws {@link SwitchoverRefusedError} without having changed anything. */
 export const prepare = async (preparation: Preparation, signal: AbortSignal): Promise<Prepared> => {
   const { access, sentinels, master } = preparation
   const { settings } = access
+  await lockMaster(master)
   await checkCommands(master)
   const config = await askConfig(master)
   checkReadOnly(master.address, config)
   const planned = await plan(preparation, signal)
-  const addresses = planned.candidates.map(({ address }) => address)
   await Promise.all([
-    sentinels.checkFailoverCommand(planned.leader),
+    sentinels.checkFailoverCommand(planned.leader.sentinel),
     checkPriorityChanges(planned.changes, settings),
-    checkReplicationLogin(master.address, config, addresses, settings),
+    ...planned.candidates.map(({ address }) => checkMasterauth(master.address, config, address, settings)),
   ])
   return { ...planned, config }
 }
 
-const plan = async (preparation: Preparation, signal: AbortSignal): Promise<Planned> => {
-  const { access, sentinels, to, master, patientUntil } = preparation
-  const { clock } = access.settings
+/**
+ * Only one process at a time may pause a master, because CLIENT UNPAUSE ends every pause. The lock is the name of a
+ * connection, so it disappears with its holder and leaves nothing in the data.
+ */
+const lockMaster = async (connection: AdminConnection): Promise<void> => {
+  // No MULTI, in which a master at maxmemory refuses every command. Each caller sets its name before it lists the
+  // others, so two that come at once cannot both find themselves alone.
+  const [named, list] = await connection.tell([
+    ['CLIENT', 'SETNAME', LOCK_NAME],
+    ['CLIENT', 'LIST', 'TYPE', 'normal'],
+  ])
+  if (named instanceof Error) throw commandRefused('CLIENT SETNAME', named)
+  if (list instanceof Error) throw commandRefused('CLIENT LIST', list)
+  const holders = String(list)
+    .split('\n')
+    .filter((line) => line.includes(` name=${LOCK_NAME} `))
+  if (holders.length < 2) return
+  await connection.ask('CLIENT', 'SETNAME', '')
+  throw inProgress('another switchover')
+}
+
+/** Inspects the nodes until an earlier failover has finished, and then chooses the candidates. */
+const plan = async (
+  { access: { settings, watcher }, sentinels, to, master, waitUntil }: Preparation,
+  signal: AbortSignal,
+): Promise<Omit<Prepared, 'config'>> => {
   for (let waited = false; ; waited = true) {
-    const { info, unaware, ...seen } = await look(preparation)
-    const { replicas } = seen
+    const reports = await sentinels.reports()
+    const leader = chooseLeader(reports, master.address)
+    const [replicas, info] = await Promise.all([inspectReplicas(leader.replicas, settings), askReplication(master)])
+    if (info.role !== 'master') {
+      throw new SwitchoverRefusedError(
+        'master-down',
+        `${formatAddress(master.address)} is no longer the master: retry the switchover`,
+      )
+    }
+    const unaware = unawareOf(replicas, reports)
+    const hidden =
+      leader.hiddenCount > 0 ? await inspectHidden(master, replicas, watcher.links.translate, settings) : []
+    checkHiddenReplicas(leader.hiddenCount, hidden)
+
     const [one] = unaware
     const wake = wakeOf(replicas, info) ?? (one && `the sentinel ${one} still lists a replica with the master role`)
-    const isLate = clock.now() >= patientUntil
+    const isLate = settings.clock.now() >= waitUntil
     if (wake === undefined) {
       try {
         const chosen = planSwitchover({ to, master: master.address, masterOffset: info.offset, replicas })
-        return { master: master.address, ...seen, ...chosen }
+        return { master: master.address, leader, replicas, hidden, ...chosen }
       } catch (refusal) {
-        if (!waited || isLate || !PASSING.has((refusal as SwitchoverRefusedError).reason)) throw refusal
+        if (!waited || isLate || !TRANSIENT.has((refusal as SwitchoverRefusedError).reason)) throw refusal
       }
     } else if (isLate) {
       throw new SwitchoverRefusedError(
@@ -92,27 +153,31 @@ const plan = async (preparation: Preparation, signal: AbortSignal): Promise<Plan
           'retry then, or use a longer timeoutMs',
       )
     }
-    await sentinels.hurried(unaware, () => sleep(clock, LOOK_AGAIN_MS, signal))
+    await sentinels.hurried(unaware, () => sleep(settings.clock, INSPECT_EVERY_MS, signal))
   }
 }
 
-const look = async ({
-  access: { settings, watcher },
-  sentinels,
-  master,
-}: Preparation): Promise<Seen & { readonly info: ReplicationInfo; readonly unaware: readonly string[] }> => {
-  const reports = await sentinels.reports()
-  const leader = chooseLeader(reports, master.address)
-  const [replicas, info] = await Promise.all([inspectReplicas(leader.replicas, settings), askReplication(master)])
-  if (info.role !== 'master') {
-    throw new SwitchoverRefusedError(
-      'master-down',
-      `${formatAddress(master.address)} is no longer the master: retry the switchover`,
-    )
-  }
-  const unaware = unawareOf(replicas, reports)
-  const { sentinel, hiddenCount, downAfterMs, failoverTimeoutMs } = leader
-  const hidden = hiddenCount > 0 ? await inspectHidden(master, replicas, watcher.links.translate, settings) : []
-  checkHiddenReplicas(hiddenCount, hidden)
-  return { leader: sentinel, replicas, hidden, downAfterMs, failoverTimeoutMs, info, unaware }
+/**
+ * Refuses a master that could not replicate from `candidate` after its demotion, by authenticating as it would. The
+ * check passes if the configuration is unknown or the candidate does not reply.
+ */
+const checkMasterauth = async (
+  master: Address,
+  config: Config,
+  candidate: Address,
+  settings: ClientSettings,
+): Promise<void> => {
+  if (config.masterauth === undefined) return
+  const auth = authCommand(replicationLogin(config) ?? {})
+  const [reply] = await within({ clock: settings.clock, ms: LOGIN_TIMEOUT_MS }, async (signal) => {
+    const socket = await dialNode(candidate, settings, signal)
+    return exchange(socket, [auth ?? ['PING']], signal).finally(() => socket.destroy())
+  }).catch(() => [])
+  if (!(reply instanceof Error)) return
+  if (!auth && !lacksMasterauth(config, reply.message.startsWith('NOAUTH'))) return
+  const refusal = auth ? `its masterauth is rejected (${reply.message})` : 'it has no masterauth'
+  throw new SwitchoverRefusedError(
+    'masterauth',
+    `${formatAddress(master)} could not replicate from ${formatAddress(candidate)} after the switchover, because ${refusal}: set masterauth (and masteruser) on every node, the master included`,
+  )
 }

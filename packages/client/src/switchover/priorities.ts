@@ -1,4 +1,7 @@
 import { formatAddress } from '../base/address.js'
+import type { ClientSettings } from '../connection/settings.js'
+import { AdminConnection } from './admin.js'
+import { commandRefused } from './errors.js'
 import type { ReplicaReport } from './report.js'
 
 /** One `replica-priority` that is changed for the time of a switchover. */
@@ -50,3 +53,45 @@ export const isSteered = (
   changes.every(({ replica: { address }, to }) =>
     seen.some(({ host, port, priority }) => host === address.host && port === address.port && priority === to),
   )
+
+const setPriority = (value: number): readonly string[] => ['CONFIG', 'SET', 'replica-priority', String(value)]
+
+/** The priorities that one switchover has changed and must restore. */
+export class ChangedPriorities {
+  readonly #settings: ClientSettings
+  readonly #changes: PriorityChange[] = []
+
+  constructor(settings: ClientSettings) {
+    this.#settings = settings
+  }
+
+  async apply(changes: readonly PriorityChange[]): Promise<void> {
+    for (const change of changes) {
+      using connection = await AdminConnection.open(change.replica.address, this.#settings)
+      // The change is recorded first, because it may take effect even if its reply is lost.
+      this.#changes.push(change)
+      const [reply] = await connection.tell([setPriority(change.to)])
+      if (reply instanceof Error) throw commandRefused('CONFIG SET replica-priority', reply)
+    }
+  }
+
+  /**
+   * Never rejects: it resolves with a description of each priority that could not be restored. Set `rewrite` after a
+   * promotion: the sentinel has made the nodes save the changed values, which a restart would bring back.
+   */
+  async restore({ rewrite }: { readonly rewrite: boolean }): Promise<readonly string[]> {
+    const left = firstOf(this.#changes).map(async ({ replica: { address }, from, to }) => {
+      try {
+        using connection = await AdminConnection.open(address, this.#settings)
+        // CONFIG REWRITE fails on a node without a file, which is harmless: nothing can bring the changed value back.
+        const [reply] = await connection.tell([setPriority(from), ...(rewrite ? [['CONFIG', 'REWRITE']] : [])])
+        if (reply instanceof Error) throw reply
+        return []
+      } catch (error) {
+        const reason = error instanceof Error ? error.message : error
+        return [`replica-priority of ${formatAddress(address)} is ${to} (was ${from}) (${reason})`]
+      }
+    })
+    return (await Promise.all(left)).flat()
+  }
+}

@@ -41,38 +41,3 @@ export interface Switchover {
   /** Descriptions of settings that could not be restored. Empty unless a server failed during the switchover. */
   readonly left: readonly string[]
 }
-
-/** Tells the steps, and keeps a listener that fails from disturbing them. */
-export class ProgressTeller {
-  readonly #listener: (progress: SwitchoverProgress) => void
-  readonly #now: () => number
-  readonly #startedAt: number
-  readonly #failures: unknown[] = []
-
-  constructor(listener: (progress: SwitchoverProgress) => void, now: () => number) {
-    this.#listener = listener
-    this.#now = now
-    this.#startedAt = now()
-  }
-
-  get elapsedMs(): number {
-    return Math.round(this.#now() - this.#startedAt)
-  }
-
-  tell(step: SwitchoverStep): void {
-    try {
-      this.#listener({ atMs: this.elapsedMs, ...step })
-    } catch (error) {
-      this.#failures.push(error)
-    }
-  }
-
-  /** An uncaught error may end the process, which must not happen while the master holds writes back. */
-  throwFailures(): void {
-    for (const failure of this.#failures) {
-      queueMicrotask(() => {
-        throw failure
-      })
-    }
-  }
-}

@@ -4,6 +4,7 @@ import { unlessAborted } from '../base/unless-aborted.js'
 import { within } from '../base/within.js'
 import type { Access } from '../connection/access.js'
 import { questions, type Reply } from '../sentinels/answer.js'
+import type { Commands } from './admin.js'
 import { commandRefused, inProgress, isUnavailable, SwitchoverRefusedError } from './errors.js'
 import { leaderQuestions, readSentinel, type SentinelReport } from './leader.js'
 import { isSteered, type PriorityChange } from './priorities.js'
@@ -16,8 +17,6 @@ const ANSWER_TIMEOUT_MS = 1000
 const HURRIED_INFO_MS = 100
 
 const POLL_MS = 20
-
-type Commands = ReadonlyArray<readonly string[]>
 
 /** The sentinels of one master, as far as a switchover has to do with them. */
 export class SwitchoverSentinels {
