@@ -1,5 +1,7 @@
+import { configError } from '../base/errors.js'
 import { type Group, group, milliseconds, millisecondsFrom, oneOf, positive, wholeNumber } from './group.js'
 import type { JournalLimits, LossReporting } from './loss.js'
+import type { ResolvedSentinel } from './resolved.js'
 import type { Failover, Timing } from './types.js'
 
 /** How long is waited, and for what: {@link Timing} says it of each. */
@@ -38,3 +40,13 @@ export const JOURNAL: Group<JournalLimits> = group<JournalLimits>('failover.jour
   maxCommands: [100_000, wholeNumber(1)],
   maxBytes: [32 * 1024 * 1024, wholeNumber(1)],
 })
+
+/** Splits the option `failover`. Clients that differ only in how they report loss share one view of the topology. */
+export const resolveFailover = (given: unknown): Pick<ResolvedSentinel, 'failover' | 'loss'> => {
+  const { reportLoss, journal, ...failover } = FAILOVER.resolve(given)
+  if (journal && !reportLoss) {
+    throw configError('failover.journal has no effect with failover.reportLoss: false. Remove one of them.')
+  }
+  const limits = journal ? JOURNAL.resolve(journal === true ? undefined : journal) : undefined
+  return { failover: Object.freeze(failover), loss: reportLoss ? { journal: limits } : undefined }
+}

@@ -1,17 +1,34 @@
+import type { RedisOptions } from 'ioredis'
 import { configError } from '../base/errors.js'
-import { checkSeeds } from './address.js'
+import { checkSeeds, parseNatMap } from './address.js'
 import { resolveCache } from './cache.js'
-import { checkJoinWrites, checkPlainUrl, checkPort, checkService } from './checks.js'
-import { TIMING } from './defaults.js'
-import { locate, type OptionSources, VARIABLES } from './environment.js'
-import { resolveFailover } from './failover.js'
+import {
+  checkCredentials,
+  checkDatabase,
+  checkJoinWrites,
+  checkMasterName,
+  checkPlainUrl,
+  checkPort,
+  checkRole,
+  checkService,
+} from './checks.js'
+import { resolveFailover, TIMING } from './defaults.js'
+import { constant, locate, type OptionSources, VARIABLES, variable } from './environment.js'
 import { fillIn, type Layer, type Merged, merge, type Values } from './layers.js'
 import { resolveOnce } from './once.js'
-import { plainFromArguments, plainFromEnvironment } from './plain.js'
+import { plainProvenance, sentinelProvenance } from './provenance.js'
 import { resolveReads } from './reads.js'
 import { resolveResend } from './resend.js'
-import type { Resolved } from './resolved.js'
-import { resolveSentinel } from './sentinel.js'
+import type { Resolved, ResolvedPlain, ResolvedSentinel, Secrets } from './resolved.js'
+import {
+  readSecrets,
+  type SecretSources,
+  secretsKey,
+  textSource,
+  tlsFromEnvironment,
+  tlsFromOption,
+  tlsSources,
+} from './secrets.js'
 import { show } from './show.js'
 import { unquote } from './text.js'
 import type { Environment, ReadFile } from './types.js'
@@ -67,6 +84,7 @@ const namesAddress = (given: Given): boolean =>
 /** Every setting, wherever it came from. `environment` is given only if it has named the address. */
 interface Settings {
   readonly merged: Merged
+  /** Whether the scheme of the URL asks for TLS. */
   readonly tlsScheme: boolean
   readonly environment?: OptionSources
 }
@@ -80,9 +98,99 @@ const gather = (given: Given, environment: OptionSources): Settings => {
   return { merged: fillIn(given, layer), tlsScheme: tls, environment }
 }
 
+const resolvePlain = (merged: Merged, sources: SecretSources, ioredis: RedisOptions): ResolvedPlain => {
+  if (merged.values.credentials) {
+    throw configError(
+      'The credentials option requires sentinels, but this client connects directly to a data node: use username ' +
+        'and password.',
+    )
+  }
+  const read = (): Secrets => readSecrets(sources)
+  const provenance = plainProvenance({ merged, sources, secrets: read() })
+  return { kind: 'plain', ioredis, provenance, readSecrets: read }
+}
+
+const isText = (value: unknown): boolean => typeof value === 'string' || typeof value === 'number'
+
+/** With an address in the arguments, ioredis gets the options unchanged and the environment is ignored. */
+const plainFromArguments = (given: Merged): ResolvedPlain => {
+  const { values, sources } = given
+  // A password of any other type is left for ioredis to interpret.
+  const text = (name: 'username' | 'password') => (isText(values[name]) ? textSource(name, given) : undefined)
+  const found = {
+    username: text('username'),
+    password: text('password'),
+    tls: tlsFromOption(values.tls, sources.get('tls') ?? 'options'),
+  }
+  return resolvePlain(given, found as SecretSources, values as RedisOptions)
+}
+
+/** A plain address from `REDIS_URL`, with the secrets that the environment names beside it. */
+const plainFromEnvironment = (merged: Merged, scheme: boolean, environment: OptionSources): ResolvedPlain => {
+  const { values, sources } = merged
+  const implied = scheme ? constant({}, sources.get('host') ?? VARIABLES.url, 'scheme') : undefined
+  // TLS through a Unix socket makes no sense, whatever else the variables are set for.
+  const fromVariables = values.path ? undefined : tlsFromEnvironment(environment)
+  const found = {
+    username: textSource('username', merged, environment),
+    password: textSource('password', merged, environment),
+    tls: tlsFromOption(values.tls, sources.get('tls') ?? 'options') ?? fromVariables ?? implied,
+  } as SecretSources
+  return resolvePlain(merged, found, { ...values, ...readSecrets(found) } as RedisOptions)
+}
+
+type Behaviour = Pick<ResolvedSentinel, 'timing' | 'failover' | 'loss' | 'resend' | 'once' | 'reads'>
+
+const withMasterName = (merged: Merged, environment: OptionSources | undefined): Merged => {
+  const name = isNamed(merged, 'name') || !environment ? undefined : variable(VARIABLES.name, environment)
+  return name ? fillIn(merged, { source: name.source, values: { name: name.read() } }) : merged
+}
+
+/** `REDIS_NAT_MAP` applies only to sentinels that the environment has named, because it describes their network. */
+const withNatMap = (merged: Merged, environment: OptionSources | undefined): Merged => {
+  const map = environment && variable(VARIABLES.natMap, environment)
+  return map ? fillIn(merged, { source: map.source, values: { natMap: parseNatMap(map.read(), map.source) } }) : merged
+}
+
+const resolveSentinel = (
+  { merged: given, tlsScheme, environment }: Settings,
+  behaviour: Behaviour,
+): ResolvedSentinel => {
+  const seeds = checkSeeds(given.values.sentinels, given.sources.get('sentinels') ?? 'options')
+  const merged = withNatMap(withMasterName(given, environment), environment)
+  checkDatabase(merged)
+  const facts = { seeds, ...behaviour, masterName: checkMasterName(merged), role: checkRole(merged) }
+  const sources = {
+    username: textSource('username', merged, environment),
+    password: textSource('password', merged, environment),
+    sentinelUsername: textSource('sentinelUsername', merged, environment),
+    sentinelPassword: textSource('sentinelPassword', merged, environment),
+    ...tlsSources(merged, tlsScheme, environment),
+  } as SecretSources
+  const secrets = readSecrets(sources)
+  const sentinelCredentials = checkCredentials(merged, 'sentinelCredentials')
+  return {
+    kind: 'sentinel',
+    ...facts,
+    joinWrites: checkJoinWrites(merged),
+    credentials: checkCredentials(merged, 'credentials'),
+    sentinelCredentials,
+    ioredis: {
+      ...merged.values,
+      ...secrets,
+      ...(secrets.tls ? { enableTLSForSentinelMode: true } : {}),
+      sentinels: seeds.map((seed) => ({ ...seed })),
+      name: facts.masterName,
+    } as RedisOptions,
+    readSecrets: () => readSecrets(sources),
+    secretsKey: secretsKey(sources, sentinelCredentials),
+    provenance: sentinelProvenance({ merged, sources, secrets }, facts),
+  }
+}
+
 const interpret = (settings: Settings, env: Environment): Resolved => {
   const { merged, tlsScheme, environment } = settings
-  const { values, sources } = merged
+  const { values } = merged
   checkPort(merged)
   checkJoinWrites(merged)
   const behaviour = {
@@ -93,10 +201,7 @@ const interpret = (settings: Settings, env: Environment): Resolved => {
     reads: resolveReads(values, unquote(env[VARIABLES.zone] ?? '')),
   }
   if (values.Connector) return plainFromArguments(merged)
-  if (isNamed(merged, 'sentinels')) {
-    const seeds = checkSeeds(values.sentinels, sources.get('sentinels') ?? 'options')
-    return resolveSentinel({ ...settings, seeds, behaviour })
-  }
+  if (isNamed(merged, 'sentinels')) return resolveSentinel(settings, behaviour)
   checkPlainUrl(merged)
   return environment ? plainFromEnvironment(merged, tlsScheme, environment) : plainFromArguments(merged)
 }

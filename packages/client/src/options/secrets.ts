@@ -67,19 +67,12 @@ const textFromOption = (name: TextName, { values, sources }: Merged): Source<str
 export const textSource = (name: TextName, merged: Merged, environment?: OptionSources): Source<string> | undefined =>
   textFromOption(name, merged) ?? (environment && variable(VARIABLES[name], environment))
 
-interface TlsChoice {
-  readonly merged: Merged
-  /** The scheme of the URL asks for TLS on both sides. */
-  readonly scheme: boolean
-  readonly environment?: OptionSources | undefined
-}
-
 type TlsSources = { readonly [K in 'tls' | 'sentinelTLS']?: Source<ConnectionOptions> | undefined }
 
 const OFF: TlsSources = {}
 
-/** Each side by its own option, else by the environment, else as the scheme asks for it. */
-export const tlsSources = ({ merged, scheme, environment }: TlsChoice): TlsSources => {
+/** Each side uses its own option, else the environment, else `scheme`: a URL's scheme asks for TLS on both sides. */
+export const tlsSources = (merged: Merged, scheme: boolean, environment?: OptionSources): TlsSources => {
   const { values, sources } = merged
   const fromEnvironment = environment && tlsFromEnvironment(environment)
   const option = (name: string): Source<ConnectionOptions> | undefined =>

@@ -5,7 +5,7 @@ import { boundsOf, compact, cover, type Span } from '../../../src/loss/bounds.js
 import { Effects } from '../../../src/loss/effect.js'
 import { Journal } from '../../../src/loss/journal.js'
 import { type Lineage, sharedOffset, withBranch } from '../../../src/loss/lineage.js'
-import { resolveFailover } from '../../../src/options/failover.js'
+import { resolveFailover } from '../../../src/options/defaults.js'
 import { Random } from '../simulation/world/random.js'
 
 /** A history is the list of its bytes. Each write is one byte with a value of its own. */
