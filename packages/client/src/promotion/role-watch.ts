@@ -1,62 +1,125 @@
 import { type Address, formatAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
+import type { Random } from '../base/random.js'
+import { reconnectDelay } from '../base/reconnect-delay.js'
 import { sleep } from '../base/sleep.js'
-import { within } from '../base/within.js'
-import type { Role } from '../server/role.js'
+import { type Limit, within } from '../base/within.js'
+import type { Identity, Interview, Role } from '../server/role.js'
 import type { Prober } from './probe.js'
 
-const ASK_EVERY_MS = 100
-const ANSWER_TIMEOUT_MS = 1000
+/** How often the candidate of a stalled failover is asked for its role. */
+const CANDIDATE_POLL_MS = 100
+/** Sentinel ends a replica's connections when it promotes it; where it may not, this is how late the promotion is seen. */
+const REPLICA_POLL_MS = 1000
+/** A node that takes longer to connect or to reply is retried. */
+const REPLY_TIMEOUT_MS = 1000
 
-/** Reports the role of the candidates of a stalled failover, again and again. A node that does not answer is retried. */
-export class RoleWatch {
-  readonly #prober: () => Prober | undefined
-  readonly #clock: Clock
-  readonly #report: (node: Address, role: Role) => void
-  readonly #watched = new Map<string, AbortController>()
+/** Runs one task for each node of a changing set. A task must not reject, and ends when its signal is aborted. */
+export class NodeTasks {
+  readonly #task: (node: Address, stopped: AbortSignal) => Promise<void>
+  readonly #running = new Map<string, AbortController>()
 
-  constructor(prober: () => Prober | undefined, clock: Clock, report: (node: Address, role: Role) => void) {
-    this.#prober = prober
-    this.#clock = clock
-    this.#report = report
+  constructor(task: (node: Address, stopped: AbortSignal) => Promise<void>) {
+    this.#task = task
   }
 
   /** Watches these nodes from now on, and no others. */
   watch(nodes: readonly Address[]): void {
-    const wanted = nodes.map(formatAddress)
-    for (const [key, stop] of this.#watched) {
-      if (wanted.includes(key)) continue
-      this.#watched.delete(key)
+    const wanted = new Map(nodes.map((node) => [formatAddress(node), node]))
+    for (const [key, stop] of this.#running) {
+      if (wanted.has(key)) continue
+      this.#running.delete(key)
       stop.abort()
     }
-    for (const node of nodes.filter((one) => !this.#watched.has(formatAddress(one)))) {
+    for (const [key, node] of wanted) {
+      if (this.#running.has(key)) continue
       const stop = new AbortController()
-      this.#watched.set(formatAddress(node), stop)
-      void this.#follow(node, stop.signal)
+      this.#running.set(key, stop)
+      void this.#task(node, stop.signal)
     }
   }
+}
 
-  async #follow(node: Address, stopped: AbortSignal): Promise<void> {
-    while (!stopped.aborted) {
-      await this.#askOnOneConnection(node, stopped).catch(() => {})
-      await sleep(this.#clock, ASK_EVERY_MS, stopped).catch(() => {})
-    }
-  }
-
-  async #askOnOneConnection(node: Address, stopped: AbortSignal): Promise<void> {
-    const prober = this.#prober()
-    if (prober === undefined) return
-    const limit = { clock: this.#clock, ms: ANSWER_TIMEOUT_MS, late: new Error('no reply'), signal: stopped }
-    const interview = await within(limit, (signal) => prober.interview(node, signal))
-    try {
-      for (;;) {
-        const answer = await within(limit, (signal) => interview.askRole(signal))
-        if (answer.type === 'refused' || stopped.aborted) return
-        this.#report(node, answer.role)
-        await sleep(this.#clock, ASK_EVERY_MS, stopped)
+/** Keeps reporting the roles of the candidates of a stalled failover. A node that does not reply is retried. */
+export const watchRoles = (
+  prober: () => Prober | undefined,
+  clock: Clock,
+  report: (node: Address, role: Role) => void,
+): NodeTasks =>
+  new NodeTasks(async (node, stopped) => {
+    const limit = replyLimit(clock, stopped)
+    const pollOnOneConnection = async (): Promise<void> => {
+      const interview = await connect(prober(), node, limit)
+      try {
+        for (;;) {
+          const answer = await within(limit, (signal) => interview.askRole(signal))
+          if (answer.type === 'refused' || stopped.aborted) return
+          report(node, answer.role)
+          await sleep(clock, CANDIDATE_POLL_MS, stopped)
+        }
+      } finally {
+        interview.end()
       }
-    } finally {
-      interview.end()
     }
-  }
+    while (!stopped.aborted) {
+      await pollOnOneConnection().catch(() => {})
+      await sleep(clock, CANDIDATE_POLL_MS, stopped).catch(() => {})
+    }
+  })
+
+/**
+ * Notices promotions that nobody has announced. Only the sentinel that leads a failover says whom it promotes, and the
+ * others learn of it a second later: where one is not heard, that second's writes would go to the old master.
+ *
+ * Sentinel promotes a replica in one transaction with CLIENT KILL, so an idle connection to each replica tells within
+ * milliseconds. That costs one small question a second and replica.
+ */
+export const watchPromotions = (
+  prober: () => Prober | undefined,
+  { clock, random }: { readonly clock: Clock; readonly random: Random },
+  promoted: (replica: Address) => void,
+): NodeTasks =>
+  new NodeTasks(async (replica, stopped) => {
+    let before: (Pick<Identity, 'runId'> & { readonly role: Role }) | undefined
+    let failures = 0
+    const pollOnOneConnection = async (): Promise<void> => {
+      const interview = await connect(prober(), replica, replyLimit(clock, stopped))
+      const ended = new AbortController()
+      interview.whenEnded(() => ended.abort())
+      const signal = AbortSignal.any([stopped, ended.signal])
+      try {
+        for (;;) {
+          const now = await within(replyLimit(clock, signal), (limited) => interview.askRoleAndIdentity(limited))
+          if (now.type === 'refused') return
+          // A node that is a master from the start may be a former one that has not been demoted yet, and a node with
+          // another run id has restarted.
+          const isPromoted = before?.role === 'slave' && now.role === 'master' && before.runId === now.runId
+          before = now
+          failures = Math.min(failures, 1)
+          if (isPromoted && !stopped.aborted) promoted(replica)
+          await sleep(clock, REPLICA_POLL_MS, signal)
+        }
+      } finally {
+        interview.end()
+      }
+    }
+    while (!stopped.aborted) {
+      const since = clock.now()
+      await pollOnOneConnection().catch(() => {})
+      if (clock.now() - since > REPLICA_POLL_MS && failures === 1) failures = 0
+      // A connection that has lasted may have ended because of a promotion: the next one is opened at once.
+      if (failures++ > 0) await sleep(clock, reconnectDelay('candidate', failures, random()), stopped).catch(() => {})
+    }
+  })
+
+const replyLimit = (clock: Clock, signal: AbortSignal): Limit => ({
+  clock,
+  ms: REPLY_TIMEOUT_MS,
+  late: new Error('no reply'),
+  signal,
+})
+
+const connect = (prober: Prober | undefined, node: Address, limit: Limit): Promise<Interview> => {
+  if (prober === undefined) throw new Error('no client is left')
+  return within(limit, (signal) => prober.interview(node, signal))
 }

@@ -1,9 +1,16 @@
 import { type Address, sameAddress } from '../base/address.js'
 import { PutAside } from './aside.js'
-import type { Claim } from './claim.js'
 
 /** An entry of SENTINEL SENTINELS or SENTINEL REPLICAS, with Redis' field names. */
 export type SentinelRecord = Readonly<Record<string, string>>
+
+/** Who is master, and since which configuration: Sentinel's `config-epoch` grows with every failover. */
+export interface Claim {
+  readonly address: Address
+  readonly epoch: number
+}
+
+export const sameClaim = (a: Claim, b: Claim): boolean => a.epoch === b.epoch && sameAddress(a.address, b.address)
 
 /** Another sentinel, as one sentinel lists it. */
 export interface Listed {

@@ -132,8 +132,7 @@ const plan = async (
       )
     }
     const unaware = unawareOf(replicas, reports)
-    const hidden =
-      leader.hiddenCount > 0 ? await inspectHidden(master, replicas, watcher.links.translate, settings) : []
+    const hidden = leader.hiddenCount > 0 ? await inspectHidden(master, replicas, watcher.translate, settings) : []
     checkHiddenReplicas(leader.hiddenCount, hidden)
 
     const [one] = unaware

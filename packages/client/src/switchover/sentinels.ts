@@ -30,7 +30,7 @@ export class SwitchoverSentinels {
 
   /** Asks every sentinel that can be reached whether it could lead. */
   async reports(only?: string): Promise<readonly SentinelReport[]> {
-    const { translate } = this.#access.watcher.links
+    const { translate } = this.#access.watcher
     const answers = await this.#answers(leaderQuestions(this.#name), only)
     return [...answers].map(([sentinel, replies]) =>
       replies instanceof Error
@@ -41,7 +41,7 @@ export class SwitchoverSentinels {
 
   /** What each sentinel that answers says about a failover. */
   async failoverStatuses(): Promise<ReadonlyMap<string, FailoverStatus>> {
-    const { translate } = this.#access.watcher.links
+    const { translate } = this.#access.watcher
     const statuses = new Map<string, FailoverStatus>()
     for (const [sentinel, replies] of await this.#answers([...questions(this.#name), ['INFO', 'sentinel']])) {
       const status = replies instanceof Error ? undefined : readFailoverStatus(replies, translate)
@@ -101,16 +101,15 @@ export class SwitchoverSentinels {
 
   /** Waits until more than half of the sentinels name the same master, and it is another one than this. */
   async successorOf(master: Address, signal: AbortSignal): Promise<Address> {
-    const { settings } = this.#access
-    const { links } = this.#access.watcher
+    const { settings, watcher } = this.#access
     for (;;) {
       const answers = await this.#answers([['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', this.#name]])
       const named = [...answers.values()].flatMap((replies) => {
         const pair = replies instanceof Error ? undefined : replies[0]?.[1]
-        return Array.isArray(pair) ? [links.translate({ host: String(pair[0]), port: Number(pair[1]) })] : []
+        return Array.isArray(pair) ? [watcher.translate({ host: String(pair[0]), port: Number(pair[1]) })] : []
       })
       const votesFor = (one: Address) => named.filter((other) => sameAddress(one, other)).length
-      const isNamed = (one: Address) => votesFor(one) * 2 > links.members.voters.length
+      const isNamed = (one: Address) => votesFor(one) * 2 > watcher.members.voters.length
       const successor = named.find((one) => !sameAddress(one, master) && isNamed(one))
       if (successor) return successor
       await sleep(settings.clock, POLL_MS, signal)
@@ -133,7 +132,7 @@ export class SwitchoverSentinels {
   /** Never rejects. */
   async #answers(commands: Commands, only?: string): Promise<ReadonlyMap<string, Reply[] | Error>> {
     const { watcher, settings } = this.#access
-    const requests = [...watcher.links.request(commands, only)]
+    const requests = [...watcher.request(commands, only)]
     const { clock } = settings
     const late = new Error(`did not reply within ${ANSWER_TIMEOUT_MS} ms`)
     const answers = requests.map(async ([sentinel, replies]): Promise<readonly [string, Reply[] | Error]> => {

@@ -4,8 +4,8 @@ import { type Clock, timeOfDay } from '../base/clock.js'
 import { tellListeners } from '../base/tell-listeners.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import type { TopologyEventBase, TopologyEvents } from './events.js'
-import type { Consequence } from './observation.js'
 import type { TopologyReplica, TopologySentinel, TopologySnapshot } from './snapshot.js'
+import type { Consequence } from './state.js'
 import type { Topology } from './topology.js'
 
 /** Turns what has happened into the events of `redis.topology`, and into messages on `switchmaster:*` of diagnostics_channel. */

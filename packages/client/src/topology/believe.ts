@@ -1,9 +1,8 @@
 import { type Address, sameAddress } from '../base/address.js'
 import type { Witness } from '../promotion/probe.js'
-import { type Claim, sameClaim } from '../sentinels/claim.js'
-import type { Consequence, Observation, Policy } from './observation.js'
+import { type Claim, sameClaim } from '../sentinels/answer.js'
 import { choiceOf, leadersTo } from './phase.js'
-import type { Belief, TopologyState, View } from './state.js'
+import type { Belief, Consequence, Observation, Policy, TopologyState, View } from './state.js'
 import { agreedIn, isMajority, type Support, supports } from './views.js'
 
 /**

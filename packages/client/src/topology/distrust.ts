@@ -1,8 +1,6 @@
-import type { Claim } from '../sentinels/claim.js'
-import { sameClaim } from '../sentinels/claim.js'
+import { type Claim, sameClaim } from '../sentinels/answer.js'
 import { SETTLE_MS } from './believe.js'
-import type { Consequence } from './observation.js'
-import type { Choice, TopologyState, View } from './state.js'
+import type { Choice, Consequence, TopologyState, View } from './state.js'
 import { agreedIn, supports } from './views.js'
 
 /**

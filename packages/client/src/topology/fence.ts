@@ -1,7 +1,6 @@
 import { sameAddress } from '../base/address.js'
 import { isNews } from './believe.js'
-import type { Consequence, Observation, Policy } from './observation.js'
-import type { Belief, Fence, TopologyState, View } from './state.js'
+import type { Belief, Consequence, Fence, Observation, Policy, TopologyState, View } from './state.js'
 
 /** How long before its end the sentinels are asked for news. */
 const ASK_MS = 400

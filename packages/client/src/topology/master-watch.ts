@@ -1,6 +1,9 @@
-import type { Address } from '../base/address.js'
-import type { SwitchmasterError } from '../base/errors.js'
+import { type Address, formatAddress, sameAddress } from '../base/address.js'
+import { afterSteps } from '../base/clock.js'
+import { type ErrorCode, SwitchmasterError } from '../base/errors.js'
 import type { Failover, Timing } from '../options/types.js'
+import { Probe } from '../promotion/probe.js'
+import { type NodeTasks, watchPromotions, watchRoles } from '../promotion/role-watch.js'
 import type { Answer, Replica, Translate } from '../sentinels/answer.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import type { SentinelEvent } from '../sentinels/events.js'
@@ -9,23 +12,42 @@ import { Announcer } from './announcer.js'
 import { witnessOf } from './believe.js'
 import { Followers } from './followers.js'
 import { MasterFacts } from './master-facts.js'
-import { noMasterError } from './no-master.js'
-import { causeOf, NodeWatches } from './node-watches.js'
-import type { Observation } from './observation.js'
 import { observationOf } from './observe.js'
 import { candidatesToAsk } from './pending.js'
 import { mayComeUnannounced } from './phase.js'
-import { pollAfterMs } from './polling.js'
 import { ReplicaLists } from './replica-lists.js'
-import { settled } from './settled.js'
-import { pictureOf, type TopologySnapshot } from './snapshot.js'
-import { initialState, type TopologyState } from './state.js'
+import type { TopologySnapshot } from './snapshot.js'
+import { initialState, type Observation, type TopologyState } from './state.js'
 import type { Sentinels, World } from './surroundings.js'
 import { Topology } from './topology.js'
+import { agreedIn } from './views.js'
+
+/** The polling interval while there is no master or no quorum, no majority names the master, or a failover is under way. */
+const UNSETTLED_POLL_MS = 500
+
+/** The polling interval while writes are paused. A sentinel that refuses SUBSCRIBE reveals the new master only if asked. */
+const FENCED_POLL_MS = 100
+
+/** The end of the discovery budget may itself decide on a master, so `settled()` waits this much longer. */
+const GRACE_MS = 50
+
+/** If sentinels fail for several reasons, the error that needs an operator is reported first. */
+const BY_URGENCY: readonly ErrorCode[] = [
+  'CONFIG_INVALID',
+  'SENTINEL_AUTH_FAILED',
+  'SENTINEL_NOT_PERMITTED',
+  'TLS_FAILED',
+  'NOT_A_SENTINEL',
+  'SENTINEL_PUT_ASIDE',
+  'SENTINEL_UNREACHABLE',
+]
+
+/** The cause that events carry for a data node's own reply. */
+const causeOf = (node: Address): string => `ROLE of ${formatAddress(node)}`
 
 /**
- * One master name, watched: feeds what is heard to the pure {@link observe}, carries out what follows, and keeps the
- * time. The clients of this process subscribe to it.
+ * Watches one master name. It passes each observation to the pure {@link observe}, applies the consequences and runs the
+ * timers. The clients of this process subscribe to it.
  */
 export class MasterWatch {
   readonly topology: Topology
@@ -42,7 +64,12 @@ export class MasterWatch {
   readonly #announcer: Announcer
   readonly #policy: Failover
   readonly #listeners = new Set<() => void>()
-  readonly #nodes: NodeWatches
+  /** Polls the announced candidate until it is promoted. */
+  readonly #probe: Probe
+  /** Notices a promotion that no sentinel has announced. */
+  readonly #promotions: NodeTasks
+  /** Polls the candidates of a stalled failover. */
+  readonly #roles: NodeTasks
   #state: TopologyState
   readonly #replicas = new ReplicaLists()
   #unheard: readonly UnheardSentinel[] = []
@@ -60,13 +87,18 @@ export class MasterWatch {
     this.topology = new Topology(name, () => this.#snapshot())
     this.#announcer = new Announcer(this.topology, world.clock)
     const prober = () => this.followers.first
-    this.#nodes = new NodeWatches(prober, world, (observation, cause) => {
-      this.#observe(observation, cause)
-      if (observation.type !== 'replica-promoted') return
-      // Whoever may not subscribe will not be told.
+    this.#probe = new Probe(prober, world.clock, (candidate) =>
+      this.#observe({ type: 'candidate-promoted', candidate }, causeOf(candidate)),
+    )
+    this.#promotions = watchPromotions(prober, world, (replica) => {
+      this.#observe({ type: 'replica-promoted', replica }, causeOf(replica))
+      // A user that may not subscribe gets no event, so the sentinels must be asked.
       this.#poll()
       this.refresh()
     })
+    this.#roles = watchRoles(prober, world.clock, (candidate, role) =>
+      this.#observe({ type: 'candidate-role', candidate, role }, causeOf(candidate)),
+    )
   }
 
   get past(): Announcer['past'] {
@@ -108,7 +140,7 @@ export class MasterWatch {
     this.refresh()
   }
 
-  /** Calls `listener` after everything that was heard. The returned function ends that. */
+  /** Calls `listener` after every observation, until the returned function is called. */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
@@ -122,39 +154,80 @@ export class MasterWatch {
   stop(): void {
     this.#stopPolling()
     this.#stopLooking()
-    this.#nodes.stop()
-    // Whoever starts again finds out anew: what was right then may have been replaced twice since.
+    this.#probe.stop()
+    this.#promotions.watch([])
+    this.#roles.watch([])
+    // The next start discovers the master again, because it may have changed in the meantime.
     this.#state = initialState(this.#world.clock.now(), this.#timing.askBudgetMs)
     this.#replicas.clear()
   }
 
-  /** Asks every sentinel now: a connection has told something that does not fit what is believed. */
+  /** Asks every sentinel now, for example because a data node has contradicted the known topology. */
   refresh(): void {
     this.#sentinels.ask(this.name)
   }
 
-  /** Whether an answer can still come that would make a master known. */
+  /** Whether a sentinel may still reply and name a master. */
   get mayLearn(): boolean {
     return this.#state.views.size === 0 || [...this.#state.views.values()].some(({ status }) => status === 'pending')
   }
 
   /**
-   * Whether no sentinel is heard. Whoever was cut off from everybody may have missed a failover, and the master before may
-   * be the first that can be reached again.
+   * Whether no sentinel is reachable. A partitioned process may have missed a failover, and the old master may be the
+   * first node that it reaches again.
    */
   get isDeaf(): boolean {
     return [...this.#state.views.values()].every(({ status }) => status === 'lost')
   }
 
-  /** Resolves once the sentinels have said who is master, as it is certain that none will, or after the budget. */
+  /**
+   * Resolves when the sentinels have named a master, when it is certain that none will, or after the discovery budget. It
+   * rejects only with the reason of `signal`.
+   */
   settled(signal: AbortSignal): Promise<void> {
     if (this.isDeaf) this.#sentinels.hurry()
-    return settled(this, this.#timing.askBudgetMs, this.#world.clock, signal)
+    return new Promise((resolve, reject) => {
+      signal.throwIfAborted()
+      const end = (settle: () => void) => () => {
+        stopWaiting()
+        stopListening()
+        signal.removeEventListener('abort', aborted)
+        settle()
+      }
+      const done = end(resolve)
+      const aborted = end(() => reject(signal.reason))
+      const stopWaiting = afterSteps(this.#world.clock, this.#timing.askBudgetMs + GRACE_MS, done)
+      const stopListening = this.onChange(() => {
+        if (this.master === undefined ? !this.mayLearn : !this.isDeaf) done()
+      })
+      signal.addEventListener('abort', aborted)
+    })
   }
 
-  /** Why there is no master. */
+  /** Explains why no master is known, and distinguishes an unknown master name from sentinels that do not reply. */
   problem(): SwitchmasterError {
-    return noMasterError(this.name, [...this.#state.views], this.#sentinels.errors())
+    const views = [...this.#state.views]
+    const errors = this.#sentinels.errors()
+    const unaware = views.filter(([, { statement }]) => statement.type === 'unknown-name').map(([sentinel]) => sentinel)
+    if (unaware.length > 0) {
+      return new SwitchmasterError(
+        'MASTER_NAME_UNKNOWN',
+        `no master named '${this.name}' is monitored by ${unaware.join(', ')}: set the name option or ` +
+          'REDIS_SENTINEL_MASTER_NAME to a name listed by SENTINEL MASTERS',
+      )
+    }
+    const code = BY_URGENCY.find((candidate) => errors.some((error) => error.code === candidate))
+    const first = errors.find((error) => error.code === code)
+    if (first === undefined) {
+      return new SwitchmasterError(
+        'SENTINEL_UNREACHABLE',
+        `no sentinel has replied yet (${views.map(([sentinel]) => sentinel).join(', ') || 'no address known'}): ` +
+          'check that the sentinels are running and reachable',
+      )
+    }
+    const others = errors.length - 1
+    const more = others > 0 ? `; ${others} more ${others === 1 ? 'sentinel is' : 'sentinels are'} also unavailable` : ''
+    return new SwitchmasterError(first.code, `${first.message}${more}`, { cause: first })
   }
 
   members({ voters, unheard }: Members): void {
@@ -211,13 +284,13 @@ export class MasterWatch {
       const wait = Math.max(0, lookAgainAt - clock.now())
       this.#stopLooking = clock.after(wait, () => this.#observe({ type: 'time-passed' }, 'time passed'))
     }
-    // Clients are sent on their way before anybody is told: a slow listener must not delay them.
+    // Public events are emitted last, so that a slow listener cannot delay the clients.
     for (const consequence of consequences) {
       if (consequence.type === 'ask') this.#sentinels.ask(this.name, consequence.sentinel)
       if (consequence.type === 'put-aside') this.#sentinels.putAside(consequence.sentinel, consequence.reason)
     }
-    this.#nodes.candidate.ask(witnessOf(this.#state, this.#policy), this.replicas, this.facts.historyOf(this.master))
-    this.#nodes.roles.watch(candidatesToAsk(this.#state))
+    this.#probe.ask(witnessOf(this.#state, this.#policy), this.replicas, this.facts.historyOf(this.master))
+    this.#roles.watch(candidatesToAsk(this.#state))
     if (state.phase !== phase) this.#askReplicas()
     this.#changed()
     for (const consequence of consequences) this.#announcer.tell(consequence, this.#snapshot(), cause)
@@ -225,7 +298,7 @@ export class MasterWatch {
 
   #askReplicas(): void {
     const isWanted = this.#policy.fence !== 'off' && mayComeUnannounced(this.#state.phase, this.#unheard)
-    this.#nodes.promotions.watch(isWanted ? this.replicas.filter(({ priority }) => priority > 0) : [])
+    this.#promotions.watch(isWanted ? this.replicas.filter(({ priority }) => priority > 0) : [])
   }
 
   #changed(): void {
@@ -235,7 +308,7 @@ export class MasterWatch {
 
   #poll(): void {
     this.#stopPolling()
-    const every = pollAfterMs(this.#state, this.#timing.pollIntervalMs)
+    const every = this.#pollIntervalMs()
     this.#stopPolling = this.#world.clock.after(every * (0.75 + this.#world.random() / 2), () => {
       this.followers.tellAgain()
       this.refresh()
@@ -243,8 +316,25 @@ export class MasterWatch {
     })
   }
 
+  #pollIntervalMs(): number {
+    const { belief, phase, fence, quorum, views } = this.#state
+    const { pollIntervalMs } = this.#timing
+    if (fence.type === 'closed') return Math.min(FENCED_POLL_MS, pollIntervalMs)
+    const isAgreed = sameAddress(agreedIn(views)?.claim.address, belief?.claim.address)
+    const isSettled = belief?.type === 'confirmed' && isAgreed && phase.type === 'steady' && quorum === 'held'
+    return isSettled ? pollIntervalMs : Math.min(UNSETTLED_POLL_MS, pollIntervalMs)
+  }
+
   #snapshot(): TopologySnapshot {
-    const sentinels = this.#sentinels.sentinels()
-    return { ...pictureOf(this.#state), replicas: this.replicas, sentinels, unheard: this.#unheard }
+    const { belief, views, quorum } = this.#state
+    const reachable = [...views.values()].filter(({ status }) => status === 'live').length
+    return {
+      master: this.master,
+      epoch: belief?.claim.epoch ?? -1,
+      quorum: { status: quorum, reachable, known: views.size },
+      replicas: this.replicas,
+      sentinels: this.#sentinels.sentinels(),
+      unheard: this.#unheard,
+    }
   }
 }

@@ -4,10 +4,9 @@ import type { SentinelEvent } from '../sentinels/events.js'
 import { beliefAfter, believe, promotedAfter, reconsiderAt, tellBelief, withdrawn } from './believe.js'
 import { overruled, overrulesAt, unfulfilled } from './distrust.js'
 import { fenceAfter, stageEndsAt } from './fence.js'
-import type { Consequence, Observation, Policy } from './observation.js'
 import { expiresAt, isUnsettled, stillPending, withBegun } from './pending.js'
 import { choiceOf, foretoldAfter, isAboutAnother, isAwaited, isBackTooLate, phaseAfter, phaseOf } from './phase.js'
-import type { Belief, QuorumStatus, TopologyState, View } from './state.js'
+import type { Belief, Consequence, Observation, Policy, QuorumStatus, TopologyState, View } from './state.js'
 import { isMajority, viewsAfter } from './views.js'
 
 /** The new state, what follows, and when to look again though nothing more is heard. */

@@ -1,7 +1,6 @@
 import { type Address, sameAddress } from '../base/address.js'
-import type { Consequence, Observation } from './observation.js'
 import { choiceOf } from './phase.js'
-import type { PendingPromotion, TopologyState, View } from './state.js'
+import type { Consequence, Observation, PendingPromotion, TopologyState, View } from './state.js'
 import { agreedIn } from './views.js'
 
 // A promotion that the sentinels have not settled may still take effect, and would then discard whatever the old master

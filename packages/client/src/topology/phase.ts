@@ -1,8 +1,7 @@
 import { type Address, sameAddress } from '../base/address.js'
-import type { Claim } from '../sentinels/claim.js'
+import type { Claim } from '../sentinels/answer.js'
 import type { UnheardSentinel } from '../sentinels/members.js'
-import type { Consequence, Observation } from './observation.js'
-import type { Belief, Choice, Foretold, Phase, TopologyState } from './state.js'
+import type { Belief, Choice, Consequence, Foretold, Observation, Phase, TopologyState } from './state.js'
 
 type FailingOver = Extract<Phase, { type: 'failing-over' }>
 

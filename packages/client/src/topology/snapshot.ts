@@ -1,7 +1,6 @@
 import type { Address } from '../base/address.js'
 import type { Replica } from '../sentinels/answer.js'
 import type { UnheardSentinel } from '../sentinels/members.js'
-import type { TopologyState } from './state.js'
 
 /** A replica, as last reported by the sentinels. */
 export type TopologyReplica = Replica
@@ -32,18 +31,4 @@ export const NOTHING_KNOWN: TopologySnapshot = {
   sentinels: [],
   unheard: [],
   quorum: { status: 'unknown', reachable: 0, known: 0 },
-}
-
-/** As much of it as follows from what is believed. */
-export const pictureOf = ({
-  belief,
-  views,
-  quorum,
-}: TopologyState): Pick<TopologySnapshot, 'master' | 'epoch' | 'quorum'> => {
-  const reachable = [...views.values()].filter(({ status }) => status === 'live').length
-  return {
-    master: belief?.claim.address,
-    epoch: belief?.claim.epoch ?? -1,
-    quorum: { status: quorum, reachable, known: views.size },
-  }
 }

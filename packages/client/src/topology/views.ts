@@ -1,7 +1,6 @@
 import { sameAddress } from '../base/address.js'
-import { type Claim, sameClaim } from '../sentinels/claim.js'
-import type { Consequence, Observation } from './observation.js'
-import type { Statement, View } from './state.js'
+import { type Claim, sameClaim } from '../sentinels/answer.js'
+import type { Consequence, Observation, Statement, View } from './state.js'
 
 type Views = ReadonlyMap<string, View>
 

@@ -1,44 +1,86 @@
+import type { NatMap } from 'ioredis'
+import type { SwitchmasterError } from '../base/errors.js'
 import { outside } from '../base/outside.js'
 import { Shared } from '../base/shared.js'
+import type { Seed } from '../options/resolved.js'
 import { identify } from '../options/show.js'
-import type { Failover } from '../options/types.js'
-import { Links, type LinksSettings } from './links.js'
+import type { Failover, Timing } from '../options/types.js'
+import { type Answer, type Reply, sameListed, type Translate } from '../sentinels/answer.js'
+import { type AsideReason, EventLimit, PutAside } from '../sentinels/aside.js'
+import type { Opened, SentinelSettings } from '../sentinels/client.js'
+import type { SentinelEvent } from '../sentinels/events.js'
+import { type Heartbeat, Link } from '../sentinels/link.js'
+import { type Endpoint, endpointKey, type Member, type Members, plan } from '../sentinels/members.js'
+import { translator } from '../sentinels/nat.js'
+import { type ResolvedSeeds, resolveSeeds } from '../sentinels/seeds.js'
 import { MasterWatch } from './master-watch.js'
-import type { World } from './surroundings.js'
+import type { TopologySentinel } from './snapshot.js'
+import type { Sentinels, World } from './surroundings.js'
+
+export interface WatcherSettings extends SentinelSettings {
+  readonly seeds: readonly Seed[]
+  readonly family: number
+  readonly natMap: NatMap | null | undefined
+  readonly learn: boolean
+  readonly timing: Timing
+}
+
+interface Entry {
+  readonly link: Link
+  readonly eventLimit: EventLimit
+  member: Member
+  /** Why the last connection failed, until the link is up again. */
+  error: SwitchmasterError | undefined
+}
+
+const NOBODY: Members = { voters: [], unheard: [] }
+
+/** Names are resolved again and lost links planned anew this often while no sentinel can be reached. */
+const LOST_RESOLVE_MS = 1000
 
 /**
- * Everything this process has to do with one set of sentinels: one connection to each of them, whatever the number of
- * clients and master names. Runs while at least one client retains it.
+ * The process's connections to one set of sentinels: one to each, whatever the number of clients and master names. It
+ * runs while a client retains a master, and routes events and replies to the watches of those masters.
  */
-export class Watcher {
-  readonly links: Links
-  readonly #settings: LinksSettings
+export class Watcher implements Sentinels {
+  /** Maps an address that a sentinel reports to one that this process can reach. */
+  readonly translate: Translate
+  readonly #settings: WatcherSettings
   readonly #world: World
   readonly #known = new Shared<MasterWatch>()
-  /** Those in use, and by how many. */
+  /** The watches in use, each with the number of its users. */
   readonly #masters = new Map<MasterWatch, number>()
+  readonly #entries = new Map<string, Entry>()
+  readonly #aliases = new Map<string, string>()
+  #members = NOBODY
+  #seeds: ResolvedSeeds = { endpoints: [], error: undefined }
+  #stopResolving: () => void = () => {}
   #removeSource: () => void = () => {}
 
-  constructor(settings: LinksSettings, world: World) {
+  constructor(settings: WatcherSettings, world: World) {
     this.#settings = settings
     this.#world = world
-    this.links = new Links(settings, world, this.#masters)
+    this.translate = translator(settings.natMap)
   }
 
-  /** The watch over one master name; the same one for every client that wants failovers dealt with alike. */
+  get members(): Members {
+    return this.#members
+  }
+
+  /** Returns the watch of one master name. Clients with equal failover options share it. */
   master(name: string, policy: Failover): MasterWatch {
-    const make = () => new MasterWatch(name, this.#settings.timing, policy, this.#world, this.links)
+    const make = () => new MasterWatch(name, this.#settings.timing, policy, this.#world, this)
     return this.#known.get(identify([name, policy]), make)
   }
 
   /**
-   * Starts watching a master, or goes on. The returned function gives up this claim: a name that nobody uses any more is
-   * not asked about, and without a name there is nothing to do.
+   * Watches a master until the returned function is called. A master without users is no longer polled, and the
+   * connections close with the last one.
    */
   retain(watch: MasterWatch): () => void {
-    const claims = this.#masters.get(watch) ?? 0
-    if (claims === 0) outside(() => this.#start(watch))
-    this.#masters.set(watch, claims + 1)
+    const users = this.#masters.get(watch) ?? 0
+    if (users === 0) outside(() => this.#start(watch))
+    this.#masters.set(watch, users + 1)
     let released = false
     return () => {
       if (released) return
@@ -49,17 +91,58 @@ export class Watcher {
     }
   }
 
+  ask(masterName: string, sentinel?: string): void {
+    outside(() => {
+      for (const { link } of this.#entriesOf(sentinel)) link.ask(masterName)
+    })
+  }
+
+  hurry(sentinel?: string): void {
+    outside(() => {
+      for (const { link } of this.#entriesOf(sentinel)) link.hurry()
+    })
+  }
+
+  /** Sends the same commands to every connected sentinel. The promises have no timeout. */
+  request(commands: ReadonlyArray<readonly string[]>, only?: string): ReadonlyMap<string, Promise<Reply[]>> {
+    const replies = new Map<string, Promise<Reply[]>>()
+    for (const [key, { link }] of this.#entries) {
+      const answer = only === undefined || only === key ? link.request(commands) : undefined
+      if (answer) replies.set(key, answer)
+    }
+    return replies
+  }
+
+  putAside(sentinel: string, reason: AsideReason): void {
+    const entry = this.#entries.get(sentinel)
+    if (entry?.member.link.type === 'up') entry.link.putAside(reason)
+  }
+
+  sentinels(): TopologySentinel[] {
+    return [...this.#entries.values()].map(({ member: { endpoint, link } }) => ({
+      host: endpoint.host,
+      port: endpoint.port,
+      status: link.type === 'up' ? 'up' : 'down',
+      runId: link.type === 'up' ? link.runId : undefined,
+    }))
+  }
+
+  errors(): SwitchmasterError[] {
+    const errors = [...this.#entries.values()].flatMap(({ error }) => (error ? [error] : []))
+    return this.#seeds.error ? [...errors, this.#seeds.error] : errors
+  }
+
   #start(watch: MasterWatch): void {
     const isFirst = this.#masters.size === 0
     this.#masters.set(watch, 0)
-    watch.members(this.links.members)
+    watch.members(this.#members)
     watch.start()
     if (!isFirst) {
-      this.links.ask(watch.name)
+      this.ask(watch.name)
       return
     }
-    this.links.open()
-    this.#removeSource = this.#world.reading.addSource(() => this.links.request([['PING']]).values())
+    void this.#resolveSeeds()
+    this.#removeSource = this.#world.reading.addSource(() => this.request([['PING']]).values())
   }
 
   #stop(watch: MasterWatch): void {
@@ -67,6 +150,137 @@ export class Watcher {
     watch.stop()
     if (this.#masters.size > 0) return
     this.#removeSource()
-    this.links.close()
+    this.#stopResolving()
+    for (const { link } of this.#entries.values()) link.close()
+    this.#entries.clear()
+    this.#aliases.clear()
+    this.#members = NOBODY
+  }
+
+  #entriesOf(sentinel: string | undefined): Iterable<Entry> {
+    if (sentinel === undefined) return this.#entries.values()
+    const entry = this.#entries.get(sentinel)
+    return entry ? [entry] : []
+  }
+
+  async #resolveSeeds(): Promise<void> {
+    const { seeds, family, timing } = this.#settings
+    const resolved = await resolveSeeds(seeds, family, this.#world.resolve, this.#seeds)
+    if (this.#masters.size === 0) return
+    this.#seeds = resolved
+    this.#replan()
+    this.#stopResolving()
+    const lost = [...this.#entries.values()].every(({ member }) => member.link.type === 'down')
+    this.#stopResolving = this.#world.clock.after(lost ? LOST_RESOLVE_MS : timing.pollIntervalMs, () => {
+      void this.#resolveSeeds()
+    })
+  }
+
+  #replan(): void {
+    const members = new Map([...this.#entries].map(([key, entry]) => [key, entry.member]))
+    const { learn } = this.#settings
+    const { open, close, voters, unheard } = plan({
+      members,
+      seeds: this.#seeds.endpoints,
+      aliases: this.#aliases,
+      learn,
+    })
+    for (const key of close) {
+      this.#entries.get(key)?.link.close()
+      this.#entries.delete(key)
+    }
+    for (const endpoint of open) this.#open(endpoint)
+    this.#members = { voters, unheard }
+    for (const watch of this.#masters.keys()) watch.members(this.#members)
+  }
+
+  #open(endpoint: Endpoint): void {
+    const key = endpointKey(endpoint)
+    const { connectTimeoutMs, timing } = this.#settings
+    const { clock, random, reading, createClient } = this.#world
+    const slow: Heartbeat = { intervalMs: timing.heartbeatIntervalMs, timeoutMs: timing.heartbeatTimeoutMs }
+    const link = new Link(
+      {
+        endpoint,
+        clock,
+        random,
+        reading,
+        createClient: (to) => createClient(to, this.#settings, clock),
+        translate: this.translate,
+        connectTimeoutMs,
+        // The link is shared, so it uses the fastest heartbeat that any master needs.
+        heartbeat: () => [...this.#masters.keys()].reduce((least, watch) => watch.facts.heartbeat(least), slow),
+      },
+      {
+        up: (opened) => this.#up(key, opened),
+        mayHaveMissed: () => this.#askAll(key),
+        down: (error) => this.#down(key, error),
+        event: (event) => this.#event(key, event),
+        answer: (name, answer) => this.#answer(key, name, answer),
+      },
+    )
+    this.#entries.set(key, {
+      link,
+      eventLimit: new EventLimit(),
+      member: { endpoint, link: { type: 'connecting' }, listed: [] },
+      error: undefined,
+    })
+  }
+
+  #up(key: string, { runId, isSubscribed }: Opened): void {
+    const entry = this.#entries.get(key)
+    if (!entry) return
+    const wasIsolated = [...this.#entries.values()].every(({ member }) => member.link.type !== 'up')
+    entry.member = { ...entry.member, link: { type: 'up', runId, isSubscribed } }
+    // After a partition the other sentinels are probably reachable too, and a majority is needed.
+    if (wasIsolated) this.hurry()
+    entry.error = undefined
+    if (runId !== undefined) this.#aliases.set(key, runId)
+    this.#replan()
+    this.#askAll(key)
+  }
+
+  /** Queries a sentinel about every master, because its events may have been missed. */
+  #askAll(key: string): void {
+    for (const name of new Set([...this.#masters.keys()].map((watch) => watch.name))) this.ask(name, key)
+  }
+
+  #down(key: string, error: SwitchmasterError): void {
+    const entry = this.#entries.get(key)
+    if (!entry) return
+    entry.member = { ...entry.member, link: { type: 'down' } }
+    entry.error = error
+    const { host, port } = entry.member.endpoint
+    for (const watch of this.#masters.keys()) {
+      if (error.cause instanceof PutAside) watch.putAside({ host, port }, error.cause.reason)
+      watch.lost(key)
+    }
+    this.#replan()
+  }
+
+  #event(key: string, event: SentinelEvent): void {
+    const entry = this.#entries.get(key)
+    const watching = this.#watching(event.name)
+    if (!entry || watching.length === 0) return
+    if (!entry.eventLimit.allows(this.#world.clock.now())) {
+      this.putAside(key, 'floods')
+      return
+    }
+    if (event.type === 'sentinel-back') this.hurry(endpointKey(this.translate(event.sentinel)))
+    for (const watch of watching) watch.event(key, event, this.translate)
+  }
+
+  #answer(key: string, name: string, answer: Answer): void {
+    const entry = this.#entries.get(key)
+    if (!entry) return
+    if (answer.type === 'master' && !sameListed(entry.member.listed, answer.sentinels)) {
+      entry.member = { ...entry.member, listed: answer.sentinels }
+      this.#replan()
+    }
+    for (const watch of this.#watching(name)) watch.answer(key, answer)
+  }
+
+  #watching(name: string): MasterWatch[] {
+    return [...this.#masters.keys()].filter((watch) => watch.name === name)
   }
 }

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sameAddress } from '../../../src/base/address.js'
-import { type Claim, sameClaim } from '../../../src/sentinels/claim.js'
+import { type Claim, sameClaim } from '../../../src/sentinels/answer.js'
 import { SETTLE_MS } from '../../../src/topology/believe.js'
-import type { Observation } from '../../../src/topology/observation.js'
 import { PENDING_MS } from '../../../src/topology/pending.js'
+import type { Observation } from '../../../src/topology/state.js'
 import { isMajority } from '../../../src/topology/views.js'
 import { claim, node, POLICY, SENTINELS, World } from './world.js'
 

@@ -1,8 +1,13 @@
 import type { Address } from '../../../src/base/address.js'
-import type { Claim } from '../../../src/sentinels/claim.js'
-import type { Consequence, Observation, Policy } from '../../../src/topology/observation.js'
+import type { Claim } from '../../../src/sentinels/answer.js'
 import { observe } from '../../../src/topology/observe.js'
-import { initialState, type TopologyState } from '../../../src/topology/state.js'
+import {
+  type Consequence,
+  initialState,
+  type Observation,
+  type Policy,
+  type TopologyState,
+} from '../../../src/topology/state.js'
 
 export const node = (n: number): Address => ({ host: `10.0.0.${n}`, port: 6379 })
 export const claim = (n: number, epoch: number): Claim => ({ address: node(n), epoch })

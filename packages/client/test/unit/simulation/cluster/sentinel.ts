@@ -1,5 +1,5 @@
 import type { Address } from '../../../../src/base/address.js'
-import type { Claim } from '../../../../src/sentinels/claim.js'
+import type { Claim } from '../../../../src/sentinels/answer.js'
 import type { Connection } from '../world/connection.js'
 import type { Network } from '../world/network.js'
 import type { Process } from '../world/process.js'

@@ -1,8 +1,7 @@
 import { formatAddress, sameAddress } from '../../../../src/base/address.js'
-import { type Claim, sameClaim } from '../../../../src/sentinels/claim.js'
+import { type Claim, sameClaim } from '../../../../src/sentinels/answer.js'
 import { RECORDED_MS } from '../../../../src/topology/believe.js'
-import type { Consequence, Observation } from '../../../../src/topology/observation.js'
-import type { TopologyState } from '../../../../src/topology/state.js'
+import type { Consequence, Observation, TopologyState } from '../../../../src/topology/state.js'
 import type { Client } from '../client/client.js'
 import type { Hearsay } from './hearsay.js'
 

@@ -1,6 +1,6 @@
 import { type Address, sameAddress } from '../../../../src/base/address.js'
-import { type Claim, sameClaim } from '../../../../src/sentinels/claim.js'
-import type { Observation } from '../../../../src/topology/observation.js'
+import { type Claim, sameClaim } from '../../../../src/sentinels/answer.js'
+import type { Observation } from '../../../../src/topology/state.js'
 
 interface Said {
   readonly status: 'pending' | 'heard' | 'lost'

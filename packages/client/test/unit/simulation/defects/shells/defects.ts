@@ -34,7 +34,7 @@ export const DEFECTS: readonly Defect[] = [
   {
     name: 'a master is not told that a sentinel was lost',
     breaks: ["with isolation: 'fence' writes end before others can promote"],
-    file: 'topology/links.ts',
+    file: 'topology/watcher.ts',
     replace: 'watch.lost(key)',
     by: '',
   },
