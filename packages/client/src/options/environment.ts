@@ -98,7 +98,7 @@ export const variable = (name: string, { env, readFile }: OptionSources): Source
 }
 
 /** The address that the environment names. The layer includes `sentinels` unless it is that of a data node. */
-export interface Located {
+interface Located {
   readonly layer: Layer
   /** The URL asks for TLS. */
   readonly tls: boolean

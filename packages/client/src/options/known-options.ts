@@ -1,5 +1,5 @@
 /** What an option holds, as far as a URL can say it: one that stands here is a parameter there, too; `other` stands for objects and functions. */
-export type OptionKind = 'string' | 'number' | 'boolean' | 'other'
+type OptionKind = 'string' | 'number' | 'boolean' | 'other'
 
 const SENTINEL: Readonly<Record<string, OptionKind>> = {
   sentinels: 'other',

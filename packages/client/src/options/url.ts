@@ -8,7 +8,7 @@ import { unquote } from './text.js'
 import { suggest } from './typos.js'
 
 /** A URL of any kind, as options. */
-export interface ParsedUrl {
+interface ParsedUrl {
   /** Includes `sentinels` if the URL names sentinels. */
   readonly values: Values
   /** The scheme or a parameter asks for TLS: with sentinels, on both sides. */

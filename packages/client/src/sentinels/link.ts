@@ -30,7 +30,7 @@ export interface LinkOptions {
 }
 
 /** What a link tells the watcher. Nothing is told any more after `close()`. */
-export interface LinkListener {
+interface LinkListener {
   /** Connected and subscribed: what is asked from now on cannot have been overtaken by an event that was missed. */
   up(opened: Opened): void
   /** A second has passed on a connection that tells no events: something may have happened. */

@@ -30,7 +30,7 @@ export interface Members {
   readonly unheard: readonly UnheardSentinel[]
 }
 
-export interface Plan extends Members {
+interface Plan extends Members {
   readonly open: readonly Endpoint[]
   readonly close: readonly string[]
 }

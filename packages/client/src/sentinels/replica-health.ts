@@ -8,7 +8,7 @@ import { hasFlag, type Replica } from './answer.js'
  *   for a second after each failover, or it had not synchronized when they last asked.
  * - `down`: it has not answered them for `down-after-milliseconds`.
  */
-export type ReplicaHealth = 'up' | 'doubtful' | 'down'
+type ReplicaHealth = 'up' | 'doubtful' | 'down'
 
 export const healthOf = ({ status, record }: Pick<Replica, 'status' | 'record'>): ReplicaHealth => {
   if (status === 'up') return Number(record['master-link-down-time']) < 0 ? 'doubtful' : 'up'

@@ -4,8 +4,7 @@ import type { ClientSettings } from '../connection/settings.js'
 import type { HistoryPoint } from '../server/replication.js'
 import { AdminConnection } from './admin.js'
 import { SwitchoverRefusedError } from './errors.js'
-import { askReplication } from './inspect.js'
-import type { ReplicaReport } from './report.js'
+import { askReplication, type ReplicaReport } from './inspect.js'
 
 /**
  * How long a candidate may take to get what the master had when it was asked. A replica that was just filled gets

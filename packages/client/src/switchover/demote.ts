@@ -28,11 +28,11 @@ const DEPARTURE_POLL_MS = 20
 export type Demoted = { readonly type: 'released'; readonly left: readonly string[] } | { readonly type: 'writable' }
 
 /** The last command of each blocked or paused connection in a reply to CLIENT LIST. */
-export const waitingCommands = (clients: string): string[] =>
+const waitingCommands = (clients: string): string[] =>
   [...clients.matchAll(/ flags=\w*b\w* .* cmd=(\S+)/g)].map(([, name]) => String(name))
 
 /** Whether a reply to `CLIENT LIST TYPE pubsub` has a connection that is not a sentinel's. */
-export const hasSubscribers = (clients: string): boolean =>
+const hasSubscribers = (clients: string): boolean =>
   clients.split('\n').some((line) => line.startsWith('id=') && !/ name=sentinel-\w+-pubsub /.test(line))
 
 /** Whether a reply to `CLIENT LIST TYPE normal` has a connection other than a sentinel's and the one that asks. */

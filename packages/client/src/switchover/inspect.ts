@@ -1,11 +1,23 @@
 import { type Address, sameAddress } from '../base/address.js'
 import type { ClientSettings } from '../connection/settings.js'
-import { asRecord, type Replica, type Translate } from '../sentinels/answer.js'
+import type { Replica, Translate } from '../sentinels/answer.js'
 import { parseReplication, type ReplicationInfo } from '../server/replication.js'
 import { AdminConnection } from './admin.js'
 import { commandRefused } from './errors.js'
-import { type Config, MASTER_SETTINGS } from './preflight.js'
-import type { ReplicaReport } from './report.js'
+
+/** A replica, as the sentinels and it itself describe it. */
+export interface ReplicaReport {
+  /** Where it can be reached from here. */
+  readonly address: Address
+  /** Where the other servers reach it, as Sentinel has it. */
+  readonly announced: Address
+  /** What the sentinel that is to lead holds of it. */
+  readonly sentinelSays: 'up' | 'down'
+  /** As it says itself, or else as the sentinel had it last. */
+  readonly priority: number
+  /** `undefined` where it does not answer. */
+  readonly info: ReplicationInfo | undefined
+}
 
 /** What a node says of itself. */
 export const askReplication = async (connection: AdminConnection): Promise<ReplicationInfo> => {
@@ -29,13 +41,6 @@ export const inspectReplicas = (replicas: readonly Replica[], settings: ClientSe
       }
     }),
   )
-
-/** The master's settings, as far as this user may read them. */
-export const askConfig = async (master: AdminConnection): Promise<Config> => {
-  // Redis 6.2 takes one pattern for each CONFIG GET.
-  const replies = await master.tell(MASTER_SETTINGS.map((name) => ['CONFIG', 'GET', name]))
-  return Object.assign({}, ...replies.map(asRecord))
-}
 
 /** The replicas that are connected to the master, are not among `listed`, and answer. */
 export const inspectHidden = async (

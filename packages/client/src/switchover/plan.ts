@@ -1,7 +1,7 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import { type RefusalReason, SwitchoverRefusedError } from './errors.js'
+import type { ReplicaReport } from './inspect.js'
 import { type PriorityChange, steer } from './priorities.js'
-import type { ReplicaReport } from './report.js'
 
 /** What is known before anything is changed. */
 export interface Situation {
@@ -57,7 +57,7 @@ const named = (to: Address, { master, replicas }: Situation): ReplicaReport => {
 }
 
 /** What speaks against a replica; `undefined` for one that can become master. */
-export const objectionTo = (
+const objectionTo = (
   { sentinelSays, priority, info }: ReplicaReport,
   { masterOffset }: Pick<Situation, 'masterOffset'>,
 ): RefusalReason | undefined => {

@@ -1,23 +1,15 @@
 import { type Address, formatAddress } from '../base/address.js'
 import type { LogOn } from '../server/role.js'
 import { SwitchoverRefusedError } from './errors.js'
-import type { ReplicaReport } from './report.js'
+import type { ReplicaReport } from './inspect.js'
 
 // The rules that `switchover()`, `--dry-run` and `doctor` share. All of them are pure.
 
 /** Fields of CONFIG GET. A setting is missing where the user may not read it. */
 export type Config = Readonly<Record<string, string | undefined>>
 
-/** The settings of the master that a switchover depends on. */
-export const MASTER_SETTINGS: readonly string[] = [
-  'replica-read-only',
-  'replica-serve-stale-data',
-  'masteruser',
-  'masterauth',
-]
-
 /** Whether the node, as a replica, executes and acknowledges writes that reach no other node. */
-export const isWritableReplica = (config: Config): boolean => config['replica-read-only'] === 'no'
+const isWritableReplica = (config: Config): boolean => config['replica-read-only'] === 'no'
 
 /** The credentials with which the node, as a replica, authenticates to its master. */
 export const replicationLogin = ({ masteruser, masterauth }: Config): LogOn | undefined =>

@@ -5,16 +5,16 @@ import { within } from '../base/within.js'
 import type { Access } from '../connection/access.js'
 import { dialNode } from '../connection/connect-to.js'
 import type { ClientSettings } from '../connection/settings.js'
+import { asRecord } from '../sentinels/answer.js'
 import { exchange } from '../server/exchange.js'
 import { authCommand } from '../server/role.js'
 import { AdminConnection } from './admin.js'
 import { commandRefused, inProgress, type RefusalReason, SwitchoverRefusedError } from './errors.js'
-import { askConfig, askReplication, inspectHidden, inspectReplicas } from './inspect.js'
+import { askReplication, inspectHidden, inspectReplicas, type ReplicaReport } from './inspect.js'
 import { chooseLeader, type SentinelReport } from './leader.js'
 import { checkCommands, checkPriorityChanges } from './permissions.js'
 import { planSwitchover, type SwitchoverPlan } from './plan.js'
 import { type Config, checkHiddenReplicas, checkReadOnly, lacksMasterauth, replicationLogin } from './preflight.js'
-import type { ReplicaReport } from './report.js'
 import type { SwitchoverSentinels } from './sentinels.js'
 import { unawareOf, wakeOf } from './wake.js'
 
@@ -47,6 +47,9 @@ const ALL_SENTINELS_MS = 400
 const INSPECT_EVERY_MS = 250
 
 const LOGIN_TIMEOUT_MS = 1000
+
+/** The settings of the master that a switchover depends on. */
+const MASTER_SETTINGS = ['replica-read-only', 'replica-serve-stale-data', 'masteruser', 'masterauth']
 
 const LOCK_NAME = 'switchmaster-switchover'
 
@@ -114,6 +117,13 @@ const lockMaster = async (connection: AdminConnection): Promise<void> => {
   if (holders.length < 2) return
   await connection.ask('CLIENT', 'SETNAME', '')
   throw inProgress('another switchover')
+}
+
+/** The master's settings, as far as this user may read them. */
+const askConfig = async (master: AdminConnection): Promise<Config> => {
+  // Redis 6.2 takes one pattern for each CONFIG GET.
+  const replies = await master.tell(MASTER_SETTINGS.map((name) => ['CONFIG', 'GET', name]))
+  return Object.assign({}, ...replies.map(asRecord))
 }
 
 /** Inspects the nodes until an earlier failover has finished, and then chooses the candidates. */

@@ -2,7 +2,7 @@ import { formatAddress } from '../base/address.js'
 import type { ClientSettings } from '../connection/settings.js'
 import { AdminConnection } from './admin.js'
 import { commandRefused } from './errors.js'
-import type { ReplicaReport } from './report.js'
+import type { ReplicaReport } from './inspect.js'
 
 /** One `replica-priority` that is changed for the time of a switchover. */
 export interface PriorityChange {

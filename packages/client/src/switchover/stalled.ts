@@ -30,7 +30,7 @@ export const readFailoverStatus = (replies: readonly Reply[], translate: Transla
 }
 
 /** A failover that a sentinel was asked for, and whose promotion is overdue. */
-export interface Stalled {
+interface Stalled {
   readonly master: Address
   /** The sentinels that were asked, the latest last. */
   readonly asked: readonly string[]
@@ -39,7 +39,7 @@ export interface Stalled {
   readonly statuses: ReadonlyMap<string, FailoverStatus>
 }
 
-export type StalledStep =
+type StalledStep =
   | { readonly type: 'wait' }
   /** No promotion can follow: every sentinel that was asked has given up, and no other one is failing over. */
   | { readonly type: 'aborted' }

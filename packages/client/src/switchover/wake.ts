@@ -1,8 +1,8 @@
 import { formatAddress, sameAddress } from '../base/address.js'
 import { hasFlag } from '../sentinels/answer.js'
 import type { HistoryPoint } from '../server/replication.js'
+import type { ReplicaReport } from './inspect.js'
 import type { SentinelReport } from './leader.js'
-import type { ReplicaReport } from './report.js'
 
 /**
  * What is left of an earlier failover, in words. Its former master answers as one for some ten seconds, and is listed as

@@ -97,7 +97,7 @@ export const reconsiderAt = (state: TopologyState, now: number): number | undefi
  * Whether a claim is one sentinel's word against that of others. A second sentinel makes it credible, which takes a tenth
  * of a second after a failover, or the node itself, which takes milliseconds: one that has been promoted can prove it.
  */
-export const isDoubtful = ({ claim, votes }: Support, { views, promoted }: TopologyState): boolean => {
+const isDoubtful = ({ claim, votes }: Support, { views, promoted }: TopologyState): boolean => {
   if (votes > 1 || sameAddress(claim.address, promoted)) return false
   const speaking = [...views.values()].filter(
     ({ status, statement }) => status === 'live' && statement.type === 'master',

@@ -4,7 +4,7 @@ import type { Replica } from '../sentinels/answer.js'
 import { healthOf } from '../sentinels/replica-health.js'
 
 /** What clients act on, of all that is known of their master. */
-export interface MasterStatus {
+interface MasterStatus {
   readonly master: Address | undefined
   readonly replicas: readonly Replica[]
   readonly isFenced: boolean

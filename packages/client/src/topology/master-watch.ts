@@ -168,7 +168,7 @@ export class MasterWatch {
   }
 
   /** Whether a sentinel may still reply and name a master. */
-  get mayLearn(): boolean {
+  get #mayLearn(): boolean {
     return this.#state.views.size === 0 || [...this.#state.views.values()].some(({ status }) => status === 'pending')
   }
 
@@ -198,7 +198,7 @@ export class MasterWatch {
       const aborted = end(() => reject(signal.reason))
       const stopWaiting = afterSteps(this.#world.clock, this.#timing.askBudgetMs + GRACE_MS, done)
       const stopListening = this.onChange(() => {
-        if (this.master === undefined ? !this.mayLearn : !this.isDeaf) done()
+        if (this.master === undefined ? !this.#mayLearn : !this.isDeaf) done()
       })
       signal.addEventListener('abort', aborted)
     })

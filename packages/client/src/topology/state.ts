@@ -75,7 +75,7 @@ export interface Choice {
 }
 
 /** `sentinel` leads the failover: nobody else names a candidate. */
-export interface CandidateSeen {
+interface CandidateSeen {
   readonly type: 'candidate-seen'
   readonly candidate: Address
   readonly master: Address

@@ -17,7 +17,7 @@ import { MasterWatch } from './master-watch.js'
 import type { TopologySentinel } from './snapshot.js'
 import type { Sentinels, World } from './surroundings.js'
 
-export interface WatcherSettings extends SentinelSettings {
+interface WatcherSettings extends SentinelSettings {
   readonly seeds: readonly Seed[]
   readonly family: number
   readonly natMap: NatMap | null | undefined

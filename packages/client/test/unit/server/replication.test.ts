@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { hasAll, isSuccessor, parseReplication, type ReplicationInfo } from '../../../src/server/replication.js'
-import type { ReplicaReport } from '../../../src/switchover/report.js'
+import type { ReplicaReport } from '../../../src/switchover/inspect.js'
 import { wakeOf } from '../../../src/switchover/wake.js'
 
 /** As Redis 7.0 answers. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import type { ReplicaReport } from '../../../src/switchover/inspect.js'
 import type { SentinelReport } from '../../../src/switchover/leader.js'
-import type { ReplicaReport } from '../../../src/switchover/report.js'
 import { unawareOf } from '../../../src/switchover/wake.js'
 
 const former = { host: '10.0.0.1', port: 6379 }
