@@ -5,8 +5,8 @@ import type { SwitchmasterError } from '../base/errors.js'
 import { sleep } from '../base/sleep.js'
 import { hasLoaded } from '../ioredis/ready-check.js'
 import { healthOf } from '../sentinels/replica-health.js'
-import { exchange } from '../server/exchange.js'
 import { askRoleAndIdentity } from '../server/role.js'
+import { type Endpoint, SideConnection } from '../server/side-connection.js'
 import type { Access } from './access.js'
 import { readDirectly } from './direct-reads.js'
 import { dataError, notTheRole, quarantined, refusedError } from './errors.js'
@@ -23,35 +23,27 @@ const DEMOTED_PATIENCE_MS = 3000
 /** The errors which say that the master is a replica now. */
 const demotions = new WeakSet<object>()
 
-const askCommands = async (socket: Socket, signal: AbortSignal): Promise<unknown> => {
-  const [reply] = await exchange(socket, [['COMMAND']], signal)
-  return reply
-}
+type NodeAccess = Pick<Access, 'settings' | 'watch'>
 
-/** A connection to a data node, without a word about its role. */
-export const dialNode = (
-  address: Address,
-  { dial, secrets, family }: ClientSettings,
-  signal: AbortSignal,
-): Promise<Socket> => dial(address, { tls: secrets().tls, family, signal })
+/** How a client with these settings reaches a data node. */
+export const nodeEndpoint = (address: Address, { dial, secrets, family }: ClientSettings): Endpoint => ({
+  address,
+  dial: (signal) => dial(address, { tls: secrets().tls, family, signal }),
+  login: secrets,
+})
 
-/** What a node has to be for a client. */
-const wantedOf = (target: Address, { settings: { role }, watch }: Pick<Access, 'settings' | 'watch'>) => {
+const requiredRole = (target: Address, { settings: { role }, watch }: NodeAccess) => {
   if (role !== 'slave-master') return role
   return sameAddress(target, watch.master) ? 'master' : 'slave'
 }
 
-/** Rejects where the node is not what the client is for, or does not say. */
-const verify = async (
-  socket: Socket,
-  target: Address,
-  access: Pick<Access, 'settings' | 'watch'>,
-  signal: AbortSignal,
-): Promise<void> => {
+/** Rejects if the node does not report the required role. Otherwise it prepares the connection for the client. */
+const verify = async (connection: SideConnection, access: NodeAccess, signal: AbortSignal): Promise<void> => {
+  const { address: target, socket } = connection
   const { settings, watch } = access
-  const { secrets, provided } = settings
-  const role = wantedOf(target, access)
-  const answer = await askRoleAndIdentity(socket, secrets(), signal)
+  const { provided } = settings
+  const role = requiredRole(target, access)
+  const answer = await askRoleAndIdentity(connection, signal)
   if (answer.type === 'refused') {
     if (role === 'master') provided?.refused()
     else provided?.refusedByReplica()
@@ -65,22 +57,18 @@ const verify = async (
   }
   if (role === 'master' && !watch.facts.admits(target, answer)) throw quarantined(target)
   if (answer.replication?.hasNeverSynced && !settings.probesReplicas) throw notTheRole.neverSynced(target)
-  rememberServer(socket, { address: target, runId: answer.runId, replication: answer.replication })
+  rememberServer(socket, answer)
   if (answer.hasLoaded) hasLoaded(socket)
-  await watch.facts.learnCommands(answer.software, () => askCommands(socket, signal))
+  await watch.facts.learnCommands(answer, async () => (await connection.send([['COMMAND']], signal)).replies[0])
   const { commands } = watch.facts.scripts
-  if (commands.length > 0) await exchange(socket, commands, signal)
+  if (commands.length > 0) await connection.send(commands, signal)
 }
 
 /**
- * A connection to a node that has said, on this very connection, that it is what the client is for. Each step has its
- * limit. Rejects with the typed error that says why there is none, or with the reason that `cancel` was given.
+ * Connects to a node and verifies its role on that same connection. Each step has a time limit. Rejects with a typed
+ * error, or with the reason that `cancel` was given.
  */
-export const connectTo = async (
-  target: Address,
-  access: Pick<Access, 'settings' | 'watch'>,
-  cancel: AbortController,
-): Promise<Socket> => {
+export const connectTo = async (target: Address, access: NodeAccess, cancel: AbortController): Promise<Socket> => {
   const { clock, probesReplicas } = access.settings
   for (let waitedMs = 0; ; waitedMs += DEMOTED_RETRY_MS) {
     try {
@@ -93,59 +81,39 @@ export const connectTo = async (
   }
 }
 
-const attempt = async (
-  target: Address,
-  access: Pick<Access, 'settings' | 'watch'>,
-  cancel: AbortController,
-): Promise<Socket> => {
+const attempt = async (target: Address, access: NodeAccess, cancel: AbortController): Promise<Socket> => {
   const { settings } = access
   const limit = (ms: number, what: string) =>
     afterReading(settings.clock, ms, () =>
       cancel.abort(dataError(target, new Error(`${what} timed out after ${ms} ms`))),
     )
   let stop = limit(settings.connectTimeoutMs, 'connecting')
-  let socket: Socket | undefined
   try {
     await settings.provided?.known(cancel.signal)
-    socket = await dialNode(target, settings, cancel.signal)
-    stop()
-    stop = limit(settings.roleTimeoutMs, 'waiting for the reply to ROLE')
-    await verify(socket, target, access, cancel.signal)
-    stop()
-    if (access.watch.isDeaf) await reunited(socket, access.watch, cancel.signal)
-    // The same word that has ended the waiting may have made the connection useless.
-    cancel.signal.throwIfAborted()
-    readDirectly(socket)
-    return socket
+    return await SideConnection.open(nodeEndpoint(target, settings), cancel.signal, async (connection, signal) => {
+      stop()
+      stop = limit(settings.roleTimeoutMs, 'waiting for the reply to ROLE')
+      await verify(connection, access, signal)
+      stop()
+      // After a partition the old master may be reachable before the sentinels are, which may have replaced it.
+      if (access.watch.isDeaf) await access.watch.settled(signal)
+      // The sentinel's reply that ended the wait may have named another master.
+      signal.throwIfAborted()
+      readDirectly(connection.socket)
+      return connection.socket
+    })
   } catch (error) {
-    socket?.destroy()
     throw error === MOVED ? error : explain(error, target, access)
   } finally {
     stop()
   }
 }
 
-/** A client of replicas tries those that are doubtful, too. Where it cannot reach one and none is up, it has no replica. */
-const explain = (
-  cause: unknown,
-  target: Address,
-  { settings, watch }: Pick<Access, 'settings' | 'watch'>,
-): SwitchmasterError => {
+/** A replica client also tries doubtful replicas. If one is unreachable and none is up, the error is that it has none. */
+const explain = (cause: unknown, target: Address, { settings, watch }: NodeAccess): SwitchmasterError => {
   const error = dataError(target, cause)
   if (error.code !== 'MASTER_UNREACHABLE' || settings.role !== 'slave' || settings.probesReplicas) return error
   return watch.replicas.some((replica) => healthOf(replica) === 'up')
     ? error
     : notTheRole.noReplica(settings.masterName)
-}
-
-/** A process that was cut off from everybody reaches the master before first: it is no master any more, perhaps. */
-const reunited = async (socket: Socket, watch: Access['watch'], signal: AbortSignal): Promise<void> => {
-  const ignore = () => {}
-  // Whoever uses the socket next finds out that it is destroyed.
-  socket.on('error', ignore)
-  try {
-    await watch.settled(signal)
-  } finally {
-    socket.off('error', ignore)
-  }
 }

@@ -3,12 +3,13 @@ import { AbstractConnector } from 'ioredis'
 import type { Address } from '../base/address.js'
 import { SwitchmasterError, userFunctionError } from '../base/errors.js'
 import { type Interview, interviewOn } from '../server/role.js'
+import { SideConnection } from '../server/side-connection.js'
 import type { Change, Follower } from '../topology/followers.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 import type { Watcher } from '../topology/watcher.js'
 import type { Access } from './access.js'
 import { Aim } from './aim.js'
-import { connectTo, dialNode, MOVED } from './connect-to.js'
+import { connectTo, MOVED, nodeEndpoint } from './connect-to.js'
 import { closedError, notTheRole } from './errors.js'
 import { JoinedWrites } from './joined-writes.js'
 import type { ClientSettings } from './settings.js'
@@ -221,8 +222,7 @@ export class TopologyConnector extends AbstractConnector implements Follower {
 
   /** A connection to any node of this master, whatever its role. */
   async interview(address: Address, signal: AbortSignal): Promise<Interview> {
-    const secrets = this.#settings.secrets()
-    return interviewOn(await dialNode(address, this.#settings, signal), secrets)
+    return SideConnection.open(nodeEndpoint(address, this.#settings), signal, interviewOn)
   }
 
   topologyChanged(changes: readonly Change[]): void {

@@ -1,16 +1,10 @@
-import type { Address } from '../base/address.js'
-import type { Identity } from '../server/role.js'
+import type { ServerDescription } from '../server/description.js'
 
-/** The server at the other end of a socket, as it described itself when the connection was opened. */
-export interface ServerIdentity extends Pick<Identity, 'runId' | 'replication'> {
-  readonly address: Address
-}
+const servers = new WeakMap<object, ServerDescription>()
 
-const identities = new WeakMap<object, ServerIdentity>()
-
-export const rememberServer = (socket: object, identity: ServerIdentity): void => {
-  identities.set(socket, identity)
+export const rememberServer = (socket: object, server: ServerDescription): void => {
+  servers.set(socket, server)
 }
 
 /** `undefined` for the sockets of a client without sentinels. */
-export const serverOf = (socket: object | undefined): ServerIdentity | undefined => socket && identities.get(socket)
+export const serverOf = (socket: object | undefined): ServerDescription | undefined => socket && servers.get(socket)

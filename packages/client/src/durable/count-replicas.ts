@@ -2,7 +2,9 @@ import type { Redis as IORedis } from 'ioredis'
 import type { Clock } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
 import { withoutCommandTimeout } from '../ioredis/command-timeout.js'
-import { parseReplication } from '../server/replication.js'
+import { abilitiesOf, versionInHello } from '../server/description.js'
+import { parseInfo } from '../server/info.js'
+import { acknowledgedOffsets, parseReplication } from '../server/replication.js'
 
 /** How many replicas are required, and how long they may take. */
 export interface Demand {
@@ -17,18 +19,6 @@ const MORE_THAN_ANY_CLUSTER = 1_000_000
 const MAX_POLL_MS = 50
 
 const isReplyError = (error: unknown): boolean => error instanceof Error && error.name === 'ReplyError'
-
-/** Reads the reply to HELLO, which is a flat list or a map. */
-const isBefore72 = (hello: unknown): boolean => {
-  const words = Array.isArray(hello) ? hello : Object.entries(hello ?? {}).flat()
-  const [major = 0, minor = 0] = String(words[words.indexOf('version') + 1])
-    .split('.')
-    .map(Number)
-  return major < 7 || (major === 7 && minor < 2)
-}
-
-const acknowledged = (info: string, offset: number): number =>
-  [...info.matchAll(/^slave\d+:.*state=online,offset=(\d+)/gm)].filter(([, at]) => Number(at) >= offset).length
 
 /**
  * Counts the replicas that hold everything the master has now, whichever connection wrote it.
@@ -64,7 +54,7 @@ export class ReplicaCounter {
       (reply) => {
         markedOn = client.stream
         if (method !== 'wait' || isKnown) return
-        if (isBefore72(reply)) this.#oldServer = markedOn
+        if (abilitiesOf(versionInHello(reply)).waitCoversAllWrites) this.#oldServer = markedOn
         else this.#method = 'publish'
       },
       (error: unknown) => {
@@ -86,7 +76,7 @@ export class ReplicaCounter {
     const { stream } = client
     const { offset } = parseReplication(info)
     for (let ms = 2; ; ms = Math.min(ms * 2, MAX_POLL_MS)) {
-      const count = acknowledged(info, offset)
+      const count = acknowledgedOffsets(parseInfo(info)).filter((at) => at >= offset).length
       if (count >= replicas || this.#clock.now() >= deadline) return count
       // Replicas acknowledge once a second, unless a WAIT that cannot be satisfied makes the master ask them.
       withoutCommandTimeout(client, () => client.wait(MORE_THAN_ANY_CLUSTER, 1)).catch(() => {})

@@ -1,11 +1,11 @@
 import { sameAddress } from '../base/address.js'
-import type { ServerIdentity } from '../connection/server-identity.js'
+import type { ServerDescription } from '../server/description.js'
 import { type HistoryPoint, hasAll, isSuccessor } from '../server/replication.js'
 
 /** What is known of a write that has been answered. */
 export interface ExecutedWrite {
   /** The server that executed it; `undefined` for a client without sentinels. */
-  readonly server: ServerIdentity | undefined
+  readonly server: ServerDescription | undefined
   /** Whether the connection that answered it is still open, or was closed only by the program. */
   readonly isConnectionIntact: boolean
   /** A replication offset at or after the write, where one was measured. */
@@ -14,7 +14,7 @@ export interface ExecutedWrite {
 
 /** The result of a WAIT, which was sent after the write was answered and covers everything that its server had. */
 export type WaitResult =
-  | { readonly type: 'counted'; readonly replicas: number; readonly server: ServerIdentity | undefined }
+  | { readonly type: 'counted'; readonly replicas: number; readonly server: ServerDescription | undefined }
   /** A replaced master answered: the replicas that it counts are about to take its successor's data. */
   | { readonly type: 'replaced' }
   | { readonly type: 'failed'; readonly cause: unknown; readonly isConnectionLost: boolean }
@@ -26,14 +26,14 @@ export type Verdict =
   | { readonly type: 'unknown'; readonly cause: unknown }
 
 /** An address may lead to a restarted server, and a server may have been a replica in between. */
-const isSameMaster = (write: ExecutedWrite, server: ServerIdentity | undefined): boolean => {
+const isSameMaster = (write: ExecutedWrite, server: ServerDescription | undefined): boolean => {
   if (write.server?.runId !== server?.runId) return false
   const history = server?.replication?.history
   if (history && history === write.server?.replication?.history) return true
   return write.isConnectionIntact && (server === undefined || sameAddress(server.address, write.server?.address))
 }
 
-const hasInherited = (write: ExecutedWrite, server: ServerIdentity | undefined): boolean => {
+const hasInherited = (write: ExecutedWrite, server: ServerDescription | undefined): boolean => {
   const point = write.point()
   const successor = server?.replication
   return !!point && !!successor && isSuccessor(successor, point.history) && hasAll(successor, point)

@@ -1,4 +1,5 @@
-import type { ReplicationInfo } from '../server/replication.js'
+import { numberIn, parseInfo } from '../server/info.js'
+import { acknowledgedOffsets, type ReplicationInfo, replicationIn } from '../server/replication.js'
 
 /** A node's place in the history of its data. */
 export type Position = Pick<ReplicationInfo, 'role' | 'history' | 'offset' | 'formerHistory' | 'formerEnd'>
@@ -8,27 +9,15 @@ export interface Sample extends Position {
   readonly replicated: number
 }
 
-const fieldOf = (text: string, label: string): string => {
-  const at = text.indexOf(label)
-  return at < 0 ? '' : text.slice(at + label.length, text.indexOf('\r', at + label.length))
-}
-
-const ONLINE = ',state=online,offset='
-
-/** Reads the reply to `INFO replication`. It runs many times a second, so it looks only for the fields that it needs. */
-export const parseSample = (text: string): Sample => {
-  let replicated = Infinity
-  for (let at = text.indexOf(ONLINE); at >= 0; at = text.indexOf(ONLINE, at + 1))
-    replicated = Math.min(replicated, Number.parseInt(text.slice(at + ONLINE.length), 10))
-  return {
-    role: fieldOf(text, '\nrole:') === 'master' ? 'master' : 'slave',
-    history: fieldOf(text, '\nmaster_replid:'),
-    // A demoted master resets `slave_repl_offset` when a full resync begins, while it still has its old replication ID.
-    offset: Number(fieldOf(text, '\nmaster_repl_offset:') || Number.NaN),
-    formerHistory: fieldOf(text, '\nmaster_replid2:'),
-    formerEnd: Number(fieldOf(text, '\nsecond_repl_offset:') || -1),
-    replicated: replicated === Infinity ? -1 : replicated,
-  }
+/** Reads the reply to `INFO replication`; `undefined` for any other reply. */
+export const parseSample = (reply: unknown): Sample | undefined => {
+  const info = parseInfo(reply)
+  // A demoted master resets `slave_repl_offset` when a full resync begins, while it still has its old replication ID.
+  const offset = numberIn(info, 'master_repl_offset')
+  if (offset === undefined) return undefined
+  const { role, history, formerHistory, formerEnd } = replicationIn(info)
+  const offsets = acknowledgedOffsets(info)
+  return { role, history, offset, formerHistory, formerEnd, replicated: offsets.length > 0 ? Math.min(...offsets) : -1 }
 }
 
 /** How far a node had come in a history in which it was the master, if its sample still shows that. */

@@ -1,8 +1,16 @@
+import type { Socket } from 'node:net'
+import { isDeepStrictEqual } from 'node:util'
+import RedisParser from 'redis-parser'
 import type { Address } from '../base/address.js'
+import { nodeEndpoint } from '../connection/connect-to.js'
 import type { ClientSettings } from '../connection/settings.js'
-import type { Sample } from './sample.js'
-import { SampleConnection, type SampleListener } from './sample-connection.js'
+import { encodeCommand } from '../server/exchange.js'
+import { parseInfo } from '../server/info.js'
+import { authCommand, SideConnection } from '../server/side-connection.js'
+import { parseSample, type Sample } from './sample.js'
 
+const REQUEST = encodeCommand(['INFO', 'replication'])
+const MAX_REPLY_BYTES = 1024 * 1024
 /** The time between two samples of one master. */
 const INTERVAL_MS = 30
 /** The average time between two samples of a process that writes to many masters. */
@@ -24,19 +32,44 @@ export interface Subscriber {
   seal(): void
 }
 
+/** One parser reads all samples, because a promise and an abort signal for each cost several percent of throughput. */
+const readSamples = (socket: Socket, onSample: (sample: Sample) => void): void => {
+  const replies: unknown[] = []
+  const collect = (reply: unknown): number => replies.push(reply)
+  const parser = new RedisParser({ returnReply: collect, returnError: collect })
+  let pendingBytes = 0
+  socket.on('data', (data: Buffer) => {
+    pendingBytes += data.length
+    try {
+      parser.execute(data)
+    } catch (error) {
+      // The parser throws on an impossible array length.
+      collect(error)
+    }
+    if (pendingBytes > MAX_REPLY_BYTES) socket.destroy()
+    if (socket.destroyed || replies.length === 0) return
+    pendingBytes = 0
+    const [sample] = replies.splice(0).map(parseSample)
+    if (sample) onSample(sample)
+    else socket.destroy()
+  })
+}
+
 const samplers = new Map<string, Sampler>()
 /** The samplers whose timer runs. */
 const active = new Set<Sampler>()
 
 /** Samples one server's replication offset for all clients of the process, on a separate connection, on request. */
-export class Sampler implements SampleListener {
+export class Sampler {
   readonly #runId: string
   readonly #settings: ClientSettings
   readonly #subscribers = new Set<Subscriber>()
   #waiting = new Set<Subscriber>()
   /** The subscribers whose sample is on its way. */
   #served = new Set<Subscriber>()
-  #connection: SampleConnection | undefined
+  /** Exists from the start of dialling until the connection is closed. */
+  #abort: AbortController | undefined
+  #connection: SideConnection | undefined
   /** For how many intervals the connection or a reply has been awaited; `undefined` if neither is. */
   #ticks: number | undefined
   #cancel: () => void = () => {}
@@ -62,7 +95,7 @@ export class Sampler implements SampleListener {
     samplers.delete(this.#runId)
     active.delete(this)
     this.#cancel()
-    this.#connection?.close()
+    this.#disconnect()
   }
 
   request(subscriber: Subscriber): void {
@@ -72,14 +105,28 @@ export class Sampler implements SampleListener {
 
   /** Closes a connection that has other credentials, so that it does not outlast their rotation. */
   authenticated({ settings }: Subscriber): void {
-    if (this.#connection?.usesCredentialsOf(settings) === false) this.#disconnect()
+    if (this.#abort && !isDeepStrictEqual(this.#connection?.auth, authCommand(settings.secrets()))) this.#disconnect()
   }
 
-  opened(): void {
-    this.#ask()
+  #connect({ address, settings }: Subscriber): void {
+    this.#abort = new AbortController()
+    const { signal } = this.#abort
+    const fail = (): void => {
+      if (!signal.aborted) this.#failed()
+    }
+    SideConnection.open(nodeEndpoint(address, settings), signal, async (connection) => {
+      this.#connection = connection
+      const socket = connection.socket.unref()
+      const { replies } = await connection.send([['INFO', 'server']], signal)
+      signal.throwIfAborted()
+      if (parseInfo(replies[0]).run_id !== this.#runId) throw new Error('a different server now has this address')
+      readSamples(socket, (sample) => this.#received(sample))
+      socket.on('close', fail).resume()
+      this.#ask()
+    }).catch(fail)
   }
 
-  received(sample: Sample): void {
+  #received(sample: Sample): void {
     this.#ticks = undefined
     this.#failures = 0
     this.#served.clear()
@@ -87,7 +134,7 @@ export class Sampler implements SampleListener {
   }
 
   /** A missing sample only widens the bounds, and the clients report an unreachable master themselves. */
-  failed(): void {
+  #failed(): void {
     const wasIdle = this.#ticks === undefined
     this.#disconnect()
     if (wasIdle) return
@@ -97,7 +144,9 @@ export class Sampler implements SampleListener {
   }
 
   #disconnect(): void {
-    this.#connection?.close()
+    this.#abort?.abort()
+    this.#abort = undefined
+    this.#connection?.socket.destroy()
     this.#connection = undefined
     this.#ticks = undefined
     for (const subscriber of this.#served) this.#waiting.add(subscriber)
@@ -113,13 +162,13 @@ export class Sampler implements SampleListener {
   readonly #tick = (): void => {
     const [first] = this.#waiting
     if (this.#ticks !== undefined) {
-      if (++this.#ticks > MAX_TICKS) this.failed()
+      if (++this.#ticks > MAX_TICKS) this.#failed()
       else this.#schedule(INTERVAL_MS)
     } else if (!first) active.delete(this)
     else if (this.#connection) this.#ask()
     else {
       this.#ticks = 0
-      this.#connection = new SampleConnection(first.address, this.#runId, first.settings, this)
+      this.#connect(first)
       this.#schedule(INTERVAL_MS)
     }
   }
@@ -129,7 +178,7 @@ export class Sampler implements SampleListener {
     this.#served = this.#waiting
     this.#waiting = new Set()
     for (const subscriber of this.#served) subscriber.sampling()
-    this.#connection?.request()
+    this.#connection?.socket.write(REQUEST)
     this.#schedule(Math.max(INTERVAL_MS, SHARED_INTERVAL_MS * active.size))
   }
 }

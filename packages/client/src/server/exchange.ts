@@ -1,6 +1,9 @@
 import type { Socket } from 'node:net'
 import RedisParser from 'redis-parser'
 
+/** Commands that are sent in one write. */
+export type Commands = ReadonlyArray<readonly string[]>
+
 export const encodeWord = (word: string): string => `$${Buffer.byteLength(word)}\r\n${word}\r\n`
 
 export const encodeCommand = (command: readonly string[]): string =>
@@ -11,11 +14,7 @@ export const encodeCommand = (command: readonly string[]): string =>
  * among them as `Error`s. RESP2, which is what every connection speaks before HELLO. The socket is left paused, as it
  * was found, for its next owner.
  */
-export const exchange = (
-  socket: Socket,
-  commands: ReadonlyArray<readonly string[]>,
-  signal: AbortSignal,
-): Promise<unknown[]> =>
+export const exchange = (socket: Socket, commands: Commands, signal: AbortSignal): Promise<unknown[]> =>
   new Promise((resolve, reject) => {
     signal.throwIfAborted()
     if (socket.destroyed) throw new Error('the connection was closed')

@@ -1,3 +1,6 @@
+import type { Address } from '../base/address.js'
+import { type Fields, numberIn, parseInfo } from './info.js'
+
 /** What a data node says of itself in INFO replication. */
 export interface ReplicationInfo {
   readonly role: 'master' | 'slave'
@@ -30,28 +33,34 @@ export const hasAll = (successor: ReplicationInfo, { offset }: HistoryPoint): bo
 /** For a link that has never been up, servers before 6.2 count the seconds since 1970, and later ones report -1. */
 const SINCE_1970_S = 1e9
 
-/** Reads the reply to `INFO replication`. */
-export const parseReplication = (text: string): ReplicationInfo => {
-  const fields = new Map(
-    text.split(/\r?\n/).flatMap((line) => {
-      const colon = line.indexOf(':')
-      return colon > 0 ? [[line.slice(0, colon), line.slice(colon + 1)] as const] : []
-    }),
-  )
-  const role = fields.get('role') === 'master' ? 'master' : 'slave'
-  const number = (name: string): number | undefined => {
-    const value = fields.get(name)
-    return value ? Number(value) : undefined
-  }
-  const downForS = number('master_link_down_since_seconds') ?? 0
+export const replicationIn = (info: Fields): ReplicationInfo => {
+  const role = info.role === 'master' ? 'master' : 'slave'
+  const downForS = numberIn(info, 'master_link_down_since_seconds') ?? 0
   return {
     role,
     ...(downForS < 0 || downForS > SINCE_1970_S ? { hasNeverSynced: true } : {}),
-    priority: number('slave_priority'),
-    linked: fields.get('master_link_status') === 'up' && fields.get('master_sync_in_progress') !== '1',
-    history: fields.get('master_replid') ?? '',
-    offset: number(role === 'master' ? 'master_repl_offset' : 'slave_repl_offset') ?? 0,
-    formerHistory: fields.get('master_replid2') ?? '',
-    formerEnd: number('second_repl_offset') ?? -1,
+    priority: numberIn(info, 'slave_priority'),
+    linked: info.master_link_status === 'up' && info.master_sync_in_progress !== '1',
+    history: info.master_replid ?? '',
+    offset: numberIn(info, role === 'master' ? 'master_repl_offset' : 'slave_repl_offset') ?? 0,
+    formerHistory: info.master_replid2 ?? '',
+    formerEnd: numberIn(info, 'second_repl_offset') ?? -1,
   }
 }
+
+/** Reads the reply to `INFO replication`. */
+export const parseReplication = (text: string): ReplicationInfo => replicationIn(parseInfo(text))
+
+/** A master lists each replica in a field such as `slave0:ip=10.0.0.2,port=6379,state=online,offset=120,lag=0`. */
+const matchReplicas = (info: Fields, pattern: RegExp): RegExpExecArray[] =>
+  Object.entries(info)
+    .map(([name, value]) => (/^slave\d+$/.test(name) ? pattern.exec(value) : null))
+    .filter((match) => match !== null)
+
+/** The addresses that a master's connected replicas announce. */
+export const replicaAddresses = (info: Fields): Address[] =>
+  matchReplicas(info, /^ip=([^,]+),port=(\d+)/).map(([, host = '', port]) => ({ host, port: Number(port) }))
+
+/** The offsets that a master's online replicas have acknowledged. */
+export const acknowledgedOffsets = (info: Fields): number[] =>
+  matchReplicas(info, /state=online,offset=(\d+)/).map(([, offset]) => Number(offset))

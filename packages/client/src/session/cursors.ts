@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { formatAddress, sameAddress } from '../base/address.js'
 import { SwitchmasterError } from '../base/errors.js'
-import type { ServerIdentity as Server } from '../connection/server-identity.js'
 import type { Sendable } from '../ioredis/internals.js'
 import { observePage, type PageReader } from '../ioredis/scan.js'
+import type { ServerDescription as Server } from '../server/description.js'
 
 /** The oldest cursors are forgotten beyond this number, and then pass unchecked. */
 export const MAX_CURSORS = 1000

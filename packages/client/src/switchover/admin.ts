@@ -1,56 +1,56 @@
-import type { Socket } from 'node:net'
 import { type Address, formatAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { within } from '../base/within.js'
-import { dialNode } from '../connection/connect-to.js'
+import { nodeEndpoint } from '../connection/connect-to.js'
 import { dataError, refusedError } from '../connection/errors.js'
 import type { ClientSettings } from '../connection/settings.js'
-import { exchange } from '../server/exchange.js'
+import type { Commands } from '../server/exchange.js'
 import { askRole } from '../server/role.js'
+import { SideConnection } from '../server/side-connection.js'
 
-/** What is to be sent in one go. */
-export type Commands = ReadonlyArray<readonly string[]>
+export type { Commands }
 
-/** No server that is in order takes this long for what is asked of it here. */
+/** A healthy server answers these commands much faster. */
 const REPLY_TIMEOUT_MS = 1000
 
 /**
- * A short-lived connection to one data node for what is done to the node itself: it is not retried and not revived, so
- * that nothing is done twice or later than was meant. Commands of several callers go out one batch after the other.
+ * A short-lived connection for administering one data node. It neither retries nor reconnects, so that no command runs
+ * twice or late. Batches from several callers are sent one after the other.
  */
 export class AdminConnection implements Disposable {
   readonly address: Address
-  readonly #socket: Socket
+  readonly #connection: SideConnection
   readonly #clock: Clock
   #turn: Promise<unknown> = Promise.resolve()
 
-  private constructor(address: Address, socket: Socket, clock: Clock) {
-    this.address = address
-    this.#socket = socket
+  private constructor(connection: SideConnection, clock: Clock) {
+    this.address = connection.address
+    this.#connection = connection
     this.#clock = clock
   }
 
-  /** Connects and logs in. Rejects with the typed error that says why it could not. */
+  /** Connects and authenticates, or rejects with a typed error. */
   static async open(address: Address, settings: ClientSettings): Promise<AdminConnection> {
     const { clock, connectTimeoutMs } = settings
     const ms = Math.min(connectTimeoutMs, REPLY_TIMEOUT_MS)
     const late = new Error(`connecting timed out after ${ms} ms`)
-    let socket: Socket | undefined
     try {
-      return await within({ clock, ms, late }, async (signal) => {
-        socket = await dialNode(address, settings, signal)
-        const answer = await askRole(socket, settings.secrets(), signal)
-        if (answer.type === 'refused') throw refusedError(address, answer.reason)
-        return new AdminConnection(address, socket, clock)
-      })
+      return await SideConnection.open(
+        nodeEndpoint(address, settings),
+        { clock, ms, late },
+        async (connection, signal) => {
+          const answer = await askRole(connection, signal)
+          if (answer.type === 'refused') throw refusedError(address, answer.reason)
+          return new AdminConnection(connection, clock)
+        },
+      )
     } catch (error) {
-      socket?.destroy()
       throw dataError(address, error)
     }
   }
 
   get isClosed(): boolean {
-    return this.#socket.destroyed
+    return this.#connection.socket.destroyed
   }
 
   /** One round trip. Error replies are among the replies; a lost or silent connection rejects. */
@@ -60,7 +60,7 @@ export class AdminConnection implements Disposable {
     return mine
   }
 
-  /** The same for one command whose refusal is a failure. */
+  /** Sends one command, and rejects on an error reply. */
   async ask(...command: string[]): Promise<unknown> {
     const [reply] = await this.tell([command])
     if (reply instanceof Error) throw reply
@@ -68,15 +68,14 @@ export class AdminConnection implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    this.#socket.destroy()
+    this.#connection.socket.destroy()
   }
 
   async #exchange(commands: Commands): Promise<unknown[]> {
-    // Lost while nobody listened: nothing more would ever be heard of it.
-    if (this.#socket.destroyed) throw new Error(`the connection to ${formatAddress(this.address)} is closed`)
+    if (this.isClosed) throw new Error(`the connection to ${formatAddress(this.address)} is closed`)
     const late = new Error(`${formatAddress(this.address)} did not reply within ${REPLY_TIMEOUT_MS} ms`)
-    return within({ clock: this.#clock, ms: REPLY_TIMEOUT_MS, late }, (signal) =>
-      exchange(this.#socket, commands, signal),
-    )
+    const limit = { clock: this.#clock, ms: REPLY_TIMEOUT_MS, late }
+    const { replies } = await within(limit, (signal) => this.#connection.send(commands, signal))
+    return replies
   }
 }

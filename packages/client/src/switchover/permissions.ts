@@ -1,5 +1,8 @@
 import type { ClientSettings } from '../connection/settings.js'
-import { AdminConnection, type Commands } from './admin.js'
+import { abilitiesOf } from '../server/description.js'
+import type { Commands } from '../server/exchange.js'
+import { parseInfo } from '../server/info.js'
+import { AdminConnection } from './admin.js'
 import { commandRefused, isUnavailable, SwitchoverRefusedError } from './errors.js'
 import type { PriorityChange } from './priorities.js'
 
@@ -31,11 +34,11 @@ export const checkCommands = async (master: AdminConnection): Promise<void> => {
     ['INFO', 'server'],
     ['ACL', 'WHOAMI'],
   ])
-  const [, major, minor] = /^redis_version:(\d+)\.(\d+)/m.exec(String(server)) ?? []
-  if (Number(major) * 100 + Number(minor) < 602) {
+  const { redis_version: version } = parseInfo(server)
+  if (!abilitiesOf(version).pausesWrites) {
     throw new SwitchoverRefusedError(
       'unsupported',
-      `the master runs Redis ${major}.${minor}, which has no CLIENT PAUSE WRITE: upgrade to Redis 6.2 or later`,
+      `the master runs Redis ${version?.split('.', 2).join('.')}, which has no CLIENT PAUSE WRITE: upgrade to Redis 6.2 or later`,
     )
   }
   await probe(master, PROBES)

@@ -1,13 +1,12 @@
 import { type Address, formatAddress } from '../base/address.js'
 import { reasonOf } from '../base/excerpt.js'
 import { sleep } from '../base/sleep.js'
-import { within } from '../base/within.js'
 import type { Access } from '../connection/access.js'
-import { dialNode } from '../connection/connect-to.js'
+import { nodeEndpoint } from '../connection/connect-to.js'
 import type { ClientSettings } from '../connection/settings.js'
 import { asRecord } from '../sentinels/answer.js'
 import { exchange } from '../server/exchange.js'
-import { authCommand } from '../server/role.js'
+import { authCommand, SideConnection } from '../server/side-connection.js'
 import { AdminConnection } from './admin.js'
 import { commandRefused, inProgress, type RefusalReason, SwitchoverRefusedError } from './errors.js'
 import { askReplication, inspectHidden, inspectReplicas, type ReplicaReport } from './inspect.js'
@@ -178,10 +177,10 @@ const checkMasterauth = async (
 ): Promise<void> => {
   if (config.masterauth === undefined) return
   const auth = authCommand(replicationLogin(config) ?? {})
-  const [reply] = await within({ clock: settings.clock, ms: LOGIN_TIMEOUT_MS }, async (signal) => {
-    const socket = await dialNode(candidate, settings, signal)
-    return exchange(socket, [auth ?? ['PING']], signal).finally(() => socket.destroy())
-  }).catch(() => [])
+  const limit = { clock: settings.clock, ms: LOGIN_TIMEOUT_MS }
+  const [reply] = await SideConnection.open(nodeEndpoint(candidate, settings), limit, ({ socket }, signal) =>
+    exchange(socket, [auth ?? ['PING']], signal).finally(() => socket.destroy()),
+  ).catch(() => [])
   if (!(reply instanceof Error)) return
   if (!auth && !lacksMasterauth(config, reply.message.startsWith('NOAUTH'))) return
   const refusal = auth ? `its masterauth is rejected (${reply.message})` : 'it has no masterauth'

@@ -3,8 +3,8 @@ import { type CommandTable, commandTables } from '../commands/command-table.js'
 import type { Failover } from '../options/types.js'
 import type { Answer } from '../sentinels/answer.js'
 import type { Heartbeat } from '../sentinels/link.js'
+import { abilitiesOf, type ServerDescription } from '../server/description.js'
 import { LoadedScripts } from '../server/loaded-scripts.js'
-import type { Identity } from '../server/role.js'
 import { isolationHeartbeat } from './isolation.js'
 import { Quarantine } from './quarantine.js'
 
@@ -19,6 +19,7 @@ export class MasterFacts {
   readonly #isolation: Failover['isolation']
   readonly #quarantine = new Quarantine()
   #software = ''
+  #abilities = abilitiesOf(undefined)
   #downAfterMs: number | undefined
   #runId: string | undefined
   #history: { readonly address: Address; readonly id: string | undefined } | undefined
@@ -38,19 +39,19 @@ export class MasterFacts {
     this.#runId = masterRunId
   }
 
-  /** Before 7.2, Redis puts a message for the client that has caused it into the middle of EXEC's reply. */
   get splitsReplies(): boolean {
-    return !/redis_version:(7\.[2-9]|[89]|\d\d)/.test(this.#software)
+    return this.#abilities.splitsReplies
   }
 
-  /** A connection to a master stands: sees to it that the commands of its version are known. */
-  async learnCommands(software = '', ask: () => Promise<unknown>): Promise<void> {
+  /** Records the software of a newly connected server, and loads its command table unless that is already known. */
+  async learnCommands({ software = '', abilities }: ServerDescription, ask: () => Promise<unknown>): Promise<void> {
     this.#software = software
+    this.#abilities = abilities
     await commandTables.learn(software, ask)
   }
 
   /** A node has answered as master. Returns whether it may be used; see {@link Quarantine}. */
-  admits(address: Address, { runId, replication }: Identity): boolean {
+  admits(address: Address, { runId, replication }: ServerDescription): boolean {
     const isAdmitted = this.#quarantine.admits(address, runId, this.#runId)
     if (isAdmitted) this.#history = { address, id: replication?.history }
     return isAdmitted

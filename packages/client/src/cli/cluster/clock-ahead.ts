@@ -1,4 +1,4 @@
-import { type Fields, numberIn } from './fields.js'
+import { type Fields, numberIn } from '../../server/info.js'
 
 /** By how much the clock of a server is ahead of this machine's, from the INFO that has just come in. */
 export const clockAhead = (info: Fields, roundTripMs: number): number | undefined => {

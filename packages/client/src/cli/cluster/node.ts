@@ -1,5 +1,5 @@
 import type { Address } from '../../base/address.js'
-import { fieldsOfInfo } from './fields.js'
+import { parseInfo } from '../../server/info.js'
 import type { NodeSeen } from './observation.js'
 import { type Entry, visit } from './visit.js'
 
@@ -12,7 +12,7 @@ export const askNode = async ({ host, port }: Address, entry: Entry): Promise<No
   const answer = await visit({ host, port }, entry, [['ROLE'], ['INFO']])
   if (answer.type === 'unreached') return { host, port, seen: answer }
   const [role, text] = answer.replies
-  const info = fieldsOfInfo(text)
+  const info = parseInfo(text)
   const { roundTripMs } = answer
   return { host, port, seen: { type: 'answered', role: roleOf(role, info), info, roundTripMs, examined: undefined } }
 }

@@ -1,5 +1,5 @@
 import type { Address } from '../../base/address.js'
-import type { Fields } from './fields.js'
+import type { Fields } from '../../server/info.js'
 import type { Unreached } from './visit.js'
 
 /** All that was seen of one master name at one moment: plain data, from which everything else is concluded. */

@@ -1,5 +1,5 @@
 import { type Address, sameAddress } from '../../base/address.js'
-import type { Fields } from './fields.js'
+import type { Fields } from '../../server/info.js'
 import { type Observation, watching } from './observation.js'
 
 export const addressOf = ({ ip = '', port }: Fields): Address => ({ host: ip, port: Number(port) })

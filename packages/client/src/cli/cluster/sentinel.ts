@@ -1,7 +1,7 @@
 import type { Address } from '../../base/address.js'
 import { asRecord, asRecords } from '../../sentinels/answer.js'
+import { type Fields, parseInfo } from '../../server/info.js'
 import { clockAhead } from './clock-ahead.js'
-import { type Fields, fieldsOfInfo, modeOf } from './fields.js'
 import type { SentinelSeen, SentinelWord, Watched } from './observation.js'
 import { refusedOf } from './refused.js'
 import { type Answered, type Entry, visit } from './visit.js'
@@ -17,6 +17,9 @@ const questions = (name: string): Commands => [
   ['SENTINEL', 'REPLICAS', name],
   ['SENTINEL', 'CKQUORUM', name],
 ]
+
+/** Valkey 8 renamed the field that says whether a server is a sentinel. */
+const modeOf = (info: Fields): string | undefined => info.server_mode ?? info.redis_mode
 
 const textOf = (reply: unknown): string => (reply instanceof Error ? reply.message : String(reply))
 
@@ -39,7 +42,7 @@ const mastersIn = (info: Fields): string[] =>
 
 const wordOf = (asked: Commands, { replies, roundTripMs }: Answered): SentinelWord => {
   const [id, info, ...aboutMaster] = replies
-  const fields = fieldsOfInfo(info)
+  const fields = parseInfo(info)
   return {
     type: 'answered',
     id: typeof id === 'string' ? id : undefined,
@@ -63,7 +66,7 @@ export const askSentinel = async (
   if (answer.type === 'unreached') return { host, port, seen: answer }
   const [, info] = answer.replies
   // A data node knows neither these commands nor this mode.
-  if (info instanceof Error || modeOf(fieldsOfInfo(info)) === 'sentinel') {
+  if (info instanceof Error || modeOf(parseInfo(info)) === 'sentinel') {
     return { host, port, seen: wordOf(asked, answer) }
   }
   return { host, port, seen: { type: 'unreached', layer: 'answer', reason: 'it is not a sentinel' } }

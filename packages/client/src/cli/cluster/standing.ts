@@ -1,5 +1,5 @@
 import { type Address, sameAddress } from '../../base/address.js'
-import { numberIn } from './fields.js'
+import { numberIn } from '../../server/info.js'
 import { answering, type NodeWord, type Observation, type Watched, watching } from './observation.js'
 
 /** What the sentinels say about the master, taken together. */

@@ -3,11 +3,10 @@ import { type ConnectionOptions, connect as connectTls } from 'node:tls'
 import type { Address } from '../../base/address.js'
 import type { Clock } from '../../base/clock.js'
 import { reasonOf } from '../../base/excerpt.js'
-import { within } from '../../base/within.js'
 import type { Translate } from '../../sentinels/answer.js'
 import { dial } from '../../server/dial.js'
-import { exchange } from '../../server/exchange.js'
-import { authCommand, isRefusal } from '../../server/role.js'
+import type { Commands } from '../../server/exchange.js'
+import { type Login, SideConnection } from '../../server/side-connection.js'
 
 /**
  * How far one gets with a server, from the outside in: the one that fails is where to look. `room`: it has as many clients
@@ -36,9 +35,7 @@ export interface Answered {
 }
 
 /** What it takes to be let in by one kind of server, and how long it may take altogether. */
-export interface Entry {
-  readonly username?: string | undefined
-  readonly password?: string | undefined
+export interface Entry extends Login {
   readonly tls?: ConnectionOptions | undefined
   /** Where a server is reached that announces this address. Default: there. */
   readonly translate?: Translate
@@ -46,8 +43,6 @@ export interface Entry {
   readonly clock: Clock
   readonly signal?: AbortSignal | undefined
 }
-
-type Commands = ReadonlyArray<readonly string[]>
 
 const secure = (plain: Socket, host: string, tls: ConnectionOptions, signal: AbortSignal): Promise<Socket> =>
   new Promise((resolve, reject) => {
@@ -76,25 +71,29 @@ const turnedAwayFor = (reason: string): Layer | undefined => {
   return reason.includes('max number of clients') ? 'room' : undefined
 }
 
-/** Asks one server once, on a connection of its own. Never rejects: why there is no answer is an answer, too. */
+/** Sends commands to one server on a new connection. It never rejects: a failure resolves with its layer and reason. */
 export const visit = async (address: Address, entry: Entry, commands: Commands): Promise<Answered | Unreached> => {
   const { tls, translate, limitMs: ms, clock, signal: ended } = entry
   const late = new Error(`no reply within ${Math.round(ms)} ms`)
   let layer = 'route' as Layer
-  let socket: Socket | undefined
+  // TCP and TLS are separate steps here, so that a failure can be attributed to one of them.
+  const dialByLayer = async (signal: AbortSignal): Promise<Socket> => {
+    const plain = await dial(translate?.(address) ?? address, { tls: undefined, family: 0, signal })
+    layer = 'tls'
+    const socket = tls ? await secure(plain, address.host, tls, signal) : plain
+    layer = 'answer'
+    return socket
+  }
   try {
-    return await within({ clock, ms, late, signal: ended }, async (signal) => {
-      socket = await dial(translate?.(address) ?? address, { tls: undefined, family: 0, signal })
-      layer = 'tls'
-      if (tls) socket = await secure(socket, address.host, tls, signal)
-      layer = 'answer'
+    const endpoint = { address, dial: dialByLayer, login: () => entry }
+    return await SideConnection.open(endpoint, { clock, ms, late, signal: ended }, async (connection, signal) => {
       const askedAt = clock.now()
-      const logOn = authCommand(entry)
-      const replies = await exchange(socket, logOn ? [logOn, ...commands] : commands, signal)
+      const { replies, authError } = await connection.send(commands, signal)
       const roundTripMs = clock.now() - askedAt
-      const refusal = logOn && isRefusal(replies[0]) ? replies[0] : replies.find(isAboutPassword)
+      connection.socket.destroy()
+      const refusal = authError ?? replies.find(isAboutPassword)
       if (refusal) return { type: 'unreached', layer: 'password', reason: reasonOf(refusal) }
-      return { type: 'answered', replies: logOn ? replies.slice(1) : replies, roundTripMs }
+      return { type: 'answered', replies, roundTripMs }
     })
   } catch (error) {
     const reason = reasonOf(error)
@@ -102,11 +101,9 @@ export const visit = async (address: Address, entry: Entry, commands: Commands):
     const refusal = turnedAwayFor(reason)
     // Protected mode explains itself at length.
     if (refusal) return { type: 'unreached', layer: refusal, reason: reason.split('. ', 1).join() }
-    // What accepts a connection is there: it is the program behind the port that says nothing.
+    // The host accepted the connection, so the route works and the server itself is silent.
     if (error === late && layer !== 'route') return { type: 'unreached', layer: 'answer', reason }
     return { type: 'unreached', layer: layer === 'answer' && hungUp(error, entry) ? 'tls' : layer, reason }
-  } finally {
-    socket?.destroy()
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Address } from '../../base/address.js'
 import { reasonOf } from '../../base/excerpt.js'
 import { asRecord, asRecords } from '../../sentinels/answer.js'
-import { authCommand } from '../../server/role.js'
+import { authCommand } from '../../server/side-connection.js'
 import { replicationLogin } from '../../switchover/preflight.js'
 import { answering, type NodeSeen, type Observation, type SentinelSeen } from '../cluster/observation.js'
 import { isForbidden } from '../cluster/refused.js'

@@ -1,8 +1,8 @@
 import type { Address } from '../../base/address.js'
 import { sleep } from '../../base/sleep.js'
 import { asRecord } from '../../sentinels/answer.js'
+import { type Fields, numberIn, parseInfo } from '../../server/info.js'
 import { clockAhead } from '../cluster/clock-ahead.js'
-import { type Fields, fieldsOfInfo, numberIn } from '../cluster/fields.js'
 import { askNode } from '../cluster/node.js'
 import type { Examined, Forbidden, NodeSeen } from '../cluster/observation.js'
 import { isForbidden, refusedOf } from '../cluster/refused.js'
@@ -59,7 +59,7 @@ const lookAgain = async (address: Address, entry: Entry, { user, sentinelUser, i
     sentinelUser === undefined ? [] : deniedTo(sentinelUser, SENTINEL, address, entry),
   ])
   if (answer.type === 'unreached') return undefined
-  return { offset: offsetIn(fieldsOfInfo(answer.replies[0])), switchover, sentinel }
+  return { offset: offsetIn(parseInfo(answer.replies[0])), switchover, sentinel }
 }
 
 /** Asks a data node for all that a check wants to know. Takes half a second more than {@link askNode}. */

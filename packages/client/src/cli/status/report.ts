@@ -1,5 +1,5 @@
 import { type Address, formatAddress, sameAddress } from '../../base/address.js'
-import { type Fields, numberIn } from '../cluster/fields.js'
+import { type Fields, numberIn } from '../../server/info.js'
 import { answering, type NodeSeen, type Observation, type SentinelSeen, watching } from '../cluster/observation.js'
 import { apart, canFailOver, hasMajority, isPromotable, standingOf } from '../cluster/standing.js'
 

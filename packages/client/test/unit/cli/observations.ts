@@ -1,4 +1,3 @@
-import type { Fields } from '../../../src/cli/cluster/fields.js'
 import type {
   Examined,
   NodeSeen,
@@ -9,6 +8,7 @@ import type {
   Watched,
 } from '../../../src/cli/cluster/observation.js'
 import type { Layer, Unreached } from '../../../src/cli/cluster/visit.js'
+import type { Fields } from '../../../src/server/info.js'
 
 export const HOST = '10.0.0.1'
 

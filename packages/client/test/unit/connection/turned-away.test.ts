@@ -4,6 +4,7 @@ import { afterEach, expect, it } from 'vitest'
 import { Redis } from '../../../src/index.js'
 import { dial } from '../../../src/server/dial.js'
 import { askRole } from '../../../src/server/role.js'
+import { type Endpoint, SideConnection } from '../../../src/server/side-connection.js'
 
 const REASONS = ['DENIED Redis is running in protected mode', 'ERR max number of clients reached']
 
@@ -19,8 +20,13 @@ const turningAway = async (reason: string): Promise<{ host: string; port: number
 
 it.each(REASONS)('what a data node says before it hangs up is the reason: %s', async (reason) => {
   const { signal } = new AbortController()
-  const socket = await dial(await turningAway(reason), { tls: undefined, family: 4, signal })
-  await expect(askRole(socket, { password: 'secret' }, signal)).rejects.toThrow(reason)
+  const address = await turningAway(reason)
+  const endpoint: Endpoint = {
+    address,
+    dial: () => dial(address, { tls: undefined, family: 4, signal }),
+    login: () => ({ password: 'secret' }),
+  }
+  await expect(SideConnection.open(endpoint, signal, askRole)).rejects.toThrow(reason)
 })
 
 it.each(REASONS)('what a sentinel says before it hangs up is the reason: %s', async (reason) => {

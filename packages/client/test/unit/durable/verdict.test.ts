@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest'
-import type { ServerIdentity } from '../../../src/connection/server-identity.js'
 import { type ExecutedWrite, judge, type WaitResult } from '../../../src/durable/verdict.js'
+import { abilitiesOf, type ServerDescription } from '../../../src/server/description.js'
 import { parseReplication } from '../../../src/server/replication.js'
 
-const server = (port: number, runId: string, info: string): ServerIdentity => ({
+const server = (port: number, runId: string, info: string): ServerDescription => ({
   address: { host: 'redis', port },
   runId,
+  abilities: abilitiesOf(undefined),
   replication: parseReplication(`role:master\n${info}`),
 })
 const MASTER = server(1, 'a', 'master_replid:one')
@@ -38,7 +39,7 @@ it('a WAIT on a successor speaks for a write only if its offset is known to have
 })
 
 it('without INFO, the same address counts only while the connection of the write is intact', () => {
-  const anonymous = { address: MASTER.address }
+  const anonymous = { address: MASTER.address, abilities: MASTER.abilities }
   const blind = { ...write, server: anonymous }
   expect(judge(blind, counted(1, anonymous), 1, false).type).toBe('reached')
   expect(judge({ ...blind, isConnectionIntact: false }, counted(1, anonymous), 1, false).type).toBe('unknown')

@@ -1,6 +1,6 @@
 import { type Address, formatAddress, sameAddress } from '../../../base/address.js'
 import { suggest } from '../../../options/typos.js'
-import { numberIn } from '../../cluster/fields.js'
+import { numberIn } from '../../../server/info.js'
 import { masterNames, type Observation, watching } from '../../cluster/observation.js'
 import { failingOver, majorityOf, standingOf } from '../../cluster/standing.js'
 import type { Case, Check } from '../check.js'

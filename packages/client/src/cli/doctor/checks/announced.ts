@@ -1,5 +1,5 @@
 import { type Address, sameAddress } from '../../../base/address.js'
-import { numberIn } from '../../cluster/fields.js'
+import { numberIn } from '../../../server/info.js'
 import { answering, type NodeSeen, type Observation, type SentinelSeen } from '../../cluster/observation.js'
 import { isHeldDown, recordsOf } from '../../cluster/opinion.js'
 import type { Check } from '../check.js'

@@ -1,4 +1,4 @@
-import { numberIn } from '../../cluster/fields.js'
+import { numberIn } from '../../../server/info.js'
 import { type Observation, watching } from '../../cluster/observation.js'
 import { duration } from '../../duration.js'
 import type { Case, Check } from '../check.js'

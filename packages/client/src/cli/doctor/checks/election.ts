@@ -1,5 +1,5 @@
 import { formatAddress, sameAddress } from '../../../base/address.js'
-import { type Fields, numberIn } from '../../cluster/fields.js'
+import { type Fields, numberIn } from '../../../server/info.js'
 import { type Observation, watching } from '../../cluster/observation.js'
 import { addressOf } from '../../cluster/opinion.js'
 import type { Case, Check } from '../check.js'

@@ -1,5 +1,5 @@
 import { type Address, formatAddress, sameAddress } from '../../../base/address.js'
-import { type Fields, numberIn } from '../../cluster/fields.js'
+import { type Fields, numberIn } from '../../../server/info.js'
 import { answering, type Observation } from '../../cluster/observation.js'
 import { isHeldDown } from '../../cluster/opinion.js'
 import { replicasOf, standingOf } from '../../cluster/standing.js'

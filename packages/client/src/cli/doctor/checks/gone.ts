@@ -1,5 +1,5 @@
 import { sameAddress } from '../../../base/address.js'
-import { numberIn } from '../../cluster/fields.js'
+import { numberIn } from '../../../server/info.js'
 import type { NodeSeen, Observation, SentinelSeen } from '../../cluster/observation.js'
 import { isHeldDown, recordsOf } from '../../cluster/opinion.js'
 import { standingOf } from '../../cluster/standing.js'

@@ -1,5 +1,5 @@
+import { numberIn } from '../../../server/info.js'
 import { bytes } from '../../bytes.js'
-import { numberIn } from '../../cluster/fields.js'
 import { masterNode } from '../../cluster/master-node.js'
 import { watching } from '../../cluster/observation.js'
 import { duration } from '../../duration.js'

@@ -1,4 +1,4 @@
-import { numberIn } from '../../cluster/fields.js'
+import { numberIn } from '../../../server/info.js'
 import { watching } from '../../cluster/observation.js'
 import { apart, hasMajority, majorityOf, standingOf } from '../../cluster/standing.js'
 import type { Check } from '../check.js'

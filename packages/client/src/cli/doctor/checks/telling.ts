@@ -1,4 +1,4 @@
-import { numberIn } from '../../cluster/fields.js'
+import { numberIn } from '../../../server/info.js'
 import { answering, type Observation, watching } from '../../cluster/observation.js'
 import { majorityOf, standingOf } from '../../cluster/standing.js'
 import type { Values } from '../command.js'

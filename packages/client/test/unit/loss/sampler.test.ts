@@ -1,0 +1,60 @@
+import { once } from 'node:events'
+import { type AddressInfo, createServer, type Socket } from 'node:net'
+import { setTimeout as delay } from 'node:timers/promises'
+import { expect, it, onTestFinished } from 'vitest'
+import { systemClock } from '../../../src/base/clock.js'
+import type { ClientSettings } from '../../../src/connection/settings.js'
+import type { Sample } from '../../../src/loss/sample.js'
+import { Sampler, type Subscriber } from '../../../src/loss/sampler.js'
+import { dial } from '../../../src/server/dial.js'
+import { encodeWord } from '../../../src/server/exchange.js'
+
+const REPLY = encodeWord('role:master\r\nslave0:ip=a,port=1,state=online,offset=5,lag=0\r\nmaster_repl_offset:9\r\n')
+
+/** Requests one sample from a mock server that replies in these chunks, and waits for the sampler to hang up. */
+const sampleFrom = async (chunks: readonly string[], runId = 'abc'): Promise<Sample | 'failed'> => {
+  const server = createServer((peer) => {
+    peer.on('error', () => {})
+    peer.on('data', async (data) => {
+      for (const chunk of String(data).includes('server') ? [encodeWord(`run_id:${runId}\r\n`)] : chunks) {
+        peer.write(chunk)
+        await delay(5)
+      }
+    })
+  }).listen(0, '127.0.0.1')
+  onTestFinished(() => void server.close())
+  await once(server, 'listening')
+  const closed = once(server, 'connection').then(([peer]: Socket[]) => new Promise((done) => peer?.on('close', done)))
+  const { promise, resolve } = Promise.withResolvers<Sample | 'failed'>()
+  const subscriber: Subscriber = {
+    address: { host: '127.0.0.1', port: (server.address() as AddressInfo).port },
+    settings: { clock: systemClock, dial, family: 4, secrets: () => ({}) } as unknown as ClientSettings,
+    sampling: () => {},
+    sampled: resolve,
+    seal: () => resolve('failed'),
+  }
+  const sampler = Sampler.join('abc', subscriber)
+  sampler.request(subscriber)
+  const result = await promise.finally(() => sampler.leave(subscriber))
+  await closed
+  return result
+}
+
+it('reads a sample that arrives in pieces', async () => {
+  const sample = await sampleFrom([REPLY.slice(0, 2), REPLY.slice(2, 30), REPLY.slice(30)])
+  expect(sample).toMatchObject({ role: 'master', offset: 9, replicated: 5 })
+})
+
+it('takes no sample from another server at the same address', async () => {
+  expect(await sampleFrom([REPLY], 'other')).toBe('failed')
+})
+
+it.each([
+  ['an error', '-NOPERM\r\n'],
+  ['a reply without an offset', encodeWord('role:master\r\n')],
+  ['bytes that are not RESP', 'hello\r\n'],
+  ['an impossible array', '*99999999999\r\n'],
+  ['an oversized reply', `$9999999\r\n${'x'.repeat(1_100_000)}`],
+])('fails without waiting for the time limit on %s', { timeout: 3000 }, async (_, reply) => {
+  expect(await sampleFrom([reply])).toBe('failed')
+})

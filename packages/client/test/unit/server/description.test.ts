@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest'
+import { abilitiesOf, describeServer, versionInHello } from '../../../src/server/description.js'
+
+const address = { host: 'redis', port: 6379 }
+const RECENT = ['pausesWrites', 'keepsPushesOutOfReplies', 'mayHaveFieldExpiry']
+const BEFORE_7_2 = ['waitCoversAllWrites', 'splitsReplies']
+
+it.each([
+  ['6.0.20', BEFORE_7_2],
+  ['6.2.0', ['pausesWrites', ...BEFORE_7_2]],
+  ['7.0.9', ['pausesWrites', ...BEFORE_7_2]],
+  ['7.0.15', ['pausesWrites', 'keepsPushesOutOfReplies', ...BEFORE_7_2]],
+  ['7.2', RECENT],
+  ['7.2.4', RECENT],
+  ['7.10.0', RECENT],
+  ['10.0.0', RECENT],
+  [undefined, [...RECENT, 'splitsReplies']],
+  ['', [...RECENT, 'splitsReplies']],
+  ['unstable', [...RECENT, 'splitsReplies']],
+])('gives the abilities of version %j', (version, expected) => {
+  expect(Object.entries(abilitiesOf(version)).flatMap(([name, has]) => (has ? [name] : []))).toEqual(expected)
+})
+
+it('reads the version from each form of HELLO', () => {
+  expect(versionInHello(['server', 'redis', 'version', '7.2.4'])).toBe('7.2.4')
+  expect(versionInHello([Buffer.from('version'), Buffer.from('7.2.4')])).toBe('7.2.4')
+  expect(versionInHello({ server: 'redis', version: '7.2.4' })).toBe('7.2.4')
+  expect(versionInHello(['server', 'redis'])).toBeUndefined()
+  expect(versionInHello(undefined)).toBeUndefined()
+})
+
+it('describes a server from the sections of INFO', () => {
+  const sections = [
+    'redis_version:7.0.15\r\nredis_build_id:f00\r\nrun_id:abc\r\nuptime_in_seconds:5\r\n',
+    'module:name=a\r\nmodule:name=b\r\n',
+    'role:master\r\nmaster_repl_offset:7\r\n',
+    'loading:0\r\n',
+  ]
+  expect(describeServer(address, sections)).toMatchObject({
+    address,
+    runId: 'abc',
+    version: '7.0.15',
+    software: 'redis_version:7.0.15,redis_build_id:f00,module:name=a,module:name=b',
+    replication: { role: 'master', offset: 7 },
+    hasLoaded: true,
+    abilities: abilitiesOf('7.0.15'),
+  })
+  expect(describeServer(address, sections.with(3, 'loading:1\r\nasync_loading:0\r\n')).hasLoaded).toBe(false)
+})
+
+it('knows only the address if the user may not call INFO', () => {
+  const denied = Array.from({ length: 4 }, () => new Error('NOPERM'))
+  expect(describeServer(address, denied)).toEqual({ address, abilities: abilitiesOf(undefined) })
+})
