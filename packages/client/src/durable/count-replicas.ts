@@ -1,5 +1,6 @@
 import type { Redis as IORedis } from 'ioredis'
 import type { Clock } from '../base/clock.js'
+import { type Backoff, backoffMs } from '../base/reconnect-delay.js'
 import { sleep } from '../base/sleep.js'
 import { withoutCommandTimeout } from '../ioredis/command-timeout.js'
 import { abilitiesOf, versionInHello } from '../server/description.js'
@@ -16,7 +17,7 @@ type Connection = Pick<IORedis, 'stream' | 'hello' | 'ping' | 'publish' | 'wait'
 
 const CHANNEL = '__switchmaster__:durable'
 const MORE_THAN_ANY_CLUSTER = 1_000_000
-const MAX_POLL_MS = 50
+const POLL_BACKOFF: Backoff = { firstMs: 2, maxMs: 50 }
 
 const isReplyError = (error: unknown): boolean => error instanceof Error && error.name === 'ReplyError'
 
@@ -75,12 +76,12 @@ export class ReplicaCounter {
     let info = await ask()
     const { stream } = client
     const { offset } = parseReplication(info)
-    for (let ms = 2; ; ms = Math.min(ms * 2, MAX_POLL_MS)) {
+    for (let attempt = 0; ; attempt++) {
       const count = acknowledgedOffsets(parseInfo(info)).filter((at) => at >= offset).length
       if (count >= replicas || this.#clock.now() >= deadline) return count
       // Replicas acknowledge once a second, unless a WAIT that cannot be satisfied makes the master ask them.
       withoutCommandTimeout(client, () => client.wait(MORE_THAN_ANY_CLUSTER, 1)).catch(() => {})
-      await sleep(this.#clock, ms)
+      await sleep(this.#clock, backoffMs(POLL_BACKOFF, attempt))
       info = await ask()
       if (client.stream !== stream) throw connectionChanged()
     }

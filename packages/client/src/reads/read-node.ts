@@ -1,12 +1,13 @@
 import type { Address } from '../base/address.js'
+import { type Backoff, backoffMs } from '../base/reconnect-delay.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import type { ReplicaNode } from './choose.js'
 import type { MasterMarks } from './lag.js'
 import type { NodeConnection } from './node-connection.js'
 import type { Read } from './read.js'
 
-/** A node that keeps refusing the credentials is tried again after 1, 2, 4, ... seconds, up to this. */
-const MAX_AUTH_BACKOFF_MS = 30_000
+/** A node that keeps refusing the credentials is tried again after 1, 2, 4, ... seconds. */
+const AUTH_BACKOFF: Backoff = { firstMs: 1000, maxMs: 30_000 }
 
 /** A node that the sentinels name: the connection to it, while there is one, and what was measured there. */
 export class ReadNode implements ReplicaNode {
@@ -42,7 +43,7 @@ export class ReadNode implements ReplicaNode {
   }
 
   authFailed(now: number): void {
-    this.retryAt = now + Math.min(1000 * 2 ** this.authFailures++, MAX_AUTH_BACKOFF_MS)
+    this.retryAt = now + backoffMs(AUTH_BACKOFF, this.authFailures++)
   }
 
   opened(connection: NodeConnection, now: number): void {

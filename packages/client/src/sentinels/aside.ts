@@ -1,3 +1,5 @@
+import { backoffMs } from '../base/reconnect-delay.js'
+
 /**
  * Why a reachable sentinel is temporarily ignored: it sends too many messages, keeps reporting a master that the
  * majority contradicts, or announces failovers that do not happen.
@@ -20,13 +22,12 @@ export class PutAside extends Error {
   }
 }
 
-/** The longest that one is put aside for; a minute at first. */
-const LONGEST_MS = 3_600_000
 const FIRST_MS = 60_000
+const LONGEST_MS = 3_600_000
 
-/** For how long, after a time of `goodMs` since the last time, which was for `beforeMs`: each relapse doubles it. */
+/** How long a sentinel is ignored. The previous period, `beforeMs`, doubles unless it has behaved for longer than that. */
 export const asideMs = (goodMs: number, beforeMs: number): number =>
-  beforeMs === 0 || goodMs > beforeMs ? FIRST_MS : Math.min(beforeMs * 2, LONGEST_MS)
+  beforeMs === 0 || goodMs > beforeMs ? FIRST_MS : backoffMs({ firstMs: beforeMs, maxMs: LONGEST_MS }, 1)
 
 /** A failover of one master with ten replicas makes some sixty events, within seconds. */
 const MOST_EVENTS = 500
