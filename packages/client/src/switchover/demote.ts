@@ -1,6 +1,7 @@
 import type { Address } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
+import { parseInfo } from '../server/info.js'
 import type { Commands } from './admin.js'
 import { commandRefused } from './errors.js'
 import type { Config } from './preflight.js'
@@ -76,7 +77,8 @@ export const demote = async (pause: WritePause, to: Address, config: Config, clo
   if (demoted instanceof Error) throw commandRefused('REPLICAOF', demoted)
   // As a sentinel does, so that the node does not restart as a master.
   const rewrite = ['CONFIG', 'REWRITE']
-  if (/^(?:slave|replica)_read_only:0/m.test(String(info))) {
+  const fields = parseInfo(info)
+  if (fields.slave_read_only === '0' || fields.replica_read_only === '0') {
     await tell([follow, rewrite])
     return { type: 'writable' }
   }

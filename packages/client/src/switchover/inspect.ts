@@ -1,7 +1,8 @@
 import { type Address, sameAddress } from '../base/address.js'
 import type { ClientSettings } from '../connection/settings.js'
 import type { Replica, Translate } from '../sentinels/answer.js'
-import { parseReplication, type ReplicationInfo } from '../server/replication.js'
+import { parseInfo } from '../server/info.js'
+import { parseReplication, type ReplicationInfo, replicaAddresses } from '../server/replication.js'
 import { AdminConnection } from './admin.js'
 import { commandRefused } from './errors.js'
 
@@ -49,10 +50,8 @@ export const inspectHidden = async (
   translate: Translate,
   settings: ClientSettings,
 ): Promise<ReplicaReport[]> => {
-  const text = String(await master.ask('INFO', 'replication'))
-  const unlisted = [...text.matchAll(/^slave\d+:ip=([^,]+),port=(\d+)/gm)]
-    .map(([, host, port]) => ({ host: String(host), port: Number(port) }))
-    .filter((address) => !listed.some(({ announced }) => sameAddress(announced, address)))
+  const connected = replicaAddresses(parseInfo(await master.ask('INFO', 'replication')))
+  const unlisted = connected.filter((address) => !listed.some(({ announced }) => sameAddress(announced, address)))
   const reports = unlisted.map(async (announced): Promise<ReplicaReport[]> => {
     const address = translate(announced)
     const info = await askOnce(address, settings)

@@ -1,5 +1,6 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import { asRecord, questions, type Replica, type Reply, readAnswer, type Translate } from '../sentinels/answer.js'
+import { parseInfo } from '../server/info.js'
 import { inProgress, SwitchoverRefusedError } from './errors.js'
 
 /** What one sentinel says when it is asked whether it could lead a failover. */
@@ -31,7 +32,7 @@ export const readSentinel = (sentinel: string, replies: readonly Reply[], transl
   const unfit = (why: string): SentinelReport => ({ sentinel, type: 'unfit', why })
   const [, master, , , quorum, state, server] = replies
   // In TILT a sentinel accepts a failover and begins it when TILT is over: half a minute later.
-  if (/sentinel_tilt:1/.test(String(state?.[1]))) return unfit('is in TILT mode')
+  if (parseInfo(state?.[1]).sentinel_tilt === '1') return unfit('is in TILT mode')
   try {
     const answer = readAnswer(replies.slice(0, 4), translate)
     if (answer.type === 'unknown-name') return unfit('does not monitor the master name')
@@ -40,7 +41,7 @@ export const readSentinel = (sentinel: string, replies: readonly Reply[], transl
     if (flags.includes('failover_in_progress')) return { sentinel, type: 'failing-over' }
     if (/down|disconnected/.test(flags)) return unfit(`cannot reach the master (${flags})`)
     if (quorum?.[0]) return unfit(quorum[0].message)
-    const runId = /run_id:(\w+)/.exec(String(server?.[1]))?.[1] ?? sentinel
+    const runId = parseInfo(server?.[1]).run_id || sentinel
     const { claim, replicas, downAfterMs } = answer
     const failoverTimeoutMs = Number(record['failover-timeout'] ?? 0)
     const hiddenCount = Math.max(0, Number(record['num-slaves'] ?? 0) - replicas.length)

@@ -1,5 +1,6 @@
 import { type Address, sameAddress } from '../base/address.js'
 import { asRecord, hasFlag, type Replica, type Reply, readAnswer, type Translate } from '../sentinels/answer.js'
+import { parseInfo } from '../server/info.js'
 
 /** What one sentinel says about a failover. A sentinel that does not answer has no status. */
 export interface FailoverStatus {
@@ -20,7 +21,7 @@ export const readFailoverStatus = (replies: readonly Reply[], translate: Transla
     return {
       master: answer.claim.address,
       isFailingOver: hasFlag(asRecord(replies[1]?.[1]), 'failover_in_progress'),
-      isInTilt: /sentinel_tilt:1/.test(String(replies[4]?.[1])),
+      isInTilt: parseInfo(replies[4]?.[1]).sentinel_tilt === '1',
       candidate: answer.candidate,
       replicas: answer.replicas,
     }
