@@ -43,7 +43,7 @@ it('without INFO, the same address counts only while the connection of the write
   const blind = { ...write, server: anonymous }
   expect(judge(blind, counted(1, anonymous), 1, false).type).toBe('reached')
   expect(judge({ ...blind, isConnectionIntact: false }, counted(1, anonymous), 1, false).type).toBe('unknown')
-  expect(judge(blind, counted(1, { address: successor(0).address }), 1, false).type).toBe('unknown')
+  expect(judge(blind, counted(1, { ...anonymous, address: successor(0).address }), 1, false).type).toBe('unknown')
 })
 
 it('a WAIT that failed is retried while the connection stands, or in a failover', () => {
