@@ -1,5 +1,4 @@
-import { COMMANDS, type CommandName } from './commands.js'
-import { ADDRESS, ALWAYS, OPTIONS, type Option, type OptionName } from './options.js'
+import { ADDRESS, ALWAYS, COMMANDS, type CommandName, OPTIONS, type Option, type OptionName } from './commands.js'
 
 export const SHELLS = ['bash', 'zsh', 'fish'] as const
 

@@ -7,10 +7,9 @@ import { unquote } from '../options/text.js'
 import { suggest } from '../options/typos.js'
 import { parseUrl } from '../options/url.js'
 import { readSwitchoverOptions } from '../switchover/options.js'
-import { COMMANDS, type CommandName } from './commands.js'
+import { ADDRESS, ALWAYS, COMMANDS, type CommandName, OPTIONS } from './commands.js'
 import { SHELLS } from './completion.js'
-import { parseDuration } from './duration.js'
-import { ADDRESS, ALWAYS, OPTIONS } from './options.js'
+import { parseDuration } from './quantities.js'
 
 /** What the command line says. */
 export interface Flags {

@@ -5,7 +5,9 @@ import { type Flags, readFlags } from './flags.js'
 import { help } from './help.js'
 import { printable, withPrintableOutput } from './printable.js'
 import type { ExitCode, Surroundings } from './surroundings.js'
-import { version } from './version.js'
+
+/** The version of this package. */
+export const version = (): string => (require('../../package.json') as { version: string }).version
 
 /** What a text is made for that goes into a file or a pipe. */
 const COLUMNS = 100

@@ -1,7 +1,7 @@
 import { configError, SwitchmasterError } from '../base/errors.js'
 import { hostVariableOf } from '../options/environment.js'
 import { resolve } from '../options/resolve.js'
-import type { Provenance, Resolved } from '../options/resolved.js'
+import type { Provenance, Resolved, ResolvedSentinel } from '../options/resolved.js'
 import type { Environment } from '../options/types.js'
 import type { Flags } from './flags.js'
 import type { Surroundings } from './surroundings.js'
@@ -59,4 +59,16 @@ export const settle = (flags: Flags, { env, readFile }: Pick<Surroundings, 'env'
     throw inFlags(error, flags)
   }
   return { ...resolved, provenance: relabel(resolved.provenance, labelsOf(flags)) }
+}
+
+/** The same settings, for a command that is about sentinels. */
+export const sentinelsOf = (flags: Flags, surroundings: Surroundings): ResolvedSentinel => {
+  const resolved = settle(flags, surroundings)
+  if (resolved.kind === 'sentinel') return resolved
+  const [address] = resolved.provenance
+  throw new SwitchmasterError(
+    'SENTINELS_NOT_CONFIGURED',
+    `This command requires sentinels, but ${address?.source} is the address of a single server, ` +
+      `${address?.value}. Pass --sentinels or set REDIS_SENTINELS.`,
+  )
 }

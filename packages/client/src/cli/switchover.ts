@@ -4,11 +4,11 @@ import { rehearse, switchover as switchOver } from '../switchover/switchover.js'
 import { accessTo } from './access.js'
 import type { Flags } from './flags.js'
 import { printable } from './printable.js'
-import { sentinelsOf } from './sentinels-of.js'
+import { sentinelsOf } from './settings.js'
 import type { ExitCode, Surroundings } from './surroundings.js'
 
 /** A step in words. */
-export const stepInWords = (step: SwitchoverProgress): string => {
+const stepInWords = (step: SwitchoverProgress): string => {
   switch (step.type) {
     case 'planned':
       return `${formatAddress(step.from)} can be replaced by ${step.candidates.map(formatAddress).join(' or ')}`

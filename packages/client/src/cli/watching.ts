@@ -4,11 +4,11 @@ import type { ResolvedSentinel } from '../options/resolved.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 import { watcherOf } from '../topology/registry.js'
 import type { Flags } from './flags.js'
-import { sentinelsOf } from './sentinels-of.js'
+import { sentinelsOf } from './settings.js'
 import type { ExitCode, Surroundings } from './surroundings.js'
 
 /** What a command that asks the sentinels works on. */
-export interface Watching {
+interface Watching {
   readonly resolved: ResolvedSentinel
   readonly watch: MasterWatch
   readonly master: Address

@@ -4,23 +4,21 @@ import { type Clock, systemClock } from '../../base/clock.js'
 import type { ResolvedSentinel, Secrets, Seed } from '../../options/resolved.js'
 import { translator } from '../../sentinels/nat.js'
 import { resolveSeed, systemResolver } from '../../sentinels/seeds.js'
-import { askNode } from './node.js'
-import type { NodeSeen, Observation, SentinelSeen } from './observation.js'
-import { addressOf } from './opinion.js'
-import { askSentinel } from './sentinel.js'
+import type { Commands } from '../../server/exchange.js'
+import { askNode, askSentinel } from './ask.js'
+import { addressOf, type NodeSeen, type Observation, type SentinelSeen } from './observation.js'
 import type { Entry } from './visit.js'
-import { withoutAliases } from './without-aliases.js'
 
 /** How one data node is asked. */
-export type AskNode = (address: Address, entry: Entry) => Promise<NodeSeen>
+type AskNode = (address: Address, entry: Entry) => Promise<NodeSeen>
 
-export interface Gathering {
+interface Gathering {
   readonly resolved: Pick<ResolvedSentinel, 'seeds' | 'masterName' | 'readSecrets' | 'ioredis'>
   /** How long any one server may take, in milliseconds, connecting included. */
   readonly limitMs: number
   readonly ask?: AskNode
   /** What each sentinel is told beside that, to see whether this user may. Default: nothing. */
-  readonly tries?: ReadonlyArray<readonly string[]>
+  readonly tries?: Commands
   readonly clock?: Clock
   /** Gives up at once when it is aborted. */
   readonly signal?: AbortSignal
@@ -95,4 +93,31 @@ export const gather = async ({
   const there = <T>(map: ReadonlyMap<string, T | undefined>): T[] =>
     [...map.values()].filter((one) => one !== undefined)
   return { name, sentinels: withoutAliases(there(sentinels)), nodes: there(nodes) }
+}
+
+/**
+ * Lists each sentinel once, under the address that its peers know, because a seed may be a Service or have several
+ * addresses. One reachable address per seed is enough: `localhost` has two, and a sentinel seldom listens on both.
+ */
+export const withoutAliases = (sentinels: readonly SentinelSeen[]): SentinelSeen[] => {
+  const named = new Set(
+    sentinels.flatMap(({ seen }) =>
+      seen.type === 'answered' && seen.watches ? seen.watches.sentinels.map(addressOf).map(formatAddress) : [],
+    ),
+  )
+  const isNamed = (address: Address): boolean => named.has(formatAddress(address))
+  const isSpare = ({ seed, seen }: SentinelSeen): boolean =>
+    seen.type === 'unreached' &&
+    seed !== undefined &&
+    sentinels.some((other) => other.seed === seed && other.seen.type === 'answered')
+  const processes = new Set<string>()
+  return [...sentinels]
+    .sort((a, b) => Number(isNamed(b)) - Number(isNamed(a)))
+    .filter((sentinel) => {
+      if (sentinel.seen.type === 'unreached') return isNamed(sentinel) || !isSpare(sentinel)
+      const process = sentinel.seen.info.run_id
+      if (process === undefined) return true
+      return !processes.has(process) && processes.add(process)
+    })
+    .sort((a, b) => formatAddress(a).localeCompare(formatAddress(b), 'en'))
 }

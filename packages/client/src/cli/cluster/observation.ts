@@ -1,4 +1,4 @@
-import type { Address } from '../../base/address.js'
+import { type Address, sameAddress } from '../../base/address.js'
 import type { Fields } from '../../server/info.js'
 import type { Unreached } from './visit.js'
 
@@ -35,7 +35,7 @@ export interface SentinelWord {
   readonly watches: Watched | undefined
 }
 
-export interface PeerUser {
+interface PeerUser {
   readonly user: string
   readonly denied: readonly string[]
 }
@@ -103,3 +103,15 @@ export const answering = ({ nodes }: Observation): ReadonlyArray<Address & { rea
 export const masterNames = ({ sentinels }: Observation): string[] => [
   ...new Set(sentinels.flatMap(({ seen }) => (seen.type === 'answered' ? (seen.masters ?? []) : []))),
 ]
+
+export const addressOf = ({ ip = '', port }: Fields): Address => ({ host: ip, port: Number(port) })
+
+/** What the sentinels have on record about one server, whatever it is. */
+export const recordsOf = (observation: Observation, address: Address): Fields[] =>
+  watching(observation)
+    .flatMap(({ says }) => [says.record, ...says.replicas, ...says.sentinels])
+    .filter((record) => sameAddress(addressOf(record), address))
+
+/** Whether a sentinel has lost it, too: then it is not the way from here that is at fault. */
+export const isHeldDown = (observation: Observation, address: Address): boolean =>
+  recordsOf(observation, address).some(({ flags = '' }) => /s_down|o_down|disconnected/.test(flags))

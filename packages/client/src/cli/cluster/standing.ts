@@ -1,6 +1,14 @@
 import { type Address, sameAddress } from '../../base/address.js'
 import { numberIn } from '../../server/info.js'
-import { answering, type NodeWord, type Observation, type Watched, watching } from './observation.js'
+import {
+  addressOf,
+  answering,
+  type Examined,
+  type NodeWord,
+  type Observation,
+  type Watched,
+  watching,
+} from './observation.js'
 
 /** What the sentinels say about the master, taken together. */
 export interface Standing {
@@ -67,3 +75,21 @@ export const isPromotable = ({ role, info }: Pick<NodeWord, 'role' | 'info'>): b
 /** The replicas, as they call themselves. */
 export const replicasOf = (observation: Observation): ReturnType<typeof answering> =>
   answering(observation).filter(({ word }) => word.role === 'slave')
+
+/** What the sentinels take a server for. */
+export type Kind = 'master' | 'replica' | 'sentinel'
+
+export const kindOf = (observation: Observation, address: Address): Kind => {
+  if (sameAddress(standingOf(observation).master, address)) return 'master'
+  const named = watching(observation).flatMap(({ says }) => says.sentinels.map(addressOf))
+  return [...observation.sentinels, ...named].some((one) => sameAddress(one, address)) ? 'sentinel' : 'replica'
+}
+
+/** The master that the sentinels name, where it answers as one and has been examined. */
+export const masterNode = (
+  observation: Observation,
+): (Address & { readonly word: NodeWord; readonly examined: Examined }) | undefined => {
+  const { master } = standingOf(observation)
+  const node = answering(observation).find((one) => sameAddress(one, master) && one.word.role === 'master')
+  return node?.word.examined && { ...node, examined: node.word.examined }
+}

@@ -1,6 +1,6 @@
 import { type Address, formatAddress } from '../../base/address.js'
-import { type Kind, kindOf } from '../cluster/kind.js'
 import type { Observation } from '../cluster/observation.js'
+import { failingOver, type Kind, kindOf } from '../cluster/standing.js'
 import { commandOf, type Scope, type Values } from './command.js'
 import { type Invocation, PLAIN } from './invocation.js'
 
@@ -60,3 +60,9 @@ export const apply = (check: Check, observation: Observation, invocation: Invoca
     const command = commandOf(template, scope, { server, values, observation, invocation })
     return { code, severity, at: formatAddress(server), found, means: advice.means, cure: advice.cure, command }
   })
+
+/** Skips a check during a failover, because servers then disagree about the master even if nothing is wrong. */
+export const outsideFailover =
+  (find: Check['find']): Check['find'] =>
+  (observation) =>
+    failingOver(observation).length > 0 ? [] : find(observation)

@@ -1,8 +1,7 @@
 import { type Address, formatAddress } from '../../base/address.js'
-import { kindOf } from '../cluster/kind.js'
 import { answering, type Observation, watching } from '../cluster/observation.js'
-import { shellWord } from '../shell-word.js'
-import type { Invocation, Login } from './invocation.js'
+import { kindOf } from '../cluster/standing.js'
+import { type Invocation, type Login, shellWord } from './invocation.js'
 
 /** A word of a command. A password is filled in only if it belongs to the user that `doctor` authenticated as. */
 type Word = string | number | { readonly passwordOf: string; readonly on: 'node' | 'sentinel' }

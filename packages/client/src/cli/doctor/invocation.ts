@@ -4,9 +4,22 @@ import { unquote } from '../../options/text.js'
 import type { Translate } from '../../sentinels/answer.js'
 import { answering, type Observation } from '../cluster/observation.js'
 import type { Flags } from '../flags.js'
+import { printable } from '../printable.js'
 import { tlsFileIn, tlsOptions } from '../redis-cli-login.js'
-import { shellWord } from '../shell-word.js'
 import type { Surroundings } from '../surroundings.js'
+
+const octal = (character: string): string =>
+  [...Buffer.from(character)].map((byte) => `\\0${byte.toString(8).padStart(3, '0')}`).join('')
+
+const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`
+
+/** Text as one word of a POSIX shell command. Control characters are left to `printf`, so that the word can be printed. */
+export const shellWord = (text: string): string => {
+  if (/^[\w@%+:,./-][\w@%+=:,./-]*$/.test(text)) return text
+  if (printable(text) === text) return quoted(text)
+  const escaped = [...text].map((one) => (one === '\\' || printable(one) !== one ? octal(one) : one)).join('')
+  return `"$(printf %b ${quoted(escaped)})"`
+}
 
 /** How a printed redis-cli command connects to one kind of server. */
 export interface Login {

@@ -1,11 +1,10 @@
 import { printable } from '../printable.js'
 import type { Screen, Surroundings } from '../surroundings.js'
-import type { Happening } from './happening.js'
+import { type Happening, timeOfDay } from './happening.js'
 import { type Line, picture, type Scene, summary } from './picture.js'
-import { timeOfDay } from './time-of-day.js'
 
 /** Where `watch` shows what it sees. */
-export interface Display {
+interface Display {
   readonly show: (scene: Scene) => void
   /** Leaves everything as it was found. */
   readonly close: () => void

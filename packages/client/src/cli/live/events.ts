@@ -2,10 +2,9 @@ import { systemClock } from '../../base/clock.js'
 import { accessTo } from '../access.js'
 import type { Flags } from '../flags.js'
 import { printable } from '../printable.js'
-import { sentinelsOf } from '../sentinels-of.js'
+import { sentinelsOf } from '../settings.js'
 import type { ExitCode, Surroundings } from '../surroundings.js'
-import { type Happening, onHappening } from './happening.js'
-import { exactTimeOfDay } from './time-of-day.js'
+import { exactTimeOfDay, type Happening, onHappening } from './happening.js'
 
 const asText = ({ event, at, text }: Happening): string =>
   `${exactTimeOfDay(at)}  ${event.padEnd(20)}  ${printable(text)}\n`
@@ -14,7 +13,7 @@ const asText = ({ event, at, text }: Happening): string =>
 const asJson = ({ event, payload }: Happening): string => `${JSON.stringify({ event, ...payload })}\n`
 
 /** Resolves when the signal is aborted. */
-export const untilAborted = (signal: AbortSignal): Promise<void> =>
+const untilAborted = (signal: AbortSignal): Promise<void> =>
   new Promise((resolve) => {
     if (signal.aborted) resolve()
     else signal.addEventListener('abort', () => resolve(), { once: true })

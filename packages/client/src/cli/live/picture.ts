@@ -1,12 +1,25 @@
 import { type Address, formatAddress, sameAddress } from '../../base/address.js'
-import { bytes } from '../bytes.js'
-import { duration } from '../duration.js'
 import { printable } from '../printable.js'
+import { bytes, duration } from '../quantities.js'
 import type { NodeReport, Report, SentinelReport } from '../status/report.js'
 import { table } from '../table.js'
-import type { Happening } from './happening.js'
-import { sparkline } from './sparkline.js'
-import { timeOfDay } from './time-of-day.js'
+import { type Happening, timeOfDay } from './happening.js'
+
+const BARS = '▁▂▃▄▅▆▇█'
+
+/** What stands where there was no answer. */
+const MISSING = '×'
+
+/** The last of these numbers as bars, the highest of them full; one for each column. */
+export const sparkline = (samples: ReadonlyArray<number | undefined>, columns: number): string => {
+  const shown = samples.slice(Math.max(0, samples.length - Math.max(0, columns)))
+  const highest = Math.max(...shown.map((sample) => sample ?? 0), Number.MIN_VALUE)
+  return shown
+    .map((sample) =>
+      sample === undefined ? MISSING : BARS[Math.min(BARS.length - 1, Math.floor((sample / highest) * BARS.length))],
+    )
+    .join('')
+}
 
 /** All that `watch` shows at one moment. */
 export interface Scene {

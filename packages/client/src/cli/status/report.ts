@@ -1,6 +1,13 @@
 import { type Address, formatAddress, sameAddress } from '../../base/address.js'
 import { type Fields, numberIn } from '../../server/info.js'
-import { answering, type NodeSeen, type Observation, type SentinelSeen, watching } from '../cluster/observation.js'
+import {
+  addressOf,
+  answering,
+  type NodeSeen,
+  type Observation,
+  type SentinelSeen,
+  watching,
+} from '../cluster/observation.js'
 import { apart, canFailOver, hasMajority, isPromotable, standingOf } from '../cluster/standing.js'
 
 /** A data node: what it says itself, and what the sentinels say where it says nothing. */
@@ -56,7 +63,7 @@ const offsetOf = (role: string, info: Fields): number | null =>
 /** What the sentinels say of one node: the record of the first that lists it. */
 const recordOf = (observation: Observation, address: Address): Fields => {
   const records = watching(observation).flatMap(({ says }) => [...says.replicas, says.record])
-  return records.find(({ ip = '', port }) => sameAddress({ host: ip, port: Number(port) }, address)) ?? {}
+  return records.find((record) => sameAddress(addressOf(record), address)) ?? {}
 }
 
 const downMs = (info: Fields, record: Fields): number | null => {

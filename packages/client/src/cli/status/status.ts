@@ -1,12 +1,101 @@
+import { type Address, formatAddress } from '../../base/address.js'
+import { type ErrorCode, SwitchmasterError } from '../../base/errors.js'
 import { gather } from '../cluster/gather.js'
-import type { Observation } from '../cluster/observation.js'
+import { masterNames, type Observation } from '../cluster/observation.js'
 import { standingOf } from '../cluster/standing.js'
+import type { Layer } from '../cluster/visit.js'
 import type { Flags } from '../flags.js'
-import { sentinelsOf } from '../sentinels-of.js'
+import { bytes, duration } from '../quantities.js'
+import { sentinelsOf } from '../settings.js'
 import type { ExitCode, Surroundings } from '../surroundings.js'
-import { noAnswer } from './no-answer.js'
-import { report } from './report.js'
-import { reportAsJson, reportAsText } from './text.js'
+import { table } from '../table.js'
+import { type NodeReport, type Report, report, type SentinelReport } from './report.js'
+
+const CODES: Readonly<Record<Layer, ErrorCode>> = {
+  name: 'SENTINEL_UNREACHABLE',
+  route: 'SENTINEL_UNREACHABLE',
+  tls: 'TLS_FAILED',
+  room: 'SENTINEL_UNREACHABLE',
+  protection: 'SENTINEL_UNREACHABLE',
+  password: 'SENTINEL_AUTH_FAILED',
+  answer: 'SENTINEL_UNREACHABLE',
+}
+
+/** Why no sentinel has named a master. */
+export const noAnswer = (observation: Observation): SwitchmasterError => {
+  const { name, sentinels } = observation
+  const strangers = sentinels.filter(({ seen }) => seen.type === 'answered').map(formatAddress)
+  if (strangers.length > 0) {
+    const known = masterNames(observation).map((one) => `'${one}'`)
+    const choice = known.length > 0 ? known.join(' or ') : 'a name listed by SENTINEL MASTERS'
+    return new SwitchmasterError(
+      'MASTER_NAME_UNKNOWN',
+      `no master named '${name}' is monitored by ${strangers.join(', ')}: set --name or ` +
+        `REDIS_SENTINEL_MASTER_NAME to ${choice}`,
+    )
+  }
+  const problems = sentinels.flatMap(({ host, port, seen }) =>
+    seen.type === 'unreached' ? [{ layer: seen.layer, text: `${formatAddress({ host, port })} (${seen.reason})` }] : [],
+  )
+  // A configuration error decides the code, because the other failures may be temporary.
+  const [first] = problems.filter(({ layer }) => layer === 'password' || layer === 'tls').concat(problems)
+  return new SwitchmasterError(
+    first ? CODES[first.layer] : 'SENTINEL_UNREACHABLE',
+    `cannot query any sentinel: ${problems.map(({ text }) => text).join(', ')}: run switchmaster doctor to diagnose`,
+  )
+}
+
+const SHORT_ID = 8
+
+const idOf = (runId: string | null): string => runId?.slice(0, SHORT_ID) ?? '-'
+
+const problemOf = ({ problem, downMs }: NodeReport): string =>
+  [downMs === null ? '' : `down for ${duration(downMs)}`, problem ?? ''].filter(Boolean).join(': ')
+
+const nodeRow = (role: 'master' | 'replica', node: NodeReport): string[] => [
+  role,
+  formatAddress(node),
+  node.state,
+  node.lag === null ? '-' : bytes(node.lag),
+  node.priority === null ? '-' : String(node.priority),
+  node.version ?? '-',
+  idOf(node.runId),
+  problemOf(node),
+]
+
+const sentinelRow = (sentinel: SentinelReport): string[] => {
+  const named = (master: Address | null): string => (master ? formatAddress(master) : '-')
+  const { state, version, runId, master, epoch, quorum, problem } = sentinel
+  const objection = quorum === null || quorum.startsWith('OK') ? '' : quorum
+  return [
+    'sentinel',
+    formatAddress(sentinel),
+    state,
+    named(master),
+    String(epoch ?? '-'),
+    version ?? '-',
+    idOf(runId),
+    problem ?? objection,
+  ]
+}
+
+export const reportAsText = (report: Report): string => {
+  const { name, epoch, master, replicas, sentinels, quorum, missing } = report
+  const nodes = [nodeRow('master', master), ...replicas.map((replica) => nodeRow('replica', replica))]
+  const facts = [
+    ['name', name],
+    ['epoch', String(epoch)],
+    ['quorum', `${quorum.status}, ${quorum.reachable} of ${quorum.known} sentinels reachable`],
+    ...missing.map((what) => ['missing', what]),
+  ]
+  return [
+    table([['', 'ADDRESS', 'STATE', 'LAG', 'PRIORITY', 'VERSION', 'RUN ID', ''], ...nodes]),
+    table([['', 'ADDRESS', 'STATE', 'MASTER', 'EPOCH', 'VERSION', 'RUN ID', ''], ...sentinels.map(sentinelRow)]),
+    table(facts),
+  ].join('\n')
+}
+
+const reportAsJson = (report: Report): string => `${JSON.stringify(report, null, 2)}\n`
 
 /** One frozen server is not worth waiting for as long as the whole command may take. */
 export const limitFor = ({ timeoutMs }: Pick<Flags, 'timeoutMs'>): number => timeoutMs / 3

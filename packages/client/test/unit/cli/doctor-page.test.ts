@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Kind } from '../../../src/cli/cluster/kind.js'
+import type { Kind } from '../../../src/cli/cluster/standing.js'
 import type { Check, Severity } from '../../../src/cli/doctor/check.js'
 import { CHECKS } from '../../../src/cli/doctor/checks.js'
 import { wrapped } from '../../../src/cli/wrap.js'

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { bytes } from '../../../src/cli/bytes.js'
-import { duration } from '../../../src/cli/duration.js'
+import { bytes, duration } from '../../../src/cli/quantities.js'
 
 describe('quantities as one reads them', () => {
   it.each([

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Observation } from '../../../src/cli/cluster/observation.js'
 import { standingOf } from '../../../src/cli/cluster/standing.js'
 import { type Report, report } from '../../../src/cli/status/report.js'
-import { reportAsText } from '../../../src/cli/status/text.js'
+import { reportAsText } from '../../../src/cli/status/status.js'
 import { HOST, masterAt, observed, recorded, replicaAt, sentinelAt, unreached } from './observations.js'
 
 const reported = (observation: Observation): Report => {

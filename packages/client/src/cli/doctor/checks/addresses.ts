@@ -1,7 +1,6 @@
 import { isIP } from 'node:net'
 import { type Address, formatAddress, sameAddress } from '../../../base/address.js'
-import { answering, type Observation, watching } from '../../cluster/observation.js'
-import { addressOf } from '../../cluster/opinion.js'
+import { addressOf, answering, type Observation, watching } from '../../cluster/observation.js'
 import type { Check } from '../check.js'
 import { announce, announceSentinel, watchMaster, watchSettings } from './telling.js'
 

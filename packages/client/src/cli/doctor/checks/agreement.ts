@@ -3,8 +3,7 @@ import { suggest } from '../../../options/typos.js'
 import { numberIn } from '../../../server/info.js'
 import { masterNames, type Observation, watching } from '../../cluster/observation.js'
 import { failingOver, majorityOf, standingOf } from '../../cluster/standing.js'
-import type { Case, Check } from '../check.js'
-import { outsideFailover } from './outside-failover.js'
+import { type Case, type Check, outsideFailover } from '../check.js'
 import { watchMaster, watchSettings } from './telling.js'
 
 const NAME_THE_MASTER = watchMaster('-h {host} -p {port}', '{master_host} {master_port}')

@@ -1,7 +1,13 @@
 import { type Address, sameAddress } from '../../../base/address.js'
 import { numberIn } from '../../../server/info.js'
-import { answering, type NodeSeen, type Observation, type SentinelSeen } from '../../cluster/observation.js'
-import { isHeldDown, recordsOf } from '../../cluster/opinion.js'
+import {
+  answering,
+  isHeldDown,
+  type NodeSeen,
+  type Observation,
+  recordsOf,
+  type SentinelSeen,
+} from '../../cluster/observation.js'
 import type { Check } from '../check.js'
 import { isAnnouncedAsLoopback } from './addresses.js'
 import { announce, announceSentinel } from './telling.js'

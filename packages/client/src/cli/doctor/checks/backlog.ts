@@ -1,7 +1,6 @@
 import { numberIn } from '../../../server/info.js'
-import { bytes } from '../../bytes.js'
-import { masterNode } from '../../cluster/master-node.js'
-import { duration } from '../../duration.js'
+import { masterNode } from '../../cluster/standing.js'
+import { bytes, duration } from '../../quantities.js'
 import type { Check } from '../check.js'
 
 /** The least that a replica may miss, as when it is restarted, without needing a full copy. */

@@ -1,5 +1,5 @@
 import { answering, type Observation } from '../../cluster/observation.js'
-import { duration } from '../../duration.js'
+import { duration } from '../../quantities.js'
 import type { Case, Check } from '../check.js'
 
 export const tilt: Check = {

@@ -1,6 +1,6 @@
 import { numberIn } from '../../../server/info.js'
 import { type Observation, watching } from '../../cluster/observation.js'
-import { duration } from '../../duration.js'
+import { duration } from '../../quantities.js'
 import type { Case, Check } from '../check.js'
 
 const SHORTEST_MS = 1000

@@ -1,7 +1,6 @@
 import { formatAddress, sameAddress } from '../../../base/address.js'
 import { type Fields, numberIn } from '../../../server/info.js'
-import { type Observation, watching } from '../../cluster/observation.js'
-import { addressOf } from '../../cluster/opinion.js'
+import { addressOf, type Observation, watching } from '../../cluster/observation.js'
 import type { Case, Check } from '../check.js'
 
 const denials = ({ sentinels }: Observation): Case[] =>

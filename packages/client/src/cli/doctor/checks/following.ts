@@ -1,10 +1,8 @@
 import { type Address, formatAddress, sameAddress } from '../../../base/address.js'
 import { type Fields, numberIn } from '../../../server/info.js'
-import { answering, type Observation } from '../../cluster/observation.js'
-import { isHeldDown } from '../../cluster/opinion.js'
+import { answering, isHeldDown, type Observation } from '../../cluster/observation.js'
 import { replicasOf, standingOf } from '../../cluster/standing.js'
-import type { Case, Check } from '../check.js'
-import { outsideFailover } from './outside-failover.js'
+import { type Case, type Check, outsideFailover } from '../check.js'
 
 const FOLLOW = 'redis-cli -h {host} -p {port} REPLICAOF {master_host} {master_port}'
 

@@ -1,8 +1,7 @@
 import { numberIn } from '../../../server/info.js'
-import { bytes } from '../../bytes.js'
-import { masterNode } from '../../cluster/master-node.js'
 import { type Observation, watching } from '../../cluster/observation.js'
-import { duration } from '../../duration.js'
+import { masterNode } from '../../cluster/standing.js'
+import { bytes, duration } from '../../quantities.js'
 import type { Check } from '../check.js'
 
 /** What a replica takes in while it is filled, disk and loading included: an ordinary machine, not a fast one. */

@@ -1,13 +1,12 @@
 import { sameAddress } from '../../../base/address.js'
 import { numberIn } from '../../../server/info.js'
-import type { NodeSeen, Observation, SentinelSeen } from '../../cluster/observation.js'
-import { isHeldDown, recordsOf } from '../../cluster/opinion.js'
+import { isHeldDown, type NodeSeen, type Observation, recordsOf, type SentinelSeen } from '../../cluster/observation.js'
 import { standingOf } from '../../cluster/standing.js'
 import { hasSpoken } from '../../cluster/visit.js'
-import { duration } from '../../duration.js'
+import { duration } from '../../quantities.js'
 import type { Case, Check } from '../check.js'
 import { isMisnamed } from './announced.js'
-import { reasonFor } from './reason.js'
+import { reasonFor } from './unreachable.js'
 
 /** Servers that neither this machine nor the sentinels reach. */
 const lost = (observation: Observation, servers: ReadonlyArray<NodeSeen | SentinelSeen>): Case[] =>

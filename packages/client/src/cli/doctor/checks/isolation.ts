@@ -1,8 +1,7 @@
 import { numberIn } from '../../../server/info.js'
-import { bytes } from '../../bytes.js'
-import { masterNode } from '../../cluster/master-node.js'
 import { watching } from '../../cluster/observation.js'
-import { duration } from '../../duration.js'
+import { masterNode } from '../../cluster/standing.js'
+import { bytes, duration } from '../../quantities.js'
 import type { Check } from '../check.js'
 
 /** With a single replica the setting would make that one as important as the master: its end would stop all writes. */

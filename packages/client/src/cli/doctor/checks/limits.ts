@@ -1,6 +1,6 @@
 import { numberIn } from '../../../server/info.js'
-import { bytes } from '../../bytes.js'
 import { answering } from '../../cluster/observation.js'
+import { bytes } from '../../quantities.js'
 import type { Check } from '../check.js'
 
 const NEAR = 0.9

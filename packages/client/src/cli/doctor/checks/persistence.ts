@@ -1,5 +1,5 @@
-import { masterNode } from '../../cluster/master-node.js'
 import { answering } from '../../cluster/observation.js'
+import { masterNode } from '../../cluster/standing.js'
 import type { Check } from '../check.js'
 
 export const noPersistence: Check = {

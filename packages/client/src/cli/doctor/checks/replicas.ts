@@ -1,11 +1,9 @@
 import { formatAddress, sameAddress } from '../../../base/address.js'
-import { type NodeSeen, type Observation, watching } from '../../cluster/observation.js'
-import { isHeldDown } from '../../cluster/opinion.js'
+import { isHeldDown, type NodeSeen, type Observation, watching } from '../../cluster/observation.js'
 import { standingOf } from '../../cluster/standing.js'
 import { hasSpoken } from '../../cluster/visit.js'
-import type { Check } from '../check.js'
+import { type Check, outsideFailover } from '../check.js'
 import { isMisnamed } from './announced.js'
-import { outsideFailover } from './outside-failover.js'
 
 export const noReplica: Check = {
   code: 'no-replica',

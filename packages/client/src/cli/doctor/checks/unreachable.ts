@@ -1,8 +1,11 @@
-import { isHeldDown } from '../../cluster/opinion.js'
-import { hasSpoken, type Layer } from '../../cluster/visit.js'
+import { isHeldDown } from '../../cluster/observation.js'
+import { hasSpoken, type Layer, type Unreached } from '../../cluster/visit.js'
 import type { Check } from '../check.js'
 import { isMisnamed } from './announced.js'
-import { reasonFor } from './reason.js'
+
+/** Why a server was not reached, with what that usually comes from. */
+export const reasonFor = ({ reason }: Unreached): string =>
+  reason.includes('ECONNREFUSED') ? `${reason}: the server is not running, or is not bound to this address` : reason
 
 const MEANS = 'Clients on this machine cannot connect.'
 

@@ -1,3 +1,12 @@
+const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'] as const
+
+/** `812 B`, `1.5 MB`: two digits at least, and no more than it takes. */
+export const bytes = (count: number): string => {
+  const step = count < 1000 ? 0 : Math.min(UNITS.length - 1, Math.floor(Math.log10(count) / 3))
+  const value = count / 1000 ** step
+  return `${step > 0 && value < 10 ? value.toFixed(1) : Math.round(value)} ${UNITS[step]}`
+}
+
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, sec: 1000, m: 60_000, min: 60_000, h: 3_600_000 }
 const TERM = /(\d+(?:\.\d+)?) ?(ms|sec|s|min|m|h) ?/g
 

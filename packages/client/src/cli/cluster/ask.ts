@@ -1,12 +1,41 @@
 import type { Address } from '../../base/address.js'
 import { asRecord, asRecords } from '../../sentinels/answer.js'
-import { type Fields, parseInfo } from '../../server/info.js'
-import { clockAhead } from './clock-ahead.js'
-import type { SentinelSeen, SentinelWord, Watched } from './observation.js'
-import { refusedOf } from './refused.js'
+import type { Commands } from '../../server/exchange.js'
+import { type Fields, numberIn, parseInfo } from '../../server/info.js'
+import type { NodeSeen, SentinelSeen, SentinelWord, Watched } from './observation.js'
 import { type Answered, type Entry, visit } from './visit.js'
 
-type Commands = ReadonlyArray<readonly string[]>
+export const isForbidden = (reply: unknown): reply is Error =>
+  reply instanceof Error && reply.message.startsWith('NOPERM')
+
+const isWord = (word: string): boolean => /^[A-Z-]+$/.test(word) && word !== 'NO'
+
+/** A command and its subcommand, without the arguments. */
+export const nameOf = (command: readonly string[]): string => command.slice(0, 2).filter(isWord).join(' ')
+
+/** The commands that were sent and denied by the ACL. */
+export const refusedOf = (commands: Commands, replies: readonly unknown[]): string[] =>
+  commands.filter((_, index) => isForbidden(replies[index])).map(nameOf)
+
+/** By how much the clock of a server is ahead of this machine's, from the INFO that has just come in. */
+export const clockAhead = (info: Fields, roundTripMs: number): number | undefined => {
+  const usec = numberIn(info, 'server_time_usec')
+  return usec === undefined ? undefined : Math.round(usec / 1000 - (Date.now() - roundTripMs / 2))
+}
+
+/** The role in Redis' own word. Where the user may not call ROLE, INFO tells it. */
+const roleOf = (role: unknown, info: Record<string, string>): string =>
+  Array.isArray(role) ? String(role[0]) : (info.role ?? 'unknown')
+
+/** Asks a data node who it is. */
+export const askNode = async ({ host, port }: Address, entry: Entry): Promise<NodeSeen> => {
+  const answer = await visit({ host, port }, entry, [['ROLE'], ['INFO']])
+  if (answer.type === 'unreached') return { host, port, seen: answer }
+  const [role, text] = answer.replies
+  const info = parseInfo(text)
+  const { roundTripMs } = answer
+  return { host, port, seen: { type: 'answered', role: roleOf(role, info), info, roundTripMs, examined: undefined } }
+}
 
 const questions = (name: string): Commands => [
   ['SENTINEL', 'MYID'],
@@ -28,7 +57,7 @@ const watchedOf = ([master, record, sentinels, replicas, quorum]: readonly unkno
   const [ip, port] = [String(master[0]), String(master[1])]
   return {
     master: { host: ip, port: Number(port) },
-    // The rest takes a right of its own.
+    // SENTINEL MASTER needs its own permission, so the record may be empty.
     record: { ip, port, ...asRecord(record) },
     sentinels: asRecords(sentinels),
     replicas: asRecords(replicas),
@@ -54,7 +83,7 @@ const wordOf = (asked: Commands, { replies, roundTripMs }: Answered): SentinelWo
   }
 }
 
-/** Asks one sentinel all there is to ask, in one round trip. `tries` are commands that matter by whether they are refused. */
+/** Queries one sentinel in one round trip. `tries` are sent only to find out whether the ACL denies them. */
 export const askSentinel = async (
   { host, port }: Address,
   name: string,
