@@ -51,16 +51,23 @@ export const replicationIn = (info: Fields): ReplicationInfo => {
 /** Reads the reply to `INFO replication`. */
 export const parseReplication = (text: string): ReplicationInfo => replicationIn(parseInfo(text))
 
-/** A master lists each replica in a field such as `slave0:ip=10.0.0.2,port=6379,state=online,offset=120,lag=0`. */
-const matchReplicas = (info: Fields, pattern: RegExp): RegExpExecArray[] =>
-  Object.entries(info)
-    .map(([name, value]) => (/^slave\d+$/.test(name) ? pattern.exec(value) : null))
-    .filter((match) => match !== null)
+export interface ConnectedReplica {
+  /** The address that the replica announces. */
+  readonly address: Address
+  readonly isOnline: boolean
+  /** The offset that it has acknowledged. */
+  readonly offset: number
+}
 
-/** The addresses that a master's connected replicas announce. */
-export const replicaAddresses = (info: Fields): Address[] =>
-  matchReplicas(info, /^ip=([^,]+),port=(\d+)/).map(([, host = '', port]) => ({ host, port: Number(port) }))
+const REPLICA = /^ip=([^,]+),port=(\d+)(,state=online)?(?:,offset=(\d+))?/
+
+/** A master lists each replica in a field such as `slave0:ip=10.0.0.2,port=6379,state=online,offset=120,lag=0`. */
+export const connectedReplicas = (info: Fields): ConnectedReplica[] =>
+  Object.entries(info).flatMap(([name, value]) => {
+    const [, host, port, online, offset = 0] = (/^slave\d+$/.test(name) && REPLICA.exec(value)) || []
+    return host ? [{ address: { host, port: Number(port) }, isOnline: Boolean(online), offset: Number(offset) }] : []
+  })
 
 /** The offsets that a master's online replicas have acknowledged. */
 export const acknowledgedOffsets = (info: Fields): number[] =>
-  matchReplicas(info, /state=online,offset=(\d+)/).map(([, offset]) => Number(offset))
+  connectedReplicas(info).flatMap(({ isOnline, offset }) => (isOnline ? [offset] : []))

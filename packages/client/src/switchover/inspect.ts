@@ -2,7 +2,7 @@ import { type Address, sameAddress } from '../base/address.js'
 import type { ClientSettings } from '../connection/settings.js'
 import type { Replica, Translate } from '../sentinels/answer.js'
 import { parseInfo } from '../server/info.js'
-import { parseReplication, type ReplicationInfo, replicaAddresses } from '../server/replication.js'
+import { connectedReplicas, parseReplication, type ReplicationInfo } from '../server/replication.js'
 import { AdminConnection } from './admin.js'
 import { commandRefused } from './errors.js'
 
@@ -50,8 +50,10 @@ export const inspectHidden = async (
   translate: Translate,
   settings: ClientSettings,
 ): Promise<ReplicaReport[]> => {
-  const connected = replicaAddresses(parseInfo(await master.ask('INFO', 'replication')))
-  const unlisted = connected.filter((address) => !listed.some(({ announced }) => sameAddress(announced, address)))
+  const connected = connectedReplicas(parseInfo(await master.ask('INFO', 'replication')))
+  const unlisted = connected
+    .map(({ address }) => address)
+    .filter((address) => !listed.some(({ announced }) => sameAddress(announced, address)))
   const reports = unlisted.map(async (announced): Promise<ReplicaReport[]> => {
     const address = translate(announced)
     const info = await askOnce(address, settings)

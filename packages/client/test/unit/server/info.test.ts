@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { infoEntries, numberIn, parseInfo } from '../../../src/server/info.js'
-import { acknowledgedOffsets, replicaAddresses } from '../../../src/server/replication.js'
+import { acknowledgedOffsets, connectedReplicas } from '../../../src/server/replication.js'
 
 it.each(['\r\n', '\n'])('reads the fields and skips headings and blank lines: %j', (end) => {
   const text = ['# Server: one', 'run_id:abc', '', 'master_host:::1', 'config_file:', 'no colon', 'last:1'].join(end)
@@ -29,9 +29,9 @@ it('lists all connected replicas, and the offsets of those that are online', () 
     'slave0:ip=::1,port=1,state=online,offset=120,lag=0\r\nslave1:ip=b,port=2,state=wait_bgsave,offset=0,lag=0\r\n' +
       'slave_priority:100\r\n',
   )
-  expect(replicaAddresses(info)).toEqual([
-    { host: '::1', port: 1 },
-    { host: 'b', port: 2 },
+  expect(connectedReplicas(info)).toEqual([
+    { address: { host: '::1', port: 1 }, isOnline: true, offset: 120 },
+    { address: { host: 'b', port: 2 }, isOnline: false, offset: 0 },
   ])
   expect(acknowledgedOffsets(info)).toEqual([120])
 })

@@ -1,5 +1,6 @@
 import { type Address, sameAddress } from '../../../base/address.js'
 import { numberIn } from '../../../server/info.js'
+import { connectedReplicas } from '../../../server/replication.js'
 import {
   answering,
   isHeldDown,
@@ -12,14 +13,10 @@ import type { Check } from '../check.js'
 import { isAnnouncedAsLoopback } from './addresses.js'
 import { announce, announceSentinel } from './telling.js'
 
-/** `ip=10.0.0.2,port=6379,state=online,...`, as a master's INFO lists a replica that is connected to it. */
-const connectedReplicas = (observation: Observation): Address[] =>
-  answering(observation).flatMap(({ word }) =>
-    Object.entries(word.info).flatMap(([name, text]) => {
-      const [, host, port] = /^ip=([^,]*),port=(\d+),state=online/.exec(text) ?? []
-      return /^slave\d+$/.test(name) && host ? [{ host, port: Number(port) }] : []
-    }),
-  )
+const isOnlineReplica = (observation: Observation, server: Address): boolean =>
+  answering(observation)
+    .flatMap(({ word }) => connectedReplicas(word.info))
+    .some(({ address, isOnline }) => isOnline && sameAddress(address, server))
 
 /** Where something accepts connections the address leads somewhere: a frozen server does, and says nothing. */
 const isNobodyThere = ({ seen }: NodeSeen | SentinelSeen): boolean =>
@@ -29,7 +26,7 @@ const isNobodyThere = ({ seen }: NodeSeen | SentinelSeen): boolean =>
 const announcesWrongly = (observation: Observation, server: NodeSeen | SentinelSeen): boolean =>
   isNobodyThere(server) &&
   isHeldDown(observation, server) &&
-  (connectedReplicas(observation).some((replica) => sameAddress(replica, server)) ||
+  (isOnlineReplica(observation, server) ||
     recordsOf(observation, server).some((record) => {
       const heardMsAgo = numberIn(record, 'last-hello-message')
       const lostMsAgo = numberIn(record, 's-down-time')
