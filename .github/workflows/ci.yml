@@ -18,7 +18,8 @@ jobs:
     timeout-minutes: 75
     env:
       KIND_REPORT: ${{ github.workspace }}/kind-report
-      SWITCHMASTER_KIND: "on"
+      # The tests on Kubernetes are the longest stage, and their pods bring their own Node.js.
+      SWITCHMASTER_KIND: ${{ matrix.node == 24 && 'on' || 'off' }}
     strategy:
       fail-fast: false
       matrix:
@@ -37,8 +38,8 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - run: bash .ci/run
       - uses: actions/upload-artifact@v4
-        if: failure()
+        if: failure() && matrix.node == 24
         with:
-          name: kind-report-node-${{ matrix.node }}
+          name: kind-report
           path: ${{ env.KIND_REPORT }}
           if-no-files-found: ignore
