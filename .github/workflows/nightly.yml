@@ -58,7 +58,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 24
-      - run: npm run explore -- --times 300 --jobs 3
+      - run: npm run e2e -- explore --times 300 --jobs 3
       - run: npm run test:all -- packages/e2e/test/local/explore
         env:
           ROUNDS: all
