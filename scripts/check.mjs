@@ -45,7 +45,7 @@ const weigh = ({ folder: source, manifest: { name } }, tarball) => {
 
 try {
   tell('biome: lint and format', tryQuietly('biome', ['check', '--error-on-warnings', '.'], { env, cwd: root }))
-  tell('tsc: sources and tests', tryQuietly('tsc', ['-b'], { env, cwd: root }))
+  tell('tsc: sources and type tests', tryQuietly('tsc', ['-b', 'tsconfig.check.json'], { env, cwd: root }))
   // What tsc has built, as it would be published.
   for (const each of published()) {
     const { name } = each.manifest

@@ -105,6 +105,7 @@ describe('options that cannot work are refused in a sentence', () => {
   })
 
   it('options of apply and remove are none of its business, and one object may serve all three', () => {
+    // Does not compile while an option is missing here.
     const others: Required<Omit<ApplyOptions & RemoveOptions, keyof RenderOptions>> = {
       createNamespace: true,
       wait: false,
