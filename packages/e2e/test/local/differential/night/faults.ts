@@ -47,8 +47,8 @@ export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number;
     changes: [
       {
         file: 'reads/read-router.js',
-        replace: 'database: this.#parts.session.database,',
-        by: 'database: ((client) => ({ get index() { return client.condition?.select ?? 0 } }))(this.#parts.client),',
+        replace: 'read.route = { demand, database,',
+        by: 'read.route = { demand, database: { get index() { return client.condition?.select ?? 0 } },',
       },
     ],
   },

@@ -8,19 +8,22 @@ import type { Defect } from './defects.js'
 const CLIENT = fileURLToPath(new URL('../../../../../', import.meta.url))
 const SIMULATION = 'test/unit/simulation'
 
+/** The text of the defect's source file with the defect in it. Throws unless its target occurs exactly once. */
+export const plantedText = async ({ file, replace, by }: Defect): Promise<string> => {
+  const pieces = (await readFile(join(CLIENT, 'src', file), 'utf8')).split(replace)
+  if (pieces.length !== 2) {
+    throw new Error(`${file} has "${replace}" ${pieces.length - 1} times instead of once: plant the defect anew.`)
+  }
+  return pieces.join(by)
+}
+
 /** Copies the client and its simulation, plants a defect there, and hands that simulation to `use`. */
-export const withDefect = async <T>(
-  { file, replace, by }: Defect,
-  use: (play: typeof simulate) => Promise<T>,
-): Promise<T> => {
+export const withDefect = async <T>(defect: Defect, use: (play: typeof simulate) => Promise<T>): Promise<T> => {
   const copy = await mkdtemp(join(tmpdir(), 'switchmaster-shell-'))
   try {
     for (const folder of ['src', SIMULATION]) await cp(join(CLIENT, folder), join(copy, folder), { recursive: true })
     await symlink(join(CLIENT, 'node_modules'), join(copy, 'node_modules'))
-    const path = join(copy, 'src', file)
-    const text = await readFile(path, 'utf8')
-    if (!text.includes(replace)) throw new Error(`${file} has no "${replace}" any more: plant the defect anew.`)
-    await writeFile(path, text.replace(replace, by))
+    await writeFile(join(copy, 'src', defect.file), await plantedText(defect))
     const planted: { readonly simulate: typeof simulate } = await import(join(copy, SIMULATION, 'schedule/simulate.ts'))
     return await use(planted.simulate)
   } finally {
