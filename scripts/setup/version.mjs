@@ -1,5 +1,5 @@
 /** `v22.12.0`, `7.0.15` or `24` as numbers: [major, minor, patch]. */
-export function parseVersion(text) {
+function parseVersion(text) {
   const found = /(\d+)(?:\.(\d+))?(?:\.(\d+))?/.exec(text)
   return found ? found.slice(1).map((part) => Number(part ?? 0)) : undefined
 }

@@ -7,7 +7,7 @@ import { until } from '../until.js'
 import { requestFailover } from './failover.js'
 import { masterReports } from './observe.js'
 
-export const addressOf = ({ host, port }: ClusterNode): string => `${host}:${port}`
+const addressOf = ({ host, port }: ClusterNode): string => `${host}:${port}`
 
 /** What is known of a cluster when it has started. */
 interface Beginning {

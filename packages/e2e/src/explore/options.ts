@@ -33,7 +33,7 @@ const COMMAND_LINE = commandLine<Values>('switchmaster-e2e explore', (command) =
 export const USAGE: string = COMMAND_LINE.usage
 
 /** What to play. */
-export type Choice =
+type Choice =
   | { readonly from: 'seeds'; readonly seeds: readonly number[]; readonly durable?: Durability['replicas'] }
   | { readonly from: 'file'; readonly file: string; readonly times: number }
 

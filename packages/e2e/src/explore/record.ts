@@ -119,7 +119,7 @@ export interface Message {
 }
 
 /** What `redis.topology` emitted. */
-export interface TopologyReport {
+interface TopologyReport {
   readonly kind: 'topology'
   readonly at: number
   readonly event: string
@@ -127,14 +127,14 @@ export interface TopologyReport {
 }
 
 /** A rejection that the client left to nobody, or an exception out of its own callbacks. */
-export interface UnhandledReport {
+interface UnhandledReport {
   readonly kind: 'unhandled'
   readonly at: number
   readonly message: string
 }
 
 /** A switchover that the client under test was told to perform. */
-export interface SwitchoverReport {
+interface SwitchoverReport {
   readonly kind: 'switchover'
   readonly issuedAt: number
   readonly at: number
@@ -143,7 +143,7 @@ export interface SwitchoverReport {
 }
 
 /** What was open once `close()` had resolved, by Node's own names, and listeners that were left on shared emitters. */
-export interface ClosedReport {
+interface ClosedReport {
   readonly kind: 'closed'
   readonly issuedAt: number
   readonly at: number

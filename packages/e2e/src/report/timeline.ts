@@ -13,7 +13,7 @@ export interface Mark {
   readonly text: string
 }
 
-export interface Span extends Mark {
+interface Span extends Mark {
   readonly until: number
 }
 

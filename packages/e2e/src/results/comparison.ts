@@ -24,7 +24,7 @@ export interface Comparison {
 const RANK = { failed: 2, passed: 1, 'no verdict': 0 } as const
 
 /** How much longer than it had to a client did not write, in milliseconds. */
-export const overFloor = ({ figures: { longestGapMs, floorMs = 0 } }: RunVerdict): number =>
+const overFloor = ({ figures: { longestGapMs, floorMs = 0 } }: RunVerdict): number =>
   Math.max(0, longestGapMs - floorMs)
 
 /** What failed is worse than what passed; then what lost more, then what took longer. What has no verdict says nothing. */

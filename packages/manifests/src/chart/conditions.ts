@@ -15,7 +15,7 @@ const operand = (condition: string): string => (condition.includes(' ') ? `(${co
 const testText = ({ condition, holds }: Test): string => (holds ? condition : `not ${operand(condition)}`)
 
 /** Joins conditions with `and`. */
-export const allOf = (conditions: readonly string[]): string =>
+const allOf = (conditions: readonly string[]): string =>
   conditions.length === 1 ? conditions.join() : `and ${conditions.map(operand).join(' ')}`
 
 const sameTest = (a: Test | undefined, b: Test | undefined): boolean =>

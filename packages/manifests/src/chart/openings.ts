@@ -33,7 +33,7 @@ const COMPUTED: Readonly<Record<string, string>> = {
 }
 
 /** Returns `ConfigMap/redis-config`, without the cluster's name and the content hash. */
-export const keyOf = (object: JsonObject): string => {
+const keyOf = (object: JsonObject): string => {
   const { kind, name } = idOf(object)
   const hash = `-${nameHash(object)}`
   const plain = name.startsWith(`${RELEASE}-`) ? name.slice(RELEASE.length + 1) : name

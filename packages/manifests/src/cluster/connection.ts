@@ -65,7 +65,7 @@ export const connect = async (
 export const isMissing = (error: unknown): boolean => statusCode(error) === 404
 
 /** What the API server said, without the envelope that the client library puts around it. */
-export const serverMessage = (error: unknown): string => {
+const serverMessage = (error: unknown): string => {
   const body = error instanceof Error && 'body' in error ? error.body : undefined
   try {
     const status: unknown = typeof body === 'string' ? JSON.parse(body) : body

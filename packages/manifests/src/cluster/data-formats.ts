@@ -24,7 +24,7 @@ export const FIRST_OF_VALKEY = 80
 export const LAST_SHARED = 11
 
 /** Where the name of an image tells its server and version. */
-export const VERSION_IN_IMAGE: RegExp = /(?:^|\/)(redis|valkey):([0-9]+)(?:\.([0-9]+))?/
+const VERSION_IN_IMAGE: RegExp = /(?:^|\/)(redis|valkey):([0-9]+)(?:\.([0-9]+))?/
 
 /** The format of an image, where its name tells. `minor` is for tags that leave it open, like `redis:8`. */
 const formatOf = (image: string, minor: number): number | undefined => {

@@ -31,7 +31,7 @@ const grown = (name: string, namespace: string, storage: string): ManifestObject
 })
 
 /** What has to be done for the volumes of a set, if anything. Refuses what would make them smaller, or of another StorageClass. */
-export const growthOf = (
+const growthOf = (
   object: RenderedSet,
   live: V1StatefulSet,
   claims: readonly V1PersistentVolumeClaim[],

@@ -3,7 +3,7 @@ import { hopeless } from './explain.js'
 import { belongsTo, type Workload } from './workloads.js'
 
 /** When Kubernetes replaces a pod of another version by itself. */
-export type Replacing = 'in turn' | 'once it is ready' | 'once it is deleted'
+type Replacing = 'in turn' | 'once it is ready' | 'once it is deleted'
 
 /** Which pods of a workload are of its last version. */
 export interface Version {

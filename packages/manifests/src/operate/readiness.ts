@@ -4,7 +4,7 @@ import { findCluster, type LiveCluster } from './live-cluster.js'
 import type { Steps } from './steps.js'
 
 /** The cluster as it is after a change of its StatefulSets. */
-export const lookAgain = ({ connection, namespace, redis, signal }: LiveCluster): Promise<LiveCluster> =>
+const lookAgain = ({ connection, namespace, redis, signal }: LiveCluster): Promise<LiveCluster> =>
   findCluster(connection, namespace, redis.metadata?.labels?.['app.kubernetes.io/instance'] ?? '', signal)
 
 /** Waits until all pods are up and of the last version, and every sentinel is of one opinion and sure of its quorum. */

@@ -9,7 +9,7 @@ const fieldsOf = (info: string): ReadonlyMap<string, string> =>
   new Map(info.split('\r\n').map((line) => line.split(/:(.*)/s, 2) as [string, string]))
 
 /** Reads what INFO says. */
-export const readSample = (node: string, askedAt: number, at: number, info: string): NodeSample => {
+const readSample = (node: string, askedAt: number, at: number, info: string): NodeSample => {
   const fields = fieldsOf(info)
   const field = (name: string): string => fields.get(name) ?? ''
   const role = field('role') === 'master' ? 'master' : 'slave'

@@ -1,5 +1,5 @@
 /** What one sentinel says. */
-export interface SentinelView {
+interface SentinelView {
   readonly pod: string
   readonly id: string
   /** The address of the master it names. */

@@ -6,7 +6,7 @@ import type { LocalCluster } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
 
 /** Longer than a report waits for the last sample of the old master. */
-export const REPORT_MS = 600
+const REPORT_MS = 600
 
 const MOVES = 3000
 

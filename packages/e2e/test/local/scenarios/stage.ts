@@ -54,7 +54,7 @@ export interface Stage extends AsyncDisposable {
 }
 
 /** How a scenario ends. */
-export interface Ending {
+interface Ending {
   readonly scenario: string
   readonly expected: Expectations
   /** Puts right what the scenario has broken. The writers have stopped by then. */

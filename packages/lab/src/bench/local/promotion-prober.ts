@@ -10,7 +10,7 @@ export interface Promoted {
 }
 
 /** A promotion as the promoted one itself tells it; `at` as `performance.now()`. */
-export interface Promotion {
+interface Promotion {
   readonly address: string
   readonly at: number
 }

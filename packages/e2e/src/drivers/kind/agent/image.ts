@@ -51,7 +51,7 @@ const copied =
  * Lays out a folder to build the image from: everything as far from everything else as it is here. Resolves with where
  * a package is in it.
  */
-export const layOut = async ({ folders, links }: Closure, context: string, own: string): Promise<string> => {
+const layOut = async ({ folders, links }: Closure, context: string, own: string): Promise<string> => {
   const root = commonFolder([...folders, ...links.keys()])
   const place = (path: string): string => join(context, 'app', relative(root, path))
   for (const folder of folders) {
