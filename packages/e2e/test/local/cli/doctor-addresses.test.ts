@@ -54,6 +54,8 @@ describe.concurrent('switchmaster doctor, on addresses that lead nowhere', () =>
       'ITS-REAL-HOST': '127.0.0.1',
       'ITS-REAL-PORT': (at.endsWith(':1') ? replica : sentinel).port,
     })
+    // Until its next hello message, the sentinel looks like one that is gone.
+    await finds(redis, ['wrong-address-announced'])
     expect(await cure(redis, { known })).toEqual(['wrong-address-announced'])
     // The sentinels keep the old address of a replica, until they are told to forget it.
     await finds(redis, ['replica-gone'])

@@ -119,7 +119,8 @@ describe.concurrent('the commands that doctor prints', () => {
       timeoutMs: 20_000,
       what: 'the failover',
     })
-    // The old one still follows the stranger.
+    // The failover goes on after the promotion. When it has ended, the old master still follows the stranger.
+    await finds(redis, ['stray-replica'])
     expect(await cure(redis)).toEqual(['stray-replica'])
     await finds(redis, [])
   })
