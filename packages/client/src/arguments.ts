@@ -1,5 +1,6 @@
 import type { RedisOptions } from 'ioredis'
 import { markConnector, withoutCopiedConnector } from './base/own-connector.js'
+import { ignoringEveryCommand } from './connection/auto-pipelining.js'
 import { TopologyConnector } from './connection/connector.js'
 import { clientSettings } from './connection/settings.js'
 import { SecretsKeeper } from './credentials/secrets-keeper.js'
@@ -9,12 +10,6 @@ import type { Resolved, ResolvedSentinel } from './options/resolved.js'
 import { readTextFile } from './options/text.js'
 import { emitWarnings } from './options/warnings.js'
 import { watcherOf } from './topology/registry.js'
-
-/**
- * Keeps ioredis from pipelines of its own with `enableAutoPipelining`: here the connection joins what is written in one
- * turn of the loop, so that each command stays one by itself, with an order, a fate and an answer of its own.
- */
-const EVERY_COMMAND: readonly string[] = Object.assign([], { includes: () => true })
 
 /** Where ioredis goes by default: it is among the options of every client, also of one that was sent elsewhere. */
 const PLAIN_ADDRESS: readonly string[] = ['host', 'port', 'path']
@@ -57,7 +52,7 @@ const withConnector = (resolved: ResolvedSentinel, secrets: SecretsKeeper): Redi
   }
   return markConnector({
     ...resolved.ioredis,
-    autoPipeliningIgnoredCommands: EVERY_COMMAND,
+    autoPipeliningIgnoredCommands: ignoringEveryCommand(resolved.ioredis.autoPipeliningIgnoredCommands),
     // They come from Redis Cloud, where no sentinel is.
     maintNotifications: 'disabled',
     Connector,

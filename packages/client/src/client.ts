@@ -1,50 +1,80 @@
+import type { EventEmitter } from 'node:events'
 import { inspect } from 'node:util'
 import { Redis as IORedis, type RedisOptions } from 'ioredis'
-import { type Origin, readOrigin } from './arguments.js'
+import { readOrigin } from './arguments.js'
 import { formatAddress } from './base/address.js'
-import { systemClock } from './base/clock.js'
-import type { ClientCache } from './cache/client-cache.js'
 import { TopologyConnector } from './connection/connector.js'
-import type { Delivery } from './delivery/delivery.js'
-import { follow } from './delivery/follow.js'
-import type { Recovery } from './delivery/recovery.js'
 import { NO_STATS, type Stats } from './delivery/tally.js'
-import { cancelReconnect, type Item, internals, type Sendable } from './ioredis/internals.js'
-import { nextAttempt } from './ioredis/next-attempt.js'
-import { override } from './ioredis/override.js'
+import { attemptFor } from './duplicate.js'
+import type { DurableWrites } from './durable/durable-writes.js'
+import { Adapter } from './ioredis/adapter.js'
+import type { Sendable } from './ioredis/command.js'
+import { shortcutGet } from './ioredis/get-shortcut.js'
+import { checkIoredis } from './ioredis/internals.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
-import { LossReporter } from './loss/reporter.js'
-import type { ExactlyOnce, ExactlyOnceParts } from './once/exactly-once.js'
-import type { ResolvedCache } from './options/cache.js'
-import { changesSession, Session } from './session/session.js'
+import { wrapPageReader } from './ioredis/scan.js'
+import type { ClientReads } from './reads/client-reads.js'
+import { installStages, type Setting, type Stages } from './stages.js'
 import { Topology } from './topology/topology.js'
 
 type Command = Parameters<IORedis['sendCommand']>[0]
-type CommandItem = Parameters<IORedis['handleReconnection']>[1]
 type Stream = Parameters<IORedis['sendCommand']>[1]
 
-/** For what this package builds on a client, and for nobody else. */
-export interface Insides {
-  readonly origin: Origin
-  readonly delivery: Delivery | undefined
-  readonly session: Session
-  readonly loss: LossReporter | undefined
-  readonly cache: ClientCache | undefined
+/** What this package keeps about a client. */
+export interface Insides extends Setting, Stages {
+  readonly client: Client<ReplyMapping>
+  readonly topology: Topology
+  /** These are made when they are first used. */
+  from?: ClientReads
+  durable?: DurableWrites
+  closing?: Promise<void> | undefined
 }
 
-export let insidesOf: (client: object) => Insides
+/**
+ * A Proxy forwards a property, which it cannot do for a private field. The value is a function, because a reactive Proxy
+ * would wrap an object as well.
+ */
+const INSIDES = Symbol('switchmaster')
+
+type WithInsides = { readonly [INSIDES]?: () => Insides }
+
+/** `undefined` while the constructor of ioredis runs, which already calls `connect()`. */
+const insidesIfAny = (client: object): Insides | undefined => (client as WithInsides)[INSIDES]?.()
+
+/** Takes a client, or a Proxy or a view of one. */
+export const insidesOf: (client: object) => Insides = insidesIfAny as (client: object) => Insides
+
+/**
+ * Puts `around` in the place of methods of ioredis that have too many overloads to override. They are replaced on the
+ * class: on a client they would make V8 keep it as a hash table, which costs every command 2 to 4 %.
+ */
+function override(
+  Class: { readonly prototype: object },
+  names: ReadonlyArray<keyof IORedis>,
+  around: (client: object, call: () => unknown) => unknown,
+): void {
+  for (const name of names) {
+    const value = function (this: object, ...args: unknown[]): unknown {
+      return around(this, () => Reflect.apply(IORedis.prototype[name] as () => unknown, this, args))
+    }
+    Object.defineProperty(Class.prototype, name, { value, configurable: true, writable: true })
+  }
+}
+
+/** Resolves when a reconnecting client is ready, and rejects with `error` if its next connection closes or it ends first. */
+const nextAttempt = (client: Pick<EventEmitter, 'once' | 'off'>, error: unknown): Promise<void> =>
+  new Promise((resolve, reject) => {
+    const finish = (settle: () => void) => (): void => {
+      client.off('ready', ready).off('close', failed).off('end', failed)
+      settle()
+    }
+    const ready = finish(resolve)
+    const failed = finish(() => reject(error))
+    client.once('ready', ready).once('close', failed).once('end', failed)
+  })
 
 /** An ioredis subclass that discovers the master through Sentinel and holds writes during a failover. */
 export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
-  readonly #origin: Origin
-  readonly #recovery: Recovery | undefined
-  readonly #delivery: Delivery | undefined
-  readonly #topology: Topology
-  readonly #session: Session
-  readonly #loss: LossReporter | undefined
-  readonly #cache: ClientCache | undefined
-  readonly #once: ExactlyOnce | undefined
-
   constructor(port: number, host: string, options: OptionsFor<M>)
   constructor(path: string, options: OptionsFor<M>)
   constructor(port: number, options: OptionsFor<M>)
@@ -54,71 +84,26 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
   constructor(path: string)
   constructor()
   constructor(...args: unknown[]) {
-    const { ioredis, ...origin } = readOrigin(args)
+    checkIoredis()
+    const duplicate = attemptFor(new.target)
+    const { ioredis, ...origin } = readOrigin(duplicate ? [duplicate.options] : args)
     super(ioredis as RedisOptions & { replyMapping?: M })
-    this.#origin = origin
-    // From here on: what ioredis did within super() ran without the fields of this class.
-    const { connector } = internals(this)
-    if (connector instanceof TopologyConnector && origin.resolved.kind === 'sentinel') {
-      this.#topology = connector.watch.topology
-      const write = (command: Sendable, stream: unknown) => super.sendCommand(command as Command, stream as Stream)
-      const { once: options } = origin.resolved
-      const send = options ? (command: Sendable, stream: unknown) => this.#once?.send(command, stream) : write
-      const fail = (error: Error, item: Item) => super.handleReconnection(error, item as unknown as CommandItem)
-      const { delivery, recovery } = follow(this, connector, origin.resolved, origin.secrets, { send, fail })
-      this.#delivery = delivery
-      this.#recovery = recovery
-      if (options) this.#once = this.#openOnce({ connector, delivery, options, send: write })
-    } else {
-      this.#topology = new Topology()
+    if (duplicate) duplicate.client = this
+    const redis = new Adapter(this)
+    const connector = redis.connector instanceof TopologyConnector ? redis.connector : undefined
+    const setting = { client: this as Client<ReplyMapping>, redis, origin, connector }
+    const insides: Insides = {
+      ...setting,
+      ...installStages(setting),
+      topology: connector?.watch.topology ?? new Topology(),
     }
-    const scripts = connector instanceof TopologyConnector ? connector.watch.facts.scripts : undefined
-    this.#session = new Session({
-      redis: internals(this),
-      clock: systemClock,
-      scripts,
-      secrets: scripts && origin.secrets,
-    })
-    const loss = origin.resolved.kind === 'sentinel' ? origin.resolved.loss : undefined
-    if (loss && this.#delivery && connector instanceof TopologyConnector && connector.isForMaster) {
-      const { ledger } = this.#delivery
-      this.#loss = new LossReporter({ client: this, connector, ledger, journal: loss.journal })
-    }
-    if (origin.resolved.cache) this.#cache = this.#openCache(origin.resolved.cache)
-  }
-
-  /** This layer is loaded only by clients that use it. */
-  #openOnce(parts: Pick<ExactlyOnceParts, 'connector' | 'delivery' | 'options' | 'send'>): ExactlyOnce {
-    const loaded = require('./once/exactly-once.js') as typeof import('./once/exactly-once.js')
-    const onReplyGone = (command: Sendable) => this.#loss?.executedWithoutReply(command)
-    return new loaded.ExactlyOnce({ ...parts, redis: internals(this), clock: systemClock, onReplyGone })
-  }
-
-  /** The cache and its LRU library are loaded only by clients that use them. */
-  #openCache(settings: ResolvedCache): ClientCache {
-    const loaded = require('./cache/client-cache.js') as typeof import('./cache/client-cache.js')
-    const { resolved } = this.#origin
-    return new loaded.ClientCache({
-      redis: internals(this),
-      session: this.#session,
-      delivery: this.#delivery,
-      settings,
-      reads: resolved.kind === 'sentinel' ? resolved.reads : undefined,
-      clock: systemClock,
-      send: (command) => this.#send(command, undefined),
-      client: this,
-      usualMethods: USUAL_METHODS,
-    })
+    Object.defineProperty(this, INSIDES, { value: () => insides, configurable: true })
+    const { cache, reads } = insides
+    // With `readFrom`, the cache may answer only the reads that go to the master.
+    if (cache && !reads) shortcutGet(this, USUAL_METHODS, (key) => cache.get(key))
   }
 
   static {
-    insidesOf = (client) => ({
-      origin: (client as Client).#origin,
-      delivery: (client as Client).#delivery,
-      session: (client as Client).#session,
-      loss: (client as Client).#loss,
-      cache: (client as Client).#cache,
-    })
     // What `console.log` shows: ioredis would print its options, and the passwords among them.
     const value = function (this: Client): string {
       const { masterName, master } = this.topology
@@ -126,20 +111,40 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       return `${this.constructor.name} { ${this.status}${masterName && `, ${masterName}${at}`} }`
     }
     Object.defineProperty(Client.prototype, inspect.custom, { value, configurable: true, writable: true })
-    override(Client, ['multi', 'exec'], (redis, method, _args, call) =>
-      redis.#delivery ? redis.#delivery.transactions.trackResult(method, call) : call(),
-    )
+    override(Client, ['exec'], (client, exec) => insidesOf(client).session.transactions.trackResult(exec))
+    override(Client, ['multi'], (client, multi) => {
+      const pipeline = multi() as Promise<unknown> | { exec(...args: unknown[]): unknown }
+      if (pipeline instanceof Promise) return pipeline
+      const { exec } = pipeline
+      const { transactions } = insidesOf(client).session
+      pipeline.exec = (...args) => transactions.trackResult(() => exec.apply(pipeline, args))
+      return pipeline
+    })
+    override(Client, ['pipeline'], (client, create) => insidesOf(client).reads?.route(create() as object) ?? create())
+    const scans = ['scan', 'hscan', 'sscan', 'zscan'] as const
+    const streams = scans.flatMap((name) => [`${name}Stream`, `${name}BufferStream`] as const)
+    override(Client, streams, (client, create) => {
+      const stream = create()
+      const { session, connector } = insidesOf(client)
+      if (connector) wrapPageReader(stream, (read, name) => session.cursors.restarting(read, name))
+      return stream
+    })
   }
 
   /** The current master, replicas and sentinels. Clients of the same master in a process share this view. */
   get topology(): Topology {
-    return this.#topology
+    return insidesOf(this).topology
   }
 
   /** This client's counters, for logs or a custom metrics exporter. */
   stats(): Stats {
-    const lost = this.#loss?.lost ?? NO_STATS.lost
-    return { ...NO_STATS, ...this.#delivery?.tally.stats, lost, cache: this.#cache?.stats ?? NO_STATS.cache }
+    const { delivery, loss, cache } = insidesOf(this)
+    return {
+      ...NO_STATS,
+      ...delivery?.tally.stats,
+      lost: loss?.lost ?? NO_STATS.lost,
+      cache: cache?.stats ?? NO_STATS.cache,
+    }
   }
 
   /**
@@ -147,58 +152,47 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
    * keeps retrying.
    */
   override connect(callback?: (error?: Error | null) => void): Promise<void> {
-    if (#origin in this) {
-      if (this.status === 'end') this.#session.shutdown.reopen()
-      cancelReconnect(internals(this))
-      this.#recovery?.connecting()
-      this.#origin.secrets.tryRefresh(this.options, (error) => this.silentEmit('error', error))
+    const insides = insidesIfAny(this)
+    const client = insides?.client ?? this
+    if (insides) {
+      if (client.status === 'end') insides.session.shutdown.reopen()
+      insides.closing = undefined
+      insides.redis.cancelReconnect()
+      insides.recovery?.connecting()
+      insides.origin.secrets.tryRefresh(client.options, (error) => insides.redis.emitError(error))
     }
-    const busy = ['connecting', 'connect', 'ready'].includes(this.status)
+    const isConnecting = ['connecting', 'connect', 'ready'].includes(client.status)
     const failed = (error: unknown): Promise<void> => {
-      // That there is an attempt already is no failure of it.
-      if (busy || !(#recovery in this)) throw error
-      if (this.#recovery?.problem) throw this.#recovery.problem
+      const { recovery, delivery } = insidesIfAny(client) ?? {}
+      // An attempt that is already under way has not failed.
+      if (isConnecting) throw error
+      if (recovery?.problem) throw recovery.problem
       // The master was replaced during the handshake, so the result is that of the attempt at its successor.
-      if (this.#delivery?.changeover.hasMoved && this.status !== 'end') return nextAttempt(this, error).catch(failed)
+      if (delivery?.changeover.hasMoved && client.status !== 'end') return nextAttempt(client, error).catch(failed)
       throw error
     }
-    const ready = super.connect().catch(failed)
-    const connected = #once in this && this.#once ? ready.then(() => this.#once?.permitted) : ready
+    const ready = super.connect.call(client).catch(failed)
+    const once = insides?.once
+    const connected = once ? ready.then(() => once.permitted) : ready
     if (callback) connected.then(() => callback(null), callback)
     return connected
   }
 
   override disconnect(reconnect = false): void {
-    if (reconnect && #recovery in this && this.#recovery?.reconnect()) return
-    if (!reconnect && #session in this) this.#session.shutdown.disconnect()
-    super.disconnect(reconnect)
+    const { client = this, recovery, session } = insidesIfAny(this) ?? {}
+    if (reconnect && recovery?.reconnect()) return
+    if (!reconnect) session?.shutdown.disconnect()
+    super.disconnect.call(client, reconnect)
   }
 
   /** The number of commands that `enableAutoPipelining` has queued for the end of this event loop iteration. */
   override get autoPipelineQueueSize(): number {
-    const { connector } = internals(this)
-    const isOurs = this.options.enableAutoPipelining && connector instanceof TopologyConnector
-    return isOurs ? connector.unsentWrites : super.autoPipelineQueueSize
+    return insidesOf(this).autoPipelining?.size ?? super.autoPipelineQueueSize
   }
 
   /** @ignore */
   override sendCommand(command: Command, stream?: Stream): unknown {
-    const sendable = command as unknown as Sendable
-    if (changesSession(command.name)) this.#session.issue(sendable, stream)
-    return this.#cache?.answers(sendable, stream) ? command.promise : this.#send(sendable, stream)
-  }
-
-  #send(command: Sendable, stream: Stream): unknown {
-    const delivery = this.#delivery
-    if (delivery?.intercepts(command)) return delivery.submit(command, stream)
-    return this.#once ? this.#once.send(command, stream) : super.sendCommand(command as Command, stream)
-  }
-
-  /** @ignore */
-  override handleReconnection(error: Error, item: CommandItem): void {
-    if (!this.#delivery?.errorReply(error, item as unknown as Item)) super.handleReconnection(error, item)
-    // A refused write is retried behind reads that were issued after it.
-    else if (this.#delivery.gate.isClosed) this.#cache?.connection.interrupt()
+    return insidesOf(this).redis.sendCommand(command as unknown as Sendable, stream)
   }
 }
 

@@ -1,20 +1,17 @@
 import type { Redis as IORedis } from 'ioredis'
 import { systemClock } from './base/clock.js'
+import { MAKE_DUPLICATE } from './base/own-connector.js'
 import { Client, insidesOf } from './client.js'
-import { commandsThat } from './commands/traits.js'
-import { TopologyConnector } from './connection/connector.js'
 import { type CloseOptions, closeClient } from './connection/goodbye.js'
 import { abortable } from './delivery/abortable.js'
 import { type CallOptions, type Commands, commandsWith } from './delivery/with.js'
+import { duplicateOf } from './duplicate.js'
 import { type Durable, type DurableOptions, durableCommands } from './durable/durable.js'
 import { DurableWrites } from './durable/durable-writes.js'
-import { internals } from './ioredis/internals.js'
-import { override } from './ioredis/override.js'
 import type { MappingOf, ReplyMapping } from './ioredis/reply-mapping.js'
-import { wrapPageReader } from './ioredis/scan.js'
 import type { FromOptions, ReadFrom } from './options/reads.js'
 import type { Options } from './options/types.js'
-import type { ClientReads } from './reads/client-reads.js'
+import { openReads } from './stages.js'
 import type { SwitchoverOptions } from './switchover/options.js'
 import type { Switchover } from './switchover/progress.js'
 
@@ -34,36 +31,17 @@ import type { Switchover } from './switchover/progress.js'
  * ```
  */
 export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
-  #closing: Promise<void> | undefined
-  #durable: DurableWrites | undefined
-  #reads: ClientReads<M> | undefined = readsElsewhere(this) ? this.#openReads() : undefined
-
-  static {
-    const streams = commandsThat('scans').flatMap((name) => [`${name}Stream`, `${name}BufferStream`] as const)
-    override(Redis, streams, (redis, _method, _args, create) => {
-      const stream = create()
-      const { session, delivery } = insidesOf(redis)
-      if (delivery) wrapPageReader(stream, (read, name) => session.cursors.restarting(read, name))
-      return stream
-    })
-  }
-
   /** As in ioredis, for compatibility with node-redis; the same as `new Redis(...)`. */
   static override createClient(...args: ConstructorParameters<typeof IORedis>): Redis {
     return new Redis(...(args as unknown as [Options]))
   }
 
-  override connect(callback?: (error?: Error | null) => void): Promise<void> {
-    if (#closing in this) this.#closing = undefined
-    return super.connect(callback)
-  }
-
-  /** Creates a client with the same options and the same shared topology. */
+  /**
+   * Creates a client with the same options and the same shared topology. The duplicate of a subclass's client has that
+   * class, unless its constructor throws when it is given the options.
+   */
   override duplicate<O extends Partial<Options> | undefined = undefined>(override?: O): Redis<MappingOf<M, O>> {
-    const inherited: Record<string, unknown> = { ...this.options, ...insidesOf(this).session.configured }
-    for (const name of insidesOf(this).origin.fromEnvironment) delete inherited[name]
-    const Class = this.constructor as new (options: Options) => Redis<MappingOf<M, O>>
-    return new Class({ ...inherited, ...override } as Options)
+    return duplicate(this, override, insidesOf(this).client.constructor as typeof Redis) as Redis<MappingOf<M, O>>
   }
 
   /**
@@ -91,8 +69,9 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * ```
    */
   from(nodes: ReadFrom, options?: FromOptions): Commands<M> {
-    this.#reads ??= this.#openReads()
-    return this.#reads.from(nodes, options)
+    const insides = insidesOf(this)
+    insides.from ??= insides.reads ?? openReads(insides, insides)
+    return insides.from.view(nodes, options) as Commands<M>
   }
 
   /**
@@ -106,12 +85,7 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * ```
    */
   abortable<T>(answer: Promise<T>, signal: AbortSignal): Promise<T> {
-    const { ledger, tracker } = insidesOf(this).delivery ?? {}
-    return abortable(
-      answer,
-      signal,
-      (given, error) => ledger?.giveUp(given, error, tracker?.findUnsent(given)) ?? false,
-    )
+    return abortable(answer, signal, (given, error) => insidesOf(this).delivery?.giveUp(given, error) ?? false)
   }
 
   /**
@@ -128,10 +102,14 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * ```
    */
   durable(options: DurableOptions): Durable {
-    this.#durable ??= new DurableWrites(this, insidesOf(this).session)
-    this.#durable.onWritesLost ??= (event) => insidesOf(this).loss?.forward(event)
-    this.#durable.onDiverted ??= () => insidesOf(this).cache?.connection.interrupt()
-    return durableCommands(this.#durable, options)
+    const insides = insidesOf(this)
+    insides.durable ??= new DurableWrites({
+      parent: insides,
+      duplicate: (override) => insidesOf(duplicate(this, override, Redis)),
+      onWritesLost: (event) => insides.loss?.forward(event),
+      onDiverted: () => insides.cache?.connection.interrupt(),
+    })
+    return durableCommands(insides.durable, options)
   }
 
   /**
@@ -150,10 +128,9 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * ```
    */
   switchover(options: SwitchoverOptions = {}): Promise<Switchover> {
-    const { connector } = internals(this)
-    // Loaded by those who need it, as reads from replicas are.
+    // It is loaded only by the clients that use it, which keeps the import fast.
     const loaded = require('./switchover/switchover.js') as typeof import('./switchover/switchover.js')
-    return loaded.switchover(connector instanceof TopologyConnector ? connector.access : undefined, options)
+    return loaded.switchover(insidesOf(this).connector?.access, options)
   }
 
   /**
@@ -167,26 +144,24 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * ```
    */
   close({ drainMs = 1000 }: CloseOptions = {}): Promise<void> {
-    this.#closing ??= Promise.all([
-      insidesOf(this).session.shutdown.close(drainMs),
-      closeClient(this, drainMs, systemClock),
+    const insides = insidesOf(this)
+    insides.closing ??= Promise.all([
+      insides.session.shutdown.close(drainMs),
+      closeClient(insides.client, insides.redis, drainMs, systemClock),
     ]).then(() => {})
-    return this.#closing
+    return insides.closing
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close()
   }
-
-  /** Loaded by those who need it: `import` is no slower for the others. */
-  #openReads(): ClientReads<M> {
-    const loaded = require('./reads/client-reads.js') as typeof import('./reads/client-reads.js')
-    const { origin, delivery, session } = insidesOf(this)
-    return new loaded.ClientReads<M>(this, session, delivery, origin.resolved)
-  }
 }
 
-const readsElsewhere = (client: object): boolean => {
-  const { resolved } = insidesOf(client).origin
-  return resolved.kind === 'sentinel' && resolved.reads.from !== 'master'
+const duplicate = (client: object, override: object | undefined, Class: typeof Redis): object => {
+  const { redis, session, origin } = insidesOf(client)
+  const inherited: Record<string, unknown> = { ...redis.options, ...session.configured }
+  for (const name of origin.fromEnvironment) delete inherited[name]
+  const options = { ...inherited, ...override }
+  const make = (client as { [MAKE_DUPLICATE]?: (options: object) => object })[MAKE_DUPLICATE]
+  return make ? make(options) : duplicateOf(Class, Redis, options)
 }

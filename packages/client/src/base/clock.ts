@@ -1,4 +1,14 @@
+import { performance } from 'node:perf_hooks'
+import timers from 'node:timers'
 import { outside } from './outside.js'
+
+// An application's tests may install fake timers. The servers keep real time, so the client keeps the real functions.
+const { setTimeout, clearTimeout } = timers
+const now = performance.now.bind(performance)
+
+export const setImmediate: (task: () => void) => void = timers.setImmediate
+export const nextTick: (task: () => void) => void = process.nextTick
+export const queueMicrotask: (task: () => void) => void = globalThis.queueMicrotask
 
 /** The only source of time in this package: tests put their own in its place. */
 export interface Clock {
@@ -45,7 +55,7 @@ export const afterSteps = (clock: Clock, ms: number, task: () => void): (() => v
 export const timeOfDay = (): number => Date.now()
 
 export const systemClock: Clock = {
-  now: () => performance.now(),
+  now,
   after: (ms, task) => {
     const timer = outside(() => setTimeout(task, ms))
     return () => clearTimeout(timer)

@@ -39,6 +39,7 @@ const RETRYABLE = {
   CURSOR_INVALID: false,
   ABORTED: false,
   MARKER_NOT_PERMITTED: false,
+  IOREDIS_INCOMPATIBLE: false,
 }
 
 /**

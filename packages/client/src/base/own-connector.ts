@@ -1,6 +1,9 @@
 /** A registered symbol, because `register` is bundled apart from the client and may even belong to another install. */
 const MADE_FOR = Symbol.for('switchmaster.connector')
 
+/** A method with this key makes the duplicates of a subclass's clients from their options. `register` has one. */
+export const MAKE_DUPLICATE: unique symbol = Symbol.for('switchmaster.duplicate')
+
 /** Marks the `Connector` of the options that a client is about to hand to the constructor of ioredis. */
 export const markConnector = <Options extends { readonly Connector: object }>(options: Options): Options => {
   Object.defineProperty(options.Connector, MADE_FOR, { value: options })

@@ -1,4 +1,4 @@
-import { systemClock } from './clock.js'
+import { setImmediate, systemClock } from './clock.js'
 
 /** What arrived longer ago than this has to have been read. Sentinel takes 53 to 100 ms from choosing a replica to promoting it. */
 const RECENT_MS = 25

@@ -1,4 +1,5 @@
 import { channel } from 'node:diagnostics_channel'
+import { setImmediate } from '../base/clock.js'
 import type { CacheMessage, CacheStats } from '../delivery/tally.js'
 
 const activity = channel('switchmaster:cache')

@@ -1,15 +1,12 @@
-import type { Sendable } from '../ioredis/internals.js'
-import { fieldsIn, fieldsRead } from './commands.js'
-import type { Answered, Ask } from './question.js'
+import { specOf } from '../commands/spec.js'
+import { encodingOf, type Sendable } from '../ioredis/command.js'
+import type { Answered, Ask, Tracking } from './connection.js'
 import type { Entry, Slot, Store } from './store.js'
-import type { Tracking } from './tracking.js'
 import { copyReply, sizeOf } from './values.js'
 
 /** A command as the cache sees it. */
 export interface Read extends Sendable {
-  readonly replyEncoding?: string | null
   readonly route?: { readonly demand: object }
-  setReplyContext?(context: unknown): void
   /** Set when the cache first sees the command, which passes again whenever ioredis sends a queue. */
   fill?: Fill | null
 }
@@ -19,8 +16,8 @@ export interface FillParts {
   readonly store: Store
   readonly ttlMs: number
   readonly ask: Ask
-  /** Whether this reply has come from the tracked connection, in its order. */
-  readonly isInOrder: (command: Sendable) => boolean
+  /** Whether commands are being held or retried, so that a reply may be out of order. */
+  readonly isHolding: () => boolean
   /** Whether a command that is issued now would run at once, in this database. */
   readonly mayAsk: (database: number) => boolean
   /** The server has answered a read, but refused to tell the expiry of its key. */
@@ -36,7 +33,7 @@ export class Fill implements Entry {
   expiresAt = 0
   readonly #database: number
   readonly #slot: Slot
-  #issuedAt: number | undefined
+  #sent: { readonly tracking: Tracking; readonly generation: number; readonly at: number } | undefined
   #unanswered = 0
   #expiryError: Error | undefined
 
@@ -49,7 +46,7 @@ export class Fill implements Entry {
 
   /** Whether the read has not been sent yet, and its reply could still be stored. */
   get isWaiting(): boolean {
-    return this.#issuedAt === undefined && this.#slot.isLive
+    return this.#sent === undefined && this.#slot.isLive
   }
 
   /**
@@ -57,11 +54,10 @@ export class Fill implements Entry {
    * can be much later, so a PTTL for each key goes first. Any change between the two commands ends the key's slot.
    */
   begin(command: Read, tracking: Tracking, now: number, parts: FillParts): void {
-    const { generation } = tracking
-    const { resolve, args } = command
+    const { args } = command
     const fields = tracking.hasFieldExpiry ? fieldsRead(command) : 'none'
     const keyCount = 1 + (this.others?.length ?? 0)
-    this.#issuedAt = now
+    this.#sent = { tracking, generation: tracking.generation, at: now }
     this.expiresAt = now + parts.ttlMs
     this.#unanswered = keyCount + (fields === 'named' ? 1 : 0)
     const answered = (error: Error | undefined, reply: unknown): void => {
@@ -71,22 +67,26 @@ export class Fill implements Entry {
     }
     for (let index = 0; index < keyCount; index++) parts.ask('pttl', [args[index]], answered)
     if (fields === 'named') askFieldExpiry(args[0], args.slice(1), tracking, parts.ask, answered)
-    command.resolve = (reply) => {
-      const isUsable = this.#unanswered === 0 && tracking.isOn && parts.isInOrder(command)
-      // Only the first reply counts.
-      this.#unanswered = -1
-      if (!isUsable) return resolve.call(command, reply)
-      tracking.renew(now, generation)
-      if (this.#expiryError) parts.refused(this.#expiryError)
-      const isComplete = !this.#expiryError && (fields !== 'all' || this.#askAllFields(command, reply, tracking, parts))
-      return resolve.call(command, isComplete ? this.#store(command, reply, parts.store) : reply)
-    }
+  }
+
+  /** Takes a successful reply to the read, and returns the one for the caller. */
+  complete(command: Read, reply: unknown, parts: FillParts): unknown {
+    const isUsable = this.#unanswered === 0 && this.#sent?.tracking.isOn && !parts.isHolding()
+    // Only the first reply counts.
+    this.#unanswered = -1
+    if (!isUsable || !this.#sent) return reply
+    const { tracking, generation, at } = this.#sent
+    tracking.renew(at, generation)
+    if (this.#expiryError) parts.refused(this.#expiryError)
+    const needsFields = tracking.hasFieldExpiry && fieldsRead(command) === 'all'
+    const isComplete = !this.#expiryError && (!needsFields || this.#askAllFields(command, reply, tracking, parts))
+    return isComplete ? this.#store(command, reply, parts.store) : reply
   }
 
   /** Returns the reply for the caller. ioredis copies the arrays and objects of a reply that it decodes. */
   #store(command: Read, reply: unknown, store: Store): unknown {
     if (!this.#slot.isLive) return reply
-    const asText = Boolean(command.replyEncoding)
+    const asText = Boolean(encodingOf(command))
     this.value = copyReply(reply, asText)
     this.bytes = sizeOf(reply)
     store.put(this.#slot, this)
@@ -110,7 +110,7 @@ export class Fill implements Entry {
   /** Takes the reply to PTTL or HPTTL. A negative time means that there is no expiry, or nothing to expire. */
   #expireAfter(ms: unknown): void {
     if (Array.isArray(ms)) for (const each of ms) this.#expireAfter(each)
-    else if (Number(ms) >= 0) this.expiresAt = Math.min(this.expiresAt, (this.#issuedAt ?? 0) + Number(ms))
+    else if (Number(ms) >= 0) this.expiresAt = Math.min(this.expiresAt, (this.#sent?.at ?? 0) + Number(ms))
   }
 }
 
@@ -123,3 +123,19 @@ const askFieldExpiry = (key: unknown, fields: readonly unknown[], tracking: Trac
     if (isUnknown) tracking.hasFieldExpiry = false
     done(isUnknown ? undefined : error, reply ?? [])
   })
+
+/**
+ * Which fields of a hash a cacheable command reads: `all`, or those that it names after the key. Since Redis 7.4, each
+ * field can expire by itself.
+ */
+const fieldsRead = (command: Sendable): 'none' | 'named' | 'all' => {
+  const { name } = specOf(command)
+  if (name[0] !== 'h') return 'none'
+  return name === 'hgetall' || name === 'hkeys' ? 'all' : 'named'
+}
+
+/** The field names in the reply to HGETALL or HKEYS. */
+const fieldsIn = (command: Sendable, reply: unknown): readonly unknown[] => {
+  if (!Array.isArray(reply)) return Object.keys(reply as object)
+  return specOf(command).name === 'hkeys' ? reply : reply.filter((_, index) => index % 2 === 0)
+}

@@ -1,5 +1,3 @@
-import type { Readable } from 'node:stream'
-
 const LINE_FEED = 10
 const INVALIDATION_HEADER = '>2'
 
@@ -76,21 +74,5 @@ export class PushHoister {
     const announced = (perCount ? perCount * Math.max(0, count) : 0) + (type === '|' ? 1 : 0)
     if (this.#isInPush) this.#owedToPush = Math.max(0, this.#owedToPush - 1) + announced
     else this.#owed = Math.max(0, this.#owed - 1) + announced
-  }
-}
-
-/** Filters a socket that has no reply under way. The returned function ends that, and must be called before any push. */
-export const hoistPushes = (socket: Readable): (() => void) => {
-  const push = socket.push.bind(socket)
-  const hoister = new PushHoister()
-  let state: 'on' | 'ending' | 'off' = 'on'
-  socket.push = (chunk) => {
-    if (state === 'off' || chunk === null) return push(chunk)
-    if (state === 'on') return push(hoister.take(chunk))
-    state = 'off'
-    return push(Buffer.concat([hoister.rest, chunk]))
-  }
-  return () => {
-    if (state === 'on') state = 'ending'
   }
 }

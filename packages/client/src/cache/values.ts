@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer'
-import type { Sendable } from '../ioredis/internals.js'
+import type { Sendable } from '../ioredis/command.js'
 
 /** Roughly what the engine needs for a string, a Buffer or an array besides its content. */
 const OVERHEAD_BYTES = 24

@@ -1,9 +1,4 @@
-import { Redis as IORedis } from 'ioredis'
-import type { Sendable } from '../ioredis/internals.js'
-
-const { Command } = IORedis
-
-type Call = Pick<Sendable, 'name' | 'args'>
+import { type Call, specOf } from './spec.js'
 
 interface Place {
   readonly index: number
@@ -11,15 +6,10 @@ interface Place {
 }
 
 /** Where a blocking command says how long it waits, and in what unit; 0 stands for ever. */
-const timeoutAt = ({ name, args }: Call): Place | undefined => {
-  switch (name.toLowerCase()) {
-    case 'blpop':
-    case 'brpop':
-    case 'brpoplpush':
-    case 'blmove':
-    case 'bzpopmin':
-    case 'bzpopmax':
-      return { index: args.length - 1, unitMs: 1000 }
+const timeoutAt = (call: Call): Place | undefined => {
+  const { name, mayBlock } = specOf(call)
+  if (!mayBlock) return undefined
+  switch (name) {
     case 'bzmove':
       return { index: 3, unitMs: 1000 }
     case 'blmovem':
@@ -29,9 +19,9 @@ const timeoutAt = ({ name, args }: Call): Place | undefined => {
       return { index: 0, unitMs: 1000 }
     case 'xread':
     case 'xreadgroup':
-      return blockOption(args)
+      return blockOption(call.args)
     default:
-      return undefined
+      return { index: call.args.length - 1, unitMs: 1000 }
   }
 }
 
@@ -51,12 +41,9 @@ const blockOption = (args: readonly unknown[]): Place | undefined => {
   return undefined
 }
 
-/** Whether a command of this name can block. */
-export const isBlocking = (name: string): boolean => Command.checkFlag('BLOCKING_COMMANDS', name)
-
 /** How long a command may block its connection: 0 for one that does not block, `Infinity` for one without a timeout. */
-export const blockingMs = (command: Sendable): number => {
-  const place = timeoutAt(command)
+export const blockingMs = (command: Call): number => {
+  const place = specOf(command).waitsForReplicas ? { index: command.args.length - 1, unitMs: 1 } : timeoutAt(command)
   return place ? Number(command.args[place.index]) * place.unitMs || Number.POSITIVE_INFINITY : 0
 }
 
@@ -65,8 +52,8 @@ export const blocks = (call: Call): boolean => timeoutAt(call) !== undefined
 
 /** The streams that a blocking XREAD reads from `$`, each with the index of that argument. */
 export const latestEntryIds = (call: Call): ReadonlyArray<{ readonly key: unknown; readonly index: number }> => {
-  const { name, args } = call
-  if (name.toLowerCase() !== 'xread' || !blocks(call)) return []
+  const { args } = call
+  if (specOf(call).name !== 'xread' || !blocks(call)) return []
   const firstKey = args.findIndex((arg) => String(arg).toLowerCase() === 'streams') + 1
   const count = (args.length - firstKey) / 2
   const streams = args.slice(firstKey, firstKey + count).map((key, i) => ({ key, index: firstKey + count + i }))
@@ -74,7 +61,7 @@ export const latestEntryIds = (call: Call): ReadonlyArray<{ readonly key: unknow
 }
 
 /** Takes what a blocking command has waited already off its timeout: sent again, it ends when it would have ended. */
-export const shorten = (command: Sendable, waitedMs: number): void => {
+export const shorten = (command: Call, waitedMs: number): void => {
   const place = timeoutAt(command)
   if (place === undefined) return
   const timeoutMs = Number(command.args[place.index]) * place.unitMs

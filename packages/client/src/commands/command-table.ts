@@ -1,4 +1,4 @@
-import { commandIs } from './traits.js'
+import { type Call, specOf } from './spec.js'
 
 /** What a command does, as far as a failover is concerned. */
 export type CommandKind =
@@ -17,23 +17,19 @@ export interface CommandTable {
 }
 
 /** Whether a command can change data or the server. EXEC counts, whatever its transaction contains. */
-export const changesData = (
-  table: CommandTable,
-  { name, args }: { readonly name: string; readonly args: readonly unknown[] },
-): boolean => {
-  const kind = table.kindOf(name, args[0])
-  return kind === 'write' || kind === 'admin' || name.toLowerCase() === 'exec'
+export const changesData = (table: CommandTable, call: Call): boolean => {
+  const kind = table.kindOf(call.name, call.args[0])
+  return kind === 'write' || kind === 'admin' || specOf(call).name === 'exec'
 }
 
 /** Of an entry of COMMAND's reply: name, arity, flags, ...; since Redis 7 the tenth element lists the subcommands. */
 const FLAGS = 2
 const SUBCOMMANDS = 9
 
-const isWrite = commandIs('writes')
-const isHarmless = commandIs('harmless')
-
 const kindFrom = (name: string, flags: readonly string[]): CommandKind => {
-  if (flags.includes('write') || isWrite(name)) return 'write'
+  const { runsScript, publishes } = specOf({ name })
+  // No flag marks these two as writes: Redis 7 does not report `may_replicate`, and Redis 6.0 has no such flag.
+  if (flags.includes('write') || runsScript || publishes) return 'write'
   // Before `may_replicate`: PFCOUNT has both, because it refreshes what it has counted before.
   if (flags.includes('readonly')) return 'read'
   if (flags.includes('may_replicate')) return 'write'
@@ -66,7 +62,7 @@ export const readCommandTable = (reply: unknown): CommandTable => {
 
 /** Where the user may not call COMMAND, and until its reply is there: whatever is not known to be harmless is a write. */
 export const UNKNOWN_TABLE: CommandTable = {
-  kindOf: (name) => (isHarmless(name) ? 'other' : 'write'),
+  kindOf: (name) => (specOf({ name }).isHarmless ? 'other' : 'write'),
 }
 
 /**

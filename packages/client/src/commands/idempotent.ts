@@ -1,3 +1,5 @@
+import { specOf } from './spec.js'
+
 /** Why a write can be executed twice, and with which arguments. */
 export interface Idempotence {
   readonly why: string
@@ -34,12 +36,9 @@ export const IDEMPOTENT: Readonly<Record<string, Idempotence>> = {
   },
 }
 
-/** EXPIRE and its variants, in any case. */
-export const isExpiry = (name: string): boolean => /^p?expire(at)?$/i.test(name)
-
 /** An expiry time that is over makes the command a DEL, whose second reply differs from its first. */
 const deletesAtOnce = (name: string, time: number, nowMs: number): boolean =>
-  isExpiry(name) && time * (name.startsWith('p') ? 1 : 1000) <= (name.endsWith('at') ? nowMs : 0)
+  specOf({ name }).setsExpiry && time * (name.startsWith('p') ? 1 : 1000) <= (name.endsWith('at') ? nowMs : 0)
 
 /**
  * Whether a write can be sent a second time without harm; `nowMs` is the time of day. The retry overwrites what another

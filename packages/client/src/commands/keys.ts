@@ -1,17 +1,22 @@
-import type { Sendable } from '../ioredis/internals.js'
-import { commandIs } from './traits.js'
+import { type Call, specOf } from './spec.js'
+
+type Keyed = Call & { getKeys(): Array<string | Buffer> }
 
 /** The keys that a command is about; `any` where they cannot be told: FLUSHALL, SCAN, a script without keys, a module. */
 export type Keys = readonly string[] | 'any'
 
-const isKeyless = commandIs('keyless')
-
-export const keysOf = (command: Pick<Sendable, 'name' | 'args' | 'getKeys'>): Keys => {
-  if (isKeyless(command.name)) return []
+/** The keys among a command's arguments. Buffers are kept, because their text would not identify a binary key. */
+export const namedKeys = (command: Keyed): ReadonlyArray<string | Buffer> => {
   const { length } = command.args
-  const keys = command.getKeys().map(String)
+  const keys = command.getKeys()
   // ioredis adds `undefined` to the arguments for a key that is missing, and could not write the command afterwards.
-  ;(command.args as unknown[]).length = length
+  if (command.args.length > length) (command.args as unknown[]).length = length
+  return keys
+}
+
+export const keysOf = (command: Keyed): Keys => {
+  if (specOf(command).isKeyless) return []
+  const keys = namedKeys(command).map(String)
   return keys.length > 0 ? keys : 'any'
 }
 

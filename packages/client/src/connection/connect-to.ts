@@ -3,14 +3,13 @@ import { type Address, sameAddress } from '../base/address.js'
 import { afterReading } from '../base/clock.js'
 import type { SwitchmasterError } from '../base/errors.js'
 import { sleep } from '../base/sleep.js'
-import { hasLoaded } from '../ioredis/ready-check.js'
+import { markLoaded } from '../ioredis/input.js'
 import { healthOf } from '../sentinels/replica-health.js'
+import { rememberServer } from '../server/description.js'
 import { askRoleAndIdentity } from '../server/role.js'
 import { type Endpoint, SideConnection } from '../server/side-connection.js'
 import type { Access } from './access.js'
-import { readDirectly } from './direct-reads.js'
 import { dataError, notTheRole, quarantined, refusedError } from './errors.js'
-import { rememberServer } from './server-identity.js'
 import type { ClientSettings } from './settings.js'
 
 /** Aborts an attempt whose target is no longer the right one; never seen by the user. */
@@ -58,7 +57,7 @@ const verify = async (connection: SideConnection, access: NodeAccess, signal: Ab
   if (role === 'master' && !watch.facts.admits(target, answer)) throw quarantined(target)
   if (answer.replication?.hasNeverSynced && !settings.probesReplicas) throw notTheRole.neverSynced(target)
   rememberServer(socket, answer)
-  if (answer.hasLoaded) hasLoaded(socket)
+  if (answer.hasLoaded) markLoaded(socket)
   await watch.facts.learnCommands(answer, async () => (await connection.send([['COMMAND']], signal)).replies[0])
   const { commands } = watch.facts.scripts
   if (commands.length > 0) await connection.send(commands, signal)
@@ -99,7 +98,6 @@ const attempt = async (target: Address, access: NodeAccess, cancel: AbortControl
       if (access.watch.isDeaf) await access.watch.settled(signal)
       // The sentinel's reply that ended the wait may have named another master.
       signal.throwIfAborted()
-      readDirectly(connection.socket)
       return connection.socket
     })
   } catch (error) {

@@ -1,17 +1,18 @@
 import { Socket as NetSocket, type Socket } from 'node:net'
 import { AbstractConnector } from 'ioredis'
-import type { Address } from '../base/address.js'
+import { type Address, sameAddress } from '../base/address.js'
 import { SwitchmasterError, userFunctionError } from '../base/errors.js'
+import { healthOf, mayBeUp } from '../sentinels/replica-health.js'
 import { type Interview, interviewOn } from '../server/role.js'
 import { SideConnection } from '../server/side-connection.js'
-import type { Change, Follower } from '../topology/followers.js'
+import type { Follower } from '../topology/followers.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 import type { Watcher } from '../topology/watcher.js'
 import type { Access } from './access.js'
-import { Aim } from './aim.js'
 import { connectTo, MOVED, nodeEndpoint } from './connect-to.js'
 import { closedError, notTheRole } from './errors.js'
 import { JoinedWrites } from './joined-writes.js'
+import { chooseReplica } from './replica-choice.js'
 import type { ClientSettings } from './settings.js'
 
 type State =
@@ -41,10 +42,9 @@ export class TopologyConnector extends AbstractConnector implements Follower {
   owner: Owner | undefined
   /** Why the last attempt failed; `undefined` after one that succeeded. */
   lastError: SwitchmasterError | undefined
+  readonly watch: MasterWatch
   readonly #watcher: Watcher
-  readonly #watch: MasterWatch
   readonly #settings: ClientSettings
-  readonly #aim: Aim
   #state: State = { type: 'idle', tried: undefined }
   #joined: JoinedWrites | undefined
   #release: (() => void) | undefined
@@ -53,17 +53,12 @@ export class TopologyConnector extends AbstractConnector implements Follower {
     super(settings.disconnectTimeoutMs)
     this.#watcher = watcher
     this.#settings = settings
-    this.#watch = watcher.master(settings.masterName, settings.failover)
-    this.#aim = new Aim(this.#watch, settings)
-  }
-
-  get watch(): MasterWatch {
-    return this.#watch
+    this.watch = watcher.master(settings.masterName, settings.failover)
   }
 
   /** What it takes to reach every server of this cluster. */
   get access(): Access {
-    return { watcher: this.#watcher, watch: this.#watch, settings: this.#settings }
+    return { watcher: this.#watcher, watch: this.watch, settings: this.#settings }
   }
 
   get isForMaster(): boolean {
@@ -78,7 +73,7 @@ export class TopologyConnector extends AbstractConnector implements Follower {
   /** Where the connection leads, if there is one: to the node that is right now, or to one that is to be left. */
   get leadsTo(): 'none' | 'right' | 'wrong' {
     if (this.#state.type !== 'connected') return 'none'
-    return this.#aim.isMetBy(this.#state.target) ? 'right' : 'wrong'
+    return this.#isRight(this.#state.target) ? 'right' : 'wrong'
   }
 
   /** Whether the last attempt knew where to go. */
@@ -129,7 +124,7 @@ export class TopologyConnector extends AbstractConnector implements Follower {
   }
 
   get #isBeingReplaced(): boolean {
-    return this.leadsTo !== 'right' || (this.#settings.failover.fence !== 'off' && this.#watch.isFenced)
+    return this.leadsTo !== 'right' || (this.#settings.failover.fence !== 'off' && this.watch.isFenced)
   }
 
   /** Called by ioredis with the reply to INFO, where its ready check is on. */
@@ -176,13 +171,32 @@ export class TopologyConnector extends AbstractConnector implements Follower {
     // could not handle what it throws.
     if (this.#state.type !== 'idle' || this.lastError?.code === 'CONFIG_INVALID') return false
     const { tried } = this.#state
-    return this.#aim.exists && (tried === undefined || !this.#aim.isMetBy(tried))
+    const { master, replicas } = this.watch
+    const { role } = this.#settings
+    const hasTarget = (role !== 'slave' && master !== undefined) || (role !== 'master' && replicas.some(mayBeUp))
+    return hasTarget && (tried === undefined || !this.#isRight(tried))
+  }
+
+  /** The node to connect to. `avoided` has just failed, and is taken only if there is no other. */
+  #choose(avoided: Address | undefined): Address | undefined {
+    const { role, preferredSlaves: preferred, random } = this.#settings
+    if (role === 'master') return this.watch.master
+    const fallback = role === 'slave-master' ? this.watch.master : undefined
+    const replicas = this.watch.replicas.filter((replica) => !fallback || healthOf(replica) === 'up')
+    return chooseReplica({ replicas, preferred, avoided, random: random() }) ?? fallback
+  }
+
+  /** Whether a node has the role that this client is for. */
+  #isRight(address: Address): boolean {
+    const { role } = this.#settings
+    if (role !== 'slave' && sameAddress(address, this.watch.master)) return true
+    return role !== 'master' && this.watch.replicas.some((replica) => mayBeUp(replica) && sameAddress(address, replica))
   }
 
   #retain(): void {
     if (this.#release) return
-    const release = this.#watcher.retain(this.#watch)
-    const unsubscribe = this.#watch.followers.add(this)
+    const release = this.#watcher.retain(this.watch)
+    const unsubscribe = this.watch.followers.add(this)
     this.#release = () => {
       unsubscribe()
       release()
@@ -196,12 +210,12 @@ export class TopologyConnector extends AbstractConnector implements Follower {
       this.#state = { type: 'dialling', target, cancel }
       try {
         const socket = await connectTo(target, this.access, cancel)
-        if (this.#aim.isMetBy(target)) return { socket, target }
+        if (this.#isRight(target)) return { socket, target }
         socket.destroy()
       } catch (error) {
         // Another node has become the right one meanwhile: that is no failure, and each turn needs a real change.
         if (error === MOVED) continue
-        this.#watch.refresh()
+        this.watch.refresh()
         throw error
       }
     }
@@ -210,14 +224,14 @@ export class TopologyConnector extends AbstractConnector implements Follower {
   /** The node to use. Waits for the sentinels' answers, within the budget, where there is none yet. */
   async #target(): Promise<Address> {
     const avoided = this.#state.type === 'idle' ? this.#state.tried : undefined
-    const known = this.#aim.choose(avoided)
+    const known = this.#choose(avoided)
     if (known) return known
     const cancel = new AbortController()
     this.#state = { type: 'resolving', cancel }
-    await this.#watch.settled(cancel.signal)
-    const found = this.#aim.choose(undefined)
+    await this.watch.settled(cancel.signal)
+    const found = this.#choose(undefined)
     if (found) return found
-    throw this.#watch.master ? notTheRole.noReplica(this.#settings.masterName) : this.#watch.problem()
+    throw this.watch.master ? notTheRole.noReplica(this.#settings.masterName) : this.watch.problem()
   }
 
   /** A connection to any node of this master, whatever its role. */
@@ -225,10 +239,8 @@ export class TopologyConnector extends AbstractConnector implements Follower {
     return SideConnection.open(nodeEndpoint(address, this.#settings), signal, interviewOn)
   }
 
-  topologyChanged(changes: readonly Change[]): void {
-    const isAnother = changes.includes('master') || changes.includes('replicas')
-    if (isAnother && this.#state.type === 'dialling' && !this.#aim.isMetBy(this.#state.target))
-      this.#state.cancel.abort(MOVED)
+  topologyChanged(): void {
+    if (this.#state.type === 'dialling' && !this.#isRight(this.#state.target)) this.#state.cancel.abort(MOVED)
     this.owner?.reconsider()
   }
 
@@ -243,6 +255,6 @@ export class TopologyConnector extends AbstractConnector implements Follower {
     const shortLived = this.#settings.clock.now() - since < SHORT_LIVED_MS
     this.#state = { type: 'idle', tried: shortLived ? target : undefined }
     // One that was left for another node has no news in its end, and reading the answers would hold that one up.
-    if (this.#aim.isMetBy(target)) this.#watch.refresh()
+    if (this.#isRight(target)) this.watch.refresh()
   }
 }

@@ -1,6 +1,6 @@
 import type { Redis } from 'ioredis'
 import type { Clock } from '../base/clock.js'
-import { destroySocket } from '../ioredis/internals.js'
+import type { Adapter } from '../ioredis/adapter.js'
 
 /** Options of {@link Redis.close}. */
 export interface CloseOptions {
@@ -25,12 +25,17 @@ const goodbye = (redis: Closing, drainMs: number, clock: Clock): Promise<void> =
   })
 
 /** Ends a client, and resolves when its socket is free. */
-export const closeClient = async (redis: Closing, drainMs: number, clock: Clock): Promise<void> => {
+export const closeClient = async (
+  redis: Closing,
+  adapter: Pick<Adapter, 'destroySocket'>,
+  drainMs: number,
+  clock: Clock,
+): Promise<void> => {
   if (redis.status === 'end') return
   const ended = new Promise<void>((resolve) => redis.once('end', () => resolve()))
   // Without a connection, QUIT waits behind the commands that wait for one; if there are none, it resolves at once.
   if (redis.status !== 'wait' && drainMs > 0) await goodbye(redis, drainMs, clock)
   redis.disconnect()
-  destroySocket(redis)
+  adapter.destroySocket()
   await ended
 }

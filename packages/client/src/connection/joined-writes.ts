@@ -1,7 +1,8 @@
 import type { Socket } from 'node:net'
+import { nextTick, setImmediate } from '../base/clock.js'
+import { reading } from '../base/reading.js'
+import type { Data } from '../ioredis/stage.js'
 import { flushAtExit } from './flush-at-exit.js'
-import { NewsFirst } from './news-first.js'
-import { nativeReading, type Readings, showReadings } from './readings.js'
 
 /**
  * What is joined: nothing; what is written in a tick of more than {@link FEW} writes; what is written in any tick; or, for
@@ -23,8 +24,14 @@ const mostJoined = (expected: number): number => (expected >= 32 && expected < 2
 
 const RESOLVED = Promise.resolve()
 
-type Data = string | Uint8Array
 type Write = (this: Socket, data: Data, callback?: () => void) => boolean
+
+interface Guard {
+  /** Whether the master is being replaced. */
+  isReplaced(): boolean
+  /** Gets the number of writes that will never leave, counted as in {@link JoinedWrites.unsentWrites}. */
+  takenBack(writes: number): void
+}
 
 /**
  * Joins what is written to a socket in one tick, by `write` and `end` of its own on this one socket.
@@ -56,7 +63,10 @@ export class JoinedWrites implements Readings {
   /** How many writes of this tick leave at once. */
   #unjoined = 1
   #owesDrain = false
-  #news: NewsFirst | undefined
+  #guard: Guard | undefined
+  /** Whether what is written waits until the process has read the sentinels' messages. */
+  #isReading = false
+  #wasReplaced = false
 
   /** With `'nothing'` it writes one by one, as the socket itself does, and merely knows what has not left. */
   constructor(socket: Socket, joining: Joining = 'tick') {
@@ -105,20 +115,33 @@ export class JoinedWrites implements Readings {
   }
 
   /**
-   * Lets nothing leave before the news has been read. Where that is that the master is being replaced, what has not left
-   * never does, and `takenBack` gets the number of writes, as in {@link unsentWrites}. What a lost connection has not sent is
-   * for whoever deals with the loss.
+   * From now on, nothing leaves before a process that has stalled has read the sentinels' messages. If the master is being
+   * replaced, what has not left is taken back. What a lost connection has not sent stays for the owner to count.
    */
-  guard(isReplaced: () => boolean, takenBack: (writes: number) => void): void {
-    const takeBack = () => {
-      if (this.#outbox.writes > 0 && !this.#isOver) takenBack(this.#outbox.clear().length)
-    }
-    this.#news = new NewsFirst({ isReplaced, takeBack, goOn: () => this.#advance() })
+  guard(isReplaced: Guard['isReplaced'], takenBack: Guard['takenBack']): void {
+    this.#guard = { isReplaced, takenBack }
   }
 
-  /** Something was heard that `isReplaced` may depend on. */
+  /** The topology has changed. Only what waits when a failover begins is taken back, because later reads may still go here. */
   heard(): void {
-    this.#news?.heard()
+    const wasReplaced = this.#wasReplaced
+    this.#wasReplaced = this.#guard?.isReplaced() ?? false
+    if (this.#wasReplaced && (this.#isReading || !wasReplaced)) this.#stopReading()
+  }
+
+  #mustRead(): boolean {
+    if (this.#guard && !this.#isReading && !reading.isRecent) {
+      this.#isReading = true
+      reading.whenRecent(() => this.#isReading && this.#stopReading())
+    }
+    return this.#isReading
+  }
+
+  #stopReading(): void {
+    this.#isReading = false
+    if (this.#outbox.writes > 0 && !this.#isOver && this.#guard?.isReplaced())
+      this.#guard.takenBack(this.#outbox.clear().length)
+    this.#advance()
   }
 
   readonly #accept = (data: Data, encoding?: unknown, callback?: unknown): boolean => {
@@ -140,7 +163,7 @@ export class JoinedWrites implements Readings {
 
   #awaitEndOfTick(): void {
     if (this.#joining === 'turn') setImmediate(this.#endTick)
-    else if (this.#unjoined === 0) process.nextTick(this.#endTick)
+    else if (this.#unjoined === 0) nextTick(this.#endTick)
     // Where there is probably nothing to join, a microtask ends the tick: it costs less.
     else void RESOLVED.then(this.#endTick)
   }
@@ -169,7 +192,7 @@ export class JoinedWrites implements Readings {
   }
 
   get #mayWrite(): boolean {
-    return !this.#isBusy() && (this.#news === undefined || this.#news.mayLeave)
+    return !this.#isBusy() && !this.#mustRead()
   }
 
   #isBusy(): boolean {
@@ -244,4 +267,44 @@ const joined = (writes: readonly Data[]): Data => {
   // Faster than to add each to a growing text.
   if (writes.every((data) => typeof data === 'string')) return writes.join('')
   return Buffer.concat(writes.map((data) => (typeof data === 'string' ? Buffer.from(data) : data)))
+}
+
+/** What a socket says of what was written to it. */
+interface Readings {
+  readonly writableLength: number
+  readonly bytesWritten: number
+  readonly writableNeedDrain: boolean
+}
+
+/** Reads what a socket says by itself, below {@link showReadings}. */
+const nativeReading = <Name extends keyof Readings>(socket: Socket, name: Name): (() => Socket[Name]) => {
+  let holder: object = socket
+  while (!Object.hasOwn(holder, name)) holder = Object.getPrototypeOf(holder)
+  const { get } = Object.getOwnPropertyDescriptor(holder, name) as { get(): Socket[Name] }
+  return get.bind(socket)
+}
+
+const SOURCE = Symbol('readings')
+
+type Shown = Socket & { readonly [SOURCE]: Readings }
+
+const getter = (get: (this: Shown) => unknown): PropertyDescriptor => ({ get, configurable: true })
+
+// The same functions for all sockets: with some of its own V8 would make a hash table of each socket but the first.
+const PROPERTIES: PropertyDescriptorMap = {
+  writableLength: getter(function () {
+    return this[SOURCE].writableLength
+  }),
+  bytesWritten: getter(function () {
+    return this[SOURCE].bytesWritten
+  }),
+  writableNeedDrain: getter(function () {
+    return this[SOURCE].writableNeedDrain
+  }),
+}
+
+/** Lets a socket say what `source` says. */
+const showReadings = (socket: Socket, source: Readings): void => {
+  Object.assign(socket, { [SOURCE]: source })
+  Object.defineProperties(socket, PROPERTIES)
 }

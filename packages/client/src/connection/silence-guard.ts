@@ -1,24 +1,50 @@
-import { Redis as IORedis } from 'ioredis'
 import type { Clock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
-import type { Internals, Sendable } from '../ioredis/internals.js'
+import { blockingMs } from '../commands/blocking.js'
+import type { Adapter } from '../ioredis/adapter.js'
+import type { Sendable } from '../ioredis/command.js'
+import type { Stage, Status } from '../ioredis/stage.js'
 import type { Timing } from '../options/types.js'
 import { connectTo } from './connect-to.js'
 import type { TopologyConnector } from './connector.js'
 import { closedError } from './errors.js'
-import { isSilent, listen, NO_SILENCE, type Silence } from './silence.js'
 
-/** Commands that a healthy server may leave unanswered for as long as their arguments say. */
-const mayWait = (name: string): boolean =>
-  IORedis.Command.checkFlag('BLOCKING_COMMANDS', name) || /^wait(aof)?$/i.test(name)
+/**
+ * What can be seen of a connection from outside, at one moment. Silent is not yet dead: the guard asks the node on
+ * another connection first.
+ */
+export interface Sample {
+  /** Bytes received so far on this connection. */
+  readonly received: number
+  /** Whether something is in flight that the server ought to answer without waiting for somebody else. */
+  readonly owed: boolean
+  readonly now: number
+}
+
+/** Since when nothing was received although an answer is owed; `undefined` while none is. */
+export interface Silence {
+  readonly received: number
+  readonly since: number | undefined
+}
+
+export const NO_SILENCE: Silence = { received: -1, since: undefined }
+
+/** An idle connection is not silent: nobody owes it anything, and TCP's keep-alive looks after it. */
+export const listen = (before: Silence, { received, owed, now }: Sample): Silence => {
+  if (!owed) return { received, since: undefined }
+  return before.since !== undefined && before.received === received ? before : { received, since: now }
+}
+
+export const isSilent = ({ since }: Silence, now: number, limitMs: number): boolean =>
+  since !== undefined && now - since >= limitMs
 
 /**
  * Notices a data connection on which nothing arrives any more although answers are owed, as behind a firewall that has
  * forgotten it. Before such a connection is given up, the node is asked over a second one: a master that is frozen or
  * busy is silent there as well, and replacing the connection would only send commands twice.
  */
-export class SilenceGuard {
-  readonly #redis: Internals
+export class SilenceGuard implements Stage {
+  readonly #redis: Adapter
   readonly #connector: TopologyConnector
   readonly #timing: Timing
   readonly #clock: Clock
@@ -27,24 +53,22 @@ export class SilenceGuard {
   #cancel: (() => void) | undefined
   #probe: AbortController | undefined
 
-  constructor(redis: Internals, connector: TopologyConnector, timing: Timing, clock: Clock) {
+  constructor(redis: Adapter, connector: TopologyConnector, timing: Timing, clock: Clock) {
     this.#redis = redis
     this.#connector = connector
     this.#timing = timing
     this.#clock = clock
   }
 
-  start(): void {
-    this.stop()
-    this.#silence = NO_SILENCE
-    this.#head = undefined
-    this.#schedule()
-  }
-
-  stop(): void {
+  status(status: Status): void {
+    if (status !== 'connect' && status !== 'close' && status !== 'end') return
     this.#cancel?.()
     this.#cancel = undefined
     this.#probe?.abort(closedError())
+    if (status !== 'connect') return
+    this.#silence = NO_SILENCE
+    this.#head = undefined
+    this.#schedule()
   }
 
   /** For how long a command has certainly been the first in flight, give or take a heartbeat. */
@@ -62,7 +86,7 @@ export class SilenceGuard {
   #giveUpHandshake(): void {
     const { roleTimeoutMs } = this.#timing
     const message = `the server replied to ROLE, then sent nothing for ${roleTimeoutMs} ms: reconnecting`
-    this.#redis.silentEmit('error', new SwitchmasterError('MASTER_UNREACHABLE', message))
+    this.#redis.emitError(new SwitchmasterError('MASTER_UNREACHABLE', message))
     this.#connector.drop()
   }
 
@@ -84,10 +108,12 @@ export class SilenceGuard {
   async #look(): Promise<void> {
     const scheduled = this.#cancel
     const now = this.#clock.now()
-    const received = this.#redis.stream?.bytesRead ?? 0
-    const head = this.#redis.commandQueue.peekFront()
+    const received = this.#redis.socket?.bytesRead ?? 0
+    const head = this.#redis.queues.inFlight.peekFront()
     if (head?.command !== this.#head?.command) this.#head = head && { command: head.command, since: now }
-    this.#silence = listen(this.#silence, { received, owed: head !== undefined && !mayWait(head.command.name), now })
+    // A blocking command is owed a reply once its timeout has passed.
+    const owed = head !== undefined && this.waitedMs(head.command) >= blockingMs(head.command)
+    this.#silence = listen(this.#silence, { received, owed, now })
     if (this.#redis.status !== 'ready') {
       if (isSilent(this.#silence, now, this.#timing.roleTimeoutMs)) this.#giveUpHandshake()
     } else if (isSilent(this.#silence, now, this.#timing.silenceTimeoutMs) && (await this.#answersElsewhere())) {

@@ -1,12 +1,10 @@
+import type { Clock } from '../base/clock.js'
 import { blocks } from '../commands/blocking.js'
-import { commandIs } from '../commands/traits.js'
+import { specOf } from '../commands/spec.js'
 import type { Owner } from '../connection/connector.js'
-import { type Item, tryNow } from '../ioredis/internals.js'
-import { takeLast, unsentCommands } from '../ioredis/waiting.js'
+import type { Item } from '../ioredis/command.js'
 import type { GateInput } from './failover.js'
 import type { Gate } from './gate.js'
-import type { Ledger } from './ledger.js'
-import { MovingSubscribers } from './moving-subscribers.js'
 import type { DeliveryOptions } from './options.js'
 
 /**
@@ -34,8 +32,6 @@ export const MOST_PROMPT_COMMANDS = 1000
 /** When a reply arrives: outside of a failover, certainly before its promotion, or perhaps after it. */
 export type ReplyTiming = 'steady' | 'prompt' | 'late'
 
-const subscribes = commandIs('subscribes')
-
 /** How a connection has ended. */
 export interface Departure {
   /** The client was leaving it, or knew that a failover was under way. */
@@ -47,8 +43,7 @@ export interface Departure {
 }
 
 export interface ChangeoverParts
-  extends Pick<DeliveryOptions, 'redis' | 'connector' | 'failover' | 'clock' | 'behindMs'> {
-  readonly ledger: Ledger
+  extends Pick<DeliveryOptions, 'redis' | 'connector' | 'failover' | 'clock' | 'reading'> {
   readonly gate: Gate
   /** What later writes have to wait for. */
   readonly unfinished: () => GateInput['unfinished']
@@ -92,7 +87,7 @@ export class Changeover implements Owner {
 
   /** The topology has changed, or what this client waits for. */
   reconsider(): void {
-    const { connector, redis, gate, failingOver, clock, behindMs } = this.#parts
+    const { connector, redis, gate, failingOver, clock, reading } = this.#parts
     const input = this.#input()
     const [wasFailingOver, wasReplaced] = [this.#isFailingOver, this.#isReplaced]
     if (connector.leadsTo !== 'none') {
@@ -100,20 +95,19 @@ export class Changeover implements Owner {
       this.#isFailingOver = this.#isReplaced || connector.watch.isFenced
     }
     const hasBegun = this.#isFailingOver && !wasFailingOver
-    const isAhead = connector.watch.isChoiceFresh && redis.commandQueue.length <= MOST_PROMPT_COMMANDS
-    if (hasBegun) this.#promptUntil = clock.now() + (isAhead ? PROMPT_MS - behindMs() : 0)
+    const isAhead = connector.watch.isChoiceFresh && redis.queues.inFlight.length <= MOST_PROMPT_COMMANDS
+    if (hasBegun) this.#promptUntil = clock.now() + (isAhead ? PROMPT_MS - reading.behindMs : 0)
     if (hasBegun || (this.#isReplaced && !wasReplaced)) failingOver()
     if (connector.isForMaster) gate.update(input)
     connector.takeBack()
     if (input.connection === 'wrong') void this.#leave('replaced')
-    if (connector.hasNews) tryNow(redis)
+    if (connector.hasNews) redis.reconnectNow()
   }
 
   takenBack(writes: number): void {
-    const { commandQueue, condition } = this.#parts.redis
-    const items = takeLast(commandQueue, unsentCommands(commandQueue.toArray(), writes))
-    const [first] = items
-    if (condition && first?.select !== undefined) condition.select = first.select
+    const { redis } = this.#parts
+    const items = redis.queues.takeUnsent(writes)
+    redis.database = items[0]?.select ?? redis.database
     this.#parts.takenBack(items)
   }
 
@@ -125,8 +119,9 @@ export class Changeover implements Owner {
 
   /** Replaces a connection on which a blocking command keeps withheld replies from their callers. */
   unblock(): void {
-    const { connector, ledger } = this.#parts
-    if (connector.leadsTo === 'right' && ledger.in('in-flight').some(({ command }) => blocks(command))) this.reconnect()
+    const { connector, redis } = this.#parts
+    if (connector.leadsTo === 'right' && redis.queues.in('in-flight').some(({ command }) => blocks(command)))
+      this.reconnect()
   }
 
   /** The node has refused a command because it is not the master. */
@@ -138,28 +133,29 @@ export class Changeover implements Owner {
   }
 
   async #leave(reason: Reason): Promise<void> {
-    const { connector, redis, ledger } = this.#parts
+    const { connector, redis } = this.#parts
     const isUnderWay = this.#reason !== undefined
     if (REASONS.indexOf(reason) >= REASONS.indexOf(this.#reason ?? 'replaced')) this.#reason = reason
     if (isUnderWay) return
-    const { stream } = redis
-    const isOver = () => redis.stream !== stream || redis.status !== 'ready'
+    const { socket, queues } = redis
+    const isOver = () => redis.socket !== socket || redis.status !== 'ready'
     const responds = !isOver() && (reason !== 'replaced' || connector.watch.oldMasterAnswers)
     if (this.#isSubscriber) this.#subscribers.add(this)
-    const first = ledger.firstInFlight
-    if (responds && first && (reason === 'refused' || !blocks(first.command))) await this.#drain(1, ledger.lastInFlight)
+    const first = queues.inFlight.peekFront()
+    if (responds && first && (reason === 'refused' || !blocks(first.command)))
+      await this.#drain(1, queues.inFlight.peekBack())
     // The caller may be handling a reply, and the rest of that packet is handled first.
     else if (reason !== 'replaced') await undefined
-    if (responds && !isOver() && connector.leadsTo === 'wrong' && (ledger.has('in-flight') || this.#isSubscriber)) {
+    if (responds && !isOver() && connector.leadsTo === 'wrong' && (queues.has('in-flight') || this.#isSubscriber)) {
       // A server that reads the end of its input has sent every message and reply so far. It then frees a blocked or paused
       // client without executing the rest.
-      this.#halfClosedAt = stream?.bytesRead
+      this.#halfClosedAt = socket?.bytesRead
       connector.halfClose()
       await this.#drain(0.5)
     }
     // Another connection may have taken its place meanwhile, or its node may be the master again.
-    if (redis.stream !== stream || this.#reason === undefined) return
-    if (this.#reason !== 'replaced' || connector.leadsTo === 'wrong' || !stream?.writable) connector.drop()
+    if (redis.socket !== socket || this.#reason === undefined) return
+    if (this.#reason !== 'replaced' || connector.leadsTo === 'wrong' || !socket?.writable) connector.drop()
     else {
       this.#reason = undefined
       this.#subscribers.delete(this)
@@ -168,8 +164,8 @@ export class Changeover implements Owner {
 
   /** The connection is lost. */
   lost(): Departure {
-    const { stream } = this.#parts.redis
-    const isRestUnexecuted = stream?.readableEnded === true && stream.bytesRead === this.#halfClosedAt
+    const { socket } = this.#parts.redis
+    const isRestUnexecuted = socket?.readableEnded === true && socket.bytesRead === this.#halfClosedAt
     const isPlanned = this.#reason !== undefined || this.#isFailingOver
     this.hasMoved = isPlanned
     const departure = { isPlanned, isReplaced: this.#isReplaced, isRestUnexecuted }
@@ -186,7 +182,7 @@ export class Changeover implements Owner {
 
   /** The next connection is ready. */
   ready(): void {
-    const { connector, gate, clock } = this.#parts
+    const { redis, connector, gate, clock } = this.#parts
     const arrived = (): void => {
       this.#stopWaiting = undefined
       this.reconsider()
@@ -194,6 +190,7 @@ export class Changeover implements Owner {
     if (gate.isClosed) this.#stopWaiting = this.#subscribers.wait(this, clock, arrived)
     if (this.#isSubscriber) void this.#resubscribed()
     gate.ready(connector.isForMaster ? this.#input() : undefined)
+    redis.keepSubscriptions(() => this.#subscribing)
   }
 
   ended(): void {
@@ -202,14 +199,18 @@ export class Changeover implements Owner {
 
   get #isSubscriber(): boolean {
     const { connector, redis } = this.#parts
-    return connector.isForMaster && Boolean(redis.condition?.subscriber || redis.prevCondition?.subscriber)
+    return connector.isForMaster && redis.isSubscriber
+  }
+
+  get #subscribing(): readonly Item[] {
+    const { redis, gate } = this.#parts
+    return [...gate.held, ...redis.queues.all].filter(({ command }) => specOf(command).subscription === 'subscribe')
   }
 
   async #resubscribed(): Promise<void> {
     // ioredis subscribes again in the call that has reported the connection as ready.
     await undefined
-    const restoring = this.#parts.ledger.all.filter(({ command }) => subscribes(command.name))
-    await Promise.allSettled(restoring.map(({ command }) => command.promise))
+    await Promise.allSettled(this.#subscribing.map(({ command }) => command.promise))
     if (this.#reason === undefined) this.#subscribers.delete(this)
   }
 
@@ -229,7 +230,7 @@ export class Changeover implements Owner {
 
   /** Resolves when `last` has its reply, when the connection has ended, or after this share of the time for draining. */
   #drain(share: number, last?: Item): Promise<void> {
-    const { clock, failover, ledger } = this.#parts
+    const { clock, failover, redis } = this.#parts
     return new Promise<void>((resolve) => {
       const stop = (): void => {
         cancel()
@@ -237,7 +238,53 @@ export class Changeover implements Owner {
       }
       const cancel = clock.after(share * Math.min(DRAIN_MS, failover.fenceTimeoutMs / 2), resolve)
       this.#stopDraining = stop
-      if (last) ledger.whenGone(last, stop)
+      if (last) redis.queues.whenGone(last, stop)
     })
+  }
+}
+
+/** The longest time for which writes wait for the subscribers of their own process. */
+const SUBSCRIBERS_MS = 250
+
+/**
+ * The subscribing clients of this process that have not subscribed on their master's current node yet. After a switch,
+ * the other clients release their held writes only when these have arrived, because a message would pass them by.
+ */
+class MovingSubscribers {
+  static readonly #byMaster = new WeakMap<object, MovingSubscribers>()
+  readonly #clients = new Set<object>()
+  readonly #waiting = new Set<() => void>()
+
+  static of(master: object): MovingSubscribers {
+    const subscribers = MovingSubscribers.#byMaster.get(master) ?? new MovingSubscribers()
+    MovingSubscribers.#byMaster.set(master, subscribers)
+    return subscribers
+  }
+
+  add(client: object): void {
+    this.#clients.add(client)
+  }
+
+  delete(client: object): void {
+    if (this.#clients.delete(client) && this.#clients.size === 0) for (const done of [...this.#waiting]) done()
+  }
+
+  /**
+   * Calls `done` when all have arrived, or at the limit, and returns a function that cancels this. Returns nothing if there
+   * is no need to wait. A subscriber waits for no other, since two would wait for each other.
+   */
+  wait(client: object, clock: Clock, done: () => void): (() => void) | undefined {
+    if (this.#clients.size === 0 || this.#clients.has(client)) return undefined
+    const cancel = (): void => {
+      stopTimer()
+      this.#waiting.delete(finish)
+    }
+    const finish = (): void => {
+      cancel()
+      done()
+    }
+    const stopTimer = clock.after(SUBSCRIBERS_MS, finish)
+    this.#waiting.add(finish)
+    return cancel
   }
 }

@@ -1,10 +1,11 @@
-import type { Item, Sendable } from '../ioredis/internals.js'
-import { ownCommand } from '../ioredis/own-command.js'
-import { membershipOf } from './transactions/transaction.js'
+import { specOf } from '../commands/spec.js'
+import { type Item, ownCommand, type Sendable } from '../ioredis/command.js'
+import { indexOf } from '../session/database.js'
+import { membershipOf } from '../session/transactions.js'
 
 /** The database that a command selects, if it is a SELECT. */
-export const databaseOf = ({ name, args }: Sendable): number | undefined =>
-  name.toLowerCase() === 'select' && /^\d+$/.test(String(args[0])) ? Number(args[0]) : undefined
+export const selectedBy = (command: Sendable): number | undefined =>
+  specOf(command).name === 'select' ? indexOf(command.args) : undefined
 
 /** The commands with a SELECT wherever the database changes, starting from and returning to the one that is `selected`. */
 export const withSelects = (items: readonly Item[], selected: number): Item[] => {
@@ -18,7 +19,7 @@ export const withSelects = (items: readonly Item[], selected: number): Item[] =>
     // A SELECT inside a transaction would become one of its commands.
     if (database !== undefined && !membershipOf(command)?.position) select(database)
     result.push({ command, stream })
-    current = databaseOf(command) ?? current
+    current = selectedBy(command) ?? current
   }
   select(selected)
   return result

@@ -1,237 +1,204 @@
+import type { Readable } from 'node:stream'
+import { nextTick, timeOfDay } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
-import { changesData } from '../commands/command-table.js'
-import { isExpiry } from '../commands/idempotent.js'
-import { deliverReply, detach, divertReply } from '../ioredis/command.js'
-import type { FlushOptions, Item, Sendable } from '../ioredis/internals.js'
-import { isOfHandshake } from '../ioredis/own-command.js'
-import { stillWaiting } from '../ioredis/waiting.js'
-import { Changeover } from './changeover.js'
-import { handleConnectionLoss, handleHandshakeLoss, isQuit, type LossParts } from './connection-loss.js'
-import { connectionClosed, expiryUncertain, notSentAgain, withOutcome } from './errors.js'
+import { blocks } from '../commands/blocking.js'
+import { type CommandTable, changesData } from '../commands/command-table.js'
+import { specOf } from '../commands/spec.js'
+import { connectionClosed } from '../ioredis/adapter.js'
+import { detach, type Item, type Sendable } from '../ioredis/command.js'
+import { stillWaiting, unsentCommands } from '../ioredis/queues.js'
+import type { Deliver, Input, Send, Stage, Status } from '../ioredis/stage.js'
+import { type Transaction, transactionOf, watchOf } from '../session/transactions.js'
+import { Changeover, type Departure, MOST_PROMPT_COMMANDS } from './changeover.js'
+import { endsConnections, expiryUncertain, lostError, notSentAgain, withOutcome } from './errors.js'
+import { decideResends, describe } from './fate.js'
 import { Gate } from './gate.js'
-import { Ledger } from './ledger.js'
-import type { DeliveryOptions, Tracker } from './options.js'
+import { historyOf, internalCommand, isDisposable, mayHaveRun, record, rejectQuietly, unsentOf } from './history.js'
+import type { DeliveryOptions, Tracking } from './options.js'
 import { Retries } from './retry/retries.js'
 import { isBlockingRead, type Refused } from './retry/tail.js'
-import { ScriptCache } from './script-cache.js'
-import { Sender } from './sender.js'
 import { Tally } from './tally.js'
-import { membershipOf, watchOf } from './transactions/transaction.js'
-import { Transactions } from './transactions/transactions.js'
-import { TransactionWriter } from './transactions/writer.js'
+import { Writer } from './writer.js'
 
-/** The commands that need attention even on a healthy connection. All three names have five letters. */
-const NOTED: ReadonlySet<string> = new Set(['multi', 'watch', 'xread'])
+/** How many connections one command may end if `maxRetriesPerRequest` sets no limit; it is ioredis' default. */
+const MOST_LOSSES = 20
+
+type TrackingOf = (command: Sendable) => Tracking
+
+const isQuit = ({ command }: Item): boolean => specOf(command).name === 'quit'
+
+/** DISCARD was written in place of an EXEC that has its reply while other commands of it are in flight. */
+const isDiscarded = ({ end }: Transaction): boolean =>
+  end !== undefined && (end.isResolved === true || specOf(end).name === 'discard')
 
 /**
- * Makes sure that each command of one client is executed as often as it should be, and in order. It wires the parts
- * together and receives what ioredis reports. Every part may call `Changeover.reconsider()`, which may release held commands
- * at once; releasing a command calls no part back, so nothing re-enters.
+ * Makes sure that each command of one client is executed as often as it should be, and in order. Every part may call
+ * `Changeover.reconsider()`, which may release held commands at once; releasing a command calls no part back, so nothing
+ * re-enters.
  */
-export class Delivery {
-  readonly ledger: Ledger
+export class Delivery implements Stage {
   readonly gate: Gate
-  readonly transactions: Transactions
   readonly changeover: Changeover
-  readonly tally: Tally = new Tally(() => this.#options.connector.watch)
-  tracker: Tracker | undefined
+  readonly tally: Tally
   readonly #options: DeliveryOptions
-  readonly #writer: TransactionWriter
-  readonly #scripts = new ScriptCache()
-  readonly #sender: Sender
+  readonly #writer: Writer
   readonly #retries: Retries
-  readonly #lossParts: LossParts
-  #handshake: readonly Item[] | undefined
 
   constructor(options: DeliveryOptions) {
-    const { connector } = options
-    const { tally } = this
-    const ledger = new Ledger(options.redis)
+    const { connector, session } = options
     const changed = () => this.changeover.reconsider()
-    const shared = { ...options, ledger, tally, changed, facts: connector.watch.facts, onReply: this.#replied }
-    const transactions = new Transactions(shared)
-    const writer = new TransactionWriter({ ...shared, transactions })
-    const sender = new Sender({ ...shared, writer, scripts: this.#scripts })
+    const tally = new Tally(connector.watch)
+    const writer = new Writer(options, changed)
     const isCollecting = () => retries.isCollecting
-    const keepsWaiting = (command: Sendable) => this.tracker?.keepsWaiting(command) ?? false
-    const gate = new Gate({ ...shared, send: sender.send, isCollecting, keepsWaiting, reject: this.notSent })
+    const gate = new Gate({ ...options, tally, send: writer.send, isCollecting, reject: this.notSent })
     const retries: Retries = new Retries({
-      ...shared,
-      write: sender.send,
-      releaseFirst: () => gate.releaseFirst(),
+      ...options,
+      tally,
+      gate,
+      changed,
+      write: writer.send,
       requeue: (items) => this.#requeue(items),
       reject: this.reject,
       onRefusal: (command, refused) => this.#refused(command, refused),
       onUnproven: () => this.changeover.unblock(),
     })
     this.changeover = new Changeover({
-      ...shared,
+      ...options,
       gate,
-      unfinished: () => (retries.isUnfinished ? 'refused' : transactions.isUndecided ? 'transaction' : 'nothing'),
+      unfinished: () =>
+        retries.isUnfinished ? 'refused' : session.transactions.isUndecided ? 'transaction' : 'nothing',
       takenBack: (items) => this.#takenBack(items),
       failingOver: () => this.#examineReplies(),
     })
     connector.owner = this.changeover
-    this.ledger = ledger
     this.gate = gate
-    this.transactions = transactions
+    this.tally = tally
     this.#options = options
     this.#writer = writer
-    this.#sender = sender
     this.#retries = retries
-    this.#lossParts = { ...shared, transactions, writer, retries, reject: this.reject, retrying: sender.retrying }
   }
 
-  /** Asked for every command. If it is `false`, the command goes straight to ioredis. */
-  intercepts({ name }: Sendable): boolean {
-    if (name.length === 5 && NOTED.has(name.toLowerCase())) return true
-    if (this.gate.isClosed || this.gate.isReplaying || this.#options.redis.status !== 'ready') return true
-    return this.transactions.isUnderWay || this.#writer.open !== undefined
-  }
-
-  /** Takes a command that {@link intercepts} has asked for, and returns what `sendCommand` returns. */
-  submit(command: Sendable, stream: unknown): unknown {
-    const isIssued = !this.gate.isReplaying && !isOfHandshake(this.#options.redis, command, stream)
-    // `reconnectOnError` can have a failed command sent again. It is no part of a transaction that has begun since.
-    const isResent = membershipOf(command) || this.ledger.historyOf(command).hasFailedOnServer
-    if (isIssued && !isResent) this.transactions.issued(command, stream)
-    const transaction = membershipOf(command)?.transaction
+  send(command: Sendable, stream: unknown, next: Send): unknown {
+    if (this.#isOrdinary(command)) return next(command, stream)
+    const transaction = transactionOf(command)
     if (!transaction?.isBroken || stream !== undefined) return this.gate.pass(command, stream)
-    this.transactions.reject(command, transaction)
+    this.#writer.rejectMember(command, transaction)
     return command.promise
   }
 
-  /** Takes an error reply. Returns whether it is withheld; otherwise ioredis rejects the command. */
-  errorReply(error: Error, item: Item): boolean {
-    if (this.#retries.errorReply(item, error)) return true
-    this.ledger.record(item.command, { hasFailedOnServer: true })
-    // `reconnectOnError` must not see this client's own commands: it could have them sent again as the application's.
-    if (!this.ledger.historyOf(item.command).isInternal) return false
-    item.command.reject(error)
+  /**
+   * Holds back what arrives from the master until a process that has stalled has read the sentinels' messages. The sockets
+   * are read in no particular order, so a late reply could otherwise pass for one from before the failover.
+   */
+  input(socket: Readable, next: Input): Input {
+    const { connector, reading } = this.#options
+    if (!connector.isForMaster) return next
+    // The socket is not paused, because that would limit a busy process to one small buffer for each wait.
+    const held: Array<Buffer | null> = []
+    const release = (): void => {
+      for (const chunk of held.splice(0)) if (!socket.destroyed) next(chunk)
+    }
+    return (chunk) => {
+      if (held.length === 0 && (chunk === null || !this.#mayBeLate())) return next(chunk)
+      if (held.push(chunk) === 1) reading.whenRecent(release)
+      return true
+    }
+  }
+
+  reply(item: Item, reply: unknown, next: Deliver): void {
+    if (reply instanceof Error) this.#errorReply(item, reply, next)
+    else if (historyOf(item.command).isExamined) this.#examine(item, reply, next)
+    else next(item, reply)
+  }
+
+  status(status: Status): void {
+    if (status === 'closing') this.#lost()
+    else if (status === 'ready') this.#ready()
+    else if (status === 'restored') this.gate.restored()
+    else if (status === 'end') {
+      this.changeover.ended()
+      this.#retries.ended()
+      this.#rejectAll(this.gate.end(), connectionClosed())
+    }
+  }
+
+  /** Gives each command of these queues the error with its own outcome. */
+  rejectQueues(error: Error, { inFlight, queued }: { readonly inFlight: boolean; readonly queued: boolean }): void {
+    const { queues, status } = this.#options.redis
+    const sent = inFlight ? [...queues.take('left-behind'), ...queues.in('in-flight')] : []
+    if (status === 'ready') this.#markDoubtful(sent)
+    this.#rejectAll([...sent, ...(queued ? queues.in('queued') : [])], error)
+  }
+
+  /** Rejects a single command that still waits and has certainly not been executed. Returns whether there was one. */
+  giveUp(reply: Promise<unknown>, error: Error): boolean {
+    const command = unsentOf(reply) ?? this.#options.policy.findUnsent(reply)
+    if (command === undefined || command.isSettled || mayHaveRun(command)) return false
+    command.reject(error)
     return true
-  }
-
-  /** A connection is open, and ioredis is about to write its handshake, all in this call. */
-  connected(): void {
-    this.#handshake = undefined
-    process.nextTick(() => {
-      this.#handshake = this.ledger.in('in-flight')
-    })
-  }
-
-  /** The connection is lost, or an attempt has failed, and ioredis is about to look at its queues. */
-  lost(): void {
-    const { ledger } = this
-    const departure = this.changeover.lost()
-    const trackingOf = this.tracker?.lost(departure.isRestUnexecuted)
-    this.#scripts.reset()
-    if (this.#options.redis.status === 'connect' && this.#handshake)
-      handleHandshakeLoss(this.#handshake, this.#lossParts)
-    if (this.#options.redis.status === 'ready') {
-      handleConnectionLoss(departure, this.#lossParts, trackingOf)
-      this.changeover.reconsider()
-    }
-    // ioredis rejects a queued EXEC unless its MULTI is in the same queue.
-    else if (ledger.has('left-behind')) {
-      const queued = ledger.take('queued')
-      // With a tracker a pipeline can be sent in part, and ioredis would reject the rest.
-      ledger.put('left-behind', this.tracker ? queued.map(detach) : queued)
-    }
-  }
-
-  /** The next connection is ready, and ioredis is about to send its queues. */
-  ready(): void {
-    const { ledger } = this
-    for (const place of ['left-behind', 'queued'] as const) ledger.put(place, stillWaiting(ledger.take(place)))
-    this.changeover.ready()
   }
 
   /** Rejects a command that waits here, or for a connection, and is not going to be sent. */
   readonly notSent = (command: Sendable, why: SwitchmasterError): void =>
-    this.reject(command, this.ledger.mayHaveRun(command) ? notSentAgain(command.name, why) : why)
+    this.reject(command, mayHaveRun(command) ? notSentAgain(command.name, why) : why)
 
-  /** ioredis is about to reject its queues with one error. Each command gets that error with its own outcome first. */
-  flush(error: Error, { offlineQueue = true, commandQueue = true }: FlushOptions = {}): void {
-    const { ledger } = this
-    const { redis, connector } = this.#options
-    const sent = commandQueue ? [...ledger.take('left-behind'), ...ledger.in('in-flight')] : []
-    for (const { command } of redis.status === 'ready' ? sent : [])
-      if (changesData(connector.watch.facts.commands, command)) ledger.record(command, { mayHaveRun: true })
-    this.#rejectAll([...sent, ...(offlineQueue ? ledger.in('queued') : [])], error)
-  }
-
-  ended(): void {
-    this.changeover.ended()
-    this.#retries.ended()
-    this.transactions.reset()
-    this.#rejectAll(this.gate.end(), connectionClosed())
-  }
-
-  #rejectAll(items: readonly Item[], error: Error): void {
-    if (items.length === 0) return
-    const [unknown, notExecuted] = [withOutcome(error, true), withOutcome(error, false)]
-    for (const { command } of items) command.reject(this.ledger.mayHaveRun(command) ? unknown : notExecuted)
-  }
-
+  /** Rejects a command, and emits `rejected` in case the application does not await it. */
   readonly reject = (command: Sendable, error: Error): void => {
-    this.ledger.reject(command, error)
-    if (this.ledger.historyOf(command).isInternal || !(error instanceof SwitchmasterError)) return
+    rejectQuietly(command, error)
+    if (command.isOwn || !(error instanceof SwitchmasterError)) return
     if (error.code === 'UNCERTAIN_WRITE') this.tally.count('uncertain', command)
-    this.#options.tellRejected(error, command.name)
+    const { name } = command
+    nextTick(() => this.#options.redis.emit('rejected', error, name))
   }
 
-  /** Takes the successful reply of a diverted command. */
-  readonly #replied = (item: Item, value: unknown): void => {
+  get #table(): CommandTable {
+    return this.#options.connector.watch.facts.commands
+  }
+
+  /** On a healthy connection, only transactions and XREAD need attention. */
+  #isOrdinary(command: Sendable): boolean {
+    const { redis, session } = this.#options
+    const { control, name } = specOf(command)
+    if (control !== undefined || name === 'xread' || redis.status !== 'ready') return false
+    if (this.gate.isClosed || this.gate.isReplaying) return false
+    return !session.transactions.isUnderWay && !this.#writer.isInsideTransaction
+  }
+
+  /**
+   * Only scripts and large batches can keep the master busy from before a failover until after its promotion. Other replies
+   * have almost always arrived before it, which cannot be proven after the switch, so they would be rejected for nothing.
+   */
+  #mayBeLate(): boolean {
+    const { redis, reading } = this.#options
+    const { length } = redis.queues.inFlight
+    if (length === 0 || reading.isRecent) return false
+    return (
+      length > MOST_PROMPT_COMMANDS || redis.queues.in('in-flight').some(({ command }) => specOf(command).runsScript)
+    )
+  }
+
+  #errorReply(item: Item, error: Error, next: Deliver): void {
+    const { command } = item
+    // An error of this package is the retry policy's conclusion, and no reply of the server.
+    if (error instanceof SwitchmasterError) {
+      if (!command.isSettled) this.reject(command, error)
+    } else if (!this.#retries.errorReply(item, error)) {
+      record(command, { hasFailedOnServer: true })
+      // `reconnectOnError` must not see this client's own commands: it could have them sent again as the application's.
+      if (historyOf(command).isInternal) command.reject(error)
+      else next(item, error)
+    }
+  }
+
+  #examine(item: Item, value: unknown, next: Deliver): void {
     if (this.#retries.valueReply(item, value, this.changeover.replyTiming)) return
     const { command } = item
-    const transaction = membershipOf(command)?.transaction
-    if (transaction && Array.isArray(value)) this.#scripts.executed(transaction, value)
+    const transaction = transactionOf(command)
+    if (transaction && Array.isArray(value)) this.#writer.scripts.executed(transaction, value)
     // The key may be missing only because the first attempt has made it expire.
-    const isAmbiguous =
-      !this.tracker && isExpiry(command.name) && this.ledger.mayHaveRun(command) && String(value) === '0'
-    if (isAmbiguous) this.reject(command, expiryUncertain(command.name))
-    else deliverReply(command, value)
-  }
-
-  /** Returns whether the command may be retried. */
-  #refused(command: Sendable, { refusal, cause }: Refused): boolean {
-    const { redis } = this.#options
-    const isConnected = this.#retries.tail !== undefined
-    const last = this.ledger.lastInFlight
-    this.tally.count('refused', command)
-    if (refusal === 'moved' && isConnected) this.changeover.refused()
-    // A read that blocks behind the refused command would put its retry off for as long as it blocks.
-    else if (isConnected && last && isBlockingRead(last.command)) this.changeover.reconnect()
-    const wish = redis.options.reconnectOnError?.(cause)
-    if (wish !== true && wish !== 1) return true
-    if (isConnected) this.changeover.reconnect()
-    return false
-  }
-
-  #requeue(items: readonly Item[]): void {
-    this.#unwritten(items)
-    for (const item of items) this.#sender.retrying(item)
-    // The first WATCH still stands on this connection, and a retried write ahead of it would trip it.
-    const unwatch = items.some(({ command }) => watchOf(command)?.first === command)
-    this.gate.requeue([
-      ...(unwatch ? [{ command: this.ledger.internal('unwatch') }] : []),
-      ...this.#writer.rewind(items),
-    ])
-  }
-
-  #takenBack(items: readonly Item[]): void {
-    this.#unwritten(items)
-    this.#writer.takenBack(items)
-    for (const { command } of items) this.#retries.tail?.remove(command)
-    this.gate.putBack(items)
-    for (const { command } of items) this.ledger.record(command, { isRetry: true })
-  }
-
-  /** Undoes what ioredis has concluded from writing these commands: that scripts are loaded, and that QUIT ends the client. */
-  #unwritten(items: readonly Item[]): void {
-    const { redis, connector } = this.#options
-    this.#scripts.reset()
-    if (!connector.isDisconnecting && items.some(isQuit)) redis.manuallyClosing = false
+    const isAmbiguous = specOf(command).setsExpiry && mayHaveRun(command) && String(value) === '0'
+    if (isAmbiguous && this.#options.policy.hasDoubtfulReplies) this.reject(command, expiryUncertain(command.name))
+    else next(item, value)
   }
 
   /**
@@ -239,12 +206,180 @@ export class Delivery {
    * message that is published after the demotion is not refused.
    */
   #examineReplies(): void {
-    const { connector } = this.#options
-    for (const item of connector.isForMaster && !this.tracker ? this.ledger.in('in-flight') : []) {
-      const { command } = item
-      const transaction = membershipOf(command)?.transaction
-      if (transaction ? command === transaction.end : changesData(connector.watch.facts.commands, command))
-        divertReply(item, this.#replied)
+    const { redis, connector, policy } = this.#options
+    if (!connector.isForMaster || !policy.hasDoubtfulReplies) return
+    for (const { command } of redis.queues.in('in-flight')) {
+      const transaction = transactionOf(command)
+      const mayWrite = transaction ? command === transaction.end : changesData(this.#table, command)
+      if (mayWrite) record(command, { isExamined: true })
     }
+  }
+
+  /** Returns whether the command may be retried. */
+  #refused(command: Sendable, { refusal, cause }: Refused): boolean {
+    const { options, queues } = this.#options.redis
+    const isConnected = this.#retries.tail !== undefined
+    const last = queues.inFlight.peekBack()
+    this.tally.count('refused', command)
+    if (refusal === 'moved' && isConnected) this.changeover.refused()
+    // A read that blocks behind the refused command would put its retry off for as long as it blocks.
+    else if (isConnected && last && isBlockingRead(last.command)) this.changeover.reconnect()
+    const wish = options.reconnectOnError?.(cause)
+    if (wish !== true && wish !== 1) return true
+    if (isConnected) this.changeover.reconnect()
+    return false
+  }
+
+  #requeue(items: readonly Item[]): void {
+    this.#unwritten(items)
+    for (const item of items) this.#writer.retrying(item)
+    // The first WATCH still stands on this connection, and a retried write ahead of it would trip it.
+    const unwatch = items.some(({ command }) => watchOf(command)?.first === command)
+    this.gate.requeue([...(unwatch ? [{ command: internalCommand('unwatch') }] : []), ...this.#writer.rewind(items)])
+  }
+
+  #takenBack(items: readonly Item[]): void {
+    this.#unwritten(items)
+    this.#writer.takenBack(items)
+    for (const { command } of items) this.#retries.tail?.remove(command)
+    this.gate.putBack(items)
+    for (const { command } of items) record(command, { isRetry: true })
+  }
+
+  /** Undoes what ioredis has concluded from writing these commands: that scripts are loaded, and that QUIT ends the client. */
+  #unwritten(items: readonly Item[]): void {
+    const { redis, connector } = this.#options
+    this.#writer.scripts.reset()
+    if (!connector.isDisconnecting && items.some(isQuit)) redis.isEnding = false
+  }
+
+  #markDoubtful(items: Iterable<Item>): void {
+    for (const { command } of items) if (changesData(this.#table, command)) record(command, { mayHaveRun: true })
+  }
+
+  #rejectAll(items: readonly Item[], error: Error): void {
+    if (items.length === 0) return
+    const [unknown, notExecuted] = [withOutcome(error, true), withOutcome(error, false)]
+    for (const { command } of items) command.reject(mayHaveRun(command) ? unknown : notExecuted)
+  }
+
+  #ready(): void {
+    const { redis, connector, policy } = this.#options
+    connector.ready()
+    policy.connected()
+    for (const place of ['left-behind', 'queued'] as const)
+      redis.queues.put(place, stillWaiting(redis.queues.take(place)))
+    this.changeover.ready()
+    this.tally.connected()
+  }
+
+  #lost(): void {
+    const { redis, policy } = this.#options
+    const departure = this.changeover.lost()
+    const trackingOf = policy.lost(departure.isRestUnexecuted)
+    this.#writer.scripts.reset()
+    if (redis.status === 'connect' && redis.handshake) this.#lostHandshake(redis.handshake)
+    if (redis.status === 'ready') {
+      this.#lostConnection(departure, trackingOf)
+      this.changeover.reconsider()
+    }
+    // ioredis rejects a queued EXEC unless its MULTI is in the same queue.
+    else if (redis.queues.has('left-behind'))
+      redis.queues.put('left-behind', redis.queues.take('queued').map(policy.requeue))
+  }
+
+  /**
+   * ioredis writes the application's SELECT, INFO, CLIENT and the like during its `handshake`, and forgets them if the
+   * connection is lost before it is ready. They are queued for the next one, unless they may have changed the server.
+   */
+  #lostHandshake(handshake: readonly Item[]): void {
+    const { queues } = this.#options.redis
+    const again: Item[] = []
+    for (const item of queues.take('in-flight')) {
+      const { command } = item
+      if (handshake.includes(item)) queues.put('in-flight', [item])
+      else if (this.#table.kindOf(command.name, command.args[0]) !== 'admin') again.push(item)
+      else this.reject(command, lostError(command.name, 'uncertain'))
+    }
+    if (again.length > 0) queues.put('queued', [...again, ...queues.take('queued')])
+  }
+
+  /** Decides on every command that was in flight, before ioredis looks at its queues. */
+  #lostConnection(departure: Departure, trackingOf: TrackingOf): void {
+    const { redis, connector, session } = this.#options
+    const [writer, retries, queues] = [this.#writer, this.#retries, redis.queues]
+    const items = queues.take('in-flight')
+    const mayResend = redis.options.autoResendUnfulfilledCommands
+    const firstUnsent = items.length - (mayResend ? unsentCommands(items, connector.unsentWrites) : 0)
+    writer.takenBack(items.slice(firstUnsent))
+    const open = writer.lost()
+    const quitAt = items.findIndex(isQuit)
+    const isRuledOut = retries.provesUnexecuted(departure.isReplaced)
+    const isUnexecuted = ({ command }: Item, i: number): boolean => {
+      const tracking = trackingOf(command)
+      if (tracking !== 'untracked') return tracking === 'unsent'
+      if (i >= firstUnsent || departure.isRestUnexecuted || (quitAt >= 0 && i >= quitAt)) return true
+      const transaction = transactionOf(command)
+      const isUncommitted = transaction !== undefined && (transaction === open?.transaction || isDiscarded(transaction))
+      return isRuledOut(command) || isUncommitted
+    }
+    const doubtful = items.filter((item, i) => !isUnexecuted(item, i))
+    this.#markDoubtful(doubtful)
+
+    // ioredis ends the client once QUIT is written. It goes on if a command ahead of QUIT still has to be executed.
+    const isQuitting = redis.isEnding && !connector.isDisconnecting && (quitAt >= 0 || retries.tail !== undefined)
+    if (redis.isEnding && !isQuitting) {
+      queues.put('in-flight', items)
+      retries.lost([])
+      return
+    }
+    if (open && !departure.isPlanned && open.transaction.end === undefined) {
+      session.break(open.transaction)
+      for (const command of open.transaction.commands)
+        if (!command.isSettled) writer.rejectMember(command, open.transaction)
+    }
+    for (const { command } of items) if (isDisposable(command)) command.reject(new Error('Connection lost'))
+    const undecided = doubtful.filter(({ command }) => !isDisposable(command))
+    this.#rejectUnrepeatable(undecided, departure, trackingOf)
+
+    const again = items.filter(({ command }) => !command.isSettled).map(detach)
+    if (isQuitting && !retries.tail && again[0] && isQuit(again[0])) {
+      again[0].command.resolve(Buffer.from('OK'))
+      queues.put('in-flight', again.slice(1))
+      return
+    }
+    redis.isEnding = false
+    const isOpenAgain = open && !open.transaction.isBroken && !open.transaction.end?.isSettled
+    if (retries.lost(again)) return
+    for (const item of again) writer.retrying(item)
+    const hasBegun = again.some(({ command }) => transactionOf(command) === open?.transaction)
+    const rest = isOpenAgain ? [...(hasBegun ? [] : writer.copiesBefore(open)), ...queues.take('queued')] : []
+    // With `autoResendUnfulfilledCommands: false`, ioredis would reject even commands that were never executed.
+    if (mayResend) queues.put('in-flight', [...writer.rewind(again), ...rest])
+    else queues.put('queued', [...writer.rewind(again), ...rest, ...queues.take('queued')])
+  }
+
+  /** Rejects the commands that may have been executed and must not be sent again. */
+  #rejectUnrepeatable(items: readonly Item[], { isPlanned }: Departure, trackingOf: TrackingOf): void {
+    const limit = this.#options.redis.options.maxRetriesPerRequest
+    const mostLosses = typeof limit === 'number' && limit >= 0 ? Math.max(1, limit) : MOST_LOSSES
+    const inFlight = items.map((item) => describe(item, this.#options))
+    const decisions = decideResends(inFlight, this.#table, timeOfDay())
+    for (const [i, { command }] of items.entries()) {
+      const isTracked = trackingOf(command) === 'tracked'
+      const decision = isTracked ? 'resend' : (decisions[i] ?? 'resend')
+      const losses = isPlanned ? 0 : this.#countLoss(command)
+      if (decision !== 'resend') this.reject(command, lostError(command.name, decision))
+      else if (i === 0 && losses > mostLosses)
+        this.reject(command, endsConnections(command.name, losses, mayHaveRun(command)))
+      else if (!isTracked) this.tally.count('resent', command)
+    }
+  }
+
+  /** A blocking command that has waited for a while has not made the server hang up, however many connections it outlives. */
+  #countLoss(command: Sendable): number {
+    const losses = blocks(command) && this.#options.waitedMs(command) > 0 ? 0 : (historyOf(command).losses ?? 0) + 1
+    record(command, { losses })
+    return losses
   }
 }

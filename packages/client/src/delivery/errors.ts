@@ -62,8 +62,6 @@ export const notSentAgain = (name: string, why: SwitchmasterError): Switchmaster
     { cause: why },
   )
 
-export const connectionClosed = (): Error => new Error('Connection is closed.')
-
 /**
  * An error of the server or of ioredis with the `outcome` that ours have. One error can be meant for many commands, so a
  * command that may have been executed gets a copy.

@@ -1,13 +1,16 @@
+import { nextTick } from '../base/clock.js'
+import { configError } from '../base/errors.js'
+import { reasonOf } from '../base/excerpt.js'
 import { blocks, latestEntryIds } from '../commands/blocking.js'
 import { type CommandTable, changesData } from '../commands/command-table.js'
 import { isIdempotent } from '../commands/idempotent.js'
 import { KeySet, type Keys, keysOf } from '../commands/keys.js'
-import { commandIs } from '../commands/traits.js'
-import type { Item } from '../ioredis/internals.js'
-import type { Resend } from '../options/types.js'
+import { specOf } from '../commands/spec.js'
+import type { Item, Sendable } from '../ioredis/command.js'
+import { show } from '../options/show.js'
+import type { Resend, Unanswered } from '../options/types.js'
+import { membershipOf } from '../session/transactions.js'
 import type { DeliveryOptions } from './options.js'
-import { ruleFor, saidOf } from './resend.js'
-import { membershipOf } from './transactions/transaction.js'
 
 /** A command that was written and not answered when its connection was lost. */
 export interface InFlight {
@@ -51,8 +54,6 @@ export type ResendDecision =
   /** It has changed nothing, but is not sent again: rejected with `REPLY_LOST`. */
   | 'reply-lost'
 
-const isBoundToConnection = commandIs('answers-here')
-
 /**
  * Decides for each command in flight. A pipeline or a transaction is one thing: sent again as a whole where every one of
  * its commands may be and none was answered, and else rejected command by command.
@@ -67,7 +68,7 @@ export const decideResends = (inFlight: readonly InFlight[], table: CommandTable
   const changes = (command: InFlight): boolean => changesData(table, command)
   const said = new Map(inFlight.map((command) => [command, saidOf(command.resend, command)]))
   const isHarmless = (command: InFlight): boolean =>
-    !isBoundToConnection(command.name) &&
+    !specOf(command).isBoundToConnection &&
     latestEntryIds(command).length === 0 &&
     (!changes(command) || blocks(command) || isIdempotent(command.name, command.args, nowMs))
   const repeatable = (command: InFlight): boolean =>
@@ -85,7 +86,7 @@ export const decideResends = (inFlight: readonly InFlight[], table: CommandTable
       const decision = again ? 'resend' : changes(command) ? 'uncertain' : 'reply-lost'
       decisions.set(command, decision)
       // What EXEC executes are the commands before it, where these are in flight as well.
-      if (decision === 'uncertain' && !(isWhole && command.name.toLowerCase() === 'exec')) uncertain.add(command.keys())
+      if (decision === 'uncertain' && !(isWhole && specOf(command).name === 'exec')) uncertain.add(command.keys())
     }
   }
   return inFlight.map((command) => decisions.get(command) ?? 'reply-lost')
@@ -105,4 +106,41 @@ const unitsOf = (inFlight: readonly InFlight[]): InFlight[][] => {
     }
   }
   return units
+}
+
+/** What the option `resend` says of one command; `undefined` where it is left to what a second time would do. */
+export const saidOf = (resend: Resend, { name, args }: Unanswered): boolean | undefined => {
+  if (resend === 'safe' || resend === 'once') return undefined
+  if (typeof resend === 'string') return resend === 'all'
+  const lower = name.toLowerCase()
+  if (typeof resend === 'function')
+    return lower === 'multi' || lower === 'exec' || resend({ name: lower, args }) === 'again'
+  const listed = lower === 'multi' ? 'exec' : lower
+  if (resend.also?.includes(listed)) return true
+  return resend.not?.includes(listed) ? false : undefined
+}
+
+/**
+ * The rule for one command: its own, or the client's. A function of the program that throws, or gives another answer than
+ * it may, says `'reject'`, and the client emits an error.
+ */
+export const ruleFor = (command: Sendable, { redis, resend: ofClient }: DeliveryOptions): Resend => {
+  if (!redis.options.autoResendUnfulfilledCommands) return 'none'
+  const { resend = ofClient } = command
+  if (typeof resend !== 'function') return resend
+  return (unanswered) => {
+    try {
+      const answer: unknown = resend(unanswered)
+      if (answer === 'again' || answer === 'reject') return answer
+      throw new TypeError(`expected 'again' or 'reject', got ${show(answer)}`)
+    } catch (cause) {
+      const { name } = unanswered
+      const error = configError(
+        `the resend function failed for ${name}, so the command was not retried: ${reasonOf(cause)}`,
+        cause,
+      )
+      nextTick(() => redis.emitError(error))
+      return 'reject'
+    }
+  }
 }

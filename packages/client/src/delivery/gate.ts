@@ -2,26 +2,24 @@ import { AsyncResource } from 'node:async_hooks'
 import type { SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
 import type { CommandKind } from '../commands/command-table.js'
-import type { Item, Sendable } from '../ioredis/internals.js'
-import { isOfHandshake, ownCommand } from '../ioredis/own-command.js'
-import type { MasterFacts } from '../topology/master-facts.js'
-import { databaseOf, withSelects } from './databases.js'
+import { KeySet, keysOf } from '../commands/keys.js'
+import { type Spec, specOf } from '../commands/spec.js'
+import { type Item, ownCommand, type Sendable } from '../ioredis/command.js'
+import { stillWaiting } from '../ioredis/queues.js'
+import type { Send } from '../ioredis/stage.js'
+import { membershipOf, transactionOf } from '../session/transactions.js'
+import { selectedBy, withSelects } from './databases.js'
 import { fenceTimeout, heldTooMuch, promotionPending, quorumLost } from './errors.js'
 import { decide, type Event, type GateInput, type GateState } from './failover.js'
-import type { HeldItem, Limits } from './held.js'
-import type { Ledger } from './ledger.js'
+import { historyOf, markUnsent, record } from './history.js'
 import type { DeliveryOptions } from './options.js'
 import type { Tally } from './tally.js'
-import { controlEventOf } from './transactions/states.js'
-import { membershipOf } from './transactions/transaction.js'
 
-export interface GateParts extends Pick<DeliveryOptions, 'redis' | 'failover' | 'clock' | 'send'> {
-  readonly ledger: Ledger
-  readonly facts: Pick<MasterFacts, 'commands'>
+export interface GateParts extends Pick<DeliveryOptions, 'redis' | 'connector' | 'policy' | 'failover' | 'clock'> {
+  /** Writes a command that has passed. */
+  readonly send: Send
   /** Whether replies are being withheld. A command that was sent now would overtake their commands' retry. */
   readonly isCollecting: () => boolean
-  /** Whether a command has a longer limit of its own, because rejecting it here would leave it uncertain. */
-  readonly keepsWaiting: (command: Sendable) => boolean
   /** Rejects a command that cannot be sent, or not again. */
   readonly reject: (command: Sendable, why: SwitchmasterError) => void
   readonly tally: Pick<Tally, 'count'>
@@ -44,10 +42,11 @@ const inThisContext = <T>(work: () => T): T => work()
  */
 export class Gate {
   readonly #parts: GateParts
+  readonly #held = new Held()
   #state: GateState = { type: 'open' }
   #stopWaiting: () => void = () => {}
-  /** The commands that are released when ioredis reaches `mark`, which is the last command in its queue. */
-  #next: { readonly mark: Sendable; readonly items: readonly HeldItem[] } | undefined
+  /** The commands that follow when ioredis has sent its queues, and the database that the first is meant for. */
+  #next: { readonly items: readonly HeldItem[]; readonly select: number } | undefined
 
   constructor(parts: GateParts) {
     this.#parts = parts
@@ -62,41 +61,42 @@ export class Gate {
     return this.#next !== undefined
   }
 
+  get held(): readonly Item[] {
+    return this.#held.items
+  }
+
   update(input: GateInput): void {
     this.#decide({ type: 'changed', input })
   }
 
   /** Sends a command, or holds it if the gate is closed. */
   pass(command: Sendable, stream: unknown): unknown {
-    if (command !== this.#next?.mark) return this.#admit({ command, stream }, this.#parts.failover)
-    this.#readmit(this.#next.items)
-    this.#next = undefined
-    return undefined
+    return this.#admit({ command, stream }, this.#parts.failover)
   }
 
   /** Puts commands that were written before ahead of everything that is held, each for its own database. */
   requeue(older: readonly Item[]): void {
-    this.putBack(withSelects(older, this.#parts.redis.condition?.select ?? 0))
+    this.putBack(withSelects(older, this.#parts.redis.database))
   }
 
   /** Puts commands ahead of everything that is held, as they are. */
   putBack(older: readonly Item[]): void {
     if (older.length === 0) return
     const items = older.map((item) => ({ ...item, context: inThisContext }))
-    this.#readmit([...items, ...this.#parts.ledger.held.take()])
+    this.#readmit([...items, ...this.#held.take()])
   }
 
   /** Sends the first held write or transaction, if nothing but a refusal keeps the gate closed. Returns whether so. */
   releaseFirst(): boolean {
-    const { ledger, send } = this.#parts
+    const { send } = this.#parts
     if (this.#state.type !== 'refused') return false
-    const items = ledger.held.take()
+    const items = this.#held.take()
     const first = items.find(({ command }) => this.#kindOf(command) === 'write')
-    const transaction = first && membershipOf(first.command)?.transaction
+    const transaction = first && transactionOf(first.command)
     const belongs = (item: HeldItem): boolean =>
       item === first ||
       (item.stream !== undefined && item.stream === first?.stream) ||
-      (transaction !== undefined && membershipOf(item.command)?.transaction === transaction)
+      (transaction !== undefined && transactionOf(item.command) === transaction)
     let count = items.findLastIndex(belongs) + 1
     while (items[count]?.stream !== undefined && items[count]?.stream === items[count - 1]?.stream) count++
     for (const { command, stream, context } of items.slice(0, count)) context(() => send(command, stream))
@@ -109,24 +109,32 @@ export class Gate {
    * turn, ahead of anything that is issued later. A client of a replica has no `input`.
    */
   ready(input: GateInput | undefined): void {
-    const { redis, ledger, send } = this.#parts
+    const { redis, send } = this.#parts
     if (input) this.#decide({ type: 'ready', input })
-    if (this.isClosed) this.requeue([...ledger.take('left-behind'), ...ledger.take('queued')])
+    if (this.isClosed) this.requeue([...redis.queues.take('left-behind'), ...redis.queues.take('queued')])
     // ioredis sends no queue on a connection that monitors.
     if (redis.options.monitor) return
-    const select = redis.condition?.select ?? 0
-    const items = this.isClosed ? [] : ledger.held.take()
-    this.#next = { mark: ownCommand('ping'), items }
-    ledger.put('queued', [{ command: this.#next.mark, select }])
+    const select = redis.database
+    const items = this.isClosed ? [] : this.#held.take()
+    this.#next = { items, select }
     // ioredis ends by selecting the database that is selected now, so that has to be the one that is selected last.
-    const last = items.reduce((selected, { command }) => databaseOf(command) ?? selected, select)
+    const last = items.reduce((selected, { command }) => selectedBy(command) ?? selected, select)
     if (last !== select) send(ownCommand('select', [last]), undefined)
+  }
+
+  /** ioredis has sent its queues. */
+  restored(): void {
+    if (this.#next === undefined) return
+    const { items, select } = this.#next
+    if (this.#parts.redis.database !== select) this.pass(ownCommand('select', [select]), undefined)
+    this.#readmit(items)
+    this.#next = undefined
   }
 
   /** The client has ended. Returns the commands that were held. */
   end(): readonly Item[] {
     this.#enter({ type: 'open' })
-    return this.#parts.ledger.held.take()
+    return this.#held.take()
   }
 
   #readmit(items: readonly HeldItem[]): void {
@@ -134,43 +142,43 @@ export class Gate {
   }
 
   #admit(item: Item & Partial<HeldItem>, limits: Limits): unknown {
-    const { redis, ledger, send, reject, tally } = this.#parts
+    const { redis, send, reject, tally } = this.#parts
     const { command, stream } = item
     if (!this.isClosed) return send(command, stream)
     const kind = this.#kindOf(command)
     if (this.#goesAhead(command, stream, kind)) return send(command, stream)
-    if (this.#state.type === 'refusing' && !this.#outwaits(command, ledger.held.commands > 0)) {
+    if (this.#state.type === 'refusing' && !this.#outwaits(command, this.#held.commands > 0)) {
       reject(command, quorumLost())
       return command.promise
     }
     const held = { command, stream, context: item.context ?? currentContext() }
-    const { commands, bytes } = ledger.held
-    const overflow = ledger.held.add(held, limits, kind === 'write' || holdsUpReads(command.name))
+    const { commands, bytes } = this.#held
+    const overflow = this.#held.add(held, limits, kind === 'write' || holdsUpReads(specOf(command)))
     const error = overflow.length > 0 ? heldTooMuch(commands, bytes) : undefined
     if (error) for (const rejected of overflow) reject(rejected, error)
     if (command.isSettled) return command.promise
-    ledger.waits(held)
-    const { wasHeld, isRetry, isInternal } = ledger.historyOf(command)
+    markUnsent(command, stream)
+    const { wasHeld, isRetry, isInternal } = historyOf(command)
     if (!wasHeld && !isRetry && !isInternal) {
       tally.count('held', command)
-      ledger.record(command, { wasHeld: true })
+      record(command, { wasHeld: true })
     }
     const { commandTimeout } = redis.options
-    if (typeof commandTimeout === 'number') command.setTimeout(commandTimeout)
+    if (typeof commandTimeout === 'number' && !command.isOwn) command.setTimeout?.(commandTimeout)
     return command.promise
   }
 
   #kindOf({ name, args }: Sendable): CommandKind {
-    return this.#parts.facts.commands.kindOf(name, args[0])
+    return this.#parts.connector.watch.facts.commands.kindOf(name, args[0])
   }
 
   #goesAhead(command: Sendable, stream: unknown, kind: CommandKind): boolean {
-    const { redis, ledger, failover, isCollecting } = this.#parts
+    const { redis, failover, isCollecting } = this.#parts
     const { type } = this.#state
     // The gate waits for these two, so they must not wait for the gate.
-    if (redis.status === 'end' || isOfHandshake(redis, command, stream)) return true
+    if (redis.status === 'end' || redis.isHandshake(command, stream)) return true
     // A RESP2 subscriber accepts no other commands, and ioredis rejects them at once.
-    if (redis.condition?.subscriber && redis.condition.protocol !== 3) return true
+    if (redis.isResp2Subscriber) return true
     // The connection is about to be closed, and would lose the reply.
     if (type === 'leaving' || type === 'moving' || isCollecting()) return false
     if (type === 'refused' && redis.status !== 'ready') return false
@@ -178,20 +186,20 @@ export class Gate {
     // A pipeline or a transaction waits whole or not at all.
     if (stream !== undefined || membershipOf(command)) return false
     // A read that blocks would keep every held command waiting behind it, so it waits its turn.
-    if (kind === 'read' && !blocks(command)) return !ledger.held.isAbout(command)
-    if (kind === 'write' || ledger.held.commands > 0 || type === 'refused') return false
-    return controlEventOf(command.name) !== 'watch'
+    if (kind === 'read' && !blocks(command)) return !this.#held.isAbout(command)
+    if (kind === 'write' || this.#held.commands > 0 || type === 'refused') return false
+    return specOf(command).control !== 'watch'
   }
 
   #decide(event: Event): void {
-    const { ledger, clock, failover, reject, keepsWaiting } = this.#parts
+    const { clock, failover, reject, policy } = this.#parts
     const { state, held } = decide(this.#state, event, clock.now(), failover)
     this.#enter(state)
     if (held === 'leave') this.#release()
     if (held !== 'reject') return
     const why = state.type === 'overdue' ? promotionPending : quorumLost
-    const items = ledger.held.take()
-    const keepsAny = items.some(({ command }) => keepsWaiting(command))
+    const items = this.#held.take()
+    const keepsAny = items.some(({ command }) => policy.keepsWaiting(command))
     for (const item of items) {
       if (this.#outwaits(item.command, keepsAny)) this.#readmit([item])
       else reject(item.command, why())
@@ -200,7 +208,7 @@ export class Gate {
 
   /** A command that goes on waiting needs the SELECT commands around it. */
   #outwaits(command: Sendable, keepsAny: boolean): boolean {
-    return this.#parts.keepsWaiting(command) || (keepsAny && databaseOf(command) !== undefined)
+    return this.#parts.policy.keepsWaiting(command) || (keepsAny && selectedBy(command) !== undefined)
   }
 
   #enter(state: GateState): void {
@@ -214,9 +222,9 @@ export class Gate {
   }
 
   #release(): void {
-    const { redis, ledger, send, failover, reject } = this.#parts
+    const { redis, send, failover, reject } = this.#parts
     const canQueue = redis.status === 'ready' || redis.options.enableOfflineQueue !== false
-    for (const { command, stream, context } of ledger.held.take()) {
+    for (const { command, stream, context } of this.#held.take()) {
       if (canQueue) context(() => send(command, stream))
       else reject(command, fenceTimeout(failover.fenceTimeoutMs))
     }
@@ -224,4 +232,80 @@ export class Gate {
 }
 
 /** A read that overtook one of these would reach another database, a closed connection, or the inside of a MULTI. */
-const holdsUpReads = (name: string): boolean => controlEventOf(name) !== undefined || name.toLowerCase() === 'select'
+const holdsUpReads = ({ name, control }: Spec): boolean => control !== undefined || name === 'select'
+
+/** Runs a function in the async context in which a command was issued, so that the command stays in its trace. */
+type Context = <T>(work: () => T) => T
+
+export interface HeldItem extends Item {
+  readonly context: Context
+}
+
+interface Limits {
+  readonly maxHeldCommands: number
+  readonly maxHeldBytes: number
+}
+
+const sizeOf = ({ args }: Sendable): number =>
+  args.reduce<number>((sum, arg) => sum + (arg instanceof Uint8Array ? arg.length : String(arg).length), 0)
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
+
+/** The commands that wait in this client, in the order of issue, and the keys on which no read may overtake them. */
+export class Held {
+  #items: HeldItem[] = []
+  readonly #changing = new KeySet()
+  /** Pipelines over the limit. A pipeline is held whole or not at all. */
+  readonly #overflowed = new WeakSet<object>()
+  #bytes = 0
+
+  get commands(): number {
+    return this.#items.length
+  }
+
+  get bytes(): number {
+    return this.#bytes
+  }
+
+  get items(): readonly HeldItem[] {
+    return this.#items
+  }
+
+  /** Appends a command, and returns the commands for which there is no room. */
+  add(item: HeldItem, limits: Limits, changes: boolean): readonly Sendable[] {
+    const { command, stream } = item
+    if (isObject(stream) && this.#overflowed.has(stream)) return [command]
+    const size = sizeOf(command)
+    if (this.#items.length >= limits.maxHeldCommands || this.#bytes + size > limits.maxHeldBytes) {
+      if (!isObject(stream)) return [command]
+      this.#overflowed.add(stream)
+      return [...this.#removePipeline(stream), command]
+    }
+    this.#items.push(item)
+    this.#bytes += size
+    if (changes) this.#changing.add(keysOf(command))
+    return []
+  }
+
+  /** Whether a read would miss a held write. */
+  isAbout(command: Sendable): boolean {
+    return this.#items.length > 0 && this.#changing.overlaps(keysOf(command))
+  }
+
+  /** Empties the list, and returns the commands that have not been given up meanwhile. */
+  take(): HeldItem[] {
+    const items = stillWaiting(this.#items)
+    this.#items = []
+    this.#changing.clear()
+    this.#bytes = 0
+    return items
+  }
+
+  /** A pipeline is issued in one call, so its commands are the last ones. */
+  #removePipeline(stream: object): Sendable[] {
+    const first = this.#items.findLastIndex((item) => item.stream !== stream) + 1
+    const removed = this.#items.splice(first).map(({ command }) => command)
+    for (const command of removed) this.#bytes -= sizeOf(command)
+    return removed
+  }
+}

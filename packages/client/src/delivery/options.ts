@@ -1,39 +1,53 @@
 import type { Clock } from '../base/clock.js'
-import type { SwitchmasterError } from '../base/errors.js'
+import type { Reading } from '../base/reading.js'
 import type { TopologyConnector } from '../connection/connector.js'
-import type { Internals, Item, Sendable } from '../ioredis/internals.js'
+import type { Adapter } from '../ioredis/adapter.js'
+import type { Item, Sendable } from '../ioredis/command.js'
 import type { Failover, Resend } from '../options/types.js'
+import type { Session } from '../session/session.js'
 
 /**
  * What is known of a command that was in flight when its connection was lost. A `tracked` one may be sent again,
- * because the marker shows whether it was executed.
+ * because the policy can find out whether it was executed.
  */
 export type Tracking = 'unsent' | 'tracked' | 'untracked'
 
-/** Decides on late replies and lost connections for a client with `resend: 'once'`. */
-export interface Tracker {
+/** How a client finds out whether a command without a trustworthy reply was executed. */
+export interface RetryPolicy {
+  /** Whether a reply that reaches delivery can stem from a replaced master, or from a second execution. */
+  readonly hasDoubtfulReplies: boolean
+  /** A connection is ready, and nothing has been sent on it since the handshake. */
+  connected(): void
   /** `isRestUnexecuted` means that the server has executed no command to which it has not replied. */
   lost(isRestUnexecuted: boolean): (command: Sendable) => Tracking
-  /** Whether the gate must go on holding a command that may have run. The tracker then rejects it at its own limit. */
+  /** Prepares a queued command to follow those that a lost connection has left behind. */
+  requeue(item: Item): Item
+  /** Whether the gate must go on holding a command that may have run. The policy then rejects it at its own limit. */
   keepsWaiting(command: Sendable): boolean
   /** The single command with this promise, if it is in ioredis' queue and has not been sent. */
   findUnsent(reply: Promise<unknown>): Sendable | undefined
 }
 
+/** The default policy finds out nothing, so each command's own nature and the option `resend` decide. */
+export const UNTRACKED: RetryPolicy = {
+  hasDoubtfulReplies: true,
+  connected: () => {},
+  lost: () => () => 'untracked',
+  requeue: (item) => item,
+  keepsWaiting: () => false,
+  findUnsent: () => undefined,
+}
+
+/** What all parts of one client's delivery share. */
 export interface DeliveryOptions {
-  readonly redis: Internals
+  readonly redis: Adapter
+  readonly session: Session
   readonly connector: TopologyConnector
+  readonly policy: RetryPolicy
   readonly failover: Failover
   readonly resend: Resend
   readonly clock: Clock
-  /** ioredis' own way of sending, past the gate. */
-  readonly send: (command: Sendable, stream: unknown) => unknown
-  /** ioredis' own way of handling an error reply. */
-  readonly fail: (error: Error, item: Item) => void
-  /** Since when the first command in flight has been the first. */
+  readonly reading: Pick<Reading, 'isRecent' | 'whenRecent' | 'behindMs'>
+  /** For how long a command has been the first in flight. */
   readonly waitedMs: (command: Sendable) => number
-  /** How late this process may be in reading what the sentinels have sent, for example after a stall. */
-  readonly behindMs: () => number
-  /** Tells the program of a command that is given up, and its name: perhaps nobody waits for the answer. */
-  readonly tellRejected: (error: SwitchmasterError, name: string) => void
 }

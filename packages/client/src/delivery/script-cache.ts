@@ -1,6 +1,5 @@
-import { definedScriptOf, writeScriptFor } from '../ioredis/command.js'
-import type { Sendable } from '../ioredis/internals.js'
-import type { Transaction } from './transactions/transaction.js'
+import { definedScriptOf, type Sendable, writeScriptFor } from '../ioredis/command.js'
+import type { Transaction } from '../session/transactions.js'
 
 /**
  * Chooses between EVAL and EVALSHA for the scripts of `defineCommand`. ioredis takes a script for loaded as soon as it has

@@ -1,5 +1,5 @@
 import { type Channel, channel } from 'node:diagnostics_channel'
-import type { Sendable } from '../ioredis/internals.js'
+import type { Sendable } from '../ioredis/command.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 
 /** A client's counters since it was created. */
@@ -80,16 +80,16 @@ export interface CommandMessage extends ReconnectedMessage {
  * that is sent and answered does not come by here.
  */
 export class Tally {
-  readonly #watch: () => MasterWatch
+  readonly #watch: MasterWatch
   readonly #counts = { held: 0, resent: 0, uncertain: 0, refused: 0 }
   #connections = 0
 
-  constructor(watch: () => MasterWatch) {
+  constructor(watch: MasterWatch) {
     this.#watch = watch
   }
 
   get stats(): Omit<Stats, 'lost' | 'cache'> {
-    const { past, topology } = this.#watch()
+    const { past, topology } = this.#watch
     return {
       ...this.#counts,
       reconnects: Math.max(0, this.#connections - 1),
@@ -101,13 +101,13 @@ export class Tally {
   count(fate: Fate, { name }: Sendable): void {
     this.#counts[fate]++
     if (!FATES[fate].hasSubscribers) return
-    const message: CommandMessage = { masterName: this.#watch().name, command: name.toLowerCase() }
+    const message: CommandMessage = { masterName: this.#watch.name, command: name.toLowerCase() }
     FATES[fate].publish(message)
   }
 
   connected(): void {
     if (++this.#connections === 1) return
-    const message: ReconnectedMessage = { masterName: this.#watch().name }
+    const message: ReconnectedMessage = { masterName: this.#watch.name }
     reconnected.publish(message)
   }
 }

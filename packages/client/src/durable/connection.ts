@@ -1,26 +1,44 @@
 import type { Redis as IORedis } from 'ioredis'
-import type { Clock } from '../base/clock.js'
-import { TopologyConnector } from '../connection/connector.js'
-import type { CloseOptions } from '../connection/goodbye.js'
-import { serverOf } from '../connection/server-identity.js'
-import { logOnAnew } from '../credentials/log-on.js'
-import { internals } from '../ioredis/internals.js'
+import { type Clock, nextTick } from '../base/clock.js'
+import { type Backoff, backoffMs } from '../base/reconnect-delay.js'
+import { sleep } from '../base/sleep.js'
+import type { TopologyConnector } from '../connection/connector.js'
+import { closeClient } from '../connection/goodbye.js'
+import type { Authentication } from '../credentials/authentication.js'
+import type { Adapter } from '../ioredis/adapter.js'
+import { isReplyError, ownCommand } from '../ioredis/command.js'
+import type { ReplyMapping } from '../ioredis/reply-mapping.js'
+import { borrowScript, commandsThrough } from '../ioredis/views.js'
+import type { WritesLostEvent } from '../loss/report.js'
 import type { Options } from '../options/types.js'
+import { abilitiesOf, serverOf, versionInHello } from '../server/description.js'
+import { parseInfo } from '../server/info.js'
+import { acknowledgedOffsets, parseReplication } from '../server/replication.js'
+import type { Session } from '../session/session.js'
 import type { Topology } from '../topology/topology.js'
-import { type Demand, ReplicaCounter } from './count-replicas.js'
 import type { WaitResult } from './verdict.js'
 
-/** What this package adds to an ioredis client, as far as it is used here. */
-export interface Client extends Omit<IORedis, 'duplicate'> {
+/** A client, as far as it is used here. */
+export interface Connection {
+  readonly client: IORedis<ReplyMapping>
+  readonly redis: Adapter
+  readonly session: Session
+  readonly authentication: Authentication
+  readonly connector: TopologyConnector | undefined
   readonly topology: Topology
-  close(options: CloseOptions): Promise<void>
-  duplicate(override: Options): Client
+}
+
+export interface DurableParts {
+  readonly parent: Connection
+  readonly duplicate: (override: Options) => Connection
+  /** Gets the reports about the writes that the second connection has sent. */
+  readonly onWritesLost: (event: WritesLostEvent) => void
+  /** Called when a write on the second connection has ended. The client's cache has not seen that write. */
+  readonly onDiverted: () => void
 }
 
 /** How long the reply to WAIT may take beyond its own timeout. */
 const GRACE_MS = 1000
-
-const OWN_COMMANDS: ReadonlySet<string> = new Set(['hello', 'publish', 'wait', 'info', 'select'])
 
 interface Round extends PromiseWithResolvers<WaitResult> {
   readonly demand: Demand
@@ -33,20 +51,22 @@ interface Round extends PromiseWithResolvers<WaitResult> {
  * replica that is down costs a write at most two timeouts, however many writes are under way.
  */
 export class WaitConnection {
-  readonly client: Client
-  readonly #parent: Client
+  readonly connection: Connection
+  /** The commands for the application's writes that the main connection cannot take. */
+  readonly commands: object
+  readonly #parent: Connection
   readonly #clock: Clock
   readonly #counter: ReplicaCounter
   #next = new Map<string, Round>()
   #isWaiting = false
   #database = 0
 
-  constructor(parent: Client, clock: Clock) {
+  constructor({ parent, duplicate, onWritesLost }: DurableParts, clock: Clock) {
     this.#parent = parent
     this.#clock = clock
     this.#counter = new ReplicaCounter(clock)
-    const { username, password, connectionName } = parent.options
-    this.client = parent.duplicate({
+    const { username, password, connectionName } = parent.redis.options
+    this.connection = duplicate({
       lazyConnect: false,
       // The first WAIT is issued while this connection is being opened, although its parent is ready.
       enableOfflineQueue: true,
@@ -56,11 +76,17 @@ export class WaitConnection {
       db: this.#database,
       ...(connectionName ? { connectionName } : {}),
     })
-    Object.assign(this.client.options, { username, password })
-    this.client.on('error', (error) => parent.silentEmit('error', error))
-    this.client.on('rejected', (error: unknown, name: string) => {
-      if (!OWN_COMMANDS.has(name)) parent.emit('rejected', error, name)
-    })
+    const { client, redis } = this.connection
+    redis.isSideConnection = true
+    this.commands = commandsThrough(client, (command) => redis.issue(command))
+    Object.assign(client.options, { username, password })
+    client.on('error', (error) => parent.redis.emitError(error))
+    client.on('rejected', (error: unknown, name: string) => parent.redis.emit('rejected', error, name))
+    client.on('writes-lost', onWritesLost)
+  }
+
+  close(): Promise<void> {
+    return closeClient(this.connection.client, this.connection.redis, 0, this.#clock)
   }
 
   /** Joins the next WAIT for this demand. */
@@ -69,7 +95,7 @@ export class WaitConnection {
     let round = this.#next.get(key)
     if (!round) {
       round = { demand, ...Promise.withResolvers<WaitResult>() }
-      if (this.#next.size === 0 && !this.#isWaiting) process.nextTick(() => void this.#sendRounds())
+      if (this.#next.size === 0 && !this.#isWaiting) nextTick(() => void this.#sendRounds())
       this.#next.set(key, round)
     }
     return round.promise
@@ -77,23 +103,19 @@ export class WaitConnection {
 
   /** Makes this connection ready for a write that the main connection cannot take. `name` may be a defined script. */
   prepare(name: string, database: number): void {
-    const { client } = this
+    const { client } = this.connection
     this.#followCredentials()
     if (database !== this.#database) client.select(database).catch(() => {})
     this.#database = database
-    const scriptOf = ({ scriptsSet }: Client) => (scriptsSet as Record<string, unknown>)[name]
-    if (scriptOf(this.#parent) === scriptOf(client)) return
-    const methods = this.#parent as unknown as Record<string, unknown>
-    Object.assign(client.scriptsSet, { [name]: scriptOf(this.#parent) })
-    Object.assign(client, { [name]: methods[name], [`${name}Buffer`]: methods[`${name}Buffer`] })
+    borrowScript(client, this.#parent.client, name)
   }
 
   #followCredentials(): void {
-    const { username, password } = this.#parent.options
-    const { options, status } = this.client
-    if (options.username === username && options.password === password) return
-    Object.assign(options, { username, password })
-    if (status === 'ready') logOnAnew(this.client).catch((error) => this.#parent.silentEmit('error', error))
+    const { username, password } = this.#parent.redis.options
+    const { redis, authentication } = this.connection
+    if (redis.options.username === username && redis.options.password === password) return
+    Object.assign(redis.options, { username, password })
+    if (redis.status === 'ready') authentication.update().catch((error) => this.#parent.redis.emitError(error))
   }
 
   async #sendRounds(): Promise<void> {
@@ -108,26 +130,98 @@ export class WaitConnection {
   }
 
   async #send({ demand, resolve, promise }: Round): Promise<void> {
-    const { client } = this
+    const { redis, connector } = this.connection
     const ms = demand.timeoutMs + GRACE_MS
-    const socket = client.status === 'ready' ? client.stream : undefined
+    const socket = redis.status === 'ready' ? redis.socket : undefined
     const failed = (cause: unknown) => {
-      const isConnectionLost = client.status !== 'ready' || (socket !== undefined && socket !== client.stream)
+      const isConnectionLost = redis.status !== 'ready' || (socket !== undefined && socket !== redis.socket)
       resolve({ type: 'failed', cause, isConnectionLost })
     }
     const cancel = this.#clock.after(ms, () => failed(new Error(`no reply to WAIT within ${ms} ms`)))
-    this.#counter.count(client, demand).then((replicas) => {
-      resolve(
-        isReplaced(client) ? { type: 'replaced' } : { type: 'counted', replicas, server: serverOf(client.stream) },
-      )
+    this.#counter.count(redis, demand).then((replicas) => {
+      // A connection to a replaced master stays open until it has answered what it was sent.
+      const isReplaced = connector?.leadsTo === 'wrong'
+      resolve(isReplaced ? { type: 'replaced' } : { type: 'counted', replicas, server: serverOf(redis.socket) })
     }, failed)
     await promise
     cancel()
   }
 }
 
-/** A connection to a replaced master stays open until it has answered what it was sent. */
-const isReplaced = (client: Client): boolean => {
-  const { connector } = internals(client)
-  return connector instanceof TopologyConnector && connector.leadsTo === 'wrong'
+/** How many replicas are required, and how long they may take. */
+export interface Demand {
+  readonly replicas: number
+  readonly timeoutMs: number
 }
+
+const CHANNEL = '__switchmaster__:durable'
+const MORE_THAN_ANY_CLUSTER = 1_000_000
+const POLL_BACKOFF: Backoff = { firstMs: 2, maxMs: 50 }
+
+/**
+ * Counts the replicas that hold everything the master has now, whichever connection wrote it.
+ *
+ * | method | for | how |
+ * |---|---|---|
+ * | `wait` | Redis before 7.2 | WAIT covers the master's offset as of the connection's last command. |
+ * | `publish` | later servers | WAIT covers only what the connection has propagated, so it publishes an empty message. |
+ * | `poll` | the same, for a user who may not publish | INFO lists the offset that each replica has acknowledged. |
+ */
+class ReplicaCounter {
+  readonly #clock: Clock
+  #method: 'wait' | 'publish' | 'poll' = 'wait'
+  /** The connection whose server is known to be older than 7.2: there PING, which is cheaper, stands in for HELLO. */
+  #oldServer: unknown
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** Rejects where a command fails, or where the commands were answered on different connections. */
+  async count(redis: Adapter, demand: Demand): Promise<number> {
+    const method = this.#method
+    if (method === 'poll') return this.#poll(redis, demand)
+    const isKnown = method === 'wait' && this.#oldServer !== undefined && this.#oldServer === redis.socket
+    let markedOn: unknown
+    const marker = redis.send(
+      method === 'wait' ? ownCommand(isKnown ? 'ping' : 'hello') : ownCommand('publish', [CHANNEL, '']),
+    )
+    const wait = redis.send(ownCommand('wait', [demand.replicas, demand.timeoutMs]))
+    marker.then(
+      (reply) => {
+        markedOn = redis.socket
+        if (method !== 'wait' || isKnown) return
+        if (abilitiesOf(versionInHello(reply)).waitCoversAllWrites) this.#oldServer = markedOn
+        else this.#method = 'publish'
+      },
+      (error: unknown) => {
+        if (method === 'wait' && isReplyError(error)) this.#method = 'publish'
+        else if (/^(?:NOPERM|ERR unknown command)/.test((error as Error).message)) this.#method = 'poll'
+      },
+    )
+    const replicas = Number(await wait)
+    const hasMoved = isKnown && this.#oldServer !== redis.socket
+    if (this.#method !== method || hasMoved) return this.count(redis, demand)
+    if (markedOn !== redis.socket) throw connectionChanged()
+    return replicas
+  }
+
+  async #poll(redis: Adapter, { replicas, timeoutMs }: Demand): Promise<number> {
+    const deadline = this.#clock.now() + timeoutMs
+    const ask = async () => String(await redis.send(ownCommand('info', ['replication'])))
+    let info = await ask()
+    const { socket } = redis
+    const { offset } = parseReplication(info)
+    for (let attempt = 0; ; attempt++) {
+      const count = acknowledgedOffsets(parseInfo(info)).filter((at) => at >= offset).length
+      if (count >= replicas || this.#clock.now() >= deadline) return count
+      // Replicas acknowledge once a second, unless a WAIT that cannot be satisfied makes the master ask them.
+      void redis.send(ownCommand('wait', [MORE_THAN_ANY_CLUSTER, 1]))
+      await sleep(this.#clock, backoffMs(POLL_BACKOFF, attempt))
+      info = await ask()
+      if (redis.socket !== socket) throw connectionChanged()
+    }
+  }
+}
+
+const connectionChanged = (): Error => new Error('the connection was lost')

@@ -1,22 +1,17 @@
-import type { Redis as IORedis } from 'ioredis'
 import { sameAddress } from '../base/address.js'
-import { type Clock, systemClock } from '../base/clock.js'
-import { blockingMs } from '../commands/blocking.js'
-import { TopologyConnector } from '../connection/connector.js'
-import { serverOf } from '../connection/server-identity.js'
-import { connectionClosed } from '../delivery/errors.js'
-import { commandsThrough } from '../delivery/with.js'
-import type { Method } from '../ioredis/command-view.js'
-import { internals } from '../ioredis/internals.js'
-import type { WritesLostEvent } from '../loss/report.js'
+import { type Clock, nextTick, systemClock } from '../base/clock.js'
+import { blockingMs, blocks } from '../commands/blocking.js'
+import { type Adapter, connectionClosed } from '../ioredis/adapter.js'
+import { ownCommand } from '../ioredis/command.js'
+import { commandsThrough, type Method } from '../ioredis/views.js'
 import type { ReplicaCount } from '../options/once.js'
 import type { Options } from '../options/types.js'
+import { serverOf } from '../server/description.js'
+import { type HistoryPoint, parseReplication } from '../server/replication.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
-import { type Client, WaitConnection } from './connection.js'
-import type { Demand } from './count-replicas.js'
+import { type Connection, type Demand, type DurableParts, WaitConnection } from './connection.js'
 import { notReached } from './errors.js'
-import { OffsetProbe } from './offset-probe.js'
 import { RequiredReplicas } from './required-replicas.js'
 import { type ExecutedWrite, judge, type WaitResult } from './verdict.js'
 
@@ -34,12 +29,9 @@ const call = (commands: object, name: string, args: readonly unknown[]): Promise
  * state of the session. Once it is answered, a second connection waits for the replicas.
  */
 export class DurableWrites implements SideConnections {
-  readonly parent: Client
+  readonly parent: Connection
   readonly required: RequiredReplicas
-  /** Gets the reports about the writes that the second connection has sent. */
-  onWritesLost: ((event: WritesLostEvent) => void) | undefined
-  /** Called when a write on the second connection has ended. The client's cache has not seen that write. */
-  onDiverted: (() => void) | undefined
+  readonly #parts: DurableParts
   readonly #session: Session
   readonly #clock: Clock
   /** The commands of the main connection, whatever `readFrom` says. */
@@ -52,16 +44,16 @@ export class DurableWrites implements SideConnections {
   /** Writes on the second connection that are unanswered; later ones follow them there, to stay in order. */
   #diverted = 0
 
-  constructor(parent: object, session: Session, clock: Clock = systemClock) {
-    this.parent = parent as Client
+  constructor(parts: DurableParts, clock: Clock = systemClock) {
+    const { client, session, connector } = parts.parent
+    this.parent = parts.parent
+    this.#parts = parts
     this.#session = session
     this.#clock = clock
-    const { connector } = internals(parent)
-    this.required = new RequiredReplicas(connector instanceof TopologyConnector ? connector.watch : undefined, clock)
-    this.#main = commandsThrough(parent as IORedis, (command) => {
-      command.isRouted = true
-      return internals(parent).sendCommand(command)
-    })
+    this.required = new RequiredReplicas(connector?.watch, clock)
+    this.#main = commandsThrough(client, (command) =>
+      client.sendCommand(Object.assign(command, { isRouted: true }) as never),
+    )
     session.shutdown.attach(this)
   }
 
@@ -76,7 +68,7 @@ export class DurableWrites implements SideConnections {
   async end(): Promise<void> {
     const connection = this.#connection
     this.#connection = undefined
-    await connection?.client.close({ drainMs: 0 })
+    await connection?.close()
   }
 
   /** Calls a method of the client, and resolves with its reply once enough replicas hold the state that it describes. */
@@ -89,15 +81,15 @@ export class DurableWrites implements SideConnections {
     try {
       // The second connection is opened while the write is under way.
       const isDiverted = this.#session.isOpen && this.#connect() && this.#isMainOccupied
-      const { client } = isDiverted ? (this.#connection as WaitConnection) : { client: this.parent }
+      const { redis } = isDiverted ? (this.#connection as WaitConnection).connection : this.parent
       const write = isDiverted ? this.#divert(name, args) : call(this.#main, name, args)
       const probe = isDiverted ? undefined : this.#joinProbe()
       const reply = await write
       // The replicas are known only once there is a master.
       const replicas = this.required.for(demand.replicas)
-      const { durable }: Options = this.parent.options
+      const { durable }: Options = this.parent.redis.options
       const isConfirmed = durable && this.required.for(durable.replicas) >= replicas
-      if (!isConfirmed) await this.#confirm(client, probe, { ...demand, replicas })
+      if (!isConfirmed) await this.#confirm(redis, probe, { ...demand, replicas })
       return reply
     } finally {
       this.#pending--
@@ -106,11 +98,10 @@ export class DurableWrites implements SideConnections {
 
   /** Whether the main connection would only queue the write in MULTI, reject it, or block it for long. */
   get #isMainOccupied(): boolean {
-    const { condition, commandQueue } = internals(this.parent)
-    if (this.#diverted > 0 || this.#session.isInMulti) return true
-    if (condition?.subscriber && condition.protocol !== 3) return true
-    const only = commandQueue.length === 1 ? commandQueue.peekFront() : undefined
-    return only !== undefined && blockingMs(only.command) >= LONG_BLOCK_MS
+    const { inFlight } = this.parent.redis.queues
+    if (this.#diverted > 0 || !this.#session.executesCommands) return true
+    const only = inFlight.length === 1 ? inFlight.peekFront() : undefined
+    return only !== undefined && blocks(only.command) && blockingMs(only.command) >= LONG_BLOCK_MS
   }
 
   async #divert(name: string, args: readonly unknown[]): Promise<unknown> {
@@ -120,24 +111,22 @@ export class DurableWrites implements SideConnections {
     try {
       await database.known
       connection.prepare(name.replace(/Buffer$/, ''), database.index ?? 0)
-      return await call(connection.client, name, args)
+      return await call(connection.commands, name, args)
     } finally {
       this.#diverted--
-      this.onDiverted?.()
+      this.#parts.onDiverted()
     }
   }
 
   #connect(): WaitConnection | undefined {
     if (this.#session.shutdown.state === 'closed') return undefined
-    if (!this.#connection || this.#connection.client.status === 'end') {
-      this.#connection = new WaitConnection(this.parent, this.#clock)
-      this.#connection.client.on('writes-lost', (event: WritesLostEvent) => this.onWritesLost?.(event))
-    }
+    if (!this.#connection || this.#connection.connection.redis.status === 'end')
+      this.#connection = new WaitConnection(this.#parts, this.#clock)
     return this.#connection
   }
 
   #joinProbe(): OffsetProbe {
-    if (!this.#probe) process.nextTick(() => this.#sendProbe())
+    if (!this.#probe) nextTick(() => this.#sendProbe())
     this.#probe ??= new OffsetProbe()
     return this.#probe
   }
@@ -147,9 +136,9 @@ export class DurableWrites implements SideConnections {
     if (this.#backupProbe) return this.#backupProbe
     const probe = new OffsetProbe()
     this.#backupProbe = probe
-    process.nextTick(() => {
+    nextTick(() => {
       this.#backupProbe = undefined
-      if (this.#connection) probe.send(this.#connection.client)
+      if (this.#connection) probe.send(this.#connection.connection.redis)
     })
     return probe
   }
@@ -157,19 +146,18 @@ export class DurableWrites implements SideConnections {
   #sendProbe(): void {
     const probe = this.#probe
     this.#probe = undefined
-    if (this.#session.isOpen && !this.#session.isInMulti) probe?.send(this.parent)
+    if (this.#session.isOpen && !this.#session.isInMulti) probe?.send(this.parent.redis)
   }
 
-  async #confirm(client: Client, probe: OffsetProbe | undefined, demand: Demand): Promise<void> {
+  async #confirm({ socket }: Adapter, probe: OffsetProbe | undefined, demand: Demand): Promise<void> {
     const { replicas, timeoutMs } = demand
-    const socket = client.stream
     const server = serverOf(socket)
     // The probe on the main connection may have been left out, or held by the fence.
     const backup = !probe?.wasSent || this.#isFailingOver({ server }) ? this.#joinBackupProbe() : undefined
     const points = [probe?.after(socket), backup?.after(socket)]
     const point = () => points[0]?.() ?? points[1]?.()
     const verdictOn = (result: WaitResult, asked: number) => {
-      const write: ExecutedWrite = { server, point, isConnectionIntact: !socket.destroyed || !this.#session.isOpen }
+      const write: ExecutedWrite = { server, point, isConnectionIntact: !socket?.destroyed || !this.#session.isOpen }
       return judge(write, result, asked, this.#isFailingOver(write))
     }
     for (let waits = 1; ; waits++) {
@@ -192,8 +180,38 @@ export class DurableWrites implements SideConnections {
 
   /** Whether the master that executed a write is being replaced, or has been. */
   #isFailingOver({ server }: Pick<ExecutedWrite, 'server'>): boolean {
-    const { connector } = internals(this.parent)
-    if (!(connector instanceof TopologyConnector)) return false
-    return connector.watch.isFenced || !sameAddress(connector.watch.master, server?.address)
+    const watch = this.parent.connector?.watch
+    return watch !== undefined && (watch.isFenced || !sameAddress(watch.master, server?.address))
+  }
+}
+
+/**
+ * One INFO behind the durable writes of a tick. Nobody waits for it: its offset is needed only when the master is
+ * replaced before WAIT has answered, to tell whether the successor has these writes.
+ */
+class OffsetProbe {
+  wasSent = false
+  #reply: { readonly socket: object | undefined; readonly text: string } | undefined
+
+  send(redis: Adapter): void {
+    // The handshake has shown that this user may not call INFO.
+    if (redis.status === 'ready' && serverOf(redis.socket)?.runId === undefined) return
+    this.wasSent = true
+    const received = (reply: unknown): void => {
+      this.#reply = { socket: redis.socket, text: String(reply) }
+    }
+    redis.send(ownCommand('info', ['replication'])).then(received, () => {})
+  }
+
+  /** To be called when a write is answered on `socket`. Only a later reply of the same server covers that write. */
+  after(socket: object | undefined): () => HistoryPoint | undefined {
+    const hasOvertaken = this.#reply !== undefined
+    return () => {
+      const runId = serverOf(socket)?.runId
+      if (hasOvertaken || !this.#reply || !runId || serverOf(this.#reply.socket)?.runId !== runId) return undefined
+      const info = parseReplication(this.#reply.text)
+      // A demoted master that has joined its successor counts in the successor's history.
+      return info.role === 'master' || info.history === serverOf(socket)?.replication?.history ? info : undefined
+    }
   }
 }

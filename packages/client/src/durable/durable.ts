@@ -1,8 +1,8 @@
 import type { RedisCommander } from 'ioredis'
 import { LONGEST_TIMER_MS } from '../base/clock.js'
 import { configError, SwitchmasterError } from '../base/errors.js'
-import { type CommandThat, commandIs } from '../commands/traits.js'
-import { commandView, type Method } from '../ioredis/command-view.js'
+import { type ConnectionCommand, specOf } from '../commands/spec.js'
+import { commandView, type Method } from '../ioredis/views.js'
 import { type ReplicaCount, replicaCount } from '../options/once.js'
 import { show } from '../options/show.js'
 import { mayBeUp } from '../sentinels/replica-health.js'
@@ -17,9 +17,7 @@ export interface DurableOptions {
   readonly timeoutMs: number
 }
 
-type ExcludedName = CommandThat<'not-durable'> | 'pipeline'
-
-const isNotDurable = commandIs('not-durable')
+type ExcludedName = ConnectionCommand | 'pipeline'
 
 /** The ioredis commands, each of which resolves once enough replicas have acknowledged it. */
 export type Durable = Omit<RedisCommander, ExcludedName | `${ExcludedName}Buffer`>
@@ -27,8 +25,9 @@ export type Durable = Omit<RedisCommander, ExcludedName | `${ExcludedName}Buffer
 /** Throws `CONFIG_INVALID` where that makes no sense. */
 const readDemand = (
   { replicas, timeoutMs }: DurableOptions,
-  { options: { role }, topology }: DurableWrites['parent'],
+  { redis, topology }: DurableWrites['parent'],
 ): DurableOptions => {
+  const { role } = redis.options
   if (!replicaCount.allows(replicas)) {
     throw configError(`Expected replicas of durable() to be ${replicaCount.expected}, got ${show(replicas)}.`)
   }
@@ -56,7 +55,7 @@ export const durableCommands = (writes: DurableWrites, options: DurableOptions):
     (name: string): Method =>
     (...args) =>
       run(writes, demand, name, args)
-  return commandView(writes.parent, methodOf) as Durable
+  return commandView(writes.parent.client, methodOf) as Durable
 }
 
 const run = (writes: DurableWrites, demand: DurableOptions, name: string, args: readonly unknown[]): unknown => {
@@ -68,7 +67,7 @@ const run = (writes: DurableWrites, demand: DurableOptions, name: string, args: 
       done.catch(() => {})
       // The client has already reported a write that it could not deliver.
       const isOwn = error.code === 'CONFIG_INVALID' || error instanceof DurabilityError
-      if (isOwn) writes.parent.emit('rejected', error, name)
+      if (isOwn) writes.parent.redis.emit('rejected', error, name)
     }
     throw error
   })
@@ -89,7 +88,7 @@ const execute = async (
 ): Promise<unknown> => {
   const plain = name.replace(/Buffer$/, '')
   const command = (plain === 'call' ? String(args[0]) : plain).toLowerCase()
-  if (isNotDurable(command) || command === 'pipeline') {
+  if (specOf({ name: command }).occupiesConnection || command === 'pipeline') {
     throw configError(`durable() does not support the connection command ${command}: call it on the client.`)
   }
   refuseTooMany(writes, demand)

@@ -1,20 +1,154 @@
-import { Redis as IORedis } from 'ioredis'
-import type { Item, Sendable } from './internals.js'
+import { Command, type Redis as IORedis } from 'ioredis'
+import { type Call, specOf } from '../commands/spec.js'
+import type { Resend } from '../options/types.js'
 
-interface Rewritable extends Sendable {
-  toWritable(socket: object): string | Buffer
-  initPromise(): void
+/** The public part of ioredis' `Command`, and the marks that this package adds. */
+export interface Sendable extends Call {
+  readonly promise: Promise<unknown>
+  pipelineIndex?: number | undefined
+  readonly isSettled?: boolean
+  /** Whether it was settled with a successful reply. */
+  readonly isResolved?: boolean
+  getKeys(): Array<string | Buffer>
+  setTimeout?(ms: number): void
+  setReplyContext?(context: unknown): void
+  /** Takes a reply as the server sends it. */
+  resolve(reply: unknown): void
+  reject(error: Error): void
+  /** The stages have seen its issue, so ioredis is resending it if it passes `sendCommand()` again. */
+  isIssued?: boolean
+  /** The client sends it for its own purposes. Tracers do not see it, and `commandTimeout` does not apply. */
+  isOwn?: boolean
+  /** Its node has been chosen, whatever `readFrom` says. */
+  isRouted?: boolean
+  /** The rule that `with()` has given it. */
+  readonly resend?: Resend
 }
 
-/** A new, unsettled command of the same class and with the same arguments. It has no callback and no caller. */
+/** A command in one of ioredis' queues. */
+export interface Item {
+  readonly command: Sendable
+  /** The pipeline that it belongs to. */
+  readonly stream?: unknown
+  /** The database that it is meant for. */
+  readonly select?: number
+}
+
+type Listener = (error: Error | undefined, reply?: unknown) => void
+
+/** The rest of what is used of a `Command`. */
+export interface CommandInternals extends Sendable {
+  readonly isReadOnly?: boolean
+  readonly replyEncoding?: string | null
+  readonly _blockingTimeoutTimer?: NodeJS.Timeout
+  toWritable(socket: object): string | Buffer
+  transformReply(reply: unknown): unknown
+  initPromise(): void
+  listeners?: Listener[]
+}
+
+const inside = (command: Sendable): CommandInternals => command as CommandInternals
+
+/** A command that the client sends for its own purposes. Its rejection is never reported as unhandled. */
+export const ownCommand = (name: string, args: readonly unknown[] = []): Sendable => {
+  const command = new Command(name, [...args] as string[]) as unknown as Sendable
+  command.promise.catch(() => {})
+  command.isOwn = command.isIssued = true
+  return command
+}
+
+/** An unsettled copy of a command, which the client sends as its own. It has no callback and no caller. */
 export const copyOf = (command: Sendable): Sendable => {
-  const { toWritable: _, ...fields } = command as Rewritable
-  const ownState = { callback: undefined, history: undefined, ownResolve: undefined }
-  const copy: Rewritable = Object.create(Object.getPrototypeOf(command))
-  Object.assign(copy, fields, ownState, { args: [...command.args], isTraced: true })
+  const { toWritable: _, ...fields } = inside(command)
+  const ownState = { callback: undefined, history: undefined, listeners: undefined, isOwn: true }
+  const copy: CommandInternals = Object.create(Object.getPrototypeOf(command))
+  Object.assign(copy, fields, ownState, { args: [...command.args] })
   copy.initPromise()
   copy.promise.catch(() => {})
   return copy
+}
+
+const SETTLED: Promise<unknown> = Promise.resolve()
+
+/** An own command with a callback in place of a promise, which costs a fraction of a `Command`. */
+export class Query implements Sendable {
+  readonly name: string
+  /** Strings and Buffers. Only the first can be a key. */
+  readonly args: readonly unknown[]
+  readonly promise: Promise<unknown> = SETTLED
+  readonly bufferMode: boolean
+  readonly isOwn = true
+  readonly isIssued = true
+  isSettled = false
+  isResolved = false
+  readonly #done: Listener
+
+  constructor(name: string, args: readonly unknown[], done: Listener) {
+    this.name = name
+    this.args = args
+    this.bufferMode = args.some(Buffer.isBuffer)
+    this.#done = done
+  }
+
+  resolve(reply: unknown): void {
+    this.#settle(undefined, reply)
+  }
+
+  reject(error: Error): void {
+    this.#settle(error, undefined)
+  }
+
+  toWritable(socket: object): string | Buffer {
+    return Command.prototype.toWritable.call(this, socket)
+  }
+
+  getKeys(): Array<string | Buffer> {
+    return this.name.endsWith('ttl') ? [this.args[0] as string | Buffer] : []
+  }
+
+  #settle(error: Error | undefined, reply: unknown): void {
+    if (this.isSettled) return
+    this.isSettled = true
+    this.isResolved = error === undefined
+    this.#done(error, reply)
+  }
+}
+
+/** Whether an error is the server's reply, and not a timeout or a lost connection. */
+export const isReplyError = (error: unknown): boolean => error instanceof Error && error.name === 'ReplyError'
+
+/**
+ * Calls `listener` just before a command is resolved or rejected, with the reply as the server sent it. Unlike `then()`,
+ * this keeps the order of the replies and leaves an unhandled rejection unhandled. The listener is called again, with
+ * `isSettled` set, if the reply arrives after a timeout.
+ */
+export const onResult = (command: Sendable, listener: Listener): void => {
+  if (inside(command).listeners?.push(listener)) return
+  const { resolve, reject } = command
+  const listeners = [listener]
+  inside(command).listeners = listeners
+  command.resolve = (reply) => {
+    for (const each of listeners) each(undefined, reply)
+    return resolve.call(command, reply)
+  }
+  command.reject = (error) => {
+    for (const each of listeners) each(error)
+    reject.call(command, error)
+  }
+}
+
+/** The same for the first result only. */
+export const onSettled = (command: Sendable, listener: Listener): void =>
+  onResult(command, (error, reply) => command.isSettled || listener(error, reply))
+
+/** Passes a command's successful reply to its caller only when the promise that `until` returns, if any, has resolved. */
+export const delayReply = (command: Sendable, until: () => Promise<void> | undefined): void => {
+  const { resolve } = command
+  command.resolve = (reply) => {
+    const waiting = until()
+    if (waiting) void waiting.then(() => resolve.call(command, reply))
+    else resolve.call(command, reply)
+  }
 }
 
 /** Takes a command out of its pipeline. ioredis writes a pipeline only when it has all of its commands. */
@@ -23,33 +157,57 @@ export const detach = ({ command, select }: Item): Item => {
   return select === undefined ? { command } : { command, select }
 }
 
-type Diverted = Sendable & { ownResolve?: Sendable['resolve'] }
+/** The commands that a pipeline has collected, including its MULTI and EXEC once `exec()` has been called. */
+export const commandsOf = (pipeline: object): readonly Sendable[] => (pipeline as { _queue: Sendable[] })._queue
 
-/** Hands a command's successful replies to `handler`, which passes one on with {@link deliverReply}. */
-export const divertReply = (item: Item, handler: (item: Item, reply: unknown) => void): void => {
-  const command: Diverted = item.command
-  if (command.ownResolve) return
-  command.ownResolve = command.resolve
-  command.resolve = (reply) => handler(item, reply)
+/** How ioredis decodes the strings of a command's reply; nothing if it returns Buffers. */
+export const encodingOf = (command: Sendable): string | null | undefined => inside(command).replyEncoding
+
+/** Keeps `blockingTimeout` from resolving a command with `null` after the server has served it. */
+export const stopBlockingTimeout = (command: Sendable): void => {
+  clearTimeout(inside(command)._blockingTimeoutTimer)
+  Object.assign(command, { setBlockingTimeout: () => {} })
 }
-
-/** Resolves a command, whether or not its replies are diverted. */
-export const deliverReply = (command: Diverted, reply: unknown): void =>
-  (command.ownResolve ?? command.resolve).call(command, reply)
 
 /** The class of a script of `defineCommand`, which identifies that script; `undefined` for every other command. */
 export const definedScriptOf = (command: Sendable): object | undefined =>
-  command.constructor !== IORedis.Command && /^eval(sha)?$/.test(command.name) ? command.constructor : undefined
+  specOf(command).runsScript && command.constructor !== Command && command.name !== 'fcall'
+    ? command.constructor
+    : undefined
 
 /**
  * ioredis writes a defined script as EVAL the first time that it sees a socket, and as EVALSHA from then on. With `cache`
  * in place of the socket, the next write of this command is an EVAL unless the script was written with `cache` before.
  */
 export const writeScriptFor = (command: Sendable, cache: object): void => {
-  const script = command as Rewritable
-  const { toWritable }: Rewritable = Object.getPrototypeOf(command)
-  script.toWritable = () => {
-    script.toWritable = toWritable
+  const { toWritable }: CommandInternals = Object.getPrototypeOf(command)
+  inside(command).toWritable = () => {
+    inside(command).toWritable = toWritable
     return toWritable.call(command, cache)
   }
+}
+
+/** Has `send` write a command in another form. The command keeps its own, which another connection may write too. */
+export const sendAs = (command: Sendable, { name, args }: Call, send: (command: Sendable) => unknown): void => {
+  const { toWritable } = inside(command)
+  const form = Object.create(command, { name: { value: name }, args: { value: args } })
+  inside(command).toWritable = (socket) => Command.prototype.toWritable.call(form, socket)
+  send(command)
+  inside(command).toWritable = toWritable
+}
+
+export interface ScriptSource {
+  readonly lua: string
+  readonly sha: string
+}
+
+const scriptsByClass = new WeakMap<object, ScriptSource>()
+
+/** The script of a command that the client's `defineCommand` has declared `readOnly`; `undefined` for every other command. */
+export const readOnlyScriptOf = (command: Sendable, client: Pick<IORedis, 'scriptsSet'>): ScriptSource | undefined => {
+  if (!inside(command).isReadOnly) return undefined
+  if (!scriptsByClass.has(command.constructor))
+    for (const script of Object.values<ScriptSource & { readonly Command: object }>(client.scriptsSet))
+      scriptsByClass.set(script.Command, script)
+  return scriptsByClass.get(command.constructor)
 }

@@ -1,46 +1,17 @@
+import type { EventEmitter } from 'node:events'
 import type { Socket } from 'node:net'
-import type { RedisOptions } from 'ioredis'
-import type { Resend } from '../options/types.js'
+import { Command, Redis as IORedis, Pipeline, type RedisOptions, ScanStream } from 'ioredis'
+import { notAllowedAutoPipelineCommands } from 'ioredis/built/autoPipelining.js'
+import DataHandler from 'ioredis/built/DataHandler.js'
+import * as eventHandlers from 'ioredis/built/redis/event_handler.js'
+import Script from 'ioredis/built/Script.js'
+import { SwitchmasterError } from '../base/errors.js'
+import type { Item } from './command.js'
 
-/** A command that was written, or waits to be, with what it takes to reject it or to send it again. */
-export interface Item {
-  readonly command: Sendable
-  /** The pipeline that it belongs to. */
-  readonly stream?: unknown
-  /** The database it is meant for. */
-  readonly select?: number
-}
+/** The versions of ioredis that have every member in {@link MEMBERS}. It is the range in package.json. */
+export const SUPPORTED_VERSIONS = '~6.2.0'
 
-/** What is used of ioredis' Command. */
-export interface Sendable {
-  readonly name: string
-  readonly args: readonly unknown[]
-  readonly promise: Promise<unknown>
-  readonly inTransaction?: boolean
-  pipelineIndex?: number | undefined
-  /** Ours: what was said of this one command. */
-  readonly resend?: Resend
-  /** Ours: the session has seen it, and ignores it when it passes again. Set it on a copy of a command, too. */
-  isInSession?: boolean
-  /** Ours: its node has been chosen, and `readFrom` leaves it alone when it passes again. */
-  isRouted?: boolean
-  readonly isSettled?: boolean
-  /** Told of on the tracing channel already. */
-  readonly isTraced?: boolean
-  /** Settled with an answer. */
-  readonly isResolved?: boolean
-  getKeys(): Array<string | Buffer>
-  setTimeout(ms: number): void
-  /** With a reply as it comes from the server. */
-  resolve(reply: unknown): void
-  reject(error: Error): void
-}
-
-/** What `multi()` returns, and what it has collected: MULTI and EXEC among it once `exec()` was called. */
-export interface MultiPipeline {
-  readonly _queue: readonly Sendable[]
-  exec(callback?: (error: null, result: null) => void): Promise<unknown>
-}
+export const NEVER_AUTO_PIPELINED: readonly string[] = notAllowedAutoPipelineCommands
 
 export interface Queue {
   readonly length: number
@@ -53,111 +24,128 @@ export interface Queue {
   toArray(): Item[]
 }
 
+/** A password, or a user name and a password. */
+export type Auth = string | readonly [username: string, password: string | undefined] | undefined
+
+/** What ioredis records about one connection. */
 export interface Condition {
   select: number
+  auth?: Auth
+  /** Whether the handshake or the ready check is still under way. */
   readonly handshake: boolean
   readonly protocol?: number
   subscriber?: unknown
-  /** Whether a WATCH has been written, and nothing that ends it. */
-  readonly watching?: boolean
-  /** What the connection logs on with, or has: a password, or a user name and a password. */
-  auth?: string | readonly [username: string, password: string | undefined] | undefined
 }
 
+/** Matches the replies of one connection to their commands. */
 export interface ReplyHandler {
   returnReply(reply: unknown): void
   returnError(error: Error): void
   returnPush(push: unknown): void
+  shiftCommand(reply: unknown): Item | null
 }
 
-export interface FlushOptions {
-  readonly offlineQueue?: boolean
-  readonly commandQueue?: boolean
-}
-
-/**
- * What of ioredis 6.2 is used beyond its public types: the whole of it, so that an upgrade has one place to look at.
- * A unit test holds it against the installed version.
- */
-export interface Internals {
+/** An ioredis client as the adapter sees it. */
+export interface Internals extends Pick<EventEmitter, 'emit'> {
   readonly status: string
   readonly options: RedisOptions
-  readonly connector: unknown
-  readonly stream: (Pick<Socket, 'bytesRead' | 'writable'> & { readonly readableEnded?: boolean }) | undefined
-  /** Written and not answered yet. */
-  readonly commandQueue: Queue
-  /** Hands the replies of the current connection to their commands. */
+  readonly connector: { readonly stream?: Socket }
+  readonly stream: Socket | undefined
   readonly dataHandler?: ReplyHandler
-  /** Waiting for the connection to be ready. */
+  readonly commandQueue: Queue
   readonly offlineQueue: Queue
-  /** What HELLO, AUTH and SELECT have settled; `handshake` until they and the ready check are through. */
-  readonly condition: Condition | null
-  /** The same of an earlier connection, until the next one is ready: what is to be subscribed to again. */
-  prevCondition?: Condition | null
   /** What was in flight on an earlier connection, until the next one is ready. */
   readonly prevCommandQueue?: Queue | null
-  /** Set while `reconnecting`, a tick after `setStatus('reconnecting')`. */
+  readonly condition?: Condition
+  /** The condition of an earlier connection until the next one is ready. It lists the channels to resubscribe. */
+  readonly prevCondition?: Condition | null
+  readonly maintenanceManager?: { isWritePaused(): boolean } | null
+  /** ioredis sets it just after `setStatus('reconnecting')`. */
   reconnectTimeout: NodeJS.Timeout | null
-  /** Failed attempts since the client was ready last. */
   retryAttempts: number
-  /** Set by `disconnect()`: the next `close` is the end. Left behind where no `close` follows. */
   manuallyClosing: boolean
+  socketTimeoutTimer?: NodeJS.Timeout | undefined
   connect(): Promise<void>
   disconnect(): void
-  /** What `connect()` does, without a word on a tracing channel. */
-  _connect(): Promise<void>
-  sendCommand(command: Sendable): unknown
+  silentEmit(event: 'error', error: unknown): void
   setStatus(status: string, argument?: unknown): void
-  silentEmit(event: 'error', error: Error): void
-  flushQueue(error: Error, options?: FlushOptions): void
-  /** The last step of a connection that has become ready, but for one SELECT. */
-  flushOfflineQueue?(): void
-  /** Asks for INFO until the server has loaded its data. */
+  handleReconnection(error: Error, item: Item): void
+  flushQueue(error: Error, options?: { readonly offlineQueue?: boolean; readonly commandQueue?: boolean }): void
+  flushOfflineQueue(): void
+  commitHandoff(...args: unknown[]): void
+  setSocketTimeout(): void
+  armSocketTimeout(): void
+  /** `connect()` without tracing. */
+  _connect(): Promise<void>
+  /** Sends INFO until the server has loaded its data. */
   _readyCheck(callback: (error: Error | null, info?: object) => void): void
 }
 
-export const internals = (redis: object): Internals => redis as Internals
-
-/** Frees a client's socket at once. Its connector has one a moment before the client itself does. */
-export const destroySocket = (redis: object): void => {
-  const { stream, connector } = redis as { stream?: Socket; connector: { stream?: Socket } }
-  stream?.destroy()
-  connector.stream?.destroy()
+/** The undocumented members of ioredis that this package uses, by the class or module that declares them. */
+export const MEMBERS: Readonly<Record<string, { readonly methods?: string; readonly fields?: string }>> = {
+  Redis: {
+    methods: `sendCommand setStatus handleReconnection flushQueue flushOfflineQueue commitHandoff setSocketTimeout
+      armSocketTimeout silentEmit _connect _readyCheck`,
+    fields: `connector stream dataHandler commandQueue offlineQueue condition select auth handshake protocol subscriber
+      maintenanceManager isWritePaused reconnectTimeout retryAttempts manuallyClosing socketTimeoutTimer firstError`,
+  },
+  Commander: { fields: 'scriptsSet addedBuiltinSet' },
+  Command: {
+    methods: 'toWritable transformReply initPromise setReplyContext setTimeout setBlockingTimeout getKeys',
+    fields: `isSettled isResolved isReadOnly replyEncoding bufferMode callback checkFlag HANDSHAKE_COMMANDS
+      VALID_IN_SUBSCRIBER_MODE _transformer _blockingTimeoutTimer`,
+  },
+  DataHandler: { methods: 'returnReply returnError returnPush shiftCommand' },
+  Pipeline: { fields: 'redis pipelineIndex _queue' },
+  ScanStream: { fields: 'opt' },
+  Script: { fields: 'lua sha Command' },
+  closeHandler: { fields: 'prevCondition prevCommandQueue' },
 }
 
-/** To be done before any attempt that comes sooner: ioredis forgets this timer then, and it fires even after the end. */
-export const cancelReconnect = (redis: Internals): void => {
-  if (redis.reconnectTimeout !== null) clearTimeout(redis.reconnectTimeout)
-  redis.reconnectTimeout = null
-}
+const owners = (): Record<string, unknown> => ({
+  Redis: IORedis,
+  Commander: Object.getPrototypeOf(IORedis),
+  Command,
+  DataHandler,
+  Pipeline,
+  ScanStream,
+  Script,
+  closeHandler: eventHandlers.closeHandler,
+})
 
-/** Ends the waiting for the next attempt, where there is one. */
-export const tryNow = (redis: Internals): void => {
-  if (redis.status === 'reconnecting' && redis.reconnectTimeout !== null) redis.connect().catch(() => {})
-}
+export const namesIn = (list = ''): string[] => list.match(/\w+/g) ?? []
 
-/** To be done when a connection closes: ioredis asks `retryStrategy` next, and gets the answer of `strategy` this once. */
-export const retryOnceBy = (redis: Internals, strategy: NonNullable<RedisOptions['retryStrategy']>): void => {
-  const { options } = redis
-  const { retryStrategy } = options
-  options.retryStrategy = (times) => {
-    Object.assign(options, { retryStrategy })
-    // Not 0 yet: ioredis would conclude from it that `maxRetriesPerRequest` is reached.
-    redis.retryAttempts = 1
-    return strategy(times)
-  }
-}
+/** Most fields exist only on a connected client, so they are looked for in the source of their owner. */
+const missingMembers = (): string[] =>
+  Object.entries(owners()).flatMap(([name, owner]) => {
+    if (typeof owner !== 'function') return name
+    const { prototype } = owner
+    const { methods, fields } = MEMBERS[name] ?? {}
+    // `register` puts a Proxy, which has no source, in the place of a class.
+    const source = [
+      owner,
+      ...Object.values(Object.getOwnPropertyDescriptors(prototype)).map(({ value }) => value),
+    ].join('\n')
+    const code = source.replace(/\/\*.*?\*\/|\s\/\/ [^\n]*/gs, '')
+    const properties = new Set(code.match(/(?<=\.)\w+|\w+(?=:)/g))
+    // A program that is compiled to bytecode has no source to look at.
+    const hasSource = properties.size > 0
+    const missing = [
+      ...namesIn(methods).filter((method) => !(method in prototype)),
+      ...namesIn(fields).filter((field) => hasSource && !properties.has(field)),
+    ]
+    return missing.map((member) => `${name}.${member}`)
+  })
 
-type Hookable = 'setStatus' | 'flushQueue' | 'flushOfflineQueue' | '_readyCheck'
-type Method<Name extends Hookable> = NonNullable<Internals[Name]>
+let missing: readonly string[] | undefined
 
-/** Puts `around` in the place of a method of this one client; it gets the original and its arguments. */
-export const hook = <Name extends Hookable>(
-  redis: Internals,
-  name: Name,
-  around: (base: Method<Name>, ...args: Parameters<Method<Name>>) => void,
-): void => {
-  const base = redis[name]?.bind(redis) as Method<Name>
-  const value = (...args: Parameters<Method<Name>>) => around(base, ...args)
-  Object.defineProperty(redis, name, { value, configurable: true, writable: true })
+/** Throws `IOREDIS_INCOMPATIBLE` if the loaded ioredis lacks a member, without which the client would fail silently. */
+export const checkIoredis = (): void => {
+  missing ??= [...missingMembers(), ...(NEVER_AUTO_PIPELINED ? [] : ['notAllowedAutoPipelineCommands'])]
+  if (missing.length === 0) return
+  throw new SwitchmasterError(
+    'IOREDIS_INCOMPATIBLE',
+    `the installed ioredis lacks ${missing.join(', ')}, which @switchmaster/client needs: it works with ioredis ` +
+      `${SUPPORTED_VERSIONS}, so remove any override or patch that changes its ioredis`,
+  )
 }

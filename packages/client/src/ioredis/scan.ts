@@ -1,9 +1,4 @@
-import type { Sendable } from './internals.js'
-
-interface Observable extends Sendable {
-  setReplyContext(context: unknown): void
-  transformReply(reply: unknown): unknown
-}
+import type { CommandInternals, Sendable } from './command.js'
 
 export interface PageObserver {
   /** ioredis is about to queue or write the command. The last call before the reply is for the connection that replies. */
@@ -14,11 +9,11 @@ export interface PageObserver {
 
 /** Observes a SCAN, HSCAN, SSCAN or ZSCAN, also where its page arrives inside the reply to a pipeline's EXEC. */
 export const observePage = (scan: Sendable, observer: PageObserver): void => {
-  const command = scan as Observable
+  const command = scan as CommandInternals
   const { setReplyContext, transformReply } = command
   command.setReplyContext = function (context) {
     observer.sending()
-    setReplyContext.call(this, context)
+    setReplyContext?.call(this, context)
   }
   command.transformReply = function (reply) {
     const page = transformReply.call(this, reply)

@@ -1,4 +1,4 @@
-import type { Sendable } from '../ioredis/internals.js'
+import type { Sendable } from '../ioredis/command.js'
 import type { JournalLimits } from '../options/loss.js'
 import type { Span } from './bounds.js'
 import type { LostCommand } from './report.js'

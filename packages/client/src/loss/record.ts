@@ -2,7 +2,6 @@ import type { Address } from '../base/address.js'
 import { timeOfDay } from '../base/clock.js'
 import type { ClientSettings } from '../connection/settings.js'
 import { compact, cover, type Span } from './bounds.js'
-import { Floor } from './floor.js'
 import { type Position, reachedIn, type Sample } from './sample.js'
 import { Sampler, type Subscriber } from './sampler.js'
 
@@ -91,5 +90,44 @@ export class WriteRecord implements Subscriber {
     this.#open = span
     this.sampler.request(this)
     return span
+  }
+}
+
+interface Step {
+  /** The offset holds for the replies that follow this many. */
+  readonly replies: number
+  readonly offset: number
+}
+
+/**
+ * An offset that the master had reached before it executed the command whose reply is next. Replies arrive in the order
+ * of the commands, so counting them shows which commands were written after a sample had arrived.
+ */
+export class Floor {
+  offset: number
+  #replies = 0
+  readonly #steps: Step[] = []
+
+  constructor(offset: number) {
+    this.offset = offset
+  }
+
+  /** A sample has arrived while `inFlight` commands had no reply. */
+  raise(offset: number, inFlight: number): void {
+    const replies = this.#replies + inFlight
+    while ((this.#steps.at(-1)?.replies ?? -1) >= replies) this.#steps.pop()
+    if (inFlight === 0) {
+      this.#steps.length = 0
+      this.offset = offset
+    } else this.#steps.push({ replies, offset })
+  }
+
+  /** Counts a reply. One that is not counted, such as an error, only delays the next step. */
+  replied(): void {
+    if (this.#steps.length === 0) return
+    const step = this.#steps[0]
+    if (step === undefined || ++this.#replies < step.replies) return
+    this.offset = step.offset
+    this.#steps.shift()
   }
 }

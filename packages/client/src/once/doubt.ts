@@ -1,11 +1,7 @@
-import type { Sendable } from '../ioredis/internals.js'
+import type { Sendable } from '../ioredis/command.js'
 import { hasAll, isSuccessor, type ReplicationInfo } from '../server/replication.js'
-import type { Doubt, Entry } from './entry.js'
-
-/** What a marker shows: the position of the last write in this history, or that it was missing when `upTo` was the last. */
-export type Progress =
-  | { readonly type: 'known'; readonly done: number }
-  | { readonly type: 'missing'; readonly upTo: number }
+import type { Doubt, Entry } from './backlog.js'
+import type { Progress } from './marker.js'
 
 export type Verdict =
   /** It is not in this history, and the old connection can no longer put it there. */

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
-import type { Internals, ReplyHandler, Sendable } from '../ioredis/internals.js'
-import type { Data } from './entry.js'
-import { isError } from './outcome.js'
+import type { Adapter } from '../ioredis/adapter.js'
+import type { Data } from '../ioredis/stage.js'
+import { encode } from './marker.js'
 
 interface Request {
   readonly count: number
@@ -9,34 +9,20 @@ interface Request {
   readonly done: (replies: readonly unknown[]) => void
 }
 
-/**
- * Stands between ioredis and one socket. What ioredis writes goes to `onCommand`, and the replies to what is sent here
- * stay here until they are passed on. Any other reply goes straight to ioredis.
- */
+/** Writes to one socket in place of ioredis, and collects the replies to what it has requested. */
 export class Wire {
   /** How many replies are outstanding. */
   owed = 0
-  readonly #redis: Internals
   readonly #socket: Socket
   readonly #write: (data: Data) => void
-  readonly #ioredis: Omit<ReplyHandler, 'returnPush'>
   readonly #requests: Request[] = []
   #text = ''
 
-  constructor(redis: Internals, onCommand: (data: Data) => void, onReplies: () => void) {
-    const socket = redis.stream as Socket
-    const handler = redis.dataHandler as ReplyHandler
-    this.#redis = redis
-    this.#socket = socket
-    this.#write = socket.write.bind(socket)
-    this.#ioredis = { returnReply: handler.returnReply.bind(handler), returnError: handler.returnError.bind(handler) }
-    const receive = (reply: unknown): void => this.#receive(reply)
-    Object.assign(handler, { returnReply: receive, returnError: receive })
-    Object.assign(socket, { write: onCommand })
-    // Node.js replaces `write` when the other side ends the connection.
-    socket.once('end', () => Object.assign(socket, { write: onCommand }))
+  constructor(redis: Adapter, onReplies: () => void) {
+    this.#socket = redis.socket as Socket
+    this.#write = redis.takeSocket()
     // ioredis has put its decoder first, so this runs after the replies of each packet.
-    socket.on('data', onReplies)
+    this.#socket.on('data', onReplies)
   }
 
   get isWritable(): boolean {
@@ -53,8 +39,9 @@ export class Wire {
     }
   }
 
-  /** Calls `done` with the next `count` replies that no earlier call has claimed. */
-  expect(count: number, done: Request['done'] = () => {}): void {
+  /** Adds `data`, and calls `done` with the next `count` replies that no earlier request has claimed. */
+  request(data: Data, count: number, done: Request['done'] = () => {}): void {
+    this.add(data)
     this.owed += count
     this.#requests.push({ count, replies: [], done })
   }
@@ -64,39 +51,42 @@ export class Wire {
     if (this.#socket.writableCorked) this.#socket.uncork()
   }
 
-  /** Gives ioredis the reply to its first command. */
-  deliver(command: Sendable, reply: unknown): void {
-    if (this.#isFirst(command)) this.#passOn(reply)
-  }
-
-  /** Takes the first command out of ioredis' queue without a reply. */
-  remove(command: Sendable): void {
-    if (this.#isFirst(command)) this.#redis.commandQueue.shift()
-  }
-
-  /** ioredis empties its queue after a protocol error, before the connection has ended. */
-  #isFirst(command: Sendable): boolean {
-    return this.#redis.commandQueue.peekFront()?.command === command
-  }
-
-  #passOn(reply: unknown): void {
-    if (isError(reply)) this.#ioredis.returnError(reply)
-    else this.#ioredis.returnReply(reply)
+  /** Returns whether the reply belongs to a request. Any other is that of a direct command, or a message. */
+  receive(reply: unknown): boolean {
+    const request = this.#requests[0]
+    if (request === undefined) return false
+    this.owed--
+    if (request.replies.push(reply) === request.count) this.#requests.shift()?.done(request.replies)
+    return true
   }
 
   #writeText(): void {
     if (this.#text !== '') this.#write(this.#text)
     this.#text = ''
   }
+}
 
-  #receive(reply: unknown): void {
-    const request = this.#requests[0]
-    if (request === undefined) this.#passOn(reply)
-    else {
-      this.owed--
-      if (request.replies.push(reply) < request.count) return
-      this.#requests.shift()
-      request.done(request.replies)
-    }
+/**
+ * Ends the lost connections on which a write outside a batch, such as a blocking pop, could still run. The marker cannot
+ * stop those. It takes CLIENT KILL, so it has no effect for a user without that permission.
+ */
+export class OldConnections {
+  /** The filters of CLIENT KILL that match the current connection. An ID alone is used again after a restart. */
+  #current: readonly string[] | undefined
+  readonly #lost = new Set<readonly string[]>()
+
+  opened(wire: Wire): void {
+    this.#current = undefined
+    wire.request(encode('client', 'info'), 1, ([reply]) => {
+      const [, id, address] = /^id=(\d+) addr=(\S+)/.exec(String(reply)) ?? []
+      this.#current = id && address ? ['id', id, 'addr', address] : undefined
+    })
+    for (const filters of this.#lost)
+      wire.request(encode('client', 'kill', ...filters), 1, () => this.#lost.delete(filters))
+  }
+
+  /** The current connection is lost while such a write has no reply. */
+  lost(): void {
+    if (this.#current) this.#lost.add(this.#current)
   }
 }

@@ -1,19 +1,10 @@
-import type { Command, Redis as IORedis } from 'ioredis'
-import { systemClock } from '../base/clock.js'
 import { insidesOf } from '../client.js'
-import { isLogOnAnew } from '../credentials/log-on.js'
-import { internals, type Sendable } from '../ioredis/internals.js'
-import { isOfHandshake } from '../ioredis/own-command.js'
 import type { Options } from '../options/types.js'
 import { Redis } from '../redis.js'
-import { Handover } from './handover.js'
-import type { Handback, Undoing } from './session.js'
+import { type Handback, isFit, judgeReturn } from './handover.js'
 
-type Stream = Parameters<IORedis['sendCommand']>[1]
-
-/** A client of a pool: it knows what its borrower has done to the connection. */
+/** A client of a pool. */
 export class PooledRedis extends Redis {
-  readonly #handover: Handover = new Handover(internals(this), systemClock)
   #ownListeners: ReadonlyMap<string | symbol, readonly unknown[]> = new Map()
 
   constructor(...args: unknown[]) {
@@ -21,46 +12,26 @@ export class PooledRedis extends Redis {
     this.on('error', () => {})
   }
 
-  /** Who listens by now belongs to the pool, and stays. */
+  /** The listeners so far are the pool's own, and survive {@link wipe}. */
   keepListeners(): void {
     this.#ownListeners = new Map(this.eventNames().map((event) => [event, this.listeners(event)]))
   }
 
-  override sendCommand(command: Command, stream?: Stream): unknown {
-    // ioredis sends its own greeting, the first one before this class has its fields.
-    const isGreeting = !(#handover in this) || isOfHandshake(internals(this), command as unknown as Sendable, stream)
-    // A command that the session has seen is being resent.
-    const isNew = !isGreeting && !(command as unknown as Sendable).isInSession && !isLogOnAnew(this, command)
-    if (isNew) this.#handover.sending(command, stream !== undefined)
-    return super.sendCommand(command, stream)
-  }
-
-  /** Whether it is connected, and to the right node. */
   get isFit(): boolean {
-    return this.#handover.isFit
+    return isFit(insidesOf(this))
   }
 
-  /** Whether the borrower has left commands unanswered that end by themselves, such as a write that it has not awaited. */
+  /** Whether the commands that the borrower has left unanswered end by themselves, as an unawaited write does. */
   get canDrain(): boolean {
-    return !this.#handover.isBlocked
+    return !insidesOf(this).session.isBlocked
   }
 
-  /** To be called when it is given back. */
-  verdict(abandoned: boolean): Handback {
-    const { session } = insidesOf(this)
-    const verdict = this.#handover.verdict(abandoned || !session.isOpen)
-    // A pipeline can leave a MULTI open, too.
-    return verdict.type !== 'replace' && session.isInMulti ? { type: 'reset', commands: ['discard'] } : verdict
+  verdict(isAbandoned: boolean): Handback {
+    return judgeReturn(insidesOf(this), isAbandoned)
   }
 
-  /** Resolves with whether that worked, in time. */
-  undo(commands: readonly Undoing[]): Promise<boolean> {
-    return this.#handover.undo(commands, this)
-  }
-
-  /** Forgets the borrower. */
+  /** Removes the borrower's listeners. */
   wipe(): void {
-    this.#handover.wipe()
     for (const event of this.eventNames()) {
       const own = this.#ownListeners.get(event) ?? []
       for (const listener of this.listeners(event)) {
@@ -69,9 +40,9 @@ export class PooledRedis extends Redis {
     }
   }
 
-  /** Cuts it off from whoever still holds it. */
+  /** Ends the connection at once, even if the borrower still uses it. */
   cut(): void {
     this.disconnect()
-    this.stream?.destroy()
+    insidesOf(this).redis.destroySocket()
   }
 }

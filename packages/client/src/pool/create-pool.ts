@@ -39,7 +39,8 @@ export const createPool = (...args: PoolArguments): Pool => {
   template.once('end', () => group.close())
   const make = (): PooledRedis => {
     const client = template.duplicate({ lazyConnect: true }) as Redis as PooledRedis
-    insidesOf(client).loss?.join(group)
+    const { loss } = insidesOf(client)
+    if (loss) loss.group = group
     return client.on('writes-lost', (event: WritesLostEvent) => tellListeners(() => pool.emit('writes-lost', event)))
   }
   const pool: Pool = new Pool(settings, { clock: systemClock, random: Math.random, template, make })

@@ -1,9 +1,20 @@
 import type { Factory } from 'generic-pool'
+import type { Clock } from '../base/clock.js'
+import type { Random } from '../base/random.js'
 import { reconnectDelay } from '../base/reconnect-delay.js'
 import { sleep } from '../base/sleep.js'
 import { within } from '../base/within.js'
 import type { PooledRedis } from './connection.js'
-import type { PoolSurroundings } from './surroundings.js'
+
+/** All that a pool has from outside. The simulation has its own. */
+export interface PoolSurroundings {
+  readonly clock: Clock
+  readonly random: Random
+  /** Never connected: holds the options, and the topology. A pool that closes gets it where no other can be made. */
+  readonly template: PooledRedis
+  /** Makes a client that connects when it is told to. Throws where there can be none now. */
+  readonly make: () => PooledRedis
+}
 
 /** How long an idle connection that is on its way to a new master is waited for before another one is opened. */
 const REVIVE_MS = 1000

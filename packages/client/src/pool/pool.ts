@@ -1,6 +1,7 @@
 import { EventEmitter } from 'eventemitter3'
 import type { Pool as GenericPool } from 'generic-pool'
 import { type Clock, LONGEST_TIMER_MS } from '../base/clock.js'
+import { SwitchmasterError } from '../base/errors.js'
 import { sleep } from '../base/sleep.js'
 import { tellListeners } from '../base/tell-listeners.js'
 import { unlessAborted } from '../base/unless-aborted.js'
@@ -8,11 +9,10 @@ import type { CloseOptions } from '../connection/goodbye.js'
 import type { Redis } from '../redis.js'
 import type { Topology } from '../topology/topology.js'
 import type { PooledRedis } from './connection.js'
-import { poolClosed, poolExhausted, poolTimeout } from './errors.js'
 import type { PoolEvents, PoolStats } from './events.js'
-import { ConnectionFactory } from './factory.js'
+import { ConnectionFactory, type PoolSurroundings } from './factory.js'
+import { undo } from './handover.js'
 import type { PoolSettings } from './options.js'
-import type { PoolSurroundings } from './surroundings.js'
 
 /** Options of {@link Pool.use}. */
 export interface UseOptions {
@@ -173,26 +173,17 @@ export class Pool extends EventEmitter<PoolEvents> {
     stopClock()
     this.#leases.delete(lease)
     const verdict = client.verdict(abandoned)
-    switch (verdict.type) {
-      case 'keep':
-        client.wipe()
-        void this.#pool.release(client)
-        break
-      case 'reset': {
-        const resetting = client.undo(verdict.commands).then((worked) => {
-          if (!worked) return this.#replace(client, false)
-          client.wipe()
-          void this.#pool.release(client)
-        })
-        this.#returning.add(resetting)
-        void resetting.then(() => this.#returning.delete(resetting))
-        break
-      }
-      case 'replace':
-        this.#replace(client, abandoned)
-        break
-      default:
-        verdict satisfies never
+    const keep = (): void => {
+      client.wipe()
+      void this.#pool.release(client)
+    }
+    if (verdict === 'keep') keep()
+    else if (verdict === 'replace') this.#replace(client, abandoned)
+    else {
+      const reset = undo(this.#clock, () => client[verdict]())
+      const resetting = reset.then((worked) => (worked ? keep() : this.#replace(client, false)))
+      this.#returning.add(resetting)
+      void resetting.then(() => this.#returning.delete(resetting))
     }
   }
 
@@ -216,3 +207,33 @@ export class Pool extends EventEmitter<PoolEvents> {
     this.#template.disconnect()
   }
 }
+
+type Load = Pick<PoolStats, 'max' | 'borrowed' | 'waiting'>
+
+const load = ({ max, borrowed, waiting }: Load): string =>
+  `${borrowed} of ${max} connections are in use, and ${waiting} ${waiting === 1 ? 'caller is waiting' : 'callers are waiting'}`
+
+/** `problem` is why no connection can be opened, where that is so. */
+const poolTimeout = (waitedMs: number, now: Load, problem: unknown): SwitchmasterError => {
+  const isBusy = now.borrowed >= now.max
+  const advice = isBusy
+    ? 'release connections sooner, or raise pool.max or pool.acquireTimeoutMs'
+    : `no connection could be opened (${problem instanceof Error ? problem.message : 'none was ready in time'})`
+  return new SwitchmasterError(
+    'POOL_TIMEOUT',
+    `timed out after ${waitedMs} ms waiting for a pool connection: ${load(now)}: ${advice}`,
+    {
+      cause: isBusy ? undefined : problem,
+    },
+  )
+}
+
+const poolExhausted = (maxWaiting: number, now: Load): SwitchmasterError =>
+  new SwitchmasterError(
+    'POOL_EXHAUSTED',
+    `the pool's wait queue is full (pool.maxWaiting is ${maxWaiting}): ${load(now)}: reduce the load, or raise ` +
+      'pool.max',
+  )
+
+const poolClosed = (): SwitchmasterError =>
+  new SwitchmasterError('POOL_CLOSED', 'the pool is closed: create a new one with createPool()')

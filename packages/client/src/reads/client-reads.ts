@@ -1,97 +1,120 @@
 import type { Redis as IORedis } from 'ioredis'
 import { systemClock } from '../base/clock.js'
 import { configError } from '../base/errors.js'
-import { UNKNOWN_TABLE } from '../commands/command-table.js'
-import { commandIs } from '../commands/traits.js'
-import { TopologyConnector } from '../connection/connector.js'
+import { type CommandTable, UNKNOWN_TABLE } from '../commands/command-table.js'
+import { specOf } from '../commands/spec.js'
+import type { TopologyConnector } from '../connection/connector.js'
 import type { Delivery } from '../delivery/delivery.js'
-import { type Commands, commandsThrough, redirect, type Send } from '../delivery/with.js'
-import { internals, type Sendable } from '../ioredis/internals.js'
+import { markWritten } from '../delivery/history.js'
+import type { Adapter } from '../ioredis/adapter.js'
+import type { Sendable } from '../ioredis/command.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
+import type { Send, Stage } from '../ioredis/stage.js'
+import { commandsThrough, redirect, type ViewSend } from '../ioredis/views.js'
 import { checkReadFrom, FROM_OPTIONS, type FromOptions, type ReadFrom, type ResolvedReads } from '../options/reads.js'
 import type { Resolved } from '../options/resolved.js'
 import { show } from '../options/show.js'
-import { changesSession, type Session } from '../session/session.js'
-import type { MasterFacts } from '../topology/master-facts.js'
+import type { Database } from '../session/database.js'
+import type { Session } from '../session/session.js'
+import type { SideConnections } from '../session/shutdown.js'
 import type { After, Demand } from './choose.js'
-import { EarlyReads } from './early-reads.js'
 import { ReadRouter } from './read-router.js'
 import { isReadable } from './readable.js'
 import { isReadableScript } from './scripts.js'
 
-const isScan = commandIs('scans')
+export interface ReadsParts {
+  readonly client: IORedis<ReplyMapping>
+  readonly redis: Adapter
+  readonly session: Session
+  readonly resolved: Resolved
+  /** Both are `undefined` for a client without sentinels. */
+  readonly connector: TopologyConnector | undefined
+  readonly delivery: Delivery | undefined
+}
 
 const checkWrite = (write: unknown): PromiseLike<unknown> => {
   if (typeof (write as PromiseLike<unknown> | null)?.then === 'function') return write as PromiseLike<unknown>
   throw configError(`Expected the after option of from() to be the promise returned by a command, got ${show(write)}.`)
 }
 
-/** What it takes to choose a node: a client without sentinels has one server, and none of this. */
-interface Routing {
-  readonly router: ReadRouter
-  readonly early: EarlyReads
-  readonly delivery: Delivery
-  readonly facts: MasterFacts
+/** A healthy master is connected within this time, so a normal start opens no other connection. */
+const PATIENCE_MS = 250
+const LOOK_INTERVAL_MS = 20
+
+/** One command, or the commands of one pipeline, that was issued before any connection. */
+interface Early {
+  readonly commands: readonly Sendable[]
+  readonly demand: Demand
+  readonly database: Database
 }
 
-/** Decides which commands of a client are reads that another node may answer: for `readFrom`, and for `from()`. */
-export class ClientReads<M extends ReplyMapping> {
-  readonly #client: IORedis<M>
-  readonly #session: Session
-  readonly #reads: ResolvedReads
-  readonly #toMaster: Send
-  readonly #routing: Routing | undefined
-  readonly #views = new Map<ReadFrom, Commands<M>>()
+/**
+ * Decides which commands of a client are reads that another node may answer: for `readFrom`, and for `from()`.
+ *
+ * Commands that are issued before any connection wait for the master in their order, because only a server can tell reads
+ * from writes. If the master stays away, a replica tells that, and the reads move to replicas.
+ */
+export class ClientReads implements Stage, SideConnections {
+  /** Early commands belong to the main connection until they move. */
+  readonly isIdle = true
+  readonly #parts: ReadsParts
+  readonly #reads: ResolvedReads = { from: 'master' }
+  /** A client without sentinels has one server, and no router. */
+  readonly #router: ReadRouter | undefined
+  readonly #sendByOption: ViewSend
+  readonly #views = new Map<ReadFrom, object>()
+  #early: Early[] = []
+  #cancelLook: (() => void) | undefined
 
-  constructor(client: IORedis<M>, session: Session, delivery: Delivery | undefined, resolved: Resolved) {
-    const { sendCommand } = client
-    this.#client = client
-    this.#session = session
-    this.#toMaster = (command, stream) => {
-      // ioredis replays its queues through sendCommand(), which `readFrom` has replaced.
-      command.isRouted = true
-      return Reflect.apply(sendCommand, client, [command, stream])
+  constructor(parts: ReadsParts) {
+    const { client, redis, session, connector, delivery, resolved } = parts
+    this.#parts = parts
+    if (resolved.kind === 'sentinel' && connector && delivery) {
+      if (resolved.role !== 'master') {
+        throw configError(
+          `from() requires a connection to the master, but this client connects to a replica (role: '${resolved.role}').`,
+        )
+      }
+      const { access } = connector
+      const { reads, timing } = resolved
+      this.#reads = reads
+      this.#router = new ReadRouter({
+        client,
+        redis,
+        session,
+        access,
+        timing,
+        toMaster: this.#toMaster,
+        reject: delivery.notSent,
+      })
+      session.shutdown.attach(this)
     }
-    const { connector } = internals(client)
-    if (resolved.kind === 'plain' || !delivery || !(connector instanceof TopologyConnector)) {
-      this.#reads = { from: 'master' }
-      return
-    }
-    if (resolved.role !== 'master') {
-      throw configError(
-        `from() requires a connection to the master, but this client connects to a replica (role: '${resolved.role}').`,
-      )
-    }
-    this.#reads = resolved.reads
-    const router = new ReadRouter({
-      client: client as IORedis,
-      session,
-      access: connector.access,
-      timing: resolved.timing,
-      toMaster: (command) => this.#toMaster(command, undefined),
-      reject: delivery.notSent,
-    })
-    const { facts } = connector.watch
-    const early = new EarlyReads({
-      redis: internals(client),
-      session,
-      ledger: delivery.ledger,
-      router,
-      clock: systemClock,
-      hasFailed: () => connector.lastError !== undefined,
-      isReadable: (command) => this.#isReadable(command, facts),
-    })
-    this.#routing = { router, early, delivery, facts }
-    if (this.#reads.from !== 'master') this.#redirectAll(this.#sendTo(this.#routing, this.#reads))
+    this.#sendByOption = this.#sendTo(this.#reads)
+  }
+
+  issue(command: Sendable, stream: unknown, next: Send): unknown {
+    return command.isRouted || stream !== undefined ? next(command, stream) : this.#sendByOption(command, undefined)
+  }
+
+  /** Makes a pipeline follow `readFrom`, which takes a look at all of its commands together. */
+  route(pipeline: object): object {
+    return redirect(this.#parts.client, this.#sendByOption, pipeline)
   }
 
   /** The commands of the client, with their reads sent to `nodes`. */
-  from(nodes: ReadFrom, options?: FromOptions): Commands<M> {
+  view(nodes: ReadFrom, options?: FromOptions): object {
     const from = checkReadFrom(nodes, 'the first argument of from()')
-    if (options !== undefined) return this.#view(this.#demand(from, options))
-    const view = this.#views.get(from) ?? this.#view({ ...this.#reads, from })
+    const viewFor = (demand: Demand): object => commandsThrough(this.#parts.client, this.#sendTo(demand))
+    if (options !== undefined) return viewFor(this.#demand(from, options))
+    const view = this.#views.get(from) ?? viewFor({ ...this.#reads, from })
     this.#views.set(from, view)
     return view
+  }
+
+  async end(): Promise<void> {
+    this.#cancelLook?.()
+    this.#cancelLook = undefined
+    this.#early = []
   }
 
   #demand(from: ReadFrom, options: FromOptions): Demand {
@@ -113,63 +136,106 @@ export class ClientReads<M extends ReplyMapping> {
     const after = {
       at: Number.POSITIVE_INFINITY,
       settled: Promise.resolve(write).then(acknowledged, acknowledged),
-      isOnMain: internals(this.#client).commandQueue.peekBack()?.command.promise === write,
+      isOnMain: this.#parts.redis.queues.inFlight.peekBack()?.command.promise === write,
     }
     return after
   }
 
-  #view(demand: Demand): Commands<M> {
-    const routing = demand.from !== 'master' || demand.after ? this.#routing : undefined
-    return commandsThrough(this.#client, routing ? this.#sendTo(routing, demand) : this.#toMaster)
+  /** The command of a view has not passed the client's `sendCommand()` yet, which a subclass may have overridden. */
+  readonly #toMaster: Send = (command, stream) => {
+    const { client, redis } = this.#parts
+    command.isRouted = true
+    return command.isIssued ? redis.issue(command, stream) : client.sendCommand(command as never, stream as never)
   }
 
-  #redirectAll(send: Send): void {
-    const client = this.#client
-    const { pipeline } = client
-    Object.assign(client, {
-      sendCommand: send,
-      pipeline: (...args: Parameters<typeof pipeline>) => redirect(client, send, pipeline.apply(client, args)),
-    })
-  }
-
-  #sendTo(routing: Routing, demand: Demand): Send {
+  #sendTo(demand: Demand): ViewSend {
+    const router = this.#router
+    if (router === undefined || (demand.from === 'master' && !demand.after)) return this.#toMaster
     let isReadOnly = false
     return (command, stream, pipeline) => {
-      if (command.isRouted || (stream !== undefined && pipeline === undefined)) return this.#toMaster(command, stream)
+      if (stream !== undefined && pipeline === undefined) return this.#toMaster(command, stream)
       // A pipeline with a write goes to the master whole: it may read what it has written.
-      if (stream === undefined) isReadOnly = this.#mayLeaveMaster([command], demand, routing)
-      else if (pipeline && command.pipelineIndex === 0) isReadOnly = this.#mayLeaveMaster(pipeline, demand, routing)
+      if (stream === undefined) isReadOnly = this.#mayLeaveMaster([command], demand, router)
+      else if (pipeline && command.pipelineIndex === 0) isReadOnly = this.#mayLeaveMaster(pipeline, demand, router)
       if (isReadOnly) {
         command.pipelineIndex = undefined
-        return routing.router.send(command, demand)
+        return router.send(command, demand)
       }
-      if (stream !== undefined || !this.#mustWait(command, demand, routing)) return this.#toMaster(command, stream)
-      return routing.router.send(command, { from: 'master', after: demand.after })
+      if (stream !== undefined || !this.#mustWait(command, demand)) return this.#toMaster(command, stream)
+      return router.send(command, { from: 'master', after: demand.after })
     }
   }
 
+  get #table(): CommandTable {
+    return this.#parts.connector?.watch.facts.commands ?? UNKNOWN_TABLE
+  }
+
   /** The main connection starts a lazy client, rejects what comes after the end, and owns transactions. */
-  #mayLeaveMaster(commands: readonly Sendable[], demand: Demand, { delivery, facts, early }: Routing): boolean {
-    const session = this.#session
-    const { status, condition } = internals(this.#client)
-    if (!session.isOpen || session.isInMulti || delivery.transactions.isUnderWay) return false
-    if (condition?.subscriber && condition.protocol !== 3) return false
-    if (status === 'ready' || (status !== 'wait' && facts.commands !== UNKNOWN_TABLE))
-      return commands.every((command) => this.#isReadable(command, facts))
-    if (demand.from !== 'master' && !demand.after) early.add(commands, demand)
+  #mayLeaveMaster(commands: readonly Sendable[], demand: Demand, router: ReadRouter): boolean {
+    const { session, redis } = this.#parts
+    if (!session.isOpen || !session.executesCommands || session.transactions.isUnderWay) return false
+    if (redis.status === 'ready' || (redis.status !== 'wait' && this.#table !== UNKNOWN_TABLE))
+      return commands.every(this.#isReadable)
+    if (demand.from === 'master' || demand.after) return false
+    this.#early.push({ commands, demand, database: session.database })
+    if (!this.#cancelLook) this.#lookLater(router, systemClock.now() + PATIENCE_MS)
     return false
   }
 
   /** `undefined` while no server has said what its commands do. */
-  #isReadable(command: Sendable, { commands }: MasterFacts): boolean | undefined {
-    if (commands === UNKNOWN_TABLE) return undefined
-    return isReadable(command, commands) || isReadableScript(command, this.#client as IORedis, commands)
+  readonly #isReadable = (command: Sendable): boolean | undefined => {
+    const table = this.#table
+    if (table === UNKNOWN_TABLE) return undefined
+    return isReadable(command, table) || isReadableScript(command, this.#parts.client, table)
   }
 
   /** A read that only the master can answer has to see the write of `after` all the same. */
-  #mustWait({ name, args }: Sendable, { after }: Demand, { facts: { commands } }: Routing): boolean {
-    if (after?.at !== Number.POSITIVE_INFINITY || this.#session.isInMulti || !this.#session.isOpen) return false
-    if (commands === UNKNOWN_TABLE) return isScan(name) || !changesSession(name)
-    return commands.kindOf(name, args[0]) === 'read'
+  #mustWait(command: Sendable, { after }: Demand): boolean {
+    const { session } = this.#parts
+    if (after?.at !== Number.POSITIVE_INFINITY || session.isInMulti || !session.isOpen) return false
+    if (this.#table === UNKNOWN_TABLE) return specOf(command).scans || !specOf(command).changesSession
+    return this.#table.kindOf(command.name, command.args[0]) === 'read'
+  }
+
+  #lookLater(router: ReadRouter, patientUntil: number): void {
+    const { redis, session, connector } = this.#parts
+    this.#cancelLook = systemClock.after(LOOK_INTERVAL_MS, () => {
+      const hasFailed = connector?.lastError !== undefined
+      this.#cancelLook = undefined
+      if (redis.status === 'ready' || !session.isOpen) this.#early = []
+      else if (hasFailed || systemClock.now() >= patientUntil) this.#look(router, hasFailed)
+      if (this.#early.length > 0) this.#lookLater(router, patientUntil)
+    })
+  }
+
+  #look(router: ReadRouter, hasFailed: boolean): void {
+    router.connect()
+    const mayBeRead = (command: Sendable) => !command.isSettled && this.#isReadable(command) !== false
+    this.#early = this.#early.filter(({ commands }) => commands.every(mayBeRead))
+    if (!hasFailed && router.isMasterExpected) return
+    const ready = this.#early.filter(
+      ({ commands, demand }) => commands.every(this.#isReadable) && router.hasReplica(demand),
+    )
+    if (ready.length > 0) this.#move(ready, router)
+  }
+
+  /** Takes early reads out of the offline queue. One that a failover holds is not there yet, and stays for a later look. */
+  #move(ready: readonly Early[], router: ReadRouter): void {
+    const { queues } = this.#parts.redis
+    const items = queues.take('queued')
+    const queued = new Set(items.map(({ command }) => command))
+    const moving = new Set(ready.filter(({ commands }) => commands.every((command) => queued.has(command))))
+    const leaving = new Set([...moving].flatMap(({ commands }) => commands))
+    const staying = items.filter(({ command }) => !leaving.has(command))
+    queues.put('queued', staying)
+    this.#early = this.#early.filter((early) => !moving.has(early))
+    for (const { commands, demand, database } of moving) {
+      for (const command of commands) {
+        markWritten(command)
+        command.isRouted = false
+        command.pipelineIndex = undefined
+        router.send(command, demand, database)
+      }
+    }
   }
 }

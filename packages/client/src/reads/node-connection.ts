@@ -1,16 +1,19 @@
-import type { Redis as IORedis, RedisOptions } from 'ioredis'
+import type { Socket } from 'node:net'
+import { AbstractConnector, type RedisOptions } from 'ioredis'
 import type { Address } from '../base/address.js'
 import { afterReading, type Clock } from '../base/clock.js'
+import type { Call } from '../commands/spec.js'
 import type { Access } from '../connection/access.js'
+import { connectTo } from '../connection/connect-to.js'
 import { closeClient } from '../connection/goodbye.js'
-import { authOf, logOnAnew } from '../credentials/log-on.js'
+import { JoinedWrites } from '../connection/joined-writes.js'
+import { Authentication } from '../credentials/authentication.js'
 import { refusalOf } from '../delivery/retry/refusal.js'
-import { destroySocket, hook, internals, type Sendable } from '../ioredis/internals.js'
-import { sendAs, type WireForm } from '../ioredis/script.js'
-import { takeAll } from '../ioredis/waiting.js'
+import type { Adapter } from '../ioredis/adapter.js'
+import { type Item, type Sendable, sendAs } from '../ioredis/command.js'
+import { SideClient } from '../ioredis/side-client.js'
+import type { Deliver, Status } from '../ioredis/stage.js'
 import { parseReplication, type ReplicationInfo } from '../server/replication.js'
-import { isOwn, NodeClient } from './node-client.js'
-import { NodeConnector } from './node-connector.js'
 import type { Read } from './read.js'
 import { bySha, bySource, isNoScript, isScriptRead, needsMaster } from './scripts.js'
 
@@ -28,9 +31,9 @@ export interface NodeEvents {
   lost(connection: NodeConnection): void
 }
 
-export interface NodeConnectionParts {
-  /** Whose reads they are. */
-  readonly client: IORedis
+interface NodeConnectionParts {
+  /** The client whose reads they are. */
+  readonly parent: Adapter
   /** With the role that the node is to have. */
   readonly access: Access
   readonly clock: Clock
@@ -53,7 +56,8 @@ export class NodeConnection {
   /** The shortest of late. */
   roundTripMs: number = Number.POSITIVE_INFINITY
   readonly #parts: NodeConnectionParts
-  readonly #client: NodeClient
+  readonly #client: SideClient
+  readonly #authentication: Authentication
   #db = 0
   /** What was unanswered when the connection closed. */
   #left: readonly Sendable[] = []
@@ -62,12 +66,22 @@ export class NodeConnection {
   constructor(address: Address, parts: NodeConnectionParts) {
     this.address = address
     this.#parts = parts
-    this.#client = this.#open()
+    this.#client = new SideClient(optionsFor(address, parts))
+    const { adapter } = this.#client
+    this.#authentication = new Authentication(adapter, parts.parent.options)
+    adapter.use([this.#authentication, { reply: this.#reply, status: this.#status }])
+    this.#client.on('error', (error) => {
+      this.problem ??= error
+    })
+    this.#client.connect().then(
+      () => this.ask(),
+      () => {},
+    )
   }
 
   /** How many commands have not been answered yet. */
   get inFlight(): number {
-    return this.#client.commandQueue.length
+    return this.#client.adapter.queues.inFlight.length
   }
 
   get isReady(): boolean {
@@ -76,41 +90,40 @@ export class NodeConnection {
 
   /** The reads that were sent here and that no node has answered. */
   get unanswered(): readonly Read[] {
-    const sent = internals(this.#client)
-      .commandQueue.toArray()
-      .map(({ command }) => command)
+    const sent = this.#client.adapter.queues.in('in-flight').map(({ command }) => command)
     return [...this.#left, ...sent].filter((command): command is Read => 'route' in command && !command.isSettled)
   }
 
   /** The same as a question, without a pass over a long queue. */
   get hasUnanswered(): boolean {
-    const { commandQueue } = internals(this.#client)
-    for (let i = 0; i < commandQueue.length; i++) {
-      const command = commandQueue.peekAt(i)?.command
+    const { inFlight } = this.#client.adapter.queues
+    for (let i = 0; i < inFlight.length; i++) {
+      const command = inFlight.peekAt(i)?.command
       if (command && 'route' in command && !command.isSettled) return true
     }
     return this.#left.some(({ isSettled }) => !isSettled)
   }
 
   /** Sends a read, for the database that it was bound to. */
-  send(command: Read, form: WireForm | undefined = command.route.script && bySha(command, command.route.script)): void {
+  send(command: Read, form: Call | undefined = command.route.script && bySha(command, command.route.script)): void {
     const db = command.route.database.index ?? 0
     command.route.owner = this
     if (db !== this.#db) {
       this.#db = db
       this.#client.select(db).catch(() => this.drop())
     }
-    const { commandTimeout } = this.#parts.client.options
-    if (commandTimeout !== undefined) command.setTimeout(commandTimeout)
-    if (form) sendAs(this.#client, command, form)
-    else this.#client.sendCommand(command as never)
+    const { commandTimeout } = this.#parts.parent.options
+    if (commandTimeout !== undefined) command.setTimeout?.(commandTimeout)
+    const { adapter } = this.#client
+    if (form) sendAs(command, form, () => adapter.issue(command))
+    else adapter.issue(command)
   }
 
   /** Asks the node how far it is, unless it owes that answer already. */
   ask(): boolean {
     if (this.#client.status !== 'ready' || this.#asked) return false
-    const { clock, events, client } = this.#parts
-    logOnAnew(this.#client, client.options).catch((error) => {
+    const { clock, events } = this.#parts
+    this.#authentication.update().catch((error) => {
       this.problem = error
     })
     const askedAt = clock.now()
@@ -132,61 +145,26 @@ export class NodeConnection {
 
   /** Frees the connection at once. */
   drop(): void {
-    if (this.#client.status !== 'end') this.#client.disconnect()
-    destroySocket(this.#client)
+    this.#client.destroy()
   }
 
   /** The same; resolves when the socket is free. */
   close(): Promise<void> {
-    return closeClient(this.#client, 0, this.#parts.clock)
+    return closeClient(this.#client, this.#client.adapter, 0, this.#parts.clock)
   }
 
-  #open(): NodeClient {
-    const { client: parent, access, events } = this.#parts
-    const settings = {
-      ...access.settings,
-      probesReplicas: true,
-      connectTimeoutMs: Math.min(access.settings.connectTimeoutMs, CONNECT_TIMEOUT_MS),
-    }
-    // ioredis calls it with `new`.
-    const Connector = function (this: unknown) {
-      return connector
-    }
-    const connector = new NodeConnector(this.address, { ...access, settings })
-    const client = new NodeClient({
-      ...parent.options,
-      ...settings.secrets(),
-      Connector,
-      db: this.#db,
-      lazyConnect: true,
-      enableReadyCheck: false,
-      // A read that meets a closing socket has to stay here, so that it moves to another node.
-      enableOfflineQueue: true,
-      enableAutoPipelining: false,
-      // A question that waits behind a slow read is no reason to leave the node.
-      commandTimeout: undefined,
-      monitor: false,
-      scripts: undefined,
-      retryStrategy: () => null,
-    } as unknown as RedisOptions & { replyMapping?: 'legacy' })
-    client.onReadFailed = (command, error) => this.#failed(command as Read, error)
-    client.on('error', (error) => {
-      this.problem ??= error
-    })
-    hook(internals(client), 'setStatus', (base, status, argument) => {
-      // What it was made with may have been replaced before the connection stood.
-      if (status === 'connect') Object.assign(internals(client).condition ?? {}, { auth: authOf(parent.options) })
-      if (status === 'close') this.#left = this.#takeUnanswered()
-      base(status, argument)
-      if (status !== 'end') return
-      this.#answered()
-      events.lost(this)
-    })
-    client.connect().then(
-      () => this.ask(),
-      () => {},
-    )
-    return client
+  readonly #reply = (item: Item, reply: unknown, next: Deliver): void => {
+    if (!(reply instanceof Error)) next(item, reply)
+    else if (item.command.isOwn) item.command.reject(reply)
+    // Another node may be able to answer the read.
+    else this.#failed(item.command as Read, reply)
+  }
+
+  readonly #status = (status: Status): void => {
+    if (status === 'closing') this.#left = this.#takeUnanswered()
+    if (status !== 'end') return
+    this.#answered()
+    this.#parts.events.lost(this)
   }
 
   #failed(read: Read, error: Error): void {
@@ -210,20 +188,19 @@ export class NodeConnection {
   }
 
   #takeUnanswered(): readonly Sendable[] {
-    const { commandQueue, offlineQueue } = internals(this.#client)
-    const items = [...takeAll(commandQueue), ...takeAll(offlineQueue)]
-    const commands = items.map(({ command }) => command)
-    for (const command of commands) if (isOwn(command)) command.reject(new Error('the connection was lost'))
+    const { queues } = this.#client.adapter
+    const commands = [...queues.take('in-flight'), ...queues.take('queued')].map(({ command }) => command)
+    for (const command of commands) if (command.isOwn) command.reject(new Error('the connection was lost'))
     return commands.filter(({ isSettled }) => !isSettled)
   }
 
   /** A node that sends something is busy, not silent. */
   #awaitAnswer(): void {
     const { clock, access } = this.#parts
-    const { stream } = internals(this.#client)
-    const received = stream?.bytesRead
+    const { socket } = this.#client.adapter
+    const received = socket?.bytesRead
     this.#asked = afterReading(clock, access.settings.roleTimeoutMs, () => {
-      if (stream?.bytesRead === received) this.#parts.events.stalled(this)
+      if (socket?.bytesRead === received) this.#parts.events.stalled(this)
       else this.#awaitAnswer()
     })
   }
@@ -231,5 +208,53 @@ export class NodeConnection {
   #answered(): void {
     this.#asked?.()
     this.#asked = undefined
+  }
+}
+
+const optionsFor = (address: Address, { parent, access }: NodeConnectionParts): RedisOptions => {
+  const connectTimeoutMs = Math.min(access.settings.connectTimeoutMs, CONNECT_TIMEOUT_MS)
+  const settings = { ...access.settings, probesReplicas: true, connectTimeoutMs }
+  // ioredis calls it with `new`.
+  function Connector(): NodeConnector {
+    return new NodeConnector(address, { ...access, settings })
+  }
+  return {
+    ...parent.options,
+    ...settings.secrets(),
+    Connector,
+    db: 0,
+    enableReadyCheck: false,
+    // A read that meets a closing socket has to stay here, so that it moves to another node.
+    enableOfflineQueue: true,
+    enableAutoPipelining: false,
+    monitor: false,
+    scripts: undefined,
+    retryStrategy: () => null,
+  } as unknown as RedisOptions
+}
+
+/** Connects once, to one node, which has to say that it is what it was taken for. */
+class NodeConnector extends AbstractConnector {
+  readonly #target: Address
+  readonly #access: Access
+  readonly #cancel = new AbortController()
+
+  constructor(target: Address, access: Access) {
+    super(access.settings.disconnectTimeoutMs)
+    this.#target = target
+    this.#access = access
+  }
+
+  override async connect(): Promise<Socket> {
+    this.connecting = true
+    const socket = await connectTo(this.#target, this.#access, this.#cancel)
+    new JoinedWrites(socket, this.#access.settings.joining)
+    this.stream = socket
+    return socket
+  }
+
+  override disconnect(): void {
+    this.#cancel.abort(new Error('the connection is no longer needed'))
+    super.disconnect()
   }
 }

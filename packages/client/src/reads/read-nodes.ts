@@ -1,19 +1,18 @@
-import type { Redis as IORedis } from 'ioredis'
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import type { Access } from '../connection/access.js'
+import type { Adapter } from '../ioredis/adapter.js'
 import { mayBeUp } from '../sentinels/replica-health.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { MasterMarks } from './lag.js'
 import { NodeConnection, type NodeEvents } from './node-connection.js'
-import { ProbeSchedule } from './probe-schedule.js'
 import type { Read } from './read.js'
 import { ReadNode } from './read-node.js'
 
-export interface ReadNodesParts extends Pick<NodeEvents, 'unable'> {
-  /** Whose reads they are. */
-  readonly client: IORedis
+interface ReadNodesParts extends Pick<NodeEvents, 'unable'> {
+  /** The client whose reads they are. */
+  readonly parent: Adapter
   readonly access: Access
   readonly clock: Clock
   /** How often the nodes are asked how far they are. */
@@ -35,6 +34,9 @@ export interface ReadNodesParts extends Pick<NodeEvents, 'unable'> {
 const MOST_OPENED = 3
 const WITHIN_MS = 1000
 
+/** The usual interval of the probes returns this long after the last read with a tighter limit. */
+const TIGHTENED_MS = 10_000
+
 /**
  * One connection to each node that the sentinels name, and each replica's lag, measured against the master's offset. The
  * connection to the master carries the probes, and the few reads that the main connection can no longer take.
@@ -46,14 +48,16 @@ export class ReadNodes {
   readonly #release: () => void
   readonly #marks = new MasterMarks()
   readonly #unfollow: () => void
-  readonly schedule: ProbeSchedule
+  #intervalMs: number
+  #tightenedAt = 0
+  #cancelProbe: () => void = () => {}
   #isClosed = false
   /** Why a connection was lost last. */
   problem: unknown
 
   constructor(parts: ReadNodesParts) {
     this.#parts = parts
-    this.schedule = new ProbeSchedule(parts.clock, parts.intervalMs, () => this.#probe(false))
+    this.#intervalMs = parts.intervalMs
     // After quit() the reads outlive the main connection, and its claim on the sentinels.
     this.#release = parts.access.watcher.retain(parts.access.watch)
     let master = parts.access.watch.master
@@ -104,6 +108,16 @@ export class ReadNodes {
     if (Number.isFinite(acknowledgedAt) && acknowledgedAt > (this.heardAt ?? 0)) this.ask()
   }
 
+  /** Probes often enough to keep reads within this limit, for as long as there are such reads. */
+  tighten(maxLagMs: number): void {
+    const intervalMs = maxLagMs / 4
+    if (intervalMs > this.#intervalMs) return
+    this.#tightenedAt = this.#parts.clock.now()
+    if (intervalMs === this.#intervalMs) return
+    this.#intervalMs = intervalMs
+    this.#scheduleProbe()
+  }
+
   /** Asks all nodes how far they are, except those that owe that answer already. */
   ask(): void {
     // The replicas are asked as soon as the master has answered: what they are held against is as new as can be then.
@@ -114,7 +128,7 @@ export class ReadNodes {
   async close(): Promise<void> {
     this.#isClosed = true
     this.#unfollow()
-    this.schedule.stop()
+    this.#cancelProbe()
     this.#release()
     await Promise.all(this.#connections.map((connection) => connection.close()))
   }
@@ -128,9 +142,16 @@ export class ReadNodes {
     return master && this.#nodes.get(formatAddress(master))
   }
 
+  #scheduleProbe(): void {
+    const { clock, intervalMs } = this.#parts
+    if (clock.now() - this.#tightenedAt > TIGHTENED_MS) this.#intervalMs = intervalMs
+    this.#cancelProbe()
+    this.#cancelProbe = clock.after(this.#intervalMs, () => this.#probe(false))
+  }
+
   #probe(isNewMaster: boolean): void {
     if (this.#isClosed) return
-    this.schedule.restart()
+    this.#scheduleProbe()
     for (const connection of this.#abandoned) if (!connection.hasUnanswered) connection.drop()
     this.#reconcile(isNewMaster)
     this.ask()
@@ -165,12 +186,12 @@ export class ReadNodes {
   }
 
   #open({ host, port }: Address): NodeConnection {
-    const { client, access, clock } = this.#parts
+    const { parent, access, clock } = this.#parts
     const address = { host, port }
     const role = sameAddress(address, access.watch.master) ? 'master' : 'slave'
     const settings = { ...access.settings, role } as const
     return new NodeConnection(address, {
-      client,
+      parent,
       access: { ...access, settings },
       clock,
       events: {
@@ -231,7 +252,7 @@ export class ReadNodes {
     if (node && problem instanceof SwitchmasterError && problem.code === 'MASTER_AUTH_FAILED') {
       node.authFailed(this.#parts.clock.now())
       // The first refusal may only mean that a token has expired. The second is reported, and later ones are not.
-      if (node.authFailures === 2) this.#parts.client.silentEmit('error', problem)
+      if (node.authFailures === 2) this.#parts.parent.emitError(problem)
     }
     node?.lost()
     if (node) this.#reconcile(false)

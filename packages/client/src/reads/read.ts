@@ -1,5 +1,4 @@
-import type { Sendable } from '../ioredis/internals.js'
-import type { ScriptSource } from '../ioredis/script.js'
+import type { ScriptSource, Sendable } from '../ioredis/command.js'
 import type { Database } from '../session/database.js'
 import type { Demand } from './choose.js'
 
@@ -26,13 +25,3 @@ export interface Route {
 export interface Read extends Sendable {
   readonly route: Route
 }
-
-/** Reads that compute much more than they return. Scripts count too, and so do the commands of modules, which have a dot. */
-const EXPENSIVE =
-  /^(?:keys|sort_ro|lcs|stralgo|[sz](?:inter|intercard|union|diff)|geo(?:radius.*|search)|bit(?:count|pos)|(?:eval|evalsha|fcall)(?:_ro)?|.+\..+)$/i
-
-/**
- * Whether a read may be the reason why its node is silent. A server that computes looks like one that is frozen, and
- * retrying such a read at once would stop one node after the other.
- */
-export const isExpensive = ({ name }: Pick<Sendable, 'name'>): boolean => EXPENSIVE.test(name)

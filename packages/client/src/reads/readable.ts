@@ -1,17 +1,12 @@
-import { isBlocking } from '../commands/blocking.js'
 import type { CommandTable } from '../commands/command-table.js'
-import { commandIs } from '../commands/traits.js'
-import type { Sendable } from '../ioredis/internals.js'
-
-type Call = Pick<Sendable, 'name' | 'args'>
-
-const isOfOneServer = commandIs('one-server')
+import { type Call, specOf } from '../commands/spec.js'
 
 const isWord = (arg: unknown, word: string): boolean => String(arg).toLowerCase() === word
 
 /** The forms of a command that hold or report the state of one server, where its other forms do not. */
-const isOneServerForm = ({ name, args }: Call): boolean => {
-  switch (name.toLowerCase()) {
+const isOneServerForm = (call: Call): boolean => {
+  const { args } = call
+  switch (specOf(call).name) {
     case 'ft.aggregate':
     case 'ft.hybrid':
     case 'ft.profile':
@@ -27,5 +22,6 @@ const isOneServerForm = ({ name, args }: Call): boolean => {
 /** Whether any node with the data can answer a command. */
 export const isReadable = (call: Call, table: CommandTable): boolean => {
   const { name, args } = call
-  return table.kindOf(name, args[0]) === 'read' && !isOfOneServer(name) && !isBlocking(name) && !isOneServerForm(call)
+  const { isServerLocal, mayBlock } = specOf(call)
+  return table.kindOf(name, args[0]) === 'read' && !isServerLocal && !mayBlock && !isOneServerForm(call)
 }

@@ -1,37 +1,42 @@
 import type { Redis as IORedis } from 'ioredis'
 import type { CommandTable } from '../commands/command-table.js'
-import { commandIs } from '../commands/traits.js'
-import type { Sendable } from '../ioredis/internals.js'
-import { readOnlyScriptOf, type WireForm } from '../ioredis/script.js'
+import { type Call, specOf } from '../commands/spec.js'
+import { readOnlyScriptOf, type Sendable } from '../ioredis/command.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { DefinedScript, Read } from './read.js'
-
-const readsByScript = commandIs('reads-by-script')
 
 const hasEvalRo = (table: CommandTable): boolean => table.kindOf('eval_ro') === 'read'
 
 /** Without EVAL_RO, a replica lets a script publish, and the master's subscribers would miss the message. */
-export const isReadableScript = (command: Sendable, client: IORedis, table: CommandTable): boolean => {
+export const isReadableScript = (
+  command: Sendable,
+  client: Pick<IORedis, 'scriptsSet'>,
+  table: CommandTable,
+): boolean => {
   const script = readOnlyScriptOf(command, client)
   return script !== undefined && (hasEvalRo(table) || !/publish/i.test(script.lua))
 }
 
 /** Returns the defined script of a read, if any. The source of an EVAL_RO is kept for an EVALSHA_RO on another replica. */
-export const prepareScript = (command: Sendable, client: IORedis, facts: MasterFacts): DefinedScript | undefined => {
-  if (command.name.toLowerCase() === 'eval_ro') facts.scripts.evaluated(String(command.args[0]))
+export const prepareScript = (
+  command: Sendable,
+  client: Pick<IORedis, 'scriptsSet'>,
+  facts: MasterFacts,
+): DefinedScript | undefined => {
+  if (specOf(command).name === 'eval_ro') facts.scripts.evaluated(String(command.args[0]))
   const script = readOnlyScriptOf(command, client)
   return script && { lua: script.lua, sha: script.sha, hasEvalRo: hasEvalRo(facts.commands) }
 }
 
-export const isScriptRead = ({ name, route }: Read): boolean => route.script !== undefined || readsByScript(name)
+export const isScriptRead = (read: Read): boolean => read.route.script !== undefined || specOf(read).runsReadOnlyScript
 
 /** With EVALSHA_RO the server enforces what the program has declared, even on a writable replica. */
-export const bySha = ({ args }: Read, script: DefinedScript): WireForm => ({
+export const bySha = ({ args }: Read, script: DefinedScript): Call => ({
   name: script.hasEvalRo ? 'evalsha_ro' : 'evalsha',
   args: args.with(0, script.sha),
 })
 
-export const bySource = ({ args, route }: Read, lua: string): WireForm => ({
+export const bySource = ({ args, route }: Read, lua: string): Call => ({
   name: route.script?.hasEvalRo === false ? 'eval' : 'eval_ro',
   args: args.with(0, lua),
 })

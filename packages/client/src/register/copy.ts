@@ -1,22 +1,6 @@
-import type { Redis } from 'ioredis'
+import type { Members, RedisClass } from '../ioredis/foreign-commands.js'
 
-export type Members = Record<PropertyKey, unknown>
-
-/** The class `Redis` of some version of ioredis. */
-export interface RedisClass {
-  new (...args: unknown[]): Redis
-  readonly prototype: Members
-  readonly defaultOptions: Members
-  readonly Command: CommandClass
-  createClient(...args: unknown[]): Redis
-}
-
-/** The class `Command` of some version of ioredis. */
-export interface CommandClass {
-  readonly prototype: Members
-  readonly _transformer: { readonly reply: Members }
-  setArgumentTransformer(name: string, transformer: unknown): void
-}
+export type { Members, RedisClass }
 
 /** One installed copy of ioredis. An application often has several. */
 export interface Copy {

@@ -1,8 +1,7 @@
 import type { Redis as IORedis } from 'ioredis'
-import { withoutCopiedConnector } from '../base/own-connector.js'
+import { MAKE_DUPLICATE, withoutCopiedConnector } from '../base/own-connector.js'
+import { ForeignCommands } from '../ioredis/foreign-commands.js'
 import { type Copy, type Members, patchesOf, type RedisClass } from './copy.js'
-import { ForeignCommands } from './foreign-commands.js'
-import { acceptInstances } from './instances.js'
 import type { Notices } from './notices.js'
 import { differingDefaults, route } from './routing.js'
 import { Subclasses } from './subclasses.js'
@@ -108,18 +107,26 @@ const classFor = (
       super(...adapt(given))
     }
 
-    /** As in ioredis, the duplicate of a subclass's client is not made by the subclass, whose constructor may take anything. */
     override duplicate(override?: Members): never {
       if (override && 'sentinels' in override && !override.sentinels)
         return new copy.Original(withoutCopiedConnector({ ...this.options, ...override })) as never
-      if (this.constructor === Redis) return super.duplicate(override) as never
-      Object.defineProperty(this, 'constructor', { value: Redis, configurable: true })
-      try {
-        return super.duplicate(override) as never
-      } finally {
-        Reflect.deleteProperty(this, 'constructor')
-      }
+      return super.duplicate(override) as never
     }
   }
+  // As in ioredis, the duplicate of a subclass's client is not made by the subclass.
+  Object.defineProperty(Redis.prototype, MAKE_DUPLICATE, { value: (options: Members) => new Redis(options) })
   return Redis as unknown as RedisClass
+}
+
+const inherits = (value: unknown, Class: unknown): boolean => Function.prototype[Symbol.hasInstance].call(Class, value)
+
+/** Makes `value instanceof Theirs` hold for the instances of `Ours` too. Subclasses of `Theirs` keep the usual test. */
+const acceptInstances = (Theirs: unknown, Ours: unknown): void => {
+  if (typeof Theirs !== 'function' || Theirs === Ours) return
+  Object.defineProperty(Theirs, Symbol.hasInstance, {
+    configurable: true,
+    value(this: { readonly prototype: unknown }, value: unknown): boolean {
+      return inherits(value, this) || (this.prototype === Theirs.prototype && inherits(value, Ours))
+    },
+  })
 }

@@ -1,10 +1,8 @@
 import type { Redis as IORedis } from 'ioredis'
 import type { Clock } from '../base/clock.js'
-import { keepLoggedOn } from '../credentials/log-on.js'
+import { Authentication } from '../credentials/authentication.js'
 import { SecretsKeeper } from '../credentials/secrets-keeper.js'
-import { destroySocket } from '../ioredis/internals.js'
-import { guardPushes } from '../ioredis/push-guard.js'
-import { Untraced } from '../ioredis/untraced.js'
+import { SideClient } from '../ioredis/side-client.js'
 import type { Secrets } from '../options/resolved.js'
 import type { CredentialsProvider, Timing } from '../options/types.js'
 import { isLogOnRefusal } from './errors.js'
@@ -56,14 +54,12 @@ export const createSentinelClient = (
   { readSecrets, sentinelCredentials, connectTimeoutMs, timing }: SentinelSettings,
   clock: Clock,
 ): SentinelClient => {
-  guardPushes()
   const secrets = new SecretsKeeper(() => shown(readSecrets(), servername), sentinelCredentials)
-  const client = new Untraced({
+  const options = {
     host,
     port,
     ...secrets.latest,
     protocol: 3,
-    lazyConnect: true,
     retryStrategy: () => null,
     enableReadyCheck: false,
     enableOfflineQueue: false,
@@ -71,16 +67,17 @@ export const createSentinelClient = (
     disableClientInfo: true,
     maintNotifications: 'disabled',
     connectTimeout: connectTimeoutMs,
-  })
-  keepLoggedOn({
-    client,
+  } as const
+  // A failed renewal is retried, and the next connection reports what is wrong.
+  const renewal = {
     secrets,
     clock,
     intervalMs: timing.secretsIntervalMs,
-    // It is tried again, and the next connection tells what is wrong.
     report: () => {},
     isInTransaction: () => false,
-  })
+  }
+  const client = new SideClient(options)
+  client.adapter.use([new Authentication(client.adapter, client.options, renewal)])
   const ended = new AbortController()
   let failure: unknown
   client.on('error', (error) => {
@@ -117,9 +114,7 @@ export const createSentinelClient = (
     },
     destroy() {
       ended.abort()
-      // One that has ended would start a timer for a socket that is closed already.
-      if (client.status !== 'end') client.disconnect()
-      destroySocket(client)
+      client.destroy()
     },
   }
 }

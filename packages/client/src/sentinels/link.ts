@@ -1,4 +1,4 @@
-import { afterSteps, type Clock } from '../base/clock.js'
+import { afterSteps, type Clock, queueMicrotask } from '../base/clock.js'
 import type { SwitchmasterError } from '../base/errors.js'
 import type { Random } from '../base/random.js'
 import type { Reading } from '../base/reading.js'

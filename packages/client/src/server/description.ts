@@ -79,3 +79,12 @@ export const describeServer = (address: Address, sections: readonly unknown[]): 
     abilities: abilitiesOf(version),
   }
 }
+
+const servers = new WeakMap<object, ServerDescription>()
+
+export const rememberServer = (socket: object, server: ServerDescription): void => {
+  servers.set(socket, server)
+}
+
+/** `undefined` for the sockets of a client without sentinels. */
+export const serverOf = (socket: object | undefined): ServerDescription | undefined => socket && servers.get(socket)

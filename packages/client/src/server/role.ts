@@ -3,8 +3,6 @@ import { describeServer, helloField, INFO_SECTIONS, type ServerDescription } fro
 import type { Commands } from './exchange.js'
 import type { SideConnection } from './side-connection.js'
 
-export type { Login as LogOn } from './side-connection.js'
-
 /** The role that a server reports. */
 export type Role = 'master' | 'slave' | 'sentinel'
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { formatAddress, sameAddress } from '../base/address.js'
 import { SwitchmasterError } from '../base/errors.js'
-import type { Sendable } from '../ioredis/internals.js'
+import type { Sendable } from '../ioredis/command.js'
 import { observePage, type PageReader } from '../ioredis/scan.js'
 import type { ServerDescription as Server } from '../server/description.js'
 

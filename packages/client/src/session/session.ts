@@ -1,60 +1,64 @@
-import type { Clock } from '../base/clock.js'
-import { commandsThat } from '../commands/traits.js'
-import { serverOf } from '../connection/server-identity.js'
-import { authOf } from '../credentials/log-on.js'
+import { type Clock, queueMicrotask } from '../base/clock.js'
+import { type CommandTable, changesData } from '../commands/command-table.js'
+import { specOf } from '../commands/spec.js'
+import { authOf } from '../credentials/authentication.js'
 import type { SecretsKeeper } from '../credentials/secrets-keeper.js'
-import { hook, type Internals, type Sendable } from '../ioredis/internals.js'
-import { onReply } from '../ioredis/on-reply.js'
-import { isOfHandshake } from '../ioredis/own-command.js'
-import { ReadyHandler } from '../ioredis/ready-handler.js'
+import type { Adapter } from '../ioredis/adapter.js'
+import { type Item, isReplyError, onResult, onSettled, type Sendable } from '../ioredis/command.js'
+import type { Deliver, Send, Stage, Status } from '../ioredis/stage.js'
+import { serverOf } from '../server/description.js'
 import type { LoadedScripts } from '../server/loaded-scripts.js'
 import { Cursors } from './cursors.js'
 import { Database, indexOf, selectedByTransaction } from './database.js'
 import { Shutdown } from './shutdown.js'
-
-const NAMES = ['select', 'multi', 'exec', 'discard', 'reset', 'script', 'eval', 'eval_ro', 'auth', 'client', 'quit']
-const SESSION_COMMANDS: ReadonlySet<string> = new Set([...NAMES, ...commandsThat('scans')])
-
-/** The one question that every command is asked. */
-export const changesSession = (name: string): boolean => SESSION_COMMANDS.has(name.toLowerCase())
+import { type Transaction, Transactions, transactionOf, type Watch, watchOf } from './transactions.js'
 
 export interface SessionParts {
-  readonly redis: Internals
+  readonly redis: Adapter
   readonly clock: Clock
-  /** Both are `undefined` for a client without sentinels, which reconnects as ioredis does. */
-  readonly scripts: LoadedScripts | undefined
-  readonly secrets: SecretsKeeper | undefined
+  readonly commands: () => CommandTable
+  /**
+   * Defined for a client with sentinels. Its next connection gets these, it drops a command that times out before it is
+   * written, and it discards a MULTI that has timed out. Any other client does as ioredis does.
+   */
+  readonly restored: { readonly scripts: LoadedScripts; readonly secrets: SecretsKeeper } | undefined
 }
 
-const isReplyError = (error: Error | undefined): boolean => error?.name === 'ReplyError'
+type Bound = Sendable & { database?: Database }
+
+/** The database that a command of the application was issued for. */
+export const databaseOf = (command: Bound): number | undefined => command.database?.index
+
+const isOk = (reply: unknown): boolean => !(reply instanceof Error) && String(reply) === 'OK'
+
+/** Whether a result shows that the server has executed its command, even if the reply is lost. */
+const hasRun = (error: Error | undefined): boolean => !error || ('outcome' in error && error.outcome === 'executed')
 
 /**
- * What a program has established on its client, in the order in which it issued its commands: the state that one
- * connection to a master that stays would have. Every connection of the client takes its state from here.
+ * The state that the application has established with its commands, as one uninterrupted connection would have it. A
+ * command is bound to that state when it is issued. The server's answer then confirms or withdraws its change.
  */
-export class Session {
+export class Session implements Stage {
   readonly shutdown: Shutdown
-  readonly cursors: Cursors = new Cursors(() => serverOf(this.#parts.redis.stream))
-  readonly #parts: SessionParts
-  readonly #readyHandler: ReadyHandler
+  readonly transactions: Transactions
+  readonly cursors: Cursors = new Cursors(() => serverOf(this.#redis.socket))
+  readonly #redis: Adapter
+  readonly #restored: SessionParts['restored']
   readonly #configuredName: string | undefined
-  #isRenamed = false
+  /** The subscriptions and blocking commands without a result, wherever they wait. */
+  readonly #lasting = new Set<Sendable>()
   #database: Database
-  /** What has been issued since MULTI and takes effect with EXEC; `undefined` outside MULTI. */
-  #queued: { readonly selects: number[]; readonly scriptEffects: Array<() => void> } | undefined
+  #isRenamed = false
+  #isAltered = false
+  #isWatchedOnServer = false
 
-  constructor(parts: SessionParts) {
-    const { redis, clock } = parts
-    this.#parts = parts
+  constructor({ redis, clock, commands, restored }: SessionParts) {
+    this.#redis = redis
+    this.#restored = restored
     this.#database = new Database(Number(redis.options.db ?? 0))
     this.#configuredName = redis.options.connectionName
     this.shutdown = new Shutdown(clock)
-    this.#readyHandler = new ReadyHandler(redis)
-    hook(redis, 'setStatus', (base, status, argument) => {
-      base(status, argument)
-      this.shutdown.statusChanged(status)
-      if (status === 'end') this.#queued = undefined
-    })
+    this.transactions = new Transactions((command) => changesData(commands(), command))
   }
 
   /** The database of a command that is issued now. Each SELECT makes a new object. */
@@ -68,134 +72,226 @@ export class Session {
 
   /** Whether a command that is issued now would be queued by MULTI. */
   get isInMulti(): boolean {
-    return this.#queued !== undefined
+    return this.transactions.open !== undefined
+  }
+
+  /** Whether the main connection would execute an ordinary command that is issued now, and not queue or reject it. */
+  get executesCommands(): boolean {
+    return !this.isInMulti && !this.#redis.isResp2Subscriber
+  }
+
+  /** Whether the server watches keys for the application, going by its replies on the current connection. */
+  get isWatchedOnServer(): boolean {
+    return this.#isWatchedOnServer
+  }
+
+  /** Whether the application has a subscription, or has asked for one. */
+  get isSubscribed(): boolean {
+    return this.#redis.isSubscriber || [...this.#lasting].some((command) => specOf(command).subscription)
+  }
+
+  /** Whether a command may be waiting for data. */
+  get isBlocked(): boolean {
+    return [...this.#lasting].some((command) => specOf(command).mayBlock)
+  }
+
+  /** Whether the application has tried to change the user, the database, the name or another setting of the connection. */
+  get isAltered(): boolean {
+    return this.#isAltered
   }
 
   /** The options that commands have changed, as they were configured: a duplicate starts a session of its own. */
   get configured(): object {
-    return { ...this.#parts.secrets?.overridden, ...(this.#isRenamed ? { connectionName: this.#configuredName } : {}) }
+    const name = this.#isRenamed ? { connectionName: this.#configuredName } : {}
+    return { ...this.#restored?.secrets.overridden, ...name }
   }
 
-  /** Records a command for which {@link changesSession} holds. Commands pass again when they are resent. */
-  issue(command: Sendable, stream: unknown): void {
-    if (command.isInSession) return
-    command.isInSession = true
-    if (this.#readyHandler.hasIssued(command) || this.#parts.redis.status === 'end') return
-    const name = command.name.toLowerCase()
-    switch (name) {
-      case 'select':
-        if (!isOfHandshake(this.#parts.redis, command, stream)) this.#select(command)
-        break
-      case 'multi':
-        this.#queued ??= { selects: [], scriptEffects: [] }
-        break
-      case 'exec':
-      case 'discard':
-        this.#endTransaction(command)
-        break
-      case 'reset':
-        this.#queued = undefined
-        this.#changeDatabase(command, (error) => (error ? undefined : 0))
-        break
-      case 'script':
-      case 'eval':
-      case 'eval_ro':
-        this.#cacheScript(command, name)
-        break
-      case 'scan':
-      case 'hscan':
-      case 'sscan':
-      case 'zscan':
-        this.cursors.guard(command)
-        break
-      case 'auth':
-        this.#authenticate(command)
-        break
-      case 'client':
-        this.#rename(command)
-        break
-      case 'quit':
-        this.shutdown.quit(command, stream !== undefined)
-        break
+  issue(command: Bound, stream: unknown, next: Send): unknown {
+    const { changesSession, mayBlock, subscription } = specOf(command)
+    command.database = this.#database
+    if (changesSession || this.transactions.isUnderWay) this.#record(command, stream)
+    if (mayBlock || subscription === 'subscribe') {
+      this.#lasting.add(command)
+      onSettled(command, () => this.#lasting.delete(command))
     }
+    return next(command, stream)
+  }
+
+  reply(item: Item, reply: unknown, next: Deliver): void {
+    if (specOf(item.command).changesSession) this.#answered(item.command, reply)
+    next(item, reply)
+  }
+
+  status(status: Status): void {
+    this.shutdown.statusChanged(status)
+    if (status === 'closing') this.#isWatchedOnServer = false
+    if (status === 'end') this.transactions.reset()
+  }
+
+  /** Gives up a transaction of which a part is lost, and with it the SELECT commands that it has queued. */
+  break(transaction: Transaction): void {
+    this.transactions.break(transaction)
+    if (transaction.selects) this.#correctDatabase()
+  }
+
+  #record(command: Sendable, stream: unknown): void {
+    const { name, scans, altersConnection } = specOf(command)
+    if (this.#redis.status === 'end') return
+    if (name === 'quit') this.shutdown.quit(command, stream !== undefined)
+    const isHandshake = this.#redis.isHandshake(command, stream)
+    if (!isHandshake) {
+      this.#bind(command)
+      this.#isAltered ||= altersConnection || (name === 'client' && !isClientQuery(command))
+    }
+    if (scans) this.cursors.guard(command)
+    else if (name === 'select' && !isHandshake) this.#select(command)
+    else if (name === 'reset') this.#changeDatabase(command, (error) => (error ? undefined : 0))
+    else if (name === 'script' || name === 'eval' || name === 'eval_ro') this.#cacheScript(command, name)
+    else if (name === 'auth' && !transactionOf(command)) this.#authenticate(command)
+    else if (name === 'client' && !transactionOf(command)) this.#rename(command)
+  }
+
+  #answered(command: Sendable, reply: unknown): void {
+    const { name, control } = specOf(command)
+    // EXEC or DISCARD without MULTI fails and leaves a WATCH in place. Inside MULTI, UNWATCH and SELECT reply QUEUED.
+    const endsWatch = control === 'end' && !(reply instanceof Error && reply.message.includes('without MULTI'))
+    if (endsWatch || (control === 'reset' && !(reply instanceof Error))) this.#isWatchedOnServer = false
+    else if ((control === 'watch' || control === 'unwatch') && isOk(reply))
+      this.#isWatchedOnServer = control === 'watch'
+    else if (name === 'select' && isOk(reply)) {
+      // Without sentinels, a connection that replaces one with an open MULTI starts in the database that was queued.
+      const transaction = transactionOf(command) ?? (this.#restored ? undefined : this.transactions.open)
+      if (transaction) transaction.selected = indexOf(command.args)
+    }
+  }
+
+  #bind(command: Sendable): void {
+    const role = this.transactions.issue(command)
+    const transaction = transactionOf(command) as Transaction
+    if (role === 'watch') this.#confirmWatch(command, watchOf(command) as Watch)
+    else if (role === 'begin') this.#confirmMulti(command, transaction)
+    else if (role === 'end') this.#end(transaction, command)
+  }
+
+  #end(transaction: Transaction, end: Sendable): void {
+    const { onExecuted } = transaction
+    this.#selectWith(transaction, end)
+    if (!onExecuted) return
+    onResult(end, (error, reply) => {
+      if (error ? hasRun(error) : Array.isArray(reply)) for (const apply of onExecuted) apply()
+    })
+  }
+
+  #confirmWatch(command: Sendable, watch: Watch): void {
+    let hasFailed = false
+    onResult(command, (error) => {
+      // A WATCH that was written may have taken effect. If its connection is lost, the next EXEC must not run.
+      if (hasFailed || !error || (!isReplyError(error) && (watch.connection || this.#willStillRun(command)))) return
+      hasFailed = true
+      this.transactions.watchFailed(watch)
+    })
+  }
+
+  #confirmMulti(multi: Sendable, transaction: Transaction): void {
+    onResult(multi, (error) => {
+      if (!error || transaction !== this.transactions.open || this.#willStillRun(multi)) return
+      // The commands that are issued before the caller can know still belong to the transaction.
+      queueMicrotask(() => {
+        if (this.transactions.multiFailed(transaction))
+          this.#selectWith(transaction, transaction.commands.at(-1) as Sendable)
+      })
+    })
+  }
+
+  /** ioredis itself sends a command even after it has timed out. */
+  #willStillRun(command: Sendable): boolean {
+    return this.#restored === undefined && this.#redis.queues.includes(command)
   }
 
   #select(command: Sendable): void {
     const index = indexOf(command.args)
-    if (this.#queued) {
-      if (index !== undefined) this.#queued.selects.push(index)
-      return
-    }
-    // A SELECT that timed out, or lost its connection, still counts once ioredis has taken it over.
-    const wasTaken = () => this.#parts.redis.condition?.select === index
-    this.#changeDatabase(command, (error) => (!error || (!isReplyError(error) && wasTaken()) ? index : undefined))
+    const transaction = transactionOf(command)
+    if (transaction === undefined) {
+      // A SELECT that timed out, or lost its connection, still counts once ioredis has taken it over.
+      const counts = (error: Error | undefined) => !error || (!isReplyError(error) && this.#redis.database === index)
+      this.#changeDatabase(command, (error) => (counts(error) ? index : undefined))
+    } else if (index !== undefined) transaction.selects = [...(transaction.selects ?? []), index]
   }
 
-  #endTransaction(command: Sendable): void {
-    const { selects = [], scriptEffects = [] } = this.#queued ?? {}
-    this.#queued = undefined
-    if (selects.length > 0) this.#changeDatabase(command, (_error, reply) => selectedByTransaction(selects, reply))
-    if (scriptEffects.length === 0) return
-    onReply(command, (_error, reply) => {
-      if (Array.isArray(reply)) for (const apply of scriptEffects) apply()
-    })
+  /** Binds later commands to the database that a transaction has left selected when `last` has its result. */
+  #selectWith(transaction: Transaction, last: Sendable): void {
+    const { selects } = transaction
+    if (selects) this.#changeDatabase(last, (_, reply) => selectedByTransaction(selects, reply) ?? transaction.selected)
   }
 
-  /** Binds later commands to the database that `command` turns out to select. */
-  #changeDatabase(command: Sendable, selected: (error: Error | undefined, reply: unknown) => number | undefined): void {
+  /** Binds later commands to the database that `command` turns out to select. A reply after a timeout corrects it. */
+  #changeDatabase(command: Sendable, selected: (error?: Error, reply?: unknown) => number | undefined): void {
     const previous = this.#database
     const next = new Database()
-    this.#database = next
-    onReply(command, (error, reply) => {
-      const index = selected(error, reply)
+    const settle = (index: number | undefined): void => {
       if (index === undefined) next.inherit(previous)
       else next.settle(index)
-      if (index === undefined || command.name.toLowerCase() !== 'select') void next.known.then(() => this.#correct())
+      if (index === undefined || specOf(command).name !== 'select') void next.known.then(() => this.#correctDatabase())
+    }
+    this.#database = next
+    if (command.isSettled) settle(selected())
+    onResult(command, (error, reply) => {
+      if (!command.isSettled || !error || isReplyError(error) || hasRun(error)) settle(selected(error, reply))
     })
   }
 
-  /** ioredis believes every SELECT that it has sent, even a discarded one, and would reconnect to that database. */
-  #correct(): void {
-    const { condition } = this.#parts.redis
+  /** ioredis believes every SELECT that it has sent, even a discarded one, and would reconnect and resend to that database. */
+  #correctDatabase(): void {
     const { index } = this.#database
-    if (condition && index !== undefined && !this.#queued?.selects.length) condition.select = index
+    const { open } = this.transactions
+    if (index !== undefined && (!open?.selects || open.isBroken)) this.#redis.database = index
+    for (const item of this.#redis.queues.all) {
+      if (!transactionOf(item.command)) Object.assign(item, { select: databaseOf(item.command) ?? item.select })
+    }
   }
 
   /** Waits for the reply: a new connection must not find the effect of a command that is still held. */
   #cacheScript(command: Sendable, name: string): void {
-    const { scripts } = this.#parts
+    const scripts = this.#restored?.scripts
     if (!scripts) return
     const apply = () => (name === 'script' ? scripts.called(command.args) : scripts.evaluated(String(command.args[0])))
-    if (this.#queued) this.#queued.scriptEffects.push(apply)
-    else {
+    const transaction = transactionOf(command)
+    if (transaction) {
+      transaction.onExecuted ??= []
+      transaction.onExecuted.push(apply)
+    } else {
       // The server caches a script that fails while it runs, too.
-      onReply(command, (error) => (!error || (name !== 'script' && isReplyError(error))) && apply())
+      onResult(command, (error) => (hasRun(error) || (name !== 'script' && isReplyError(error))) && apply())
     }
   }
 
   #authenticate(command: Sendable): void {
-    const { redis, secrets } = this.#parts
+    const redis = this.#redis
+    const secrets = this.#restored?.secrets
     const args = command.args.map(String)
-    // The handshake and the rotation of secrets send what the connection already has on record.
-    const isOwn = args.join('\n') === [redis.condition?.auth].flat().join('\n')
-    if (!secrets || this.isInMulti || isOwn) return
+    // The handshake sends what the connection already has on record.
+    if (!secrets || args.join('\n') === [redis.auth].flat().join('\n')) return
     const [password = '', username] = args.reverse()
-    onReply(command, (error) => {
+    onResult(command, (error) => {
       if (error) return
       secrets.override(redis.options, { username, password })
-      if (redis.condition) redis.condition.auth = authOf(redis.options)
+      redis.auth = authOf(redis.options)
     })
   }
 
   #rename(command: Sendable): void {
-    const { redis, secrets } = this.#parts
-    if (!secrets || this.isInMulti || String(command.args[0]).toLowerCase() !== 'setname') return
+    const { status, options } = this.#redis
+    if (!this.#restored || String(command.args[0]).toLowerCase() !== 'setname') return
     const connectionName = String(command.args[1])
-    if (redis.status !== 'ready' && connectionName === redis.options.connectionName) return
-    onReply(command, (error) => {
+    if (status !== 'ready' && connectionName === options.connectionName) return
+    onResult(command, (error) => {
       if (error) return
       this.#isRenamed = true
-      Object.assign(redis.options, { connectionName })
+      Object.assign(options, { connectionName })
     })
   }
 }
+
+/** Whether a CLIENT command only reads, or only concerns other connections. */
+const isClientQuery = ({ args }: Sendable): boolean =>
+  /^(?:id|info|list|getname|kill|unblock|pause|unpause|getredir)$/i.test(String(args[0]))

@@ -1,6 +1,6 @@
-import type { Clock } from '../base/clock.js'
+import { type Clock, queueMicrotask } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
-import type { Sendable } from '../ioredis/internals.js'
+import { delayReply, onResult, type Sendable } from '../ioredis/command.js'
 
 /** Connections that a client opens beside its main one: for replica reads, or for durable writes. */
 export interface SideConnections {
@@ -56,20 +56,15 @@ export class Shutdown {
     if (this.#state !== 'open') return
     if (!isInPipeline) for (const side of this.#sides) side.beforeQuit?.()
     this.#state = 'quitting'
-    const { resolve, reject } = command
-    command.resolve = (reply) => {
+    onResult(command, (error) => error && this.#state === 'quitting' && this.#quitFailed())
+    delayReply(command, () => {
       this.#isAnsweringQuit = true
       queueMicrotask(() => {
         this.#isAnsweringQuit = false
       })
       const drained = this.#drain(Number.POSITIVE_INFINITY)
-      if (this.#sides.length === 0) resolve.call(command, reply)
-      else void drained.then(() => resolve.call(command, reply))
-    }
-    command.reject = (error) => {
-      if (this.#state === 'quitting') this.#quitFailed()
-      reject.call(command, error)
-    }
+      return this.#sides.length === 0 ? undefined : drained
+    })
   }
 
   close(drainMs: number): Promise<void> {

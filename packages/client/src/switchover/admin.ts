@@ -8,8 +8,6 @@ import type { Commands } from '../server/exchange.js'
 import { askRole } from '../server/role.js'
 import { SideConnection } from '../server/side-connection.js'
 
-export type { Commands }
-
 /** A healthy server answers these commands much faster. */
 const REPLY_TIMEOUT_MS = 1000
 

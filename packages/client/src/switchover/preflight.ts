@@ -1,5 +1,5 @@
 import { type Address, formatAddress } from '../base/address.js'
-import type { LogOn } from '../server/role.js'
+import type { Login } from '../server/side-connection.js'
 import { SwitchoverRefusedError } from './errors.js'
 import type { ReplicaReport } from './inspect.js'
 
@@ -12,7 +12,7 @@ export type Config = Readonly<Record<string, string | undefined>>
 const isWritableReplica = (config: Config): boolean => config['replica-read-only'] === 'no'
 
 /** The credentials with which the node, as a replica, authenticates to its master. */
-export const replicationLogin = ({ masteruser, masterauth }: Config): LogOn | undefined =>
+export const replicationLogin = ({ masteruser, masterauth }: Config): Login | undefined =>
   masterauth ? { username: masteruser || undefined, password: masterauth } : undefined
 
 /** Whether the node is known to have no password for a master that requires one. */

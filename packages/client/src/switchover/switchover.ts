@@ -1,5 +1,5 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
-import type { Clock } from '../base/clock.js'
+import { type Clock, queueMicrotask } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
 import { unlessAborted } from '../base/unless-aborted.js'
 import { within } from '../base/within.js'

@@ -1,6 +1,7 @@
 import type { Clock } from '../base/clock.js'
 import type { ClientSettings } from '../connection/settings.js'
-import { AdminConnection, type Commands } from './admin.js'
+import type { Commands } from '../server/exchange.js'
+import { AdminConnection } from './admin.js'
 import { commandRefused } from './errors.js'
 
 /**

@@ -13,20 +13,15 @@ interface MasterStatus {
   readonly oldMasterAnswers: boolean
 }
 
-/** A part of it that is not what it was. */
-export type Change = keyof MasterStatus
-
-const CHANGES: readonly Change[] = ['master', 'replicas', 'isFenced', 'isOverdue', 'isIsolated', 'oldMasterAnswers']
-
 /** A client of this process, as its master's watch knows it. */
 export interface Follower extends Prober {
-  topologyChanged(changes: readonly Change[]): void
+  topologyChanged(): void
 }
 
 /** The clients that go where a master's watch says. There may be thousands, and most answers change nothing for them. */
 export class Followers {
   readonly #all = new Set<Follower>()
-  #told: Readonly<Record<Change, string>> | undefined
+  #told: string | undefined
 
   get first(): Follower | undefined {
     return this.#all.values().next().value
@@ -38,34 +33,17 @@ export class Followers {
     return () => this.#all.delete(follower)
   }
 
-  /** Tells them what has changed since they were told last. */
-  tell(status: MasterStatus): void {
-    const told = this.#told
-    const now = inWords(status)
-    const changes = told ? CHANGES.filter((change) => now[change] !== told[change]) : CHANGES
-    if (changes.length === 0) return
-    this.#told = now
-    for (const follower of [...this.#all]) follower.topologyChanged(changes)
+  /** Tells them if anything has changed since they were told last. */
+  tell({ master, replicas, isFenced, isOverdue, isIsolated, oldMasterAnswers }: MasterStatus): void {
+    const health = replicas.map((replica) => `${formatAddress(replica)} ${replica.status} ${healthOf(replica)}`)
+    const summary = [master && formatAddress(master), isFenced, isOverdue, isIsolated, oldMasterAnswers, health].join()
+    if (summary === this.#told) return
+    this.#told = summary
+    for (const follower of [...this.#all]) follower.topologyChanged()
   }
 
-  /** Whoever had no use for the last news has one now, perhaps. */
+  /** The next call of {@link tell} reaches them in any case, because a client may have had no use for the last news. */
   tellAgain(): void {
     this.#told = undefined
   }
 }
-
-const inWords = ({
-  master,
-  replicas,
-  isFenced,
-  isOverdue,
-  isIsolated,
-  oldMasterAnswers,
-}: MasterStatus): Record<Change, string> => ({
-  master: master ? formatAddress(master) : '',
-  replicas: replicas.map((replica) => `${formatAddress(replica)} ${replica.status} ${healthOf(replica)}`).join(),
-  isFenced: String(isFenced),
-  isOverdue: String(isOverdue),
-  isIsolated: String(isIsolated),
-  oldMasterAnswers: String(oldMasterAnswers),
-})

@@ -5,7 +5,6 @@ import type { Answer } from '../sentinels/answer.js'
 import type { Heartbeat } from '../sentinels/link.js'
 import { abilitiesOf, type ServerDescription } from '../server/description.js'
 import { LoadedScripts } from '../server/loaded-scripts.js'
-import { isolationHeartbeat } from './isolation.js'
 import { Quarantine } from './quarantine.js'
 
 /** Until a sentinel has told its own: with less, one crash makes several failovers. */
@@ -67,3 +66,16 @@ export class MasterFacts {
     return this.#isolation === 'fence' ? isolationHeartbeat(this.#downAfterMs ?? LEAST_DOWN_AFTER_MS, slow) : slow
   }
 }
+
+/**
+ * How closely sentinels have to be listened to for a client to know that it is cut off before the others can have
+ * promoted anybody.
+ *
+ * A sentinel holds a master to be down when a PING of its own has gone unanswered for `down-after`; one that was sent
+ * after the cut is, so no promotion comes earlier than `down-after` after it. Here a sentinel is given up after one
+ * interval and one timeout at the latest: a quarter and a half of `down-after`. What is left is for a busy process.
+ */
+export const isolationHeartbeat = (downAfterMs: number, slow: Heartbeat): Heartbeat => ({
+  intervalMs: Math.min(slow.intervalMs, downAfterMs / 4),
+  timeoutMs: Math.min(slow.timeoutMs, downAfterMs / 2),
+})

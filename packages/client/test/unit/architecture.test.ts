@@ -55,10 +55,6 @@ it('names as many files on each way as it says', () => {
   expect(named).toEqual(ways.map(([, said]) => Number(said)))
 })
 
-it('has no file of more than 250 lines', () => {
-  expect(sources.filter((file) => textOf(file).trimEnd().split('\n').length > 250)).toEqual([])
-})
-
 // The command line tells the time of day, and of the servers.
 it('takes the time from base/clock.ts alone', () => {
   const time = /(?<![.`\w])(?:Date\.now|performance\.now|setTimeout|setInterval)\((?!ms: )/

@@ -48,6 +48,7 @@ const CODES = Object.keys({
   DURABILITY_NOT_REACHED: true,
   NOT_ENOUGH_REPLICAS: true,
   MARKER_NOT_PERMITTED: true,
+  IOREDIS_INCOMPATIBLE: true,
 } satisfies Record<ErrorCode, true>)
 
 describe('the page of errors', () => {

@@ -1,8 +1,10 @@
+import type { Address } from '../../base/address.js'
 import { within } from '../../base/within.js'
-import type { Sendable } from '../../ioredis/internals.js'
-import type { Ledger } from '../ledger.js'
+import type { TopologyConnector } from '../../connection/connector.js'
+import type { Sendable } from '../../ioredis/command.js'
+import type { Identity, RoleAnswer } from '../../server/role.js'
+import { internalCommand } from '../history.js'
 import type { DeliveryOptions } from '../options.js'
-import { askNode } from './ask-node.js'
 import { type Refusal, refusalOf } from './refusal.js'
 
 /** A script that declares that it may write, and does nothing. Redis 7 and later refuse it whenever they refuse writes. */
@@ -10,11 +12,20 @@ const EMPTY_SCRIPT = '#!lua flags=allow-oom\nreturn 0'
 
 const PROBE_KEY = '__switchmaster__:probe'
 
-/** A sentinel closes all client connections of a node that it demotes, which can hit the one that asks. */
-const ATTEMPTS = 3
+/** A sentinel closes all client connections of a node that it reconfigures, which can hit the one that asks. */
+export const ATTEMPTS = 3
 
-export interface NodeCheckParts extends Pick<DeliveryOptions, 'connector' | 'clock'> {
-  readonly ledger: Ledger
+/** Asks a node for its state on a new connection, because the client's own may be paused, blocked or inside a MULTI. */
+export const askNode = async (
+  connector: TopologyConnector,
+  node: Address,
+  signal: AbortSignal,
+): Promise<RoleAnswer & Identity> => {
+  const interview = await connector.interview(node, signal)
+  return interview.askRoleAndIdentity(signal).finally(interview.end)
+}
+
+interface NodeCheckParts extends Pick<DeliveryOptions, 'connector' | 'clock'> {
   /** Writes to the current connection, past the gate. */
   readonly write: (command: Sendable) => void
 }
@@ -23,10 +34,7 @@ export interface NodeCheckParts extends Pick<DeliveryOptions, 'connector' | 'clo
 export type NodeCheck = (refusal: Refusal) => Promise<boolean>
 
 /** Makes a check of the node that is connected now. It has no effect on the node's data. */
-export const nodeCheck = (
-  { connector, clock, ledger, write }: NodeCheckParts,
-  isConnected: () => boolean,
-): NodeCheck => {
+export const nodeCheck = ({ connector, clock, write }: NodeCheckParts, isConnected: () => boolean): NodeCheck => {
   const { target } = connector
 
   const isNotServingAsMaster = async (attempts = ATTEMPTS): Promise<boolean> => {
@@ -40,7 +48,7 @@ export const nodeCheck = (
   /** Resolves with the error of a command that changes nothing. */
   const errorOf = async (name: string, args: readonly unknown[]): Promise<Error | undefined> => {
     if (!isConnected()) return undefined
-    const probe = ledger.internal(name, args)
+    const probe = internalCommand(name, args)
     write(probe)
     return probe.promise.then(
       () => undefined,

@@ -2,13 +2,13 @@ import { KeySet, type Keys } from '../../commands/keys.js'
 import type { Refusal } from './refusal.js'
 
 /** What executing a command can change, from the least to the most. A transaction has the greatest of its commands. */
-export const EFFECTS = ['none', 'message', 'script', 'write', 'server'] as const
+export const IMPACTS = ['none', 'message', 'script', 'write', 'server'] as const
 
-export type Effect = (typeof EFFECTS)[number]
+export type Impact = (typeof IMPACTS)[number]
 
 /** A command of a refused tail, or a transaction with all of its commands. */
 export interface Unit {
-  readonly effect: Effect
+  readonly impact: Impact
   readonly result:
     | { readonly type: 'refused'; readonly refusal: Refusal; readonly mayRetry: boolean }
     /** The server has replied, with a value or with an error that is the command's own. */
@@ -27,7 +27,7 @@ export type Action = 'deliver' | 'retry' | 'reject'
 /** Whether a script or a write behind a refusal has a reply. Only the node's state can tell if it has changed anything. */
 export const hasDoubtfulReplies = (units: readonly Unit[]): boolean => {
   const first = units.findIndex(({ result }) => result.type === 'refused')
-  const isDoubtful = ({ effect, result }: Unit) => result.type === 'replied' && ['script', 'write'].includes(effect)
+  const isDoubtful = ({ impact, result }: Unit) => result.type === 'replied' && ['script', 'write'].includes(impact)
   return first >= 0 && units.slice(first).some(isDoubtful)
 }
 
@@ -40,18 +40,18 @@ export const planRetry = (units: readonly Unit[], stillRefuses: boolean): Action
   let hasAcceptedWrites = !stillRefuses
   // A message without subscribers may have been executed before the demotion, and so may the writes behind it.
   let hasRefusedWrite = false
-  const actions = units.map(({ effect, result }): Action => {
+  const actions = units.map(({ impact, result }): Action => {
     if (result.type === 'pending') return 'retry'
     if (result.type === 'refused') {
       behind = result.refusal
-      hasRefusedWrite ||= effect !== 'message'
+      hasRefusedWrite ||= impact !== 'message'
       return result.mayRetry ? 'retry' : 'reject'
     }
-    if (behind === undefined || effect === 'server') return 'deliver'
-    if (effect === 'none') return 'retry'
+    if (behind === undefined || impact === 'server') return 'deliver'
+    if (impact === 'none') return 'retry'
     // A master without enough replicas still publishes. A replica passes a message on to no other node.
-    if (effect === 'message') return behind === 'moved' ? 'retry' : 'deliver'
-    if (effect === 'write' && behind === 'not-now') hasAcceptedWrites = true
+    if (impact === 'message') return behind === 'moved' ? 'retry' : 'deliver'
+    if (impact === 'write' && behind === 'not-now') hasAcceptedWrites = true
     return hasAcceptedWrites || !hasRefusedWrite ? 'deliver' : 'retry'
   })
   return withoutOvertaken(units, actions)
@@ -61,11 +61,11 @@ export const planRetry = (units: readonly Unit[], stillRefuses: boolean): Action
 const withoutOvertaken = (units: readonly Unit[], actions: Action[]): Action[] => {
   const final = new KeySet()
   for (let i = units.length - 1; i >= 0; i--) {
-    const { effect, result, keys } = units[i] as Unit
-    const isOrdered = result.type !== 'pending' && effect !== 'message'
+    const { impact, result, keys } = units[i] as Unit
+    const isOrdered = result.type !== 'pending' && impact !== 'message'
     if (actions[i] === 'retry' && isOrdered && !final.isEmpty && final.overlaps(keys()))
       actions[i] = result.type === 'refused' ? 'reject' : 'deliver'
-    if (actions[i] === 'deliver' && effect !== 'server') final.add(keys())
+    if (actions[i] === 'deliver' && impact !== 'server') final.add(keys())
   }
   return actions
 }

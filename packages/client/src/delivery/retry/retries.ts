@@ -1,30 +1,47 @@
+import { timeOfDay } from '../../base/clock.js'
 import type { SwitchmasterError } from '../../base/errors.js'
-import type { Item, Sendable } from '../../ioredis/internals.js'
+import { blocks, latestEntryIds } from '../../commands/blocking.js'
+import { specOf } from '../../commands/spec.js'
+import { detach, type Item, type Sendable } from '../../ioredis/command.js'
+import type { Queues } from '../../ioredis/queues.js'
+import { membershipOf, transactionOf } from '../../session/transactions.js'
 import type { ReplyTiming } from '../changeover.js'
+import { lostError, transactionLost, unprovenWrite, withOutcome } from '../errors.js'
+import { decideResends, describe, type InFlight } from '../fate.js'
+import type { Gate } from '../gate.js'
+import { historyOf, isDisposable, mayHaveRun, record, rejectQuietly } from '../history.js'
 import type { DeliveryOptions } from '../options.js'
-import { Collector, refusalInError, refusalInValue } from './collector.js'
-import { type NodeCheck, type NodeCheckParts, nodeCheck } from './node-check.js'
+import type { Tally } from '../tally.js'
+import { type NodeCheck, nodeCheck } from './node-check.js'
 import { type Action, hasDoubtfulReplies, planRetry, type Unit } from './plan.js'
-import { endsConnection } from './refusal.js'
-import { ReplicaWait, type ReplicaWaitParts } from './replica-wait.js'
-import { cannotResume, type SettleParts, settle } from './settle.js'
+import { causeOf, endsConnection, type Refusal, refusalOf } from './refusal.js'
 import { SurvivalCheck } from './survival.js'
 import {
   acknowledgesWrite,
   certainRefusalOf,
   type Entry,
-  effectOf,
   type Group,
+  impactOf,
   isBlockingRead,
+  isUnproven,
   keysOfGroup,
   type Refused,
   receiversOf,
-  type Tail,
+  Tail,
 } from './tail.js'
-import { withoutUnproven } from './unproven.js'
 
-export interface RetriesParts extends DeliveryOptions, SettleParts, NodeCheckParts, ReplicaWaitParts {
-  readonly onReply: (item: Item, value: unknown) => void
+/** How often a master that has too few replicas is tried again. */
+const REPLICA_RETRY_MS = 50
+
+export interface RetriesParts extends DeliveryOptions {
+  readonly tally: Tally
+  readonly gate: Gate
+  /** Writes to the current connection, past the gate. */
+  readonly write: (command: Sendable) => void
+  /** Rejects a command, and reports that to the application. */
+  readonly reject: (command: Sendable, error: SwitchmasterError) => void
+  /** Called when the gate has to look at its input again. */
+  readonly changed: () => void
   /** Called for each refusal. Returns whether the application allows a retry. */
   readonly onRefusal: (command: Sendable, refused: Refused) => boolean
   /** Called when a late write cannot be proven to outlast the failover. */
@@ -40,14 +57,12 @@ export interface RetriesParts extends DeliveryOptions, SettleParts, NodeCheckPar
  */
 export class Retries {
   readonly #parts: RetriesParts
-  readonly #replicaWait: ReplicaWait
-  /** The refusals that `reconnectOnError` wants the caller to see. */
-  readonly #passedOn = new WeakSet<Refused>()
+  /** Defined while writes are held because the master replies NOREPLICAS. */
+  #replicaWait: { cancel: () => void } | undefined
   #collector: Collector | undefined
 
   constructor(parts: RetriesParts) {
     this.#parts = parts
-    this.#replicaWait = new ReplicaWait(parts)
   }
 
   /** While replies are withheld, no command may be sent. */
@@ -57,7 +72,7 @@ export class Retries {
 
   /** Whether later writes have to wait for refused ones. */
   get isUnfinished(): boolean {
-    return this.isCollecting || this.#replicaWait.isWaiting
+    return this.isCollecting || this.#replicaWait !== undefined
   }
 
   /** The tail of the current connection. */
@@ -70,7 +85,7 @@ export class Retries {
     return this.#withholds(item, { error }, refusalInError(item.command, error))
   }
 
-  /** Takes a successful reply of a diverted command. Returns whether the reply is withheld. */
+  /** Takes a successful reply of a command that is examined. Returns whether the reply is withheld. */
   valueReply(item: Item, value: unknown, timing: ReplyTiming): boolean {
     const { command } = item
     const isLate = timing === 'late' && acknowledgesWrite(command, value, this.#parts.connector.watch.facts.commands)
@@ -93,7 +108,7 @@ export class Retries {
 
   /** The connection is lost. Returns whether a tail takes over the commands that are to be sent `again`. */
   lost(again: readonly Item[]): boolean {
-    this.#replicaWait.cancel()
+    this.#stopWaitingForReplicas()
     const { tail } = this
     if (tail === undefined) return false
     for (const item of again) tail.add(item)
@@ -101,14 +116,15 @@ export class Retries {
     return true
   }
 
+  /** The client has ended, so the late writes wait for no proof. */
   ended(): void {
-    this.#collector?.abort()
+    this.#collector?.survival.abort()
   }
 
   #withholds(item: Item, reply: NonNullable<Entry['reply']>, refused: Refused | undefined, isLate = false): boolean {
-    const { ledger, connector, redis } = this.#parts
+    const { connector, redis } = this.#parts
     const { command } = item
-    const isProbe = ledger.isDisposable(command)
+    const isProbe = isDisposable(command)
     if (!this.#collector && (refused || isLate) && !isProbe && connector.isForMaster && redis.status === 'ready')
       this.#collect(item)
     const entry = this.tail?.entryOf(command)
@@ -117,23 +133,10 @@ export class Retries {
   }
 
   #collect(head: Item): void {
-    const { redis, ledger, onReply, onRefusal, onUnproven, changed } = this.#parts
-    const check = nodeCheck(this.#parts, () => !collector.tail.isCutOff && redis.stream?.writable === true)
-    const survival = new SurvivalCheck(this.#parts)
-    const collector: Collector = new Collector(head, {
-      ledger,
-      check,
-      survival,
-      onReply,
-      onUnproven,
-      onRefusal: ({ item }, refused) => {
-        if (!onRefusal(item.command, refused)) this.#passedOn.add(refused)
-      },
-    })
+    const collector = new Collector(head, this.#parts)
     this.#collector = collector
-    changed()
-    const { tail } = collector
-    void collector.end().then((how) => (how === 'cleared' ? this.#release(tail) : this.#finish(tail, check, survival)))
+    this.#parts.changed()
+    void collector.end().then((how) => (how === 'cleared' ? this.#release(collector.tail) : this.#finish(collector)))
   }
 
   #release({ entries }: Tail): void {
@@ -143,10 +146,10 @@ export class Retries {
     this.#parts.changed()
   }
 
-  async #finish(tail: Tail, check: NodeCheck, survival: SurvivalCheck): Promise<void> {
-    const { ledger, requeue, changed } = this.#parts
+  async #finish({ tail, check, survival, passedOn }: Collector): Promise<void> {
+    const { requeue, changed } = this.#parts
     const { groups } = tail
-    const units = groups.map((group) => this.#unitOf(group))
+    const units = groups.map((group) => this.#unitOf(group, passedOn))
     const refusal = groups.map(certainRefusalOf).findLast(Boolean)?.refusal
     const plan = planRetry(units, refusal !== undefined && hasDoubtfulReplies(units) && (await check(refusal)))
     const actions = survival.isReplaced ? withoutUnproven(groups, plan, this.#parts) : plan
@@ -154,51 +157,291 @@ export class Retries {
     const again = groups.flatMap((group, i) => settle(group, actions[i] as Action, this.#parts, errors))
     const waiting = groups.find((group, i) => actions[i] === 'retry' && certainRefusalOf(group))
     this.#collector = undefined
-    this.#replicaWait.cancel()
+    this.#stopWaitingForReplicas()
     if (waiting && refusal === 'not-now' && !tail.isCutOff) {
-      const { since = 0 } = ledger.historyOf(leaderOf(waiting)).refusals ?? {}
-      const isScript = effectOf(waiting, this.#parts.connector.watch.facts.commands) === 'script'
-      this.#replicaWait.start(since, isScript ? check : undefined)
+      const { since = 0 } = historyOf(leaderOf(waiting)).refusals ?? {}
+      const isScript = impactOf(waiting, this.#parts.connector.watch.facts.commands) === 'script'
+      this.#waitForReplicas(since, isScript ? check : undefined)
     }
     // The gate must be closed while commands are put back, and may open only afterwards.
     requeue(again)
     changed()
   }
 
-  #unitOf(group: Group): Unit {
+  #unitOf(group: Group, passedOn: ReadonlySet<Refused>): Unit {
     const { entries, transaction } = group
-    const effect = effectOf(group, this.#parts.connector.watch.facts.commands)
+    const impact = impactOf(group, this.#parts.connector.watch.facts.commands)
     const keys = () => keysOfGroup(group)
     const refused = certainRefusalOf(group)
     if (refused) {
-      const result = { type: 'refused', refusal: refused.refusal, mayRetry: this.#mayRetry(group, refused) } as const
-      return { effect, keys, result }
+      const mayRetry = this.#mayRetry(group, refused) && !passedOn.has(refused)
+      return { impact, keys, result: { type: 'refused', refusal: refused.refusal, mayRetry } }
     }
     const { item, reply } = entries.at(-1) as Entry
-    const { name } = item.command
+    const { name } = specOf(item.command)
     // A command that was rejected when the connection was lost may have been executed.
-    if (reply === undefined && item.command.isSettled && !this.#parts.ledger.isDisposable(item.command))
-      return { effect: 'server', keys, result: { type: 'replied' } }
+    if (reply === undefined && item.command.isSettled && !isDisposable(item.command))
+      return { impact: 'server', keys, result: { type: 'replied' } }
     // A retry would repeat a message that has reached subscribers of the old node.
-    if (effect === 'message' && reply && 'value' in reply && receiversOf(item.command, reply.value).some(Boolean))
-      return { effect: 'server', keys, result: { type: 'replied' } }
-    const isExecuted = reply !== undefined && (transaction ? /^exec$/i.test(name) : !/^quit$/i.test(name))
-    return { effect, keys, result: { type: isExecuted ? 'replied' : 'pending' } }
+    if (impact === 'message' && reply && 'value' in reply && receiversOf(item.command, reply.value).some(Boolean))
+      return { impact: 'server', keys, result: { type: 'replied' } }
+    const isExecuted = reply !== undefined && (transaction ? name === 'exec' : name !== 'quit')
+    return { impact, keys, result: { type: isExecuted ? 'replied' : 'pending' } }
   }
 
   /** A refusal ends with the failover, or when the replicas are back. One that lasts is passed on to the caller. */
   #mayRetry(group: Group, refused: Refused): boolean {
-    const { redis, ledger, clock, failover } = this.#parts
+    const { redis, clock, failover } = this.#parts
     const leader = leaderOf(group)
-    const { times, since } = ledger.historyOf(leader).refusals ?? { times: 0, since: clock.now() }
-    ledger.record(leader, { refusals: { times: times + 1, since } })
-    if (this.#passedOn.has(refused) || cannotResume(leader, refused)) return false
+    const { times, since } = historyOf(leader).refusals ?? { times: 0, since: clock.now() }
+    record(leader, { refusals: { times: times + 1, since } })
+    if (cannotResume(leader, refused)) return false
     if (refused.refusal === 'not-now') return clock.now() - since < failover.fenceTimeoutMs
     const { maxRetriesPerRequest: most } = redis.options
     return typeof most !== 'number' || most < 0 || times < most
   }
+
+  /**
+   * Keeps writes held while the master has too few replicas, which it has had `since`. Only the first write is tried, so that
+   * no later one can overtake it. A script is not started again; `check` asks for the node's state instead.
+   */
+  #waitForReplicas(since: number, check: NodeCheck | undefined): void {
+    const { clock, failover, changed } = this.#parts
+    const attempt = async (): Promise<void> => {
+      // At the limit everything is sent once more, and the callers get the server's own errors.
+      const isOver = clock.now() - since >= failover.fenceTimeoutMs
+      const mustWait = !isOver && (await (check ? check('not-now') : this.#tryFirst()))
+      if (this.#replicaWait !== wait) return
+      if (mustWait) wait.cancel = clock.after(REPLICA_RETRY_MS, () => void attempt())
+      else {
+        this.#replicaWait = undefined
+        changed()
+      }
+    }
+    const wait = { cancel: clock.after(REPLICA_RETRY_MS, () => void attempt()) }
+    this.#replicaWait = wait
+  }
+
+  #stopWaitingForReplicas(): void {
+    this.#replicaWait?.cancel()
+    this.#replicaWait = undefined
+  }
+
+  /** Resolves with whether to wait on. If the write is refused again, its new tail keeps the gate closed. */
+  async #tryFirst(): Promise<boolean> {
+    const { redis, gate } = this.#parts
+    if (!gate.releaseFirst()) return true
+    if (redis.queues.has('in-flight')) await lastReply(redis.queues)
+    return false
+  }
 }
+
+/** Resolves when the command that is now the last in flight has left its queue. */
+const lastReply = (queues: Queues): Promise<void> =>
+  new Promise((resolve) => queues.whenGone(queues.inFlight.peekBack() as Item, resolve))
 
 /** The command that carries a group's count of refusals. */
 const leaderOf = ({ entries, transaction }: Group): Sendable =>
   transaction?.commands[0] ?? (entries[0] as Entry).item.command
+
+/** The refusal in an error reply. A script that the server has started can have written, and then returned that text. */
+const refusalInError = (command: Sendable, error: Error): Refused | undefined => {
+  const cause = causeOf(error)
+  const refusal = refusalOf(cause)
+  const mayHaveStarted = specOf(command).runsScript && membershipOf(command) === undefined
+  return refusal && { refusal, cause, certainty: mayHaveStarted ? 'suspected' : 'certain' }
+}
+
+/**
+ * The refusal that a successful reply may hide. A replica queues scripts and fails them inside EXEC's reply, and it accepts
+ * a PUBLISH that then reaches no subscriber of the new master.
+ */
+const refusalInValue = (command: Sendable, value: unknown, isFailingOver: boolean): Refused | undefined => {
+  const transaction = transactionOf(command)
+  for (const cause of transaction && Array.isArray(value) ? value : []) {
+    const refusal = cause instanceof Error ? refusalOf(cause) : undefined
+    if (refusal) return { refusal, cause, certainty: 'suspected' }
+  }
+  const receivers = isFailingOver ? receiversOf(command, value) : []
+  // A transaction with other commands may have written before the demotion, and must not run again.
+  const hasOnlyMessages = receivers.length === (transaction ? transaction.commands.length - 2 : 1)
+  if (receivers.length === 0 || !hasOnlyMessages || receivers.some(Boolean)) return undefined
+  return {
+    refusal: 'moved',
+    cause: new Error('the message was published on a replica'),
+    certainty: 'suspected',
+    isMessage: true,
+  }
+}
+
+/**
+ * Gathers the replies to everything that was in flight behind a refusal or a late write. It has the node confirm the
+ * suspected refusals, and the next master the late writes.
+ */
+class Collector {
+  readonly tail = new Tail()
+  readonly check: NodeCheck
+  readonly survival: SurvivalCheck
+  /** The refusals that `reconnectOnError` wants the caller to see. */
+  readonly passedOn = new Set<Refused>()
+  readonly #parts: RetriesParts
+  readonly #confirmed = new Set<Refusal>()
+  #suspected: Entry[] = []
+  #late: Entry[] = []
+  #hasRefusal = false
+  #hasSurvived = true
+  #isCleared = false
+  #checks: Promise<void> = Promise.resolve()
+  readonly #cleared = Promise.withResolvers<'cleared'>()
+
+  constructor(head: Item, parts: RetriesParts) {
+    const { redis } = parts
+    this.#parts = parts
+    this.check = nodeCheck(parts, () => !this.tail.isCutOff && redis.socket?.writable === true)
+    this.survival = new SurvivalCheck(parts)
+    for (const item of [head, ...redis.queues.in('in-flight')]) {
+      // ioredis counts the replies to a subscription itself, and restores it on the next connection.
+      if (item !== head && specOf(item.command).subscription && !transactionOf(item.command)) continue
+      this.tail.add(item)
+      record(item.command, { isExamined: true })
+    }
+  }
+
+  record(entry: Entry, reply: NonNullable<Entry['reply']>, refused: Refused | undefined, isLate: boolean): void {
+    // A node that has refused a write as a replica has executed no write behind it.
+    const isUnproven = isLate && !this.#confirmed.has('moved')
+    Object.assign(entry, { reply, refused, isUnproven })
+    if (isUnproven && this.#late.push(entry) === 1) this.#checks = this.#checks.then(() => this.#prove())
+    if (refused === undefined) return
+    this.#hasRefusal = true
+    if (refused.certainty === 'certain' || this.#confirmed.has(refused.refusal)) this.#confirm(entry, refused)
+    else if (this.#suspected.push(entry) === 1) this.#checks = this.#checks.then(() => this.#check())
+  }
+
+  /**
+   * `complete`: nothing is in flight any more, and every check has ended. `cleared`: the replies so far are all good, so they
+   * need not wait for the rest, which may block for a long time.
+   */
+  end(): Promise<'complete' | 'cleared'> {
+    return Promise.race([this.#cleared.promise, this.#complete()]).finally(() => this.survival.end())
+  }
+
+  async #complete(): Promise<'complete'> {
+    const { queues } = this.#parts.redis
+    // The other replies of the same packet are handled first.
+    await undefined
+    while (queues.has('in-flight') && !this.tail.isCutOff && !this.#isCleared) await lastReply(queues)
+    await this.#checks
+    return 'complete'
+  }
+
+  /** A proof covers only the replies that arrived before it began. */
+  async #prove(): Promise<void> {
+    const entries = this.#late
+    this.#late = []
+    if (!this.#hasSurvived) return
+    this.#hasSurvived = await this.survival.run()
+    if (!this.#hasSurvived) return this.#parts.onUnproven()
+    for (const entry of entries) entry.isUnproven = false
+    this.#isCleared ||= this.#late.length === 0 && !this.#hasRefusal && !this.tail.isCutOff
+    if (this.#isCleared) this.#cleared.resolve('cleared')
+  }
+
+  /** A check speaks only for the replies that arrived before it began. */
+  async #check(): Promise<void> {
+    const entries = this.#suspected
+    this.#suspected = []
+    const verdicts = new Map<Refusal, boolean>()
+    for (const entry of entries) {
+      const { refused } = entry
+      if (refused === undefined) continue
+      const { refusal } = refused
+      if (!verdicts.has(refusal)) verdicts.set(refusal, await this.check(refusal))
+      if (verdicts.get(refusal)) this.#confirm(entry, refused)
+    }
+  }
+
+  #confirm(entry: Entry, refused: Refused): void {
+    refused.certainty = 'certain'
+    if (!refused.isMessage) this.#confirmed.add(refused.refusal)
+    if (!this.#parts.onRefusal(entry.item.command, refused)) this.passedOn.add(refused)
+  }
+}
+
+/** An interrupted WAIT would count no writes on another connection, and `$` would mean a later entry there. */
+const cannotResume = (command: Sendable, { cause }: Refused): boolean =>
+  endsConnection(cause) && (specOf(command).waitsForReplicas || latestEntryIds(command).length > 0)
+
+/**
+ * Settles the commands of a group, or returns those that are to be sent again. Unproven writes of one name share an error
+ * through `unproven`, because a stack trace for each command of a large batch blocks the process for seconds.
+ */
+const settle = (
+  group: Group,
+  action: Action,
+  { redis, tally, reject }: RetriesParts,
+  unproven: Map<string, SwitchmasterError> = new Map(),
+): Item[] => {
+  const waiting = group.entries.filter(({ item }) => !item.command.isSettled)
+  if (action === 'retry') {
+    const again = waiting.flatMap(({ item }) => (isDisposable(item.command) ? [] : detach(item)))
+    for (const { command } of isUnproven(group) && !certainRefusalOf(group) ? again : []) {
+      record(command, { mayHaveRun: true })
+      tally.count('resent', command)
+    }
+    return again
+  }
+  const refused = action === 'reject' ? certainRefusalOf(group) : undefined
+  for (const { item, reply, refused: own, isUnproven: isDoubtful } of waiting) {
+    const { command } = item
+    // A refused command must leave a gap in its transaction: a copy of it would be accepted by the next master.
+    if (reply && 'error' in reply && !(refused && own)) record(command, { hasFailedOnServer: true })
+    if (isDoubtful && !refused) {
+      const error = unproven.get(command.name) ?? unprovenWrite(command.name)
+      unproven.set(command.name, error)
+      reject(command, error)
+    } else if (reply && 'value' in reply) command.resolve(reply.value)
+    else if (refused && cannotResume(command, refused)) rejectQuietly(command, lostError(command.name, 'reply-lost'))
+    else if (refused && (own || !reply || command === group.transaction?.end)) {
+      const error = reply?.error ?? refused.cause
+      if (error !== refused.cause) error.cause = refused.cause
+      command.reject(withOutcome(error, mayHaveRun(command)))
+    } else if (reply) redis.settle(item, reply.error)
+    else rejectQuietly(command, transactionLost(command.name, mayHaveRun(command)))
+  }
+  return []
+}
+
+/**
+ * Corrects a plan for the writes that a replaced master has replied to, and that the new master may lack. They are retried
+ * under the rules for a lost reply. The reads behind them may have seen data that is gone, and are retried.
+ */
+const withoutUnproven = (groups: readonly Group[], plan: readonly Action[], parts: DeliveryOptions): Action[] => {
+  const table = parts.connector.watch.facts.commands
+  const first = groups.findIndex((group, i) => plan[i] === 'deliver' && isUnproven(group))
+  if (first < 0) return [...plan]
+  const isRead = (group: Group): boolean => impactOf(group, table) === 'none'
+  const commands = groups.map((group, i) => (i < first || plan[i] === 'retry' ? [] : describeGroup(group, parts)))
+  const decisions = decideResends(commands.flat(), table, timeOfDay())
+  let end = 0
+  return groups.map((group, i) => {
+    const action = plan[i] as Action
+    end += commands[i]?.length ?? 0
+    if (i < first || action !== 'deliver') return action
+    if (isUnproven(group)) return decisions[end - 1] === 'resend' ? 'retry' : action
+    return isRead(group) && (group.entries.at(-1) as Entry).reply ? 'retry' : action
+  })
+}
+
+const describeGroup = ({ entries, transaction }: Group, parts: DeliveryOptions): InFlight[] => {
+  // The earlier commands of a transaction have been replied to, but were only queued.
+  if (transaction?.end && !transaction.end.isSettled)
+    return transaction.commands.map((command) => ({ ...describe({ command }, parts), isSettled: false }))
+  return entries.map(({ item: { command } }) => describeSingle(command, parts))
+}
+
+/** This client knows that a blocking command has taken an element, which a silent retry could lose. */
+const describeSingle = (command: Sendable, parts: DeliveryOptions): InFlight => {
+  const described = describe({ command }, parts)
+  return blocks(command) && described.resend === 'safe' ? { ...described, resend: 'none' } : described
+}

@@ -1,16 +1,13 @@
 import { type Address, sameAddress } from '../../base/address.js'
 import { afterSteps } from '../../base/clock.js'
 import { sleep } from '../../base/sleep.js'
-import { serverOf } from '../../connection/server-identity.js'
+import { serverOf } from '../../server/description.js'
 import { hasAll, isSuccessor, type ReplicationInfo } from '../../server/replication.js'
 import type { Identity } from '../../server/role.js'
 import type { DeliveryOptions } from '../options.js'
-import { askNode } from './ask-node.js'
+import { ATTEMPTS, askNode } from './node-check.js'
 
 const POLL_MS = 10
-
-/** A sentinel closes all client connections of a node that it reconfigures, which can hit the one that asks. */
-const ATTEMPTS = 3
 
 /** Whether the next master has everything that the old one has executed. `undefined`: that is not decided yet. */
 export const hasSurvived = (old: ReplicationInfo, next: ReplicationInfo | undefined): boolean | undefined => {
@@ -20,7 +17,7 @@ export const hasSurvived = (old: ReplicationInfo, next: ReplicationInfo | undefi
   return next?.history === old.history && next.offset >= old.offset ? true : undefined
 }
 
-export type SurvivalParts = Pick<DeliveryOptions, 'redis' | 'connector' | 'clock' | 'failover'>
+type SurvivalParts = Pick<DeliveryOptions, 'redis' | 'connector' | 'clock' | 'failover'>
 
 /** Finds out whether the writes on the node that is connected now outlast its failover. */
 export class SurvivalCheck {
@@ -34,7 +31,7 @@ export class SurvivalCheck {
   constructor(parts: SurvivalParts) {
     this.#parts = parts
     this.#node = parts.connector.target
-    this.#runId = serverOf(parts.redis.stream)?.runId
+    this.#runId = serverOf(parts.redis.socket)?.runId
   }
 
   get isReplaced(): boolean {

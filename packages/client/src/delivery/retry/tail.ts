@@ -1,10 +1,10 @@
 import { blocks } from '../../commands/blocking.js'
 import type { CommandTable } from '../../commands/command-table.js'
 import { type Keys, keysOf } from '../../commands/keys.js'
-import { commandIs } from '../../commands/traits.js'
-import type { Item, Sendable } from '../../ioredis/internals.js'
-import { membershipOf, type Transaction } from '../transactions/transaction.js'
-import { EFFECTS, type Effect } from './plan.js'
+import { specOf } from '../../commands/spec.js'
+import type { Item, Sendable } from '../../ioredis/command.js'
+import { membershipOf, type Transaction, transactionOf } from '../../session/transactions.js'
+import { IMPACTS, type Impact } from './plan.js'
 import type { Refusal } from './refusal.js'
 
 /** A reply that means, or may mean, that the node has refused the command. */
@@ -35,12 +35,11 @@ export interface Group {
   readonly transaction: Transaction | undefined
 }
 
-export const isScript: (name: string) => boolean = commandIs('runs-script')
-export const isMessage: (name: string) => boolean = commandIs('publishes')
 /** A node that refuses writes refuses every other blocking command at once. */
 export const isBlockingRead = (command: Sendable): boolean =>
-  /^xread$/i.test(command.name) && blocks(command) && !membershipOf(command)
-const isFrame = commandIs('bounds')
+  specOf(command).name === 'xread' && blocks(command) && !membershipOf(command)
+
+const isFrame = (command: Sendable): boolean => ['multi', 'end'].includes(specOf(command).control ?? '')
 
 /** A refused or late command and all commands that were in flight behind it, whose replies are withheld from their callers. */
 export class Tail {
@@ -69,7 +68,7 @@ export class Tail {
   get groups(): Group[] {
     const groups: Group[] = []
     for (const entry of this.#entries.values()) {
-      const transaction = membershipOf(entry.item.command)?.transaction
+      const transaction = transactionOf(entry.item.command)
       const last = groups.at(-1)
       if (transaction && last?.transaction === transaction) last.entries.push(entry)
       else groups.push({ entries: [entry], transaction })
@@ -80,10 +79,10 @@ export class Tail {
 
 /** For each message that a command or its transaction has published, how many subscribers the reply counts. */
 export const receiversOf = (command: Sendable, reply: unknown): number[] => {
-  const commands = membershipOf(command)?.transaction.commands
-  if (commands === undefined) return isMessage(command.name) ? [Number(reply)] : []
+  const commands = transactionOf(command)?.commands
+  if (commands === undefined) return specOf(command).publishes ? [Number(reply)] : []
   if (!Array.isArray(reply)) return []
-  return commands.slice(1, -1).flatMap(({ name }, i) => (isMessage(name) ? Number(reply[i]) : []))
+  return commands.slice(1, -1).flatMap((member, i) => (specOf(member).publishes ? Number(reply[i]) : []))
 }
 
 export const certainRefusalOf = ({ entries }: Group): Refused | undefined =>
@@ -92,27 +91,28 @@ export const certainRefusalOf = ({ entries }: Group): Refused | undefined =>
 export const isUnproven = ({ entries }: Group): boolean => entries.some((entry) => entry.isUnproven)
 
 const commandsOf = ({ entries, transaction }: Group): Sendable[] =>
-  transaction ? transaction.commands.filter(({ name }) => !isFrame(name)) : entries.map(({ item }) => item.command)
+  transaction ? transaction.commands.filter((member) => !isFrame(member)) : entries.map(({ item }) => item.command)
 
-const effectOfCommand = ({ name, args }: Sendable, table: CommandTable): Effect => {
-  if (isScript(name)) return 'script'
-  if (isMessage(name)) return 'message'
-  const kind = table.kindOf(name, args[0])
+const impactOfCommand = (command: Sendable, table: CommandTable): Impact => {
+  const { runsScript, publishes } = specOf(command)
+  if (runsScript) return 'script'
+  if (publishes) return 'message'
+  const kind = table.kindOf(command.name, command.args[0])
   if (kind === 'admin') return 'server'
-  return kind === 'write' && !isFrame(name) ? 'write' : 'none'
+  return kind === 'write' && !isFrame(command) ? 'write' : 'none'
 }
 
-export const effectOf = (group: Group, table: CommandTable): Effect => {
-  const effects = new Set(commandsOf(group).map((command) => effectOfCommand(command, table)))
-  return EFFECTS.findLast((effect) => effects.has(effect)) ?? 'none'
+export const impactOf = (group: Group, table: CommandTable): Impact => {
+  const impacts = new Set(commandsOf(group).map((command) => impactOfCommand(command, table)))
+  return IMPACTS.findLast((impact) => impacts.has(impact)) ?? 'none'
 }
 
 /** Whether a successful reply tells its caller that data may have changed. In a transaction only EXEC's reply does. */
 export const acknowledgesWrite = (command: Sendable, reply: unknown, table: CommandTable): boolean => {
-  const transaction = membershipOf(command)?.transaction
+  const transaction = transactionOf(command)
   if (transaction ? !Array.isArray(reply) : reply === null && blocks(command)) return false
   const commands = commandsOf({ entries: [{ item: { command } }], transaction })
-  return commands.some((member) => ['script', 'write'].includes(effectOfCommand(member, table)))
+  return commands.some((member) => ['script', 'write'].includes(impactOfCommand(member, table)))
 }
 
 export const keysOfGroup = (group: Group): Keys => {

@@ -1,7 +1,8 @@
 import { Redis as IORedis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
-import { isBlocking, shorten } from '../../../src/commands/blocking.js'
-import type { Sendable } from '../../../src/ioredis/internals.js'
+import { shorten } from '../../../src/commands/blocking.js'
+import { specOf } from '../../../src/commands/spec.js'
+import type { Sendable } from '../../../src/ioredis/command.js'
 
 const { Command } = IORedis
 
@@ -62,9 +63,9 @@ it('every command that ioredis knows to block has a place for its timeout', () =
   const placeOf: Readonly<Record<string, string>> = { bzmove: 'abc5', blmovem: 'abcd5' }
   expect(names.length).toBeGreaterThan(10)
   for (const name of names) {
-    expect(isBlocking(name.toUpperCase())).toBe(true)
+    expect(specOf({ name: name.toUpperCase() }).mayBlock).toBe(true)
     const args = name.startsWith('x') ? ['BLOCK', '5000', 'STREAMS'] : (placeOf[name] ?? '5').split('')
     expect([name, after(1000, name, ...args)]).not.toEqual([name, args.join(' ')])
   }
-  expect(isBlocking('get')).toBe(false)
+  expect(specOf({ name: 'get' }).mayBlock).toBe(false)
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isSilent, listen, NO_SILENCE, type Sample } from '../../../src/connection/silence.js'
+import { isSilent, listen, NO_SILENCE, type Sample } from '../../../src/connection/silence-guard.js'
 
 const after = (...samples: Sample[]) => samples.reduce(listen, NO_SILENCE)
 

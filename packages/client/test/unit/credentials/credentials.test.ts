@@ -1,10 +1,10 @@
-import { EventEmitter } from 'node:events'
 import { expect, it, vi } from 'vitest'
-import { authOf, logOnAnew } from '../../../src/credentials/log-on.js'
+import { systemClock } from '../../../src/base/clock.js'
+import { Authentication, authOf } from '../../../src/credentials/authentication.js'
 import { ProvidedCredentials } from '../../../src/credentials/provided.js'
 import { SecretsKeeper } from '../../../src/credentials/secrets-keeper.js'
-import type { Sendable } from '../../../src/ioredis/internals.js'
 import type { CredentialsProvider } from '../../../src/options/types.js'
+import { FakeRedis } from '../delivery/fake.js'
 
 const signal = new AbortController().signal
 
@@ -34,18 +34,18 @@ it('a question that is never answered is asked again for the next attempt', asyn
 })
 
 it('nor does it end the asking while a client is connected', async () => {
-  vi.useFakeTimers({ toFake: ['performance'] })
+  const now = vi.spyOn(systemClock, 'now').mockReturnValue(0)
   try {
     const answers = [Promise.resolve({ password: 'old' }), new Promise<never>(() => {}), { password: 'new' }]
     const provided = ProvidedCredentials.by(() => answers.shift() as Promise<{ password: string }>)
     await provided.renew()
-    vi.advanceTimersByTime(60_000)
+    now.mockReturnValue(systemClock.now() + 60_000)
     void provided.renew()
-    vi.advanceTimersByTime(60_000)
+    now.mockReturnValue(systemClock.now() + 60_000)
     await provided.renew()
     expect(provided.latest?.password).toBe('new')
   } finally {
-    vi.useRealTimers()
+    now.mockRestore()
   }
 })
 
@@ -89,27 +89,21 @@ it('a user without a password logs on as that user all the same', () => {
 
 /** A connection that has logged on with `old` and is to do so with `new`; it keeps what it is sent. */
 const connection = () => {
-  const sent: Sendable[] = []
-  const parts = {
-    condition: { auth: 'old' },
-    options: { password: 'new' },
-    sendCommand: (command: Sendable) => {
-      sent.push(command)
-      return command.promise
-    },
-  }
-  return { client: Object.assign(new EventEmitter(), parts), sent }
+  const { adapter, sent } = new FakeRedis()
+  adapter.use([])
+  adapter.auth = 'old'
+  return { client: new Authentication(adapter, { password: 'new' }), sent }
 }
 
 it('what a server refuses is tried again, and what it has taken is not', async () => {
   const { client, sent } = connection()
-  const refused = logOnAnew(client)
+  const refused = client.update()
   sent[0]?.reject(new Error('WRONGPASS'))
   await expect(refused).rejects.toThrow('WRONGPASS')
-  const taken = logOnAnew(client)
+  const taken = client.update()
   sent[1]?.resolve('OK')
   await taken
-  await logOnAnew(client)
+  await client.update()
   expect(sent.map(({ name, args }) => [name, ...args])).toEqual([
     ['auth', 'new'],
     ['auth', 'new'],
@@ -118,8 +112,8 @@ it('what a server refuses is tried again, and what it has taken is not', async (
 
 it('an AUTH whose connection is lost is not sent on the next one, which has logged on with what there is by then', async () => {
   const { client, sent } = connection()
-  const renewed = logOnAnew(client)
-  client.emit('close')
+  const renewed = client.update()
+  client.status('closing')
   await renewed
   expect(sent[0]?.isSettled).toBe(true)
 })

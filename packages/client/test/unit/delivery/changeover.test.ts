@@ -37,7 +37,7 @@ describe('while a replaced master answers what it was sent', () => {
   it('the connection that has taken its place is kept', async () => {
     const { connector, redis, move, drops } = leaving()
     move()
-    redis.stream = { bytesRead: 0, writable: true }
+    redis.stream = redis.newSocket()
     connector.leadsTo = 'right'
     redis.commandQueue.shift()
     await new Promise((resolve) => setImmediate(resolve))

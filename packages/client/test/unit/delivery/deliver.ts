@@ -2,13 +2,16 @@ import { once } from 'node:events'
 import type { Address } from '../../../src/base/address.js'
 import type { Clock } from '../../../src/base/clock.js'
 import type { TopologyConnector } from '../../../src/connection/connector.js'
+import { SecretsKeeper } from '../../../src/credentials/secrets-keeper.js'
 import { Delivery } from '../../../src/delivery/delivery.js'
-import type { Item, Sendable } from '../../../src/ioredis/internals.js'
-import { takeAll } from '../../../src/ioredis/waiting.js'
+import { UNTRACKED } from '../../../src/delivery/options.js'
+import type { Sendable } from '../../../src/ioredis/command.js'
 import { FAILOVER } from '../../../src/options/defaults.js'
 import type { Failover, Resend } from '../../../src/options/types.js'
+import { LoadedScripts } from '../../../src/server/loaded-scripts.js'
 import type { ReplicationInfo } from '../../../src/server/replication.js'
-import { command, FakeQueue, FakeRedis, lineOf, table } from './fake.js'
+import { Session } from '../../../src/session/session.js'
+import { command, FakeRedis, lineOf, pipelineStream, table } from './fake.js'
 import { ManualClock } from './manual-clock.js'
 
 const watchOf = () => ({
@@ -44,6 +47,7 @@ class FakeConnector {
   drops = 0
   halfCloses = 0
   watch = watchOf()
+  ready(): void {}
   takeBack(): void {}
   halfClose(): void {
     this.halfCloses++
@@ -68,6 +72,7 @@ interface Settings {
   readonly failover?: Partial<Failover>
   readonly resend?: Resend
   readonly behindMs?: number
+  readonly reading?: { isRecent: boolean; whenRecent(done: () => void): void }
   /** Another client of the same process. */
   readonly beside?: { readonly connector: FakeConnector }
 }
@@ -80,37 +85,29 @@ export const deliver = ({
   failover = {},
   resend = 'safe',
   behindMs = 0,
+  reading = { isRecent: true, whenRecent: (done) => done() },
   beside,
 }: Settings = {}) => {
   const connector = new FakeConnector()
   if (beside) connector.watch = beside.connector.watch
   const redis = new FakeRedis()
-  const sent: Sendable[] = []
-  const send = (sendable: Sendable, stream?: unknown): unknown => {
-    const item = { command: sendable, stream, select: redis.condition?.select ?? 0 }
-    if (redis.status === 'ready') {
-      sent.push(sendable)
-      redis.commandQueue.push(item)
-      if (sendable.name === 'quit') redis.manuallyClosing = true
-    } else redis.offlineQueue.push(item)
-    if (sendable.name === 'select') redis.condition = { select: Number(sendable.args[0]), handshake: false }
-    return sendable.promise
-  }
+  const { sent, adapter } = redis
+  const restored = { scripts: new LoadedScripts(), secrets: new SecretsKeeper(() => ({})) }
+  const session = new Session({ redis: adapter, clock, commands: () => table, restored })
   const delivery = new Delivery({
-    redis,
+    redis: adapter,
+    session,
     connector: connector as unknown as TopologyConnector,
+    policy: UNTRACKED,
     failover: FAILOVER.resolve(failover),
     resend,
     clock,
-    send,
-    fail: (error, item) => item.command.reject(error),
+    reading: Object.assign(reading, { behindMs }),
     waitedMs: () => 0,
-    behindMs: () => behindMs,
-    tellRejected: () => {},
   })
+  adapter.use([session, delivery])
   const sendCommand = (sendable: Sendable, stream?: unknown): Sendable => {
-    if (delivery.intercepts(sendable)) delivery.submit(sendable, stream)
-    else send(sendable, stream)
+    adapter.sendCommand(sendable, stream)
     return sendable
   }
   const topologyChanged = (): void => {
@@ -122,21 +119,18 @@ export const deliver = ({
     connector,
     redis,
     sent,
+    session,
     delivery,
     issue: (...lines: string[]): Sendable[] => lines.map((line) => sendCommand(command(line))),
     pipeline: (...lines: string[]): Sendable[] => {
-      const stream = {}
+      const stream = pipelineStream()
       return lines.map((line, pipelineIndex) => sendCommand(Object.assign(command(line), { pipelineIndex }), stream))
     },
     /** What was written since the last call. */
     written: (): string[] => sent.splice(0).map(lineOf),
     /** The server's next replies, in one packet. */
     reply: (...replies: unknown[]): Promise<void> => {
-      for (const reply of replies) {
-        const item = redis.commandQueue.shift() as Item
-        if (!(reply instanceof Error)) item.command.resolve(reply)
-        else if (!delivery.errorReply(reply, item)) item.command.reject(reply)
-      }
+      for (const reply of replies) adapter.conclude(reply)
       return settle()
     },
     fence: (isFenced = true): void => {
@@ -152,22 +146,18 @@ export const deliver = ({
     },
     lose: (): Promise<void> => {
       connector.leadsTo = 'none'
-      delivery.lost()
+      redis.isClosing = true
+      redis.setStatus('close')
+      redis.isClosing = false
       redis.status = redis.manuallyClosing ? 'end' : 'reconnecting'
       redis.prevCommandQueue = redis.commandQueue
       return settle()
     },
-    /** Follows the order of ioredis' `readyHandler`. */
     reconnect: (): void => {
       connector.leadsTo = 'right'
-      Object.assign(redis, { status: 'ready', commandQueue: new FakeQueue(), stream: { bytesRead: 0, writable: true } })
-      delivery.ready()
-      const queues = [redis.prevCommandQueue ?? new FakeQueue(), redis.offlineQueue]
-      for (const item of queues.flatMap(takeAll)) {
-        if (item.select !== redis.condition?.select && item.command.name !== 'select')
-          sendCommand(command(`select ${item.select}`))
-        sendCommand(item.command, item.stream)
-      }
+      redis.stream = redis.newSocket()
+      redis.newQueue()
+      redis.becomeReady()
     },
   }
 }

@@ -1,6 +1,8 @@
 import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import type { CommandKind, CommandTable } from '../../../src/commands/command-table.js'
-import type { Condition, Internals, Item, Queue, Sendable } from '../../../src/ioredis/internals.js'
+import { Adapter } from '../../../src/ioredis/adapter.js'
+import type { Item, Sendable } from '../../../src/ioredis/command.js'
+import type { Condition, Queue } from '../../../src/ioredis/internals.js'
 
 const KINDS: Readonly<Record<string, CommandKind>> = {
   get: 'read',
@@ -73,31 +75,96 @@ export class FakeQueue implements Queue {
   }
 }
 
+export const takeAll = (queue: Queue): Item[] => Array.from({ length: queue.length }, () => queue.shift() as Item)
+
 /** What ioredis keeps, to be set as a test needs it. */
-export class FakeRedis implements Internals {
+export class FakeRedis {
   status = 'ready'
   options: RedisOptions = { maxRetriesPerRequest: 20, autoResendUnfulfilledCommands: true, enableOfflineQueue: true }
-  connector: unknown = undefined
-  stream: { readonly bytesRead: number; writable: boolean } | undefined = { bytesRead: 0, writable: true }
+  stream = this.newSocket()
   commandQueue = new FakeQueue()
   offlineQueue = new FakeQueue()
-  condition: Condition | null = { select: 0, handshake: false }
-  prevCondition: Condition | null = null
+  condition: Condition = { select: 0, handshake: false }
   prevCommandQueue: FakeQueue | null = null
-  reconnectTimeout = null
-  retryAttempts = 0
   manuallyClosing = false
   readonly sent: Sendable[] = []
-  async connect(): Promise<void> {}
-  disconnect(): void {}
-  async _connect(): Promise<void> {}
-  sendCommand(command: Sendable): void {
-    this.sent.push(command)
+  /** What the server has selected for this connection, whatever ioredis believes. */
+  database = 0
+  readonly adapter = new Adapter(this, (sendable, stream) => this.#send(sendable, stream))
+
+  constructor() {
+    // The adapter writes the client's own commands to the socket or pipeline, and then puts them into the queue.
+    this.newQueue()
   }
-  _readyCheck(): void {}
+
+  newSocket() {
+    return { bytesRead: 0, writable: true, write: () => {} }
+  }
+
+  newQueue(): void {
+    const queue = new FakeQueue()
+    const { push } = queue
+    this.commandQueue = queue
+    queue.push = (item) => {
+      push.call(queue, item)
+      if (item.command.isOwn && queue === this.commandQueue && !this.isClosing) this.#written(item.command)
+    }
+  }
+
+  /** Set while the connection is lost, when commands are put back into the queue without being written. */
+  isClosing = false
+
+  emit(): void {}
+
   setStatus(status: string): void {
     this.status = status
   }
-  silentEmit(): void {}
-  flushQueue(): void {}
+
+  handleReconnection(error: Error, item: Item): void {
+    item.command.reject(error)
+  }
+
+  /** The end of ioredis' `readyHandler`. */
+  flushOfflineQueue(): void {
+    this.resend(this.offlineQueue)
+  }
+
+  resend(queue: Queue): void {
+    for (const item of takeAll(queue)) {
+      if (item.select !== this.condition.select && item.command.name !== 'select')
+        this.adapter.sendCommand(command(`select ${item.select}`))
+      this.adapter.sendCommand(item.command, item.stream)
+    }
+  }
+
+  /** Follows the order of ioredis' `readyHandler`. */
+  becomeReady(): void {
+    this.database = this.condition.select
+    this.condition = { ...this.condition, handshake: false }
+    this.setStatus('ready')
+    const last = this.condition.select
+    if (this.prevCommandQueue) this.resend(this.prevCommandQueue)
+    this.flushOfflineQueue()
+    if (this.condition.select !== last) this.adapter.sendCommand(command(`select ${last}`))
+  }
+
+  #written(sendable: Sendable): void {
+    this.sent.push(sendable)
+    if (sendable.name.toLowerCase() === 'select' && /^\d+$/.test(String(sendable.args[0])))
+      this.database = Number(sendable.args[0])
+  }
+
+  #send(sendable: Sendable, stream: unknown): unknown {
+    const item = { command: sendable, stream, select: this.condition.select }
+    const isWritten = this.status === 'ready' || this.status === 'connect'
+    ;(isWritten ? this.commandQueue : this.offlineQueue).push(item)
+    if (isWritten) this.#written(sendable)
+    if (isWritten && sendable.name === 'quit') this.manuallyClosing = true
+    if (sendable.name.toLowerCase() === 'select' && /^\d+$/.test(String(sendable.args[0])))
+      this.condition.select = Number(sendable.args[0])
+    return sendable.promise
+  }
 }
+
+/** What the commands of one pipeline share. */
+export const pipelineStream = (): object => ({ write: () => {} })

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { isBlocking } from '../../../src/commands/blocking.js'
 import type { CommandKind, CommandTable } from '../../../src/commands/command-table.js'
 import { isIdempotent } from '../../../src/commands/idempotent.js'
+import { specOf } from '../../../src/commands/spec.js'
 import { decideResends, type InFlight, type ResendDecision } from '../../../src/delivery/fate.js'
 import type { Resend } from '../../../src/options/types.js'
 
@@ -212,7 +212,7 @@ describe('whatever is in flight', () => {
         for (const [i, { name, args }] of commands.entries()) {
           if (decided[i] !== 'resend') continue
           const harmless = table.kindOf(name) === 'read' || table.kindOf(name) === 'other'
-          expect(harmless || isBlocking(name) || isIdempotent(name, args, 0)).toBe(true)
+          expect(harmless || specOf({ name: name }).mayBlock || isIdempotent(name, args, 0)).toBe(true)
           expect(['exec', 'multi', 'watch', 'wait']).not.toContain(name)
         }
       }),

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { type SwitchmasterError, UncertainWriteError } from '../../../src/base/errors.js'
 import type { GateInput } from '../../../src/delivery/failover.js'
-import type { Sendable } from '../../../src/ioredis/internals.js'
+import { record } from '../../../src/delivery/history.js'
+import type { Sendable } from '../../../src/ioredis/command.js'
 import { command, outcomeOf } from './fake.js'
 import { CALM, codeOf, FENCED, NOT_READY, Place } from './place.js'
 
@@ -69,7 +70,7 @@ describe('commandTimeout', () => {
     const place = new Place()
     place.gate.update(FENCED)
     const [first, second] = place.pipeline('set a 1', 'set a 2') as [Sendable, Sendable]
-    first.setTimeout(5)
+    first.setTimeout?.(5)
     await elapse(20)
     place.gate.update(CALM)
     expect(place.sent).toEqual([])
@@ -104,7 +105,7 @@ describe("isolation: 'fence'", () => {
     expect(codeOf(await outcomeOf(held))).toBe('QUORUM_LOST')
     const refused = place.issue('set a 2')
     const again = command('set a 3')
-    place.ledger.record(again, { mayHaveRun: true })
+    record(again, { mayHaveRun: true })
     place.gate.pass(again, undefined)
     expect(codeOf(await outcomeOf(refused))).toBe('QUORUM_LOST')
     expect(await outcomeOf(again)).toBeInstanceOf(UncertainWriteError)

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { UncertainWriteError } from '../../../src/base/errors.js'
+import { record } from '../../../src/delivery/history.js'
 import type { Failover } from '../../../src/options/types.js'
 import { command, outcomeOf } from './fake.js'
 import { CALM, codeOf, FENCED, NOT_READY, Place } from './place.js'
@@ -162,7 +163,7 @@ describe('a switch', () => {
     place.redis.options.enableOfflineQueue = false
     const late = place.issue('set b 1')
     const again = place.issue('set c 1')
-    place.ledger.record(again, { mayHaveRun: true })
+    record(again, { mayHaveRun: true })
     place.clock.advance(500)
     expect(codeOf(await outcomeOf(late))).toBe('FENCE_TIMEOUT')
     expect(await outcomeOf(again)).toBeInstanceOf(UncertainWriteError)

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { mayHaveRun } from '../../../src/delivery/history.js'
 import { hasSurvived } from '../../../src/delivery/retry/survival.js'
 import type { ReplicationInfo } from '../../../src/server/replication.js'
 import { deliver, readonly, resultsOf, settle } from './deliver.js'
@@ -126,7 +127,7 @@ describe('a reply to a write during the fence', () => {
     redis.manuallyClosing = true
     Object.assign(connector, { isDisconnecting: true })
     await lose()
-    delivery.ended()
+    delivery.status('end')
     await settle()
     expect(await resultsOf(commands)).toEqual(['UNCERTAIN_WRITE'])
     expect(connector.watch.listeners.size).toBe(0)
@@ -152,7 +153,7 @@ describe('replies of a replaced master', () => {
   })
 
   it('are treated as lost replies otherwise, and the reads behind them are retried', async () => {
-    const { issue, replace, reply, lose, reconnect, written, delivery } = failingOver(promotedAt(99))
+    const { issue, replace, reply, lose, reconnect, written } = failingOver(promotedAt(99))
     const commands = issue('get z', 'set a 1', 'incr b', 'get b', 'set c 1', 'incr c', 'blpop queue 0')
     written()
     replace()
@@ -164,7 +165,7 @@ describe('replies of a replaced master', () => {
     await reply('OK', null)
     const uncertain = 'UNCERTAIN_WRITE'
     expect(await resultsOf(commands)).toEqual(['z', 'OK', uncertain, null, uncertain, uncertain, uncertain])
-    expect(delivery.ledger.mayHaveRun(commands[1] as never)).toBe(true)
+    expect(mayHaveRun(commands[1] as never)).toBe(true)
   })
 
   it('are retried in the database that they were issued for', async () => {

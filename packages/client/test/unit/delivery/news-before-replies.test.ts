@@ -1,18 +1,16 @@
 import { Readable } from 'node:stream'
 import { expect, it } from 'vitest'
-import { readNewsBeforeReplies } from '../../../src/delivery/news-before-replies.js'
-import { settle } from './deliver.js'
-import { command, FakeRedis } from './fake.js'
+import { deliver, settle } from './deliver.js'
 
 const connection = async (inFlight: readonly string[], isRecent: boolean) => {
-  const redis = new FakeRedis()
-  for (const line of inFlight) redis.commandQueue.push({ command: command(line) })
   const waiting: Array<() => void> = []
   const reading = { isRecent, whenRecent: (done: () => void) => void waiting.push(done) }
   const socket = new Readable({ read: () => {} })
   const seen: string[] = []
   socket.on('data', (chunk) => seen.push(String(chunk))).on('end', () => seen.push('end'))
-  readNewsBeforeReplies(socket, redis, reading)
+  const client = deliver({ reading })
+  client.issue(...inFlight)
+  socket.push = client.delivery.input(socket, socket.push.bind(socket))
   await settle()
   const catchUp = (): Promise<void> => {
     for (const done of waiting.splice(0)) done()

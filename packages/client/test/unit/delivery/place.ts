@@ -1,12 +1,14 @@
 import { SwitchmasterError } from '../../../src/base/errors.js'
+import type { TopologyConnector } from '../../../src/connection/connector.js'
 import { notSentAgain } from '../../../src/delivery/errors.js'
 import type { GateInput } from '../../../src/delivery/failover.js'
 import { Gate } from '../../../src/delivery/gate.js'
-import { Ledger } from '../../../src/delivery/ledger.js'
-import type { Sendable } from '../../../src/ioredis/internals.js'
+import { mayHaveRun } from '../../../src/delivery/history.js'
+import { UNTRACKED } from '../../../src/delivery/options.js'
+import type { Sendable } from '../../../src/ioredis/command.js'
 import { FAILOVER } from '../../../src/options/defaults.js'
 import type { Failover } from '../../../src/options/types.js'
-import { command, FakeQueue, FakeRedis, lineOf, table } from './fake.js'
+import { command, FakeRedis, lineOf, pipelineStream, table } from './fake.js'
 import { ManualClock } from './manual-clock.js'
 
 export const CALM: GateInput = { fence: 'open', quorum: 'held', connection: 'right', unfinished: 'nothing' }
@@ -17,96 +19,72 @@ export const NOT_READY: GateInput = { ...CALM, connection: 'none' }
 export class Place {
   readonly redis = new FakeRedis()
   readonly clock = new ManualClock()
-  readonly sent: string[] = []
   /** What was counted as held. */
   readonly waited: string[] = []
-  readonly ledger = new Ledger(this.redis)
+  readonly sent: string[] = []
   /** The database that each has reached. */
   readonly databases: number[] = []
   readonly gate: Gate
-  /** What the server has selected for this connection, whatever ioredis believes. */
-  #database = 0
   /** Called where a command leaves. */
   leaves: () => void = () => {}
+  #inputWhenReady = CALM
 
   constructor(policy: Partial<Failover> = {}) {
-    this.gate = new Gate({
-      redis: this.redis,
-      ledger: this.ledger,
-      send: (sendable, stream) => this.#send(sendable, stream),
-      facts: { commands: table },
+    const { adapter } = this.redis
+    const gate = new Gate({
+      redis: adapter,
+      connector: { watch: { facts: { commands: table } } } as TopologyConnector,
+      policy: UNTRACKED,
+      send: (sendable, stream) => {
+        this.sent.push(lineOf(sendable))
+        this.databases.push(this.redis.database)
+        const result = adapter.transmit(sendable, stream)
+        this.leaves()
+        return result
+      },
       isCollecting: () => false,
-      keepsWaiting: () => false,
       failover: FAILOVER.resolve(policy),
       clock: this.clock,
-      reject: (sendable, why) =>
-        sendable.reject(this.ledger.mayHaveRun(sendable) ? notSentAgain(sendable.name, why) : why),
+      reject: (sendable, why) => sendable.reject(mayHaveRun(sendable) ? notSentAgain(sendable.name, why) : why),
       tally: { count: (_, sendable) => this.waited.push(lineOf(sendable)) },
     })
+    this.gate = gate
+    adapter.use([
+      {
+        send: (issued, stream) => gate.pass(issued, stream),
+        status: (status) => (status === 'ready' ? gate.ready(this.#inputWhenReady) : gate.restored()),
+      },
+    ])
   }
 
-  /** As `sendCommand` does. */
   issue(line: string, stream?: unknown): Sendable {
     const issued = command(line)
-    this.#sendCommand(issued, stream)
+    this.redis.adapter.sendCommand(issued, stream)
     return issued
   }
 
-  #sendCommand(issued: Sendable, stream: unknown): void {
-    if (this.gate.isClosed || this.gate.isReplaying) this.gate.pass(issued, stream)
-    else this.#send(issued, stream)
-  }
-
-  #send(sendable: Sendable, stream: unknown): unknown {
-    const { condition, commandQueue } = this.redis
-    this.sent.push(lineOf(sendable))
-    this.databases.push(this.#database)
-    commandQueue.push({ command: sendable, stream, select: condition?.select ?? 0 })
-    const selected = Number(sendable.args[0])
-    if (condition && sendable.name.toLowerCase() === 'select' && Number.isInteger(selected)) {
-      condition.select = selected
-      this.#database = selected
-    }
-    this.leaves()
-    return sendable.promise
-  }
-
   pipeline(...lines: string[]): Sendable[] {
-    const stream = {}
+    const stream = pipelineStream()
     return lines.map((line) => this.issue(line, stream))
   }
 
   /** The connection is lost with what was not answered, and ioredis opens another one, which begins with a handshake. */
   reconnect(): void {
-    const { commandQueue, condition } = this.redis
-    this.redis.prevCommandQueue = commandQueue
-    this.redis.commandQueue = new FakeQueue()
-    this.redis.status = 'connect'
-    const select = condition?.select ?? 0
-    this.redis.condition = { select, handshake: true }
+    const { redis } = this
+    const { select } = redis.condition
+    redis.prevCommandQueue = redis.commandQueue
+    redis.newQueue()
+    redis.condition = { select, handshake: true }
+    redis.setStatus('connect')
     if (select !== 0) this.issue(`select ${select}`)
   }
 
-  /**
-   * The handshake is over. Does what ioredis does then, in its order (`readyHandler`), and returns what has left, each
-   * with the database that it has reached.
-   */
+  /** The handshake is over. Returns what has left, each with the database that it has reached. */
   ready(input: GateInput): string[] {
-    const { redis, ledger, sent } = this
-    const { length } = sent
-    const condition = { select: redis.condition?.select ?? 0, handshake: false }
-    Object.assign(redis, { status: 'ready', condition })
-    this.#database = condition.select
-    this.gate.ready(input)
-    const last = condition.select
-    for (const place of ['left-behind', 'queued'] as const) {
-      for (const { command: queued, stream, select = 0 } of ledger.take(place)) {
-        if (select !== condition.select && queued.name !== 'select') this.issue(`select ${select}`)
-        this.#sendCommand(queued, stream)
-      }
-    }
-    if (condition.select !== last) this.issue(`select ${last}`)
-    return sent.slice(length).map((line, i) => `${this.databases[length + i]}: ${line}`)
+    const { length } = this.sent
+    this.#inputWhenReady = input
+    this.redis.becomeReady()
+    return this.sent.slice(length).map((line, i) => `${this.databases[length + i]}: ${line}`)
   }
 }
 

@@ -1,32 +1,31 @@
 import { describe, expect, it } from 'vitest'
+import type { TopologyConnector } from '../../../src/connection/connector.js'
 import { notSentAgain } from '../../../src/delivery/errors.js'
 import { Gate } from '../../../src/delivery/gate.js'
-import { Ledger } from '../../../src/delivery/ledger.js'
-import type { Internals } from '../../../src/ioredis/internals.js'
+import { mayHaveRun, record } from '../../../src/delivery/history.js'
+import { UNTRACKED } from '../../../src/delivery/options.js'
 import { FAILOVER } from '../../../src/options/defaults.js'
 import { Write } from '../simulation/client/write.js'
 import { VirtualTime } from '../simulation/world/virtual-time.js'
+import { FakeRedis, table } from './fake.js'
 import { CALM } from './place.js'
 
 /** A gate that refuses writes, because less than a majority of the sentinels is heard. */
 const refusing = () => {
   const clock = new VirtualTime()
-  const redis = { status: 'ready', options: {} } as Internals
-  const ledger = new Ledger(redis)
   const gate = new Gate({
-    redis,
-    ledger,
+    redis: new FakeRedis().adapter,
+    connector: { watch: { facts: { commands: table } } } as TopologyConnector,
+    policy: UNTRACKED,
     send: () => {},
-    facts: { commands: { kindOf: () => 'write' } },
     isCollecting: () => false,
-    keepsWaiting: () => false,
     failover: FAILOVER.resolve({ isolation: 'fence' }),
     clock,
-    reject: (command, why) => command.reject(ledger.mayHaveRun(command) ? notSentAgain(command.name, why) : why),
+    reject: (command, why) => command.reject(mayHaveRun(command) ? notSentAgain(command.name, why) : why),
     tally: { count: () => {} },
   })
   gate.update({ ...CALM, quorum: 'lost' })
-  return { gate, clock, ledger }
+  return { gate, clock }
 }
 
 describe('a write that can no longer be sent', () => {
@@ -39,9 +38,9 @@ describe('a write that can no longer be sent', () => {
   })
 
   it('may have been executed where it was sent before', () => {
-    const { gate, clock, ledger } = refusing()
+    const { gate, clock } = refusing()
     const [held, late] = [new Write(1, 'set'), new Write(2, 'set')]
-    for (const write of [held, late]) ledger.record(write, { mayHaveRun: true })
+    for (const write of [held, late]) record(write, { mayHaveRun: true })
     gate.pass(held, undefined)
     clock.step()
     gate.pass(late, undefined)

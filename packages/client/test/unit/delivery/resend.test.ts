@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { ruleFor, saidOf } from '../../../src/delivery/fate.js'
 import type { DeliveryOptions } from '../../../src/delivery/options.js'
-import { ruleFor, saidOf } from '../../../src/delivery/resend.js'
-import type { Sendable } from '../../../src/ioredis/internals.js'
+import type { Sendable } from '../../../src/ioredis/command.js'
 import type { Resend } from '../../../src/options/types.js'
 
 const INCR = { name: 'INCR', args: ['a'] }
@@ -10,7 +10,7 @@ const ask = async (ofClient: Resend, ofCommand?: Resend, autoResendUnfulfilledCo
   const errors: Error[] = []
   const redis = {
     options: { autoResendUnfulfilledCommands },
-    silentEmit: (_: string, error: Error) => errors.push(error),
+    emitError: (error: Error) => errors.push(error),
   }
   const options = { redis, resend: ofClient } as unknown as DeliveryOptions
   const command = { ...INCR, ...(ofCommand && { resend: ofCommand }) } as unknown as Sendable

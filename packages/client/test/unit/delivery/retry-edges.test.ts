@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Sendable } from '../../../src/ioredis/internals.js'
+import type { Item, Sendable } from '../../../src/ioredis/command.js'
 import { deliver, noReplicas, readonly, resultsOf } from './deliver.js'
 import { outcomeOf } from './fake.js'
 
@@ -52,11 +52,12 @@ describe('a transaction', () => {
 
   it('does not take in an earlier command that reconnectOnError sends again', async () => {
     const client = deliver()
-    const [incr] = client.issue('incr a', 'multi')
-    const { command } = client.redis.commandQueue.shift() ?? { command: incr as Sendable }
-    client.delivery.errorReply(new Error('OOM command not allowed'), { command })
+    client.issue('incr a', 'multi')
+    const item = client.redis.commandQueue.shift() as Item
     client.written()
-    client.delivery.submit(command, undefined)
+    client.delivery.reply(item, new Error('OOM command not allowed'), () =>
+      client.redis.adapter.sendCommand(item.command),
+    )
     expect(client.written()).toEqual(['discard', 'incr a'])
   })
 })
@@ -65,9 +66,9 @@ it('the error of a node check does not reach ioredis, whose reconnectOnError cou
   const client = deliver()
   client.issue('eval script 0')
   await client.reply(noReplicas())
-  const probe = client.redis.commandQueue.shift()
-  expect(probe && client.delivery.errorReply(noReplicas(), probe)).toBe(true)
-  expect(await resultsOf(probe ? [probe.command] : [])).toEqual(['NOREPLICAS'])
+  const probe = client.redis.commandQueue.shift() as Item
+  client.delivery.reply(probe, noReplicas(), () => expect.unreachable())
+  expect(await resultsOf([probe.command])).toEqual(['NOREPLICAS'])
 })
 
 it('a script waits for the replicas on Redis 6.2, which knows no script flags', async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { record } from '../../../src/delivery/history.js'
 import { deliver, execAbort, noReplicas, readonly, resultsOf, settle } from './deliver.js'
 import { outcomeOf } from './fake.js'
 import { ManualClock } from './manual-clock.js'
@@ -167,7 +168,7 @@ describe('NOREPLICAS', () => {
   it('a write that a later write of its key has overtaken is rejected, with a true outcome', async () => {
     const client = refusing()
     const [first, , third] = client.issue('set a 1', 'set b 1', 'incr c', 'set a 2', 'set c 9')
-    client.delivery.ledger.record(third as never, { mayHaveRun: true })
+    record(third as never, { mayHaveRun: true })
     await client.reply(noReplicas(), noReplicas(), noReplicas(), 'OK', 'OK')
     await client.reply(0)
     expect(await outcomeOf(first as never)).toMatchObject({ message: noReplicas().message, outcome: 'not-executed' })

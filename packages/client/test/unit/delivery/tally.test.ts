@@ -11,7 +11,7 @@ const watch = {
 } as unknown as MasterWatch
 
 it('counts what becomes of commands, and the first connection is no reconnect', () => {
-  const tally = new Tally(() => watch)
+  const tally = new Tally(watch)
   const held = command('incr visits')
   tally.connected()
   tally.count('held', held)
@@ -33,7 +33,7 @@ it('whoever listens hears which command it was', () => {
   const heard: unknown[] = []
   const listener = (message: unknown) => heard.push(message)
   subscribe('switchmaster:command-uncertain', listener)
-  new Tally(() => watch).count('uncertain', command('INCR visits'))
+  new Tally(watch).count('uncertain', command('INCR visits'))
   unsubscribe('switchmaster:command-uncertain', listener)
   expect(heard).toEqual([{ masterName: 'mymaster', command: 'incr' }])
 })

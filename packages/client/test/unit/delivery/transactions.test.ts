@@ -160,7 +160,7 @@ describe('a transaction of which one command is not sent', () => {
     const client = deliver()
     client.fence()
     const commands = client.issue('multi', 'set a 1', 'set a 2', 'exec', 'get b')
-    expect(client.delivery.ledger.giveUp(commands[position]?.promise as never, new Error('Aborted'))).toBe(true)
+    expect(client.delivery.giveUp(commands[position]?.promise as never, new Error('Aborted'))).toBe(true)
     client.fence(false)
     expect(client.written()).toEqual(['multi', ...(position === 2 ? ['set a 1'] : []), 'discard', 'get b'])
     expect((await resultsOf(commands))[3]).toBe(LOST)
@@ -181,7 +181,7 @@ describe('a transaction of which one command is not sent', () => {
     const client = deliver()
     client.issue('multi')
     await client.reply(new Error('NOPERM'))
-    expect(client.delivery.transactions.isUnderWay).toBe(false)
+    expect(client.session.transactions.isUnderWay).toBe(false)
   })
 
   it('leaves no open MULTI behind if that is its EXEC', async () => {

@@ -1,7 +1,7 @@
 import { Redis as IORedis } from 'ioredis'
 import { expect, it } from 'vitest'
 import { type CallOptions, commandsWith } from '../../../src/delivery/with.js'
-import type { Sendable } from '../../../src/ioredis/internals.js'
+import type { Sendable } from '../../../src/ioredis/command.js'
 
 /** A client that answers everything itself, and keeps what it was told of each command. */
 const recording = () => {

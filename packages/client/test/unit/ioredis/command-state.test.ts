@@ -1,7 +1,6 @@
-import { tracingChannel } from 'node:diagnostics_channel'
 import { describe, expect, it } from 'vitest'
-import { commandView } from '../../../src/ioredis/command-view.js'
-import { ownCommand } from '../../../src/ioredis/own-command.js'
+import { ownCommand } from '../../../src/ioredis/command.js'
+import { commandView } from '../../../src/ioredis/views.js'
 import { connect, plain } from './plain.js'
 import { SilentServer } from './silent-server.js'
 
@@ -13,26 +12,10 @@ describe('a command of the installed ioredis', () => {
     const [answered, rejected, late] = commands
     await inside.sendCommand(answered)
     rejected.reject(new Error('no'))
-    late.setTimeout(1)
+    late.setTimeout?.(1)
     await expect(late.promise).rejects.toThrow('Command timed out')
     expect(commands.map(({ isSettled }) => isSettled)).toEqual([true, true, true, false])
     expect(commands.map(({ isResolved }) => isResolved)).toEqual([true, false, false, false])
-    redis.disconnect()
-  })
-
-  it('is told of on the tracing channel, unless it `isTraced`', async () => {
-    await using server = await SilentServer.open()
-    const { redis, inside } = await connect(server)
-    const { start } = tracingChannel('ioredis:command')
-    const told: string[] = []
-    const listen = (message: unknown) => told.push((message as { command: string }).command)
-    start.subscribe(listen)
-    const get = ownCommand('get', ['a'])
-    await inside.sendCommand(get)
-    await inside.sendCommand(Object.assign(ownCommand('del', ['a']), { isTraced: true }))
-    start.unsubscribe(listen)
-    expect(told).toEqual(['get'])
-    expect(get.isTraced).toBe(true)
     redis.disconnect()
   })
 

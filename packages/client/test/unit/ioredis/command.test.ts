@@ -1,7 +1,14 @@
 import { Redis as IORedis } from 'ioredis'
 import { expect, it } from 'vitest'
-import { copyOf, definedScriptOf, deliverReply, divertReply, writeScriptFor } from '../../../src/ioredis/command.js'
-import type { MultiPipeline, Sendable } from '../../../src/ioredis/internals.js'
+import type { Sendable } from '../../../src/ioredis/command.js'
+import {
+  commandsOf,
+  copyOf,
+  definedScriptOf,
+  onResult,
+  onSettled,
+  writeScriptFor,
+} from '../../../src/ioredis/command.js'
 
 const LUA = 'return 1'
 
@@ -9,7 +16,7 @@ const LUA = 'return 1'
 const commands = () => {
   const redis = new IORedis({ lazyConnect: true, keyPrefix: 'app:', scripts: { one: { lua: LUA, numberOfKeys: 0 } } })
   const pipeline = redis.pipeline([['one'], ['one'], ['hgetall', 'hash'], ['eval', LUA, 0]])
-  return (pipeline as unknown as MultiPipeline)._queue as readonly [Sendable, Sendable, Sendable, Sendable]
+  return commandsOf(pipeline) as readonly [Sendable, Sendable, Sendable, Sendable]
 }
 
 const written = (command: Sendable, socket: object): string =>
@@ -41,12 +48,16 @@ it('a defined script can be made to send its source once to a socket that has se
   expect(written(second, socket)).toContain('evalsha')
 })
 
-it('a diverted reply reaches the caller only when it is delivered', async () => {
+it('every listener gets the result before the caller does, and a reply that arrives after a timeout', async () => {
   const [, , , command] = commands()
   const seen: unknown[] = []
-  divertReply({ command }, (_, reply) => seen.push(reply))
+  onResult(command, (error, reply) => seen.push(['result', error?.message ?? reply, command.isSettled]))
+  onSettled(command, (error, reply) => seen.push(['settled', error?.message ?? reply]))
+  command.reject(new Error('Command timed out'))
   command.resolve(1)
-  expect([seen, command.isSettled]).toEqual([[1], false])
-  deliverReply(command, 2)
-  expect(await command.promise).toBe(2)
+  expect(seen).toEqual([
+    ['result', 'Command timed out', false],
+    ['settled', 'Command timed out'],
+    ['result', 1, true],
+  ])
 })

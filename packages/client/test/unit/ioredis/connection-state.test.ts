@@ -1,5 +1,4 @@
 import { describe, expect, it, vi } from 'vitest'
-import { hook } from '../../../src/ioredis/internals.js'
 import { at, connect, plain } from './plain.js'
 import { SilentServer } from './silent-server.js'
 
@@ -59,7 +58,7 @@ describe('a connection of the installed ioredis', () => {
     const asking = await connect(server, { enableReadyCheck: true })
     expect(server.received).toEqual(['info'])
     const { redis, inside } = plain(server, { enableReadyCheck: true })
-    hook(inside, '_readyCheck', (_, callback) => callback(null, {}))
+    inside._readyCheck = (callback) => callback(null, {})
     await redis.connect()
     await redis.ping()
     expect(server.received).toEqual(['info', 'ping'])

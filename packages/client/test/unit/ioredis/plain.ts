@@ -1,9 +1,12 @@
 import { Redis as IORedis, type RedisOptions } from 'ioredis'
-import { hook, type Internals, internals } from '../../../src/ioredis/internals.js'
+import type { Internals as Private } from '../../../src/ioredis/internals.js'
+import type { Send } from '../../../src/ioredis/stage.js'
 import type { SilentServer } from './silent-server.js'
 
 /** ioredis has another class for another mapping of replies. */
 export type Options = RedisOptions & { readonly replyMapping?: 'legacy' }
+
+type Internals = Private & { sendCommand: Send }
 
 interface Plain {
   readonly redis: IORedis
@@ -23,7 +26,7 @@ export const plain = ({ port }: SilentServer, options: Options = {}): Plain => {
     ...options,
   })
   redis.on('error', () => {})
-  return { redis, inside: internals(redis) }
+  return { redis, inside: redis as unknown as Internals }
 }
 
 /** One that is ready. */
@@ -34,8 +37,10 @@ export const connect = async (server: SilentServer, options: Options = {}): Prom
 }
 
 /** Calls `look` when ioredis has entered a state, before it goes on. */
-export const at = (inside: Internals, state: string, look: () => void): void =>
-  hook(inside, 'setStatus', (base, status, argument) => {
-    base(status, argument)
+export const at = (inside: Internals, state: string, look: () => void): void => {
+  const setStatus = inside.setStatus.bind(inside)
+  inside.setStatus = (status, argument) => {
+    setStatus(status, argument)
     if (status === state) look()
-  })
+  }
+}

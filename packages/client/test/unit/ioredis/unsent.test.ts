@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { unsentCommands } from '../../../src/ioredis/waiting.js'
+import { unsentCommands } from '../../../src/ioredis/queues.js'
 
 const one = {}
 const two = {}

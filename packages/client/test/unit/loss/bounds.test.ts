@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { UNKNOWN_TABLE } from '../../../src/commands/command-table.js'
-import { ownCommand } from '../../../src/ioredis/own-command.js'
+import { ownCommand } from '../../../src/ioredis/command.js'
 import { boundsOf, compact, cover, type Span } from '../../../src/loss/bounds.js'
-import { Effects } from '../../../src/loss/effect.js'
+import { changeOf } from '../../../src/loss/change.js'
 import { Journal } from '../../../src/loss/journal.js'
 import { type Lineage, sharedOffset, withBranch } from '../../../src/loss/lineage.js'
 import { resolveFailover } from '../../../src/options/defaults.js'
@@ -80,7 +80,7 @@ it.each([
   ['publish', ['c', 'm'], 1, 'none'],
   ['evalsha', ['abc', '0'], 1, 'possible'],
 ])('the effect of %s %j with the reply %j is %s', (name, args, reply, effect) => {
-  expect(new Effects(() => UNKNOWN_TABLE).of(name, args, reply)).toBe(effect)
+  expect(changeOf({ name, args }, reply, { commands: UNKNOWN_TABLE })).toBe(effect)
 })
 
 it.each([

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { ownCommand } from '../../../src/ioredis/own-command.js'
-import { Floor } from '../../../src/loss/floor.js'
+import { ownCommand } from '../../../src/ioredis/command.js'
 import { Journal } from '../../../src/loss/journal.js'
+import { Floor } from '../../../src/loss/record.js'
 
 const offsetsOf = (floor: Floor, replies: number) =>
   Array.from({ length: replies }, () => {

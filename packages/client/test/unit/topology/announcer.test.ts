@@ -1,18 +1,16 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
-import { afterEach, expect, it, vi } from 'vitest'
-import { systemClock } from '../../../src/base/clock.js'
+import { expect, it, vi } from 'vitest'
+import * as clock from '../../../src/base/clock.js'
 import { Announcer } from '../../../src/topology/announcer.js'
 import { NOTHING_KNOWN } from '../../../src/topology/snapshot.js'
 import { Topology } from '../../../src/topology/topology.js'
 import { claim } from './world.js'
 
-afterEach(() => vi.unstubAllGlobals())
-
 it('a listener that throws is reported like any uncaught error, and stops nothing of ours', () => {
   const later: Array<() => void> = []
-  vi.stubGlobal('queueMicrotask', (task: () => void) => later.push(task))
+  using _queue = vi.spyOn(clock, 'queueMicrotask').mockImplementation((task) => void later.push(task))
   const topology = new Topology('mymaster')
-  const announcer = new Announcer(topology, systemClock)
+  const announcer = new Announcer(topology, clock.systemClock)
   topology.on('discovered', () => {
     throw new Error('the listener is broken')
   })
@@ -25,7 +23,7 @@ it('whoever watches the process hears of it as well, without having a client', (
   const heard: unknown[] = []
   const listener = (message: unknown) => heard.push(message)
   subscribe('switchmaster:discovered', listener)
-  new Announcer(new Topology('mymaster'), systemClock).tell(
+  new Announcer(new Topology('mymaster'), clock.systemClock).tell(
     { type: 'discovered', claim: claim(1, 1) },
     NOTHING_KNOWN,
     'test',

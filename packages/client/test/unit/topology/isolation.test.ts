@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { isolationHeartbeat } from '../../../src/topology/isolation.js'
+import { isolationHeartbeat } from '../../../src/topology/master-facts.js'
 
 describe('the heartbeat of a client that must notice its isolation', () => {
   it('leaves a quarter of down-after, whatever the configured one is', () => {

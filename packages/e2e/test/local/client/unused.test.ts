@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { tracingChannel } from 'node:diagnostics_channel'
 import { Redis } from '@switchmaster/client'
-import { Redis as IORedis } from 'ioredis'
+import { Command } from 'ioredis'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
@@ -52,10 +52,10 @@ it('what goes on for all clients is no part of the request in which one of them 
   })
   const commands = tracingChannel('ioredis:command')
   commands.subscribe(listener as never)
-  const { sendCommand } = IORedis.prototype
-  const sent = vi.spyOn(IORedis.prototype, 'sendCommand').mockImplementation(function (this: IORedis, ...args) {
+  const { toWritable } = Command.prototype
+  const sent = vi.spyOn(Command.prototype, 'toWritable').mockImplementation(function (this: Command, ...args) {
     contexts.push(requests.getStore())
-    return sendCommand.apply(this, args)
+    return toWritable.apply(this, args)
   })
   await until(() => contexts.length >= 30 || undefined, { timeoutMs: 10_000, what: 'commands to the sentinel' })
   sent.mockRestore()

@@ -1,5 +1,5 @@
 import { type Address, sameAddress } from '../../../../src/base/address.js'
-import { Delivery } from '../../../../src/delivery/delivery.js'
+import type { Delivery } from '../../../../src/delivery/delivery.js'
 import { TIMING } from '../../../../src/options/defaults.js'
 import type { Failover, Resend } from '../../../../src/options/types.js'
 import type { MasterWatch } from '../../../../src/topology/master-watch.js'
@@ -102,25 +102,15 @@ export class Client {
         leftTheRightOne: () => this.#judge.leftTheRightOne(),
       },
     )
-    this.delivery = new Delivery({
-      redis: this.commands.internals,
-      connector: this.connector,
-      failover: settings.failover,
-      resend: settings.resend,
-      clock: {
-        now: () => process.clock.now(),
-        after: (ms, task) =>
-          process.clock.after(ms, () => {
-            task()
-            this.#judge.gateMayHaveMoved()
-          }),
-      },
-      send: (command) => this.commands.send(command),
-      fail: (error, { command }) => command.reject(error),
-      waitedMs: () => 0,
-      behindMs: () => 0,
-      tellRejected: () => {},
+    this.commands.start(this.connector, settings, {
+      now: () => process.clock.now(),
+      after: (ms, task) =>
+        process.clock.after(ms, () => {
+          task()
+          this.#judge.gateMayHaveMoved()
+        }),
     })
+    this.delivery = this.commands.delivery
     this.#judge = createJudge(this)
   }
 
@@ -143,7 +133,6 @@ export class Client {
   }
 
   start(): void {
-    this.commands.start(this.connector, this.delivery)
     void this.commands.connect()
   }
 

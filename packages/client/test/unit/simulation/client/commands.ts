@@ -1,10 +1,14 @@
+import type { Clock } from '../../../../src/base/clock.js'
 import type { TopologyConnector } from '../../../../src/connection/connector.js'
 import { SilenceGuard } from '../../../../src/connection/silence-guard.js'
-import type { Delivery } from '../../../../src/delivery/delivery.js'
+import { SecretsKeeper } from '../../../../src/credentials/secrets-keeper.js'
+import { Delivery } from '../../../../src/delivery/delivery.js'
+import { type DeliveryOptions, UNTRACKED } from '../../../../src/delivery/options.js'
 import { Recovery } from '../../../../src/delivery/recovery.js'
-import type { FlushOptions, Internals, Sendable } from '../../../../src/ioredis/internals.js'
-import { takeAll } from '../../../../src/ioredis/waiting.js'
+import { Adapter } from '../../../../src/ioredis/adapter.js'
+import type { Item, Sendable } from '../../../../src/ioredis/command.js'
 import { TIMING } from '../../../../src/options/defaults.js'
+import { Session } from '../../../../src/session/session.js'
 import type { DataNode } from '../cluster/data-node.js'
 import type { Connection } from '../world/connection.js'
 import type { Process } from '../world/process.js'
@@ -29,6 +33,7 @@ export class Commands {
   readonly #process: Process
   readonly #outside: CommandsOutside
   connector!: TopologyConnector
+  session!: Session
   delivery!: Delivery
   #recovery!: Recovery
   status = 'wait'
@@ -47,25 +52,41 @@ export class Commands {
   commandQueue: Queue = new Queue()
   offlineQueue: Queue = new Queue()
   prevCommandQueue: Queue | undefined
+  readonly adapter: Adapter = new Adapter(this, (command) => this.send(command))
 
   constructor(process: Process, outside: CommandsOutside) {
     this.#process = process
     this.#outside = outside
   }
 
-  /** This, in the place of ioredis. */
-  get internals(): Internals {
-    return this as unknown as Internals
-  }
-
-  /** What the constructor of `Redis` does with `lazyConnect`. */
-  start(connector: TopologyConnector, delivery: Delivery): void {
-    this.connector = connector
-    this.delivery = delivery
+  /** What the constructor of `Redis` does with `lazyConnect`. `clock` is that of delivery. */
+  start(
+    connector: TopologyConnector,
+    { failover, resend }: Pick<DeliveryOptions, 'failover' | 'resend'>,
+    clock: Clock,
+  ): void {
+    const redis = this.adapter
     const timing = TIMING.resolve(undefined)
-    const { clock } = this.#process
-    const silence = new SilenceGuard(this.internals, connector, timing, clock)
-    this.#recovery = new Recovery(this.internals, connector, delivery, silence, timing, clock)
+    const { facts } = connector.watch
+    const restored = { scripts: facts.scripts, secrets: new SecretsKeeper(() => ({})) }
+    const session = new Session({ redis, clock, commands: () => facts.commands, restored })
+    const reading = { isRecent: true, behindMs: 0, whenRecent: (done: () => void) => done() }
+    const options = {
+      redis,
+      session,
+      connector,
+      policy: UNTRACKED,
+      failover,
+      resend,
+      clock,
+      reading,
+      waitedMs: () => 0,
+    }
+    this.connector = connector
+    this.session = session
+    this.delivery = new Delivery(options)
+    this.#recovery = new Recovery(redis, connector, this.delivery, timing, this.#process.clock)
+    redis.use([session, new SilenceGuard(redis, connector, timing, this.#process.clock), this.delivery, this.#recovery])
   }
 
   async connect(): Promise<void> {
@@ -99,12 +120,24 @@ export class Commands {
     this.status = status
   }
 
+  emit(): void {}
+
   silentEmit(): void {}
 
-  flushQueue(error: Error, { offlineQueue = true, commandQueue = true }: FlushOptions = {}): void {
+  handleReconnection(error: Error, { command }: Item): void {
+    command.reject(error)
+  }
+
+  flushOfflineQueue(): void {
+    const { offlineQueue } = this
+    this.offlineQueue = new Queue()
+    for (let item = offlineQueue.shift(); item; item = offlineQueue.shift()) this.sendCommand(item.command)
+  }
+
+  flushQueue(error: Error, { offlineQueue = true, commandQueue = true } = {}): void {
     const flushed = [
-      ...(offlineQueue ? takeAll(this.offlineQueue) : []),
-      ...(commandQueue ? takeAll(this.commandQueue) : []),
+      ...(offlineQueue ? this.adapter.queues.take('queued') : []),
+      ...(commandQueue ? this.adapter.queues.take('in-flight') : []),
     ]
     for (const { command } of flushed) command.reject(error)
   }
@@ -131,8 +164,7 @@ export class Commands {
 
   /** As `Redis` overrides it. */
   sendCommand(command: Sendable): void {
-    if (this.delivery.intercepts(command)) this.delivery.submit(command, undefined)
-    else this.send(command)
+    this.adapter.sendCommand(command)
   }
 
   /** PING: its answer comes behind those to all that was sent before. */
@@ -162,11 +194,10 @@ export class Commands {
     if (this.stream !== stream || stream.destroyed) return
     this.#enter('ready')
     this.retryAttempts = 0
-    const { prevCommandQueue, offlineQueue } = this
+    const { prevCommandQueue } = this
     this.prevCommandQueue = undefined
     for (let item = prevCommandQueue?.shift(); item; item = prevCommandQueue?.shift()) this.sendCommand(item.command)
-    this.offlineQueue = new Queue()
-    for (let item = offlineQueue.shift(); item; item = offlineQueue.shift()) this.sendCommand(item.command)
+    this.flushOfflineQueue()
   }
 
   #closed(): void {
@@ -191,15 +222,8 @@ export class Commands {
   #answered(stream: NodeSocket, refusal: string | undefined): void {
     if (this.stream !== stream) return
     stream.bytesRead++
-    const item = this.commandQueue.shift()
-    if (item === undefined) return
-    const write = item.command as Write
-    if (refusal === undefined) {
-      write.resolve()
-      return
-    }
-    const error = new Error(refusal)
-    this.#outside.refused(write)
-    if (!this.delivery.errorReply(error, item)) write.reject(error)
+    const write = this.commandQueue.peekFront()?.command as Write | undefined
+    if (write && refusal !== undefined) this.#outside.refused(write)
+    this.adapter.conclude(refusal === undefined ? 'OK' : new Error(refusal))
   }
 }

@@ -1,6 +1,5 @@
 import { TopologyConnector } from '../../../../src/connection/connector.js'
 import type { ClientSettings } from '../../../../src/connection/settings.js'
-import type { Change } from '../../../../src/topology/followers.js'
 import type { Watcher } from '../../../../src/topology/watcher.js'
 
 export interface ConnectorOutside {
@@ -19,8 +18,8 @@ export class OwnConnector extends TopologyConnector {
     this.#outside = outside
   }
 
-  override topologyChanged(changes: readonly Change[]): void {
-    super.topologyChanged(changes)
+  override topologyChanged(): void {
+    super.topologyChanged()
     this.#outside.gateMayHaveMoved()
   }
 

@@ -1,10 +1,8 @@
 import { EventEmitter } from 'node:events'
 import type { Clock } from '../../../../src/base/clock.js'
 import { closeClient } from '../../../../src/connection/goodbye.js'
-import { Delivery } from '../../../../src/delivery/delivery.js'
 import type { PooledRedis } from '../../../../src/pool/connection.js'
-import { Handover } from '../../../../src/pool/handover.js'
-import type { Handback, Undoing } from '../../../../src/pool/session.js'
+import { type Handback, isFit, judgeReturn, type Pooled } from '../../../../src/pool/handover.js'
 import type { Client } from './client.js'
 import { Commands } from './commands.js'
 import { OwnConnector } from './own-connector.js'
@@ -15,7 +13,7 @@ export class PooledClient extends EventEmitter {
   readonly connector: OwnConnector
   readonly #clock: Clock
   readonly #commands: Commands
-  readonly #handover: Handover
+  readonly #pooled: Pooled
 
   constructor({ process, settings, connector }: Client) {
     super()
@@ -27,26 +25,13 @@ export class PooledClient extends EventEmitter {
       refused: ignore,
       entered: (status) => this.emit(status),
     })
-    const redis = this.#commands.internals
     const { watcher, settings: connecting } = connector.access
     this.connector = new OwnConnector(watcher, connecting, {
       gateMayHaveMoved: ignore,
       leftTheRightOne: ignore,
     })
-    const delivery = new Delivery({
-      redis,
-      connector: this.connector,
-      failover: settings.failover,
-      resend: settings.resend,
-      clock,
-      send: (command) => this.#commands.send(command),
-      fail: (error, { command }) => command.reject(error),
-      waitedMs: () => 0,
-      behindMs: () => 0,
-      tellRejected: ignore,
-    })
-    this.#commands.start(this.connector, delivery)
-    this.#handover = new Handover(redis, clock)
+    this.#commands.start(this.connector, settings, clock)
+    this.#pooled = { redis: this.#commands.adapter, session: this.#commands.session, connector: this.connector }
   }
 
   /** This, in the place of a client of the pool. */
@@ -63,11 +48,10 @@ export class PooledClient extends EventEmitter {
   }
 
   get isFit(): boolean {
-    return this.#handover.isFit
+    return isFit(this.#pooled)
   }
 
   write(write: Write): void {
-    this.#handover.sending(write, false)
     this.#commands.sendCommand(write)
   }
 
@@ -85,21 +69,18 @@ export class PooledClient extends EventEmitter {
   }
 
   close(): Promise<void> {
-    return closeClient(this as unknown as Parameters<typeof closeClient>[0], 0, this.#clock)
+    return closeClient(this as unknown as Parameters<typeof closeClient>[0], this.#commands.adapter, 0, this.#clock)
   }
 
   verdict(abandoned: boolean): Handback {
-    return this.#handover.verdict(abandoned)
+    return judgeReturn(this.#pooled, abandoned)
   }
 
-  undo(commands: readonly Undoing[]): Promise<boolean> {
-    const ping = () => this.#commands.ping()
-    return this.#handover.undo(commands, { ping, discard: ping, unwatch: ping })
+  ping(): Promise<void> {
+    return this.#commands.ping()
   }
 
-  wipe(): void {
-    this.#handover.wipe()
-  }
+  wipe(): void {}
 
   /** Nobody but the pool listens here. */
   keepListeners(): void {}

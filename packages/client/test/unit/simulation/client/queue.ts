@@ -1,4 +1,4 @@
-import type { Item } from '../../../../src/ioredis/internals.js'
+import type { Item } from '../../../../src/ioredis/command.js'
 
 /** ioredis' queue of commands (a denque there), as far as it is used. */
 export class Queue {

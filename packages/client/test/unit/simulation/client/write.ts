@@ -1,4 +1,4 @@
-import type { Sendable } from '../../../../src/ioredis/internals.js'
+import type { Sendable } from '../../../../src/ioredis/command.js'
 
 export type Outcome = { readonly type: 'acknowledged' } | { readonly type: 'rejected'; readonly error: Error }
 

@@ -1,7 +1,6 @@
 import { Changeover } from '../../../../src/delivery/changeover.js'
 import type { GateInput } from '../../../../src/delivery/failover.js'
-import { Gate } from '../../../../src/delivery/gate.js'
-import { Held, type HeldItem } from '../../../../src/delivery/held.js'
+import { Gate, Held, type HeldItem } from '../../../../src/delivery/gate.js'
 import { observe } from '../../../../src/topology/observe.js'
 import type { TopologyState } from '../../../../src/topology/state.js'
 import type { World } from '../../../../src/topology/surroundings.js'

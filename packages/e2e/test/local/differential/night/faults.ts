@@ -21,7 +21,7 @@ export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number;
     found: /^ {2}at .*exec.*\n {2}client .*(READONLY You|MASTERDOWN)/im,
     changes: [
       {
-        file: 'delivery/retry/collector.js',
+        file: 'delivery/retry/retries.js',
         replace: 'of transaction && Array.isArray(value) ? value : []',
         by: 'of []',
       },
@@ -35,8 +35,8 @@ export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number;
     changes: [
       {
         file: 'delivery/retry/plan.js',
-        replace: "if (effect === 'none')",
-        by: "if (effect === 'none') return 'deliver'; if (false)",
+        replace: "if (impact === 'none')",
+        by: "if (impact === 'none') return 'deliver'; if (false)",
       },
       { file: 'delivery/retry/plan.js', replace: 'return withoutOvertaken(units, actions);', by: 'return actions;' },
     ],
@@ -56,20 +56,24 @@ export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number;
     name: "an exactly-once batch ends the application's WATCH",
     mode: 'durable',
     found: /^ {2}at .*exec.*\n.*\n {2}ioredis +null/im,
-    changes: [{ file: 'once/dispatcher.js', replace: 'if (direct.isWatching || ', by: 'if (' }],
+    changes: [
+      { file: 'once/channel.js', replace: 'mustBeAlone = session.isWatchedOnServer || ', by: 'mustBeAlone = ' },
+    ],
   },
   {
     name: "the cache ignores the server's invalidations",
     mode: 'cache',
     found: STALE_READ,
-    changes: [{ file: 'cache/client-cache.js', replace: '(keys) => this.#invalidate(keys)', by: '() => {}' }],
+    changes: [
+      { file: 'cache/client-cache.js', replace: 'this.#invalidate(Array.isArray(keys) ? keys : null);', by: '' },
+    ],
   },
   {
     name: "the cache waits for the server to invalidate the client's own write",
     mode: 'cache',
     found: STALE_READ,
     changes: [
-      { file: 'cache/client-cache.js', replace: 'this.#invalidate((0, commands_js_1.namedKeys)(command));', by: ';' },
+      { file: 'cache/client-cache.js', replace: 'this.#invalidate((0, keys_js_1.namedKeys)(command));', by: ';' },
     ],
   },
 ]

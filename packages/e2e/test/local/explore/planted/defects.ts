@@ -37,9 +37,9 @@ export const DEFECTS: readonly Defect[] = [
     found: /is stored after \d+, which was issued later/,
     changes: [
       {
-        file: 'delivery/held.js',
-        replace: '(this.#items);',
-        by: `(this.#items);
+        file: 'delivery/gate.js',
+        replace: 'stillWaiting)(this.#items);',
+        by: `stillWaiting)(this.#items);
           const isPush = (item) => item?.command.name === 'rpush' && !item.stream;
           const at = items.findIndex((item, index) => isPush(item) && isPush(items[index + 1]));
           if (at >= 0) items.splice(at, 2, items[at + 1], items[at]);`,
@@ -53,8 +53,8 @@ export const DEFECTS: readonly Defect[] = [
     changes: [
       {
         file: 'client.js',
-        replace: 'this.#topology = connector.watch.topology;',
-        by: "this.#topology = connector.watch.topology; this.#topology.on('switched', () => {});",
+        replace: 'const { cache, reads } = insides;',
+        by: "const { cache, reads } = insides; insides.topology.on('switched', () => {});",
       },
     ],
   },

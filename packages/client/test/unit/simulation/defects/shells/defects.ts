@@ -75,9 +75,9 @@ export const DEFECTS: readonly Defect[] = [
     name: 'nobody decides on what was in flight when a connection is lost',
     // The gate stays as it was, too.
     breaks: ['no write leaves twice', 'writes go to the master that is believed'],
-    file: 'delivery/recovery.ts',
-    replace: "if (status === 'close') this.#delivery.lost()",
-    by: '',
+    file: 'delivery/delivery.ts',
+    replace: "if (status === 'closing') this.#lost()",
+    by: "if (status === 'closing') return",
   },
   {
     name: 'a pool lends whatever connection it has',

@@ -1,0 +1,192 @@
+/** A command's name and arguments. */
+export interface Call {
+  readonly name: string
+  readonly args: readonly unknown[]
+}
+
+const SUBSCRIBE = 'subscribe psubscribe ssubscribe'
+const UNSUBSCRIBE = 'unsubscribe punsubscribe sunsubscribe'
+const TRANSACTION = 'watch unwatch multi exec discard'
+const BLOCKING = 'blpop brpop brpoplpush blmove blmovem blmpop bzmove bzpopmin bzpopmax bzmpop xread xreadgroup'
+const ALTERING = 'auth hello select reset quit monitor readonly readwrite sync psync'
+const SERVER_CONTROL = 'client failover replicaof slaveof shutdown wait waitaof'
+const SCRIPTS = 'eval evalsha fcall'
+const READ_ONLY_SCRIPTS = 'eval_ro evalsha_ro fcall_ro'
+const MESSAGES = 'publish spublish'
+const SCANS = 'scan hscan sscan zscan'
+
+type Words<Text> = Text extends `${infer First} ${infer Rest}` ? First | Words<Rest> : Text
+
+/** The names of the commands with the flag `occupiesConnection`. */
+export type ConnectionCommand = Words<
+  typeof SUBSCRIBE | typeof UNSUBSCRIBE | typeof TRANSACTION | typeof BLOCKING | typeof ALTERING | typeof SERVER_CONTROL
+>
+
+/** What is known about a command from its name, besides what the server's `COMMAND` table says. */
+export interface Spec {
+  /** The name in lower case. */
+  readonly name: string
+  /** Its effect on a transaction. `end` is EXEC or DISCARD; `reset` is RESET or QUIT, which a server never queues. */
+  readonly control: 'watch' | 'unwatch' | 'multi' | 'end' | 'reset' | undefined
+  /** It can change what the session records. */
+  readonly changesSession: boolean
+  /** It can wait for data. XREAD and XREADGROUP do so only with BLOCK. */
+  readonly mayBlock: boolean
+  /** It waits for replicas, and counts only the writes of its own connection. */
+  readonly waitsForReplicas: boolean
+  /** Its reply would be meaningless on another connection. */
+  readonly isBoundToConnection: boolean
+  /** It blocks or changes its connection, or is only a part of a larger unit. */
+  readonly occupiesConnection: boolean
+  /** It changes its connection in a way that one more command cannot undo. */
+  readonly altersConnection: boolean
+  readonly subscription: 'subscribe' | 'unsubscribe' | undefined
+  /** It runs a script that may write, and that can return any error text. */
+  readonly runsScript: boolean
+  readonly runsReadOnlyScript: boolean
+  /** It sends a message to subscribers, which a replica accepts too. */
+  readonly publishes: boolean
+  /** It takes and returns a cursor that is valid on one server process only. */
+  readonly scans: boolean
+  /** It is EXPIRE or a variant. */
+  readonly setsExpiry: boolean
+  /** It empties a database, or swaps it with another. */
+  readonly replacesDatabase: boolean
+  /** None of its arguments is a key. */
+  readonly isKeyless: boolean
+  /** It is known not to write even if the server's table is not available. */
+  readonly isHarmless: boolean
+  /** It has the flag `readonly`, but holds or reports the state of one server: cursors, access times, settings. */
+  readonly isServerLocal: boolean
+  /** It computes much more than it returns. */
+  readonly isExpensive: boolean
+  /** It belongs to a module. */
+  readonly isModule: boolean
+  /** `undefined` if that depends on the arguments. */
+  readonly cache: CacheRole | undefined
+  /** `undefined` if only the server's table tells whether it writes. */
+  readonly change: ChangeRule | undefined
+}
+
+/** What a command means for the client-side cache. */
+export type CacheRole =
+  /** Cacheable: its reply depends only on its arguments and on the value of its first argument. */
+  | 'reads-key'
+  /** Cacheable in the same way, and every argument is a key. */
+  | 'reads-keys'
+  /** Not cacheable, and changes no key. */
+  | 'none'
+  /** May change the keys that it names, and no others. */
+  | 'writes-keys'
+  /** May change any key, or waits for other clients. Later reads must see every invalidation up to its end. */
+  | 'barrier'
+  /** Changes replies without an invalidation. */
+  | 'flush'
+  /** Ends or redirects the invalidations of its connection. */
+  | 'ends-tracking'
+
+/** When a successful reply shows that data has changed: for a count other than 0, for a value, or by a special rule. */
+export type ChangeRule = 'never' | 'maybe' | 'always' | 'if-counted' | 'if-returned' | 'set' | 'zadd'
+
+/** A column of the specification: for each value, the names that have it. */
+type Column<Value extends string> = Readonly<Partial<Record<Value, string>>>
+
+const CONTROL: Column<NonNullable<Spec['control']>> = {
+  watch: 'watch',
+  unwatch: 'unwatch',
+  multi: 'multi',
+  end: 'exec discard',
+  reset: 'reset quit',
+}
+
+// HLEN and HVALS are not cacheable: they do not name the fields whose expiry would change their replies.
+const CACHE: Column<CacheRole> = {
+  'reads-key': `get getrange strlen getbit bitcount bitpos type hget hmget hgetall hkeys hexists hstrlen lindex llen lpos
+    lrange scard sismember smismember smembers zcard zcount zlexcount zrank zrevrank zscore zmscore zrange zrangebylex
+    zrangebyscore zrevrange zrevrangebylex zrevrangebyscore geodist geohash geopos geosearch xlen xrange xrevrange`,
+  'reads-keys': 'mget exists sdiff sinter sunion',
+  none: `${TRANSACTION} ${SUBSCRIBE} ${UNSUBSCRIBE} ${MESSAGES} ${SCANS} ${READ_ONLY_SCRIPTS} ping echo info time role
+    command dbsize keys randomkey select quit pubsub script ttl pttl expiretime pexpiretime httl hpttl hlen hvals
+    hrandfield srandmember zrandmember dump touch object memory sintercard zdiff zinter zintercard zunion xinfo xpending
+    sort_ro`,
+  // The arguments of the first line do not show every key that can change. For the second, ioredis would list as many
+  // keys as an argument claims, however few there are.
+  barrier: `${SCRIPTS} sort georadius georadiusbymember migrate msetex himport wait waitaof
+    lmpop zmpop blmpop bzmpop zdiffstore zinterstore zunionstore sdiffcard sunioncard`,
+  flush: 'flushall flushdb swapdb auth acl debug',
+  'ends-tracking': 'reset',
+}
+
+const CHANGE: Column<ChangeRule> = {
+  // These change no data, but count as writes in a failover, or if the server's table is not available.
+  never: `${MESSAGES} ${TRANSACTION} ${ALTERING} ${SUBSCRIBE} wait waitaof script get`,
+  maybe: SCRIPTS,
+  always: `setex psetex mset getset append incr decr incrby decrby incrbyfloat hset hmset hincrby hincrbyfloat lpush rpush
+    lset`,
+  'if-counted': `del unlink setnx msetnx expire pexpire expireat pexpireat persist hsetnx hdel lpushx rpushx lrem sadd srem
+    zrem zremrangebyscore zremrangebyrank xdel xack`,
+  'if-returned': `getdel lpop rpop lmpop lmove rpoplpush blpop brpop blmpop blmove brpoplpush spop zpopmin zpopmax zmpop
+    bzpopmin bzpopmax bzmpop xadd`,
+  set: 'set',
+  zadd: 'zadd',
+}
+
+const SERVER_LOCAL = `${SCANS} clusterscan memory object pfcount touch bf.scandump cf.compact cf.scandump ft.config _ft.config
+  ft.cursor ft.debug _ft.debug ft.dictadd ft.dictdel graph.config graph.slowlog`
+
+const EXPENSIVE = `${SCRIPTS} ${READ_ONLY_SCRIPTS} keys sort_ro lcs stralgo bitcount bitpos geosearch sinter sintercard
+  sunion sdiff zinter zintercard zunion zdiff`
+
+const describe = (name: string): Spec => {
+  const isIn = (...lists: string[]): boolean => lists.some((list) => list.split(/\s+/).includes(name))
+  const valueIn = <Value extends string>(column: Column<Value>): Value | undefined =>
+    (Object.keys(column) as Value[]).find((value) => isIn(column[value] as string))
+  const isModule = name.includes('.')
+  return {
+    name,
+    control: valueIn(CONTROL),
+    changesSession: isIn(TRANSACTION, ALTERING, SCANS, 'client script eval eval_ro'),
+    mayBlock: isIn(BLOCKING),
+    waitsForReplicas: isIn('wait waitaof'),
+    isBoundToConnection: isIn(TRANSACTION, 'wait waitaof'),
+    occupiesConnection: isIn(SUBSCRIBE, UNSUBSCRIBE, TRANSACTION, BLOCKING, ALTERING, SERVER_CONTROL),
+    altersConnection: isIn(ALTERING),
+    subscription: valueIn({ subscribe: SUBSCRIBE, unsubscribe: UNSUBSCRIBE }),
+    runsScript: isIn(SCRIPTS),
+    runsReadOnlyScript: isIn(READ_ONLY_SCRIPTS),
+    publishes: isIn(MESSAGES),
+    scans: isIn(SCANS),
+    setsExpiry: isIn('expire pexpire expireat pexpireat'),
+    replacesDatabase: isIn('flushall flushdb swapdb'),
+    isKeyless: isIn(MESSAGES, 'script function'),
+    isHarmless: isIn('auth client command echo hello info ping quit role subscribe'),
+    isServerLocal: isIn(SERVER_LOCAL),
+    isExpensive: isModule || name.startsWith('georadius') || isIn(EXPENSIVE),
+    isModule,
+    cache: valueIn(CACHE),
+    change: valueIn(CHANGE),
+  }
+}
+
+/** `call()` accepts any text as a name, so the cache starts over when it has this many. */
+const MAX_SPECS = 2000
+
+const specs = new Map<string, Spec>()
+
+// Every stage asks about the same command in turn, and even a lookup in a map is measurable there.
+let lastName: string | undefined
+let lastSpec: Spec
+
+/** The specification of a command, whose name may be in any case. */
+export const specOf = ({ name }: Pick<Call, 'name'>): Spec => {
+  if (name === lastName) return lastSpec
+  let spec = specs.get(name)
+  if (spec === undefined) {
+    if (specs.size >= MAX_SPECS) specs.clear()
+    spec = describe(name.toLowerCase())
+    specs.set(name, spec)
+  }
+  lastName = name
+  lastSpec = spec
+  return spec
+}

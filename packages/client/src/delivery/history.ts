@@ -1,0 +1,71 @@
+import { ownCommand, type Sendable } from '../ioredis/command.js'
+import { transactionOf } from '../session/transactions.js'
+
+/** What has happened to a command besides being sent and replied to. Most commands have no history. */
+interface History {
+  /** It changes data, and a connection was lost after it had been sent. */
+  mayHaveRun?: true
+  /** It was counted as held, which happens once however often it waits. */
+  wasHeld?: true
+  /** It was written before, so ioredis may wrongly believe that the server has its script. */
+  isRetry?: true
+  /** This client has made it for one connection. It has no caller, and is retried only with a transaction. */
+  isInternal?: true
+  /** Even a successful reply has to be examined before its caller sees it. */
+  isExamined?: true
+  /** The server has replied to it with an error. */
+  hasFailedOnServer?: true
+  /** When a blocking command that is retried began to wait. */
+  waitingSince?: number | undefined
+  /** How often it was refused, and when first. */
+  refusals?: { readonly times: number; readonly since: number }
+  /** How many connections were lost while it was in flight. */
+  losses?: number
+}
+
+const NO_HISTORY: Readonly<History> = {}
+
+/** On the promise of a single command that waits to be written: that command. */
+const UNSENT: unique symbol = Symbol('unsent')
+
+// These are properties, because WeakMaps with an entry for each held command make garbage collection superlinear.
+type WithHistory = Sendable & { history?: History }
+type Reply = Promise<unknown> & { [UNSENT]?: Sendable | undefined }
+
+export const historyOf = (command: WithHistory): Readonly<History> => command.history ?? NO_HISTORY
+
+export const record = (command: WithHistory, facts: History): Sendable => {
+  command.history = Object.assign(command.history ?? {}, facts)
+  return command
+}
+
+export const mayHaveRun = (command: Sendable): boolean => historyOf(command).mayHaveRun ?? false
+
+/** A command that this client sends for its own purposes on the current connection. */
+export const internalCommand = (name: string, args: readonly unknown[] = []): Sendable =>
+  record(ownCommand(name, args), { isInternal: true })
+
+/** Whether a command is internal and belongs to no transaction: it has no meaning on another connection. */
+export const isDisposable = (command: Sendable): boolean =>
+  historyOf(command).isInternal === true && transactionOf(command) === undefined
+
+/** A command waits to be written. Until it is, {@link unsentOf} finds it. A part of a pipeline cannot be withdrawn. */
+export const markUnsent = (command: Sendable, stream: unknown): void => {
+  const reply: Reply = command.promise
+  if (stream === undefined) reply[UNSENT] = command
+}
+
+export const markWritten = (command: Sendable): void => {
+  const reply: Reply = command.promise
+  if (reply[UNSENT]) reply[UNSENT] = undefined
+}
+
+export const unsentOf = (reply: Reply): Sendable | undefined => reply[UNSENT]
+
+/** Rejects a command without ending an application that does not await it. */
+export const rejectQuietly = (command: Sendable, error: Error): void => {
+  const transaction = transactionOf(command)
+  command.promise.catch(() => {})
+  if (transaction?.end === command) transaction.result?.catch(() => {})
+  command.reject(error)
+}

@@ -1,0 +1,41 @@
+export interface Attempt {
+  readonly Class: object
+  readonly options: object
+  /** The attempt in whose constructor this one has begun. */
+  readonly outer: Attempt | undefined
+  client?: { disconnect(): void }
+}
+
+/** JavaScript offers no other way to reach a base constructor past that of its subclass. */
+let current: Attempt | undefined
+
+/**
+ * Makes a duplicate of a subclass's client. ioredis would make a plain client, because a subclass's constructor may take any
+ * arguments. Here that constructor runs, and whatever it passes on is replaced by `options`. If it throws, the duplicate
+ * is made by `Base`.
+ */
+export const duplicateOf = <Client>(
+  Class: new (options: object) => Client,
+  Base: new (options: object) => Client,
+  options: object,
+): Client => {
+  if (Class === Base) return new Base(options)
+  const outer = current
+  const isNested = outer?.Class === Class
+  if (isNested && outer.outer?.Class === Class) throw new RangeError('every duplicate makes another in its constructor')
+  const attempt: Attempt = { Class, options, outer }
+  current = attempt
+  try {
+    return new Class(options)
+  } catch (error) {
+    attempt.client?.disconnect()
+    if (isNested) throw error
+  } finally {
+    current = outer
+  }
+  return new Base(options)
+}
+
+/** The attempt that the client under construction belongs to, if it is a duplicate. */
+export const attemptFor = (Class: object): Attempt | undefined =>
+  current?.Class === Class && current.client === undefined ? current : undefined

@@ -1,0 +1,119 @@
+import type { Item, Sendable } from './command.js'
+import type { Internals, Queue } from './internals.js'
+
+const PLACES = ['queued', 'in-flight', 'left-behind'] as const
+
+/**
+ * - `queued`: waiting for the connection to be ready.
+ * - `in-flight`: written, and without a reply.
+ * - `left-behind`: waiting to be sent first on the next connection, because the last one was lost.
+ */
+export type Place = 'queued' | 'in-flight' | 'left-behind'
+
+type Watchers = Map<Item, Array<() => void>>
+
+/** The three queues of an ioredis client. */
+export class Queues {
+  readonly #client: Internals
+  readonly #watchers = new WeakMap<Queue, Watchers>()
+
+  constructor(client: Internals) {
+    this.#client = client
+  }
+
+  /** The commands in flight, for a look that copies nothing. */
+  get inFlight(): Pick<Queue, 'length' | 'peekFront' | 'peekBack' | 'peekAt'> {
+    return this.#client.commandQueue
+  }
+
+  get lastQueued(): Item | undefined {
+    return this.#client.offlineQueue.peekBack()
+  }
+
+  get all(): Item[] {
+    return PLACES.flatMap((place) => this.in(place))
+  }
+
+  in(place: Place): Item[] {
+    return this.#queue(place)?.toArray() ?? []
+  }
+
+  has(place: Place): boolean {
+    return (this.#queue(place)?.length ?? 0) > 0
+  }
+
+  includes(command: Sendable): boolean {
+    return this.all.some((item) => item.command === command)
+  }
+
+  take(place: Place): Item[] {
+    const queue = this.#queue(place)
+    const items: Item[] = []
+    for (let item = queue?.shift(); item; item = queue?.shift()) items.push(item)
+    return items
+  }
+
+  put(place: Place, items: readonly Item[]): void {
+    for (const item of items) this.#queue(place)?.push(item)
+  }
+
+  /** Takes the commands of the last `writes` calls of the socket's `write()` out of those in flight. */
+  takeUnsent(writes: number): Item[] {
+    const queue = this.#client.commandQueue
+    return Array.from({ length: unsentCommands(queue.toArray(), writes) }, () => queue.pop() as Item).reverse()
+  }
+
+  /** Calls `done` once, when an item is no longer in flight: just before its reply is handled, or when it is taken. */
+  whenGone(item: Item, done: () => void): void {
+    const queue = this.#client.commandQueue
+    const watchers = this.#watchers.get(queue) ?? this.#watch(queue)
+    watchers.set(item, [...(watchers.get(item) ?? []), done])
+  }
+
+  #watch(queue: Queue): Watchers {
+    const watchers: Watchers = new Map()
+    const watched = (take: () => Item | undefined) => (): Item | undefined => {
+      const item = take.call(queue)
+      const waiting = item && watchers.size > 0 ? watchers.get(item) : undefined
+      if (item && waiting && watchers.delete(item)) for (const done of waiting) done()
+      return item
+    }
+    Object.assign(queue, { shift: watched(queue.shift), pop: watched(queue.pop) })
+    this.#watchers.set(queue, watchers)
+    return watchers
+  }
+
+  #queue(place: Place): Queue | null | undefined {
+    const { commandQueue, offlineQueue, prevCommandQueue } = this.#client
+    if (place === 'in-flight') return commandQueue
+    return place === 'queued' ? offlineQueue : prevCommandQueue
+  }
+}
+
+/**
+ * Leaves out the commands that have timed out, and rejects the rest of their pipelines. ioredis writes a pipeline when it
+ * has all of its commands, so a part of one would never be sent.
+ */
+export const stillWaiting = <T extends Item>(items: readonly T[]): T[] => {
+  const broken = new Set<unknown>()
+  for (const { command, stream } of items) if (stream !== undefined && command.isSettled) broken.add(stream)
+  return items.filter(({ command, stream }) => {
+    if (command.isSettled) return false
+    if (!broken.has(stream)) return true
+    command.reject(new Error('Command timed out'))
+    return false
+  })
+}
+
+/**
+ * How many of the last commands in flight belong to the last `writes` calls of the socket's `write()`. ioredis makes one
+ * for each single command, and one for all commands of a pipeline, which share their `stream`.
+ */
+export const unsentCommands = (inFlight: readonly Pick<Item, 'stream'>[], writes: number): number => {
+  let first = inFlight.length
+  for (let left = writes; left > 0 && first > 0; left--) {
+    const { stream } = inFlight[--first] ?? {}
+    while (stream !== undefined && first > 0 && inFlight[first - 1]?.stream === stream) first--
+  }
+  return inFlight.length - first
+}

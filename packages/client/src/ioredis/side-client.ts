@@ -1,0 +1,33 @@
+import { type Callback, Redis as IORedis, type RedisOptions } from 'ioredis'
+import { Adapter } from './adapter.js'
+import type { Sendable } from './command.js'
+import { checkIoredis, type Internals } from './internals.js'
+
+/** A connection that the client opens for its own purposes, to a sentinel or a replica. Tracers do not see it. */
+export class SideClient extends IORedis {
+  readonly adapter: Adapter = new Adapter(this)
+
+  /** It connects when `connect()` is called, which must follow `adapter.use()`. */
+  constructor(options: RedisOptions) {
+    checkIoredis()
+    super({ ...options, lazyConnect: true } as RedisOptions & { replyMapping?: 'legacy' })
+    this.adapter.isSideConnection = true
+  }
+
+  override connect(callback?: Callback<void>): Promise<void> {
+    const connected = (this as unknown as Internals)._connect()
+    if (callback) connected.then(() => callback(null), callback)
+    return connected
+  }
+
+  override sendCommand(command: unknown, stream?: unknown): unknown {
+    return this.adapter.sendCommand(command as Sendable, stream)
+  }
+
+  /** Frees the socket at once, without a goodbye that a frozen peer would never answer. */
+  destroy(): void {
+    // A client that has ended would start a timer for a socket that is closed already.
+    if (this.status !== 'end') this.disconnect()
+    this.adapter.destroySocket()
+  }
+}

@@ -1,0 +1,135 @@
+import type { Origin } from './arguments.js'
+import { systemClock as clock } from './base/clock.js'
+import { reading } from './base/reading.js'
+import type { ClientCache } from './cache/client-cache.js'
+import { UNKNOWN_TABLE } from './commands/command-table.js'
+import { AutoPipelineCounter } from './connection/auto-pipelining.js'
+import type { TopologyConnector } from './connection/connector.js'
+import { SilenceGuard } from './connection/silence-guard.js'
+import { Authentication } from './credentials/authentication.js'
+import { Delivery } from './delivery/delivery.js'
+import { UNTRACKED } from './delivery/options.js'
+import { Recovery } from './delivery/recovery.js'
+import type { Adapter } from './ioredis/adapter.js'
+import { LossReporter } from './loss/reporter.js'
+import type { ExactlyOnce } from './once/exactly-once.js'
+import type { ResolvedSentinel } from './options/resolved.js'
+import type { ClientReads, ReadsParts } from './reads/client-reads.js'
+import { Session } from './session/session.js'
+
+/** The stages of one client. A feature that is off has none. */
+export interface Stages {
+  readonly reads?: ClientReads | undefined
+  readonly autoPipelining?: AutoPipelineCounter | undefined
+  readonly session: Session
+  readonly loss?: LossReporter | undefined
+  readonly cache?: ClientCache | undefined
+  readonly silence?: SilenceGuard
+  readonly authentication: Authentication
+  readonly delivery?: Delivery
+  readonly recovery?: Recovery
+  readonly once?: ExactlyOnce | undefined
+}
+
+/** The order of the stages. Each comment names the methods of `Stage` that it has. */
+const ORDER: ReadonlyArray<keyof Stages> = [
+  // reads/client-reads.ts, with `readFrom`. issue: sends a read to another node, or passes it on to the master.
+  'reads',
+  // connection/auto-pipelining.ts, with `enableAutoPipelining`. issue: counts the command.
+  'autoPipelining',
+  // session/session.ts. issue, reply, status: binds the command to its database and transaction, and confirms changes.
+  'session',
+  // loss/reporter.ts, with `failover.reportLoss`. reply, status: records acknowledged writes.
+  'loss',
+  // cache/client-cache.ts, with `cache`. send, input, reply, push, status: answers hits, fills and invalidates.
+  'cache',
+  // connection/silence-guard.ts. status: replaces a connection that owes replies and stays silent.
+  'silence',
+  // credentials/authentication.ts. status: keeps the connection's credentials current.
+  'authentication',
+  // delivery/delivery.ts. send, input, reply, status: holds, retries and rejects commands during a failover.
+  'delivery',
+  // delivery/recovery.ts. status, flush: decides when to reconnect, and explains why commands are given up.
+  'recovery',
+  // once/exactly-once.ts, with `resend: 'once'` or `durable`. write, receive: sends batches that update a marker.
+  'once',
+]
+
+// These features are loaded only by the clients that use them, which keeps the import fast.
+const loadReads = () => require('./reads/client-reads.js') as typeof import('./reads/client-reads.js')
+const loadCache = () => require('./cache/client-cache.js') as typeof import('./cache/client-cache.js')
+const loadOnce = () => require('./once/exactly-once.js') as typeof import('./once/exactly-once.js')
+
+/** What the stages of a client are made from. A client without sentinels has no `connector`. */
+export interface Setting {
+  readonly client: ReadsParts['client']
+  readonly redis: Adapter
+  readonly origin: Origin
+  readonly connector: TopologyConnector | undefined
+}
+
+/** Makes the stages that the options ask for, and puts them on the client's path. */
+export const installStages = (setting: Setting): Stages => {
+  const { redis, origin, connector } = setting
+  const { resolved, secrets } = origin
+  const facts = connector?.watch.facts
+  const restored = facts && { scripts: facts.scripts, secrets }
+  const session = new Session({ redis, clock, commands: () => facts?.commands ?? UNKNOWN_TABLE, restored })
+  const sentinel = resolved.kind === 'sentinel' ? resolved : undefined
+  const base: Stages =
+    connector && sentinel
+      ? failoverStages(setting, connector, sentinel, session)
+      : { session, authentication: new Authentication(redis, redis.options) }
+  const gate = base.delivery?.gate
+  const stages: Stages = {
+    ...base,
+    reads: sentinel && sentinel.reads.from !== 'master' ? openReads(setting, base) : undefined,
+    cache:
+      resolved.cache &&
+      new (loadCache().ClientCache)({
+        redis,
+        session,
+        connector,
+        clock,
+        settings: resolved.cache,
+        reads: sentinel?.reads,
+        isHolding: gate ? () => gate.isClosed : () => false,
+        batchesReads: base.once !== undefined,
+      }),
+  }
+  redis.use(ORDER.flatMap((name) => stages[name] ?? []))
+  return stages
+}
+
+/** `from()` needs this too, on a client for which it is no stage. */
+export const openReads = ({ client, redis, origin, connector }: Setting, { session, delivery }: Stages): ClientReads =>
+  new (loadReads().ClientReads)({ client, redis, session, connector, delivery, resolved: origin.resolved })
+
+const failoverStages = (
+  { redis, origin }: Setting,
+  connector: TopologyConnector,
+  { timing, failover, resend, once: options, loss }: ResolvedSentinel,
+  session: Session,
+): Stages => {
+  const shared = { redis, session, connector, clock }
+  const silence = new SilenceGuard(redis, connector, timing, clock)
+  const once = options && new (loadOnce().ExactlyOnce)({ ...shared, options, delivery: () => delivery })
+  const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
+  const delivery: Delivery = new Delivery({ ...shared, policy: once ?? UNTRACKED, failover, resend, reading, waitedMs })
+  return {
+    autoPipelining: redis.options.enableAutoPipelining ? new AutoPipelineCounter(redis.options) : undefined,
+    session,
+    loss: loss && connector.isForMaster ? new LossReporter({ redis, ...connector.access }, loss.journal) : undefined,
+    silence,
+    authentication: new Authentication(redis, redis.options, {
+      secrets: origin.secrets,
+      clock,
+      intervalMs: timing.secretsIntervalMs,
+      report: (error) => redis.emitError(error),
+      isInTransaction: () => session.transactions.isUnderWay,
+    }),
+    delivery,
+    recovery: new Recovery(redis, connector, delivery, timing, clock),
+    once,
+  }
+}
