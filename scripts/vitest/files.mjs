@@ -8,6 +8,7 @@ export const unit = ['packages/*/test/unit/**/*.test.ts', 'scripts/test/**/*.tes
 export const slow = [
   'packages/client/test/unit/simulation/**/*.test.ts',
   'packages/client/test/unit/cli/completion.test.ts',
+  'packages/client/test/unit/ioredis/renamed.test.ts',
   'packages/manifests/test/unit/{chart,scripts}/**/*.test.ts',
   'packages/manifests/test/unit/kustomize/same-as-kubectl.test.ts',
   'packages/manifests/test/unit/operate/operate.test.ts',
