@@ -10,13 +10,13 @@ import { askReplication, type ReplicaReport } from './inspect.js'
  * How long a candidate may take to get what the master had when it was asked. A replica that was just filled gets
  * nothing for up to a second, though its link is up: the master waits for its first acknowledgement.
  */
-const FOLLOW_MS = 3000
+export const FOLLOW_MS = 3000
 
 /**
  * How long writes are held back for the candidates to get what is under way to them. Sentinel's own greetings are held
  * back as well, and it takes a master for down that is silent for `down-after-milliseconds`.
  */
-const CATCH_UP_MS = 500
+export const CATCH_UP_MS = 500
 
 const POLL_MS = 2
 
@@ -39,28 +39,18 @@ export class Candidates implements Disposable {
     throw new SwitchoverRefusedError('down', String(failed.reason?.message ?? failed.reason), { cause: failed.reason })
   }
 
-  /** Waits until they have what the master has now, and so are known to follow. */
-  async follow(master: AdminConnection, signal: AbortSignal): Promise<void> {
-    const { offset } = await askReplication(master)
-    await this.#reach(offset, FOLLOW_MS, signal)
-  }
-
-  /** Waits until they have everything that `master` has, which holds writes back. Resolves with how much that is. */
-  async catchUp(master: AdminConnection, signal: AbortSignal): Promise<HistoryPoint> {
-    const held = await askReplication(master)
-    await this.#reach(held.offset, CATCH_UP_MS, signal)
-    return held
+  /** Waits until the candidates have all that the master has now, and resolves with that point in its history. */
+  async reach(master: AdminConnection, limitMs: number, signal: AbortSignal): Promise<HistoryPoint> {
+    const point = await askReplication(master)
+    await Promise.all(this.#connections.map((connection) => this.#poll(connection, point.offset, limitMs, signal)))
+    return point
   }
 
   [Symbol.dispose](): void {
     for (const connection of this.#connections) connection[Symbol.dispose]()
   }
 
-  async #reach(offset: number, limitMs: number, signal: AbortSignal): Promise<void> {
-    await Promise.all(this.#connections.map((connection) => this.#one(connection, offset, limitMs, signal)))
-  }
-
-  async #one(connection: AdminConnection, offset: number, limitMs: number, signal: AbortSignal): Promise<void> {
+  async #poll(connection: AdminConnection, offset: number, limitMs: number, signal: AbortSignal): Promise<void> {
     const { clock } = this.#settings
     const deadline = clock.now() + limitMs
     for (;;) {

@@ -12,16 +12,6 @@ const DEMOTION_MS = 3000
 
 const RETRY_MS = 20
 
-/** How long subscribers get to leave. Those of this client leave within milliseconds of the promotion; others stay. */
-const SUBSCRIBERS_MS = 25
-
-const POLL_MS = 2
-
-/** How long clients get to leave a demoted master by themselves, once the sentinels name the new one. */
-const DEPARTURE_MS = 500
-
-const DEPARTURE_POLL_MS = 20
-
 /**
  * `released`: the old master has refused the paused commands. `writable`: it is a replica that would execute them, so it
  * stays paused.
@@ -39,6 +29,12 @@ const hasSubscribers = (clients: string): boolean =>
 /** Whether a reply to `CLIENT LIST TYPE normal` has a connection other than a sentinel's and the one that asks. */
 export const hasClients = (clients: string): boolean =>
   clients.split('\n').filter((line) => line.startsWith('id=') && !/ name=sentinel-\w+-cmd /.test(line)).length > 1
+
+/** How long subscribers get to leave. Those of this client leave within milliseconds of the promotion; others stay. */
+const SUBSCRIBERS = { type: 'pubsub', remain: hasSubscribers, limitMs: 25, pollMs: 2 }
+
+/** How long clients get to leave a demoted master by themselves, once the sentinels name the new one. */
+const CLIENTS = { type: 'normal', remain: hasClients, limitMs: 500, pollMs: 20 }
 
 const SCRIPTS: ReadonlySet<string> = new Set(['eval', 'evalsha', 'fcall', 'exec'])
 
@@ -67,7 +63,9 @@ export const demote = async (pause: WritePause, to: Address, config: Config, clo
   }
   const [clients] = await tell([['CLIENT', 'LIST', 'TYPE', 'normal']])
   const waiting = waitingCommands(String(clients))
-  if (waiting.length > 0) await subscribersLeft(pause, clock)
+  // No setting makes a replica refuse PUBLISH. Once the subscribers have left, a paused PUBLISH returns 0, which tells
+  // its client that it reached nobody; before that it would count subscribers that no longer read.
+  if (waiting.length > 0) await awaitDeparture(pause, clock, SUBSCRIBERS)
   const hasScripts = waiting.some((name) => SCRIPTS.has(name))
   // Writes that the master took after a break in the pause would be discarded.
   if (!pause.isSealed) throw new Error('it may have accepted writes that the new master does not have')
@@ -96,16 +94,13 @@ export const demote = async (pause: WritePause, to: Address, config: Config, clo
   return { type: 'released', left: isLeft ? ['replica-serve-stale-data of the old master is no (was yes)'] : [] }
 }
 
-/**
- * No setting makes a replica refuse PUBLISH. Once the subscribers have left, a paused PUBLISH returns 0, which tells its
- * client that it reached nobody; before that it would count subscribers that no longer read.
- */
-const subscribersLeft = async (pause: WritePause, clock: Clock): Promise<void> => {
-  const deadline = clock.now() + SUBSCRIBERS_MS
+/** Polls CLIENT LIST until the connections have left or the time is over. A list that cannot be read counts as empty. */
+const awaitDeparture = async (pause: WritePause, clock: Clock, who: typeof CLIENTS): Promise<void> => {
+  const deadline = clock.now() + who.limitMs
   while (clock.now() < deadline) {
-    const [clients] = await pause.tell([['CLIENT', 'LIST', 'TYPE', 'pubsub']]).catch(() => [])
-    if (!hasSubscribers(String(clients))) return
-    await sleep(clock, POLL_MS)
+    const [clients] = await pause.tell([['CLIENT', 'LIST', 'TYPE', who.type]]).catch(() => [])
+    if (!who.remain(String(clients))) return
+    await sleep(clock, who.pollMs)
   }
 }
 
@@ -113,14 +108,7 @@ const subscribersLeft = async (pause: WritePause, clock: Clock): Promise<void> =
  * Waits for the clients that follow the sentinels to leave a demoted master. Closing a connection with a write in flight
  * would turn a refusal, which is retried, into an unknown outcome.
  */
-export const clientsLeft = async (pause: WritePause, clock: Clock): Promise<void> => {
-  const deadline = clock.now() + DEPARTURE_MS
-  while (clock.now() < deadline) {
-    const [clients] = await pause.tell([['CLIENT', 'LIST', 'TYPE', 'normal']]).catch(() => [])
-    if (!hasClients(String(clients))) return
-    await sleep(clock, DEPARTURE_POLL_MS)
-  }
-}
+export const clientsLeft = (pause: WritePause, clock: Clock): Promise<void> => awaitDeparture(pause, clock, CLIENTS)
 
 /**
  * Closes the clients' connections to the old master, as a sentinel does when it demotes one: a client that treats

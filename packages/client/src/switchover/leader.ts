@@ -62,27 +62,16 @@ export const chooseLeader = (
 ): Extract<SentinelReport, { type: 'fit' }> => {
   const busy = reports.find((report) => report.type === 'failing-over')
   if (busy) throw inProgress(`the sentinel ${busy.sentinel}`)
-  const agreeing = reports.flatMap((report) =>
-    report.type === 'fit' && sameAddress(report.master, master) ? [report] : [],
-  )
+  const settled = reports.filter((report) => report.type !== 'failing-over')
+  const agreeing = settled.filter((report) => report.type === 'fit').filter((fit) => sameAddress(fit.master, master))
   const [first] = agreeing.sort((a, b) => (a.runId < b.runId ? -1 : 1))
   if (first) return first
-  const reasons = reports.map((report) => `${report.sentinel} ${whyNot(report)}`)
+  const reasons = settled.map((report) => {
+    const why = report.type === 'unfit' ? report.why : `reports ${formatAddress(report.master)} as the master`
+    return `${report.sentinel} ${why}`
+  })
   throw new SwitchoverRefusedError(
     'no-leader',
     `no sentinel can lead a failover of ${formatAddress(master)}: ${reasons.join('; ') || 'none can be reached'}`,
   )
-}
-
-const whyNot = (report: SentinelReport): string => {
-  switch (report.type) {
-    case 'unfit':
-      return report.why
-    case 'failing-over':
-      return 'is failing over'
-    case 'fit':
-      return `reports ${formatAddress(report.master)} as the master`
-    default:
-      return report satisfies never
-  }
 }

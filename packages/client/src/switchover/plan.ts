@@ -38,7 +38,9 @@ export const planSwitchover = (situation: Situation): SwitchoverPlan => {
   if (best === undefined) throw nobody(situation)
   const changes = steer(best, replicas)
   // Those that the sentinels could choose instead are as good where they are fit themselves.
-  const rivals = replicas.filter((replica) => replica !== best && mayBeChosen(replica) && !isBehind(best, replica))
+  const rivals = replicas.filter(
+    (replica) => replica !== best && mayBeChosen(replica) && replica.priority <= best.priority,
+  )
   const equals = rivals.every((rival) => fit.includes(rival))
   return equals ? { candidates: [best, ...rivals], changes: [] } : { candidates: [best], changes }
 }
@@ -59,8 +61,8 @@ const named = (to: Address, { master, replicas }: Situation): ReplicaReport => {
 /** What speaks against a replica; `undefined` for one that can become master. */
 const objectionTo = (
   { sentinelSays, priority, info }: ReplicaReport,
-  { masterOffset }: Pick<Situation, 'masterOffset'>,
-): RefusalReason | undefined => {
+  { masterOffset }: Situation,
+): Objection | undefined => {
   if (info === undefined || sentinelSays === 'down') return 'down'
   if (priority === 0) return 'priority-0'
   if (info.role !== 'slave' || !info.linked) return 'not-linked'
@@ -74,11 +76,11 @@ const WORDS = {
   lags: 'is too far behind the master: wait until it has caught up',
 } as const satisfies Partial<Record<RefusalReason, string>>
 
-const wordsFor = (reason: RefusalReason): string => (reason in WORDS ? WORDS[reason as keyof typeof WORDS] : reason)
+type Objection = keyof typeof WORDS
 
-const refusal = (reason: RefusalReason, { address, info }: ReplicaReport, { masterOffset }: Situation): Error => {
+const refusal = (reason: Objection, { address, info }: ReplicaReport, { masterOffset }: Situation): Error => {
   const lag = reason === 'lags' && info ? ` (${masterOffset - info.offset} bytes; ${MAX_LAG_BYTES} are allowed)` : ''
-  return new SwitchoverRefusedError(reason, `${formatAddress(address)} ${wordsFor(reason)}${lag}`)
+  return new SwitchoverRefusedError(reason, `${formatAddress(address)} ${WORDS[reason]}${lag}`)
 }
 
 const nobody = (situation: Situation): Error => {
@@ -91,7 +93,7 @@ const nobody = (situation: Situation): Error => {
   }
   const objections = replicas.map((replica) => {
     const reason = objectionTo(replica, situation) ?? 'down'
-    return { reason, text: `${formatAddress(replica.address)} ${wordsFor(reason)}` }
+    return { reason, text: `${formatAddress(replica.address)} ${WORDS[reason]}` }
   })
   const reasons = new Set(objections.map(({ reason }) => reason))
   const [only] = reasons
@@ -107,6 +109,3 @@ const mayBeChosen = ({ sentinelSays, priority }: ReplicaReport): boolean => sent
 /** Sentinel's own order: the lower priority, then the more data. */
 const byPreference = (a: ReplicaReport, b: ReplicaReport): number =>
   a.priority - b.priority || (b.info?.offset ?? 0) - (a.info?.offset ?? 0)
-
-/** Whether Sentinel prefers `best` to `other`, whatever data they have. */
-const isBehind = (best: ReplicaReport, other: ReplicaReport): boolean => other.priority > best.priority

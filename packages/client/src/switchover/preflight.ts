@@ -8,9 +8,6 @@ import type { ReplicaReport } from './inspect.js'
 /** Fields of CONFIG GET. A setting is missing where the user may not read it. */
 export type Config = Readonly<Record<string, string | undefined>>
 
-/** Whether the node, as a replica, executes and acknowledges writes that reach no other node. */
-const isWritableReplica = (config: Config): boolean => config['replica-read-only'] === 'no'
-
 /** The credentials with which the node, as a replica, authenticates to its master. */
 export const replicationLogin = ({ masteruser, masterauth }: Config): Login | undefined =>
   masterauth ? { username: masteruser || undefined, password: masterauth } : undefined
@@ -21,7 +18,7 @@ export const lacksMasterauth = ({ masterauth }: Config, peerRequiresAuth: boolea
 
 /** Refuses a master that would execute the paused writes after its demotion. */
 export const checkReadOnly = (master: Address, config: Config): void => {
-  if (!isWritableReplica(config)) return
+  if (config['replica-read-only'] !== 'no') return
   throw new SwitchoverRefusedError(
     'writable-replica',
     `${formatAddress(master)} has replica-read-only no, so after its demotion it would acknowledge writes that the new master never gets: set replica-read-only yes on it`,

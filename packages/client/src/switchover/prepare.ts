@@ -5,13 +5,14 @@ import type { Access } from '../connection/access.js'
 import { nodeEndpoint } from '../connection/connect-to.js'
 import type { ClientSettings } from '../connection/settings.js'
 import { asRecord } from '../sentinels/answer.js'
-import { exchange } from '../server/exchange.js'
+import { abilitiesOf } from '../server/description.js'
+import { type Commands, exchange } from '../server/exchange.js'
+import { parseInfo } from '../server/info.js'
 import { authCommand, SideConnection } from '../server/side-connection.js'
 import { AdminConnection } from './admin.js'
-import { commandRefused, inProgress, type RefusalReason, SwitchoverRefusedError } from './errors.js'
+import { commandRefused, inProgress, isUnavailable, type RefusalReason, SwitchoverRefusedError } from './errors.js'
 import { askReplication, inspectHidden, inspectReplicas, type ReplicaReport } from './inspect.js'
 import { chooseLeader, type SentinelReport } from './leader.js'
-import { checkCommands, checkPriorityChanges } from './permissions.js'
 import { planSwitchover, type SwitchoverPlan } from './plan.js'
 import { type Config, checkHiddenReplicas, checkReadOnly, lacksMasterauth, replicationLogin } from './preflight.js'
 import type { SwitchoverSentinels } from './sentinels.js'
@@ -91,7 +92,7 @@ export const prepare = async (preparation: Preparation, signal: AbortSignal): Pr
   const planned = await plan(preparation, signal)
   await Promise.all([
     sentinels.checkFailoverCommand(planned.leader.sentinel),
-    checkPriorityChanges(planned.changes, settings),
+    checkPriorityChanges(planned, settings),
     ...planned.candidates.map(({ address }) => checkMasterauth(master.address, config, address, settings)),
   ])
   return { ...planned, config }
@@ -116,6 +117,58 @@ const lockMaster = async (connection: AdminConnection): Promise<void> => {
   if (holders.length < 2) return
   await connection.ask('CLIENT', 'SETNAME', '')
   throw inProgress('another switchover')
+}
+
+/**
+ * The commands that the master gets later, each with an invalid argument. A server checks the name and the ACL before the
+ * arguments, so the error shows whether the command is available, on every version and without any effect.
+ */
+const PROBES: Commands = [
+  ['CLIENT', 'PAUSE', 'probe', 'WRITE'],
+  ['CLIENT', 'UNPAUSE', 'probe'],
+  ['CLIENT', 'KILL', 'TYPE', 'probe'],
+  ['REPLICAOF', 'probe', 'probe'],
+]
+
+const nameOf = ([name, subcommand]: readonly string[]): string =>
+  subcommand === 'probe' ? String(name) : `${name} ${subcommand}`
+
+const probe = async (connection: AdminConnection, commands: Commands): Promise<void> => {
+  const replies = await connection.tell(commands)
+  for (const [index, command] of commands.entries()) {
+    const reply = replies[index]
+    if (isUnavailable(reply)) throw commandRefused(nameOf(command), reply)
+  }
+}
+
+/** Refuses a master that lacks, has renamed or forbids a command: finding out half-way would leave two masters. */
+const checkCommands = async (master: AdminConnection): Promise<void> => {
+  const [server, user] = await master.tell([
+    ['INFO', 'server'],
+    ['ACL', 'WHOAMI'],
+  ])
+  const { redis_version: version } = parseInfo(server)
+  if (!abilitiesOf(version).pausesWrites) {
+    throw new SwitchoverRefusedError(
+      'unsupported',
+      `the master runs Redis ${version?.split('.', 2).join('.')}, which has no CLIENT PAUSE WRITE: upgrade to Redis 6.2 or later`,
+    )
+  }
+  await probe(master, PROBES)
+  if (user instanceof Error) return
+  // Since Redis 7.0 the number of arguments is checked before the ACL, and UNPAUSE takes none that could be invalid.
+  const [verdict] = await master.tell([['ACL', 'DRYRUN', String(user), 'CLIENT', 'UNPAUSE']])
+  if (typeof verdict === 'string' && verdict !== 'OK') {
+    throw commandRefused('CLIENT UNPAUSE', new Error(`NOPERM ${verdict}`))
+  }
+}
+
+/** Refuses where a priority that has to change cannot be set. */
+const checkPriorityChanges = async ({ changes }: SwitchoverPlan, settings: ClientSettings): Promise<void> => {
+  for (const { replica } of changes) {
+    using connection = await AdminConnection.open(replica.address, settings)
+    await probe(connection, [['CONFIG', 'SET', 'replica-priority', 'probe']])
+  }
 }
 
 /** The master's settings, as far as this user may read them. */

@@ -6,7 +6,7 @@ import { within } from '../base/within.js'
 import type { Access } from '../connection/access.js'
 import { type HistoryPoint, hasAll, isSuccessor } from '../server/replication.js'
 import { AdminConnection } from './admin.js'
-import { Candidates } from './catch-up.js'
+import { CATCH_UP_MS, Candidates, FOLLOW_MS } from './catch-up.js'
 import { clientsLeft, type Demoted, demote, dismissClients } from './demote.js'
 import { overtaken, SwitchoverRefusedError, timedOut } from './errors.js'
 import { askReplication, inspectReplicas, type ReplicaReport } from './inspect.js'
@@ -130,11 +130,11 @@ class Run {
     let pausedAt: HistoryPoint
     try {
       await this.#steer(prepared)
-      await candidates.follow(old, this.#cancelled)
+      await candidates.reach(old, FOLLOW_MS, this.#cancelled)
       this.#checkMayBegin()
       pause = await WritePause.begin(old, this.#access.settings, leader.downAfterMs)
       this.#report({ type: 'paused' })
-      pausedAt = await candidates.catchUp(old, this.#cancelled)
+      pausedAt = await candidates.reach(old, CATCH_UP_MS, this.#cancelled)
       this.#report({ type: 'caught-up' })
       this.#checkMayBegin()
       await pause.prolong()
