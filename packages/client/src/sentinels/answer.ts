@@ -46,8 +46,6 @@ export type Answer =
       readonly replicas: readonly Replica[]
       /** The run id of the master, where this sentinel has spoken with it; it tells two nodes behind one address apart. */
       readonly masterRunId: string | undefined
-      /** `quorum` as configured on this sentinel. */
-      readonly quorum: number
       /** `down-after-milliseconds` as configured on this sentinel. */
       readonly downAfterMs: number
     }
@@ -92,7 +90,6 @@ export const readAnswer = (replies: readonly Reply[], translate: Translate): Ans
     replicas: listed,
     // The leader of a failover still has the old master's record here, and another address than in its first answer.
     masterRunId: (record.ip === host && record.port === port && record.runid) || undefined,
-    quorum: toNumber(record.quorum),
     downAfterMs: toNumber(record['down-after-milliseconds']),
   }
 }

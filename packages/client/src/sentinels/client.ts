@@ -1,4 +1,3 @@
-import type { Redis as IORedis } from 'ioredis'
 import type { Clock } from '../base/clock.js'
 import { Authentication } from '../credentials/authentication.js'
 import { SecretsKeeper } from '../credentials/secrets-keeper.js'
@@ -98,7 +97,10 @@ export const createSentinelClient = (
           ended.signal.throwIfAborted()
         }
         await client.connect()
-        const [runId, isSubscribed] = await Promise.all([myId(client), subscribe(client, channels)])
+        const [runId, isSubscribed = false] = await Promise.all([
+          optional(client.call('SENTINEL', 'MYID').then(String), /^NOPERM|unknown.*subcommand/i),
+          optional(client.subscribe(...channels).then(() => true)),
+        ])
         return { runId, isSubscribed }
       } catch (error) {
         const reason = failure ?? error
@@ -106,7 +108,8 @@ export const createSentinelClient = (
         throw reason
       }
     },
-    ping: () => ping(client),
+    // A sentinel that refuses PING has still replied, so it is not silent.
+    ping: () => optional(client.ping()),
     async ask(commands) {
       const pipeline = client.pipeline()
       for (const [command, ...args] of commands) pipeline.call(command as string, ...args)
@@ -119,33 +122,9 @@ export const createSentinelClient = (
   }
 }
 
-const isNotPermitted = (error: unknown): boolean => error instanceof Error && error.message.startsWith('NOPERM')
-
-/** One that refuses to answer has answered: it is not silent. */
-const ping = async (client: IORedis): Promise<void> => {
-  try {
-    await client.ping()
-  } catch (error) {
-    if (!isNotPermitted(error)) throw error
-  }
-}
-
-const subscribe = async (client: IORedis, channels: readonly string[]): Promise<boolean> => {
-  try {
-    await client.subscribe(...channels)
-    return true
-  } catch (error) {
-    if (isNotPermitted(error)) return false
+/** Resolves with `undefined` if the sentinel replies with an error that `tolerated` matches. */
+const optional = <T>(reply: Promise<T>, tolerated = /^NOPERM/): Promise<T | undefined> =>
+  reply.catch((error: unknown) => {
+    if (error instanceof Error && tolerated.test(error.message)) return undefined
     throw error
-  }
-}
-
-const myId = async (client: IORedis): Promise<string | undefined> => {
-  try {
-    return String(await client.call('SENTINEL', 'MYID'))
-  } catch (error) {
-    if (isNotPermitted(error) || (error instanceof Error && /unknown.*subcommand/i.test(error.message)))
-      return undefined
-    throw error
-  }
-}
+  })

@@ -40,9 +40,10 @@ interface LinkListener {
   answer(name: string, answer: Answer): void
 }
 
+/** `cancel` stops the timer of the state: the connection timeout, the heartbeat, or the delay before the next attempt. */
 type State =
-  | { readonly type: 'connecting'; readonly client: SentinelClient; readonly giveUp: () => void }
-  | { readonly type: 'up'; readonly client: SentinelClient; readonly isSubscribed: boolean; nextBeat: () => void }
+  | { readonly type: 'connecting'; readonly client: SentinelClient; readonly cancel: () => void }
+  | { readonly type: 'up'; readonly client: SentinelClient; readonly isSubscribed: boolean; cancel: () => void }
   | { readonly type: 'waiting' | 'aside'; readonly cancel: () => void }
   | { readonly type: 'closed' }
 
@@ -129,10 +130,10 @@ export class Link {
     client.open(CHANNELS).then((opened) => {
       if (this.#owns(client)) this.#opened(client, opened)
     }, failed)
-    const giveUp = afterSteps(clock, connectTimeoutMs, () =>
+    const cancel = afterSteps(clock, connectTimeoutMs, () =>
       this.#fail(new Error(`no reply within ${connectTimeoutMs} ms`)),
     )
-    return { type: 'connecting', client, giveUp }
+    return { type: 'connecting', client, cancel }
   }
 
   /** A `natMap` function may throw: that must not reach the socket that the event came from. */
@@ -145,21 +146,21 @@ export class Link {
   }
 
   #owns(client: SentinelClient): boolean {
-    return (this.#state.type === 'connecting' || this.#state.type === 'up') && this.#state.client === client
+    return 'client' in this.#state && this.#state.client === client
   }
 
   #opened(client: SentinelClient, opened: Opened): void {
-    if (this.#state.type === 'connecting') this.#state.giveUp()
+    if (this.#state.type === 'connecting') this.#state.cancel()
     this.#failures = 0
     this.#upSince = this.#options.clock.now()
-    this.#state = { type: 'up', client, isSubscribed: opened.isSubscribed, nextBeat: () => {} }
+    this.#state = { type: 'up', client, isSubscribed: opened.isSubscribed, cancel: () => {} }
     this.#scheduleBeat(client)
     this.#listener.up(opened)
   }
 
   #scheduleBeat(client: SentinelClient): void {
     if (this.#state.type !== 'up') return
-    this.#state.nextBeat = this.#options.clock.after(this.#options.heartbeat().intervalMs, () => this.#beat(client))
+    this.#state.cancel = this.#options.clock.after(this.#options.heartbeat().intervalMs, () => this.#beat(client))
   }
 
   #beat(client: SentinelClient): void {
@@ -171,7 +172,7 @@ export class Link {
         if (this.#owns(client) && this.#isSilent(silent)) this.#fail(new Error(`no data received for ${timeoutMs} ms`))
       })
     })
-    this.#state.nextBeat = silent
+    this.#state.cancel = silent
     client.ping().then(
       () => {
         silent()
@@ -188,7 +189,7 @@ export class Link {
 
   /** Whether the beat that gives up with this has not been answered. */
   #isSilent(giveUp: () => void): boolean {
-    return this.#state.type === 'up' && this.#state.nextBeat === giveUp
+    return this.#state.type === 'up' && this.#state.cancel === giveUp
   }
 
   async #question(client: SentinelClient, name: string): Promise<void> {
@@ -218,7 +219,7 @@ export class Link {
     return { type: isAside ? 'aside' : 'waiting', cancel }
   }
 
-  #connectAfter(delay: number): Extract<State, { readonly cancel: () => void }> {
+  #connectAfter(delay: number): Exclude<State, { readonly type: 'closed' }> {
     const cancel = this.#options.clock.after(delay, () => {
       this.#state = this.#connect()
     })
@@ -228,23 +229,7 @@ export class Link {
   #leave(): void {
     const state = this.#state
     this.#asking.clear()
-    switch (state.type) {
-      case 'connecting':
-        state.giveUp()
-        state.client.destroy()
-        break
-      case 'up':
-        state.nextBeat()
-        state.client.destroy()
-        break
-      case 'waiting':
-      case 'aside':
-        state.cancel()
-        break
-      case 'closed':
-        break
-      default:
-        state satisfies never
-    }
+    if ('cancel' in state) state.cancel()
+    if ('client' in state) state.client.destroy()
   }
 }

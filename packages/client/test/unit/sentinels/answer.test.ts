@@ -44,7 +44,6 @@ describe('the answer of a sentinel', () => {
         { host: '10.0.0.2', port: 6379, status: 'up', offset: 42, priority: 100 },
         { host: '10.0.0.3', port: 6379, status: 'down', offset: 0 },
       ],
-      quorum: 2,
       downAfterMs: 5000,
     })
   })
