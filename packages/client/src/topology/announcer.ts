@@ -10,9 +10,10 @@ import type { Topology } from './topology.js'
 
 /** Turns what has happened into the events of `redis.topology`, and into messages on `switchmaster:*` of diagnostics_channel. */
 export class Announcer {
+  /** How many failovers there were, and for how long writes were held in all. */
+  readonly past = { failovers: 0, fencedMs: 0 }
   readonly #topology: Topology
   readonly #clock: Clock
-  readonly #past = { failovers: 0, fencedMs: 0 }
   #replicas = ''
   #sentinels = ''
   #isForewarned = true
@@ -20,11 +21,6 @@ export class Announcer {
   constructor(topology: Topology, clock: Clock) {
     this.#topology = topology
     this.#clock = clock
-  }
-
-  /** How many failovers there were, and for how long writes were held in all. */
-  get past(): { readonly failovers: number; readonly fencedMs: number } {
-    return this.#past
   }
 
   tell(consequence: Consequence, { master, epoch }: TopologySnapshot, cause: string): void {
@@ -39,7 +35,7 @@ export class Announcer {
       case 'switched': {
         const { from, to, standing, failingOverSince } = consequence
         const tookMs = failingOverSince === undefined ? undefined : Math.round(this.#clock.now() - failingOverSince)
-        this.#past.failovers++
+        this.past.failovers++
         this.#emit('switched', { ...base, from: from.address, to: to.address, standing, tookMs })
         break
       }
@@ -49,17 +45,15 @@ export class Announcer {
       case 'rolled-back':
         this.#emit('rolled-back', { ...base, from: consequence.from.address, to: consequence.to.address })
         break
-      case 'fenced':
-        this.#emit('fenced', { ...base, master })
-        break
       case 'released': {
         const tookMs = Math.round(this.#clock.now() - consequence.since)
-        this.#past.fencedMs += tookMs
+        this.past.fencedMs += tookMs
         this.#emit('released', { ...base, reason: consequence.reason, tookMs })
         break
       }
+      case 'fenced':
       case 'failover-detected':
-        this.#emit('failover-detected', { ...base, master })
+        this.#emit(consequence.type, { ...base, master })
         break
       case 'candidate-selected':
         this.#emit('candidate-selected', { ...base, candidate: consequence.candidate })
@@ -77,14 +71,14 @@ export class Announcer {
   }
 
   replicas({ replicas, epoch }: TopologySnapshot, cause: string): void {
-    const now = replicas.map(replicaLine).sort().join(' ')
+    const now = replicas.map(statusLine).sort().join(' ')
     if (now === this.#replicas) return
     this.#replicas = now
     this.#emit('replicas-changed', { ...this.#base(epoch, cause), replicas })
   }
 
   sentinels({ sentinels, epoch }: TopologySnapshot): void {
-    const now = sentinels.map(sentinelLine).sort().join(' ')
+    const now = sentinels.map(statusLine).sort().join(' ')
     if (now === this.#sentinels) return
     this.#sentinels = now
     this.#emit('sentinels-changed', { ...this.#base(epoch, 'connections to the sentinels'), sentinels })
@@ -114,5 +108,4 @@ export class Announcer {
   }
 }
 
-const replicaLine = ({ host, port, status }: TopologyReplica): string => `${host}:${port}:${status}`
-const sentinelLine = ({ host, port, status }: TopologySentinel): string => `${host}:${port}:${status}`
+const statusLine = ({ host, port, status }: TopologyReplica | TopologySentinel): string => `${host}:${port}:${status}`

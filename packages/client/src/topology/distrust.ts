@@ -44,13 +44,11 @@ const dissent = (view: View, agreed: Claim, now: number): View => {
 }
 
 /** When {@link overruled} could say something else although nothing more is heard. */
-export const overrulesAt = ({ views }: TopologyState, now: number): number | undefined => {
-  const due = [...views.values()]
+export const overrulesAt = ({ views }: TopologyState, now: number): number[] =>
+  [...views.values()]
     .filter(({ status }) => status === 'live')
     .flatMap(({ dissentingSince }) => (dissentingSince === undefined ? [] : dissentingSince + SETTLE_MS))
     .filter((time) => time > now)
-  return due.length > 0 ? Math.min(...due) : undefined
-}
 
 /** One failover may fail. */
 const MOST_UNFULFILLED = 2

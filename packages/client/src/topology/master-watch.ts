@@ -101,7 +101,7 @@ export class MasterWatch {
     )
   }
 
-  get past(): Announcer['past'] {
+  get past(): Readonly<Announcer['past']> {
     return this.#announcer.past
   }
 

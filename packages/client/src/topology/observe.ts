@@ -123,7 +123,7 @@ const quorumOf = (state: TopologyState, reachable: number, pending: number): Quo
 const nextLook = (state: TopologyState, now: number): number | undefined => {
   const times = [
     reconsiderAt(state, now),
-    overrulesAt(state, now),
+    ...overrulesAt(state, now),
     ...state.pending.map(expiresAt),
     state.fence.type === 'closed' ? stageEndsAt(state.fence) : undefined,
     state.phase.type === 'failing-over' ? state.phase.until : undefined,

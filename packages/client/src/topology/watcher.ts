@@ -26,6 +26,7 @@ interface WatcherSettings extends SentinelSettings {
 }
 
 interface Entry {
+  readonly key: string
   readonly link: Link
   readonly eventLimit: EventLimit
   member: Member
@@ -106,8 +107,8 @@ export class Watcher implements Sentinels {
   /** Sends the same commands to every connected sentinel. The promises have no timeout. */
   request(commands: ReadonlyArray<readonly string[]>, only?: string): ReadonlyMap<string, Promise<Reply[]>> {
     const replies = new Map<string, Promise<Reply[]>>()
-    for (const [key, { link }] of this.#entries) {
-      const answer = only === undefined || only === key ? link.request(commands) : undefined
+    for (const { key, link } of this.#entriesOf(only)) {
+      const answer = link.request(commands)
       if (answer) replies.set(key, answer)
     }
     return replies
@@ -157,10 +158,8 @@ export class Watcher implements Sentinels {
     this.#members = NOBODY
   }
 
-  #entriesOf(sentinel: string | undefined): Iterable<Entry> {
-    if (sentinel === undefined) return this.#entries.values()
-    const entry = this.#entries.get(sentinel)
-    return entry ? [entry] : []
+  #entriesOf(sentinel: string | undefined): Entry[] {
+    return [...this.#entries.values()].filter(({ key }) => sentinel === undefined || key === sentinel)
   }
 
   async #resolveSeeds(): Promise<void> {
@@ -212,32 +211,33 @@ export class Watcher implements Sentinels {
         heartbeat: () => [...this.#masters.keys()].reduce((least, watch) => watch.facts.heartbeat(least), slow),
       },
       {
-        up: (opened) => this.#up(key, opened),
+        up: (opened) => this.#up(entry, opened),
         mayHaveMissed: () => this.#askAll(key),
-        down: (error) => this.#down(key, error),
-        event: (event) => this.#event(key, event),
-        answer: (name, answer) => this.#answer(key, name, answer),
+        down: (error) => this.#down(entry, error),
+        event: (event) => this.#event(entry, event),
+        answer: (name, answer) => this.#answer(entry, name, answer),
       },
     )
-    this.#entries.set(key, {
+    // A link reports nothing from its constructor or after it is closed, so its listener always has a current entry.
+    const entry: Entry = {
+      key,
       link,
       eventLimit: new EventLimit(),
       member: { endpoint, link: { type: 'connecting' }, listed: [] },
       error: undefined,
-    })
+    }
+    this.#entries.set(key, entry)
   }
 
-  #up(key: string, { runId, isSubscribed }: Opened): void {
-    const entry = this.#entries.get(key)
-    if (!entry) return
+  #up(entry: Entry, { runId, isSubscribed }: Opened): void {
     const wasIsolated = [...this.#entries.values()].every(({ member }) => member.link.type !== 'up')
     entry.member = { ...entry.member, link: { type: 'up', runId, isSubscribed } }
     // After a partition the other sentinels are probably reachable too, and a majority is needed.
     if (wasIsolated) this.hurry()
     entry.error = undefined
-    if (runId !== undefined) this.#aliases.set(key, runId)
+    if (runId !== undefined) this.#aliases.set(entry.key, runId)
     this.#replan()
-    this.#askAll(key)
+    this.#askAll(entry.key)
   }
 
   /** Queries a sentinel about every master, because its events may have been missed. */
@@ -245,39 +245,34 @@ export class Watcher implements Sentinels {
     for (const name of new Set([...this.#masters.keys()].map((watch) => watch.name))) this.ask(name, key)
   }
 
-  #down(key: string, error: SwitchmasterError): void {
-    const entry = this.#entries.get(key)
-    if (!entry) return
+  #down(entry: Entry, error: SwitchmasterError): void {
     entry.member = { ...entry.member, link: { type: 'down' } }
     entry.error = error
     const { host, port } = entry.member.endpoint
     for (const watch of this.#masters.keys()) {
       if (error.cause instanceof PutAside) watch.putAside({ host, port }, error.cause.reason)
-      watch.lost(key)
+      watch.lost(entry.key)
     }
     this.#replan()
   }
 
-  #event(key: string, event: SentinelEvent): void {
-    const entry = this.#entries.get(key)
+  #event(entry: Entry, event: SentinelEvent): void {
     const watching = this.#watching(event.name)
-    if (!entry || watching.length === 0) return
+    if (watching.length === 0) return
     if (!entry.eventLimit.allows(this.#world.clock.now())) {
-      this.putAside(key, 'floods')
+      this.putAside(entry.key, 'floods')
       return
     }
     if (event.type === 'sentinel-back') this.hurry(endpointKey(this.translate(event.sentinel)))
-    for (const watch of watching) watch.event(key, event, this.translate)
+    for (const watch of watching) watch.event(entry.key, event, this.translate)
   }
 
-  #answer(key: string, name: string, answer: Answer): void {
-    const entry = this.#entries.get(key)
-    if (!entry) return
+  #answer(entry: Entry, name: string, answer: Answer): void {
     if (answer.type === 'master' && !sameListed(entry.member.listed, answer.sentinels)) {
       entry.member = { ...entry.member, listed: answer.sentinels }
       this.#replan()
     }
-    for (const watch of this.#watching(name)) watch.answer(key, answer)
+    for (const watch of this.#watching(name)) watch.answer(entry.key, answer)
   }
 
   #watching(name: string): MasterWatch[] {

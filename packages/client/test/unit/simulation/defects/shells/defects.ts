@@ -35,7 +35,7 @@ export const DEFECTS: readonly Defect[] = [
     name: 'a master is not told that a sentinel was lost',
     breaks: ["with isolation: 'fence' writes end before others can promote"],
     file: 'topology/watcher.ts',
-    replace: 'watch.lost(key)',
+    replace: 'watch.lost(entry.key)',
     by: '',
   },
   {
