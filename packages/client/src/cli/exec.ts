@@ -5,9 +5,9 @@ import { basename, join } from 'node:path'
 import { type Address, formatAddress } from '../base/address.js'
 import type { DataSecrets } from '../options/resolved.js'
 import type { Flags } from './flags.js'
+import { findMaster } from './master.js'
 import { type CliOption, type TlsPart, tlsFileIn, tlsOptions } from './redis-cli-login.js'
 import type { ExitCode, Surroundings } from './surroundings.js'
-import { watching } from './watching.js'
 
 /** Puts the master's address where it is to stand. */
 export const filledIn = (words: readonly string[], master: Address): string[] =>
@@ -56,14 +56,10 @@ const start = (words: readonly string[], { env, stderr, ending }: Surroundings):
 
 /** `switchmaster exec -- PROGRAM ARGS...` */
 export const exec = async (flags: Flags, surroundings: Surroundings): Promise<ExitCode> => {
-  let words: string[] = []
-  let secrets: DataSecrets = {}
   // The connections to the sentinels are closed before the program starts: it may run for days.
-  await watching(flags, surroundings, ({ master, resolved }) => {
-    words = filledIn(flags.operands, master)
-    secrets = resolved.readSecrets()
-    return 0
-  })
+  const { master, resolved } = await findMaster(flags, surroundings)
+  const words = filledIn(flags.operands, master)
+  const secrets = resolved.readSecrets()
   // redis-cli reads certificates only from files, so PEM text from a variable goes into a private folder while it runs.
   let folder: string | undefined
   const written = (part: TlsPart): string => {

@@ -1,5 +1,5 @@
 import type { Address } from '../../base/address.js'
-import { asRecord, asRecords } from '../../sentinels/answer.js'
+import { asRecord, asRecords, questions } from '../../sentinels/answer.js'
 import type { Commands } from '../../server/exchange.js'
 import { type Fields, numberIn, parseInfo } from '../../server/info.js'
 import type { NodeSeen, SentinelSeen, SentinelWord, Watched } from './observation.js'
@@ -36,16 +36,6 @@ export const askNode = async ({ host, port }: Address, entry: Entry): Promise<No
   const { roundTripMs } = answer
   return { host, port, seen: { type: 'answered', role: roleOf(role, info), info, roundTripMs, examined: undefined } }
 }
-
-const questions = (name: string): Commands => [
-  ['SENTINEL', 'MYID'],
-  ['INFO'],
-  ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name],
-  ['SENTINEL', 'MASTER', name],
-  ['SENTINEL', 'SENTINELS', name],
-  ['SENTINEL', 'REPLICAS', name],
-  ['SENTINEL', 'CKQUORUM', name],
-]
 
 /** Valkey 8 renamed the field that says whether a server is a sentinel. */
 const modeOf = (info: Fields): string | undefined => info.server_mode ?? info.redis_mode
@@ -90,7 +80,7 @@ export const askSentinel = async (
   entry: Entry,
   tries: Commands,
 ): Promise<SentinelSeen> => {
-  const asked = [...questions(name), ...tries]
+  const asked = [['SENTINEL', 'MYID'], ['INFO'], ...questions(name), ['SENTINEL', 'CKQUORUM', name], ...tries]
   const answer = await visit({ host, port }, entry, asked)
   if (answer.type === 'unreached') return { host, port, seen: answer }
   const [, info] = answer.replies

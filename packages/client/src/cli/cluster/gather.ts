@@ -1,6 +1,5 @@
 import { isIP } from 'node:net'
 import { type Address, formatAddress } from '../../base/address.js'
-import { type Clock, systemClock } from '../../base/clock.js'
 import type { ResolvedSentinel, Secrets, Seed } from '../../options/resolved.js'
 import { translator } from '../../sentinels/nat.js'
 import { resolveSeed, systemResolver } from '../../sentinels/seeds.js'
@@ -9,17 +8,14 @@ import { askNode, askSentinel } from './ask.js'
 import { addressOf, type NodeSeen, type Observation, type SentinelSeen } from './observation.js'
 import type { Entry } from './visit.js'
 
-/** How one data node is asked. */
-type AskNode = (address: Address, entry: Entry) => Promise<NodeSeen>
-
 interface Gathering {
   readonly resolved: Pick<ResolvedSentinel, 'seeds' | 'masterName' | 'readSecrets' | 'ioredis'>
   /** How long any one server may take, in milliseconds, connecting included. */
   readonly limitMs: number
-  readonly ask?: AskNode
+  /** How one data node is asked. */
+  readonly ask?: typeof askNode
   /** What each sentinel is told beside that, to see whether this user may. Default: nothing. */
   readonly tries?: Commands
-  readonly clock?: Clock
   /** Gives up at once when it is aborted. */
   readonly signal?: AbortSignal
 }
@@ -30,7 +26,7 @@ const MOST_SERVERS = 200
 /** How each kind of server is connected to. */
 export const entries = (
   secrets: Secrets,
-  common: Pick<Entry, 'translate' | 'limitMs' | 'clock' | 'signal'>,
+  common: Pick<Entry, 'translate' | 'limitMs' | 'signal'>,
 ): { readonly sentinel: Entry; readonly node: Entry } => {
   const { username, password, tls, sentinelUsername, sentinelPassword, sentinelTLS } = secrets
   return {
@@ -48,12 +44,11 @@ export const gather = async ({
   limitMs,
   ask = askNode,
   tries = [],
-  clock = systemClock,
   signal,
 }: Gathering): Promise<Observation> => {
   const { masterName: name, seeds } = resolved
   const translate = translator(resolved.ioredis.natMap)
-  const entry = entries(resolved.readSecrets(), { translate, limitMs, clock, signal })
+  const entry = entries(resolved.readSecrets(), { translate, limitMs, signal })
   const sentinels = new Map<string, SentinelSeen | undefined>()
   const nodes = new Map<string, NodeSeen | undefined>()
 

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 import { type ConnectionOptions, connect as connectTls } from 'node:tls'
 import type { Address } from '../../base/address.js'
-import type { Clock } from '../../base/clock.js'
+import { systemClock as clock } from '../../base/clock.js'
 import { reasonOf } from '../../base/excerpt.js'
 import type { Translate } from '../../sentinels/answer.js'
 import { dial } from '../../server/dial.js'
@@ -40,7 +40,6 @@ export interface Entry extends Login {
   /** Where a server is reached that announces this address. Default: there. */
   readonly translate?: Translate
   readonly limitMs: number
-  readonly clock: Clock
   readonly signal?: AbortSignal | undefined
 }
 
@@ -73,7 +72,7 @@ const turnedAwayFor = (reason: string): Layer | undefined => {
 
 /** Sends commands to one server on a new connection. It never rejects: a failure resolves with its layer and reason. */
 export const visit = async (address: Address, entry: Entry, commands: Commands): Promise<Answered | Unreached> => {
-  const { tls, translate, limitMs: ms, clock, signal: ended } = entry
+  const { tls, translate, limitMs: ms, signal: ended } = entry
   const late = new Error(`no reply within ${Math.round(ms)} ms`)
   let layer = 'route' as Layer
   // TCP and TLS are separate steps here, so that a failure can be attributed to one of them.

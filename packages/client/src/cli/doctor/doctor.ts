@@ -1,4 +1,3 @@
-import { systemClock } from '../../base/clock.js'
 import { translator } from '../../sentinels/nat.js'
 import { entries, gather } from '../cluster/gather.js'
 import type { Flags } from '../flags.js'
@@ -20,7 +19,7 @@ export const doctor = async (flags: Flags, surroundings: Surroundings): Promise<
   const translate = translator(resolved.ioredis.natMap)
   const observation = await examinePeers(
     await gather({ resolved, limitMs, ask: examineNode, tries: OF_SENTINELS }),
-    entries(secrets, { translate, limitMs, clock: systemClock }),
+    entries(secrets, { translate, limitMs }),
   )
   const invocation = invocationOf({ flags, secrets, observation, translate }, surroundings)
   const findings = CHECKS.flatMap((check) => apply(check, observation, invocation))

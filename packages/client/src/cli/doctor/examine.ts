@@ -1,4 +1,5 @@
 import type { Address } from '../../base/address.js'
+import { systemClock as clock } from '../../base/clock.js'
 import { reasonOf } from '../../base/excerpt.js'
 import { sleep } from '../../base/sleep.js'
 import { asRecord, asRecords } from '../../sentinels/answer.js'
@@ -6,14 +7,7 @@ import { type Fields, numberIn, parseInfo } from '../../server/info.js'
 import { authCommand } from '../../server/side-connection.js'
 import { replicationLogin } from '../../switchover/preflight.js'
 import { askNode, clockAhead, isForbidden, refusedOf } from '../cluster/ask.js'
-import {
-  answering,
-  type Examined,
-  type Forbidden,
-  type NodeSeen,
-  type Observation,
-  type SentinelSeen,
-} from '../cluster/observation.js'
+import { answering, type Examined, type NodeSeen, type Observation, type SentinelSeen } from '../cluster/observation.js'
 import { type Entry, visit } from '../cluster/visit.js'
 import { CLIENT, deniedTo, ELECTION, SENTINEL, SWITCHOVER, sentinelUsersIn } from './permissions.js'
 
@@ -36,58 +30,35 @@ const BETWEEN_MS = 500
 
 const offsetIn = (info: Fields): number => numberIn(info, 'master_repl_offset') ?? 0
 
-interface FirstLook {
-  readonly config: Fields
-  readonly forbidden: Pick<Forbidden, 'client'>
-  readonly isAdministrator: boolean
-  readonly user: string
-  readonly sentinelUser: string | undefined
-}
-
-const lookAtSettings = async (address: Address, entry: Entry): Promise<FirstLook | undefined> => {
-  const settings = SETTINGS.map((name) => ['CONFIG', 'GET', name])
-  const answer = await visit(address, entry, [['ACL', 'WHOAMI'], ['CLIENT', 'LIST'], ...CLIENT, ...settings])
-  if (answer.type === 'unreached') return undefined
-  const [user, clients, ...more] = answer.replies
-  const values = more.slice(CLIENT.length)
-  return {
-    config: Object.assign({}, ...values.filter(Array.isArray).map(asRecord)),
-    forbidden: { client: refusedOf(CLIENT, more) },
-    isAdministrator: !values.some(isForbidden),
-    user: String(user),
-    sentinelUser: sentinelUsersIn(String(clients))[0],
-  }
-}
-
-const lookAgain = async (address: Address, entry: Entry, { user, sentinelUser, isAdministrator }: FirstLook) => {
-  const [answer, switchover, sentinel] = await Promise.all([
-    visit(address, entry, [['INFO', 'replication']]),
-    isAdministrator ? deniedTo(user, SWITCHOVER, address, entry) : ['CONFIG GET'],
-    sentinelUser === undefined ? [] : deniedTo(sentinelUser, SENTINEL, address, entry),
-  ])
-  if (answer.type === 'unreached') return undefined
-  return { offset: offsetIn(parseInfo(answer.replies[0])), switchover, sentinel }
-}
-
 /** Asks a data node for all that a check wants to know. Takes half a second more than {@link askNode}. */
 export const examineNode = async (address: Address, entry: Entry): Promise<NodeSeen> => {
-  const { clock } = entry
   const node = await askNode(address, entry)
   if (node.seen.type === 'unreached') return node
   const { info, roundTripMs } = node.seen
   const clockAheadMs = clockAhead(info, roundTripMs)
   const seenAt = clock.now()
-  const first = await lookAtSettings(address, entry)
-  if (first === undefined) return node
+  const settings = SETTINGS.map((name) => ['CONFIG', 'GET', name])
+  const first = await visit(address, entry, [['ACL', 'WHOAMI'], ['CLIENT', 'LIST'], ...CLIENT, ...settings])
+  if (first.type === 'unreached') return node
+  const [user, clients, ...more] = first.replies
+  const values = more.slice(CLIENT.length)
+  const [sentinelUser] = sentinelUsersIn(String(clients))
+
   await sleep(clock, Math.max(0, BETWEEN_MS - (clock.now() - seenAt)))
-  const second = await lookAgain(address, entry, first)
-  const grown = second && ((second.offset - offsetIn(info)) * 1000) / (clock.now() - seenAt)
+  const [second, switchover, sentinel] = await Promise.all([
+    visit(address, entry, [['INFO', 'replication']]),
+    values.some(isForbidden) ? ['CONFIG GET'] : deniedTo(String(user), SWITCHOVER, address, entry),
+    sentinelUser === undefined ? [] : deniedTo(sentinelUser, SENTINEL, address, entry),
+  ])
+  const isSeenTwice = second.type === 'answered'
+  const grown = isSeenTwice ? offsetIn(parseInfo(second.replies[0])) - offsetIn(info) : 0
+  const client = refusedOf(CLIENT, more)
   const examined: Examined = {
-    config: first.config,
-    sentinelUser: first.sentinelUser,
+    config: Object.assign({}, ...values.filter(Array.isArray).map(asRecord)),
+    sentinelUser,
     clockAheadMs,
-    bytesPerSecond: grown === undefined ? undefined : Math.max(0, Math.round(grown)),
-    forbidden: { ...first.forbidden, switchover: second?.switchover ?? [], sentinel: second?.sentinel ?? [] },
+    bytesPerSecond: isSeenTwice ? Math.max(0, Math.round((grown * 1000) / (clock.now() - seenAt))) : undefined,
+    forbidden: isSeenTwice ? { client, switchover, sentinel } : { client, switchover: [], sentinel: [] },
   }
   return { ...node, seen: { ...node.seen, examined } }
 }

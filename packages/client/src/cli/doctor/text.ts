@@ -24,9 +24,6 @@ const byCode = (findings: readonly Finding[]): Array<readonly [Finding, ...Findi
 
 const count = (number: number, what: string): string => `${number} ${what}${number === 1 ? '' : 's'}`
 
-const looked = ({ sentinels, nodes }: Observation): string =>
-  `${count(sentinels.length, 'sentinel')} and ${count(nodes.length, 'data node')}`
-
 /** The worst first. `hint` goes for all the commands, and is said once. */
 export const findingsAsText = (
   findings: readonly Finding[],
@@ -36,10 +33,8 @@ export const findingsAsText = (
 ): string => {
   const causes = byCode(ORDER.flatMap((severity) => findings.filter((finding) => finding.severity === severity)))
   const wrong = causes.filter(([{ severity }]) => severity !== 'note').length
-  const verdict =
-    wrong === 0
-      ? `No problems found: checked ${looked(observation)}.\n`
-      : `${count(wrong, 'problem')} found: checked ${looked(observation)}.\n`
+  const checked = `${count(observation.sentinels.length, 'sentinel')} and ${count(observation.nodes.length, 'data node')}`
+  const verdict = `${wrong === 0 ? 'No problems' : count(wrong, 'problem')} found: checked ${checked}.\n`
   const last = hint === undefined ? [] : [`${wrapped(hint, columns)}\n`]
   return [...causes.map((group) => asText(group, columns)), verdict, ...last].join('\n')
 }

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { systemClock } from '../../base/clock.js'
 import { accessTo } from '../access.js'
 import type { Flags } from '../flags.js'
@@ -12,13 +13,6 @@ const asText = ({ event, at, text }: Happening): string =>
 /** One object on each line, so that a program can read them as they come. */
 const asJson = ({ event, payload }: Happening): string => `${JSON.stringify({ event, ...payload })}\n`
 
-/** Resolves when the signal is aborted. */
-const untilAborted = (signal: AbortSignal): Promise<void> =>
-  new Promise((resolve) => {
-    if (signal.aborted) resolve()
-    else signal.addEventListener('abort', () => resolve(), { once: true })
-  })
-
 /** `switchmaster events`: goes on until it is ended. */
 export const events = async (flags: Flags, surroundings: Surroundings): Promise<ExitCode> => {
   const { watcher, watch } = accessTo(sentinelsOf(flags, surroundings))
@@ -29,7 +23,8 @@ export const events = async (flags: Flags, surroundings: Surroundings): Promise<
   const cancel = systemClock.after(flags.timeoutMs, () => {
     if (watch.master === undefined) stderr(`switchmaster: ${printable(watch.problem().message)}; still retrying\n`)
   })
-  await untilAborted(ending())
+  const ended = ending()
+  if (!ended.aborted) await once(ended, 'abort')
   cancel()
   silence()
   release()

@@ -1,5 +1,5 @@
 import { sameAddress } from '../../base/address.js'
-import { type Clock, systemClock } from '../../base/clock.js'
+import { systemClock } from '../../base/clock.js'
 import { sleep } from '../../base/sleep.js'
 import { accessTo } from '../access.js'
 import { gather } from '../cluster/gather.js'
@@ -33,11 +33,7 @@ const sceneOf = (observation: Observation): Pick<Scene, 'seen'> & { readonly rou
 }
 
 /** `switchmaster watch`: goes on until it is ended. */
-export const watch = async (
-  flags: Flags,
-  surroundings: Surroundings,
-  clock: Clock = systemClock,
-): Promise<ExitCode> => {
+export const watch = async (flags: Flags, surroundings: Surroundings): Promise<ExitCode> => {
   const resolved = sentinelsOf(flags, surroundings)
   const access = accessTo(resolved)
   const signal = surroundings.ending()
@@ -48,12 +44,12 @@ export const watch = async (
   const release = access.watcher.retain(access.watch)
   try {
     while (!signal.aborted) {
-      const startedAt = clock.now()
-      const { seen, roundTripMs } = sceneOf(await gather({ resolved, limitMs: limitFor(flags), clock, signal }))
+      const startedAt = systemClock.now()
+      const { seen, roundTripMs } = sceneOf(await gather({ resolved, limitMs: limitFor(flags), signal }))
       if (signal.aborted) break
       keep(roundTrips, roundTripMs)
       display.show({ name: resolved.masterName, at: Date.now(), seen, roundTrips, happenings })
-      await sleep(clock, Math.max(0, EVERY_MS - (clock.now() - startedAt)), signal).catch(() => {})
+      await sleep(systemClock, Math.max(0, EVERY_MS - (systemClock.now() - startedAt)), signal).catch(() => {})
     }
   } finally {
     display.close()

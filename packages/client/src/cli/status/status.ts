@@ -11,15 +11,8 @@ import type { ExitCode, Surroundings } from '../surroundings.js'
 import { table } from '../table.js'
 import { type NodeReport, type Report, report, type SentinelReport } from './report.js'
 
-const CODES: Readonly<Record<Layer, ErrorCode>> = {
-  name: 'SENTINEL_UNREACHABLE',
-  route: 'SENTINEL_UNREACHABLE',
-  tls: 'TLS_FAILED',
-  room: 'SENTINEL_UNREACHABLE',
-  protection: 'SENTINEL_UNREACHABLE',
-  password: 'SENTINEL_AUTH_FAILED',
-  answer: 'SENTINEL_UNREACHABLE',
-}
+/** The failures that point to the configuration. Any other one may be temporary. */
+const CODES: Readonly<Partial<Record<Layer, ErrorCode>>> = { tls: 'TLS_FAILED', password: 'SENTINEL_AUTH_FAILED' }
 
 /** Why no sentinel has named a master. */
 export const noAnswer = (observation: Observation): SwitchmasterError => {
@@ -37,10 +30,8 @@ export const noAnswer = (observation: Observation): SwitchmasterError => {
   const problems = sentinels.flatMap(({ host, port, seen }) =>
     seen.type === 'unreached' ? [{ layer: seen.layer, text: `${formatAddress({ host, port })} (${seen.reason})` }] : [],
   )
-  // A configuration error decides the code, because the other failures may be temporary.
-  const [first] = problems.filter(({ layer }) => layer === 'password' || layer === 'tls').concat(problems)
   return new SwitchmasterError(
-    first ? CODES[first.layer] : 'SENTINEL_UNREACHABLE',
+    problems.map(({ layer }) => CODES[layer]).find(Boolean) ?? 'SENTINEL_UNREACHABLE',
     `cannot query any sentinel: ${problems.map(({ text }) => text).join(', ')}: run switchmaster doctor to diagnose`,
   )
 }

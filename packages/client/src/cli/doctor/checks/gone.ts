@@ -18,6 +18,12 @@ const lost = (observation: Observation, servers: ReadonlyArray<NodeSeen | Sentin
     return [{ host, port, found: `Down for ${duration(Math.max(0, ...times))}: ${reasonFor(seen)}.` }]
   })
 
+/** The lost data nodes: the master that the sentinels name, or all the others. */
+const lostNodes = (observation: Observation, isMaster: boolean): Case[] => {
+  const { master } = standingOf(observation)
+  return lost(observation, observation.nodes).filter((node) => sameAddress(node, master) === isMaster)
+}
+
 export const sentinelGone: Check = {
   code: 'sentinel-gone',
   trigger: 'A sentinel is unreachable, and another reports it as down or disconnected.',
@@ -37,13 +43,7 @@ export const replicaGone: Check = {
   cure: 'Restart it. If it was removed permanently, reset the sentinels, 30 s apart:',
   command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL RESET {pattern}',
   scope: 'every sentinel',
-  find: (observation) => {
-    const { master } = standingOf(observation)
-    return lost(
-      observation,
-      observation.nodes.filter((node) => !sameAddress(node, master)),
-    )
-  },
+  find: (observation) => lostNodes(observation, false),
 }
 
 export const masterDown: Check = {
@@ -53,11 +53,5 @@ export const masterDown: Check = {
   means: 'Writes fail until a replica is promoted or the master returns.',
   cure: "If no failover follows down-after, start one and check the sentinel's log:",
   command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL FAILOVER {name}',
-  find: (observation) => {
-    const { master } = standingOf(observation)
-    return lost(
-      observation,
-      observation.nodes.filter((node) => sameAddress(node, master)),
-    )
-  },
+  find: (observation) => lostNodes(observation, true),
 }
