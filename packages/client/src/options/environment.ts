@@ -106,14 +106,12 @@ interface Located {
 
 const DEFAULT_SERVICE = 'redis-sentinel'
 
-type Place = (surroundings: OptionSources) => Located | undefined
-
 const bySentinels = (seeds: readonly Seed[], source: string): Located => ({
   layer: { source, values: { sentinels: seeds } },
   tls: false,
 })
 
-const sentinelList: Place = (surroundings) => {
+const sentinelList = (surroundings: OptionSources): Located | undefined => {
   const list = variable(VARIABLES.sentinels, surroundings)
   return list && bySentinels(parseAddressList(list.read(), list.source), list.source)
 }
@@ -126,28 +124,26 @@ export const hostVariableOf = (service: string): string => `${prefixOf(service)}
 // A Service called `redis-sentinel-service` makes Kubernetes set the same variable, to a URL that is not ours.
 const isLinkOfAnotherService = (port: string): boolean => port.startsWith('tcp://') || port.startsWith('udp://')
 
-const service =
-  (name: string): Place =>
-  ({ env }) => {
-    const hostVariable = hostVariableOf(name)
-    const portVariable = `${prefixOf(name)}_SERVICE_PORT`
-    const address = unquote(env[hostVariable] ?? '')
-    if (!address) return undefined
-    const text = unquote(env[portVariable] ?? '')
-    const named = !text || isLinkOfAnotherService(text) ? undefined : parsePort(text, portVariable)
-    const { host, port } = isHost(address)
-      ? { host: address, port: named ?? SENTINEL_PORT }
-      : parseAddress(address, hostVariable, named)
-    if (named !== undefined && named !== port) {
-      throw configError(
-        `${hostVariable} specifies port ${port}, but ${portVariable} specifies port ${named}: remove one of them.`,
-      )
-    }
-    // Kubernetes tells the Service's address. Certificates hold names, and its name is known.
-    return bySentinels([isIP(host) ? { host, port, servername: name } : { host, port }], hostVariable)
+const service = (name: string, { env }: OptionSources): Located | undefined => {
+  const hostVariable = hostVariableOf(name)
+  const portVariable = `${prefixOf(name)}_SERVICE_PORT`
+  const address = unquote(env[hostVariable] ?? '')
+  if (!address) return undefined
+  const text = unquote(env[portVariable] ?? '')
+  const named = !text || isLinkOfAnotherService(text) ? undefined : parsePort(text, portVariable)
+  const { host, port } = isHost(address)
+    ? { host: address, port: named ?? SENTINEL_PORT }
+    : parseAddress(address, hostVariable, named)
+  if (named !== undefined && named !== port) {
+    throw configError(
+      `${hostVariable} specifies port ${port}, but ${portVariable} specifies port ${named}: remove one of them.`,
+    )
   }
+  // Kubernetes tells the Service's address. Certificates hold names, and its name is known.
+  return bySentinels([isIP(host) ? { host, port, servername: name } : { host, port }], hostVariable)
+}
 
-const url: Place = (surroundings) => {
+const url = (surroundings: OptionSources): Located | undefined => {
   const found = variable(VARIABLES.url, surroundings)
   if (!found) return undefined
   const { source } = found
@@ -159,30 +155,24 @@ const url: Place = (surroundings) => {
   return { layer: { source, values }, tls }
 }
 
-const pod =
-  (name: string): Place =>
-  ({ env }) =>
-    env[VARIABLES.pod] ? bySentinels([{ host: name, port: SENTINEL_PORT }], VARIABLES.pod) : undefined
+const pod = (name: string, { env }: OptionSources): Located | undefined =>
+  env[VARIABLES.pod] ? bySentinels([{ host: name, port: SENTINEL_PORT }], VARIABLES.pod) : undefined
 
-const notConfigured = (looked: readonly string[]): SwitchmasterError =>
-  new SwitchmasterError(
+const notConfigured = (looked: readonly string[]): never => {
+  throw new SwitchmasterError(
     'SENTINELS_NOT_CONFIGURED',
     `No sentinels are configured: the options have no sentinels, host, port or path, and ${looked.join(', ')} ` +
       `${looked.length === 1 ? 'is' : 'are'} not set, nor is ${VARIABLES.pod} (which is set in a Kubernetes ` +
       'pod). Set one of these variables, or pass { sentinels: [{ host, port }] } or a redis+sentinel:// URL.',
   )
+}
 
 /**
  * The first place in the environment that says where to go. A Service that the program names is the only place: were
  * `REDIS_URL` taken instead, the program would write to another cluster than the one it asked for.
  */
-export const locate = (named: string | undefined, surroundings: OptionSources): Located => {
-  const name = named ?? DEFAULT_SERVICE
-  const hostVariable = hostVariableOf(name)
-  const places = named === undefined ? [sentinelList, service(name), url, pod(name)] : [service(name), pod(name)]
-  for (const place of places) {
-    const located = place(surroundings)
-    if (located) return located
-  }
-  throw notConfigured(named === undefined ? [VARIABLES.sentinels, hostVariable, VARIABLES.url] : [hostVariable])
+export const locate = (named: string | undefined, from: OptionSources): Located => {
+  if (named !== undefined) return service(named, from) ?? pod(named, from) ?? notConfigured([hostVariableOf(named)])
+  const located = sentinelList(from) ?? service(DEFAULT_SERVICE, from) ?? url(from) ?? pod(DEFAULT_SERVICE, from)
+  return located ?? notConfigured([VARIABLES.sentinels, hostVariableOf(DEFAULT_SERVICE), VARIABLES.url])
 }

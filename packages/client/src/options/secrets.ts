@@ -69,8 +69,6 @@ export const textSource = (name: TextName, merged: Merged, environment?: OptionS
 
 type TlsSources = { readonly [K in 'tls' | 'sentinelTLS']?: Source<ConnectionOptions> | undefined }
 
-const OFF: TlsSources = {}
-
 /** Each side uses its own option, else the environment, else `scheme`: a URL's scheme asks for TLS on both sides. */
 export const tlsSources = (merged: Merged, scheme: boolean, environment?: OptionSources): TlsSources => {
   const { values, sources } = merged
@@ -81,7 +79,6 @@ export const tlsSources = (merged: Merged, scheme: boolean, environment?: Option
   const both = fromEnvironment ?? fromScheme
   const data = option('tls') ?? both
   const sentinels = option('sentinelTLS') ?? fromEnvironment ?? (scheme ? (option('tls') ?? fromScheme) : undefined)
-  if (!data && !sentinels) return OFF
   return {
     tls: dataUsesTls(values.enableTLSForSentinelMode, both !== undefined) ? data : undefined,
     sentinelTLS: sentinels,
