@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { withoutCopiedConnector } from '../base/own-connector.js'
 import { type Copy, type Members, majorOf, methodsOf, type RedisClass } from './copy.js'
-import { facadeOf } from './facade.js'
 import type { When } from './modules.js'
 import type { Notices } from './notices.js'
 import { Replacement } from './replacement.js'
+import { overridesSentinels, usesSentinels } from './routing.js'
 
 /** `Redis.js` defines the class for the whole package. `index.js` exists in every major version. */
 const FILE = /^(.*)[\\/]built[\\/](Redis|index)\.js$/
@@ -58,4 +59,29 @@ export class Copies {
     const replacement = new Replacement({ copy, copyOf, options: this.#options, notices: this.#notices })
     return facadeOf(copy, replacement, this.#notices)
   }
+}
+
+/**
+ * What a package gets in the place of a copy's class. It is that class in every respect, with the same prototype and
+ * statics, except that it makes a client of ours where the arguments name sentinels.
+ */
+const facadeOf = (copy: Copy, replacement: Replacement, notices: Notices): RedisClass => {
+  const { Original } = copy
+  const Facade: RedisClass = new Proxy(Original, {
+    construct: (_, given, Target) => {
+      const args = given.map(withoutCopiedConnector)
+      const Subclass = Target === Facade ? undefined : (Target as RedisClass)
+      if (usesSentinels(args)) return replacement.create(args, Subclass)
+      // This package's own connections have both options too, and all of them are made by subclasses.
+      if (!Subclass && overridesSentinels(args)) notices.ownConnector(copy)
+      return Reflect.construct(Original, args, Subclass ?? Original)
+    },
+  })
+  // These two construct the class by its name within its own file, where the facade cannot be seen.
+  Original.createClient = (...args) => new Facade(...args)
+  const duplicate = Original.prototype.duplicate as (override?: Members) => unknown
+  Original.prototype.duplicate = function (this: { options: Members }, override?: Members) {
+    return override?.sentinels ? new Facade({ ...this.options, ...override }) : duplicate.call(this, override)
+  }
+  return Facade
 }
