@@ -115,24 +115,37 @@ const owners = (): Record<string, unknown> => ({
 
 export const namesIn = (list = ''): string[] => list.match(/\w+/g) ?? []
 
+/** Whether code, and not a comment, accesses or declares a property. Tokenizing the source would delay the first client. */
+const usesProperty = (source: string, name: string): boolean => {
+  for (let at = source.indexOf(name); at !== -1; at = source.indexOf(name, at + 1)) {
+    const before = source.slice(source.lastIndexOf('\n', at) + 1, at)
+    const after = source.charAt(at + name.length)
+    const isProperty = before.endsWith('.') ? !/\w/.test(after) : after === ':' && !/\w/.test(before.slice(-1))
+    if (isProperty && !/^\s*(?:\*|\/[/*])/.test(before)) return true
+  }
+  return false
+}
+
+/** `register` puts a Proxy in the place of a class. A Proxy has no source, but its methods have. */
+const sourceOf = (owner: { readonly prototype: object }): string => {
+  const source = String(owner)
+  if (source.includes('.')) return source
+  return Object.values(Object.getOwnPropertyDescriptors(owner.prototype))
+    .map(({ value }) => value)
+    .join('\n')
+}
+
 /** Most fields exist only on a connected client, so they are looked for in the source of their owner. */
 const missingMembers = (): string[] =>
   Object.entries(owners()).flatMap(([name, owner]) => {
     if (typeof owner !== 'function') return name
-    const { prototype } = owner
     const { methods, fields } = MEMBERS[name] ?? {}
-    // `register` puts a Proxy, which has no source, in the place of a class.
-    const source = [
-      owner,
-      ...Object.values(Object.getOwnPropertyDescriptors(prototype)).map(({ value }) => value),
-    ].join('\n')
-    const code = source.replace(/\/\*.*?\*\/|\s\/\/ [^\n]*/gs, '')
-    const properties = new Set(code.match(/(?<=\.)\w+|\w+(?=:)/g))
+    const source = sourceOf(owner)
     // A program that is compiled to bytecode has no source to look at.
-    const hasSource = properties.size > 0
+    const hasSource = source.includes('.')
     const missing = [
-      ...namesIn(methods).filter((method) => !(method in prototype)),
-      ...namesIn(fields).filter((field) => hasSource && !properties.has(field)),
+      ...namesIn(methods).filter((method) => !(method in owner.prototype)),
+      ...namesIn(fields).filter((field) => hasSource && !usesProperty(source, field)),
     ]
     return missing.map((member) => `${name}.${member}`)
   })
