@@ -18,6 +18,7 @@ export const KINDS = [
   'replica-kill',
   'throughput',
   'few-in-flight',
+  'auto-pipelining',
   'loss-cost',
   'exactly-once',
   'cache',

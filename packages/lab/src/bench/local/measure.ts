@@ -1,4 +1,5 @@
 import { listenForInterrupt, messageOf } from '../../harness.js'
+import { measureAutoPipelining } from './auto-pipelining.js'
 import { measureCache } from './cache.js'
 import { clientCalled } from './clients.js'
 import { measureConnections } from './connections.js'
@@ -59,6 +60,8 @@ const perform = async ({ kind, clients, run, failovers = 0, rounds = 20 }: Job):
       return { samples: [], throughput: await measureThroughput({ rounds, onCase: tellCase }) }
     case 'few-in-flight':
       return { samples: [], table: await measureFewInFlight(rounds) }
+    case 'auto-pipelining':
+      return { samples: [], table: await measureAutoPipelining(rounds) }
     case 'loss-cost':
       return { samples: [], table: await measureLossCost(rounds) }
     case 'exactly-once':

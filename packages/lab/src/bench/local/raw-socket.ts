@@ -2,9 +2,12 @@ import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { type Load, type Sample, sampleOf } from './closed-loop.js'
 
-/** The length of what the server answers: the same each time, so that answers can be counted without being read. */
-const answerBytes = ({ command, value }: Load): number =>
-  command === 'SET' ? '+OK\r\n'.length : `$${value.length}\r\n${value}\r\n`.length
+/** For `INCR`, `value` is a number with as many digits as the counters have. */
+type RawLoad = Omit<Load, 'command'> & { readonly command: Load['command'] | 'INCR' }
+
+/** All replies of a load have the same length, so they can be counted without being parsed. */
+const replyBytes = ({ command, value }: RawLoad): number =>
+  ({ SET: '+OK\r\n', GET: bulk(value), INCR: `:${value}\r\n` })[command].length
 
 /**
  * What a client can reach at most in this process: it encodes its commands and counts the answers, and knows no promises,
@@ -24,9 +27,10 @@ export class RawSocket {
   }
 
   /** As many commands in flight as the load says, until its time is over. */
-  async run(load: Load): Promise<Sample> {
+  async run(load: RawLoad): Promise<Sample> {
     const { command, inFlight, durationMs, value } = load
-    const each = answerBytes(load)
+    const each = replyBytes(load)
+    const head = `*${command === 'SET' ? 3 : 2}\r\n${bulk(command)}`
     const issuedAt: number[] = []
     const latencies: number[] = []
     const cpu = process.cpuUsage()
@@ -38,7 +42,7 @@ export class RawSocket {
       const at = performance.now()
       for (let n = 0; n < commands; n++) {
         const key = `throughput:${issued++ % inFlight}`
-        text += command === 'SET' ? `*3\r\n$3\r\nSET\r\n${bulk(key)}${bulk(value)}` : `*2\r\n$3\r\nGET\r\n${bulk(key)}`
+        text += head + bulk(key) + (command === 'SET' ? bulk(value) : '')
         issuedAt.push(at)
       }
       this.#socket.write(text)

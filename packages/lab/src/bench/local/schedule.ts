@@ -32,6 +32,7 @@ const SHARED: ReadonlySet<Kind> = new Set<Kind>([
 const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
   throughput: 2,
   'few-in-flight': 15,
+  'auto-pipelining': 10,
   'loss-cost': 20,
   'exactly-once': 5,
   cache: 5,
@@ -46,6 +47,7 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
     case 'scaling':
     case 'throughput':
     case 'few-in-flight':
+    case 'auto-pipelining':
     case 'loss-cost':
     case 'exactly-once':
     case 'cache':
@@ -117,6 +119,8 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
       return 15 * (rounds + 1)
     case 'few-in-flight':
       return 3 + rounds
+    case 'auto-pipelining':
+      return 3 + 0.6 * rounds
     case 'loss-cost':
       return 3 + 0.4 * rounds
     case 'exactly-once':
