@@ -2,13 +2,25 @@ import { performance } from 'node:perf_hooks'
 import timers from 'node:timers'
 import { outside } from './outside.js'
 
-// An application's tests may install fake timers. The servers keep real time, so the client keeps the real functions.
-const { setTimeout, clearTimeout } = timers
+/**
+ * An application's tests may install fake timers. The servers keep real time, so the client keeps the real function once
+ * it has seen it. A fake, which has another name, is never kept: it stops working when it is uninstalled.
+ */
+const real = <Args extends unknown[], Result>(name: string, lookUp: () => (...args: Args) => Result) => {
+  let kept = lookUp()
+  return (...args: Args): Result => {
+    if (kept.name !== name) kept = lookUp()
+    return kept(...args)
+  }
+}
+
+const setTimeout = real<[() => void, number], NodeJS.Timeout>('setTimeout', () => timers.setTimeout)
+const clearTimeout = real('clearTimeout', () => timers.clearTimeout)
 const now = performance.now.bind(performance)
 
-export const setImmediate: (task: () => void) => void = timers.setImmediate
-export const nextTick: (task: () => void) => void = process.nextTick
-export const queueMicrotask: (task: () => void) => void = globalThis.queueMicrotask
+export const setImmediate: (task: () => void) => void = real('setImmediate', () => timers.setImmediate)
+export const nextTick: (task: () => void) => void = real('nextTick', () => process.nextTick)
+export const queueMicrotask: (task: () => void) => void = real('queueMicrotask', () => globalThis.queueMicrotask)
 
 /** The only source of time in this package: tests put their own in its place. */
 export interface Clock {

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { afterSteps, type Clock } from '../../../src/base/clock.js'
 
 /** A program whose turns take so long: a timer is called back at the end of the turn in which it was due. */
@@ -46,4 +46,14 @@ it('a limit in steps can be called off at any time', () => {
   runFor(10)
   cancel()
   runFor(20)
+})
+
+it('does not keep the fake timers that were installed while it was loaded', async () => {
+  vi.resetModules()
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setImmediate', 'queueMicrotask'] })
+  const clock = await import('../../../src/base/clock.js').finally(() => vi.useRealTimers())
+  const after = (task: () => void) => clock.systemClock.after(1, task)
+  const schedulers = [clock.nextTick, clock.queueMicrotask, clock.setImmediate, after]
+  const called = schedulers.map((schedule) => new Promise((resolve) => schedule(() => resolve('called'))))
+  expect(await Promise.all(called)).toEqual(['called', 'called', 'called', 'called'])
 })
