@@ -44,7 +44,9 @@ const blockOption = (args: readonly unknown[]): Place | undefined => {
 /** How long a command may block its connection: 0 for one that does not block, `Infinity` for one without a timeout. */
 export const blockingMs = (command: Call): number => {
   const place = specOf(command).waitsForReplicas ? { index: command.args.length - 1, unitMs: 1 } : timeoutAt(command)
-  return place ? Number(command.args[place.index]) * place.unitMs || Number.POSITIVE_INFINITY : 0
+  const ms = place ? Number(command.args[place.index]) * place.unitMs : Number.NaN
+  // The server rejects any other timeout at once.
+  return ms >= 0 ? ms || Number.POSITIVE_INFINITY : 0
 }
 
 /** Whether a command can block with these arguments: XREAD and XREADGROUP do so only with BLOCK. */

@@ -26,6 +26,8 @@ it.each([
   ['get a', 0],
   ['blpop a b 1.5', 1500],
   ['blpop a 0', Number.POSITIVE_INFINITY],
+  ['blpop a soon', 0],
+  ['blpop a -1', 0],
   ['xread STREAMS a 0', 0],
   ['xread BLOCK 20 STREAMS a $', 20],
   ['wait 1 300', 300],
