@@ -77,7 +77,7 @@ export class WaitConnection {
       ...(connectionName ? { connectionName } : {}),
     })
     const { client, redis } = this.connection
-    redis.isSideConnection = true
+    redis.becomeSideConnection()
     this.commands = commandsThrough(client, (command) => redis.issue(command))
     Object.assign(client.options, { username, password })
     client.on('error', (error) => parent.redis.emitError(error))

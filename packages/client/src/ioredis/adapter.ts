@@ -11,6 +11,7 @@ import { Queues } from './queues.js'
 import type { Data, Deliver, Input, Send, Stage, Status } from './stage.js'
 
 type Patched =
+  | 'sendCommand'
   | 'setStatus'
   | 'handleReconnection'
   | 'flushQueue'
@@ -34,8 +35,6 @@ const isHandshakeCommand = ({ name }: Sendable): boolean =>
  */
 export class Adapter {
   readonly queues: Queues
-  /** Whether the client sends only commands of its own, apart from those that are passed to {@link issue}. */
-  isSideConnection = false
   readonly #client: Internals
   readonly #isMonitor: boolean
   readonly #sendCommand: Send
@@ -98,12 +97,19 @@ export class Adapter {
     )
   }
 
+  /** From now on, the client's commands are its own and pass no tracer, apart from those that are given to {@link issue}. */
+  becomeSideConnection(): void {
+    this.#patch('sendCommand', (_, command, stream) => {
+      if (!command.isIssued) command.isOwn = true
+      return this.sendCommand(command, stream)
+    })
+  }
+
   // Commands
 
   /** Takes the place of ioredis' `sendCommand()`, which the application and ioredis itself both call. */
   sendCommand(command: Sendable, stream?: unknown): unknown {
     if (command.isIssued) return this.#send(command, stream)
-    if (this.isSideConnection) command.isOwn = true
     if (this.#phase === 'steady') return this.issue(command, stream)
     if (this.#phase === 'last-select') this.#phase = 'steady'
     command.isIssued = true

@@ -6,7 +6,7 @@ import DataHandler from 'ioredis/built/DataHandler.js'
 import * as eventHandlers from 'ioredis/built/redis/event_handler.js'
 import Script from 'ioredis/built/Script.js'
 import { SwitchmasterError } from '../base/errors.js'
-import type { Item } from './command.js'
+import type { Item, Sendable } from './command.js'
 
 /** The versions of ioredis that have every member in {@link MEMBERS}. It is the range in package.json. */
 export const SUPPORTED_VERSIONS = '~6.2.0'
@@ -65,6 +65,7 @@ export interface Internals extends Pick<EventEmitter, 'emit'> {
   retryAttempts: number
   manuallyClosing: boolean
   socketTimeoutTimer?: NodeJS.Timeout | undefined
+  sendCommand(command: Sendable, stream?: unknown): unknown
   connect(): Promise<void>
   disconnect(): void
   silentEmit(event: 'error', error: unknown): void

@@ -1,6 +1,5 @@
-import { type Callback, Redis as IORedis, type RedisOptions } from 'ioredis'
+import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { Adapter } from './adapter.js'
-import type { Sendable } from './command.js'
 import { checkIoredis, type Internals } from './internals.js'
 
 /** A connection that the client opens for its own purposes, to a sentinel or a replica. Tracers do not see it. */
@@ -11,17 +10,11 @@ export class SideClient extends IORedis {
   constructor(options: RedisOptions) {
     checkIoredis()
     super({ ...options, lazyConnect: true } as RedisOptions & { replyMapping?: 'legacy' })
-    this.adapter.isSideConnection = true
+    this.adapter.becomeSideConnection()
   }
 
-  override connect(callback?: Callback<void>): Promise<void> {
-    const connected = (this as unknown as Internals)._connect()
-    if (callback) connected.then(() => callback(null), callback)
-    return connected
-  }
-
-  override sendCommand(command: unknown, stream?: unknown): unknown {
-    return this.adapter.sendCommand(command as Sendable, stream)
+  override connect(): Promise<void> {
+    return (this as unknown as Internals)._connect()
   }
 
   /** Frees the socket at once, without a goodbye that a frozen peer would never answer. */

@@ -124,6 +124,14 @@ it("a tracer that wraps sendCommand() sees only the application's commands", asy
   )
 })
 
+it("a tracer on the client's class does not see the connection that durable() opens", async () => {
+  await using redis = new Redis(optionsFor(cluster))
+  await redis.ping()
+  using tracer = vi.spyOn(Object.getPrototypeOf(Redis.prototype), 'sendCommand')
+  await redis.durable(DURABLE).incr('traced')
+  expect(tracer.mock.calls.map(([command]) => (command as { name: string }).name)).toEqual(['incr'])
+})
+
 /** The harness talks to the servers through plain clients of the same ioredis. */
 const isOurs = (client: unknown): boolean => Object.getPrototypeOf(client) !== IORedis.prototype
 
