@@ -1,4 +1,4 @@
-import type { Item, Sendable } from './command.js'
+import type { Item } from './command.js'
 import type { Internals, Queue } from './internals.js'
 
 const PLACES = ['queued', 'in-flight', 'left-behind'] as const
@@ -40,10 +40,6 @@ export class Queues {
 
   has(place: Place): boolean {
     return (this.#queue(place)?.length ?? 0) > 0
-  }
-
-  includes(command: Sendable): boolean {
-    return this.all.some((item) => item.command === command)
   }
 
   take(place: Place): Item[] {

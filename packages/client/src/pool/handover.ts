@@ -15,11 +15,8 @@ export interface Pooled {
   readonly connector: TopologyConnector | undefined
 }
 
-/** A command that undoes what a borrower has done, or waits for it. */
-export type Undoing = 'discard' | 'unwatch' | 'ping'
-
-/** What becomes of a connection that is given back. After an `Undoing`, it is kept if that is answered in time. */
-export type Handback = 'keep' | 'replace' | Undoing
+/** What becomes of a connection that is given back. A command's name means that it is kept if that command cleans it up. */
+export type Handback = 'keep' | 'replace' | 'discard' | 'unwatch' | 'ping'
 
 /** Whether the connection is ready, and leads to the right node. */
 export const isFit = ({ redis, connector }: Pooled): boolean =>

@@ -181,7 +181,9 @@ export class Pool extends EventEmitter<PoolEvents> {
     else if (verdict === 'replace') this.#replace(client, abandoned)
     else {
       const reset = undo(this.#clock, () => client[verdict]())
-      const resetting = reset.then((worked) => (worked ? keep() : this.#replace(client, false)))
+      // The replies that have arrived meanwhile may show that a command of the borrower has failed.
+      const isClean = (): boolean => ['keep', 'ping'].includes(client.verdict(false))
+      const resetting = reset.then((worked) => (worked && isClean() ? keep() : this.#replace(client, false)))
       this.#returning.add(resetting)
       void resetting.then(() => this.#returning.delete(resetting))
     }

@@ -4,21 +4,33 @@ export class Database {
   /** Resolves once `index` is known. */
   readonly known: Promise<void>
   readonly #resolve: () => void
+  /** While `index` is unknown: the database before this one, and the index that may still be selected. */
+  #previous: Database | undefined
+  #requested: number | undefined
 
-  constructor(index?: number) {
+  constructor(index?: number, previous?: Database) {
     const { promise, resolve } = Promise.withResolvers<void>()
     this.known = promise
     this.#resolve = resolve
-    if (index !== undefined) this.settle(index)
+    this.#previous = previous
+    this.#requested = index
+    if (previous === undefined && index !== undefined) this.settle(index)
+  }
+
+  /** The index if every unanswered SELECT succeeds. */
+  get expected(): number {
+    return this.index ?? this.#requested ?? this.#previous?.expected ?? 0
   }
 
   settle(index: number): void {
     this.index = index
+    this.#previous = undefined
     this.#resolve()
   }
 
   /** Takes the index of `previous`: the SELECT between the two had no effect. */
   inherit(previous: Database): void {
+    this.#requested = undefined
     if (previous.index === undefined) void previous.known.then(() => this.inherit(previous))
     else this.settle(previous.index)
   }

@@ -4,7 +4,7 @@ import { specOf } from '../commands/spec.js'
 import { authOf } from '../credentials/authentication.js'
 import type { SecretsKeeper } from '../credentials/secrets-keeper.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import { type Item, isReplyError, onResult, onSettled, type Sendable } from '../ioredis/command.js'
+import { type Item, isReplyError, onResult, onSettled, ownCommand, type Sendable } from '../ioredis/command.js'
 import type { Deliver, Send, Stage, Status } from '../ioredis/stage.js'
 import { serverOf } from '../server/description.js'
 import type { LoadedScripts } from '../server/loaded-scripts.js'
@@ -47,15 +47,22 @@ export class Session implements Stage {
   readonly #configuredName: string | undefined
   /** The subscriptions and blocking commands without a result, wherever they wait. */
   readonly #lasting = new Set<Sendable>()
+  /** The commands without a result that may change the database. */
+  readonly #selecting = new Set<Sendable>()
   #database: Database
+  /** The database that the server has last confirmed, or else the configured one. */
+  #confirmed: number
   #isRenamed = false
   #isAltered = false
   #isWatchedOnServer = false
+  /** `stuck` means that the server has refused the DISCARD or RESET which should have ended it. */
+  #multiOnServer: 'none' | 'open' | 'stuck' = 'none'
 
   constructor({ redis, clock, commands, restored }: SessionParts) {
     this.#redis = redis
     this.#restored = restored
-    this.#database = new Database(Number(redis.options.db ?? 0))
+    this.#confirmed = Number(redis.options.db ?? 0)
+    this.#database = new Database(this.#confirmed)
     this.#configuredName = redis.options.connectionName
     this.shutdown = new Shutdown(clock)
     this.transactions = new Transactions((command) => changesData(commands(), command))
@@ -72,7 +79,7 @@ export class Session implements Stage {
 
   /** Whether a command that is issued now would be queued by MULTI. */
   get isInMulti(): boolean {
-    return this.transactions.open !== undefined
+    return this.transactions.open !== undefined || this.#multiOnServer === 'stuck'
   }
 
   /** Whether the main connection would execute an ordinary command that is issued now, and not queue or reject it. */
@@ -124,7 +131,7 @@ export class Session implements Stage {
 
   status(status: Status): void {
     this.shutdown.statusChanged(status)
-    if (status === 'closing') this.#isWatchedOnServer = false
+    if (status === 'closing') this.#endedOnServer()
     if (status === 'end') this.transactions.reset()
   }
 
@@ -145,7 +152,7 @@ export class Session implements Stage {
     }
     if (scans) this.cursors.guard(command)
     else if (name === 'select' && !isHandshake) this.#select(command)
-    else if (name === 'reset') this.#changeDatabase(command, (error) => (error ? undefined : 0))
+    else if (name === 'reset') this.#changeDatabase(command, 0, (error) => (error ? undefined : 0))
     else if (name === 'script' || name === 'eval' || name === 'eval_ro') this.#cacheScript(command, name)
     else if (name === 'auth' && !transactionOf(command)) this.#authenticate(command)
     else if (name === 'client' && !transactionOf(command)) this.#rename(command)
@@ -153,16 +160,36 @@ export class Session implements Stage {
 
   #answered(command: Sendable, reply: unknown): void {
     const { name, control } = specOf(command)
-    // EXEC or DISCARD without MULTI fails and leaves a WATCH in place. Inside MULTI, UNWATCH and SELECT reply QUEUED.
-    const endsWatch = control === 'end' && !(reply instanceof Error && reply.message.includes('without MULTI'))
-    if (endsWatch || (control === 'reset' && !(reply instanceof Error))) this.#isWatchedOnServer = false
-    else if ((control === 'watch' || control === 'unwatch') && isOk(reply))
-      this.#isWatchedOnServer = control === 'watch'
-    else if (name === 'select' && isOk(reply)) {
+    const hasFailed = reply instanceof Error
+    if (control === 'end' || control === 'reset') {
+      // Even a failed EXEC ends its transaction. Without MULTI, it leaves a WATCH in place.
+      if (!hasFailed || (name === 'exec' && !reply.message.includes('without MULTI'))) this.#endedOnServer()
+      else if (this.#multiOnServer === 'open') this.#multiOnServer = 'stuck'
+    } else if (name === 'select' && hasFailed) this.#selectFailed(command)
+    // Inside MULTI, UNWATCH and SELECT reply QUEUED.
+    else if (!isOk(reply)) return
+    else if (control === 'multi') this.#multiOnServer = 'open'
+    else if (control === 'watch' || control === 'unwatch') this.#isWatchedOnServer = control === 'watch'
+    else if (name === 'select') {
+      const { open } = this.transactions
       // Without sentinels, a connection that replaces one with an open MULTI starts in the database that was queued.
-      const transaction = transactionOf(command) ?? (this.#restored ? undefined : this.transactions.open)
+      const transaction = transactionOf(command) ?? (!this.#restored && open?.commands[0]?.isSettled && open)
       if (transaction) transaction.selected = indexOf(command.args)
     }
+  }
+
+  #endedOnServer(): void {
+    this.#isWatchedOnServer = false
+    this.#multiOnServer = 'none'
+  }
+
+  /** The handshake selects a database that no server has confirmed yet. If that fails, the connection is left on database 0. */
+  #selectFailed(command: Sendable): void {
+    const redis = this.#redis
+    const { database } = redis
+    if (this.#confirmed === database || !redis.isHandshake(command, undefined)) return
+    redis.transmit(ownCommand('select', [this.#confirmed]))
+    redis.database = database
   }
 
   #bind(command: Sendable): void {
@@ -205,7 +232,7 @@ export class Session implements Stage {
 
   /** ioredis itself sends a command even after it has timed out. */
   #willStillRun(command: Sendable): boolean {
-    return this.#restored === undefined && this.#redis.queues.includes(command)
+    return this.#restored === undefined && this.#redis.queues.all.some((item) => item.command === command)
   }
 
   #select(command: Sendable): void {
@@ -214,26 +241,37 @@ export class Session implements Stage {
     if (transaction === undefined) {
       // A SELECT that timed out, or lost its connection, still counts once ioredis has taken it over.
       const counts = (error: Error | undefined) => !error || (!isReplyError(error) && this.#redis.database === index)
-      this.#changeDatabase(command, (error) => (counts(error) ? index : undefined))
+      this.#changeDatabase(command, index, (error) => (counts(error) ? index : undefined))
     } else if (index !== undefined) transaction.selects = [...(transaction.selects ?? []), index]
   }
 
   /** Binds later commands to the database that a transaction has left selected when `last` has its result. */
   #selectWith(transaction: Transaction, last: Sendable): void {
     const { selects } = transaction
-    if (selects) this.#changeDatabase(last, (_, reply) => selectedByTransaction(selects, reply) ?? transaction.selected)
+    if (!selects) return
+    const requested = specOf(last).name === 'exec' ? selects.at(-1) : undefined
+    this.#changeDatabase(last, requested, (_, reply) => selectedByTransaction(selects, reply) ?? transaction.selected)
   }
 
   /** Binds later commands to the database that `command` turns out to select. A reply after a timeout corrects it. */
-  #changeDatabase(command: Sendable, selected: (error?: Error, reply?: unknown) => number | undefined): void {
+  #changeDatabase(
+    command: Sendable,
+    requested: number | undefined,
+    selected: (error?: Error, reply?: unknown) => number | undefined,
+  ): void {
     const previous = this.#database
-    const next = new Database()
+    const next = new Database(requested, previous)
     const settle = (index: number | undefined): void => {
       if (index === undefined) next.inherit(previous)
       else next.settle(index)
-      if (index === undefined || specOf(command).name !== 'select') void next.known.then(() => this.#correctDatabase())
+      this.#confirmed = index ?? this.#confirmed
+      this.#selecting.delete(command)
+      if (index !== undefined && specOf(command).name === 'select') return
+      // A reconnection cannot wait for the SELECT commands ahead of this one, because it resends them.
+      for (const moment of [Promise.resolve(), next.known]) void moment.then(() => this.#correctDatabase())
     }
     this.#database = next
+    this.#selecting.add(command)
     if (command.isSettled) settle(selected())
     onResult(command, (error, reply) => {
       if (!command.isSettled || !error || isReplyError(error) || hasRun(error)) settle(selected(error, reply))
@@ -242,11 +280,14 @@ export class Session implements Stage {
 
   /** ioredis believes every SELECT that it has sent, even a discarded one, and would reconnect and resend to that database. */
   #correctDatabase(): void {
-    const { index } = this.#database
     const { open } = this.transactions
-    if (index !== undefined && (!open?.selects || open.isBroken)) this.#redis.database = index
-    for (const item of this.#redis.queues.all) {
-      if (!transactionOf(item.command)) Object.assign(item, { select: databaseOf(item.command) ?? item.select })
+    const items = this.#redis.queues.all
+    // ioredis must not count on a SELECT that is still held, because the commands ahead of it may be held too.
+    const isHeld = items.filter(({ command }) => this.#selecting.has(command)).length < this.#selecting.size
+    if (!isHeld && (!open?.selects || open.isBroken)) this.#redis.database = this.#database.expected
+    for (const item of items) {
+      const { database }: Bound = item.command
+      if (database && !transactionOf(item.command)) Object.assign(item, { select: database.expected })
     }
   }
 

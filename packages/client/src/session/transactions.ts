@@ -134,8 +134,10 @@ export class Transactions {
   /** Must be called in the order of issue, for each command that controls a transaction or is issued during one. */
   issue(command: Tagged): Role {
     const { isUndecided, open } = this
-    // Only the state `reported` treats reads and writes differently.
-    const role = this.#advance(specOf(command).control ?? (isUndecided && this.#isWrite(command) ? 'write' : 'read'))
+    const { control } = specOf(command)
+    // The server rejects a MULTI with arguments. Only the state `reported` treats reads and writes differently.
+    const event = control === 'multi' && command.args.length > 0 ? undefined : control
+    const role = this.#advance(event ?? (isUndecided && this.#isWrite(command) ? 'write' : 'read'))
     if (role === 'begin') this.#latest = { commands: [], watch: this.#watch }
     if (role === 'watch') {
       command.watch = this.#watch ??= { first: command, count: 0 }

@@ -1,4 +1,4 @@
-import { type Options, Redis } from '@switchmaster/client'
+import { createPool, type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
@@ -15,6 +15,7 @@ beforeAll(async () => {
   for (const node of cluster.nodes) {
     await cluster.command(node, 'ACL', 'SETUSER', 'no-multi', 'on', '>secret', '~*', '+@all', '-multi')
     await cluster.command(node, 'ACL', 'SETUSER', 'no-watch', 'on', '>secret', '~*', '+@all', '-watch')
+    await cluster.command(node, 'ACL', 'SETUSER', 'no-undo', 'on', '>secret', '~*', '+@all', '-discard', '-unwatch')
   }
 })
 afterAll(() => cluster?.close())
@@ -66,6 +67,51 @@ describe.each<[string, (more: Options) => Options]>([
     await Promise.allSettled(isPipelined ? [redis.multi().select(1).exec()] : [redis.call('MULTI'), redis.select(1)])
     expect(await databasesOf(redis)).toEqual(['1', '1', '1'])
   })
+
+  it('stays in its database after a refused SELECT that the handshake has tried too', async () => {
+    await using redis = open(optionsWith({ db: 1 }))
+    await expect(redis.select(99)).rejects.toThrow('out of range')
+    expect(await databasesOf(redis)).toEqual(['1', '1', '1'])
+  })
+
+  it('does not take an earlier SELECT for that of a discarded transaction', async () => {
+    await using redis = open(optionsWith({}))
+    await reached(redis, 'ready')
+    await Promise.all([redis.select(1), redis.multi().select(2).exec(), redis.multi({ pipeline: false })])
+    await Promise.all([redis.select(0), redis.discard()])
+    expect(await databasesOf(redis)).toEqual(['2', '2', '2'])
+  })
+
+  it('is still inside MULTI after a refused DISCARD', async () => {
+    await using redis = open(optionsWith({ username: 'no-undo', password: 'secret' }))
+    await redis.multi({ pipeline: false })
+    await expect(redis.discard()).rejects.toThrow('NOPERM')
+    expect(await redis.durable({ replicas: 1, timeoutMs: 5000 }).set('after:discard', 'paid')).toBe('OK')
+    expect(await cluster.command(cluster.master, 'GETDEL', 'after:discard')).toBe('paid')
+  })
+})
+
+it.each<Options>([{}, { resend: 'once' }])('a MULTI with arguments opens no transaction with %j', async (options) => {
+  await using redis = open(optionsFor(cluster, options))
+  const [multi, set] = [redis.call('MULTI', 'extra'), redis.set('after:multi', 'paid')]
+  await expect(multi).rejects.toThrow('wrong number of arguments')
+  expect([await set, await redis.getdel('after:multi')]).toEqual(['OK', 'paid'])
+})
+
+it.each([
+  ['WATCH', 'watched', 'UNWATCH'],
+  ['MULTI', [], 'DISCARD'],
+])('a pool does not hand on a %s whose end is refused after the return', async (begin, args, end) => {
+  await using pool = createPool({
+    ...optionsFor(cluster, { username: 'no-undo', password: 'secret' }),
+    pool: { max: 1 },
+  })
+  await pool.use((redis) => void Promise.allSettled([redis.call(begin, [args].flat()), redis.call(end)]))
+  const replies = await pool.use(async (redis) => {
+    await cluster.command(cluster.master, 'INCR', 'watched')
+    return redis.multi().get('db').exec()
+  })
+  expect(replies).toEqual([[null, '0']])
 })
 
 describe('a reply that arrives after commandTimeout', () => {
@@ -110,6 +156,20 @@ describe('a transaction with a SELECT whose connection is lost', () => {
     relay.hear()
     expect(await result).toMatchObject({ outcome: 'executed' })
     expect(await databasesOf(redis)).toEqual([database, database, database])
+  })
+
+  it('behind an unanswered SELECT leaves the database of that SELECT', async () => {
+    await using relays = await Relays.before(cluster)
+    await using redis = open(optionsFor(cluster, { natMap: relays.natMap }))
+    await redis.set('executed', 0)
+    const relay = relays.of(cluster.master)
+    relay.deafen()
+    const [selected, result] = [redis.select(2), rejection(redis.multi().select(1).incr('behind').exec())]
+    await until(() => relay.sent.includes('behind') || undefined, { timeoutMs: 5000, what: 'the transaction' })
+    relay.cut()
+    relay.hear()
+    expect([await selected, await result]).toMatchObject(['OK', { code: 'UNCERTAIN_WRITE' }])
+    expect(await databasesOf(redis)).toEqual(['2', '2', '2'])
   })
 
   it('before its EXEC leaves the database as it was', async () => {
