@@ -4,12 +4,12 @@ import { outside } from './outside.js'
 
 /**
  * An application's tests may install fake timers. The servers keep real time, so the client keeps the real function once
- * it has seen it. A fake, which has another name, is never kept: it stops working when it is uninstalled.
+ * it has seen it. It never keeps a fake, which has another name (node:test) or a `clock` (Jest, Vitest, Sinon).
  */
 const real = <Args extends unknown[], Result>(name: string, lookUp: () => (...args: Args) => Result) => {
   let kept = lookUp()
   return (...args: Args): Result => {
-    if (kept.name !== name) kept = lookUp()
+    if (kept.name !== name || 'clock' in kept) kept = lookUp()
     return kept(...args)
   }
 }
