@@ -22,10 +22,8 @@ export const observePage = (scan: Sendable, observer: PageObserver): void => {
   }
 }
 
-export type PageCallback = (error: Error | null, page?: unknown) => void
-
 /** Gets one page for a scan stream. `args` are those of the command, with the stream's cursor among them. */
-export type PageReader = (args: readonly unknown[], callback: PageCallback) => void
+export type PageReader = (args: readonly unknown[], callback: (error: Error | null, page?: unknown) => void) => void
 
 interface ScanStream {
   readonly opt: { redis: Record<string, PageReader>; readonly command: string }

@@ -26,6 +26,8 @@ export interface SessionParts {
 
 type Bound = Sendable & { database?: Database }
 
+type SelectedBy = (error?: Error, reply?: unknown) => number | undefined
+
 /** The database that a command of the application was issued for. */
 export const databaseOf = (command: Bound): number | undefined => command.database?.index
 
@@ -254,11 +256,8 @@ export class Session implements Stage {
   }
 
   /** Binds later commands to the database that `command` turns out to select. A reply after a timeout corrects it. */
-  #changeDatabase(
-    command: Sendable,
-    requested: number | undefined,
-    selected: (error?: Error, reply?: unknown) => number | undefined,
-  ): void {
+  #changeDatabase(command: Sendable, requested: number | undefined, selected: SelectedBy): void {
+    const { socket } = this.#redis
     const previous = this.#database
     const next = new Database(requested, previous)
     const settle = (index: number | undefined): void => {
@@ -268,7 +267,7 @@ export class Session implements Stage {
       this.#selecting.delete(command)
       if (index !== undefined && specOf(command).name === 'select') return
       // A reconnection cannot wait for the SELECT commands ahead of this one, because it resends them.
-      for (const moment of [Promise.resolve(), next.known]) void moment.then(() => this.#correctDatabase())
+      for (const moment of [Promise.resolve(), next.known]) void moment.then(() => this.#correctDatabase(socket))
     }
     this.#database = next
     this.#selecting.add(command)
@@ -279,12 +278,16 @@ export class Session implements Stage {
   }
 
   /** ioredis believes every SELECT that it has sent, even a discarded one, and would reconnect and resend to that database. */
-  #correctDatabase(): void {
-    const { open } = this.transactions
-    const items = this.#redis.queues.all
+  #correctDatabase(issuedOn: unknown = this.#redis.socket): void {
+    const [redis, { open }, { expected }] = [this.#redis, this.transactions, this.#database]
+    const items = redis.queues.all
     // ioredis must not count on a SELECT that is still held, because the commands ahead of it may be held too.
     const isHeld = items.filter(({ command }) => this.#selecting.has(command)).length < this.#selecting.size
-    if (!isHeld && (!open?.selects || open.isBroken)) this.#redis.database = this.#database.expected
+    if (!isHeld && (!open?.selects || open.isBroken) && redis.database !== expected) {
+      // A connection that was opened in the meantime has selected the wrong database already.
+      if (issuedOn !== redis.socket && !open) void redis.send(ownCommand('select', [expected]))
+      redis.database = expected
+    }
     for (const item of items) {
       const { database }: Bound = item.command
       if (database && !transactionOf(item.command)) Object.assign(item, { select: database.expected })

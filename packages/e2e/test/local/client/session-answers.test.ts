@@ -172,6 +172,15 @@ describe('a transaction with a SELECT whose connection is lost', () => {
     expect(await databasesOf(redis)).toEqual(['2', '2', '2'])
   })
 
+  it('and that is aborted on the next connection leaves the database as it was', async () => {
+    await using relays = await Relays.before(cluster)
+    await using redis = open(optionsFor(cluster, { natMap: relays.natMap, resend: 'once' }))
+    await redis.set('executed', 0)
+    relays.of(cluster.master).cut()
+    await expect(redis.multi().select(1).call('SET', 'no-value').exec()).rejects.toThrow('EXECABORT')
+    expect(await databasesOf(redis)).toEqual(['0', '0', '0'])
+  })
+
   it('before its EXEC leaves the database as it was', async () => {
     await using redis = open(optionsFor(cluster))
     const id = await redis.client('ID')
