@@ -16,7 +16,7 @@ import { closedError } from './errors.js'
 export interface Sample {
   /** Bytes received so far on this connection. */
   readonly received: number
-  /** Whether something is in flight that the server ought to answer without waiting for somebody else. */
+  /** Whether a command is in flight whose reply is due, because it does not block or its timeout has passed. */
   readonly owed: boolean
   readonly now: number
 }
@@ -29,7 +29,7 @@ export interface Silence {
 
 export const NO_SILENCE: Silence = { received: -1, since: undefined }
 
-/** An idle connection is not silent: nobody owes it anything, and TCP's keep-alive looks after it. */
+/** An idle connection does not count as silent, because no reply is due. TCP keep-alive detects its failure. */
 export const listen = (before: Silence, { received, owed, now }: Sample): Silence => {
   if (!owed) return { received, since: undefined }
   return before.since !== undefined && before.received === received ? before : { received, since: now }

@@ -186,7 +186,7 @@ export class DurableWrites implements SideConnections {
 }
 
 /**
- * One INFO behind the durable writes of a tick. Nobody waits for it: its offset is needed only when the master is
+ * One INFO behind the durable writes of a tick. No caller awaits it: its offset is needed only when the master is
  * replaced before WAIT has answered, to tell whether the successor has these writes.
  */
 class OffsetProbe {

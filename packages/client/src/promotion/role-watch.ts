@@ -68,7 +68,7 @@ export const watchRoles = (
   })
 
 /**
- * Notices promotions that nobody has announced. Only the sentinel that leads a failover says whom it promotes, and the
+ * Detects unannounced promotions. Only the sentinel that leads a failover says whom it promotes, and the
  * others learn of it a second later: where one is not heard, that second's writes would go to the old master.
  *
  * Sentinel promotes a replica in one transaction with CLIENT KILL, so an idle connection to each replica tells within

@@ -64,7 +64,7 @@ export const demote = async (pause: WritePause, to: Address, config: Config, clo
   const [clients] = await tell([['CLIENT', 'LIST', 'TYPE', 'normal']])
   const waiting = waitingCommands(String(clients))
   // No setting makes a replica refuse PUBLISH. Once the subscribers have left, a paused PUBLISH returns 0, which tells
-  // its client that it reached nobody; before that it would count subscribers that no longer read.
+  // its client that it reached no subscriber; before that it would count subscribers that no longer read.
   if (waiting.length > 0) await awaitDeparture(pause, clock, SUBSCRIBERS)
   const hasScripts = waiting.some((name) => SCRIPTS.has(name))
   // Writes that the master took after a break in the pause would be discarded.

@@ -34,9 +34,9 @@ interface Entry {
   error: SwitchmasterError | undefined
 }
 
-const NOBODY: Members = { voters: [], unheard: [] }
+const NO_MEMBERS: Members = { voters: [], unheard: [] }
 
-/** Names are resolved again and lost links planned anew this often while no sentinel can be reached. */
+/** While no sentinel is reachable, names are resolved and reconnections are rescheduled at this interval. */
 const LOST_RESOLVE_MS = 1000
 
 /**
@@ -53,7 +53,7 @@ export class Watcher implements Sentinels {
   readonly #masters = new Map<MasterWatch, number>()
   readonly #entries = new Map<string, Entry>()
   readonly #aliases = new Map<string, string>()
-  #members = NOBODY
+  #members = NO_MEMBERS
   #seeds: ResolvedSeeds = { endpoints: [], error: undefined }
   #stopResolving: () => void = () => {}
   #removeSource: () => void = () => {}
@@ -155,7 +155,7 @@ export class Watcher implements Sentinels {
     for (const { link } of this.#entries.values()) link.close()
     this.#entries.clear()
     this.#aliases.clear()
-    this.#members = NOBODY
+    this.#members = NO_MEMBERS
   }
 
   #entriesOf(sentinel: string | undefined): Entry[] {
