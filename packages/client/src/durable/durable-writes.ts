@@ -4,7 +4,7 @@ import { blockingMs, blocks } from '../commands/blocking.js'
 import { type Adapter, connectionClosed } from '../ioredis/adapter.js'
 import { ownCommand } from '../ioredis/command.js'
 import { commandsThrough, type Method } from '../ioredis/views.js'
-import type { ReplicaCount } from '../options/once.js'
+import { type ReplicaCount, resolveDurable } from '../options/once.js'
 import type { Options } from '../options/types.js'
 import { serverOf } from '../server/description.js'
 import { type HistoryPoint, parseReplication } from '../server/replication.js'
@@ -87,9 +87,9 @@ export class DurableWrites implements SideConnections {
       const reply = await write
       // The replicas are known only once there is a master.
       const replicas = this.required.for(demand.replicas)
-      const { durable }: Options = this.parent.redis.options
+      const durable = resolveDurable((this.parent.redis.options as Options).durable)
       const isConfirmed = durable && this.required.for(durable.replicas) >= replicas
-      if (!isConfirmed) await this.#confirm(redis, probe, { ...demand, replicas })
+      if (!isConfirmed) await this.#confirm(redis, probe, { ...demand, replicas }, reply)
       return reply
     } finally {
       this.#pending--
@@ -149,7 +149,7 @@ export class DurableWrites implements SideConnections {
     if (this.#session.isOpen && !this.#session.isInMulti) probe?.send(this.parent.redis)
   }
 
-  async #confirm({ socket }: Adapter, probe: OffsetProbe | undefined, demand: Demand): Promise<void> {
+  async #confirm({ socket }: Adapter, probe: OffsetProbe | undefined, demand: Demand, reply: unknown): Promise<void> {
     const { replicas, timeoutMs } = demand
     const server = serverOf(socket)
     // The probe on the main connection may have been left out, or held by the fence.
@@ -167,9 +167,9 @@ export class DurableWrites implements SideConnections {
       const check = isInDoubt ? verdictOn(await this.#wait({ replicas: 0, timeoutMs }), 0) : undefined
       const verdict = check?.type === 'unknown' ? check : verdictOn(result, replicas)
       if (verdict.type === 'reached') return
-      if (verdict.type === 'missed') throw notReached(replicas, timeoutMs, verdict.replicas)
+      if (verdict.type === 'missed') throw notReached(replicas, timeoutMs, verdict.replicas, { reply })
       const isHopeless = verdict.type === 'unknown' || waits === MAX_WAITS
-      if (isHopeless) throw notReached(replicas, timeoutMs, undefined, verdict.cause)
+      if (isHopeless) throw notReached(replicas, timeoutMs, undefined, { cause: verdict.cause, reply })
     }
   }
 

@@ -22,17 +22,20 @@ export class DurabilityError extends SwitchmasterError {
   readonly asked: number
   /** The replicas that acknowledged in time or, for `NOT_ENOUGH_REPLICAS`, are available. `undefined` if unknown. */
   readonly reached: number | undefined
+  /** The master's reply, as the call would have returned it. `undefined` if the client does not have it. */
+  readonly reply: unknown
 
   constructor(
     code: DurabilityCode,
     message: string,
     asked: number,
     reached: number | undefined,
-    details?: ErrorDetails,
+    details?: ErrorDetails & { readonly reply?: unknown },
   ) {
     super(code, message, details)
     this.asked = asked
     this.reached = reached
+    this.reply = details?.reply
   }
 
   static override [Symbol.hasInstance](value: unknown): boolean {
@@ -45,40 +48,51 @@ export class DurabilityError extends SwitchmasterError {
 
 const replicas = (count: number): string => `${count} ${count === 1 ? 'replica' : 'replicas'}`
 
+/** What else is known of a write that too few replicas have acknowledged. */
+interface Circumstances {
+  /** Why the count is unknown. */
+  readonly cause?: unknown
+  /** Why a replica does not count, or why more replicas are required than were asked for. */
+  readonly reason?: string | undefined
+  readonly reply?: unknown
+}
+
+const aside = (reason: string | undefined): string => (reason ? ` (${reason})` : '')
+
 export const notReached = (
   asked: number,
   timeoutMs: number,
   reached: number | undefined,
-  cause?: unknown,
+  { cause, reason, reply }: Circumstances = {},
 ): DurabilityError => {
   const found =
     reached === undefined
       ? `it is unknown whether ${replicas(asked)} received it ` +
         `(${cause instanceof Error ? cause.message : 'the connection was lost'})`
-      : `${reached} of ${replicas(asked)} acknowledged it within ${timeoutMs} ms`
+      : `${reached} of ${replicas(asked)} acknowledged it within ${timeoutMs} ms${aside(reason)}`
   return new DurabilityError(
     'DURABILITY_NOT_REACHED',
     `the master executed the write, but ${found}: it can be lost in a failover; retry it only if it is idempotent`,
     asked,
     reached,
-    { cause, outcome: 'unknown' },
+    { cause, reply, outcome: 'unknown' },
   )
 }
 
-export const notAcknowledging = (asked: number, reached: number, timeoutMs: number): DurabilityError =>
+export const notAcknowledging = (asked: number, reached: number, timeoutMs: number, reason?: string): DurabilityError =>
   new DurabilityError(
     'NOT_ENOUGH_REPLICAS',
-    `the option durable requires ${replicas(asked)}, but ${reached} kept up with the master for ${timeoutMs} ms, so ` +
-      'the write was not sent: retry later, or require fewer replicas',
+    `the option durable requires ${replicas(asked)}, but ${reached} kept up with the master for ${timeoutMs} ms` +
+      `${aside(reason)}, so the write was not sent: retry later, or require fewer replicas`,
     asked,
     reached,
   )
 
-export const notEnough = (asked: number, available: number): DurabilityError =>
+export const notEnough = (asked: number, available: number, reason?: string): DurabilityError =>
   new DurabilityError(
     'NOT_ENOUGH_REPLICAS',
-    `durable() requires ${replicas(asked)}, but ${available} ${available === 1 ? 'is' : 'are'} available, so ` +
-      'the write was not sent: retry later, or require fewer replicas',
+    `durable() requires ${replicas(asked)}, but ${available} ${available === 1 ? 'is' : 'are'} available` +
+      `${aside(reason)}, so the write was not sent: retry later, or require fewer replicas`,
     asked,
     available,
   )

@@ -24,7 +24,7 @@ const OURS: Readonly<Record<string, OptionKind>> = {
   timing: 'other',
   failover: 'other',
   resend: 'string',
-  durable: 'other',
+  durable: 'boolean',
   marker: 'other',
   joinWrites: 'boolean',
   readFrom: 'string',

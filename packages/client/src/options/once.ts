@@ -2,6 +2,7 @@ import { LONGEST_TIMER_MS } from '../base/clock.js'
 import { configError } from '../base/errors.js'
 import { type Check, type Group, group, millisecondsFrom } from './group.js'
 import type { Values } from './layers.js'
+import { show } from './show.js'
 
 /**
  * How many replicas must have a write. `'majority'` makes a majority of the data nodes together with the master. Both
@@ -11,7 +12,11 @@ export type ReplicaCount = number | 'majority' | 'all'
 
 /** The option `durable`: every write waits for replicas. It implies `resend: 'once'`. */
 export interface Durability {
-  readonly replicas: ReplicaCount
+  /**
+   * How many replicas must have a write before it is acknowledged.
+   * @default 1
+   */
+  readonly replicas?: ReplicaCount | undefined
   /**
    * How long a write waits for the replicas, in milliseconds. It starts again on a new connection.
    * @default 30000
@@ -49,7 +54,7 @@ export const replicaCount: Check = {
 }
 
 export const DURABLE: Group<Complete<Durability>> = group<Complete<Durability>>('durable', {
-  replicas: [0, replicaCount],
+  replicas: [1, replicaCount],
   timeoutMs: [
     DURABLE_TIMEOUT_MS,
     {
@@ -73,13 +78,22 @@ export const MARKER: Group<Complete<MarkerOptions>> = group<Complete<MarkerOptio
   ],
 })
 
+/** `undefined` if the option is off. */
+export const resolveDurable = (given: unknown): ResolvedOnce['durable'] => {
+  if (given === undefined || given === null || given === false) return undefined
+  if (given === true) return DURABLE.resolve(undefined)
+  if (typeof given === 'object' && !Array.isArray(given)) return DURABLE.resolve(given)
+  throw configError(`Expected durable to be true, false or an object, got ${show(given)}.`)
+}
+
 /** `undefined` for a client that uses no marker. */
 export const resolveOnce = (values: Values, hasSentinels: boolean): ResolvedOnce | undefined => {
-  const durable = values.durable === undefined || values.durable === null ? undefined : DURABLE.resolve(values.durable)
+  const durable = resolveDurable(values.durable)
   const marker = MARKER.resolve(values.marker)
-  if (durable?.replicas === 0) throw configError(`The option durable needs replicas: ${replicaCount.expected}.`)
   if (!durable && values.resend !== 'once') {
-    if (values.marker) throw configError("The option marker has no effect without resend: 'once' or durable.")
+    // A duplicate that turns `durable` off still inherits the marker's options.
+    if (values.marker && values.durable !== false)
+      throw configError("The option marker has no effect without resend: 'once' or durable.")
     return undefined
   }
   const option = durable ? 'The option durable' : "resend: 'once'"

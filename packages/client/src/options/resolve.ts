@@ -196,7 +196,7 @@ const interpret = (settings: Settings, env: Environment): Resolved => {
   const behaviour = {
     timing: TIMING.resolve(values.timing),
     ...resolveFailover(values.failover),
-    resend: resolveResend(values.resend ?? (values.durable && 'once'), values.maxRetriesPerRequest),
+    resend: resolveResend(values.resend ?? (values.durable ? 'once' : undefined), values.maxRetriesPerRequest),
     once: resolveOnce(values, !values.Connector && isNamed(merged, 'sentinels')),
     reads: resolveReads(values, unquote(env[VARIABLES.zone] ?? '')),
   }

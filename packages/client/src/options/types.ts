@@ -199,8 +199,11 @@ export interface SwitchmasterOptions {
    * @default 'safe', or 'all' with `maxRetriesPerRequest: null`
    */
   readonly resend?: Resend | undefined
-  /** Makes every write wait for replicas, and implies `resend: 'once'`. See {@link Durability}. */
-  readonly durable?: Durability | undefined
+  /**
+   * Makes every write wait for replicas, and implies `resend: 'once'`. `true` requires one replica. See {@link Durability}.
+   * @default false
+   */
+  readonly durable?: boolean | Durability | undefined
   /** The marker key of `resend: 'once'`. See {@link MarkerOptions}. */
   readonly marker?: MarkerOptions | undefined
   /**

@@ -34,8 +34,8 @@ export const differingDefaults = (theirs: Members, ours: Members): Members =>
   Object.fromEntries(Object.entries(theirs).filter(([name, value]) => value !== ours[name]))
 
 /** The defaults of an application that was written for ioredis. `durable` brings its own rule for `resend`. */
-export const withResendDefault = (options: Members): Members =>
-  options.resend === undefined && !options.durable ? { ...options, resend: 'all' } : options
+export const withResendDefault = (options: Members, durable: unknown = options.durable): Members =>
+  options.resend === undefined && !durable ? { ...options, resend: 'all' } : options
 
 const problemOf = (name: string, known: readonly string[]): string | undefined => {
   try {
@@ -56,11 +56,10 @@ const withoutBlanks = (options: Members): Members =>
 const withoutBlankPort = (seed: unknown): unknown =>
   isObject(seed) && !seed.port ? { ...seed, host: seed.host, family: seed.family, port: undefined } : seed
 
-/** Whether a client with these arguments writes a marker. A URL wins over the options. */
-const usesMarker = (addresses: readonly unknown[], options: Members): boolean => {
+/** The options that a client with these arguments ends up with. A URL wins over the options. */
+const withUrl = (addresses: readonly unknown[], options: Members): Members => {
   const url = addresses.find((arg): arg is string => typeof arg === 'string' && SENTINEL_URL.test(arg))
-  const resend = (url && parseUrl(url, 'the arguments of new Redis()').values.resend) ?? options.resend
-  return resend === 'once' || Boolean(options.durable)
+  return { ...options, ...(url ? parseUrl(url, 'the arguments of new Redis()').values : {}) }
 }
 
 /** What the client's constructor gets. */
@@ -91,8 +90,9 @@ export const route = (args: readonly unknown[], defaults: Members, fixed: Member
     if (isObject(group) && !Array.isArray(group) && isObject(given[name])) options[name] = { ...group, ...given[name] }
   }
   const addresses = args.filter((arg) => arg && typeof arg !== 'object')
+  const { resend, durable } = withUrl(addresses, options)
   // The application can choose another policy than the one that the environment's marker was meant for.
-  if (options.marker === defaults.marker && !usesMarker(addresses, options)) delete options.marker
+  if (options.marker === defaults.marker && resend !== 'once' && !durable) delete options.marker
   // A URL comes first, so that it wins over the defaults.
-  return { args: [...addresses, withResendDefault(options)], ignored }
+  return { args: [...addresses, withResendDefault(options, durable)], ignored }
 }

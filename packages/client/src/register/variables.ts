@@ -28,6 +28,7 @@ const variableOf = (option: string): string =>
 export const OPTIONS: ReadonlyMap<string, string> = new Map(
   [
     'resend',
+    'durable',
     ...DURABLE.names.map((name) => `durable.${name}`),
     ...MARKER.names.map((name) => `marker.${name}`),
     ...FAILOVER.names.map((name) => `failover.${name}`),

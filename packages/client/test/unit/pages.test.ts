@@ -90,7 +90,7 @@ describe('the table of client options', () => {
       service: seeds[0]?.host,
       timing,
       resend,
-      durable: { ...DURABLE.resolve(undefined), replicas: undefined },
+      durable: inPod.once?.durable ?? false,
       marker: MARKER.resolve(undefined),
       joinWrites,
       credentials,
@@ -101,7 +101,8 @@ describe('the table of client options', () => {
       failover: FAILOVER.resolve(undefined),
     } satisfies Every<SwitchmasterOptions>
     const all = { ...options, 'failover.journal': JOURNAL.resolve(undefined), pool: resolvePool(undefined) }
-    const groups = [...Object.entries(all), ['cache', CACHE.resolve(undefined)] as const]
+    const whenOn = { cache: CACHE.resolve(undefined), durable: DURABLE.resolve(undefined) }
+    const groups = [...Object.entries(all), ...Object.entries(whenOn)]
     expect(documented).toEqual(Object.fromEntries(groups.flatMap(([name, value]) => rowsFor(name, value))))
   })
 })

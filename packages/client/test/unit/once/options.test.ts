@@ -14,13 +14,26 @@ describe('the options', () => {
     })
   })
 
+  it('durable requires one replica unless it says otherwise', () => {
+    const expected = { resend: 'once', once: { durable: { replicas: 1, timeoutMs: 30_000 } } }
+    expect(resolved({ durable: true })).toMatchObject(expected)
+    expect(resolve(['redis+sentinel://s1/main?durable=true'], {}, () => '')).toMatchObject(expected)
+    expect(resolved({ durable: { timeoutMs: 5 } })).toMatchObject({ once: { durable: { replicas: 1, timeoutMs: 5 } } })
+  })
+
+  it('durable: false is off, also beside the marker that a duplicate inherits, and without sentinels', () => {
+    expect(resolved({ durable: false, marker: { ttlMs: 1000 } })).toMatchObject({ resend: 'safe', once: undefined })
+    expect(resolved({ durable: false, resend: 'once' })).toMatchObject({ once: { durable: undefined } })
+    expect(resolved({ durable: false, sentinels: undefined, host: 'redis' })).toMatchObject({ kind: 'plain' })
+  })
+
   it('a client of a replica uses no marker, and unrelated options still pass', () => {
     expect(resolved({ resend: 'once', role: 'slave', worker: 1, disable: false })).toMatchObject({ once: undefined })
   })
 
   it.each([
-    [{ durable: true }, 'Expected durable to be an object'],
-    [{ durable: {} }, 'needs replicas'],
+    [{ durable: 1 }, 'Expected durable to be true, false or an object, got 1'],
+    [{ durable: '' }, 'Expected durable to be true, false or an object'],
     [{ durable: { replicas: 0 } }, "'majority' or 'all', got 0"],
     [{ durable: { replicas: '1' } }, "'majority' or 'all', got '1'"],
     [{ durable: { replicas: 1, timeoutMs: 0.5 } }, 'durable.timeoutMs'],

@@ -26,11 +26,11 @@ it.each([
   ],
   [{ SWITCHMASTER_FAILOVER_JOURNAL: 'false', SWITCHMASTER_FAILOVER_JOURNAL_MAX_BYTES: '1' }, /MAX_BYTES has no effect/],
   [{ SWITCHMASTER_DURABLE_REPLICAS: '0' }, /^Invalid SWITCHMASTER_DURABLE_REPLICAS: /],
-  [{ SWITCHMASTER_DURABLE_TIMEOUT_MS: '5' }, /^Invalid SWITCHMASTER_DURABLE_TIMEOUT_MS: .*needs replicas/],
+  [{ SWITCHMASTER_DURABLE: 'false', SWITCHMASTER_DURABLE_TIMEOUT_MS: '5' }, /TIMEOUT_MS has no effect/],
   [{ SWITCHMASTER_MARKER_PREFIX: 'a:' }, /^Invalid SWITCHMASTER_MARKER_PREFIX: .*no effect/],
   [{ SWITCHMASTER_LOG: 'debug' }, /SWITCHMASTER_LOG to be 'info', 'warn' or 'off'/],
   [{ SWITCHMASTER_FAILOVER_FENCETIMEOUTMS: '1' }, /did you mean SWITCHMASTER_FAILOVER_FENCE_TIMEOUT_MS\?/],
-  [{ SWITCHMASTER_DURABLE: '1' }, /did you mean SWITCHMASTER_DURABLE_REPLICAS\?/],
+  [{ SWITCHMASTER_DURABLE: '1' }, /^Invalid SWITCHMASTER_DURABLE: .*true, false or an object/],
   [{ switchmaster_resend: 'all' }, /did you mean SWITCHMASTER_RESEND\?/],
   [{ SWITCHMASTER_SPEED: '' }, /valid variables are SWITCHMASTER_RESEND, /],
 ])('refuses %j', (env, message) => {
@@ -55,6 +55,8 @@ it("leaves out the default resend: 'all' beside durable", () => {
   expect(route([{}], {}, {}).args).toEqual([{ resend: 'all' }])
   expect(route([{}], { durable: { replicas: 1 } }, {}).args).toEqual([{ durable: { replicas: 1 } }])
   expect(route([{ durable: { replicas: 1 } }], {}, {}).args).toEqual([{ durable: { replicas: 1 } }])
+  expect(route(['redis+sentinel://s1?durable=true'], {}, {}).args.at(-1)).toEqual({})
+  expect(route([{ durable: false }], { durable: true }, {}).args).toEqual([{ durable: false, resend: 'all' }])
 })
 
 it('drops the values that ioredis takes for unset', () => {
