@@ -9,6 +9,7 @@ import { promotionPending, transactionLost, withOutcome } from '../delivery/erro
 import { historyOf, mayHaveRun } from '../delivery/history.js'
 import { refusalOf } from '../delivery/retry/refusal.js'
 import { notAcknowledging, notReached } from '../durable/errors.js'
+import type { Count, Round } from '../durable/replica-counter.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { definedScriptOf, type Item, type Sendable, stopBlockingTimeout } from '../ioredis/command.js'
 import { serverOf } from '../server/description.js'
@@ -62,7 +63,7 @@ export interface ChannelParts {
   readonly marker: Marker
   readonly oldConnections: OldConnections
   /** `undefined` without the option `durable`. */
-  readonly durable: { required(): number; readonly timeoutMs: number } | undefined
+  readonly durable: { round(timeoutMs: number): Round; readonly timeoutMs: number } | undefined
   /** The limit for a write that may have been executed, and for every write of a durable client. */
   readonly doubtMs: number
   /** The limit for the other writes. */
@@ -143,12 +144,13 @@ export class Channel {
   #confirmed: number
   /** No write is sent before this ticket is confirmed. Writes that stay here can be rejected as not executed. */
   #barrier = 0
-  #isWaitingForReplicas = false
+  /** The replies of the round that is waiting for the replicas; 0 if none is. */
+  #owedToRound = 0
   /** A WAIT that has failed at once is not repeated at once. */
   #noWaitBefore = Number.NEGATIVE_INFINITY
 
   /** Defined while too few replicas acknowledge. */
-  #shortage: { readonly since: number; readonly required: number; readonly reached: number } | undefined
+  #shortage: (Count & { readonly since: number }) | undefined
   #refusal: { readonly error: Error; readonly since: number; readonly at: number } | undefined
   /** While the master is being replaced, a reply does not show that the next master has the write. */
   #failoverSince: number | undefined
@@ -242,7 +244,7 @@ export class Channel {
     const { connector, clock } = this.#parts
     const { isWritable, owed } = this.wire
     // The next master decides on the withheld replies, so there is nothing left to wait for here.
-    if (this.#isLeaving && isWritable && owed <= Number(this.#isWaitingForReplicas)) connector.halfClose()
+    if (this.#isLeaving && isWritable && owed <= this.#owedToRound) connector.halfClose()
     this.#stopPolling ??= clock.after(RETRY_MS, () => {
       this.#stopPolling = undefined
       this.advance()
@@ -660,7 +662,7 @@ export class Channel {
 
   /** A new write gets its WAIT at once. It is repeated only while a write waits, because it would hold up reads. */
   get #isWaitDue(): boolean {
-    if (this.#isWaitingForReplicas || this.#confirmed >= this.#ticket) return false
+    if (this.#owedToRound > 0 || this.#confirmed >= this.#ticket) return false
     return this.backlog.isHeldByWrite || this.#ticket > this.#barrier
   }
 
@@ -669,16 +671,20 @@ export class Channel {
     const { clock, durable } = this.#parts
     const since = clock.now()
     if (!durable || since < this.#noWaitBefore) return
-    const [ticket, required] = [this.#ticket, durable.required()]
-    this.#isWaitingForReplicas = true
+    const [ticket, { commands, read }] = [this.#ticket, durable.round(Math.min(WAIT_SLICE_MS, durable.timeoutMs))]
+    this.#owedToRound = commands.length
     this.#barrier = ticket
-    this.wire.request(encode('wait', required, Math.min(WAIT_SLICE_MS, durable.timeoutMs)), 1, ([reply]) => {
-      this.#isWaitingForReplicas = false
+    this.wire.request(commands.map((words) => encode(...words)).join(''), commands.length, (replies) => {
+      const reply = read(replies)
+      this.#owedToRound = 0
       if (isError(reply) && obstacleOf(reply) === 'moved') return this.#refused(reply)
       if (isError(reply)) this.#noWaitBefore = since + WAIT_SLICE_MS
-      const reached = isError(reply) ? 0 : Number(reply)
-      if (reached >= required) this.#confirmed = ticket
-      this.#shortage = reached >= required ? undefined : { since: this.#shortage?.since ?? since, required, reached }
+      const count = isError(reply)
+        ? { required: this.#shortage?.required ?? 1, reached: 0, reason: reply.message }
+        : reply
+      const isReached = count.reached >= count.required
+      if (isReached) this.#confirmed = ticket
+      this.#shortage = isReached ? undefined : { ...count, since: this.#shortage?.since ?? since }
     })
   }
 
@@ -718,9 +724,9 @@ export class Channel {
   #expiryError(entry: Entry): Error {
     const { doubtMs, waitMs } = this.#parts
     const [shortage, refusal] = [this.#shortage, this.#refusal?.error]
-    if (entry.hasReply && shortage) return notReached(shortage.required, doubtMs, shortage.reached)
+    if (entry.hasReply && shortage) return notReached(shortage.required, doubtMs, shortage.reached, shortage)
     if (mayHaveBeenExecuted(entry)) return undecidedInTime(entry.command.name, doubtMs, refusal)
-    if (shortage) return notAcknowledging(shortage.required, shortage.reached, waitMs)
+    if (shortage) return notAcknowledging(shortage.required, shortage.reached, waitMs, shortage.reason)
     return refusal ? withOutcome(refusal, false) : promotionPending()
   }
 

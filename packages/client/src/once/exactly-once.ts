@@ -4,7 +4,7 @@ import { flushAtExit } from '../connection/flush-at-exit.js'
 import type { Delivery } from '../delivery/delivery.js'
 import { isDisposable, mayHaveRun } from '../delivery/history.js'
 import type { RetryPolicy, Tracking } from '../delivery/options.js'
-import { RequiredReplicas } from '../durable/required-replicas.js'
+import { ReplicaCounter } from '../durable/replica-counter.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import type { Data, Stage } from '../ioredis/stage.js'
 import { DURABLE_TIMEOUT_MS, type ResolvedOnce } from '../options/once.js'
@@ -33,7 +33,7 @@ export class ExactlyOnce implements Stage, RetryPolicy {
   readonly hasDoubtfulReplies = false
   readonly #parts: ExactlyOnceParts
   readonly #marker: Marker
-  readonly #replicas: RequiredReplicas
+  readonly #replicas: ReplicaCounter
   readonly #oldConnections = new OldConnections()
   readonly #doubtMs: number
   /** The commands that the gate holds beyond its own limit. */
@@ -49,7 +49,7 @@ export class ExactlyOnce implements Stage, RetryPolicy {
     const { redis, options, clock } = parts
     this.#parts = parts
     this.#marker = new Marker(`${redis.options.keyPrefix ?? ''}${options.marker.prefix}`, options.marker.ttlMs)
-    this.#replicas = new RequiredReplicas(parts.connector.watch, clock)
+    this.#replicas = new ReplicaCounter(parts.connector, clock)
     this.#doubtMs = options.durable?.timeoutMs ?? DURABLE_TIMEOUT_MS
   }
 
@@ -102,7 +102,7 @@ export class ExactlyOnce implements Stage, RetryPolicy {
       ...this.#parts,
       marker: this.#marker,
       oldConnections: this.#oldConnections,
-      durable: durable && { timeoutMs: durable.timeoutMs, required: () => this.#replicas.for(durable.replicas) },
+      durable: durable && { timeoutMs: durable.timeoutMs, round: (ms) => this.#replicas.round(durable.replicas, ms) },
       delivery: delivery(),
       doubtMs: this.#doubtMs,
       waitMs: durable?.timeoutMs ?? connector.access.settings.failover.fenceTimeoutMs,
@@ -117,7 +117,6 @@ export class ExactlyOnce implements Stage, RetryPolicy {
     }
     const stopFlushing = flushAtExit(() => channel.finish())
     const stopWatching = connector.watch.onChange(() => {
-      this.#replicas.observe()
       if (channel.backlog.first) nextTick(channel.advance)
     })
     this.#channel = channel
