@@ -119,7 +119,10 @@ const failoverStages = (
   return {
     autoPipelining: redis.options.enableAutoPipelining ? new AutoPipelineCounter(redis.options) : undefined,
     session,
-    loss: loss && connector.isForMaster ? new LossReporter({ redis, ...connector.access }, loss.journal) : undefined,
+    loss:
+      loss && connector.isForMaster
+        ? new LossReporter({ redis, marker: once, ...connector.access }, loss.journal)
+        : undefined,
     silence,
     authentication: new Authentication(redis, redis.options, {
       secrets: origin.secrets,

@@ -1,4 +1,4 @@
-import { Command, type Redis as IORedis } from 'ioredis'
+import { Command } from 'ioredis'
 import { type Call, specOf } from '../commands/spec.js'
 import type { Resend } from '../options/types.js'
 
@@ -203,11 +203,18 @@ export interface ScriptSource {
 
 const scriptsByClass = new WeakMap<object, ScriptSource>()
 
-/** The script of a command that the client's `defineCommand` has declared `readOnly`; `undefined` for every other command. */
-export const readOnlyScriptOf = (command: Sendable, client: Pick<IORedis, 'scriptsSet'>): ScriptSource | undefined => {
-  if (!inside(command).isReadOnly) return undefined
-  if (!scriptsByClass.has(command.constructor))
-    for (const script of Object.values<ScriptSource & { readonly Command: object }>(client.scriptsSet))
-      scriptsByClass.set(script.Command, script)
-  return scriptsByClass.get(command.constructor)
+/** The script of a command of `defineCommand`; `undefined` for every other command. */
+export const definedSourceOf = (command: Sendable): ScriptSource | undefined => {
+  const script = definedScriptOf(command)
+  if (script === undefined || scriptsByClass.has(script)) return script && scriptsByClass.get(script)
+  // A command puts the source into its first argument when it is first written to a socket, and the hash after that.
+  const { toWritable }: CommandInternals = Object.getPrototypeOf(command)
+  const [form, socket] = [Object.assign(Object.create(command), { args: [] }), {}]
+  const written = (): string => toWritable.call(form, socket) && form.args[0]
+  scriptsByClass.set(script, { lua: written(), sha: written() })
+  return scriptsByClass.get(script)
 }
+
+/** The same, but only if `defineCommand` has declared the script `readOnly`. */
+export const readOnlyScriptOf = (command: Sendable): ScriptSource | undefined =>
+  inside(command).isReadOnly ? definedSourceOf(command) : undefined

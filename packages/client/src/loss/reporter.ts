@@ -19,6 +19,7 @@ import { changeOf } from './change.js'
 import type { LossGroup, Orphan } from './group.js'
 import { Journal } from './journal.js'
 import { hasParent, type Lineage, sharedOffset, withBranch } from './lineage.js'
+import type { MarkerEvidence } from './marker-evidence.js'
 import { type Master, WriteRecord } from './record.js'
 import type { WritesLostEvent } from './report.js'
 
@@ -55,6 +56,7 @@ const warnWithoutInfo = (): void => {
 
 interface LossParts extends Access {
   readonly redis: Adapter
+  readonly marker: MarkerEvidence | undefined
 }
 
 /**

@@ -36,6 +36,9 @@ export interface Unbatched {
   isMarked: boolean
 }
 
+/** A command whose reply is being delivered keeps its position, by which a later master shows whether it has the write. */
+export type Positioned = Sendable & { position?: number }
+
 /** A command that ioredis has queued, and whose reply it has not been given yet. */
 export class Entry {
   readonly command: Sendable

@@ -12,11 +12,12 @@ import { notAcknowledging, notReached } from '../durable/errors.js'
 import type { Count, Round } from '../durable/replica-counter.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { definedScriptOf, type Item, type Sendable, stopBlockingTimeout } from '../ioredis/command.js'
+import type { MarkerProgress } from '../loss/marker-evidence.js'
 import { serverOf } from '../server/description.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import type { Session } from '../session/session.js'
 import { membershipOf, type Transaction, transactionOf } from '../session/transactions.js'
-import { Backlog, type Doubt, type Entry, isExec, isWrite, type Unbatched } from './backlog.js'
+import { Backlog, type Doubt, type Entry, isExec, isWrite, type Positioned, type Unbatched } from './backlog.js'
 import { judge } from './doubt.js'
 import { replyGone, undecided, undecidedInTime } from './errors.js'
 import {
@@ -120,6 +121,9 @@ export class Channel {
   readonly wire: Wire
   /** What the server said of its history when this connection was opened. */
   readonly server: ReplicationInfo | undefined
+  /** What the marker showed when this connection was opened. */
+  readonly found: Promise<MarkerProgress | undefined>
+  readonly #found = Promise.withResolvers<MarkerProgress | undefined>()
   readonly #parts: ChannelParts
   #isClosed = false
   #stopPolling: (() => void) | undefined
@@ -127,6 +131,7 @@ export class Channel {
 
   #chain: Chain = { type: 'broken', isDue: true }
   #isPermitted = false
+  #hasLooked = false
 
   /** The direct commands that were sent last. Nothing else is sent until they have their replies. */
   #direct: { readonly commands: readonly Sendable[]; isRunning: boolean } | undefined
@@ -163,6 +168,7 @@ export class Channel {
     this.server = serverOf(redis.socket)?.replication
     this.wire = new Wire(redis, this.advance)
     this.#confirmed = durable ? 0 : Number.POSITIVE_INFINITY
+    this.found = this.#found.promise
     this.#awaitDirect(redis.queues.in('in-flight'))
     this.#refreshLater()
     this.#advance()
@@ -192,6 +198,7 @@ export class Channel {
 
   close(): void {
     this.#isClosed = true
+    this.#found.resolve(undefined)
     this.#stopPolling?.()
     this.#stopRefreshing()
   }
@@ -260,6 +267,7 @@ export class Channel {
     if (this.#direct?.isRunning) return false
     for (let entry = first; entry?.hasReply && entry.ticket <= releasable; entry = backlog.first) {
       const { command, reply } = entry
+      ;(command as Positioned).position = entry.position
       backlog.shift()
       // ioredis empties its queue after a protocol error, before the connection has ended.
       if (redis.queues.inFlight.peekFront()?.command !== command) continue
@@ -275,6 +283,7 @@ export class Channel {
   #dispatch(): void {
     const { wire, backlog } = this
     this.#applyDirect()
+    if (!this.#hasLooked && this.#isFree) this.#lookAtMarker()
     if (this.#chain.type === 'broken' && this.#chain.isDue && this.#isFree) this.#isLinked()
     while (backlog.cursor && wire.owed < MOST_OWED && !this.#isOccupied && this.#step(backlog.cursor)) wire.flush()
   }
@@ -428,6 +437,7 @@ export class Channel {
       const { name, control } = specOf(command)
       const takesEffect = this.#opening === undefined && !historyOf(command).hasFailedOnServer
       const isEnd = control === 'end' || control === 'reset'
+      if (name === 'select' || control === 'reset') this.#parts.marker.markGap()
       if (name === 'select' || control === 'reset' || (isEnd && this.#opening?.position !== undefined))
         this.#breakChain()
       if (isEnd) this.#opening = undefined
@@ -502,6 +512,7 @@ export class Channel {
     this.#alone = entry
     this.#begin([entry])
     entry.unbatched = unbatched
+    this.#parts.marker.markGap()
     wire.request(entry.data, 1, ([reply]) => {
       // A script can have written before it returns the text of a refusal.
       const mayRetry = entry.kind !== 'member' && !specOf(entry.command).runsScript
@@ -588,6 +599,17 @@ export class Channel {
 
   #isOpen(): boolean {
     return this.#mayWrite && this.#isLinked() && this.#confirmed >= this.#barrier
+  }
+
+  /** This is a read, so that a master which refuses writes shows the marker too. */
+  #lookAtMarker(): void {
+    const { marker } = this.#parts
+    const { exactFrom } = marker
+    this.#hasLooked = true
+    this.wire.request(encode('zscore', marker.key, 'done'), 1, ([score]) => {
+      const isFound = score !== null && !isError(score)
+      this.#found.resolve(isFound ? { done: Math.abs(Number(String(score))), exactFrom } : undefined)
+    })
   }
 
   #resetMarker(): void {

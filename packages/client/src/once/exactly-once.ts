@@ -7,9 +7,10 @@ import type { RetryPolicy, Tracking } from '../delivery/options.js'
 import { ReplicaCounter } from '../durable/replica-counter.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import type { Data, Stage } from '../ioredis/stage.js'
+import type { MarkerEvidence, MarkerProgress } from '../loss/marker-evidence.js'
 import { DURABLE_TIMEOUT_MS, type ResolvedOnce } from '../options/once.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
-import { type Doubt, Entry, isExec, kindOf } from './backlog.js'
+import { type Doubt, Entry, isExec, kindOf, type Positioned } from './backlog.js'
 import { Channel, type ChannelParts, MOST_COMMANDS } from './channel.js'
 import { doubtOf } from './doubt.js'
 import { markerForbidden, undecidedInTime } from './errors.js'
@@ -29,7 +30,7 @@ export interface ExactlyOnceParts extends Pick<ChannelParts, 'redis' | 'session'
  * Implements `resend: 'once'` and the option `durable` for one client. It works below ioredis' queue of commands in
  * flight, so the other stages see a server that replies to each command in order.
  */
-export class ExactlyOnce implements Stage, RetryPolicy {
+export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   readonly hasDoubtfulReplies = false
   readonly #parts: ExactlyOnceParts
   readonly #marker: Marker
@@ -56,6 +57,14 @@ export class ExactlyOnce implements Stage, RetryPolicy {
   /** Settles when the current connection has checked its permissions, or cannot check them now. */
   get permitted(): Promise<void> | undefined {
     return this.#firstReset?.promise
+  }
+
+  get progress(): Promise<MarkerProgress | undefined> {
+    return this.#channel?.found ?? Promise.resolve(undefined)
+  }
+
+  positionOf({ position }: Positioned): number | undefined {
+    return position
   }
 
   write(command: Doubted, data: Data): void {

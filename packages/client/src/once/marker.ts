@@ -30,6 +30,8 @@ export class Marker {
   readonly ttlMs: number
   /** Whether a lost connection may still deliver a batch, which would create a deleted key again without an expiry. */
   isContested = false
+  /** The last position at which the database was changed, or whose write may not have updated the marker. */
+  exactFrom = 0
   readonly #watch: string
   readonly #setOne: string
   readonly #setTwo: string
@@ -46,6 +48,10 @@ export class Marker {
 
   nextPosition(): number {
     return ++this.#position
+  }
+
+  markGap(): void {
+    this.exactFrom = this.#position
   }
 
   /** Commands without an effect, which fail if the user lacks a permission that batches need. */

@@ -186,7 +186,7 @@ export class ClientReads implements Stage, SideConnections {
   readonly #isReadable = (command: Sendable): boolean | undefined => {
     const table = this.#table
     if (table === UNKNOWN_TABLE) return undefined
-    return isReadable(command, table) || isReadableScript(command, this.#parts.client, table)
+    return isReadable(command, table) || isReadableScript(command, table)
   }
 
   /** A read that only the master can answer has to see the write of `after` all the same. */

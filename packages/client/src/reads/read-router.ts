@@ -78,8 +78,8 @@ export class ReadRouter implements SideConnections {
 
   /** Binds a read to the session as it is now, and sends it or lets it wait. */
   send(command: Sendable, demand: Demand, database: Database = this.#parts.session.database): unknown {
-    const { client, access } = this.#parts
-    const script = prepareScript(command, client, access.watch.facts)
+    const { access } = this.#parts
+    const script = prepareScript(command, access.watch.facts)
     const read = command as Sendable & { route: Route }
     read.route = { demand, database, script, owner: undefined, sentAt: 0, losses: 0, refusals: 0, loadedOn: undefined }
     this.#route(read)

@@ -1,4 +1,3 @@
-import type { Redis as IORedis } from 'ioredis'
 import type { CommandTable } from '../commands/command-table.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { readOnlyScriptOf, type Sendable } from '../ioredis/command.js'
@@ -8,23 +7,15 @@ import type { DefinedScript, Read } from './read.js'
 const hasEvalRo = (table: CommandTable): boolean => table.kindOf('eval_ro') === 'read'
 
 /** Without EVAL_RO, a replica lets a script publish, and the master's subscribers would miss the message. */
-export const isReadableScript = (
-  command: Sendable,
-  client: Pick<IORedis, 'scriptsSet'>,
-  table: CommandTable,
-): boolean => {
-  const script = readOnlyScriptOf(command, client)
+export const isReadableScript = (command: Sendable, table: CommandTable): boolean => {
+  const script = readOnlyScriptOf(command)
   return script !== undefined && (hasEvalRo(table) || !/publish/i.test(script.lua))
 }
 
 /** Returns the defined script of a read, if any. The source of an EVAL_RO is kept for an EVALSHA_RO on another replica. */
-export const prepareScript = (
-  command: Sendable,
-  client: Pick<IORedis, 'scriptsSet'>,
-  facts: MasterFacts,
-): DefinedScript | undefined => {
+export const prepareScript = (command: Sendable, facts: MasterFacts): DefinedScript | undefined => {
   if (specOf(command).name === 'eval_ro') facts.scripts.evaluated(String(command.args[0]))
-  const script = readOnlyScriptOf(command, client)
+  const script = readOnlyScriptOf(command)
   return script && { lua: script.lua, sha: script.sha, hasEvalRo: hasEvalRo(facts.commands) }
 }
 

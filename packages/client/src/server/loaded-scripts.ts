@@ -1,4 +1,6 @@
 import { createHash } from 'node:crypto'
+import { specOf } from '../commands/spec.js'
+import { definedSourceOf, type Sendable } from '../ioredis/command.js'
 
 /** A program that builds a new script for each call must not make every connection slow to open. */
 const MAX_EVALUATED = 100
@@ -46,4 +48,13 @@ export class LoadedScripts {
   get commands(): string[][] {
     return [...new Set([...this.#loaded.keys(), ...this.#evaluated.keys()])].map((source) => ['SCRIPT', 'LOAD', source])
   }
+}
+
+/** The source of the script that EVAL or EVALSHA runs, if this process knows it. */
+export const sourceOf = (command: Sendable, scripts: LoadedScripts): string | undefined => {
+  const [script] = command.args
+  const defined = definedSourceOf(command)
+  if (defined || typeof script !== 'string') return defined?.lua
+  const { name } = specOf(command)
+  return name === 'eval' ? script : name === 'evalsha' ? scripts.sourceOf(script) : undefined
 }
