@@ -48,6 +48,7 @@ const verify = async (connection: SideConnection, access: NodeAccess, signal: Ab
     else provided?.refusedByReplica()
     throw refusedError(target, answer.reason)
   }
+  watch.facts.sightings.add(answer)
   if (answer.role !== role) {
     if (role === 'master') watch.denied(target)
     const error = notTheRole.other(target, role, answer.role)

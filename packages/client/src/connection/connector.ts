@@ -236,7 +236,8 @@ export class TopologyConnector extends AbstractConnector implements Follower {
 
   /** A connection to any node of this master, whatever its role. */
   async interview(address: Address, signal: AbortSignal): Promise<Interview> {
-    return SideConnection.open(nodeEndpoint(address, this.#settings), signal, interviewOn)
+    const endpoint = nodeEndpoint(address, this.#settings)
+    return SideConnection.open(endpoint, signal, (connection) => interviewOn(connection, this.watch.facts.sightings))
   }
 
   topologyChanged(): void {

@@ -46,6 +46,8 @@ export type Answer =
       readonly replicas: readonly Replica[]
       /** The run id of the master, where this sentinel has spoken with it; it tells two nodes behind one address apart. */
       readonly masterRunId: string | undefined
+      /** For how long this sentinel has seen that node as a master without a break, where it has. */
+      readonly masterForMs?: number | undefined
       /** `down-after-milliseconds` as configured on this sentinel. */
       readonly downAfterMs: number
     }
@@ -90,6 +92,10 @@ export const readAnswer = (replies: readonly Reply[], translate: Translate): Ans
     replicas: listed,
     // The leader of a failover still has the old master's record here, and another address than in its first answer.
     masterRunId: (record.ip === host && record.port === port && record.runid) || undefined,
+    masterForMs:
+      record.ip === host && record.port === port && record['role-reported'] === 'master'
+        ? toNumber(record['role-reported-time'])
+        : undefined,
     downAfterMs: toNumber(record['down-after-milliseconds']),
   }
 }

@@ -1,5 +1,6 @@
 import type { Address } from '../base/address.js'
 import { infoEntries, parseInfo } from './info.js'
+import { type Persistence, persistenceIn } from './persistence.js'
 import { parseReplication, type ReplicationInfo } from './replication.js'
 
 /** How a server behaves where versions differ. */
@@ -24,6 +25,7 @@ export interface ServerDescription {
   /** The version, build and modules. Servers with equal values know the same commands. */
   readonly software?: string | undefined
   readonly replication?: ReplicationInfo | undefined
+  readonly persistence?: Persistence | undefined
   /** Whether it certainly has all its data. A server that is still loading answers INFO, but refuses data commands. */
   readonly hasLoaded?: boolean | undefined
   readonly abilities: Abilities
@@ -75,6 +77,7 @@ export const describeServer = (address: Address, sections: readonly unknown[]): 
     version,
     software: software.map((entry) => entry.join(':')).join(),
     replication: parseReplication(replication),
+    persistence: persistenceIn(parseInfo(persistence)),
     hasLoaded: parseInfo(persistence).loading === '0',
     abilities: abilitiesOf(version),
   }

@@ -2,6 +2,7 @@ import { excerpt } from '../base/excerpt.js'
 import { describeServer, helloField, INFO_SECTIONS, type ServerDescription } from './description.js'
 import type { Commands } from './exchange.js'
 import type { SideConnection } from './side-connection.js'
+import type { Sightings } from './sightings.js'
 
 /** The role that a server reports. */
 export type Role = 'master' | 'slave' | 'sentinel'
@@ -62,13 +63,18 @@ export interface Interview {
   end(): void
 }
 
-export const interviewOn = (connection: SideConnection): Interview => {
+/** Each description that the node gives is added to `sightings`. */
+export const interviewOn = (connection: SideConnection, sightings: Sightings): Interview => {
   const { socket } = connection
   // An exchange leaves the socket paused, and a paused socket does not notice that the server has closed it.
   const resume = (): unknown => socket.resume()
   return {
     askRole: (signal) => askRole(connection, signal).finally(resume),
-    askRoleAndIdentity: (signal) => askRoleAndIdentity(connection, signal).finally(resume),
+    askRoleAndIdentity: async (signal) => {
+      const answer = await askRoleAndIdentity(connection, signal).finally(resume)
+      sightings.add(answer)
+      return answer
+    },
     whenEnded: (listener) => socket.once('close', listener),
     end: () => socket.destroy(),
   }

@@ -1,10 +1,11 @@
 import { type Address, sameAddress } from '../base/address.js'
 import { type CommandTable, commandTables } from '../commands/command-table.js'
 import type { Failover } from '../options/types.js'
-import type { Answer } from '../sentinels/answer.js'
+import { type Answer, type Claim, sameClaim } from '../sentinels/answer.js'
 import type { Heartbeat } from '../sentinels/link.js'
 import { abilitiesOf, type ServerDescription } from '../server/description.js'
 import { LoadedScripts } from '../server/loaded-scripts.js'
+import { Sightings } from '../server/sightings.js'
 import { Quarantine } from './quarantine.js'
 
 /** Until a sentinel has told its own: with less, one crash makes several failovers. */
@@ -15,12 +16,14 @@ export class MasterFacts {
   /** Whether the clients have switched to the master early, so that the switch can still be rolled back. */
   isProvisional = false
   readonly scripts: LoadedScripts = new LoadedScripts()
+  readonly sightings: Sightings = new Sightings()
   readonly #isolation: Failover['isolation']
   readonly #quarantine = new Quarantine()
   #software = ''
   #abilities = abilitiesOf(undefined)
   #downAfterMs: number | undefined
   #runId: string | undefined
+  #tenure: { readonly claim: Claim; readonly since: number } | undefined
   #history: { readonly address: Address; readonly id: string | undefined } | undefined
 
   constructor({ isolation }: Pick<Failover, 'isolation'>) {
@@ -33,9 +36,16 @@ export class MasterFacts {
   }
 
   /** A sentinel that knows who is master has answered. */
-  heard({ downAfterMs, masterRunId }: Extract<Answer, { type: 'master' }>): void {
+  heard({ claim, downAfterMs, masterRunId, masterForMs }: Extract<Answer, { type: 'master' }>, now: number): void {
     this.#downAfterMs = downAfterMs
     this.#runId = masterRunId
+    const since = masterForMs === undefined ? Infinity : now - masterForMs
+    this.#tenure = { claim, since: Math.min(since, this.masterSince(claim)) }
+  }
+
+  /** A time since which the sentinels have seen the node of this claim as a master; `Infinity` if they have named no such time. */
+  masterSince(claim: Claim): number {
+    return this.#tenure && sameClaim(this.#tenure.claim, claim) ? this.#tenure.since : Infinity
   }
 
   get splitsReplies(): boolean {

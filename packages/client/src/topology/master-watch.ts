@@ -260,7 +260,7 @@ export class MasterWatch {
     if (candidate)
       this.#observe({ type: 'candidate-seen', candidate, master: claim.address, sentinel, by: 'answer' }, cause)
     this.#askReplicas()
-    this.facts.heard(answer)
+    this.facts.heard(answer, this.#world.clock.now())
     this.#announcer.replicas(this.#snapshot(), cause)
     this.#changed()
   }

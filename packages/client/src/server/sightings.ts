@@ -1,0 +1,43 @@
+import type { Address } from '../base/address.js'
+import type { Persistence } from './persistence.js'
+import type { ReplicationInfo } from './replication.js'
+
+/** A node's place in the history of its data. */
+export type Position = Pick<ReplicationInfo, 'role' | 'history' | 'offset' | 'formerHistory' | 'formerEnd'>
+
+/** What a data node said of itself when this process first saw it in one role and history. */
+export interface Sighting {
+  readonly address: Address
+  readonly runId: string
+  readonly replication: Position
+  readonly persistence?: Persistence | undefined
+}
+
+/** A server's description, which lacks these fields if the user may not call INFO. */
+type Description = Pick<Sighting, 'address' | 'persistence'> & {
+  readonly runId?: string | undefined
+  readonly replication?: Position | undefined
+  readonly hasLoaded?: boolean | undefined
+}
+
+const MOST_SIGHTINGS = 128
+
+/** The recent states of a master's data nodes. They show how the replication histories descend from each other. */
+export class Sightings {
+  readonly #byState = new Map<string, Sighting>()
+
+  /** The oldest is first. */
+  get all(): readonly Sighting[] {
+    return [...this.#byState.values()]
+  }
+
+  add({ address, runId, replication, persistence, hasLoaded }: Description): void {
+    // A server takes its history from the file that it loads.
+    if (!runId || !replication || hasLoaded === false) return
+    const state = `${runId} ${replication.role} ${replication.history}`
+    if (this.#byState.get(state)?.persistence) return
+    this.#byState.set(state, { address, runId, replication, persistence })
+    const [oldest = state] = this.#byState.keys()
+    if (this.#byState.size > MOST_SIGHTINGS) this.#byState.delete(oldest)
+  }
+}
