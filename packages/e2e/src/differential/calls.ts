@@ -10,6 +10,8 @@ export interface Call {
   readonly args: readonly Argument[]
   /** A client with `readFrom` may send this call to a replica. */
   readonly isRead: boolean
+  /** The server cannot keep this call's reply. The outcome that the client may report if it loses the connection. */
+  readonly loss?: 'executed' | 'uncertain'
 }
 
 /** A call as it is drawn, before it is given its keys. */
@@ -31,6 +33,8 @@ export interface Scope {
   readonly serial: number
   /** The call is part of a transaction that may be discarded. */
   readonly mayBeDiscarded: boolean
+  /** The scripts whose source the program has given to its client so far. {@link callOf} adds to them. */
+  readonly sources: Set<string>
 }
 
 const SCRIPTS = {
@@ -41,6 +45,9 @@ const SCRIPTS = {
   frozen: "redis.call('incr', KEYS[1]) return redis.error_reply('READONLY this account is frozen')",
   loading: "redis.call('incr', KEYS[1]) return {err = 'LOADING the truck'}",
 } as const
+
+/** A script that another application has loaded. */
+export const FOREIGN_SCRIPT = "return redis.call('incr', KEYS[1]) -- foreign"
 
 type ScriptName = keyof typeof SCRIPTS
 
@@ -69,7 +76,8 @@ interface Parts {
 type Template = (parts: Parts) => readonly [string, ...Argument[]]
 
 const YEAR_2100 = 4_102_444_800
-const sha1 = (text: string): string => createHash('sha1').update(text).digest('hex')
+
+export const sha1 = (text: string): string => createHash('sha1').update(text).digest('hex')
 
 // Sets hold integers and hashes stay small: Redis lists those in an order that does not depend on the process.
 const WRITES: readonly Template[] = [
@@ -210,18 +218,22 @@ export const callOf = (draw: CallDraw, scope: Scope): Call => {
   // Most draws pick the first script, so that it is often loaded by the time it is called.
   const script = SCRIPT_NAMES[draw.number] ?? 'credit'
   const owner = scope.mayBeDiscarded ? `${scope.keys}tx${scope.serial}` : scope.keys
+  const lua = luaOf(script, owner)
   const [name, ...args] = template({
     k: (type) => `${scope.keys}${type}${draw.key}`,
     other: (type) => `${scope.keys}${type}${1 - draw.key}`,
     n: draw.number,
     v: draw.value,
     script,
-    lua: luaOf(script, owner),
+    lua,
     library: scope.keys.replaceAll(':', '_'),
     scope,
   })
   const style = name in SCRIPTS && draw.style !== 'buffer' ? 'method' : draw.style
-  return { ...styled(style, name, ...args), isRead: READS.includes(template) }
+  if (args.includes(lua)) scope.sources.add(lua)
+  const isUnknown = name === 'evalsha' && !scope.sources.has(lua)
+  const loss = isUnknown ? 'uncertain' : name === 'fcall' || name === 'function' ? 'executed' : undefined
+  return { ...styled(style, name, ...args), isRead: READS.includes(template), ...(loss && { loss }) }
 }
 
 /** Makes a call on a client, a view of a client, or a pipeline. */

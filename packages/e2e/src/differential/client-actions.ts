@@ -2,8 +2,9 @@ import fc from 'fast-check'
 import type { ChainableCommander, Redis } from 'ioredis'
 import { type Action, action, anyGap } from './action.js'
 import { anyCall, anyLoadAndCall, anyWrite, type Call, invoke, showCall, styled } from './calls.js'
-import type { Program, Step, Trace } from './program.js'
+import type { Program, Step } from './program.js'
 import type { Side } from './side.js'
+import { allowing, lossOfTransaction, mayLoseReplies, mayLoseReply } from './unavoidable.js'
 
 /** The databases that programs use. */
 export const DATABASES = [0, 1, 2] as const
@@ -24,65 +25,97 @@ export const targetOf = (
   if (onlyReads && program.options.readFrom !== 'master') {
     return [`${name}.from('master')`, (side) => side.from(name, 'master')]
   }
-  return resend
+  // Another retry policy is a request to lose replies in a fault.
+  return resend && !program.fault
     ? [`redis.with({ resend: '${resend}' })`, (side) => side.with(resend)]
     : [name, (side) => side.connection(name)]
 }
 
 /** Appends one call on the program's client. */
 export const issue = (program: Program, call: Call): Step =>
-  program.add({ text: `redis${showCall(call)}`, run: (side) => invoke(side.redis, call) })
+  program.add(
+    mayLoseReply(program, { text: `redis${showCall(call)}`, run: (side) => invoke(side.redis, call) }, call.loss),
+  )
 
-const batch = (target: object, kind: 'pipeline' | 'multi', calls: readonly Call[]): Promise<unknown> => {
+/** Like {@link issue}, but a read goes to the master. */
+export const issueExactly = (program: Program, call: Call, resend?: Resend): void => {
+  const [text, target] = targetOf(program, 'redis', call.isRead, resend)
+  program.add(
+    mayLoseReply(program, { text: text + showCall(call), run: (side) => invoke(target(side), call) }, call.loss),
+  )
+}
+
+/** Sends calls in one pipeline or transaction. */
+export const batch = (target: object, kind: 'pipeline' | 'multi', calls: readonly Call[]): Promise<unknown> => {
   const chain: ChainableCommander = kind === 'multi' ? (target as Redis).multi() : (target as Redis).pipeline()
   for (const call of calls) invoke(chain, call)
   return chain.exec()
 }
 
-const single = action({ draw: anyCall, resend: anyResend }, (program, { draw, resend }) => {
-  const call = program.call(draw)
-  const [text, target] = targetOf(program, 'redis', call.isRead, resend)
-  program.add({ text: text + showCall(call), run: (side) => invoke(target(side), call) })
-})
+const lossesOf = (calls: readonly Call[]): readonly Call['loss'][] => calls.map(({ loss }) => loss)
+
+/** Appends a pipeline or a transaction on the program's client. */
+export const chain = (program: Program, kind: 'pipeline' | 'multi', calls: readonly Call[], resend?: Resend): void => {
+  const onlyReads = kind === 'pipeline' && calls.every(({ isRead }) => isRead)
+  const [text, target] = targetOf(program, 'redis', onlyReads, resend)
+  const step: Step = {
+    text: `${text}.${kind}()${calls.map(showCall).join('')}.exec()`,
+    run: (side) => batch(target(side), kind, calls),
+  }
+  program.add(
+    kind === 'multi'
+      ? mayLoseReply(program, step, lossOfTransaction(calls))
+      : mayLoseReplies(program, step, lossesOf(calls)),
+  )
+}
+
+const single = action({ draw: anyCall, resend: anyResend }, (program, { draw, resend }) =>
+  issueExactly(program, program.call(draw), resend),
+)
 
 const chained = action(
   { kind: fc.constantFrom('pipeline', 'multi'), draws: someCalls, resend: anyResend },
-  (program, { kind, draws, resend }) => {
-    const calls = draws.map((draw) => program.call(draw))
-    const onlyReads = kind === 'pipeline' && calls.every(({ isRead }) => isRead)
-    const [text, target] = targetOf(program, 'redis', onlyReads, resend)
-    program.add({
-      text: `${text}.${kind}()${calls.map(showCall).join('')}.exec()`,
-      run: (side) => batch(target(side), kind, calls),
-    })
-  },
+  (program, { kind, draws, resend }) =>
+    chain(
+      program,
+      kind,
+      draws.map((draw) => program.call(draw)),
+      resend,
+    ),
 )
 
+/** A call inside a transaction, whose reply is only QUEUED. */
+const queued = ({ loss: _, ...call }: Call): Call => call
+
 const multiInPipeline = action({ before: anyCall, draws: someCalls, after: anyCall }, (program, drawn) => {
-  const calls = [
-    program.call(drawn.before),
+  const before = program.call(drawn.before)
+  const members = drawn.draws.map((draw) => program.call(draw))
+  const loss = lossOfTransaction(members)
+  const exec = { ...styled('method', 'exec'), ...(loss && { loss }) }
+  chain(program, 'pipeline', [
+    before,
     styled('method', 'multi'),
-    ...drawn.draws.map((draw) => program.call(draw)),
-    styled('method', 'exec'),
+    ...members.map(queued),
+    exec,
     program.call(drawn.after),
-  ]
-  program.add({
-    text: `redis.pipeline()${calls.map(showCall).join('')}.exec()`,
-    run: (side) => batch(side.redis, 'pipeline', calls),
-  })
+  ])
 })
 
-/** EXEC may return null if its WATCH was issued before the client moved. The reference then drops the transaction. */
-const watchedExec = (watch: Step, exec: Step, drop: 'unwatch' | 'discard'): Step => {
-  const isSignalled = ({ outcomes }: Trace): boolean => {
-    const [watched, executed] = [outcomes.get(watch), outcomes.get(step)]
-    const isAcross = watched?.issuedBeforeEnd && watched.issuedBeforeMove && executed?.settledAfterBegin
-    return isAcross === true && executed?.value === null
-  }
-  const follow = (side: Side): unknown => side.redis[drop]().then(() => null)
-  const step: Step = { ...exec, unavoidable: { signal: 'watch', isSignalled, follow } }
-  return step
-}
+/**
+ * EXEC may return null if the client has moved, lost its connection or been refused since WATCH. The reference then drops
+ * the transaction.
+ */
+const watchedExec = ({ fault }: Program, watch: Step, exec: Step, drop: 'unwatch' | 'discard'): Step =>
+  allowing(exec, {
+    signal: 'watch',
+    isSignalled: ({ outcomes }, self) => {
+      const [watched, executed] = [outcomes.get(watch), outcomes.get(self)]
+      if (!watched || executed?.value !== null) return false
+      if (!fault) return watched.issuedBeforeEnd && watched.issuedBeforeMove && executed.settledAfterBegin
+      return executed.after.closes > watched.before.closes || executed.after.refusals > watched.before.refusals
+    },
+    follow: (side) => side.redis[drop]().then(() => null),
+  })
 
 const transaction = action(
   {
@@ -104,8 +137,10 @@ const transaction = action(
       if (isAwaited) program.barrier()
       program.advanceBy(gap)
     }
-    const finish = (exec: Step, drop: 'unwatch' | 'discard'): Step =>
-      program.add(watching && watch === 'untouched' ? watchedExec(watching, exec, drop) : exec)
+    const finish = (exec: Step, drop: 'unwatch' | 'discard'): void => {
+      const step = watching && watch === 'untouched' ? watchedExec(program, watching, exec, drop) : exec
+      program.add(mayLoseReply(program, step, lossOfTransaction(calls)))
+    }
     if (form === 'chain') {
       pause()
       const text = `redis.multi()${calls.map(showCall).join('')}.exec()`
@@ -115,7 +150,7 @@ const transaction = action(
     if (style !== 'method') issue(program, styled(style, 'multi'))
     else program.add({ text: 'redis.multi({ pipeline: false })', run: (side) => side.redis.multi({ pipeline: false }) })
     for (const [index, call] of calls.entries()) {
-      issue(program, call)
+      issue(program, queued(call))
       if (index === 0) pause()
     }
     const exec = styled(style, 'exec')

@@ -1,4 +1,5 @@
 import { inspect, isDeepStrictEqual } from 'node:util'
+import { SwitchmasterError } from '@switchmaster/client'
 import type { Program, Step, Trace } from './program.js'
 
 /** A reply or an error as plain data, without stack traces. */
@@ -7,7 +8,14 @@ export const plain = (value: unknown): unknown => {
   if (Array.isArray(value)) return value.map(plain)
   if (value instanceof Error) {
     const previous: unknown = Reflect.get(value, 'previousErrors')
-    return { error: `${value.name}: ${value.message}`, ...(previous !== undefined && { previous: plain(previous) }) }
+    // The client also adds an outcome to some errors of the server, which are equal to those of ioredis all the same.
+    const { code, outcome } = value as Partial<SwitchmasterError>
+    const isOwn = value instanceof SwitchmasterError || value.message === 'Command timed out'
+    return {
+      error: `${value.name}: ${value.message}`,
+      ...(isOwn && { code, outcome }),
+      ...(previous !== undefined && { previous: plain(previous) }),
+    }
   }
   if (value instanceof Map || value instanceof Set) return { [value.constructor.name]: plain([...value]) }
   return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, plain(each)]))
@@ -16,8 +24,6 @@ export const plain = (value: unknown): unknown => {
 /** All that a program has observed and left behind on one side. */
 export interface Result {
   readonly trace: Trace
-  /** The program's keys, by database and name. */
-  readonly data: Readonly<Record<string, unknown>>
   readonly errorEvents: readonly string[]
 }
 
@@ -67,7 +73,7 @@ export const firstDifference = (program: Program, subject: Result, reference: Re
     if (difference) return { step, ...difference }
   }
   return (
-    differenceOf('data', subject.data, reference.data, true) ??
+    differenceOf('data', subject.trace.data, reference.trace.data, true) ??
     differenceOf('error events', subject.errorEvents, reference.errorEvents)
   )
 }

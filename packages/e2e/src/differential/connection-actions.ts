@@ -1,9 +1,11 @@
+import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { type Action, action, anyGap } from './action.js'
 import { type Argument, anyCall, anyWrite, invoke, showCall, styled } from './calls.js'
 import { issue, targetOf } from './client-actions.js'
-import type { Program, Step, Trace } from './program.js'
+import type { Program, Step, Trace, Unavoidable } from './program.js'
 import type { Side } from './side.js'
+import { mayLoseReply } from './unavoidable.js'
 
 const anyNodes = fc.constantFrom('replica', 'replicaPreferred', 'nearest', 'masterPreferred')
 const method = (name: string, ...args: readonly Argument[]) => styled('method', name, ...args)
@@ -45,14 +47,16 @@ const readStale = action({ nodes: anyNodes }, (program, { nodes }) => {
   const key = program.unique(`${program.namespace}once`)
   const get = method('get', key)
   issue(program, method('set', key, 'new'))
-  const step: Step = program.add({
+  program.add({
     text: `redis.from('${nodes}')${showCall(get)}`,
     run: (side) => invoke(side.from('redis', nodes), get),
-    unavoidable: {
-      signal: 'stale',
-      isSignalled: ({ outcomes }) => outcomes.get(step)?.value === null,
-      follow: () => null,
-    },
+    unavoidable: [
+      {
+        signal: 'stale',
+        isSignalled: ({ outcomes }, step) => outcomes.get(step)?.value === null,
+        follow: () => null,
+      },
+    ],
   })
 })
 
@@ -60,7 +64,9 @@ const onDuplicate = action({ draw: anyCall }, (program, { draw }) => {
   program.open('second')
   const call = program.call(draw, 'second')
   const [text, target] = targetOf(program, 'second', call.isRead)
-  program.add({ text: text + showCall(call), run: (side) => invoke(target(side), call) })
+  program.add(
+    mayLoseReply(program, { text: text + showCall(call), run: (side) => invoke(target(side), call) }, call.loss),
+  )
 })
 
 const pooled = action(
@@ -95,7 +101,8 @@ const blocked = action(
     }[command]
     program.open(name)
     for (const call of [method('select', program.db), waits]) {
-      program.add({ text: name + showCall(call), run: (side) => invoke(side.connection(name), call) })
+      const step: Step = { text: name + showCall(call), run: (side) => invoke(side.connection(name), call) }
+      program.add(mayLoseReply(program, step, call === waits && command !== 'xread' ? 'executed' : undefined))
     }
     program.advanceBy(gap)
     issue(program, feeds)
@@ -119,14 +126,41 @@ const publish = action({ how: fc.constantFrom('subscribe', 'psubscribe') }, (pro
   const step: Step = program.add({
     text: `redis.publish('${channel}', '${message}')`,
     run,
-    unavoidable: {
-      signal: 'publish',
-      isSignalled: (subject) => isMissed(step, subject),
-      follow: (side) => run(side).then(() => 0),
-    },
+    unavoidable: [
+      {
+        signal: 'publish',
+        isSignalled: (subject) => isMissed(step, subject),
+        follow: (side) => run(side).then(() => 0),
+      },
+    ],
   })
   program.published.set(message, step)
 })
+
+/** A message that is published around a fault may be missed or arrive twice, if a connection was lost. */
+const aroundFault = ({ published }: Program, receive: (side: Side) => Promise<string[]>): Unavoidable => {
+  const isSafe = (message: string, { outcomes }: Trace): boolean => {
+    const outcome = outcomes.get(published.get(message) as Step)
+    return !(outcome?.issuedBeforeEnd && outcome.settledAfterBegin)
+  }
+  return {
+    signal: 'message',
+    isSignalled: (subject, step) => {
+      const received = subject.outcomes.get(step)?.value
+      if (!Array.isArray(received)) return false
+      const counts = [...published.keys()].map((message) => received.filter((each) => each === message).length)
+      const hasMoved = subject.hasSubscriberMoved || subject.hasPublisherMoved
+      return hasMoved && counts.some((count) => count !== 1) && counts.every((count) => count <= 2)
+    },
+    follow: async (side, subject, step) => {
+      const [actual, expected] = [subject.outcomes.get(step)?.value as string[], await receive(side)]
+      // A message that has arrived exactly once is one of the others, and has to keep its place among them.
+      const isOther = (message: string): boolean =>
+        isSafe(message, subject) || actual.filter((each) => each === message).length === 1
+      return isDeepStrictEqual(actual.filter(isOther), expected.filter(isOther)) ? actual : expected
+    },
+  }
+}
 
 /** Appends the step that compares what the subscriber has received, if the program has one. */
 export const collectMessages = (program: Program): void => {
@@ -144,15 +178,16 @@ export const collectMessages = (program: Program): void => {
         Array.isArray(received) && !received.includes(message) && isMissed(program.published.get(message), subject),
     )
   }
+  const missed: Unavoidable = {
+    signal: 'publish',
+    isSignalled: (subject) => lostIn(subject).length > 0,
+    follow: async (side, subject) => (await run(side)).filter((message) => !lostIn(subject).includes(message)),
+  }
   const step: Step = program.add({
     text: 'the messages that subscriber has received',
     awaits: 'all',
     run,
-    unavoidable: {
-      signal: 'publish',
-      isSignalled: (subject) => lostIn(subject).length > 0,
-      follow: async (side, subject) => (await run(side)).filter((message) => !lostIn(subject).includes(message)),
-    },
+    unavoidable: [program.fault ? aroundFault(program, run) : missed],
   })
 }
 

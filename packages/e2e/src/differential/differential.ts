@@ -1,6 +1,15 @@
 import { draw } from './draw.js'
+import { type Caught, totalOf } from './faults.js'
+import { FAULT_KINDS, type FaultKind, isFault } from './moments.js'
 import type { DifferentialOptions } from './options.js'
-import { describeCoverage, describeDifference, describeProgram, hasMetSwitch } from './report.js'
+import {
+  describeCaught,
+  describeCoverage,
+  describeDifference,
+  describeProgram,
+  hasMetSwitch,
+  isProof,
+} from './report.js'
 import { Rig, type Verdict } from './rig.js'
 import { shrink } from './shrink.js'
 
@@ -12,25 +21,27 @@ const print = (text: string): boolean => process.stdout.write(`${text}\n`)
 /** Runs the seeds and prints the result. Resolves with whether the run has passed. */
 export const differential = async (options: DifferentialOptions, signal: AbortSignal): Promise<boolean> => {
   const { seeds, mode, jobs, shrinkSeconds } = options
-  await using rig = await Rig.start()
+  await using rig = await Rig.start(mode, signal)
   const verdicts = new Map<number, Verdict>()
   const draws = seeds.map((seed) => ({ seed, drawn: draw(seed, mode) }))
+  const catches = new Map<FaultKind, Caught>()
   let switches = 0
-  for (const kind of ['switchover', 'failover'] as const) {
+  for (const kind of ['switchover', 'failover', ...FAULT_KINDS] as const) {
     const waiting = draws.filter(({ drawn }) => drawn.kind === kind)
     while (waiting.length > 0) {
       signal.throwIfAborted()
       const round = waiting.splice(0, jobs)
-      const results = await rig.run(
+      const { verdicts: results, caught } = await rig.run(
         kind,
         round.map(({ drawn }) => drawn),
       )
+      if (caught && isFault(kind)) catches.set(kind, totalOf([caught, catches.get(kind) ?? totalOf([])]))
       for (const [index, { seed }] of round.entries()) {
         const verdict = results[index] as Verdict
         verdicts.set(seed, verdict)
         if (verdict.difference) print(describeDifference(seed, verdict))
       }
-      print(`switch ${++switches} (${kind}): ${verdicts.size} of ${seeds.length} seeds done`)
+      print(`${caught ? 'fault' : 'switch'} ${++switches} (${kind}): ${verdicts.size} of ${seeds.length} seeds done`)
     }
   }
   const failures = [...verdicts].filter(([, { difference }]) => difference)
@@ -41,8 +52,10 @@ export const differential = async (options: DifferentialOptions, signal: AbortSi
   }
   const all = [...verdicts.values()]
   print(`\n${all.length - failures.length} of ${all.length} seeds equal on ${rig.server}.\n${describeCoverage(all)}`)
+  for (const [kind, caught] of catches) print(describeCaught(kind, caught))
   if (failures.length > 0) print(`Seeds that differ: ${failures.map(([seed]) => seed).join(',')}`)
-  if (!all.some(hasMetSwitch)) print('No command ran during a switch, so this run proves nothing. Run more seeds.')
+  const hasMet = mode === 'faults' ? [...catches].every((each) => isProof(...each)) : all.some(hasMetSwitch)
+  if (!hasMet && mode !== 'faults') print('No command ran during a switch, so this run proves nothing. Run more seeds.')
   const hits = all.reduce((sum, { cacheHits }) => sum + cacheHits, 0)
   if (mode === 'cache')
     print(
@@ -50,5 +63,5 @@ export const differential = async (options: DifferentialOptions, signal: AbortSi
         ? `${hits} reads were served from the cache.`
         : 'No read was served from the cache, so this run proves nothing.',
     )
-  return failures.length === 0 && all.some(hasMetSwitch) && (mode !== 'cache' || hits > 0)
+  return failures.length === 0 && hasMet && (mode !== 'cache' || hits > 0)
 }

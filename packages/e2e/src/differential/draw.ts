@@ -3,27 +3,28 @@ import type { Action } from './action.js'
 import { CACHE_ACTIONS } from './cache-actions.js'
 import { CLIENT_ACTIONS, closing } from './client-actions.js'
 import { CONNECTION_ACTIONS, collectMessages } from './connection-actions.js'
-import { MOMENTS, type SwitchKind } from './moments.js'
+import { awaitAbandoned, FAULT_ACTIONS, loseScripts } from './fault-actions.js'
+import { FAULT_KINDS, isFault, type Kind, MOMENTS } from './moments.js'
 import { Program } from './program.js'
 import type { ProgramOptions } from './side.js'
 
 type Commands = Iterable<fc.Command<Program, undefined>>
 
-/** Optional features of the client that a run can turn on for all its programs. */
-export const MODES = ['default', 'durable', 'cache'] as const
+/** Optional features of the client that a run can turn on for all its programs. `faults` also replaces the planned failover. */
+export const MODES = ['default', 'durable', 'cache', 'faults'] as const
 
 export type Mode = (typeof MODES)[number]
 
 /** What a seed has drawn. fast-check keeps what it needs for shrinking beside each value. */
 export interface Draw {
-  readonly kind: SwitchKind
+  readonly kind: Kind
   readonly mode: Mode
   readonly options: fc.Value<ProgramOptions>
   readonly commands: fc.Value<Commands>
 }
 
 /** The first choice of each option is its default, which shrinking moves towards. */
-const anyOptions: fc.Arbitrary<ProgramOptions> = fc.record({
+const OPTIONS = {
   protocol: fc.constantFrom(3, 2),
   db: fc.constantFrom(0, 0, 1),
   keyPrefix: fc.constantFrom('', '', 'app:'),
@@ -42,11 +43,23 @@ const anyOptions: fc.Arbitrary<ProgramOptions> = fc.record({
   ),
   resend: fc.constantFrom('safe', 'safe', 'all', 'none'),
   unaware: fc.constantFrom(false, false, true),
-})
+}
+
+const anyOptions = (mode: Mode): fc.Arbitrary<ProgramOptions> => {
+  if (mode !== 'faults') return fc.record(OPTIONS)
+  const { resend: _, ...others } = OPTIONS
+  return fc.record({
+    ...others,
+    // Without an offline queue, the application asks for an error whenever there is no connection.
+    enableOfflineQueue: fc.constant(true),
+    stringNumbers: fc.constantFrom(false, false, true),
+    replyMapping: fc.constantFrom('legacy', 'resp3'),
+  })
+}
 
 const ACTIONS = [...CLIENT_ACTIONS, ...CONNECTION_ACTIONS, { arbitrary: closing, weight: 1 }]
 const anyCommands = (mode: Mode): fc.Arbitrary<Commands> =>
-  fc.commands([fc.oneof(...ACTIONS, ...(mode === 'cache' ? CACHE_ACTIONS : []))], {
+  fc.commands([fc.oneof(...ACTIONS, ...(mode === 'cache' ? CACHE_ACTIONS : mode === 'faults' ? FAULT_ACTIONS : []))], {
     maxCommands: 100,
     size: 'max',
     disableReplayLog: true,
@@ -68,11 +81,16 @@ const generate = <T>(arbitrary: fc.Arbitrary<T>, seed: number): fc.Value<T> => {
   return fc.sample(new WithContext(), { seed, numRuns: 1 })[0] as fc.Value<T>
 }
 
-/** Draws the program of a seed. Every third seed runs through `SENTINEL FAILOVER`. */
+const kindOf = (seed: number, mode: Mode): Kind => {
+  if (mode === 'faults') return FAULT_KINDS[seed % FAULT_KINDS.length] as Kind
+  return seed % 3 === 0 ? 'failover' : 'switchover'
+}
+
+/** Draws the program of a seed. Every third seed runs through `SENTINEL FAILOVER`, and faults take turns. */
 export const draw = (seed: number, mode: Mode = 'default'): Draw => ({
   mode,
-  kind: seed % 3 === 0 ? 'failover' : 'switchover',
-  options: generate(anyOptions, seed),
+  kind: kindOf(seed, mode),
+  options: generate(anyOptions(mode), seed),
   commands: generate(anyCommands(mode), -seed),
 })
 
@@ -81,8 +99,9 @@ const momentOf = (wrapper: fc.Command<Program, undefined>): number =>
   MOMENTS.indexOf((Reflect.get(wrapper, 'cmd') as Action).moment)
 
 /** The options of a mode. With `durable`, the drawn retry policy has no use, so it chooses the number of replicas. */
-const optionsOf = (mode: Mode, { resend }: ProgramOptions): Partial<ProgramOptions> => {
+const optionsOf = (mode: Mode, { resend, protocol }: ProgramOptions): Partial<ProgramOptions> => {
   if (mode === 'default') return {}
+  if (mode === 'faults') return { durable: true, ...(protocol === 2 && { replyMapping: 'legacy' }) }
   // A cache needs RESP3, and its reads go to the master.
   if (mode === 'cache')
     return { protocol: 3, readFrom: 'master', cache: { maxEntries: 1000, maxBytes: 2 ** 20, ttlMs: 60_000 } }
@@ -93,11 +112,14 @@ const optionsOf = (mode: Mode, { resend }: ProgramOptions): Partial<ProgramOptio
 export const compile = ({ kind, mode, options, commands }: Draw, namespace: string, version: number): Program => {
   // Only switchover() stops the old master, so only there is it safe for a client to ignore the sentinels' news.
   const unaware = options.value_.unaware && kind === 'switchover'
-  const program = new Program({ ...options.value_, ...optionsOf(mode, options.value_), unaware }, namespace, version)
+  const settings = { ...options.value_, ...optionsOf(mode, options.value_), unaware }
+  const program = new Program(settings, namespace, version, isFault(kind) ? kind : undefined)
+  if (kind === 'flush') loseScripts(program)
   const inOrder = [...commands.value_].sort((one, other) => momentOf(one) - momentOf(other))
   fc.modelRun(() => ({ model: program, real: undefined }), inOrder)
   program.advanceTo('healthy')
   collectMessages(program)
+  if (program.fault) awaitAbandoned(program)
   return program
 }
 
@@ -105,7 +127,10 @@ const MOST_CANDIDATES = 1500
 
 /** Simpler variants of a draw that has been compiled. */
 export const simplerThan = (drawn: Draw): readonly Draw[] => [
-  ...[...anyOptions.shrink(drawn.options.value_, drawn.options.context)].map((options) => ({ ...drawn, options })),
+  ...[...anyOptions(drawn.mode).shrink(drawn.options.value_, drawn.options.context)].map((options) => ({
+    ...drawn,
+    options,
+  })),
   ...[...anyCommands(drawn.mode).shrink(drawn.commands.value_, drawn.commands.context).take(MOST_CANDIDATES)].map(
     (commands) => ({
       ...drawn,
@@ -123,6 +148,8 @@ const DEFAULTS: ProgramOptions = {
   enableOfflineQueue: true,
   readFrom: 'master',
   resend: 'safe',
+  stringNumbers: false,
+  replyMapping: 'legacy',
   unaware: false,
 }
 

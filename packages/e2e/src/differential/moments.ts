@@ -1,9 +1,31 @@
 /** How the master is replaced: by `switchover()` or by `SENTINEL FAILOVER`. */
 export type SwitchKind = 'switchover' | 'failover'
 
+/** The faults that programs run through in the mode `faults`. The file faults.ts describes each. */
+export const FAULT_KINDS = [
+  'kill',
+  'cut',
+  'freeze',
+  'delay',
+  'partition',
+  'refusal',
+  'stall',
+  'flush',
+  'minority',
+  'split',
+] as const
+
+export type FaultKind = (typeof FAULT_KINDS)[number]
+
+/** What a program runs through. */
+export type Kind = SwitchKind | FaultKind
+
+export const isFault = (kind: Kind): kind is FaultKind => kind !== 'switchover' && kind !== 'failover'
+
 /**
  * The stages of a switch, in order. `stopping` is the write pause of a switchover, or the choice of the candidate in a
- * failover. `released` is the demotion of the old master, or the sentinels' announcement.
+ * failover. `released` is the demotion of the old master, or the sentinels' announcement. A fault passes through the
+ * same stages.
  */
 export const MOMENTS = ['start', 'requested', 'stopping', 'promoted', 'released', 'healthy'] as const
 

@@ -15,12 +15,16 @@ interface Values {
 const COMMAND_LINE = commandLine<Values>('npm run differential --', (command) =>
   command
     .description(
-      'Runs random programs on the client through planned failovers, and on plain ioredis against a master that never ' +
-        'changes. Every reply, every error and the final data must be equal. REDIS_SERVER_BIN selects the server.',
+      'Runs random programs on the client through planned failovers or faults, and on plain ioredis against a master ' +
+        'that never changes. Every reply, every error and the final data must be equal. REDIS_SERVER_BIN selects the server.',
     )
     .option('--seeds <a-b>', 'the programs to run: 17, 1-20 or 3,7,10-12 (default: 60 from a random start)')
-    .addOption(new Option('--mode <name>', 'the client option to turn on').choices(MODES).default('default'))
-    .option('--jobs <n>', 'number of programs that run through the same failover', '20')
+    .addOption(
+      new Option('--mode <name>', 'the client option to turn on; faults is durable: true through crashes and cuts')
+        .choices(MODES)
+        .default('default'),
+    )
+    .option('--jobs <n>', 'number of programs that run through the same failover or fault', '20')
     .option('--shrink-seconds <n>', 'how long to shrink each of the first three failures', '60')
     .addOption(new Option('--shrink').default(true).hideHelp())
     .option('--no-shrink', 'print only the first difference of each failure'),

@@ -6,7 +6,12 @@ import { type Side, Subject } from './side.js'
  * Runs a program on one side until it has all its replies or `deadline` resolves. The reference is given the trace of
  * the client under test, and follows it wherever that client has given a documented signal.
  */
-export const play = async (program: Program, side: Side, deadline: Promise<void>, subject?: Trace): Promise<Trace> => {
+export const play = async (
+  program: Program,
+  side: Side,
+  deadline: Promise<void>,
+  subject?: Trace,
+): Promise<Omit<Trace, 'data'>> => {
   const outcomes = new Map<Step, Outcome>()
   const tested = side instanceof Subject ? side : undefined
   const pending: Promise<void>[] = []
@@ -14,14 +19,16 @@ export const play = async (program: Program, side: Side, deadline: Promise<void>
 
   const start = async (step: Step): Promise<void> => {
     const issued = { issuedBeforeEnd: tested?.progress.isOver === false, issuedBeforeMove: !tested?.hasMoved('redis') }
+    const before = side.mishaps
     let value: unknown
     try {
-      const { unavoidable } = step
-      value = await (subject && unavoidable?.isSignalled(subject) ? unavoidable.follow(side, subject) : step.run(side))
+      const signalled = subject && step.unavoidable?.find(({ isSignalled }) => isSignalled(subject, step))
+      value = await (subject && signalled ? signalled.follow(side, subject, step) : step.run(side))
     } catch (reason) {
       value = { status: 'rejected', reason }
     }
-    outcomes.set(step, { ...issued, value: plain(value), settledAfterBegin: tested?.progress.hasBegun === true })
+    const settledAfterBegin = tested?.progress.hasBegun === true
+    outcomes.set(step, { ...issued, value: plain(value), settledAfterBegin, before, after: side.mishaps })
   }
 
   const runAll = async (): Promise<void> => {
@@ -37,5 +44,9 @@ export const play = async (program: Program, side: Side, deadline: Promise<void>
 
   await Promise.race([runAll(), deadline])
   isAbandoned = true
-  return { outcomes: new Map(outcomes), hasSubscriberMoved: tested?.hasMoved('subscriber') === true }
+  return {
+    outcomes: new Map(outcomes),
+    hasSubscriberMoved: tested?.hasMoved('subscriber') === true,
+    hasPublisherMoved: tested?.hasMoved('redis') === true,
+  }
 }

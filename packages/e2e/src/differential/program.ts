@@ -1,9 +1,12 @@
 import { type Call, type CallDraw, callOf } from './calls.js'
-import { MOMENTS, type Moment } from './moments.js'
-import type { ProgramOptions, Side } from './side.js'
+import { type FaultKind, MOMENTS, type Moment } from './moments.js'
+import type { Mishaps, Opening, ProgramOptions, Side } from './side.js'
 
 /** The differences that Redis makes unavoidable. The page docs/differential.md lists them. */
-export type Signal = 'watch' | 'publish' | 'stale'
+export type Signal = 'watch' | 'publish' | 'stale' | 'message' | 'reply' | 'gave up'
+
+/** The number of databases of each server. Programs share the first three. */
+export const DATABASE_COUNT = 256
 
 /** What a step came to. */
 export interface Outcome {
@@ -15,12 +18,27 @@ export interface Outcome {
   readonly issuedBeforeMove: boolean
   /** The switch had begun when the step was answered. */
   readonly settledAfterBegin: boolean
+  /** What had happened to the program's connections when the step was issued, and when it was answered. */
+  readonly before: Mishaps
+  readonly after: Mishaps
 }
 
 /** The run of a program on one side: the outcome of each step that was answered. */
 export interface Trace {
   readonly outcomes: ReadonlyMap<Step, Outcome>
   readonly hasSubscriberMoved: boolean
+  readonly hasPublisherMoved: boolean
+  /** The program's keys at its end, by database and name. */
+  readonly data: Readonly<Record<string, unknown>>
+}
+
+/** A documented difference. */
+export interface Unavoidable {
+  readonly signal: Signal
+  /** Whether the client under test has given the documented signal here. */
+  readonly isSignalled: (subject: Trace, step: Step) => boolean
+  /** What the reference then does in place of `run`, to stay in step. */
+  readonly follow: (side: Side, subject: Trace, step: Step) => unknown
 }
 
 /** One line of a program. */
@@ -29,14 +47,8 @@ export interface Step {
   /** The program waits for this step before it goes on. `'all'` first waits for every earlier step. */
   readonly awaits?: 'itself' | 'all'
   readonly run: (side: Side) => unknown
-  /** The documented difference that this step may show. */
-  readonly unavoidable?: {
-    readonly signal: Signal
-    /** Whether the client under test has given the documented signal here. */
-    readonly isSignalled: (subject: Trace) => boolean
-    /** What the reference then does in place of `run`, to stay in step. */
-    readonly follow: (side: Side, subject: Trace) => unknown
-  }
+  /** The documented differences that this step may show. */
+  readonly unavoidable?: readonly Unavoidable[]
 }
 
 /** A program under construction, and the model of its client's state that decides what may come next. */
@@ -47,21 +59,36 @@ export class Program {
   readonly options: ProgramOptions
   /** The start of every key, channel and script name, which keeps concurrent programs apart. */
   readonly namespace: string
+  /** The server's version, such as 7.0. */
+  readonly version: number
+  /** `undefined` for a planned failover. */
+  readonly fault: FaultKind | undefined
   /** The number of commands beyond one per step, which shrinking reduces. */
   bulk = 0
   db: number
   isClosed = false
-  readonly #version: number
+  readonly #sources = new Set<string>()
   readonly #opened = new Set<string>()
   #moment = 0
   #serial = 0
 
-  constructor(options: ProgramOptions, namespace: string, version: number) {
+  constructor(options: ProgramOptions, namespace: string, version: number, fault?: FaultKind) {
     this.options = options
     this.namespace = namespace
     this.db = options.db
-    this.#version = version
+    this.version = version
+    this.fault = fault
     this.open('redis')
+  }
+
+  /** Whether the fault has not begun yet, or is over. */
+  get isCalm(): boolean {
+    return this.#moment === 0 || MOMENTS[this.#moment] === 'healthy'
+  }
+
+  /** A database that no concurrent program uses. The number in the namespace counts the programs. */
+  get ownDatabase(): number {
+    return 3 + (Number(this.namespace.replace(/\D/g, '')) % (DATABASE_COUNT - 3))
   }
 
   add(step: Step): Step {
@@ -77,15 +104,19 @@ export class Program {
   /** A drawn call on the keys of one connection. */
   call(draw: CallDraw, owner = 'redis', mayBeDiscarded = false): Call {
     const keys = `${this.namespace}${owner}:`
-    return callOf(draw, { keys, version: this.#version, serial: ++this.#serial, mayBeDiscarded })
+    return callOf(draw, { keys, version: this.version, serial: ++this.#serial, mayBeDiscarded, sources: this.#sources })
+  }
+
+  isOpen(name: string): boolean {
+    return this.#opened.has(name)
   }
 
   /** Opens a connection unless it is open. Returns whether it is new. */
-  open(name: string): boolean {
+  open(name: string, opening?: Opening): boolean {
     if (this.#opened.has(name)) return false
     this.#opened.add(name)
-    const text = `${name} = ${name === 'redis' ? 'new Redis(options)' : 'redis.duplicate()'}`
-    this.add({ text, awaits: 'itself', run: (side) => side.open(name) })
+    const text = `${name} = ${name === 'redis' ? 'new Redis(options)' : `redis.duplicate(${opening ? JSON.stringify(opening) : ''})`}`
+    this.add({ text, awaits: 'itself', run: (side) => side.open(name, opening) })
     return true
   }
 

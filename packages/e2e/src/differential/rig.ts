@@ -4,16 +4,19 @@ import { Worker } from 'node:worker_threads'
 import type { Options } from '@switchmaster/client'
 import { Redis } from 'ioredis'
 import type { ClusterNode } from '../cluster/cluster.js'
+import type { ClientPlace } from '../cluster/network.js'
 import type { LocalCluster } from '../drivers/local/cluster.js'
 import { startLocal } from '../drivers/local/start.js'
 import { HarnessError } from '../errors.js'
+import { FOREIGN_SCRIPT } from './calls.js'
 import { type Difference, firstDifference, type Result } from './compare.js'
 import { prepareData, readData } from './data.js'
-import { compile, type Draw } from './draw.js'
-import { type Moment, Progress, type SwitchKind } from './moments.js'
+import { compile, type Draw, type Mode } from './draw.js'
+import { type Caught, inflict } from './faults.js'
+import { type FaultKind, isFault, type Kind, type Moment, Progress, type SwitchKind } from './moments.js'
 import type { OperatorMessage } from './operator.js'
 import { play } from './play.js'
-import type { Program, Signal, Trace } from './program.js'
+import { DATABASE_COUNT, type Program, type Signal, type Trace } from './program.js'
 import { type Encounters, PATIENCE_MS, Reference, type Side, Subject } from './side.js'
 
 /** What one program came to. */
@@ -27,6 +30,13 @@ export interface Verdict {
   readonly signals: readonly Signal[]
 }
 
+/** The programs that have run through one switch or fault. */
+export interface Round {
+  readonly verdicts: readonly Verdict[]
+  /** `undefined` for a planned failover. */
+  readonly caught: Caught | undefined
+}
+
 const FAILOVER_EVENTS: Readonly<Record<string, Moment>> = {
   '+selected-slave': 'stopping',
   '+failover-state-wait-promotion': 'promoted',
@@ -36,6 +46,11 @@ const FAILOVER_EVENTS: Readonly<Record<string, Moment>> = {
 /** The marker of a client with `resend: 'once'`, in any database, with or without the key prefix. */
 const MARKER = /^db\d+ (app:)?switchmaster:once:/
 
+/** The `error` events by which a client reports that a connection has failed. */
+const CONNECTION_FAILED = /\b(ECONNRESET|ECONNREFUSED|EPIPE)\b/
+
+const patience = (): Promise<void> => sleep(PATIENCE_MS, undefined, { ref: false })
+
 const withConnection = async <T>({ host, port }: ClusterNode, use: (redis: Redis) => Promise<T>): Promise<T> => {
   const redis = new Redis({ host, port, protocol: 2, retryStrategy: null })
   try {
@@ -43,6 +58,30 @@ const withConnection = async <T>({ host, port }: ClusterNode, use: (redis: Redis
   } finally {
     redis.disconnect()
   }
+}
+
+/** Waits until every program has done what comes before the switch or fault. */
+const reachStart = async (kind: Kind, servers: LocalCluster, sides: readonly Side[]): Promise<void> => {
+  await Promise.race([Promise.all(sides.map(({ waiting }) => waiting.promise)), patience()])
+  if (kind === 'flush') await servers.command(servers.master, 'SCRIPT', 'FLUSH')
+}
+
+/** Adds the final data of each program to its trace. */
+const withData = async (
+  { master }: LocalCluster,
+  programs: readonly Program[],
+  played: readonly Omit<Trace, 'data'>[],
+): Promise<readonly Trace[]> => {
+  const stored = await withConnection(master, readData)
+  return played.map((trace, index) => {
+    const { namespace, options } = programs[index] as Program
+    // A key of no program at all counts for each of them.
+    const isOwn = (key: string): boolean => key.includes(namespace) || !/p\d+:/.test(key)
+    return {
+      ...trace,
+      data: Object.fromEntries(stored.filter(([key]) => isOwn(key) && !(options.durable && MARKER.test(key)))),
+    }
+  })
 }
 
 /** A cluster whose master is replaced again and again, and a reference server that stays. */
@@ -54,26 +93,29 @@ export class Rig implements AsyncDisposable {
   readonly #version: number
   readonly #address: Options
   readonly #operator: Worker
+  readonly #signal: AbortSignal
   #programs = 0
 
-  private constructor(cluster: LocalCluster, reference: LocalCluster, info: string) {
+  private constructor(cluster: LocalCluster, reference: LocalCluster, info: string, signal: AbortSignal) {
     const field = (name: string): string | undefined => new RegExp(`^${name}:(\\S+)`, 'm').exec(info)?.[1]
     const valkey = field('valkey_version')
     this.server = valkey ? `Valkey ${valkey}` : `Redis ${field('redis_version')}`
     this.#version = Number.parseFloat(field('redis_version') ?? '')
     this.#cluster = cluster
     this.#reference = reference
+    this.#signal = signal
     this.#address = { name: cluster.masterName, sentinels: cluster.sentinels.map(({ host, port }) => ({ host, port })) }
     this.#operator = new Worker(new URL('./operator.js', import.meta.url), { workerData: this.#address })
   }
 
-  static async start(): Promise<Rig> {
-    // No server fails here, so a long down-after only keeps a busy machine from causing a failover of its own.
-    const settings = { downAfterMs: 20_000, config: { 'repl-backlog-size': '32mb' } }
+  static async start(mode: Mode, signal: AbortSignal): Promise<Rig> {
+    // Where no server fails, a long down-after only keeps a busy machine from causing a failover of its own.
+    const settings = { downAfterMs: 20_000, config: { 'repl-backlog-size': '32mb', databases: String(DATABASE_COUNT) } }
+    const failing = { network: 'proxied', downAfterMs: 2000, failoverTimeoutMs: 3000 } as const
     const reference = await startLocal({ ...settings, replicas: 0, sentinels: 1 })
     try {
       const info = String(await reference.command(reference.master, 'INFO', 'server'))
-      return new Rig(await startLocal(settings), reference, info)
+      return new Rig(await startLocal({ ...settings, ...(mode === 'faults' && failing) }), reference, info, signal)
     } catch (error) {
       await reference.close()
       throw error
@@ -85,43 +127,53 @@ export class Rig implements AsyncDisposable {
     return compile(drawn, `p${++this.#programs}:`, this.#version)
   }
 
-  /** Runs programs concurrently through one switch, then on the reference, and compares each with itself. */
-  async run(kind: SwitchKind, draws: readonly Draw[]): Promise<readonly Verdict[]> {
-    const progress = new Progress()
+  /** Runs programs concurrently through one switch or fault, then on the reference, and compares each with itself. */
+  async run(kind: Kind, draws: readonly Draw[]): Promise<Round> {
+    const cluster = this.#cluster
+    const [place, aside] = isFault(kind) ? [await cluster.place('clients'), await cluster.place('bystanders')] : []
+    const [progress, calm] = [new Progress(), new Progress()]
     const runs = draws.map((drawn) => {
       const program = this.compile(drawn)
-      const subject = new Subject(program.options, program.namespace, this.#address, progress)
-      const reference = new Reference(program.options, program.namespace, this.#reference.master.port)
+      const subject = new Subject(program.options, program.namespace, { cluster, progress, aside }, this.#address)
+      const reference = new Reference(program.options, program.namespace, { cluster: this.#reference, progress: calm })
       return { drawn, program, subject, reference }
     })
-    await this.#prepare(runs.map(({ program }) => program))
+    const subjects = runs.map(({ subject }) => subject)
+    const programs = runs.map(({ program }) => program)
+    await this.#prepare(programs)
     try {
-      const patience = (): Promise<void> => sleep(PATIENCE_MS, undefined, { ref: false })
       const deadline = progress.until('healthy').then(patience)
-      const playing = Promise.all(runs.map(({ program, subject }) => play(program, subject, deadline)))
-      await Promise.race([Promise.all(runs.map(({ subject }) => subject.waiting.promise)), patience()])
-      await this.#replaceMaster(kind, progress)
-      const traces = await playing
-      const stored = await withConnection(this.#cluster.master, readData)
-      const data = draws.some(({ mode }) => mode === 'durable') ? stored.filter(([key]) => !MARKER.test(key)) : stored
-      const expected = await Promise.all(
-        runs.map(({ program, reference }, index) => play(program, reference, patience(), traces[index])),
+      const playAll = () => Promise.all(runs.map(({ program, subject }) => play(program, subject, deadline)))
+      const playing = place ? place.run(playAll) : playAll()
+      await reachStart(kind, cluster, subjects)
+      let caught: Caught | undefined
+      if (isFault(kind)) caught = await this.#inflict(kind, place as ClientPlace, subjects, progress)
+      else await this.#replaceMaster(kind, progress)
+      const traces = await withData(cluster, programs, await playing)
+
+      const limit = calm.until('healthy').then(patience)
+      const following = Promise.all(
+        runs.map(({ program, reference }, index) => play(program, reference, limit, traces[index])),
       )
-      const expectedData = await withConnection(this.#reference.master, readData)
-      return runs.map(({ drawn, program, subject, reference }, index) => {
-        const resultOf = (side: Side, trace: Trace, all: typeof data): Result => ({
-          trace,
-          // A key of no program at all counts for each of them.
-          data: Object.fromEntries(all.filter(([key]) => key.includes(program.namespace) || !/p\d+:/.test(key))),
-          errorEvents: side.errors,
-        })
-        const actual = resultOf(subject, traces[index] as Trace, data)
-        const difference = firstDifference(program, actual, resultOf(reference, expected[index] as Trace, expectedData))
-        const signals = program.steps.flatMap(({ unavoidable }) =>
-          unavoidable?.isSignalled(actual.trace) ? [unavoidable.signal] : [],
+      await reachStart(
+        kind,
+        this.#reference,
+        runs.map(({ reference }) => reference),
+      )
+      calm.reach('healthy')
+      const expected = await withData(this.#reference, programs, await following)
+
+      const verdicts = runs.map(({ drawn, program, subject, reference }, index) => {
+        const trace = traces[index] as Trace
+        const errorEvents = subject.errors.filter((error) => !(program.fault && CONNECTION_FAILED.test(error)))
+        const wanted: Result = { trace: expected[index] as Trace, errorEvents: reference.errors }
+        const difference = firstDifference(program, { trace, errorEvents }, wanted)
+        const signals = program.steps.flatMap(
+          (step) => step.unavoidable?.find(({ isSignalled }) => isSignalled(trace, step))?.signal ?? [],
         )
         return { drawn, program, difference, encounters: subject.encounters, cacheHits: subject.cacheHits, signals }
       })
+      return { verdicts, caught }
     } finally {
       await Promise.all(runs.flatMap(({ subject, reference }) => [subject.dispose(), reference.dispose()]))
     }
@@ -139,6 +191,33 @@ export class Rig implements AsyncDisposable {
       return redis.wait(replicas.length, PATIENCE_MS)
     })
     if (reached < replicas.length) throw new HarnessError('TIMED_OUT', 'The replicas did not receive the initial data.')
+    for (const servers of [this.#cluster, this.#reference]) {
+      await Promise.all(servers.nodes.map((node) => servers.command(node, 'SCRIPT', 'LOAD', FOREIGN_SCRIPT)))
+    }
+  }
+
+  async #inflict(
+    kind: FaultKind,
+    place: ClientPlace,
+    subjects: readonly Subject[],
+    progress: Progress,
+  ): Promise<Caught> {
+    const stop = this.#follow(progress)
+    try {
+      const caught = await inflict(kind, { cluster: this.#cluster, place, subjects, progress, signal: this.#signal })
+      progress.reach('healthy')
+      return caught
+    } finally {
+      stop()
+    }
+  }
+
+  /** Lets the sentinels' events drive the progress, until the returned function is called. */
+  #follow(progress: Progress): () => void {
+    return this.#cluster.events.listen((event) => {
+      const moment = event.kind === 'sentinel' ? FAILOVER_EVENTS[event.channel] : undefined
+      if (moment) progress.reach(moment)
+    })
   }
 
   async #replaceMaster(kind: SwitchKind, progress: Progress): Promise<void> {
@@ -163,10 +242,7 @@ export class Rig implements AsyncDisposable {
   async #failOver(progress: Progress): Promise<void> {
     const { events } = this.#cluster
     const since = performance.now()
-    const stop = events.listen((event) => {
-      const moment = event.kind === 'sentinel' ? FAILOVER_EVENTS[event.channel] : undefined
-      if (moment) progress.reach(moment)
-    })
+    const stop = this.#follow(progress)
     try {
       await this.#cluster.failover()
       progress.reach('requested')

@@ -42,7 +42,7 @@ export const shrink = async (rig: Rig, failure: Verdict, limitMs: number, signal
     )
     const chosen = all.filter((_, index) => places.includes(index))
     for (const [text] of chosen) tried.add(text)
-    const verdicts = await rig.run(
+    const { verdicts } = await rig.run(
       failure.drawn.kind,
       chosen.map(([, variant]) => variant),
     )

@@ -2,6 +2,9 @@ import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createPool, type FromOptions, type Options, type Pool, type ReadFrom, Redis } from '@switchmaster/client'
 import { Redis as IORedis } from 'ioredis'
+import type { ClientPlace } from '../cluster/network.js'
+import type { LocalCluster } from '../drivers/local/cluster.js'
+import { until } from '../until.js'
 import { definedScripts } from './calls.js'
 import type { Moment, Progress } from './moments.js'
 
@@ -14,12 +17,40 @@ export interface ProgramOptions {
   readonly lazyConnect: boolean
   readonly enableOfflineQueue: boolean
   readonly readFrom: ReadFrom
-  readonly resend: 'safe' | 'all' | 'none' | 'once'
+  readonly resend?: 'safe' | 'all' | 'none' | 'once'
+  readonly stringNumbers?: boolean
+  readonly replyMapping?: 'legacy' | 'resp3'
   readonly durable?: NonNullable<Options['durable']>
   readonly cache?: NonNullable<Options['cache']>
   /** The client ignores the sentinels' early news, and learns of a switchover when the old master refuses a write. */
   readonly unaware: boolean
 }
+
+/** How a further connection differs from the program's client. */
+export interface Opening {
+  readonly db?: number
+  readonly connectionName?: string
+  /** The reference has no timeout: it follows the client under test. */
+  readonly commandTimeout?: number
+  /** It is plain ioredis on both sides, and no cut reaches it. */
+  readonly isBystander?: boolean
+}
+
+/** How often a program's connections have been closed, and how many of its client's commands were refused. */
+export interface Mishaps {
+  readonly closes: number
+  readonly refusals: number
+}
+
+/** The servers of one side, and the progress of what happens to them. */
+export interface Site {
+  readonly cluster: LocalCluster
+  readonly progress: Progress
+  /** Where the clients connect from that faults must not reach. */
+  readonly aside?: ClientPlace | undefined
+}
+
+type Policy = 'safe' | 'all' | 'none'
 
 /** How long a wait that must not time out may take. */
 export const PATIENCE_MS = 20_000
@@ -30,13 +61,24 @@ export abstract class Side {
   readonly messages: string[] = []
   /** The `error` events of all connections. */
   readonly errors: string[] = []
+  /** Resolves when the program has done all that comes before the switch. */
+  readonly waiting: PromiseWithResolvers<void> = Promise.withResolvers()
+  readonly progress: Progress
   protected readonly connections: Map<string, IORedis> = new Map()
   protected readonly options: ProgramOptions
+  protected readonly site: Site
+  protected closes = 0
   readonly #namespace: string
 
-  constructor(options: ProgramOptions, namespace: string) {
+  constructor(options: ProgramOptions, namespace: string, site: Site) {
     this.options = options
     this.#namespace = namespace
+    this.site = site
+    this.progress = site.progress
+  }
+
+  get mishaps(): Mishaps {
+    return { closes: this.closes, refusals: 0 }
   }
 
   /** The program's client. */
@@ -45,10 +87,11 @@ export abstract class Side {
   }
 
   /** The client, or a duplicate of it, by its name in the program. It is created on first use. */
-  connection(name: string): IORedis {
+  connection(name: string, opening: Opening = {}): IORedis {
     const known = this.connections.get(name)
     if (known) return known
-    const redis = name === 'redis' ? this.create() : this.redis.duplicate()
+    const redis = name === 'redis' ? this.create() : this.duplicate(opening)
+    redis.on('close', () => this.closes++)
     redis.on('error', (error: Error) => this.errors.push(`${name}: ${error.message}`))
     redis.on('message', (_: string, message: string) => this.messages.push(message))
     redis.on('pmessage', (_: string, __: string, message: string) => this.messages.push(message))
@@ -60,47 +103,68 @@ export abstract class Side {
   }
 
   /** Creates a connection. Without an offline queue a program has to wait for it to be ready. */
-  async open(name: string): Promise<void> {
-    const redis = this.connection(name)
+  async open(name: string, opening?: Opening): Promise<void> {
+    const redis = this.connection(name, opening)
     if (this.options.enableOfflineQueue) return
     await (this.options.lazyConnect ? redis.connect() : once(redis, 'ready'))
+  }
+
+  until(moment: Moment): Promise<void> {
+    this.waiting.resolve()
+    return this.progress.until(moment)
+  }
+
+  /** Waits until the master lists the connection with this name as blocked on a key. */
+  async blocked(connectionName: string): Promise<void> {
+    const { cluster } = this.site
+    const line = new RegExp(` name=${connectionName} .* flags=\\w*b.* cmd=(b|xread)`)
+    const isBlocked = async (): Promise<true | undefined> =>
+      line.test(String(await cluster.command(cluster.master, 'CLIENT', 'LIST'))) || undefined
+    await until(isBlocked, { timeoutMs: PATIENCE_MS, everyMs: 5, what: 'the consumer to block' })
+  }
+
+  /** Waits for a reply to PING, which a connection with a `commandTimeout` may have to ask for again. */
+  async roundTrip(name: string): Promise<void> {
+    await until(() => this.connection(name).ping(), { timeoutMs: PATIENCE_MS, what: 'a reply to PING' })
   }
 
   async dispose(): Promise<void> {
     for (const redis of this.connections.values()) redis.disconnect()
   }
 
+  /** Plain ioredis on the current master. Its auto-pipelining lets SELECT, MULTI and pipelines overtake earlier commands, so it stays off. */
+  protected plain({ commandTimeout: _, isBystander, ...own }: Opening = {}): IORedis {
+    const { protocol, db, keyPrefix, lazyConnect, enableOfflineQueue, stringNumbers = false } = this.options
+    const { host, port } = this.site.cluster.master
+    const replyMapping = (this.options.replyMapping ?? 'legacy') as 'legacy'
+    const shared = { protocol, db, keyPrefix, lazyConnect, enableOfflineQueue, stringNumbers, replyMapping }
+    // A bystander connects at once, while it is at its own place.
+    return new IORedis({ host, port, ...shared, ...own, ...(isBystander && { lazyConnect: false }) })
+  }
+
   protected abstract create(): IORedis
+  protected abstract duplicate(opening: Opening): IORedis
+  abstract abortable<T>(reply: Promise<T>, afterMs: number): Promise<T>
   abstract from(name: string, nodes: ReadFrom, options?: FromOptions): object
-  abstract with(resend: Exclude<ProgramOptions['resend'], 'once'>): object
+  abstract with(resend: Policy): object
   abstract durable(): object
   abstract borrow<T>(use: (redis: IORedis) => Promise<T>): Promise<T>
   abstract close(): Promise<void>
-  abstract until(moment: Moment): Promise<void>
   abstract sleep(ms: number): Promise<void>
 }
 
 /** Plain ioredis on a master that never changes. What ioredis lacks is the same command on the same connection. */
 export class Reference extends Side {
-  readonly #port: number
-
-  constructor(options: ProgramOptions, namespace: string, port: number) {
-    super(options, namespace)
-    this.#port = port
+  protected create(): IORedis {
+    return this.plain()
   }
 
-  // The auto-pipelining of ioredis lets SELECT, MULTI and pipelines overtake earlier commands, so it stays off.
-  protected create(): IORedis {
-    const { protocol, db, keyPrefix, lazyConnect, enableOfflineQueue } = this.options
-    return new IORedis({
-      host: '127.0.0.1',
-      port: this.#port,
-      protocol,
-      db,
-      keyPrefix,
-      lazyConnect,
-      enableOfflineQueue,
-    })
+  protected duplicate(opening: Opening): IORedis {
+    return this.plain(opening)
+  }
+
+  abortable<T>(reply: Promise<T>): Promise<T> {
+    return reply
   }
 
   from(name: string): object {
@@ -128,8 +192,6 @@ export class Reference extends Side {
     await this.redis.quit()
   }
 
-  async until(): Promise<void> {}
-
   async sleep(): Promise<void> {}
 }
 
@@ -142,21 +204,26 @@ export interface Encounters {
 
 /** The client under test, on the cluster whose master is replaced. */
 export class Subject extends Side {
-  readonly progress: Progress
-  /** Resolves when the program has done all that comes before the switch. */
-  readonly waiting: PromiseWithResolvers<void> = Promise.withResolvers()
   readonly #settings: Options
   #pool: Pool | undefined
 
-  constructor(options: ProgramOptions, namespace: string, address: Options, progress: Progress) {
-    super(options, namespace)
+  constructor(options: ProgramOptions, namespace: string, site: Site, address: Options) {
+    super(options, namespace, site)
     const { unaware, ...own } = options
     this.#settings = { ...address, ...own, ...(unaware && { failover: { fence: 'off', promote: 'confirmed' } }) }
-    this.progress = progress
   }
 
   get encounters(): Encounters {
-    return sumOf([...this.connections.keys()].map((name) => this.#client(name).stats()))
+    return sumOf(this.#clients.map((redis) => redis.stats()))
+  }
+
+  override get mishaps(): Mishaps {
+    return { closes: this.closes, refusals: this.connections.has('redis') ? this.#client('redis').stats().refused : 0 }
+  }
+
+  /** The commands that the program's client has accepted on its connection, and not answered. */
+  get inFlight(): number {
+    return this.redis.commandQueue.length
   }
 
   get cacheHits(): number {
@@ -172,11 +239,44 @@ export class Subject extends Side {
     return new Redis(this.#settings)
   }
 
+  protected duplicate(opening: Opening): IORedis {
+    const { isBystander, ...own } = opening
+    const { aside } = this.site
+    if (!(isBystander && aside)) return this.redis.duplicate(own)
+    return aside.run(() => this.plain(opening))
+  }
+
+  /**
+   * Ends the connections at the client's end, while the server's end stays open. The subscriber keeps its connection,
+   * because PUBLISH would count both the old and the new one.
+   */
+  dropConnections(): void {
+    const subscriber = this.connections.get('subscriber')
+    for (const redis of this.#clients) if (redis !== subscriber && redis.status === 'ready') redis.stream.destroy()
+  }
+
+  /** Waits until no connection is being opened. A client that stays away shows as a missing reply. */
+  async reconnected(): Promise<void> {
+    const isDone = (): true | undefined =>
+      this.#clients.every(({ status }) => status === 'ready' || status === 'wait' || status === 'end') || undefined
+    await until(isDone, { timeoutMs: PATIENCE_MS, everyMs: 2, what: 'the clients to reconnect' }).catch(() => {})
+  }
+
+  /** Waits until the subscriber, if there is one, has its subscriptions back. */
+  async resubscribed(): Promise<void> {
+    const answered = this.connections.get('subscriber')?.ping()
+    await Promise.race([answered?.catch(() => {}), sleep(PATIENCE_MS, undefined, { ref: false })])
+  }
+
+  abortable<T>(reply: Promise<T>, afterMs: number): Promise<T> {
+    return this.#client('redis').abortable(reply, afterMs === 0 ? AbortSignal.abort() : AbortSignal.timeout(afterMs))
+  }
+
   from(name: string, nodes: ReadFrom, options?: FromOptions): object {
     return this.#client(name).from(nodes, options)
   }
 
-  with(resend: Exclude<ProgramOptions['resend'], 'once'>): object {
+  with(resend: Policy): object {
     return this.#client('redis').with({ resend })
   }
 
@@ -198,11 +298,6 @@ export class Subject extends Side {
     return this.#client('redis').close({ drainMs: PATIENCE_MS })
   }
 
-  until(moment: Moment): Promise<void> {
-    this.waiting.resolve()
-    return this.progress.until(moment)
-  }
-
   sleep(ms: number): Promise<void> {
     return sleep(ms)
   }
@@ -211,6 +306,10 @@ export class Subject extends Side {
     await super.dispose()
     // A pool with a connection that hangs never closes, and the hang is already reported as a missing reply.
     void this.#pool?.close()
+  }
+
+  get #clients(): readonly Redis[] {
+    return [...this.connections.values()].filter((redis) => redis instanceof Redis)
   }
 
   #client(name: string): Redis {

@@ -13,12 +13,16 @@ const outcome = (value: unknown, more: Partial<Outcome> = {}): Outcome => ({
   issuedBeforeEnd: true,
   issuedBeforeMove: true,
   settledAfterBegin: true,
+  before: { closes: 0, refusals: 0 },
+  after: { closes: 1, refusals: 0 },
   ...more,
 })
 
 const traceOf = ({ steps }: Program, each: Outcome, hasSubscriberMoved = true) => ({
   outcomes: new Map(steps.map((step) => [step, each])),
   hasSubscriberMoved,
+  hasPublisherMoved: false,
+  data: { 'db0 key': 'a' },
 })
 
 describe('a seed', () => {
@@ -43,11 +47,9 @@ describe('a seed', () => {
 
 describe('the comparison', () => {
   const program = programOf(1)
-  const resultOf = (value: unknown, more = {}) => ({
-    trace: traceOf(program, outcome(value)),
-    data: { 'db0 key': 'a' },
-    errorEvents: [],
-    ...more,
+  const resultOf = (value: unknown, trace = {}, errorEvents: string[] = []) => ({
+    trace: { ...traceOf(program, outcome(value)), ...trace },
+    errorEvents,
   })
 
   it('takes errors with the same name and message for equal', () => {
@@ -58,10 +60,10 @@ describe('the comparison', () => {
     ['a number for a string', resultOf([0, 1]), 'reply[1]'],
     ['a Buffer for a string', resultOf([0, Buffer.from('1')]), 'reply[1]'],
     ['an error for a reply', resultOf([0, new Error('1')]), 'reply[1]'],
-    ['a missing reply', resultOf([0, '1'], { trace: { outcomes: new Map() } }), 'reply'],
+    ['a missing reply', resultOf([0, '1'], { outcomes: new Map() }), 'reply'],
     ['a key in another database', resultOf([0, '1'], { data: { 'db1 key': 'a' } }), 'data[db0 key]'],
     ['an extra key', resultOf([0, '1'], { data: { 'db0 key': 'a', 'db2 key': 'a' } }), 'data[db2 key]'],
-    ['an error event', resultOf([0, '1'], { errorEvents: ['redis: lost'] }), 'error events'],
+    ['an error event', resultOf([0, '1'], {}, ['redis: lost']), 'error events'],
   ])('finds %s', (_, subject, where) => {
     expect(firstDifference(program, subject, resultOf([0, '1']))?.where).toBe(where)
   })
@@ -69,9 +71,10 @@ describe('the comparison', () => {
 
 describe('an unavoidable difference', () => {
   const isAccepted = (signal: string, each: Outcome, hasSubscriberMoved = true) => {
-    const has = (step: Step) => step.unavoidable?.signal === signal
+    const has = (step: Step) => step.unavoidable?.[0]?.signal === signal
     const program = programs.find(({ steps }) => steps.some(has)) as Program
-    return program.steps.find(has)?.unavoidable?.isSignalled(traceOf(program, each, hasSubscriberMoved))
+    const step = program.steps.find(has) as Step
+    return step.unavoidable?.[0]?.isSignalled(traceOf(program, each, hasSubscriberMoved), step)
   }
 
   it('is accepted for an EXEC only if it returns null and its WATCH spans the switch', () => {

@@ -1,0 +1,221 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { ClusterNode } from '../cluster/cluster.js'
+import { published } from '../cluster/events.js'
+import type { ClientPlace } from '../cluster/network.js'
+import type { LocalCluster } from '../drivers/local/cluster.js'
+import { settle } from '../explore/faults/settle.js'
+import type { FaultKind, Moment, Progress } from './moments.js'
+import type { Subject } from './side.js'
+
+/** What a fault is inflicted on. All clients under test are at `place`. */
+export interface Scene {
+  readonly cluster: LocalCluster
+  readonly place: ClientPlace
+  readonly subjects: readonly Subject[]
+  readonly progress: Progress
+  readonly signal: AbortSignal
+}
+
+/** What a fault has caught, as the harness sees it. */
+export interface Caught {
+  /** Commands of the programs' main connections that had no reply when the fault struck. */
+  inFlight: number
+  /** Changes that the master made while its replies were being lost. */
+  unanswered: number
+  /** Connections whose requests reached the master after their replacement was ready. */
+  late: number
+  /** Commands that the master refused. */
+  refused: number
+}
+
+type Inflict = (scene: Scene, caught: Caught) => Promise<void>
+
+const DURING: readonly Moment[] = ['requested', 'stopping', 'promoted', 'released']
+
+/** How long a request is delayed: several times as long as a client takes to reconnect. */
+const LATE_MS = 500
+
+/** The periods in which the master refuses writes. One outlasts `failover.fenceTimeoutMs`. */
+const REFUSALS_MS = [30, 2300, 100, 30]
+
+/** The network runs in this process, so on a busy event loop only turns of the loop, and not time, move the bytes. */
+const turns = async (least: number, most = least): Promise<void> => {
+  for (let left = least + Math.floor(Math.random() * (most - least + 1)); left > 0; left--) await sleep(3)
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0)
+
+const countIn = async ({ cluster }: Scene, node: ClusterNode, section: string, field: RegExp): Promise<number> =>
+  Number(field.exec(String(await cluster.command(node, 'INFO', section)))?.[1] ?? 0)
+
+/** Withholds the master's replies. The returned function counts what that has caught so far. */
+const withholdReplies = async (scene: Scene, caught: Caught): Promise<() => Promise<void>> => {
+  const { cluster, place, subjects } = scene
+  const { master } = cluster
+  const changes = (): Promise<number> => countIn(scene, master, 'persistence', /rdb_changes_since_last_save:(\d+)/)
+  await cluster.isolate(master, { from: place, direction: 'out' })
+  const before = await changes()
+  return async () => {
+    caught.unanswered += Math.max(0, (await changes()) - before)
+    caught.inFlight += sum(subjects.map(({ inFlight }) => inFlight))
+  }
+}
+
+/**
+ * The last moments of a master. Its replies and its replication stream stop at different times, as when its host fails
+ * with bytes in its buffers, so a write can be in any state: replicated or not, and answered or not.
+ */
+const fade = async (scene: Scene, caught: Caught): Promise<void> => {
+  const { cluster, progress } = scene
+  const { master, replicas } = cluster
+  const stall = (from: readonly ClusterNode[]): Promise<unknown> => cluster.isolate(master, { from, direction: 'out' })
+  const isReplicationFirst = Math.random() < 0.5
+  if (isReplicationFirst) await stall(Math.random() < 0.5 ? replicas : replicas.slice(1))
+  const early = isReplicationFirst ? undefined : await withholdReplies(scene, caught)
+  progress.reach('requested')
+  await turns(4, 10)
+  const count = early ?? (await withholdReplies(scene, caught))
+  if (!isReplicationFirst && Math.random() < 0.5) await stall(replicas)
+  progress.reach('stopping')
+  await turns(4, 10)
+  await count()
+}
+
+/** A fault of the master, which `strike` begins. The function that it returns ends it after the sentinels' `event`. */
+const outage =
+  (strike: (scene: Scene, master: ClusterNode) => Promise<() => unknown>, event = '+switch-master'): Inflict =>
+  async (scene, caught) => {
+    const { cluster, signal } = scene
+    const [{ master }, since] = [cluster, performance.now()]
+    await fade(scene, caught)
+    const end = await strike(scene, master)
+    await cluster.events.waitFor(published(event), { since, timeoutMs: 60_000, signal })
+    await end()
+    await cluster.heal()
+  }
+
+const kill = outage(async ({ cluster, place }, master) => {
+  await cluster.kill(master)
+  await cluster.reset(master, [place, ...cluster.nodes])
+  await cluster.heal()
+  return () => cluster.start(master)
+})
+
+const freezeUntil = (event?: string): Inflict =>
+  outage(async ({ cluster }, master) => {
+    await cluster.pause(master)
+    return () => cluster.resume(master)
+  }, event)
+
+/** Separates the master from the other servers. The clients are on one side, or reach both. */
+const partition = (clients: 'majority' | 'minority' | 'both'): Inflict =>
+  outage(async ({ cluster, place }, master) => {
+    const others = [...cluster.replicas, ...cluster.sentinels]
+    // The old master must not send what it has withheld from its replicas between these calls.
+    await Promise.all([
+      ...(clients === 'majority' ? [] : [cluster.heal()]),
+      cluster.isolate(clients === 'minority' ? [master, place] : master, clients === 'both' ? { from: others } : {}),
+    ])
+    return () => sleep(300)
+  })
+
+const reconnected = ({ subjects }: Scene): Promise<unknown> => Promise.all(subjects.map((each) => each.reconnected()))
+
+/** Cuts the clients' connections twice per moment. The second cut meets the recovery from the first. */
+const cut: Inflict = async (scene, caught) => {
+  const { cluster, place, progress } = scene
+  for (const moment of DURING.flatMap((each) => [each, each])) {
+    const count = await withholdReplies(scene, caught)
+    progress.reach(moment)
+    await turns(3, 8)
+    await count()
+    await cluster.reset(place, cluster.master)
+    await cluster.heal()
+    await turns(2)
+    await reconnected(scene)
+    await turns(0, 4)
+  }
+}
+
+/** The clients lose their connections while the network still holds their requests, and delivers them after the retry. */
+const delay: Inflict = async (scene, caught) => {
+  const { cluster, place, subjects, progress } = scene
+  for (const moment of DURING) {
+    await cluster.delay(place, cluster.master, LATE_MS)
+    const delivered = sleep(LATE_MS, false)
+    progress.reach(moment)
+    await turns(3, 8)
+    await cluster.heal()
+    const waiting = subjects.filter(({ inFlight }) => inFlight > 0)
+    caught.inFlight += sum(waiting.map(({ inFlight }) => inFlight))
+    for (const subject of subjects) subject.dropConnections()
+    const overdue = sleep(LATE_MS)
+    await turns(2)
+    const isBack = waiting.map((subject) => Promise.race([subject.reconnected().then(() => true), delivered]))
+    caught.late += (await Promise.all(isBack)).filter(Boolean).length
+    await overdue
+    await reconnected(scene)
+  }
+}
+
+const refuse: Inflict = async (scene, caught) => {
+  const { cluster, subjects, progress } = scene
+  const { master, nodes } = cluster
+  const refusals = (): Promise<number> => countIn(scene, master, 'errorstats', /errorstat_NOREPLICAS:count=(\d+)/)
+  const require = (replicas: number): Promise<unknown> =>
+    cluster.command(master, 'CONFIG', 'SET', 'min-replicas-to-write', replicas)
+  const before = await refusals()
+  for (const [index, moment] of DURING.entries()) {
+    // The refusals begin in the middle of the commands of this moment, or before them.
+    const refusing = require(nodes.length)
+    if (Math.random() < 0.5) await refusing
+    progress.reach(moment)
+    await Promise.all([refusing, turns(4), sleep(REFUSALS_MS[index])])
+    caught.inFlight += sum(subjects.map(({ inFlight }) => inFlight))
+    await require(0)
+    await turns(0, 20)
+  }
+  caught.refused += (await refusals()) - before
+}
+
+interface Fault {
+  /** Completes "seed 1 differs through ...". */
+  readonly title: string
+  readonly inflict: Inflict
+  /** The count without which a run through this fault proves nothing. */
+  readonly proof: keyof Caught
+}
+
+/** Every fault, by its kind. */
+export const FAULTS: Readonly<Record<FaultKind, Fault>> = {
+  kill: { title: 'a kill of the master', inflict: kill, proof: 'unanswered' },
+  freeze: { title: 'a freeze of the master', inflict: freezeUntil(), proof: 'unanswered' },
+  stall: { title: 'a freeze that ends as the failover begins', inflict: freezeUntil('+odown'), proof: 'unanswered' },
+  partition: { title: 'a partition of the master', inflict: partition('majority'), proof: 'unanswered' },
+  minority: { title: 'a partition of the master and its clients', inflict: partition('minority'), proof: 'unanswered' },
+  split: { title: 'a partition between the servers', inflict: partition('both'), proof: 'unanswered' },
+  cut: { title: 'cuts that lose replies', inflict: cut, proof: 'unanswered' },
+  flush: { title: 'SCRIPT FLUSH and cuts that lose replies', inflict: cut, proof: 'unanswered' },
+  delay: { title: 'requests that arrive after their retry', inflict: delay, proof: 'late' },
+  refusal: { title: 'refused writes', inflict: refuse, proof: 'refused' },
+}
+
+/** The totals of several faults. */
+export const totalOf = (all: readonly Caught[]): Caught => ({
+  inFlight: sum(all.map(({ inFlight }) => inFlight)),
+  unanswered: sum(all.map(({ unanswered }) => unanswered)),
+  late: sum(all.map(({ late }) => late)),
+  refused: sum(all.map(({ refused }) => refused)),
+})
+
+/** Inflicts one fault, and waits until the cluster and the clients have recovered. */
+export const inflict = async (kind: FaultKind, scene: Scene): Promise<Caught> => {
+  const { cluster, subjects, progress, signal } = scene
+  const caught = totalOf([])
+  await FAULTS[kind].inflict(scene, caught)
+  progress.reach('released')
+  await settle({ cluster, over: signal })
+  await reconnected(scene)
+  await Promise.all(subjects.map((subject) => subject.resubscribed()))
+  return caught
+}
