@@ -33,6 +33,23 @@ export const killMaster = async (
   await settle({ cluster, over: signal })
 }
 
+/** Loses the master's replies for a moment, and then resets the connections. Resolves with `inFlight()` at that time. */
+export const cutConnections = async (
+  cluster: LocalCluster,
+  clients: Endpoints,
+  inFlight: () => number,
+  signal: AbortSignal,
+): Promise<number> => {
+  await sleep(5 + Math.random() * 20, undefined, { signal })
+  const { master } = cluster
+  const heal = await cluster.isolate(master, { from: clients, direction: 'out' })
+  await sleep(30, undefined, { signal })
+  const caught = inFlight()
+  await cluster.reset(master, clients)
+  heal()
+  return caught
+}
+
 /** Cuts off a side that includes the master until it has been replaced, and waits until every replica is in sync. */
 export const partition = async (
   cluster: LocalCluster,
