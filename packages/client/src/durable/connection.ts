@@ -1,22 +1,19 @@
 import type { Redis as IORedis } from 'ioredis'
 import { type Clock, nextTick } from '../base/clock.js'
-import { type Backoff, backoffMs } from '../base/reconnect-delay.js'
-import { sleep } from '../base/sleep.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import { closeClient } from '../connection/goodbye.js'
 import type { Authentication } from '../credentials/authentication.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import { isReplyError, ownCommand } from '../ioredis/command.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
 import { borrowScript, commandsThrough } from '../ioredis/views.js'
 import type { WritesLostEvent } from '../loss/report.js'
 import type { Options } from '../options/types.js'
-import { abilitiesOf, serverOf, versionInHello } from '../server/description.js'
-import { parseInfo } from '../server/info.js'
-import { acknowledgedOffsets, parseReplication } from '../server/replication.js'
+import { serverOf } from '../server/description.js'
 import type { Session } from '../session/session.js'
 import type { Topology } from '../topology/topology.js'
+import type { ReplicaCounter } from './replica-counter.js'
 import type { WaitResult } from './verdict.js'
+import { type Demand, Waiter } from './waiter.js'
 
 /** A client, as far as it is used here. */
 export interface Connection {
@@ -56,15 +53,15 @@ export class WaitConnection {
   readonly commands: object
   readonly #parent: Connection
   readonly #clock: Clock
-  readonly #counter: ReplicaCounter
+  readonly #waiter: Waiter
   #next = new Map<string, Round>()
   #isWaiting = false
   #database = 0
 
-  constructor({ parent, duplicate, onWritesLost }: DurableParts, clock: Clock) {
+  constructor({ parent, duplicate, onWritesLost }: DurableParts, counter: ReplicaCounter, clock: Clock) {
     this.#parent = parent
     this.#clock = clock
-    this.#counter = new ReplicaCounter(clock)
+    this.#waiter = new Waiter(counter, clock)
     const { username, password, connectionName } = parent.redis.options
     this.connection = duplicate({
       lazyConnect: false,
@@ -138,90 +135,12 @@ export class WaitConnection {
       resolve({ type: 'failed', cause, isConnectionLost })
     }
     const cancel = this.#clock.after(ms, () => failed(new Error(`no reply to WAIT within ${ms} ms`)))
-    this.#counter.count(redis, demand).then((replicas) => {
+    this.#waiter.wait(redis, demand).then((count) => {
       // A connection to a replaced master stays open until it has answered what it was sent.
       const isReplaced = connector?.leadsTo === 'wrong'
-      resolve(isReplaced ? { type: 'replaced' } : { type: 'counted', replicas, server: serverOf(redis.socket) })
+      resolve(isReplaced ? { type: 'replaced' } : { type: 'counted', count, server: serverOf(redis.socket) })
     }, failed)
     await promise
     cancel()
   }
 }
-
-/** How many replicas are required, and how long they may take. */
-export interface Demand {
-  readonly replicas: number
-  readonly timeoutMs: number
-}
-
-const CHANNEL = '__switchmaster__:durable'
-const MORE_THAN_ANY_CLUSTER = 1_000_000
-const POLL_BACKOFF: Backoff = { firstMs: 2, maxMs: 50 }
-
-/**
- * Counts the replicas that hold everything the master has now, whichever connection wrote it.
- *
- * | method | for | how |
- * |---|---|---|
- * | `wait` | Redis before 7.2 | WAIT covers the master's offset as of the connection's last command. |
- * | `publish` | later servers | WAIT covers only what the connection has propagated, so it publishes an empty message. |
- * | `poll` | the same, for a user who may not publish | INFO lists the offset that each replica has acknowledged. |
- */
-class ReplicaCounter {
-  readonly #clock: Clock
-  #method: 'wait' | 'publish' | 'poll' = 'wait'
-  /** The connection whose server is known to be older than 7.2: there PING, which is cheaper, stands in for HELLO. */
-  #oldServer: unknown
-
-  constructor(clock: Clock) {
-    this.#clock = clock
-  }
-
-  /** Rejects where a command fails, or where the commands were answered on different connections. */
-  async count(redis: Adapter, demand: Demand): Promise<number> {
-    const method = this.#method
-    if (method === 'poll') return this.#poll(redis, demand)
-    const isKnown = method === 'wait' && this.#oldServer !== undefined && this.#oldServer === redis.socket
-    let markedOn: unknown
-    const marker = redis.send(
-      method === 'wait' ? ownCommand(isKnown ? 'ping' : 'hello') : ownCommand('publish', [CHANNEL, '']),
-    )
-    const wait = redis.send(ownCommand('wait', [demand.replicas, demand.timeoutMs]))
-    marker.then(
-      (reply) => {
-        markedOn = redis.socket
-        if (method !== 'wait' || isKnown) return
-        if (abilitiesOf(versionInHello(reply)).waitCoversAllWrites) this.#oldServer = markedOn
-        else this.#method = 'publish'
-      },
-      (error: unknown) => {
-        if (method === 'wait' && isReplyError(error)) this.#method = 'publish'
-        else if (/^(?:NOPERM|ERR unknown command)/.test((error as Error).message)) this.#method = 'poll'
-      },
-    )
-    const replicas = Number(await wait)
-    const hasMoved = isKnown && this.#oldServer !== redis.socket
-    if (this.#method !== method || hasMoved) return this.count(redis, demand)
-    if (markedOn !== redis.socket) throw connectionChanged()
-    return replicas
-  }
-
-  async #poll(redis: Adapter, { replicas, timeoutMs }: Demand): Promise<number> {
-    const deadline = this.#clock.now() + timeoutMs
-    const ask = async () => String(await redis.send(ownCommand('info', ['replication'])))
-    let info = await ask()
-    const { socket } = redis
-    const { offset } = parseReplication(info)
-    for (let attempt = 0; ; attempt++) {
-      const count = acknowledgedOffsets(parseInfo(info)).filter((at) => at >= offset).length
-      if (count >= replicas || this.#clock.now() >= deadline) return count
-      // Replicas acknowledge once a second, unless a WAIT that cannot be satisfied makes the master ask them.
-      void redis.send(ownCommand('wait', [MORE_THAN_ANY_CLUSTER, 1]))
-      await sleep(this.#clock, backoffMs(POLL_BACKOFF, attempt))
-      info = await ask()
-      if (redis.socket !== socket) throw connectionChanged()
-    }
-  }
-}
-
-const connectionChanged = (): Error => new Error('the connection was lost')

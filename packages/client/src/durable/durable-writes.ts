@@ -1,5 +1,6 @@
 import { sameAddress } from '../base/address.js'
 import { type Clock, nextTick, systemClock } from '../base/clock.js'
+import { SwitchmasterError } from '../base/errors.js'
 import { blockingMs, blocks } from '../commands/blocking.js'
 import { type Adapter, connectionClosed } from '../ioredis/adapter.js'
 import { ownCommand } from '../ioredis/command.js'
@@ -10,10 +11,11 @@ import { serverOf } from '../server/description.js'
 import { type HistoryPoint, parseReplication } from '../server/replication.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
-import { type Connection, type Demand, type DurableParts, WaitConnection } from './connection.js'
+import { type Connection, type DurableParts, WaitConnection } from './connection.js'
 import { notReached } from './errors.js'
-import { RequiredReplicas } from './required-replicas.js'
+import { ReplicaCounter } from './replica-counter.js'
 import { type ExecutedWrite, judge, type WaitResult } from './verdict.js'
+import type { Demand } from './waiter.js'
 
 /** A WAIT that fails, or is cut short by a failover, is sent again, but not for ever. */
 const MAX_WAITS = 3
@@ -30,7 +32,7 @@ const call = (commands: object, name: string, args: readonly unknown[]): Promise
  */
 export class DurableWrites implements SideConnections {
   readonly parent: Connection
-  readonly required: RequiredReplicas
+  readonly replicas: ReplicaCounter
   readonly #parts: DurableParts
   readonly #session: Session
   readonly #clock: Clock
@@ -50,7 +52,7 @@ export class DurableWrites implements SideConnections {
     this.#parts = parts
     this.#session = session
     this.#clock = clock
-    this.required = new RequiredReplicas(connector?.watch, clock)
+    this.replicas = new ReplicaCounter(connector, clock)
     this.#main = commandsThrough(client, (command) =>
       client.sendCommand(Object.assign(command, { isRouted: true }) as never),
     )
@@ -72,11 +74,7 @@ export class DurableWrites implements SideConnections {
   }
 
   /** Calls a method of the client, and resolves with its reply once enough replicas hold the state that it describes. */
-  async execute(
-    name: string,
-    args: readonly unknown[],
-    demand: { readonly replicas: ReplicaCount; readonly timeoutMs: number },
-  ): Promise<unknown> {
+  async execute(name: string, args: readonly unknown[], demand: Demand): Promise<unknown> {
     this.#pending++
     try {
       // The second connection is opened while the write is under way.
@@ -84,16 +82,23 @@ export class DurableWrites implements SideConnections {
       const { redis } = isDiverted ? (this.#connection as WaitConnection).connection : this.parent
       const write = isDiverted ? this.#divert(name, args) : call(this.#main, name, args)
       const probe = isDiverted ? undefined : this.#joinProbe()
-      const reply = await write
-      // The replicas are known only once there is a master.
-      const replicas = this.required.for(demand.replicas)
-      const durable = resolveDurable((this.parent.redis.options as Options).durable)
-      const isConfirmed = durable && this.required.for(durable.replicas) >= replicas
-      if (!isConfirmed) await this.#confirm(redis, probe, { ...demand, replicas }, reply)
-      return reply
+      const reply = await write.catch((error: unknown) => {
+        // "Executed" tells the caller not to repeat the write, which is right only once the replicas have it.
+        if (!(error instanceof SwitchmasterError && error.outcome === 'executed')) throw error
+      })
+      if (!this.#isCoveredByOption(demand.replicas)) await this.#confirm(redis, probe, demand, reply)
+      return await write
     } finally {
       this.#pending--
     }
+  }
+
+  /** Whether the option `durable` has certainly waited for this many replicas already. */
+  #isCoveredByOption(count: ReplicaCount): boolean {
+    const option = resolveDurable((this.parent.redis.options as Options).durable)?.replicas
+    if (option === undefined) return false
+    if (typeof count === 'number') return this.replicas.available(option).required >= count
+    return option === count || option === 'all'
   }
 
   /** Whether the main connection would only queue the write in MULTI, reject it, or block it for long. */
@@ -121,7 +126,7 @@ export class DurableWrites implements SideConnections {
   #connect(): WaitConnection | undefined {
     if (this.#session.shutdown.state === 'closed') return undefined
     if (!this.#connection || this.#connection.connection.redis.status === 'end')
-      this.#connection = new WaitConnection(this.#parts, this.#clock)
+      this.#connection = new WaitConnection(this.#parts, this.replicas, this.#clock)
     return this.#connection
   }
 
@@ -156,20 +161,25 @@ export class DurableWrites implements SideConnections {
     const backup = !probe?.wasSent || this.#isFailingOver({ server }) ? this.#joinBackupProbe() : undefined
     const points = [probe?.after(socket), backup?.after(socket)]
     const point = () => points[0]?.() ?? points[1]?.()
-    const verdictOn = (result: WaitResult, asked: number) => {
+    const verdictOn = (result: WaitResult) => {
       const write: ExecutedWrite = { server, point, isConnectionIntact: !socket?.destroyed || !this.#session.isOpen }
-      return judge(write, result, asked, this.#isFailingOver(write))
+      return judge(write, result, this.#isFailingOver(write))
     }
     for (let waits = 1; ; waits++) {
       const result = await this.#wait(demand)
       // WAIT 0 answers at once. It shows whether a new master has the write, and whether a lost connection was a failover.
       const isInDoubt = result.type === 'replaced' || (result.type === 'failed' && result.isConnectionLost)
-      const check = isInDoubt ? verdictOn(await this.#wait({ replicas: 0, timeoutMs }), 0) : undefined
-      const verdict = check?.type === 'unknown' ? check : verdictOn(result, replicas)
+      const check = isInDoubt ? verdictOn(await this.#wait({ replicas: 0, timeoutMs })) : undefined
+      const verdict = check?.type === 'unknown' ? check : verdictOn(result)
       if (verdict.type === 'reached') return
-      if (verdict.type === 'missed') throw notReached(replicas, timeoutMs, verdict.replicas, { reply })
-      const isHopeless = verdict.type === 'unknown' || waits === MAX_WAITS
-      if (isHopeless) throw notReached(replicas, timeoutMs, undefined, { cause: verdict.cause, reply })
+      if (verdict.type === 'missed') {
+        const { required, reached, reason } = verdict.count
+        throw notReached(required, timeoutMs, reached, { reason, reply })
+      }
+      if (verdict.type === 'unknown' || waits === MAX_WAITS) {
+        const { required } = this.replicas.available(replicas)
+        throw notReached(required, timeoutMs, undefined, { cause: verdict.cause, reply })
+      }
     }
   }
 

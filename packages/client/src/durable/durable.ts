@@ -5,7 +5,6 @@ import { type ConnectionCommand, specOf } from '../commands/spec.js'
 import { commandView, type Method } from '../ioredis/views.js'
 import { type ReplicaCount, replicaCount } from '../options/once.js'
 import { show } from '../options/show.js'
-import { mayBeUp } from '../sentinels/replica-health.js'
 import type { DurableWrites } from './durable-writes.js'
 import { DurabilityError, notEnough } from './errors.js'
 
@@ -97,9 +96,7 @@ const execute = async (
 
 /** What the sentinels know, where there are any: the server would let the write happen and wait in vain. */
 const refuseTooMany = (writes: DurableWrites, demand: DurableOptions): void => {
-  const { topology } = writes.parent
-  if (topology.master === undefined) return
-  const replicas = writes.required.for(demand.replicas)
-  const available = topology.replicas.filter(mayBeUp).length
-  if (available < replicas) throw notEnough(replicas, available)
+  if (writes.parent.topology.master === undefined) return
+  const { required, reached, reason } = writes.replicas.available(demand.replicas)
+  if (reached < required) throw notEnough(required, reached, reason)
 }

@@ -1,36 +1,121 @@
+import { type Address, sameAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { ReplicaCount } from '../options/once.js'
-import { RequiredReplicas } from './required-replicas.js'
+import { type ConnectedReplica, type MasterRole, parseMasterRole } from '../server/replication.js'
+import type { KnownReplica } from '../topology/known-replicas.js'
+import { type Count, countReplicas, replicasFor } from './count.js'
+import { selfReportOf, URGENT_AGE_MS, USUAL_AGE_MS } from './self-reports.js'
+import { type Standing, standingsOf } from './standing.js'
 
-/** A write is durable if `reached` is at least `required`. */
-export interface Count {
-  readonly required: number
-  readonly reached: number
-  /** For an error message: why a replica does not count, or why more are required than were asked for. */
-  readonly reason?: string | undefined
-}
+export type { Count }
 
 /** One attempt to confirm everything that a connection has written. */
 export interface Round {
   readonly commands: readonly (readonly string[])[]
-  /** Takes one reply for each command, and returns the server's error if the replicas could not be counted. */
-  read(replies: readonly unknown[]): Count | Error
+  /**
+   * Takes one reply for each command, and returns the server's error if the replicas could not be counted. `offset` covers
+   * the writes.
+   */
+  read(replies: readonly unknown[]): (Count & { readonly offset?: number }) | Error
 }
 
-/** Counts the replicas that have the writes of one connection. */
+/** A WAIT for more replicas than are required may ask for too many, so it is kept short. */
+const EXTRA_WAIT_MS = 100
+
+const ROLE = ['role']
+
+let hasWarned = false
+
+const warnWithoutRole = (): void => {
+  if (hasWarned) return
+  hasWarned = true
+  process.emitWarning(
+    'Durable writes also count replicas that Sentinel cannot promote, because this Redis user may not call ROLE. Grant +role.',
+    { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_REPLICAS_NOT_IDENTIFIED' },
+  )
+}
+
+/**
+ * The lowest offset that is known to cover the writes. WAIT does not say which replicas it has counted, but they are those
+ * that have acknowledged the most, unless one of them has lost its link in the meantime.
+ */
+export const offsetOfWrites = (before: MasterRole, waited: number, after: MasterRole): number => {
+  const isStillLinked = ({ address, offset }: ConnectedReplica): boolean =>
+    after.replicas.some((replica) => replica.offset >= offset && sameAddress(replica.address, address))
+  const last = after.replicas.toSorted((a, b) => b.offset - a.offset)[waited - 1]
+  return last && before.replicas.every(isStillLinked) ? Math.min(before.offset, last.offset) : before.offset
+}
+
+/** Counts the replicas that have the writes of one connection. Without sentinels, every replica counts. */
 export class ReplicaCounter {
-  readonly #required: RequiredReplicas
+  readonly #connector: TopologyConnector | undefined
+  readonly #clock: Clock
+  /** For each count whose last round fell short, how many replicas of any kind had acknowledged. */
+  readonly #shortAt = new Map<ReplicaCount, number>()
+  #mayCallRole = true
 
   constructor(connector: TopologyConnector | undefined, clock: Clock) {
-    this.#required = new RequiredReplicas(connector?.watch, clock)
+    this.#connector = connector
+    this.#clock = clock
   }
 
-  round(count: ReplicaCount, timeoutMs: number): Round {
-    const required = this.#required.for(count)
-    return {
-      commands: [['wait', String(required), String(timeoutMs)]],
-      read: ([reply]) => (reply instanceof Error ? reply : { required, reached: Number(reply) }),
+  /** How many of the replicas that the sentinels know are required, and how many are up and would count. */
+  available(count: ReplicaCount): Count {
+    const replicas = standingsOf(this.#known, [], () => undefined)
+    return countReplicas(count, replicas, ({ isDown }) => !isDown, false)
+  }
+
+  /** `offset` is that of an earlier round for the same writes. Without it, each round also waits for other clients' writes. */
+  round(count: ReplicaCount, timeoutMs: number, offset: number = Number.POSITIVE_INFINITY): Round {
+    const isIdentifying = this.#connector !== undefined && this.#mayCallRole && count !== 0
+    // A replica whose priority is unknown may turn out not to be required.
+    const known = isIdentifying ? this.#known.filter(({ priority }) => priority !== undefined) : this.#known
+    const least = replicasFor(count, known)
+    const unidentified = (reply: unknown): Count | Error =>
+      reply instanceof Error ? reply : { required: replicasFor(count, this.#known), reached: Number(reply) }
+    if (!isIdentifying) {
+      return { commands: [['wait', `${least}`, `${timeoutMs}`]], read: ([reply]) => unidentified(reply) }
     }
+    // The replicas that were too few would satisfy the same WAIT again at once.
+    const wanted = Math.max(least, (this.#shortAt.get(count) ?? 0) + 1)
+    const ms = wanted > least ? Math.min(timeoutMs, EXTRA_WAIT_MS) : timeoutMs
+    return {
+      commands: [ROLE, ['wait', `${wanted}`, `${ms}`], ROLE],
+      read: ([first, waited, second]) => {
+        if (waited instanceof Error) return waited
+        const error = first instanceof Error ? first : second
+        if (error instanceof Error) return this.#isRoleDenied(error) ? unidentified(waited) : error
+        const [before, after] = [parseMasterRole(first), parseMasterRole(second)]
+        if (!before || !after) return { required: least, reached: 0, reason: 'the master has become a replica' }
+        const covering = Math.min(offset, offsetOfWrites(before, Number(waited), after))
+        const result = this.count(count, after.replicas, covering)
+        if (result.reached >= result.required) this.#shortAt.delete(count)
+        else this.#shortAt.set(count, Number(waited))
+        return { ...result, offset: covering }
+      },
+    }
+  }
+
+  /** Counts the master's online replicas that have acknowledged `offset`. */
+  count(count: ReplicaCount, connected: readonly ConnectedReplica[], offset: number): Count {
+    const connector = this.#connector
+    const hasWrite = (replica: Pick<Standing, 'offset'>): boolean => (replica.offset ?? -1) >= offset
+    if (!connector || count === 0)
+      return { required: replicasFor(count, []), reached: connected.filter(hasWrite).length }
+    const maxAgeMs = this.#shortAt.has(count) ? URGENT_AGE_MS : USUAL_AGE_MS
+    const ask = (address: Address) => selfReportOf(connector, address, maxAgeMs)
+    return countReplicas(count, standingsOf(this.#known, connected, ask), hasWrite, connector.watch.isMasterSuspected)
+  }
+
+  get #known(): readonly KnownReplica[] {
+    return this.#connector?.watch.knownReplicas.at(this.#clock.now()) ?? []
+  }
+
+  #isRoleDenied({ message }: Error): boolean {
+    if (!/^(?:NOPERM|ERR unknown command)/.test(message)) return false
+    this.#mayCallRole = false
+    warnWithoutRole()
+    return true
   }
 }

@@ -1,6 +1,7 @@
 import { sameAddress } from '../base/address.js'
 import type { ServerDescription } from '../server/description.js'
 import { type HistoryPoint, hasAll, isSuccessor } from '../server/replication.js'
+import type { Count } from './count.js'
 
 /** What is known of a write that has been answered. */
 export interface ExecutedWrite {
@@ -14,14 +15,14 @@ export interface ExecutedWrite {
 
 /** The result of a WAIT, which was sent after the write was answered and covers everything that its server had. */
 export type WaitResult =
-  | { readonly type: 'counted'; readonly replicas: number; readonly server: ServerDescription | undefined }
+  | { readonly type: 'counted'; readonly count: Count; readonly server: ServerDescription | undefined }
   /** A replaced master answered: the replicas that it counts are about to take its successor's data. */
   | { readonly type: 'replaced' }
   | { readonly type: 'failed'; readonly cause: unknown; readonly isConnectionLost: boolean }
 
 export type Verdict =
   | { readonly type: 'reached' }
-  | { readonly type: 'missed'; readonly replicas: number }
+  | { readonly type: 'missed'; readonly count: Count }
   | { readonly type: 'retry'; readonly cause: unknown }
   | { readonly type: 'unknown'; readonly cause: unknown }
 
@@ -45,14 +46,14 @@ const replaced = (): Error => new Error('the master has been replaced')
  * Decides whether a WAIT speaks for a write. It does on the master that executed the write, and on a successor that had
  * the write when it was promoted. Any other master may have all its replicas and never have seen the write.
  */
-export const judge = (write: ExecutedWrite, result: WaitResult, asked: number, isFailingOver: boolean): Verdict => {
+export const judge = (write: ExecutedWrite, result: WaitResult, isFailingOver: boolean): Verdict => {
   if (result.type === 'replaced') return { type: 'retry', cause: replaced() }
   if (result.type === 'failed') {
     return { type: result.isConnectionLost && !isFailingOver ? 'unknown' : 'retry', cause: result.cause }
   }
   const isSame = isSameMaster(write, result.server)
   if (!isSame && !hasInherited(write, result.server)) return { type: 'unknown', cause: replaced() }
-  if (result.replicas >= asked) return { type: 'reached' }
+  if (result.count.reached >= result.count.required) return { type: 'reached' }
   // The replicas of a master that is being replaced leave it without acknowledging what they have.
-  return isSame && isFailingOver ? { type: 'retry', cause: replaced() } : { type: 'missed', replicas: result.replicas }
+  return isSame && isFailingOver ? { type: 'retry', cause: replaced() } : { type: 'missed', count: result.count }
 }

@@ -6,7 +6,7 @@ import { show } from './show.js'
 
 /**
  * How many replicas must have a write. `'majority'` makes a majority of the data nodes together with the master. Both
- * words count every replica that the sentinels list, including those that are down, and require at least one.
+ * words count every replica that Sentinel could promote, including those that are down, and require at least one.
  */
 export type ReplicaCount = number | 'majority' | 'all'
 

@@ -48,6 +48,8 @@ export type Answer =
       readonly masterRunId: string | undefined
       /** For how long this sentinel has seen that node as a master without a break, where it has. */
       readonly masterForMs?: number | undefined
+      /** Whether this sentinel holds the master of its claim down, or has begun to replace it. */
+      readonly suspectsMaster: boolean
       /** `down-after-milliseconds` as configured on this sentinel. */
       readonly downAfterMs: number
     }
@@ -82,6 +84,8 @@ export const readAnswer = (replies: readonly Reply[], translate: Translate): Ans
   const record = asRecord(master?.[1])
   const claim = { address: translate(toAddress(host, port)), epoch: toNumber(record['config-epoch']) }
   const listed = asRecords(replicas?.[1]).map((replica) => readReplica(replica, translate))
+  // The leader of a failover still has the old master's record here, and another address than in its first answer.
+  const isOfClaim = record.ip === host && record.port === port
   return {
     type: 'master',
     claim,
@@ -90,12 +94,9 @@ export const readAnswer = (replies: readonly Reply[], translate: Translate): Ans
       .filter(({ ip, port }) => ip !== undefined && port !== undefined)
       .map(({ ip, port, runid }) => ({ address: translate(toAddress(ip, port)), runId: runid || undefined })),
     replicas: listed,
-    // The leader of a failover still has the old master's record here, and another address than in its first answer.
-    masterRunId: (record.ip === host && record.port === port && record.runid) || undefined,
-    masterForMs:
-      record.ip === host && record.port === port && record['role-reported'] === 'master'
-        ? toNumber(record['role-reported-time'])
-        : undefined,
+    masterForMs: isOfClaim && record['role-reported'] === 'master' ? toNumber(record['role-reported-time']) : undefined,
+    masterRunId: (isOfClaim && record.runid) || undefined,
+    suspectsMaster: isOfClaim && ['s_down', 'o_down', 'failover_in_progress'].some((flag) => hasFlag(record, flag)),
     downAfterMs: toNumber(record['down-after-milliseconds']),
   }
 }

@@ -71,3 +71,23 @@ export const connectedReplicas = (info: Fields): ConnectedReplica[] =>
 /** The offsets that a master's online replicas have acknowledged. */
 export const acknowledgedOffsets = (info: Fields): number[] =>
   connectedReplicas(info).flatMap(({ isOnline, offset }) => (isOnline ? [offset] : []))
+
+/** A master's reply to ROLE. It lists only the replicas that are online. */
+export interface MasterRole {
+  readonly offset: number
+  readonly replicas: readonly ConnectedReplica[]
+}
+
+/** Takes strings, numbers or buffers. Returns `undefined` if the server is not a master. */
+export const parseMasterRole = (reply: unknown): MasterRole | undefined => {
+  const [role, offset, replicas] = Array.isArray(reply) ? reply : []
+  if (String(role) !== 'master' || !Array.isArray(replicas)) return undefined
+  return {
+    offset: Number(String(offset)),
+    replicas: replicas.map(([host, port, acknowledged]: unknown[]) => ({
+      address: { host: String(host), port: Number(String(port)) },
+      isOnline: true,
+      offset: Number(String(acknowledged)),
+    })),
+  }
+}

@@ -11,6 +11,7 @@ import type { Members, UnheardSentinel } from '../sentinels/members.js'
 import { Announcer } from './announcer.js'
 import { witnessOf } from './believe.js'
 import { Followers } from './followers.js'
+import { KnownReplicas } from './known-replicas.js'
 import { MasterFacts } from './master-facts.js'
 import { observationOf } from './observe.js'
 import { candidatesToAsk } from './pending.js'
@@ -19,6 +20,7 @@ import { ReplicaLists } from './replica-lists.js'
 import type { TopologySnapshot } from './snapshot.js'
 import { initialState, type Observation, type TopologyState } from './state.js'
 import type { Sentinels, World } from './surroundings.js'
+import { Suspicions } from './suspicions.js'
 import { Topology } from './topology.js'
 import { agreedIn } from './views.js'
 
@@ -54,6 +56,7 @@ export class MasterWatch {
   readonly facts: MasterFacts
   readonly name: string
   readonly followers: Followers = new Followers()
+  readonly knownReplicas: KnownReplicas = new KnownReplicas()
   /** Whether a master that is being replaced is expected to reply: the failover was requested, and it is not down. */
   oldMasterAnswers = true
   /** Whether the last news of a candidate was its choice, which precedes the promotion, and not a later step. */
@@ -72,6 +75,7 @@ export class MasterWatch {
   readonly #roles: NodeTasks
   #state: TopologyState
   readonly #replicas = new ReplicaLists()
+  readonly #suspicions = new Suspicions()
   #unheard: readonly UnheardSentinel[] = []
   #stopPolling: () => void = () => {}
   #stopLooking: () => void = () => {}
@@ -123,6 +127,11 @@ export class MasterWatch {
     return this.#state.fence.type === 'closed'
   }
 
+  /** Whether any sentinel holds the master down, or has begun a failover that has no outcome yet. */
+  get isMasterSuspected(): boolean {
+    return this.#state.phase.type === 'failing-over' || this.#suspicions.concern(this.master, this.#world.clock.now())
+  }
+
   /** Whether writes have waited for as long as they may, and a pending promotion still keeps the fence closed. */
   get isOverdue(): boolean {
     const { fence } = this.#state
@@ -160,6 +169,7 @@ export class MasterWatch {
     // The next start discovers the master again, because it may have changed in the meantime.
     this.#state = initialState(this.#world.clock.now(), this.#timing.askBudgetMs)
     this.#replicas.clear()
+    this.knownReplicas.clear()
   }
 
   /** Asks every sentinel now, for example because a data node has contradicted the known topology. */
@@ -249,6 +259,10 @@ export class MasterWatch {
 
   answer(sentinel: string, answer: Answer): void {
     const cause = `answer of ${sentinel}`
+    this.#suspicions.heard(
+      sentinel,
+      answer.type === 'master' && answer.suspectsMaster ? answer.claim.address : undefined,
+    )
     if (answer.type === 'unknown-name') {
       this.#observe({ type: 'answered', sentinel, answer: 'unknown-name' }, cause)
       return
@@ -257,6 +271,7 @@ export class MasterWatch {
     this.#observe({ type: 'answered', sentinel, answer: claim, candidate }, cause)
     if (this.#state.belief?.claim.epoch !== claim.epoch) return
     this.#replicas.heard(sentinel, claim.epoch, answer.replicas)
+    this.knownReplicas.update(this.master, this.replicas, this.#world.clock.now())
     if (candidate)
       this.#observe({ type: 'candidate-seen', candidate, master: claim.address, sentinel, by: 'answer' }, cause)
     this.#askReplicas()
@@ -274,8 +289,10 @@ export class MasterWatch {
   #observe(observation: Observation, cause: string): void {
     const { clock, observe } = this.#world
     const { state, consequences, lookAgainAt } = observe(this.#state, observation, clock.now(), this.#policy)
-    const { phase } = this.#state
+    const [{ phase }, master] = [this.#state, this.master]
     this.#state = state
+    if (!sameAddress(master, this.master)) this.knownReplicas.update(this.master, this.replicas, clock.now())
+    this.#suspicions.keepOnly((sentinel) => state.views.get(sentinel)?.status === 'live', clock.now())
     if (observation.type === 'candidate-seen') this.isChoiceFresh = observation.by === undefined
     this.facts.isProvisional = state.belief?.type === 'provisional'
     if (phase.type === 'failing-over') this.oldMasterAnswers = phase.reason === 'requested'

@@ -9,7 +9,7 @@ type FailingOver = Extract<Phase, { type: 'failing-over' }>
  * A failover of which nothing more is heard for this long is over. Sentinel goes on for up to twice its
  * `failover-timeout` (6 minutes) where the candidate does not answer; whoever leads it says so in the end, if it lives.
  */
-const SILENCE_MS = 30_000
+export const SILENCE_MS = 30_000
 
 /** A choice is followed by the promotion within a tick of Sentinel's timer: what is older is through. */
 const FORETOLD_MS = 1000

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { RequiredReplicas, replicasFor } from '../../../src/durable/required-replicas.js'
 import { resolve } from '../../../src/options/resolve.js'
 
 const sentinels = [{ host: 's1', port: 26379 }]
-const node = (port: number) => ({ host: 'redis', port })
 const resolved = (options: object) => resolve([{ sentinels, ...options }], {}, () => '')
 
 describe('the options', () => {
@@ -47,27 +45,5 @@ describe('the options', () => {
   ])('%j is refused', (options, message) => {
     const expected = { code: 'CONFIG_INVALID', message: expect.stringContaining(message) }
     expect(() => resolved(options)).toThrow(expect.objectContaining(expected))
-  })
-})
-
-describe('the number of required replicas', () => {
-  it('is at least one', () => {
-    expect([0, 1, 2, 3, 4].map((known) => replicasFor('majority', known))).toEqual([1, 1, 1, 2, 2])
-    expect([0, 1, 2].map((known) => replicasFor('all', known))).toEqual([1, 1, 2])
-  })
-
-  it('rises at once, and falls only when the sentinels have had time to find the replicas again', () => {
-    let now = 0
-    const watch = { master: node(0), replicas: [node(1)], facts: { isProvisional: false } }
-    const required = new RequiredReplicas(watch, { now: () => now, after: () => () => {} })
-    const at = (time: number, count: number) => {
-      now = time
-      // The lists can still name the node that has become the master.
-      watch.replicas = Array.from({ length: count + 1 }, (_, port) => node(port))
-      return required.for('all')
-    }
-    expect([at(0, 2), at(1, 3), at(2, 0), at(9000, 3), at(9001, 2), at(24_000, 2), at(24_001, 2)]).toEqual([
-      2, 3, 3, 3, 3, 3, 2,
-    ])
   })
 })

@@ -78,7 +78,7 @@ it('too few replicas in time: the error says how many had it, and that the maste
     rejection(redis.durable({ replicas: 2, timeoutMs: 200 }).set('half', '1')),
   )
   expect(error).toBeInstanceOf(DurabilityError)
-  expect(error).toMatchObject({ code: 'DURABILITY_NOT_REACHED', outcome: 'unknown', asked: 2, reached: 1 })
+  expect(error).toMatchObject({ code: 'DURABILITY_NOT_REACHED', outcome: 'unknown', asked: 2, reached: 1, reply: 'OK' })
   expect(await redis.get('half')).toBe('1')
 })
 

@@ -1,0 +1,75 @@
+import { formatAddress } from '../base/address.js'
+import type { ReplicaCount } from '../options/once.js'
+import type { Standing } from './standing.js'
+
+/** A write is durable if `reached` is at least `required`. */
+export interface Count {
+  readonly required: number
+  readonly reached: number
+  /** For an error message: why a replica does not count, or why more are required than were asked for. */
+  readonly reason?: string | undefined
+}
+
+/** How sure it is that Sentinel can promote a replica. A lower rank is surer. */
+const RANK = { promotable: 0, notNow: 1, unknown: 2, never: 3 } as const
+
+const rankOf = ({ priority, isListed, isDown }: Standing): number => {
+  if (priority === undefined) return RANK.unknown
+  if (priority === 0) return RANK.never
+  return isListed && !isDown ? RANK.promotable : RANK.notNow
+}
+
+/** Whether `other` could be promoted while `replica` could not. Then `replica` must not stand in for it. */
+const outranks = (other: Standing, replica: Standing): boolean =>
+  rankOf(other) < rankOf(replica) ||
+  (rankOf(other) === RANK.unknown && rankOf(replica) === RANK.unknown && other.offset !== undefined)
+
+/** Whether a failover that began now could choose this replica. */
+const isEligible = ({ priority, isDown, isListed, offset }: Standing): boolean =>
+  priority !== 0 && !isDown && (isListed || offset !== undefined)
+
+const describe = ({ address, priority, isListed, isDown }: Standing): string => {
+  const name = formatAddress(address)
+  if (priority === 0) return `${name} has replica-priority 0`
+  if (!isListed) return `${name} is not listed by the sentinels`
+  return isDown ? `${name} is down for the sentinels` : `${name} has an unknown replica-priority`
+}
+
+const names = (replicas: readonly Standing[]): string =>
+  replicas.map(({ address }) => formatAddress(address)).join(', ')
+
+/** Turns `'majority'` and `'all'` into a number. */
+export const replicasFor = (count: ReplicaCount, replicas: readonly Pick<Standing, 'priority'>[]): number => {
+  if (typeof count === 'number') return count
+  const total = replicas.filter(({ priority }) => priority !== 0).length
+  return Math.max(1, count === 'all' ? total : Math.ceil(total / 2))
+}
+
+/**
+ * Counts the replicas that have a write. One that Sentinel may be unable to promote counts only in addition to those that it
+ * would promote instead.
+ *
+ * While the master is suspected, every eligible replica is required: the sentinels may choose by offsets that they read
+ * before this write.
+ */
+export const countReplicas = (
+  count: ReplicaCount,
+  replicas: readonly Standing[],
+  hasWrite: (replica: Standing) => boolean,
+  isMasterSuspected: boolean,
+): Count => {
+  const lacking = replicas.filter((replica) => !hasWrite(replica))
+  const having = replicas.filter(hasWrite)
+  const standIns = having.filter((replica) => lacking.some((other) => outranks(other, replica)))
+  const reached = having.length - standIns.length
+  const usual = replicasFor(count, replicas)
+  const awaited = isMasterSuspected ? lacking.filter(isEligible) : []
+  if (awaited.length > 0 && reached + awaited.length > usual) {
+    const reason = `a sentinel may be about to replace the master, and could promote ${names(awaited)}`
+    return { required: reached + awaited.length, reached, reason }
+  }
+  if (reached >= usual || standIns.length === 0) return { required: usual, reached }
+  const preferred = lacking.filter((other) => standIns.some((replica) => outranks(other, replica)))
+  const reason = `${standIns.map(describe).join(', ')} and cannot stand in for ${names(preferred)}`
+  return { required: usual, reached, reason }
+}

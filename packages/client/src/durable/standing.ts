@@ -1,0 +1,80 @@
+import { isIP } from 'node:net'
+import { type Address, sameAddress } from '../base/address.js'
+import type { ConnectedReplica } from '../server/replication.js'
+import type { KnownReplica } from '../topology/known-replicas.js'
+
+/** What a replica has said of itself. Both fields are `undefined` if it could not be asked. */
+export interface SelfReport {
+  readonly runId: string | undefined
+  readonly priority: number | undefined
+}
+
+/** One replica, as the sentinels, the master and it itself describe it. */
+export interface Standing {
+  readonly address: Address
+  readonly priority: number | undefined
+  readonly isListed: boolean
+  readonly isDown: boolean
+  /** The offset that it has acknowledged; `undefined` if it is not connected to the master. */
+  readonly offset: number | undefined
+}
+
+type Connected = Pick<ConnectedReplica, 'address' | 'offset'>
+
+/** Whether these can be a host name and the IP address of one server. */
+const mayBeAliases = (a: Address, b: Address): boolean =>
+  a.port === b.port && (isIP(a.host) === 0) !== (isIP(b.host) === 0)
+
+/** The master keeps the broken link of a replica that has reconnected until that link times out. */
+const withoutStaleLinks = (connected: readonly Connected[]): Connected[] =>
+  connected
+    .toSorted((a, b) => b.offset - a.offset)
+    .filter(({ address }, i, all) => all.findIndex((other) => sameAddress(other.address, address)) === i)
+
+/**
+ * Pairs the replicas that the sentinels know with those that are connected to the master, so that each appears once. The
+ * two can name a server differently. `ask` returns `undefined` while the replica's answer is outstanding.
+ */
+export const standingsOf = (
+  known: readonly KnownReplica[],
+  connected: readonly Connected[],
+  ask: (address: Address) => SelfReport | undefined,
+): Standing[] => {
+  const standings: Standing[] = []
+  let unpaired = known
+  const add = (address: Address, offset: number | undefined, priority: number | undefined, twin?: KnownReplica) => {
+    const isListed = twin !== undefined && twin.unlistedSince === undefined
+    standings.push({ address, offset, priority, isListed, isDown: twin?.isDown ?? false })
+    // The sentinels can list one server under two addresses.
+    if (twin) unpaired = unpaired.filter((other) => other !== twin && !(twin.runId && other.runId === twin.runId))
+  }
+
+  const strangers: Connected[] = []
+  for (const { address, offset } of withoutStaleLinks(connected)) {
+    const twin = unpaired.find(({ announced }) => sameAddress(announced, address))
+    if (twin) add(address, offset, twin.priority ?? ask(address)?.priority, twin)
+    // A program such as `redis-cli --replica` has no port, and is no server.
+    else if (address.port === 0) add(address, offset, 0)
+    else strangers.push({ address, offset })
+  }
+
+  const unidentified: Connected[] = []
+  for (const { address, offset } of strangers) {
+    const report = ask(address)
+    const twin = report?.runId ? unpaired.find(({ runId }) => runId === report.runId) : undefined
+    if (twin || !report) add(address, offset, twin?.priority, twin)
+    else unidentified.push({ address, offset })
+  }
+
+  // Without this guess, a replica whose two names cannot be compared would be missing for ever.
+  for (const { address, offset } of unidentified) {
+    const report = ask(address)
+    const twin = unpaired.find(
+      ({ announced, runId, isDown }) => !isDown && !(runId && report?.runId) && mayBeAliases(announced, address),
+    )
+    add(address, offset, report?.priority, twin)
+  }
+
+  for (let twin = unpaired[0]; twin; twin = unpaired[0]) add(twin.announced, undefined, twin.priority, twin)
+  return standings
+}

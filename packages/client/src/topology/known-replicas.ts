@@ -1,0 +1,72 @@
+import { type Address, formatAddress, sameAddress } from '../base/address.js'
+import type { Replica } from '../sentinels/answer.js'
+import { mayBeUp } from '../sentinels/replica-health.js'
+
+/** After `SENTINEL RESET`, a sentinel lists no replicas until its next INFO, which comes within 10 seconds. */
+const REDISCOVERY_MS = 15_000
+
+/** A replica that the sentinels list, or have listed a moment ago. */
+export interface KnownReplica {
+  /** The address before `natMap`, which is how the master names it too. */
+  readonly announced: Address
+  /** `undefined` until a sentinel has spoken with it. */
+  readonly runId: string | undefined
+  /** `undefined` until a sentinel has spoken with it. */
+  readonly priority: number | undefined
+  /** Whether it has not answered the sentinels for `down-after-milliseconds`. */
+  readonly isDown: boolean
+  /** When the sentinels stopped listing it; `undefined` while they do. */
+  readonly unlistedSince: number | undefined
+}
+
+/** Each failover makes the sentinels forget all but a replica's address. Until its next INFO they report priority 100. */
+const fromListing = (replica: Replica, before: KnownReplica | undefined): KnownReplica => {
+  const { ip = replica.host, port = replica.port, runid } = replica.record
+  return {
+    announced: { host: ip, port: Number(port) },
+    runId: runid || before?.runId,
+    priority: runid ? replica.priority : before?.priority,
+    isDown: !mayBeUp(replica),
+    unlistedSince: undefined,
+  }
+}
+
+/** The replicas of the current master, remembered across the moments in which the sentinels' lists are incomplete. */
+export class KnownReplicas {
+  readonly #nodes = new Map<string, KnownReplica>()
+  #master: Address | undefined
+  #replicas: readonly KnownReplica[] = []
+
+  at(now: number): readonly KnownReplica[] {
+    return this.#replicas.filter((replica) => !isForgotten(replica, now))
+  }
+
+  update(master: Address | undefined, listed: readonly Replica[], now: number): void {
+    const nodes = this.#nodes
+    const former = this.#master
+    if (former && !sameAddress(former, master)) {
+      // The sentinels list the former master as a replica only when the failover has ended.
+      const unknown = { announced: former, runId: undefined, priority: undefined }
+      const key = formatAddress(former)
+      nodes.set(key, { ...(nodes.get(key) ?? unknown), isDown: false, unlistedSince: now })
+    }
+    this.#master = master
+    const current = new Map(listed.map((replica) => [formatAddress(replica), replica]))
+    for (const [key, replica] of current) nodes.set(key, fromListing(replica, nodes.get(key)))
+    for (const [key, node] of nodes) {
+      if (isForgotten(node, now)) nodes.delete(key)
+      else if (!current.has(key)) nodes.set(key, { ...node, unlistedSince: node.unlistedSince ?? now })
+    }
+    // While a failover spreads, the lists still name the new master.
+    this.#replicas = [...nodes].flatMap(([key, node]) => (master && key === formatAddress(master) ? [] : [node]))
+  }
+
+  clear(): void {
+    this.#nodes.clear()
+    this.#master = undefined
+    this.#replicas = []
+  }
+}
+
+const isForgotten = ({ unlistedSince }: KnownReplica, now: number): boolean =>
+  unlistedSince !== undefined && now - unlistedSince >= REDISCOVERY_MS

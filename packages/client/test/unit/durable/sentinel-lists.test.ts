@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest'
+import type { Replica } from '../../../src/sentinels/answer.js'
+import { KnownReplicas } from '../../../src/topology/known-replicas.js'
+import { Suspicions } from '../../../src/topology/suspicions.js'
+
+const node = (port: number) => ({ host: 'redis', port })
+const replica = (port: number, priority = 100, runid = `id${port}`): Replica => ({
+  ...node(port),
+  status: 'up',
+  offset: 0,
+  priority,
+  record: { ip: '10.0.0.1', port: `${port}`, runid },
+})
+
+it('a replica is known at once, and forgotten only when the sentinels have had time to find it again', () => {
+  const known = new KnownReplicas()
+  const at = (now: number, ...ports: number[]) => {
+    known.update(
+      node(1),
+      ports.map((port) => replica(port)),
+      now,
+    )
+    return known.at(now).length
+  }
+  expect([at(0, 2), at(1, 2, 3), at(2), at(9000, 2, 3), at(9001, 2), at(24_000, 2)]).toEqual([1, 2, 2, 2, 2, 2])
+  expect(known.at(24_001)).toMatchObject([{ announced: { host: '10.0.0.1', port: 2 } }])
+})
+
+it('a failover swaps the two masters at once, and keeps the priorities that the sentinels have forgotten', () => {
+  const known = new KnownReplicas()
+  const priorities = () => Object.fromEntries(known.at(0).map(({ announced, priority }) => [announced.port, priority]))
+  known.update(node(1), [replica(2), replica(3, 0)], 0)
+  known.update(node(2), [replica(2), replica(3, 0)], 0)
+  expect(priorities()).toStrictEqual({ 1: undefined, 3: 0 })
+  known.update(node(2), [replica(1, 100, ''), replica(3, 100, '')], 0)
+  expect(priorities()).toStrictEqual({ 1: undefined, 3: 0 })
+})
+
+it("a suspicion ends with that sentinel's own word, with its master, or 30 s after the sentinel was lost", () => {
+  const suspicions = new Suspicions()
+  suspicions.heard('leader', node(1))
+  suspicions.heard('other', undefined)
+  expect([suspicions.concern(node(1), 60_000), suspicions.concern(node(2), 60_000)]).toEqual([true, false])
+  suspicions.keepOnly(() => false, 60_000)
+  suspicions.keepOnly(() => false, 70_000)
+  expect([suspicions.concern(node(1), 89_999), suspicions.concern(node(1), 90_000)]).toEqual([true, false])
+  suspicions.heard('leader', undefined)
+  expect(suspicions.concern(node(1), 70_000)).toBe(false)
+})
