@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClusterNode } from '../cluster/cluster.js'
 import { published } from '../cluster/events.js'
-import type { ClientPlace } from '../cluster/network.js'
+import type { ClientPlace, Endpoints } from '../cluster/network.js'
 import type { LocalCluster } from '../drivers/local/cluster.js'
 import { settle } from '../explore/faults/settle.js'
 import type { FaultKind, Moment, Progress } from './moments.js'
@@ -20,7 +20,7 @@ export interface Scene {
 export interface Caught {
   /** Commands of the programs' main connections that had no reply when the fault struck. */
   inFlight: number
-  /** Changes that the master made while its replies were being lost. */
+  /** Changes that the master made for commands that got no reply. */
   unanswered: number
   /** Connections whose requests reached the master after their replacement was ready. */
   late: number
@@ -48,12 +48,11 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, each)
 const countIn = async ({ cluster }: Scene, node: ClusterNode, section: string, field: RegExp): Promise<number> =>
   Number(field.exec(String(await cluster.command(node, 'INFO', section)))?.[1] ?? 0)
 
-/** Withholds the master's replies. The returned function counts what that has caught so far. */
-const withholdReplies = async (scene: Scene, caught: Caught): Promise<() => Promise<void>> => {
-  const { cluster, place, subjects } = scene
+/** Starts to count what a fault catches. From now on, no write may get its reply. The returned function ends the count. */
+const startCount = async (scene: Scene, caught: Caught): Promise<() => Promise<void>> => {
+  const { cluster, subjects } = scene
   const { master } = cluster
   const changes = (): Promise<number> => countIn(scene, master, 'persistence', /rdb_changes_since_last_save:(\d+)/)
-  await cluster.isolate(master, { from: place, direction: 'out' })
   const before = await changes()
   return async () => {
     caught.unanswered += Math.max(0, (await changes()) - before)
@@ -61,21 +60,29 @@ const withholdReplies = async (scene: Scene, caught: Caught): Promise<() => Prom
   }
 }
 
+/** Withholds what the master sends to some endpoints. */
+const withhold = ({ cluster }: Scene, from: Endpoints): Promise<unknown> =>
+  cluster.isolate(cluster.master, { from, direction: 'out' })
+
 /**
  * The last moments of a master. Its replies and its replication stream stop at different times, as when its host fails
  * with bytes in its buffers, so a write can be in any state: replicated or not, and answered or not.
  */
 const fade = async (scene: Scene, caught: Caught): Promise<void> => {
-  const { cluster, progress } = scene
-  const { master, replicas } = cluster
-  const stall = (from: readonly ClusterNode[]): Promise<unknown> => cluster.isolate(master, { from, direction: 'out' })
-  const isReplicationFirst = Math.random() < 0.5
-  if (isReplicationFirst) await stall(Math.random() < 0.5 ? replicas : replicas.slice(1))
-  const early = isReplicationFirst ? undefined : await withholdReplies(scene, caught)
+  const { cluster, place, progress } = scene
+  const { replicas } = cluster
+  const orders: readonly (readonly [first: Endpoints, second: Endpoints])[] = [
+    [place, []],
+    [place, replicas],
+    [[place, ...replicas.slice(1)], []],
+    [replicas, place],
+  ]
+  const [first, second] = orders[Math.floor(Math.random() * orders.length)] as (typeof orders)[number]
+  await withhold(scene, first)
+  const count = await startCount(scene, caught)
   progress.reach('requested')
   await turns(4, 10)
-  const count = early ?? (await withholdReplies(scene, caught))
-  if (!isReplicationFirst && Math.random() < 0.5) await stall(replicas)
+  await withhold(scene, second)
   progress.reach('stopping')
   await turns(4, 10)
   await count()
@@ -125,7 +132,8 @@ const reconnected = ({ subjects }: Scene): Promise<unknown> => Promise.all(subje
 const cut: Inflict = async (scene, caught) => {
   const { cluster, place, progress } = scene
   for (const moment of DURING.flatMap((each) => [each, each])) {
-    const count = await withholdReplies(scene, caught)
+    await withhold(scene, place)
+    const count = await startCount(scene, caught)
     progress.reach(moment)
     await turns(3, 8)
     await count()

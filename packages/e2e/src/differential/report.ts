@@ -47,7 +47,7 @@ export const isProof = (kind: FaultKind, caught: Caught): boolean =>
 
 const COUNTS: Readonly<Record<keyof Caught, string>> = {
   inFlight: 'commands in flight',
-  unanswered: 'changes made while replies were lost',
+  unanswered: 'changes made without a reply',
   late: 'connections replaced before their requests arrived',
   refused: 'refusals',
 }

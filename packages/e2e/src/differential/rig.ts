@@ -46,9 +46,6 @@ const FAILOVER_EVENTS: Readonly<Record<string, Moment>> = {
 /** The marker of a client with `resend: 'once'`, in any database, with or without the key prefix. */
 const MARKER = /^db\d+ (app:)?switchmaster:once:/
 
-/** The `error` events by which a client reports that a connection has failed. */
-const CONNECTION_FAILED = /\b(ECONNRESET|ECONNREFUSED|EPIPE)\b/
-
 const patience = (): Promise<void> => sleep(PATIENCE_MS, undefined, { ref: false })
 
 const withConnection = async <T>({ host, port }: ClusterNode, use: (redis: Redis) => Promise<T>): Promise<T> => {
@@ -134,7 +131,12 @@ export class Rig implements AsyncDisposable {
     const [progress, calm] = [new Progress(), new Progress()]
     const runs = draws.map((drawn) => {
       const program = this.compile(drawn)
-      const subject = new Subject(program.options, program.namespace, { cluster, progress, aside }, this.#address)
+      const subject = new Subject(
+        program.options,
+        program.namespace,
+        { cluster, progress, aside, isFaulty: isFault(kind) },
+        this.#address,
+      )
       const reference = new Reference(program.options, program.namespace, { cluster: this.#reference, progress: calm })
       return { drawn, program, subject, reference }
     })
@@ -165,9 +167,8 @@ export class Rig implements AsyncDisposable {
 
       const verdicts = runs.map(({ drawn, program, subject, reference }, index) => {
         const trace = traces[index] as Trace
-        const errorEvents = subject.errors.filter((error) => !(program.fault && CONNECTION_FAILED.test(error)))
         const wanted: Result = { trace: expected[index] as Trace, errorEvents: reference.errors }
-        const difference = firstDifference(program, { trace, errorEvents }, wanted)
+        const difference = firstDifference(program, { trace, errorEvents: subject.errors }, wanted)
         const signals = program.steps.flatMap(
           (step) => step.unavoidable?.find(({ isSignalled }) => isSignalled(trace, step))?.signal ?? [],
         )

@@ -46,9 +46,21 @@ export interface Mishaps {
 export interface Site {
   readonly cluster: LocalCluster
   readonly progress: Progress
+  /** Whether connections fail here. */
+  readonly isFaulty?: boolean
   /** Where the clients connect from that faults must not reach. */
   readonly aside?: ClientPlace | undefined
 }
+
+/** The codes of the `error` events by which a client reports that a connection has failed. */
+const CONNECTION_FAILURES = [
+  'ECONNRESET',
+  'ECONNREFUSED',
+  'EPIPE',
+  'MASTER_UNREACHABLE',
+  'NOT_A_MASTER',
+  'SENTINEL_UNREACHABLE',
+]
 
 type Policy = 'safe' | 'all' | 'none'
 
@@ -92,7 +104,10 @@ export abstract class Side {
     if (known) return known
     const redis = name === 'redis' ? this.create() : this.duplicate(opening)
     redis.on('close', () => this.closes++)
-    redis.on('error', (error: Error) => this.errors.push(`${name}: ${error.message}`))
+    redis.on('error', (error: NodeJS.ErrnoException) => {
+      if (!(this.site.isFaulty && CONNECTION_FAILURES.includes(error.code ?? '')))
+        this.errors.push(`${name}: ${error.message}`)
+    })
     redis.on('message', (_: string, message: string) => this.messages.push(message))
     redis.on('pmessage', (_: string, __: string, message: string) => this.messages.push(message))
     for (const [script, lua] of definedScripts(`${this.#namespace}${name}:`)) {
