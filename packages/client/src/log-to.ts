@@ -1,5 +1,6 @@
 import { type Address, formatAddress } from './base/address.js'
 import { listen } from './listen.js'
+import type { WritesLostEvent } from './loss/report.js'
 
 /** A logger such as `console`, pino or winston. */
 export interface Logger {
@@ -8,6 +9,17 @@ export interface Logger {
 }
 
 const nameOf = (master: Address | undefined): string => (master ? formatAddress(master) : 'the master')
+
+/** Only a certain loss is called one, so that a search of the logs for it finds no other. */
+const describeLoss = ({ atLeast, atMost, unreplicated, from, to, reason }: WritesLostEvent): string => {
+  const writes = `writes that ${nameOf(from)} acknowledged`
+  if (atLeast > 0) {
+    const count = atLeast === atMost ? atLeast : `${atLeast} to ${atMost}`
+    return `data loss: ${count} ${writes} are lost on ${nameOf(to)} (${reason})`
+  }
+  const certain = unreplicated > 0 ? `; ${unreplicated} did not reach it, but may have changed nothing` : ''
+  return `${nameOf(to)} may lack up to ${atMost} ${writes}${certain} (${reason})`
+}
 
 /**
  * Logs failover events and uncertain writes for all clients in this process. Returns a function that stops logging.
@@ -47,10 +59,7 @@ export const logTo = (logger: Logger): (() => void) => {
     'sentinel-put-aside': warn(
       ({ sentinel, reason }) => `temporarily ignoring sentinel ${nameOf(sentinel)} (${reason})`,
     ),
-    'writes-lost': warn(
-      ({ atLeast, atMost, from, to }) =>
-        `data loss: ${nameOf(to)} is missing ${atLeast} to ${atMost} writes that ${nameOf(from)} acknowledged`,
-    ),
+    'writes-lost': warn(describeLoss),
     'command-uncertain': warn(({ command }) => `${command.toUpperCase()} may have been executed: its reply was lost`),
   })
 }

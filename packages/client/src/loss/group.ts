@@ -1,8 +1,8 @@
-import type { Master } from './record.js'
+import type { Sighting } from '../server/sightings.js'
 
 /** The tracker of a closed connection whose writes may not be replicated yet. */
 export interface Orphan {
-  follow(master: Master): void
+  follow(master: Sighting): void
   stop(): void
 }
 
@@ -15,7 +15,7 @@ const MAX_ORPHANS = 100
  */
 export class LossGroup {
   readonly #orphans = new Set<Orphan>()
-  #master: Master | undefined
+  #master: Sighting | undefined
   #isClosed = false
 
   /** Returns whether the group keeps the orphan. */
@@ -32,7 +32,7 @@ export class LossGroup {
     this.#orphans.delete(orphan)
   }
 
-  connected(master: Master): void {
+  connected(master: Sighting): void {
     this.#master = master
     for (const orphan of this.#orphans) orphan.follow(master)
   }

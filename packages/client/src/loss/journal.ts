@@ -1,7 +1,8 @@
 import type { Sendable } from '../ioredis/command.js'
 import type { JournalLimits } from '../options/loss.js'
-import type { Span } from './bounds.js'
+import type { Fate } from './bounds.js'
 import type { LostCommand } from './report.js'
+import type { Span } from './span.js'
 
 /** Entries are packed into buffers, because the garbage collector would have to move each retained object. */
 interface Chunk {
@@ -51,7 +52,7 @@ const writePart = ({ bytes, view }: Chunk, at: number, part: string | Buffer): n
   return at + PART_HEADER + length
 }
 
-const readEntry = ({ bytes, view }: Chunk, start: number, isLost: boolean): LostCommand => {
+const readEntry = ({ bytes, view }: Chunk, start: number, fate: Fate): LostCommand => {
   const parts: (string | Buffer)[] = []
   for (let at = start + HEADER; at < start + view.getUint32(start + LENGTH); ) {
     const part = bytes.subarray(at + PART_HEADER, at + PART_HEADER + view.getUint32(at + 1))
@@ -62,7 +63,7 @@ const readEntry = ({ bytes, view }: Chunk, start: number, isLost: boolean): Lost
     name: String(parts[0]),
     args: parts.slice(1),
     db: view.getUint32(start + DB),
-    certain: isLost && view.getUint8(start + STATE) === CERTAIN,
+    certain: fate === 'missing' || (fate === 'cut-off' && view.getUint8(start + STATE) === CERTAIN),
     transaction: view.getFloat64(start + TRANSACTION) || undefined,
   }
 }
@@ -103,7 +104,7 @@ export class Journal {
   }
 
   /** Removes and returns the commands of these spans, which are in order. */
-  take(spans: readonly Span[], isLost: (span: Span) => boolean): LostCommand[] {
+  take(spans: readonly Span[], fateOf: (span: Span) => Fate): LostCommand[] {
     const taken: LostCommand[] = []
     const dropped = (this.#chunks.at(-1)?.last ?? 0) - this.#limits.maxCommands
     let index = 0
@@ -114,7 +115,7 @@ export class Journal {
         while ((spans[index]?.last ?? Infinity) < serial) index++
         const span = spans[index]
         if (!span || serial < span.first || serial <= dropped || view.getUint8(at + STATE) === TAKEN) continue
-        taken.push(readEntry(chunk, at, isLost(span)))
+        taken.push(readEntry(chunk, at, fateOf(span)))
         view.setUint8(at + STATE, TAKEN)
       }
     }

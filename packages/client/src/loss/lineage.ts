@@ -1,38 +1,75 @@
-import type { ReplicationInfo } from '../server/replication.js'
+import { formatAddress } from '../base/address.js'
+import type { Position, Sighting } from '../server/sightings.js'
 
-/** For each replication ID: the history that it branched from, and the last offset that the two have in common. */
-export type Lineage = ReadonlyMap<string, { readonly parent: string; readonly offset: number }>
-
-export type Branch = Pick<ReplicationInfo, 'history' | 'formerHistory' | 'formerEnd'>
-
-const MAX_BRANCHES = 32
-
-export const hasParent = ({ formerEnd }: Branch): boolean => formerEnd > 0
-
-/** Adds what a master reports about its own origin. */
-export const withBranch = (lineage: Lineage, master: Branch): Lineage => {
-  if (!hasParent(master) || lineage.has(master.history)) return lineage
-  const branch = { parent: master.formerHistory, offset: master.formerEnd - 1 }
-  return new Map([...lineage, [master.history, branch] as const].slice(-MAX_BRANCHES))
+/** How much of one history another one has: everything up to the offset `least`, and nothing beyond `most`. */
+export interface Shared {
+  readonly least: number
+  readonly most: number
 }
 
-/** A history and its known ancestors, nearest first, each with the offset up to which the history equals it. */
-const ancestorsOf = (lineage: Lineage, history: string): Map<string, number> => {
-  const ancestors = new Map([[history, Infinity]])
-  let shared = Infinity
+/** How a history began. After a restart it has some or all of its parent, and its offsets start again from 0. */
+interface Origin extends Shared {
+  readonly parent: string
+  readonly isRestart: boolean
+}
+
+/** The origin of each replication ID, where it is known. */
+export type Lineage = ReadonlyMap<string, Origin>
+
+const ALL: Shared = { least: Infinity, most: Infinity }
+const UNKNOWN: Shared = { least: -1, most: Infinity }
+
+export const isExact = ({ least, most }: Shared): boolean => least === most
+
+export const hasParent = ({ formerEnd }: Pick<Position, 'formerEnd'>): boolean => formerEnd > 0
+
+/** `before` is the previous sighting at the same address. */
+const originOf = ({ runId, replication }: Sighting, before: Sighting | undefined): Origin | undefined => {
+  const { role, history, formerHistory, formerEnd } = replication
+  if (hasParent(replication)) {
+    // A replica tells how far it had come itself, and its new master may have been further.
+    const most = role === 'master' ? formerEnd - 1 : Infinity
+    return { parent: formerHistory, least: formerEnd - 1, most, isRestart: false }
+  }
+  if (role !== 'master' || before?.replication.role !== 'master' || before.replication.history === history)
+    return undefined
+  // A master takes a new ID, and keeps its data, when it creates or frees its replication backlog.
+  const isRestart = before.runId !== runId
+  return { parent: before.replication.history, ...(isRestart ? UNKNOWN : ALL), isRestart }
+}
+
+export const lineageOf = (sightings: readonly Sighting[]): Lineage => {
+  const lineage = new Map<string, Origin>()
+  const latest = new Map<string, Sighting>()
+  for (const sighting of sightings) {
+    const [node, { history }] = [formatAddress(sighting.address), sighting.replication]
+    const [origin, known] = [originOf(sighting, latest.get(node)), lineage.get(history)]
+    if (origin && (!known || (!isExact(known) && origin.least >= known.least))) lineage.set(history, origin)
+    latest.set(node, sighting)
+  }
+  return lineage
+}
+
+/** A history and its known ancestors, nearest first, each with how much of it the history has, in the ancestor's offsets. */
+const ancestorsOf = (lineage: Lineage, history: string): Map<string, Omit<Origin, 'parent'>> => {
+  let path = { ...ALL, isRestart: false }
+  const ancestors = new Map([[history, path]])
   for (let at = lineage.get(history); at && !ancestors.has(at.parent); at = lineage.get(at.parent)) {
-    shared = Math.min(shared, at.offset)
-    ancestors.set(at.parent, shared)
+    path = at.isRestart ? at : { ...path, least: Math.min(path.least, at.least), most: Math.min(path.most, at.most) }
+    ancestors.set(at.parent, path)
   }
   return ancestors
 }
 
-/** The offset after which two histories differ, or `undefined` if they have no known common ancestor. */
-export const sharedOffset = (lineage: Lineage, one: string, other: string): number | undefined => {
-  const others = ancestorsOf(lineage, other)
-  for (const [ancestor, offset] of ancestorsOf(lineage, one)) {
-    const otherOffset = others.get(ancestor)
-    if (otherOffset !== undefined) return Math.min(offset, otherOffset)
+/** How much of the history `old` the history `next` has, in the offsets of `old`. */
+export const sharedBy = (lineage: Lineage, old: string, next: string): Shared => {
+  const others = ancestorsOf(lineage, next)
+  for (const [ancestor, own] of ancestorsOf(lineage, old)) {
+    const other = others.get(ancestor)
+    if (other === undefined) continue
+    // The histories had parted before that restart, so nothing that was written after it is shared.
+    if (own.isRestart) return { least: -1, most: 0 }
+    return { least: Math.min(own.least, other.least), most: Math.min(own.most, other.most) }
   }
-  return undefined
+  return UNKNOWN
 }

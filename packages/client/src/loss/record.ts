@@ -1,43 +1,56 @@
-import type { Address } from '../base/address.js'
+import { type Address, sameAddress } from '../base/address.js'
 import { timeOfDay } from '../base/clock.js'
+import type { Access } from '../connection/access.js'
 import type { ClientSettings } from '../connection/settings.js'
-import { compact, cover, type Span } from './bounds.js'
-import { type Position, reachedIn, type Sample } from './sample.js'
+import type { Sighting } from '../server/sightings.js'
+import type { MasterWatch } from '../topology/master-watch.js'
+import type { Comparison, Past } from './evidence.js'
+import type { Floor } from './floor.js'
+import { Positions } from './positions.js'
+import { reachedIn } from './sample.js'
+import type { Milestone, TimedSample } from './sample-log.js'
 import { Sampler, type Subscriber } from './sampler.js'
+import { compact, cover, type Span, spanAt } from './span.js'
 
 /** How many spans beyond the replicas' offset keep their full precision: about 15 seconds of continuous writes. */
 const DETAIL = 1024
 const COMPACT_EVERY = 256
 
-export interface Master {
-  readonly address: Address
-  readonly runId: string
-  readonly replication: Position
+interface RecordParts extends Pick<Access, 'settings' | 'watch'> {
+  /** Defined for a client with a marker. */
+  readonly marker: object | undefined
 }
 
 /** A client's acknowledged writes, placed in the history of one master. */
-export class WriteRecord implements Subscriber {
+export class WriteRecord implements Subscriber, Past {
   readonly settings: ClientSettings
-  readonly master: Master
+  readonly master: Sighting
   readonly address: Address
   readonly sampler: Sampler
   readonly floor: Floor
   spans: Span[] = []
+  seenAt: number = -Infinity
+  aofBytes: number | undefined
+  everywhere: Milestone | undefined
   /** Called after each sample. */
-  onSample: (sample: Sample) => void = () => {}
-  /** The last span, until a sample is requested from the server. */
+  onSample: (sample: TimedSample) => void = () => {}
+  readonly #watch: MasterWatch
+  readonly #hasMarker: boolean
+  /** The last span, while it takes more writes. */
   #open: Span | undefined
-  /** The serial number of the last write that the requested sample covers. */
-  #awaited: number | undefined
+  /** The sample that will cover the open span is taken after this time. */
+  #due = Infinity
   #replicated = -1
   #opened = 0
 
-  /** `floor` is an offset that the master had reached before it executed any write that is added. */
-  constructor(master: Master, floor: number, settings: ClientSettings) {
-    this.floor = new Floor(floor)
+  constructor(master: Sighting, floor: Floor, { settings, watch, marker }: RecordParts) {
+    this.floor = floor
     this.settings = settings
     this.master = master
     this.address = master.address
+    this.aofBytes = master.persistence?.aofBytes
+    this.#watch = watch
+    this.#hasMarker = marker !== undefined
     this.sampler = Sampler.join(master.runId, this)
   }
 
@@ -51,13 +64,51 @@ export class WriteRecord implements Subscriber {
     return (this.spans.at(-1)?.upTo ?? -1) <= this.#replicated
   }
 
-  /** `after` is an offset that the master had reached before it executed the write. */
-  add(serial: number, after: number, isChange: boolean): void {
+  /** WAIT adds to the master's offset, and after a promotion the new master would seem to lack a write. */
+  get mayDefer(): boolean {
+    return !this.#hasMarker && !this.#watch.isFenced && sameAddress(this.#watch.master, this.address)
+  }
+
+  /** Returns the span of a write that the master had executed by the time `by`. A late write can precede the floor. */
+  add(serial: number, by: number, isLate: boolean, position: number | undefined): Span {
     const open = this.#open
-    const span = open !== undefined && open.after === after ? open : this.#begin(serial, after)
+    const after = isLate ? -1 : this.floor.offset
+    const fits =
+      open?.after === after &&
+      by <= this.#due &&
+      (position === undefined ? open.positions === undefined : open.positions?.add(position))
+    const span = fits ? open : this.#begin(serial, by, after, position)
     span.last = serial
     span.writes++
-    if (isChange) span.changes++
+    if (by > span.by) span.by = by
+    return span
+  }
+
+  /** The surviving writes of an earlier master, placed in this master's history. */
+  inherited(spans: readonly Span[], from: Past, { evidence, reason }: Comparison): Span[] {
+    const by = reason === 'restart' ? -Infinity : this.settings.clock.now()
+    const { offset } = this.master.replication
+    return spans.map((span) => {
+      // Up to the shared offset the histories are equal, so the offsets of these writes stay valid.
+      const isShared = span.upTo <= evidence.shared.least
+      return {
+        ...span,
+        after: isShared ? span.after : -1,
+        upTo: isShared ? Math.min(span.upTo, offset) : offset,
+        notBefore: -Infinity,
+        by,
+        isEverywhere: span.isEverywhere || span.upTo <= (from.everywhere?.offset ?? -1),
+      }
+    })
+  }
+
+  /** Continues the record of an earlier connection to the same server, which has kept its data. */
+  continueFrom(previous: WriteRecord): void {
+    this.spans = previous.spans
+    this.seenAt = previous.seenAt
+    this.everywhere = previous.everywhere
+    previous.spans = []
+    if (this.spans.length > 0) this.sampler.request(this)
   }
 
   /** Ends the open span. Reading the time here keeps the clock out of the path of each write. */
@@ -66,68 +117,43 @@ export class WriteRecord implements Subscriber {
     this.#open = undefined
   }
 
-  sampling(): void {
-    this.seal()
-    this.#awaited = this.spans.at(-1)?.last
+  sampling(due: number): void {
+    this.#due = Math.min(this.#due, due)
   }
 
-  sampled(sample: Sample): void {
-    const { history, offset } = this.master.replication
-    const reached = reachedIn(history, sample)
-    if (this.#awaited !== undefined && reached !== undefined && reached >= offset)
-      cover(this.spans, this.#awaited, reached)
-    this.#awaited = undefined
+  sampled(sample: TimedSample): void {
+    const reached = this.#reachedIn(sample)
+    if (reached !== undefined) cover(this.spans, sample.due, reached)
+    if (this.isCovered || sample.due >= this.#due) this.seal()
+    if (sample.role === 'master' && sample.history === this.master.replication.history) {
+      const { stored } = this.sampler.log
+      this.seenAt = sample.due
+      this.aofBytes = sample.aofBytes
+      if (stored && stored.replicas >= Math.max(1, this.#watch.replicas.length)) this.everywhere = stored
+    } else this.#watch.facts.sightings.add({ address: this.address, runId: this.master.runId, replication: sample })
     this.#replicated = Math.max(this.#replicated, sample.replicated)
     this.onSample(sample)
   }
 
-  #begin(first: number, after: number): Span {
+  #reachedIn(sample: TimedSample): number | undefined {
+    const { history, offset } = this.master.replication
+    const reached = reachedIn(history, sample)
+    return reached !== undefined && reached >= offset ? reached : undefined
+  }
+
+  #begin(first: number, by: number, after: number, position: number | undefined): Span {
     this.seal()
     if (++this.#opened % COMPACT_EVERY === 0) this.spans = compact(this.spans, this.#replicated, DETAIL)
-    const since = timeOfDay()
-    const span = { after, upTo: Infinity, writes: 0, changes: 0, first, last: first, since, until: since }
+    const span = spanAt(first, after, after < 0 ? -Infinity : this.floor.time, timeOfDay())
+    if (position !== undefined) span.positions = new Positions(position)
+    // Spans are covered in order. A reply that was withheld can have had its sample in the meantime.
+    span.by = this.isCovered ? by : Math.max(by, this.spans.at(-1)?.by ?? by)
+    const sample = this.isCovered ? this.sampler.log.firstAfter(by) : undefined
+    span.upTo = (sample && this.#reachedIn(sample)) ?? Infinity
     this.spans.push(span)
     this.#open = span
-    this.sampler.request(this)
+    this.#due = sample && span.upTo !== Infinity ? sample.due : Infinity
+    if (span.upTo === Infinity) this.sampler.request(this, span.by)
     return span
-  }
-}
-
-interface Step {
-  /** The offset holds for the replies that follow this many. */
-  readonly replies: number
-  readonly offset: number
-}
-
-/**
- * An offset that the master had reached before it executed the command whose reply is next. Replies arrive in the order
- * of the commands, so counting them shows which commands were written after a sample had arrived.
- */
-export class Floor {
-  offset: number
-  #replies = 0
-  readonly #steps: Step[] = []
-
-  constructor(offset: number) {
-    this.offset = offset
-  }
-
-  /** A sample has arrived while `inFlight` commands had no reply. */
-  raise(offset: number, inFlight: number): void {
-    const replies = this.#replies + inFlight
-    while ((this.#steps.at(-1)?.replies ?? -1) >= replies) this.#steps.pop()
-    if (inFlight === 0) {
-      this.#steps.length = 0
-      this.offset = offset
-    } else this.#steps.push({ replies, offset })
-  }
-
-  /** Counts a reply. One that is not counted, such as an error, only delays the next step. */
-  replied(): void {
-    if (this.#steps.length === 0) return
-    const step = this.#steps[0]
-    if (step === undefined || ++this.#replies < step.replies) return
-    this.offset = step.offset
-    this.#steps.shift()
   }
 }

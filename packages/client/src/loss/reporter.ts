@@ -9,22 +9,24 @@ import { mayHaveRun } from '../delivery/history.js'
 import type { Stats } from '../delivery/tally.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { type Item, onSettled, type Sendable } from '../ioredis/command.js'
-import type { Deliver, Stage, Status } from '../ioredis/stage.js'
+import type { Deliver, Input, Stage, Status } from '../ioredis/stage.js'
 import type { JournalLimits } from '../options/loss.js'
 import { serverOf } from '../server/description.js'
+import type { Sighting } from '../server/sightings.js'
 import { databaseOf } from '../session/session.js'
 import { type Transaction, transactionOf } from '../session/transactions.js'
-import { boundsOf, cover, isBeyond, type Span } from './bounds.js'
+import { boundsOf, type Fate, fateOf } from './bounds.js'
 import { changeOf } from './change.js'
+import { compare } from './evidence.js'
+import { Floor } from './floor.js'
 import type { LossGroup, Orphan } from './group.js'
 import { Journal } from './journal.js'
-import { hasParent, type Lineage, sharedOffset, withBranch } from './lineage.js'
-import type { MarkerEvidence } from './marker-evidence.js'
-import { type Master, WriteRecord } from './record.js'
+import { hasParent, isExact, lineageOf, sharedBy } from './lineage.js'
+import type { MarkerEvidence, MarkerProgress } from './marker-evidence.js'
+import { WriteRecord } from './record.js'
 import type { WritesLostEvent } from './report.js'
-
-/** How long a report waits for the last sample of a replaced master. */
-const LAST_SAMPLE_MS = 250
+import { divide, type Span } from './span.js'
+import { ANSWER_MS, survey } from './survey.js'
 
 /**
  * How long the writes of a closed pool connection are tracked after the replicas have acknowledged them. When a
@@ -41,7 +43,8 @@ const UNKNOWN_REPLY = 1
 const queuedIn = ({ commands }: Transaction): Sendable[] =>
   commands.filter((command) => [undefined, 'unwatch'].includes(specOf(command).control))
 
-type Withheld = Sendable & { wasWithheld?: true }
+/** A command whose reply was withheld has the time by which its last reply had arrived. */
+type Withheld = Sendable & { repliedBy?: number }
 
 let hasWarned = false
 
@@ -73,14 +76,19 @@ export class LossReporter implements Stage, Orphan {
   #record: WriteRecord | undefined
   /** The record while it takes writes: not after the client has ended, nor on a connection without INFO. */
   #active: WriteRecord | undefined
-  #lineage: Lineage = new Map()
+  /** When the last bytes arrived. The master had executed every command that has a reply by then. */
+  #readAt = 0
   #serial = 0
   /** For a closed pool connection: since when all its writes are known to be replicated. */
   #replicatedSince: number | undefined
   /** The records of earlier masters that have not been compared with the current one, oldest first. */
   #unsettled: WriteRecord[] = []
-  /** Defined while a report waits for the last sample of the previous master. */
-  #stopSampling: (() => void) | undefined
+  /** What the marker showed on the current master, before this client wrote there. */
+  #progress: MarkerProgress | undefined
+  /** Defined from the start of a connection until its marker has been read, if there are writes to settle. */
+  #onProgress: ((progress: MarkerProgress | undefined) => void) | undefined
+  /** Each function stops the wait for one piece of evidence. */
+  readonly #waits = new Set<() => void>()
   /** Defined while a report waits for the sentinels to confirm the current master. */
   #stopWatching: (() => void) | undefined
 
@@ -91,13 +99,24 @@ export class LossReporter implements Stage, Orphan {
 
   status(status: Status): void {
     if (status === 'ready') this.#connected()
+    else if (status === 'restored') void this.#parts.marker?.progress.then(this.#onProgress)
     else if (status === 'close') this.#active?.seal()
     else if (status === 'end') this.#ended()
   }
 
+  input(_socket: unknown, next: Input): Input {
+    const { clock } = this.#parts.settings
+    return (chunk) => {
+      this.#readAt = clock.now()
+      return next(chunk)
+    }
+  }
+
   reply(item: Item, reply: unknown, next: Deliver): void {
     const command: Withheld = item.command
-    const wasAwaited = !command.isSettled && !command.wasWithheld
+    const wasWithheld = command.repliedBy !== undefined
+    const wasAwaited = !command.isSettled && !wasWithheld
+    if (wasWithheld) command.repliedBy = this.#readAt
     next(item, reply)
     if (reply instanceof Error) {
       if (wasAwaited && reply instanceof SwitchmasterError && reply.outcome === 'executed')
@@ -107,7 +126,9 @@ export class LossReporter implements Stage, Orphan {
     if (wasAwaited && command.isResolved) this.#acknowledged(command, reply, false)
     else if (wasAwaited && !command.isSettled) {
       // The command is acknowledged if its reply is delivered later, or if it is retried.
-      command.wasWithheld = true
+      command.repliedBy = this.#readAt
+      if (this.#active?.spans.length || changeOf(command, reply, this.#parts.watch.facts) !== 'none')
+        this.#active?.sampler.request(this.#active, this.#readAt)
       onSettled(command, (error, late) => error || this.#acknowledged(command, late, true))
     }
     // The sampler's connection must not outlast a rotation of the credentials.
@@ -146,23 +167,27 @@ export class LossReporter implements Stage, Orphan {
    * `trigger` is the command that made the server execute `write`: itself, or EXEC. `isLate` means that the reply was
    * withheld, so that the write's place in the history is unknown.
    */
-  #executed(write: Sendable, reply: unknown, trigger: Sendable, isLate: boolean, db: number, group?: number): void {
-    const change = changeOf(write, reply, this.#parts.watch.facts)
+  #executed(write: Sendable, reply: unknown, trigger: Withheld, isLate: boolean, db: number, group?: number): void {
+    const { watch, marker, redis } = this.#parts
+    const change = changeOf(write, reply, watch.facts)
     if (change === 'none') return
-    // The first execution of a retried command may have survived.
-    const isChange = change === 'certain' && !mayHaveRun(trigger)
     const active = this.#active
     if (active) {
-      active.add(++this.#serial, isLate ? -1 : active.floor.offset, isChange)
+      const span = active.add(++this.#serial, trigger.repliedBy ?? this.#readAt, isLate, marker?.positionOf(trigger))
+      // The first execution of a retried command may have survived.
+      const isSingle = !mayHaveRun(trigger)
+      const isChange = isSingle && change === 'certain'
+      if (isSingle) span.single++
+      if (isChange) span.changes++
       this.#journal?.add(this.#serial, write, db, isChange, group)
-    } else if (this.#parts.redis.status === 'ready') warnWithoutInfo()
+    } else if (redis.status === 'ready') warnWithoutInfo()
   }
 
   #connected(): void {
-    const { address, runId, replication } = serverOf(this.#parts.redis.socket) ?? {}
+    const { address, runId, replication, persistence } = serverOf(this.#parts.redis.socket) ?? {}
     if (address && runId && replication) {
-      const master = { address, runId, replication }
-      this.#moveTo(master, replication.offset)
+      const master = { address, runId, replication, persistence }
+      this.#moveTo(master, true)
       this.group?.connected(master)
     } else this.stop()
   }
@@ -179,35 +204,38 @@ export class LossReporter implements Stage, Orphan {
     return now - (this.#replicatedSince ?? now) > ORPHAN_MS
   }
 
-  follow(master: Master): void {
-    if (master.runId !== this.#record?.master.runId) this.#moveTo(master, -1)
+  follow(master: Sighting): void {
+    if (master.runId !== this.#record?.master.runId) this.#moveTo(master, false)
   }
 
   stop(): void {
     this.group?.release(this)
-    this.#stopSampling?.()
+    this.#stopWaiting()
     this.#settle()
     this.#active?.seal()
     this.#active?.sampler.leave(this.#active)
     this.#active = undefined
   }
 
-  #moveTo(master: Master, floor: number): void {
-    this.#stopSampling?.()
+  /** Without a new connection, commands can be in flight, so the master's offset is no lower bound for them. */
+  #moveTo(master: Sighting, isNewConnection: boolean): void {
+    const { settings, watch } = this.#parts
+    this.#stopWaiting()
     const previous = this.#record
     const canSample = this.#active !== undefined
-    const next = new WriteRecord(master, floor, this.#parts.settings)
+    const floor = isNewConnection
+      ? new Floor(master.replication.offset, settings.clock.now())
+      : new Floor(-1, -Infinity)
+    const next = new WriteRecord(master, floor, this.#parts)
     next.onSample = (sample) => {
       if (next !== this.#active || sample.role !== 'master') return
       const { status, queues } = this.#parts.redis
       if (status === 'end' && this.#hasExpired(next)) this.stop()
-      else if (sample.history === master.replication.history) next.floor.raise(sample.offset, queues.inFlight.length)
-      // Commands are in flight on the client's connection, so this sample is no lower bound for them.
-      else this.#moveTo({ ...master, replication: sample }, -1)
+      else if (sample.history !== master.replication.history) this.#moveTo({ ...master, replication: sample }, false)
+      else floor.raise(sample.offset, sample.readAt, queues.inFlight.length)
     }
     this.#record = next
     this.#active = next
-    this.#lineage = withBranch(this.#lineage, master.replication)
     if (!previous) return
     previous.seal()
     const isSameServer = previous.master.runId === master.runId
@@ -215,38 +243,74 @@ export class LossReporter implements Stage, Orphan {
     // The server has changed its replication ID at an unknown moment, so these writes may belong to either history.
     if (isSameServer && !isSameHistory) for (const span of previous.spans) if (span.upTo === Infinity) span.after = -1
     // A master takes a new ID, and keeps its data, when it creates or frees its replication backlog.
-    if (isSameServer && (isSameHistory || !hasParent(master.replication))) {
-      next.spans = previous.spans
-      previous.spans = []
-      if (!next.isCovered) next.sampler.request(next)
-    }
+    if (isSameServer && (isSameHistory || !hasParent(master.replication))) next.continueFrom(previous)
+    else this.#progress = undefined
     if (previous.spans.length > 0) this.#unsettled.push(previous)
     if (previous.isCovered || isSameServer || !canSample) previous.sampler.leave(previous)
     else this.#takeLastSample(previous)
+    if (this.#unsettled.length === 0) return
+    if (this.#progress === undefined && this.#parts.marker) {
+      if (isNewConnection) this.#readMarker()
+      else this.#divideAt(undefined)
+    }
+    const lineage = lineageOf(watch.facts.sightings.all)
+    const { history } = master.replication
+    if (!this.#unsettled.every((old) => isExact(sharedBy(lineage, old.master.replication.history, history))))
+      this.#await((done) => survey(watch, settings.clock, history, done))
     this.#settleIfFinal()
   }
 
-  #takeLastSample(previous: WriteRecord): void {
-    const stop = (): void => {
-      cancel()
-      previous.sampler.leave(previous)
-      this.#stopSampling = undefined
-    }
-    const done = (): void => {
+  /** Delays the reports until `done` is called. `start` returns the function that ends the wait. */
+  #await(start: (done: () => void) => () => void): void {
+    const stop = start(() => {
       stop()
+      this.#waits.delete(stop)
       this.#settleIfFinal()
-    }
-    const cancel = afterSteps(this.#parts.settings.clock, LAST_SAMPLE_MS, done)
-    this.#stopSampling = stop
-    previous.onSample = () => {
-      if (previous.isCovered) done()
-    }
-    previous.sampler.request(previous)
+    })
+    this.#waits.add(stop)
+  }
+
+  #stopWaiting(): void {
+    for (const stop of this.#waits) stop()
+    this.#waits.clear()
+  }
+
+  #takeLastSample(previous: WriteRecord): void {
+    this.#await((done) => {
+      const cancel = afterSteps(this.#parts.settings.clock, ANSWER_MS, done)
+      previous.onSample = () => {
+        if (previous.isCovered) done()
+      }
+      previous.sampler.request(previous, previous.spans.at(-1)?.by)
+      return () => {
+        cancel()
+        previous.sampler.leave(previous)
+      }
+    })
+  }
+
+  #readMarker(): void {
+    this.#await((done) => {
+      const onProgress = (progress: MarkerProgress | undefined): void => {
+        if (this.#onProgress !== onProgress) return
+        this.#progress = progress
+        done()
+      }
+      this.#onProgress = onProgress
+      return () => {
+        this.#onProgress = undefined
+        this.#divideAt(this.#progress)
+      }
+    })
+  }
+
+  #divideAt(progress: MarkerProgress | undefined): void {
+    for (const record of this.#unsettled) record.spans = divide(record.spans, progress?.done ?? -Infinity)
   }
 
   /** A report cannot be withdrawn, and a switch that is rolled back brings back the writes that its master lacked. */
   readonly #settleIfFinal = (): void => {
-    if (this.#stopSampling || this.#unsettled.length === 0) return
+    if (this.#waits.size > 0 || this.#unsettled.length === 0) return
     if (this.#isFinal) this.#settle()
     else this.#stopWatching ??= this.#parts.watch.onChange(this.#settleIfFinal)
   }
@@ -263,32 +327,39 @@ export class LossReporter implements Stage, Orphan {
     const current = this.#record
     if (!current) return
     const kept = this.#unsettled.splice(0).flatMap((previous) => this.#compare(previous, current))
-    // Up to the shared offset the histories are equal, so the offsets of the surviving writes stay valid.
     current.spans = [...kept, ...current.spans]
+    // Later samples show that this master and its replicas have stored the surviving writes too.
+    if (kept.length > 0 && current === this.#active) current.sampler.request(current)
   }
 
   /** Reports the writes of `previous` that `next` may lack, and returns the others. */
   #compare(previous: WriteRecord, next: WriteRecord): Span[] {
-    const { history, offset } = next.master.replication
-    // The client is back on this history, and had all these replies before it connected again.
-    if (previous.master.replication.history === history) cover(previous.spans, Infinity, offset)
-    const shared = sharedOffset(this.#lineage, previous.master.replication.history, history)
-    const { atLeast, atMost, kept, doubtful } = boundsOf(previous.spans, shared)
+    const { watch, settings } = this.#parts
+    const { master, address } = next
+    const masterSince = watch.facts.masterSince({ address, epoch: watch.topology.epoch })
+    const comparison = compare(previous, { master, masterSince, sightings: watch.facts.sightings.all })
+    const evidence = { ...comparison.evidence, progress: this.#progress }
+    const { atLeast, unreplicated, atMost, kept, doubtful } = boundsOf(previous.spans, evidence)
     const [first, last] = [doubtful[0], doubtful.at(-1)]
-    if (!first || !last) return kept
-    // A client that is closed in the middle of a switch cannot know which master will remain.
-    const isFinal = this.#isFinal
-    this.#report({
-      masterName: this.#parts.settings.masterName,
-      atLeast: isFinal ? atLeast : 0,
-      atMost,
-      from: previous.address,
-      to: next.address,
-      since: first.since,
-      until: last.until,
-      commands: this.#journal?.take(doubtful, (span) => isFinal && isBeyond(span, shared)),
-    })
-    return kept
+    if (first && last) {
+      // A client that is closed in the middle of a switch cannot know which master will remain.
+      const isFinal = this.#isFinal
+      const finalFateOf = (span: Span): Fate => (isFinal ? fateOf(span, evidence) : 'unknown')
+      const isByMarker = doubtful.every((span) => finalFateOf(span) === 'missing')
+      this.#report({
+        masterName: settings.masterName,
+        atLeast: isFinal ? atLeast : 0,
+        atMost,
+        unreplicated: isFinal ? unreplicated : 0,
+        reason: isByMarker ? 'marker' : isFinal ? comparison.reason : 'unconfirmed-master',
+        from: previous.address,
+        to: address,
+        since: first.since,
+        until: last.until,
+        commands: this.#journal?.take(doubtful, finalFateOf),
+      })
+    }
+    return next.inherited(kept, previous, comparison)
   }
 
   #count({ atLeast, atMost }: WritesLostEvent): void {

@@ -1,12 +1,11 @@
 import { numberIn, parseInfo } from '../server/info.js'
-import { acknowledgedOffsets, type ReplicationInfo, replicationIn } from '../server/replication.js'
-
-/** A node's place in the history of its data. */
-export type Position = Pick<ReplicationInfo, 'role' | 'history' | 'offset' | 'formerHistory' | 'formerEnd'>
+import { acknowledgedOffsets, replicationIn } from '../server/replication.js'
+import type { Position } from '../server/sightings.js'
 
 export interface Sample extends Position {
   /** The lowest offset that a connected replica has acknowledged; -1 without replicas. */
   readonly replicated: number
+  readonly replicas: number
 }
 
 /** Reads the reply to `INFO replication`; `undefined` for any other reply. */
@@ -17,7 +16,8 @@ export const parseSample = (reply: unknown): Sample | undefined => {
   if (offset === undefined) return undefined
   const { role, history, formerHistory, formerEnd } = replicationIn(info)
   const offsets = acknowledgedOffsets(info)
-  return { role, history, offset, formerHistory, formerEnd, replicated: offsets.length > 0 ? Math.min(...offsets) : -1 }
+  const replicated = offsets.length > 0 ? Math.min(...offsets) : -1
+  return { role, history, offset, formerHistory, formerEnd, replicated, replicas: offsets.length }
 }
 
 /** How far a node had come in a history in which it was the master, if its sample still shows that. */

@@ -6,15 +6,28 @@ import { nodeEndpoint } from '../connection/connect-to.js'
 import type { ClientSettings } from '../connection/settings.js'
 import { encodeCommand } from '../server/exchange.js'
 import { parseInfo } from '../server/info.js'
+import { persistenceIn } from '../server/persistence.js'
 import { authCommand, SideConnection } from '../server/side-connection.js'
-import { parseSample, type Sample } from './sample.js'
+import { parseSample } from './sample.js'
+import { FLUSH_MS, SampleLog, type TimedSample } from './sample-log.js'
 
-const REQUEST = encodeCommand(['INFO', 'replication'])
+const REPLICATION = encodeCommand(['INFO', 'replication'])
+const PERSISTENCE = encodeCommand(['INFO', 'persistence'])
 const MAX_REPLY_BYTES = 1024 * 1024
 /** The time between two samples of one master. */
 const INTERVAL_MS = 30
 /** The average time between two samples of a process that writes to many masters. */
 const SHARED_INTERVAL_MS = 12
+/** The time between two looks at the size of the append-only file. */
+const PERSISTENCE_MS = 1000
+/** These samples after the last write show that the master, and then its replicas, have had the time to store it. */
+const FOLLOW_UPS = 3
+/** A server rounds the end of a WAIT to milliseconds, so it can come this much early. */
+const ROUNDING_MS = 2
+/** No master has this many replicas, so WAIT lasts until its timeout. */
+const UNREACHABLE_REPLICAS = '1000000'
+/** The next sample is requested when the previous one is due, which is before it has arrived. */
+const MAX_PENDING = 2
 /** An attempt fails after this many intervals. Counting them ignores the time in which the event loop is blocked. */
 const MAX_TICKS = 150
 const RETRY_MS = 500
@@ -24,16 +37,27 @@ const MAX_RETRIES = 3
 export interface Subscriber {
   readonly settings: ClientSettings
   readonly address: Address
-  /** Called just before INFO is sent. The next sample covers the writes that are acknowledged now. */
-  sampling(): void
+  /** Whether the server may be told to wait before it takes the sample. */
+  readonly mayDefer: boolean
+  /** The requested sample covers what the server has executed by the time `due`. */
+  sampling(due: number): void
   /** Called for each sample, whichever subscriber has requested it. */
-  sampled(sample: Sample): void
+  sampled(sample: TimedSample): void
   /** Called when an attempt has failed. The subscriber's next write requests another sample. */
   seal(): void
 }
 
+/** A sample that is on its way. Its commands are WAIT if it is deferred, at times INFO persistence, and INFO replication. */
+interface Request {
+  readonly sentAt: number
+  readonly due: number
+  readonly commands: readonly string[]
+  readonly replies: unknown[]
+  readonly served: Set<Subscriber>
+}
+
 /** One parser reads all samples, because a promise and an abort signal for each cost several percent of throughput. */
-const readSamples = (socket: Socket, onSample: (sample: Sample) => void): void => {
+const readReplies = (socket: Socket, onReply: (reply: unknown) => void): void => {
   const replies: unknown[] = []
   const collect = (reply: unknown): number => replies.push(reply)
   const parser = new RedisParser({ returnReply: collect, returnError: collect })
@@ -47,33 +71,42 @@ const readSamples = (socket: Socket, onSample: (sample: Sample) => void): void =
       collect(error)
     }
     if (pendingBytes > MAX_REPLY_BYTES) socket.destroy()
-    if (socket.destroyed || replies.length === 0) return
-    pendingBytes = 0
-    const [sample] = replies.splice(0).map(parseSample)
-    if (sample) onSample(sample)
-    else socket.destroy()
+    if (replies.length > 0) pendingBytes = 0
+    for (const reply of replies.splice(0)) if (!socket.destroyed) onReply(reply)
   })
 }
 
 const samplers = new Map<string, Sampler>()
-/** The samplers whose timer runs. */
+/** The samplers whose timer runs at the sampling interval. */
 const active = new Set<Sampler>()
 
-/** Samples one server's replication offset for all clients of the process, on a separate connection, on request. */
+/**
+ * Samples one server's replication offset for all clients of the process, on a separate connection, on request.
+ *
+ * A process can stall right after a write, and a sample that it takes afterwards includes what the master has done since a
+ * promotion. So a sample that is not due yet is requested at once, behind a WAIT that lasts until then.
+ */
 export class Sampler {
+  readonly log: SampleLog = new SampleLog()
   readonly #runId: string
   readonly #settings: ClientSettings
   readonly #subscribers = new Set<Subscriber>()
   #waiting = new Set<Subscriber>()
-  /** The subscribers whose sample is on its way. */
-  #served = new Set<Subscriber>()
+  readonly #pending: Request[] = []
   /** Exists from the start of dialling until the connection is closed. */
   #abort: AbortController | undefined
   #connection: SideConnection | undefined
-  /** For how many intervals the connection or a reply has been awaited; `undefined` if neither is. */
-  #ticks: number | undefined
+  #isReady = false
+  /** For how many intervals the connection or a reply has been awaited. */
+  #ticks = 0
   #cancel: () => void = () => {}
   #failures = 0
+  #nextAt = -Infinity
+  #followUps = 0
+  #canDefer = true
+  #aofBytes: number | undefined
+  /** When INFO persistence is sent next, to a server with an append-only file. */
+  #persistenceAt = -Infinity
 
   private constructor(runId: string, settings: ClientSettings) {
     this.#runId = runId
@@ -90,7 +123,7 @@ export class Sampler {
   /** The last subscriber that leaves frees the connection and the timer. */
   leave(subscriber: Subscriber): void {
     this.#waiting.delete(subscriber)
-    this.#served.delete(subscriber)
+    for (const { served } of this.#pending) served.delete(subscriber)
     if (!this.#subscribers.delete(subscriber) || this.#subscribers.size > 0) return
     samplers.delete(this.#runId)
     active.delete(this)
@@ -98,14 +131,32 @@ export class Sampler {
     this.#disconnect()
   }
 
-  request(subscriber: Subscriber): void {
+  /** Requests a sample that covers what the server has executed by the time `by`. */
+  request(subscriber: Subscriber, by: number = this.#settings.clock.now()): void {
+    const pending = this.#pending.find(({ due }) => due >= by)
+    if (pending) {
+      pending.served.add(subscriber)
+      subscriber.sampling(pending.due)
+      return
+    }
     this.#waiting.add(subscriber)
-    if (!active.has(this)) this.#schedule(0)
+    const waitMs = Math.floor(this.#nextAt - this.#settings.clock.now())
+    const isDue = waitMs <= ROUNDING_MS
+    if (this.#mayAsk && (isDue || (this.#canDefer && subscriber.mayDefer))) this.#ask(isDue ? 0 : waitMs)
+    else if (!active.has(this)) this.#schedule(0)
   }
 
   /** Closes a connection that has other credentials, so that it does not outlast their rotation. */
   authenticated({ settings }: Subscriber): void {
     if (this.#abort && !isDeepStrictEqual(this.#connection?.auth, authCommand(settings.secrets()))) this.#disconnect()
+  }
+
+  get #mayAsk(): boolean {
+    return this.#isReady && this.#pending.length < MAX_PENDING
+  }
+
+  get #isAwaiting(): boolean {
+    return this.#isReady ? this.#pending.length > 0 : this.#abort !== undefined
   }
 
   #connect({ address, settings }: Subscriber): void {
@@ -117,25 +168,55 @@ export class Sampler {
     SideConnection.open(nodeEndpoint(address, settings), signal, async (connection) => {
       this.#connection = connection
       const socket = connection.socket.unref()
-      const { replies } = await connection.send([['INFO', 'server']], signal)
+      const { replies } = await connection.send(
+        [
+          ['INFO', 'server'],
+          ['INFO', 'persistence'],
+        ],
+        signal,
+      )
       signal.throwIfAborted()
       if (parseInfo(replies[0]).run_id !== this.#runId) throw new Error('a different server now has this address')
-      readSamples(socket, (sample) => this.#received(sample))
+      this.#readPersistence(replies[1])
+      readReplies(socket, (reply) => this.#received(reply))
       socket.on('close', fail).resume()
-      this.#ask()
+      this.#isReady = true
+      this.#ask(0)
     }).catch(fail)
   }
 
-  #received(sample: Sample): void {
-    this.#ticks = undefined
+  #readPersistence(reply: unknown): void {
+    this.#aofBytes = persistenceIn(parseInfo(reply))?.aofBytes
+  }
+
+  #received(reply: unknown): void {
+    const [request] = this.#pending
+    if (request && request.replies.push(reply) < request.commands.length) return
+    const sample = parseSample(reply)
+    if (!request || !sample) {
+      this.#connection?.socket.destroy()
+      return
+    }
+    this.#pending.shift()
+    this.#ticks = 0
     this.#failures = 0
-    this.#served.clear()
-    for (const subscriber of this.#subscribers) subscriber.sampled(sample)
+    const { sentAt, commands, replies, served } = request
+    if (commands.includes(PERSISTENCE)) this.#readPersistence(replies.at(-2))
+    const readAt = this.#settings.clock.now()
+    // The user may lack the permission for WAIT, and a replica refuses it.
+    const isEarly = request.due > sentAt && (replies[0] instanceof Error || readAt < request.due)
+    if (isEarly) {
+      this.#canDefer &&= !(replies[0] instanceof Error)
+      for (const subscriber of served) this.#waiting.add(subscriber)
+    }
+    const timed = { ...sample, due: isEarly ? sentAt : request.due, readAt, aofBytes: this.#aofBytes }
+    this.log.add(timed)
+    for (const subscriber of this.#subscribers) subscriber.sampled(timed)
   }
 
   /** A missing sample only widens the bounds, and the clients report an unreachable master themselves. */
   #failed(): void {
-    const wasIdle = this.#ticks === undefined
+    const wasIdle = !this.#isAwaiting
     this.#disconnect()
     if (wasIdle) return
     for (const subscriber of this.#waiting) subscriber.seal()
@@ -148,9 +229,9 @@ export class Sampler {
     this.#abort = undefined
     this.#connection?.socket.destroy()
     this.#connection = undefined
-    this.#ticks = undefined
-    for (const subscriber of this.#served) this.#waiting.add(subscriber)
-    this.#served.clear()
+    this.#isReady = false
+    this.#ticks = 0
+    for (const { served } of this.#pending.splice(0)) for (const subscriber of served) this.#waiting.add(subscriber)
   }
 
   #schedule(ms: number): void {
@@ -161,24 +242,40 @@ export class Sampler {
 
   readonly #tick = (): void => {
     const [first] = this.#waiting
-    if (this.#ticks !== undefined) {
-      if (++this.#ticks > MAX_TICKS) this.#failed()
-      else this.#schedule(INTERVAL_MS)
-    } else if (!first) active.delete(this)
-    else if (this.#connection) this.#ask()
-    else {
-      this.#ticks = 0
+    if (first && this.#mayAsk) this.#ask(0)
+    else if (this.#isAwaiting && ++this.#ticks > MAX_TICKS) this.#failed()
+    else if (this.#isAwaiting) this.#schedule(INTERVAL_MS)
+    else if (first) {
       this.#connect(first)
       this.#schedule(INTERVAL_MS)
+    } else {
+      active.delete(this)
+      if (this.#followUps > 0) this.#cancel = this.#settings.clock.after(FLUSH_MS, this.#followUp)
     }
   }
 
-  #ask(): void {
-    this.#ticks = 0
-    this.#served = this.#waiting
+  readonly #followUp = (): void => {
+    this.#followUps--
+    if (this.#isReady) this.#ask(0)
+  }
+
+  #ask(waitMs: number): void {
+    const sentAt = this.#settings.clock.now()
+    const due = waitMs > 0 ? sentAt + waitMs - ROUNDING_MS : sentAt
+    const commands = waitMs > 0 ? [encodeCommand(['WAIT', UNREACHABLE_REPLICAS, String(waitMs)])] : []
+    if (this.#aofBytes !== undefined && sentAt >= this.#persistenceAt) {
+      commands.push(PERSISTENCE)
+      this.#persistenceAt = sentAt + PERSISTENCE_MS
+    }
+    commands.push(REPLICATION)
+    const served = this.#waiting
     this.#waiting = new Set()
-    for (const subscriber of this.#served) subscriber.sampling()
-    this.#connection?.socket.write(REQUEST)
-    this.#schedule(Math.max(INTERVAL_MS, SHARED_INTERVAL_MS * active.size))
+    this.#pending.push({ sentAt, due, commands, replies: [], served })
+    if (served.size > 0) this.#followUps = FOLLOW_UPS
+    for (const subscriber of served) subscriber.sampling(due)
+    this.#connection?.socket.write(commands.join(''))
+    const untilNextMs = waitMs + Math.max(INTERVAL_MS, SHARED_INTERVAL_MS * active.size)
+    this.#nextAt = sentAt + untilNextMs
+    this.#schedule(untilNextMs)
   }
 }

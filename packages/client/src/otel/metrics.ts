@@ -1,6 +1,7 @@
 import { type Meter, metrics } from '@opentelemetry/api'
 import type { CacheMessage, CommandMessage, Fate } from '../delivery/tally.js'
 import { listen } from '../listen.js'
+import { LOSS_REASONS } from '../loss/report.js'
 import { attributesOf } from './attributes.js'
 
 /**
@@ -15,6 +16,8 @@ import { attributesOf } from './attributes.js'
  * | `switchmaster.commands` | counter, with `switchmaster.fate` | `{command}` |
  * | `switchmaster.reconnects` | counter | `{connection}` |
  * | `switchmaster.writes.lost` | counter, with `switchmaster.bound` | `{write}` |
+ * | `switchmaster.writes.unreplicated` | counter | `{command}` |
+ * | `switchmaster.loss.reports` | counter, with `switchmaster.reason` | `{report}` |
  * | `switchmaster.cache.reads` | counter, with `switchmaster.result` | `{command}` |
  * | `switchmaster.cache.invalidations` | counter | `{key}` |
  *
@@ -53,6 +56,14 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     unit: '{write}',
     description: 'Lower and upper bounds on the acknowledged writes lost in failovers.',
   })
+  const unreplicated = meter.createCounter('switchmaster.writes.unreplicated', {
+    unit: '{command}',
+    description: 'Acknowledged commands that certainly did not reach a new master, including scripts.',
+  })
+  const lossReports = meter.createCounter('switchmaster.loss.reports', {
+    unit: '{report}',
+    description: 'Reports of certain or possible loss.',
+  })
   const cacheReads = meter.createCounter('switchmaster.cache.reads', {
     unit: '{command}',
     description: 'Cacheable reads, answered by the client-side cache or by the server.',
@@ -82,6 +93,8 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
         commands.add(0, { ...attributesOf(event), 'switchmaster.fate': fate })
       reconnects.add(0, attributesOf(event))
       countLost(event, 0, 0)
+      unreplicated.add(0, attributesOf(event))
+      for (const reason of LOSS_REASONS) lossReports.add(0, { ...attributesOf(event), 'switchmaster.reason': reason })
       countCache({ ...event, hits: 0, misses: 0, invalidations: 0 })
     },
     switched: (event) => failovers.add(1, { ...attributesOf(event), 'switchmaster.standing': event.standing }),
@@ -93,7 +106,11 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     'command-resent': countAs('resent'),
     'command-uncertain': countAs('uncertain'),
     'command-refused': countAs('refused'),
-    'writes-lost': (event) => countLost(event, event.atLeast, event.atMost),
+    'writes-lost'(event) {
+      countLost(event, event.atLeast, event.atMost)
+      unreplicated.add(event.unreplicated, attributesOf(event))
+      lossReports.add(1, { ...attributesOf(event), 'switchmaster.reason': event.reason })
+    },
     cache: countCache,
     reconnected: (event) => reconnects.add(1, attributesOf(event)),
   })

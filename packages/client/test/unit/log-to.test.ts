@@ -38,3 +38,26 @@ it('a failover is told line by line, on the level that it deserves, until nobody
     'warn mymaster: INCR may have been executed: its reply was lost',
   ])
 })
+
+it.each([
+  [{ atLeast: 2, atMost: 2 }, 'data loss: 2 writes that a:1 acknowledged are lost on b:2 (marker)'],
+  [{ atLeast: 2, atMost: 5 }, 'data loss: 2 to 5 writes that a:1 acknowledged are lost on b:2 (marker)'],
+  [{ atLeast: 0, atMost: 5 }, 'b:2 may lack up to 5 writes that a:1 acknowledged (marker)'],
+  [
+    { atLeast: 0, atMost: 5, unreplicated: 3 },
+    'b:2 may lack up to 5 writes that a:1 acknowledged; 3 did not reach it, but may have changed nothing (marker)',
+  ],
+])('only a certain loss is called one: %j', (bounds, line) => {
+  const lines: string[] = []
+  const stop = logTo({ info: () => {}, warn: (message) => void lines.push(message) })
+  const places = { from: { host: 'a', port: 1 }, to: { host: 'b', port: 2 } }
+  channel('switchmaster:writes-lost').publish({
+    masterName: 'm',
+    reason: 'marker',
+    unreplicated: 0,
+    ...places,
+    ...bounds,
+  })
+  stop()
+  expect(lines).toEqual([`m: ${line}`])
+})

@@ -1,31 +1,43 @@
 import { expect, it } from 'vitest'
 import { UNKNOWN_TABLE } from '../../../src/commands/command-table.js'
 import { ownCommand } from '../../../src/ioredis/command.js'
-import { boundsOf, compact, cover, type Span } from '../../../src/loss/bounds.js'
+import { boundsOf } from '../../../src/loss/bounds.js'
 import { changeOf } from '../../../src/loss/change.js'
 import { Journal } from '../../../src/loss/journal.js'
-import { type Lineage, sharedOffset, withBranch } from '../../../src/loss/lineage.js'
+import { lineageOf, sharedBy } from '../../../src/loss/lineage.js'
+import { Positions } from '../../../src/loss/positions.js'
+import { compact, cover, divide, type Span, spanAt } from '../../../src/loss/span.js'
 import { resolveFailover } from '../../../src/options/defaults.js'
+import type { Position, Sighting } from '../../../src/server/sightings.js'
 import { Random } from '../simulation/world/random.js'
 
-/** A history is the list of its bytes. Each write is one byte with a value of its own. */
+/** A history is the list of its bytes, of which it had `base` before its offset 0. Each write is one byte with a value of its own. */
 interface History {
   readonly id: string
+  readonly node: number
   readonly bytes: number[]
+  readonly base: number
 }
 
-/** Plays failovers to arbitrary copies of arbitrary histories, and returns each report beside the truth. */
+const offsetOf = ({ bytes, base }: History) => bytes.length - base
+
+/** Plays failovers and restarts to arbitrary copies of arbitrary histories, and returns each report beside the truth. */
 const play = (seed: number, bounds = boundsOf) => {
   const random = new Random(seed)
   const below = (limit: number) => Math.floor(random.next() * limit)
-  let master: History = { id: 'first', bytes: [] }
+  const sightings: Sighting[] = []
+  const see = (history: History, role: Position['role'], formerHistory = '', formerEnd = -1, node = history.node) => {
+    const replication = { role, history: history.id, offset: 0, formerHistory, formerEnd }
+    sightings.push({ address: { host: 'node', port: node }, runId: history.id, replication })
+  }
+  let master: History = { id: 'first', node: 0, bytes: [], base: 0 }
+  see(master, 'master')
   const histories = [master]
-  let lineage: Lineage = new Map()
   let spans: Span[] = []
   let unreported: number[] = []
   let serial = 0
   return Array.from({ length: 6 }, (_, round) => {
-    let after = master.bytes.length
+    let after = offsetOf(master)
     for (let step = below(80); step > 0; step--) {
       if (random.chance(0.3)) master.bytes.push(-random.next())
       const isChange = random.chance(0.8)
@@ -33,22 +45,28 @@ const play = (seed: number, bounds = boundsOf) => {
       if (isChange) master.bytes.push(serial)
       if (isChange) unreported.push(serial)
       const changes = isChange && random.chance(0.9) ? 1 : 0
-      spans.push({ after, upTo: Infinity, writes: 1, changes, first: serial, last: serial, since: 0, until: 0 })
-      if (random.chance(0.3)) cover(spans, serial - below(2), master.bytes.length)
-      if (random.chance(0.3)) after = master.bytes.length
-      if (random.chance(0.05)) spans = compact(spans, below(master.bytes.length), 8)
+      spans.push({ ...spanAt(serial, after, 0, 0), by: serial, writes: 1, single: changes, changes })
+      if (random.chance(0.3)) cover(spans, serial - below(2), offsetOf(master))
+      if (random.chance(0.3)) after = offsetOf(master)
+      if (random.chance(0.05)) spans = compact(spans, below(offsetOf(master)), 8)
     }
     const previous = master
     const source = random.chance(0.6) ? master : random.pick(histories)
-    const length = Math.max(0, source.bytes.length - below(30))
+    const end = Math.max(0, offsetOf(source) - below(30))
+    const bytes = source.bytes.slice(0, source.base + end)
+    const isLatest = histories.findLast(({ node }) => node === source.node) === source
     if (source !== previous && random.chance(0.5)) master = source
-    else {
-      master = { id: `history ${round}`, bytes: source.bytes.slice(0, length) }
+    else if (isLatest && random.chance(0.25)) {
+      master = { id: `restart ${round}`, node: source.node, bytes, base: bytes.length }
       histories.push(master)
-      if (random.chance(0.9))
-        lineage = withBranch(lineage, { history: master.id, formerHistory: source.id, formerEnd: length + 1 })
+      see(master, 'master')
+    } else {
+      master = { id: `history ${round}`, node: round + 1, bytes, base: source.base }
+      histories.push(master)
+      if (random.chance(0.3)) see(master, 'slave', source.id, Math.max(0, end - below(9)) + 1, 100 + round)
+      if (random.chance(0.8)) see(master, 'master', source.id, end + 1)
     }
-    const { atLeast, atMost, kept } = bounds(spans, sharedOffset(lineage, previous.id, master.id))
+    const { atLeast, atMost, kept } = bounds(spans, { shared: sharedBy(lineageOf(sightings), previous.id, master.id) })
     const lost = unreported.filter((write) => !master.bytes.includes(write)).length
     spans = kept
     unreported = unreported.filter((write) => kept.some(({ first, last }) => first <= write && write <= last))
@@ -66,8 +84,54 @@ it('the bounds contain the number of lost writes in any sequence of masters', ()
 })
 
 it.each([-1, 1])('an offset that is off by %i is noticed', (error) => {
-  const planted: typeof boundsOf = (spans, shared) => boundsOf(spans, shared === undefined ? shared : shared + error)
+  const planted: typeof boundsOf = (spans, { shared: { least, most } }) =>
+    boundsOf(spans, { shared: { least: least + error, most: most + error } })
   expect(SEEDS.flatMap((seed) => play(seed, planted)).some(isWrong)).toBe(true)
+})
+
+const UNRELATED = { least: -1, most: Infinity }
+
+/** Spans of writes with these positions. */
+const spansWith = (...groups: readonly (readonly number[])[]): Span[] => {
+  let serial = 0
+  return groups.map(([first = 0, ...others]) => {
+    const positions = new Positions(first)
+    for (const position of others) expect(positions.add(position)).toBe(true)
+    const span = { ...spanAt(serial + 1, 0, 0, 0), upTo: 1, writes: others.length + 1, positions }
+    serial += span.writes
+    return { ...span, last: serial }
+  })
+}
+
+it('a marker gives the exact number, with gaps, transactions and merged spans', () => {
+  for (const seed of SEEDS) {
+    const random = new Random(seed)
+    let position = 0
+    const next = () => (position += random.chance(0.8) ? 1 : random.pick([0, 2, 300]))
+    const groups = Array.from({ length: 12 }, () => Array.from({ length: random.pick([1, 2, 9]) }, next))
+    const [all, done] = [groups.flat(), random.pick(groups.flat()) - random.pick([0, 1])]
+    const spans = divide(random.chance(0.5) ? compact(spansWith(...groups), 1, 4) : spansWith(...groups), done)
+    const { doubtful, ...bounds } = boundsOf(spans, { shared: UNRELATED, progress: { done, exactFrom: -1 } })
+    const lost = all.filter((one) => one > done).length
+    expect(bounds).toMatchObject({ atLeast: lost, atMost: lost, unreplicated: lost })
+    expect(doubtful[0]?.first ?? all.length + 1).toBe(all.length - lost + 1)
+  }
+})
+
+it.each([
+  ['a master in between has continued the marker without them', [2, 9], 0],
+  ['the marker has not covered them', [2], 3],
+])('a marker proves nothing about writes if %s', (_, dones, exactFrom) => {
+  const spans = dones.reduce((divided, done) => divide(divided, done), spansWith([1, 2, 3, 4]))
+  const progress = { done: dones.at(-1) ?? 0, exactFrom }
+  expect(boundsOf(spans, { shared: UNRELATED, progress })).toMatchObject({ atLeast: 0, atMost: 2 })
+})
+
+it('a large merged span drops its positions, and only widens the bounds', () => {
+  const odd = (from: number) => Array.from({ length: 3000 }, (_, index) => from + 2 * index)
+  const spans = divide(compact(spansWith(odd(1), odd(6001)), 1, 4), 7000)
+  const evidence = { shared: UNRELATED, progress: { done: 7000, exactFrom: 0 } }
+  expect(boundsOf(spans, evidence)).toMatchObject({ atLeast: 0, atMost: 6000 })
 })
 
 it.each([
@@ -93,9 +157,9 @@ it.each([
   for (let serial = 1; serial <= 10; serial++)
     journal.add(serial, ownCommand('set', [serial, 'x'.repeat(1000)]), 0, true)
   expect(journal.bytes).toBeLessThanOrEqual(limits.maxBytes)
-  const all = { after: 0, upTo: 1, writes: 10, changes: 10, first: 1, last: 10, since: 0, until: 0 }
-  expect(journal.take([all], () => true).map(({ args }) => args[0])).toEqual(keys)
-  expect(journal.take([all], () => true)).toEqual([])
+  const all = { ...spanAt(1, 0, 0, 0), last: 10 }
+  expect(journal.take([all], () => 'cut-off').map(({ args }) => args[0])).toEqual(keys)
+  expect(journal.take([all], () => 'cut-off')).toEqual([])
 })
 
 it.each([

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { ownCommand } from '../../../src/ioredis/command.js'
+import { Floor } from '../../../src/loss/floor.js'
 import { Journal } from '../../../src/loss/journal.js'
-import { Floor } from '../../../src/loss/record.js'
+import { spanAt } from '../../../src/loss/span.js'
 
 const offsetsOf = (floor: Floor, replies: number) =>
   Array.from({ length: replies }, () => {
@@ -11,18 +12,18 @@ const offsetsOf = (floor: Floor, replies: number) =>
   })
 
 it('a sample is a lower bound only for the commands that are written after it has arrived', () => {
-  const floor = new Floor(1)
-  floor.raise(10, 2)
-  floor.raise(20, 3)
+  const floor = new Floor(1, 0)
+  floor.raise(10, 0, 2)
+  floor.raise(20, 0, 3)
   expect(offsetsOf(floor, 5)).toEqual([1, 1, 10, 20, 20])
-  floor.raise(30, 0)
+  floor.raise(30, 0, 0)
   expect(offsetsOf(floor, 1)).toEqual([30])
 })
 
 it('commands that leave without a counted reply delay a sample only until the next one', () => {
-  const floor = new Floor(1)
-  floor.raise(10, 1000)
-  floor.raise(20, 1)
+  const floor = new Floor(1, 0)
+  floor.raise(10, 0, 1000)
+  floor.raise(20, 0, 1)
   expect(offsetsOf(floor, 2)).toEqual([1, 20])
 })
 
@@ -33,8 +34,8 @@ it('the journal returns text and bytes as they were sent, and stays within maxBy
     journal.add(serial, ownCommand('mset', argsOf(serial)), 3, true, 7)
     expect(journal.bytes).toBeLessThanOrEqual(20_000)
   }
-  const all = { after: 0, upTo: 1, writes: 1000, changes: 1000, first: 1, last: 1000, since: 0, until: 0 }
-  const taken = journal.take([all], () => true)
+  const all = { ...spanAt(1, 0, 0, 0), last: 1000 }
+  const taken = journal.take([all], () => 'cut-off')
   expect(taken.length).toBeGreaterThan(20)
   const first = 1001 - taken.length
   expect(taken).toEqual(

@@ -16,7 +16,9 @@ const sampleFrom = async (chunks: readonly string[], runId = 'abc'): Promise<Sam
   const server = createServer((peer) => {
     peer.on('error', () => {})
     peer.on('data', async (data) => {
-      for (const chunk of String(data).includes('server') ? [encodeWord(`run_id:${runId}\r\n`)] : chunks) {
+      for (const chunk of String(data).includes('server')
+        ? [encodeWord(`run_id:${runId}\r\n`), encodeWord('')]
+        : chunks) {
         peer.write(chunk)
         await delay(5)
       }
@@ -29,6 +31,7 @@ const sampleFrom = async (chunks: readonly string[], runId = 'abc'): Promise<Sam
   const subscriber: Subscriber = {
     address: { host: '127.0.0.1', port: (server.address() as AddressInfo).port },
     settings: { clock: systemClock, dial, family: 4, secrets: () => ({}) } as unknown as ClientSettings,
+    mayDefer: false,
     sampling: () => {},
     sampled: resolve,
     seal: () => resolve('failed'),

@@ -17,7 +17,7 @@ it('a failover is counted, and how long writes were held, until nobody wants to 
     channel('switchmaster:sentinels-changed').publish({ ...base, sentinels: [{ status: 'up' }, { status: 'down' }] })
     channel('switchmaster:command-uncertain').publish({ masterName: 'mymaster', command: 'incr' })
     channel('switchmaster:reconnected').publish({ masterName: 'mymaster' })
-    channel('switchmaster:writes-lost').publish({ masterName: 'mymaster', atLeast: 3, atMost: 5 })
+    channel('switchmaster:writes-lost').publish({ ...base, atLeast: 3, atMost: 5, unreplicated: 4, reason: 'restart' })
     channel('switchmaster:cache').publish({ masterName: 'mymaster', hits: 9, misses: 2, invalidations: 1 })
   }
 
@@ -35,6 +35,8 @@ it('a failover is counted, and how long writes were held, until nobody wants to 
     ['switchmaster.reconnects', 1, common],
     ['switchmaster.writes.lost', 3, { ...common, 'switchmaster.bound': 'at_least' }],
     ['switchmaster.writes.lost', 5, { ...common, 'switchmaster.bound': 'at_most' }],
+    ['switchmaster.writes.unreplicated', 4, common],
+    ['switchmaster.loss.reports', 1, { ...common, 'switchmaster.reason': 'restart' }],
     ['switchmaster.cache.reads', 9, { ...common, 'switchmaster.result': 'hit' }],
     ['switchmaster.cache.reads', 2, { ...common, 'switchmaster.result': 'miss' }],
     ['switchmaster.cache.invalidations', 1, common],
@@ -61,6 +63,13 @@ it('every counter is there from the beginning, with each of its attributes', () 
     'switchmaster.reconnects 0',
     'switchmaster.writes.lost at_least 0',
     'switchmaster.writes.lost at_most 0',
+    'switchmaster.writes.unreplicated 0',
+    'switchmaster.loss.reports marker 0',
+    'switchmaster.loss.reports replication-offset 0',
+    'switchmaster.loss.reports restart 0',
+    'switchmaster.loss.reports empty-restart 0',
+    'switchmaster.loss.reports unknown-history 0',
+    'switchmaster.loss.reports unconfirmed-master 0',
     'switchmaster.cache.reads hit 0',
     'switchmaster.cache.reads miss 0',
     'switchmaster.cache.invalidations 0',

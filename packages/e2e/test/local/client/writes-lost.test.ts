@@ -78,8 +78,9 @@ it('planned failovers report nothing, and a killed master is reported with the c
   const report = await reported
 
   expect(await redis.exists('first', 'text', 'count', 'list')).toBe(0)
-  expect(report).toMatchObject({ atMost: 5, from: placeOf(old), to: placeOf(replica) })
+  expect(report).toMatchObject({ atMost: 5, reason: 'replication-offset', from: placeOf(old), to: placeOf(replica) })
   expect([3, 4]).toContain(report?.atLeast)
+  expect(report?.unreplicated).toBe((report?.atLeast ?? 0) + 1)
   expect(report?.since).toBeLessThan(since)
   expect(report?.until).toBeGreaterThanOrEqual(since)
   const transaction = expect.any(Number)

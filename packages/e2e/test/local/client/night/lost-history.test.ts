@@ -132,8 +132,8 @@ test.each(['older', 'no'])('the master restarts with %s data, and no failover fo
   const found = await writes.verify()
   show(`restart with ${data} data`, found)
   expect(found.missing.length).toBeGreaterThan(500)
-  // An RDB file of Redis 7 or later tells the master where its history has ended.
-  expect(found.atLeast > 0).toBe(data === 'older' && !isRedis6)
+  // Redis 7 and later tell where the history of an RDB file has ended, and whether they have loaded one.
+  expect(found.atLeast > 0).toBe(!isRedis6)
   for (const { from, to } of writes.reports) expect(from).toEqual(to)
 })
 

@@ -1,0 +1,46 @@
+import type { Sample } from './sample.js'
+
+/** With `appendfsync everysec`, a server has a write on its disk after this time at the latest. */
+export const FLUSH_MS = 2000
+
+/** About eight seconds of continuous writes. */
+const MOST_SAMPLES = 256
+
+export interface TimedSample extends Sample {
+  /** The server took it between these two times on the client's clock. */
+  readonly due: number
+  readonly readAt: number
+  /** The last known size of the server's append-only file; `undefined` without one. */
+  readonly aofBytes: number | undefined
+}
+
+/** A point in a master's history. */
+export interface Milestone {
+  readonly offset: number
+  readonly aofBytes: number | undefined
+}
+
+/** The recent samples of one server. */
+export class SampleLog {
+  /** The last point that this many replicas have acknowledged, and have outlived by {@link FLUSH_MS}. */
+  stored: (Milestone & { readonly replicas: number }) | undefined
+  readonly #samples: TimedSample[] = []
+
+  add(sample: TimedSample): void {
+    const samples = this.#samples
+    if (samples.push(sample) > MOST_SAMPLES) samples.shift()
+    // A replica that acknowledges more than the master had at some time was still running after that time.
+    const outlived = samples.findLast(({ offset }) => offset < sample.replicated)
+    const old = outlived && samples.findLast(({ readAt }) => readAt + FLUSH_MS <= outlived.due)
+    this.stored =
+      old?.history === sample.history && sample.role === 'master'
+        ? { offset: old.replicated, aofBytes: old.aofBytes, replicas: Math.min(old.replicas, sample.replicas) }
+        : undefined
+  }
+
+  /** The first sample that the server took after this time, if there is one yet. */
+  firstAfter(at: number): TimedSample | undefined {
+    const isTaken = (this.#samples.at(-1)?.due ?? -Infinity) >= at
+    return isTaken ? this.#samples.find(({ due }) => due >= at) : undefined
+  }
+}
