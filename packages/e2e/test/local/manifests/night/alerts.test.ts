@@ -22,7 +22,12 @@ const names = (pod: string, master: string): string =>
   of(pod, 'sentinel_master_status', `,master_name="mymaster",master_address="${master}"`)
 const job = (name: string, cronjob = 'orders-redis-backup'): string =>
   `kube_cronjob_${name}{namespace="shop",cronjob="${cronjob}"}`
-const LOST = 'switchmaster_writes_lost_total{namespace="shop",switchmaster_bound="at_most"}'
+const AT_LEAST = 'switchmaster_writes_lost_total{namespace="shop",switchmaster_bound="at_least"}'
+const AT_MOST = 'switchmaster_writes_lost_total{namespace="shop",switchmaster_bound="at_most"}'
+const UNREPLICATED = 'switchmaster_writes_unreplicated_total{namespace="shop"}'
+const reports = (reason: string): string =>
+  `switchmaster_loss_reports_total{namespace="shop",switchmaster_reason="${reason}"}`
+const REPORTED: Figures = { [AT_LEAST]: 0, [AT_MOST]: 'rising', [UNREPLICATED]: 0, [reports('unknown-history')]: 0 }
 const LAST_GOOD = job('status_last_successful_time')
 
 /** Prometheus' clock begins at 0, so what was before is negative. */
@@ -48,31 +53,50 @@ const HEALTHY: Figures = {
 const without = (part: string): Figures =>
   Object.fromEntries(Object.keys(HEALTHY).flatMap((series) => (series.includes(part) ? [[series, undefined]] : [])))
 
-const FAULTS: ReadonlyArray<readonly [alert: string, when: string, afterS: number, figures: Figures]> = [
-  ['RedisNoMaster', 'no pod is master', 30, without('role="master"')],
-  ['RedisNoMaster', 'no exporter is reached', 30, without('instance=')],
+const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, afterS: number, figures: Figures]> = [
+  ['RedisNoMaster critical', 'no pod is master', 30, without('role="master"')],
+  ['RedisNoMaster critical', 'no exporter is reached', 30, without('instance=')],
   [
-    'RedisTwoMasters',
+    'RedisTwoMasters critical',
     'a second pod is master',
     30,
     { ...without('role="slave"'), [role('redis-1', 'master')]: 1, [of('redis-1', 'connected_slaves')]: 1 },
   ],
-  ['RedisSentinelsDisagree', 'one names another', 60, { ...without('sentinel-1'), [names('sentinel-1', 'b')]: 1 }],
-  ['RedisNoQuorum', 'one knows too few', 60, { [of('sentinel-0', 'sentinel_master_ckquorum_status')]: 0 }],
-  ['RedisSentinelInTilt', 'one is in tilt', 60, { [of('sentinel-0', 'sentinel_tilt')]: 1 }],
-  ['RedisReplicaWithoutMaster', 'a link is down', 60, { [of('redis-1', 'master_link_up')]: 0 }],
-  ['RedisReplicaNotPromotable', 'a priority is 0', 600, { [of('redis-1', 'slave_priority')]: 0 }],
-  ['RedisPodWithoutServer', 'a server is silent', 120, { ...without('redis-1'), [of('redis-1', 'up')]: 0 }],
-  ['RedisWritesRefused', 'the master has no replica', 30, { [of('redis-0', 'connected_slaves')]: 0 }],
-  ['RedisMemoryNearlyFull', 'over nine tenths are used', 300, { [of('redis-0', 'memory_used_bytes')]: 91 }],
-  ['RedisWritesLost', 'a client reports a loss', STEP_S, { [LOST]: 'rising' }],
-  ['RedisBackupTooOld', 'the last good one is 27 hours old', 300, { [LAST_GOOD]: -27 * HOUR_S }],
-  ['RedisBackupTooOld', 'none has ever gone well', 300, { [LAST_GOOD]: undefined, [job('created')]: -27 * HOUR_S }],
+  [
+    'RedisSentinelsDisagree critical',
+    'one names another',
+    60,
+    { ...without('sentinel-1'), [names('sentinel-1', 'b')]: 1 },
+  ],
+  ['RedisNoQuorum critical', 'one knows too few', 60, { [of('sentinel-0', 'sentinel_master_ckquorum_status')]: 0 }],
+  ['RedisSentinelInTilt warning', 'one is in tilt', 60, { [of('sentinel-0', 'sentinel_tilt')]: 1 }],
+  ['RedisReplicaWithoutMaster warning', 'a link is down', 60, { [of('redis-1', 'master_link_up')]: 0 }],
+  ['RedisReplicaNotPromotable warning', 'a priority is 0', 600, { [of('redis-1', 'slave_priority')]: 0 }],
+  ['RedisPodWithoutServer warning', 'a server is silent', 120, { ...without('redis-1'), [of('redis-1', 'up')]: 0 }],
+  ['RedisWritesRefused critical', 'the master has no replica', 30, { [of('redis-0', 'connected_slaves')]: 0 }],
+  ['RedisMemoryNearlyFull warning', 'over nine tenths are used', 300, { [of('redis-0', 'memory_used_bytes')]: 91 }],
+  ['RedisWritesLost critical', 'a client reports a loss', STEP_S, { ...REPORTED, [AT_LEAST]: 'rising' }],
+  ['RedisWritesLost critical', 'only scripts are lost', STEP_S, { ...REPORTED, [UNREPLICATED]: 'rising' }],
+  ['RedisWritesPossiblyLost warning', 'a loss is possible', STEP_S, { ...REPORTED, [reports('restart')]: 'rising' }],
+  ['RedisWritesPossiblyLost warning', 'an older client reports no reason', STEP_S, { [AT_MOST]: 'rising' }],
+  [
+    'RedisWritesPossiblyLost critical',
+    'the histories cannot be compared',
+    STEP_S,
+    { ...REPORTED, [reports('unknown-history')]: 'rising' },
+  ],
+  ['RedisBackupTooOld warning', 'the last good one is 27 hours old', 300, { [LAST_GOOD]: -27 * HOUR_S }],
+  [
+    'RedisBackupTooOld warning',
+    'none has ever gone well',
+    300,
+    { [LAST_GOOD]: undefined, [job('created')]: -27 * HOUR_S },
+  ],
 ]
 
 const NO_FAULTS: ReadonlyArray<readonly [when: string, figures: Figures]> = [
   ['all is well', {}],
-  ['writes were lost long ago', { [LOST]: 7 }],
+  ['writes were lost long ago', { [AT_LEAST]: 7, [AT_MOST]: 7, [UNREPLICATED]: 7, [reports('unknown-history')]: 1 }],
   ['there is no maxmemory', { [of('redis-0', 'memory_max_bytes')]: 0 }],
   ['there are no backups', without('kube_cronjob')],
   ['the first backup is still to come', { [LAST_GOOD]: undefined, [job('created')]: -23 * HOUR_S }],
@@ -95,9 +119,12 @@ const expectFiring = async (context: TestContext, figures: Figures, firing: Reco
       value === undefined ? [] : [{ series, values: value === 'rising' ? '0+1x100' : `${value}+0x100` }],
     ),
     promql_expr_test: Object.entries(firing).map(([second, alerts]) => ({
-      expr: 'count by (alertname) (ALERTS{alertstate="firing"})',
+      expr: 'count by (alertname, severity) (ALERTS{alertstate="firing"})',
       eval_time: `${second}s`,
-      exp_samples: alerts.map((alert) => ({ labels: `{alertname="${alert}"}`, value: 1 })),
+      exp_samples: alerts.map((alert) => ({
+        labels: alert.replace(/(\w+) (\w+)/, '{alertname="$1",severity="$2"}'),
+        value: 1,
+      })),
     })),
   }
   await using folder = await mkdtempDisposable(join(tmpdir(), 'switchmaster-alerts-'))
@@ -114,6 +141,7 @@ test.for(FAULTS)('%s fires alone when %s, after %i s and no sooner', ([alert, , 
 test.for(NO_FAULTS)('no alert fires when %s', ([, figures], context) => expectFiring(context, figures, { 900: [] }))
 
 test('every alert is seen to fire', () => {
-  const alerts = readFileSync(RULES, 'utf8').match(/(?<=- alert: )\w+/g)
+  const rules = readFileSync(RULES, 'utf8').matchAll(/- alert: (\w+).*?severity: (\w+)/gs)
+  const alerts = Array.from(rules, ([, name, severity]) => `${name} ${severity}`)
   expect(new Set(FAULTS.map(([alert]) => alert))).toEqual(new Set(alerts))
 })

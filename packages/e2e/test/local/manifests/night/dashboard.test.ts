@@ -115,7 +115,7 @@ test('every panel of the dashboard shows figures of a failover, and a healthy cl
   await cluster.failover()
   await cluster.events.waitFor(isPromotion)
   await cluster.waitHealthy({ hurry: true })
-  const isOfLoss = ({ query }: { query: string }) => query.includes('writes_lost')
+  const isOfLoss = ({ query }: { query: string }) => /switchmaster_(writes|loss)_/.test(query)
   for (const { title, query } of queries().filter((one) => !isOfLoss(one)))
     await until(() => shown(query), { ...wait, what: `figures for "${title}": ${query}` })
   for (const { title, query, legend } of queries()) {
@@ -134,7 +134,8 @@ test('every panel of the dashboard shows figures of a failover, and a healthy cl
   await until(areQuiet, { ...wait, what: 'every alert to be quiet on a healthy cluster' })
 
   // A planned failover loses nothing, so the test publishes a report itself.
-  channel('switchmaster:writes-lost').publish({ masterName: cluster.masterName, atLeast: 1, atMost: 2 })
+  const report = { atLeast: 1, atMost: 3, unreplicated: 2, reason: 'replication-offset' }
+  channel('switchmaster:writes-lost').publish({ masterName: cluster.masterName, ...report })
   for (const { title, query } of queries().filter(isOfLoss))
     await until(() => shown(query), { ...wait, what: `figures for "${title}": ${query}` })
 })
