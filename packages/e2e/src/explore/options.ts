@@ -1,9 +1,10 @@
 import { Option } from 'commander'
 import { wholeNumber } from '../terminal/arguments.js'
 import { commandLine, repeatable } from '../terminal/command-line.js'
-import { classOf, FIRST_SEED_OF_ALL_CLASSES } from './plan/draw.js'
+import { classOf, FIRST_SEED_OF_ALL_CLASSES, FIRST_SEEDS } from './plan/draw.js'
+import type { DurableChoice } from './plan/durable.js'
 import { CLASSES } from './plan/plan.js'
-import type { Durability, ScheduleClass } from './record.js'
+import type { ScheduleClass } from './record.js'
 
 interface Values extends Partial<Readonly<Record<'times' | 'seeds' | 'plan' | 'durable', string>>> {
   readonly class?: readonly string[]
@@ -22,7 +23,7 @@ const COMMAND_LINE = commandLine<Values>('switchmaster-e2e explore', (command) =
     .option('--times <n>', 'number of schedules to run (default: 20)')
     .option('--seeds <a-b>', 'run only these seeds: 17, 1-20 or 3,7,10-12')
     .addOption(repeatable('--class <name>', `run only this class: ${CLASSES.join(', ')}`))
-    .option('--durable <replicas>', "give the clients resend: 'once' and durable, with all replicas or 1")
+    .option('--durable <replicas>', 'give the clients durable with all replicas or 1; true runs one fault at a time')
     .option('--plan <file>', 'run a saved plan.json, once or as often as --times specifies')
     .option('--jobs <n>', 'number of schedules to run in parallel', '1')
     .option('--report <dir>', 'folder for the failed schedules', 'explore-report')
@@ -34,7 +35,7 @@ export const USAGE: string = COMMAND_LINE.usage
 
 /** What to play. */
 type Choice =
-  | { readonly from: 'seeds'; readonly seeds: readonly number[]; readonly durable?: Durability['replicas'] }
+  | { readonly from: 'seeds'; readonly seeds: readonly number[]; readonly durable?: DurableChoice }
   | { readonly from: 'file'; readonly file: string; readonly times: number }
 
 export interface ExploreOptions {
@@ -50,10 +51,11 @@ const readClass = (name: string): ScheduleClass => {
   throw new Error(`Expected --class to be ${CLASSES.join(', ')}, got ${name}.`)
 }
 
-const readDurable = (text: string): Durability['replicas'] => {
+const readDurable = (text: string): DurableChoice => {
   if (text === 'all') return text
   if (text === '1') return 1
-  throw new Error(`Expected --durable to be all or 1, got ${text}.`)
+  if (text === 'true') return true
+  throw new Error(`Expected --durable to be true, all or 1, got ${text}.`)
 }
 
 /** Reads one part of `--seeds`: a number, or a range A-B. */
@@ -94,7 +96,8 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
   const seeds =
     named?.filter((seed) => classes.includes(classOf(seed))).slice(0, times) ?? seedsFrom(start(), times ?? 20, classes)
   if (seeds.length === 0) {
-    const hint = classes.includes('healthy') ? ` The seeds of healthy start above ${FIRST_SEED_OF_ALL_CLASSES}.` : ''
+    const later = classes.filter((kind) => kind in FIRST_SEEDS)
+    const hint = later.map((kind) => ` The seeds of ${kind} start above ${FIRST_SEEDS[kind]}.`).join('')
     throw new Error(`None of the seeds ${values.seeds} is of the class ${classes.join(' or ')}.${hint}`)
   }
   const durable = values.durable === undefined ? {} : { durable: readDurable(values.durable) }

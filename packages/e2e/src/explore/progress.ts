@@ -3,6 +3,7 @@ import { duration } from '../terminal/numbers.js'
 import type { Screen } from '../terminal/screen.js'
 import { paint } from '../terminal/style.js'
 import { describeDurableTotals, describeFigures, describeNotes } from './judge/describe.js'
+import { describePrecision } from './judge/precision.js'
 import { describePlan } from './plan/describe.js'
 import { describeFault } from './plan/fault.js'
 import type { Plan } from './plan/plan.js'
@@ -81,7 +82,10 @@ export class Progress {
       duration(performance.now() - this.#begunAt),
     ]
     const verdicts = this.#results.flatMap(({ result }) => ('verdict' in result ? [result.verdict] : []))
-    this.#screen.print(...describeDurableTotals(verdicts), parts.join(', '))
+    const judged = this.#results.flatMap(({ plan, result }) =>
+      'verdict' in result ? [{ class: plan.class, figures: result.verdict.figures }] : [],
+    )
+    this.#screen.print(...describeDurableTotals(verdicts), ...describePrecision(judged), parts.join(', '))
   }
 
   #live(): void {

@@ -26,7 +26,7 @@ export interface Run {
 }
 
 /** Which faults a schedule draws from. */
-export type ScheduleClass = 'planned' | 'replicas' | 'crash' | 'network' | 'hostile' | 'healthy'
+export type ScheduleClass = 'planned' | 'replicas' | 'crash' | 'network' | 'hostile' | 'healthy' | 'lossy'
 
 /** What the cluster is made of. */
 export interface ClusterSettings {
@@ -52,7 +52,7 @@ export interface ClientOptions {
     readonly isolation: 'serve' | 'fence'
   }
   readonly resend: 'safe' | 'all' | 'none' | 'once'
-  readonly durable?: Durability
+  readonly durable?: Durability | true
   readonly maxRetriesPerRequest?: number | null
   readonly joinWrites: boolean
   readonly enableAutoPipelining: boolean
@@ -171,6 +171,9 @@ export interface LossReport {
   readonly at: number
   readonly atLeast: number
   readonly atMost: number
+  /** These two are absent in the folders of earlier versions. */
+  readonly unreplicated?: number
+  readonly reason?: string
   readonly from: string
   readonly to: string
   readonly since: number

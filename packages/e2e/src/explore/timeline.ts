@@ -57,7 +57,8 @@ const clientEntries = (reports: Played['reports']): readonly Entry[] =>
     if (line.kind === 'message') return []
     if (line.kind === 'topology') return [[line.at, `client: ${line.event} ${JSON.stringify(line.detail)}`]]
     if (line.kind === 'writes-lost') {
-      return [[line.at, `client: writes-lost ${line.atLeast} to ${line.atMost}, from ${line.from} to ${line.to}`]]
+      const { at, atLeast, atMost, from, to, reason } = line
+      return [[at, `client: writes-lost ${atLeast} to ${atMost}, from ${from} to ${to}${reason ? ` (${reason})` : ''}`]]
     }
     const { kind, at, ...rest } = line
     return [[at, `client: ${kind} ${JSON.stringify(rest)}`]]

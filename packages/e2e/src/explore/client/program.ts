@@ -2,6 +2,7 @@ import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promi
 import { createPool, type Pool, Redis } from '@switchmaster/client'
 import { messageOf } from '../../errors.js'
 import { monotonicNow } from '../../pod/monotonic.js'
+import { durabilityOf } from '../plan/durable.js'
 import type { Load } from '../plan/fault.js'
 import type { ClientOptions, Durability, HistoryLine } from '../record.js'
 import { Answering } from './answering.js'
@@ -43,7 +44,7 @@ export class Program {
   constructor(drawn: ClientOptions, write: (line: HistoryLine) => void) {
     const options = { ...drawn, failover: { ...drawn.failover, ...REPORTING } }
     this.#write = write
-    this.#durability = drawn.durable ?? { replicas: 1, timeoutMs: 500 }
+    this.#durability = durabilityOf(drawn) ?? { replicas: 1, timeoutMs: 500 }
     this.#ledger = new Ledger(write, () => this.#answering.server)
     const leftOnProcess = watchListeners({ process })
     this.#redis = new Redis(options)

@@ -38,7 +38,7 @@ const WRITES_LOST = 'switchmaster:writes-lost'
 /** Records the loss reports of all clients, including those of the pool. The returned function stops that. */
 export const reportLosses = (write: Write): (() => void) => {
   const listener = (message: unknown): void => {
-    const { atLeast, atMost, from, to, since, until, commands = [] } = message as WritesLostEvent
+    const { atLeast, atMost, unreplicated, reason, from, to, since, until, commands = [] } = message as WritesLostEvent
     // `Date.now()` rounds down, and is read between the two other readings: the converted range contains the true one.
     const [before, now, at] = [monotonicNow(), Date.now(), monotonicNow()]
     write({
@@ -46,6 +46,8 @@ export const reportLosses = (write: Write): (() => void) => {
       at,
       atLeast,
       atMost,
+      unreplicated,
+      reason,
       from: `${from.host}:${from.port}`,
       to: `${to.host}:${to.port}`,
       since: before + (since - now) - 1,

@@ -24,13 +24,15 @@ const namesOf = (link: readonly Endpoint[]): readonly string[] =>
 
 export const cut = async (stage: ClusterStage, { one, other, how, forMs }: FaultOf<'cut'>): Promise<Effect> => {
   const { cluster, over } = stage
-  if (other === 'everybody') {
+  if (other === 'everybody' || other === 'servers' || other === 'replicas') {
     const end = await endOf(stage, one)
     if (end === undefined) return NO_LINK
-    const heal = await cluster.isolate(end, { how })
+    const servers = other === 'servers' ? [...cluster.nodes, ...cluster.sentinels] : cluster.replicas
+    const from = servers.filter((server) => server !== end)
+    const heal = await cluster.isolate(end, other === 'everybody' ? { how } : { from, how })
     await last(forMs, over)
     heal()
-    return { on: namesOf([end]), detail: 'from everybody' }
+    return { on: namesOf([end]), detail: `from ${other}` }
   }
   const link = await linkOf(stage, one, other)
   if (link === undefined) return NO_LINK

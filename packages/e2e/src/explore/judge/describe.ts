@@ -26,11 +26,14 @@ export const describeDurableTotals = (verdicts: readonly Verdict[]): readonly st
   })
 
 /** The counts of a schedule in one line. */
-export const describeFigures = ({ figures: { acknowledged, lost, reported, durable } }: Verdict): string =>
+export const describeFigures = ({
+  figures: { acknowledged, lost, reported, reportReasons = [], durable },
+}: Verdict): string =>
   [
     `${count(acknowledged)} acknowledged`,
     `${count(lost)} lost`,
     ...(reported.atMost > 0 ? [`${count(reported.atLeast)} to ${count(reported.atMost)} reported`] : []),
+    ...reportReasons,
     ...(durable ? describeDurable([durable]).filter((part) => !part.startsWith('0 ')) : []),
   ].join(', ')
 

@@ -1,10 +1,11 @@
+import { durabilityOf } from '../plan/durable.js'
 import { diagnose } from './diagnosis.js'
 import { judgeDurable } from './durable/durable.js'
 import { ending } from './ending.js'
 import { healthy, unhealed } from './healthy.js'
 import { falseSuccesses } from './loss-rules/false-success.js'
 import { droppedElements, missingWrites } from './loss-rules/missing.js'
-import { lossReportsIn, overstated, unreported } from './loss-rules/reported.js'
+import { inexact, lossReportsIn, overstated, unreported } from './loss-rules/reported.js'
 import { lossWindows } from './loss-rules/windows.js'
 import { droppedWithoutFault, isWithin, outsideWindows, unmetPreconditions } from './loss-rules/within-windows.js'
 import { messages } from './messages.js'
@@ -49,18 +50,21 @@ export const judge = (played: Played): Verdict => {
   // Earlier versions recorded neither the reports nor the settings that the windows depend on.
   const windows = cluster ? lossWindows(played, cluster) : []
   const dropped = droppedWithoutFault(played, droppedElements(played), windows)
-  const durable = client.durable && judgeDurable(played, client.durable, missing)
+  const durability = durabilityOf(client)
+  const durable = durability && judgeDurable(played, durability, missing)
   const broken = [
     ...Object.entries(durable?.rules ?? {}).map(([name, lines]) => ({ name, lines })),
     { name: 'losses', lines: cluster ? [...outsideWindows(played, missing, windows), ...dropped] : [] },
     { name: 'falseSuccesses', lines: falseSuccesses(played, missing) },
     { name: 'unreported', lines: cluster ? unreported(played, missing) : [] },
     { name: 'overstated', lines: overstated(played) },
+    { name: 'inexact', lines: inexact(played) },
     ...RULES.map((rule) => ({ name: rule.name, lines: rule(played) })),
   ].filter(({ lines }) => lines.length > 0)
   const canJudge = cluster !== undefined || missing.length === 0
   const used = windows.filter((window) => missing.some((call) => isWithin(played, call, window)))
   const reports = lossReportsIn(played)
+  const reportReasons = [...new Set(reports.flatMap(({ reason }) => reason ?? []))]
   const reasons = diagnose(played, missing)
   return {
     passed: broken.length > 0 ? false : canJudge || null,
@@ -74,6 +78,7 @@ export const judge = (played: Played): Verdict => {
       acknowledged: played.calls.filter(isAcknowledged).length,
       lost: missing.length,
       reported: { atLeast: sum(reports.map((one) => one.atLeast)), atMost: sum(reports.map((one) => one.atMost)) },
+      ...(reportReasons.length > 0 && { reportReasons }),
       explained: sum(Object.values(reasons)),
       reasons,
       ...(durable && { durable: durable.figures }),

@@ -34,6 +34,8 @@ export interface Verdict {
     readonly lost: number
     /** The sums of the client's `writes-lost` reports. */
     readonly reported: { readonly atLeast: number; readonly atMost: number }
+    /** The `reason` of each kind of report. */
+    readonly reportReasons?: readonly string[]
     /** The lost writes that have a diagnosis, and their number for each diagnosis. Neither affects `passed`. */
     readonly explained: number
     readonly reasons: Readonly<Record<string, number>>

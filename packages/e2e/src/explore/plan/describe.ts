@@ -1,9 +1,11 @@
 import { printableLine } from '../../terminal/escape.js'
+import { durabilityOf } from './durable.js'
 import { describeFault } from './fault.js'
 import type { Plan } from './plan.js'
 
 const optionsOf = ({ client, finds }: Plan): string => {
-  const { failover, resend, durable, joinWrites, enableAutoPipelining } = client
+  const { failover, resend, joinWrites, enableAutoPipelining } = client
+  const durable = durabilityOf(client)
   return [
     `promote ${failover.promote}`,
     `fence ${failover.fence}`,

@@ -1,6 +1,7 @@
 import type { ClientOptions, ClusterSettings, ScheduleClass } from '../record.js'
 import { drawHealthySteps } from './draw-healthy.js'
-import { awaitsChoice } from './fault.js'
+import { drawLossySteps } from './draw-lossy.js'
+import { awaitsChoice, durationOf } from './fault.js'
 import { drawFault, type FaultyClass, MOVES, TROUBLES } from './faults-of-class.js'
 import { CLASSES, type Plan, type Step } from './plan.js'
 import { Random } from './random.js'
@@ -8,8 +9,10 @@ import { Random } from './random.js'
 /** When the last fault may begin. */
 const LATEST_MS = 9_000
 
-/** Smaller seeds keep the plans that they had before the class `healthy` existed. */
-export const FIRST_SEED_OF_ALL_CLASSES = 10_000_000
+/** Smaller seeds keep the plans that they had before these classes existed. */
+export const FIRST_SEEDS: Readonly<Partial<Record<ScheduleClass, number>>> = { healthy: 10_000_000, lossy: 20_000_000 }
+
+export const FIRST_SEED_OF_ALL_CLASSES: number = Math.max(...Object.values(FIRST_SEEDS))
 
 /** A master that runs a slow script or a large batch must not be taken for down. */
 const HEALTHY_TIMEOUTS = { downAfterMs: 10_000, failoverTimeoutMs: 10_000 }
@@ -30,7 +33,7 @@ const drawCluster = (random: Random, kind: ScheduleClass): ClusterSettings => ({
   sentinels: random.pick([3, 3, 3, 5]),
   downAfterMs: random.pick([1000, 1000, 2000]),
   failoverTimeoutMs: random.pick([4000, 6000]),
-  persists: kind !== 'planned' && kind !== 'healthy',
+  persists: kind === 'lossy' ? random.chance(0.75) : kind !== 'planned' && kind !== 'healthy',
   ...(kind === 'healthy' ? HEALTHY_TIMEOUTS : {}),
 })
 
@@ -70,8 +73,10 @@ const drawSteps = (random: Random, kind: FaultyClass, cluster: ClusterSettings):
 }
 
 /** The class of a seed: they take turns, so that any run of seeds has all of them. */
-export const classOf = (seed: number): ScheduleClass =>
-  CLASSES[seed % (seed < FIRST_SEED_OF_ALL_CLASSES ? CLASSES.indexOf('healthy') : CLASSES.length)] as ScheduleClass
+export const classOf = (seed: number): ScheduleClass => {
+  const classes = CLASSES.filter((kind) => seed >= (FIRST_SEEDS[kind] ?? 0))
+  return classes[seed % classes.length] as ScheduleClass
+}
 
 /** The plan of a seed, always the same. */
 export const drawPlan = (seed: number): Plan => {
@@ -80,7 +85,14 @@ export const drawPlan = (seed: number): Plan => {
   const client = drawClient(random)
   const finds = random.chance(0.75) ? 'sentinels' : 'service'
   const cluster = drawCluster(random, kind)
-  const steps = kind === 'healthy' ? drawHealthySteps(random, cluster) : drawSteps(random, kind, cluster)
-  const lastsMs = (steps.at(-1)?.atMs ?? 0) + random.between(1500, 3000)
+  const steps =
+    kind === 'healthy'
+      ? drawHealthySteps(random, cluster)
+      : kind === 'lossy'
+        ? drawLossySteps(random, cluster)
+        : drawSteps(random, kind, cluster)
+  // A partition has to last until the master is replaced.
+  const ends = kind === 'lossy' ? steps.map(({ atMs, fault }) => atMs + durationOf(fault)) : []
+  const lastsMs = Math.max((steps.at(-1)?.atMs ?? 0) + random.between(1500, 3000), ...ends)
   return { seed, class: kind, client, finds, cluster, steps, lastsMs }
 }

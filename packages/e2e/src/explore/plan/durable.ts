@@ -1,10 +1,19 @@
-import type { Durability } from '../record.js'
-import { awaitsChoice, type Fault, type FaultKind } from './fault.js'
+import type { ClientOptions, Durability } from '../record.js'
+import { awaitsChoice, concernsClient, durationOf, type Fault, type FaultKind } from './fault.js'
 import type { Plan, Step } from './plan.js'
 import { Random } from './random.js'
 
 /** The faults of a schedule last up to 12 s, and a former master can take 20 s more to rejoin. A call may take a minute. */
 const CALL_LIMIT_MS = 45_000
+
+/** What `durable: true` means, as the client's documentation states it. */
+const DEFAULT_DURABILITY: Durability = { replicas: 1, timeoutMs: 30_000 }
+
+export const durabilityOf = ({ durable }: ClientOptions): Durability | undefined =>
+  durable === true ? DEFAULT_DURABILITY : durable
+
+/** A number of replicas, or `true` for the option `durable: true`. */
+export type DurableChoice = Durability['replicas'] | true
 
 /** A failover has this long to take effect before the schedule waits for the cluster to settle. */
 const SHORTEST_ROUND_MS = 2000
@@ -20,18 +29,16 @@ export const disturbsCluster = (kind: FaultKind, isOnClient: boolean): boolean =
 
 const counts = (fault: Fault): boolean => disturbsCluster(fault.kind, 'target' in fault && fault.target === 'client')
 
-const durationOf = (fault: Fault): number =>
-  'forMs' in fault ? fault.forMs : 'backAfterMs' in fault ? fault.backAfterMs : 0
-
 /**
  * Gives each fault a round of its own on a settled cluster. Stress on the client joins the fault before it. A fault that
- * waits for another one's failover is left out.
+ * waits for another one's failover is left out, and so are the cuts that put the client on one side of a partition.
  */
 const oneAtATime = (plan: Plan): Plan => {
   const steps: Step[] = []
   let atMs = LEAD_MS
   let lastsMs = 0
-  for (const { fault } of plan.steps.filter((step) => !awaitsChoice(step.fault))) {
+  for (const { fault } of plan.steps) {
+    if (awaitsChoice(fault) || (plan.class === 'lossy' && concernsClient(fault))) continue
     if (counts(fault) && steps.some((step) => counts(step.fault))) {
       steps.push({ atMs: lastsMs, fault: { kind: 'settle' } })
       atMs = lastsMs + LEAD_MS
@@ -44,11 +51,13 @@ const oneAtATime = (plan: Plan): Plan => {
 
 /**
  * The same plan for clients with `resend: 'once'` and `durable`, whose timeout is the only limit of a call. One replica is
- * enough only for one fault at a time, so half of those plans are rearranged to test that.
+ * enough only for one fault at a time, so half of those plans are rearranged to test that, and all with `durable: true`.
  */
-export const withDurability = (plan: Plan, replicas: Durability['replicas']): Plan => {
-  const durable = { replicas, timeoutMs: CALL_LIMIT_MS }
+export const withDurability = (plan: Plan, choice: DurableChoice): Plan => {
+  const durable = choice === true ? choice : { replicas: choice, timeoutMs: CALL_LIMIT_MS }
   const client = { ...plan.client, resend: 'once', durable, maxRetriesPerRequest: null } as const
-  const isRearranged = replicas !== 'all' && plan.class !== 'healthy' && new Random(-plan.seed).chance(0.5)
-  return { ...(isRearranged ? oneAtATime(plan) : plan), client }
+  // No write survives a restart without data.
+  const cluster = plan.class === 'lossy' ? { ...plan.cluster, persists: true } : plan.cluster
+  const isOneAtATime = choice === true || (choice !== 'all' && new Random(-plan.seed).chance(0.5))
+  return { ...(isOneAtATime && plan.class !== 'healthy' ? oneAtATime(plan) : plan), client, cluster }
 }

@@ -38,7 +38,8 @@ export type Fault =
   | {
       readonly kind: 'cut'
       readonly one: End
-      readonly other: End | 'everybody'
+      /** `servers` are all other data nodes and the sentinels, and `everybody` includes the client. */
+      readonly other: End | 'everybody' | 'servers' | 'replicas'
       readonly how: 'drop' | 'reset'
       readonly forMs: number
     }
@@ -87,6 +88,10 @@ export type ClusterFault = Exclude<Fault, Load | { kind: 'switchover' | 'block' 
 
 /** Work that the client's process does on top of its steady traffic. */
 export type Load = FaultOf<'busy' | 'slow-script' | 'batch'>
+
+/** How long a fault lasts by itself. */
+export const durationOf = (fault: Fault): number =>
+  'forMs' in fault ? fault.forMs : 'backAfterMs' in fault ? fault.backAfterMs : 0
 
 /** Whether a fault takes a network whose links can be broken. */
 export const concernsLinks = ({ kind }: Fault): boolean => kind === 'cut' || kind === 'delay' || kind === 'reset'

@@ -2,8 +2,8 @@ import type { ClusterSettings, ScheduleClass } from '../record.js'
 import type { End, Fault, SentinelName, Target } from './fault.js'
 import type { Random } from './random.js'
 
-/** The classes that inflict faults on servers. */
-export type FaultyClass = Exclude<ScheduleClass, 'healthy'>
+/** The classes that draw their faults independently of each other. */
+export type FaultyClass = Exclude<ScheduleClass, 'healthy' | 'lossy'>
 
 /** Draws the details of one kind of fault. */
 type Draw = (random: Random, cluster: ClusterSettings) => Fault

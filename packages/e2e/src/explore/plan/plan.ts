@@ -2,7 +2,15 @@ import type { ClientOptions, ClusterSettings, ScheduleClass } from '../record.js
 import type { Fault } from './fault.js'
 
 /** The classes in the order in which seeds have them. */
-export const CLASSES: readonly ScheduleClass[] = ['planned', 'replicas', 'crash', 'network', 'hostile', 'healthy']
+export const CLASSES: readonly ScheduleClass[] = [
+  'planned',
+  'replicas',
+  'crash',
+  'network',
+  'hostile',
+  'healthy',
+  'lossy',
+]
 
 /** One fault, and when it is inflicted: milliseconds after the traffic has begun, not counting `settle` steps. */
 export interface Step {

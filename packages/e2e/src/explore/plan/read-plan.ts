@@ -41,6 +41,14 @@ export const CLUSTER: Schema = exactly<ClusterSettings>({
   persists: boolean,
 })
 
+const DURABILITY: Schema = exactly<Durability>({
+  replicas: matching(
+    'all or a positive integer',
+    (value) => value === 'all' || (Number.isInteger(value) && Number(value) > 0),
+  ),
+  timeoutMs: integer(1, LONGEST_MS),
+})
+
 /** The options of the client under test, in a plan and in the `run.json` of its schedule. */
 export const CLIENT: Schema = exactly<ClientOptions>({
   failover: exactly<ClientOptions['failover']>({
@@ -49,15 +57,7 @@ export const CLIENT: Schema = exactly<ClientOptions>({
     isolation: oneOf('serve', 'fence'),
   }),
   resend: oneOf('safe', 'all', 'none', 'once'),
-  durable: optional(
-    exactly<Durability>({
-      replicas: matching(
-        'all or a positive integer',
-        (value) => value === 'all' || (Number.isInteger(value) && Number(value) > 0),
-      ),
-      timeoutMs: integer(1, LONGEST_MS),
-    }),
-  ),
+  durable: optional((value, ...rest) => (value === true ? [] : DURABILITY(value, ...rest))),
   maxRetriesPerRequest: optional(integer(0, Number.MAX_SAFE_INTEGER)),
   joinWrites: boolean,
   enableAutoPipelining: boolean,
@@ -84,7 +84,12 @@ const faultIn = (cluster: ClusterSettings): Schema => {
     'slow-script': { forMs: milliseconds(LONGEST_PLAN_MS) },
     batch: { writes: integer(1, LARGEST_BATCH), as: oneOf('commands', 'pipeline', 'transaction') },
     settle: {},
-    cut: { one: end, other: oneOf('client', 'everybody', ...servers), how: oneOf('drop', 'reset'), forMs },
+    cut: {
+      one: end,
+      other: oneOf('client', 'everybody', 'servers', 'replicas', ...servers),
+      how: oneOf('drop', 'reset'),
+      forMs,
+    },
     delay: { one: end, other: end, ms: forMs, forMs },
     reset: { one: end, other: end },
     set: { target, name: string, value: string, forMs },

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest'
-import { drawPlan } from '../../../src/explore/plan/draw.js'
-import { withDurability } from '../../../src/explore/plan/durable.js'
+import { drawPlan, FIRST_SEED_OF_ALL_CLASSES } from '../../../src/explore/plan/draw.js'
+import { disturbsCluster, withDurability } from '../../../src/explore/plan/durable.js'
 import { checkPlan } from '../../../src/explore/plan/read-plan.js'
+import { roundsOf } from '../../../src/explore/run/rounds.js'
 
 const PLANS = Array.from({ length: 600 }, (_, index) => drawPlan(10_000_000 + index))
+const NEWER = PLANS.map(({ seed }) => drawPlan(FIRST_SEED_OF_ALL_CLASSES + seed))
 
 it.each(['all', 1] as const)('plans that wait for %s are valid, so every killed data node persists', (replicas) => {
   for (const plan of PLANS.map((drawn) => withDurability(drawn, replicas))) {
@@ -28,4 +30,16 @@ it('a durable plan that restarts a data node without its data is refused', () =>
   const plan = withDurability(drawPlan(5), 'all')
   const steps = [{ atMs: 0, fault: { kind: 'kill', target: 'master', signal: 'SIGKILL', backAfterMs: 100 } }]
   expect(() => checkPlan({ ...plan, steps }, 'plan')).toThrow(/steps\[0\].*cluster\.persists/)
+})
+
+it('with durable: true, every plan is valid and has one fault at a time', () => {
+  for (const plan of NEWER.map((drawn) => withDurability(drawn, true))) {
+    expect(checkPlan(JSON.parse(JSON.stringify(plan)), 'plan').client.durable).toBe(true)
+    for (const { steps } of roundsOf(plan)) {
+      const faults = steps.filter(({ fault }) =>
+        disturbsCluster(fault.kind, 'target' in fault && fault.target === 'client'),
+      )
+      expect(faults.length).toBeLessThanOrEqual(1)
+    }
+  }
 })

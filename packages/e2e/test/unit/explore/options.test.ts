@@ -34,7 +34,7 @@ it('a plan is played once, or as often as it is said', () => {
 it.each([
   [['--class', 'cras'], /--class.*cras/],
   [['--seeds', '9-7'], /--seeds.*9-7/],
-  [['--durable', 'most'], /--durable.*all or 1.*most/],
+  [['--durable', 'most'], /--durable.*true, all or 1.*most/],
   [['--durable', 'all', '--plan', 'plan.json'], /leave out --durable/],
   [['--jobs', '0'], /--jobs.*0/],
   [['--seeds', '1-2', '--class', 'crash', '--class', 'planned'], undefined],

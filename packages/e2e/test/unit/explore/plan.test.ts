@@ -80,3 +80,12 @@ it('a healthy schedule stresses only the client, and settles the cluster between
     }
   }
 })
+
+it('lossy schedules are valid, with and without an append-only file, and smaller seeds have none', () => {
+  const lossy = plans
+    .map(({ seed }) => drawPlan(FIRST_SEED_OF_ALL_CLASSES + seed))
+    .filter((plan) => plan.class === 'lossy')
+  for (const plan of lossy) expect(checkPlan(plan, 'The plan')).toEqual(plan)
+  expect(new Set(lossy.map(({ cluster }) => cluster.persists)).size).toBe(2)
+  expect([10_000_000, 10_000_001, 19_999_999].map(classOf)).toEqual(['hostile', 'healthy', 'replicas'])
+})

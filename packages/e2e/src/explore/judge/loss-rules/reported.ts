@@ -64,6 +64,15 @@ export const overstated = (played: Played): readonly string[] => {
     const possible = report.atMost - found.length
     if (report.atLeast > possible)
       wrong.push(`a report has atLeast ${report.atLeast}, but at most ${possible} are lost`)
+    if (report.unreplicated !== undefined && report.unreplicated > possible)
+      wrong.push(`a report has ${report.unreplicated} unreplicated commands, but at most ${possible} are lost`)
     return wrong.length > 0 && describesDiscardedMaster(played, report) ? [] : wrong
   })
 }
+
+/** A client with a marker reports the exact number. The reports of earlier versions have no reason, and did not. */
+export const inexact = (played: Played): readonly string[] =>
+  lossReportsIn(played)
+    .filter(({ reason }) => played.run.client.resend === 'once' && reason !== undefined)
+    .filter(({ atLeast, atMost, commands }) => atLeast !== atMost || commands.some(({ certain }) => !certain))
+    .map(({ atLeast, atMost, reason }) => `a client with a marker reported ${atLeast} to ${atMost} writes (${reason})`)

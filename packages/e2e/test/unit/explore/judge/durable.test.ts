@@ -132,3 +132,14 @@ it.each([
   }
   expect(verdictOf('all', own)).toMatchObject({ broken, figures: { durable: { repeatedMessages: 1 } } })
 })
+
+it.each([
+  [{ reason: 'marker' }, []],
+  [{ reason: 'replication-offset', atLeast: 0 }, ['inexact']],
+  [{ reason: 'marker', commands: [{ ...REPORT.commands[0], certain: false }] }, ['inexact']],
+  [{ reason: 'marker', unreplicated: 2 }, ['overstated']],
+  [{ atLeast: 0 }, []],
+])('a client with a marker reports the exact number, unless an earlier version recorded it: %j', (more, broken) => {
+  const own = { calls: [call(1, 'incr', 850, acknowledged(860, OLD, 1))], reports: [...ending, { ...REPORT, ...more }] }
+  expect(verdictOf(1, own, [EARLIER, ...CRASH]).broken).toEqual(broken)
+})
