@@ -39,7 +39,7 @@ const ORDER: ReadonlyArray<keyof Stages> = [
   'autoPipelining',
   // session/session.ts. issue, reply, status: binds the command to its database and transaction, and confirms changes.
   'session',
-  // loss/reporter.ts, with `failover.reportLoss`. input, reply, status: records acknowledged writes.
+  // loss/reporter.ts, with `failover.reportLoss`. send, input, reply, status: records acknowledged writes.
   'loss',
   // cache/client-cache.ts, with `cache`. send, input, reply, push, status: answers hits, fills and invalidates.
   'cache',

@@ -7,7 +7,7 @@ import type { MasterWatch } from '../topology/master-watch.js'
 import type { Comparison, Past } from './evidence.js'
 import type { Floor } from './floor.js'
 import { Positions } from './positions.js'
-import { reachedIn } from './sample.js'
+import { reachedIn, type Sample } from './sample.js'
 import type { Milestone, TimedSample } from './sample-log.js'
 import { Sampler, type Subscriber } from './sampler.js'
 import { compact, cover, type Span, spanAt } from './span.js'
@@ -121,10 +121,14 @@ export class WriteRecord implements Subscriber, Past {
     this.#due = Math.min(this.#due, due)
   }
 
-  sampled(sample: TimedSample): void {
+  coverWith(sample: Sample, due: number): void {
     const reached = this.#reachedIn(sample)
-    if (reached !== undefined) cover(this.spans, sample.due, reached)
-    if (this.isCovered || sample.due >= this.#due) this.seal()
+    if (reached !== undefined) cover(this.spans, due, reached)
+    if (this.isCovered || due >= this.#due) this.seal()
+  }
+
+  sampled(sample: TimedSample): void {
+    this.coverWith(sample, sample.due)
     if (sample.role === 'master' && sample.history === this.master.replication.history) {
       const { stored } = this.sampler.log
       this.seenAt = sample.due
@@ -135,7 +139,7 @@ export class WriteRecord implements Subscriber, Past {
     this.onSample(sample)
   }
 
-  #reachedIn(sample: TimedSample): number | undefined {
+  #reachedIn(sample: Sample): number | undefined {
     const { history, offset } = this.master.replication
     const reached = reachedIn(history, sample)
     return reached !== undefined && reached >= offset ? reached : undefined

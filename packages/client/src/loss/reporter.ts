@@ -9,7 +9,7 @@ import { mayHaveRun } from '../delivery/history.js'
 import type { Stats } from '../delivery/tally.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { type Item, onSettled, type Sendable } from '../ioredis/command.js'
-import type { Deliver, Input, Stage, Status } from '../ioredis/stage.js'
+import type { Deliver, Input, Send, Stage, Status } from '../ioredis/stage.js'
 import type { JournalLimits } from '../options/loss.js'
 import { serverOf } from '../server/description.js'
 import type { Sighting } from '../server/sightings.js'
@@ -25,6 +25,7 @@ import { hasParent, isExact, lineageOf, sharedBy } from './lineage.js'
 import type { MarkerEvidence, MarkerProgress } from './marker-evidence.js'
 import { WriteRecord } from './record.js'
 import type { WritesLostEvent } from './report.js'
+import { SlowScripts } from './slow-scripts.js'
 import { divide, type Span } from './span.js'
 import { ANSWER_MS, survey } from './survey.js'
 
@@ -73,6 +74,7 @@ export class LossReporter implements Stage, Orphan {
   group: LossGroup | undefined
   readonly #parts: LossParts
   readonly #journal: Journal | undefined
+  readonly #scripts: SlowScripts
   #record: WriteRecord | undefined
   /** The record while it takes writes: not after the client has ended, nor on a connection without INFO. */
   #active: WriteRecord | undefined
@@ -95,13 +97,28 @@ export class LossReporter implements Stage, Orphan {
   constructor(parts: LossParts, journal: JournalLimits | undefined) {
     this.#parts = parts
     this.#journal = journal && new Journal(journal)
+    this.#scripts = new SlowScripts(parts.settings.clock, (sample, sentAt) => {
+      this.#active?.coverWith(sample, Infinity)
+      this.#active?.sampler.share(sample, sentAt)
+    })
   }
 
   status(status: Status): void {
     if (status === 'ready') this.#connected()
     else if (status === 'restored') void this.#parts.marker?.progress.then(this.#onProgress)
-    else if (status === 'close') this.#active?.seal()
     else if (status === 'end') this.#ended()
+    else if (status === 'close') {
+      this.#active?.seal()
+      this.#scripts.disconnected()
+    }
+  }
+
+  send(command: Sendable, stream: unknown, next: Send): unknown {
+    if (specOf(command).runsScript && stream === undefined && transactionOf(command) === undefined) {
+      const isAtRisk = this.#active?.mayDefer && this.#active.sampler.isRequested && this.#parts.redis.status === 'ready'
+      if (isAtRisk) this.#scripts.precede(command, next)
+    }
+    return next(command, stream)
   }
 
   input(_socket: unknown, next: Input): Input {
@@ -117,6 +134,7 @@ export class LossReporter implements Stage, Orphan {
     const wasWithheld = command.repliedBy !== undefined
     const wasAwaited = !command.isSettled && !wasWithheld
     if (wasWithheld) command.repliedBy = this.#readAt
+    this.#scripts.replied(command, reply)
     next(item, reply)
     if (reply instanceof Error) {
       if (wasAwaited && reply instanceof SwitchmasterError && reply.outcome === 'executed')
@@ -169,7 +187,8 @@ export class LossReporter implements Stage, Orphan {
    */
   #executed(write: Sendable, reply: unknown, trigger: Withheld, isLate: boolean, db: number, group?: number): void {
     const { watch, marker, redis } = this.#parts
-    const change = changeOf(write, reply, watch.facts)
+    // Without the server's command table, the client's own INFO would count.
+    const change = write.isOwn && write.name === 'info' ? 'none' : changeOf(write, reply, watch.facts)
     if (change === 'none') return
     const active = this.#active
     if (active) {

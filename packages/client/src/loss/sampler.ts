@@ -8,7 +8,7 @@ import { encodeCommand } from '../server/exchange.js'
 import { parseInfo } from '../server/info.js'
 import { persistenceIn } from '../server/persistence.js'
 import { authCommand, SideConnection } from '../server/side-connection.js'
-import { parseSample } from './sample.js'
+import { parseSample, type Sample } from './sample.js'
 import { FLUSH_MS, SampleLog, type TimedSample } from './sample-log.js'
 
 const REPLICATION = encodeCommand(['INFO', 'replication'])
@@ -43,6 +43,8 @@ export interface Subscriber {
   sampling(due: number): void
   /** Called for each sample, whichever subscriber has requested it. */
   sampled(sample: TimedSample): void
+  /** Called for a sample that a client has taken on its own connection, after the time `due`. */
+  coverWith(sample: Sample, due: number): void
   /** Called when an attempt has failed. The subscriber's next write requests another sample. */
   seal(): void
 }
@@ -144,6 +146,15 @@ export class Sampler {
     const isDue = waitMs <= ROUNDING_MS
     if (this.#mayAsk && (isDue || (this.#canDefer && subscriber.mayDefer))) this.#ask(isDue ? 0 : waitMs)
     else if (!active.has(this)) this.#schedule(0)
+  }
+
+  /** Whether some write of this process has no sample yet. */
+  get isRequested(): boolean {
+    return this.#waiting.size > 0 || this.#pending.length > 0
+  }
+
+  share(sample: Sample, due: number): void {
+    for (const subscriber of this.#subscribers) subscriber.coverWith(sample, due)
   }
 
   /** Closes a connection that has other credentials, so that it does not outlast their rotation. */

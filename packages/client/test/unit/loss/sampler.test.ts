@@ -33,6 +33,7 @@ const sampleFrom = async (chunks: readonly string[], runId = 'abc'): Promise<Sam
     settings: { clock: systemClock, dial, family: 4, secrets: () => ({}) } as unknown as ClientSettings,
     mayDefer: false,
     sampling: () => {},
+    coverWith: () => {},
     sampled: resolve,
     seal: () => resolve('failed'),
   }

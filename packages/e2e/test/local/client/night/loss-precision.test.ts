@@ -1,9 +1,11 @@
+import { once } from 'node:events'
+import { connect } from 'node:net'
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as elapse } from 'node:timers/promises'
 import { type Options, Redis, type WritesLostEvent } from '@switchmaster/client'
 import { expect, test } from 'vitest'
-import { isPromotion, type LocalCluster, startLocal } from '../../../../src/index.js'
+import { type LocalCluster, type LocalNode, startLocal } from '../../../../src/index.js'
 import { until } from '../../../../src/until.js'
 import { cutReplication } from '../mixed-writes.js'
 import { errorsOf, next, optionsFor, told } from '../support.js'
@@ -113,24 +115,51 @@ test('a durable client reports nothing after a crash', LONG, async () => {
   expect([await redis.get('n'), redis.reports]).toEqual(['2000', []])
 })
 
+/** Each sentinel publishes on the old master every two seconds, which takes it beyond its successor. */
+const stall = () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3000)
+
 test('a process that stalls from its last write until long after a promotion reports nothing', LONG, async () => {
   await using cluster = await startLocal({ downAfterMs: 10_000 })
   await using redis = open(cluster)
-  const [sentinel] = cluster.sentinels
-  using operator = new Redis({ host: sentinel?.host, port: sentinel?.port, protocol: 2, enableReadyCheck: false })
-  await operator.ping()
+  const { host, port } = cluster.sentinels[0] as LocalNode
+  await using sentinel = connect({ host, port })
+  await once(sentinel, 'connect')
+  const switched = told(redis, 'switched', 30_000)
   for (let round = 0; round < 200; round++) await redis.incr('n')
-  const since = performance.now()
-  const requested = operator.call('SENTINEL', 'FAILOVER', cluster.masterName)
+  sentinel.write(`SENTINEL FAILOVER ${cluster.masterName}\r\n`)
+  stall()
+  await switched
   await redis.incr('n')
-  // Each sentinel publishes on the old master every two seconds, which takes it beyond its successor.
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3000)
-  await requested
-  await cluster.events.waitFor(isPromotion, { since })
-  await until(async () => ((await redis.incr('later')) && redis.stats().reconnects > 0) || undefined, {
-    timeoutMs: 15_000,
-    what: 'the new master',
-  })
-  await elapse(2 * STORED_MS)
+  await elapse(STORED_MS)
   expect([await redis.get('n'), redis.reports]).toEqual(['201', []])
+})
+
+const SLOW_SCRIPT = `local function now() local time = redis.call('time') return time[1] * 1000 + time[2] / 1000 end
+local from = now() while now() - from < 600 do end
+return redis.call('incr', 'slow')`
+
+test('a script that outlasts a promotion leaves no doubt about the writes before it', LONG, async () => {
+  await using cluster = await startLocal({ downAfterMs: 10_000 })
+  await using redis = open(cluster)
+  const switched = told(redis, 'switched', 30_000)
+  for (let round = 0; round < 200; round++) await redis.incr('n')
+  await Promise.all([redis.eval(SLOW_SCRIPT, 0).catch(() => {}), cluster.failover(), switched])
+  await redis.incr('n')
+  await elapse(STORED_MS)
+  expect([await redis.get('n'), redis.reports]).toEqual(['201', []])
+})
+
+test('a user that may not call WAIT is refused at most twice, and still gets its samples', LONG, async () => {
+  await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
+  for (const node of cluster.nodes) await cluster.command(node, 'ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '+@all', '-wait')
+  await using redis = open(cluster, { username: 'app', password: 'secret' })
+  const [old, start] = [cluster.master, performance.now()]
+  while (performance.now() - start < 500) await redis.incr('n')
+  await elapse(REPORT_MS)
+  const [denied = []] = (await cluster.command(old, 'ACL', 'LOG')) as unknown[][]
+  expect(denied.slice(0, 2)).toEqual(['count', expect.toBeOneOf([1, 2])])
+  await cluster.kill(old)
+  await redis.incr('n')
+  await elapse(STORED_MS)
+  expect(redis.reports).toEqual([])
 })
