@@ -115,7 +115,8 @@ export class LossReporter implements Stage, Orphan {
 
   send(command: Sendable, stream: unknown, next: Send): unknown {
     if (specOf(command).runsScript && stream === undefined && transactionOf(command) === undefined) {
-      const isAtRisk = this.#active?.mayDefer && this.#active.sampler.isRequested && this.#parts.redis.status === 'ready'
+      const isAtRisk =
+        this.#active?.mayDefer && this.#active.sampler.isRequested && this.#parts.redis.status === 'ready'
       if (isAtRisk) this.#scripts.precede(command, next)
     }
     return next(command, stream)

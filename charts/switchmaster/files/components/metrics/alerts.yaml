@@ -59,14 +59,34 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations: { summary: Memory usage is above 90% of maxmemory. }
-      # The applications export this metric, with recordMetrics() of the client.
+      # The applications export these metrics, with recordMetrics() of the client. The lower bound does not count scripts.
       - alert: RedisWritesLost
         expr: |
           sum by (namespace, switchmaster_master_name) (
-            increase(switchmaster_writes_lost_total{switchmaster_bound="at_most"}[10m])
-          ) > 0
+            increase(switchmaster_writes_lost_total{switchmaster_bound="at_least"}[10m]) > 0
+            or increase(switchmaster_writes_unreplicated_total[10m]) > 0
+          )
         labels: { severity: critical }
-        annotations: { summary: A new master may lack writes that were acknowledged to an application. }
+        annotations: { summary: A new master lacks writes that were acknowledged to an application. }
+      - alert: RedisWritesPossiblyLost
+        expr: |
+          sum by (namespace, switchmaster_master_name) (
+            increase(switchmaster_loss_reports_total{switchmaster_reason="unknown-history"}[10m]) > 0
+          )
+        labels: { severity: critical }
+        annotations: { summary: A new master has an unknown history and may lack many acknowledged writes. }
+      - alert: RedisWritesPossiblyLost
+        expr: |
+          sum by (namespace, switchmaster_master_name) (
+            increase(switchmaster_writes_lost_total{switchmaster_bound="at_most"}[10m]) > 0
+          )
+          unless on (namespace, switchmaster_master_name) (
+            increase(switchmaster_writes_lost_total{switchmaster_bound="at_least"}[10m]) > 0
+            or increase(switchmaster_writes_unreplicated_total[10m]) > 0
+            or increase(switchmaster_loss_reports_total{switchmaster_reason="unknown-history"}[10m]) > 0
+          )
+        labels: { severity: warning }
+        annotations: { summary: A new master may lack the last writes that were acknowledged to an application. }
       # By the figures of kube-state-metrics, where that is; without the overlay backup there is no such CronJob.
       # One that has never succeeded has no time of its last success: its own age counts then.
       - alert: RedisBackupTooOld

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
-import { connect } from 'node:net'
 import { rm } from 'node:fs/promises'
+import { connect } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as elapse } from 'node:timers/promises'
 import { type Options, Redis, type WritesLostEvent } from '@switchmaster/client'
@@ -151,7 +151,8 @@ test('a script that outlasts a promotion leaves no doubt about the writes before
 
 test('a user that may not call WAIT is refused at most twice, and still gets its samples', LONG, async () => {
   await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
-  for (const node of cluster.nodes) await cluster.command(node, 'ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '+@all', '-wait')
+  for (const node of cluster.nodes)
+    await cluster.command(node, 'ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '+@all', '-wait')
   await using redis = open(cluster, { username: 'app', password: 'secret' })
   const [old, start] = [cluster.master, performance.now()]
   while (performance.now() - start < 500) await redis.incr('n')
