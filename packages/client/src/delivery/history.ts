@@ -3,7 +3,7 @@ import { transactionOf } from '../session/transactions.js'
 
 /** What has happened to a command besides being sent and replied to. Most commands have no history. */
 interface History {
-  /** It changes data, and a connection was lost after it had been sent. */
+  /** It changes data, and a connection was lost after it had been sent; or it may have published before its refusal. */
   mayHaveRun?: true
   /** It was counted as held, which happens once however often it waits. */
   wasHeld?: true

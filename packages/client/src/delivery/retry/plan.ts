@@ -15,12 +15,14 @@ export interface Unit {
     | { readonly type: 'replied' }
     /** It has certainly not been executed, or may be executed twice. */
     | { readonly type: 'pending' }
+  /** It has a script, and may have published a message although the node refuses writes. A retry would repeat that. */
+  readonly mayHavePublished?: boolean
   keys(): Keys
 }
 
 /**
  * `deliver`: the caller gets the server's reply, or `UNCERTAIN_WRITE` if that acknowledges an unproven write. `reject`: it
- * gets the refusal, as an error with an outcome.
+ * gets the refusal as an error with an outcome, or `UNCERTAIN_WRITE` if it was not refused itself.
  */
 export type Action = 'deliver' | 'retry' | 'reject'
 
@@ -40,19 +42,22 @@ export const planRetry = (units: readonly Unit[], stillRefuses: boolean): Action
   let hasAcceptedWrites = !stillRefuses
   // A message without subscribers may have been executed before the demotion, and so may the writes behind it.
   let hasRefusedWrite = false
-  const actions = units.map(({ impact, result }): Action => {
+  const actions = units.map(({ impact, result, mayHavePublished }): Action => {
     if (result.type === 'pending') return 'retry'
     if (result.type === 'refused') {
       behind = result.refusal
       hasRefusedWrite ||= impact !== 'message'
-      return result.mayRetry ? 'retry' : 'reject'
+      return result.mayRetry && !mayHavePublished ? 'retry' : 'reject'
     }
     if (behind === undefined || impact === 'server') return 'deliver'
     if (impact === 'none') return 'retry'
     // A master without enough replicas still publishes. A replica passes a message on to no other node.
     if (impact === 'message') return behind === 'moved' ? 'retry' : 'deliver'
     if (impact === 'write' && behind === 'not-now') hasAcceptedWrites = true
-    return hasAcceptedWrites || !hasRefusedWrite ? 'deliver' : 'retry'
+    if (hasAcceptedWrites || !hasRefusedWrite) return 'deliver'
+    if (!mayHavePublished) return 'retry'
+    // The reply of a replica would be a false success if the script has caught a refusal.
+    return behind === 'moved' ? 'reject' : 'deliver'
   })
   return withoutOvertaken(units, actions)
 }

@@ -29,6 +29,17 @@ export const refusalOf = ({ message }: Error): Refusal | undefined => {
   return MESSAGES.find(([pattern]) => pattern.test(text))?.[1]
 }
 
+/** The line at which a refusal has ended a script. A refusal that a script has caught and returned has none. */
+export const failedLineOf = ({ message }: Error): number | undefined => {
+  const [, first, last] =
+    /^ERR Error running script \S+ to \S+ @user_script:(\d+):|on @user_script:(\d+)\.\s*$/.exec(message) ?? []
+  return Number(first ?? last) || undefined
+}
+
+/** Whether the server gives this refusal only to a script that it has not started. */
+export const precedesScripts = ({ message }: Error): boolean =>
+  /^(?:MASTERDOWN|LOADING|READONLY Can not run script)/.test(message) && !SCRIPT_SUFFIX.test(message.trimEnd())
+
 export const endsConnection = ({ message }: Error): boolean => DEMOTED.test(message)
 
 const ABORTED_BECAUSE = /^EXECABORT Transaction discarded because of: /

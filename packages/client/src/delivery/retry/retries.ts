@@ -6,7 +6,7 @@ import { detach, type Item, type Sendable } from '../../ioredis/command.js'
 import type { Queues } from '../../ioredis/queues.js'
 import { membershipOf, transactionOf } from '../../session/transactions.js'
 import type { ReplyTiming } from '../changeover.js'
-import { lostError, transactionLost, unprovenWrite, withOutcome } from '../errors.js'
+import { lostError, ranOnReplica, transactionLost, unprovenWrite, withOutcome } from '../errors.js'
 import { decideResends, describe, type InFlight } from '../fate.js'
 import type { Gate } from '../gate.js'
 import { historyOf, isDisposable, mayHaveRun, record, rejectQuietly } from '../history.js'
@@ -14,11 +14,13 @@ import type { DeliveryOptions } from '../options.js'
 import type { Tally } from '../tally.js'
 import { type NodeCheck, nodeCheck } from './node-check.js'
 import { type Action, hasDoubtfulReplies, planRetry, type Unit } from './plan.js'
+import { isPublishingScript, mayHavePublished } from './published.js'
 import { causeOf, endsConnection, type Refusal, refusalOf } from './refusal.js'
 import { SurvivalCheck } from './survival.js'
 import {
   acknowledgesWrite,
   certainRefusalOf,
+  commandsOf,
   type Entry,
   type Group,
   impactOf,
@@ -95,12 +97,18 @@ export class Retries {
   /** Tells for each command without a reply whether the refusals so far prove that it was not executed. */
   provesUnexecuted(isReplaced: boolean): (command: Sendable) => boolean {
     const unexecuted = new Set<Sendable>()
+    const mayPublish = (command: Sendable) => isPublishingScript(command, this.#parts.connector.watch.facts.scripts)
+    let hasStoppedReading = false
     let isClosedToWrites = false
     for (const group of this.tail?.groups ?? []) {
       const refused = certainRefusalOf(group)
-      if (refused && !refused.isMessage)
-        isClosedToWrites ||= endsConnection(refused.cause) || (isReplaced && refused.refusal === 'moved')
-      if (refused || isClosedToWrites) for (const { item } of group.entries) unexecuted.add(item.command)
+      if (refused && !refused.isMessage) {
+        hasStoppedReading ||= endsConnection(refused.cause)
+        isClosedToWrites ||= isReplaced && refused.refusal === 'moved'
+      }
+      // A replica still runs a script up to its first write.
+      const isRuledOut = hasStoppedReading || (isClosedToWrites && !commandsOf(group).some(mayPublish))
+      if (refused || isRuledOut) for (const { item } of group.entries) unexecuted.add(item.command)
     }
     // A blocking read behind a refusal starts over after the retry, also from `$`.
     return (command) => unexecuted.has(command) || (unexecuted.size > 0 && isBlockingRead(command))
@@ -149,8 +157,15 @@ export class Retries {
   async #finish({ tail, check, survival, passedOn }: Collector): Promise<void> {
     const { requeue, changed } = this.#parts
     const { groups } = tail
-    const units = groups.map((group) => this.#unitOf(group, passedOn))
     const refusal = groups.map(certainRefusalOf).findLast(Boolean)?.refusal
+    const { scripts } = this.#parts.connector.watch.facts
+    const units = groups.map((group): Unit => {
+      const unit = this.#unitOf(group, passedOn)
+      if (!refusal || unit.impact !== 'script' || !mayHavePublished(group, refusal, scripts)) return unit
+      if (unit.result.type === 'refused')
+        for (const { item } of group.entries) record(item.command, { mayHaveRun: true })
+      return { ...unit, mayHavePublished: true }
+    })
     const plan = planRetry(units, refusal !== undefined && hasDoubtfulReplies(units) && (await check(refusal)))
     const actions = survival.isReplaced ? withoutUnproven(groups, plan, this.#parts) : plan
     const errors = new Map<string, SwitchmasterError>()
@@ -400,7 +415,9 @@ const settle = (
       const error = unproven.get(command.name) ?? unprovenWrite(command.name)
       unproven.set(command.name, error)
       reject(command, error)
-    } else if (reply && 'value' in reply) command.resolve(reply.value)
+    } else if (action === 'reject' && !refused && command === (group.transaction?.end ?? command))
+      reject(command, ranOnReplica(command.name))
+    else if (reply && 'value' in reply) command.resolve(reply.value)
     else if (refused && cannotResume(command, refused)) rejectQuietly(command, lostError(command.name, 'reply-lost'))
     else if (refused && (own || !reply || command === group.transaction?.end)) {
       const error = reply?.error ?? refused.cause

@@ -90,7 +90,7 @@ export const certainRefusalOf = ({ entries }: Group): Refused | undefined =>
 
 export const isUnproven = ({ entries }: Group): boolean => entries.some((entry) => entry.isUnproven)
 
-const commandsOf = ({ entries, transaction }: Group): Sendable[] =>
+export const commandsOf = ({ entries, transaction }: Group): Sendable[] =>
   transaction ? transaction.commands.filter((member) => !isFrame(member)) : entries.map(({ item }) => item.command)
 
 const impactOfCommand = (command: Sendable, table: CommandTable): Impact => {

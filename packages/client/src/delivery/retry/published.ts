@@ -1,0 +1,47 @@
+import { mayPublish } from '../../commands/scripts.js'
+import { specOf } from '../../commands/spec.js'
+import type { Sendable } from '../../ioredis/command.js'
+import { type LoadedScripts, sourceOf } from '../../server/loaded-scripts.js'
+import { failedLineOf, precedesScripts, type Refusal, refusalOf } from './refusal.js'
+import { mayPublishBefore } from './script-order.js'
+import type { Group } from './tail.js'
+
+/** A script that declares its flags either is refused before it starts, or may neither write nor publish. */
+const startsUnchecked = (command: Sendable, source: string | undefined): boolean =>
+  specOf(command).runsScript && specOf(command).name !== 'fcall' && !source?.startsWith('#!')
+
+/** Whether a command is a script that names PUBLISH, and that a node runs although it refuses writes. */
+export const isPublishingScript = (command: Sendable, scripts: LoadedScripts): boolean => {
+  if (!specOf(command).runsScript) return false
+  const source = sourceOf(command, scripts)
+  return startsUnchecked(command, source) && mayPublish(command, source ?? '')
+}
+
+const scriptMayHavePublished = (command: Sendable, reply: unknown, scripts: LoadedScripts): boolean => {
+  if (reply instanceof Error && reply.message.startsWith('NOSCRIPT')) return false
+  if (!(reply instanceof Error && refusalOf(reply))) return isPublishingScript(command, scripts)
+  const source = sourceOf(command, scripts)
+  if (precedesScripts(reply) || !startsUnchecked(command, source) || !mayPublish(command, source)) return false
+  const line = failedLineOf(reply)
+  const isNamedInArguments = mayPublish(command, '')
+  return source === undefined || line === undefined || isNamedInArguments || mayPublishBefore(source, line)
+}
+
+/** Whether a script, or a transaction with one, may have published on a node that was refusing writes. */
+export const mayHavePublished = (
+  { entries, transaction }: Group,
+  refusal: Refusal,
+  scripts: LoadedScripts,
+): boolean => {
+  const { item, reply } = entries.at(-1) ?? {}
+  if (!item || !reply) return false
+  const result = 'error' in reply ? reply.error : reply.value
+  if (!transaction) return scriptMayHavePublished(item.command, result, scripts)
+  // A transaction has run only if EXEC has replied with a list.
+  if (!Array.isArray(result)) return false
+  return transaction.commands.slice(1, -1).some((member, i) => {
+    // A master passes a message on to its replicas, whose subscribers the reply does not count.
+    if (specOf(member).publishes) return refusal === 'not-now' || Number(result[i]) > 0
+    return specOf(member).runsScript && scriptMayHavePublished(member, result[i], scripts)
+  })
+}
