@@ -72,3 +72,18 @@ export const shorten = (command: Call, waitedMs: number): void => {
   const left = Math.max(place.unitMs === 1 ? 1 : 2, Math.round(timeoutMs - waitedMs))
   ;(command.args as unknown[])[place.index] = String(left / place.unitMs)
 }
+
+/** The form of a blocking command that does not wait. With `isPerKey`, each argument is a key that has to be tried in turn. */
+export const withoutBlocking = (call: Call): (Call & { readonly isPerKey: boolean }) | undefined => {
+  const { name } = specOf(call)
+  const place = timeoutAt(call)
+  // The server has to judge any unusual timeout.
+  const usual = place?.unitMs === 1 ? /^\d{1,9}$/ : /^\d{1,9}(?:\.\d+)?$/
+  if (place === undefined || !usual.test(String(call.args[place.index]))) return undefined
+  if (place.unitMs === 1) return { name, args: call.args.toSpliced(place.index - 1, 2), isPerKey: false }
+  return {
+    name: name.slice(1),
+    args: call.args.toSpliced(place.index, 1),
+    isPerKey: /^b[lrz]pop(?:min|max)?$/.test(name),
+  }
+}

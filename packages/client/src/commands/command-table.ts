@@ -14,6 +14,8 @@ export type CommandKind =
 /** Tells what commands do. Names in any case; `argument` is the first one, for commands with subcommands. */
 export interface CommandTable {
   kindOf(name: string, argument?: unknown): CommandKind
+  /** Whether the server accepts this number of arguments; `undefined` if the table does not have the command. */
+  fitsArity(call: Call): boolean | undefined
 }
 
 /** Whether a command can change data or the server. EXEC counts, whatever its transaction contains. */
@@ -23,6 +25,7 @@ export const changesData = (table: CommandTable, call: Call): boolean => {
 }
 
 /** Of an entry of COMMAND's reply: name, arity, flags, ...; since Redis 7 the tenth element lists the subcommands. */
+const ARITY = 1
 const FLAGS = 2
 const SUBCOMMANDS = 9
 
@@ -36,26 +39,36 @@ const kindFrom = (name: string, flags: readonly string[]): CommandKind => {
   return flags.includes('admin') ? 'admin' : 'other'
 }
 
-const entriesOf = (reply: unknown): Array<readonly [name: string, kind: CommandKind]> => {
+interface Row {
+  readonly kind: CommandKind
+  /** The number of words including the name; negative for a minimum. */
+  readonly arity: number
+}
+
+const entriesOf = (reply: unknown): Array<readonly [name: string, row: Row]> => {
   if (!Array.isArray(reply)) return []
   return reply.flatMap((entry: unknown) => {
     if (!Array.isArray(entry) || typeof entry[0] !== 'string') return []
     const flags = Array.isArray(entry[FLAGS]) ? entry[FLAGS].map(String) : []
     const name = entry[0].toLowerCase()
-    return [[name, kindFrom(name, flags)] as const, ...entriesOf(entry[SUBCOMMANDS])]
+    return [[name, { kind: kindFrom(name, flags), arity: Number(entry[ARITY]) }] as const, ...entriesOf(entry[SUBCOMMANDS])]
   })
 }
 
 /** Reads the reply to COMMAND: the server's own table, the commands of its modules among them. */
 export const readCommandTable = (reply: unknown): CommandTable => {
-  const kinds = new Map(entriesOf(reply))
-  const containers = new Set([...kinds.keys()].filter((name) => name.includes('|')).map((name) => name.split('|')[0]))
+  const rows = new Map(entriesOf(reply))
+  const containers = new Set([...rows.keys()].filter((name) => name.includes('|')).map((name) => name.split('|')[0]))
+  const rowOf = (name: string, argument: unknown): Row | undefined => {
+    const lower = name.toLowerCase()
+    return rows.get(containers.has(lower) ? `${lower}|${String(argument).toLowerCase()}` : lower)
+  }
   return {
-    kindOf: (name, argument) => {
-      const lower = name.toLowerCase()
-      const full = containers.has(lower) ? `${lower}|${String(argument).toLowerCase()}` : lower
-      // One that the server does not know is refused by it; one that it has learnt since may do anything.
-      return kinds.get(full) ?? 'write'
+    // One that the server does not know is refused by it; one that it has learnt since may do anything.
+    kindOf: (name, argument) => rowOf(name, argument)?.kind ?? 'write',
+    fitsArity: ({ name, args }) => {
+      const arity = rowOf(name, args[0])?.arity
+      return arity === undefined ? undefined : arity < 0 ? args.length + 1 >= -arity : args.length + 1 === arity
     },
   }
 }
@@ -63,6 +76,7 @@ export const readCommandTable = (reply: unknown): CommandTable => {
 /** Where the user may not call COMMAND, and until its reply is there: whatever is not known to be harmless is a write. */
 export const UNKNOWN_TABLE: CommandTable = {
   kindOf: (name) => (specOf({ name }).isHarmless ? 'other' : 'write'),
+  fitsArity: () => undefined,
 }
 
 /**

@@ -11,6 +11,13 @@ const isPublish = (arg: unknown): boolean => typeof arg === 'string' && /^s?publ
 export const mayPublish = ({ args }: Call, source: string | undefined): boolean =>
   source === undefined || QUOTED_PUBLISH.test(source) || args.some(isPublish)
 
-/** The commands that a script calls by a literal name, in lower case. */
-export const commandsNamedIn = (source: string): string[] =>
-  Array.from(source.matchAll(/call\s*\(\s*['"]([\w.]+)['"]/gi), ([, name = '']) => name.toLowerCase())
+const LITERAL_CALL = /call\s*\(\s*['"]([\w.]+)['"]\s*[,)]/gi
+
+/** These words can lead to a command whose name is computed, if they are left after the literal calls. */
+const OTHER_CALL = /call\b|\b(?:redis|server)\b(?!\.\w)|\b(?:_G|load|loadstring|getfenv)\b/
+
+/** The commands that a script calls by a literal name, in lower case, and whether it certainly calls no others. */
+export const callsOf = (source: string): { readonly names: readonly string[]; readonly isComplete: boolean } => ({
+  names: [...new Set(Array.from(source.matchAll(LITERAL_CALL), ([, name = '']) => name.toLowerCase()))],
+  isComplete: !OTHER_CALL.test(source.replace(LITERAL_CALL, 'literal')),
+})

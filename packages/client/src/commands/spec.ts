@@ -66,7 +66,35 @@ export interface Spec {
   readonly cache: CacheRole | undefined
   /** `undefined` if only the server's table tells whether it writes. */
   readonly change: ChangeRule | undefined
+  /** `undefined` if it must not share a batch, because nothing is known about its effects. */
+  readonly batching: Batching | undefined
+  /** `undefined` if a script cannot run it, or cannot return its reply unchanged. */
+  readonly scriptReply: ScriptReply | undefined
 }
+
+/** A server stops its clock during a batch, and serves blocked clients only after it. This says how a command could tell. */
+export type Batching =
+  | 'fast'
+  /** It is fast, and depends on the clock. */
+  | 'timed'
+  /** It can take long, or delete a stream for which a client is waiting. */
+  | 'slow'
+  /** It can give a blocked client something to take. */
+  | 'wakes'
+
+/** What a script has to do to return a command's reply as the server would send it. */
+export type ScriptReply =
+  /** Nothing: ioredis decodes the RESP2 and the RESP3 form alike. */
+  | 'plain'
+  /** The reply is the new value of a key or field, which a Lua number may be too small for. */
+  | 'counter'
+  /** It has to call the command with RESP3 if the connection uses that. */
+  | 'typed'
+  /** The reply is plain unless ioredis decodes doubles as numbers. */
+  | 'decimal'
+  /** RESP3 has a map, whose order Lua would lose, in place of a flat list (`hash`) or of a list of pairs. */
+  | 'hash'
+  | 'pairs'
 
 /** What a command means for the client-side cache. */
 export type CacheRole =
@@ -131,6 +159,31 @@ const CHANGE: Column<ChangeRule> = {
   zadd: 'zadd',
 }
 
+const BATCHING: Column<Batching> = {
+  fast: `get mget exists type strlen getbit hget hmget hexists hlen llen scard sismember smismember zcard set setnx getset mset
+    msetnx append setrange setbit incr decr incrby decrby incrbyfloat hset hsetnx hmset hdel hincrby hincrbyfloat persist
+    hpersist sadd srem smove zrem pfadd xack xdel bitfield ${MESSAGES}`,
+  timed: `ttl pttl setex psetex msetex getex hsetex hgetex expire pexpire expireat pexpireat hexpire hpexpire hexpireat
+    hpexpireat`,
+  slow: `del unlink delex delifeq getdel hgetdel lpop rpop lmpop lrem lset ltrim spop sdiffstore sinterstore sunionstore
+    zpopmin zpopmax zmpop zremrangebylex zremrangebyrank zremrangebyscore bitop pfmerge xtrim xackdel xdelex`,
+  wakes: `lpush rpush lpushx rpushx linsert lmove rpoplpush zadd zincrby zdiffstore zinterstore zunionstore zrangestore geoadd
+    geosearchstore xadd xsetid xgroup xclaim xautoclaim xreadgroup rename renamenx copy move restore`,
+}
+
+// Every other command that can share a batch is `plain` too.
+const SCRIPT_REPLY: Column<ScriptReply> = {
+  counter: 'incr decr incrby decrby hincrby',
+  typed: `zadd zincrby zpopmin zpopmax zmpop zscore zrank zrevrank zrange zrangebyscore zrevrange zrevrangebyscore
+    zrandmember zdiff zinter zunion hrandfield`,
+  decimal: 'zmscore geopos geosearch georadius georadiusbymember',
+  hash: 'hgetall',
+  pairs: 'xread xreadgroup',
+  plain: `getrange bitcount bitpos hkeys hvals hstrlen httl hpttl lindex lpos lrange smembers srandmember sdiff sinter sunion
+    sintercard zcount zlexcount zrangebylex zrevrangebylex zintercard geodist geohash xlen xrange xrevrange xpending pfcount
+    dump touch expiretime dbsize keys randomkey time ping echo flushall flushdb ${SCANS}`,
+}
+
 const SERVER_LOCAL = `${SCANS} clusterscan memory object pfcount touch bf.scandump cf.compact cf.scandump ft.config _ft.config
   ft.cursor ft.debug _ft.debug ft.dictadd ft.dictdel graph.config graph.slowlog`
 
@@ -165,6 +218,8 @@ const describe = (name: string): Spec => {
     isModule,
     cache: valueIn(CACHE),
     change: valueIn(CHANGE),
+    batching: valueIn(BATCHING),
+    scriptReply: valueIn(SCRIPT_REPLY) ?? (valueIn(BATCHING) && 'plain'),
   }
 }
 

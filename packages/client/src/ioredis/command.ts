@@ -21,6 +21,8 @@ export interface Sendable extends Call {
   isOwn?: boolean
   /** Its node has been chosen, whatever `readFrom` says. */
   isRouted?: boolean
+  /** Its reply is delivered ahead of those of earlier commands. */
+  hasOvertaken?: boolean
   /** The rule that `with()` has given it. */
   readonly resend?: Resend
 }
@@ -162,6 +164,9 @@ export const commandsOf = (pipeline: object): readonly Sendable[] => (pipeline a
 
 /** How ioredis decodes the strings of a command's reply; nothing if it returns Buffers. */
 export const encodingOf = (command: Sendable): string | null | undefined => inside(command).replyEncoding
+
+/** What the caller of a command would get for a reply as the server sent it. */
+export const transformed = (command: Sendable, reply: unknown): unknown => inside(command).transformReply?.(reply) ?? reply
 
 /** Keeps `blockingTimeout` from resolving a command with `null` after the server has served it. */
 export const stopBlockingTimeout = (command: Sendable): void => {

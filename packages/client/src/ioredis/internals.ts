@@ -21,6 +21,7 @@ export interface Queue {
   shift(): Item | undefined
   pop(): Item | undefined
   push(item: Item): void
+  unshift(item: Item): void
   toArray(): Item[]
 }
 

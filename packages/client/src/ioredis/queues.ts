@@ -1,4 +1,4 @@
-import type { Item } from './command.js'
+import type { Item, Sendable } from './command.js'
 import type { Internals, Queue } from './internals.js'
 
 const PLACES = ['queued', 'in-flight', 'left-behind'] as const
@@ -57,6 +57,21 @@ export class Queues {
   takeUnsent(writes: number): Item[] {
     const queue = this.#client.commandQueue
     return Array.from({ length: unsentCommands(queue.toArray(), writes) }, () => queue.pop() as Item).reverse()
+  }
+
+  /** Makes these commands in flight the first, so that they get the next replies. It searches from the newest. */
+  moveToFront(commands: readonly Sendable[]): void {
+    const queue = this.#client.commandQueue
+    // The queue's own method may be watched, and no command is leaving.
+    const { pop }: Queue = Object.getPrototypeOf(queue)
+    const wanted = new Set(commands)
+    const [moved, passed]: [Item[], Item[]] = [[], []]
+    while (moved.length < wanted.size && queue.length > 0) {
+      const item = pop.call(queue) as Item
+      ;(wanted.has(item.command) ? moved : passed).push(item)
+    }
+    for (const item of passed.reverse()) queue.push(item)
+    for (const item of moved) queue.unshift(item)
   }
 
   /** Calls `done` once, when an item is no longer in flight: just before its reply is handled, or when it is taken. */

@@ -15,6 +15,8 @@ export interface Abilities {
   readonly waitCoversAllWrites: boolean
   /** A message for the client that has caused it can arrive in the middle of EXEC's reply, before 7.2. */
   readonly splitsReplies: boolean
+  /** A script is subject to `min-replicas-to-write`, and can check a command's ACL permissions, from 7.0. */
+  readonly hasStrictScripts: boolean
 }
 
 /** A server as it described itself when a connection was opened. The optional fields need permission to call INFO. */
@@ -38,7 +40,7 @@ const compare = (version: string | undefined, other: string): number => {
   return differences.find((difference) => difference !== 0) ?? 0
 }
 
-/** An unknown version counts as a recent one, except that it may split replies, because that is the safe assumption. */
+/** An unknown version counts as a recent one, except where the behavior of an old one is the safe assumption. */
 export const abilitiesOf = (version: string | undefined): Abilities => {
   const isBefore = (other: string): boolean => compare(version, other) < 0
   const isAtLeast = (other: string): boolean => compare(version, other) >= 0
@@ -48,6 +50,7 @@ export const abilitiesOf = (version: string | undefined): Abilities => {
     mayHaveFieldExpiry: !isBefore('7.2'),
     waitCoversAllWrites: isBefore('7.2'),
     splitsReplies: !isAtLeast('7.2'),
+    hasStrictScripts: isAtLeast('7.0'),
   }
 }
 
