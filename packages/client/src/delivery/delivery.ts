@@ -306,7 +306,7 @@ export class Delivery implements Stage {
 
   /** Decides on every command that was in flight, before ioredis looks at its queues. */
   #lostConnection(departure: Departure, trackingOf: TrackingOf): void {
-    const { redis, connector, session } = this.#options
+    const { redis, connector, session, policy } = this.#options
     const [writer, retries, queues] = [this.#writer, this.#retries, redis.queues]
     const items = queues.take('in-flight')
     const mayResend = redis.options.autoResendUnfulfilledCommands
@@ -333,7 +333,7 @@ export class Delivery implements Stage {
       retries.lost([])
       return
     }
-    if (open && !departure.isPlanned && open.transaction.end === undefined) {
+    if (open && !departure.isPlanned && !policy.resumesTransactions && open.transaction.end === undefined) {
       session.break(open.transaction)
       for (const command of open.transaction.commands)
         if (!command.isSettled) writer.rejectMember(command, open.transaction)

@@ -16,6 +16,8 @@ export type Tracking = 'unsent' | 'tracked' | 'untracked'
 export interface RetryPolicy {
   /** Whether a reply that reaches delivery can stem from a replaced master, or from a second execution. */
   readonly hasDoubtfulReplies: boolean
+  /** Whether a transaction without its EXEC starts over after every lost connection, and not only in a planned failover. */
+  readonly resumesTransactions: boolean
   /** A connection is ready, and nothing has been sent on it since the handshake. */
   connected(): void
   /** `isRestUnexecuted` means that the server has executed no command to which it has not replied. */
@@ -31,6 +33,7 @@ export interface RetryPolicy {
 /** The default policy finds out nothing, so each command's own nature and the option `resend` decide. */
 export const UNTRACKED: RetryPolicy = {
   hasDoubtfulReplies: true,
+  resumesTransactions: false,
   connected: () => {},
   lost: () => () => 'untracked',
   requeue: (item) => item,

@@ -153,7 +153,7 @@ export class LossReporter implements Stage, Orphan {
     // The sampler's connection must not outlast a rotation of the credentials.
     if (command.name === 'auth' && this.#parts.redis.status === 'ready')
       this.#active?.sampler.authenticated(this.#active)
-    this.#active?.floor.replied()
+    if (!command.hasOvertaken) this.#active?.floor.replied()
   }
 
   /** Emits a report of a side connection, which has published it already, as a report of this client. */

@@ -1,16 +1,19 @@
 import { blocks } from '../commands/blocking.js'
-import type { CommandTable } from '../commands/command-table.js'
+import { type Keys, keysOf } from '../commands/keys.js'
 import { specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
 import type { Data } from '../ioredis/stage.js'
-import { membershipOf } from '../session/transactions.js'
+import { sourceOf } from '../server/loaded-scripts.js'
+import type { MasterFacts } from '../topology/master-facts.js'
+import { onlyReads } from './scripts.js'
 
 /**
  * How a command is sent.
  *
- * - `read`: it can be executed again, so it goes anywhere, also into a batch.
- * - `write`, `message`: it goes into a batch.
- * - `blocking`: it changes data, but would not block inside MULTI, so it is sent alone.
+ * - `read`: it can be executed again, so it needs no marker.
+ * - `write`: it goes into a batch.
+ * - `message`: it goes into a batch if the server accepts writes, and does not wait for replicas.
+ * - `blocking`: it changes data, but would not block inside a batch, so it is sent alone if it has to wait.
  * - `member`: it belongs to a transaction of the application.
  * - `direct`: it changes the connection or the server. It is sent after every earlier reply has been delivered.
  */
@@ -26,6 +29,10 @@ export interface Doubt {
   /** Whether it was sent to another history before, where it may have had another reply. */
   readonly isForked: boolean
   readonly unbatched: Readonly<Unbatched> | undefined
+  /** Whether the server was asked to store its reply. */
+  readonly isStored: boolean
+  /** Whether it was sent without the marker, because it changes no data. */
+  readonly isRepeatable: boolean
 }
 
 /** What has followed a write outside a batch. The marker's update is a separate command, which a pause can hold up. */
@@ -46,6 +53,10 @@ export class Entry {
   readonly since: number
   data: Data
   kind: Kind
+  /** Its place in the backlog, which it has left if it `isRemoved`. */
+  serial = 0
+  isRemoved = false
+  previous: Entry | undefined
   next: Entry | undefined
   /** Its place in the order of the client's commands, from 1. It is assigned at the first send, and kept for retries. */
   position = 0
@@ -57,12 +68,27 @@ export class Entry {
   ticket = 0
   /** Defined if it was sent outside a batch. */
   unbatched: Unbatched | undefined
-  /** Whether it is sent although the server refuses the marker, because it is full. */
+  /** Whether the server was asked to store its reply. */
+  isStored = false
+  /** Whether it was sent without the marker, and is simply sent again if its reply is lost. */
+  isRepeatable = false
+  /** Whether it must be sent as it is, and not through a script. */
+  isUnscripted = false
+  /** Whether it is sent without the marker, which the server refuses or does not allow beside it. */
   needsNoMarker = false
+  /** A blocking pop has found nothing to take, or the server has refused a script that was sent without the marker. */
+  wasTried = false
+  /** Whether it has been counted as refused. */
+  wasRefused = false
+  /** Whether its reply is an error in a script's words, and the server has been asked for its own. */
+  awaitsWording = false
+  /** The last {@link Stall} that has looked at it. */
+  seenBy: object | undefined
   /** What is known from an earlier connection, until the marker has been consulted. */
   doubt: Doubt | undefined
   /** The same, kept for the case that this connection is lost as well. */
   earlier: Doubt | undefined
+  #keys: Keys | undefined
 
   constructor(command: Sendable, data: Data, kind: Kind, since: number) {
     this.command = command
@@ -71,10 +97,18 @@ export class Entry {
     this.since = since
   }
 
+  /** The keys that it reads or writes. */
+  get keys(): Keys {
+    const { control, isHarmless } = specOf(this.command)
+    this.#keys ??= control !== undefined || isHarmless ? [] : keysOf(this.command)
+    return this.#keys
+  }
+
   inherit(doubt: Doubt): void {
     this.position = doubt.position
-    // A read without a reply is sent again whatever the marker shows.
-    if (this.kind !== 'read' || doubt.reply) this.doubt = doubt
+    this.isStored = doubt.isStored
+    // Any other read is sent again whatever the marker shows.
+    if (this.kind !== 'read' || doubt.reply || doubt.isStored) this.doubt = doubt
     this.earlier = doubt
     if (doubt.reply?.isFinal) this.setReply(doubt.reply.value)
   }
@@ -89,11 +123,15 @@ export class Entry {
 
 export const isWrite = ({ kind }: Entry): boolean => kind !== 'read' && kind !== 'direct'
 
+const needsReplicas = (entry: Entry | undefined): boolean =>
+  entry !== undefined && isWrite(entry) && entry.kind !== 'message'
+
 export const isExec = (command: Sendable): boolean => specOf(command).name === 'exec'
 
-export const kindOf = (command: Sendable, table: CommandTable): Kind => {
-  if (membershipOf(command)) return 'member'
-  const { occupiesConnection, mayBlock, publishes, isHarmless } = specOf(command)
+/** The kind that a command has outside a transaction. */
+export const kindOf = (command: Sendable, { commands: table, scripts }: MasterFacts): Exclude<Kind, 'member'> => {
+  const { occupiesConnection, mayBlock, publishes, isHarmless, runsScript } = specOf(command)
+  if (runsScript && onlyReads(sourceOf(command, scripts), table)) return 'read'
   const kind = table.kindOf(command.name, command.args[0])
   if (blocks(command)) return kind === 'write' ? 'blocking' : 'direct'
   if (occupiesConnection && !mayBlock) return 'direct'
@@ -110,26 +148,48 @@ export class Backlog {
   /** Increases with every {@link rewind}, so that the replies to what was sent before can be told apart. */
   epoch = 0
   #last: Entry | undefined
+  /** The entries by their promises. It is filled only when one is looked for. */
+  #index: WeakMap<Promise<unknown>, Entry> | undefined
 
-  /** Whether the next delivery or the next send is that of a write. */
+  /** Whether the next delivery or the next send is that of a write that needs the replicas. */
   get isHeldByWrite(): boolean {
-    const { first, cursor } = this
-    return (first !== undefined && isWrite(first)) || (cursor !== undefined && isWrite(cursor))
+    return needsReplicas(this.first) || needsReplicas(this.cursor)
   }
 
   add(entry: Entry): void {
     if (this.#last) this.#last.next = entry
+    entry.previous = this.#last
+    entry.serial = (this.#last?.serial ?? 0) + 1
     this.#last = entry
     this.first ??= entry
     this.cursor ??= entry
   }
 
-  /** Removes the first entry, which must exist. */
-  shift(): void {
-    const entry = this.first as Entry
-    this.first = entry.next
-    if (this.cursor === entry) this.cursor = entry.next
-    if (this.#last === entry) this.#last = undefined
+  remove(entry: Entry): void {
+    const { previous, next } = entry
+    entry.isRemoved = true
+    if (previous) previous.next = next
+    else this.first = next
+    if (next) next.previous = previous
+    else this.#last = previous
+    if (this.cursor === entry) this.cursor = next
+    this.#index?.delete(entry.command.promise)
+    if (this.first === undefined) this.#index = undefined
+  }
+
+  /** The newest entries, back to the first one that `isKnown`, in their order. */
+  newest(isKnown: (entry: Entry) => boolean): Entry[] {
+    const entries: Entry[] = []
+    for (let entry = this.#last; entry && !isKnown(entry); entry = entry.previous) entries.push(entry)
+    return entries.reverse()
+  }
+
+  find(promise: Promise<unknown>): Entry | undefined {
+    const index = this.#index ?? new WeakMap()
+    this.#index = index
+    for (const entry of this.newest(({ command }) => !command.isOwn && index.has(command.promise)))
+      index.set(entry.command.promise, entry)
+    return index.get(promise)
   }
 
   /** A batch has failed, and so has every one behind it. The entries without a reply are sent again. */

@@ -2,43 +2,50 @@ import { type Clock, nextTick } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { reading } from '../base/reading.js'
 import { changesData } from '../commands/command-table.js'
+import { KeySet } from '../commands/keys.js'
 import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { Delivery } from '../delivery/delivery.js'
-import { promotionPending, transactionLost, withOutcome } from '../delivery/errors.js'
-import { historyOf, mayHaveRun } from '../delivery/history.js'
+import { heldTooMuch, promotionPending, withOutcome } from '../delivery/errors.js'
+import { mayHaveRun } from '../delivery/history.js'
 import { refusalOf } from '../delivery/retry/refusal.js'
 import { notAcknowledging, notReached } from '../durable/errors.js'
 import type { Count, Round } from '../durable/replica-counter.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import { definedScriptOf, type Item, type Sendable, stopBlockingTimeout } from '../ioredis/command.js'
+import { type Item, type Sendable, stopBlockingTimeout, transformed } from '../ioredis/command.js'
 import type { MarkerProgress } from '../loss/marker-evidence.js'
 import { serverOf } from '../server/description.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import type { Session } from '../session/session.js'
 import { membershipOf, type Transaction, transactionOf } from '../session/transactions.js'
-import { Backlog, type Doubt, type Entry, isExec, isWrite, type Positioned, type Unbatched } from './backlog.js'
-import { judge } from './doubt.js'
-import { replyGone, undecided, undecidedInTime } from './errors.js'
+import { Backlog, type Doubt, type Entry, isExec, isWrite, kindOf, type Positioned, type Unbatched } from './backlog.js'
+import { gather, repeatableReads } from './batching.js'
+import { isByHash, judge } from './doubt.js'
+import { replyGone, undecided, undecidedInTime, warnOfUnkeptReplies } from './errors.js'
 import {
+  EXEC,
   encode,
   isError,
+  isTemporary,
   type Marker,
+  MULTI,
+  OK,
   OPENING_REPLIES,
   type Outcome,
   obstacleOf,
   type Progress,
+  QUEUED,
   readOutcome,
   readProgress,
 } from './marker.js'
+import { isNotRunByScript, Recorder, type Recording } from './recorder.js'
+import { namesWrite, publishes } from './scripts.js'
+import { Stall } from './stall.js'
 import { type OldConnections, Wire } from './wire.js'
 
-/** A batch keeps the server from its other clients, and is sent again as a whole if one of its commands is invalid. */
-export const MOST_COMMANDS = 128
-const MOST_BYTES = 65_536
-
-/** Limits what has to be sent again behind a batch that has failed. */
+/** These limit what has to be sent again behind a batch that has failed, and the replies that the marker stores. */
 const MOST_OWED = 4096
+const MOST_BATCHES = 256
 
 /** How long a refused write waits for its next attempt, and how often the limits are checked. */
 const RETRY_MS = 20
@@ -46,8 +53,11 @@ const RETRY_MS = 20
 /** WAIT blocks the connection, so one call lasts no longer than this. */
 const WAIT_SLICE_MS = 100
 
-const EXEC = encode('exec')
+/** The marker of an idle client keeps delivered replies for this long. */
+const IDLE_MS = 1000
+
 const ROLE = encode('role')
+const DISCARD = encode('discard')
 
 /** In place of a reply: the caller has been given an error. */
 const REJECTED = new SwitchmasterError('ABORTED', 'the command has been rejected')
@@ -84,13 +94,24 @@ type Chain =
   /** `ticket` covers everything that `progress` shows. */
   | { readonly type: 'linked'; readonly progress: Progress; readonly ticket: number }
 
-/** A MULTI that was sent before its EXEC. */
-interface Opening {
-  /** The position that it has given the marker; `undefined` if it was sent without the marker. */
-  readonly position: number | undefined
-  /** The replies to {@link Marker.opening}, once they have arrived. */
-  replies: readonly unknown[]
+/** A transaction whose first commands have their replies. The server gets it as a whole, once EXEC has been issued. */
+interface OpenTransaction {
+  readonly transaction: Transaction
+  readonly members: Entry[]
+  /** Whether the server has rejected a command, so that EXEC has to fail. */
+  isDoomed: boolean
+  /** Whether a check of its commands has ended the application's WATCH. */
+  isUnguarded: boolean
 }
+
+/** A transaction that is complete. `pending` ends with EXEC, and `members` are all commands between MULTI and EXEC. */
+interface TransactionUnit {
+  readonly pending: readonly Entry[]
+  readonly members: readonly Entry[]
+  readonly isWatched: boolean
+}
+
+const isMulti = ({ command }: Entry): boolean => membershipOf(command)?.position === 0
 
 /** The entries of the transaction that `first` belongs to, from `first` on. */
 const membersFrom = (first: Entry): Entry[] => {
@@ -105,13 +126,6 @@ const membersFrom = (first: Entry): Entry[] => {
 const changesMarker = ({ command }: Entry): boolean =>
   specOf(command).replacesDatabase || specOf(command).name === 'select'
 
-const isBatchable = ({ kind, command, needsNoMarker }: Entry): boolean => {
-  // The commands of modules may need to block, which Redis does not allow inside MULTI.
-  if (kind === 'read') return !specOf(command).isModule
-  if (kind !== 'write' && kind !== 'message') return false
-  return !needsNoMarker && !command.isSettled && !specOf(command).replacesDatabase
-}
-
 /**
  * One connection of a client with `resend: 'once'`. It sends the backlog in batches that update the marker, and delivers
  * each reply when it is safe. Every event ends in {@link advance}.
@@ -125,8 +139,10 @@ export class Channel {
   readonly found: Promise<MarkerProgress | undefined>
   readonly #found = Promise.withResolvers<MarkerProgress | undefined>()
   readonly #parts: ChannelParts
+  readonly #recorder: Recorder
   #isClosed = false
   #stopPolling: (() => void) | undefined
+  #stopIdling: (() => void) | undefined
   #stopRefreshing: () => void = () => {}
 
   #chain: Chain = { type: 'broken', isDue: true }
@@ -137,11 +153,19 @@ export class Channel {
   #direct: { readonly commands: readonly Sendable[]; isRunning: boolean } | undefined
   /** The write that was sent outside a batch, until it has its reply. */
   #alone: Entry | undefined
-  #opening: Opening | undefined
-  /** The MULTI for which the marker has been reset. */
-  #prepared: Entry | undefined
-  /** The sources of the scripts that ioredis takes for loaded, although they were never sent. */
-  readonly #unloaded = new Set<string>()
+  /** The checks of commands that have no reply yet. Each opens a MULTI, which may take another command to end. */
+  #checks = 0
+  #open: OpenTransaction | undefined
+
+  /** The batches without a reply, and how many there may be. A failure lowers that, so that little is sent in vain. */
+  #batches = 0
+  #window = MOST_BATCHES
+  /** The keys of the commands that would be sent again if the connection were lost now. Each dispatch finds them anew. */
+  #repeatable: KeySet | undefined
+  #isFinishing = false
+  #stall: Stall | undefined
+  /** The entries that get their replies ahead of the first one. */
+  #overtaking: Entry[] = []
 
   /** Writes are numbered with tickets. This is the last one that was issued. */
   #ticket = 0
@@ -163,10 +187,11 @@ export class Channel {
   #hasMoved = false
 
   constructor(parts: ChannelParts) {
-    const { redis, durable } = parts
+    const { redis, durable, connector, marker } = parts
     this.#parts = parts
     this.server = serverOf(redis.socket)?.replication
     this.wire = new Wire(redis, this.advance)
+    this.#recorder = new Recorder(redis, connector.watch.facts, marker, this.wire)
     this.#confirmed = durable ? 0 : Number.POSITIVE_INFINITY
     this.found = this.#found.promise
     this.#awaitDirect(redis.queues.in('in-flight'))
@@ -191,6 +216,8 @@ export class Channel {
   /** The application is ending the connection, or the process: what can be sent leaves now. */
   finish(): void {
     if (this.#isClosed || !this.#mayUseSocket) return
+    this.#isFinishing = true
+    this.#window = MOST_BATCHES
     this.#dispatch()
     this.#deleteMarker()
     this.wire.flush()
@@ -200,6 +227,7 @@ export class Channel {
     this.#isClosed = true
     this.#found.resolve(undefined)
     this.#stopPolling?.()
+    this.#stopIdling?.()
     this.#stopRefreshing()
   }
 
@@ -214,12 +242,12 @@ export class Channel {
   /** Whether a command is outstanding behind which nothing may be sent. */
   get #isOccupied(): boolean {
     if (this.#alone?.hasReply || !this.#alone?.isSent) this.#alone = undefined
-    return this.#direct?.isRunning === true || this.#alone !== undefined
+    return this.#direct?.isRunning === true || this.#alone !== undefined || this.#checks > 0
   }
 
   /** Whether the connection can take this layer's own commands. */
   get #isFree(): boolean {
-    return !this.#isOccupied && this.#opening === undefined && !this.#parts.redis.isResp2Subscriber
+    return !this.#isOccupied && !this.#parts.redis.isResp2Subscriber
   }
 
   get #mayWrite(): boolean {
@@ -239,10 +267,11 @@ export class Channel {
     do {
       if (this.#mayUseSocket) this.#dispatch()
     } while (this.#deliver(releasable) && backlog.cursor)
+    this.#overtake()
     if (this.#isWaitDue && this.#mayUseSocket && this.#isFree) this.#waitForReplicas()
     wire.flush()
     if (wire.owed > 0 || this.#direct?.isRunning) redis.expectData()
-    if (backlog.first && !this.#isOccupied) this.#awaitProgress()
+    if (backlog.first && (!this.#isOccupied || this.#checks > 0)) this.#awaitProgress()
     // Nothing is being retried, so what the server has said last may be out of date by the next attempt.
     else this.#refusal = this.#shortage = undefined
   }
@@ -260,22 +289,86 @@ export class Channel {
 
   /** Returns whether there was a reply to deliver. */
   #deliver(releasable: number): boolean {
-    const { redis } = this.#parts
     const { backlog } = this
     const { first } = backlog
     // Direct commands have left the backlog, but are still first in ioredis' queue.
     if (this.#direct?.isRunning) return false
-    for (let entry = first; entry?.hasReply && entry.ticket <= releasable; entry = backlog.first) {
-      const { command, reply } = entry
-      ;(command as Positioned).position = entry.position
-      backlog.shift()
-      // ioredis empties its queue after a protocol error, before the connection has ended.
-      if (redis.queues.inFlight.peekFront()?.command !== command) continue
-      if (reply === GONE) redis.conclude(replyGone(command.name))
-      else if (reply === REJECTED) redis.conclude(reply)
-      else redis.deliver(reply)
+    for (let entry = first; entry && isDeliverable(entry, releasable); entry = backlog.first) {
+      if (entry.isStored && entry.kind !== 'read') this.#delivered(entry.position)
+      this.#pass(entry)
     }
     return backlog.first !== first
+  }
+
+  /** Passes the reply of an entry to ioredis, whose first command in flight it must be. */
+  #pass(entry: Entry): void {
+    const { redis } = this.#parts
+    const { reply } = entry
+    const command: Positioned = entry.command
+    command.position = entry.position
+    this.backlog.remove(entry)
+    // ioredis empties its queue after a protocol error, before the connection has ended.
+    if (redis.queues.inFlight.peekFront()?.command !== command) return
+    if (reply === GONE) redis.conclude(replyGone(command.name))
+    else if (reply === REJECTED) redis.conclude(reply)
+    else redis.deliver(reply)
+  }
+
+  /** The marker no longer needs the replies up to this position. The next batch drops them, or else a timer. */
+  #delivered(position: number): void {
+    const { marker, clock } = this.#parts
+    marker.delivered = Math.max(marker.delivered, position)
+    this.#stopIdling ??= clock.after(IDLE_MS, () => {
+      this.#stopIdling = undefined
+      if (this.#mayUseSocket && this.#isFree && this.#mayWrite) this.#recorder.drop()
+      this.wire.flush()
+    })
+  }
+
+  // Passing a write that waits
+
+  /** When the first of the current obstacles appeared; `undefined` if there is none. */
+  get #stalledSince(): number | undefined {
+    const never = Number.POSITIVE_INFINITY
+    const since = Math.min(this.#shortage?.since ?? never, this.#refusal?.since ?? never, this.#failoverSince ?? never)
+    return since === never ? undefined : since
+  }
+
+  /** Serves the reads that depend on no waiting write, and limits the commands that wait. */
+  #overtake(): void {
+    const since = this.#stalledSince
+    if (since === undefined) this.#stall = undefined
+    else if (this.backlog.first && this.#isFree) this.#examine(since)
+    if (this.#overtaking.length === 0 || this.#direct?.isRunning) return
+    const isReady = (entry: Entry): boolean => isDeliverable(entry, 0)
+    const ready = this.#overtaking.filter((entry) => isReady(entry) && !entry.isRemoved)
+    this.#overtaking = this.#overtaking.filter((entry) => !isReady(entry))
+    this.#parts.redis.queues.moveToFront(ready.map(({ command }) => command))
+    for (const entry of ready) {
+      entry.command.hasOvertaken = true
+      this.#pass(entry)
+    }
+  }
+
+  #examine(since: number): void {
+    if (!this.#stall?.isValid) {
+      this.#stall = new Stall(this.backlog)
+      this.#overtaking = []
+    }
+    const stall = this.#stall
+    const { independent, excess } = stall.examine(this.#parts.connector.access.settings.failover, since)
+    const error = excess.length > 0 ? heldTooMuch(stall.commands, stall.bytes) : undefined
+    for (const entry of excess) if (!entry.hasReply) this.#reject(entry, error as Error)
+    for (const entry of independent) {
+      if (entry.isSent || entry.hasReply || !this.#mayUseSocket) continue
+      entry.isSent = entry.isRepeatable = true
+      this.#recorder.addUnscripted(entry)
+      this.wire.request('', 1, ([reply]) => entry.hasReply || entry.setReply(reply))
+    }
+    // The end of a transaction changes the session, so it keeps its place even if it is rejected.
+    const leaving = excess.filter(({ command }) => !specOf(command).changesSession)
+    for (const entry of [...independent, ...leaving].sort((one, other) => one.serial - other.serial))
+      this.#overtaking.push(entry)
   }
 
   // Choosing what is sent next. Each step returns whether it has moved on.
@@ -283,17 +376,20 @@ export class Channel {
   #dispatch(): void {
     const { wire, backlog } = this
     this.#applyDirect()
+    this.#repeatable = undefined
     if (!this.#hasLooked && this.#isFree) this.#lookAtMarker()
     if (this.#chain.type === 'broken' && this.#chain.isDue && this.#isFree) this.#isLinked()
-    while (backlog.cursor && wire.owed < MOST_OWED && !this.#isOccupied && this.#step(backlog.cursor)) wire.flush()
+    while (backlog.cursor && wire.owed < MOST_OWED && !this.#isOccupied && this.#step(backlog.cursor))
+      if (wire.isFull) wire.flush()
   }
 
   #step(entry: Entry): boolean {
-    const { redis, session, connector } = this.#parts
-    if (entry.hasReply) {
+    if (entry.hasReply || entry.isSent) {
+      if (!entry.hasReply) this.#repeatable?.add(entry.keys)
       this.backlog.cursor = entry.next
       return true
     }
+    if (this.#open && entry.kind !== 'member' && specOf(entry.command).name === 'discard') return this.#discard(entry)
     if (this.#isDirect(entry)) {
       if (entry === this.backlog.first) this.#sendDirect()
       return false
@@ -301,94 +397,262 @@ export class Channel {
     if (entry.kind === 'member') return this.#stepTransaction(entry)
     if (entry.command.isSettled && entry.kind !== 'read') {
       // Its caller has given up, for example at `commandTimeout`.
-      this.#skip(entry, REJECTED)
+      entry.setReply(REJECTED)
       return true
     }
     if (entry.doubt) {
-      // A read does not wait for a marker that cannot be reset.
-      if (entry.kind === 'read' && !this.#mayWrite) entry.doubt = undefined
+      // A read does not wait for a marker that cannot be reset, unless it could see a later write.
+      if (entry.kind === 'read' && !this.#mayWrite && !precedesDoubtfulWrite(entry)) entry.doubt = undefined
       else if (this.#isLinked()) this.#resolve(entry)
       return entry.doubt === undefined
     }
-    // The EXEC of a batch would end the application's WATCH, and an old server would put a message inside its reply.
-    const mustBeAlone = session.isWatchedOnServer || (redis.isSubscriber && connector.watch.facts.splitsReplies)
-    if (entry.kind === 'read') this.#sendReads(this.#gather(entry, ({ kind }) => kind === 'read'))
-    else if (mustBeAlone || !isBatchable(entry)) this.#stepAlone(entry)
-    else if (this.#isOpen()) this.#sendBatch(this.#gather(entry, isBatchable))
+    if (entry.kind === 'read') this.#sendUnmarked(entry)
+    else this.#stepWrite(entry)
     return entry.isSent
   }
 
-  #stepAlone(entry: Entry): void {
-    const isOpen = entry.needsNoMarker ? this.#mayWrite && !this.#shortage : this.#isOpen()
-    if (entry !== this.backlog.first || !isOpen) return
-    this.#sendAlone(entry)
-    if (changesMarker(entry)) this.#breakChain()
+  #stepWrite(entry: Entry): void {
+    const { redis, session, connector } = this.#parts
+    const { command, kind } = entry
+    const isFirst = entry === this.backlog.first
+    if (this.#wouldBeRead(entry)) return
+    if (entry.needsNoMarker) {
+      if (isFirst && this.#mayWrite && !this.#shortage) this.#sendAlone(entry)
+      return
+    }
+    if (!this.#isOpen(kind !== 'message')) {
+      if (this.#refusal === undefined || this.#failoverSince !== undefined) return
+      // A master that refuses the marker still publishes, and runs a script as long as it does not write.
+      if (kind === 'message') this.#sendUnmarked(entry)
+      else if (isFirst && this.#mayTryUnmarked(entry)) this.#sendAlone(entry)
+      return
+    }
+    // The EXEC of a batch would end the application's WATCH, and an old server would put a message inside its reply.
+    const allowsMulti = !session.isWatchedOnServer && !(redis.isSubscriber && connector.watch.facts.splitsReplies)
+    const isStored = this.#recorder.accepts(entry) && (allowsMulti || !this.#recorder.needsMulti(entry))
+    const isBlocking = kind === 'blocking'
+    const { replacesDatabase } = specOf(command)
+    // A flush takes the stored replies with it, and nothing may follow a pop that may yet have to block.
+    if (!isFirst && (isBlocking || replacesDatabase || !(isStored || allowsMulti))) return
+    if (isBlocking ? entry.wasTried || !isStored : !isStored && (replacesDatabase || !allowsMulti))
+      this.#sendAlone(entry)
+    else if (this.#batches >= this.#window) return
+    else this.#sendBatch(isBlocking ? [entry] : this.#gather(entry, isStored), isStored)
   }
 
+  /** A script that publishes and then writes would be refused after its message, and could not be retried. */
+  #mayTryUnmarked({ command, wasTried }: Entry): boolean {
+    if (wasTried || !specOf(command).runsScript) return false
+    const script = this.#recorder.scriptOf(command)
+    return !(script && publishes(command, script) && namesWrite(script, this.#parts.connector.watch.facts.commands))
+  }
+
+  /** Whether a write has to wait for the reply to an earlier command, which would see the write if it were sent again. */
+  #wouldBeRead(write: Entry): boolean {
+    if (!this.#recorder.isEnabled || this.#isFinishing) return false
+    if (this.#repeatable === undefined) {
+      this.#repeatable = new KeySet()
+      for (let entry = this.backlog.cursor?.previous; entry; entry = entry.previous)
+        if (entry.isRepeatable && !entry.hasReply) this.#repeatable.add(entry.keys)
+    }
+    return !this.#repeatable.isEmpty && this.#repeatable.overlaps(write.keys)
+  }
+
+  #gather(first: Entry, isStored: boolean): Entry[] {
+    const mayWait = this.#confirmed >= this.#barrier
+    return gather(first, (entry, index) => {
+      const { kind, command, position } = entry
+      if (entry.doubt) this.#resolve(entry)
+      if (entry.hasReply || entry.doubt || entry.isSent || entry.needsNoMarker) return false
+      // The marker stores the replies of a batch under its first position.
+      if (position !== (first.position && first.position + index) || this.#recorder.accepts(entry) !== isStored)
+        return false
+      if (kind === 'read') return true
+      return (kind === 'message' || (kind === 'write' && mayWait)) && !command.isSettled && !this.#wouldBeRead(entry)
+    })
+  }
+
+  // Transactions of the application
+
   #stepTransaction(first: Entry): boolean {
-    const table = this.#parts.connector.watch.facts.commands
-    const members = membersFrom(first)
-    const last = members.at(-1) as Entry
-    const { commands, watch } = transactionOf(first.command) as Transaction
-    const hasWrites = commands.some((command) => !isExec(command) && changesData(table, command))
-    // The server may still be watching for an earlier transaction, whose reply has not been delivered.
-    const isWatched = this.#parts.session.isWatchedOnServer && watch !== undefined
-    if (isExec(first.command)) return this.#stepExec(first, hasWrites, isWatched)
-    if (specOf(last.command).control !== 'end' && !first.needsNoMarker) return this.#stepMulti(first)
-    if (last.doubt || last.hasReply) return this.#resolveTransaction(members)
-    if (hasWrites && isExec(last.command) && !first.needsNoMarker) {
-      if (!this.#isOpen()) return false
-      this.#sendTransaction(members, isWatched)
-      if (members.some(changesMarker)) this.#breakChain()
-    } else for (const member of members) if (!isExec(member.command) || !hasWrites) member.kind = 'direct'
+    const pending = membersFrom(first)
+    const last = pending.at(-1) as Entry
+    if (last.doubt || last.hasReply) return this.#resolveTransaction(pending)
+    if (pending.some(({ command }) => command.isSettled)) {
+      this.#reject(first, withOutcome(new Error('Command timed out'), mayHaveBeenExecuted(last)))
+      return true
+    }
+    if (isExec(last.command)) return this.#stepExec(pending)
+    if (specOf(first.command).control === 'end') return this.#discard(first)
+    if (first === this.backlog.first)
+      this.#queue(specOf(last.command).control === 'end' ? pending.slice(0, -1) : pending)
+    return first.hasReply
+  }
+
+  /** Replies to the commands of a transaction whose EXEC has not been issued, as the server would. */
+  #queue(entries: readonly Entry[]): void {
+    const { session, connector } = this.#parts
+    const transaction = transactionOf((entries[0] as Entry).command) as Transaction
+    const hasMulti = isMulti(entries[0] as Entry)
+    const members = hasMulti ? entries.slice(1) : entries
+    const open = hasMulti ? { transaction, members: [], isDoomed: false, isUnguarded: false } : this.#open
+    const answer = (multi: unknown, replies: readonly unknown[]): void => {
+      this.#open = isError(multi) && !isTemporary(multi) ? undefined : open
+      if (hasMulti) entries[0]?.setReply(this.#open ? OK : multi)
+      for (const [index, entry] of members.entries()) {
+        const reply = replies[index]
+        entry.setReply(reply === undefined || isTemporary(reply) ? QUEUED : reply)
+        this.#open?.members.push(entry)
+        // Some servers go on after a nested MULTI or WATCH, so each has to decide on those again.
+        if (this.#open && isError(entry.reply) && !specOf(entry.command).control) this.#open.isDoomed = true
+      }
+    }
+    const isUsual = ({ command }: Entry): boolean =>
+      !specOf(command).control && connector.watch.facts.commands.fitsArity(command) !== false
+    // The check ends with DISCARD, which would end the application's WATCH too.
+    if (session.isWatchedOnServer && members.every(isUsual)) answer(OK, [])
+    else {
+      if (open) open.isUnguarded = true
+      this.#check(members, ([multi, ...replies]) => answer(multi, replies))
+    }
+  }
+
+  /** Asks the server whether it accepts these commands, without executing them. `done` gets MULTI's reply and theirs. */
+  #check(entries: readonly Entry[], done: (replies: readonly unknown[]) => void): void {
+    const { wire } = this
+    this.#checks++
+    wire.add(MULTI)
+    for (const entry of entries) this.#recorder.addUnscripted(entry)
+    wire.request(DISCARD, entries.length + 2, (replies) => {
+      this.#checks--
+      // A refused DISCARD makes EXEC fail, which ends the transaction as well.
+      if (!isError(replies[0]) && isError(replies.at(-1))) wire.request(EXEC, 1)
+      done(replies.slice(0, -1))
+    })
+  }
+
+  /** The server is not inside MULTI, so it only has to stop watching keys. */
+  #discard(entry: Entry): boolean {
+    this.#open = undefined
+    if (this.#parts.session.isWatchedOnServer) Object.assign(entry, { kind: 'direct', data: encode('unwatch') })
+    else entry.setReply(OK)
     return true
   }
 
-  /** Sends the MULTI of a transaction whose other commands the application has yet to issue. */
-  #stepMulti(multi: Entry): boolean {
-    if (multi !== this.backlog.first) return false
-    // This transaction cannot be sent again if the marker turns out to have been flushed.
-    if (this.#prepared !== multi) this.#breakChain()
-    this.#prepared = multi
-    if (!this.#isOpen()) return false
-    this.#begin([multi])
-    const opening: Opening = { position: multi.position, replies: [] }
-    this.#opening = opening
-    this.#alone = multi
-    this.wire.request(this.#parts.marker.opening(multi.position), OPENING_REPLIES, (replies) => {
-      opening.replies = replies
-      multi.setReply(replies[2])
+  #stepExec(pending: readonly Entry[]): boolean {
+    const { session, connector } = this.#parts
+    const { facts } = connector.watch
+    const [first, exec] = [pending[0], pending.at(-1)] as [Entry, Entry]
+    const open = isMulti(first) ? undefined : this.#open
+    const members = [...(open?.members ?? []), ...pending.slice(Number(isMulti(first)), -1)]
+    const kinds = new Set(members.map(({ command }) => kindOf(command, facts)))
+    const isWatched = transactionOf(exec.command)?.watch !== undefined
+    // Behind a failed batch, it would have ended the application's WATCH or changed the connection in vain.
+    const mustBeFirst = isWatched || kinds.has('direct') || open !== undefined || members.some(changesMarker)
+    if (mustBeFirst && first !== this.backlog.first) return false
+    const unit = { pending, members, isWatched: isWatched && session.isWatchedOnServer }
+    const writes = members.some(({ command }) => {
+      const kind = kindOf(command, facts)
+      return kind !== 'read' && kind !== 'message' && changesData(facts.commands, command)
     })
-    return false
+    if (open?.isDoomed) this.#sendPlainly({ ...unit, members: [] }, encode('get'))
+    else if (open?.isUnguarded && isWatched) this.#answerTransaction(pending, null)
+    else if (!writes && !kinds.has('message')) this.#sendPlainly(unit)
+    else if (members.some((member) => this.#wouldBeRead(member))) return false
+    else if (exec.needsNoMarker) {
+      if (first === this.backlog.first && this.#mayWrite && !this.#shortage) this.#sendPlainly(unit, '', true)
+    } else if (this.#isOpen(writes)) {
+      if (this.#batches < this.#window) this.#sendTransaction(unit, writes)
+    } else if (!writes && this.#refusal && this.#failoverSince === undefined) this.#sendPlainly(unit)
+    return exec.isSent || exec.hasReply
   }
 
-  #stepExec(exec: Entry, hasWrites: boolean, isWatched: boolean): boolean {
-    const { position, replies = [] } = this.#opening ?? {}
-    if (exec !== this.backlog.first) return false
-    if (position === undefined && !hasWrites) {
-      exec.kind = 'direct'
-      return true
-    }
-    this.#opening = undefined
-    if (position === undefined || isError(replies[2])) this.#sendAlone(exec)
-    else {
-      exec.position = position
-      this.#sendExec(exec, replies, isWatched)
-    }
-    return false
+  /** Gives the commands of a transaction their replies. `queued` are those of the commands between MULTI and EXEC. */
+  #answerTransaction(pending: readonly Entry[], result: unknown, ticket = 0, queued: readonly unknown[] = []): void {
+    const exec = pending.at(-1) as Entry
+    for (const [index, entry] of pending.slice(0, -1).entries())
+      entry.setReply(isMulti(entry) ? OK : (queued[queued.length - pending.length + 1 + index] ?? QUEUED))
+    exec.setReply(result, ticket)
+    if (this.#open?.transaction === transactionOf(exec.command)) this.#open = undefined
+    if (Array.isArray(result)) for (const command of transactionOf(exec.command)?.commands ?? []) this.#ran(command)
   }
 
-  #gather(first: Entry, belongs: (entry: Entry) => boolean): Entry[] {
-    const entries = [first]
-    let bytes = first.data.length
-    for (let entry = first.next; entry && entries.length < MOST_COMMANDS; entry = entry.next) {
-      bytes += entry.data.length
-      if (bytes > MOST_BYTES || !belongs(entry)) break
-      if (entry.doubt) this.#resolve(entry)
-      if (entry.hasReply || entry.doubt) break
-      entries.push(entry)
+  #sendTransaction({ pending, members, isWatched }: TransactionUnit, writes: boolean): void {
+    const exec = pending.at(-1) as Entry
+    const isStored = !exec.isUnscripted && this.#recorder.acceptsTransaction(members)
+    exec.position ||= this.#parts.marker.nextPosition(members.length + 1)
+    exec.isStored = isStored
+    this.#begin(pending)
+    const ticket = writes ? ++this.#ticket : 0
+    this.#sendMarked({ entries: members, position: exec.position, transaction: { isWatched } }, isStored, (outcome) => {
+      if (outcome.type === 'executed') this.#answerTransaction(pending, outcome.results, ticket)
+      else if (outcome.type === 'invalid') this.#answerTransaction(pending, outcome.exec, 0, outcome.queued)
+      else if (outcome.type === 'unframed') {
+        this.#answerTransaction(pending, outcome.exec, 0, outcome.results)
+        if (isMulti(pending[0] as Entry)) pending[0]?.setReply(outcome.multi)
+      } else if (outcome.type === 'unscripted' && isWatched) this.#answerUnguarded(pending, members)
+      else if (outcome.type === 'unscripted') exec.isUnscripted = !outcome.isMissing
+      else if (isWatched) {
+        if (outcome.type === 'refused') this.#parts.delivery.tally.count('refused', exec.command)
+        // The failure has ended the application's WATCH, so a retry would not be guarded.
+        this.#answerTransaction(pending, null)
+      }
+    })
+    if (members.some(changesMarker)) this.#breakChain()
+  }
+
+  /** A script has not run a watched transaction. It fails if the server rejects one of its commands. */
+  #answerUnguarded(pending: readonly Entry[], members: readonly Entry[]): void {
+    this.#check(members, ([, ...queued]) => {
+      const isInvalid = queued.some((reply) => isError(reply) && !isTemporary(reply))
+      if (!isInvalid) return this.#answerTransaction(pending, null)
+      this.#checks++
+      this.wire.request(MULTI + encode('get') + EXEC, 3, ([, , error]) => {
+        this.#checks--
+        this.#answerTransaction(pending, error, 0, queued)
+      })
+    })
+  }
+
+  /** Sends a transaction without the marker. `extra` is one more command. Unless it `writes`, it can simply be sent again. */
+  #sendPlainly({ pending, members }: TransactionUnit, extra = '', writes = false): void {
+    const { wire, backlog } = this
+    const { epoch } = backlog
+    const exec = pending.at(-1) as Entry
+    for (const entry of pending) entry.isRepeatable = !writes
+    exec.position ||= this.#parts.marker.nextPosition(members.length + 1)
+    this.#begin(pending)
+    if (writes) this.#alone = exec
+    wire.add(MULTI)
+    for (const member of members) this.#recorder.addUnscripted(member)
+    wire.request(extra + EXEC, members.length + (extra ? 3 : 2), (replies) => {
+      if (backlog.epoch !== epoch) return
+      const queued = extra ? [] : replies.slice(1, -1)
+      this.#answerTransaction(pending, replies.at(-1), writes ? ++this.#ticket : 0, queued)
+      if (isError(replies[0]) && isMulti(pending[0] as Entry)) pending[0]?.setReply(replies[0])
+    })
+    if (writes) this.#addTrailer(exec)
+    if (members.some(changesMarker)) this.#breakChain()
+  }
+
+  #resolveTransaction(pending: readonly Entry[]): boolean {
+    const exec = pending.at(-1) as Entry
+    if (exec.doubt) {
+      const needsMarker = !exec.doubt.isRepeatable || exec.doubt.reply !== undefined
+      if (needsMarker && !this.#isLinked()) return false
+      const isDue = !needsMarker || this.#resolve(exec)
+      exec.doubt = undefined
+      // The keys were watched on another connection, so the caller gets the reply for a watched key that has changed.
+      if (isDue && transactionOf(exec.command)?.watch) exec.setReply(null)
+      if (!exec.hasReply) return true
     }
-    return entries
+    for (const member of pending.slice(0, -1)) {
+      // This connection has to end in the database that the transaction has selected.
+      if (specOf(member.command).name === 'select' && exec.ticket > 0) member.kind = 'direct'
+      else if (!member.hasReply) member.setReply(isMulti(member) ? OK : QUEUED)
+    }
+    this.#open = undefined
+    return true
   }
 
   // Commands whose replies ioredis handles by itself
@@ -396,7 +660,8 @@ export class Channel {
   #isDirect(entry: Entry): boolean {
     if (entry.hasReply) return false
     if (entry.kind === 'direct' || this.#parts.redis.isResp2Subscriber) return true
-    return entry.kind === 'member' && membershipOf(entry.command)?.position !== 0 && !isExec(entry.command)
+    // The server has refused the MULTI of such a command.
+    return entry.kind === 'member' && !isMulti(entry) && this.#open?.transaction !== transactionOf(entry.command)
   }
 
   #sendDirect(): void {
@@ -408,7 +673,7 @@ export class Channel {
         this.#deleteMarker()
       }
       this.wire.add(entry.data)
-      this.backlog.shift()
+      this.backlog.remove(entry)
       const item = inFlight.peekAt(items.length)
       if (item) items.push(item)
     }
@@ -435,146 +700,184 @@ export class Channel {
     if (this.#direct === undefined || this.#direct.isRunning) return
     for (const command of this.#direct.commands) {
       const { name, control } = specOf(command)
-      const takesEffect = this.#opening === undefined && !historyOf(command).hasFailedOnServer
-      const isEnd = control === 'end' || control === 'reset'
       if (name === 'select' || control === 'reset') this.#parts.marker.markGap()
-      if (name === 'select' || control === 'reset' || (isEnd && this.#opening?.position !== undefined))
-        this.#breakChain()
-      if (isEnd) this.#opening = undefined
-      else if (control === 'multi' && takesEffect) this.#opening = { position: undefined, replies: [] }
+      if (control === 'reset') this.#open = undefined
+      if (name === 'script' && /^flush$/i.test(String(command.args[0]))) this.#recorder.forgetScripts()
+      // Another user has other permissions.
+      if (name === 'select' || name === 'auth' || control === 'reset') this.#breakChain()
       // A marker that has been flushed since the last write would abort the transaction.
-      else if (control === 'watch' && takesEffect) this.#breakChain(true)
+      else if (control === 'watch') this.#breakChain(true)
     }
     this.#direct = undefined
   }
 
   // Sending entries, which must begin at the cursor
 
-  #sendReads(reads: readonly Entry[]): void {
+  /** Sends a read or a message without the marker. */
+  #sendUnmarked(entry: Entry): void {
     const { wire, backlog } = this
     const { epoch } = backlog
-    this.#begin(reads)
-    // A read behind a failed batch has not seen its writes.
-    for (const entry of reads)
-      wire.request(entry.data, 1, ([reply]) => backlog.epoch === epoch && entry.setReply(reply))
-  }
-
-  /** Sends writes, and the reads between them, as one transaction. */
-  #sendBatch(entries: readonly Entry[]): void {
-    this.#begin(entries)
-    const last = entries.findLast(({ kind }) => kind !== 'read') as Entry
-    this.#transact(last.position, entries, (outcome, replies, ticket) => {
-      for (const [i, entry] of entries.entries()) {
-        const queued = replies[OPENING_REPLIES + i]
-        if ('results' in outcome) entry.setReply(outcome.results[i], entry.kind === 'read' ? 0 : ticket)
-        else if (outcome.type === 'invalid' && isError(queued)) entry.setReply(queued)
-      }
-    })
-  }
-
-  /** Sends a complete transaction of the application, from its MULTI to its EXEC. */
-  #sendTransaction(entries: readonly Entry[], isWatched: boolean): void {
-    const members = entries.slice(1, -1)
-    const [multi, exec] = [entries[0], entries.at(-1)] as [Entry, Entry]
-    this.#opening = undefined
-    this.#begin(entries)
-    this.#transact(exec.position, members, (outcome, replies, ticket) => {
-      const hasFailed = outcome.type === 'skipped' || outcome.type === 'refused'
-      // The failure has ended the application's WATCH, so a retry would not be guarded.
-      if (hasFailed && !isWatched) return
-      multi.setReply(replies[2])
-      for (const [i, entry] of members.entries())
-        entry.setReply(hasFailed ? Buffer.from('QUEUED') : replies[OPENING_REPLIES + i])
-      if (outcome.type === 'executed') exec.setReply(outcome.results, ticket)
-      else exec.setReply(hasFailed ? null : replies.at(-1))
-    })
-  }
-
-  /** Sends the EXEC of a transaction whose other commands have their replies, so that it cannot be repeated here. */
-  #sendExec(exec: Entry, opening: readonly unknown[], isWatched: boolean): void {
-    const ticket = ++this.#ticket
-    this.#alone = exec
-    this.#begin([exec])
-    this.wire.request(exec.data, 1, ([reply]) => {
-      const outcome = readOutcome([...opening, reply])
-      if (outcome.type === 'executed') return exec.setReply(outcome.results, ticket)
-      if (outcome.type === 'skipped' && !isWatched) this.#reject(exec, transactionLost(exec.command.name, false))
-      // The usual retry takes over a transaction that only the marker's refusal has aborted.
-      else exec.setReply(outcome.type === 'refused' && refusalOf(outcome.error) ? outcome.error : reply)
-      this.#startOver()
-    })
-  }
-
-  /** Sends a write outside MULTI. Nothing else may be outstanding, or be sent before its reply. */
-  #sendAlone(entry: Entry): void {
-    const { wire } = this
-    const unbatched: Unbatched = { offset: undefined, isMarked: false }
-    this.#alone = entry
+    entry.isRepeatable = true
+    entry.isStored = false
     this.#begin([entry])
-    entry.unbatched = unbatched
-    this.#parts.marker.markGap()
-    wire.request(entry.data, 1, ([reply]) => {
-      // A script can have written before it returns the text of a refusal.
-      const mayRetry = entry.kind !== 'member' && !specOf(entry.command).runsScript
-      if (mayRetry && isError(reply) && refusalOf(reply)) {
-        // The server may still accept the trailer, which must not speak for the retry.
-        entry.position = 0
-        this.#startOver()
-        this.#refused(reply)
-      } else if (entry.kind === 'blocking' && reply === null) entry.setReply(null)
-      else {
-        stopBlockingTimeout(entry.command)
-        entry.setReply(reply, ++this.#ticket)
+    this.#recorder.addUnscripted(entry)
+    // A read behind a failed batch has not seen its writes.
+    wire.request('', 1, ([reply]) => (backlog.epoch === epoch || entry.kind === 'message') && entry.setReply(reply))
+  }
+
+  /** Sends writes, and the reads between them, as one unit. */
+  #sendBatch(entries: readonly Entry[], isStored: boolean): void {
+    const [first, last] = [entries[0], entries.at(-1)] as [Entry, Entry]
+    for (const entry of entries) {
+      entry.isStored = isStored
+      entry.isRepeatable = false
+    }
+    for (const read of repeatableReads(entries)) Object.assign(read, { isStored: false, isRepeatable: true })
+    this.#begin(entries)
+    if (first.kind === 'blocking') this.#alone = first
+    const ticket = entries.some(({ kind }) => kind === 'write') ? ++this.#ticket : 0
+    this.#sendMarked({ entries, position: last.position }, isStored, (outcome) => {
+      for (const [index, entry] of entries.entries()) {
+        if ('results' in outcome) this.#setResult(entry, outcome.results[index], ticket)
+        else if (outcome.type === 'invalid') this.#notQueued(entry, outcome.queued[index])
+        // The application's own EVALSHA has to fail if the server has dropped its scripts.
+        else if (outcome.type === 'unscripted') entry.isUnscripted = !outcome.isMissing || isByHash(entry.command)
       }
     })
-    wire.request(ROLE, 1, ([role]) => {
+  }
+
+  #notQueued(entry: Entry, reply: unknown): void {
+    if (!isError(reply)) return
+    if (reply.message.includes('inside a transaction')) entry.needsNoMarker = true
+    else entry.setReply(reply)
+  }
+
+  /** Gives an entry the result that it has had in a batch. */
+  #setResult(entry: Entry, result: unknown, ticket: number): void {
+    const { kind, command } = entry
+    if (kind === 'blocking' && (result === null || isNotRunByScript(result))) {
+      // The marker has passed this position, so the pop that waits needs another.
+      Object.assign(entry, { wasTried: true, isSent: false, isStored: false, position: 0 })
+      this.backlog.cursor = entry
+      return
+    }
+    if (kind === 'blocking') stopBlockingTimeout(command)
+    entry.setReply(result, kind === 'write' ? ticket : kind === 'blocking' ? ++this.#ticket : 0)
+    if (specOf(command).runsScript) this.#ran(command)
+    else if (isNotRunByScript(result) && !this.#parts.session.isWatchedOnServer) {
+      entry.awaitsWording = true
+      this.#check([entry], ([, reply]) => {
+        entry.awaitsWording = false
+        if (isError(reply) && entry.reply === result) entry.reply = reply
+      })
+    }
+  }
+
+  /** Sends a write without a batch. Nothing else may be outstanding, or be sent before its reply. */
+  #sendAlone(entry: Entry): void {
+    const { command, kind } = entry
+    const { runsScript } = specOf(command)
+    const refused = (error: Error): void => {
+      // The server may still accept the trailer, which must not speak for the retry.
+      Object.assign(entry, { position: 0, wasTried: true })
+      this.#startOver()
+      this.#refused(error)
+    }
+    const executed = (reply: unknown): void => {
+      stopBlockingTimeout(command)
+      entry.setReply(reply, ++this.#ticket)
+      this.#ran(command)
+    }
+    let suspected: Error | undefined
+    this.#alone = entry
+    entry.isStored = entry.isRepeatable = false
+    this.#begin([entry])
+    this.#recorder.addUnscripted(entry)
+    this.wire.request('', 1, ([reply]) => {
+      if (kind === 'blocking' && reply === null) entry.setReply(null)
+      else if (!isError(reply) || !refusalOf(reply)) executed(reply)
+      else if (runsScript) suspected = reply
+      else refused(reply)
+    })
+    this.#addTrailer(entry, (isMarked) => {
+      if (suspected === undefined) return
+      // A script can return the text of a refusal, so the server must have refused the marker too.
+      if (isMarked) executed(suspected)
+      else if (this.#mayHavePublished(command, suspected)) this.#reject(entry, withOutcome(suspected, true))
+      else refused(suspected)
+    })
+    if (changesMarker(entry)) this.#breakChain()
+  }
+
+  /** The server refuses a function that may write before it runs, and then names no place in its source. */
+  #mayHavePublished(command: Sendable, refusal: Error): boolean {
+    if (specOf(command).name === 'fcall') return refusal.message.includes(' script: ')
+    return publishes(command, this.#recorder.scriptOf(command))
+  }
+
+  #addTrailer(entry: Entry, done?: (isMarked: boolean) => void): void {
+    const { marker } = this.#parts
+    const unbatched: Unbatched = { offset: undefined, isMarked: false }
+    entry.unbatched = unbatched
+    marker.markGap()
+    this.wire.request(ROLE, 1, ([role]) => {
       if (Array.isArray(role) && String(role[0]) === 'master') unbatched.offset = Number(role[1])
     })
-    wire.request(this.#parts.marker.trailer(entry.position), 2, ([update]) => {
+    this.wire.request(marker.trailer(entry.position), 2, ([update]) => {
       unbatched.isMarked = !isError(update)
+      done?.(unbatched.isMarked)
     })
   }
 
   #begin(entries: readonly Entry[]): void {
-    // NOSCRIPT would make ioredis retry a script behind later commands.
-    if (this.#unloaded.size > 0 && !isExec((entries[0] as Entry).command)) {
-      for (const source of this.#unloaded) this.wire.request(encode('script', 'load', source), 1)
-      this.#unloaded.clear()
-    }
     for (const entry of entries) {
       entry.unbatched = undefined
-      entry.position ||= this.#parts.marker.nextPosition()
+      // The commands of a transaction have the position of their EXEC.
+      if (entry.kind !== 'member') entry.position ||= this.#parts.marker.nextPosition()
+      if (entry.isRepeatable) this.#repeatable?.add(entry.keys)
       entry.isSent = true
       this.backlog.cursor = entry.next
     }
+    this.#ran((entries[0] as Entry).command)
   }
 
-  #transact(
-    position: number,
-    queued: readonly Entry[],
-    setReplies: (outcome: Outcome, replies: readonly unknown[], ticket: number) => void,
-  ): void {
+  #ran(command: Sendable): void {
+    this.#recorder.evaluating(command)
+  }
+
+  /** Sends commands that run only if the marker has the expected link: in a script if `isStored`, or else inside MULTI. */
+  #sendMarked(recording: Recording, isStored: boolean, setReplies: (outcome: Outcome) => void): void {
     const { wire, backlog } = this
     const { epoch } = backlog
-    const ticket = ++this.#ticket
-    wire.add(this.#parts.marker.opening(position))
-    for (const { data } of queued) wire.add(data)
-    wire.request(EXEC, OPENING_REPLIES + queued.length + 1, (replies) => {
-      const outcome = readOutcome(replies)
+    const { entries, position } = recording
+    const done = (outcome: Outcome, replies: readonly unknown[] = []): void => {
       const isObsolete = backlog.epoch !== epoch
+      this.#batches--
       if (isObsolete && !('results' in outcome)) return
-      setReplies(outcome, replies, ticket)
+      setReplies(outcome)
       if (isObsolete) this.#rejectOvertaken(position, replies)
-      if (outcome.type === 'executed') this.#refusal = undefined
-      else this.#startOver()
+      if (outcome.type === 'unscripted' && outcome.isMissing) this.#recorder.forgetScripts()
+      if (outcome.type !== 'executed' || !outcome.isMarked) this.#startOver()
+      else {
+        this.#refusal = undefined
+        this.#window = Math.min(this.#window + 1, MOST_BATCHES)
+      }
       if (outcome.type === 'refused') this.#refused(outcome.error)
-    })
+    }
+    this.#batches++
+    if (isStored) this.#recorder.send(recording, done)
+    else {
+      wire.add(this.#parts.marker.opening(position))
+      for (const entry of entries) this.#recorder.addUnscripted(entry)
+      wire.request(EXEC, OPENING_REPLIES + entries.length + 1, (replies) => done(readOutcome(replies), replies))
+    }
   }
 
   /** A batch has run behind a failed one, because the server refused only its check. A retry would change the order. */
   #rejectOvertaken(position: number, replies: readonly unknown[]): void {
     const error = withOutcome(replies.find(isError) ?? new Error('the server has refused the command'), false)
     for (const entry of this.backlog) {
+      if (entry.kind === 'member' && !isExec(entry.command)) continue
       if (entry.position === 0 || entry.position > position) return
       if (!entry.hasReply && entry.kind !== 'read') this.#reject(entry, error)
     }
@@ -582,6 +885,7 @@ export class Channel {
 
   #startOver(): void {
     this.backlog.rewind()
+    this.#window = 1
     this.#breakChain()
   }
 
@@ -597,8 +901,9 @@ export class Channel {
     return this.#chain.type === 'linked'
   }
 
-  #isOpen(): boolean {
-    return this.#mayWrite && this.#isLinked() && this.#confirmed >= this.#barrier
+  /** Whether a batch may be sent. One that `writes` also waits until the replicas have the earlier ones. */
+  #isOpen(writes: boolean): boolean {
+    return this.#mayWrite && this.#isLinked() && (!writes || this.#confirmed >= this.#barrier)
   }
 
   /** This is a read, so that a master which refuses writes shows the marker too. */
@@ -623,12 +928,17 @@ export class Channel {
     this.#chain = resetting
     // A marker that the next master lacks would leave the first batch in doubt.
     this.#barrier = ticket
-    this.wire.request(commands.join(''), commands.length, (replies) => {
+    let replies: readonly unknown[] = []
+    this.wire.request(commands.join(''), commands.length, (all) => {
+      replies = all
+    })
+    this.#recorder.recall((stored, scriptError) => {
       const error = replies.find(isError)
       this.#isPermitted ||= checks.length > 0 && !error
+      if (scriptError && !error) warnOfUnkeptReplies(scriptError)
       if (this.#chain !== resetting) return
       if (error) this.#breakChain()
-      else this.#chain = { type: 'linked', progress: readProgress(replies.at(-1)), ticket }
+      else this.#chain = { type: 'linked', progress: readProgress(replies.at(-1), stored), ticket }
       onReset(error)
       if (error) this.#refused(error)
       else this.#refusal = undefined
@@ -648,36 +958,31 @@ export class Channel {
     const { marker } = this.#parts
     if (marker.isContested || !this.#isFree) return
     this.#breakChain()
-    this.wire.request(encode('del', marker.key), 1)
+    const commands = marker.deletion()
+    this.wire.request(commands.join(''), commands.length)
   }
 
   /** Consults the marker, if it is linked, about an entry with a doubt. Returns whether the entry has to be sent. */
   #resolve(entry: Entry): boolean {
     const chain = this.#chain
     if (chain.type !== 'linked') return false
+    const { command, kind } = entry
     const verdict = judge(entry, entry.doubt as Doubt, chain.progress, this.server)
-    const ticket = entry.kind === 'read' ? 0 : chain.ticket
+    const ticket = kind === 'read' ? 0 : chain.ticket
     entry.doubt = undefined
-    if (verdict.type === 'unknown') this.#reject(entry, undecided(entry.command.name, verdict.because))
-    else if (verdict.type === 'send') this.#parts.delivery.tally.count('resent', entry.command)
-    else this.#skip(entry, verdict.type === 'reply' ? verdict.value : GONE, ticket)
+    if (verdict.type === 'unknown') this.#reject(entry, undecided(command.name, verdict.because))
+    else if (verdict.type === 'send') this.#parts.delivery.tally.count('resent', command)
+    else if (verdict.type !== 'stored') entry.setReply(verdict.type === 'reply' ? verdict.value : GONE, ticket)
+    else if (kind !== 'member') this.#setResult(entry, this.#recorder.decode(command, verdict.value), ticket)
+    else {
+      const members = transactionOf(command)?.commands.slice(1, -1) ?? []
+      entry.setReply(
+        members.map((member, at) => this.#recorder.decode(member, (verdict.value as unknown[])[at])),
+        ticket,
+      )
+    }
+    if (entry.hasReply) this.#ran(command)
     return verdict.type === 'send'
-  }
-
-  #resolveTransaction(members: readonly Entry[]): boolean {
-    const exec = members.at(-1) as Entry
-    if (exec.doubt) {
-      if (!this.#isLinked()) return false
-      // The keys were watched on another connection, so the caller gets the reply for a watched key that has changed.
-      if (this.#resolve(exec) && transactionOf(exec.command)?.watch) exec.setReply(null)
-      if (!exec.hasReply) return true
-    }
-    for (const [i, member] of members.slice(0, -1).entries()) {
-      // This connection has to end in the database that the transaction has selected.
-      if (specOf(member.command).name === 'select' && exec.ticket > 0) member.kind = 'direct'
-      else if (!member.hasReply) this.#skip(member, Buffer.from(i === 0 ? 'OK' : 'QUEUED'))
-    }
-    return true
   }
 
   // Replicas
@@ -715,12 +1020,17 @@ export class Channel {
   #refused(error: Error): void {
     const { clock, delivery, forbidden } = this.#parts
     const obstacle = obstacleOf(error)
-    const isTemporary = obstacle === 'moved' || obstacle === 'not-now'
+    const isPassing = obstacle === 'moved' || obstacle === 'not-now'
     const at = clock.now()
+    const { cursor } = this.backlog
+    if (isPassing && cursor && isWrite(cursor) && !cursor.wasRefused) {
+      cursor.wasRefused = true
+      delivery.tally.count('refused', cursor.command)
+    }
     this.#hasMoved ||= obstacle === 'moved'
-    this.#refusal = isTemporary ? { error, since: this.#refusal?.since ?? at, at } : undefined
+    this.#refusal = isPassing ? { error, since: this.#refusal?.since ?? at, at } : undefined
     const failure = obstacle === 'forbidden' ? forbidden(error) : error
-    for (const entry of isTemporary ? [] : this.backlog) {
+    for (const entry of isPassing ? [] : this.backlog) {
       if (entry.hasReply || entry.isSent) continue
       if (!isWrite(entry)) entry.doubt = undefined
       else if (obstacle === 'full' && !entry.doubt) entry.needsNoMarker = true
@@ -732,9 +1042,9 @@ export class Channel {
   /** Rejects the writes whose limit has passed. The time runs only while something is known to be in their way. */
   #expire(releasable: number): void {
     const { clock, doubtMs, waitMs } = this.#parts
-    if (!this.#shortage && !this.#refusal && this.#failoverSince === undefined) return
+    const since = this.#stalledSince
+    if (since === undefined) return
     const now = clock.now()
-    const since = Math.min(this.#shortage?.since ?? now, this.#refusal?.since ?? now, this.#failoverSince ?? now)
     for (const entry of this.backlog) {
       const waited = now - Math.max(since, entry.since)
       if (waited < Math.min(doubtMs, waitMs)) return
@@ -746,7 +1056,10 @@ export class Channel {
   #expiryError(entry: Entry): Error {
     const { doubtMs, waitMs } = this.#parts
     const [shortage, refusal] = [this.#shortage, this.#refusal?.error]
-    if (entry.hasReply && shortage) return notReached(shortage.required, doubtMs, shortage.reached, shortage)
+    if (entry.hasReply && shortage) {
+      const reply = entry.reply === GONE ? undefined : transformed(entry.command, entry.reply)
+      return notReached(shortage.required, doubtMs, shortage.reached, { reason: shortage.reason, reply })
+    }
     if (mayHaveBeenExecuted(entry)) return undecidedInTime(entry.command.name, doubtMs, refusal)
     if (shortage) return notAcknowledging(shortage.required, shortage.reached, waitMs, shortage.reason)
     return refusal ? withOutcome(refusal, false) : promotionPending()
@@ -757,21 +1070,24 @@ export class Channel {
     const { session, delivery } = this.#parts
     const transaction = entry.hasReply || entry.isSent ? undefined : transactionOf(entry.command)
     if (transaction) session.break(transaction)
+    if (transaction?.end && transaction === this.#open?.transaction) this.#open = undefined
     for (const member of transaction ? membersFrom(entry) : [entry]) {
       if (!member.command.isSettled) delivery.reject(member.command, error)
       // The server would go on watching the keys of a transaction that it never gets.
       if (transaction?.watch && isExec(member.command))
         Object.assign(member, { kind: 'direct', data: encode('unwatch') })
-      else this.#skip(member, REJECTED)
+      else member.setReply(REJECTED)
     }
   }
+}
 
-  /** Gives an entry its reply without sending it. */
-  #skip(entry: Entry, reply: unknown, ticket = 0): void {
-    const { command, isSent } = entry
-    if (!isSent && command.name === 'eval' && definedScriptOf(command)) this.#unloaded.add(String(command.args[0]))
-    entry.setReply(reply, ticket)
-  }
+const isDeliverable = ({ hasReply, ticket, awaitsWording }: Entry, releasable: number): boolean =>
+  hasReply && ticket <= releasable && !awaitsWording
+
+const precedesDoubtfulWrite = (read: Entry): boolean => {
+  let entry = read.next
+  while (entry && (entry.kind === 'read' || (entry.kind === 'member' && !isExec(entry.command)))) entry = entry.next
+  return entry?.doubt !== undefined
 }
 
 const mayHaveBeenExecuted = ({ command, hasReply }: Entry): boolean =>

@@ -1,5 +1,7 @@
-import type { Sendable } from '../ioredis/command.js'
+import { specOf } from '../commands/spec.js'
+import { definedScriptOf, type Sendable } from '../ioredis/command.js'
 import { hasAll, isSuccessor, type ReplicationInfo } from '../server/replication.js'
+import { transactionOf } from '../session/transactions.js'
 import type { Doubt, Entry } from './backlog.js'
 import type { Progress } from './marker.js'
 
@@ -7,22 +9,32 @@ export type Verdict =
   /** It is not in this history, and the old connection can no longer put it there. */
   | { readonly type: 'send' }
   | { readonly type: 'reply'; readonly value: unknown }
+  /** The marker has its reply, as a script returns it: for a transaction, a list with that of each command. */
+  | { readonly type: 'stored'; readonly value: unknown }
   /** It is in this history, and its reply is gone. */
   | { readonly type: 'executed' }
-  | { readonly type: 'unknown'; readonly because: 'marker-missing' | 'unbatched' }
+  | { readonly type: 'unknown'; readonly because: 'marker-missing' | 'unbatched' | 'unknown-script' }
 
 const SEND: Verdict = { type: 'send' }
+
+const UNKNOWN_SCRIPT: Verdict = { type: 'unknown', because: 'unknown-script' }
 
 const isSameHistory = (doubt: Doubt, history: string | undefined): boolean =>
   history !== undefined && history === doubt.history
 
+/** A write has a ticket unless it has had no effect. What a read has seen, the next master may lack. */
+const isFinal = ({ ticket, kind, isRepeatable }: Entry): boolean =>
+  ticket === 0 && kind !== 'read' && (kind === 'message' || !isRepeatable)
+
 /** The doubt about an entry of a connection that is lost. `earlier` is the one that it had when it was queued there. */
 export const doubtOf = (entry: Entry, earlier: Doubt | undefined, history: string | undefined): Doubt => ({
   position: entry.position,
-  reply: entry.hasReply ? { value: entry.reply, isFinal: entry.ticket === 0 && entry.kind !== 'read' } : undefined,
+  reply: entry.hasReply ? { value: entry.reply, isFinal: isFinal(entry) } : undefined,
   history,
   isForked: earlier !== undefined && (earlier.isForked || !isSameHistory(earlier, history)),
   unbatched: entry.unbatched,
+  isStored: entry.isStored,
+  isRepeatable: entry.isRepeatable,
 })
 
 /** Whether the offset behind an unbatched write shows that this master has it. */
@@ -47,9 +59,10 @@ export const judge = (
   const trusted = isSame || !doubt.isForked ? kept : undefined
   const isExecuted = progress.type === 'known' && progress.done >= doubt.position
   const isUnknown = progress.type === 'missing' && progress.upTo >= doubt.position
+  const found = isExecuted ? (trusted ?? storedReply(command, doubt.position, progress)) : undefined
   // A read that is executed again would see the later writes of its batch.
-  if (kind === 'read') return (isExecuted && trusted) || SEND
-  if (isExecuted) return trusted ?? derivedReply(command) ?? { type: 'executed' }
+  if (found || kind === 'read' || doubt.isRepeatable) return found ?? SEND
+  if (isExecuted) return derivedReply(command) ?? (isByHash(command) ? UNKNOWN_SCRIPT : { type: 'executed' })
   // The subscribers of another server have received a message whether or not it was replicated.
   if (kind === 'message') return kept ?? SEND
   if (kept && (isSame || hasInherited(doubt, server))) return kept
@@ -59,11 +72,24 @@ export const judge = (
   return doubt.unbatched && !doubt.unbatched.isMarked ? { type: 'unknown', because: 'unbatched' } : SEND
 }
 
+/** The commands of a transaction have the positions up to that of its EXEC. */
+const storedReply = (command: Sendable, position: number, progress: Progress): Verdict | undefined => {
+  if (progress.type !== 'known') return undefined
+  const members = transactionOf(command)?.commands.slice(1, -1)
+  const positions = members?.map((_, index) => position - members.length + 1 + index) ?? [position]
+  if (!positions.every((each) => progress.replies.has(each))) return undefined
+  const values = positions.map((each) => progress.replies.get(each))
+  return { type: 'stored', value: members ? values : values[0] }
+}
+
+/** Whether the application itself has called EVALSHA, whose reply can be NOSCRIPT. A defined script is then sent in full. */
+export const isByHash = (command: Sendable): boolean => specOf(command).name === 'evalsha' && !definedScriptOf(command)
+
 /** Redis rejects an expiry that overflows, so longer numbers are not derived. */
 const isExpiry = (value: unknown): boolean => /^[1-9]\d{0,14}$/.test(String(value))
 
 /** Whether a command replies OK whatever the server holds. Commands that can fail with WRONGTYPE do not. */
-const alwaysSucceeds = ({ name, args }: Sendable): boolean => {
+export const alwaysSucceeds = ({ name, args }: Sendable): boolean => {
   switch (name.toLowerCase()) {
     case 'set': {
       const option = String(args[2]).toLowerCase()

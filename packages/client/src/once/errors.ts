@@ -11,6 +11,7 @@ export const replyGone = (name: string): SwitchmasterError =>
 const REASONS: Readonly<Record<Extract<Verdict, { type: 'unknown' }>['because'], string>> = {
   'marker-missing': "the client's marker key is missing on the master (evicted, flushed, expired or not replicated)",
   unbatched: 'it had to be sent outside a batch, so the marker does not show whether this master has it',
+  'unknown-script': 'the client cannot tell whether the server had that script',
 }
 
 export const undecided = (name: string, because: keyof typeof REASONS): SwitchmasterError =>
@@ -33,3 +34,15 @@ export const markerForbidden = (pattern: string, isDurable: boolean, cause: Erro
       `+exec +zadd +zscore +pexpire +del${isDurable ? ' +wait' : ''}, or set marker.prefix to one that the user may write`,
     { cause },
   )
+
+let hasWarned = false
+
+export const warnOfUnkeptReplies = (cause: Error): void => {
+  if (hasWarned) return
+  hasWarned = true
+  process.emitWarning(
+    `With resend: 'once' or durable, a write whose connection is lost can reject with REPLY_LOST, because this Redis user ` +
+      `may not store replies (${cause.message}). Grant +eval +evalsha +zrangebyscore +zremrangebyscore.`,
+    { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_REPLIES_NOT_KEPT' },
+  )
+}

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net'
 import { nextTick, setImmediate } from '../base/clock.js'
+import { specOf } from '../commands/spec.js'
 import { flushAtExit } from '../connection/flush-at-exit.js'
 import type { Delivery } from '../delivery/delivery.js'
 import { isDisposable, mayHaveRun } from '../delivery/history.js'
@@ -9,9 +10,11 @@ import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import type { Data, Stage } from '../ioredis/stage.js'
 import type { MarkerEvidence, MarkerProgress } from '../loss/marker-evidence.js'
 import { DURABLE_TIMEOUT_MS, type ResolvedOnce } from '../options/once.js'
+import { indexOf } from '../session/database.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
 import { type Doubt, Entry, isExec, kindOf, type Positioned } from './backlog.js'
-import { Channel, type ChannelParts, MOST_COMMANDS } from './channel.js'
+import { MOST_COMMANDS } from './batching.js'
+import { Channel, type ChannelParts } from './channel.js'
 import { doubtOf } from './doubt.js'
 import { markerForbidden, undecidedInTime } from './errors.js'
 import { Marker, obstacleOf } from './marker.js'
@@ -32,6 +35,7 @@ export interface ExactlyOnceParts extends Pick<ChannelParts, 'redis' | 'session'
  */
 export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   readonly hasDoubtfulReplies = false
+  readonly resumesTransactions = true
   readonly #parts: ExactlyOnceParts
   readonly #marker: Marker
   readonly #replicas: ReplicaCounter
@@ -78,7 +82,8 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       this.#queuedInTick = 1
       channel.sendEarly()
     }
-    const kind = kindOf(command, connector.watch.facts.commands)
+    const kind = membershipOf(command) ? 'member' : kindOf(command, connector.watch.facts)
+    if (specOf(command).changesSession) this.#noteDatabase(command)
     // The client's own probes need the server's refusal, which a batch would wait out.
     const entry = new Entry(
       command,
@@ -105,6 +110,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     if (redis.options.monitor) return
     const { durable } = options
     const socket = redis.socket as Socket
+    this.#marker.databases.add(redis.database)
     this.#firstReset = Promise.withResolvers()
     this.#firstReset.promise.catch(() => {})
     const channel = new Channel({
@@ -150,7 +156,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       const isDoubtful = entry.kind !== 'member' || isExec(command)
       if (isDoubtful)
         command.doubt = isSent && isTracked ? doubtOf(entry, entry.earlier, channel?.server?.history) : entry.earlier
-      this.#marker.isContested ||= isSent && !entry.hasReply && entry.kind !== 'read'
+      this.#marker.isContested ||= isSent && !entry.hasReply && !entry.isStored && !entry.isRepeatable
       if (isSent && !entry.hasReply && entry.unbatched) this.#oldConnections.lost()
       states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')
     }
@@ -176,10 +182,15 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   }
 
   findUnsent(reply: Promise<unknown>): Sendable | undefined {
-    let entry = this.#channel?.backlog.cursor
-    while (entry && entry.command.promise !== reply) entry = entry.next
+    const entry = this.#channel?.backlog.find(reply)
     const isSingle = entry?.kind !== 'member' && entry?.kind !== 'direct' && entry?.command.pipelineIndex === undefined
-    return isSingle && !entry?.hasReply ? entry?.command : undefined
+    return isSingle && !entry?.hasReply && !entry?.isSent ? entry?.command : undefined
+  }
+
+  #noteDatabase(command: Sendable): void {
+    const { name } = specOf(command)
+    const index = name === 'select' ? indexOf(command.args) : name === 'reset' ? 0 : undefined
+    if (index !== undefined) this.#marker.databases.add(index)
   }
 
   readonly #endTick = (): void => {

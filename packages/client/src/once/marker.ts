@@ -1,26 +1,31 @@
 import { randomUUID } from 'node:crypto'
 import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
 import { encodeCommand, encodeWord } from '../server/exchange.js'
+import { RECORDS } from './lua.js'
 
 export const encode = (...words: ReadonlyArray<string | number>): string => encodeCommand(words.map(String))
 
-const number = (value: number): string => {
+export const encodeNumber = (value: number): string => {
   const text = `${value}`
   return `$${text.length}\r\n${text}\r\n`
 }
 
 const LINK = encodeWord('link')
 const DONE = encodeWord('done')
-const MULTI = encode('multi')
+export const MULTI: string = encode('multi')
+export const EXEC: string = encode('exec')
+export const OK: Buffer = Buffer.from('OK')
+export const QUEUED: Buffer = Buffer.from('QUEUED')
 
 /** The replies to {@link Marker.opening}: WATCH, the check of the link, MULTI, and the marker's update. */
 export const OPENING_REPLIES = 4
 
 /**
- * The key in which a server records how far one client's writes have come. It is a sorted set with two members:
+ * The key in which a server records how far one client's writes have come. It is a sorted set with these members:
  *
  * - `done`: the position of the last write. A negative score means that the key was missing after that position.
  * - `link`: a number that no other batch has had. A batch runs only if it finds the link of the batch before it.
+ * - a record of replies for each batch that a script has run, until the client has delivered them.
  *
  * The link makes a batch fail if its predecessor has failed, so that writes stay in order. A new connection sets a new
  * link, which makes every delayed batch of an old connection fail.
@@ -28,15 +33,20 @@ export const OPENING_REPLIES = 4
 export class Marker {
   readonly key: string
   readonly ttlMs: number
-  /** Whether a lost connection may still deliver a batch, which would create a deleted key again without an expiry. */
+  /** The databases in which the key may exist. */
+  readonly databases: Set<number> = new Set()
+  /** Whether a lost connection may still deliver a transaction, which would create a deleted key again without an expiry. */
   isContested = false
   /** The last position at which the database was changed, or whose write may not have updated the marker. */
   exactFrom = 0
+  /** The position of the last write whose reply has been delivered. */
+  delivered = 0
   readonly #watch: string
   readonly #setOne: string
   readonly #setTwo: string
   #position = 0
   #link = 0
+  #dropped = 0
 
   constructor(prefix: string, ttlMs: number) {
     this.key = `${prefix}${randomUUID()}`
@@ -46,8 +56,22 @@ export class Marker {
     this.#setTwo = `*6\r\n${encodeWord('zadd')}${encodeWord(this.key)}`
   }
 
-  nextPosition(): number {
-    return ++this.#position
+  /** Reserves positions, and returns the last of them. */
+  nextPosition(count = 1): number {
+    this.#position += count
+    return this.#position
+  }
+
+  /** Returns the link that the next batch expects. The batch has to increase it by one. */
+  nextLink(): number {
+    return this.#link++
+  }
+
+  /** The score up to which records can be dropped, unless the server has been told that already. */
+  takeDroppable(): number | undefined {
+    if (this.#dropped === this.delivered) return undefined
+    this.#dropped = this.delivered
+    return RECORDS + this.delivered
   }
 
   markGap(): void {
@@ -56,7 +80,7 @@ export class Marker {
 
   /** Commands without an effect, which fail if the user lacks a permission that batches need. */
   permissionChecks(isDurable: boolean): readonly string[] {
-    return [this.#watch, MULTI, encode('exec'), ...(isDurable ? [encode('wait', 0, 1)] : [])]
+    return [this.#watch, MULTI, EXEC, ...(isDurable ? [encode('wait', 0, 1)] : [])]
   }
 
   /** The commands that start a new chain of batches. The last one reads the progress. */
@@ -71,12 +95,13 @@ export class Marker {
   }
 
   /**
-   * The start of a batch whose last write has this position. ZADD modifies the key only if the link differs from the
-   * expected one, and WATCH then aborts the transaction.
+   * The start of a batch that is a transaction, and whose last write has this position. ZADD modifies the key only if the
+   * link differs from the expected one, and WATCH then aborts the transaction.
    */
   opening(position: number): string {
-    const check = `${this.#watch}${this.#setOne}${number(this.#link)}${LINK}`
-    return `${check}${MULTI}${this.#setTwo}${number(++this.#link)}${LINK}${number(position)}${DONE}`
+    const link = this.nextLink()
+    const check = `${this.#watch}${this.#setOne}${encodeNumber(link)}${LINK}`
+    return `${check}${MULTI}${this.#setTwo}${encodeNumber(link + 1)}${LINK}${encodeNumber(position)}${DONE}`
   }
 
   /**
@@ -86,17 +111,26 @@ export class Marker {
   trailer(position: number): string {
     return encode('zadd', this.key, 'gt', position, 'done') + encode('pexpire', this.key, this.ttlMs)
   }
+
+  /** The commands that delete the key everywhere. They can leave the connection in another database. */
+  deletion(): readonly string[] {
+    const del = encode('del', this.key)
+    return this.databases.size > 1 ? [...this.databases].flatMap((index) => [encode('select', index), del]) : [del]
+  }
 }
 
 /** What a marker shows: the position of the last write in this history, or that it was missing when `upTo` was the last. */
 export type Progress =
-  | { readonly type: 'known'; readonly done: number }
+  | { readonly type: 'known'; readonly done: number; readonly replies: ReadonlyMap<number, unknown> }
   | { readonly type: 'missing'; readonly upTo: number }
 
-export const readProgress = (score: unknown): Progress => {
+/** `stored` is the reply of the script that recalls the stored replies. */
+export const readProgress = (score: unknown, stored?: unknown): Progress => {
   // The key can be deleted between the commands of a reset.
   const done = score === null ? Number.NEGATIVE_INFINITY : Number(String(score))
-  return done < 0 ? { type: 'missing', upTo: -done } : { type: 'known', done }
+  if (done < 0) return { type: 'missing', upTo: -done }
+  const pairs = Array.isArray(stored) ? (stored as ReadonlyArray<readonly [unknown, unknown]>) : []
+  return { type: 'known', done, replies: new Map(pairs.map(([position, reply]) => [Number(position), reply])) }
 }
 
 /**
@@ -104,7 +138,7 @@ export const readProgress = (score: unknown): Progress => {
  *
  * - `moved`: it is not the master.
  * - `not-now`: it has too few replicas, or is busy with a script.
- * - `full`: it has reached `maxmemory`, and refuses even DEL inside MULTI.
+ * - `full`: it has reached `maxmemory` or cannot write to its disk, but may accept some commands on their own.
  * - `forbidden`: the user may not use the marker.
  * - `broken`: any other reason, which waiting does not remove.
  */
@@ -114,35 +148,40 @@ export const obstacleOf = (error: Error): Obstacle => {
   const { message } = causeOf(error)
   if (message.startsWith('ERR WAIT cannot be used with')) return 'moved'
   if (message.startsWith('BUSY ')) return 'not-now'
-  if (message.startsWith('OOM ')) return 'full'
+  // Redis 6.2 puts the place in a script before the message.
+  if (/(?:^|: -)(?:OOM|MISCONF) /.test(message)) return 'full'
   return refusalOf(causeOf(error)) ?? (message.startsWith('NOPERM ') ? 'forbidden' : 'broken')
 }
 
 export const isError = (reply: unknown): reply is Error => reply instanceof Error
 
 /** Whether the same command would be accepted in another state of the server. */
-const isTemporary = (reply: unknown): reply is Error =>
+export const isTemporary = (reply: unknown): reply is Error =>
   isError(reply) && !['forbidden', 'broken'].includes(obstacleOf(reply))
 
-/** `results` are those of the application's commands. */
+/** What has become of a batch. `results` are those of the application's commands. */
 export type Outcome =
-  | { readonly type: 'executed'; readonly results: readonly unknown[] }
+  /** Without `isMarked`, the marker has not been updated, so the next batch fails. */
+  | { readonly type: 'executed'; readonly results: readonly unknown[]; readonly isMarked: boolean }
   /** MULTI was refused, so the server has executed the commands one by one. */
-  | { readonly type: 'unframed'; readonly results: readonly unknown[] }
-  /** A watched key has changed: the marker, or one of the application's. */
+  | { readonly type: 'unframed'; readonly results: readonly unknown[]; readonly multi: Error; readonly exec: unknown }
+  /** The link is not the expected one, or a key that the application watches has changed. */
   | { readonly type: 'skipped' }
   /** Redis would not queue some commands, for reasons of their own. */
-  | { readonly type: 'invalid' }
+  | { readonly type: 'invalid'; readonly queued: readonly unknown[]; readonly exec: Error }
+  /** A script could not run the commands. It may have been missing from the server's cache. */
+  | { readonly type: 'unscripted'; readonly isMissing: boolean }
   | { readonly type: 'refused'; readonly error: Error }
 
-/** Reads the replies to a batch: those of its opening, one for each queued command, and that of EXEC. */
+/** Reads the replies to a transaction: those of its opening, one for each queued command, and that of EXEC. */
 export const readOutcome = (replies: readonly unknown[]): Outcome => {
   const exec = replies.at(-1)
-  if (Array.isArray(exec)) return { type: 'executed', results: exec.slice(1) }
+  if (Array.isArray(exec)) return { type: 'executed', results: exec.slice(1), isMarked: true }
   const [, , multi, update] = replies
-  if (isError(multi)) return { type: 'unframed', results: replies.slice(OPENING_REPLIES, -1) }
+  const queued = replies.slice(OPENING_REPLIES, -1)
+  if (isError(multi)) return { type: 'unframed', results: queued, multi, exec }
   if (!isError(exec)) return { type: 'skipped' }
   const cause = causeOf(exec)
-  const error = isError(update) ? update : cause !== exec ? cause : replies.slice(OPENING_REPLIES, -1).find(isTemporary)
-  return error ? { type: 'refused', error } : { type: 'invalid' }
+  const error = isError(update) ? update : cause !== exec ? cause : queued.find(isTemporary)
+  return error ? { type: 'refused', error } : { type: 'invalid', queued, exec }
 }

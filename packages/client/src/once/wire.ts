@@ -1,7 +1,10 @@
 import type { Socket } from 'node:net'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Data } from '../ioredis/stage.js'
+import { encodeWord } from '../server/exchange.js'
 import { encode } from './marker.js'
+
+const FULL = 4096
 
 interface Request {
   readonly count: number
@@ -29,6 +32,11 @@ export class Wire {
     return this.#socket.writable && !this.#socket.readableEnded
   }
 
+  /** Whether enough has been added to keep the server busy while more is being prepared. */
+  get isFull(): boolean {
+    return this.#text.length >= FULL
+  }
+
   /** Adds to what the next {@link flush} sends. */
   add(data: Data): void {
     if (typeof data === 'string') this.#text += data
@@ -36,6 +44,18 @@ export class Wire {
       if (!this.#socket.writableCorked) this.#socket.cork()
       this.#writeText()
       this.#write(data)
+    }
+  }
+
+  /** Adds the arguments of a command, as ioredis has prepared them. */
+  addWords(words: readonly unknown[]): void {
+    for (const word of words) {
+      if (!Buffer.isBuffer(word)) this.#text += encodeWord(String(word))
+      else {
+        this.#text += `$${word.length}\r\n`
+        this.add(word)
+        this.#text += '\r\n'
+      }
     }
   }
 

@@ -88,3 +88,14 @@ it('a read keeps its reply only if the write behind it has survived', () => {
   const read = entryOf('get n', 'read')
   expect([verdict(read, 6, KEPT), verdict(read, 4, KEPT), verdict(read, 6)]).toEqual(['7', 'send', 'send'])
 })
+
+it('a stored reply stands in for one that is lost, or that another history has given', () => {
+  const progress = readProgress(5, [[5, 8]])
+  const found = (doubt: Partial<Doubt>) =>
+    judge(entryOf('incr n'), { ...doubtOf(entryOf('incr n'), undefined, 'a'), ...doubt }, progress, undefined)
+  expect([found({}), found({ ...KEPT, isForked: true })]).toEqual([0, 1].map(() => ({ type: 'stored', value: 8 })))
+})
+
+it('an EVALSHA without its reply may not have found its script', () => {
+  expect(verdict(entryOf('evalsha abc 0'), 5)).toBe('unknown')
+})

@@ -115,7 +115,7 @@ it('keeps a write that is in doubt through a failover that outlasts fenceTimeout
   await redis.set('n', 1)
   const delay = stage.relay.delay()
   const answer = result(redis.incr('n'))
-  await stage.until('the write to be sent', () => delay.held().includes('exec'))
+  await stage.until('the write to be sent', () => delay.held().includes('eval'))
   const nodeAt = (port: number) => cluster.nodes.find((node) => stage.relays.of(node).place.port === port)
   const meanwhile = async () => {
     const reconnected = next(redis, 'ready')

@@ -3,7 +3,7 @@ import { Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { LocalNode } from '../../../../src/index.js'
 import { errorsOf, within } from '../support.js'
-import { EXECUTED, piped, result, results, Stage } from './stage.js'
+import { piped, result, results, Stage } from './stage.js'
 
 let stage: Stage
 beforeAll(async () => {
@@ -106,7 +106,7 @@ describe('a defined script', () => {
       await stage.ask('SCRIPT', 'FLUSH')
       redis.once('close', () => later.push(bump(redis), redis.set('n', 100)))
     }
-    expect(await stage.loseReplies(() => result(bump(redis)), { meanwhile })).toBe(EXECUTED)
+    expect(await stage.loseReplies(() => result(bump(redis)), { meanwhile })).toBe(1)
     expect([...(await results(later)), await redis.get('n')]).toEqual([2, 'OK', '100'])
   })
 
@@ -123,8 +123,19 @@ describe('a defined script', () => {
 it('a delayed BLMOVE does not run after its retry', async () => {
   const redis = await stage.client()
   await redis.rpush('from', 'a', 'b')
-  expect(await stage.delayRequests(() => redis.blmove('from', 'to', 'LEFT', 'RIGHT', 1), 'blmove')).toBe('a')
+  expect(await stage.delayRequests(() => redis.blmove('from', 'to', 'LEFT', 'RIGHT', 1), 'lmove')).toBe('a')
   expect(await redis.lrange('to', 0, -1)).toEqual(['a'])
+})
+
+it('a delayed BLMOVE that has to wait does not run after its retry', async () => {
+  const redis = await stage.client()
+  const moved = redis.blmove('from', 'to', 'LEFT', 'RIGHT', 0)
+  await stage.blocked()
+  stage.relay.delay().abandon()
+  await stage.until('the retry', () => redis.stats().resent === 1)
+  await stage.blocked()
+  await stage.ask('RPUSH', 'from', 'a', 'b')
+  expect([await moved, await redis.lrange('to', 0, -1)]).toEqual(['a', ['a']])
 })
 
 it('a blocked client keeps its marker, or reports the pop that it has made', async () => {
@@ -183,10 +194,9 @@ it.each(['exec', 'watch', 'multi', 'zscore', 'pexpire'])(
 )
 
 it.each(['command', 'info'])('a user without %s gets the reply to a read after a lost connection', async (command) => {
-  await stage.ask('ACL', 'SETUSER', 'app', 'reset', 'on', '>secret', '~*', '&*', '+@all', `-${command}`)
-  const redis = await stage.client({ username: 'app', password: 'secret' })
+  const redis = await stage.clientWithout([`-${command}`])
   const pipeline = () => piped(redis.pipeline().incr('n').get('n'))
-  expect(await stage.loseReplies(pipeline)).toEqual([EXECUTED, '1'])
+  expect(await stage.loseReplies(pipeline)).toEqual([1, '1'])
 })
 
 it('a subscriber on RESP3 receives its own messages between its writes', async () => {
@@ -200,7 +210,7 @@ it('a subscriber on RESP3 receives its own messages between its writes', async (
 
 it.each(['safe', 'once'] as const)('a command without its key is retried as it was with %s', async (resend) => {
   const redis = await stage.client({ resend })
-  const answers = await stage.delayRequests(() => results([redis.call('get'), redis.get('n'), redis.incr('n')]), 'incr')
+  const answers = await stage.delayRequests(() => results([redis.call('get'), redis.get('n'), redis.incr('n')]), 'get')
   expect([answers[0], await soon(redis.ping())]).toEqual(['ERR', 'PONG'])
 })
 

@@ -12,7 +12,7 @@ afterAll(() => stage?.close())
 const INCREMENT = "return redis.call('INCR', KEYS[1])"
 
 describe.each([2, 3] as const)("resend: 'once' on RESP%i", (protocol) => {
-  it('does not repeat what was executed, and derives the replies that it can', async () => {
+  it('does not repeat what was executed, and has its replies', async () => {
     const redis = await stage.client({ protocol })
     const answers = await stage.loseReplies(() =>
       results([
@@ -26,7 +26,7 @@ describe.each([2, 3] as const)("resend: 'once' on RESP%i", (protocol) => {
         redis.get('n'),
       ]),
     )
-    expect(answers).toEqual(['OK', 'OK', 'OK', EXECUTED, EXECUTED, EXECUTED, EXECUTED, '1'])
+    expect(answers).toEqual(['OK', 'OK', 'OK', 'OK', 1, 1, 1, '1'])
     expect([await redis.mget('n', 'script'), await redis.llen('list')]).toEqual([['1', '1'], 1])
   })
 
@@ -40,16 +40,16 @@ describe.each([2, 3] as const)("resend: 'once' on RESP%i", (protocol) => {
 })
 
 describe('after a lost connection', () => {
-  it('an executed write is not retryable', async () => {
+  it('an executed write whose reply cannot be stored is not retryable', async () => {
     const redis = await stage.client()
-    const error = await stage.loseReplies(() => redis.incr('n').catch((error) => error))
+    const error = await stage.loseReplies(() => redis.sort('list', 'STORE', 'sorted').catch((error) => error))
     expect(error).toMatchObject({ code: 'REPLY_LOST', outcome: 'executed', retryable: false })
   })
 
   it('each command of a pipeline has its own result', async () => {
     const redis = await stage.client()
     const pipeline = () => piped(redis.pipeline().set('a', 1).incr('n').get('n'))
-    expect(await stage.loseReplies(pipeline)).toEqual(['OK', EXECUTED, '1'])
+    expect(await stage.loseReplies(pipeline)).toEqual(['OK', 1, '1'])
     expect(await stage.delayRequests(pipeline)).toEqual(['OK', 2, '2'])
     expect(await redis.get('n')).toBe('2')
   })
@@ -57,7 +57,7 @@ describe('after a lost connection', () => {
   it('a transaction has run once', async () => {
     const redis = await stage.client()
     const transaction = () => redis.multi().incr('n').incr('n')
-    expect(await stage.loseReplies(() => result(transaction().exec()))).toBe(EXECUTED)
+    expect(await stage.loseReplies(() => piped(transaction()))).toEqual([1, 2])
     expect(await stage.delayRequests(() => piped(transaction()))).toEqual([3, 4])
     expect(await redis.get('n')).toBe('4')
   })
@@ -66,7 +66,7 @@ describe('after a lost connection', () => {
     const redis = await stage.client()
     const begin = async () => [await redis.multi({ pipeline: false }), await redis.incr('n')]
     expect(await begin()).toEqual(['OK', 'QUEUED'])
-    expect(await stage.loseReplies(() => result(redis.exec()))).toBe(EXECUTED)
+    expect(await stage.loseReplies(() => result(redis.exec()))).toEqual([[null, 1]])
     await begin()
     expect(await stage.delayRequests(() => redis.exec())).toEqual([[null, 2]])
     expect(await redis.get('n')).toBe('2')
@@ -76,7 +76,7 @@ describe('after a lost connection', () => {
     const redis = await stage.client()
     await redis.watch('n')
     await redis.get('n')
-    expect(await stage.loseReplies(() => result(redis.multi().incr('n').exec()))).toBe(EXECUTED)
+    expect(await stage.loseReplies(() => piped(redis.multi().incr('n')))).toEqual([1])
     await redis.watch('n')
     await redis.get('n')
     expect(await stage.delayRequests(() => redis.multi().incr('n').exec())).toBeNull()
@@ -93,7 +93,7 @@ describe('after a lost connection', () => {
   it('a defined script has run once, also where the server has lost its source', async () => {
     const redis = await stage.client({ scripts: { bump: { lua: INCREMENT, numberOfKeys: 1 } } })
     const bump = () => result(Reflect.get(redis, 'bump').call(redis, 'n'))
-    expect(await stage.loseReplies(bump)).toBe(EXECUTED)
+    expect(await stage.loseReplies(bump)).toBe(1)
     expect(await stage.delayRequests(bump)).toBe(2)
     await stage.ask('SCRIPT', 'FLUSH')
     expect(await bump()).toBe(3)
@@ -103,7 +103,7 @@ describe('after a lost connection', () => {
     const redis = await stage.client({ keyPrefix: 'app:', db: 1 })
     await redis.select(2)
     await redis.set('other', 1)
-    expect(await stage.loseReplies(() => result(redis.incr('n')))).toBe(EXECUTED)
+    expect(await stage.loseReplies(() => result(redis.incr('n')))).toBe(1)
     expect(await stage.delayRequests(() => redis.incr('n'))).toBe(2)
     expect((await redis.keys('*')).sort()).toEqual([
       'app:n',
@@ -120,30 +120,91 @@ describe('after a lost connection', () => {
     expect(await stage.ask('GET', 'n')).toBe('1')
   })
 
-  it('a blocking pop goes on waiting, or says that it has taken an element', async () => {
+  it('a blocking pop goes on waiting, or says that it has been served', async () => {
     const redis = await stage.client()
-    const blocked = () =>
-      stage.until('the pop to block', async () => /blocked_clients:1/.test(String(await stage.ask('INFO', 'clients'))))
     const popped = redis.blpop('list', 0)
-    await blocked()
+    await stage.blocked()
     stage.relay.cut()
     await stage.until('the retry', () => redis.stats().resent === 1)
-    await stage.ask('RPUSH', 'list', 'a', 'b', 'c')
+    await stage.blocked()
+    await stage.ask('RPUSH', 'list', 'a')
     expect(await popped).toEqual(['list', 'a'])
-    const taken = () => stage.until('the pop', async () => (await stage.ask('LLEN', 'list')) === 1)
-    expect(await stage.loseReplies(() => result(redis.blpop('list', 0)), { batches: 0, meanwhile: taken })).toBe(
-      EXECUTED,
-    )
-    expect(await redis.lrange('list', 0, -1)).toEqual(['c'])
+    const lost = result(redis.blpop('list', 0))
+    await stage.blocked()
+    await stage.loseReplies(() => undefined, { batches: 0, meanwhile: () => stage.ask('RPUSH', 'list', 'b', 'c') })
+    expect([await lost, await redis.lrange('list', 0, -1)]).toEqual([EXECUTED, ['c']])
   })
 
-  it('a write between WATCH and MULTI is uncertain, and is not repeated', async () => {
+  it('a blocking pop that has found nothing yet goes on to wait', async () => {
+    const redis = await stage.client()
+    const { popped } = await stage.loseReplies(() => ({ popped: redis.blpop('list', 0) }))
+    await stage.blocked()
+    await stage.ask('RPUSH', 'list', 'a')
+    expect(await popped).toEqual(['list', 'a'])
+  })
+
+  it('a write between WATCH and MULTI has run once', async () => {
     const redis = await stage.client()
     await redis.watch('key')
     await redis.get('key')
     const written = () => stage.until('the write', () => stage.ask('GET', 'n'))
-    expect(await stage.loseReplies(() => result(redis.incr('n')), { batches: 0, meanwhile: written })).toBe(UNKNOWN)
-    expect(await redis.get('n')).toBe('1')
+    const answer = await stage.loseReplies(() => result(redis.incr('n')), { batches: 0, meanwhile: written })
+    const isOld = String(await stage.ask('INFO', 'server')).includes('redis_version:6.')
+    expect([answer, await redis.get('n')]).toEqual([isOld ? UNKNOWN : 1, '1'])
+  })
+
+  it('a transaction without its EXEC starts over', async () => {
+    const redis = await stage.client()
+    await Promise.all([redis.multi({ pipeline: false }), redis.incr('n')])
+    stage.relay.cut()
+    expect(await results([redis.incr('n'), redis.exec()])).toEqual([
+      'QUEUED',
+      [
+        [null, 1],
+        [null, 2],
+      ],
+    ])
+  })
+
+  it('a transaction of reads runs again', async () => {
+    const redis = await stage.client()
+    await redis.set('k', 'v')
+    expect(await stage.loseReplies(() => piped(redis.multi().get('k').ttl('k')))).toEqual(['v', -1])
+    expect(redis.stats().uncertain).toBe(0)
+  })
+
+  it('a read does not see a later write', async () => {
+    const redis = await stage.client()
+    await redis.hset('h', 'a', 1)
+    const issue = () => results([redis.incr('n'), redis.get('n'), redis.incr('n'), redis.hgetall('h'), redis.del('h')])
+    expect(await stage.loseReplies(issue)).toEqual([1, '1', 2, { a: '1' }, 1])
+  })
+
+  it('a script that the server lacks is not called executed', async () => {
+    const redis = await stage.client({ scripts: { bump: { lua: INCREMENT, numberOfKeys: 1 } } })
+    const bump = () => result(Reflect.get(redis, 'bump').call(redis, 'n'))
+    await bump()
+    await stage.ask('SCRIPT', 'FLUSH')
+    expect(await stage.loseReplies(bump)).toBe(2)
+    expect(await stage.loseReplies(() => result(redis.evalsha('0'.repeat(40), 0)))).toBe(UNKNOWN)
+  })
+
+  it('a reply that is too large to store is lost alone', async () => {
+    const redis = await stage.client()
+    await redis.set('large', 'x'.repeat(2 ** 20))
+    expect(await stage.loseReplies(() => results([redis.getdel('large'), redis.incr('n')]))).toEqual([EXECUTED, 1])
+  })
+
+  it('a user who may not run scripts gets one warning, and the replies that can be derived', async () => {
+    const codes: unknown[] = []
+    const collect = (warning: Error & { code?: string }) => codes.push(warning.code)
+    process.on('warning', collect)
+    const redis = await stage.clientWithout(['-@scripting'])
+    const issue = () => results([redis.set('a', 1), redis.incr('n'), redis.get('n')])
+    expect(await stage.loseReplies(issue)).toEqual(['OK', EXECUTED, '1'])
+    expect(await stage.delayRequests(issue)).toEqual(['OK', 2, '2'])
+    process.off('warning', collect)
+    expect(codes).toEqual(['SWITCHMASTER_REPLIES_NOT_KEPT'])
   })
 
   it('a duplicate and a connection of the pool have markers of their own', async () => {
@@ -153,7 +214,7 @@ describe('after a lost connection', () => {
     await Promise.all([duplicate.set('a', 1), pool.use((client) => client.set('a', 1))])
     expect(await stage.markers()).toHaveLength(3)
     const issue = () => results([redis.incr('n'), duplicate.incr('n'), pool.use((client) => client.incr('n'))])
-    expect(await stage.loseReplies(issue, { batches: 3 })).toEqual([EXECUTED, EXECUTED, EXECUTED])
+    expect((await stage.loseReplies(issue, { batches: 3 })).sort()).toEqual([1, 2, 3])
     expect(await redis.get('n')).toBe('3')
   })
 

@@ -69,8 +69,24 @@ export class Stage {
     )
   }
 
+  /** How many scripts and transactions the master has run. */
+  async batches(): Promise<number> {
+    return (await Promise.all(['exec', 'eval', 'evalsha'].map((name) => this.calls(name)))).reduce((a, b) => a + b)
+  }
+
+  /** A client whose user has all permissions, apart from those that `rules` take away. */
+  async clientWithout(rules: string[], more: Options = {}): Promise<Redis> {
+    await this.ask('ACL', 'SETUSER', 'app', 'reset', 'on', '>secret', '~*', '&*', '+@all', ...rules)
+    return this.client({ ...more, username: 'app', password: 'secret' })
+  }
+
   until(what: string, holds: () => unknown): Promise<unknown> {
     return until(async () => (await holds()) || undefined, { timeoutMs: 10_000, what, everyMs: 2 })
+  }
+
+  blocked(count = 1): Promise<unknown> {
+    const holds = async () => String(await this.ask('INFO', 'clients')).includes(`blocked_clients:${count}\r`)
+    return this.until('a client to block', holds)
   }
 
   /** The server executes the batches that `issue` causes, and the connection is lost before their replies. */
@@ -78,11 +94,11 @@ export class Stage {
     issue: () => T,
     { batches = 1, meanwhile = async (): Promise<unknown> => undefined } = {},
   ): Promise<T> {
-    const before = await this.calls('exec')
+    const before = await this.batches()
     const { relay } = this
     relay.deafen()
     const issued = issue()
-    await this.until('the batches to be executed', async () => (await this.calls('exec')) >= before + batches)
+    await this.until('the batches to be executed', async () => (await this.batches()) >= before + batches)
     await meanwhile()
     relay.cut()
     relay.hear()
@@ -90,10 +106,10 @@ export class Stage {
   }
 
   /** The client gives up a connection whose last commands reach the server only after their retry. */
-  async delayRequests<T>(issue: () => Promise<T>, last = 'exec'): Promise<T> {
+  async delayRequests<T>(issue: () => Promise<T>, last = 'eval|exec'): Promise<T> {
     const delay = this.relay.delay()
     const issued = issue()
-    await this.until('the commands to be sent', () => delay.held().includes(last))
+    await this.until('the commands to be sent', () => delay.held().match(last))
     delay.abandon()
     const outcome = await issued
     await delay.release()

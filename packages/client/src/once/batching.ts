@@ -1,0 +1,50 @@
+import { KeySet } from '../commands/keys.js'
+import { type Batching, type Call, specOf } from '../commands/spec.js'
+import type { Entry } from './backlog.js'
+
+/** A batch keeps the server from its other clients, and may have to be sent again as a whole. */
+export const MOST_COMMANDS = 128
+const MOST_BYTES = 65_536
+
+const batchingOf = (call: Call): Batching | undefined => {
+  const { batching, name } = specOf(call)
+  return name === 'set' && call.args.length > 2 ? 'timed' : batching
+}
+
+/**
+ * The entries from `first` on that can run as one unit without any client being able to tell. A server serves blocked clients
+ * only after the unit, so a command that can wake one comes last. It also stops its clock, so nothing that depends on the
+ * time follows a slow command. `joins` has the last word on each further entry.
+ */
+export const gather = (first: Entry, joins: (entry: Entry, index: number) => boolean): Entry[] => {
+  const entries = [first]
+  let bytes = first.data.length
+  let before = batchingOf(first.command)
+  let isAfterSlow = false
+  for (let entry = first.next; entry && entries.length < MOST_COMMANDS; entry = entry.next) {
+    if (before === undefined || before === 'wakes') break
+    isAfterSlow ||= before === 'slow'
+    before = batchingOf(entry.command)
+    bytes += entry.data.length
+    const fits = before === 'fast' || before === 'slow' || (before !== undefined && !isAfterSlow)
+    if (!fits || bytes > MOST_BYTES || !joins(entry, entries.length)) break
+    entries.push(entry)
+  }
+  // The reads at the end need no batch.
+  while (entries.length > 1 && entries.at(-1)?.kind === 'read') entries.pop()
+  return entries
+}
+
+/** The reads of a batch that could be executed again with the same result, because no later write of it has their keys. */
+export const repeatableReads = (entries: readonly Entry[]): Entry[] => {
+  const first = entries.findIndex(({ kind }) => kind === 'read')
+  if (first < 0 || entries.length === 1) return []
+  const written = new KeySet()
+  return entries
+    .slice(first)
+    .reverse()
+    .filter(({ kind, keys }) => {
+      if (kind !== 'read') written.add(keys)
+      return kind === 'read' && !written.overlaps(keys)
+    })
+}

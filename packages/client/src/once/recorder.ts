@@ -1,0 +1,359 @@
+import { blocks, withoutBlocking } from '../commands/blocking.js'
+import { type Call, specOf } from '../commands/spec.js'
+import { causeOf } from '../delivery/retry/refusal.js'
+import type { Adapter } from '../ioredis/adapter.js'
+import { definedScriptOf, type Sendable } from '../ioredis/command.js'
+import type { Data } from '../ioredis/stage.js'
+import { abilitiesOf, serverOf } from '../server/description.js'
+import { encodeWord } from '../server/exchange.js'
+import { sourceOf } from '../server/loaded-scripts.js'
+import { databaseOf } from '../session/session.js'
+import type { MasterFacts } from '../topology/master-facts.js'
+import type { Entry } from './backlog.js'
+import { alwaysSucceeds } from './doubt.js'
+import { BATCH, type Lua, MODES, MOST_STORED_BYTES, MOST_WORDS, RECALL, RECORDS } from './lua.js'
+import { EXEC, encode, encodeNumber, isError, isTemporary, type Marker, MULTI, type Outcome } from './marker.js'
+import { type AppScript, MOST_SCRIPTS, publishes, scriptOf, selects } from './scripts.js'
+import type { Wire } from './wire.js'
+
+/** One call of a script: a run of commands, or one script of the application. */
+interface Part {
+  readonly entries: Entry[]
+  readonly script: AppScript | undefined
+}
+
+/** The commands of a batch, or those between MULTI and EXEC. They have the positions up to `position`. */
+export interface Recording {
+  readonly entries: readonly Entry[]
+  readonly position: number
+  readonly transaction?: { readonly isWatched: boolean }
+}
+
+/** The number of arguments that every script takes for the marker. */
+const MARKER_ARGS = 6
+
+const [EVAL, EVALSHA, EMPTY, NO_KEYS] = ['eval', 'evalsha', '', '0'].map(encodeWord) as [string, string, string, string]
+
+/** A script has failed while it was running, and not before that. */
+const RUNTIME_ERROR = / script: .*on @|^ERR Error running script/
+
+/** A script's own text for a command that the server has not executed. */
+const NOT_RUN_BY_SCRIPT =
+  /^(?:ERR|@user_script: ?\d+:) (?:Wrong number of args|Unknown (?:Redis )?command called|ACL failure|The user executing)/
+
+export const isNotRunByScript = (reply: unknown): boolean => isError(reply) && NOT_RUN_BY_SCRIPT.test(reply.message)
+
+const isMissingScript = (reply: unknown): boolean => isError(reply) && reply.message.startsWith('NOSCRIPT')
+
+/** Lua numbers cannot hold every value of these BITFIELD types. */
+const isWideType = (arg: unknown): boolean => /^[iu](?:5[3-9]|6\d)$/i.test(String(arg))
+
+/** The command that a script runs in place of this one. */
+const formOf = (command: Call): (Call & { readonly isPerKey?: boolean }) | undefined =>
+  blocks(command) ? withoutBlocking(command) : command
+
+/** The encoded words of a command, without the line that counts them and without `skipped`, which comes next. */
+const wordsOf = ({ command, data }: Entry, skipped = ''): Data => {
+  const line = `${command.args.length + 1}`.length + 3
+  return typeof data === 'string' ? data.slice(line + skipped.length) : data.subarray(line + Buffer.byteLength(skipped))
+}
+
+/** The encoded arguments of EVAL or EVALSHA from the number of keys on. */
+const afterScript = (entry: Entry): Data =>
+  wordsOf(entry, encodeWord(entry.command.name) + encodeWord(String(entry.command.args[0])))
+
+/**
+ * Sends the writes of one connection through scripts that store their replies in the marker, and turns what those scripts
+ * return into the replies that the server would have sent.
+ */
+export class Recorder {
+  /** Whether the user may run the scripts. Each reset of the marker finds that out. */
+  isEnabled = true
+  readonly #redis: Adapter
+  readonly #facts: MasterFacts
+  readonly #marker: Marker
+  readonly #wire: Wire
+  readonly #key: string
+  readonly #ttl: string
+  readonly #isStrict: boolean
+  /** Whether a transaction that runs in a script fails as a whole if the user lacks a permission. */
+  #mayRunTransactions: boolean
+  /** The scripts that the server has in its cache, as far as this connection knows. */
+  #loaded = new WeakSet<Lua>()
+  /** The scripts that the application has run by EVAL, which it may call by their hash before it has the reply. */
+  readonly #evaluated = new Map<string, AppScript>()
+  #pinned = 0
+
+  constructor(redis: Adapter, facts: MasterFacts, marker: Marker, wire: Wire) {
+    this.#redis = redis
+    this.#facts = facts
+    this.#marker = marker
+    this.#wire = wire
+    this.#key = encodeWord(marker.key)
+    this.#ttl = `ttl=${marker.ttlMs}`
+    this.#isStrict = (serverOf(redis.socket)?.abilities ?? abilitiesOf(undefined)).hasStrictScripts
+    this.#mayRunTransactions = this.#isStrict
+  }
+
+  /** Follows a reset of the marker. `done` gets the stored replies, and the error that disables this. */
+  recall(done: (stored: unknown, error: Error | undefined) => void): void {
+    const { key, delivered } = this.#marker
+    if (!this.#isStrict)
+      this.#wire.request(encode('acl', 'getuser', this.#redis.options.username ?? 'default'), 1, ([user]) => {
+        const rules = String(Object.values(user ?? {}))
+        this.#mayRunTransactions = ['allcommands', 'allkeys', 'allchannels'].every((all) => rules.includes(all))
+      })
+    const calls = encode('eval', RECALL.source, 0, key, RECORDS + delivered) + encode('evalsha', RECALL.sha, 0, key)
+    this.#wire.request(calls, 2, (replies) => {
+      const error = replies.find(isError)
+      if (isMissingScript(error) || isTemporary(error)) return done(replies[1], undefined)
+      this.isEnabled = error === undefined
+      done(replies[1], error)
+    })
+  }
+
+  /** Drops the replies that have been delivered since the last batch. */
+  drop(): void {
+    const score = this.#marker.takeDroppable()
+    if (this.isEnabled && score) this.#wire.request(encode('zremrangebyscore', this.#marker.key, RECORDS, score), 1)
+  }
+
+  // Scripts of the application
+
+  /** The script that a command runs, if its source is known. */
+  scriptOf(command: Sendable): AppScript | undefined {
+    if (!specOf(command).runsScript) return undefined
+    const source = sourceOf(command, this.#facts.scripts)
+    if (source !== undefined) return scriptOf(source)
+    return specOf(command).name === 'evalsha' ? this.#evaluated.get(String(command.args[0]).toLowerCase()) : undefined
+  }
+
+  /** A command is being executed, or has been. */
+  evaluating(command: Sendable): void {
+    const script = specOf(command).name === 'eval' && !definedScriptOf(command) ? this.scriptOf(command) : undefined
+    if (script === undefined) return
+    if (this.#evaluated.size >= MOST_SCRIPTS) this.#evaluated.clear()
+    this.#evaluated.set(script.sha, script)
+  }
+
+  /** The server's script cache has been flushed, or may have been. */
+  forgetScripts(): void {
+    this.#loaded = new WeakSet()
+    this.#evaluated.clear()
+  }
+
+  /**
+   * Writes a command as it is, except that a defined script may get its source. ioredis takes a script for loaded that was
+   * never sent, and NOSCRIPT must not follow an update of the marker.
+   */
+  addUnscripted(entry: Entry): void {
+    const { command, data, kind } = entry
+    const script = definedScriptOf(command) && this.scriptOf(command)
+    if (!script || (kind === 'read' && this.#loaded.has(script))) this.#wire.add(data)
+    else {
+      if (kind === 'read') this.#loaded.add(script)
+      this.#wire.add(`*${command.args.length + 1}\r\n${EVAL}${encodeWord(script.source)}`)
+      this.#wire.add(afterScript(entry))
+    }
+  }
+
+  // Sending
+
+  /** Whether a script can run this command and store its reply. */
+  accepts(entry: Entry): boolean {
+    const { command, data, isUnscripted } = entry
+    if (!this.isEnabled || isUnscripted) return false
+    const { runsScript, mayBlock } = specOf(command)
+    if (runsScript) {
+      const keys = String(command.args[1])
+      return this.scriptOf(command)?.wrapped !== undefined && /^\d+$/.test(keys) && +keys <= command.args.length - 2
+    }
+    const form = mayBlock ? formOf(command) : command
+    if (form === undefined || form.args.length >= MOST_WORDS) return false
+    const { scriptReply, name } = specOf(form)
+    if (scriptReply === 'decimal') return !this.#decodesTypes
+    if (name === 'bitfield') return !form.args.some(isWideType)
+    // Lua would copy a large value for a reply that is known anyway.
+    return (
+      scriptReply !== undefined &&
+      (data.length <= MOST_STORED_BYTES || entry.kind === 'member' || !alwaysSucceeds(command))
+    )
+  }
+
+  /** The same for the commands of a transaction, which the server would not run at all if one of them were invalid. */
+  acceptsTransaction(members: readonly Entry[]): boolean {
+    const { commands } = this.#facts
+    return (
+      this.#mayRunTransactions && members.every((entry) => this.accepts(entry) && commands.fitsArity(entry.command))
+    )
+  }
+
+  /** Whether this command needs MULTI around its script, because the server would let a script write without replicas. */
+  needsMulti({ command }: Entry): boolean {
+    return !this.#isStrict && !specOf(command).runsScript
+  }
+
+  send({ entries, position, transaction }: Recording, done: (outcome: Outcome) => void): void {
+    const [wire, marker] = [this.#wire, this.#marker]
+    const parts = this.#partsOf(entries)
+    const link = encodeNumber(marker.nextLink()) + encodeNumber(position)
+    // A missing script would leave a transaction half applied, or end the application's WATCH.
+    const needsSources = parts.length > 1 || transaction?.isWatched === true
+    const isFramed = needsSources || this.needsMulti(entries[0] as Entry)
+    const loaded = needsSources ? new WeakSet<Lua>() : this.#loaded
+    const commands =
+      transaction && this.#isStrict ? parts.flatMap(({ entries, script }) => (script ? [] : entries)) : []
+    const checksFirst = parts.length > 1 && commands.length > 0
+    const droppable = marker.takeDroppable()
+    const addMarker = (first: number, option: string): void =>
+      wire.add(
+        `${this.#key}${link}${encodeNumber(first)}${droppable ? encodeNumber(droppable) : EMPTY}${encodeWord(option)}`,
+      )
+
+    for (const {
+      script,
+      entries: [entry],
+    } of parts)
+      if (script) this.#pin((entry as Entry).command, script)
+    if (isFramed) wire.add(MULTI + encode('zadd', marker.key, 'xx', 'incr', 0, 'link'))
+    if (checksFirst) {
+      this.#addCommands(commands, loaded)
+      addMarker(0, 'acl only')
+    }
+    let first = position - entries.length + 1
+    for (const part of parts) {
+      const { script } = part
+      const { command } = part.entries[0] as Entry
+      // Any other script is refused only where it writes, and has had no effect by then.
+      let option = !isFramed && (!script || publishes(command, script)) ? `${this.#ttl} probe` : this.#ttl
+      if (script) this.#addScript(part.entries[0] as Entry, script, loaded)
+      else this.#addCommands(part.entries, loaded)
+      if (script && selects(command, script)) option += ` db=${databaseOf(command) ?? 0}`
+      addMarker(first, commands.length > 0 && !checksFirst ? `${option} acl` : option)
+      first += part.entries.length
+    }
+    if (!isFramed) wire.request('', 1, (replies) => done(this.#read(parts, replies)))
+    else {
+      const calls = parts.length + Number(checksFirst)
+      wire.request(EXEC, calls + 3, (replies) => done(this.#readFramed(parts, replies)))
+    }
+  }
+
+  #partsOf(entries: readonly Entry[]): Part[] {
+    const parts: Part[] = []
+    let run: Part | undefined
+    for (const entry of entries) {
+      const script = this.scriptOf(entry.command)
+      if (run && !script) run.entries.push(entry)
+      else {
+        parts.push({ entries: [entry], script })
+        run = script ? undefined : parts.at(-1)
+      }
+    }
+    return parts
+  }
+
+  /** EVAL leaves a script in the server's cache, where any client can call it. Newer servers never evict a loaded one. */
+  #pin(command: Sendable, script: AppScript): void {
+    const isEval = specOf(command).name === 'eval' && !definedScriptOf(command)
+    if (!isEval || this.#loaded.has(script) || this.#pinned++ >= MOST_SCRIPTS) return
+    this.#loaded.add(script)
+    this.#wire.request(encode('script', 'load', script.source), 1)
+  }
+
+  #addCall(lua: Lua, words: number, loaded: WeakSet<Lua>): void {
+    const name = loaded.has(lua) ? `${EVALSHA}$40\r\n${lua.sha}\r\n` : EVAL + encodeWord(lua.source)
+    loaded.add(lua)
+    this.#wire.add(`*${words + 2 + MARKER_ARGS}\r\n${name}`)
+  }
+
+  #addScript(entry: Entry, { wrapped }: AppScript, loaded: WeakSet<Lua>): void {
+    this.#addCall(wrapped as Lua, entry.command.args.length - 1, loaded)
+    this.#wire.add(afterScript(entry))
+  }
+
+  #addCommands(entries: readonly Entry[], loaded: WeakSet<Lua>): void {
+    const wire = this.#wire
+    const forms = entries.map(({ command }) => (specOf(command).mayBlock ? (formOf(command) as Call) : command))
+    let words = 0
+    const plan = forms.map((form, index) => {
+      words += form.args.length + 1
+      return form.args.length + 1 + this.#modeOf(form, entries[index] as Entry)
+    })
+    this.#addCall(BATCH, words + 2, loaded)
+    wire.add(NO_KEYS + encodeWord(`[${plan.join()}]`))
+    for (const [index, form] of forms.entries()) {
+      const entry = entries[index] as Entry
+      if (form === entry.command) wire.add(wordsOf(entry))
+      else wire.addWords([form.name, ...form.args])
+    }
+  }
+
+  #modeOf(form: Call & { readonly isPerKey?: boolean }, { isRepeatable }: Entry): number {
+    const { scriptReply } = specOf(form)
+    const isResp3 = scriptReply === 'typed' && this.#redis.protocol === 3
+    if (form.isPerKey) return isResp3 ? MODES.perKeyResp3 : MODES.perKey
+    if (scriptReply === 'counter') return MODES.counter
+    return isResp3 ? MODES.resp3 : isRepeatable ? MODES.unstored : MODES.plain
+  }
+
+  // Replies
+
+  /** Reads the replies to MULTI, the probe of the marker, the calls of scripts, and EXEC. */
+  #readFramed(parts: readonly Part[], replies: readonly unknown[]): Outcome {
+    const exec = replies.at(-1)
+    if (Array.isArray(exec)) {
+      const isDenied = exec.length > parts.length + 1 && exec[1] !== null && !Array.isArray(exec[1])
+      return isDenied ? { type: 'unscripted', isMissing: false } : this.#read(parts, exec.slice(-parts.length))
+    }
+    if (isError(replies[0])) return this.#read(parts, replies.slice(-parts.length - 1, -1))
+    if (!isError(exec)) return { type: 'skipped' }
+    const error = [...replies, causeOf(exec)].find(isTemporary)
+    return error ? { type: 'refused', error } : { type: 'unscripted', isMissing: false }
+  }
+
+  /** Reads the reply to each part. */
+  #read(parts: readonly Part[], replies: readonly unknown[]): Outcome {
+    const [first] = replies
+    const hasRun = (reply: unknown): boolean =>
+      Array.isArray(reply) || (isError(reply) && RUNTIME_ERROR.test(reply.message))
+    if (!replies.some(hasRun)) {
+      if (first === null) return { type: 'skipped' }
+      if (isTemporary(first)) return { type: 'refused', error: first }
+      return { type: 'unscripted', isMissing: isMissingScript(first) }
+    }
+    // A server refuses no further write of a script that has written, so this script has had no effect.
+    if (Array.isArray(first) && isTemporary(first[0])) return { type: 'refused', error: first[0] }
+    const results: unknown[] = []
+    for (const [index, { entries, script }] of parts.entries()) {
+      const reply = replies[index]
+      if (script && isError(reply)) reply.message = reply.message.replace(script.wrapped?.sha ?? '', script.sha)
+      for (let at = 0; at < entries.length; at++)
+        results.push(Array.isArray(reply) ? this.decode((entries[at] as Entry).command, reply[at + 1] ?? null) : reply)
+    }
+    return { type: 'executed', results, isMarked: replies.some((reply) => Array.isArray(reply) && !isError(reply[0])) }
+  }
+
+  /** Turns what a script has returned for a command into the server's own reply. */
+  decode(command: Call, reply: unknown): unknown {
+    const { scriptReply } = specOf(command)
+    if (scriptReply === 'counter' && Buffer.isBuffer(reply)) return this.#integerOf(String(reply))
+    if ((scriptReply !== 'hash' && scriptReply !== 'pairs') || !Array.isArray(reply) || this.#redis.protocol !== 3)
+      return reply
+    const flat: unknown[] = scriptReply === 'pairs' ? reply.flat() : reply
+    if (!this.#decodesTypes) return flat
+    return Object.fromEntries(flat.flatMap((name, index) => (index % 2 === 0 ? [[String(name), flat[index + 1]]] : [])))
+  }
+
+  /** Whether ioredis decodes maps as objects, and doubles as numbers. */
+  get #decodesTypes(): boolean {
+    return this.#redis.protocol === 3 && this.#redis.options.replyMapping === 'resp3'
+  }
+
+  /** ioredis rounds after each digit, so its result can differ from the nearest number. */
+  #integerOf(text: string): number | string {
+    if (this.#redis.options.stringNumbers) return text
+    const size = [...text.replace('-', '')].reduce((sum, digit) => sum * 10 + Number(digit), 0)
+    return text.startsWith('-') ? -size : size
+  }
+}

@@ -1,0 +1,64 @@
+import type { CommandTable } from '../commands/command-table.js'
+import { callsOf, mayPublish } from '../commands/scripts.js'
+import type { Call } from '../commands/spec.js'
+import { type Lua, sha1, wrap } from './lua.js'
+
+/** What the source of one of the application's scripts shows. */
+export interface AppScript extends Lua {
+  /** `undefined` if it cannot update a marker: it is not Lua, or has declared that it does not write. */
+  readonly wrapped: Lua | undefined
+  readonly calls: ReturnType<typeof callsOf>
+  readonly declaresNoWrites: boolean
+  readonly namesPublish: boolean
+  readonly namesSelect: boolean
+}
+
+/** A program can build a new script for each call, so every table of scripts starts over when it has this many. */
+export const MOST_SCRIPTS = 500
+
+const scripts = new Map<string, AppScript>()
+
+const describe = (source: string): AppScript => {
+  const sha = sha1(source)
+  const declaresNoWrites = /^#!.*\bno-writes\b/.test(source)
+  const isLua = !source.startsWith('#!') || /^#!lua\b.*\n/.test(source)
+  return {
+    source,
+    sha,
+    wrapped: isLua && !declaresNoWrites ? wrap(source, sha) : undefined,
+    calls: callsOf(source),
+    declaresNoWrites,
+    namesPublish: mayPublish({ name: 'eval', args: [] }, source),
+    namesSelect: /['"[]select['"\]]/i.test(source),
+  }
+}
+
+export const scriptOf = (source: string): AppScript => {
+  let script = scripts.get(source)
+  if (script === undefined) {
+    if (scripts.size >= MOST_SCRIPTS) scripts.clear()
+    script = describe(source)
+    scripts.set(source, script)
+  }
+  return script
+}
+
+/** Whether a call of a script may publish. It may if its source is unknown. */
+export const publishes = (call: Call, script: AppScript | undefined): boolean =>
+  script === undefined || script.namesPublish || (!script.calls.isComplete && mayPublish(call, ''))
+
+/** Whether a call of a script may change the database that the rest of the script uses. */
+export const selects = ({ args }: Call, { namesSelect, calls }: AppScript): boolean =>
+  namesSelect || (!calls.isComplete && args.some((arg) => /^select$/i.test(String(arg))))
+
+/** Whether a script names a command that changes data. */
+export const namesWrite = ({ calls }: AppScript, table: CommandTable): boolean =>
+  calls.names.some((name) => !name.endsWith('publish') && table.kindOf(name) === 'write')
+
+/** Whether a script certainly neither writes nor publishes. */
+export const onlyReads = (source: string | undefined, table: CommandTable): boolean => {
+  if (source === undefined) return false
+  const { declaresNoWrites, calls } = scriptOf(source)
+  const isRead = (name: string): boolean => name === 'time' || table.kindOf(name) === 'read'
+  return declaresNoWrites || (calls.isComplete && calls.names.every(isRead))
+}

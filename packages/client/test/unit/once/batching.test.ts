@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest'
+import { ownCommand } from '../../../src/ioredis/command.js'
+import { Backlog, Entry } from '../../../src/once/backlog.js'
+import { gather, repeatableReads } from '../../../src/once/batching.js'
+import { namesWrite, onlyReads, publishes, scriptOf } from '../../../src/once/scripts.js'
+
+const READS = ['get', 'hgetall', 'time']
+
+const entriesOf = (program: string): Entry[] => {
+  const backlog = new Backlog()
+  for (const [name = '', ...args] of program.split(', ').map((line) => line.split(' ')))
+    backlog.add(new Entry(ownCommand(name, args), '', READS.includes(name) ? 'read' : 'write', 0))
+  return [...backlog]
+}
+
+it.each([
+  ['incr a, expire a 1, get a, set b 1 EX 1, sadd c 1', 5],
+  ['incr a, get a, get b', 1],
+  ['incr a, rpush q x, rpush q y', 2],
+  ['zadd z 1 a, incr a', 1],
+  ['del a, set a 1, set b 1 PX 1', 2],
+  ['del s, xgroup CREATE s g 0 MKSTREAM', 1],
+  ['incr a, time, incr a', 1],
+  ['incr a, eval return 0', 1],
+  ['json.set a . 1, incr a', 1],
+])('%s begins with a batch of %i', (program, length) => {
+  expect(gather(entriesOf(program)[0] as Entry, () => true)).toHaveLength(length)
+})
+
+it('a read of a batch can be repeated unless a later write has its key', () => {
+  const entries = entriesOf('incr a, get a, get b, incr b')
+  expect(repeatableReads(entries)).toEqual([entries[1]])
+})
+
+const table = { kindOf: (name: string) => (READS.includes(name) ? 'read' : 'write'), fitsArity: () => true } as const
+
+it.each([
+  ["return redis.call('GET', KEYS[1])", true],
+  ['return {server.pcall("time"), redis.sha1hex("a")}', true],
+  ['#!lua flags=no-writes\nreturn redis.call(ARGV[1])', true],
+  ["redis.call('get', 'a') return redis.call('incr', 'a')", false],
+  ["return redis.call('get' .. 'del', 'a')", false],
+  ['return redis.call(ARGV[1])', false],
+  ["local run = redis.call return run('get', 'a')", false],
+  ["return redis['ca' .. 'll']('del', 'a')", false],
+  ["return redis.call('publish', 'a', 'b')", false],
+])('%s only reads: %s', (source, expected) => {
+  expect(onlyReads(source, table)).toBe(expected)
+})
+
+it('a script may publish if its source, or an argument that it can call, says so', () => {
+  const mayPublish = (source: string, ...args: string[]) => publishes({ name: 'eval', args }, scriptOf(source))
+  expect([mayPublish("redis.call('PUBLISH', 1, 2)"), mayPublish('redis.call(unpack(ARGV))', 'publish')]).toEqual([
+    true,
+    true,
+  ])
+  expect(mayPublish("redis.call('set', 'a', ARGV[1])", 'publish')).toBe(false)
+  expect(namesWrite(scriptOf("redis.call('publish', 1, 2)"), table)).toBe(false)
+})
