@@ -61,14 +61,15 @@ const startCount = async (scene: Scene, caught: Caught): Promise<() => Promise<v
 }
 
 /** Withholds what the master sends to some endpoints. */
-const withhold = ({ cluster }: Scene, from: Endpoints): Promise<unknown> =>
+const withhold = ({ cluster }: Scene, from: Endpoints): Promise<() => void> =>
   cluster.isolate(cluster.master, { from, direction: 'out' })
 
 /**
  * The last moments of a master. Its replies and its replication stream stop at different times, as when its host fails
- * with bytes in its buffers, so a write can be in any state: replicated or not, and answered or not.
+ * with bytes in its buffers, so a write can be in any state: replicated or not, and answered or not. The returned
+ * function lets the bytes flow again.
  */
-const fade = async (scene: Scene, caught: Caught): Promise<void> => {
+const fade = async (scene: Scene, caught: Caught): Promise<() => void> => {
   const { cluster, place, progress } = scene
   const { replicas } = cluster
   const orders: readonly (readonly [first: Endpoints, second: Endpoints])[] = [
@@ -78,33 +79,39 @@ const fade = async (scene: Scene, caught: Caught): Promise<void> => {
     [replicas, place],
   ]
   const [first, second] = orders[Math.floor(Math.random() * orders.length)] as (typeof orders)[number]
-  await withhold(scene, first)
+  const endFirst = await withhold(scene, first)
   const count = await startCount(scene, caught)
   progress.reach('requested')
   await turns(4, 10)
-  await withhold(scene, second)
+  const endSecond = await withhold(scene, second)
   progress.reach('stopping')
   await turns(4, 10)
   await count()
+  return () => {
+    endFirst()
+    endSecond()
+  }
 }
 
 /** A fault of the master, which `strike` begins. The function that it returns ends it after the sentinels' `event`. */
 const outage =
-  (strike: (scene: Scene, master: ClusterNode) => Promise<() => unknown>, event = '+switch-master'): Inflict =>
+  (
+    strike: (scene: Scene, master: ClusterNode, flow: () => void) => Promise<() => unknown>,
+    event = '+switch-master',
+  ): Inflict =>
   async (scene, caught) => {
     const { cluster, signal } = scene
     const [{ master }, since] = [cluster, performance.now()]
-    await fade(scene, caught)
-    const end = await strike(scene, master)
+    const end = await strike(scene, master, await fade(scene, caught))
     await cluster.events.waitFor(published(event), { since, timeoutMs: 60_000, signal })
     await end()
     await cluster.heal()
   }
 
-const kill = outage(async ({ cluster, place }, master) => {
+const kill = outage(async ({ cluster, place }, master, flow) => {
   await cluster.kill(master)
   await cluster.reset(master, [place, ...cluster.nodes])
-  await cluster.heal()
+  flow()
   return () => cluster.start(master)
 })
 
@@ -116,13 +123,10 @@ const freezeUntil = (event?: string): Inflict =>
 
 /** Separates the master from the other servers. The clients are on one side, or reach both. */
 const partition = (clients: 'majority' | 'minority' | 'both'): Inflict =>
-  outage(async ({ cluster, place }, master) => {
+  outage(async ({ cluster, place }, master, flow) => {
     const others = [...cluster.replicas, ...cluster.sentinels]
-    // The old master must not send what it has withheld from its replicas between these calls.
-    await Promise.all([
-      ...(clients === 'majority' ? [] : [cluster.heal()]),
-      cluster.isolate(clients === 'minority' ? [master, place] : master, clients === 'both' ? { from: others } : {}),
-    ])
+    await cluster.isolate(clients === 'minority' ? [master, place] : master, clients === 'both' ? { from: others } : {})
+    flow()
     return () => sleep(300)
   })
 
