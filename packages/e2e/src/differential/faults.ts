@@ -4,8 +4,9 @@ import { published } from '../cluster/events.js'
 import type { ClientPlace, Endpoints } from '../cluster/network.js'
 import type { LocalCluster } from '../drivers/local/cluster.js'
 import { settle } from '../explore/faults/settle.js'
+import { until } from '../until.js'
 import type { FaultKind, Moment, Progress } from './moments.js'
-import type { Subject } from './side.js'
+import { PATIENCE_MS, type Subject } from './side.js'
 
 /** What a fault is inflicted on. All clients under test are at `place`. */
 export interface Scene {
@@ -224,6 +225,14 @@ export const totalOf = (all: readonly Caught[]): Caught => ({
 export const inflict = async (kind: FaultKind, scene: Scene): Promise<Caught> => {
   const { cluster, subjects, progress, signal } = scene
   const caught = totalOf([])
+  // A client that is still connecting, or busy with its first commands, would meet the fault with nothing else.
+  await reconnected(scene)
+  await until(() => subjects.every(({ inFlight }) => inFlight === 0) || undefined, {
+    timeoutMs: PATIENCE_MS,
+    everyMs: 2,
+    what: 'the first replies',
+    signal,
+  }).catch(() => {})
   await FAULTS[kind].inflict(scene, caught)
   progress.reach('released')
   await settle({ cluster, over: signal })

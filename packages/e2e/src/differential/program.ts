@@ -129,7 +129,8 @@ export class Program {
 
   /** Lets the switch go on by so many moments. */
   advanceBy(moments: number): void {
-    this.advanceTo(MOMENTS[this.#moment + moments] ?? 'healthy')
+    // Each moment of a fault catches commands of its own, so no program skips one.
+    this.advanceTo(MOMENTS[this.#moment + (this.fault ? Math.min(moments, 1) : moments)] ?? 'healthy')
   }
 
   /** Waits for all replies so far. */
