@@ -112,7 +112,9 @@ const blocked = action(
 /** A message may miss a subscriber that moves. PUBLISH then reports that nobody received it. */
 const isMissed = (publish: Step | undefined, { outcomes, hasSubscriberMoved }: Trace): boolean => {
   const outcome = publish && outcomes.get(publish)
-  return hasSubscriberMoved && outcome?.value === 0 && outcome.issuedBeforeEnd && outcome.settledAfterBegin
+  // With `stringNumbers`, the count is a string.
+  const isZero = outcome?.value === 0 || outcome?.value === '0'
+  return hasSubscriberMoved && isZero && outcome.issuedBeforeEnd && outcome.settledAfterBegin
 }
 
 const publish = action({ how: fc.constantFrom('subscribe', 'psubscribe') }, (program, { how }) => {
@@ -130,7 +132,7 @@ const publish = action({ how: fc.constantFrom('subscribe', 'psubscribe') }, (pro
       {
         signal: 'publish',
         isSignalled: (subject) => isMissed(step, subject),
-        follow: (side) => run(side).then(() => 0),
+        follow: (side) => run(side).then(() => (program.options.stringNumbers ? '0' : 0)),
       },
     ],
   })
