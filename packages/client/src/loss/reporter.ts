@@ -15,6 +15,7 @@ import { serverOf } from '../server/description.js'
 import type { Sighting } from '../server/sightings.js'
 import { databaseOf } from '../session/session.js'
 import { type Transaction, transactionOf } from '../session/transactions.js'
+import { SILENCE_MS } from '../topology/phase.js'
 import { boundsOf, type Fate, fateOf } from './bounds.js'
 import { changeOf } from './change.js'
 import { compare } from './evidence.js'
@@ -277,6 +278,8 @@ export class LossReporter implements Stage, Orphan {
     const { history } = master.replication
     if (!this.#unsettled.every((old) => isExact(sharedBy(lineage, old.master.replication.history, history))))
       this.#await((done) => survey(watch, settings.clock, history, done))
+    if (watch.isMasterSuspected && this.#unsettled.some((old) => sameAddress(old.address, master.address)))
+      this.#awaitOutcome()
     this.#settleIfFinal()
   }
 
@@ -305,6 +308,19 @@ export class LossReporter implements Stage, Orphan {
       return () => {
         cancel()
         previous.sampler.leave(previous)
+      }
+    })
+  }
+
+  /** A master that returns during its own failover is usually replaced, and only its successor shows what is lost. */
+  #awaitOutcome(): void {
+    const { watch, settings } = this.#parts
+    this.#await((done) => {
+      const cancel = settings.clock.after(SILENCE_MS, done)
+      const stopWatching = watch.onChange(() => watch.isMasterSuspected || done())
+      return () => {
+        cancel()
+        stopWatching()
       }
     })
   }
