@@ -81,12 +81,13 @@ const generate = <T>(arbitrary: fc.Arbitrary<T>, seed: number): fc.Value<T> => {
   return fc.sample(new WithContext(), { seed, numRuns: 1 })[0] as fc.Value<T>
 }
 
-const kindOf = (seed: number, mode: Mode): Kind => {
+/** What a seed runs through. Every third planned failover is `SENTINEL FAILOVER`, and the faults take turns. */
+export const kindOf = (seed: number, mode: Mode): Kind => {
   if (mode === 'faults') return FAULT_KINDS[seed % FAULT_KINDS.length] as Kind
   return seed % 3 === 0 ? 'failover' : 'switchover'
 }
 
-/** Draws the program of a seed. Every third seed runs through `SENTINEL FAILOVER`, and faults take turns. */
+/** Draws the program of a seed. */
 export const draw = (seed: number, mode: Mode = 'default'): Draw => ({
   mode,
   kind: kindOf(seed, mode),

@@ -1,10 +1,20 @@
 import type { Mode } from '../../../../src/differential/draw.js'
+import type { FaultKind } from '../../../../src/differential/moments.js'
 import type { Defect } from '../../explore/planted/defects.js'
 
 const STALE_READ = /^ {2}at +reply.*(get|exists|range|smembers|bitcount).*\n {2}client +(?!.*error)/im
 
+interface Fault extends Omit<Defect, 'class'> {
+  readonly jobs?: number
+  readonly mode?: Mode
+  /** Only the seeds that run through this kind of fault are tried. */
+  readonly through?: FaultKind
+  /** It shows only on a server whose clock stands still inside a transaction. */
+  readonly needsNewestRedis?: boolean
+}
+
 /** Faults that the client once had, or could have. `found` matches the report of a difference that this fault causes. */
-export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number; readonly mode?: Mode })[] = [
+export const FAULTS: readonly Fault[] = [
   {
     name: 'a retried transaction names its script by a hash that the new master lacks',
     found: /^ {2}at .*exec.*\n {2}client .*NOSCRIPT/im,
@@ -57,7 +67,42 @@ export const FAULTS: readonly (Omit<Defect, 'class'> & { readonly jobs?: number;
     mode: 'durable',
     found: /^ {2}at .*exec.*\n.*\n {2}ioredis +null/im,
     changes: [
-      { file: 'once/channel.js', replace: 'mustBeAlone = session.isWatchedOnServer || ', by: 'mustBeAlone = ' },
+      { file: 'once/channel.js', replace: 'allowsMulti = !session.isWatchedOnServer && ', by: 'allowsMulti = ' },
+      { file: 'once/channel.js', replace: 'isStored = this.#recorder.accepts(entry) && ', by: 'isStored = false && ' },
+    ],
+  },
+  {
+    name: 'scripts share a transaction, and with it one TIME',
+    mode: 'faults',
+    through: 'cut',
+    needsNewestRedis: true,
+    found: /^ {2}at .*redis\.call\('time'\).*\n {2}client +'?1'?\n {2}ioredis +'?0/m,
+    changes: [
+      {
+        file: 'once/batching.js',
+        replace: "return name === 'set' &&",
+        by: "return name === 'eval' ? 'fast' : name === 'set' &&",
+      },
+    ],
+  },
+  {
+    name: 'a batch hides a push from a blocked consumer',
+    mode: 'faults',
+    through: 'cut',
+    found: /^ {2}at +reply.* of (consumer|bystander)\d+\..*\n {2}client +(?!.*error)/m,
+    changes: [{ file: 'once/batching.js', replace: " || before === 'wakes')", by: ')' }],
+  },
+  {
+    name: 'a script counts as executed although the server answered NOSCRIPT',
+    mode: 'faults',
+    through: 'flush',
+    found: /^ {2}at +reply of scripter\.credit.*\n {2}client .*outcome: 'executed'/m,
+    changes: [
+      {
+        file: 'once/recorder.js',
+        replace: "wire.request('', 1, (replies) => done(this.#read(parts, replies)));",
+        by: 'wire.request(marker.trailer(position), 3, ([reply]) => done(this.#read(parts, [reply])));',
+      },
     ],
   },
   {
