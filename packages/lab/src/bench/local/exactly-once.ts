@@ -9,49 +9,67 @@ import { sentinelOptions } from './target.js'
 
 const DURATION_MS = 60
 
-/** `once` is the goal relative to our default, and `both` the goal relative to ioredis. */
-const CASES: readonly { readonly inFlight: number; readonly once: number; readonly both?: number }[] = [
-  { inFlight: 1, once: 0.9 },
-  { inFlight: 8, once: 0.7 },
-  { inFlight: 64, once: 0.75, both: 1 },
-  { inFlight: 512, once: 0.9, both: 1.5 },
+type Client = Pick<IORedis, 'incr' | 'rpush' | 'defineCommand'>
+
+const SCRIPT = "local count = redis.call('INCR', KEYS[1]) redis.call('EXPIRE', KEYS[1], 600) return count"
+
+const COMMANDS = {
+  INCR: (client: Client, key: string): Promise<unknown> => client.incr(key),
+  Script: (client: Client, key: string): Promise<unknown> => Reflect.get(client, 'count').call(client, key),
+  RPUSH: (client: Client): Promise<unknown> => client.rpush('queue', 'job'),
+} as const
+
+/** `atLeast` is the goal for `durable: true`, relative to ioredis. */
+const CASES: readonly {
+  readonly command: keyof typeof COMMANDS
+  readonly inFlight: number
+  readonly atLeast?: number
+}[] = [
+  { command: 'INCR', inFlight: 1 },
+  { command: 'INCR', inFlight: 8 },
+  { command: 'INCR', inFlight: 64, atLeast: 1.5 },
+  { command: 'INCR', inFlight: 512, atLeast: 2.5 },
+  { command: 'Script', inFlight: 64, atLeast: 0.8 },
+  { command: 'Script', inFlight: 512, atLeast: 0.8 },
+  { command: 'RPUSH', inFlight: 64, atLeast: 0.8 },
+  { command: 'RPUSH', inFlight: 512, atLeast: 0.8 },
 ]
 
-const LABELS = { ioredis: 'ioredis', plain: 'Default', once: "`'once'`", both: "`'once'` and `durable`" } as const
+const LABELS = { ioredis: 'ioredis', plain: 'Default', once: "`'once'`", durable: '`durable: true`' } as const
 
-/** Measures what `resend: 'once'` and `durable` cost, with INCR on a master that has one replica. */
+/** Measures what `resend: 'once'` and `durable: true` cost, on a master that has one replica. */
 export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> => {
   await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
   const common = sentinelOptions(cluster)
   await using plain = new Redis(common)
   await using once = new Redis({ ...common, resend: 'once' })
-  await using both = new Redis({ ...common, resend: 'once', durable: { replicas: 1 } })
+  await using durable = new Redis({ ...common, durable: true })
   const ioredis = new IORedis({ host: cluster.master.host, port: cluster.master.port })
+  const clients = { ioredis, plain, once, durable }
+  for (const client of Object.values(clients)) client.defineCommand('count', { numberOfKeys: 1, lua: SCRIPT })
   const rows: string[][] = []
   const targets: Target[] = []
   try {
-    for (const { inFlight, ...goals } of CASES) {
-      const found = await interleave({ ioredis, plain, once, both }, rounds, async (client: Pick<IORedis, 'incr'>) => {
+    for (const { command, inFlight, atLeast } of CASES) {
+      const found = await interleave(clients, rounds, async (client: Client) => {
         // Otherwise the replica would still be working on the writes of the previous client.
-        await both.incr('caught-up')
-        return withServerCpu(ioredis, () => callInLoop((key) => client.incr(key), inFlight, DURATION_MS))
+        await durable.del('queue')
+        return withServerCpu(ioredis, () => callInLoop((key) => COMMANDS[command](client, key), inFlight, DURATION_MS))
       })
       for (const name of Object.keys(LABELS) as (keyof typeof LABELS)[]) {
         const own = found[name]
         const [first, ratio] =
-          name === 'ioredis' ? [String(inFlight), ''] : ['', showRatio(ratioOf(own, found.ioredis))]
+          name === 'ioredis' ? [`${command}, ${inFlight}`, ''] : ['', showRatio(ratioOf(own, found.ioredis))]
         rows.push([first, LABELS[name], showRate(own), ratio, ...costCells(own)])
       }
-      const [alone, together] = [ratioOf(found.once, found.plain), ratioOf(found.both, found.ioredis)]
-      targets.push({ title: `'once' relative to the default, ${inFlight}`, ratio: alone, atLeast: goals.once })
-      if (goals.both)
-        targets.push({ title: `Both options relative to ioredis, ${inFlight}`, ratio: together, atLeast: goals.both })
+      const title = `durable: true relative to ioredis, ${command}, ${inFlight}`
+      if (atLeast) targets.push({ title, ratio: ratioOf(found.durable, found.ioredis), atLeast })
     }
   } finally {
     ioredis.disconnect()
   }
   return {
-    title: `exactly-once: INCR with one replica, ${rounds} rounds of ${DURATION_MS} ms`,
+    title: `exactly-once: writes with one replica, ${rounds} rounds of ${DURATION_MS} ms`,
     headings: ['In flight', 'Client', 'ops/s', 'Relative to ioredis', ...COST_HEADINGS],
     rows,
     targets,
