@@ -87,3 +87,9 @@ export const withoutBlocking = (call: Call): (Call & { readonly isPerKey: boolea
     isPerKey: /^b[lrz]pop(?:min|max)?$/.test(name),
   }
 }
+
+/** Whether every server rejects the timeout of a blocking command: it is negative, or no number at all. */
+export const hasInvalidTimeout = (call: Call): boolean => {
+  const place = timeoutAt(call)
+  return place !== undefined && /^-[1-9]|^\D*$/.test(String(call.args[place.index]))
+}

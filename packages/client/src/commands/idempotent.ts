@@ -30,6 +30,8 @@ export const IDEMPOTENT: Readonly<Record<string, Idempotence>> = {
   pexpireat: { why: 'as EXPIREAT', unless: EXPIRE_CONDITIONS },
   publish: { why: 'a duplicate is better than a lost message' },
   spublish: { why: 'as PUBLISH' },
+  config: { why: 'only reads', only: ['get'] },
+  client: { why: 'same connection state', only: ['setname', 'getname', 'id', 'info', 'list'] },
   script: {
     why: 'same script cache',
     only: ['load', 'exists', 'flush'],

@@ -1,4 +1,4 @@
-import { blocks } from '../commands/blocking.js'
+import { blocks, hasInvalidTimeout } from '../commands/blocking.js'
 import { type Keys, keysOf } from '../commands/keys.js'
 import { specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
@@ -130,9 +130,12 @@ export const isExec = (command: Sendable): boolean => specOf(command).name === '
 
 /** The kind that a command has outside a transaction. */
 export const kindOf = (command: Sendable, { commands: table, scripts }: MasterFacts): Exclude<Kind, 'member'> => {
-  const { occupiesConnection, mayBlock, publishes, isHarmless, runsScript } = specOf(command)
+  const { name, batching, occupiesConnection, mayBlock, publishes, isHarmless, runsScript } = specOf(command)
   if (runsScript && onlyReads(sourceOf(command, scripts), table)) return 'read'
-  const kind = table.kindOf(command.name, command.args[0])
+  // The server rejects these at once, so they change nothing.
+  if (batching === undefined && (mayBlock || !occupiesConnection) && table.fitsArity(command) === false) return 'read'
+  if (mayBlock && hasInvalidTimeout(command)) return 'read'
+  const kind = name === 'script' ? 'other' : table.kindOf(command.name, command.args[0])
   if (blocks(command)) return kind === 'write' ? 'blocking' : 'direct'
   if (occupiesConnection && !mayBlock) return 'direct'
   if (kind === 'write') return publishes ? 'message' : 'write'

@@ -460,7 +460,7 @@ export class Channel {
 
   #gather(first: Entry, isStored: boolean): Entry[] {
     const mayWait = this.#confirmed >= this.#barrier
-    return gather(first, (entry, index) => {
+    const joins = (entry: Entry, index: number): boolean => {
       const { kind, command, position } = entry
       if (entry.doubt) this.#resolve(entry)
       if (entry.hasReply || entry.doubt || entry.isSent || entry.needsNoMarker) return false
@@ -469,7 +469,8 @@ export class Channel {
         return false
       if (kind === 'read') return true
       return (kind === 'message' || (kind === 'write' && mayWait)) && !command.isSettled && !this.#wouldBeRead(entry)
-    })
+    }
+    return gather(first, joins, ({ command }) => (isStored ? this.#recorder.scriptOf(command) : undefined))
   }
 
   // Transactions of the application
@@ -744,6 +745,7 @@ export class Channel {
         else if (outcome.type === 'unscripted') entry.isUnscripted = !outcome.isMissing || isByHash(entry.command)
       }
     })
+    if (changesMarker(first)) this.#breakChain(true)
   }
 
   #notQueued(entry: Entry, reply: unknown): void {

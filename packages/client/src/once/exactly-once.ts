@@ -1,5 +1,8 @@
 import type { Socket } from 'node:net'
-import { nextTick, setImmediate } from '../base/clock.js'
+import { nextTick, setImmediate, timeOfDay } from '../base/clock.js'
+import { latestEntryIds } from '../commands/blocking.js'
+import { type CommandTable, changesData } from '../commands/command-table.js'
+import { isIdempotent } from '../commands/idempotent.js'
 import { specOf } from '../commands/spec.js'
 import { flushAtExit } from '../connection/flush-at-exit.js'
 import type { Delivery } from '../delivery/delivery.js'
@@ -22,6 +25,14 @@ import { OldConnections } from './wire.js'
 
 /** The doubt stays with a command while it passes through the queues of ioredis and the gate. */
 type Doubted = Sendable & { doubt?: Doubt | undefined }
+
+/** Whether a direct command can be sent again, even if it is the rest of a pipeline or belongs to its connection. */
+const isRepeatable = (command: Sendable, table: CommandTable): boolean => {
+  const { control, waitsForReplicas } = specOf(command)
+  if (control === 'reset' || waitsForReplicas || membershipOf(command) || isDisposable(command)) return false
+  if (command.isSettled || latestEntryIds(command).length > 0) return false
+  return !changesData(table, command) || isIdempotent(command.name, command.args, timeOfDay())
+}
 
 export interface ExactlyOnceParts extends Pick<ChannelParts, 'redis' | 'session' | 'connector' | 'clock'> {
   /** Delivery is made later, with this as its policy. */
@@ -159,6 +170,12 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       this.#marker.isContested ||= isSent && !entry.hasReply && !entry.isStored && !entry.isRepeatable
       if (isSent && !entry.hasReply && entry.unbatched) this.#oldConnections.lost()
       states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')
+    }
+    const { redis, connector, delivery } = this.#parts
+    for (const { command } of channel ? redis.queues.in('in-flight') : []) {
+      if (states.has(command) || !isRepeatable(command, connector.watch.facts.commands)) continue
+      states.set(command, 'tracked')
+      if (!command.isSettled) delivery().tally.count('resent', command)
     }
     return (command) => {
       const end = transactionOf(command)?.end

@@ -11,14 +11,14 @@ import { databaseOf } from '../session/session.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { Entry } from './backlog.js'
 import { alwaysSucceeds } from './doubt.js'
-import { BATCH, type Lua, MODES, MOST_STORED_BYTES, MOST_WORDS, RECALL, RECORDS } from './lua.js'
+import { BATCH, type Lua, MARKER_ARGS, MODES, MOST_STORED_BYTES, MOST_WORDS, RECALL, RECORDS } from './lua.js'
 import { EXEC, encode, encodeNumber, isError, isTemporary, type Marker, MULTI, type Outcome } from './marker.js'
 import { type AppScript, MOST_SCRIPTS, publishes, scriptOf, selects } from './scripts.js'
 import type { Wire } from './wire.js'
 
-/** One call of a script: a run of commands, or one script of the application. */
+/** One call of a script: a run of commands, or calls of one script of the application. */
 interface Part {
-  readonly entries: Entry[]
+  readonly entries: readonly Entry[]
   readonly script: AppScript | undefined
 }
 
@@ -29,10 +29,7 @@ export interface Recording {
   readonly transaction?: { readonly isWatched: boolean }
 }
 
-/** The number of arguments that every script takes for the marker. */
-const MARKER_ARGS = 6
-
-const [EVAL, EVALSHA, EMPTY, NO_KEYS] = ['eval', 'evalsha', '', '0'].map(encodeWord) as [string, string, string, string]
+const [EVAL, EVALSHA, NO_KEYS] = ['eval', 'evalsha', '0'].map(encodeWord) as [string, string, string]
 
 /** A script has failed while it was running, and not before that. */
 const RUNTIME_ERROR = / script: .*on @|^ERR Error running script/
@@ -52,15 +49,16 @@ const isWideType = (arg: unknown): boolean => /^[iu](?:5[3-9]|6\d)$/i.test(Strin
 const formOf = (command: Call): (Call & { readonly isPerKey?: boolean }) | undefined =>
   blocks(command) ? withoutBlocking(command) : command
 
-/** The encoded words of a command, without the line that counts them and without `skipped`, which comes next. */
-const wordsOf = ({ command, data }: Entry, skipped = ''): Data => {
-  const line = `${command.args.length + 1}`.length + 3
-  return typeof data === 'string' ? data.slice(line + skipped.length) : data.subarray(line + Buffer.byteLength(skipped))
+/** The encoded arguments of a command, without `skipped`, which is the encoded first one. */
+const argumentsOf = ({ command: { name, args }, data }: Entry, skipped = ''): Data => {
+  const start = `*${args.length + 1}\r\n$${name.length}\r\n`.length + name.length + 2
+  return typeof data === 'string'
+    ? data.slice(start + skipped.length)
+    : data.subarray(start + Buffer.byteLength(skipped))
 }
 
 /** The encoded arguments of EVAL or EVALSHA from the number of keys on. */
-const afterScript = (entry: Entry): Data =>
-  wordsOf(entry, encodeWord(entry.command.name) + encodeWord(String(entry.command.args[0])))
+const afterScript = (entry: Entry): Data => argumentsOf(entry, encodeWord(String(entry.command.args[0])))
 
 /**
  * Sends the writes of one connection through scripts that store their replies in the marker, and turns what those scripts
@@ -74,7 +72,6 @@ export class Recorder {
   readonly #marker: Marker
   readonly #wire: Wire
   readonly #key: string
-  readonly #ttl: string
   readonly #isStrict: boolean
   /** Whether a transaction that runs in a script fails as a whole if the user lacks a permission. */
   #mayRunTransactions: boolean
@@ -90,7 +87,6 @@ export class Recorder {
     this.#marker = marker
     this.#wire = wire
     this.#key = encodeWord(marker.key)
-    this.#ttl = `ttl=${marker.ttlMs}`
     this.#isStrict = (serverOf(redis.socket)?.abilities ?? abilitiesOf(undefined)).hasStrictScripts
     this.#mayRunTransactions = this.#isStrict
   }
@@ -195,59 +191,55 @@ export class Recorder {
 
   send({ entries, position, transaction }: Recording, done: (outcome: Outcome) => void): void {
     const [wire, marker] = [this.#wire, this.#marker]
-    const parts = this.#partsOf(entries)
-    const link = encodeNumber(marker.nextLink()) + encodeNumber(position)
+    const parts = transaction
+      ? this.#partsOf(entries)
+      : [{ entries, script: this.scriptOf((entries[0] as Entry).command) }]
+    const link = marker.nextLink()
+    const chain = `${this.#key}${encodeNumber(link)}${encodeNumber(link + 1)}${encodeNumber(position)}`
     // A missing script would leave a transaction half applied, or end the application's WATCH.
     const needsSources = parts.length > 1 || transaction?.isWatched === true
     const isFramed = needsSources || this.needsMulti(entries[0] as Entry)
     const loaded = needsSources ? new WeakSet<Lua>() : this.#loaded
-    const commands =
-      transaction && this.#isStrict ? parts.flatMap(({ entries, script }) => (script ? [] : entries)) : []
-    const checksFirst = parts.length > 1 && commands.length > 0
+    const checked = transaction && this.#isStrict ? parts.flatMap(({ entries, script }) => (script ? [] : entries)) : []
+    const checksFirst = parts.length > 1 && checked.length > 0
     const droppable = marker.takeDroppable()
-    const addMarker = (first: number, option: string): void =>
-      wire.add(
-        `${this.#key}${link}${encodeNumber(first)}${droppable ? encodeNumber(droppable) : EMPTY}${encodeWord(option)}`,
-      )
+    const common = `${droppable ? `drop=${droppable} ` : ''}${checked.length > 0 && !checksFirst ? 'acl ' : ''}`
 
-    for (const {
-      script,
-      entries: [entry],
-    } of parts)
-      if (script) this.#pin((entry as Entry).command, script)
+    for (const { script, entries } of parts) if (script) for (const { command } of entries) this.#pin(command, script)
     if (isFramed) wire.add(MULTI + encode('zadd', marker.key, 'xx', 'incr', 0, 'link'))
     if (checksFirst) {
-      this.#addCommands(commands, loaded)
-      addMarker(0, 'acl only')
+      this.#addCommands(checked, loaded)
+      wire.add(`${chain}${encodeNumber(0)}${encodeWord('acl only')}`)
     }
-    let first = position - entries.length + 1
-    for (const part of parts) {
-      const { script } = part
-      const { command } = part.entries[0] as Entry
+    let score = RECORDS + position - entries.length + 1
+    for (const { script, entries } of parts) {
+      const { command } = entries[0] as Entry
       // Any other script is refused only where it writes, and has had no effect by then.
-      let option = !isFramed && (!script || publishes(command, script)) ? `${this.#ttl} probe` : this.#ttl
-      if (script) this.#addScript(part.entries[0] as Entry, script, loaded)
-      else this.#addCommands(part.entries, loaded)
-      if (script && selects(command, script)) option += ` db=${databaseOf(command) ?? 0}`
-      addMarker(first, commands.length > 0 && !checksFirst ? `${option} acl` : option)
-      first += part.entries.length
+      const probes = !isFramed && (!script || entries.length > 1 || publishes(command, script))
+      let options = probes ? `${common}probe` : common
+      if (!script) this.#addCommands(entries, loaded)
+      else {
+        this.#addScript(entries, needsSources || script.isBroken ? script.compiling() : (script.wrapped as Lua), loaded)
+        if (entries.length > 1) options += ` calls=${entries.length}`
+        if (selects(command, script)) options += ` db=${databaseOf(command) ?? 0}`
+      }
+      wire.add(`${chain}${encodeNumber(score)}${encodeWord(options)}`)
+      score += entries.length
     }
     if (!isFramed) wire.request('', 1, (replies) => done(this.#read(parts, replies)))
-    else {
-      const calls = parts.length + Number(checksFirst)
-      wire.request(EXEC, calls + 3, (replies) => done(this.#readFramed(parts, replies)))
-    }
+    else wire.request(EXEC, parts.length + Number(checksFirst) + 3, (replies) => done(this.#readFramed(parts, replies)))
   }
 
-  #partsOf(entries: readonly Entry[]): Part[] {
+  #partsOf(members: readonly Entry[]): Part[] {
     const parts: Part[] = []
-    let run: Part | undefined
-    for (const entry of entries) {
+    let run: Entry[] | undefined
+    for (const entry of members) {
       const script = this.scriptOf(entry.command)
-      if (run && !script) run.entries.push(entry)
+      if (run && !script) run.push(entry)
       else {
-        parts.push({ entries: [entry], script })
-        run = script ? undefined : parts.at(-1)
+        const entries = [entry]
+        parts.push({ entries, script })
+        run = script ? undefined : entries
       }
     }
     return parts
@@ -267,25 +259,47 @@ export class Recorder {
     this.#wire.add(`*${words + 2 + MARKER_ARGS}\r\n${name}`)
   }
 
-  #addScript(entry: Entry, { wrapped }: AppScript, loaded: WeakSet<Lua>): void {
-    this.#addCall(wrapped as Lua, entry.command.args.length - 1, loaded)
-    this.#wire.add(afterScript(entry))
+  #addScript(entries: readonly Entry[], lua: Lua, loaded: WeakSet<Lua>): void {
+    const wire = this.#wire
+    const first = entries[0] as Entry
+    const { args } = first.command
+    this.#addCall(lua, 1 + entries.length * (args.length - 2), loaded)
+    if (entries.length === 1) wire.add(afterScript(first))
+    else {
+      const keys = Number(args[1])
+      wire.add(encodeNumber(entries.length * keys))
+      for (const { command } of entries) wire.addWords(command.args.slice(2, 2 + keys))
+      for (const { command } of entries) wire.addWords(command.args.slice(2 + keys))
+    }
   }
 
   #addCommands(entries: readonly Entry[], loaded: WeakSet<Lua>): void {
     const wire = this.#wire
-    const forms = entries.map(({ command }) => (specOf(command).mayBlock ? (formOf(command) as Call) : command))
-    let words = 0
-    const plan = forms.map((form, index) => {
-      words += form.args.length + 1
-      return form.args.length + 1 + this.#modeOf(form, entries[index] as Entry)
-    })
-    this.#addCall(BATCH, words + 2, loaded)
-    wire.add(NO_KEYS + encodeWord(`[${plan.join()}]`))
-    for (const [index, form] of forms.entries()) {
-      const entry = entries[index] as Entry
-      if (form === entry.command) wire.add(wordsOf(entry))
-      else wire.addWords([form.name, ...form.args])
+    const runs: Array<{ readonly form: Call; readonly mode: number; readonly entries: Entry[] }> = []
+    let run = runs[0]
+    let words = 2
+    for (const entry of entries) {
+      const { command } = entry
+      const form = specOf(command).mayBlock ? (formOf(command) as Call) : command
+      const mode = this.#modeOf(form, entry)
+      words += form.args.length
+      if (run?.form.name === form.name && run.form.args.length === form.args.length && run.mode === mode)
+        run.entries.push(entry)
+      else {
+        run = { form, mode, entries: [entry] }
+        runs.push(run)
+      }
+    }
+    this.#addCall(BATCH, words + runs.length, loaded)
+    wire.add(
+      NO_KEYS + encodeWord(`[${runs.map(({ mode, form, entries }) => [mode, form.args.length, entries.length])}]`),
+    )
+    for (const { form, entries } of runs) {
+      wire.add(encodeWord(form.name))
+      for (const entry of entries) {
+        if (specOf(entry.command).mayBlock) wire.addWords((formOf(entry.command) as Call).args)
+        else wire.add(argumentsOf(entry))
+      }
     }
   }
 
@@ -320,18 +334,27 @@ export class Recorder {
     if (!replies.some(hasRun)) {
       if (first === null) return { type: 'skipped' }
       if (isTemporary(first)) return { type: 'refused', error: first }
-      return { type: 'unscripted', isMissing: isMissingScript(first) }
+      const { script } = parts[0] as Part
+      if (!script || script.isBroken || !isError(first) || !first.message.startsWith('ERR Error compiling'))
+        return { type: 'unscripted', isMissing: isMissingScript(first) }
+      script.isBroken = true
+      return { type: 'skipped' }
     }
+    const update: unknown = Array.isArray(first) ? first.at(-1) : undefined
     // A server refuses no further write of a script that has written, so this script has had no effect.
-    if (Array.isArray(first) && isTemporary(first[0])) return { type: 'refused', error: first[0] }
+    if (isTemporary(update)) return { type: 'refused', error: update }
     const results: unknown[] = []
     for (const [index, { entries, script }] of parts.entries()) {
       const reply = replies[index]
-      if (script && isError(reply)) reply.message = reply.message.replace(script.wrapped?.sha ?? '', script.sha)
+      if (script && isError(reply)) reply.message = reply.message.replace(/\b[0-9a-f]{40}\b/, script.sha)
       for (let at = 0; at < entries.length; at++)
-        results.push(Array.isArray(reply) ? this.decode((entries[at] as Entry).command, reply[at + 1] ?? null) : reply)
+        results.push(Array.isArray(reply) ? this.decode((entries[at] as Entry).command, reply[at]) : reply)
     }
-    return { type: 'executed', results, isMarked: replies.some((reply) => Array.isArray(reply) && !isError(reply[0])) }
+    return {
+      type: 'executed',
+      results,
+      isMarked: replies.some((reply) => Array.isArray(reply) && !isError(reply.at(-1))),
+    }
   }
 
   /** Turns what a script has returned for a command into the server's own reply. */

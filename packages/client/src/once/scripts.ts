@@ -1,12 +1,18 @@
 import type { CommandTable } from '../commands/command-table.js'
 import { callsOf, mayPublish } from '../commands/scripts.js'
-import type { Call } from '../commands/spec.js'
+import { type Call, specOf } from '../commands/spec.js'
 import { type Lua, sha1, wrap } from './lua.js'
 
 /** What the source of one of the application's scripts shows. */
 export interface AppScript extends Lua {
   /** `undefined` if it cannot update a marker: it is not Lua, or has declared that it does not write. */
   readonly wrapped: Lua | undefined
+  /** The wrapper that also works if the source does not compile. */
+  readonly compiling: () => Lua
+  /** Whether a server has failed to compile `wrapped`. */
+  isBroken: boolean
+  /** Whether several calls can run as one without any client being able to tell. */
+  readonly isBatchable: boolean
   readonly calls: ReturnType<typeof callsOf>
   readonly declaresNoWrites: boolean
   readonly namesPublish: boolean
@@ -16,17 +22,26 @@ export interface AppScript extends Lua {
 /** A program can build a new script for each call, so every table of scripts starts over when it has this many. */
 export const MOST_SCRIPTS = 500
 
+/** A script with one of these can take long, read a clock, or leave a state behind for the next call. */
+const NOT_BATCHABLE = /^#!|\b(?:for|while|repeat|function|os|random|randomseed|rep|setresp|set_repl)\b/
+
 const scripts = new Map<string, AppScript>()
 
 const describe = (source: string): AppScript => {
   const sha = sha1(source)
   const declaresNoWrites = /^#!.*\bno-writes\b/.test(source)
   const isLua = !source.startsWith('#!') || /^#!lua\b.*\n/.test(source)
+  const calls = callsOf(source)
+  const isFast = (name: string): boolean => ['fast', 'timed'].includes(specOf({ name }).batching ?? '')
+  let compiling: Lua | undefined
   return {
     source,
     sha,
-    wrapped: isLua && !declaresNoWrites ? wrap(source, sha) : undefined,
-    calls: callsOf(source),
+    wrapped: isLua && !declaresNoWrites ? wrap(source, sha, false) : undefined,
+    compiling: () => (compiling ??= wrap(source, sha, true)),
+    isBroken: false,
+    isBatchable: calls.isComplete && calls.names.every(isFast) && !NOT_BATCHABLE.test(source),
+    calls,
     declaresNoWrites,
     namesPublish: mayPublish({ name: 'eval', args: [] }, source),
     namesSelect: /['"[]select['"\]]/i.test(source),

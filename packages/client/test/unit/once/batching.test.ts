@@ -13,7 +13,21 @@ const entriesOf = (program: string): Entry[] => {
   return [...backlog]
 }
 
+const SCRIPTS = {
+  counts: "return redis.call('incr', KEYS[1])",
+  times: "redis.call('time') return redis.call('incr', KEYS[1])",
+  loops: "for i = 1, ARGV[1] do redis.call('incr', KEYS[1]) end",
+  pushes: "return redis.call('rpush', KEYS[1], 1)",
+}
+
+const scriptIn = ({ command }: Entry) => (command.name === 'eval' ? scriptOf(SCRIPTS[command.args[0]]) : undefined)
+
 it.each([
+  ['eval counts 1 a, eval counts 1 b, eval counts 1 b c', 2],
+  ['eval counts 1 a, eval times 1 a', 1],
+  ['eval times 1 a, eval times 1 a', 1],
+  ['eval loops 1 a, eval loops 1 a', 1],
+  ['eval pushes 1 a, eval pushes 1 a', 1],
   ['incr a, expire a 1, get a, set b 1 EX 1, sadd c 1', 5],
   ['incr a, get a, get b', 1],
   ['incr a, rpush q x, rpush q y', 2],
@@ -21,10 +35,15 @@ it.each([
   ['del a, set a 1, set b 1 PX 1', 2],
   ['del s, xgroup CREATE s g 0 MKSTREAM', 1],
   ['incr a, time, incr a', 1],
-  ['incr a, eval return 0', 1],
+  ['incr a, eval counts 0', 1],
   ['json.set a . 1, incr a', 1],
 ])('%s begins with a batch of %i', (program, length) => {
-  expect(gather(entriesOf(program)[0] as Entry, () => true)).toHaveLength(length)
+  expect(gather(entriesOf(program)[0] as Entry, () => true, scriptIn)).toHaveLength(length)
+})
+
+it('the rest of a run of identical pushes is one batch', () => {
+  const entries = entriesOf('rpush q a, rpush q b, rpush q c, lpush q d')
+  expect(entries.slice(0, 2).map((entry) => gather(entry, () => true, scriptIn).length)).toEqual([1, 2])
 })
 
 it('a read of a batch can be repeated unless a later write has its key', () => {

@@ -166,6 +166,15 @@ describe('after a lost connection', () => {
     ])
   })
 
+  it('commands that change no data are sent again, also from the middle of a pipeline', async () => {
+    const redis = await stage.client()
+    expect(await stage.delayRequests(() => redis.watch('k'), 'watch')).toBe('OK')
+    await redis.unwatch()
+    expect(await stage.delayRequests(() => result(redis.blpop('list', -1)), 'blpop')).toBe('ERR')
+    const pipeline = () => piped(redis.pipeline().call('config', 'get', 'nothing').script('LOAD', INCREMENT))
+    expect(await stage.delayRequests(pipeline, 'config')).toEqual([[], expect.stringMatching(/^\w{40}$/)])
+  })
+
   it('a transaction of reads runs again', async () => {
     const redis = await stage.client()
     await redis.set('k', 'v')

@@ -48,6 +48,8 @@ const SCRIPTS = [
   "return redis.error_reply('NOREPLICAS Not enough good replicas to write.')",
   "redis.call('select', 9) return redis.call('incr', 'elsewhere')",
   'return 1 -- a comment',
+  'return x y',
+  'return ]] .. (',
 ]
 
 const callsIn = (text: string): string[][] => text.split(/\||\n */).map((line) => line.split(' '))
@@ -72,7 +74,9 @@ describe.each<Options>([
   ) => {
     const isOld = String(await stage.ask('INFO', 'server')).includes('redis_version:6.')
     const commands = callsIn(isOld ? COMMANDS.replace('expiretime a|', '') : `${COMMANDS}|${SINCE_7}`)
-    const calls = [...commands, ...SCRIPTS.map(writing)].filter(([name]) => name !== 'zmscore' || !options.replyMapping)
+    const calls = [...commands, ...SCRIPTS.flatMap((lua) => [writing(lua), writing(lua)])].filter(
+      ([name]) => name !== 'zmscore' || !options.replyMapping,
+    )
     const { host, port } = stage.cluster.master
     const reference = new IORedis({ host, port, ...(options as object) })
     const expected = await program(reference, (issue) => issue(), calls)
