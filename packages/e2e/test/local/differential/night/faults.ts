@@ -76,7 +76,7 @@ export const FAULTS: readonly Fault[] = [
     mode: 'faults',
     through: 'cut',
     needsNewestRedis: true,
-    found: /^ {2}at .*redis\.call\('time'\).*\n {2}client +'?1'?\n {2}ioredis +'?0/m,
+    found: /^ {2}at .*redis\.call\('time'\).*\n {2}client .*value: '?1.*\n {2}ioredis .*value: '?0/m,
     changes: [
       {
         file: 'once/batching.js',
