@@ -181,7 +181,7 @@ const SCRIPT_REPLY: Column<ScriptReply> = {
   pairs: 'xread xreadgroup',
   plain: `getrange bitcount bitpos hkeys hvals hstrlen httl hpttl lindex lpos lrange smembers srandmember sdiff sinter sunion
     sintercard zcount zlexcount zrangebylex zrevrangebylex zintercard geodist geohash xlen xrange xrevrange xpending pfcount
-    dump touch expiretime dbsize keys randomkey time ping echo flushall flushdb ${SCANS}`,
+    dump touch sort expiretime dbsize keys randomkey time ping echo flushall flushdb ${SCANS}`,
 }
 
 const SERVER_LOCAL = `${SCANS} clusterscan memory object pfcount touch bf.scandump cf.compact cf.scandump ft.config _ft.config

@@ -8,6 +8,7 @@ import type { TopologyConnector } from '../connection/connector.js'
 import type { Delivery } from '../delivery/delivery.js'
 import { heldTooMuch, promotionPending, withOutcome } from '../delivery/errors.js'
 import { mayHaveRun } from '../delivery/history.js'
+import { scriptMayHavePublished } from '../delivery/retry/published.js'
 import { refusalOf } from '../delivery/retry/refusal.js'
 import { notAcknowledging, notReached } from '../durable/errors.js'
 import type { Count, Round } from '../durable/replica-counter.js'
@@ -74,7 +75,9 @@ export interface ChannelParts {
   readonly marker: Marker
   readonly oldConnections: OldConnections
   /** `undefined` without the option `durable`. */
-  readonly durable: { round(timeoutMs: number): Round; readonly timeoutMs: number } | undefined
+  readonly durable:
+    | { round(timeoutMs: number, offset: number | undefined): Round; readonly timeoutMs: number }
+    | undefined
   /** The limit for a write that may have been executed, and for every write of a durable client. */
   readonly doubtMs: number
   /** The limit for the other writes. */
@@ -175,6 +178,8 @@ export class Channel {
   #barrier = 0
   /** The replies of the round that is waiting for the replicas; 0 if none is. */
   #owedToRound = 0
+  /** The replication offset that covers a ticket, so that a further round does not wait for other clients' writes. */
+  #covering: { readonly ticket: number; readonly offset: number | undefined } | undefined
   /** A WAIT that has failed at once is not repeated at once. */
   #noWaitBefore = Number.NEGATIVE_INFINITY
 
@@ -390,16 +395,15 @@ export class Channel {
       return true
     }
     if (this.#open && entry.kind !== 'member' && specOf(entry.command).name === 'discard') return this.#discard(entry)
+    if (this.#isGivenUp(entry)) {
+      entry.setReply(REJECTED)
+      return true
+    }
     if (this.#isDirect(entry)) {
       if (entry === this.backlog.first) this.#sendDirect()
       return false
     }
     if (entry.kind === 'member') return this.#stepTransaction(entry)
-    if (entry.command.isSettled && entry.kind !== 'read') {
-      // Its caller has given up, for example at `commandTimeout`.
-      entry.setReply(REJECTED)
-      return true
-    }
     if (entry.doubt) {
       // A read does not wait for a marker that cannot be reset, unless it could see a later write.
       if (entry.kind === 'read' && !this.#mayWrite && !precedesDoubtfulWrite(entry)) entry.doubt = undefined
@@ -409,6 +413,12 @@ export class Channel {
     if (entry.kind === 'read') this.#sendUnmarked(entry)
     else this.#stepWrite(entry)
     return entry.isSent
+  }
+
+  /** Whether an entry would change something although its caller has given up, for example at `commandTimeout`. */
+  #isGivenUp({ command, kind }: Entry): boolean {
+    if (!command.isSettled || kind === 'read' || membershipOf(command)) return false
+    return kind !== 'direct' || changesData(this.#parts.connector.watch.facts.commands, command)
   }
 
   #stepWrite(entry: Entry): void {
@@ -669,6 +679,7 @@ export class Channel {
     const { inFlight } = this.#parts.redis.queues
     const items: Item[] = []
     for (let entry = this.backlog.first; entry && this.#isDirect(entry); entry = this.backlog.first) {
+      if (this.#isGivenUp(entry)) break
       if (specOf(entry.command).name === 'quit') {
         if (items.length > 0) break
         this.#deleteMarker()
@@ -787,7 +798,7 @@ export class Channel {
     }
     const executed = (reply: unknown): void => {
       stopBlockingTimeout(command)
-      entry.setReply(reply, ++this.#ticket)
+      entry.setReply(reply, kind === 'message' ? 0 : ++this.#ticket)
       this.#ran(command)
     }
     let suspected: Error | undefined
@@ -805,16 +816,11 @@ export class Channel {
       if (suspected === undefined) return
       // A script can return the text of a refusal, so the server must have refused the marker too.
       if (isMarked) executed(suspected)
-      else if (this.#mayHavePublished(command, suspected)) this.#reject(entry, withOutcome(suspected, true))
+      else if (scriptMayHavePublished(command, suspected, this.#parts.connector.watch.facts.scripts))
+        this.#reject(entry, withOutcome(suspected, true))
       else refused(suspected)
     })
     if (changesMarker(entry)) this.#breakChain()
-  }
-
-  /** The server refuses a function that may write before it runs, and then names no place in its source. */
-  #mayHavePublished(command: Sendable, refusal: Error): boolean {
-    if (specOf(command).name === 'fcall') return refusal.message.includes(' script: ')
-    return publishes(command, this.#recorder.scriptOf(command))
   }
 
   #addTrailer(entry: Entry, done?: (isMarked: boolean) => void): void {
@@ -970,7 +976,7 @@ export class Channel {
     if (chain.type !== 'linked') return false
     const { command, kind } = entry
     const verdict = judge(entry, entry.doubt as Doubt, chain.progress, this.server)
-    const ticket = kind === 'read' ? 0 : chain.ticket
+    const ticket = kind === 'read' || kind === 'message' ? 0 : chain.ticket
     entry.doubt = undefined
     if (verdict.type === 'unknown') this.#reject(entry, undecided(command.name, verdict.because))
     else if (verdict.type === 'send') this.#parts.delivery.tally.count('resent', command)
@@ -1000,7 +1006,9 @@ export class Channel {
     const { clock, durable } = this.#parts
     const since = clock.now()
     if (!durable || since < this.#noWaitBefore) return
-    const [ticket, { commands, read }] = [this.#ticket, durable.round(Math.min(WAIT_SLICE_MS, durable.timeoutMs))]
+    const ticket = this.#ticket
+    const offset = this.#covering?.ticket === ticket ? this.#covering.offset : undefined
+    const { commands, read } = durable.round(Math.min(WAIT_SLICE_MS, durable.timeoutMs), offset)
     this.#owedToRound = commands.length
     this.#barrier = ticket
     this.wire.request(commands.map((words) => encode(...words)).join(''), commands.length, (replies) => {
@@ -1008,6 +1016,7 @@ export class Channel {
       this.#owedToRound = 0
       if (isError(reply) && obstacleOf(reply) === 'moved') return this.#refused(reply)
       if (isError(reply)) this.#noWaitBefore = since + WAIT_SLICE_MS
+      else this.#covering = { ticket, offset: reply.offset }
       const count = isError(reply)
         ? { required: this.#shortage?.required ?? 1, reached: 0, reason: reply.message }
         : reply

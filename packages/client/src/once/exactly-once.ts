@@ -128,7 +128,10 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       ...this.#parts,
       marker: this.#marker,
       oldConnections: this.#oldConnections,
-      durable: durable && { timeoutMs: durable.timeoutMs, round: (ms) => this.#replicas.round(durable.replicas, ms) },
+      durable: durable && {
+        timeoutMs: durable.timeoutMs,
+        round: (ms, offset) => this.#replicas.round(durable.replicas, ms, offset),
+      },
       delivery: delivery(),
       doubtMs: this.#doubtMs,
       waitMs: durable?.timeoutMs ?? connector.access.settings.failover.fenceTimeoutMs,

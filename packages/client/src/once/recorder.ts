@@ -10,6 +10,7 @@ import { sourceOf } from '../server/loaded-scripts.js'
 import { databaseOf } from '../session/session.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { Entry } from './backlog.js'
+import { joinHalves, withHalves } from './bitfield.js'
 import { alwaysSucceeds } from './doubt.js'
 import { BATCH, type Lua, MARKER_ARGS, MODES, MOST_STORED_BYTES, MOST_WORDS, RECALL, RECORDS } from './lua.js'
 import { EXEC, encode, encodeNumber, isError, isTemporary, type Marker, MULTI, type Outcome } from './marker.js'
@@ -42,12 +43,19 @@ export const isNotRunByScript = (reply: unknown): boolean => isError(reply) && N
 
 const isMissingScript = (reply: unknown): boolean => isError(reply) && reply.message.startsWith('NOSCRIPT')
 
-/** Lua numbers cannot hold every value of these BITFIELD types. */
-const isWideType = (arg: unknown): boolean => /^[iu](?:5[3-9]|6\d)$/i.test(String(arg))
+/** Inside a script, SORT puts the members of a set in order although BY says not to. With STORE it always does. */
+const mayBeUnsorted = ({ args }: Call): boolean => {
+  const words = args.slice(1).map((arg) => String(arg).toLowerCase())
+  return !words.includes('store') && words.some((word, at) => words[at - 1] === 'by' && !word.includes('*'))
+}
 
-/** The command that a script runs in place of this one. */
-const formOf = (command: Call): (Call & { readonly isPerKey?: boolean }) | undefined =>
-  blocks(command) ? withoutBlocking(command) : command
+/** The command that a script runs in place of this one; `undefined` if there is none. */
+const formOf = (command: Call): (Call & { readonly isPerKey?: boolean }) | undefined => {
+  const { name, mayBlock } = specOf(command)
+  if (mayBlock && blocks(command)) return withoutBlocking(command)
+  if (name === 'bitfield') return withHalves(command)
+  return name === 'sort' && mayBeUnsorted(command) ? undefined : command
+}
 
 /** The encoded arguments of a command, without `skipped`, which is the encoded first one. */
 const argumentsOf = ({ command: { name, args }, data }: Entry, skipped = ''): Data => {
@@ -159,16 +167,14 @@ export class Recorder {
   accepts(entry: Entry): boolean {
     const { command, data, isUnscripted } = entry
     if (!this.isEnabled || isUnscripted) return false
-    const { runsScript, mayBlock } = specOf(command)
-    if (runsScript) {
+    if (specOf(command).runsScript) {
       const keys = String(command.args[1])
       return this.scriptOf(command)?.wrapped !== undefined && /^\d+$/.test(keys) && +keys <= command.args.length - 2
     }
-    const form = mayBlock ? formOf(command) : command
+    const form = formOf(command)
     if (form === undefined || form.args.length >= MOST_WORDS) return false
-    const { scriptReply, name } = specOf(form)
+    const { scriptReply } = specOf(form)
     if (scriptReply === 'decimal') return !this.#decodesTypes
-    if (name === 'bitfield') return !form.args.some(isWideType)
     // Lua would copy a large value for a reply that is known anyway.
     return (
       scriptReply !== undefined &&
@@ -275,30 +281,26 @@ export class Recorder {
 
   #addCommands(entries: readonly Entry[], loaded: WeakSet<Lua>): void {
     const wire = this.#wire
-    const runs: Array<{ readonly form: Call; readonly mode: number; readonly entries: Entry[] }> = []
+    const runs: Array<{ readonly form: Call; readonly mode: number; readonly calls: Array<Entry | Call> }> = []
     let run = runs[0]
     let words = 2
     for (const entry of entries) {
-      const { command } = entry
-      const form = specOf(command).mayBlock ? (formOf(command) as Call) : command
+      const form = formOf(entry.command) as Call
       const mode = this.#modeOf(form, entry)
-      words += form.args.length
-      if (run?.form.name === form.name && run.form.args.length === form.args.length && run.mode === mode)
-        run.entries.push(entry)
-      else {
-        run = { form, mode, entries: [entry] }
+      if (run?.form.name !== form.name || run.form.args.length !== form.args.length || run.mode !== mode) {
+        run = { form, mode, calls: [] }
         runs.push(run)
       }
+      run.calls.push(form === entry.command ? entry : form)
+      words += form.args.length
     }
     this.#addCall(BATCH, words + runs.length, loaded)
-    wire.add(
-      NO_KEYS + encodeWord(`[${runs.map(({ mode, form, entries }) => [mode, form.args.length, entries.length])}]`),
-    )
-    for (const { form, entries } of runs) {
+    wire.add(NO_KEYS + encodeWord(`[${runs.map(({ mode, form, calls }) => [mode, form.args.length, calls.length])}]`))
+    for (const { form, calls } of runs) {
       wire.add(encodeWord(form.name))
-      for (const entry of entries) {
-        if (specOf(entry.command).mayBlock) wire.addWords((formOf(entry.command) as Call).args)
-        else wire.add(argumentsOf(entry))
+      for (const call of calls) {
+        if ('data' in call) wire.add(argumentsOf(call))
+        else wire.addWords(call.args)
       }
     }
   }
@@ -359,13 +361,15 @@ export class Recorder {
 
   /** Turns what a script has returned for a command into the server's own reply. */
   decode(command: Call, reply: unknown): unknown {
-    const { scriptReply } = specOf(command)
+    const { scriptReply, name } = specOf(command)
+    if (name === 'bitfield' && Array.isArray(reply))
+      return joinHalves(command, reply, (digits) => this.#integerOf(digits))
     if (scriptReply === 'counter' && Buffer.isBuffer(reply)) return this.#integerOf(String(reply))
     if ((scriptReply !== 'hash' && scriptReply !== 'pairs') || !Array.isArray(reply) || this.#redis.protocol !== 3)
       return reply
     const flat: unknown[] = scriptReply === 'pairs' ? reply.flat() : reply
     if (!this.#decodesTypes) return flat
-    return Object.fromEntries(flat.flatMap((name, index) => (index % 2 === 0 ? [[String(name), flat[index + 1]]] : [])))
+    return Object.fromEntries(flat.flatMap((key, index) => (index % 2 === 0 ? [[String(key), flat[index + 1]]] : [])))
   }
 
   /** Whether ioredis decodes maps as objects, and doubles as numbers. */

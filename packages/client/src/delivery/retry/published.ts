@@ -17,7 +17,8 @@ export const isPublishingScript = (command: Sendable, scripts: LoadedScripts): b
   return startsUnchecked(command, source) && mayPublish(command, source ?? '')
 }
 
-const scriptMayHavePublished = (command: Sendable, reply: unknown, scripts: LoadedScripts): boolean => {
+/** Whether one script may have published on a node that was refusing writes. */
+export const scriptMayHavePublished = (command: Sendable, reply: unknown, scripts: LoadedScripts): boolean => {
   if (reply instanceof Error && reply.message.startsWith('NOSCRIPT')) return false
   if (!(reply instanceof Error && refusalOf(reply))) return isPublishingScript(command, scripts)
   const source = sourceOf(command, scripts)

@@ -31,7 +31,9 @@ const COMMANDS = `set s abc|set s d NX|set s e GET|setnx s x|setex t 1000 v|pset
   geoadd g 13.361389 38.115556 a 15.087269 37.502669 b|geodist g a b|geohash g a|pfadd p a b|pfmerge p2 p|pfcount p2|xadd x 1-1 f v
   xadd x 2-1 f w|xadd y 1-1 f v|xgroup CREATE x g 0|xgroup CREATE y g 0|xreadgroup GROUP g c COUNT 1 STREAMS y x > >|xlen x|xrange x - +
   xreadgroup GROUP g c BLOCK 100 STREAMS x >|xread STREAMS y x 0 0|xpending x g|xclaim x g d 0 1-1|xautoclaim x g e 0 0|xdel x 1-1
-  xreadgroup GROUP g e STREAMS x 0|xack x g 1-1|xtrim x MAXLEN 0|xsetid x 9-9|publish channel text|echo text|ping`
+  xreadgroup GROUP g e STREAMS x 0|xack x g 1-1|xtrim x MAXLEN 0|xsetid x 9-9
+  bitfield wide SET i64 #1 -9007199254740993 INCRBY i64 #1 -2 GET u63 65 SET i64 #1 9223372036854775807 OVERFLOW FAIL INCRBY i64 64 1 GET u8 64
+  bitfield wide GET i64|sort set4 DESC|sort set4 BY nosort STORE sorted|publish channel text|echo text|ping`
 
 const SINCE_7 = 'lmpop 1 l2 LEFT|blmpop 1 1 l LEFT|zmpop 1 z3 MIN COUNT 2|bzmpop 1 1 z3 MAX|sintercard 1 set4'
 

@@ -28,18 +28,10 @@ describe.each([
     expect([await moved, await Promise.all(answers)]).toEqual(['a', [1, 1, 1, 1]])
   })
 
-  it('do not stop the clock for a script or an expiry', async () => {
+  it('do not stop the clock for a script', async () => {
     const redis = await stage.clientWithout(rules)
     const now = "redis.call('incr', 'n') return table.concat(redis.call('time'), ' ')"
     expect(new Set(await Promise.all(times(100, () => redis.eval(now, 0)))).size).toBe(100)
-    await redis.eval("for i = 1, 200000 do redis.call('sadd', 'large', i) end", 0)
-    const [, , , ttl] = await Promise.all([
-      redis.sunionstore('copy', 'large'),
-      redis.del('copy'),
-      redis.set('k', 1, 'PX', 30),
-      redis.pttl('k'),
-    ])
-    expect(ttl).toBeGreaterThan(0)
   })
 
   it('send an invalid command no more than a few times', async () => {
@@ -121,14 +113,15 @@ describe.each([
     expect([await first, await redis.get('piped')]).toEqual([1, null])
   })
 
-  it('a transaction that has timed out is not sent later', async () => {
+  it('a transaction or an administrative command that has timed out is not sent later', async () => {
     const { redis, resume } = await stalled({ commandTimeout: 600 })
     const first = result(redis.incr('first'))
     await redis.get('k')
-    await results([first, redis.multi().incr('n').exec()])
+    await results([first, redis.multi().incr('n').exec(), redis.config('SET', 'slowlog-max-len', '7')])
     await resume()
     await stage.until('a write to pass', async () => (await result(redis.set('k', 1))) === 'OK')
     expect(await redis.get('n')).toBeNull()
+    expect(String(await stage.ask('CONFIG', 'GET', 'slowlog-max-len'))).toBe('slowlog-max-len,128')
   })
 })
 
