@@ -139,10 +139,11 @@ export class WriteRecord implements Subscriber, Past {
     this.onSample(sample)
   }
 
-  #reachedIn(sample: Sample): number | undefined {
+  #reachedIn(sample: Sample | TimedSample): number | undefined {
     const { history, offset } = this.master.replication
     const reached = reachedIn(history, sample)
-    return reached !== undefined && reached >= offset ? reached : undefined
+    if (reached === undefined || reached < offset) return undefined
+    return 'dataOffset' in sample ? Math.min(reached, sample.dataOffset) : reached
   }
 
   #begin(first: number, by: number, after: number, position: number | undefined): Span {

@@ -11,23 +11,21 @@ import { authCommand, SideConnection } from '../server/side-connection.js'
 import { parseSample, type Sample } from './sample.js'
 import { FLUSH_MS, SampleLog, type TimedSample } from './sample-log.js'
 
-const REPLICATION = encodeCommand(['INFO', 'replication'])
-const PERSISTENCE = encodeCommand(['INFO', 'persistence'])
+/** Before Redis 7.0, INFO takes only one section per call. */
+const QUESTIONS = ['persistence', 'replication'].map((section) => encodeCommand(['INFO', section]))
 const MAX_REPLY_BYTES = 1024 * 1024
 /** The time between two samples of one master. */
 const INTERVAL_MS = 30
 /** The average time between two samples of a process that writes to many masters. */
 const SHARED_INTERVAL_MS = 12
-/** The time between two looks at the size of the append-only file. */
-const PERSISTENCE_MS = 1000
 /** These samples after the last write show that the master, and then its replicas, have had the time to store it. */
 const FOLLOW_UPS = 3
 /** A server rounds the end of a WAIT to milliseconds, so it can come this much early. */
 const ROUNDING_MS = 2
 /** No master has this many replicas, so WAIT lasts until its timeout. */
 const UNREACHABLE_REPLICAS = '1000000'
-/** The next sample is requested when the previous one is due, which is before it has arrived. */
-const MAX_PENDING = 2
+/** The next sample is requested when the previous one is due, which can be before it has been read. */
+const MAX_PENDING = 3
 /** An attempt fails after this many intervals. Counting them ignores the time in which the event loop is blocked. */
 const MAX_TICKS = 150
 const RETRY_MS = 500
@@ -49,7 +47,7 @@ export interface Subscriber {
   seal(): void
 }
 
-/** A sample that is on its way. Its commands are WAIT if it is deferred, at times INFO persistence, and INFO replication. */
+/** A sample that is on its way. Its commands begin with WAIT if it is deferred. */
 interface Request {
   readonly sentAt: number
   readonly due: number
@@ -106,9 +104,6 @@ export class Sampler {
   #nextAt = -Infinity
   #followUps = 0
   #canDefer = true
-  #aofBytes: number | undefined
-  /** When INFO persistence is sent next, to a server with an append-only file. */
-  #persistenceAt = -Infinity
 
   private constructor(runId: string, settings: ClientSettings) {
     this.#runId = runId
@@ -179,25 +174,14 @@ export class Sampler {
     SideConnection.open(nodeEndpoint(address, settings), signal, async (connection) => {
       this.#connection = connection
       const socket = connection.socket.unref()
-      const { replies } = await connection.send(
-        [
-          ['INFO', 'server'],
-          ['INFO', 'persistence'],
-        ],
-        signal,
-      )
+      const { replies } = await connection.send([['INFO', 'server']], signal)
       signal.throwIfAborted()
       if (parseInfo(replies[0]).run_id !== this.#runId) throw new Error('a different server now has this address')
-      this.#readPersistence(replies[1])
       readReplies(socket, (reply) => this.#received(reply))
       socket.on('close', fail).resume()
       this.#isReady = true
       this.#ask(0)
     }).catch(fail)
-  }
-
-  #readPersistence(reply: unknown): void {
-    this.#aofBytes = persistenceIn(parseInfo(reply))?.aofBytes
   }
 
   #received(reply: unknown): void {
@@ -211,8 +195,7 @@ export class Sampler {
     this.#pending.shift()
     this.#ticks = 0
     this.#failures = 0
-    const { sentAt, commands, replies, served } = request
-    if (commands.includes(PERSISTENCE)) this.#readPersistence(replies.at(-2))
+    const { sentAt, replies, served } = request
     const readAt = this.#settings.clock.now()
     // The user may lack the permission for WAIT, and a replica refuses it.
     const isEarly = request.due > sentAt && (replies[0] instanceof Error || readAt < request.due)
@@ -220,8 +203,8 @@ export class Sampler {
       this.#canDefer &&= !(replies[0] instanceof Error)
       for (const subscriber of served) this.#waiting.add(subscriber)
     }
-    const timed = { ...sample, due: isEarly ? sentAt : request.due, readAt, aofBytes: this.#aofBytes }
-    this.log.add(timed)
+    const due = isEarly ? sentAt : request.due
+    const timed = this.log.add({ ...sample, due, readAt }, persistenceIn(parseInfo(replies.at(-2))))
     for (const subscriber of this.#subscribers) subscriber.sampled(timed)
   }
 
@@ -273,12 +256,8 @@ export class Sampler {
   #ask(waitMs: number): void {
     const sentAt = this.#settings.clock.now()
     const due = waitMs > 0 ? sentAt + waitMs - ROUNDING_MS : sentAt
-    const commands = waitMs > 0 ? [encodeCommand(['WAIT', UNREACHABLE_REPLICAS, String(waitMs)])] : []
-    if (this.#aofBytes !== undefined && sentAt >= this.#persistenceAt) {
-      commands.push(PERSISTENCE)
-      this.#persistenceAt = sentAt + PERSISTENCE_MS
-    }
-    commands.push(REPLICATION)
+    const commands =
+      waitMs > 0 ? [encodeCommand(['WAIT', UNREACHABLE_REPLICAS, String(waitMs)]), ...QUESTIONS] : QUESTIONS
     const served = this.#waiting
     this.#waiting = new Set()
     this.#pending.push({ sentAt, due, commands, replies: [], served })

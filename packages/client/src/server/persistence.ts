@@ -6,18 +6,27 @@ export interface Persistence {
   readonly aofBytes: number | undefined
   /** Whether it started with data, or has received a copy with data since; `undefined` if its answer does not show that. */
   readonly hasLoadedKeys: boolean | undefined
+  /** Two equal values show that the server's data has not changed in between. */
+  readonly version?: string | undefined
+}
+
+const hasLoadedKeysIn = (info: Fields, aofBytes: number | undefined): boolean | undefined => {
+  const baseBytes = numberIn(info, 'aof_base_size')
+  const keys = numberIn(info, 'rdb_last_load_keys_loaded')
+  // Redis 6.2 counts no keys, and its base is the whole file that it has loaded.
+  if (keys === undefined) return aofBytes === undefined ? undefined : baseBytes !== 0
+  if (keys > 0) return true
+  // Later servers count only the keys of the base, and what follows it can have been written before or after the start.
+  const isEmpty = aofBytes === undefined || (aofBytes === baseBytes && info.aof_rewrites === '0')
+  return isEmpty ? false : undefined
 }
 
 /** `undefined` while the server is loading, because its sizes are then still 0. */
 export const persistenceIn = (info: Fields): Persistence | undefined => {
   if (info.loading !== '0') return undefined
   const aofBytes = info.aof_enabled === '1' ? numberIn(info, 'aof_current_size') : undefined
-  const baseBytes = numberIn(info, 'aof_base_size')
-  const keys = numberIn(info, 'rdb_last_load_keys_loaded')
-  // Redis 6.2 counts no keys, and its base is the whole file that it has loaded.
-  if (keys === undefined) return { aofBytes, hasLoadedKeys: aofBytes === undefined ? undefined : baseBytes !== 0 }
-  if (keys > 0) return { aofBytes, hasLoadedKeys: true }
-  // Later servers count only the keys of the base, and what follows it can have been written before or after the start.
-  const isEmpty = aofBytes === undefined || (aofBytes === baseBytes && info.aof_rewrites === '0')
-  return { aofBytes, hasLoadedKeys: isEmpty ? false : undefined }
+  // A snapshot resets the count of changes, and Redis 6.2 shows no difference between two snapshots of one second.
+  const changes = numberIn(info, 'rdb_changes_since_last_save')
+  const version = changes ? `${changes} ${info.rdb_last_save_time} ${info.rdb_saves}` : undefined
+  return { aofBytes, hasLoadedKeys: hasLoadedKeysIn(info, aofBytes), version }
 }

@@ -82,10 +82,21 @@ it('replicas have stored an offset only if they have acknowledged more two secon
   const storedAfter = (second: number, replicated: number) => {
     const { replication } = master(1, 'a')
     const at = 1000 * second
-    log.add({ ...replication, offset: 100 * second, replicated, replicas: 2, due: at, readAt: at, aofBytes: 0 })
+    log.add({ ...replication, offset: 100 * second, replicated, replicas: 2, due: at, readAt: at }, undefined)
     return log.stored?.offset
   }
   // The replicas fall silent after the fourth second, and the master still lists them.
   const stored = [100, 200, 300, 400, 400, 400, 400].map((replicated, index) => storedAfter(index + 1, replicated))
   expect(stored).toEqual([undefined, undefined, undefined, 100, 100, 100, 100])
+})
+
+it('a sample without changes since the one before has the data of that one', () => {
+  const log = new SampleLog()
+  const dataOffsets = ['5 1', '5 1', '6 1', '6 2', '0 3', '0 3'].map((state, offset) => {
+    const [changes = '', savedAt = ''] = state.split(' ')
+    const info = { loading: '0', rdb_changes_since_last_save: changes, rdb_last_save_time: savedAt }
+    const sample = { ...master(1, 'a').replication, offset, replicated: -1, replicas: 0, due: 0, readAt: 0 }
+    return log.add(sample, persistenceIn(info)).dataOffset
+  })
+  expect(dataOffsets).toEqual([0, 0, 2, 3, 4, 5])
 })
