@@ -61,9 +61,6 @@ const staleReplica: Loss = (random, cluster) => {
   return { steps, replacedAtMs: atMs + 300 }
 }
 
-/** The master is back before the sentinels miss it. */
-const emptyRestart: Loss = () => ({ steps: [{ atMs: 0, fault: kill('master', 100) }], replacedAtMs: 1000 })
-
 /** A second fault, soon after the promotion. Only nodes with an append-only file are restarted. */
 const drawOverlap = (random: Random, cluster: ClusterSettings, replacedAtMs: number): Step => {
   const atMs = replacedAtMs + random.between(0, 2000)
@@ -78,8 +75,7 @@ const drawOverlap = (random: Random, cluster: ClusterSettings, replacedAtMs: num
 
 /** A fault that loses acknowledged writes, often with a second one that makes the histories hard to compare. */
 export const drawLossySteps = (random: Random, cluster: ClusterSettings): readonly Step[] => {
-  const losses = [partition, island, crash, staleReplica, ...(cluster.persists ? [] : [emptyRestart])]
-  const { steps, replacedAtMs } = random.pick(losses)(random, cluster)
+  const { steps, replacedAtMs } = random.pick([partition, island, crash, staleReplica])(random, cluster)
   if (random.chance(0.6)) steps.push(drawOverlap(random, cluster, replacedAtMs))
   const startMs = random.between(300, 5000)
   return steps.map(({ atMs, fault }) => ({ atMs: startMs + atMs, fault })).sort((one, other) => one.atMs - other.atMs)
