@@ -31,6 +31,9 @@ export interface Caught {
 
 type Inflict = (scene: Scene, caught: Caught) => Promise<void>
 
+/** Unless the master is meant to fail, a long down-after keeps a busy machine from causing a failover of its own. */
+export const CALM_DOWN_AFTER_MS = 20_000
+
 const DURING: readonly Moment[] = ['requested', 'stopping', 'promoted', 'released']
 
 /** How long a request is delayed: several times as long as a client takes to reconnect. */
@@ -94,6 +97,14 @@ const fade = async (scene: Scene, caught: Caught): Promise<() => void> => {
   }
 }
 
+/** Sets `down-after` for each sentinel. */
+const setDownAfter = ({ cluster }: Scene, msOf: (index: number) => number): Promise<unknown> =>
+  Promise.all(
+    cluster.sentinels.map((sentinel, index) =>
+      cluster.command(sentinel, 'SENTINEL', 'SET', cluster.masterName, 'down-after-milliseconds', msOf(index)),
+    ),
+  )
+
 /** A fault of the master, which `strike` begins. The function that it returns ends it after the sentinels' `event`. */
 const outage =
   (
@@ -104,9 +115,12 @@ const outage =
     const { cluster, signal } = scene
     const [{ master }, since] = [cluster, performance.now()]
     const end = await strike(scene, master, await fade(scene, caught))
+    // Sentinels that notice a fault together split their votes.
+    await setDownAfter(scene, (index) => 1200 + 400 * index)
     await cluster.events.waitFor(published(event), { since, timeoutMs: 60_000, signal })
     await end()
     await cluster.heal()
+    await setDownAfter(scene, () => CALM_DOWN_AFTER_MS)
   }
 
 const kill = outage(async ({ cluster, place }, master, flow) => {
@@ -203,7 +217,11 @@ interface Fault {
 export const FAULTS: Readonly<Record<FaultKind, Fault>> = {
   kill: { title: 'a kill of the master', inflict: kill, proof: 'unanswered' },
   freeze: { title: 'a freeze of the master', inflict: freezeUntil(), proof: 'unanswered' },
-  stall: { title: 'a freeze that ends as the failover begins', inflict: freezeUntil('+odown'), proof: 'unanswered' },
+  stall: {
+    title: 'a freeze that ends as the failover begins',
+    inflict: freezeUntil('+try-failover'),
+    proof: 'unanswered',
+  },
   partition: { title: 'a partition of the master', inflict: partition('majority'), proof: 'unanswered' },
   minority: { title: 'a partition of the master and its clients', inflict: partition('minority'), proof: 'unanswered' },
   split: { title: 'a partition between the servers', inflict: partition('both'), proof: 'unanswered' },

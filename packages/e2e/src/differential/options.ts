@@ -7,7 +7,7 @@ import { MODES, type Mode } from './draw.js'
 interface Values {
   readonly seeds?: string
   readonly mode: Mode
-  readonly jobs: string
+  readonly jobs?: string
   readonly shrinkSeconds: string
   readonly shrink: boolean
 }
@@ -24,7 +24,7 @@ const COMMAND_LINE = commandLine<Values>('npm run differential --', (command) =>
         .choices(MODES)
         .default('default'),
     )
-    .option('--jobs <n>', 'number of programs that run through the same failover or fault', '20')
+    .option('--jobs <n>', 'number of programs that run through the same failover (default: 20) or fault (10)')
     .option('--shrink-seconds <n>', 'how long to shrink each of the first three failures', '60')
     .addOption(new Option('--shrink').default(true).hideHelp())
     .option('--no-shrink', 'print only the first difference of each failure'),
@@ -49,7 +49,7 @@ export const readOptions = (args: readonly string[]): DifferentialOptions | unde
   return {
     seeds: [...new Set((values.seeds ?? `${first}-${first + 59}`).split(',').flatMap(readRange))],
     mode: values.mode,
-    jobs: wholeNumber('jobs', values.jobs),
+    jobs: wholeNumber('jobs', values.jobs ?? (values.mode === 'faults' ? '10' : '20')),
     shrinkSeconds: values.shrink ? wholeNumber('shrink-seconds', values.shrinkSeconds) : 0,
   }
 }

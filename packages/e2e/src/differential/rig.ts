@@ -12,7 +12,7 @@ import { FOREIGN_SCRIPT } from './calls.js'
 import { type Difference, firstDifference, type Result } from './compare.js'
 import { prepareData, readData } from './data.js'
 import { compile, type Draw, type Mode } from './draw.js'
-import { type Caught, inflict } from './faults.js'
+import { CALM_DOWN_AFTER_MS, type Caught, inflict } from './faults.js'
 import { type FaultKind, isFault, type Kind, type Moment, Progress, type SwitchKind } from './moments.js'
 import type { OperatorMessage } from './operator.js'
 import { play } from './play.js'
@@ -106,9 +106,11 @@ export class Rig implements AsyncDisposable {
   }
 
   static async start(mode: Mode, signal: AbortSignal): Promise<Rig> {
-    // Where no server fails, a long down-after only keeps a busy machine from causing a failover of its own.
-    const settings = { downAfterMs: 20_000, config: { 'repl-backlog-size': '32mb', databases: String(DATABASE_COUNT) } }
-    const failing = { network: 'proxied', downAfterMs: 2000, failoverTimeoutMs: 3000 } as const
+    const settings = {
+      downAfterMs: CALM_DOWN_AFTER_MS,
+      config: { 'repl-backlog-size': '32mb', databases: String(DATABASE_COUNT) },
+    }
+    const failing = { network: 'proxied', failoverTimeoutMs: 3000 } as const
     const reference = await startLocal({ ...settings, replicas: 0, sentinels: 1 })
     try {
       const info = String(await reference.command(reference.master, 'INFO', 'server'))

@@ -105,8 +105,10 @@ export abstract class Side {
     const redis = name === 'redis' ? this.create() : this.duplicate(opening)
     redis.on('close', () => this.closes++)
     redis.on('error', (error: NodeJS.ErrnoException) => {
-      if (!(this.site.isFaulty && CONNECTION_FAILURES.includes(error.code ?? '')))
-        this.errors.push(`${name}: ${error.message}`)
+      // A `commandTimeout` also applies to the handshake of a new connection.
+      const isHasty = opening.commandTimeout !== undefined && error.message === 'Command timed out'
+      const isFailure = this.site.isFaulty && (isHasty || CONNECTION_FAILURES.includes(error.code ?? ''))
+      if (!isFailure) this.errors.push(`${name}: ${error.message}`)
     })
     redis.on('message', (_: string, message: string) => this.messages.push(message))
     redis.on('pmessage', (_: string, __: string, message: string) => this.messages.push(message))
@@ -135,7 +137,7 @@ export abstract class Side {
     const line = new RegExp(` name=${connectionName} .* flags=\\w*b.* cmd=(b|xread)`)
     const isBlocked = async (): Promise<true | undefined> =>
       line.test(String(await cluster.command(cluster.master, 'CLIENT', 'LIST'))) || undefined
-    await until(isBlocked, { timeoutMs: PATIENCE_MS, everyMs: 5, what: 'the consumer to block' })
+    await until(isBlocked, { timeoutMs: PATIENCE_MS, everyMs: 20, what: 'the consumer to block' })
   }
 
   /** Waits for a reply to PING, which a connection with a `commandTimeout` may have to ask for again. */
@@ -274,7 +276,7 @@ export class Subject extends Side {
   async reconnected(): Promise<void> {
     const isDone = (): true | undefined =>
       this.#clients.every(({ status }) => status === 'ready' || status === 'wait' || status === 'end') || undefined
-    await until(isDone, { timeoutMs: PATIENCE_MS, everyMs: 2, what: 'the clients to reconnect' }).catch(() => {})
+    await until(isDone, { timeoutMs: PATIENCE_MS, everyMs: 5, what: 'the clients to reconnect' }).catch(() => {})
   }
 
   /** Waits until the subscriber, if there is one, has its subscriptions back. */

@@ -30,7 +30,7 @@ test.for(FAULTS)('the differential test finds that $name', { timeout: 15 * 60_00
         '--seeds',
         seeds,
         '--jobs',
-        String(fault.jobs ?? 20),
+        String(fault.jobs ?? (fault.through ? 10 : 20)),
         '--mode',
         fault.mode ?? 'default',
         '--no-shrink',
