@@ -103,7 +103,10 @@ export const wake: fc.Arbitrary<Action> = action(
       const name = program.unique(who === 'bystander' ? 'bystander' : 'consumer')
       const connectionName = program.namespace + name
       program.open(name, { db: program.db, connectionName, isBystander: who === 'bystander' })
-      const step = { text: name + showCall(wait), run: (side) => invoke(side.connection(name), wait) } satisfies Step
+      const step: Step = {
+        text: name + showCall(wait),
+        run: (side) => (invoke(side.connection(name), wait) as Promise<unknown>).finally(() => side.release(name)),
+      }
       program.add(mayLoseReply(program, step, wait.method === 'xread' ? undefined : 'executed'))
       if (who === undefined) continue
       program.add({ text: `await ${name} is blocked`, awaits: 'itself', run: (side) => side.blocked(connectionName) })

@@ -46,7 +46,19 @@ const FAILOVER_EVENTS: Readonly<Record<string, Moment>> = {
 /** The marker of a client with `resend: 'once'`, in any database, with or without the key prefix. */
 const MARKER = /^db\d+ (app:)?switchmaster:once:/
 
+/**
+ * The proxy shares the clients' event loop, and accepts one connection per turn. On a busy machine, clients that gave up
+ * after the default second would dial faster than it accepts.
+ */
+const PATIENT_TIMING = { roleTimeoutMs: 10_000, discoveryTimeoutMs: 30_000 }
+
 const patience = (): Promise<void> => sleep(PATIENCE_MS, undefined, { ref: false })
+
+/** Resolves once the clients have not worked off any command for as long as {@link patience} lasts. */
+const standstill = async (subjects: readonly Subject[]): Promise<void> => {
+  const backlog = (): number => subjects.reduce((sum, { inFlight }) => sum + inFlight, 0)
+  for (let before = Number.POSITIVE_INFINITY; backlog() < before; await patience()) before = backlog()
+}
 
 const withConnection = async <T>({ host, port }: ClusterNode, use: (redis: Redis) => Promise<T>): Promise<T> => {
   const redis = new Redis({ host, port, protocol: 2, retryStrategy: null })
@@ -130,6 +142,7 @@ export class Rig implements AsyncDisposable {
   async run(kind: Kind, draws: readonly Draw[]): Promise<Round> {
     const cluster = this.#cluster
     const [place, aside] = isFault(kind) ? [await cluster.place('clients'), await cluster.place('bystanders')] : []
+    const address = isFault(kind) ? { ...this.#address, timing: PATIENT_TIMING } : this.#address
     const [progress, calm] = [new Progress(), new Progress()]
     const runs = draws.map((drawn) => {
       const program = this.compile(drawn)
@@ -137,7 +150,7 @@ export class Rig implements AsyncDisposable {
         program.options,
         program.namespace,
         { cluster, progress, aside, isFaulty: isFault(kind) },
-        this.#address,
+        address,
       )
       const reference = new Reference(program.options, program.namespace, { cluster: this.#reference, progress: calm })
       return { drawn, program, subject, reference }
@@ -146,7 +159,7 @@ export class Rig implements AsyncDisposable {
     const programs = runs.map(({ program }) => program)
     await this.#prepare(programs)
     try {
-      const deadline = progress.until('healthy').then(patience)
+      const deadline = progress.until('healthy').then(() => standstill(subjects))
       const playAll = () => Promise.all(runs.map(({ program, subject }) => play(program, subject, deadline)))
       const playing = place ? place.run(playAll) : playAll()
       await reachStart(kind, cluster, subjects)

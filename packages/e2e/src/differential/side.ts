@@ -81,6 +81,7 @@ export abstract class Side {
   protected readonly site: Site
   protected closes = 0
   readonly #namespace: string
+  readonly #released = new Set<string>()
 
   constructor(options: ProgramOptions, namespace: string, site: Site) {
     this.options = options
@@ -103,7 +104,9 @@ export abstract class Side {
     const known = this.connections.get(name)
     if (known) return known
     const redis = name === 'redis' ? this.create() : this.duplicate(opening)
-    redis.on('close', () => this.closes++)
+    redis.on('close', () => {
+      if (!this.#released.has(name)) this.closes++
+    })
     redis.on('error', (error: NodeJS.ErrnoException) => {
       // A `commandTimeout` also applies to the handshake of a new connection.
       const isHasty = opening.commandTimeout !== undefined && error.message === 'Command timed out'
@@ -124,6 +127,12 @@ export abstract class Side {
     const redis = this.connection(name, opening)
     if (this.options.enableOfflineQueue) return
     await (this.options.lazyConnect ? redis.connect() : once(redis, 'ready'))
+  }
+
+  /** Ends a connection that has done its work, so that it does not have to come back after every cut. */
+  release(name: string): void {
+    this.#released.add(name)
+    this.connection(name).disconnect()
   }
 
   until(moment: Moment): Promise<void> {
