@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { explore } from './explore.js'
 
-// These cover all six classes; `npm run e2e -- explore` plays new ones.
-const SEEDS = '25,29,32,35,20406,20445,20470,20491,20533,20572,20573,20594,10000013'
+// These cover all seven classes; `npm run e2e -- explore` plays new ones.
+const SEEDS = '25,29,32,35,20406,20445,20470,20491,20533,20572,20573,20594,10000013,20200081'
 
 test('random schedules of faults: every loss is reported and within its window', { timeout: 360_000 }, async () => {
-  expect(await explore('--seeds', SEEDS, '--jobs', '2')).toContain('13 of 13 schedules passed')
+  expect(await explore('--seeds', SEEDS, '--jobs', '2')).toContain('14 of 14 schedules passed')
 })

@@ -70,9 +70,13 @@ export const overstated = (played: Played): readonly string[] => {
   })
 }
 
+/** A command that waits for data cannot run in one step with the marker's update, so the marker does not decide on it. */
+const BLOCKING = [...POPS, 'xreadgroup']
+
 /** A client with a marker reports the exact number. The reports of earlier versions have no reason, and did not. */
 export const inexact = (played: Played): readonly string[] =>
   lossReportsIn(played)
     .filter(({ reason }) => played.run.client.resend === 'once' && reason !== undefined)
+    .filter(({ commands }) => !commands.some(({ name }) => BLOCKING.includes(name)))
     .filter(({ atLeast, atMost, commands }) => atLeast !== atMost || commands.some(({ certain }) => !certain))
     .map(({ atLeast, atMost, reason }) => `a client with a marker reported ${atLeast} to ${atMost} writes (${reason})`)

@@ -139,6 +139,7 @@ it.each([
   [{ reason: 'marker', commands: [{ ...REPORT.commands[0], certain: false }] }, ['inexact']],
   [{ reason: 'marker', unreplicated: 2 }, ['overstated']],
   [{ atLeast: 0 }, []],
+  [{ reason: 'restart', atMost: 2, commands: [...REPORT.commands, { name: 'blpop', args: [], certain: false }] }, []],
 ])('a client with a marker reports the exact number, unless an earlier version recorded it: %j', (more, broken) => {
   const own = { calls: [call(1, 'incr', 850, acknowledged(860, OLD, 1))], reports: [...ending, { ...REPORT, ...more }] }
   expect(verdictOf(1, own, [EARLIER, ...CRASH]).broken).toEqual(broken)
