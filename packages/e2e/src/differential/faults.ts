@@ -37,7 +37,7 @@ export const CALM_DOWN_AFTER_MS = 20_000
 const DURING: readonly Moment[] = ['requested', 'stopping', 'promoted', 'released']
 
 /** How long a request is delayed: several times as long as a client takes to reconnect. */
-const LATE_MS = 500
+const LATE_MS = 1000
 
 /** The periods in which the master refuses writes. One outlasts `failover.fenceTimeoutMs`. */
 const REFUSALS_MS = [30, 2300, 100, 30]
@@ -178,7 +178,9 @@ const delay: Inflict = async (scene, caught) => {
     for (const subject of subjects) subject.dropConnections()
     const overdue = sleep(LATE_MS)
     await turns(2)
-    const isBack = waiting.map((subject) => Promise.race([subject.reconnected().then(() => true), delivered]))
+    const isBack = waiting.map((subject) =>
+      Promise.race([subject.reconnected([subject.redis]).then(() => true), delivered]),
+    )
     caught.late += (await Promise.all(isBack)).filter(Boolean).length
     await overdue
     await reconnected(scene)

@@ -282,9 +282,10 @@ export class Subject extends Side {
   }
 
   /** Waits until no connection is being opened. A client that stays away shows as a missing reply. */
-  async reconnected(): Promise<void> {
+  async reconnected(only?: readonly IORedis[]): Promise<void> {
     const isDone = (): true | undefined =>
-      this.#clients.every(({ status }) => status === 'ready' || status === 'wait' || status === 'end') || undefined
+      (only ?? this.#clients).every(({ status }) => status === 'ready' || status === 'wait' || status === 'end') ||
+      undefined
     await until(isDone, { timeoutMs: PATIENCE_MS, everyMs: 5, what: 'the clients to reconnect' }).catch(() => {})
   }
 
