@@ -31,6 +31,7 @@ export const IDEMPOTENT: Readonly<Record<string, Idempotence>> = {
   publish: { why: 'a duplicate is better than a lost message' },
   spublish: { why: 'as PUBLISH' },
   config: { why: 'only reads', only: ['get'] },
+  acl: { why: 'only reads', only: ['whoami'] },
   client: { why: 'same connection state', only: ['setname', 'getname', 'id', 'info', 'list'] },
   script: {
     why: 'same script cache',

@@ -16,8 +16,19 @@ const LITERAL_CALL = /call\s*\(\s*['"]([\w.]+)['"]\s*[,)]/gi
 /** These words can lead to a command whose name is computed, if they are left after the literal calls. */
 const OTHER_CALL = /call\b|\b(?:redis|server)\b(?!\.\w)|\b(?:_G|load|loadstring|getfenv)\b/
 
+/** BullMQ's scripts, and others, call Redis through a local such as `rcall`. */
+const ALIAS = /\blocal\s+\w*call\s*=\s*(?:redis|server)\.p?call\b(?!\s*[({'"])/g
+
 /** The commands that a script calls by a literal name, in lower case, and whether it certainly calls no others. */
 export const callsOf = (source: string): { readonly names: readonly string[]; readonly isComplete: boolean } => ({
   names: [...new Set(Array.from(source.matchAll(LITERAL_CALL), ([, name = '']) => name.toLowerCase()))],
-  isComplete: !OTHER_CALL.test(source.replace(LITERAL_CALL, 'literal')),
+  isComplete: !OTHER_CALL.test(source.replace(ALIAS, '').replace(LITERAL_CALL, 'literal')),
 })
+
+/** Whether a script seems to use a key that it has not declared: a call's first argument is not taken from KEYS. */
+export const buildsKeys = (source: string): boolean =>
+  Array.from(source.matchAll(/call\s*\(\s*['"](?!s?publish)[\w.]+['"]\s*,\s*([^,)]*)/gi)).some(([, first = '']) => {
+    const key = first.trim()
+    if (!/^\w+$/.test(key)) return !/^KEYS\[\w+\]$/.test(key)
+    return !new RegExp(`\\b${key}\\s*(?:=\\s*KEYS\\[\\w+\\](?!\\s*\\.)|in\\s+i?pairs\\(KEYS\\))`).test(source)
+  })

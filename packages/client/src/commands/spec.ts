@@ -90,7 +90,7 @@ export type ScriptReply =
   | 'counter'
   /** It has to call the command with RESP3 if the connection uses that. */
   | 'typed'
-  /** The reply is plain unless ioredis decodes doubles as numbers. */
+  /** The reply is a list in which RESP3 has doubles, and which can have gaps. */
   | 'decimal'
   /** RESP3 has a map, whose order Lua would lose, in place of a flat list (`hash`) or of a list of pairs. */
   | 'hash'
@@ -161,12 +161,13 @@ const CHANGE: Column<ChangeRule> = {
 
 const BATCHING: Column<Batching> = {
   fast: `get mget exists type strlen getbit hget hmget hexists hlen llen scard sismember smismember zcard set setnx getset mset
-    msetnx append setrange setbit incr decr incrby decrby incrbyfloat hset hsetnx hmset hdel hincrby hincrbyfloat persist
-    hpersist sadd srem smove zrem pfadd xack xdel bitfield ${MESSAGES}`,
+    msetnx append incr decr incrby decrby incrbyfloat hset hsetnx hmset hdel hincrby hincrbyfloat persist
+    hpersist sadd srem smove zrem pfadd xack xdel ${MESSAGES}`,
   timed: `ttl pttl setex psetex msetex getex hsetex hgetex expire pexpire expireat pexpireat hexpire hpexpire hexpireat
     hpexpireat`,
   slow: `del unlink delex delifeq getdel hgetdel lpop rpop lmpop lrem lset ltrim spop sdiffstore sinterstore sunionstore
-    zpopmin zpopmax zmpop zremrangebylex zremrangebyrank zremrangebyscore bitop pfmerge xtrim xackdel xdelex`,
+    zpopmin zpopmax zmpop zremrangebylex zremrangebyrank zremrangebyscore bitop pfmerge xtrim xackdel xdelex
+    setrange setbit bitfield`,
   wakes: `lpush rpush lpushx rpushx linsert lmove rpoplpush zadd zincrby zdiffstore zinterstore zunionstore zrangestore geoadd
     geosearchstore xadd xsetid xgroup xclaim xautoclaim xreadgroup rename renamenx copy move restore`,
 }
@@ -181,7 +182,7 @@ const SCRIPT_REPLY: Column<ScriptReply> = {
   pairs: 'xread xreadgroup',
   plain: `getrange bitcount bitpos hkeys hvals hstrlen httl hpttl lindex lpos lrange smembers srandmember sdiff sinter sunion
     sintercard zcount zlexcount zrangebylex zrevrangebylex zintercard geodist geohash xlen xrange xrevrange xpending pfcount
-    dump touch sort expiretime dbsize keys randomkey time ping echo flushall flushdb ${SCANS}`,
+    dump touch object sort sort_ro bitfield_ro expiretime pexpiretime hexpiretime hpexpiretime dbsize keys randomkey time ping echo flushall flushdb ${SCANS}`,
 }
 
 const SERVER_LOCAL = `${SCANS} clusterscan memory object pfcount touch bf.scandump cf.compact cf.scandump ft.config _ft.config

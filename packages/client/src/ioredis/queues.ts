@@ -59,19 +59,23 @@ export class Queues {
     return Array.from({ length: unsentCommands(queue.toArray(), writes) }, () => queue.pop() as Item).reverse()
   }
 
-  /** Makes these commands in flight the first, so that they get the next replies. It searches from the newest. */
+  /** Makes these commands in flight the first, in this order, so that they get the next replies. */
   moveToFront(commands: readonly Sendable[]): void {
     const queue = this.#client.commandQueue
-    // The queue's own method may be watched, and no command is leaving.
-    const { pop }: Queue = Object.getPrototypeOf(queue)
+    // The queue's own methods may be watched, and no command is leaving.
+    const { shift, pop }: Queue = Object.getPrototypeOf(queue)
     const wanted = new Set(commands)
-    const [moved, passed]: [Item[], Item[]] = [[], []]
-    while (moved.length < wanted.size && queue.length > 0) {
-      const item = pop.call(queue) as Item
-      ;(wanted.has(item.command) ? moved : passed).push(item)
+    const found = new Map<Sendable, Item>()
+    const [front, back]: [Item[], Item[]] = [[], []]
+    // They are near one end or the other.
+    for (let isFront = false; found.size < wanted.size && queue.length > 0; isFront = !isFront) {
+      const item = (isFront ? shift : pop).call(queue) as Item
+      if (wanted.has(item.command)) found.set(item.command, item)
+      else (isFront ? front : back).push(item)
     }
-    for (const item of passed.reverse()) queue.push(item)
-    for (const item of moved) queue.unshift(item)
+    for (const item of back.reverse()) queue.push(item)
+    for (const item of [...commands.flatMap((command) => found.get(command) ?? []), ...front].reverse())
+      queue.unshift(item)
   }
 
   /** Calls `done` once, when an item is no longer in flight: just before its reply is handled, or when it is taken. */

@@ -1,4 +1,4 @@
-import { blocks, hasInvalidTimeout } from '../commands/blocking.js'
+import { blocks } from '../commands/blocking.js'
 import { type Keys, keysOf } from '../commands/keys.js'
 import { specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
@@ -53,9 +53,6 @@ export class Entry {
   readonly since: number
   data: Data
   kind: Kind
-  /** Its place in the backlog, which it has left if it `isRemoved`. */
-  serial = 0
-  isRemoved = false
   previous: Entry | undefined
   next: Entry | undefined
   /** Its place in the order of the client's commands, from 1. It is assigned at the first send, and kept for retries. */
@@ -80,8 +77,8 @@ export class Entry {
   wasTried = false
   /** Whether it has been counted as refused. */
   wasRefused = false
-  /** Whether its reply is an error in a script's words, and the server has been asked for its own. */
-  awaitsWording = false
+  /** Whether the server has been asked for a part of its reply: its own text for an error, or what was not stored. */
+  isIncomplete = false
   /** The last {@link Stall} that has looked at it. */
   seenBy: object | undefined
   /** What is known from an earlier connection, until the marker has been consulted. */
@@ -99,7 +96,9 @@ export class Entry {
 
   /** The keys that it reads or writes. */
   get keys(): Keys {
-    const { control, isHarmless } = specOf(this.command)
+    const { name, control, isHarmless } = specOf(this.command)
+    // SORT finds further keys by their patterns.
+    if (name.startsWith('sort')) return 'any'
     this.#keys ??= control !== undefined || isHarmless ? [] : keysOf(this.command)
     return this.#keys
   }
@@ -132,9 +131,8 @@ export const isExec = (command: Sendable): boolean => specOf(command).name === '
 export const kindOf = (command: Sendable, { commands: table, scripts }: MasterFacts): Exclude<Kind, 'member'> => {
   const { name, batching, occupiesConnection, mayBlock, publishes, isHarmless, runsScript } = specOf(command)
   if (runsScript && onlyReads(sourceOf(command, scripts), table)) return 'read'
-  // The server rejects these at once, so they change nothing.
+  // The server rejects such a command at once, so it changes nothing.
   if (batching === undefined && (mayBlock || !occupiesConnection) && table.fitsArity(command) === false) return 'read'
-  if (mayBlock && hasInvalidTimeout(command)) return 'read'
   const kind = name === 'script' ? 'other' : table.kindOf(command.name, command.args[0])
   if (blocks(command)) return kind === 'write' ? 'blocking' : 'direct'
   if (occupiesConnection && !mayBlock) return 'direct'
@@ -150,7 +148,7 @@ export class Backlog {
   cursor: Entry | undefined
   /** Increases with every {@link rewind}, so that the replies to what was sent before can be told apart. */
   epoch = 0
-  #last: Entry | undefined
+  last: Entry | undefined
   /** The entries by their promises. It is filled only when one is looked for. */
   #index: WeakMap<Promise<unknown>, Entry> | undefined
 
@@ -160,21 +158,19 @@ export class Backlog {
   }
 
   add(entry: Entry): void {
-    if (this.#last) this.#last.next = entry
-    entry.previous = this.#last
-    entry.serial = (this.#last?.serial ?? 0) + 1
-    this.#last = entry
+    if (this.last) this.last.next = entry
+    entry.previous = this.last
+    this.last = entry
     this.first ??= entry
     this.cursor ??= entry
   }
 
   remove(entry: Entry): void {
     const { previous, next } = entry
-    entry.isRemoved = true
     if (previous) previous.next = next
     else this.first = next
     if (next) next.previous = previous
-    else this.#last = previous
+    else this.last = previous
     if (this.cursor === entry) this.cursor = next
     this.#index?.delete(entry.command.promise)
     if (this.first === undefined) this.#index = undefined
@@ -183,7 +179,7 @@ export class Backlog {
   /** The newest entries, back to the first one that `isKnown`, in their order. */
   newest(isKnown: (entry: Entry) => boolean): Entry[] {
     const entries: Entry[] = []
-    for (let entry = this.#last; entry && !isKnown(entry); entry = entry.previous) entries.push(entry)
+    for (let entry = this.last; entry && !isKnown(entry); entry = entry.previous) entries.push(entry)
     return entries.reverse()
   }
 

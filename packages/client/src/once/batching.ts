@@ -76,3 +76,16 @@ export const repeatableReads = (entries: readonly Entry[]): Entry[] => {
       return kind === 'read' && !written.overlaps(keys)
     })
 }
+
+/** How many reads are searched for a write behind them. */
+const LOOKAHEAD = 8
+
+/** Whether the next write has a key of this read. Unless they share a batch, it has to wait for the read's reply. */
+export const precedesItsWrite = (read: Entry): boolean => {
+  let next = read.next
+  for (let count = 0; next?.kind === 'read' && count < LOOKAHEAD; count++) next = next.next
+  if (next?.kind !== 'write' || batchingOf(read.command) === undefined) return false
+  const written = new KeySet()
+  written.add(next.keys)
+  return written.overlaps(read.keys)
+}

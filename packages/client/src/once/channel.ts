@@ -1,8 +1,9 @@
 import { type Clock, nextTick } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { reading } from '../base/reading.js'
+import { hasInvalidTimeout } from '../commands/blocking.js'
 import { changesData } from '../commands/command-table.js'
-import { KeySet } from '../commands/keys.js'
+import { KeySet, namedKeys } from '../commands/keys.js'
 import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { Delivery } from '../delivery/delivery.js'
@@ -19,8 +20,8 @@ import { serverOf } from '../server/description.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import type { Session } from '../session/session.js'
 import { membershipOf, type Transaction, transactionOf } from '../session/transactions.js'
-import { Backlog, type Doubt, type Entry, isExec, isWrite, kindOf, type Positioned, type Unbatched } from './backlog.js'
-import { gather, repeatableReads } from './batching.js'
+import { Backlog, type Doubt, type Entry, isExec, isWrite, kindOf, type Positioned } from './backlog.js'
+import { gather, precedesItsWrite, repeatableReads } from './batching.js'
 import { isByHash, judge } from './doubt.js'
 import { replyGone, undecided, undecidedInTime, warnOfUnkeptReplies } from './errors.js'
 import {
@@ -116,6 +117,9 @@ interface TransactionUnit {
 
 const isMulti = ({ command }: Entry): boolean => membershipOf(command)?.position === 0
 
+/** Whether a command inside MULTI is one that the server does not queue. */
+const isNested = (command: Sendable): boolean => ['multi', 'watch'].includes(specOf(command).control ?? '')
+
 /** The entries of the transaction that `first` belongs to, from `first` on. */
 const membersFrom = (first: Entry): Entry[] => {
   const members: Entry[] = []
@@ -167,8 +171,6 @@ export class Channel {
   #repeatable: KeySet | undefined
   #isFinishing = false
   #stall: Stall | undefined
-  /** The entries that get their replies ahead of the first one. */
-  #overtaking: Entry[] = []
 
   /** Writes are numbered with tickets. This is the last one that was issued. */
   #ticket = 0
@@ -250,6 +252,11 @@ export class Channel {
     return this.#direct?.isRunning === true || this.#alone !== undefined || this.#checks > 0
   }
 
+  /** Whether such a command may take any time. */
+  get #isBlocked(): boolean {
+    return this.#isOccupied && (this.#direct?.isRunning === true || this.#alone?.kind === 'blocking')
+  }
+
   /** Whether the connection can take this layer's own commands. */
   get #isFree(): boolean {
     return !this.#isOccupied && !this.#parts.redis.isResp2Subscriber
@@ -276,7 +283,7 @@ export class Channel {
     if (this.#isWaitDue && this.#mayUseSocket && this.#isFree) this.#waitForReplicas()
     wire.flush()
     if (wire.owed > 0 || this.#direct?.isRunning) redis.expectData()
-    if (backlog.first && (!this.#isOccupied || this.#checks > 0)) this.#awaitProgress()
+    if (backlog.first && !this.#isBlocked) this.#awaitProgress()
     // Nothing is being retried, so what the server has said last may be out of date by the next attempt.
     else this.#refusal = this.#shortage = undefined
   }
@@ -341,39 +348,33 @@ export class Channel {
 
   /** Serves the reads that depend on no waiting write, and limits the commands that wait. */
   #overtake(): void {
+    const { redis, connector, clock } = this.#parts
     const since = this.#stalledSince
-    if (since === undefined) this.#stall = undefined
-    else if (this.backlog.first && this.#isFree) this.#examine(since)
-    if (this.#overtaking.length === 0 || this.#direct?.isRunning) return
-    const isReady = (entry: Entry): boolean => isDeliverable(entry, 0)
-    const ready = this.#overtaking.filter((entry) => isReady(entry) && !entry.isRemoved)
-    this.#overtaking = this.#overtaking.filter((entry) => !isReady(entry))
-    this.#parts.redis.queues.moveToFront(ready.map(({ command }) => command))
-    for (const entry of ready) {
-      entry.command.hasOvertaken = true
-      this.#pass(entry)
-    }
-  }
-
-  #examine(since: number): void {
-    if (!this.#stall?.isValid) {
-      this.#stall = new Stall(this.backlog)
-      this.#overtaking = []
-    }
-    const stall = this.#stall
-    const { independent, excess } = stall.examine(this.#parts.connector.access.settings.failover, since)
+    if (since === undefined || this.backlog.first === undefined) this.#stall = undefined
+    if (since === undefined || this.backlog.first === undefined || !this.#isFree) return
+    const now = clock.now()
+    const stall = this.#stall?.isValid(now) ? this.#stall : new Stall(this.backlog, now)
+    this.#stall = stall
+    const { excess, leaving } = stall.examine(connector.access.settings.failover, since)
     const error = excess.length > 0 ? heldTooMuch(stall.commands, stall.bytes) : undefined
     for (const entry of excess) if (!entry.hasReply) this.#reject(entry, error as Error)
-    for (const entry of independent) {
-      if (entry.isSent || entry.hasReply || !this.#mayUseSocket) continue
+    for (const entry of leaving) entry.setReply(REJECTED)
+    for (
+      let read = stall.nextUnsent();
+      read && this.#mayUseSocket && this.wire.owed < MOST_OWED;
+      read = stall.nextUnsent()
+    ) {
+      const entry = read
       entry.isSent = entry.isRepeatable = true
       this.#recorder.addUnscripted(entry)
       this.wire.request('', 1, ([reply]) => entry.hasReply || entry.setReply(reply))
     }
-    // The end of a transaction changes the session, so it keeps its place even if it is rejected.
-    const leaving = excess.filter(({ command }) => !specOf(command).changesSession)
-    for (const entry of [...independent, ...leaving].sort((one, other) => one.serial - other.serial))
-      this.#overtaking.push(entry)
+    const passing = [...leaving, ...stall.takeReplied()]
+    redis.queues.moveToFront(passing.map(({ command }) => command))
+    for (const entry of passing) {
+      entry.command.hasOvertaken = true
+      this.#pass(entry)
+    }
   }
 
   // Choosing what is sent next. Each step returns whether it has moved on.
@@ -410,7 +411,7 @@ export class Channel {
       else if (this.#isLinked()) this.#resolve(entry)
       return entry.doubt === undefined
     }
-    if (entry.kind === 'read') this.#sendUnmarked(entry)
+    if (entry.kind === 'read') this.#stepRead(entry)
     else this.#stepWrite(entry)
     return entry.isSent
   }
@@ -421,11 +422,28 @@ export class Channel {
     return kind !== 'direct' || changesData(this.#parts.connector.watch.facts.commands, command)
   }
 
-  #stepWrite(entry: Entry): void {
+  /** The EXEC of a batch would end the application's WATCH, and an old server would put a message inside its reply. */
+  get #allowsMulti(): boolean {
     const { redis, session, connector } = this.#parts
+    return !session.isWatchedOnServer && !(redis.isSubscriber && connector.watch.facts.splitsReplies)
+  }
+
+  #mayStore(entry: Entry): boolean {
+    return this.#recorder.accepts(entry) && (this.#allowsMulti || !this.#recorder.needsMulti(entry))
+  }
+
+  #stepRead(read: Entry): void {
+    const mayJoin =
+      this.#chain.type === 'linked' && precedesItsWrite(read) && this.#isOpen(true) && this.#mayStore(read)
+    const batch = mayJoin ? this.#gather(read, true) : []
+    if (batch.length < 2) this.#sendUnmarked(read)
+    else if (this.#batches < this.#window) this.#sendBatch(batch, true)
+  }
+
+  #stepWrite(entry: Entry): void {
     const { command, kind } = entry
     const isFirst = entry === this.backlog.first
-    if (this.#wouldBeRead(entry)) return
+    if (this.#wouldBeRead(entry) || (!isFirst && this.#recorder.wouldLoad(command))) return
     if (entry.needsNoMarker) {
       if (isFirst && this.#mayWrite && !this.#shortage) this.#sendAlone(entry)
       return
@@ -437,9 +455,7 @@ export class Channel {
       else if (isFirst && this.#mayTryUnmarked(entry)) this.#sendAlone(entry)
       return
     }
-    // The EXEC of a batch would end the application's WATCH, and an old server would put a message inside its reply.
-    const allowsMulti = !session.isWatchedOnServer && !(redis.isSubscriber && connector.watch.facts.splitsReplies)
-    const isStored = this.#recorder.accepts(entry) && (allowsMulti || !this.#recorder.needsMulti(entry))
+    const [allowsMulti, isStored] = [this.#allowsMulti, this.#mayStore(entry)]
     const isBlocking = kind === 'blocking'
     const { replacesDatabase } = specOf(command)
     // A flush takes the stored replies with it, and nothing may follow a pop that may yet have to block.
@@ -465,7 +481,8 @@ export class Channel {
       for (let entry = this.backlog.cursor?.previous; entry; entry = entry.previous)
         if (entry.isRepeatable && !entry.hasReply) this.#repeatable.add(entry.keys)
     }
-    return !this.#repeatable.isEmpty && this.#repeatable.overlaps(write.keys)
+    if (this.#repeatable.isEmpty) return false
+    return this.#recorder.scriptOf(write.command)?.buildsKeys || this.#repeatable.overlaps(write.keys)
   }
 
   #gather(first: Entry, isStored: boolean): Entry[] {
@@ -515,11 +532,11 @@ export class Channel {
         entry.setReply(reply === undefined || isTemporary(reply) ? QUEUED : reply)
         this.#open?.members.push(entry)
         // Some servers go on after a nested MULTI or WATCH, so each has to decide on those again.
-        if (this.#open && isError(entry.reply) && !specOf(entry.command).control) this.#open.isDoomed = true
+        if (this.#open && isError(entry.reply) && !isNested(entry.command)) this.#open.isDoomed = true
       }
     }
     const isUsual = ({ command }: Entry): boolean =>
-      !specOf(command).control && connector.watch.facts.commands.fitsArity(command) !== false
+      !isNested(command) && connector.watch.facts.commands.fitsArity(command) !== false
     // The check ends with DISCARD, which would end the application's WATCH too.
     if (session.isWatchedOnServer && members.every(isUsual)) answer(OK, [])
     else {
@@ -558,8 +575,9 @@ export class Channel {
     const members = [...(open?.members ?? []), ...pending.slice(Number(isMulti(first)), -1)]
     const kinds = new Set(members.map(({ command }) => kindOf(command, facts)))
     const isWatched = transactionOf(exec.command)?.watch !== undefined
-    // Behind a failed batch, it would have ended the application's WATCH or changed the connection in vain.
-    const mustBeFirst = isWatched || kinds.has('direct') || open !== undefined || members.some(changesMarker)
+    // Behind a failed batch, it would have ended the application's WATCH, changed the connection or loaded a script in vain.
+    const hasOtherEffect = (member: Entry): boolean => changesMarker(member) || this.#recorder.wouldLoad(member.command)
+    const mustBeFirst = isWatched || kinds.has('direct') || open !== undefined || members.some(hasOtherEffect)
     if (mustBeFirst && first !== this.backlog.first) return false
     const unit = { pending, members, isWatched: isWatched && session.isWatchedOnServer }
     const writes = members.some(({ command }) => {
@@ -601,21 +619,21 @@ export class Channel {
       else if (outcome.type === 'unframed') {
         this.#answerTransaction(pending, outcome.exec, 0, outcome.results)
         if (isMulti(pending[0] as Entry)) pending[0]?.setReply(outcome.multi)
-      } else if (outcome.type === 'unscripted' && isWatched) this.#answerUnguarded(pending, members)
-      else if (outcome.type === 'unscripted') exec.isUnscripted = !outcome.isMissing
-      else if (isWatched) {
+      } else if (isWatched) {
         if (outcome.type === 'refused') this.#parts.delivery.tally.count('refused', exec.command)
         // The failure has ended the application's WATCH, so a retry would not be guarded.
-        this.#answerTransaction(pending, null)
-      }
+        this.#answerUnguarded(pending, members, outcome.type === 'unscripted')
+      } else if (outcome.type === 'unscripted') exec.isUnscripted = !outcome.isMissing
     })
     if (members.some(changesMarker)) this.#breakChain()
   }
 
-  /** A script has not run a watched transaction. It fails if the server rejects one of its commands. */
-  #answerUnguarded(pending: readonly Entry[], members: readonly Entry[]): void {
+  /** A transaction has lost its WATCH. It replies as if a key had changed, unless the server rejects one of its commands. */
+  #answerUnguarded(pending: readonly Entry[], members: readonly Entry[], isUnscripted = false): void {
     this.#check(members, ([, ...queued]) => {
       const isInvalid = queued.some((reply) => isError(reply) && !isTemporary(reply))
+      // The application's next attempt would fail in the same way.
+      if (!isInvalid && isUnscripted) this.#recorder.mayStandIn = false
       if (!isInvalid) return this.#answerTransaction(pending, null)
       this.#checks++
       this.wire.request(MULTI + encode('get') + EXEC, 3, ([, , error]) => {
@@ -632,8 +650,8 @@ export class Channel {
     const exec = pending.at(-1) as Entry
     for (const entry of pending) entry.isRepeatable = !writes
     exec.position ||= this.#parts.marker.nextPosition(members.length + 1)
-    this.#begin(pending)
-    if (writes) this.#alone = exec
+    if (writes) this.#beginAlone(exec, pending)
+    else this.#begin(pending)
     wire.add(MULTI)
     for (const member of members) this.#recorder.addUnscripted(member)
     wire.request(extra + EXEC, members.length + (extra ? 3 : 2), (replies) => {
@@ -641,8 +659,8 @@ export class Channel {
       const queued = extra ? [] : replies.slice(1, -1)
       this.#answerTransaction(pending, replies.at(-1), writes ? ++this.#ticket : 0, queued)
       if (isError(replies[0]) && isMulti(pending[0] as Entry)) pending[0]?.setReply(replies[0])
+      if (writes) this.#addTrailer(exec)
     })
-    if (writes) this.#addTrailer(exec)
     if (members.some(changesMarker)) this.#breakChain()
   }
 
@@ -653,8 +671,14 @@ export class Channel {
       if (needsMarker && !this.#isLinked()) return false
       const isDue = !needsMarker || this.#resolve(exec)
       exec.doubt = undefined
-      // The keys were watched on another connection, so the caller gets the reply for a watched key that has changed.
-      if (isDue && transactionOf(exec.command)?.watch) exec.setReply(null)
+      // The keys were watched on another connection.
+      if (isDue && transactionOf(exec.command)?.watch) {
+        this.#answerUnguarded(
+          pending,
+          pending.slice(0, -1).filter((entry) => !isMulti(entry)),
+        )
+        return false
+      }
       if (!exec.hasReply) return true
     }
     for (const member of pending.slice(0, -1)) {
@@ -748,13 +772,14 @@ export class Channel {
     this.#begin(entries)
     if (first.kind === 'blocking') this.#alone = first
     const ticket = entries.some(({ kind }) => kind === 'write') ? ++this.#ticket : 0
-    this.#sendMarked({ entries, position: last.position }, isStored, (outcome) => {
+    this.#sendMarked({ entries, position: last.position, allowsMulti: this.#allowsMulti }, isStored, (outcome) => {
       for (const [index, entry] of entries.entries()) {
         if ('results' in outcome) this.#setResult(entry, outcome.results[index], ticket)
         else if (outcome.type === 'invalid') this.#notQueued(entry, outcome.queued[index])
         // The application's own EVALSHA has to fail if the server has dropped its scripts.
         else if (outcome.type === 'unscripted') entry.isUnscripted = !outcome.isMissing || isByHash(entry.command)
       }
+      if (first.kind === 'blocking' && first.isUnscripted) this.#recorder.mayStandIn = false
     })
     if (changesMarker(first)) this.#breakChain(true)
   }
@@ -769,71 +794,113 @@ export class Channel {
   #setResult(entry: Entry, result: unknown, ticket: number): void {
     const { kind, command } = entry
     if (kind === 'blocking' && (result === null || isNotRunByScript(result))) {
-      // The marker has passed this position, so the pop that waits needs another.
-      Object.assign(entry, { wasTried: true, isSent: false, isStored: false, position: 0 })
+      Object.assign(entry, { wasTried: true, isSent: false, isStored: false })
       this.backlog.cursor = entry
+      this.#renumber(entry)
       return
     }
     if (kind === 'blocking') stopBlockingTimeout(command)
     entry.setReply(result, kind === 'write' ? ticket : kind === 'blocking' ? ++this.#ticket : 0)
     if (specOf(command).runsScript) this.#ran(command)
-    else if (isNotRunByScript(result) && !this.#parts.session.isWatchedOnServer) {
-      entry.awaitsWording = true
-      this.#check([entry], ([, reply]) => {
-        entry.awaitsWording = false
-        if (isError(reply) && entry.reply === result) entry.reply = reply
-      })
+    else if (isNotRunByScript(result)) this.#askForWording(entry)
+  }
+
+  /** Replaces a script's text for a command that the server has rejected by the server's own. */
+  #askForWording(entry: Entry): void {
+    const { session, connector } = this.#parts
+    const { reply: scripts } = entry
+    const answer = (reply: unknown): void => {
+      entry.isIncomplete = false
+      if (isError(reply) && entry.reply === scripts) entry.reply = reply
+    }
+    const isMalformed = connector.watch.facts.commands.fitsArity(entry.command) === false
+    entry.isIncomplete = isMalformed || !session.isWatchedOnServer
+    if (isMalformed) this.wire.request(entry.data, 1, ([reply]) => answer(reply))
+    else if (entry.isIncomplete) this.#check([entry], ([, reply]) => answer(reply))
+  }
+
+  /**
+   * The marker has passed the position of a blocking pop that has taken nothing, so the pop needs another. So do the commands
+   * behind it, which an earlier master has had, but this one has not executed.
+   */
+  #renumber(pop: Entry): void {
+    for (let entry: Entry | undefined = pop; entry; entry = entry.next) {
+      if (entry.doubt) this.#resolve(entry)
+      if (!entry.hasReply) Object.assign(entry, { position: 0, earlier: undefined })
+      // Nothing is sent behind a pop that has not been sent itself.
+      if (entry.next?.kind === 'blocking' && entry.next.position === 0) return
     }
   }
 
   /** Sends a write without a batch. Nothing else may be outstanding, or be sent before its reply. */
   #sendAlone(entry: Entry): void {
     const { command, kind } = entry
+    const { marker, connector } = this.#parts
     const { runsScript } = specOf(command)
-    const refused = (error: Error): void => {
-      // The server may still accept the trailer, which must not speak for the retry.
-      Object.assign(entry, { position: 0, wasTried: true })
-      this.#startOver()
-      this.#refused(error)
+    this.#beginAlone(entry, [entry])
+    if (kind === 'blocking') {
+      this.#sendBlocking(entry)
+      return
     }
-    const executed = (reply: unknown): void => {
-      stopBlockingTimeout(command)
-      entry.setReply(reply, kind === 'message' ? 0 : ++this.#ticket)
-      this.#ran(command)
-    }
-    let suspected: Error | undefined
-    this.#alone = entry
-    entry.isStored = entry.isRepeatable = false
-    this.#begin([entry])
     this.#recorder.addUnscripted(entry)
-    this.wire.request('', 1, ([reply]) => {
-      if (kind === 'blocking' && reply === null) entry.setReply(null)
-      else if (!isError(reply) || !refusalOf(reply)) executed(reply)
-      else if (runsScript) suspected = reply
-      else refused(reply)
+    // A script can return the text of a refusal, so the server must have refused the probe too.
+    this.wire.request(runsScript ? marker.probe() : '', runsScript ? 2 : 1, ([reply, probe = reply]) => {
+      if (!isError(reply) || !refusalOf(reply) || !isError(probe)) {
+        entry.setReply(reply, kind === 'message' ? 0 : ++this.#ticket)
+        this.#ran(command)
+        this.#addTrailer(entry)
+        if (changesMarker(entry)) this.#breakChain()
+      } else if (runsScript && scriptMayHavePublished(command, reply, connector.watch.facts.scripts))
+        this.#reject(entry, withOutcome(reply, true))
+      else {
+        entry.wasTried = true
+        this.#startOver()
+        this.#refused(reply)
+      }
     })
-    this.#addTrailer(entry, (isMarked) => {
-      if (suspected === undefined) return
-      // A script can return the text of a refusal, so the server must have refused the marker too.
-      if (isMarked) executed(suspected)
-      else if (scriptMayHavePublished(command, suspected, this.#parts.connector.watch.facts.scripts))
-        this.#reject(entry, withOutcome(suspected, true))
-      else refused(suspected)
-    })
-    if (changesMarker(entry)) this.#breakChain()
   }
 
-  #addTrailer(entry: Entry, done?: (isMarked: boolean) => void): void {
-    const { marker } = this.#parts
-    const unbatched: Unbatched = { offset: undefined, isMarked: false }
-    entry.unbatched = unbatched
-    marker.markGap()
-    this.wire.request(ROLE, 1, ([role]) => {
-      if (Array.isArray(role) && String(role[0]) === 'master') unbatched.offset = Number(role[1])
+  /** The marker's update is sent with a pop that waits, so that the server records it even if the reply is lost. */
+  #sendBlocking(entry: Entry): void {
+    const { wire } = this
+    const { command } = entry
+    // XREADGROUP can take entries without changing its key.
+    const watches = specOf(command).name !== 'xreadgroup' && !this.#parts.session.isWatchedOnServer
+    entry.isRepeatable = hasInvalidTimeout(command)
+    if (watches) {
+      wire.addCommand({ name: 'watch', args: namedKeys(command) })
+      wire.request('', 1)
+    }
+    wire.request(entry.data, 1, ([reply]) => {
+      if (reply === null) entry.setReply(null)
+      else if (isError(reply) && refusalOf(reply)) {
+        // The server may still accept the trailer, which must not speak for the retry.
+        this.#renumber(entry)
+        this.#startOver()
+        this.#refused(reply)
+      } else {
+        stopBlockingTimeout(command)
+        entry.setReply(reply, ++this.#ticket)
+      }
     })
-    this.wire.request(marker.trailer(entry.position), 2, ([update]) => {
-      unbatched.isMarked = !isError(update)
-      done?.(unbatched.isMarked)
+    if (watches) wire.request(this.#parts.marker.unlessServed(entry.position), 3)
+    this.#addTrailer(entry)
+  }
+
+  #beginAlone(last: Entry, entries: readonly Entry[]): void {
+    this.#alone = last
+    last.isStored = last.isRepeatable = false
+    this.#begin(entries)
+    last.unbatched = { offset: undefined, isMarked: false }
+    this.#parts.marker.markGap()
+  }
+
+  #addTrailer({ unbatched, position }: Entry): void {
+    this.wire.request(ROLE, 1, ([role]) => {
+      if (unbatched && Array.isArray(role) && String(role[0]) === 'master') unbatched.offset = Number(role[1])
+    })
+    this.wire.request(this.#parts.marker.trailer(position), 2, ([update]) => {
+      if (unbatched) unbatched.isMarked = !isError(update)
     })
   }
 
@@ -980,17 +1047,30 @@ export class Channel {
     entry.doubt = undefined
     if (verdict.type === 'unknown') this.#reject(entry, undecided(command.name, verdict.because))
     else if (verdict.type === 'send') this.#parts.delivery.tally.count('resent', command)
-    else if (verdict.type !== 'stored') entry.setReply(verdict.type === 'reply' ? verdict.value : GONE, ticket)
-    else if (kind !== 'member') this.#setResult(entry, this.#recorder.decode(command, verdict.value), ticket)
-    else {
-      const members = transactionOf(command)?.commands.slice(1, -1) ?? []
-      entry.setReply(
-        members.map((member, at) => this.#recorder.decode(member, (verdict.value as unknown[])[at])),
-        ticket,
-      )
-    }
+    else if (verdict.type === 'executed') entry.setReply(GONE, ticket)
+    else if (verdict.type === 'reply') {
+      entry.setReply(verdict.value, ticket)
+      if (!specOf(command).runsScript && isNotRunByScript(verdict.value)) this.#askForWording(entry)
+    } else if (kind === 'member') this.#setStoredResults(entry, verdict.value as unknown[], ticket)
+    else this.#setResult(entry, this.#recorder.decode(command, verdict.value), ticket)
     if (entry.hasReply) this.#ran(command)
     return verdict.type === 'send'
+  }
+
+  /** Gives EXEC the replies that the marker has. A command that has nothing to do with the data is asked again. */
+  #setStoredResults(exec: Entry, stored: readonly unknown[], ticket: number): void {
+    const members = transactionOf(exec.command)?.commands.slice(1, -1) ?? []
+    const missing = [...members.entries()].filter(([at]) => stored[at] === undefined)
+    const isComplete = missing.every(([, member]) => this.#recorder.isStateless(member))
+    const results = members.map((member, at) => this.#recorder.decode(member, stored[at]))
+    exec.setReply(isComplete ? results : GONE, ticket)
+    if (!isComplete || missing.length === 0) return
+    exec.isIncomplete = true
+    for (const [, member] of missing) this.wire.addCommand(member)
+    this.wire.request('', missing.length, (replies) => {
+      for (const [index, [at]] of missing.entries()) results[at] = replies[index]
+      exec.isIncomplete = false
+    })
   }
 
   // Replicas
@@ -1092,8 +1172,8 @@ export class Channel {
   }
 }
 
-const isDeliverable = ({ hasReply, ticket, awaitsWording }: Entry, releasable: number): boolean =>
-  hasReply && ticket <= releasable && !awaitsWording
+const isDeliverable = ({ hasReply, ticket, isIncomplete }: Entry, releasable: number): boolean =>
+  hasReply && ticket <= releasable && !isIncomplete
 
 const precedesDoubtfulWrite = (read: Entry): boolean => {
   let entry = read.next

@@ -9,7 +9,7 @@ export type Verdict =
   /** It is not in this history, and the old connection can no longer put it there. */
   | { readonly type: 'send' }
   | { readonly type: 'reply'; readonly value: unknown }
-  /** The marker has its reply, as a script returns it: for a transaction, a list with that of each command. */
+  /** The marker has its reply, as a script returns it: for a transaction, a list in which some may be `undefined`. */
   | { readonly type: 'stored'; readonly value: unknown }
   /** It is in this history, and its reply is gone. */
   | { readonly type: 'executed' }
@@ -29,7 +29,10 @@ const isFinal = ({ ticket, kind, isRepeatable }: Entry): boolean =>
 /** The doubt about an entry of a connection that is lost. `earlier` is the one that it had when it was queued there. */
 export const doubtOf = (entry: Entry, earlier: Doubt | undefined, history: string | undefined): Doubt => ({
   position: entry.position,
-  reply: entry.hasReply ? { value: entry.reply, isFinal: isFinal(entry) } : undefined,
+  reply:
+    entry.hasReply && !(entry.isIncomplete && entry.kind === 'member')
+      ? { value: entry.reply, isFinal: isFinal(entry) }
+      : undefined,
   history,
   isForked: earlier !== undefined && (earlier.isForked || !isSameHistory(earlier, history)),
   unbatched: entry.unbatched,
@@ -77,7 +80,7 @@ const storedReply = (command: Sendable, position: number, progress: Progress): V
   if (progress.type !== 'known') return undefined
   const members = transactionOf(command)?.commands.slice(1, -1)
   const positions = members?.map((_, index) => position - members.length + 1 + index) ?? [position]
-  if (!positions.every((each) => progress.replies.has(each))) return undefined
+  if (!positions.some((each) => progress.replies.has(each))) return undefined
   const values = positions.map((each) => progress.replies.get(each))
   return { type: 'stored', value: members ? values : values[0] }
 }

@@ -167,7 +167,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       const command: Doubted = entry.command
       const isSent = entry.isSent && (entry.hasReply || !isRestUnexecuted)
       const isTracked = entry.hasReply || !entry.unbatched || entry.kind === 'blocking'
-      const isDoubtful = entry.kind !== 'member' || isExec(command)
+      const isDoubtful = entry.kind !== 'member' || isExec(command) || entry.reply instanceof Error
       if (isDoubtful)
         command.doubt = isSent && isTracked ? doubtOf(entry, entry.earlier, channel?.server?.history) : entry.earlier
       this.#marker.isContested ||= isSent && !entry.hasReply && !entry.isStored && !entry.isRepeatable

@@ -19,6 +19,9 @@ export const MOST_STORED_BYTES: number = 2 ** 20
 /** Lua cannot pass many more arguments to a function. */
 export const MOST_WORDS = 7000
 
+/** Redis 6.2 takes about a million words in one call, and a longer script would make any server report that it is busy. */
+export const MOST_TRANSACTION_WORDS = 500_000
+
 /** A flush takes the marker with it. The new one has this expiry until the client renews it. */
 const FLUSHED_TTL_MS = 600_000
 
@@ -32,6 +35,8 @@ export const MODES = {
   /** A pop that tries each of its keys. */
   perKey: 4,
   perKeyResp3: 5,
+  /** A blocking pop, which is not run. The user needs its permissions, because the next command stands in for it. */
+  checked: 6,
 } as const
 
 /** The number of arguments that {@link CHECK} takes. */
@@ -77,7 +82,7 @@ return replies`
  * their mode, the number of arguments of each, and how many there are. The name and the arguments of each run follow. With
  * the option `acl` it first checks the user's permissions, as MULTI would, and replies 0 if one is missing.
  */
-export const BATCH: Lua = luaOf(`${CHECK}
+export const BATCH: Lua = luaOf(`if rawget(redis, 'replicate_commands') then redis.replicate_commands() end${CHECK}
 local plan, call, words, unpack = cjson.decode(ARGV[1]), redis.pcall, ARGV, unpack
 if options:find('acl', 1, true) then
   local at = 1
@@ -100,7 +105,9 @@ for step = 1, #plan, 3 do
   local isResp3 = mode == ${MODES.resp3} or mode == ${MODES.perKeyResp3}
   at = at + 1
   if isResp3 then redis.setresp(3) end
-  for _ = 1, plan[step + 2] do
+  local times = plan[step + 2]
+  if mode == ${MODES.checked} then at, times = at + size, 0 end
+  for _ = 1, times do
     local reply
     if mode < ${MODES.perKey} then reply = call(name, unpack(words, at + 1, at + size)) else
       for i = at + 1, at + size do
@@ -136,6 +143,8 @@ for _, record in ipairs(redis.call('zrangebyscore', key, '${RECORDS}', '+inf')) 
   local score, replies = cmsgpack.unpack(record)
   for i, reply in pairs(replies) do found[#found + 1] = {score - ${RECORDS} + i - 1, reply} end
 end
+local empty = redis.call('zscore', key, 'empty')
+if empty then found[#found + 1] = {tonumber(empty), false} end
 return found`)
 
 /** Gives `reply`, which is what a script has thrown, the text that Redis 6.2, Valkey 9.1 or another server would give it. */
@@ -183,8 +192,8 @@ end`
  * but reports a syntax error as the server would.
  */
 export const wrap = (source: string, sha: string, isCompiledLate: boolean): Lua => {
-  const shebang = /^#!.*\n/.exec(source)?.[0] ?? ''
-  const body = source.slice(shebang.length)
+  const line = /^#![^\n]*\n/.exec(source)?.[0] ?? ''
+  const [shebang, body] = [line.replace(/\bno-writes,|,no-writes\b|\bno-writes\b/, ''), source.slice(line.length)]
   const run = isCompiledLate
     ? compiling(shebang ? `\n${body}` : body)
     : `local KEYS, ARGV = KEYS, ARGV local run = function(...) ${body}\nend`

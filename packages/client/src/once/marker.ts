@@ -25,6 +25,7 @@ export const OPENING_REPLIES = 4
  *
  * - `done`: the position of the last write. A negative score means that the key was missing after that position.
  * - `link`: a number that no other batch has had. A batch runs only if it finds the link of the batch before it.
+ * - `empty`: the position of the last blocking pop that is known to have taken nothing.
  * - a record of replies for each batch that a script has run, until the client has delivered them.
  *
  * The link makes a batch fail if its predecessor has failed, so that writes stay in order. A new connection sets a new
@@ -110,6 +111,16 @@ export class Marker {
    */
   trailer(position: number): string {
     return encode('zadd', this.key, 'gt', position, 'done') + encode('pexpire', this.key, this.ttlMs)
+  }
+
+  /** The three commands that follow a blocking pop whose keys are watched. They run only if those have not changed. */
+  unlessServed(position: number): string {
+    return MULTI + encode('zadd', this.key, position, 'empty') + EXEC
+  }
+
+  /** A write without an effect, which a server refuses whenever it would refuse an update. */
+  probe(): string {
+    return encode('zadd', this.key, 'xx', 'incr', 0, 'link')
   }
 
   /** The commands that delete the key everywhere. They can leave the connection in another database. */

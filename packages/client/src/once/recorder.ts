@@ -1,4 +1,5 @@
 import { blocks, withoutBlocking } from '../commands/blocking.js'
+import { isIdempotent } from '../commands/idempotent.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { causeOf } from '../delivery/retry/refusal.js'
 import type { Adapter } from '../ioredis/adapter.js'
@@ -8,19 +9,32 @@ import { abilitiesOf, serverOf } from '../server/description.js'
 import { encodeWord } from '../server/exchange.js'
 import { sourceOf } from '../server/loaded-scripts.js'
 import { databaseOf } from '../session/session.js'
+import { membershipOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { Entry } from './backlog.js'
 import { joinHalves, withHalves } from './bitfield.js'
 import { alwaysSucceeds } from './doubt.js'
-import { BATCH, type Lua, MARKER_ARGS, MODES, MOST_STORED_BYTES, MOST_WORDS, RECALL, RECORDS } from './lua.js'
+import {
+  BATCH,
+  type Lua,
+  MARKER_ARGS,
+  MODES,
+  MOST_STORED_BYTES,
+  MOST_TRANSACTION_WORDS,
+  MOST_WORDS,
+  RECALL,
+  RECORDS,
+} from './lua.js'
 import { EXEC, encode, encodeNumber, isError, isTemporary, type Marker, MULTI, type Outcome } from './marker.js'
-import { type AppScript, MOST_SCRIPTS, publishes, scriptOf, selects } from './scripts.js'
+import { type AppScript, callsOnlyReads, MOST_SCRIPTS, publishes, scriptOf, selects } from './scripts.js'
 import type { Wire } from './wire.js'
 
 /** One call of a script: a run of commands, or calls of one script of the application. */
 interface Part {
   readonly entries: readonly Entry[]
   readonly script: AppScript | undefined
+  /** Whether it is a command of a transaction that is sent as it is. */
+  readonly isAside?: boolean
 }
 
 /** The commands of a batch, or those between MULTI and EXEC. They have the positions up to `position`. */
@@ -28,6 +42,8 @@ export interface Recording {
   readonly entries: readonly Entry[]
   readonly position: number
   readonly transaction?: { readonly isWatched: boolean }
+  /** Whether the connection allows a MULTI that the application has not issued. */
+  readonly allowsMulti?: boolean
 }
 
 const [EVAL, EVALSHA, NO_KEYS] = ['eval', 'evalsha', '0'].map(encodeWord) as [string, string, string]
@@ -53,9 +69,27 @@ const mayBeUnsorted = ({ args }: Call): boolean => {
 const formOf = (command: Call): (Call & { readonly isPerKey?: boolean }) | undefined => {
   const { name, mayBlock } = specOf(command)
   if (mayBlock && blocks(command)) return withoutBlocking(command)
-  if (name === 'bitfield') return withHalves(command)
+  if (name.startsWith('bitfield')) return withHalves(command)
   return name === 'sort' && mayBeUnsorted(command) ? undefined : command
 }
+
+const hasValidKeys = ({ args }: Call): boolean =>
+  /^(?:0|[1-9]\d*)$/.test(String(args[1])) && Number(args[1]) <= args.length - 2
+
+const isEval = (command: Sendable): boolean => specOf(command).name === 'eval' && !definedScriptOf(command)
+
+/** The source that a command puts into the server's script cache. */
+const sourceLoadedBy = (command: Sendable): unknown => {
+  const [first, second] = command.args
+  return isEval(command)
+    ? first
+    : specOf(command).name === 'script' && /^load$/i.test(String(first))
+      ? second
+      : undefined
+}
+
+/** How deep the doubles are in the reply to a `decimal` command. */
+const depthOf = (name: string): number => (name === 'zmscore' ? 1 : name === 'geopos' ? 2 : 3)
 
 /** The encoded arguments of a command, without `skipped`, which is the encoded first one. */
 const argumentsOf = ({ command: { name, args }, data }: Entry, skipped = ''): Data => {
@@ -75,14 +109,14 @@ const afterScript = (entry: Entry): Data => argumentsOf(entry, encodeWord(String
 export class Recorder {
   /** Whether the user may run the scripts. Each reset of the marker finds that out. */
   isEnabled = true
+  /** Whether scripts can stand in for transactions and blocking pops, which takes a way to check the user's permissions. */
+  mayStandIn: boolean
   readonly #redis: Adapter
   readonly #facts: MasterFacts
   readonly #marker: Marker
   readonly #wire: Wire
   readonly #key: string
   readonly #isStrict: boolean
-  /** Whether a transaction that runs in a script fails as a whole if the user lacks a permission. */
-  #mayRunTransactions: boolean
   /** The scripts that the server has in its cache, as far as this connection knows. */
   #loaded = new WeakSet<Lua>()
   /** The scripts that the application has run by EVAL, which it may call by their hash before it has the reply. */
@@ -96,7 +130,7 @@ export class Recorder {
     this.#wire = wire
     this.#key = encodeWord(marker.key)
     this.#isStrict = (serverOf(redis.socket)?.abilities ?? abilitiesOf(undefined)).hasStrictScripts
-    this.#mayRunTransactions = this.#isStrict
+    this.mayStandIn = this.#isStrict
   }
 
   /** Follows a reset of the marker. `done` gets the stored replies, and the error that disables this. */
@@ -105,7 +139,7 @@ export class Recorder {
     if (!this.#isStrict)
       this.#wire.request(encode('acl', 'getuser', this.#redis.options.username ?? 'default'), 1, ([user]) => {
         const rules = String(Object.values(user ?? {}))
-        this.#mayRunTransactions = ['allcommands', 'allkeys', 'allchannels'].every((all) => rules.includes(all))
+        this.mayStandIn = ['allcommands', 'allkeys', 'allchannels'].every((all) => rules.includes(all))
       })
     const calls = encode('eval', RECALL.source, 0, key, RECORDS + delivered) + encode('evalsha', RECALL.sha, 0, key)
     this.#wire.request(calls, 2, (replies) => {
@@ -126,15 +160,30 @@ export class Recorder {
 
   /** The script that a command runs, if its source is known. */
   scriptOf(command: Sendable): AppScript | undefined {
-    if (!specOf(command).runsScript) return undefined
+    const { name, runsScript, runsReadOnlyScript } = specOf(command)
+    if (!runsScript && !runsReadOnlyScript) return undefined
     const source = sourceOf(command, this.#facts.scripts)
     if (source !== undefined) return scriptOf(source)
-    return specOf(command).name === 'evalsha' ? this.#evaluated.get(String(command.args[0]).toLowerCase()) : undefined
+    if (!name.startsWith('evalsha')) return undefined
+    const sha = String(command.args[0]).toLowerCase()
+    const member = membershipOf(command)
+    const loads = (earlier: Sendable, at: number): boolean => {
+      const text = sourceLoadedBy(earlier)
+      return at < (member?.position ?? 0) && typeof text === 'string' && scriptOf(text).sha === sha
+    }
+    const loader = this.#evaluated.has(sha) ? undefined : member?.transaction.commands.find(loads)
+    return loader ? scriptOf(String(sourceLoadedBy(loader))) : this.#evaluated.get(sha)
+  }
+
+  /** Whether sending this command loads its script, even if its batch fails. */
+  wouldLoad(command: Sendable): boolean {
+    const script = isEval(command) && this.isEnabled && this.#pinned < MOST_SCRIPTS ? this.scriptOf(command) : undefined
+    return script?.wrapped !== undefined && !this.#loaded.has(script)
   }
 
   /** A command is being executed, or has been. */
   evaluating(command: Sendable): void {
-    const script = specOf(command).name === 'eval' && !definedScriptOf(command) ? this.scriptOf(command) : undefined
+    const script = isEval(command) ? this.scriptOf(command) : undefined
     if (script === undefined) return
     if (this.#evaluated.size >= MOST_SCRIPTS) this.#evaluated.clear()
     this.#evaluated.set(script.sha, script)
@@ -167,14 +216,16 @@ export class Recorder {
   accepts(entry: Entry): boolean {
     const { command, data, isUnscripted } = entry
     if (!this.isEnabled || isUnscripted) return false
-    if (specOf(command).runsScript) {
-      const keys = String(command.args[1])
-      return this.scriptOf(command)?.wrapped !== undefined && /^\d+$/.test(keys) && +keys <= command.args.length - 2
+    const script = this.scriptOf(command)
+    if (script) {
+      // The wrapper writes, so the server cannot keep such a script from writing.
+      const isReadOnly = script.declaresNoWrites || specOf(command).runsReadOnlyScript
+      const mayWrap = !isReadOnly || (this.#isStrict && callsOnlyReads(script, this.#facts.commands))
+      return script.wrapped !== undefined && mayWrap && hasValidKeys(command)
     }
     const form = formOf(command)
-    if (form === undefined || form.args.length >= MOST_WORDS) return false
+    if (form === undefined || (blocks(command) && !this.mayStandIn) || form.args.length >= MOST_WORDS) return false
     const { scriptReply } = specOf(form)
-    if (scriptReply === 'decimal') return !this.#decodesTypes
     // Lua would copy a large value for a reply that is known anyway.
     return (
       scriptReply !== undefined &&
@@ -185,9 +236,21 @@ export class Recorder {
   /** The same for the commands of a transaction, which the server would not run at all if one of them were invalid. */
   acceptsTransaction(members: readonly Entry[]): boolean {
     const { commands } = this.#facts
-    return (
-      this.#mayRunTransactions && members.every((entry) => this.accepts(entry) && commands.fitsArity(entry.command))
-    )
+    const fits = (entry: Entry): boolean =>
+      commands.fitsArity(entry.command) === true && (this.accepts(entry) || this.isStateless(entry.command))
+    const words = members.reduce((sum, { command }) => sum + command.args.length + 1, 0)
+    return this.isEnabled && this.mayStandIn && words <= MOST_TRANSACTION_WORDS && members.every(fits)
+  }
+
+  /** Whether a command neither reads nor changes data, so that it can be sent again for its reply. */
+  isStateless(command: Sendable): boolean {
+    const { name, occupiesConnection, runsScript, runsReadOnlyScript } = specOf(command)
+    if (runsScript || runsReadOnlyScript) return !hasValidKeys(command)
+    const subcommand = String(command.args[0]).toLowerCase()
+    if (name === 'script') return subcommand === 'load' || subcommand === 'exists'
+    const kind = this.#facts.commands.kindOf(name, subcommand)
+    const isQuery = kind === 'admin' ? isIdempotent(name, command.args, 0) : kind === 'other'
+    return isQuery && (!occupiesConnection || isIdempotent(name, command.args, 0))
   }
 
   /** Whether this command needs MULTI around its script, because the server would let a script write without replicas. */
@@ -195,33 +258,45 @@ export class Recorder {
     return !this.#isStrict && !specOf(command).runsScript
   }
 
-  send({ entries, position, transaction }: Recording, done: (outcome: Outcome) => void): void {
+  send({ entries, position, transaction, allowsMulti }: Recording, done: (outcome: Outcome) => void): void {
     const [wire, marker] = [this.#wire, this.#marker]
-    const parts = transaction
+    const parts: readonly Part[] = transaction
       ? this.#partsOf(entries)
       : [{ entries, script: this.scriptOf((entries[0] as Entry).command) }]
     const link = marker.nextLink()
     const chain = `${this.#key}${encodeNumber(link)}${encodeNumber(link + 1)}${encodeNumber(position)}`
     // A missing script would leave a transaction half applied, or end the application's WATCH.
     const needsSources = parts.length > 1 || transaction?.isWatched === true
-    const isFramed = needsSources || this.needsMulti(entries[0] as Entry)
+    const [first, firstScript] = [entries[0] as Entry, parts[0]?.script]
+    // A script is refused only where it writes, and has had no effect by then unless it has published. A probe prevents that.
+    // Inside the script, it would also keep SCRIPT KILL from working.
+    const mayPublish = firstScript !== undefined && publishes(first.command, firstScript)
+    const isFramed =
+      needsSources || this.needsMulti(first) || (mayPublish && (allowsMulti || transaction !== undefined))
     const loaded = needsSources ? new WeakSet<Lua>() : this.#loaded
-    const checked = transaction && this.#isStrict ? parts.flatMap(({ entries, script }) => (script ? [] : entries)) : []
+    const checked =
+      (transaction || blocks(first.command)) && this.#isStrict
+        ? parts.flatMap((part) => (part.script || part.isAside ? [] : part.entries))
+        : []
     const checksFirst = parts.length > 1 && checked.length > 0
     const droppable = marker.takeDroppable()
     const common = `${droppable ? `drop=${droppable} ` : ''}${checked.length > 0 && !checksFirst ? 'acl ' : ''}`
 
     for (const { script, entries } of parts) if (script) for (const { command } of entries) this.#pin(command, script)
-    if (isFramed) wire.add(MULTI + encode('zadd', marker.key, 'xx', 'incr', 0, 'link'))
+    if (isFramed) wire.add(MULTI + marker.probe())
     if (checksFirst) {
       this.#addCommands(checked, loaded)
       wire.add(`${chain}${encodeNumber(0)}${encodeWord('acl only')}`)
     }
     let score = RECORDS + position - entries.length + 1
-    for (const { script, entries } of parts) {
+    for (const { script, entries, isAside } of parts) {
       const { command } = entries[0] as Entry
-      // Any other script is refused only where it writes, and has had no effect by then.
-      const probes = !isFramed && (!script || entries.length > 1 || publishes(command, script))
+      score += entries.length
+      if (isAside) {
+        this.addUnscripted(entries[0] as Entry)
+        continue
+      }
+      const probes = !isFramed && (!script || entries.length > 1 || mayPublish)
       let options = probes ? `${common}probe` : common
       if (!script) this.#addCommands(entries, loaded)
       else {
@@ -229,8 +304,7 @@ export class Recorder {
         if (entries.length > 1) options += ` calls=${entries.length}`
         if (selects(command, script)) options += ` db=${databaseOf(command) ?? 0}`
       }
-      wire.add(`${chain}${encodeNumber(score)}${encodeWord(options)}`)
-      score += entries.length
+      wire.add(`${chain}${encodeNumber(score - entries.length)}${encodeWord(options)}`)
     }
     if (!isFramed) wire.request('', 1, (replies) => done(this.#read(parts, replies)))
     else wire.request(EXEC, parts.length + Number(checksFirst) + 3, (replies) => done(this.#readFramed(parts, replies)))
@@ -240,12 +314,13 @@ export class Recorder {
     const parts: Part[] = []
     let run: Entry[] | undefined
     for (const entry of members) {
-      const script = this.scriptOf(entry.command)
-      if (run && !script) run.push(entry)
+      const isAside = !this.accepts(entry)
+      const script = isAside ? undefined : this.scriptOf(entry.command)
+      if (run && !script && !isAside) run.push(entry)
       else {
         const entries = [entry]
-        parts.push({ entries, script })
-        run = script ? undefined : entries
+        parts.push({ entries, script, isAside })
+        run = script || isAside ? undefined : entries
       }
     }
     return parts
@@ -253,8 +328,8 @@ export class Recorder {
 
   /** EVAL leaves a script in the server's cache, where any client can call it. Newer servers never evict a loaded one. */
   #pin(command: Sendable, script: AppScript): void {
-    const isEval = specOf(command).name === 'eval' && !definedScriptOf(command)
-    if (!isEval || this.#loaded.has(script) || this.#pinned++ >= MOST_SCRIPTS) return
+    if (!this.wouldLoad(command)) return
+    this.#pinned++
     this.#loaded.add(script)
     this.#wire.request(encode('script', 'load', script.source), 1)
   }
@@ -287,6 +362,11 @@ export class Recorder {
     for (const entry of entries) {
       const form = formOf(entry.command) as Call
       const mode = this.#modeOf(form, entry)
+      if (form.name !== entry.command.name) {
+        run = { form: entry.command, mode: MODES.checked, calls: [entry] }
+        runs.push(run)
+        words += entry.command.args.length
+      }
       if (run?.form.name !== form.name || run.form.args.length !== form.args.length || run.mode !== mode) {
         run = { form, mode, calls: [] }
         runs.push(run)
@@ -330,10 +410,11 @@ export class Recorder {
 
   /** Reads the reply to each part. */
   #read(parts: readonly Part[], replies: readonly unknown[]): Outcome {
-    const [first] = replies
+    const scripted = replies.filter((_, index) => !parts[index]?.isAside)
+    const [first] = scripted
     const hasRun = (reply: unknown): boolean =>
       Array.isArray(reply) || (isError(reply) && RUNTIME_ERROR.test(reply.message))
-    if (!replies.some(hasRun)) {
+    if (!scripted.some(hasRun)) {
       if (first === null) return { type: 'skipped' }
       if (isTemporary(first)) return { type: 'refused', error: first }
       const { script } = parts[0] as Part
@@ -346,23 +427,24 @@ export class Recorder {
     // A server refuses no further write of a script that has written, so this script has had no effect.
     if (isTemporary(update)) return { type: 'refused', error: update }
     const results: unknown[] = []
-    for (const [index, { entries, script }] of parts.entries()) {
+    for (const [index, { entries, script, isAside }] of parts.entries()) {
       const reply = replies[index]
       if (script && isError(reply)) reply.message = reply.message.replace(/\b[0-9a-f]{40}\b/, script.sha)
       for (let at = 0; at < entries.length; at++)
-        results.push(Array.isArray(reply) ? this.decode((entries[at] as Entry).command, reply[at]) : reply)
+        results.push(Array.isArray(reply) && !isAside ? this.decode((entries[at] as Entry).command, reply[at]) : reply)
     }
     return {
       type: 'executed',
       results,
-      isMarked: replies.some((reply) => Array.isArray(reply) && !isError(reply.at(-1))),
+      isMarked: scripted.some((reply) => Array.isArray(reply) && !isError(reply.at(-1))),
     }
   }
 
   /** Turns what a script has returned for a command into the server's own reply. */
   decode(command: Call, reply: unknown): unknown {
     const { scriptReply, name } = specOf(command)
-    if (name === 'bitfield' && Array.isArray(reply))
+    if (scriptReply === 'decimal' && this.#redis.protocol === 3) return this.#doublesIn(reply, depthOf(name))
+    if (name.startsWith('bitfield') && Array.isArray(reply))
       return joinHalves(command, reply, (digits) => this.#integerOf(digits))
     if (scriptReply === 'counter' && Buffer.isBuffer(reply)) return this.#integerOf(String(reply))
     if ((scriptReply !== 'hash' && scriptReply !== 'pairs') || !Array.isArray(reply) || this.#redis.protocol !== 3)
@@ -370,6 +452,13 @@ export class Recorder {
     const flat: unknown[] = scriptReply === 'pairs' ? reply.flat() : reply
     if (!this.#decodesTypes) return flat
     return Object.fromEntries(flat.flatMap((key, index) => (index % 2 === 0 ? [[String(key), flat[index + 1]]] : [])))
+  }
+
+  #doublesIn(value: unknown, depth: number): unknown {
+    if (Array.isArray(value)) return value.map((each) => this.#doublesIn(each, depth - 1))
+    if (depth !== 0 || !Buffer.isBuffer(value)) return value
+    if (this.#redis.options.stringNumbers) return String(value)
+    return this.#decodesTypes ? Number(String(value).replace('inf', 'Infinity')) : value
   }
 
   /** Whether ioredis decodes maps as objects, and doubles as numbers. */

@@ -1,11 +1,11 @@
 import type { CommandTable } from '../commands/command-table.js'
-import { callsOf, mayPublish } from '../commands/scripts.js'
+import { buildsKeys, callsOf, mayPublish } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { type Lua, sha1, wrap } from './lua.js'
 
 /** What the source of one of the application's scripts shows. */
 export interface AppScript extends Lua {
-  /** `undefined` if it cannot update a marker: it is not Lua, or has declared that it does not write. */
+  /** `undefined` if it is not Lua. */
   readonly wrapped: Lua | undefined
   /** The wrapper that also works if the source does not compile. */
   readonly compiling: () => Lua
@@ -17,6 +17,7 @@ export interface AppScript extends Lua {
   readonly declaresNoWrites: boolean
   readonly namesPublish: boolean
   readonly namesSelect: boolean
+  readonly buildsKeys: boolean
 }
 
 /** A program can build a new script for each call, so every table of scripts starts over when it has this many. */
@@ -29,21 +30,22 @@ const scripts = new Map<string, AppScript>()
 
 const describe = (source: string): AppScript => {
   const sha = sha1(source)
-  const declaresNoWrites = /^#!.*\bno-writes\b/.test(source)
-  const isLua = !source.startsWith('#!') || /^#!lua\b.*\n/.test(source)
+  const declaresNoWrites = /^#![^\n]*\bno-writes\b/.test(source)
+  const isLua = !source.startsWith('#!') || /^#!lua\b[^\n]*\n/.test(source)
   const calls = callsOf(source)
   const isFast = (name: string): boolean => ['fast', 'timed'].includes(specOf({ name }).batching ?? '')
   let compiling: Lua | undefined
   return {
     source,
     sha,
-    wrapped: isLua && !declaresNoWrites ? wrap(source, sha, false) : undefined,
+    wrapped: isLua ? wrap(source, sha, false) : undefined,
     compiling: () => (compiling ??= wrap(source, sha, true)),
     isBroken: false,
     isBatchable: calls.isComplete && calls.names.every(isFast) && !NOT_BATCHABLE.test(source),
     calls,
     declaresNoWrites,
     namesPublish: mayPublish({ name: 'eval', args: [] }, source),
+    buildsKeys: !calls.isComplete || buildsKeys(source),
     namesSelect: /['"[]select['"\]]/i.test(source),
   }
 }
@@ -70,10 +72,10 @@ export const selects = ({ args }: Call, { namesSelect, calls }: AppScript): bool
 export const namesWrite = ({ calls }: AppScript, table: CommandTable): boolean =>
   calls.names.some((name) => !name.endsWith('publish') && table.kindOf(name) === 'write')
 
+/** Whether the calls of a script show that it neither writes nor publishes. */
+export const callsOnlyReads = ({ calls }: AppScript, table: CommandTable): boolean =>
+  calls.isComplete && calls.names.every((name) => name === 'time' || table.kindOf(name) === 'read')
+
 /** Whether a script certainly neither writes nor publishes. */
-export const onlyReads = (source: string | undefined, table: CommandTable): boolean => {
-  if (source === undefined) return false
-  const { declaresNoWrites, calls } = scriptOf(source)
-  const isRead = (name: string): boolean => name === 'time' || table.kindOf(name) === 'read'
-  return declaresNoWrites || (calls.isComplete && calls.names.every(isRead))
-}
+export const onlyReads = (source: string | undefined, table: CommandTable): boolean =>
+  source !== undefined && (scriptOf(source).declaresNoWrites || callsOnlyReads(scriptOf(source), table))

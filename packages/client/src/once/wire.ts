@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import type { Call } from '../commands/spec.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Data } from '../ioredis/stage.js'
 import { encodeWord } from '../server/exchange.js'
@@ -45,6 +46,11 @@ export class Wire {
       this.#writeText()
       this.#write(data)
     }
+  }
+
+  addCommand({ name, args }: Call): void {
+    this.#text += `*${args.length + 1}\r\n`
+    this.addWords([name, ...args])
   }
 
   /** Adds the arguments of a command, as ioredis has prepared them. */

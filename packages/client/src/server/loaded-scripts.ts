@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { specOf } from '../commands/spec.js'
 import { definedSourceOf, type Sendable } from '../ioredis/command.js'
@@ -50,11 +51,14 @@ export class LoadedScripts {
   }
 }
 
-/** The source of the script that EVAL or EVALSHA runs, if this process knows it. */
+const textOf = (source: unknown): string | undefined =>
+  typeof source === 'string' ? source : Buffer.isBuffer(source) && isUtf8(source) ? String(source) : undefined
+
+/** The source of the script that EVAL, EVALSHA or a read-only variant runs, if this process knows it. */
 export const sourceOf = (command: Sendable, scripts: LoadedScripts): string | undefined => {
-  const [script] = command.args
   const defined = definedSourceOf(command)
-  if (defined || typeof script !== 'string') return defined?.lua
+  const script = textOf(defined ? defined.lua : command.args[0])
   const { name } = specOf(command)
-  return name === 'eval' ? script : name === 'evalsha' ? scripts.sourceOf(script) : undefined
+  if (defined || name === 'eval' || name === 'eval_ro') return script
+  return script !== undefined && name.startsWith('evalsha') ? scripts.sourceOf(script) : undefined
 }

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { createPool } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { EXECUTED, piped, result, results, Stage, UNKNOWN } from './stage.js'
@@ -173,6 +174,50 @@ describe('after a lost connection', () => {
     expect(await stage.delayRequests(() => result(redis.blpop('list', -1)), 'blpop')).toBe('ERR')
     const pipeline = () => piped(redis.pipeline().call('config', 'get', 'nothing').script('LOAD', INCREMENT))
     expect(await stage.delayRequests(pipeline, 'config')).toEqual([[], expect.stringMatching(/^\w{40}$/)])
+  })
+
+  it('a blocking pop that has timed out replies null', async () => {
+    const redis = await stage.client()
+    const popped = result(redis.blpop('list', 0.3))
+    await stage.blocked()
+    await stage.loseReplies(() => undefined, { batches: 1 })
+    expect(await popped).toBeNull()
+  })
+
+  it('the marker does not count the writes behind a script that was refused on its own', async () => {
+    const redis = await stage.client()
+    // Each call returns the position of the one before it.
+    const lua = "redis.call('INCR', 'script') return redis.call('ZSCORE', KEYS[1], 'done')"
+    const [marker = ''] = await stage.markers()
+    await redis.eval(lua, 1, marker)
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 5)
+    const answers = results([redis.eval(lua, 1, marker), redis.eval(lua, 1, marker), redis.eval(lua, 1, marker)])
+    await redis.get('other')
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
+    const seen = (await answers).map(Number)
+    expect(seen).toEqual([...new Set(seen)].sort((a, b) => a - b))
+  })
+
+  it('a read does not see a later script that writes a key which it has not declared', async () => {
+    const redis = await stage.client()
+    const write = (value: string) => redis.eval("return redis.call('set', KEYS[1] .. ':1', ARGV[1])", 1, 'job', value)
+    await write('old')
+    const { relay } = stage
+    relay.deafen()
+    const before = await stage.calls('get')
+    const answers = results([redis.get('job:1'), write('new')])
+    await stage.until('the read', async () => (await stage.calls('get')) > before)
+    relay.cut()
+    relay.hear()
+    expect(await answers).toEqual(['old', 'OK'])
+  })
+
+  it('a transaction keeps its replies beside commands that a script cannot run', async () => {
+    const redis = await stage.client()
+    const lua = `${INCREMENT} -- loaded`
+    const sha = createHash('sha1').update(lua).digest('hex')
+    const transaction = () => piped(redis.multi().script('LOAD', lua).evalsha(sha, 1, 'n').eval('return 1', 2, 'k'))
+    expect(await stage.loseReplies(transaction)).toEqual([sha, 1, 'ERR'])
   })
 
   it('a transaction of reads runs again', async () => {

@@ -28,7 +28,8 @@ const COMMANDS = `set s abc|set s d NX|set s e GET|setnx s x|setex t 1000 v|pset
   zmscore z a nothing|zrank z b|zrevrank z nothing|zcount z 1 3|zrange z 0 -1 WITHSCORES|zrevrange z 0 1|zrangebyscore z 0 3 WITHSCORES
   zrangestore z2 z 0 0|zrandmember z2 1 WITHSCORES|zunion 1 z2 WITHSCORES|zunionstore z3 2 z z2|zinterstore z3 2 z z2|zdiffstore z3 2 z z2
   zpopmin z|zpopmax z 1|zpopmin nothing|bzpopmin nothing z 1|bzpopmax z 1|zrem z c|zremrangebyscore z 4 4|zremrangebyrank z 0 0|zscan z 0
-  geoadd g 13.361389 38.115556 a 15.087269 37.502669 b|geodist g a b|geohash g a|pfadd p a b|pfmerge p2 p|pfcount p2|xadd x 1-1 f v
+  geoadd g 13.361389 38.115556 a 15.087269 37.502669 b|geodist g a b|geohash g a|geopos g a nothing
+  geosearch g FROMMEMBER a BYRADIUS 500 km ASC WITHCOORD WITHDIST|bitfield_ro field GET i64 0|pfadd p a b|pfmerge p2 p|pfcount p2|xadd x 1-1 f v
   xadd x 2-1 f w|xadd y 1-1 f v|xgroup CREATE x g 0|xgroup CREATE y g 0|xreadgroup GROUP g c COUNT 1 STREAMS y x > >|xlen x|xrange x - +
   xreadgroup GROUP g c BLOCK 100 STREAMS x >|xread STREAMS y x 0 0|xpending x g|xclaim x g d 0 1-1|xautoclaim x g e 0 0|xdel x 1-1
   xreadgroup GROUP g e STREAMS x 0|xack x g 1-1|xtrim x MAXLEN 0|xsetid x 9-9
@@ -76,9 +77,7 @@ describe.each<Options>([
   ) => {
     const isOld = String(await stage.ask('INFO', 'server')).includes('redis_version:6.')
     const commands = callsIn(isOld ? COMMANDS.replace('expiretime a|', '') : `${COMMANDS}|${SINCE_7}`)
-    const calls = [...commands, ...SCRIPTS.flatMap((lua) => [writing(lua), writing(lua)])].filter(
-      ([name]) => name !== 'zmscore' || !options.replyMapping,
-    )
+    const calls = [...commands, ...SCRIPTS.flatMap((lua) => [writing(lua), writing(lua)])]
     const { host, port } = stage.cluster.master
     const reference = new IORedis({ host, port, ...(options as object) })
     const expected = await program(reference, (issue) => issue(), calls)
@@ -123,7 +122,7 @@ describe.each<Options>([
 })
 
 it('a command that the user may not call has the error of the server, and aborts its transaction', async () => {
-  const redis = await stage.clientWithout(['-append'])
+  const redis = await stage.clientWithout(['-append', '-blpop'])
   const { host, port } = stage.cluster.master
   const reference = new IORedis({ host, port, username: 'app', password: 'secret' })
   const program = async (client: IORedis) => {
@@ -138,6 +137,8 @@ it('a command that the user may not call has the error of the server, and aborts
     await client.watch('a')
     replies.push(await transaction(client, denied))
     for (const words of [['multi'], ...denied, ['exec'], ['mget', 'a', 'runs']]) replies.push(await call(client, words))
+    await client.rpush('list', 'a')
+    replies.push(await call(client, ['blpop', 'list', '1']), await client.del('list'))
     return replies
   }
   expect(await program(redis)).toEqual(await program(reference))

@@ -89,6 +89,17 @@ describe.each([
     expect(await results(waiting)).toEqual([1, '1', 'OK', 'w'])
   })
 
+  it('neither a query of the server nor a write that was given up holds a read back', async () => {
+    const { redis, resume } = await stalled()
+    const first = redis.incr('first')
+    await redis.get('other')
+    const query = redis.config('GET', 'nothing')
+    expect(await result(redis.abortable(redis.set('k', 'w'), AbortSignal.abort()))).toBe('ABORTED not-executed')
+    expect(await result(redis.get('k'))).toBe('v')
+    await resume()
+    expect(await results([first, query])).toEqual([1, []])
+  })
+
   it('messages and scripts that only read are served', async () => {
     const { redis, resume } = await stalled()
     const answers = [
@@ -146,6 +157,31 @@ describe('a script on a master that refuses writes', () => {
     await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
     expect([await answer, await subscriber.ping(), messages]).toEqual([1, 'PONG', ['x']])
   })
+})
+
+it('SCRIPT KILL ends a script that has not written, even if it may publish', async () => {
+  const redis = await stage.client()
+  await stage.ask('CONFIG', 'SET', 'lua-time-limit', 10)
+  const lua = "for i = 1, 1e9 do end return redis.call('publish', 'a', redis.call('incr', 'n'))"
+  const answer = redis.eval(lua, 0).catch(({ message }) => message)
+  await stage.until('the script to be killed', () => stage.ask('SCRIPT', 'KILL').catch(() => false))
+  await stage.ask('CONFIG', 'SET', 'lua-time-limit', 5000)
+  expect([await answer, await redis.incr('n')]).toEqual([expect.stringContaining('killed'), 1])
+})
+
+it('reads and writes of one key take no round trip each', async () => {
+  const redis = await stage.client()
+  const reads = async () => Number(/total_reads_processed:(\d+)/.exec(String(await stage.ask('INFO', 'stats')))?.[1])
+  const before = await reads()
+  const replies = await Promise.all(times(100, (i) => [redis.zadd('z', i, i), redis.zcard('z')]).flat())
+  expect(replies).toEqual(times(100, (i) => [1, i + 1]).flat())
+  expect((await reads()) - before).toBeLessThan(50)
+})
+
+it('a script can be defined with a Buffer', async () => {
+  const redis = await stage.client()
+  redis.defineCommand('bump', { numberOfKeys: 1, lua: Buffer.from("return redis.call('incr', KEYS[1]) -- é") as never })
+  expect(await stage.loseReplies(() => result(Reflect.get(redis, 'bump').call(redis, 'n')))).toBe(1)
 })
 
 it('an error about durability carries the reply', async () => {
