@@ -88,7 +88,8 @@ export class Marker {
   reset(): readonly string[] {
     const { key } = this
     return [
-      encode('zadd', key, ++this.#link, 'link'),
+      // A reset that an old connection delivers late must not break the new chain.
+      encode('zadd', key, 'gt', ++this.#link, 'link'),
       encode('zadd', key, 'nx', -this.#position, 'done'),
       encode('pexpire', key, this.ttlMs),
       encode('zscore', key, 'done'),

@@ -91,6 +91,14 @@ describe('after a lost connection', () => {
     expect(await redis.incr('n')).toBe(2)
   })
 
+  it('a delayed reset of the marker does not abort a later transaction', async () => {
+    const redis = await stage.client()
+    await redis.select(0)
+    const watched = async () => [await redis.incr('n'), await redis.watch('n'), await redis.get('n')]
+    await stage.delayRequests(watched, 'zscore')
+    expect(await piped(redis.multi().incr('n'))).toEqual([2])
+  })
+
   it('a defined script has run once, also where the server has lost its source', async () => {
     const redis = await stage.client({ scripts: { bump: { lua: INCREMENT, numberOfKeys: 1 } } })
     const bump = () => result(Reflect.get(redis, 'bump').call(redis, 'n'))

@@ -165,8 +165,8 @@ it('SCRIPT KILL ends a script that has not written, even if it may publish', asy
   const lua = "for i = 1, 1e9 do end return redis.call('publish', 'a', redis.call('incr', 'n'))"
   const answer = redis.eval(lua, 0).catch(({ message }) => message)
   await stage.until('the script to be killed', () => stage.ask('SCRIPT', 'KILL').catch(() => false))
-  await stage.ask('CONFIG', 'SET', 'lua-time-limit', 5000)
   expect([await answer, await redis.incr('n')]).toEqual([expect.stringContaining('killed'), 1])
+  await stage.ask('CONFIG', 'SET', 'lua-time-limit', 5000)
 })
 
 it('reads and writes of one key take no round trip each', async () => {
