@@ -43,8 +43,7 @@ export const standingsOf = (
   const standings: Standing[] = []
   let unpaired = known
   const add = (address: Address, offset: number | undefined, priority: number | undefined, twin?: KnownReplica) => {
-    const isListed = twin !== undefined && twin.unlistedSince === undefined
-    standings.push({ address, offset, priority, isListed, isDown: twin?.isDown ?? false })
+    standings.push({ address, offset, priority, isListed: twin?.isListed ?? false, isDown: twin?.isDown ?? false })
     // The sentinels can list one server under two addresses.
     if (twin) unpaired = unpaired.filter((other) => other !== twin && !(twin.runId && other.runId === twin.runId))
   }

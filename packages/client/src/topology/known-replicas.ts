@@ -15,7 +15,9 @@ export interface KnownReplica {
   readonly priority: number | undefined
   /** Whether it has not answered the sentinels for `down-after-milliseconds`. */
   readonly isDown: boolean
-  /** When the sentinels stopped listing it; `undefined` while they do. */
+  /** Whether the sentinels list it, or are certain to do so before their next failover. */
+  readonly isListed: boolean
+  /** Since when it is missing from their lists; `undefined` while it is not. */
   readonly unlistedSince: number | undefined
 }
 
@@ -27,6 +29,7 @@ const fromListing = (replica: Replica, before: KnownReplica | undefined): KnownR
     runId: runid || before?.runId,
     priority: runid ? replica.priority : before?.priority,
     isDown: !mayBeUp(replica),
+    isListed: true,
     unlistedSince: undefined,
   }
 }
@@ -48,14 +51,15 @@ export class KnownReplicas {
       // The sentinels list the former master as a replica only when the failover has ended.
       const unknown = { announced: former, runId: undefined, priority: undefined }
       const key = formatAddress(former)
-      nodes.set(key, { ...(nodes.get(key) ?? unknown), isDown: false, unlistedSince: now })
+      nodes.set(key, { ...(nodes.get(key) ?? unknown), isDown: false, isListed: true, unlistedSince: now })
     }
     this.#master = master
     const current = new Map(listed.map((replica) => [formatAddress(replica), replica]))
     for (const [key, replica] of current) nodes.set(key, fromListing(replica, nodes.get(key)))
     for (const [key, node] of nodes) {
       if (isForgotten(node, now)) nodes.delete(key)
-      else if (!current.has(key)) nodes.set(key, { ...node, unlistedSince: node.unlistedSince ?? now })
+      else if (!current.has(key) && node.unlistedSince === undefined)
+        nodes.set(key, { ...node, isListed: false, unlistedSince: now })
     }
     // While a failover spreads, the lists still name the new master.
     this.#replicas = [...nodes].flatMap(([key, node]) => (master && key === formatAddress(master) ? [] : [node]))

@@ -76,6 +76,7 @@ describe('the pairing of listed and connected replicas', () => {
     runId,
     priority: runId ? 100 : undefined,
     isDown: false,
+    isListed: true,
     unlistedSince: undefined,
     ...more,
   })

@@ -23,6 +23,7 @@ it('a replica is known at once, and forgotten only when the sentinels have had t
     return known.at(now).length
   }
   expect([at(0, 2), at(1, 2, 3), at(2), at(9000, 2, 3), at(9001, 2), at(24_000, 2)]).toEqual([1, 2, 2, 2, 2, 2])
+  expect(known.at(24_000).map(({ isListed }) => isListed)).toEqual([true, false])
   expect(known.at(24_001)).toMatchObject([{ announced: { host: '10.0.0.1', port: 2 } }])
 })
 
@@ -32,6 +33,7 @@ it('a failover swaps the two masters at once, and keeps the priorities that the 
   known.update(node(1), [replica(2), replica(3, 0)], 0)
   known.update(node(2), [replica(2), replica(3, 0)], 0)
   expect(priorities()).toStrictEqual({ 1: undefined, 3: 0 })
+  expect(known.at(0).map(({ isListed }) => isListed)).toEqual([true, true])
   known.update(node(2), [replica(1, 100, ''), replica(3, 100, '')], 0)
   expect(priorities()).toStrictEqual({ 1: undefined, 3: 0 })
 })
