@@ -52,7 +52,7 @@ export class DurableWrites implements SideConnections {
     this.#parts = parts
     this.#session = session
     this.#clock = clock
-    this.replicas = new ReplicaCounter(connector, clock)
+    this.replicas = new ReplicaCounter(connector, clock, { isStrictOnRequest: false })
     this.#main = commandsThrough(client, (command) =>
       client.sendCommand(Object.assign(command, { isRouted: true }) as never),
     )

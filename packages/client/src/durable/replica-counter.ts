@@ -53,9 +53,19 @@ export class ReplicaCounter {
   readonly #clock: Clock
   /** For each count whose last round fell short, how many replicas of any kind had acknowledged. */
   readonly #shortAt = new Map<ReplicaCount, number>()
+  readonly #isStrictOnRequest: boolean
   #mayCallRole = true
 
-  constructor(connector: TopologyConnector | undefined, clock: Clock) {
+  /**
+   * With `isStrictOnRequest`, a requested failover requires every eligible replica too. The candidate stops acknowledging
+   * when it is promoted, so this suits only a caller that can then prove which writes the next master has.
+   */
+  constructor(
+    connector: TopologyConnector | undefined,
+    clock: Clock,
+    { isStrictOnRequest = true }: { readonly isStrictOnRequest?: boolean } = {},
+  ) {
+    this.#isStrictOnRequest = isStrictOnRequest
     this.#connector = connector
     this.#clock = clock
   }
@@ -105,7 +115,9 @@ export class ReplicaCounter {
       return { required: replicasFor(count, []), reached: connected.filter(hasWrite).length }
     const maxAgeMs = this.#shortAt.has(count) ? URGENT_AGE_MS : USUAL_AGE_MS
     const ask = (address: Address) => selfReportOf(connector, address, maxAgeMs)
-    return countReplicas(count, standingsOf(this.#known, connected, ask), hasWrite, connector.watch.isMasterSuspected)
+    const { watch } = connector
+    const isSuspected = watch.isMasterSuspected || (this.#isStrictOnRequest && watch.isFailingOver)
+    return countReplicas(count, standingsOf(this.#known, connected, ask), hasWrite, isSuspected)
   }
 
   get #known(): readonly KnownReplica[] {

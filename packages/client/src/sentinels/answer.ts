@@ -34,6 +34,14 @@ export interface Replica extends Address {
   readonly record: SentinelRecord
 }
 
+/** Why a sentinel may replace its master. It can be `failing-over` although the master answers again. */
+export type Doubt = 'down' | 'failing-over'
+
+const doubtIn = (master: SentinelRecord): Doubt | undefined => {
+  if (hasFlag(master, 's_down') || hasFlag(master, 'o_down')) return 'down'
+  return hasFlag(master, 'failover_in_progress') ? 'failing-over' : undefined
+}
+
 /** What one sentinel says about one master name. */
 export type Answer =
   | { readonly type: 'unknown-name' }
@@ -49,7 +57,7 @@ export type Answer =
       /** For how long this sentinel has seen that node as a master without a break, where it has. */
       readonly masterForMs?: number | undefined
       /** Whether this sentinel holds the master of its claim down, or has begun to replace it. */
-      readonly suspectsMaster: boolean
+      readonly doubt: Doubt | undefined
       /** `down-after-milliseconds` as configured on this sentinel. */
       readonly downAfterMs: number
     }
@@ -96,7 +104,7 @@ export const readAnswer = (replies: readonly Reply[], translate: Translate): Ans
     replicas: listed,
     masterForMs: isOfClaim && record['role-reported'] === 'master' ? toNumber(record['role-reported-time']) : undefined,
     masterRunId: (isOfClaim && record.runid) || undefined,
-    suspectsMaster: isOfClaim && ['s_down', 'o_down', 'failover_in_progress'].some((flag) => hasFlag(record, flag)),
+    doubt: isOfClaim ? doubtIn(record) : undefined,
     downAfterMs: toNumber(record['down-after-milliseconds']),
   }
 }

@@ -127,9 +127,16 @@ export class MasterWatch {
     return this.#state.fence.type === 'closed'
   }
 
-  /** Whether any sentinel holds the master down, or has begun a failover that has no outcome yet. */
+  /** Whether any sentinel holds the master down, or did so when it began a failover that has no outcome yet. */
   get isMasterSuspected(): boolean {
-    return this.#state.phase.type === 'failing-over' || this.#suspicions.concern(this.master, this.#world.clock.now())
+    const { phase } = this.#state
+    const isDown = phase.type === 'failing-over' && phase.reason === 'master-down'
+    return isDown || this.#suspicions.concern(this.master, this.#world.clock.now())
+  }
+
+  /** Whether a failover is known to be under way, for whatever reason. */
+  get isFailingOver(): boolean {
+    return this.#state.phase.type === 'failing-over'
   }
 
   /** Whether writes have waited for as long as they may, and a pending promotion still keeps the fence closed. */
@@ -259,10 +266,9 @@ export class MasterWatch {
 
   answer(sentinel: string, answer: Answer): void {
     const cause = `answer of ${sentinel}`
-    this.#suspicions.heard(
-      sentinel,
-      answer.type === 'master' && answer.suspectsMaster ? answer.claim.address : undefined,
-    )
+    const suspected =
+      answer.type === 'master' && answer.doubt ? { master: answer.claim.address, doubt: answer.doubt } : undefined
+    this.#suspicions.heard(sentinel, suspected)
     if (answer.type === 'unknown-name') {
       this.#observe({ type: 'answered', sentinel, answer: 'unknown-name' }, cause)
       return
@@ -282,6 +288,8 @@ export class MasterWatch {
 
   event(sentinel: string, event: SentinelEvent, translate: Translate): void {
     const observation = observationOf(sentinel, event, translate)
+    if (observation?.type === 'failover-started' && !this.isMasterSuspected)
+      this.#suspicions.requested(sentinel, observation.master)
     if (observation) this.#observe(observation, `${event.channel} from ${sentinel}`)
     else this.#sentinels.ask(this.name, sentinel)
   }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Replica } from '../../../src/sentinels/answer.js'
+import type { Doubt, Replica } from '../../../src/sentinels/answer.js'
 import { KnownReplicas } from '../../../src/topology/known-replicas.js'
 import { Suspicions } from '../../../src/topology/suspicions.js'
 
@@ -40,7 +40,7 @@ it('a failover swaps the two masters at once, and keeps the priorities that the 
 
 it("a suspicion ends with that sentinel's own word, with its master, or 30 s after the sentinel was lost", () => {
   const suspicions = new Suspicions()
-  suspicions.heard('leader', node(1))
+  suspicions.heard('leader', { master: node(1), doubt: 'down' })
   suspicions.heard('other', undefined)
   expect([suspicions.concern(node(1), 60_000), suspicions.concern(node(2), 60_000)]).toEqual([true, false])
   suspicions.keepOnly(() => false, 60_000)
@@ -48,4 +48,19 @@ it("a suspicion ends with that sentinel's own word, with its master, or 30 s aft
   expect([suspicions.concern(node(1), 89_999), suspicions.concern(node(1), 90_000)]).toEqual([true, false])
   suspicions.heard('leader', undefined)
   expect(suspicions.concern(node(1), 70_000)).toBe(false)
+})
+
+it('a failover is a suspicion unless it was seen to begin on request', () => {
+  const after = (...steps: Array<'requested' | Doubt>) => {
+    const suspicions = new Suspicions()
+    for (const step of steps) {
+      if (step === 'requested') suspicions.requested('leader', node(1))
+      else suspicions.heard('leader', { master: node(1), doubt: step })
+    }
+    return suspicions.concern(node(1), 0)
+  }
+  expect(after('requested', 'failing-over')).toBe(false)
+  expect(after('failing-over')).toBe(true)
+  expect(after('down', 'requested', 'failing-over')).toBe(true)
+  expect(after('requested', 'down', 'failing-over')).toBe(true)
 })
