@@ -1,4 +1,8 @@
+import type { Address } from '../base/address.js'
+import { nodeEndpoint } from '../connection/connect-to.js'
+import type { ClientSettings } from '../connection/settings.js'
 import type { Sendable } from '../ioredis/command.js'
+import { SideConnection } from '../server/side-connection.js'
 
 /** What a client's marker key shows on the master of a new connection. */
 export interface MarkerProgress {
@@ -14,4 +18,28 @@ export interface MarkerEvidence {
   positionOf(command: Sendable): number | undefined
   /** It always resolves, with `undefined` if the current connection has found no marker. */
   readonly progress: Promise<MarkerProgress | undefined>
+  /** Where the marker can be read after the client has ended; `undefined` if it has used several databases. */
+  readonly location: MarkerLocation | undefined
+}
+
+export interface MarkerLocation extends Pick<MarkerProgress, 'exactFrom'> {
+  readonly key: string
+  readonly database: number
+}
+
+/** Reads the marker of a client that has no connection any more. It resolves with `undefined` if that fails. */
+export const readMarker = (
+  { key, database, exactFrom }: MarkerLocation,
+  master: Address,
+  settings: ClientSettings,
+  signal: AbortSignal,
+): Promise<MarkerProgress | undefined> => {
+  const limit = { clock: settings.clock, ms: settings.roleTimeoutMs, signal }
+  const commands = [...(database === 0 ? [] : [['SELECT', String(database)]]), ['ZSCORE', key, 'done']]
+  return SideConnection.open(nodeEndpoint(master, settings), limit, async (connection, limited) => {
+    const { replies } = await connection.send(commands, limited)
+    connection.socket.destroy()
+    const score = replies.at(-1)
+    return typeof score === 'string' ? { done: Math.abs(Number(score)), exactFrom } : undefined
+  }).catch(() => undefined)
 }

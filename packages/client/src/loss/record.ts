@@ -29,7 +29,7 @@ export class WriteRecord implements Subscriber, Past {
   readonly sampler: Sampler
   readonly floor: Floor
   spans: Span[] = []
-  seenAt: number = -Infinity
+  seenAt: number
   aofBytes: number | undefined
   everywhere: Milestone | undefined
   /** Called after each sample. */
@@ -45,6 +45,7 @@ export class WriteRecord implements Subscriber, Past {
 
   constructor(master: Sighting, floor: Floor, { settings, watch, marker }: RecordParts) {
     this.floor = floor
+    this.seenAt = floor.time
     this.settings = settings
     this.master = master
     this.address = master.address
@@ -105,7 +106,7 @@ export class WriteRecord implements Subscriber, Past {
   /** Continues the record of an earlier connection to the same server, which has kept its data. */
   continueFrom(previous: WriteRecord): void {
     this.spans = previous.spans
-    this.seenAt = previous.seenAt
+    this.seenAt = Math.max(this.seenAt, previous.seenAt)
     this.everywhere = previous.everywhere
     previous.spans = []
     if (this.spans.length > 0) this.sampler.request(this)

@@ -23,7 +23,7 @@ import { Floor } from './floor.js'
 import type { LossGroup, Orphan } from './group.js'
 import { Journal } from './journal.js'
 import { hasParent, isExact, lineageOf, sharedBy } from './lineage.js'
-import type { MarkerEvidence, MarkerProgress } from './marker-evidence.js'
+import { type MarkerEvidence, type MarkerProgress, readMarker } from './marker-evidence.js'
 import { WriteRecord } from './record.js'
 import type { WritesLostEvent } from './report.js'
 import { SlowScripts } from './slow-scripts.js'
@@ -270,10 +270,7 @@ export class LossReporter implements Stage, Orphan {
     if (previous.isCovered || isSameServer || !canSample) previous.sampler.leave(previous)
     else this.#takeLastSample(previous)
     if (this.#unsettled.length === 0) return
-    if (this.#progress === undefined && this.#parts.marker) {
-      if (isNewConnection) this.#readMarker()
-      else this.#divideAt(undefined)
-    }
+    if (this.#progress === undefined && this.#parts.marker) this.#awaitMarker(master, isNewConnection)
     const lineage = lineageOf(watch.facts.sightings.all)
     const { history } = master.replication
     if (!this.#unsettled.every((old) => isExact(sharedBy(lineage, old.master.replication.history, history))))
@@ -325,15 +322,25 @@ export class LossReporter implements Stage, Orphan {
     })
   }
 
-  #readMarker(): void {
+  /** A new connection reads the marker itself. That of a closed pool connection is read on a side connection. */
+  #awaitMarker({ address }: Sighting, isNewConnection: boolean): void {
+    const { redis, marker, settings } = this.#parts
+    const location = redis.status === 'end' ? marker?.location : undefined
+    if (!isNewConnection && !location) {
+      this.#divideAt(undefined)
+      return
+    }
     this.#await((done) => {
+      const stopped = new AbortController()
       const onProgress = (progress: MarkerProgress | undefined): void => {
         if (this.#onProgress !== onProgress) return
         this.#progress = progress
         done()
       }
       this.#onProgress = onProgress
+      if (location) void readMarker(location, address, settings, stopped.signal).then(onProgress)
       return () => {
+        stopped.abort()
         this.#onProgress = undefined
         this.#divideAt(this.#progress)
       }

@@ -78,6 +78,12 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     return this.#channel?.found ?? Promise.resolve(undefined)
   }
 
+  get location(): MarkerEvidence['location'] {
+    const { key, databases, exactFrom } = this.#marker
+    const [database] = databases
+    return database === undefined || databases.size > 1 ? undefined : { key, database, exactFrom }
+  }
+
   positionOf({ position }: Positioned): number | undefined {
     return position
   }

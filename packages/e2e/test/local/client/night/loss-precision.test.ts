@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as elapse } from 'node:timers/promises'
-import { type Options, Redis, type WritesLostEvent } from '@switchmaster/client'
+import { createPool, type Options, Redis, type WritesLostEvent } from '@switchmaster/client'
 import { expect, test } from 'vitest'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../src/index.js'
 import { until } from '../../../../src/until.js'
@@ -57,6 +57,23 @@ test('a client with a marker reports nothing after a restart right behind its wr
   await using redis = open(cluster, { durable: { replicas: 'all' } })
   await increment(redis, 5000)
   expect([await restart(cluster, redis), redis.reports]).toEqual([5000, []])
+})
+
+test('neither does a pool that has closed the connection during the outage', LONG, async () => {
+  await using cluster = await startLocal(WITH_AOF)
+  await using pool = createPool(optionsFor(cluster, { durable: true }))
+  const reports: WritesLostEvent[] = []
+  pool.on('writes-lost', (event) => reports.push(event))
+  const { master } = cluster
+  await pool.use(async (redis) => {
+    await increment(redis, 100)
+    await cluster.kill(master)
+    redis.disconnect()
+  })
+  await cluster.start(master)
+  expect(await pool.use((redis) => redis.get('n'))).toBe('100')
+  await elapse(REPORT_MS)
+  expect([pool.stats.destroyed, reports]).toEqual([1, []])
 })
 
 test.each([{}, { resend: 'once' }] as const)('a lost append-only file is a certain loss: %j', LONG, async (options) => {
