@@ -67,8 +67,8 @@ export const FAULTS: readonly Fault[] = [
     mode: 'durable',
     found: /^ {2}at .*exec.*\n.*\n {2}ioredis +null/im,
     changes: [
-      { file: 'once/channel.js', replace: 'allowsMulti = !session.isWatchedOnServer && ', by: 'allowsMulti = ' },
-      { file: 'once/channel.js', replace: 'isStored = this.#recorder.accepts(entry) && ', by: 'isStored = false && ' },
+      { file: 'once/channel.js', replace: 'return !session.isWatchedOnServer && ', by: 'return ' },
+      { file: 'once/channel.js', replace: '[this.#allowsMulti, this.#mayStore(entry)]', by: '[true, false]' },
     ],
   },
   {
