@@ -167,7 +167,8 @@ export class Channel {
   /** The batches without a reply, and how many there may be. A failure lowers that, so that little is sent in vain. */
   #batches = 0
   #window = MOST_BATCHES
-  /** The keys of the commands that would be sent again if the connection were lost now. Each dispatch finds them anew. */
+  /** The commands that would be sent again if the connection were lost now, and their keys, which each dispatch finds anew. */
+  #unanswered: Entry[] = []
   #repeatable: KeySet | undefined
   #isFinishing = false
   #stall: Stall | undefined
@@ -280,6 +281,7 @@ export class Channel {
       if (this.#mayUseSocket) this.#dispatch()
     } while (this.#deliver(releasable) && backlog.cursor)
     this.#overtake()
+    if (backlog.first === undefined) this.#unanswered.length = 0
     if (this.#isWaitDue && this.#mayUseSocket && this.#isFree) this.#waitForReplicas()
     wire.flush()
     if (wire.owed > 0 || this.#direct?.isRunning) redis.expectData()
@@ -350,11 +352,13 @@ export class Channel {
   #overtake(): void {
     const { redis, connector, clock } = this.#parts
     const since = this.#stalledSince
-    if (since === undefined || this.backlog.first === undefined) this.#stall = undefined
+    if (this.backlog.first === undefined) this.#stall = undefined
     if (since === undefined || this.backlog.first === undefined || !this.#isFree) return
     const now = clock.now()
-    const stall = this.#stall?.isValid(now) ? this.#stall : new Stall(this.backlog, now)
-    this.#stall = stall
+    if (!this.#stall?.isValid(now) && (this.#stall?.isReplaceable(now) ?? true))
+      this.#stall = new Stall(this.backlog, now)
+    const stall = this.#stall
+    if (!stall?.isValid(now)) return
     const { excess, leaving } = stall.examine(connector.access.settings.failover, since)
     const error = excess.length > 0 ? heldTooMuch(stall.commands, stall.bytes) : undefined
     for (const entry of excess) if (!entry.hasReply) this.#reject(entry, error as Error)
@@ -391,7 +395,7 @@ export class Channel {
 
   #step(entry: Entry): boolean {
     if (entry.hasReply || entry.isSent) {
-      if (!entry.hasReply) this.#repeatable?.add(entry.keys)
+      if (!entry.hasReply) this.#noteRepeatable(entry)
       this.backlog.cursor = entry.next
       return true
     }
@@ -478,11 +482,21 @@ export class Channel {
     if (!this.#recorder.isEnabled || this.#isFinishing) return false
     if (this.#repeatable === undefined) {
       this.#repeatable = new KeySet()
-      for (let entry = this.backlog.cursor?.previous; entry; entry = entry.previous)
-        if (entry.isRepeatable && !entry.hasReply) this.#repeatable.add(entry.keys)
+      this.#dropReplied()
+      for (const { keys } of this.#unanswered) this.#repeatable.add(keys)
     }
     if (this.#repeatable.isEmpty) return false
     return this.#recorder.scriptOf(write.command)?.buildsKeys || this.#repeatable.overlaps(write.keys)
+  }
+
+  #noteRepeatable(entry: Entry): void {
+    this.#repeatable?.add(entry.keys)
+    // A client that only reads never looks at the list.
+    if (this.#unanswered.push(entry) % (4 * MOST_OWED) === 0) this.#dropReplied()
+  }
+
+  #dropReplied(): void {
+    this.#unanswered = this.#unanswered.filter(({ isSent, hasReply }) => isSent && !hasReply)
   }
 
   #gather(first: Entry, isStored: boolean): Entry[] {
@@ -909,7 +923,7 @@ export class Channel {
       entry.unbatched = undefined
       // The commands of a transaction have the position of their EXEC.
       if (entry.kind !== 'member') entry.position ||= this.#parts.marker.nextPosition()
-      if (entry.isRepeatable) this.#repeatable?.add(entry.keys)
+      if (entry.isRepeatable) this.#noteRepeatable(entry)
       entry.isSent = true
       this.backlog.cursor = entry.next
     }

@@ -6,6 +6,9 @@ import type { Backlog, Entry } from './backlog.js'
 /** After this time, new entries are compared with a fresh count, because waiting commands may have been given up. */
 const FRESH_MS = 50
 
+/** A new count takes time in proportion to the backlog, so it waits a millisecond for each this many entries. */
+const ENTRIES_PER_MS = 200
+
 /** A pipeline waits whole or not at all. */
 const unitsOf = (entries: readonly Entry[]): Entry[][] => {
   const units: Entry[][] = []
@@ -36,6 +39,7 @@ export class Stall {
   /** Whether a command waits that changes the connection, so that no read may pass it. */
   #isClosed = false
   #awaitsScripts = false
+  #examined = 0
   /** The independent reads, which need not wait for the first entry, and how many have been sent and taken. */
   #passing: Entry[] = []
   #sent = 0
@@ -50,7 +54,13 @@ export class Stall {
 
   isValid(now: number): boolean {
     const { first, last, epoch } = this.#backlog
-    return this.#first === first && this.#epoch === epoch && (last?.seenBy === this || now - this.#madeAt < FRESH_MS)
+    const isStale = last?.seenBy !== this && now - this.#madeAt >= FRESH_MS && this.isReplaceable(now)
+    return this.#first === first && this.#epoch === epoch && !isStale
+  }
+
+  /** Whether enough time has passed for another stall to look at the whole backlog. */
+  isReplaceable(now: number): boolean {
+    return now - this.#madeAt >= Math.floor(this.#examined / ENTRIES_PER_MS)
   }
 
   /**
@@ -61,16 +71,17 @@ export class Stall {
     const [excess, leaving]: [Entry[], Entry[]] = [[], []]
     const isNew = (entry: Entry): boolean => entry.since >= since && entry.position === 0 && !entry.command.isOwn
     for (const unit of unitsOf(this.#backlog.newest(({ seenBy }) => seenBy === this))) {
-      const waiting = unit.filter((entry) => isWaiting(entry) && !this.#isIndependent(entry))
+      const waiting = unit.filter((entry) => isWaiting(entry) && isNew(entry) && !this.#isIndependent(entry))
       const bytes = waiting.reduce((sum, { data }) => sum + data.length, this.bytes)
       const isOver = this.commands + waiting.length > maxHeldCommands || bytes > maxHeldBytes
-      const isRejected = isOver && waiting.length > 0 && waiting.every(isNew)
+      const isRejected = isOver && waiting.length > 0
       if (!isRejected) {
         this.commands += waiting.length
         this.bytes = bytes
       }
       for (const entry of unit) {
         entry.seenBy = this
+        this.#examined++
         if (isRejected) excess.push(entry)
         if (isRejected || (entry.command.isSettled && !entry.hasReply && entry.kind !== 'read' && mayLeave(entry))) {
           if (mayLeave(entry)) leaving.push(entry)

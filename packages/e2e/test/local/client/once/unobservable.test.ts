@@ -119,8 +119,7 @@ describe.each([
     const writes = results(times(20, () => redis.incr('n')))
     expect(new Set(await pipeline)).toEqual(new Set(['HELD_TOO_MUCH not-executed']))
     await resume()
-    const held = isDurable ? 10 : 9
-    expect(await writes).toEqual(times(20, (i) => (i < held ? i + 1 : 'HELD_TOO_MUCH not-executed')))
+    expect(await writes).toEqual(times(20, (i) => (i < 10 ? i + 1 : 'HELD_TOO_MUCH not-executed')))
     expect([await first, await redis.get('piped')]).toEqual([1, null])
   })
 
