@@ -51,7 +51,10 @@ const entriesOf = (reply: unknown): Array<readonly [name: string, row: Row]> => 
     if (!Array.isArray(entry) || typeof entry[0] !== 'string') return []
     const flags = Array.isArray(entry[FLAGS]) ? entry[FLAGS].map(String) : []
     const name = entry[0].toLowerCase()
-    return [[name, { kind: kindFrom(name, flags), arity: Number(entry[ARITY]) }] as const, ...entriesOf(entry[SUBCOMMANDS])]
+    return [
+      [name, { kind: kindFrom(name, flags), arity: Number(entry[ARITY]) }] as const,
+      ...entriesOf(entry[SUBCOMMANDS]),
+    ]
   })
 }
 

@@ -11,6 +11,13 @@ const isPublish = (arg: unknown): boolean => typeof arg === 'string' && /^s?publ
 export const mayPublish = ({ args }: Call, source: string | undefined): boolean =>
   source === undefined || QUOTED_PUBLISH.test(source) || args.some(isPublish)
 
+/** Lua's comments and strings. */
+export const COMMENT_OR_STRING: RegExp =
+  /--\[(=*)\[.*?\]\1\]|--[^\r\n]*|\[(=*)\[.*?\]\2\]|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/gs
+
+export const withoutComments = (source: string): string =>
+  source.replace(COMMENT_OR_STRING, (token) => (token.startsWith('--') ? ' ' : token))
+
 const LITERAL_CALL = /call\s*\(\s*['"]([\w.]+)['"]\s*[,)]/gi
 
 /** These words can lead to a command whose name is computed, if they are left after the literal calls. */

@@ -86,7 +86,7 @@ export class DurableWrites implements SideConnections {
         // "Executed" tells the caller not to repeat the write, which is right only once the replicas have it.
         if (!(error instanceof SwitchmasterError && error.outcome === 'executed')) throw error
       })
-      if (!this.#isCoveredByOption(demand.replicas)) await this.#confirm(redis, probe, demand, reply)
+      if (!this.isCoveredByOption(demand.replicas)) await this.#confirm(redis, probe, demand, reply)
       return await write
     } finally {
       this.#pending--
@@ -94,7 +94,7 @@ export class DurableWrites implements SideConnections {
   }
 
   /** Whether the option `durable` has certainly waited for this many replicas already. */
-  #isCoveredByOption(count: ReplicaCount): boolean {
+  isCoveredByOption(count: ReplicaCount): boolean {
     const option = resolveDurable((this.parent.redis.options as Options).durable)?.replicas
     if (option === undefined) return false
     if (typeof count === 'number') return this.replicas.available(option).required >= count

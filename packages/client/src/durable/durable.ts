@@ -96,7 +96,8 @@ const execute = async (
 
 /** What the sentinels know, where there are any: the server would let the write happen and wait in vain. */
 const refuseTooMany = (writes: DurableWrites, demand: DurableOptions): void => {
-  if (writes.parent.topology.master === undefined) return
+  // With the option `durable`, the write waits for the replicas as every other does.
+  if (writes.parent.topology.master === undefined || writes.isCoveredByOption(demand.replicas)) return
   const { required, reached, reason } = writes.replicas.available(demand.replicas)
   if (reached < required) throw notEnough(required, reached, reason)
 }

@@ -166,7 +166,8 @@ export const commandsOf = (pipeline: object): readonly Sendable[] => (pipeline a
 export const encodingOf = (command: Sendable): string | null | undefined => inside(command).replyEncoding
 
 /** What the caller of a command would get for a reply as the server sent it. */
-export const transformed = (command: Sendable, reply: unknown): unknown => inside(command).transformReply?.(reply) ?? reply
+export const transformed = (command: Sendable, reply: unknown): unknown =>
+  inside(command).transformReply?.(reply) ?? reply
 
 /** Keeps `blockingTimeout` from resolving a command with `null` after the server has served it. */
 export const stopBlockingTimeout = (command: Sendable): void => {

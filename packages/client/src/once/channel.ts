@@ -596,7 +596,8 @@ export class Channel {
     const unit = { pending, members, isWatched: isWatched && session.isWatchedOnServer }
     const writes = members.some(({ command }) => {
       const kind = kindOf(command, facts)
-      return kind !== 'read' && kind !== 'message' && changesData(facts.commands, command)
+      if (kind === 'read' || kind === 'message') return false
+      return changesData(facts.commands, command) && !this.#recorder.isStateless(command)
     })
     if (open?.isDoomed) this.#sendPlainly({ ...unit, members: [] }, encode('get'))
     else if (open?.isUnguarded && isWatched) this.#answerTransaction(pending, null)

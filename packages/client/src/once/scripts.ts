@@ -1,5 +1,5 @@
 import type { CommandTable } from '../commands/command-table.js'
-import { buildsKeys, callsOf, mayPublish } from '../commands/scripts.js'
+import { buildsKeys, callsOf, mayPublish, withoutComments } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { type Lua, sha1, wrap } from './lua.js'
 
@@ -32,7 +32,8 @@ const describe = (source: string): AppScript => {
   const sha = sha1(source)
   const declaresNoWrites = /^#![^\n]*\bno-writes\b/.test(source)
   const isLua = !source.startsWith('#!') || /^#!lua\b[^\n]*\n/.test(source)
-  const calls = callsOf(source)
+  const code = withoutComments(source)
+  const calls = callsOf(code)
   const isFast = (name: string): boolean => ['fast', 'timed'].includes(specOf({ name }).batching ?? '')
   let compiling: Lua | undefined
   return {
@@ -41,11 +42,11 @@ const describe = (source: string): AppScript => {
     wrapped: isLua ? wrap(source, sha, false) : undefined,
     compiling: () => (compiling ??= wrap(source, sha, true)),
     isBroken: false,
-    isBatchable: calls.isComplete && calls.names.every(isFast) && !NOT_BATCHABLE.test(source),
+    isBatchable: calls.isComplete && calls.names.every(isFast) && !NOT_BATCHABLE.test(code),
     calls,
     declaresNoWrites,
     namesPublish: mayPublish({ name: 'eval', args: [] }, source),
-    buildsKeys: !calls.isComplete || buildsKeys(source),
+    buildsKeys: !calls.isComplete || buildsKeys(code),
     namesSelect: /['"[]select['"\]]/i.test(source),
   }
 }

@@ -36,6 +36,15 @@ const isOk = (reply: unknown): boolean => !(reply instanceof Error) && String(re
 /** Whether a result shows that the server has executed its command, even if the reply is lost. */
 const hasRun = (error: Error | undefined): boolean => !error || ('outcome' in error && error.outcome === 'executed')
 
+/** Calls `apply` when the command's transaction has run or, outside of one, when its result `counts`. */
+const whenExecuted = (command: Sendable, apply: () => void, counts: (error: Error | undefined) => boolean): void => {
+  const transaction = transactionOf(command)
+  if (transaction) {
+    transaction.onExecuted ??= []
+    transaction.onExecuted.push(apply)
+  } else onResult(command, (error) => counts(error) && apply())
+}
+
 /**
  * The state that the application has established with its commands, as one uninterrupted connection would have it. A
  * command is bound to that state when it is issued. The server's answer then confirms or withdraws its change.
@@ -157,7 +166,7 @@ export class Session implements Stage {
     else if (name === 'reset') this.#changeDatabase(command, 0, (error) => (error ? undefined : 0))
     else if (name === 'script' || name === 'eval' || name === 'eval_ro') this.#cacheScript(command, name)
     else if (name === 'auth' && !transactionOf(command)) this.#authenticate(command)
-    else if (name === 'client' && !transactionOf(command)) this.#rename(command)
+    else if (name === 'client') this.#rename(command)
   }
 
   #answered(command: Sendable, reply: unknown): void {
@@ -299,14 +308,8 @@ export class Session implements Stage {
     const scripts = this.#restored?.scripts
     if (!scripts) return
     const apply = () => (name === 'script' ? scripts.called(command.args) : scripts.evaluated(String(command.args[0])))
-    const transaction = transactionOf(command)
-    if (transaction) {
-      transaction.onExecuted ??= []
-      transaction.onExecuted.push(apply)
-    } else {
-      // The server caches a script that fails while it runs, too.
-      onResult(command, (error) => (hasRun(error) || (name !== 'script' && isReplyError(error))) && apply())
-    }
+    // The server caches a script that fails while it runs, too.
+    whenExecuted(command, apply, (error) => hasRun(error) || (name !== 'script' && isReplyError(error)))
   }
 
   #authenticate(command: Sendable): void {
@@ -328,11 +331,11 @@ export class Session implements Stage {
     if (!this.#restored || String(command.args[0]).toLowerCase() !== 'setname') return
     const connectionName = String(command.args[1])
     if (status !== 'ready' && connectionName === options.connectionName) return
-    onResult(command, (error) => {
-      if (error) return
+    const apply = (): void => {
       this.#isRenamed = true
       Object.assign(options, { connectionName })
-    })
+    }
+    whenExecuted(command, apply, (error) => !error)
   }
 }
 

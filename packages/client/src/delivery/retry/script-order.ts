@@ -1,8 +1,7 @@
-import { mayPublish } from '../../commands/scripts.js'
+import { COMMENT_OR_STRING, mayPublish } from '../../commands/scripts.js'
 
 /** Lua's comments, strings, words, parentheses and line breaks. */
-const TOKENS =
-  /--\[(=*)\[.*?\]\1\]|--[^\r\n]*|\[(=*)\[.*?\]\2\]|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\w+|[()]|\r\n?|\n\r?/gs
+const TOKENS = new RegExp(`${COMMENT_OR_STRING.source}|\\w+|[()]|\\r\\n?|\\n\\r?`, 'gs')
 const LINE_BREAKS = /\r\n?|\n\r?/g
 
 const OPENERS: readonly string[] = ['for', 'while', 'function', 'if', 'do', '(']

@@ -60,6 +60,8 @@ it.each([
   ["redis.call('get', 'a') return redis.call('incr', 'a')", false],
   ["return redis.call('get' .. 'del', 'a')", false],
   ['return redis.call(ARGV[1])', false],
+  ["return redis.call('get', 'a') -- call redis once", true],
+  ["local text = '--' return redis.call('del', 'a')", false],
   ["local rcall = redis.call return rcall('get', 'a')", true],
   ['local rcall = redis.call return rcall(ARGV[1])', false],
   ["local run = redis.call return run('get', 'a')", false],

@@ -228,6 +228,14 @@ describe('after a lost connection', () => {
     expect(await stage.loseReplies(transaction)).toEqual([sha, 1, 'ERR'])
   })
 
+  it('a transaction that names the connection and changes no data runs again', async () => {
+    const redis = await stage.client()
+    const transaction = () => piped(redis.multi().config('GET', 'nothing').client('SETNAME', 'renamed'))
+    expect(await stage.loseReplies(transaction)).toEqual([[], 'OK'])
+    stage.relay.cut()
+    expect(await redis.client('GETNAME')).toBe('renamed')
+  })
+
   it('a transaction of reads runs again', async () => {
     const redis = await stage.client()
     await redis.set('k', 'v')
