@@ -29,6 +29,8 @@ export interface Doubt {
   /** Whether it was sent to another history before, where it may have had another reply. */
   readonly isForked: boolean
   readonly unbatched: Readonly<Unbatched> | undefined
+  /** Whether a later write was sent, which a read could see if it ran again. */
+  readonly isFollowed?: boolean
   /** Whether the server was asked to store its reply. */
   readonly isStored: boolean
   /** Whether it was sent without the marker, because it changes no data. */

@@ -58,6 +58,8 @@ const WAIT_SLICE_MS = 100
 /** The marker of an idle client keeps delivered replies for this long. */
 const IDLE_MS = 1000
 
+const NEEDS_WRITES = /^NOPERM|Write commands are not allowed|script with write flag/
+
 const ROLE = encode('role')
 const DISCARD = encode('discard')
 
@@ -411,7 +413,8 @@ export class Channel {
     if (entry.kind === 'member') return this.#stepTransaction(entry)
     if (entry.doubt) {
       // A read does not wait for a marker that cannot be reset, unless it could see a later write.
-      if (entry.kind === 'read' && !this.#mayWrite && !precedesDoubtfulWrite(entry)) entry.doubt = undefined
+      const isDue = !entry.doubt.isFollowed || this.#parts.clock.now() - entry.since >= this.#parts.doubtMs
+      if (entry.kind === 'read' && !this.#mayWrite && isDue) entry.doubt = undefined
       else if (this.#isLinked()) this.#resolve(entry)
       return entry.doubt === undefined
     }
@@ -456,7 +459,7 @@ export class Channel {
       if (this.#refusal === undefined || this.#failoverSince !== undefined) return
       // A master that refuses the marker still publishes, and runs a script as long as it does not write.
       if (kind === 'message') this.#sendUnmarked(entry)
-      else if (isFirst && this.#mayTryUnmarked(entry)) this.#sendAlone(entry)
+      else if (isFirst && !entry.wasTried && specOf(command).runsScript) this.#tryUnmarked(entry)
       return
     }
     const [allowsMulti, isStored] = [this.#allowsMulti, this.#mayStore(entry)]
@@ -471,10 +474,23 @@ export class Channel {
   }
 
   /** A script that publishes and then writes would be refused after its message, and could not be retried. */
-  #mayTryUnmarked({ command, wasTried }: Entry): boolean {
-    if (wasTried || !specOf(command).runsScript) return false
+  #tryUnmarked(entry: Entry): void {
+    const { command } = entry
+    const { commands } = this.#parts.connector.watch.facts
     const script = this.#recorder.scriptOf(command)
-    return !(script && publishes(command, script) && namesWrite(script, this.#parts.connector.watch.facts.commands))
+    if (script && publishes(command, script) && namesWrite(script, commands)) return
+    if (script || !isByHash(command) || commands.kindOf('evalsha_ro') !== 'read') this.#sendAlone(entry)
+    else {
+      // Nothing is known about this script, but the read-only variant can have no effect.
+      this.#alone = entry
+      entry.isRepeatable = entry.wasTried = true
+      this.#begin([entry])
+      this.wire.addCommand({ name: 'evalsha_ro', args: command.args })
+      this.wire.request('', 1, ([reply]) => {
+        if (!isError(reply) || !(NEEDS_WRITES.test(reply.message) || isTemporary(reply))) entry.setReply(reply)
+        else this.backlog.rewind()
+      })
+    }
   }
 
   /** Whether a write has to wait for the reply to an earlier command, which would see the write if it were sent again. */
@@ -1189,12 +1205,6 @@ export class Channel {
 
 const isDeliverable = ({ hasReply, ticket, isIncomplete }: Entry, releasable: number): boolean =>
   hasReply && ticket <= releasable && !isIncomplete
-
-const precedesDoubtfulWrite = (read: Entry): boolean => {
-  let entry = read.next
-  while (entry && (entry.kind === 'read' || (entry.kind === 'member' && !isExec(entry.command)))) entry = entry.next
-  return entry?.doubt !== undefined
-}
 
 const mayHaveBeenExecuted = ({ command, hasReply }: Entry): boolean =>
   hasReply || mayHaveRun(transactionOf(command)?.end ?? command)

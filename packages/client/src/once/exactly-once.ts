@@ -15,7 +15,7 @@ import type { MarkerEvidence, MarkerProgress } from '../loss/marker-evidence.js'
 import { DURABLE_TIMEOUT_MS, type ResolvedOnce } from '../options/once.js'
 import { indexOf } from '../session/database.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
-import { type Doubt, Entry, isExec, kindOf, type Positioned } from './backlog.js'
+import { type Doubt, Entry, isExec, isWrite, kindOf, type Positioned } from './backlog.js'
 import { MOST_COMMANDS } from './batching.js'
 import { Channel, type ChannelParts } from './channel.js'
 import { doubtOf } from './doubt.js'
@@ -169,13 +169,18 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     this.#channel = undefined
     this.#release()
     this.#firstReset?.resolve()
-    for (const entry of channel?.backlog ?? []) {
+    const entries = [...(channel?.backlog ?? [])]
+    const lastWrite = entries.findLastIndex((entry) => isWrite(entry) && (entry.isSent || entry.earlier))
+    for (const [index, entry] of entries.entries()) {
       const command: Doubted = entry.command
       const isSent = entry.isSent && (entry.hasReply || !isRestUnexecuted)
       const isTracked = entry.hasReply || !entry.unbatched || entry.kind === 'blocking'
       const isDoubtful = entry.kind !== 'member' || isExec(command) || entry.reply instanceof Error
       if (isDoubtful)
-        command.doubt = isSent && isTracked ? doubtOf(entry, entry.earlier, channel?.server?.history) : entry.earlier
+        command.doubt =
+          isSent && isTracked
+            ? { ...doubtOf(entry, entry.earlier, channel?.server?.history), isFollowed: index < lastWrite }
+            : entry.earlier
       this.#marker.isContested ||= isSent && !entry.hasReply && !entry.isStored && !entry.isRepeatable
       if (isSent && !entry.hasReply && entry.unbatched) this.#oldConnections.lost()
       states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')

@@ -250,6 +250,17 @@ describe('after a lost connection', () => {
     expect(await stage.loseReplies(issue)).toEqual([1, '1', 2, { a: '1' }, 1])
   })
 
+  it('a read keeps its reply while the master refuses the marker', async () => {
+    const redis = await stage.client({ failover: { fenceTimeoutMs: 30_000 } })
+    const refuse = () => stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 5)
+    const before = await stage.calls('zscore')
+    const issue = () => ({ answers: results([redis.get('n'), redis.incr('n')]) })
+    const { answers } = await stage.loseReplies(issue, { meanwhile: refuse })
+    await stage.until('some attempts', async () => (await stage.calls('zscore')) > before + 3)
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
+    expect(await answers).toEqual([null, 1])
+  })
+
   it('a script that the server lacks is not called executed', async () => {
     const redis = await stage.client({ scripts: { bump: { lua: INCREMENT, numberOfKeys: 1 } } })
     const bump = () => result(Reflect.get(redis, 'bump').call(redis, 'n'))

@@ -145,6 +145,18 @@ describe('a script on a master that refuses writes', () => {
     ).toEqual([7, 0])
   })
 
+  it('runs or waits by what it does, if the client does not know its source', async () => {
+    const redis = await stage.client({ failover: { fenceTimeoutMs: 30_000 } })
+    const lua = "if ARGV[1] then return redis.call('incr', KEYS[1]) end return 7 -- foreign"
+    const sha = String(await stage.ask('SCRIPT', 'LOAD', lua))
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 5)
+    expect(await result(redis.evalsha(sha, 1, 'n'))).toBe(7)
+    const answer = result(redis.evalsha(sha, 1, 'n', 'write'))
+    await redis.get('other')
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
+    expect(await answer).toBe(1)
+  })
+
   it('publishes once if it also writes', async () => {
     const [redis, subscriber] = [await stage.client({ failover: { fenceTimeoutMs: 30_000 } }), await stage.client()]
     const messages: unknown[] = []
