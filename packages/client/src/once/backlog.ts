@@ -4,6 +4,7 @@ import { specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
 import type { Data } from '../ioredis/stage.js'
 import { sourceOf } from '../server/loaded-scripts.js'
+import { transactionOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import { onlyReads } from './scripts.js'
 
@@ -47,6 +48,16 @@ export interface Unbatched {
 
 /** A command whose reply is being delivered keeps its position, by which a later master shows whether it has the write. */
 export type Positioned = Sendable & { position?: number }
+
+const keysUsedBy = (command: Sendable): Keys => {
+  const { name, control, isHarmless } = specOf(command)
+  // EXEC stands for its whole transaction, whose other commands can have their replies long before it.
+  const members = name === 'exec' ? transactionOf(command)?.commands.slice(1, -1).map(keysUsedBy) : undefined
+  if (members) return members.includes('any') ? 'any' : members.flat()
+  // SORT finds further keys by their patterns.
+  if (name.startsWith('sort')) return 'any'
+  return control !== undefined || isHarmless ? [] : keysOf(command)
+}
 
 /** A command that ioredis has queued, and whose reply it has not been given yet. */
 export class Entry {
@@ -98,10 +109,7 @@ export class Entry {
 
   /** The keys that it reads or writes. */
   get keys(): Keys {
-    const { name, control, isHarmless } = specOf(this.command)
-    // SORT finds further keys by their patterns.
-    if (name.startsWith('sort')) return 'any'
-    this.#keys ??= control !== undefined || isHarmless ? [] : keysOf(this.command)
+    this.#keys ??= keysUsedBy(this.command)
     return this.#keys
   }
 

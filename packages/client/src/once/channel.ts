@@ -521,7 +521,7 @@ export class Channel {
       const { kind, command, position } = entry
       if (entry.doubt) this.#resolve(entry)
       if (entry.hasReply || entry.doubt || entry.isSent || entry.needsNoMarker) return false
-      // The marker stores the replies of a batch under its first position.
+      // The marker stores the replies of a batch under its last position.
       if (position !== (first.position && first.position + index) || this.#recorder.accepts(entry) !== isStored)
         return false
       if (kind === 'read') return true
@@ -807,8 +807,7 @@ export class Channel {
       for (const [index, entry] of entries.entries()) {
         if ('results' in outcome) this.#setResult(entry, outcome.results[index], ticket)
         else if (outcome.type === 'invalid') this.#notQueued(entry, outcome.queued[index])
-        // The application's own EVALSHA has to fail if the server has dropped its scripts.
-        else if (outcome.type === 'unscripted') entry.isUnscripted = !outcome.isMissing || isByHash(entry.command)
+        else if (outcome.type === 'unscripted') entry.isUnscripted = !outcome.isMissing
       }
       if (first.kind === 'blocking' && first.isUnscripted) this.#recorder.mayStandIn = false
     })

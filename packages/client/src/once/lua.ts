@@ -10,7 +10,7 @@ export const sha1 = (text: string): string => createHash('sha1').update(text).di
 
 const luaOf = (source: string): Lua => ({ source, sha: sha1(source) })
 
-/** A record of replies has this score plus its first position, which keeps it apart from the marker's other members. */
+/** A record of replies has this score plus its last position, which keeps it apart from the marker's other members. */
 export const RECORDS: number = 1e15
 
 /** The replies of one call that do not fit into this many bytes are not stored. */
@@ -61,14 +61,14 @@ if found ~= link and found ~= nextLink then return type(found) == 'table' and fo
 
 /** Puts `stored` into the marker, drops the records that the option `drop` names, and returns `replies`. */
 const MARK = `
-local record = cmsgpack.pack(score, stored)
+local record = cmsgpack.pack(score, #replies, stored)
 if #record > ${MOST_STORED_BYTES} then
   local room, fitting = ${MOST_STORED_BYTES}, {}
   for i, reply in pairs(stored) do
     local size = #cmsgpack.pack(i, reply)
     if size <= room then fitting[i], room = reply, room - size end
   end
-  record = cmsgpack.pack(score, fitting)
+  record = cmsgpack.pack(score, #replies, fitting)
 end
 local added = redis.pcall('zadd', key, 'gt', nextLink, 'link', done, 'done', score, record)
 if added == 3 then redis.pcall('pexpire', key, '${FLUSHED_TTL_MS}') end
@@ -140,8 +140,8 @@ local key, drop = ARGV[1], ARGV[2]
 if drop then return redis.call('zremrangebyscore', key, '${RECORDS}', drop) end
 local found = {}
 for _, record in ipairs(redis.call('zrangebyscore', key, '${RECORDS}', '+inf')) do
-  local score, replies = cmsgpack.unpack(record)
-  for i, reply in pairs(replies) do found[#found + 1] = {score - ${RECORDS} + i - 1, reply} end
+  local score, count, replies = cmsgpack.unpack(record)
+  for i, reply in pairs(replies) do found[#found + 1] = {score - ${RECORDS} - count + i, reply} end
 end
 local empty = redis.call('zscore', key, 'empty')
 if empty then found[#found + 1] = {tonumber(empty), false} end

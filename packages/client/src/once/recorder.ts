@@ -1,4 +1,4 @@
-import { blocks, withoutBlocking } from '../commands/blocking.js'
+import { blocks, hasInvalidTimeout, withoutBlocking } from '../commands/blocking.js'
 import { isIdempotent } from '../commands/idempotent.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { causeOf } from '../delivery/retry/refusal.js'
@@ -246,6 +246,7 @@ export class Recorder {
   isStateless(command: Sendable): boolean {
     const { name, occupiesConnection, runsScript, runsReadOnlyScript } = specOf(command)
     if (runsScript || runsReadOnlyScript) return !hasValidKeys(command)
+    if (hasInvalidTimeout(command)) return true
     const subcommand = String(command.args[0]).toLowerCase()
     if (name === 'script') return subcommand === 'load' || subcommand === 'exists'
     const kind = this.#facts.commands.kindOf(name, subcommand)
@@ -288,7 +289,7 @@ export class Recorder {
       this.#addCommands(checked, loaded)
       wire.add(`${chain}${encodeNumber(0)}${encodeWord('acl only')}`)
     }
-    let score = RECORDS + position - entries.length + 1
+    let score = RECORDS + position - entries.length
     for (const { script, entries, isAside } of parts) {
       const { command } = entries[0] as Entry
       score += entries.length
@@ -304,7 +305,7 @@ export class Recorder {
         if (entries.length > 1) options += ` calls=${entries.length}`
         if (selects(command, script)) options += ` db=${databaseOf(command) ?? 0}`
       }
-      wire.add(`${chain}${encodeNumber(score - entries.length)}${encodeWord(options)}`)
+      wire.add(`${chain}${encodeNumber(score)}${encodeWord(options)}`)
     }
     if (!isFramed) wire.request('', 1, (replies) => done(this.#read(parts, replies)))
     else wire.request(EXEC, parts.length + Number(checksFirst) + 3, (replies) => done(this.#readFramed(parts, replies)))

@@ -224,8 +224,9 @@ describe('after a lost connection', () => {
     const redis = await stage.client()
     const lua = `${INCREMENT} -- loaded`
     const sha = createHash('sha1').update(lua).digest('hex')
-    const transaction = () => piped(redis.multi().script('LOAD', lua).evalsha(sha, 1, 'n').eval('return 1', 2, 'k'))
-    expect(await stage.loseReplies(transaction)).toEqual([sha, 1, 'ERR'])
+    const transaction = () =>
+      piped(redis.multi().script('LOAD', lua).evalsha(sha, 1, 'n').eval('return 1', 2, 'k').blpop('k', -1))
+    expect(await stage.loseReplies(transaction)).toEqual([sha, 1, 'ERR', 'ERR'])
   })
 
   it('a transaction that names the connection and changes no data runs again', async () => {

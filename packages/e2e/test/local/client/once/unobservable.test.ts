@@ -89,6 +89,15 @@ describe.each([
     expect(await results(waiting)).toEqual([1, '1', 'OK', 'w'])
   })
 
+  it('a read waits for a transaction whose commands were queued one by one', async () => {
+    const { redis, resume } = await stalled()
+    await Promise.all([redis.multi({ pipeline: false }), redis.set('k', 'w')])
+    const [executed, read] = [redis.exec(), redis.get('k')]
+    expect(await Promise.race([read, redis.get('other')])).toBeNull()
+    await resume()
+    expect(await results([executed, read])).toEqual([[[null, 'OK']], 'w'])
+  })
+
   it('neither a query of the server nor a write that was given up holds a read back', async () => {
     const { redis, resume } = await stalled()
     const first = redis.incr('first')
