@@ -31,7 +31,7 @@ const withoutRole = async (hello: string) => {
   }
   const watch = {
     denied: () => {},
-    facts: { admits: () => true, learnCommands: async () => {}, scripts: { commands: [] } },
+    facts: { admits: () => true, sightings: new Set(), learnCommands: async () => {}, scripts: { commands: [] } },
   }
   const target = { host: '127.0.0.1', port: (server.address() as AddressInfo).port }
   const connected = connectTo(target, { settings, watch } as unknown as Access, new AbortController())
