@@ -93,7 +93,7 @@ describe('a write whose reply is lost', () => {
   it('runs once with SWITCHMASTER_RESEND=once', async () => {
     const env = { SWITCHMASTER_RESEND: 'once', SWITCHMASTER_MARKER_PREFIX: '7', SWITCHMASTER_MARKER_TTL_MS: '60000' }
     expect(await cut(env)).toEqual({
-      outcome: 'REPLY_LOST',
+      outcome: 1,
       count: 1,
       resend: 'once',
       marker: { prefix: '7', ttlMs: 60_000 },
@@ -102,7 +102,7 @@ describe('a write whose reply is lost', () => {
 
   it('runs once with SWITCHMASTER_DURABLE_REPLICAS alone', async () => {
     const env = { SWITCHMASTER_DURABLE_REPLICAS: 'all', SWITCHMASTER_DURABLE_TIMEOUT_MS: '9000' }
-    expect(await cut(env)).toEqual({ outcome: 'REPLY_LOST', count: 1, durable: { replicas: 'all', timeoutMs: 9000 } })
+    expect(await cut(env)).toEqual({ outcome: 1, count: 1, durable: { replicas: 'all', timeoutMs: 9000 } })
   })
 
   it('is uncertain with SWITCHMASTER_RESEND=safe', async () => {
