@@ -82,10 +82,14 @@ export class DurableWrites implements SideConnections {
       const { redis } = isDiverted ? (this.#connection as WaitConnection).connection : this.parent
       const write = isDiverted ? this.#divert(name, args) : call(this.#main, name, args)
       const probe = isDiverted ? undefined : this.#joinProbe()
-      const reply = await write.catch((error: unknown) => {
+      let reply: unknown
+      // A further promise would let the probe's reply be seen first, as if it had overtaken the write.
+      try {
+        reply = await write
+      } catch (error) {
         // "Executed" tells the caller not to repeat the write, which is right only once the replicas have it.
         if (!(error instanceof SwitchmasterError && error.outcome === 'executed')) throw error
-      })
+      }
       if (!this.isCoveredByOption(demand.replicas)) await this.#confirm(redis, probe, demand, reply)
       return await write
     } finally {
