@@ -913,8 +913,7 @@ export class Channel {
         entry.setReply(reply, ++this.#ticket)
       }
     })
-    if (watches) wire.request(this.#parts.marker.unlessServed(entry.position), 3)
-    this.#addTrailer(entry)
+    this.#addTrailer(entry, watches)
   }
 
   #beginAlone(last: Entry, entries: readonly Entry[]): void {
@@ -925,10 +924,12 @@ export class Channel {
     this.#parts.marker.markGap()
   }
 
-  #addTrailer({ unbatched, position }: Entry): void {
+  /** ROLE comes first, because a pause would hold it up behind the writes. */
+  #addTrailer({ unbatched, position }: Entry, isWatching = false): void {
     this.wire.request(ROLE, 1, ([role]) => {
       if (unbatched && Array.isArray(role) && String(role[0]) === 'master') unbatched.offset = Number(role[1])
     })
+    if (isWatching) this.wire.request(this.#parts.marker.unlessServed(position), 3)
     this.wire.request(this.#parts.marker.trailer(position), 2, ([update]) => {
       if (unbatched) unbatched.isMarked = !isError(update)
     })
