@@ -1,5 +1,6 @@
 import { type Address, sameAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
+import { warnOnce } from '../base/warn.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { ReplicaCount } from '../options/once.js'
 import { type ConnectedReplica, type MasterRole, parseMasterRole } from '../server/replication.js'
@@ -24,17 +25,6 @@ export interface Round {
 const EXTRA_WAIT_MS = 100
 
 const ROLE = ['role']
-
-let hasWarned = false
-
-const warnWithoutRole = (): void => {
-  if (hasWarned) return
-  hasWarned = true
-  process.emitWarning(
-    'Durable writes also count replicas that Sentinel cannot promote, because this Redis user may not call ROLE. Grant +role.',
-    { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_REPLICAS_NOT_IDENTIFIED' },
-  )
-}
 
 /**
  * The lowest offset that is known to cover the writes. WAIT does not say which replicas it has counted, but they are those
@@ -127,7 +117,10 @@ export class ReplicaCounter {
   #isRoleDenied({ message }: Error): boolean {
     if (!/^(?:NOPERM|ERR unknown command)/.test(message)) return false
     this.#mayCallRole = false
-    warnWithoutRole()
+    warnOnce(
+      'SWITCHMASTER_REPLICAS_NOT_IDENTIFIED',
+      'Durable writes also count replicas that Sentinel cannot promote, because this Redis user may not call ROLE. Grant +role.',
+    )
     return true
   }
 }

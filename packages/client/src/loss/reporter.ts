@@ -2,6 +2,7 @@ import { channel } from 'node:diagnostics_channel'
 import { sameAddress } from '../base/address.js'
 import { afterSteps, nextTick } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
+import { warnOnce } from '../base/warn.js'
 import { specOf } from '../commands/spec.js'
 import type { Access } from '../connection/access.js'
 import { selectedBy } from '../delivery/databases.js'
@@ -48,16 +49,11 @@ const queuedIn = ({ commands }: Transaction): Sendable[] =>
 /** A command whose reply was withheld has the time by which its last reply had arrived. */
 type Withheld = Sendable & { repliedBy?: number }
 
-let hasWarned = false
-
-const warnWithoutInfo = (): void => {
-  if (hasWarned) return
-  hasWarned = true
-  process.emitWarning(
+const warnWithoutInfo = (): void =>
+  warnOnce(
+    'SWITCHMASTER_LOSS_NOT_REPORTED',
     'Lost writes are not reported, because this Redis user may not call INFO. Grant +info, or set failover.reportLoss to false.',
-    { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_LOSS_NOT_REPORTED' },
   )
-}
 
 interface LossParts extends Access {
   readonly redis: Adapter

@@ -1,4 +1,5 @@
 import { SwitchmasterError, UncertainWriteError } from '../base/errors.js'
+import { warnOnce } from '../base/warn.js'
 import type { Verdict } from './doubt.js'
 
 export const replyGone = (name: string): SwitchmasterError =>
@@ -35,14 +36,9 @@ export const markerForbidden = (pattern: string, isDurable: boolean, cause: Erro
     { cause },
   )
 
-let hasWarned = false
-
-export const warnOfUnkeptReplies = (cause: Error): void => {
-  if (hasWarned) return
-  hasWarned = true
-  process.emitWarning(
+export const warnOfUnkeptReplies = (cause: Error): void =>
+  warnOnce(
+    'SWITCHMASTER_REPLIES_NOT_KEPT',
     `With resend: 'once' or durable, a write whose connection is lost can reject with REPLY_LOST, because this Redis user ` +
       `may not store replies (${cause.message}). Grant +eval +evalsha +zrangebyscore +zremrangebyscore.`,
-    { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_REPLIES_NOT_KEPT' },
   )
-}

@@ -1,3 +1,4 @@
+import { warnOnce } from '../base/warn.js'
 import { VARIABLES } from './environment.js'
 import type { Merged } from './layers.js'
 import type { Resolved } from './resolved.js'
@@ -43,13 +44,7 @@ export const warningsFor = (resolved: Resolved, origin: Origin): readonly string
   ...suspectPasswords(resolved),
 ]
 
-const emitted = new Set<string>()
-
 /** Emits each warning once for the process, however many clients share the settings. */
 export const emitWarnings = (warnings: readonly string[] = []): void => {
-  for (const warning of warnings) {
-    if (!emitted.has(warning))
-      process.emitWarning(warning, { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_SUSPECT_SETTING' })
-    emitted.add(warning)
-  }
+  for (const warning of warnings) warnOnce('SWITCHMASTER_SUSPECT_SETTING', warning, warning)
 }
