@@ -1,5 +1,12 @@
 import type { Call } from './spec.js'
 
+/** Whether the server has not run a script because its cache lacks it. */
+export const isNoScript = (reply: unknown): boolean => reply instanceof Error && reply.message.startsWith('NOSCRIPT')
+
+/** Whether a read-only call has failed because its script writes or publishes, or its `#!lua` line lacks `no-writes`. */
+export const needsWrites = ({ message }: Error): boolean =>
+  /(?:^|-)READONLY |Write commands are not allowed from read-only scripts|script with write flag/.test(message)
+
 const QUOTED_PUBLISH = /['"[]s?publish['"\]]/i
 
 const isPublish = (arg: unknown): boolean => typeof arg === 'string' && /^s?publish$/i.test(arg)

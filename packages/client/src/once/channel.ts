@@ -4,6 +4,7 @@ import { reading } from '../base/reading.js'
 import { hasInvalidTimeout } from '../commands/blocking.js'
 import { changesData } from '../commands/command-table.js'
 import { KeySet, namedKeys } from '../commands/keys.js'
+import { needsWrites } from '../commands/scripts.js'
 import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { Delivery } from '../delivery/delivery.js'
@@ -57,8 +58,6 @@ const WAIT_SLICE_MS = 100
 
 /** The marker of an idle client keeps delivered replies for this long. */
 const IDLE_MS = 1000
-
-const NEEDS_WRITES = /^NOPERM|Write commands are not allowed|script with write flag/
 
 const ROLE = encode('role')
 const DISCARD = encode('discard')
@@ -487,8 +486,9 @@ export class Channel {
       this.#begin([entry])
       this.wire.addCommand({ name: 'evalsha_ro', args: command.args })
       this.wire.request('', 1, ([reply]) => {
-        if (!isError(reply) || !(NEEDS_WRITES.test(reply.message) || isTemporary(reply))) entry.setReply(reply)
-        else this.backlog.rewind()
+        const isRefused = isError(reply) && (needsWrites(reply) || obstacleOf(reply) !== 'broken')
+        if (isRefused) this.backlog.rewind()
+        else entry.setReply(reply)
       })
     }
   }

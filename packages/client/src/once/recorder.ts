@@ -1,5 +1,6 @@
 import { blocks, hasInvalidTimeout, withoutBlocking } from '../commands/blocking.js'
 import { isIdempotent } from '../commands/idempotent.js'
+import { isNoScript } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { causeOf } from '../delivery/retry/refusal.js'
 import type { Adapter } from '../ioredis/adapter.js'
@@ -56,8 +57,6 @@ const NOT_RUN_BY_SCRIPT =
   /^(?:ERR|@user_script: ?\d+:) (?:Wrong number of args|Unknown (?:Redis )?command called|ACL failure|The user executing)/
 
 export const isNotRunByScript = (reply: unknown): boolean => isError(reply) && NOT_RUN_BY_SCRIPT.test(reply.message)
-
-const isMissingScript = (reply: unknown): boolean => isError(reply) && reply.message.startsWith('NOSCRIPT')
 
 /** Inside a script, SORT puts the members of a set in order although BY says not to. With STORE it always does. */
 const mayBeUnsorted = ({ args }: Call): boolean => {
@@ -144,7 +143,7 @@ export class Recorder {
     const calls = encode('eval', RECALL.source, 0, key, RECORDS + delivered) + encode('evalsha', RECALL.sha, 0, key)
     this.#wire.request(calls, 2, (replies) => {
       const error = replies.find(isError)
-      if (isMissingScript(error) || isTemporary(error)) return done(replies[1], undefined)
+      if (isNoScript(error) || isTemporary(error)) return done(replies[1], undefined)
       this.isEnabled = error === undefined
       done(replies[1], error)
     })
@@ -420,7 +419,7 @@ export class Recorder {
       if (isTemporary(first)) return { type: 'refused', error: first }
       const { script } = parts[0] as Part
       if (!script || script.isBroken || !isError(first) || !first.message.startsWith('ERR Error compiling'))
-        return { type: 'unscripted', isMissing: isMissingScript(first) }
+        return { type: 'unscripted', isMissing: isNoScript(first) }
       script.isBroken = true
       return { type: 'skipped' }
     }

@@ -2,6 +2,7 @@ import type { Socket } from 'node:net'
 import { AbstractConnector, type RedisOptions } from 'ioredis'
 import type { Address } from '../base/address.js'
 import { afterReading, type Clock } from '../base/clock.js'
+import { isNoScript } from '../commands/scripts.js'
 import type { Call } from '../commands/spec.js'
 import type { Access } from '../connection/access.js'
 import { connectTo } from '../connection/connect-to.js'
@@ -15,7 +16,7 @@ import { SideClient } from '../ioredis/side-client.js'
 import type { Deliver, Status } from '../ioredis/stage.js'
 import { parseReplication, type ReplicationInfo } from '../server/replication.js'
 import type { Read } from './read.js'
-import { bySha, bySource, isNoScript, isScriptRead, needsMaster } from './scripts.js'
+import { bySha, bySource, isScriptRead, needsMaster } from './scripts.js'
 
 /** What a connection tells whoever has opened it. */
 export interface NodeEvents {

@@ -1,4 +1,5 @@
 import type { CommandTable } from '../commands/command-table.js'
+import { needsWrites } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { readOnlyScriptOf, type Sendable } from '../ioredis/command.js'
 import type { MasterFacts } from '../topology/master-facts.js'
@@ -32,13 +33,8 @@ export const bySource = ({ args, route }: Read, lua: string): Call => ({
   args: args.with(0, lua),
 })
 
-export const isNoScript = ({ message }: Error): boolean => message.startsWith('NOSCRIPT')
-
 /** The script was loaded on the master alone, the function is not replicated yet, or the replica is older or stricter. */
 const MISSING = /^(?:NOSCRIPT|NOPERM|ERR Function not found|ERR unknown command)/
 
-/** The script writes or publishes, or its `#!lua` line does not say `no-writes`. */
-const WRITES = /(?:^|-)READONLY |Write commands are not allowed from read-only scripts|script with write flag/
-
 /** Whether the master has to decide on a script that has failed on a replica. */
-export const needsMaster = ({ message }: Error): boolean => MISSING.test(message) || WRITES.test(message)
+export const needsMaster = (error: Error): boolean => MISSING.test(error.message) || needsWrites(error)

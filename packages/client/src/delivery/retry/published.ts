@@ -1,4 +1,4 @@
-import { mayPublish } from '../../commands/scripts.js'
+import { isNoScript, mayPublish } from '../../commands/scripts.js'
 import { specOf } from '../../commands/spec.js'
 import type { Sendable } from '../../ioredis/command.js'
 import { type LoadedScripts, sourceOf } from '../../server/loaded-scripts.js'
@@ -19,7 +19,7 @@ export const isPublishingScript = (command: Sendable, scripts: LoadedScripts): b
 
 /** Whether one script may have published on a node that was refusing writes. */
 export const scriptMayHavePublished = (command: Sendable, reply: unknown, scripts: LoadedScripts): boolean => {
-  if (reply instanceof Error && reply.message.startsWith('NOSCRIPT')) return false
+  if (isNoScript(reply)) return false
   if (!(reply instanceof Error && refusalOf(reply))) return isPublishingScript(command, scripts)
   const source = sourceOf(command, scripts)
   if (precedesScripts(reply) || !startsUnchecked(command, source) || !mayPublish(command, source)) return false
