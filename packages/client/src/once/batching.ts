@@ -16,7 +16,7 @@ const batchingOf = (call: Call): Batching | undefined => {
 const isSamePush = ({ command: one }: Entry, other: Entry | undefined): boolean =>
   /^[lr]push$/.test(specOf(one).name) && one.name === other?.command.name && one.args[0] === other.command.args[0]
 
-/** Whether two commands call a script in the same way. Binary arguments are left out, because they are encoded anew. */
+/** Whether two commands call a script in the same way. Binary arguments are left out, because they would be encoded again. */
 const isSameCall = ({ command: one, data }: Entry, other: Entry): boolean =>
   one.args.length === other.command.args.length &&
   one.args[1] === other.command.args[1] &&

@@ -13,7 +13,6 @@ import { mayHaveRun } from '../delivery/history.js'
 import { scriptMayHavePublished } from '../delivery/retry/published.js'
 import { refusalOf } from '../delivery/retry/refusal.js'
 import { notAcknowledging, notReached } from '../durable/errors.js'
-import type { Count, Round } from '../durable/replica-counter.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { type Item, type Sendable, stopBlockingTimeout, transformed } from '../ioredis/command.js'
 import type { MarkerProgress } from '../loss/marker-evidence.js'
@@ -42,6 +41,7 @@ import {
   readProgress,
 } from './marker.js'
 import { isNotRunByScript, Recorder, type Recording } from './recorder.js'
+import { type Durability, Rounds } from './rounds.js'
 import { namesWrite, publishes } from './scripts.js'
 import { Stall } from './stall.js'
 import { type OldConnections, Wire } from './wire.js'
@@ -53,14 +53,14 @@ const MOST_BATCHES = 256
 /** How long a refused write waits for its next attempt, and how often the limits are checked. */
 const RETRY_MS = 20
 
-/** WAIT blocks the connection, so one call lasts no longer than this. */
-const WAIT_SLICE_MS = 100
-
 /** The marker of an idle client keeps delivered replies for this long. */
 const IDLE_MS = 1000
 
 const ROLE = encode('role')
 const DISCARD = encode('discard')
+
+/** The server rejects this inside MULTI, so that EXEC fails with the server's own error. */
+const INVALID = encode('get')
 
 /** In place of a reply: the caller has been given an error. */
 const REJECTED = new SwitchmasterError('ABORTED', 'the command has been rejected')
@@ -77,9 +77,7 @@ export interface ChannelParts {
   readonly marker: Marker
   readonly oldConnections: OldConnections
   /** `undefined` without the option `durable`. */
-  readonly durable:
-    | { round(timeoutMs: number, offset: number | undefined): Round; readonly timeoutMs: number }
-    | undefined
+  readonly durable: Durability | undefined
   /** The limit for a write that may have been executed, and for every write of a durable client. */
   readonly doubtMs: number
   /** The limit for the other writes. */
@@ -143,11 +141,10 @@ export class Channel {
   readonly wire: Wire
   /** What the server said of its history when this connection was opened. */
   readonly server: ReplicationInfo | undefined
-  /** What the marker showed when this connection was opened. */
-  readonly found: Promise<MarkerProgress | undefined>
   readonly #found = Promise.withResolvers<MarkerProgress | undefined>()
   readonly #parts: ChannelParts
   readonly #recorder: Recorder
+  readonly #rounds: Rounds
   #isClosed = false
   #stopPolling: (() => void) | undefined
   #stopIdling: (() => void) | undefined
@@ -168,27 +165,12 @@ export class Channel {
   /** The batches without a reply, and how many there may be. A failure lowers that, so that little is sent in vain. */
   #batches = 0
   #window = MOST_BATCHES
-  /** The commands that would be sent again if the connection were lost now, and their keys, which each dispatch finds anew. */
+  /** The commands that would be sent again if the connection were lost now, and their keys, which each dispatch collects again. */
   #unanswered: Entry[] = []
   #repeatable: KeySet | undefined
   #isFinishing = false
   #stall: Stall | undefined
 
-  /** Writes are numbered with tickets. This is the last one that was issued. */
-  #ticket = 0
-  /** The last ticket that enough replicas have. */
-  #confirmed: number
-  /** No write is sent before this ticket is confirmed. Writes that stay here can be rejected as not executed. */
-  #barrier = 0
-  /** The replies of the round that is waiting for the replicas; 0 if none is. */
-  #owedToRound = 0
-  /** The replication offset that covers a ticket, so that a further round does not wait for other clients' writes. */
-  #covering: { readonly ticket: number; readonly offset: number | undefined } | undefined
-  /** A WAIT that has failed at once is not repeated at once. */
-  #noWaitBefore = Number.NEGATIVE_INFINITY
-
-  /** Defined while too few replicas acknowledge. */
-  #shortage: (Count & { readonly since: number }) | undefined
   #refusal: { readonly error: Error; readonly since: number; readonly at: number } | undefined
   /** While the master is being replaced, a reply does not show that the next master has the write. */
   #failoverSince: number | undefined
@@ -196,16 +178,20 @@ export class Channel {
   #hasMoved = false
 
   constructor(parts: ChannelParts) {
-    const { redis, durable, connector, marker } = parts
+    const { redis, durable, connector, marker, clock } = parts
     this.#parts = parts
     this.server = serverOf(redis.socket)?.replication
     this.wire = new Wire(redis, this.advance)
     this.#recorder = new Recorder(redis, connector.watch.facts, marker, this.wire)
-    this.#confirmed = durable ? 0 : Number.POSITIVE_INFINITY
-    this.found = this.#found.promise
+    this.#rounds = new Rounds(this.wire, clock, durable, (error) => this.#refused(error))
     this.#awaitDirect(redis.queues.in('in-flight'))
     this.#refreshLater()
     this.#advance()
+  }
+
+  /** What the marker showed when this connection was opened. */
+  get found(): Promise<MarkerProgress | undefined> {
+    return this.#found.promise
   }
 
   get isResetting(): boolean {
@@ -274,7 +260,7 @@ export class Channel {
     const { redis, delivery, clock } = this.#parts
     const { backlog, wire } = this
     const isLate = delivery.changeover.replyTiming === 'late'
-    const releasable = isLate ? 0 : this.#confirmed
+    const releasable = isLate ? 0 : this.#rounds.confirmed
     this.#failoverSince = isLate ? (this.#failoverSince ?? clock.now()) : undefined
     this.#expire(releasable)
     // Sending can settle an entry without the server, and a delivery can make the next entry the first.
@@ -283,19 +269,22 @@ export class Channel {
     } while (this.#deliver(releasable) && backlog.cursor)
     this.#overtake()
     if (backlog.first === undefined) this.#unanswered.length = 0
-    if (this.#isWaitDue && this.#mayUseSocket && this.#isFree) this.#waitForReplicas()
+    if (this.#rounds.isDue(backlog.isHeldByWrite) && this.#mayUseSocket && this.#isFree) this.#rounds.send()
     wire.flush()
     if (wire.owed > 0 || this.#direct?.isRunning) redis.expectData()
     if (backlog.first && !this.#isBlocked) this.#awaitProgress()
-    // Nothing is being retried, so what the server has said last may be out of date by the next attempt.
-    else this.#refusal = this.#shortage = undefined
+    else {
+      // Nothing is being retried, so what the server has said last may be out of date by the next attempt.
+      this.#refusal = undefined
+      this.#rounds.forgetShortage()
+    }
   }
 
   #awaitProgress(): void {
     const { connector, clock } = this.#parts
     const { isWritable, owed } = this.wire
     // The next master decides on the withheld replies, so there is nothing left to wait for here.
-    if (this.#isLeaving && isWritable && owed <= this.#owedToRound) connector.halfClose()
+    if (this.#isLeaving && isWritable && owed <= this.#rounds.owed) connector.halfClose()
     this.#stopPolling ??= clock.after(RETRY_MS, () => {
       this.#stopPolling = undefined
       this.advance()
@@ -345,7 +334,11 @@ export class Channel {
   /** When the first of the current obstacles appeared; `undefined` if there is none. */
   get #stalledSince(): number | undefined {
     const never = Number.POSITIVE_INFINITY
-    const since = Math.min(this.#shortage?.since ?? never, this.#refusal?.since ?? never, this.#failoverSince ?? never)
+    const since = Math.min(
+      this.#rounds.shortage?.since ?? never,
+      this.#refusal?.since ?? never,
+      this.#failoverSince ?? never,
+    )
     return since === never ? undefined : since
   }
 
@@ -451,7 +444,7 @@ export class Channel {
     const isFirst = entry === this.backlog.first
     if (this.#wouldBeRead(entry) || (!isFirst && this.#recorder.wouldLoad(command))) return
     if (entry.needsNoMarker) {
-      if (isFirst && this.#mayWrite && !this.#shortage) this.#sendAlone(entry)
+      if (isFirst && this.#mayWrite && !this.#rounds.shortage) this.#sendAlone(entry)
       return
     }
     if (!this.#isOpen(kind !== 'message')) {
@@ -516,7 +509,7 @@ export class Channel {
   }
 
   #gather(first: Entry, isStored: boolean): Entry[] {
-    const mayWait = this.#confirmed >= this.#barrier
+    const { allowsWrites } = this.#rounds
     const joins = (entry: Entry, index: number): boolean => {
       const { kind, command, position } = entry
       if (entry.doubt) this.#resolve(entry)
@@ -525,7 +518,9 @@ export class Channel {
       if (position !== (first.position && first.position + index) || this.#recorder.accepts(entry) !== isStored)
         return false
       if (kind === 'read') return true
-      return (kind === 'message' || (kind === 'write' && mayWait)) && !command.isSettled && !this.#wouldBeRead(entry)
+      return (
+        (kind === 'message' || (kind === 'write' && allowsWrites)) && !command.isSettled && !this.#wouldBeRead(entry)
+      )
     }
     return gather(first, joins, ({ command }) => (isStored ? this.#recorder.scriptOf(command) : undefined))
   }
@@ -603,24 +598,23 @@ export class Channel {
     const [first, exec] = [pending[0], pending.at(-1)] as [Entry, Entry]
     const open = isMulti(first) ? undefined : this.#open
     const members = [...(open?.members ?? []), ...pending.slice(Number(isMulti(first)), -1)]
-    const kinds = new Set(members.map(({ command }) => kindOf(command, facts)))
+    const kinds = members.map(({ command }) => kindOf(command, facts))
     const isWatched = transactionOf(exec.command)?.watch !== undefined
     // Behind a failed batch, it would have ended the application's WATCH, changed the connection or loaded a script in vain.
     const hasOtherEffect = (member: Entry): boolean => changesMarker(member) || this.#recorder.wouldLoad(member.command)
-    const mustBeFirst = isWatched || kinds.has('direct') || open !== undefined || members.some(hasOtherEffect)
+    const mustBeFirst = isWatched || kinds.includes('direct') || open !== undefined || members.some(hasOtherEffect)
     if (mustBeFirst && first !== this.backlog.first) return false
     const unit = { pending, members, isWatched: isWatched && session.isWatchedOnServer }
-    const writes = members.some(({ command }) => {
-      const kind = kindOf(command, facts)
-      if (kind === 'read' || kind === 'message') return false
+    const writes = members.some(({ command }, at) => {
+      if (kinds[at] === 'read' || kinds[at] === 'message') return false
       return changesData(facts.commands, command) && !this.#recorder.isStateless(command)
     })
-    if (open?.isDoomed) this.#sendPlainly({ ...unit, members: [] }, encode('get'))
+    if (open?.isDoomed) this.#sendPlainly({ ...unit, members: [] }, INVALID)
     else if (open?.isUnguarded && isWatched) this.#answerTransaction(pending, null)
-    else if (!writes && !kinds.has('message')) this.#sendPlainly(unit)
+    else if (!writes && !kinds.includes('message')) this.#sendPlainly(unit)
     else if (members.some((member) => this.#wouldBeRead(member))) return false
     else if (exec.needsNoMarker) {
-      if (first === this.backlog.first && this.#mayWrite && !this.#shortage) this.#sendPlainly(unit, '', true)
+      if (first === this.backlog.first && this.#mayWrite && !this.#rounds.shortage) this.#sendPlainly(unit, '', true)
     } else if (this.#isOpen(writes)) {
       if (this.#batches < this.#window) this.#sendTransaction(unit, writes)
     } else if (!writes && this.#refusal && this.#failoverSince === undefined) this.#sendPlainly(unit)
@@ -634,7 +628,8 @@ export class Channel {
       entry.setReply(isMulti(entry) ? OK : (queued[queued.length - pending.length + 1 + index] ?? QUEUED))
     exec.setReply(result, ticket)
     if (this.#open?.transaction === transactionOf(exec.command)) this.#open = undefined
-    if (Array.isArray(result)) for (const command of transactionOf(exec.command)?.commands ?? []) this.#ran(command)
+    if (Array.isArray(result))
+      for (const command of transactionOf(exec.command)?.commands ?? []) this.#recorder.evaluating(command)
   }
 
   #sendTransaction({ pending, members, isWatched }: TransactionUnit, writes: boolean): void {
@@ -643,7 +638,7 @@ export class Channel {
     exec.position ||= this.#parts.marker.nextPosition(members.length + 1)
     exec.isStored = isStored
     this.#begin(pending)
-    const ticket = writes ? ++this.#ticket : 0
+    const ticket = writes ? this.#rounds.issue() : 0
     this.#sendMarked({ entries: members, position: exec.position, transaction: { isWatched } }, isStored, (outcome) => {
       if (outcome.type === 'executed') this.#answerTransaction(pending, outcome.results, ticket)
       else if (outcome.type === 'invalid') this.#answerTransaction(pending, outcome.exec, 0, outcome.queued)
@@ -667,7 +662,7 @@ export class Channel {
       if (!isInvalid && isUnscripted) this.#recorder.mayStandIn = false
       if (!isInvalid) return this.#answerTransaction(pending, null)
       this.#checks++
-      this.wire.request(MULTI + encode('get') + EXEC, 3, ([, , error]) => {
+      this.wire.request(MULTI + INVALID + EXEC, 3, ([, , error]) => {
         this.#checks--
         this.#answerTransaction(pending, error, 0, queued)
       })
@@ -688,7 +683,7 @@ export class Channel {
     wire.request(extra + EXEC, members.length + (extra ? 3 : 2), (replies) => {
       if (backlog.epoch !== epoch) return
       const queued = extra ? [] : replies.slice(1, -1)
-      this.#answerTransaction(pending, replies.at(-1), writes ? ++this.#ticket : 0, queued)
+      this.#answerTransaction(pending, replies.at(-1), writes ? this.#rounds.issue() : 0, queued)
       if (isError(replies[0]) && isMulti(pending[0] as Entry)) pending[0]?.setReply(replies[0])
       if (writes) this.#addTrailer(exec)
     })
@@ -802,7 +797,7 @@ export class Channel {
     for (const read of repeatableReads(entries)) Object.assign(read, { isStored: false, isRepeatable: true })
     this.#begin(entries)
     if (first.kind === 'blocking') this.#alone = first
-    const ticket = entries.some(({ kind }) => kind === 'write') ? ++this.#ticket : 0
+    const ticket = entries.some(({ kind }) => kind === 'write') ? this.#rounds.issue() : 0
     this.#sendMarked({ entries, position: last.position, allowsMulti: this.#allowsMulti }, isStored, (outcome) => {
       for (const [index, entry] of entries.entries()) {
         if ('results' in outcome) this.#setResult(entry, outcome.results[index], ticket)
@@ -830,8 +825,8 @@ export class Channel {
       return
     }
     if (kind === 'blocking') stopBlockingTimeout(command)
-    entry.setReply(result, kind === 'write' ? ticket : kind === 'blocking' ? ++this.#ticket : 0)
-    if (specOf(command).runsScript) this.#ran(command)
+    entry.setReply(result, kind === 'write' ? ticket : kind === 'blocking' ? this.#rounds.issue() : 0)
+    if (specOf(command).runsScript) this.#recorder.evaluating(command)
     else if (isNotRunByScript(result)) this.#askForWording(entry)
   }
 
@@ -876,8 +871,8 @@ export class Channel {
     // A script can return the text of a refusal, so the server must have refused the probe too.
     this.wire.request(runsScript ? marker.probe() : '', runsScript ? 2 : 1, ([reply, probe = reply]) => {
       if (!isError(reply) || !refusalOf(reply) || !isError(probe)) {
-        entry.setReply(reply, kind === 'message' ? 0 : ++this.#ticket)
-        this.#ran(command)
+        entry.setReply(reply, kind === 'message' ? 0 : this.#rounds.issue())
+        this.#recorder.evaluating(command)
         this.#addTrailer(entry)
         if (changesMarker(entry)) this.#breakChain()
       } else if (runsScript && scriptMayHavePublished(command, reply, connector.watch.facts.scripts))
@@ -910,7 +905,7 @@ export class Channel {
         this.#refused(reply)
       } else {
         stopBlockingTimeout(command)
-        entry.setReply(reply, ++this.#ticket)
+        entry.setReply(reply, this.#rounds.issue())
       }
     })
     this.#addTrailer(entry, watches)
@@ -944,11 +939,7 @@ export class Channel {
       entry.isSent = true
       this.backlog.cursor = entry.next
     }
-    this.#ran((entries[0] as Entry).command)
-  }
-
-  #ran(command: Sendable): void {
-    this.#recorder.evaluating(command)
+    this.#recorder.evaluating((entries[0] as Entry).command)
   }
 
   /** Sends commands that run only if the marker has the expected link: in a script if `isStored`, or else inside MULTI. */
@@ -1009,7 +1000,7 @@ export class Channel {
 
   /** Whether a batch may be sent. One that `writes` also waits until the replicas have the earlier ones. */
   #isOpen(writes: boolean): boolean {
-    return this.#mayWrite && this.#isLinked() && (!writes || this.#confirmed >= this.#barrier)
+    return this.#mayWrite && this.#isLinked() && (!writes || this.#rounds.allowsWrites)
   }
 
   /** This is a read, so that a master which refuses writes shows the marker too. */
@@ -1025,15 +1016,14 @@ export class Channel {
 
   #resetMarker(): void {
     const { session, marker, durable, oldConnections, onReset } = this.#parts
-    if (this.#ticket === 0) oldConnections.opened(this.wire)
+    if (this.#rounds.issued === 0) oldConnections.opened(this.wire)
     // The check of permissions would end the application's WATCH.
     const checks = this.#isPermitted || session.isWatchedOnServer ? [] : marker.permissionChecks(durable !== undefined)
     const commands = [...checks, ...marker.reset()]
     const resetting: Chain = { type: 'resetting' }
-    const ticket = ++this.#ticket
-    this.#chain = resetting
     // A marker that the next master lacks would leave the first batch in doubt.
-    this.#barrier = ticket
+    const ticket = this.#rounds.issueBarrier()
+    this.#chain = resetting
     let replies: readonly unknown[] = []
     this.wire.request(commands.join(''), commands.length, (all) => {
       replies = all
@@ -1084,7 +1074,7 @@ export class Channel {
       if (!specOf(command).runsScript && isNotRunByScript(verdict.value)) this.#askForWording(entry)
     } else if (kind === 'member') this.#setStoredResults(entry, verdict.value as unknown[], ticket)
     else this.#setResult(entry, this.#recorder.decode(command, verdict.value), ticket)
-    if (entry.hasReply) this.#ran(command)
+    if (entry.hasReply) this.#recorder.evaluating(command)
     return verdict.type === 'send'
   }
 
@@ -1101,39 +1091,6 @@ export class Channel {
     this.wire.request('', missing.length, (replies) => {
       for (const [index, [at]] of missing.entries()) results[at] = replies[index]
       exec.isIncomplete = false
-    })
-  }
-
-  // Replicas
-
-  /** A new write gets its WAIT at once. It is repeated only while a write waits, because it would hold up reads. */
-  get #isWaitDue(): boolean {
-    if (this.#owedToRound > 0 || this.#confirmed >= this.#ticket) return false
-    return this.backlog.isHeldByWrite || this.#ticket > this.#barrier
-  }
-
-  /** Sends a WAIT for everything that was sent so far, and holds further writes until the replicas have that. */
-  #waitForReplicas(): void {
-    const { clock, durable } = this.#parts
-    const since = clock.now()
-    if (!durable || since < this.#noWaitBefore) return
-    const ticket = this.#ticket
-    const offset = this.#covering?.ticket === ticket ? this.#covering.offset : undefined
-    const { commands, read } = durable.round(Math.min(WAIT_SLICE_MS, durable.timeoutMs), offset)
-    this.#owedToRound = commands.length
-    this.#barrier = ticket
-    this.wire.request(commands.map((words) => encode(...words)).join(''), commands.length, (replies) => {
-      const reply = read(replies)
-      this.#owedToRound = 0
-      if (isError(reply) && obstacleOf(reply) === 'moved') return this.#refused(reply)
-      if (isError(reply)) this.#noWaitBefore = since + WAIT_SLICE_MS
-      else this.#covering = { ticket, offset: reply.offset }
-      const count = isError(reply)
-        ? { required: this.#shortage?.required ?? 1, reached: 0, reason: reply.message }
-        : reply
-      const isReached = count.reached >= count.required
-      if (isReached) this.#confirmed = ticket
-      this.#shortage = isReached ? undefined : { ...count, since: this.#shortage?.since ?? since }
     })
   }
 
@@ -1177,7 +1134,7 @@ export class Channel {
 
   #expiryError(entry: Entry): Error {
     const { doubtMs, waitMs } = this.#parts
-    const [shortage, refusal] = [this.#shortage, this.#refusal?.error]
+    const [shortage, refusal] = [this.#rounds.shortage, this.#refusal?.error]
     if (entry.hasReply && shortage) {
       const reply = entry.reply === GONE ? undefined : transformed(entry.command, entry.reply)
       return notReached(shortage.required, doubtMs, shortage.reached, { reason: shortage.reason, reply })

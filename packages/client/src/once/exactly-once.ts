@@ -189,7 +189,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     for (const { command } of channel ? redis.queues.in('in-flight') : []) {
       if (states.has(command) || !isRepeatable(command, connector.watch.facts.commands)) continue
       states.set(command, 'tracked')
-      if (!command.isSettled) delivery().tally.count('resent', command)
+      delivery().tally.count('resent', command)
     }
     return (command) => {
       const end = transactionOf(command)?.end

@@ -69,7 +69,7 @@ const drawOverlap = (random: Random, cluster: ClusterSettings, replacedAtMs: num
     ? random.pick(['master', 'master', 'former', 'candidate', undefined] as const)
     : undefined
   if (target === undefined) return { atMs, fault: failover(random, cluster) }
-  // Whoever waits for the choice of a candidate has to be there before it is made.
+  // A fault that waits for the choice of a candidate has to start before that choice.
   return { atMs: target === 'candidate' ? 0 : atMs, fault: kill(target, backAfterMs) }
 }
 

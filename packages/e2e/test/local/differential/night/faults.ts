@@ -9,7 +9,7 @@ interface Fault extends Omit<Defect, 'class'> {
   readonly mode?: Mode
   /** Only the seeds that run through this kind of fault are tried. */
   readonly through?: FaultKind
-  /** It shows only on a server whose clock stands still inside a transaction. */
+  /** It shows only on a server whose clock does not advance inside a transaction. */
   readonly needsNewestRedis?: boolean
 }
 
