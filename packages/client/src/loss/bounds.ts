@@ -1,6 +1,6 @@
 import type { Shared } from './lineage.js'
 import type { MarkerProgress } from './marker-evidence.js'
-import type { Span } from './span.js'
+import { reachOf, type Span } from './span.js'
 
 /** What is known about a new master's copy of the writes that an earlier master acknowledged. */
 export interface Evidence {
@@ -21,7 +21,7 @@ export type Fate = 'kept' | 'missing' | 'cut-off' | 'unknown'
 export const fateOf = (span: Span, { shared, progress, lostSince, storedBy, everywhereUpTo }: Evidence): Fate => {
   if (progress && span.positions) {
     if (span.positions.last <= progress.done && !span.isBypassed) return 'kept'
-    if (span.positions.first > progress.done && progress.done >= progress.exactFrom) return 'missing'
+    if (span.positions.first > reachOf(span, progress.done) && progress.done >= progress.exactFrom) return 'missing'
   }
   if (span.upTo <= shared.least) return 'kept'
   if (span.after >= shared.most || (lostSince !== undefined && span.notBefore >= lostSince)) return 'cut-off'

@@ -8,14 +8,21 @@ import { SideConnection } from '../server/side-connection.js'
 export interface MarkerProgress {
   /** This master has every acknowledged write up to this position. */
   readonly done: number
-  /** Every write after this position has updated this marker. If `done` has reached it, the master lacks all later writes. */
+  /** Every write after this position has used this marker. Unless `done` has reached it, the marker proves no loss. */
   readonly exactFrom: number
+}
+
+/** Where a write stands in relation to the marker. */
+export interface Placement {
+  /** Its place, or that of its transaction's EXEC, in the order of the client's commands. Positions have gaps. */
+  position?: number
+  /** Defined if the marker was updated only after the write: a position that the marker had reached before it. */
+  markedBefore?: number
 }
 
 /** The evidence that a client with `resend: 'once'` has about its writes. */
 export interface MarkerEvidence {
-  /** The place of a write, or of a transaction's EXEC, in the order of the client's commands. Positions have gaps. */
-  positionOf(command: Sendable): number | undefined
+  placementOf(command: Sendable): Placement
   /** It always resolves, with `undefined` if the current connection has found no marker. */
   readonly progress: Promise<MarkerProgress | undefined>
   /** Where the marker can be read after the client has ended; `undefined` if it has used several databases. */

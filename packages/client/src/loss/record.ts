@@ -6,6 +6,7 @@ import type { Sighting } from '../server/sightings.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 import type { Comparison, Past } from './evidence.js'
 import type { Floor } from './floor.js'
+import type { Placement } from './marker-evidence.js'
 import { Positions } from './positions.js'
 import { reachedIn, type Sample } from './sample.js'
 import type { Milestone, TimedSample } from './sample-log.js'
@@ -71,14 +72,18 @@ export class WriteRecord implements Subscriber, Past {
   }
 
   /** Returns the span of a write that the master had executed by the time `by`. A late write can precede the floor. */
-  add(serial: number, by: number, isLate: boolean, position: number | undefined): Span {
+  add(serial: number, by: number, isLate: boolean, placement: Placement | undefined): Span {
+    const position = placement?.position
+    const markedBefore = placement?.markedBefore
     const open = this.#open
     const after = isLate ? -1 : this.floor.offset
     const fits =
       open?.after === after &&
       by <= this.#due &&
+      markedBefore === undefined &&
       (position === undefined ? open.positions === undefined : open.positions?.add(position))
     const span = fits ? open : this.#begin(serial, by, after, position)
+    if (position !== undefined && markedBefore !== undefined) span.unmarked = { markedBefore, upTo: position }
     span.last = serial
     span.writes++
     if (by > span.by) span.by = by

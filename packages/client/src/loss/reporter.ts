@@ -190,7 +190,7 @@ export class LossReporter implements Stage, Orphan {
     if (change === 'none') return
     const active = this.#active
     if (active) {
-      const span = active.add(++this.#serial, trigger.repliedBy ?? this.#readAt, isLate, marker?.positionOf(trigger))
+      const span = active.add(++this.#serial, trigger.repliedBy ?? this.#readAt, isLate, marker?.placementOf(trigger))
       // The first execution of a retried command may have survived.
       const isSingle = !mayHaveRun(trigger)
       const isChange = isSingle && change === 'certain'

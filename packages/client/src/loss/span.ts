@@ -22,6 +22,8 @@ export interface Span {
   until: number
   /** Only for a client with a marker. */
   positions: Positions | undefined
+  /** A master whose marker has reached `markedBefore` can have the writes up to the position `upTo` without showing them. */
+  unmarked: { readonly markedBefore: number; readonly upTo: number } | undefined
   /** A master may have continued the marker without these writes, so that a later position does not prove them. */
   isBypassed: boolean
   /** Every replica of an earlier master had them, and had the time to store them. */
@@ -42,6 +44,7 @@ export const spanAt = (first: number, after: number, notBefore: number, since: n
   since,
   until: since,
   positions: undefined,
+  unmarked: undefined,
   isBypassed: false,
   isEverywhere: false,
 })
@@ -62,16 +65,28 @@ const partOf = (span: Span, first: number, writes: number, positions: Positions)
   return { ...span, first, last: first + writes - 1, writes, single, changes, positions }
 }
 
+/** The last position of a span's writes that a master can have if its marker shows `done`. */
+export const reachOf = ({ unmarked }: Span, done: number): number =>
+  unmarked && unmarked.markedBefore <= done ? Math.max(done, unmarked.upTo) : done
+
+const splitAt = (span: Span, position: number): Span[] => {
+  const parts = span.positions?.split(position)
+  if (!parts) return [span]
+  const [head, tail, writes] = parts
+  return [partOf(span, span.first, writes, head), partOf(span, span.first + writes, span.writes - writes, tail)]
+}
+
 /** Divides the spans at the position that a new master's marker shows, and notes which writes it does not cover. */
 export const divide = (spans: readonly Span[], done: number): Span[] =>
   spans
-    .flatMap((span) => {
-      const parts = span.positions?.split(done)
-      if (!parts) return [span]
-      const [head, tail, writes] = parts
-      return [partOf(span, span.first, writes, head), partOf(span, span.first + writes, span.writes - writes, tail)]
-    })
+    .flatMap((span) => splitAt(span, done))
+    .flatMap((span) => splitAt(span, reachOf(span, done)))
     .map((span) => (span.positions && span.positions.last > done ? { ...span, isBypassed: true } : span))
+
+const mergeUnmarked = (one: Span['unmarked'], next: Span['unmarked']): Span['unmarked'] =>
+  one && next
+    ? { markedBefore: Math.min(one.markedBefore, next.markedBefore), upTo: Math.max(one.upTo, next.upTo) }
+    : (one ?? next)
 
 const merge = (one: Span, next: Span): Span => ({
   after: Math.min(one.after, next.after),
@@ -86,6 +101,7 @@ const merge = (one: Span, next: Span): Span => ({
   since: one.since,
   until: next.until,
   positions: next.positions && one.positions?.concat(next.positions, one.last + 1 === next.first),
+  unmarked: mergeUnmarked(one.unmarked, next.unmarked),
   isBypassed: one.isBypassed || next.isBypassed,
   isEverywhere: one.isEverywhere && next.isEverywhere,
 })

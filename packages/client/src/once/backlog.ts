@@ -3,6 +3,7 @@ import { type Keys, keysOf } from '../commands/keys.js'
 import { specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
 import type { Data } from '../ioredis/stage.js'
+import type { Placement } from '../loss/marker-evidence.js'
 import { sourceOf } from '../server/loaded-scripts.js'
 import { transactionOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
@@ -40,6 +41,8 @@ export interface Doubt {
 
 /** What has followed a write outside a batch. The marker's update is a separate command, which a pause can hold up. */
 export interface Unbatched {
+  /** A position that the marker had reached before the write. */
+  readonly markedBefore: number
   /** A replication offset at or after the write. */
   offset: number | undefined
   /** Whether the server has updated the marker. */
@@ -47,7 +50,7 @@ export interface Unbatched {
 }
 
 /** A command whose reply is being delivered keeps its position, by which a later master shows whether it has the write. */
-export type Positioned = Sendable & { position?: number }
+export type Positioned = Sendable & Placement
 
 const keysUsedBy = (command: Sendable): Keys => {
   const { name, control, isHarmless } = specOf(command)

@@ -153,6 +153,8 @@ export class Channel {
   #chain: Chain = { type: 'broken', isDue: true }
   #isPermitted = false
   #hasLooked = false
+  /** A position that the marker on this server is known to have reached. */
+  #marked = 0
 
   /** The direct commands that were sent last. Nothing else is sent until they have their replies. */
   #direct: { readonly commands: readonly Sendable[]; isRunning: boolean } | undefined
@@ -309,7 +311,9 @@ export class Channel {
     const { redis } = this.#parts
     const { reply } = entry
     const command: Positioned = entry.command
+    const { unbatched } = entry.isSent ? entry : (entry.earlier ?? entry)
     command.position = entry.position
+    if (unbatched) command.markedBefore = unbatched.markedBefore
     this.backlog.remove(entry)
     // ioredis empties its queue after a protocol error, before the connection has ended.
     if (redis.queues.inFlight.peekFront()?.command !== command) return
@@ -651,7 +655,7 @@ export class Channel {
         this.#answerUnguarded(pending, members, outcome.type === 'unscripted')
       } else if (outcome.type === 'unscripted') exec.isUnscripted = !outcome.isMissing
     })
-    if (members.some(changesMarker)) this.#breakChain()
+    if (members.some(changesMarker)) this.#markerReplaced()
   }
 
   /** A transaction has lost its WATCH. It replies as if a key had changed, unless the server rejects one of its commands. */
@@ -687,7 +691,7 @@ export class Channel {
       if (isError(replies[0]) && isMulti(pending[0] as Entry)) pending[0]?.setReply(replies[0])
       if (writes) this.#addTrailer(exec)
     })
-    if (members.some(changesMarker)) this.#breakChain()
+    if (members.some(changesMarker)) this.#markerReplaced()
   }
 
   #resolveTransaction(pending: readonly Entry[]): boolean {
@@ -762,11 +766,11 @@ export class Channel {
     if (this.#direct === undefined || this.#direct.isRunning) return
     for (const command of this.#direct.commands) {
       const { name, control } = specOf(command)
-      if (name === 'select' || control === 'reset') this.#parts.marker.markGap()
       if (control === 'reset') this.#open = undefined
       if (name === 'script' && /^flush$/i.test(String(command.args[0]))) this.#recorder.forgetScripts()
+      if (name === 'select' || control === 'reset') this.#markerReplaced()
       // Another user has other permissions.
-      if (name === 'select' || name === 'auth' || control === 'reset') this.#breakChain()
+      else if (name === 'auth') this.#breakChain()
       // A marker that has been flushed since the last write would abort the transaction.
       else if (control === 'watch') this.#breakChain(true)
     }
@@ -806,7 +810,7 @@ export class Channel {
       }
       if (first.kind === 'blocking' && first.isUnscripted) this.#recorder.mayStandIn = false
     })
-    if (changesMarker(first)) this.#breakChain(true)
+    if (changesMarker(first)) this.#markerReplaced(true)
   }
 
   #notQueued(entry: Entry, reply: unknown): void {
@@ -874,7 +878,7 @@ export class Channel {
         entry.setReply(reply, kind === 'message' ? 0 : this.#rounds.issue())
         this.#recorder.evaluating(command)
         this.#addTrailer(entry)
-        if (changesMarker(entry)) this.#breakChain()
+        if (changesMarker(entry)) this.#markerReplaced()
       } else if (runsScript && scriptMayHavePublished(command, reply, connector.watch.facts.scripts))
         this.#reject(entry, withOutcome(reply, true))
       else {
@@ -915,8 +919,7 @@ export class Channel {
     this.#alone = last
     last.isStored = last.isRepeatable = false
     this.#begin(entries)
-    last.unbatched = { offset: undefined, isMarked: false }
-    this.#parts.marker.markGap()
+    last.unbatched = { markedBefore: this.#marked, offset: undefined, isMarked: false }
   }
 
   /** ROLE comes first, because a pause would hold it up behind the writes. */
@@ -926,7 +929,9 @@ export class Channel {
     })
     if (isWatching) this.wire.request(this.#parts.marker.unlessServed(position), 3)
     this.wire.request(this.#parts.marker.trailer(position), 2, ([update]) => {
-      if (unbatched) unbatched.isMarked = !isError(update)
+      if (isError(update)) return
+      if (unbatched) unbatched.isMarked = true
+      this.#marked = position
     })
   }
 
@@ -956,6 +961,7 @@ export class Channel {
       if (outcome.type === 'unscripted' && outcome.isMissing) this.#recorder.forgetScripts()
       if (outcome.type !== 'executed' || !outcome.isMarked) this.#startOver()
       else {
+        this.#marked = position
         this.#refusal = undefined
         this.#window = Math.min(this.#window + 1, MOST_BATCHES)
       }
@@ -990,6 +996,17 @@ export class Channel {
 
   #breakChain(isDue = false): void {
     this.#chain = { type: 'broken', isDue }
+  }
+
+  /** A command has removed the marker or put another in its place, whose position says nothing about the writes so far. */
+  #markerReplaced(isDue = false): void {
+    this.#parts.marker.markGap()
+    this.#breakChain(isDue)
+  }
+
+  #link(progress: Progress, ticket: number): void {
+    this.#chain = { type: 'linked', progress, ticket }
+    this.#marked = progress.type === 'known' ? progress.done : 0
   }
 
   /** Resets the marker if that is needed and allowed. */
@@ -1034,7 +1051,7 @@ export class Channel {
       if (scriptError && !error) warnOfUnkeptReplies(scriptError)
       if (this.#chain !== resetting) return
       if (error) this.#breakChain()
-      else this.#chain = { type: 'linked', progress: readProgress(replies.at(-1), stored), ticket }
+      else this.#link(readProgress(replies.at(-1), stored), ticket)
       onReset(error)
       if (error) this.#refused(error)
       else this.#refusal = undefined

@@ -11,7 +11,7 @@ import type { RetryPolicy, Tracking } from '../delivery/options.js'
 import { ReplicaCounter } from '../durable/replica-counter.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import type { Data, Stage } from '../ioredis/stage.js'
-import type { MarkerEvidence, MarkerProgress } from '../loss/marker-evidence.js'
+import type { MarkerEvidence, MarkerProgress, Placement } from '../loss/marker-evidence.js'
 import { DURABLE_TIMEOUT_MS, type ResolvedOnce } from '../options/once.js'
 import { indexOf } from '../session/database.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
@@ -84,8 +84,8 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     return database === undefined || databases.size > 1 ? undefined : { key, database, exactFrom }
   }
 
-  positionOf({ position }: Positioned): number | undefined {
-    return position
+  placementOf(command: Positioned): Placement {
+    return command
   }
 
   write(command: Doubted, data: Data): void {

@@ -38,7 +38,7 @@ export class Marker {
   readonly databases: Set<number> = new Set()
   /** Whether a lost connection may still deliver a transaction, which would create a deleted key again without an expiry. */
   isContested = false
-  /** The last position at which the database was changed, or whose write may not have updated the marker. */
+  /** The last position at which the marker was replaced, by a change of the database or a flush. */
   exactFrom = 0
   /** The position of the last write whose reply has been delivered. */
   delivered = 0

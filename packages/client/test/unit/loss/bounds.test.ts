@@ -127,6 +127,21 @@ it.each([
   expect(boundsOf(spans, { shared: UNRELATED, progress })).toMatchObject({ atLeast: 0, atMost: 2 })
 })
 
+it.each([
+  ['an update before it is missing too', 1, { atLeast: 5, atMost: 5 }],
+  ['it is the first write behind the marker', 2, { atLeast: 3, atMost: 4 }],
+  ['its own update has arrived', 3, { atLeast: 3, atMost: 3 }],
+])('a write outside a batch is the only one in doubt, if any: %s', (_, done, bounds) => {
+  const [batch, pop, other] = spansWith([1, 2], [3, 4, 5], [6]) as [Span, Span, Span]
+  pop.unmarked = { markedBefore: 2, upTo: 3 }
+  other.unmarked = { markedBefore: 5, upTo: 6 }
+  const evidence = { shared: UNRELATED, progress: { done, exactFrom: 0 } }
+  expect(boundsOf(divide([batch, pop, other], done), evidence)).toMatchObject(bounds)
+  const merged = boundsOf(divide(compact([batch, pop, other], 1, 4), done), evidence)
+  expect(merged.atLeast).toBeLessThanOrEqual(bounds.atLeast)
+  expect(merged.atMost).toBe(bounds.atMost)
+})
+
 it('a large merged span drops its positions, and only widens the bounds', () => {
   const odd = (from: number) => Array.from({ length: 3000 }, (_, index) => from + 2 * index)
   const spans = divide(compact(spansWith(odd(1), odd(6001)), 1, 4), 7000)

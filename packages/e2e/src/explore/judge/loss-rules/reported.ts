@@ -70,13 +70,18 @@ export const overstated = (played: Played): readonly string[] => {
   })
 }
 
-/** A command that waits for data cannot run in one step with the marker's update, so the marker does not decide on it. */
+/** A command that waits for data cannot run in one step with the marker's update. */
 const BLOCKING = [...POPS, 'xreadgroup']
+
+/** The marker cannot show whether a master has such a command if it is the first behind the marker's position. */
+const isExact = ({ atLeast, atMost, commands }: LossReport): boolean => {
+  const [first] = commands
+  const undecided = first && !first.certain && BLOCKING.includes(first.name) ? 1 : 0
+  return atLeast === atMost - undecided && commands.slice(undecided).every(({ certain }) => certain)
+}
 
 /** A client with a marker reports the exact number. The reports of earlier versions have no reason, and did not. */
 export const inexact = (played: Played): readonly string[] =>
   lossReportsIn(played)
-    .filter(({ reason }) => played.run.client.resend === 'once' && reason !== undefined)
-    .filter(({ commands }) => !commands.some(({ name }) => BLOCKING.includes(name)))
-    .filter(({ atLeast, atMost, commands }) => atLeast !== atMost || commands.some(({ certain }) => !certain))
+    .filter((report) => played.run.client.resend === 'once' && report.reason !== undefined && !isExact(report))
     .map(({ atLeast, atMost, reason }) => `a client with a marker reported ${atLeast} to ${atMost} writes (${reason})`)

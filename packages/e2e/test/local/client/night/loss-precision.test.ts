@@ -114,6 +114,47 @@ test.each([
   expect(redis.reports[0]?.commands?.filter(({ certain }) => certain)).toHaveLength(report.atLeast)
 })
 
+test('pops that had to block leave the report of a client with a marker exact', LONG, async () => {
+  await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
+  await using redis = open(cluster, { resend: 'once' })
+  const { master } = cluster
+  const isBlocked = async () =>
+    String(await cluster.command(master, 'CLIENT', 'LIST')).includes('cmd=blpop') || undefined
+  const blocked = () => until(isBlocked, { timeoutMs: 5000, everyMs: 1, what: 'the pop to block' })
+  await increment(redis, 100)
+  await redis.wait(1, 5000)
+  await cutReplication(cluster)
+  for (let round = 0; round < 3; round++) {
+    await increment(redis, 10)
+    const popped = redis.blpop('jobs', 0)
+    await blocked()
+    await cluster.command(master, 'RPUSH', 'jobs', round)
+    await popped
+  }
+  redis.blpop('jobs', 0).catch(() => {})
+  await blocked()
+  const reported = next(redis, 'writes-lost', 15_000)
+  await cluster.kill(master)
+  await reported
+  expect(redis.reports).toMatchObject([{ atLeast: 33, atMost: 33, reason: 'marker' }])
+  redis.disconnect()
+})
+
+test('an old marker in a database that a transaction has selected again proves no loss', LONG, async () => {
+  await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
+  await using redis = open(cluster, { resend: 'once' })
+  await increment(redis, 10)
+  await redis.multi().select(1).incr('n').exec()
+  await increment(redis, 10)
+  await redis.multi().incr('n').select(0).exec()
+  await redis.wait(1, 5000)
+  await elapse(REPORT_MS)
+  await cluster.kill(cluster.master)
+  expect(await redis.incr('n')).toBe(11)
+  await elapse(STORED_MS)
+  expect(redis.reports).toEqual([])
+})
+
 test('a durable client reports nothing after a crash', LONG, async () => {
   await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
   await using redis = open(cluster, { durable: true })

@@ -133,13 +133,18 @@ it.each([
   expect(verdictOf('all', own)).toMatchObject({ broken, figures: { durable: { repeatedMessages: 1 } } })
 })
 
+const POP = { name: 'blpop', args: [], certain: false }
+
 it.each([
   [{ reason: 'marker' }, []],
   [{ reason: 'replication-offset', atLeast: 0 }, ['inexact']],
   [{ reason: 'marker', commands: [{ ...REPORT.commands[0], certain: false }] }, ['inexact']],
   [{ reason: 'marker', unreplicated: 2 }, ['overstated']],
   [{ atLeast: 0 }, []],
-  [{ reason: 'restart', atMost: 2, commands: [...REPORT.commands, { name: 'blpop', args: [], certain: false }] }, []],
+  [{ reason: 'restart', atMost: 2, commands: [POP, ...REPORT.commands] }, []],
+  [{ reason: 'restart', atMost: 2, commands: [...REPORT.commands, POP] }, ['inexact']],
+  [{ reason: 'restart', atMost: 3, commands: [POP, POP, ...REPORT.commands] }, ['inexact']],
+  [{ reason: 'restart', atLeast: 0, atMost: 2, commands: [POP, ...REPORT.commands] }, ['inexact']],
 ])('a client with a marker reports the exact number, unless an earlier version recorded it: %j', (more, broken) => {
   const own = { calls: [call(1, 'incr', 850, acknowledged(860, OLD, 1))], reports: [...ending, { ...REPORT, ...more }] }
   expect(verdictOf(1, own, [EARLIER, ...CRASH]).broken).toEqual(broken)
