@@ -1,5 +1,6 @@
 export type { Check, Evidence } from './checks/evidence.js'
 export { type Expectations, type Figures, judge, type RunName, type Verdict } from './checks/judge.js'
+export type { CheckId } from './checks/names.js'
 export type { ClientAdapter, ClientTarget, TrafficClient } from './clients/adapter.js'
 export { ioredis, ioredisFailoverDetector } from './clients/ioredis.js'
 export { iovalkey, iovalkeyFailoverDetector } from './clients/iovalkey.js'

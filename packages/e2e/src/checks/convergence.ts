@@ -1,4 +1,5 @@
 import type { Check, Evidence } from './evidence.js'
+import { named } from './names.js'
 
 const sameList = (a: readonly string[], b: readonly string[]): boolean =>
   a.length === b.length && a.every((id, index) => id === b[index])
@@ -10,7 +11,7 @@ export const healed = ({ final, problems = [] }: Evidence): Check => {
   const behind = (final.behind ?? []).map((name) => `${name} has not caught up`)
   const wrong = [...problems, ...behind]
   return {
-    name: 'cluster health after recovery',
+    ...named('health'),
     passed: wrong.length === 0,
     expected: 'healthy',
     found: wrong.length === 0 ? 'healthy' : wrong.join('; '),
@@ -29,7 +30,7 @@ export const converged = ({ final }: Evidence): Check => {
       .map(([name]) => `${name} has a different digest`),
   ]
   return {
-    name: 'data on all nodes',
+    ...named('convergence'),
     passed: different.length === 0,
     expected: `the same ${final.survivors.length} ids as ${final.master}`,
     found: different.length === 0 ? 'identical' : different.join(', '),

@@ -19,4 +19,4 @@ export const deafness = (messages: readonly Message[], end: number): number => {
 }
 
 export const deafAtMost = ({ history }: Evidence, maxMs: number): Check =>
-  atMost('longest period of missed messages', deafness(history.messages ?? [], history.stoppedAt), maxMs, ' ms')
+  atMost('missed-messages', deafness(history.messages ?? [], history.stoppedAt), maxMs, ' ms')

@@ -2,6 +2,7 @@ import type { ClusterEvent } from '../cluster/events.js'
 import type { NamedAddress, NodeSample } from '../cluster/sample.js'
 import type { FinalState } from '../traffic/final-state.js'
 import type { History } from '../traffic/history.js'
+import { type CheckId, named } from './names.js'
 
 /** The input of {@link judge}. It can be stored and judged again. */
 export interface Evidence {
@@ -22,6 +23,9 @@ export interface Evidence {
 
 /** The result of one check. */
 export interface Check {
+  /** It stays the same in later releases. */
+  readonly id: CheckId
+  /** A text for people, which can change. */
   readonly name: string
   readonly passed: boolean
   readonly expected: string
@@ -32,16 +36,16 @@ export interface Check {
 const readable = (value: number): string => Math.round(value).toLocaleString('en')
 
 /** A figure that must not be above a limit. One that there is none of (`null`) is above every limit. */
-export const atMost = (name: string, value: number | null, limit: number, unit = ''): Check => ({
-  name,
+export const atMost = (id: CheckId, value: number | null, limit: number, unit = ''): Check => ({
+  ...named(id),
   passed: value !== null && value <= limit,
   expected: limit === 0 ? `0${unit}` : `at most ${readable(limit)}${unit}`,
   found: value === null ? 'never' : `${readable(value)}${unit}`,
 })
 
 /** The same, with examples of what was found. */
-export const atMostOf = (name: string, values: readonly string[], limit: number): Check => {
-  const check = atMost(name, values.length, limit)
+export const atMostOf = (id: CheckId, values: readonly string[], limit: number): Check => {
+  const check = atMost(id, values.length, limit)
   const examples = values.slice(0, 5).join(', ')
   return values.length === 0
     ? check

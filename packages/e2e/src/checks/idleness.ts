@@ -16,4 +16,4 @@ export const idleness = (jobs: readonly Job[], end: number): number => {
 }
 
 export const idleAtMost = ({ history }: Evidence, maxMs: number): Check =>
-  atMost('longest stall of a blocked worker', idleness(history.jobs ?? [], history.stoppedAt), maxMs, ' ms')
+  atMost('worker-stall', idleness(history.jobs ?? [], history.stoppedAt), maxMs, ' ms')

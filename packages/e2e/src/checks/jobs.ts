@@ -5,4 +5,4 @@ import { atMost, type Check, type Evidence } from './evidence.js'
  * lost, so may this, and the job is in the queue again.
  */
 export const takenTwiceAtMost = ({ history: { jobs = [] } }: Evidence, max: number): Check =>
-  atMost('jobs delivered more than once', jobs.filter(({ takenAgainAt }) => takenAgainAt !== undefined).length, max)
+  atMost('repeated-jobs', jobs.filter(({ takenAgainAt }) => takenAgainAt !== undefined).length, max)

@@ -1,4 +1,5 @@
 import type { Check, Evidence } from './evidence.js'
+import { named } from './names.js'
 
 /** `3-17` is the eighteenth write of the fourth writer. */
 const readId = (id: string): readonly [writer: string, sequence: number] => {
@@ -21,7 +22,7 @@ export const inOrder = ({ history, final }: Evidence): Check => {
     return sequence < before
   })
   return {
-    name: 'write order per writer',
+    ...named('write-order'),
     passed: late.length === 0,
     expected: 'in order',
     found: late.length === 0 ? 'in order' : `${late.length} out of order: ${late.slice(0, 5).join(', ')}`,

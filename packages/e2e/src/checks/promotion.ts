@@ -3,6 +3,7 @@ import { switchesOf, type TimedSwitch } from '../cluster/master.js'
 import type { Op } from '../traffic/history.js'
 import { atMost, type Check, type Evidence } from './evidence.js'
 import { accountFor } from './lost-writes.js'
+import { named } from './names.js'
 
 /** The changes of master while the writers were at work. */
 export const switchesDuring = ({ history, events }: Evidence): readonly TimedSwitch[] =>
@@ -51,20 +52,20 @@ export const staleAckWindow = (evidence: Evidence): number => {
 }
 
 export const firstAckWithin = (evidence: Evidence, maxMs: number): Check =>
-  atMost('time from promotion to first acknowledgement', firstAckDelay(evidence), maxMs, ' ms')
+  atMost('first-acknowledgement', firstAckDelay(evidence), maxMs, ' ms')
 
 export const staleAcksWithin = (evidence: Evidence, maxMs: number): Check =>
-  atMost('time spent writing to a replaced master', staleAckWindow(evidence), maxMs, ' ms')
+  atMost('stale-acknowledgements', staleAckWindow(evidence), maxMs, ' ms')
 
 /** Whether the sentinels have chosen the node that they had to. */
 export const promotedNode = (evidence: Evidence, expected: string): Check => {
   const address = switchesDuring(evidence).at(-1)?.to
   const found = evidence.nodes?.find((node) => node.address === address)?.name ?? address ?? 'none'
-  return { name: 'promoted node', passed: found === expected, expected, found }
+  return { ...named('promoted-node'), passed: found === expected, expected, found }
 }
 
 /** How often the master changed while the writers were at work. */
 export const switchCount = (evidence: Evidence, expected: number): Check => {
   const found = switchesDuring(evidence).length
-  return { name: 'master changes', passed: found === expected, expected: String(expected), found: String(found) }
+  return { ...named('master-changes'), passed: found === expected, expected: String(expected), found: String(found) }
 }

@@ -15,4 +15,4 @@ export const replicaLag = (samples: readonly NodeSample[]): number => {
 }
 
 export const replicaLagAtMost = ({ samples = [] }: Evidence, maxMs: number): Check =>
-  atMost('replica lag', replicaLag(samples), maxMs, ' ms')
+  atMost('replica-lag', replicaLag(samples), maxMs, ' ms')

@@ -19,4 +19,4 @@ export const staleReads = ({ history, final }: Evidence): number => {
 }
 
 export const staleReadsAtMost = (evidence: Evidence, max: number): Check =>
-  atMost('stale reads', staleReads(evidence), max)
+  atMost('stale-reads', staleReads(evidence), max)

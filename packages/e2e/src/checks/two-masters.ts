@@ -22,4 +22,4 @@ export const twoMasters = (samples: readonly NodeSample[]): number => {
 }
 
 export const twoMastersAtMost = ({ samples = [] }: Evidence, maxMs: number): Check =>
-  atMost('time with two masters', twoMasters(samples), maxMs, ' ms')
+  atMost('two-masters', twoMasters(samples), maxMs, ' ms')

@@ -29,5 +29,5 @@ export const longestGap = (history: History): Gap => {
 /** How long nobody could write. */
 export const unavailability = ({ history }: Evidence, maxGapMs: number): Check => {
   const { from, to } = longestGap(history)
-  return atMost('longest write downtime', to - from, maxGapMs, ' ms')
+  return atMost('write-downtime', to - from, maxGapMs, ' ms')
 }

@@ -49,7 +49,7 @@ export const neverWritten = (evidence: Evidence): Check => {
   const wentWithServer = ({ tDone }: Op): boolean => times.some((at) => Math.abs(tDone - at) < UNSEEN_MS)
   const invented = lostWrites(evidence).filter(({ op, heldBy }) => heldBy.length === 0 && !wentWithServer(op))
   return atMostOf(
-    'acknowledged writes that no server received',
+    'unreceived-writes',
     invented.map(({ op }) => op.id),
     0,
   )

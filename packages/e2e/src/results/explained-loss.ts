@@ -52,6 +52,6 @@ export const explainLosses = (recorded: Recorded, evidence: Evidence): readonly 
 /** Lost writes that did not have to be: they were replicated when their master was replaced, or it had been before. */
 export const lossExplained = (losses: readonly ExplainedLoss[]): Check => {
   const against = losses.flatMap(({ id, why }) => (why.explained ? [] : [`${id}: ${why.contradiction}`]))
-  const check = atMost('lost writes not explained by replication', against.length, 0)
+  const check = atMost('unexplained-loss', against.length, 0)
   return check.passed ? check : { ...check, found: `${check.found}, starting with ${against[0]}` }
 }

@@ -1,5 +1,6 @@
 import type { Check, Evidence } from '../checks/evidence.js'
 import { type Expectations, judge, type Verdict } from '../checks/judge.js'
+import { named } from '../checks/names.js'
 import { enoughTraffic } from '../checks/traffic.js'
 import type { PlayedFault } from '../explore/record.js'
 import { explainLosses, lossExplained } from './explained-loss.js'
@@ -54,9 +55,9 @@ const whyUnjudged = (
   if (maxGapMs !== undefined && floorMs > maxGapMs) {
     return `no server was master for ${floorMs} ms, or the machine was overloaded: no client could have met the limit`
   }
-  const changes = checks.find(({ name, passed }) => name === 'master changes' && !passed)
+  const changes = checks.find(({ id, passed }) => id === 'master-changes' && !passed)
   if (changes) return `the sentinels changed the master ${changes.found} times instead of ${changes.expected}`
-  const choice = checks.find(({ name, passed }) => name === 'promoted node' && !passed)
+  const choice = checks.find(({ id, passed }) => id === 'promoted-node' && !passed)
   return choice && `the sentinels promoted ${choice.found} instead of ${choice.expected}`
 }
 
@@ -73,7 +74,7 @@ export const judgeRun = (recorded: Recorded): RunVerdict => {
   const about = { scenario, driver, client, figures, lost }
   if (run.trouble !== undefined) {
     const kept: Check = {
-      name: 'client completes the run',
+      ...named('client-completes'),
       passed: false,
       expected: 'completed',
       found: run.trouble,

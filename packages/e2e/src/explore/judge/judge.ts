@@ -12,27 +12,13 @@ import { messages } from './messages.js'
 import { misled } from './misled.js'
 import { order } from './order.js'
 import { ownWrites } from './own-writes.js'
-import { isAcknowledged, type Played, type Rule } from './played.js'
+import { isAcknowledged, type Played } from './played.js'
 import { repeated } from './repeated.js'
 import { settled } from './settled.js'
 import { unhandled } from './unhandled.js'
-import type { Verdict } from './verdict.js'
+import type { RuleId, Verdict, Violations } from './verdict.js'
 import { whole } from './whole.js'
 import { wrongClaims } from './wrong-claims.js'
-
-const RULES: readonly Rule[] = [
-  wrongClaims,
-  repeated,
-  order,
-  whole,
-  messages,
-  ownWrites,
-  settled,
-  unhandled,
-  ending,
-  misled,
-  healthy,
-]
 
 /** The first of many, and how many there are. */
 const summary = (broken: readonly string[]): string =>
@@ -52,15 +38,26 @@ export const judge = (played: Played): Verdict => {
   const dropped = droppedWithoutFault(played, droppedElements(played), windows)
   const durability = durabilityOf(client)
   const durable = durability && judgeDurable(played, durability, missing)
-  const broken = [
-    ...Object.entries(durable?.rules ?? {}).map(([name, lines]) => ({ name, lines })),
-    { name: 'losses', lines: cluster ? [...outsideWindows(played, missing, windows), ...dropped] : [] },
-    { name: 'falseSuccesses', lines: falseSuccesses(played, missing) },
-    { name: 'unreported', lines: cluster ? unreported(played, missing) : [] },
-    { name: 'overstated', lines: overstated(played) },
-    { name: 'inexact', lines: inexact(played) },
-    ...RULES.map((rule) => ({ name: rule.name, lines: rule(played) })),
-  ].filter(({ lines }) => lines.length > 0)
+  const violations: Violations = {
+    ...durable?.rules,
+    losses: cluster ? [...outsideWindows(played, missing, windows), ...dropped] : [],
+    falseSuccesses: falseSuccesses(played, missing),
+    unreported: cluster ? unreported(played, missing) : [],
+    overstated: overstated(played),
+    inexact: inexact(played),
+    wrongClaims: wrongClaims(played),
+    repeated: repeated(played),
+    order: order(played),
+    whole: whole(played),
+    messages: messages(played),
+    ownWrites: ownWrites(played),
+    settled: settled(played),
+    unhandled: unhandled(played),
+    ending: ending(played),
+    misled: misled(played),
+    healthy: healthy(played),
+  }
+  const broken = Object.entries(violations).filter(([, lines]) => lines.length > 0)
   const canJudge = cluster !== undefined || missing.length === 0
   const used = windows.filter((window) => missing.some((call) => isWithin(played, call, window)))
   const reports = lossReportsIn(played)
@@ -69,8 +66,8 @@ export const judge = (played: Played): Verdict => {
   return {
     passed: broken.length > 0 ? false : canJudge || null,
     ...(canJudge ? {} : { unjudged: NO_REPORTS }),
-    broken: broken.map(({ name }) => name),
-    failures: broken.map(({ lines }) => summary(lines)),
+    broken: broken.map(([id]) => id as RuleId),
+    failures: broken.map(([, lines]) => summary(lines)),
     excused: unhealed(played),
     unmet: unmetPreconditions(played, windows),
     windows: [...new Set(used.map(({ cause }) => cause))],

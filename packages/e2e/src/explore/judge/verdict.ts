@@ -13,13 +13,41 @@ export interface DurableFigures {
   readonly repeatedMessages: number
 }
 
+/** The stable identifier of a rule. */
+export type RuleId =
+  | 'durableLosses'
+  | 'droppedElements'
+  | 'givenUp'
+  | 'wrongReplies'
+  | 'staleReads'
+  | 'executedOrder'
+  | 'losses'
+  | 'falseSuccesses'
+  | 'unreported'
+  | 'overstated'
+  | 'inexact'
+  | 'wrongClaims'
+  | 'repeated'
+  | 'order'
+  | 'whole'
+  | 'messages'
+  | 'ownWrites'
+  | 'settled'
+  | 'unhandled'
+  | 'ending'
+  | 'misled'
+  | 'healthy'
+
+/** What each rule has found to be broken. */
+export type Violations = { readonly [Id in RuleId]?: readonly string[] }
+
 /** The result of checking a schedule. */
 export interface Verdict {
   /** `null` if the folder lacks the evidence for a verdict. `unjudged` then has the reason. */
   readonly passed: boolean | null
   readonly unjudged?: string
-  /** The names of the rules that were broken. */
-  readonly broken: readonly string[]
+  /** The rules that were broken. */
+  readonly broken: readonly RuleId[]
   /** One line for each of them, with an example. */
   readonly failures: readonly string[]
   /** Problems of the final cluster that the logs attribute to Sentinel itself. They never concern lost writes. */

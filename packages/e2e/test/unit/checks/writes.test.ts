@@ -21,6 +21,7 @@ test('every write is accounted for once', () => {
 test('an acknowledged write that is gone fails the check on losses', () => {
   const run = evidence([ok('a', 1), ok('b', 2)], ['a'])
   expect(ackedSet(run, 0)).toEqual({
+    id: 'lost-writes',
     name: 'acknowledged writes lost',
     passed: false,
     expected: '0',

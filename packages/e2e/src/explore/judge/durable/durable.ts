@@ -5,7 +5,7 @@ import { unreported } from '../loss-rules/reported.js'
 import { heardIn } from '../messages.js'
 import { order } from '../order.js'
 import type { Acknowledged, Played } from '../played.js'
-import type { DurableFigures } from '../verdict.js'
+import type { DurableFigures, Violations } from '../verdict.js'
 import { hasOneFaultAtATime, recoveredAt } from './conditions.js'
 import { staleReads, wrongReplies } from './replies.js'
 
@@ -52,7 +52,7 @@ export const judgeDurable = (
   played: Played,
   durability: Durability,
   missing: readonly Acknowledged[],
-): { readonly rules: Readonly<Record<string, readonly string[]>>; readonly figures: DurableFigures } => {
+): { readonly rules: Violations; readonly figures: DurableFigures } => {
   const mayLose = durability.replicas !== 'all' && !hasOneFaultAtATime(played)
   const executions = executionsIn(played)
   const rejected = played.calls.filter(isRejected)
