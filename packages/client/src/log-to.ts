@@ -1,4 +1,5 @@
 import { type Address, formatAddress } from './base/address.js'
+import { systemClock } from './base/clock.js'
 import { listen } from './listen.js'
 import type { WritesLostEvent } from './loss/report.js'
 
@@ -21,8 +22,19 @@ const describeLoss = ({ atLeast, atMost, unreplicated, from, to, reason }: Write
   return `${nameOf(to)} may lack up to ${atMost} ${writes}${certain} (${reason})`
 }
 
+interface Period {
+  readonly since: number
+  readonly until: number
+}
+
+const SAME_OUTAGE_MS = 500
+
+/** Every client of a process reports its outage, and one line is enough unless another client has waited longer. */
+const isSame = (outage: Period, logged: Period | undefined): boolean =>
+  logged !== undefined && outage.until - logged.until < SAME_OUTAGE_MS && logged.since - outage.since < SAME_OUTAGE_MS
+
 /**
- * Logs failover events and uncertain writes for all clients in this process. Returns a function that stops logging.
+ * Logs failover events, outages and uncertain writes for all clients in this process. Returns a function that stops logging.
  *
  * @example
  * ```ts
@@ -38,6 +50,7 @@ export const logTo = (logger: Logger): (() => void) => {
     <Event extends { readonly masterName: string }>(text: (event: Event) => string) =>
     (event: Event) =>
       logger.warn(`${event.masterName}: ${text(event)}`)
+  const lastOutages = new Map<string, Period>()
 
   return listen({
     discovered: info(({ master }) => `the master is ${nameOf(master)}`),
@@ -47,7 +60,15 @@ export const logTo = (logger: Logger): (() => void) => {
       ({ from, to }) => `promotion of ${nameOf(from)} was not confirmed: rolled back to ${nameOf(to)}`,
     ),
     aborted: info(({ cause }) => `failover aborted (${cause})`),
-    released: info(({ reason, tookMs }) => `writes resumed after ${tookMs} ms (${reason})`),
+    released: info(({ reason, tookMs }) => `the write pause for the promotion lasted ${tookMs} ms (${reason})`),
+    reconnected: ({ masterName, outageMs }) => {
+      if (outageMs === undefined) return
+      const until = systemClock.now()
+      const outage = { since: until - outageMs, until }
+      if (isSame(outage, lastOutages.get(masterName))) return
+      lastOutages.set(masterName, outage)
+      logger.info(`${masterName}: writes resumed after ${outageMs} ms without a reply from the master`)
+    },
     'quorum-lost': warn(({ reachable, known }) => `majority lost: ${reachable} of ${known} sentinels reachable`),
     'quorum-restored': info(
       ({ reachable, known }) => `majority restored: ${reachable} of ${known} sentinels reachable`,

@@ -15,6 +15,7 @@ import { decideResends, describe } from './fate.js'
 import { Gate } from './gate.js'
 import { historyOf, internalCommand, isDisposable, mayHaveRun, record, rejectQuietly, unsentOf } from './history.js'
 import type { DeliveryOptions, Tracking } from './options.js'
+import { Outage } from './outage.js'
 import { Retries } from './retry/retries.js'
 import { isBlockingRead, type Refused } from './retry/tail.js'
 import { Tally } from './tally.js'
@@ -43,6 +44,7 @@ export class Delivery implements Stage {
   readonly #options: DeliveryOptions
   readonly #writer: Writer
   readonly #retries: Retries
+  readonly #outage: Outage
 
   constructor(options: DeliveryOptions) {
     const { connector, session } = options
@@ -76,9 +78,11 @@ export class Delivery implements Stage {
     this.#options = options
     this.#writer = writer
     this.#retries = retries
+    this.#outage = new Outage(options.clock)
   }
 
   send(command: Sendable, stream: unknown, next: Send): unknown {
+    if (this.#options.redis.queues.inFlight.length === 0) this.#outage.active()
     if (this.#isOrdinary(command)) return next(command, stream)
     const transaction = transactionOf(command)
     if (!transaction?.isBroken || stream !== undefined) return this.gate.pass(command, stream)
@@ -99,6 +103,7 @@ export class Delivery implements Stage {
       for (const chunk of held.splice(0)) if (!socket.destroyed) next(chunk)
     }
     return (chunk) => {
+      if (chunk !== null) this.#outage.active()
       if (held.length === 0 && (chunk === null || !this.#mayBeLate())) return next(chunk)
       if (held.push(chunk) === 1) reading.whenRecent(release)
       return true
@@ -270,11 +275,14 @@ export class Delivery implements Stage {
     for (const place of ['left-behind', 'queued'] as const)
       redis.queues.put(place, stillWaiting(redis.queues.take(place)))
     this.changeover.ready()
-    this.tally.connected()
+    const outageMs = this.#outage.end()
+    this.tally.connected(connector.isForMaster ? outageMs : undefined)
   }
 
   #lost(): void {
     const { redis, policy } = this.#options
+    const first = redis.queues.inFlight.peekFront()
+    this.#outage.lost(first !== undefined && !blocks(first.command))
     const departure = this.changeover.lost()
     const trackingOf = policy.lost(departure.isRestUnexecuted)
     this.#writer.scripts.reset()

@@ -60,17 +60,22 @@ const FATES: Readonly<Record<Fate, Channel>> = {
 }
 const reconnected = channel('switchmaster:reconnected')
 
-/** What is published of a client's connection. */
-export interface ReconnectedMessage {
+interface Message {
   /** The name that the sentinels know the master by. */
   readonly masterName: string
 }
 
+/** What is published of a client's connection. */
+export interface ReconnectedMessage extends Message {
+  /** How long the client has had no reply from a master, in milliseconds; `undefined` for the client of a replica. */
+  readonly outageMs: number | undefined
+}
+
 /** What is published of a cache: the increase of its counters. `masterName` is empty without sentinels. */
-export interface CacheMessage extends ReconnectedMessage, CacheStats {}
+export interface CacheMessage extends Message, CacheStats {}
 
 /** What is published of a command. */
-export interface CommandMessage extends ReconnectedMessage {
+export interface CommandMessage extends Message {
   /** Its name, in lower case. */
   readonly command: string
 }
@@ -105,9 +110,9 @@ export class Tally {
     FATES[fate].publish(message)
   }
 
-  connected(): void {
+  connected(outageMs: number | undefined): void {
     if (++this.#connections === 1) return
-    const message: ReconnectedMessage = { masterName: this.#watch.name }
+    const message: ReconnectedMessage = { masterName: this.#watch.name, outageMs }
     reconnected.publish(message)
   }
 }

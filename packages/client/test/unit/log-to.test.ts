@@ -23,6 +23,8 @@ it('a failover is told line by line, on the level that it deserves, until nobody
     channel('switchmaster:failover-detected').publish({ ...base, master: from })
     channel('switchmaster:switched').publish({ ...base, from, to, standing: 'provisional' })
     channel('switchmaster:released').publish({ ...base, reason: 'switched', tookMs: 104 })
+    for (const outageMs of [3400, 3410, 20, undefined, 9000])
+      channel('switchmaster:reconnected').publish({ masterName: 'mymaster', outageMs })
     channel('switchmaster:command-uncertain').publish({ masterName: 'mymaster', command: 'incr' })
   }
 
@@ -34,7 +36,9 @@ it('a failover is told line by line, on the level that it deserves, until nobody
   expect(lines).toEqual([
     'warn mymaster: failover of 10.0.0.1:6379 started (+selected-slave)',
     'info mymaster: master changed from 10.0.0.1:6379 to [::1]:6380',
-    'info mymaster: writes resumed after 104 ms (switched)',
+    'info mymaster: the write pause for the promotion lasted 104 ms (switched)',
+    'info mymaster: writes resumed after 3400 ms without a reply from the master',
+    'info mymaster: writes resumed after 9000 ms without a reply from the master',
     'warn mymaster: INCR may have been executed: its reply was lost',
   ])
 })

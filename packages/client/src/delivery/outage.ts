@@ -1,0 +1,33 @@
+import type { Clock } from '../base/clock.js'
+
+/**
+ * Measures how long an application goes without replies when a connection is replaced. A frozen or partitioned master
+ * falls silent long before its connection is given up, and that time counts too.
+ */
+export class Outage {
+  readonly #clock: Clock
+  /** When the last reply arrived, or the first command was sent after a time without any. */
+  #activeAt = 0
+  #since: number | undefined
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  active(): void {
+    this.#activeAt = this.#clock.now()
+  }
+
+  /** `isReplyDue` means that a command was in flight which does not block. */
+  lost(isReplyDue: boolean): void {
+    this.#since ??= isReplyDue ? this.#activeAt : this.#clock.now()
+  }
+
+  /** Returns the length of the outage that a new connection has ended, in milliseconds. */
+  end(): number {
+    this.active()
+    const ms = Math.round(this.#activeAt - (this.#since ?? this.#activeAt))
+    this.#since = undefined
+    return ms
+  }
+}
