@@ -1,23 +1,11 @@
-import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { dirname, join } from 'node:path'
 import { type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
 import { switchmaster } from '../cli/switchmaster.js'
+import { page, rulesOf } from './acl-page.js'
 import { measured, namesOf, readsDuring } from './reads/support.js'
 import { codeOf, errorsOf, next, optionsFor, placeOf, reached, rejection, told } from './support.js'
-
-const client = dirname(createRequire(import.meta.url).resolve('@switchmaster/client/package.json'))
-const page = readFileSync(join(client, 'docs', 'acl.md'), 'utf8')
-
-/** The rules that the page has for a user. */
-const rulesOf = (user: string): string[] => {
-  const line = page.split('\n').find((text) => text.startsWith(`ACL SETUSER ${user} `))
-  if (line === undefined) throw new Error(`The page says nothing of the user ${user}.`)
-  return line.split(' ').slice(3)
-}
 
 /** The rights of which the page says that without them there is this, each by its own. */
 const rightsWithout = (outcome: string): string[] =>
