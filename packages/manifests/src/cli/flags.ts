@@ -39,8 +39,8 @@ export interface Order {
 
 /** What is to be done. */
 export type Request =
-  | { readonly type: 'operate'; readonly order: Order }
-  | { readonly type: 'run'; readonly command: CommandName; readonly flags: Flags }
+  | { readonly type: 'operate'; readonly order: Order; readonly warning?: string }
+  | { readonly type: 'run'; readonly command: CommandName; readonly flags: Flags; readonly warning?: string }
   | { readonly type: 'help'; readonly text: string }
   | { readonly type: 'version' }
   | { readonly type: 'misuse'; readonly reason: string }
@@ -93,6 +93,10 @@ const timeout = (text: string | undefined): number | undefined => {
   throw new Misuse(`Expected --timeout to be 1 to 86400 seconds, or a duration such as 90s or 5m, got '${text}'.`)
 }
 
+/** A large number is likely to be meant as milliseconds, which it is for `switchmaster` and for the other flags. */
+const unitWarning = (text = ''): { readonly warning?: string } =>
+  /^\d{4,}$/.test(text) ? { warning: `--timeout ${text} means ${text} seconds. Write ${text}ms for milliseconds.` } : {}
+
 const pairs = (labels: readonly string[] | undefined): Record<string, string> | undefined =>
   labels &&
   Object.fromEntries(
@@ -122,6 +126,7 @@ const requestOf = (root: Command, chosen: Command, environment: NodeJS.ProcessEn
   if (isOperation(command))
     return {
       type: 'operate',
+      ...unitWarning(values.timeout),
       order: { operation: command, rest: chosen.args, namespace, name, kubeconfig, context, timeoutMs, dryRun },
     }
   if (!values.password && (environment.REDIS_PASSWORD || environment.REDIS_SENTINEL_PASSWORD || values.secret))
@@ -152,6 +157,7 @@ const requestOf = (root: Command, chosen: Command, environment: NodeJS.ProcessEn
   }
   return {
     type: 'run',
+    ...unitWarning(values.timeout),
     command: command as CommandName,
     flags: {
       options,
@@ -172,7 +178,15 @@ const requestOf = (root: Command, chosen: Command, environment: NodeJS.ProcessEn
 /** Turns `error: unknown option '--nme'\n(Did you mean --name?)` into sentences on one line. */
 const sentenceOf = ({ code, message }: CommanderError, root: Command): string => {
   if (code === 'commander.help') return `Expected a command: ${root.commands.map((it) => it.name()).join(', ')}.`
-  const text = message.replace(/^error: (.)/, (_, first: string) => first.toUpperCase()).replace(/\n\((.*)\)$/, '. $1')
+  // The value of an unknown option may be a password.
+  const withoutValue =
+    code === 'commander.unknownOption' ? message.replace(/^(.*? '(?:--[^=]*(?==)|-\w)).*'/s, "$1'") : message
+  // The option that is closest to `--password` would turn authentication off.
+  const safe = withoutValue.replace(
+    /\n\(.*--no-password.*\)$/,
+    '\n(Passwords are read from REDIS_PASSWORD and REDIS_SENTINEL_PASSWORD.)',
+  )
+  const text = safe.replace(/^error: (.)/, (_, first: string) => first.toUpperCase()).replace(/\n\((.*)\)$/, '. $1')
   return /[.?]$/.test(text) ? text : `${text}.`
 }
 

@@ -114,6 +114,7 @@ export const run = async (args: readonly string[], surroundings: Surroundings): 
     default:
       return request satisfies never
   }
+  if (request.warning) stderr(`${calledAs}: warning: ${request.warning}\n`)
   try {
     if (request.type === 'operate') await operate(request.order, surroundings)
     else await perform(request.command, request.flags, surroundings)

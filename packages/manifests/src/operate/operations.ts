@@ -48,7 +48,7 @@ export type OperationName =
   | 'doctor'
 
 /** Each connection goes through the API server, which can take longer than the default timeout when a node is busy. */
-const DOCTOR = ['doctor', '--timeout', '30000']
+const DOCTOR = ['doctor', '--timeout', '30s']
 
 /** The commands for a running cluster, by name. */
 export const OPERATIONS: Readonly<Record<OperationName, Operation>> = {

@@ -74,7 +74,11 @@ export const ofCluster = (key: string): boolean => !OF_OTHERS.includes(key)
 
 const unknownOption = (key: string): ManifestsError => {
   const known = [...Object.keys(TYPES), ...OF_OTHERS]
-  const meant = nearest(key, known)
+  // No suggestion may lead to a cluster without authentication.
+  const meant = nearest(
+    key,
+    known.filter((name) => name !== 'noPassword'),
+  )
   const hint = meant === undefined ? `the options are ${known.join(', ')}.` : `did you mean ${meant}?`
   return refuse(`There is no option ${JSON.stringify(key)}: ${hint}`)
 }

@@ -24,3 +24,22 @@ describe('the help', () => {
     expect(help('scale --help', 120)).not.toContain('--volumes')
   })
 })
+
+describe('a mistake on the command line', () => {
+  it.each(['--password hunter2', '--password=hunter2', '--passwords', '-phunter2'])(
+    '%s is neither shown nor turned off',
+    (flag) => {
+      const request = readFlags(['apply', ...flag.split(' ')], {})
+      expect(request.type).toBe('misuse')
+      expect(JSON.stringify(request)).not.toMatch(/hunter2|--no-password/)
+    },
+  )
+
+  it('says in which unit it reads a --timeout that looks like milliseconds', () => {
+    expect(readFlags(['apply', '--timeout', '5000'], {})).toMatchObject({
+      warning: expect.stringContaining('5000 seconds'),
+    })
+    for (const time of ['300', '5000s'])
+      expect(readFlags(['apply', '--timeout', time], {})).not.toHaveProperty('warning')
+  })
+})
