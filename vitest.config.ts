@@ -27,10 +27,16 @@ const projects: NonNullable<TestProjectInlineConfiguration['test']>[] = [
   { name: 'slow', include: files.slow, sequence: { groupOrder: 1 }, ...withoutServers },
   { name: 'failover', include: files.failover, exclude: localLeftOut, ...alone(2) },
   { name: 'paired', include: files.paired, exclude: localLeftOut, maxWorkers: 2, ...onProcesses(3) },
-  { name: 'local', include: files.local, exclude: [...files.failover, ...files.paired, ...localLeftOut], ...alone(4) },
+  {
+    name: 'local',
+    include: files.local,
+    exclude: [...files.failover, ...files.paired, ...files.register, ...localLeftOut],
+    ...alone(4),
+  },
   {
     name: 'published',
-    include: isNight ? files.publishedAtNight : files.published,
+    include: [...(isNight ? files.publishedAtNight : files.published), ...files.register],
+    exclude: localLeftOut,
     alias: [{ find: /^@switchmaster\/client$/, replacement: client }],
     globalSetup: ['scripts/vitest/published.mjs'],
     ...alone(5),

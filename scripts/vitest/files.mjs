@@ -48,6 +48,9 @@ export const localAtNight = [
   `${LOCAL}/{npm,readme}.test.ts`,
 ]
 
+/** Tests that run only with the client as it is published, because `register` is bundled apart from it there. */
+export const register = [`${LOCAL}/register/**/*.test.ts`]
+
 /** Tests that run a second time, with the client as it is published: its modules joined into a few. */
 export const published = [`${LOCAL}/scenarios/07-*.test.ts`]
 
@@ -64,7 +67,7 @@ export const kind = ['packages/e2e/test/kind/**/*.test.ts']
 export const kindAtNight = [
   'packages/e2e/test/kind/overlays/**',
   'packages/e2e/test/kind/helm/**',
-  'packages/e2e/test/kind/classic/images.test.ts',
-  'packages/e2e/test/kind/hold/{images,neighbours,size}.test.ts',
+  'packages/e2e/test/kind/classic/{images,same-seat}.test.ts',
+  'packages/e2e/test/kind/hold/{dns,images,neighbours,sentinels,size}.test.ts',
   'packages/e2e/test/kind/foreign.test.ts',
 ]

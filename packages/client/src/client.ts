@@ -3,6 +3,7 @@ import { inspect } from 'node:util'
 import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { readOrigin } from './arguments.js'
 import { formatAddress } from './base/address.js'
+import { hasCopiedConnector, MAKE_DUPLICATE } from './base/own-connector.js'
 import { TopologyConnector } from './connection/connector.js'
 import { NO_STATS, type Stats } from './delivery/tally.js'
 import { attemptFor } from './duplicate.js'
@@ -13,6 +14,7 @@ import { shortcutGet } from './ioredis/get-shortcut.js'
 import { checkIoredis } from './ioredis/internals.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
 import { wrapPageReader } from './ioredis/scan.js'
+import { warnOfUnappliedVariables } from './options/variables.js'
 import type { ClientReads } from './reads/client-reads.js'
 import { installStages, type Setting, type Stages } from './stages.js'
 import { Topology } from './topology/topology.js'
@@ -89,6 +91,10 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     const { ioredis, ...origin } = readOrigin(duplicate ? [duplicate.options] : args)
     super(ioredis as RedisOptions & { replyMapping?: M })
     if (duplicate) duplicate.client = this
+    // `register` applies the variables itself, and a duplicate has the options of a client that has been checked.
+    const isChecked = Reflect.get(this, MAKE_DUPLICATE) || duplicate || args.some(hasCopiedConnector)
+    if (!isChecked && origin.resolved.kind === 'sentinel')
+      warnOfUnappliedVariables({ ...origin.resolved.ioredis }, 'client')
     const redis = new Adapter(this)
     const connector = redis.connector instanceof TopologyConnector ? redis.connector : undefined
     const setting = { client: this as Client<ReplyMapping>, redis, origin, connector }

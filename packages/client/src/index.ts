@@ -56,6 +56,7 @@ export type { CacheLimits } from './options/cache.js'
 export { type Discovered, type DiscoverOptions, discover } from './options/discover.js'
 export type { JournalLimits, LossReporting } from './options/loss.js'
 export type { Durability, MarkerOptions, ReplicaCount } from './options/once.js'
+export type { PoolSettings } from './options/pool.js'
 export type { FromOptions, ReadFrom, Reads } from './options/reads.js'
 export type { Provenance, Seed } from './options/resolved.js'
 export type {
@@ -68,9 +69,10 @@ export type {
   SwitchmasterOptions,
   Timing,
 } from './options/types.js'
+export { optionsFromEnv } from './options/variables.js'
 export { createPool } from './pool/create-pool.js'
 export type { PoolEvents, PoolStats } from './pool/events.js'
-export type { PoolArguments, PoolOptions, PoolSettings } from './pool/options.js'
+export type { PoolArguments, PoolOptions } from './pool/options.js'
 export type { Pool, UseOptions } from './pool/pool.js'
 export type { UnheardSentinel } from './sentinels/members.js'
 export { type RefusalReason, SwitchoverRefusedError } from './switchover/errors.js'

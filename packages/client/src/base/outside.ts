@@ -1,8 +1,9 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
+import { registration } from './registration.js'
 
 /**
- * Runs a function outside of its caller's async context, in the one in which this module was loaded. For work that goes
- * on when the request in which it happened to begin has ended: else the request's trace would never end, and what its
- * context holds would never be freed.
+ * Runs a function outside of its caller's async context. It is for work that goes on after the request in which it began:
+ * otherwise the request's trace would never end, and its context would never be freed. `register` loads this module inside
+ * the first request that makes a client, so it provides the context itself.
  */
-export const outside: <T>(work: () => T) => T = AsyncLocalStorage.snapshot()
+export const outside: <T>(work: () => T) => T = registration()?.outside ?? AsyncLocalStorage.snapshot()

@@ -11,7 +11,7 @@ export const markConnector = <Options extends { readonly Connector: object }>(op
 }
 
 /** Whether these options were copied from a client of ours, and so carry a connector that is that client's alone. */
-const hasCopiedConnector = (options: unknown): options is { readonly Connector: unknown } => {
+export const hasCopiedConnector = (options: unknown): options is { readonly Connector: unknown } => {
   if (typeof options !== 'object' || options === null || !('Connector' in options)) return false
   const { Connector } = options
   if (typeof Connector !== 'function' || !(MADE_FOR in Connector)) return false

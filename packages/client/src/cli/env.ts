@@ -1,19 +1,37 @@
-import type { Resolved } from '../options/resolved.js'
+import type { Provenance } from '../options/resolved.js'
+import { show } from '../options/show.js'
+import { readVariables, type Variables, WHERE_THEY_APPLY } from '../options/variables.js'
 import type { Flags } from './flags.js'
 import { settle } from './settings.js'
 import type { ExitCode, Surroundings } from './surroundings.js'
 import { table } from './table.js'
 
-const envAsText = ({ provenance }: Resolved): string =>
-  table([['SETTING', 'VALUE', 'FROM'], ...provenance.map(({ setting, value, source }) => [setting, value, source])])
+const rowsOf = ({ set }: Variables): Provenance[] =>
+  set.map(({ name, option, value }) => ({ setting: option, value: show(value), source: name }))
 
-const envAsJson = ({ kind, provenance }: Resolved): string =>
-  `${JSON.stringify({ kind, settings: provenance }, null, 2)}\n`
+const asText = (settings: readonly Provenance[], { set }: Variables): string => {
+  const rows = settings.map(({ setting, value, source }) => [setting, value, source])
+  return table([['SETTING', 'VALUE', 'FROM'], ...rows]) + (set.length > 0 ? `\n${WHERE_THEY_APPLY}\n` : '')
+}
 
 /** `switchmaster env` */
 export const env = (flags: Flags, surroundings: Surroundings): ExitCode => {
-  const resolved = settle(flags, surroundings)
-  surroundings.stdout(flags.json ? envAsJson(resolved) : envAsText(resolved))
-  for (const warning of resolved.warnings ?? []) surroundings.stderr(`switchmaster: warning: ${warning}\n`)
+  const variables = readVariables(surroundings.env)
+  const ofVariables = rowsOf(variables)
+  let resolved: ReturnType<typeof settle>
+  try {
+    resolved = settle(flags, surroundings)
+  } catch (error) {
+    // Under `register` the sentinels are in the application's own settings, and the variables are all that there is to see.
+    if (ofVariables.length > 0 && !flags.json) surroundings.stdout(asText(ofVariables, variables))
+    throw error
+  }
+  const isReplaced = ({ setting, source }: Provenance): boolean =>
+    source === 'default' && ofVariables.some((row) => row.setting === setting)
+  const settings = [...resolved.provenance.filter((row) => !isReplaced(row)), ...ofVariables]
+  const asJson = `${JSON.stringify({ kind: resolved.kind, settings }, null, 2)}\n`
+  surroundings.stdout(flags.json ? asJson : asText(settings, variables))
+  for (const warning of [...(resolved.warnings ?? []), ...variables.warnings])
+    surroundings.stderr(`switchmaster: warning: ${warning}\n`)
   return 0
 }

@@ -29,6 +29,9 @@ export interface Owner {
   takenBack(writes: number): void
 }
 
+/** Emits an event of the client. */
+type Emit = (event: 'error', error: Error) => void
+
 /** A connection that lived for less than this is not replaced at once: a server may accept, and close, again and again. */
 const SHORT_LIVED_MS = 1000
 
@@ -42,6 +45,8 @@ export class TopologyConnector extends AbstractConnector implements Follower {
   owner: Owner | undefined
   /** Why the last attempt failed; `undefined` after one that succeeded. */
   lastError: SwitchmasterError | undefined
+  /** Whether the last attempt has ended because `searchDelay` gave up. */
+  hasGivenUp = false
   readonly watch: MasterWatch
   readonly #watcher: Watcher
   readonly #settings: ClientSettings
@@ -89,12 +94,13 @@ export class TopologyConnector extends AbstractConnector implements Follower {
     return this.#joined?.unsentWrites ?? 0
   }
 
-  override async connect(): Promise<Socket> {
+  override async connect(emit: Emit = () => {}): Promise<Socket> {
     this.connecting = true
+    this.hasGivenUp = false
     delete this.firstError
     this.#retain()
     try {
-      const { socket, target } = await this.#attempt()
+      const { socket, target } = await this.#attempt(emit)
       if (!this.connecting) {
         socket.destroy()
         throw closedError()
@@ -171,10 +177,13 @@ export class TopologyConnector extends AbstractConnector implements Follower {
     // could not handle what it throws.
     if (this.#state.type !== 'idle' || this.lastError?.code === 'CONFIG_INVALID') return false
     const { tried } = this.#state
+    return this.#hasTarget && (tried === undefined || !this.#isRight(tried))
+  }
+
+  get #hasTarget(): boolean {
     const { master, replicas } = this.watch
     const { role } = this.#settings
-    const hasTarget = (role !== 'slave' && master !== undefined) || (role !== 'master' && replicas.some(mayBeUp))
-    return hasTarget && (tried === undefined || !this.#isRight(tried))
+    return (role !== 'slave' && master !== undefined) || (role !== 'master' && replicas.some(mayBeUp))
   }
 
   /** The node to connect to. `avoided` has just failed, and is taken only if there is no other. */
@@ -203,9 +212,9 @@ export class TopologyConnector extends AbstractConnector implements Follower {
     }
   }
 
-  async #attempt(): Promise<{ socket: Socket; target: Address }> {
+  async #attempt(emit: Emit): Promise<{ socket: Socket; target: Address }> {
     for (;;) {
-      const target = await this.#target()
+      const target = await this.#target(emit)
       const cancel = new AbortController()
       this.#state = { type: 'dialling', target, cancel }
       try {
@@ -221,17 +230,43 @@ export class TopologyConnector extends AbstractConnector implements Follower {
     }
   }
 
-  /** The node to use. Waits for the sentinels' answers, within the budget, where there is none yet. */
-  async #target(): Promise<Address> {
+  /**
+   * The node to use. Where there is none yet, it waits for the sentinels' answers within the budget. With `searchDelay` it
+   * goes on searching as ioredis does: the client stays `connecting`, and emits an error for each round.
+   */
+  async #target(emit: Emit): Promise<Address> {
+    const { searchDelay, masterName } = this.#settings
     const avoided = this.#state.type === 'idle' ? this.#state.tried : undefined
     const known = this.#choose(avoided)
     if (known) return known
     const cancel = new AbortController()
     this.#state = { type: 'resolving', cancel }
-    await this.watch.settled(cancel.signal)
-    const found = this.#choose(undefined)
-    if (found) return found
-    throw this.watch.master ? notTheRole.noReplica(this.#settings.masterName) : this.watch.problem()
+    for (let round = 1; ; round++) {
+      await this.watch.settled(cancel.signal)
+      const found = this.#choose(undefined)
+      if (found) return found
+      const problem = this.watch.master ? notTheRole.noReplica(masterName) : this.watch.problem()
+      // This is set first, because a `searchDelay` that throws gives up too.
+      this.hasGivenUp = searchDelay !== undefined
+      const ms = searchDelay?.(round)
+      if (typeof ms !== 'number') throw problem
+      this.hasGivenUp = false
+      this.lastError = problem
+      emit('error', problem)
+      await this.#newsOrDelay(ms, cancel.signal)
+    }
+  }
+
+  /** Resolves after `ms`, or as soon as the sentinels name a node to try or `signal` is aborted. */
+  async #newsOrDelay(ms: number, signal: AbortSignal): Promise<void> {
+    if (signal.aborted) return
+    const { promise, resolve } = Promise.withResolvers<void>()
+    const end = (): void => resolve()
+    const stops = [this.#settings.clock.after(ms, end), this.watch.onChange(() => this.#hasTarget && end())]
+    signal.addEventListener('abort', end)
+    await promise
+    signal.removeEventListener('abort', end)
+    for (const stop of stops) stop()
   }
 
   /** A connection to any node of this master, whatever its role. */

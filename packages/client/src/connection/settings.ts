@@ -22,6 +22,11 @@ export interface ClientSettings {
   readonly connectTimeoutMs: number
   readonly disconnectTimeoutMs: number
   readonly roleTimeoutMs: number
+  /**
+   * Defined if the search for a node has no time limit. It returns the delay after a round that has found none, or anything
+   * but a number to give up.
+   */
+  readonly searchDelay?: ((round: number) => unknown) | undefined
   /** `undefined` if `resend: 'once'` writes to the socket in its own way. */
   readonly joining: Joining | undefined
   /** As they are now. */
@@ -48,6 +53,9 @@ export const clientSettings = (
   connectTimeoutMs: (options.connectTimeout ?? 10_000) || LONGEST_TIMER_MS,
   disconnectTimeoutMs: options.disconnectTimeout ?? 2000,
   roleTimeoutMs: resolved.timing.roleTimeoutMs,
+  searchDelay: Number.isFinite(resolved.timing.discoveryTimeoutMs)
+    ? undefined
+    : (round) => options.sentinelRetryStrategy?.(round),
   joining: resolved.once ? undefined : joiningOf(resolved, options),
   secrets: () => {
     keeper.tryRefresh(options)

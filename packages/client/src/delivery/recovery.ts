@@ -42,7 +42,7 @@ export class Recovery implements Stage {
   /** A connection is being asked for. */
   connecting(): void {
     this.#reason = undefined
-    if (this.#discovery !== 'running' || this.#stopDiscovery) return
+    if (this.#discovery !== 'running' || this.#stopDiscovery || !Number.isFinite(this.#discoveryTimeoutMs)) return
     this.#stopDiscovery = afterSteps(this.#clock, this.#discoveryTimeoutMs, () => {
       this.#discovery = 'overdue'
       this.#rejectWaiting()
@@ -109,6 +109,7 @@ export class Recovery implements Stage {
     if (this.#discovery === 'over') this.#discovery = 'running'
     this.#redis.retryOnceBy(() => {
       this.#reason = problem
+      if (this.#connector.hasGivenUp) return null
       try {
         return this.#redis.options.sentinelRetryStrategy?.(++this.#attemptsWithoutTarget)
       } catch (error) {

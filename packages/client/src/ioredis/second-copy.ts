@@ -1,13 +1,12 @@
 import { createRequire } from 'node:module'
+import { registration } from '../base/registration.js'
+import { warnOnce } from '../base/warn.js'
 
 const ioredisOf = (file: string) => {
   const load = createRequire(file)
   const path = load.resolve('ioredis')
   return { path, isLoaded: path in load.cache, version: String(load('ioredis/package.json').version) }
 }
-
-/** `@switchmaster/client/register` sets this global. It makes `instanceof` hold for the clients of every copy. */
-export const REGISTERED: unique symbol = Symbol.for('switchmaster.register')
 
 let isChecked = false
 
@@ -16,16 +15,17 @@ let isChecked = false
  * here are not `instanceof` that one's class, and TypeScript refuses them where it is asked for.
  */
 export const warnOfSecondCopy = (program: string | undefined = process.argv[1]): void => {
-  if (isChecked || program === undefined || REGISTERED in globalThis) return
+  // `register` makes `instanceof` hold for the clients of every copy.
+  if (isChecked || program === undefined || registration()) return
   isChecked = true
   try {
     const [ours, other] = [ioredisOf(__filename), ioredisOf(program)]
     if (ours.path === other.path || !other.isLoaded) return
-    process.emitWarning(
+    warnOnce(
+      'SWITCHMASTER_TWO_IOREDIS',
       `this application loads ioredis ${other.version} in addition to the ioredis ${ours.version} of ` +
         '@switchmaster/client, so instanceof checks and TypeScript types do not match between them. Depend on ' +
         `ioredis ~${ours.version} in package.json, or import Redis only from @switchmaster/client.`,
-      { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_TWO_IOREDIS' },
     )
   } catch {
     // In a bundle, or without an ioredis of its own: there is no other copy.

@@ -5,15 +5,15 @@ import type { Seed } from './resolved.js'
 import { show } from './show.js'
 import { unquote } from './text.js'
 
-/** Checks a port, given as number or as text. `what` names it in the error: "`port` in options". */
-export const parsePort = (value: unknown, what: string): number => {
-  const port = typeof value === 'string' && /^\d{1,5}$/.test(value) ? Number(value) : value
-  if (typeof port === 'number' && Number.isInteger(port) && port >= 1 && port <= 65535) return port
-  throw configError(`Expected ${what} to be a whole number from 1 to 65535, got ${show(value)}.`)
-}
-
 /** The port that sentinels listen on, where nothing else is said. */
 export const SENTINEL_PORT = 26379
+
+/** Checks a port, given as number or as text. `what` names it in the error: "`port` in options". */
+export const parsePort = (value: unknown, what: string, example: number = SENTINEL_PORT): number => {
+  const port = typeof value === 'string' && /^\d{1,5}$/.test(value) ? Number(value) : value
+  if (typeof port === 'number' && Number.isInteger(port) && port >= 1 && port <= 65535) return port
+  throw configError(`Expected ${what} to be a whole number from 1 to 65535, such as ${example}, got ${show(value)}.`)
+}
 
 const ADDRESS = /^(?:\[(?<ipv6>[^\]]*)\]|(?<name>[^:[\]]*))(?::(?<port>.*))?$/
 const withoutZone = (ip: string): string => ip.replace(/%.*$/, '')

@@ -1,5 +1,5 @@
 import { configError } from '../base/errors.js'
-import { type Group, group, milliseconds, millisecondsFrom, oneOf, positive, wholeNumber } from './group.js'
+import { type Group, group, milliseconds, millisecondsFrom, oneOf, orOff, positive, wholeNumber } from './group.js'
 import type { JournalLimits, LossReporting } from './loss.js'
 import type { ResolvedSentinel } from './resolved.js'
 import type { Failover, Timing } from './types.js'
@@ -13,17 +13,17 @@ export const TIMING: Group<Timing> = group<Timing>('timing', {
   heartbeatIntervalMs: [1000, milliseconds],
   heartbeatTimeoutMs: [3000, milliseconds],
   silenceTimeoutMs: [10_000, milliseconds],
-  discoveryTimeoutMs: [10_000, milliseconds],
+  discoveryTimeoutMs: [10_000, orOff(milliseconds, Number.POSITIVE_INFINITY)],
   secretsIntervalMs: [60_000, milliseconds],
 })
 
 /** What is done while the master is being replaced: {@link Failover} says it of each. */
 export const FAILOVER: Group<Failover & LossReporting> = group<Failover & LossReporting>('failover', {
-  fence: ['writes', oneOf('writes', 'all', 'off')],
+  fence: ['writes', orOff(oneOf('writes', 'all', 'off'), 'off')],
   fenceTimeoutMs: [2000, milliseconds],
   promote: ['early', oneOf('early', 'confirmed')],
   confirmTimeoutMs: [3000, milliseconds],
-  isolation: ['serve', oneOf('serve', 'fence')],
+  isolation: ['serve', orOff(oneOf('serve', 'fence'), 'serve')],
   maxHeldCommands: [100_000, positive],
   maxHeldBytes: [64 * 1024 * 1024, positive],
   reportLoss: [true, { expected: 'true or false', allows: (value) => typeof value === 'boolean' }],

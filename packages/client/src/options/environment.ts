@@ -3,7 +3,7 @@ import { configError, SwitchmasterError } from '../base/errors.js'
 import { isHost, parseAddress, parseAddressList, parsePort, SENTINEL_PORT } from './address.js'
 import type { Layer } from './layers.js'
 import type { Seed } from './resolved.js'
-import { isQuoted, unquote } from './text.js'
+import { isQuoted, lookUp, unquote } from './text.js'
 import type { Environment, ReadFile } from './types.js'
 import { parseUrl } from './url.js'
 
@@ -82,8 +82,9 @@ const cleanerFor = (name: string): ((text: string) => string) => {
  */
 export const variable = (name: string, { env, readFile }: OptionSources): Source<string> | undefined => {
   const clean = cleanerFor(name)
-  const value = isQuoted(env[name] ?? '') && clean(env[name] ?? '') === '' ? undefined : env[name]
-  const path = unquote(env[`${name}_FILE`] ?? '')
+  const given = lookUp(env, name) ?? ''
+  const value = isQuoted(given) && clean(given) === '' ? undefined : given
+  const path = unquote(lookUp(env, `${name}_FILE`) ?? '')
   if (value && path) throw configError(`Both ${name} and ${name}_FILE are set: unset one of them.`)
   if (value) return constant(clean(value), name, `value:${clean(value)}`)
   if (!path) return undefined
@@ -102,6 +103,7 @@ interface Located {
   readonly layer: Layer
   /** The URL asks for TLS. */
   readonly tls: boolean
+  readonly warnings?: readonly string[]
 }
 
 const DEFAULT_SERVICE = 'redis-sentinel'
@@ -127,9 +129,9 @@ const isLinkOfAnotherService = (port: string): boolean => port.startsWith('tcp:/
 const service = (name: string, { env }: OptionSources): Located | undefined => {
   const hostVariable = hostVariableOf(name)
   const portVariable = `${prefixOf(name)}_SERVICE_PORT`
-  const address = unquote(env[hostVariable] ?? '')
+  const address = unquote(lookUp(env, hostVariable) ?? '')
   if (!address) return undefined
-  const text = unquote(env[portVariable] ?? '')
+  const text = unquote(lookUp(env, portVariable) ?? '')
   const named = !text || isLinkOfAnotherService(text) ? undefined : parsePort(text, portVariable)
   const { host, port } = isHost(address)
     ? { host: address, port: named ?? SENTINEL_PORT }
@@ -149,14 +151,14 @@ const url = (surroundings: OptionSources): Located | undefined => {
   const { source } = found
   const text = found.read()
   if (text === '') throw configError(`Expected a URL in ${source}, got only white space.`)
-  const { values, tls } = parseUrl(text, source)
+  const { values, tls, warnings } = parseUrl(text, source)
   // `redis://user@host` leaves the password to REDIS_PASSWORD.
   if (values.password === '') delete values.password
-  return { layer: { source, values }, tls }
+  return { layer: { source, values }, tls, warnings }
 }
 
 const pod = (name: string, { env }: OptionSources): Located | undefined =>
-  env[VARIABLES.pod] ? bySentinels([{ host: name, port: SENTINEL_PORT }], VARIABLES.pod) : undefined
+  lookUp(env, VARIABLES.pod) ? bySentinels([{ host: name, port: SENTINEL_PORT }], VARIABLES.pod) : undefined
 
 const notConfigured = (looked: readonly string[]): never => {
   throw new SwitchmasterError(

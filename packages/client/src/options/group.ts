@@ -7,6 +7,10 @@ import { suggest } from './typos.js'
 export interface Check {
   readonly expected: string
   readonly allows: (value: unknown) => boolean
+  /** A valid value for the error, if the option's default is not a number. */
+  readonly example?: number | string
+  /** Defined if `false` turns the option off. It then has this value. */
+  readonly off?: { readonly value: unknown }
 }
 
 const isNumber = (value: unknown, least: number, most: number): value is number =>
@@ -18,6 +22,13 @@ export const anything: Check = { expected: 'anything', allows: () => true }
 export const oneOf = (...choices: readonly string[]): Check => ({
   expected: choices.map((choice) => `'${choice}'`).join(' or '),
   allows: (value) => choices.some((choice) => choice === value),
+})
+
+/** Also accepts `false`, which stands for `value`. */
+export const orOff = (check: Check, value: unknown): Check => ({
+  ...check,
+  expected: `false or ${check.expected}`,
+  off: { value },
 })
 
 export const wholeNumber = (least: number): Check => ({
@@ -37,7 +48,7 @@ export const positive: Check = {
 
 /** A time that a timer can hold. */
 export const milliseconds: Check = {
-  expected: 'a positive, finite number (milliseconds)',
+  expected: `a number above 0 and up to ${LONGEST_TIMER_MS} (milliseconds)`,
   allows: (value) => isNumber(value, Number.MIN_VALUE, LONGEST_TIMER_MS),
 }
 
@@ -48,6 +59,8 @@ export const millisecondsFrom = (least: number, most: number): Check => ({
 
 /** An option that holds options. */
 export interface Group<Options> {
+  /** Its path among the options, such as `failover.journal`. */
+  readonly title: string
   /** In the order in which they are documented. */
   readonly names: readonly (keyof Options & string)[]
   /** What was given, with defaults filled in. Throws `CONFIG_INVALID` where that makes no sense. */
@@ -61,25 +74,38 @@ export const group = <Options extends object>(
 ): Group<Options> => {
   const names = Object.keys(declared) as (keyof Options & string)[]
   const defaults = Object.freeze(Object.fromEntries(names.map((name) => [name, declared[name][0]]))) as Options
-  const check = (name: string, value: unknown): void => {
+  const exampleOf = (name: keyof Options): unknown => {
+    const [byDefault, { example }] = declared[name]
+    return typeof byDefault === 'number' ? byDefault : example
+  }
+  const read = (name: string, value: unknown): unknown => {
     const known = names.find((candidate) => candidate === name)
     if (known === undefined) {
       const meant = suggest(name, names)
       const hint = meant ? `did you mean '${title}.${meant}'?` : `valid options are ${names.join(', ')}.`
       throw configError(`Unknown option '${title}.${name}': ${hint}`)
     }
-    const { expected, allows } = declared[known][1]
-    if (value === undefined || allows(value)) return
-    throw configError(`Expected ${title}.${name} to be ${expected}, got ${show(value)}.`)
+    const [byDefault, { expected, allows, off }] = declared[known]
+    if (value === undefined) return byDefault
+    if (value === false && off) return off.value
+    if (allows(value)) return value
+    const example = exampleOf(known)
+    const suchAs = example === undefined ? '' : `, such as ${show(example)}`
+    throw configError(`Expected ${title}.${name} to be ${expected}${suchAs}, got ${show(value)}.`)
   }
   const resolve = (given: unknown): Options => {
     if (given === undefined || given === null) return defaults
     if (typeof given !== 'object' || Array.isArray(given)) {
-      throw configError(`Expected ${title} to be an object, got ${show(given)}.`)
+      const name = names.find((candidate) => exampleOf(candidate) !== undefined) as keyof Options & string
+      throw configError(
+        `Expected ${title} to be an object, such as { ${name}: ${show(exampleOf(name))} }, got ${show(given)}.`,
+      )
     }
-    const said = Object.entries(given)
-    for (const [name, value] of said) check(name, value)
-    return Object.freeze({ ...defaults, ...Object.fromEntries(said.filter(([, value]) => value !== undefined)) })
+    const said = Object.entries(given).map(([name, value]) => [name, read(name, value)])
+    return Object.freeze({ ...defaults, ...Object.fromEntries(said) })
   }
-  return { names, resolve }
+  return { title, names, resolve }
 }
+
+/** `condition && value` gives `false`, which leaves an option unset if it has no other way to be off. */
+export const unlessFalse = (given: unknown): unknown => (given === false ? undefined : given)

@@ -86,8 +86,21 @@ const OTHERS: Readonly<Record<string, OptionKind>> = {
 /** Every option there is, ours and ioredis'. */
 export const KIND_OF_OPTION: Readonly<Record<string, OptionKind>> = { ...SENTINEL, ...OURS, ...OTHERS }
 
-/** The options that a misspelling is looked for. */
-export const CHECKED_NAMES: readonly string[] = [...Object.keys(SENTINEL), ...Object.keys(OURS)]
+/** The options that this package adds. Each comes after those that it depends on. */
+export const OWN_NAMES: readonly string[] = Object.keys(OURS)
+
+/** The options that only a client with sentinels has, or that this package adds. */
+export const CHECKED_NAMES: readonly string[] = [...Object.keys(SENTINEL), ...OWN_NAMES]
+
+/** The options that the first release had. A name close to a later one may be in use for something else. */
+export const ORIGINAL_NAMES: readonly string[] = [
+  ...Object.keys(SENTINEL),
+  'service',
+  'timing',
+  'failover',
+  'resend',
+  'joinWrites',
+]
 
 /** What other clients call these options, in lower case. */
 export const ALIASES: ReadonlyMap<string, string> = new Map([
@@ -113,4 +126,5 @@ export const ALIASES: ReadonlyMap<string, string> = new Map([
   ['preferredreplicas', 'preferredSlaves'],
   ['timeouts', 'timing'],
   ['clientsidecache', 'cache'],
+  ['durability', 'durable'],
 ])

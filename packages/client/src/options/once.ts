@@ -1,6 +1,6 @@
 import { LONGEST_TIMER_MS } from '../base/clock.js'
 import { configError } from '../base/errors.js'
-import { type Check, type Group, group, millisecondsFrom } from './group.js'
+import { type Check, type Group, group, millisecondsFrom, unlessFalse } from './group.js'
 import type { Values } from './layers.js'
 import { show } from './show.js'
 
@@ -58,7 +58,7 @@ export const DURABLE: Group<Complete<Durability>> = group<Complete<Durability>>(
   timeoutMs: [
     DURABLE_TIMEOUT_MS,
     {
-      expected: 'a whole number, 1 or more (milliseconds)',
+      expected: `a whole number from 1 to ${LONGEST_TIMER_MS} (milliseconds)`,
       allows: (value) => Number.isInteger(value) && Number(value) >= 1 && Number(value) <= LONGEST_TIMER_MS,
     },
   ],
@@ -67,7 +67,11 @@ export const DURABLE: Group<Complete<Durability>> = group<Complete<Durability>>(
 export const MARKER: Group<Complete<MarkerOptions>> = group<Complete<MarkerOptions>>('marker', {
   prefix: [
     'switchmaster:once:',
-    { expected: 'a string that is not empty', allows: (value) => typeof value === 'string' && value !== '' },
+    {
+      expected: 'a string that is not empty',
+      example: 'app:once:',
+      allows: (value) => typeof value === 'string' && value !== '',
+    },
   ],
   ttlMs: [
     600_000,
@@ -83,13 +87,13 @@ export const resolveDurable = (given: unknown): ResolvedOnce['durable'] => {
   if (given === undefined || given === null || given === false) return undefined
   if (given === true) return DURABLE.resolve(undefined)
   if (typeof given === 'object' && !Array.isArray(given)) return DURABLE.resolve(given)
-  throw configError(`Expected durable to be true, false or an object, got ${show(given)}.`)
+  throw configError(`Expected durable to be true, false or an object, such as { replicas: 1 }, got ${show(given)}.`)
 }
 
 /** `undefined` for a client that uses no marker. */
 export const resolveOnce = (values: Values, hasSentinels: boolean): ResolvedOnce | undefined => {
   const durable = resolveDurable(values.durable)
-  const marker = MARKER.resolve(values.marker)
+  const marker = MARKER.resolve(unlessFalse(values.marker))
   if (!durable && values.resend !== 'once') {
     // A duplicate that turns `durable` off still inherits the marker's options.
     if (values.marker && values.durable !== false)

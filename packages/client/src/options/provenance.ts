@@ -21,9 +21,20 @@ const describeTls = (tls: Secrets['tls']): string => {
 
 const HIDDEN: ReadonlySet<string> = new Set(['password', 'sentinelPassword'])
 
+/** In `redis+sentinel://secret@host`, the user name is often a password that lacks the colon before it. */
+const mayBePassword = (
+  name: keyof Secrets,
+  { username, password, sentinelUsername, sentinelPassword }: SecretSources,
+): boolean => {
+  const [user, secret] =
+    name === 'username' ? [username, password] : name === 'sentinelUsername' ? [sentinelUsername, sentinelPassword] : []
+  if (!user?.source.includes('URL')) return false
+  return user.source !== secret?.source || secret.identity === ''
+}
+
 const secretRow = (name: keyof Secrets, secrets: Secrets, sources: SecretSources): Row => {
   const value = secrets[name]
-  const text = typeof value === 'string' ? (HIDDEN.has(name) ? MASK : value) : NONE
+  const text = typeof value === 'string' ? (HIDDEN.has(name) || mayBePassword(name, sources) ? MASK : value) : NONE
   const shown = name === 'tls' || name === 'sentinelTLS' ? describeTls(secrets[name]) : text
   return [name, shown, sources[name]?.source ?? 'default']
 }
@@ -75,7 +86,7 @@ export const sentinelProvenance = (
     reads,
   }: Pick<ResolvedSentinel, 'seeds' | 'masterName' | 'role' | 'timing' | 'reads'>,
 ): Provenance[] => {
-  const given = (merged.values.timing ?? {}) as Partial<Timing>
+  const given = (merged.values.timing || {}) as Partial<Timing>
   const ownZone = (merged.values.reads as Partial<Reads> | undefined)?.zone
   const list = (addresses: readonly Seed[]): string => addresses.map(formatAddress).join(',')
   const named: Row[] = [

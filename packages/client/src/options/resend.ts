@@ -13,6 +13,7 @@ export const resolveResend = (
   rules: readonly ResendRule[] = RULES,
 ): Resend => {
   if (given === undefined || given === null) return maxRetriesPerRequest === null ? 'all' : 'safe'
+  if (given === false) return 'none'
   if (typeof given === 'function') return given as Resend
   if (typeof given === 'object' && !Array.isArray(given)) return checkList(given)
   const rule = rules.find((choice) => choice === given)

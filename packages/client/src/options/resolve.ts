@@ -14,7 +14,9 @@ import {
 } from './checks.js'
 import { resolveFailover, TIMING } from './defaults.js'
 import { constant, locate, type OptionSources, VARIABLES, variable } from './environment.js'
+import { unlessFalse } from './group.js'
 import { fillIn, type Layer, type Merged, merge, type Values } from './layers.js'
+import { checkNames } from './names.js'
 import { resolveOnce } from './once.js'
 import { plainProvenance, sentinelProvenance } from './provenance.js'
 import { resolveReads } from './reads.js'
@@ -30,9 +32,8 @@ import {
   tlsSources,
 } from './secrets.js'
 import { show } from './show.js'
-import { unquote } from './text.js'
+import { lookUp, unquote } from './text.js'
 import type { Environment, ReadFile } from './types.js'
-import { refuseTypos } from './typos.js'
 import { parseUrl } from './url.js'
 import { warningsFor } from './warnings.js'
 
@@ -44,12 +45,14 @@ interface Given extends Merged {
   readonly plainTls: boolean
   /** A URL is an address, even one that leaves the host to its default. */
   readonly fromUrl: boolean
+  readonly warnings: readonly string[]
 }
 
 /** Reads arguments in the order, and with the precedence, of ioredis: `(port, host, options)`, `(url, options)` ... */
 const readArguments = (passed: readonly unknown[]): Given => {
   const args = passed.slice(0, 3)
   const layers: Layer[] = []
+  const warnings: string[] = []
   let tlsScheme = false
   let plainTls = false
   let fromUrl = false
@@ -59,7 +62,8 @@ const readArguments = (passed: readonly unknown[]): Given => {
       layers.push({ source: 'options', values: arg as Values })
     } else if (typeof arg === 'string') {
       const isUrl = arg.includes('://')
-      const { values, tls } = parseUrl(arg, 'the arguments of new Redis()')
+      const { values, tls, warnings: more } = parseUrl(arg, 'the arguments of new Redis()')
+      warnings.push(...more)
       layers.push({ source: isUrl ? 'URL' : 'arguments', values })
       fromUrl ||= isUrl
       if (values.sentinels) tlsScheme ||= tls
@@ -73,7 +77,7 @@ const readArguments = (passed: readonly unknown[]): Given => {
   }
   // Last, so that options which say more of TLS win, whichever side of the URL they stand on.
   if (plainTls) layers.push({ source: 'URL', values: { tls: true } })
-  return { ...merge(layers), tlsScheme, plainTls, fromUrl }
+  return { ...merge(layers), tlsScheme, plainTls, fromUrl, warnings }
 }
 
 const isNamed = ({ values }: Merged, name: string): boolean => values[name] !== undefined && values[name] !== null
@@ -87,6 +91,7 @@ interface Settings {
   /** Whether the scheme of the URL asks for TLS. */
   readonly tlsScheme: boolean
   readonly environment?: OptionSources
+  readonly warnings?: readonly string[]
 }
 
 const gather = (given: Given, environment: OptionSources): Settings => {
@@ -94,8 +99,8 @@ const gather = (given: Given, environment: OptionSources): Settings => {
   if (given.values.Connector || isNamed(given, 'sentinels') || namesAddress(given)) {
     return { merged: given, tlsScheme: given.tlsScheme }
   }
-  const { layer, tls } = locate(service, environment)
-  return { merged: fillIn(given, layer), tlsScheme: tls, environment }
+  const { layer, tls, warnings = [] } = locate(service, environment)
+  return { merged: fillIn(given, layer), tlsScheme: tls, environment, warnings }
 }
 
 const resolvePlain = (merged: Merged, sources: SecretSources, ioredis: RedisOptions): ResolvedPlain => {
@@ -191,17 +196,19 @@ const resolveSentinel = (
 const interpret = (settings: Settings, env: Environment): Resolved => {
   const { merged, tlsScheme, environment } = settings
   const { values } = merged
-  checkPort(merged)
+  const hasSentinels = !values.Connector && isNamed(merged, 'sentinels')
+  // With sentinels the port has no effect, and Kubernetes sets REDIS_PORT to a URL beside any Service named `redis`.
+  if (!hasSentinels) checkPort(merged)
   checkJoinWrites(merged)
   const behaviour = {
-    timing: TIMING.resolve(values.timing),
+    timing: TIMING.resolve(unlessFalse(values.timing)),
     ...resolveFailover(values.failover),
     resend: resolveResend(values.resend ?? (values.durable ? 'once' : undefined), values.maxRetriesPerRequest),
-    once: resolveOnce(values, !values.Connector && isNamed(merged, 'sentinels')),
-    reads: resolveReads(values, unquote(env[VARIABLES.zone] ?? '')),
+    once: resolveOnce(values, hasSentinels),
+    reads: resolveReads(values, unquote(lookUp(env, VARIABLES.zone) ?? '')),
   }
   if (values.Connector) return plainFromArguments(merged)
-  if (isNamed(merged, 'sentinels')) return resolveSentinel(settings, behaviour)
+  if (hasSentinels) return resolveSentinel(settings, behaviour)
   checkPlainUrl(merged)
   return environment ? plainFromEnvironment(merged, tlsScheme, environment) : plainFromArguments(merged)
 }
@@ -209,7 +216,7 @@ const interpret = (settings: Settings, env: Environment): Resolved => {
 /** The cache works with and without sentinels. */
 const withCache = (resolved: Resolved, { values }: Merged): Resolved => {
   const readFrom = resolved.kind === 'sentinel' ? resolved.reads.from : 'master'
-  const cache = resolveCache(values, readFrom, TIMING.resolve(values.timing).heartbeatIntervalMs)
+  const cache = resolveCache(values, readFrom, TIMING.resolve(unlessFalse(values.timing)).heartbeatIntervalMs)
   if (cache && resolved.kind === 'plain' && values.enableAutoPipelining) {
     throw configError(
       'Without sentinels, enableAutoPipelining puts every read into a pipeline, which the cache cannot answer: ' +
@@ -232,10 +239,15 @@ const withCache = (resolved: Resolved, { values }: Merged): Resolved => {
  */
 export const resolve = (args: readonly unknown[], env: Environment, readFile: ReadFile): Resolved => {
   const given = readArguments(args)
-  refuseTypos(Object.keys(given.values))
+  const misplaced = checkNames(given.values)
   const settings = gather(given, { env, readFile })
   const { merged, environment } = settings
   const resolved = withCache(interpret(settings, env), merged)
-  const warnings = warningsFor(resolved, { merged, urlAsksForTls: given.plainTls, env: environment?.env })
+  const warnings = [
+    ...misplaced,
+    ...given.warnings,
+    ...(settings.warnings ?? []),
+    ...warningsFor(resolved, { merged, urlAsksForTls: given.plainTls, env: environment?.env }),
+  ]
   return warnings.length === 0 ? resolved : { ...resolved, warnings }
 }

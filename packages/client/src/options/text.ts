@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import type { ReadFile } from './types.js'
+import type { Environment, ReadFile } from './types.js'
 
 // The outer quotes of `"a","b"` are not a pair.
 const QUOTED = /^(?:"([^"]*)"|'([^']*)'|“(.*)”|‘(.*)’)$/s
@@ -11,6 +11,22 @@ export const isQuoted = (text: string): boolean => QUOTED.test(text)
  * --from-env-file` pass on the quotes that a shell would remove. Not for passwords, where every character counts.
  */
 export const unquote = (text: string): string => text.trim().replace(QUOTED, '$1$2$3$4').trim()
+
+/** The first name in an env file that was saved with a byte order mark starts with that mark. */
+export const lookUp = (env: Environment, name: string): string | undefined => env[name] ?? env[`\uFEFF${name}`]
+
+/** Many countries write thirty thousand as `30.000`, and no setting needs three decimals. */
+const THOUSANDS = /^[1-9]\d{0,2}(\.\d{3})+$/
+
+/** Reads digits with an optional sign, fraction and exponent; `undefined` for any other text. */
+export const parseNumber = (text: string): number | undefined => {
+  if (THOUSANDS.test(text)) return Number(text.replaceAll('.', ''))
+  return /^-?\d+(\.\d+)?(e\d+)?$/.test(text) ? Number(text) : undefined
+}
+
+/** The warning, if any, that {@link parseNumber} has had to guess. `what` names the setting. */
+export const numberWarnings = (text: string, what: string): string[] =>
+  THOUSANDS.test(text) ? [`${what} is ${text}, which is read as ${parseNumber(text)}. Write it without dots.`] : []
 
 const encodingOf = ([first, second]: Uint8Array): string => {
   if (first === 0xff && second === 0xfe) return 'utf-16le'

@@ -47,6 +47,8 @@ export interface Timing {
   readonly silenceTimeoutMs: number
   /**
    * How long commands wait for the first master, or for an available replica, before they reject with the reason.
+   * With `false` there is no limit, which resolves to `Infinity`: commands and `connect()` wait for as long as
+   * `sentinelRetryStrategy` returns a delay, as in ioredis.
    * @default 10000
    */
   readonly discoveryTimeoutMs: number
@@ -171,6 +173,11 @@ export type ResendFunction = (command: Unanswered) => 'again' | 'reject'
  */
 export type Resend = ResendRule | ResendList | ResendFunction
 
+/** The options of a group, each optional. Those named by `Off` can be `false`. */
+type Given<Group, Off extends keyof Group> = {
+  readonly [K in keyof Group]?: Group[K] | (K extends Off ? false : never) | undefined
+}
+
 /**
  * The options that Switchmaster adds to those of ioredis.
  *
@@ -187,25 +194,23 @@ export interface SwitchmasterOptions {
    * URL) overrides it.
    * @default 'redis-sentinel', after `REDIS_SENTINELS` and before `REDIS_URL`
    */
-  readonly service?: string | undefined
+  readonly service?: string | false | undefined
   /** Timeouts and intervals. Omitted ones keep their defaults. See {@link Timing}. */
-  readonly timing?: { readonly [K in keyof Timing]?: Timing[K] | undefined } | undefined
+  readonly timing?: Given<Timing, 'discoveryTimeoutMs'> | false | undefined
   /** The behavior during a failover. Omitted options keep their defaults. See {@link Failover}. */
-  readonly failover?:
-    | { readonly [K in keyof (Failover & LossReporting)]?: (Failover & LossReporting)[K] | undefined }
-    | undefined
+  readonly failover?: Given<Failover & LossReporting, 'fence' | 'isolation'> | undefined
   /**
-   * Which commands are retried if the connection is lost before their reply. See {@link Resend}.
+   * Which commands are retried if the connection is lost before their reply. See {@link Resend}. `false` is `'none'`.
    * @default 'safe', or 'all' with `maxRetriesPerRequest: null`
    */
-  readonly resend?: Resend | undefined
+  readonly resend?: Resend | false | undefined
   /**
    * Makes every write wait for replicas, and implies `resend: 'once'`. `true` requires one replica. See {@link Durability}.
    * @default false
    */
   readonly durable?: boolean | Durability | undefined
   /** The marker key of `resend: 'once'`. See {@link MarkerOptions}. */
-  readonly marker?: MarkerOptions | undefined
+  readonly marker?: MarkerOptions | false | undefined
   /**
    * Whether commands issued in the same tick are batched into one socket write, which saves system calls. With ioredis'
    * `enableAutoPipelining`, the commands of one event loop iteration are batched regardless of this option. Applies
@@ -217,19 +222,19 @@ export interface SwitchmasterOptions {
    * Provides the user name and password for the data nodes, overriding `username` and `password`. Requires a connection
    * through Sentinel. See {@link CredentialsProvider}.
    */
-  readonly credentials?: CredentialsProvider | undefined
+  readonly credentials?: CredentialsProvider | false | undefined
   /**
    * Provides the credentials for the sentinels, overriding `sentinelUsername` and `sentinelPassword`. It can be the
    * same function as `credentials`.
    */
-  readonly sentinelCredentials?: CredentialsProvider | undefined
+  readonly sentinelCredentials?: CredentialsProvider | false | undefined
   /**
    * Which nodes serve read-only commands. See {@link ReadFrom}. {@link Redis.from} overrides it per call.
    * @default 'master'
    */
-  readonly readFrom?: ReadFrom | undefined
+  readonly readFrom?: ReadFrom | false | undefined
   /** Which replicas are eligible to serve reads. See {@link Reads}. */
-  readonly reads?: Reads | undefined
+  readonly reads?: Reads | false | undefined
   /**
    * Keeps the replies of reads in this process until the server invalidates them. Requires protocol 3.
    * @default false

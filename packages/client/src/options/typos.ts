@@ -1,6 +1,3 @@
-import { configError } from '../base/errors.js'
-import { ALIASES, CHECKED_NAMES, KIND_OF_OPTION } from './known-options.js'
-
 /** How many letters must be changed, added, removed or swapped with their neighbour to make `b` of `a`. */
 export const editDistance = (a: string, b: string): number => {
   let before: number[] = []
@@ -36,17 +33,4 @@ export const suggest = (unknown: string, names: readonly string[]): string | und
     .map((name) => ({ name, distance: editDistance(lower, name.toLowerCase()) }))
     .filter(({ name, distance }) => distance <= tolerance(name))
   return near.sort((a, b) => a.distance - b.distance)[0]?.name
-}
-
-/**
- * Refuses options that look like misspelt ones of ours, or of Sentinel's in ioredis: taken for unknown, they would be
- * ignored without a word. Every other unknown option passes, as it does in ioredis, and so does one beside the option
- * that it looks like: it is there for somebody else.
- */
-export const refuseTypos = (names: readonly string[]): void => {
-  for (const name of names) {
-    if (Object.hasOwn(KIND_OF_OPTION, name)) continue
-    const meant = ALIASES.get(name.toLowerCase()) ?? suggest(name, CHECKED_NAMES)
-    if (meant && !names.includes(meant)) throw configError(`Unknown option '${name}': did you mean '${meant}'?`)
-  }
 }

@@ -4,7 +4,7 @@ import { ALIASES, CHECKED_NAMES, KIND_OF_OPTION } from './known-options.js'
 import type { Values } from './layers.js'
 import type { Seed } from './resolved.js'
 import { show } from './show.js'
-import { unquote } from './text.js'
+import { numberWarnings, parseNumber, unquote } from './text.js'
 import { suggest } from './typos.js'
 
 /** A URL of any kind, as options. */
@@ -92,8 +92,6 @@ const splitQuery = (query: string): Parameter[] =>
       return { key: keyOf(name), name, encoded: rest.length === 0 ? undefined : rest.join('=') }
     })
 
-const NUMBER = /^-?\d+(\.\d+)?(e\d+)?$/
-
 const booleanOf = (text: string): boolean | undefined => {
   if (/^(true|1|yes|on|)$/i.test(text)) return true
   return /^(false|0|no|off)$/i.test(text) ? false : undefined
@@ -112,7 +110,7 @@ const convert = (option: string, { name, encoded = '' }: Parameter, from: string
     case 'number':
       if (option === 'maxRetriesPerRequest' && word.toLowerCase() === 'null') return null
       if (option === 'family' && /^ipv[46]$/i.test(word)) return Number(word.at(-1))
-      return NUMBER.test(word) ? Number(word) : fail(/time/i.test(option) ? 'a number of milliseconds' : 'a number')
+      return parseNumber(word) ?? fail(/time/i.test(option) ? 'a number of milliseconds, such as 5000' : 'a number')
     case 'boolean':
       return booleanOf(word) ?? fail("'true' or 'false'")
     case 'other':
@@ -400,8 +398,7 @@ const parseOne = (url: string, from: string): ParsedUrl => {
   return sentinel ? parseSentinelUrl(url.slice(prefix.length), sentinel, from) : parsePlainUrl(url, from)
 }
 
-/** The one parser for a string passed to `new Redis()`, for `REDIS_URL` and for `--url`. `from` names it in errors. */
-export const parseUrl = (text: string, from: string): ParsedUrl => {
+const parseUrls = (text: string, from: string): ParsedUrl => {
   const urls = unquote(text)
     .split(BEFORE_NEXT_URL)
     .map((url, index, all) => parseOne(index < all.length - 1 ? url.trimEnd().replace(/[;,]$/, '') : url, from))
@@ -412,3 +409,16 @@ export const parseUrl = (text: string, from: string): ParsedUrl => {
     `Expected one URL in ${from}, got several: for sentinels, write redis+sentinel://host,host/master-name.`,
   )
 }
+
+const warningsFor = (text: string, from: string): string[] =>
+  splitQuery(splitAt(unquote(text), '?')[1] ?? '')
+    .filter((parameter) => KIND_OF_OPTION[optionOf(parameter) ?? ''] === 'number')
+    .flatMap(({ name, encoded = '' }) =>
+      numberWarnings(decodeParameter(encoded).trim(), `${name} in the URL in ${from}`),
+    )
+
+/** The one parser for a string passed to `new Redis()`, for `REDIS_URL` and for `--url`. `from` names it in errors. */
+export const parseUrl = (text: string, from: string): ParsedUrl & { readonly warnings: readonly string[] } => ({
+  ...parseUrls(text, from),
+  warnings: warningsFor(text, from),
+})

@@ -2,7 +2,8 @@ import { warnOnce } from '../base/warn.js'
 import { VARIABLES } from './environment.js'
 import type { Merged } from './layers.js'
 import type { Resolved } from './resolved.js'
-import { isQuoted, unquote } from './text.js'
+import { MASK } from './show.js'
+import { isQuoted, lookUp, unquote } from './text.js'
 import type { Environment } from './types.js'
 
 /** Where the settings came from. `env` is given only if the environment has named the address. */
@@ -25,7 +26,7 @@ const unusedTls = (resolved: Resolved, { merged: { values }, urlAsksForTls, env 
   }
   if (urlAsksForTls) return ['The URL asks for TLS, but the tls option turns it off.']
   const source = resolved.provenance[0]?.source
-  if (!TLS_URL.test(unquote(env?.[VARIABLES.url] ?? '')) || source === VARIABLES.url) return []
+  if (!TLS_URL.test(unquote(lookUp(env ?? {}, VARIABLES.url) ?? '')) || source === VARIABLES.url) return []
   return [`${VARIABLES.url} asks for TLS, but the address comes from ${source}, and connections do not use TLS.`]
 }
 
@@ -38,10 +39,17 @@ const suspectPasswords = ({ provenance, readSecrets }: Resolved): string[] =>
     return [`The password in ${source} begins or ends with white space, which is sent as part of it.`]
   })
 
+const userWithoutPassword = ({ provenance }: Resolved): string[] => {
+  const row = (name: string) => provenance.find(({ setting }) => setting === name)
+  if (row('username')?.value !== MASK || row('password')?.value === MASK) return []
+  return ['The URL has a user name, but there is no password. If it is meant as the password, write :password@host.']
+}
+
 /** Finds settings that are probably mistakes. They are not refused, because a working program may depend on them. */
 export const warningsFor = (resolved: Resolved, origin: Origin): readonly string[] => [
   ...unusedTls(resolved, origin),
   ...suspectPasswords(resolved),
+  ...(resolved.kind === 'sentinel' && resolved.credentials ? [] : userWithoutPassword(resolved)),
 ]
 
 /** Emits each warning once for the process, however many clients share the settings. */

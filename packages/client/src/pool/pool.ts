@@ -6,13 +6,13 @@ import { sleep } from '../base/sleep.js'
 import { tellListeners } from '../base/tell-listeners.js'
 import { unlessAborted } from '../base/unless-aborted.js'
 import type { CloseOptions } from '../connection/goodbye.js'
+import type { PoolSettings } from '../options/pool.js'
 import type { Redis } from '../redis.js'
 import type { Topology } from '../topology/topology.js'
 import type { PooledRedis } from './connection.js'
 import type { PoolEvents, PoolStats } from './events.js'
 import { ConnectionFactory, type PoolSurroundings } from './factory.js'
 import { undo } from './handover.js'
-import type { PoolSettings } from './options.js'
 
 /** Options of {@link Pool.use}. */
 export interface UseOptions {

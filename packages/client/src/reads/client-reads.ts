@@ -11,7 +11,14 @@ import type { Sendable } from '../ioredis/command.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
 import type { Send, Stage } from '../ioredis/stage.js'
 import { commandsThrough, redirect, type ViewSend } from '../ioredis/views.js'
-import { checkReadFrom, FROM_OPTIONS, type FromOptions, type ReadFrom, type ResolvedReads } from '../options/reads.js'
+import {
+  checkReadFrom,
+  FROM_OPTIONS,
+  type FromOptions,
+  overrideReads,
+  type ReadFrom,
+  type ResolvedReads,
+} from '../options/reads.js'
 import type { Resolved } from '../options/resolved.js'
 import { show } from '../options/show.js'
 import type { Database } from '../session/database.js'
@@ -118,12 +125,9 @@ export class ClientReads implements Stage, SideConnections {
   }
 
   #demand(from: ReadFrom, options: FromOptions): Demand {
-    const { maxLagMs, maxLagBytes, zone } = FROM_OPTIONS.resolve(options)
     return {
+      ...overrideReads(this.#reads, FROM_OPTIONS.resolve(options)),
       from,
-      maxLagMs: maxLagMs ?? this.#reads.maxLagMs,
-      maxLagBytes: maxLagBytes ?? this.#reads.maxLagBytes,
-      zone: zone ?? this.#reads.zone,
       after: options.after === undefined ? undefined : this.#after(checkWrite(options.after)),
     }
   }

@@ -9,10 +9,10 @@ export interface Copy {
   readonly folder: string
   /** The major version of ioredis whose API it has. */
   readonly major: 5 | 6
+  /** Whether it is another copy than the one that this package builds on. */
+  readonly isForeign: boolean
   /** The copy's own class, which makes its clients without sentinels. */
   readonly Original: RedisClass
-  /** The methods of `Original` before anybody could patch them. */
-  readonly methods: ReadonlyMap<string, unknown>
   /** Loads a file of the copy by its path in `built`. */
   load(path: string): Members
 }
@@ -23,10 +23,3 @@ export const majorOf = (name: string, version: string): Copy['major'] | undefine
   if (name === 'iovalkey') return major === 0 ? 5 : undefined
   return major === 5 || major === 6 ? major : undefined
 }
-
-export const methodsOf = ({ prototype }: RedisClass): Map<string, unknown> =>
-  new Map(Object.entries(Object.getOwnPropertyDescriptors(prototype)).map(([name, { value }]) => [name, value]))
-
-/** The methods that the application, or its instrumentation, has added to a copy's class or replaced in it. */
-export const patchesOf = ({ Original, methods }: Copy): string[] =>
-  [...methodsOf(Original)].filter(([name, method]) => methods.get(name) !== method).map(([name]) => name)

@@ -1,25 +1,23 @@
 // `node --require @switchmaster/client/register app.js` gives this client to every package that loads ioredis.
-import { isMainThread } from 'node:worker_threads'
+// NODE_OPTIONS reaches every Node.js on a machine, so this file uses nothing that version 12 lacks.
 import { nodeTooOld } from '../cli/node-version.js'
-import { REGISTERED } from '../ioredis/second-copy.js'
-import { Copies } from './copies.js'
-import { watchModules } from './modules.js'
-import { Notices, warn } from './notices.js'
-import { readVariables } from './variables.js'
 
-const register = (): void => {
-  const tooOld = nodeTooOld(process.versions.node)
-  if (tooOld) {
-    if (isMainThread) warn('SWITCHMASTER_NOT_REPLACED', `ioredis is not replaced: ${tooOld}`)
-    return
+const IOREDIS = /[\\/]built[\\/]connectors[\\/]SentinelConnector[\\/]index\.js$/
+
+/** A process that never loads ioredis has nothing to miss, so only the others are told. */
+const warnWhenIoredisLoads = (reason: string): void => {
+  const prototype = Object.getPrototypeOf(module)
+  const { load } = prototype
+  let hasWarned = /^\W*off\W*$/i.test(String(process.env.SWITCHMASTER_LOG))
+  prototype.load = function (this: unknown, filename: string, ...more: unknown[]): unknown {
+    if (!hasWarned && IOREDIS.test(filename)) {
+      hasWarned = true
+      process.emitWarning(`ioredis is not replaced: ${reason}`, 'SwitchmasterWarning', 'SWITCHMASTER_NOT_REPLACED')
+    }
+    return load.call(this, filename, ...more)
   }
-  const { options, log } = readVariables(process.env)
-  Object.defineProperty(globalThis, REGISTERED, { value: true })
-  const notices = new Notices(log)
-  const copies = new Copies(options, notices)
-  watchModules((module, when) => copies.inspect(module, when))
-  // Most worker threads, such as those of loggers and loaders, have no use for Redis.
-  if (isMainThread) notices.expectClient()
 }
 
-if (!(REGISTERED in globalThis)) register()
+const tooOld = nodeTooOld(process.versions.node)
+if (tooOld) warnWhenIoredisLoads(tooOld)
+else require('./install.js')

@@ -1,101 +1,102 @@
 import { setTimeout as delay } from 'node:timers/promises'
+import { isMainThread } from 'node:worker_threads'
+import { registration } from '../base/registration.js'
+import { warnOnce } from '../base/warn.js'
 import type { Logger } from '../log-to.js'
+import { isForPool, type Variable, type Variables } from '../options/variables.js'
+import { emitWarnings } from '../options/warnings.js'
 import type { Copy } from './copy.js'
-import type { LogLevel } from './variables.js'
 
 /** Long enough for most applications to have made their clients. */
 const PATIENCE_MS = 30_000
 
-/** Prints a process warning. `process.emitWarning()` waits for the next tick, which an exiting process does not have. */
-export const warn = (code: string, message: string): void => {
-  process.emit('warning', Object.assign(new Error(message), { name: 'SwitchmasterWarning', code }))
-}
+const NOT_REPLACED = 'SWITCHMASTER_NOT_REPLACED'
+
+const notReplaced = (message: string): void => warnOnce(NOT_REPLACED, message, message)
 
 const print = (message: string): void => void process.stderr.write(`switchmaster: ${message}\n`)
 const discard = (): void => {}
 
-/** Tells the operator, once each, what was replaced and what could not be. */
+/** Tells the operator, once each, what was replaced and what could not be. It is silent until ioredis is loaded. */
 export class Notices {
+  readonly #variables: Variables
   readonly #logger: Logger
-  readonly #told = new Set<string>()
   readonly #loaded = new Set<string>()
-  #hasReplaced = false
+  readonly #replaced = new Set<string>()
+  #isLogging = false
 
-  constructor(level: LogLevel) {
-    this.#logger = { info: level === 'info' ? print : discard, warn: level === 'off' ? discard : print }
-  }
-
-  /** Warns if no client has been replaced after a while, or when the process exits. */
-  expectClient(): void {
-    const check = (): void => {
-      if (this.#hasReplaced || !this.#isNew('nothing replaced')) return
-      const reason =
-        this.#loaded.size === 0
-          ? 'it has not loaded ioredis 5 or 6 from a package. An ioredis inside a bundle cannot be replaced.'
-          : `it has loaded ${[...this.#loaded].join(' and ')}, but has made no client that uses the sentinels option.`
-      warn(
-        'SWITCHMASTER_NOT_REPLACED',
-        `no Redis client has been replaced so far in the main thread of ${process.argv[1] ?? 'this process'}: ${reason}`,
-      )
-    }
-    void delay(PATIENCE_MS, undefined, { ref: false }).then(check)
-    process.once('exit', check)
+  constructor(variables: Variables) {
+    const { log } = variables
+    this.#variables = variables
+    this.#logger = { info: log === 'info' ? print : discard, warn: log === 'off' ? discard : print }
   }
 
   loaded({ title }: Copy): void {
+    // Most worker threads, such as those of loggers and loaders, have no use for Redis.
+    if (this.#loaded.size === 0 && isMainThread) this.#expectClient()
     this.#loaded.add(title)
+    emitWarnings(this.#variables.warnings)
   }
 
   /** Starts to log failovers. */
   start(logTo: (logger: Logger) => unknown): void {
-    if (this.#isNew('logging')) logTo(this.#logger)
+    if (!this.#isLogging) logTo(this.#logger)
+    this.#isLogging = true
   }
 
   replaced({ title, folder }: Copy): void {
-    this.#hasReplaced = true
-    const message = `replaced ${title} (${folder}) for clients with sentinels`
-    if (this.#isNew(message)) this.#logger.info(message)
+    if (!this.#replaced.has(folder)) this.#logger.info(`replaced ${title} (${folder}) for clients with sentinels`)
+    this.#replaced.add(folder)
   }
 
   unsupported(title: string, folder: string): void {
-    this.#warn(
-      'SWITCHMASTER_NOT_REPLACED',
-      `${title} (${folder}) is not replaced: only ioredis 5 and 6 and iovalkey 0 are supported.`,
-    )
+    notReplaced(`${title} (${folder}) is not replaced: only ioredis 5 and 6 and iovalkey 0 are supported.`)
   }
 
   loadedEarlier(title: string, folder: string): void {
-    this.#warn(
-      'SWITCHMASTER_NOT_REPLACED',
+    notReplaced(
       `${title} (${folder}) was loaded before @switchmaster/client/register, so the modules that loaded it may keep ` +
         'the original class. Put --require @switchmaster/client/register first in NODE_OPTIONS.',
     )
   }
 
   ownConnector({ title }: Copy): void {
-    this.#warn(
-      'SWITCHMASTER_NOT_REPLACED',
-      `a client of ${title} is not replaced, because its Connector option overrides sentinels.`,
-    )
+    notReplaced(`a client of ${title} is not replaced, because its Connector option overrides sentinels.`)
   }
 
-  unusedPatch({ title }: Copy, method: string): void {
-    this.#warn(
-      'SWITCHMASTER_UNUSED_PATCH',
-      `the application has patched ${method}() of ${title}, but clients with sentinels run on ioredis 6 and do not use ` +
-        'that patch. If it comes from a tracing library, use a version that supports ioredis 6.',
-    )
+  unusable({ title }: Copy, problem: string): void {
+    notReplaced(`a client of ${title} is not replaced: ${problem}`)
   }
 
-  ignoredOption(problem: string): void {
-    this.#warn('SWITCHMASTER_SUSPECT_SETTING', `${problem} It is ignored, as in ioredis.`)
+  unusedPatch({ title }: Copy, member: string): void {
+    const message = `the application has patched ${member} of ${title}, but clients with sentinels do not use that class.`
+    warnOnce('SWITCHMASTER_UNUSED_PATCH', message, message)
   }
 
-  #warn(code: string, message: string): void {
-    if (this.#isNew(message)) process.emitWarning(message, { type: 'SwitchmasterWarning', code })
+  ignored(problems: readonly string[]): void {
+    emitWarnings(problems.map((problem) => `${problem} The client runs without it.`))
   }
 
-  #isNew(message: string): boolean {
-    return !this.#told.has(message) && Boolean(this.#told.add(message))
+  unapplied(variable: Variable): void {
+    const reason = isForPool(variable)
+      ? 'it is for createPool()'
+      : "the application's options override it or rule it out"
+    const message = `A replaced client does not apply ${variable.name}: ${reason}.`
+    warnOnce('SWITCHMASTER_UNAPPLIED_VARIABLE', message, message)
+  }
+
+  /** Warns if no client has been replaced after a while, or when the process exits. */
+  #expectClient(): void {
+    const check = (): void => {
+      process.off('exit', check)
+      if (this.#replaced.size > 0 || registration()?.isSilent) return
+      const message =
+        `no Redis client has been replaced so far in the main thread of ${process.argv[1] ?? 'this process'}: it has ` +
+        `loaded ${[...this.#loaded].join(' and ')}, but has made no client that uses the sentinels option.`
+      // `process.emitWarning()` waits for the next tick, which an exiting process does not have.
+      process.emit('warning', Object.assign(new Error(message), { name: 'SwitchmasterWarning', code: NOT_REPLACED }))
+    }
+    void delay(PATIENCE_MS, undefined, { ref: false }).then(check)
+    process.on('exit', check)
   }
 }

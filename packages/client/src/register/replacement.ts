@@ -1,23 +1,20 @@
 import type { Redis as IORedis } from 'ioredis'
-import { MAKE_DUPLICATE, withoutCopiedConnector } from '../base/own-connector.js'
+import { hasCopiedConnector, MAKE_DUPLICATE, withoutCopiedConnector } from '../base/own-connector.js'
 import { ForeignCommands } from '../ioredis/foreign-commands.js'
-import { type Copy, type Members, patchesOf, type RedisClass } from './copy.js'
+import { isApplied, type Variables } from '../options/variables.js'
+import { adapt } from './adapt.js'
+import type { Copy, Members, RedisClass } from './copy.js'
 import type { Notices } from './notices.js'
-import { differingDefaults, route } from './routing.js'
-import { Subclasses } from './subclasses.js'
-
-interface Parts {
-  readonly copy: Copy
-  readonly copyOf: (Class: RedisClass) => Copy | undefined
-  /** The options from the environment. */
-  readonly options: Members
-  readonly notices: Notices
-}
+import { Overrides, watchUnusedPatches } from './overrides.js'
+import { overridesSentinels, usesSentinels } from './routing.js'
+import { Subclasses, targetWith } from './subclasses.js'
 
 interface Loaded {
-  readonly Class: RedisClass
-  /** The class of the ioredis that this package builds on. */
+  /** The client's class, and that of the ioredis that it builds on. */
+  readonly Client: RedisClass
   readonly Base: RedisClass
+  /** The `new.target` of a client that is not of a subclass. */
+  readonly Target: RedisClass
   readonly subclasses: Subclasses
 }
 
@@ -30,93 +27,103 @@ const EXPORTED = [
   ['errors/index.js', 'MaxRetriesPerRequestError'],
 ] as const
 
-/** Makes the clients with sentinels of one copy of ioredis. */
+/** Makes the clients of one copy of ioredis. */
 export class Replacement {
-  readonly #parts: Parts
+  /**
+   * What a package gets in the place of the copy's class. It is that class in every respect, with the same prototype and
+   * statics, except that it makes a client of ours where the arguments name sentinels.
+   */
+  readonly Facade: RedisClass
+  readonly #copy: Copy
+  readonly #variables: Variables
+  readonly #notices: Notices
   readonly #commands: ForeignCommands
+  readonly #overrides: Overrides
+  readonly #unusedPatches: () => string[]
   #loaded: Loaded | undefined
 
-  constructor(parts: Parts) {
-    this.#parts = parts
-    this.#commands = new ForeignCommands(parts.copy.Original)
+  constructor(copy: Copy, variables: Variables, notices: Notices) {
+    const { Original } = copy
+    const Facade: RedisClass = new Proxy(Original, {
+      construct: (_, args, Target) => this.#construct(args, Target === Facade ? undefined : (Target as RedisClass)),
+    })
+    // These two construct the class by its name within its own file, where the facade cannot be seen.
+    Original.createClient = (...args) => new Facade(...args)
+    const duplicate = Original.prototype.duplicate as (override?: Members) => unknown
+    Original.prototype.duplicate = function (this: { options: Members }, override?: Members) {
+      return override?.sentinels ? new Facade({ ...this.options, ...override }) : duplicate.call(this, override)
+    }
+    this.Facade = Facade
+    this.#copy = copy
+    this.#variables = variables
+    this.#notices = notices
+    this.#commands = new ForeignCommands(Original)
+    this.#overrides = new Overrides(copy)
+    this.#unusedPatches = watchUnusedPatches(copy)
   }
 
-  create(given: readonly unknown[], Subclass: RedisClass | undefined): IORedis {
-    const { copy, notices } = this.#parts
+  #construct(given: readonly unknown[], Subclass: RedisClass | undefined): IORedis {
+    const { Original } = this.#copy
+    const args = given.map(withoutCopiedConnector)
+    const replaced = usesSentinels(args) ? this.#replace(args, Subclass, given.some(hasCopiedConnector)) : undefined
+    // This package's own connections have both options too, and all of them are made by subclasses.
+    if (!Subclass && overridesSentinels(args)) this.#notices.ownConnector(this.#copy)
+    return replaced ?? Reflect.construct(Original, args, Subclass ?? Original)
+  }
+
+  /** Returns `undefined` if only the copy itself can make sense of the arguments. */
+  #replace(given: readonly unknown[], Subclass: RedisClass | undefined, isDuplicate: boolean): IORedis | undefined {
+    const [copy, notices] = [this.#copy, this.#notices]
     this.#loaded ??= this.#load()
-    const { Class, Base, subclasses } = this.#loaded
-    if (Base.prototype !== copy.Original.prototype) this.#copyPatches(this.#loaded)
+    const { Client, Base, Target, subclasses } = this.#loaded
+    const adapted = adapt(given, {
+      defaults: { ...differences(copy.Original.defaultOptions, Base.defaultOptions), ...this.#variables.options },
+      major: copy.major,
+      parseUrl: (text) => (copy.load('utils/index.js').parseURL as (text: string) => Members)(text),
+    })
+    if (typeof adapted === 'string') {
+      notices.unusable(copy, adapted)
+      return undefined
+    }
     notices.replaced(copy)
-    return Reflect.construct(Class, given, Subclass ? subclasses.targetFor(Subclass) : Class)
-  }
-
-  /** Turns the arguments of a client of the copy, or of a duplicate, into those of ours. */
-  #adapt(given: readonly unknown[], Base: RedisClass): readonly unknown[] {
-    const { copy, options, notices } = this.#parts
-    const defaults = { ...differingDefaults(copy.Original.defaultOptions, Base.defaultOptions), ...options }
-    // ioredis 5 speaks RESP2 whatever its options say, and its reply transformers expect that.
-    const { args, ignored } = route(given, defaults, copy.major === 5 ? { protocol: 2 } : {})
-    for (const problem of ignored.values()) notices.ignoredOption(problem)
-    return args
+    for (const member of this.#unusedPatches()) notices.unusedPatch(copy, member)
+    notices.ignored(adapted.problems)
+    const client: IORedis = Reflect.construct(Client, adapted.args, Subclass ? subclasses.targetFor(Subclass) : Target)
+    const unapplied = this.#variables.set.filter((variable) => !isApplied(variable, client.options as Members))
+    if (!isDuplicate) for (const variable of unapplied) notices.unapplied(variable)
+    Object.assign(client.options, adapted.foreign)
+    return client
   }
 
   /** The client is loaded for the first use, so that instrumentation that starts after `register` sees its ioredis load. */
   #load(): Loaded {
-    const { copy, notices } = this.#parts
+    const { Original, isForeign, load } = this.#copy
     const client = require('../index.js') as typeof import('../index.js')
     const Base = require('ioredis') as RedisClass
-    const isForeign = Base.prototype !== copy.Original.prototype
-    const Class = classFor(copy, client.Redis as unknown as RedisClass, (given) => this.#adapt(given, Base))
-    const subclasses = new Subclasses(copy.Original, Class)
+    const Class = class extends client.Redis {} as unknown as RedisClass
     if (isForeign) {
       this.#commands.install(Class, Base.Command)
-      acceptInstances(copy.Original, Class)
-      const ours = client as unknown as Members
-      for (const [file, name] of EXPORTED) acceptInstances(copy.load(file)[name], ours[name])
+      acceptInstances(Original, Class)
+      for (const [file, name] of EXPORTED) acceptInstances(load(file)[name], client[name])
     }
-    notices.start(client.logTo)
-    return { Class, Base, subclasses }
-  }
-
-  /**
-   * A method that was added to another copy's class is added to ours. One that was replaced still calls that copy's
-   * code, which cannot run on our client. Instrumentation that has patched both copies loses nothing by that.
-   */
-  #copyPatches({ Class, Base }: Loaded): void {
-    const { copy, copyOf, notices } = this.#parts
-    const base = copyOf(Base)
-    const patchedInBoth = base ? patchesOf(base) : []
-    for (const name of patchesOf(copy)) {
-      if (name in Base.prototype) {
-        if (name !== 'duplicate' && !patchedInBoth.includes(name)) notices.unusedPatch(copy, name)
-      } else {
-        const descriptor = Object.getOwnPropertyDescriptor(copy.Original.prototype, name) as PropertyDescriptor
-        Object.defineProperty(Class.prototype, name, { ...descriptor, configurable: true })
-      }
+    const prototype = Object.defineProperties(this.#overrides.over(Class.prototype), {
+      constructor: { value: this.Facade, configurable: true, writable: true },
+      // As in ioredis, the duplicate of a subclass's client is not made by the subclass.
+      [MAKE_DUPLICATE]: { value: (options: Members) => new this.Facade(options) },
+    })
+    this.#notices.start(client.logTo)
+    return {
+      Client: Class,
+      Base,
+      Target: targetWith(prototype),
+      subclasses: new Subclasses(Original.prototype, prototype),
     }
   }
 }
 
-const classFor = (
-  copy: Copy,
-  Client: new (...args: unknown[]) => IORedis,
-  adapt: (given: readonly unknown[]) => readonly unknown[],
-): RedisClass => {
-  class Redis extends Client {
-    constructor(...given: unknown[]) {
-      super(...adapt(given))
-    }
-
-    override duplicate(override?: Members): never {
-      if (override && 'sentinels' in override && !override.sentinels)
-        return new copy.Original(withoutCopiedConnector({ ...this.options, ...override })) as never
-      return super.duplicate(override) as never
-    }
-  }
-  // As in ioredis, the duplicate of a subclass's client is not made by the subclass.
-  Object.defineProperty(Redis.prototype, MAKE_DUPLICATE, { value: (options: Members) => new Redis(options) })
-  return Redis as unknown as RedisClass
-}
+/** The options in which a copy's defaults differ from those of the ioredis that this package builds on. */
+const differences = (theirs: Members, ours: Members): Members =>
+  Object.fromEntries(Object.entries(theirs).filter(([name, value]) => value !== ours[name]))
 
 const inherits = (value: unknown, Class: unknown): boolean => Function.prototype[Symbol.hasInstance].call(Class, value)
 

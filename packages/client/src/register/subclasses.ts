@@ -2,6 +2,10 @@ import type { RedisClass } from './copy.js'
 
 const USES_SENTINELS = Symbol('uses sentinels')
 
+/** A `new.target` that gives its instances this prototype. */
+export const targetWith = (prototype: object): RedisClass =>
+  Object.assign(function Redis() {}, { prototype }) as unknown as RedisClass
+
 /**
  * Lets the application's subclasses of ioredis have clients of ours. A subclass is declared before anybody knows its
  * arguments, and may be used both with and without sentinels. So a switch is put between the subclass and ioredis: it
@@ -12,12 +16,13 @@ export class Subclasses {
   readonly #switch: object
   readonly #targets = new WeakMap<RedisClass, RedisClass>()
 
-  constructor(Original: RedisClass, Ours: RedisClass) {
-    this.#original = Original.prototype
-    this.#switch = new Proxy(Object.create(Original.prototype), {
-      get: (original, name, client) => {
-        const isOurs = name !== USES_SENTINELS && client[USES_SENTINELS] === true && name in Ours.prototype
-        return Reflect.get(isOurs ? Ours.prototype : original, name, client)
+  /** The prototypes are those of the copy's own clients and of the replaced ones. */
+  constructor(original: object, ours: object) {
+    this.#original = original
+    this.#switch = new Proxy(Object.create(original), {
+      get: (_, name, client) => {
+        const isOurs = name !== USES_SENTINELS && client[USES_SENTINELS] === true
+        return Reflect.get(isOurs ? ours : original, name, client)
       },
     })
   }
@@ -27,8 +32,7 @@ export class Subclasses {
     let Target = this.#targets.get(Subclass)
     if (Target === undefined) {
       this.#insertSwitch(Subclass.prototype)
-      Target = function Redis() {} as unknown as RedisClass
-      Object.assign(Target, { prototype: Object.create(Subclass.prototype, { [USES_SENTINELS]: { value: true } }) })
+      Target = targetWith(Object.create(Subclass.prototype, { [USES_SENTINELS]: { value: true } }))
       this.#targets.set(Subclass, Target)
     }
     return Target

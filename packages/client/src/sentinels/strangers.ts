@@ -1,5 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { type Address, formatAddress } from '../base/address.js'
+import { warnOnce } from '../base/warn.js'
 
 /** Where every ioredis of the program, of whatever copy, says that it connects, before it does. Ours say nothing. */
 const CONNECTS = 'tracing:ioredis:connect:start'
@@ -28,9 +29,9 @@ const onConnect = (message: unknown): void => {
   const { serverAddress: host, serverPort: port } = message as Connecting
   if (port === undefined || !sentinels.has(formatAddress({ host, port }))) return
   unsubscribe(CONNECTS, onConnect)
-  process.emitWarning(
+  warnOnce(
+    'SWITCHMASTER_PLAIN_IOREDIS',
     `a plain ioredis client also uses the sentinel ${formatAddress({ host, port })} and can lose writes in a ` +
       'failover. If you passed connection options to a library, pass it a @switchmaster/client instance instead.',
-    { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_PLAIN_IOREDIS' },
   )
 }

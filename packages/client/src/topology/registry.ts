@@ -43,6 +43,8 @@ export const watcherOf = (resolved: ResolvedSentinel, options: RedisOptions): Wa
   watchForStrangers(seeds)
   const addresses = seeds.map((seed) => identify(seed)).sort()
   const { family, natMap, learn, connectTimeoutMs } = settings
-  const key = identify([addresses, timing, secretsKey, family, natMap, learn, connectTimeoutMs])
+  // How long a client waits is its own affair.
+  const shared = { ...timing, discoveryTimeoutMs: undefined }
+  const key = identify([addresses, shared, secretsKey, family, natMap, learn, connectTimeoutMs])
   return watchers.get(key, () => new Watcher(settings, world))
 }

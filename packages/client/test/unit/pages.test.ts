@@ -5,11 +5,11 @@ import { COMMANDS } from '../../src/cli/commands.js'
 import { CACHE } from '../../src/options/cache.js'
 import { FAILOVER, JOURNAL } from '../../src/options/defaults.js'
 import { DURABLE, MARKER } from '../../src/options/once.js'
+import { resolvePool } from '../../src/options/pool.js'
 import type { Reads } from '../../src/options/reads.js'
 import { resolve } from '../../src/options/resolve.js'
 import type { ResolvedSentinel } from '../../src/options/resolved.js'
 import type { SwitchmasterOptions } from '../../src/options/types.js'
-import { resolvePool } from '../../src/pool/options.js'
 
 type Every<T> = Record<keyof T, unknown>
 

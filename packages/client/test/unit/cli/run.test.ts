@@ -30,6 +30,23 @@ const runIn = async (env: Environment, ...args: string[]): Promise<Result> => {
 }
 
 describe('switchmaster', () => {
+  it('shows the SWITCHMASTER_* variables, even where the sentinels are in the application', async () => {
+    const variables = { SWITCHMASTER_TIMING_ASK_BUDGET_MS: '900', SWITCHMASTER_DURABLE: 'true' }
+    for (const env of [variables, { ...variables, REDIS_SENTINELS: 's1' }]) {
+      const rows = (await runIn(env, 'env')).stdout.match(/^(durable|timing\.askBudgetMs) .*/gm)
+      expect(rows?.map((row) => row.split(/ +/))).toEqual([
+        ['durable', 'true', 'SWITCHMASTER_DURABLE'],
+        ['timing.askBudgetMs', '900', 'SWITCHMASTER_TIMING_ASK_BUDGET_MS'],
+      ])
+    }
+  })
+
+  it('says in which unit it reads a --timeout that looks like seconds', async () => {
+    const said = async (time: string) => (await runIn({ REDIS_SENTINELS: 's1' }, 'env', '--timeout', time)).stderr
+    expect(await said('5')).toContain('5 milliseconds')
+    expect([await said('5s'), await said('5000')]).toEqual(['', ''])
+  })
+
   it('prints its help and its version', async () => {
     for (const args of [['--help'], ['-h'], ['help']]) {
       const { exitCode, stdout } = await runIn({}, ...args)
@@ -69,7 +86,7 @@ describe('switchmaster', () => {
     [['env', '--sentinels', ''], 'Expected at least one sentinel'],
     [['env', '--url', 'http://x'], "Unknown URL scheme 'http://' in --url"],
     [['env', '--service', 'No Service'], 'Expected service (from --service) to be the name of a Kubernetes Service'],
-    [['env', '--name', ''], "Expected name (from --name) to be the name of a master, got ''."],
+    [['env', '--name', ''], "Expected name (from --name) to be the name of a master, such as 'mymaster', got ''."],
     [['env', '--sentinels', 's1', '--service', 'x'], 'Expected only one of --sentinels and --service.'],
   ])('says what is wrong with %j, and exits with 2', async (args, reason) => {
     const { exitCode, stdout, stderr } = await runIn({}, ...args)

@@ -5,10 +5,13 @@ const sentinels = [{ host: 's1', port: 26379 }]
 
 describe('bad input is refused with what was expected, what was got and from where', () => {
   it.each<[readonly unknown[], string]>([
-    [[Number.NaN], 'Expected port (from arguments) to be a whole number from 1 to 65535, got NaN.'],
-    [['99999'], "Expected port (from arguments) to be a whole number from 1 to 65535, got '99999'."],
-    [[{ port: 1.5 }], 'Expected port (from options) to be a whole number from 1 to 65535, got 1.5.'],
-    [[{ port: '6379abc' }], "Expected port (from options) to be a whole number from 1 to 65535, got '6379abc'."],
+    [[Number.NaN], 'Expected port (from arguments) to be a whole number from 1 to 65535, such as 6379, got NaN.'],
+    [['99999'], "Expected port (from arguments) to be a whole number from 1 to 65535, such as 6379, got '99999'."],
+    [[{ port: 1.5 }], 'Expected port (from options) to be a whole number from 1 to 65535, such as 6379, got 1.5.'],
+    [
+      [{ port: '6379abc' }],
+      "Expected port (from options) to be a whole number from 1 to 65535, such as 6379, got '6379abc'.",
+    ],
     [[{ sentinels: [] }], 'Expected at least one sentinel in sentinels (from options), got an empty array.'],
     [[{ sentinels: 's1:1' }], "Expected sentinels (from options) to be an array of { host, port }, got 's1:1'."],
     [
@@ -17,7 +20,7 @@ describe('bad input is refused with what was expected, what was got and from whe
     ],
     [
       [{ sentinels: [{ host: 's1' }, { host: 's2', port: Number.NaN }] }],
-      'Expected sentinels[1].port (from options) to be a whole number from 1 to 65535, got NaN.',
+      'Expected sentinels[1].port (from options) to be a whole number from 1 to 65535, such as 26379, got NaN.',
     ],
     [
       [{ sentinels: [{ host: '' }] }],
@@ -27,24 +30,24 @@ describe('bad input is refused with what was expected, what was got and from whe
       [{ sentinels: [{ hostname: 's1', port: 1 }] }],
       "Expected sentinels[0] (from options) to have a host, got one with 'hostname' instead.",
     ],
-    [[{ sentinels, name: '' }], "Expected name (from options) to be the name of a master, got ''."],
+    [[{ sentinels, name: '' }], "Expected name (from options) to be the name of a master, such as 'mymaster', got ''."],
     [
       [{ sentinels, role: 'replica' }],
       "Expected role (from options) to be 'master', 'slave' or 'slave-master', got 'replica'.",
     ],
-    [[{ sentinels, db: -1 }], 'Expected db (from options) to be a whole number, 0 or more, got -1.'],
+    [[{ sentinels, db: -1 }], 'Expected db (from options) to be a whole number, 0 or more, such as 1, got -1.'],
     [[{ sentinels, sentinelPassword: {} }], 'Expected sentinelPassword (from options) to be a string, got an object.'],
     [
       [{ sentinels, timing: { askBudgetMs: 20 } }],
-      'Expected timing.askBudgetMs to be a number from 50 to 5000 (milliseconds), got 20.',
+      'Expected timing.askBudgetMs to be a number from 50 to 5000 (milliseconds), such as 400, got 20.',
     ],
     [
       [{ sentinels, timing: { pollIntervalMs: Number.POSITIVE_INFINITY } }],
-      'Expected timing.pollIntervalMs to be a positive, finite number (milliseconds), got Infinity.',
+      'Expected timing.pollIntervalMs to be a number above 0 and up to 2147483647 (milliseconds), such as 5000, got Infinity.',
     ],
     [
       [{ sentinels, timing: { roleTimeoutMs: '1000' } }],
-      "Expected timing.roleTimeoutMs to be a positive, finite number (milliseconds), got '1000'.",
+      "Expected timing.roleTimeoutMs to be a number above 0 and up to 2147483647 (milliseconds), such as 1000, got '1000'.",
     ],
     [[{ sentinels, joinWrites: 'yes' }], "Expected joinWrites (from options) to be true or false, got 'yes'."],
     [[{ port: 6379, joinWrites: 1 }], 'Expected joinWrites (from options) to be true or false, got 1.'],
@@ -62,7 +65,7 @@ describe('bad input is refused with what was expected, what was got and from whe
       [{ sentinels, resend: { also: ['INCR'], not: ['incr'] } }],
       "'incr' is in both resend.also and resend.not: remove it from one of them.",
     ],
-    [[{ sentinels, timing: 5 }], 'Expected timing to be an object, got 5.'],
+    [[{ sentinels, timing: 5 }], 'Expected timing to be an object, such as { askBudgetMs: 400 }, got 5.'],
     [
       [{ sentinels, timing: { askBudget: 300 } }],
       "Unknown option 'timing.askBudget': did you mean 'timing.askBudgetMs'?",
@@ -70,7 +73,7 @@ describe('bad input is refused with what was expected, what was got and from whe
     [
       [{ service: 'Cache' }],
       'Expected service (from options) to be the name of a Kubernetes Service ' +
-        "(a-z, 0-9 and -, starting with a letter), got 'Cache'.",
+        "(a-z, 0-9 and -, starting with a letter), such as 'redis-sentinel', got 'Cache'.",
     ],
     [[true], 'Expected options, a URL, a port or a host in new Redis(...), got true.'],
   ])('%j', (args, message) => {
@@ -81,7 +84,7 @@ describe('bad input is refused with what was expected, what was got and from whe
     [{ REDIS_SENTINELS: ' , ' }, 'Expected at least one sentinel, as host:port, in REDIS_SENTINELS, got none.'],
     [
       { REDIS_SENTINELS: 's1:x' },
-      "Expected the port of 's1' in REDIS_SENTINELS to be a whole number from 1 to 65535, got 'x'.",
+      "Expected the port of 's1' in REDIS_SENTINELS to be a whole number from 1 to 65535, such as 26379, got 'x'.",
     ],
     [{ REDIS_SENTINELS: '::1' }, "Expected host:port or [IPv6]:port in REDIS_SENTINELS, got '::1'."],
     [
@@ -90,11 +93,11 @@ describe('bad input is refused with what was expected, what was got and from whe
     ],
     [
       { REDIS_SENTINEL_SERVICE_HOST: 'h', REDIS_SENTINEL_SERVICE_PORT: '0' },
-      "Expected REDIS_SENTINEL_SERVICE_PORT to be a whole number from 1 to 65535, got '0'.",
+      "Expected REDIS_SENTINEL_SERVICE_PORT to be a whole number from 1 to 65535, such as 26379, got '0'.",
     ],
     [
       { REDIS_SENTINELS: 's1', REDIS_SENTINEL_MASTER_NAME: ' ' },
-      "Expected name (from REDIS_SENTINEL_MASTER_NAME) to be the name of a master, got ''.",
+      "Expected name (from REDIS_SENTINEL_MASTER_NAME) to be the name of a master, such as 'mymaster', got ''.",
     ],
   ])('%j', (env, message) => {
     expect(() => resolveIn({ env })).toThrow(expect.objectContaining({ code: 'CONFIG_INVALID', message }))

@@ -23,7 +23,6 @@ it.each([
   [{ cache: true, protocol: 2 }, 'requires protocol 3'],
   [{ cache: true, readFrom: 'replicaPreferred' }, "readFrom: 'replicaPreferred'"],
   [{ cache: true, sentinels: undefined, port: 1, enableAutoPipelining: true }, 'enableAutoPipelining'],
-  [{ clientSideCache: {} }, "did you mean 'cache'"],
 ])('refuses %j', (options, message) => {
   expect(() => cacheOf(options)).toThrow(message)
 })

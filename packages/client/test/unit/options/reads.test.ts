@@ -20,10 +20,13 @@ it.each([
     { readFrom: 'slave' },
     "Expected readFrom to be 'master', 'masterPreferred', 'replica', 'replicaPreferred', 'nearest', got 'slave'.",
   ],
-  [{ reads: 5 }, 'Expected reads to be an object, got 5.'],
-  [{ reads: { maxLagMs: 19 } }, 'Expected reads.maxLagMs to be a number, 20 or more, got 19.'],
-  [{ reads: { maxLagBytes: -1 } }, 'Expected reads.maxLagBytes to be a number, 0 or more, got -1.'],
-  [{ reads: { zone: '' } }, "Expected reads.zone to be the name of a zone, got ''."],
+  [{ reads: 5 }, 'Expected reads to be an object, such as { maxLagMs: 500 }, got 5.'],
+  [{ reads: { maxLagMs: 19 } }, 'Expected reads.maxLagMs to be false or a number, 20 or more, such as 500, got 19.'],
+  [
+    { reads: { maxLagBytes: -1 } },
+    'Expected reads.maxLagBytes to be false or a number, 0 or more, such as 65536, got -1.',
+  ],
+  [{ reads: { zone: '' } }, "Expected reads.zone to be false or the name of a zone, such as 'eu-west-1a', got ''."],
   [{ reads: { maxLag: 100 } }, "Unknown option 'reads.maxLag': did you mean 'reads.maxLagMs'?"],
   [{ reads: { after: 1 } }, "Unknown option 'reads.after': valid options are maxLagMs, maxLagBytes, zone."],
   [
@@ -40,7 +43,7 @@ it.each<[unknown, unknown, string]>([
     undefined,
     "Expected the first argument of from() to be 'master', 'masterPreferred', 'replica', 'replicaPreferred', 'nearest', got 'somebody'.",
   ],
-  ['replica', { maxLagMs: '5' }, "Expected from().maxLagMs to be a number, 20 or more, got '5'."],
+  ['replica', { maxLagMs: '5' }, "Expected from().maxLagMs to be false or a number, 20 or more, such as 500, got '5'."],
   ['replica', { after: 5 }, 'Expected the after option of from() to be the promise returned by a command, got 5.'],
 ])('from(%j, %j) is refused at once', (nodes, options, message) => {
   const redis = new Redis({ sentinels: [{ host: '127.0.0.1', port: 1 }], lazyConnect: true })

@@ -1,16 +1,20 @@
 import { expect, it } from 'vitest'
 import { createPool } from '../../../src/index.js'
-import { resolvePool, splitPoolArguments } from '../../../src/pool/options.js'
+import { resolvePool } from '../../../src/options/pool.js'
+import { splitPoolArguments } from '../../../src/pool/options.js'
 
 const SENTINELS = { sentinels: [{ host: '127.0.0.1', port: 26_379 }] }
 
 it.each([
-  [{ max: 0 }, 'Expected pool.max to be a whole number, 1 or more, got 0.'],
-  [{ max: 1.5 }, 'Expected pool.max to be a whole number, 1 or more, got 1.5.'],
-  [{ min: -1 }, 'Expected pool.min to be a whole number, 0 or more, got -1.'],
+  [{ max: 0 }, 'Expected pool.max to be a whole number, 1 or more, such as 10, got 0.'],
+  [{ max: 1.5 }, 'Expected pool.max to be a whole number, 1 or more, such as 10, got 1.5.'],
+  [{ min: -1 }, 'Expected pool.min to be a whole number, 0 or more, such as 0, got -1.'],
   [{ min: 11 }, 'Expected pool.min to be no more than pool.max (10), got 11.'],
-  [{ maxWaiting: Number.NaN }, 'Expected pool.maxWaiting to be a whole number, 0 or more, got NaN.'],
-  [{ acquireTimeoutMs: 0 }, 'Expected pool.acquireTimeoutMs to be a positive, finite number (milliseconds), got 0.'],
+  [{ maxWaiting: Number.NaN }, 'Expected pool.maxWaiting to be a whole number, 0 or more, such as 1000, got NaN.'],
+  [
+    { acquireTimeoutMs: 0 },
+    'Expected pool.acquireTimeoutMs to be a number above 0 and up to 2147483647 (milliseconds), such as 5000, got 0.',
+  ],
   [{ idleTimeoutMs: Number.POSITIVE_INFINITY }, /pool.idleTimeoutMs/],
   [{ borrowLimitMs: '1' }, /pool.borrowLimitMs/],
   [{ maxWait: 1 }, /Unknown option 'pool.maxWait'/],

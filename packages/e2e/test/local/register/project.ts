@@ -9,10 +9,12 @@ export const IMPORT = '--import @switchmaster/client/register'
 
 /** `ioredis` is the copy that the client builds on. The others bring their own dependencies, as in a separate install. */
 const PACKAGES = {
-  '@switchmaster/client': 'packages/client',
+  // The root package is the client as it is published.
+  '@switchmaster/client': '.',
   ioredis: 'packages/client/node_modules/ioredis',
   'ioredis-5': 'neighbours/node_modules/ioredis-5',
   'ioredis-6': 'neighbours/node_modules/ioredis',
+  iovalkey: 'packages/e2e/node_modules/iovalkey',
   bullmq: 'neighbours/node_modules/bullmq-5',
 }
 
@@ -22,7 +24,7 @@ export interface Ran {
   readonly stderr: string
 }
 
-/** An application with three copies of ioredis, and the files of `programs`. */
+/** An application with four copies of ioredis, and the files of `programs`. */
 export interface Project {
   readonly folder: string
   /** Runs Node.js there. */

@@ -1,8 +1,9 @@
-import { mkdir, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../src/index.js'
 import { optionsFor, placeOf } from '../client/support.js'
+import { ROOT } from '../installed.js'
 import { createProject, IMPORT, type Project, type Ran, REQUIRE, resultOf } from './project.js'
 
 let cluster: LocalCluster
@@ -23,13 +24,16 @@ afterAll(async () => {
 const registered = (code: string, env: Record<string, string> = {}): Promise<Ran> =>
   project.run(['-e', `const options = ${OPTIONS}\n${code}`], { NODE_OPTIONS: REQUIRE, ...env })
 
-describe.each(['ioredis-5', 'ioredis-6', 'ioredis'])('a package that uses %s', (name) => {
+describe.each(['ioredis-5', 'ioredis-6', 'ioredis', 'iovalkey'])('a package that uses %s', (name) => {
   it.each(['with', 'without'])('sees the same under register, %s sentinels', async (kind) => {
     const args = ['observe.cjs', name, kind === 'with' ? OPTIONS : JSON.stringify(placeOf(cluster.master))]
     const [before, after] = await Promise.all([project.run(args), project.run(args, { NODE_OPTIONS: REQUIRE })])
     const { seen, replaced } = resultOf(after)
     expect(seen).toEqual(resultOf(before).seen)
-    expect(seen).toMatchObject({ protocol: name === 'ioredis-5' ? 2 : 3, error: [true, false, expect.any(String)] })
+    expect(seen).toMatchObject({
+      protocol: ['ioredis-5', 'iovalkey'].includes(name) ? 2 : 3,
+      error: [true, false, expect.any(String)],
+    })
     expect(new Set(Object.values(replaced as object))).toEqual(new Set([kind === 'with']))
     expect(after.stderr.includes('Warning')).toBe(kind === 'without')
   })
@@ -46,13 +50,43 @@ it.each([REQUIRE, IMPORT])('%s reaches ES modules, worker threads and child proc
   })
 })
 
+it.each(['async', 'async-with-source', 'sync', 'sync-with-source'])('works beside %s loader hooks', async (HOOKS) => {
+  for (const NODE_OPTIONS of [`${REQUIRE} --import ./loader.mjs`, `--import ./loader.mjs ${IMPORT}`]) {
+    const ran = await project.run(['imports-once.mjs'], { NODE_OPTIONS, OPTIONS, HOOKS })
+    expect(resultOf(ran)).toEqual({ replaced: [true, true, true], replies: ['PONG', 'PONG', 'PONG'] })
+  }
+})
+
+it('leaves an old Node.js alone, and warns only where ioredis is loaded', async () => {
+  // Only this file is loaded there, and Node.js 12 can parse it.
+  const entry = await readFile(join(ROOT, 'packages/client/lib/register/index.js'), 'utf8')
+  expect([...entry.matchAll(/require\("(.*?)"\)/g)].map(([, path]) => path)).toEqual(['./install.js'])
+  expect(entry.replace(/^\s*(\/\/|\/?\*).*$/gm, '')).not.toMatch(/\?\.|\?\?|[|&]{2}=|#\w|\.at\(/)
+  const old =
+    "Object.defineProperty(process.versions, 'node', { value: '20.11.0' }); require('@switchmaster/client/register')"
+  expect(await project.run(['-e', old], { SWITCHMASTER_UNKNOWN: '1' })).toMatchObject({ status: 0, stderr: '' })
+  const { stderr } = await project.run(['-e', `${old}; require('ioredis-5')`])
+  expect(stderr).toMatch(/NOT_REPLACED.*22\.12 or later is required/)
+})
+
+it("keeps its background work out of the first request's async context", async () => {
+  const code = `
+    const request = new (require('node:async_hooks').AsyncLocalStorage)()
+    require('node:diagnostics_channel').subscribe('switchmaster:discovered', () => {
+      console.log(JSON.stringify({ context: request.getStore() ?? null }))
+      process.exit()
+    })
+    request.run('first', () => new (require('ioredis'))(options))`
+  expect(resultOf(await registered(code))).toEqual({ context: null })
+})
+
 it('new Redis() and Cluster stay as they are, even where the environment names sentinels', async () => {
   const code = `
     const Redis = require('ioredis')
     const redis = new Redis({ lazyConnect: true })
     const nodes = new Redis.Cluster([], { lazyConnect: true })
     const isOwn = Object.getPrototypeOf(redis) === Redis.prototype && Object.getPrototypeOf(nodes) === Redis.Cluster.prototype
-    const isLoaded = Object.keys(require.cache).some((file) => file.endsWith('topology.js'))
+    const isLoaded = Object.keys(require.cache).some((file) => file.endsWith('client/lib/index.js'))
     console.log(JSON.stringify({ isOwn, isLoaded, host: redis.options.host, port: redis.options.port }))`
   const ran = await registered(code, cluster.env)
   expect(resultOf(ran)).toEqual({ isOwn: true, isLoaded: false, host: 'localhost', port: 6379 })
@@ -129,7 +163,6 @@ describe('what it says', () => {
 
   const lazy = 'Object.assign(options, { lazyConnect: true })'
   it.each([
-    ['ioredis is never loaded', 'process.exit()', /NOT_REPLACED.*inside a bundle/],
     [
       'a Connector overrides sentinels',
       `new (require('ioredis'))({ ...${lazy}, Connector: class {} })`,
@@ -138,15 +171,37 @@ describe('what it says', () => {
     [
       'an option looks misspelt',
       `new (require('ioredis'))({ ...${lazy}, sentinelPass: 'x' })`,
-      /'sentinelPass'.*ignored/,
+      /'sentinelPass'.*runs without it/,
     ],
     [
-      'a patch of ioredis 5 does not apply',
-      `const Redis = require('ioredis-5'); Redis.prototype.connect = () => {}; new Redis(${lazy})`,
-      /UNUSED_PATCH.*connect\(\) of ioredis 5/,
+      'a patch of the pipelines of ioredis 5 does not apply',
+      `const Redis = require('ioredis-5'); Redis.Pipeline.prototype.exec = () => {}; new Redis(${lazy})`,
+      /UNUSED_PATCH.*Pipeline.prototype.exec of ioredis 5/,
     ],
   ])('warns where %s', async (_, code, warning) => {
     expect(await registered(code)).toMatchObject({ status: 0, stderr: expect.stringMatching(warning) })
+    expect(await registered(code, { SWITCHMASTER_LOG: 'off' })).toMatchObject({ status: 0, stderr: '' })
+  })
+
+  it('is nothing in a process that never loads ioredis', async () => {
+    expect(await registered('', { SWITCHMASTER_COMMAND_TIMEOUT: '30.000' })).toMatchObject({ status: 0, stderr: '' })
+  })
+
+  it('names a variable that a client does not apply, also if the client is imported', async () => {
+    const env = { SWITCHMASTER_LOG: 'warn', SWITCHMASTER_COMMAND_TIMEOUT: '500', SWITCHMASTER_CACHE_TTL_MS: '9' }
+    const made = async (client: string, more: string) =>
+      (
+        await registered(
+          `${lazy}; new (require('${client}').Redis)({ ...options, ${more} }).duplicate({ cache: false })`,
+          env,
+        )
+      ).stderr.match(/does not apply [^.:]+/g)
+    expect(await made('ioredis', '')).toBeNull()
+    expect(await made('ioredis', 'commandTimeout: 1')).toEqual(['does not apply SWITCHMASTER_COMMAND_TIMEOUT'])
+    expect(await made('@switchmaster/client', '')).toEqual([
+      'does not apply SWITCHMASTER_CACHE_TTL_MS, SWITCHMASTER_COMMAND_TIMEOUT',
+    ])
+    expect(await made('@switchmaster/client', "...require('@switchmaster/client').optionsFromEnv()")).toBeNull()
   })
 
   it('warns of an unsupported major version, and leaves it alone', async () => {

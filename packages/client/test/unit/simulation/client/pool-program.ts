@@ -1,4 +1,4 @@
-import { resolvePool } from '../../../../src/pool/options.js'
+import { resolvePool } from '../../../../src/options/pool.js'
 import { Pool } from '../../../../src/pool/pool.js'
 import type { Violations } from '../judge/violations.js'
 import type { Random } from '../world/random.js'

@@ -105,10 +105,52 @@ const transformers = async (redis) => {
   seen.otherCopy = [await other.hgetall('hash'), other instanceof Other]
 }
 
+const overrides = async (redis) => {
+  const { prototype } = Redis
+  const calls = []
+  const wrap = (method) => {
+    const original = prototype[method]
+    const value = function (...args) {
+      if (clients.includes(this) && (method !== 'sendCommand' || args[0].name === 'echo')) calls.push(method)
+      return original.apply(this, args)
+    }
+    Object.defineProperty(prototype, method, { value, configurable: true, writable: true })
+  }
+  const late = keep('made before the overrides', new Redis({ ...options, lazyConnect: true }))
+  const service = keep('subclass before the overrides', new Derived({ redis: options }))
+  for (const method of ['connect', 'sendCommand', 'echo', 'pipeline', 'multi', 'scanStream', 'duplicate', 'quit'])
+    wrap(method)
+  prototype.keys = function () {
+    return this.scanStream({ match: 'none' }).toArray()
+  }
+  prototype.stats = () => "the application's"
+  Object.defineProperty(prototype, 'label', {
+    get() {
+      return this.options.name ?? 'plain'
+    },
+    set(label) {
+      calls.push(label)
+    },
+  })
+  await late.connect()
+  for (const client of [redis, late, service]) {
+    client.label = 'set'
+    const twin = keep('duplicate after the overrides', client.duplicate())
+    // ioredis calls `sendCommand()` a second time for a command that has waited for the connection.
+    await twin.ping()
+    calls.push(client.stats(), client.label, 'label' in client, (await client.keys('*')).flat(), await twin.echo('a'))
+    calls.push(await client.pipeline().echo('b').exec(), await client.multi().echo('c').exec())
+  }
+  delete prototype.stats
+  prototype.keys = undefined
+  seen.overrides = [...calls, typeof redis.keys]
+}
+
 const main = async () => {
   const redis = await constructors()
   await subclasses()
   await commands(redis)
+  await overrides(redis)
   await transformers(redis)
   seen.quit = await Promise.all(clients.map((client) => client.quit()))
   console.log(JSON.stringify({ seen, replaced }))

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { route } from '../../../src/register/routing.js'
-import { OPTIONS, readVariables } from '../../../src/register/variables.js'
+import { OPTIONS, readVariables } from '../../../src/options/variables.js'
 
 it('converts variables to options, and takes an empty one for unset', () => {
   const env = {
@@ -12,7 +11,7 @@ it('converts variables to options, and takes an empty one for unset', () => {
     SWITCHMASTER_FAILOVER_JOURNAL_MAX_BYTES: '1000',
     SWITCHMASTER_LOG: 'off',
   }
-  expect(readVariables(env)).toEqual({
+  expect(readVariables(env)).toMatchObject({
     options: { resend: 'safe', failover: { reportLoss: true, journal: { maxBytes: 1000 } } },
     log: 'off',
   })
@@ -32,6 +31,9 @@ it.each([
   [{ SWITCHMASTER_FAILOVER_FENCETIMEOUTMS: '1' }, /did you mean SWITCHMASTER_FAILOVER_FENCE_TIMEOUT_MS\?/],
   [{ SWITCHMASTER_DURABLE: '1' }, /^Invalid SWITCHMASTER_DURABLE: .*true, false or an object/],
   [{ switchmaster_resend: 'all' }, /did you mean SWITCHMASTER_RESEND\?/],
+  [{ SWITCHMASTER_ISOLATION: 'fence' }, /did you mean SWITCHMASTER_FAILOVER_ISOLATION\?/],
+  [{ SWITCHMASTER_COMMAND_TIMEOUT: '5s' }, /SWITCHMASTER_COMMAND_TIMEOUT to be a number/],
+  [{ SWITCHMASTER_POOL_MAX: '0' }, /^Invalid SWITCHMASTER_POOL_MAX: /],
   [{ SWITCHMASTER_SPEED: '' }, /valid variables are SWITCHMASTER_RESEND, /],
 ])('refuses %j', (env, message) => {
   expect(() => readVariables(env)).toThrow(
@@ -45,40 +47,40 @@ it('accepts the variables that Kubernetes sets for a Service named switchmaster-
   expect(readVariables(env).options).toEqual({})
 })
 
-it("lets the application's options win over the variables, one by one", () => {
-  const defaults = { resend: 'safe', failover: { fence: 'all', promote: 'confirmed' } }
-  const { args } = route([{ resend: 'none', failover: { fence: 'off' } }], defaults, {})
-  expect(args).toEqual([{ resend: 'none', failover: { fence: 'off', promote: 'confirmed' } }])
-})
-
-it("leaves out the default resend: 'all' beside durable", () => {
-  expect(route([{}], {}, {}).args).toEqual([{ resend: 'all' }])
-  expect(route([{}], { durable: { replicas: 1 } }, {}).args).toEqual([{ durable: { replicas: 1 } }])
-  expect(route([{ durable: { replicas: 1 } }], {}, {}).args).toEqual([{ durable: { replicas: 1 } }])
-  expect(route(['redis+sentinel://s1?durable=true'], {}, {}).args.at(-1)).toEqual({})
-  expect(route([{ durable: false }], { durable: true }, {}).args).toEqual([{ durable: false, resend: 'all' }])
-})
-
-it('drops the values that ioredis takes for unset', () => {
-  const given = {
-    port: Number.NaN,
-    db: '',
-    password: false,
-    keepAlive: 0,
-    sentinels: [{ host: 's1', port: Number.NaN }],
+it('reads every group, the options of ioredis, and a name behind a byte order mark', () => {
+  const env = {
+    '\uFEFFSWITCHMASTER_TIMING_DISCOVERY_TIMEOUT_MS': 'false',
+    SWITCHMASTER_CACHE_MAX_ENTRIES: '50',
+    SWITCHMASTER_READS_ZONE: '1',
+    SWITCHMASTER_POOL_MAX: '3',
+    SWITCHMASTER_KEY_PREFIX: '7',
+    SWITCHMASTER_MAX_RETRIES_PER_REQUEST: 'null',
+    SWITCHMASTER_ENABLE_TLS_FOR_SENTINEL_MODE: 'false',
   }
-  expect(route([Number.NaN, '', given], {}, {}).args).toEqual([
-    { keepAlive: 0, sentinels: [{ host: 's1' }], resend: 'all' },
-  ])
+  expect(readVariables(env).options).toEqual({
+    timing: { discoveryTimeoutMs: false },
+    cache: { maxEntries: 50 },
+    reads: { zone: '1' },
+    pool: { max: 3 },
+    keyPrefix: '7',
+    maxRetriesPerRequest: null,
+    enableTLSForSentinelMode: false,
+  })
 })
 
-it('has every variable that its page names', () => {
-  const page = readFileSync(new URL('../../../docs/register.md', import.meta.url), 'utf8')
-  const named =
-    page
-      .split('## Variables')[1]
-      ?.split('\n## ')[0]
-      ?.match(/SWITCHMASTER_[A-Z_]*[A-Z]\b/g) ?? []
-  expect(named.length).toBeGreaterThan(5)
-  expect(named.filter((name) => !OPTIONS.has(name))).toEqual(['SWITCHMASTER_LOG'])
+it('reads 30.000 as thirty thousand, and says so', () => {
+  expect(readVariables({ SWITCHMASTER_DURABLE_TIMEOUT_MS: '30.000' })).toMatchObject({
+    options: { durable: { timeoutMs: 30_000 } },
+    warnings: [expect.stringContaining('SWITCHMASTER_DURABLE_TIMEOUT_MS is 30.000, which is read as 30000')],
+  })
+})
+
+it('has exactly the variables that the configuration page lists', () => {
+  const page = readFileSync(new URL('../../../docs/configuration.md', import.meta.url), 'utf8')
+  const section = page.split('## Options from the environment')[1]?.split('\n## ')[0] ?? ''
+  const listed = section
+    .match(/^\|.*/gm)
+    ?.join()
+    .match(/SWITCHMASTER_[A-Z_]*[A-Z]\b/g)
+  expect(listed?.sort()).toEqual([...OPTIONS.keys()].sort())
 })

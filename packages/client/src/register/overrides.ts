@@ -1,0 +1,97 @@
+import { EventEmitter } from 'node:events'
+import type { Copy, Members } from './copy.js'
+
+type Method = (this: unknown, ...args: unknown[]) => unknown
+
+/** A replaced client has this member: the prototype that has its methods without the application's overrides. */
+const IMPLEMENTATION = Symbol('implementation')
+
+/** An override calls the method that it has replaced, and the code of another ioredis cannot run on our client. */
+const dispatching = (name: string, method: Method): Method =>
+  function (...args) {
+    const ours = (this as { [IMPLEMENTATION]?: Record<string, Method> } | undefined)?.[IMPLEMENTATION]
+    return (ours?.[name] ?? method).apply(this, args)
+  }
+
+const membersOf = (prototype: object): Map<string, unknown> =>
+  new Map(Object.entries(Object.getOwnPropertyDescriptors(prototype)).map(([name, { value }]) => [name, value]))
+
+/** Returns a function that lists what has been patched since in another copy's other classes, which our clients do not use. */
+export const watchUnusedPatches = ({ isForeign, load }: Copy): (() => string[]) => {
+  const classes = (isForeign ? ['Pipeline', 'Command'] : []).map((name) => {
+    const { prototype } = load(`${name}.js`).default as { readonly prototype: object }
+    return { name, prototype, original: membersOf(prototype) }
+  })
+  return () =>
+    classes.flatMap(({ name, prototype, original }) =>
+      [...membersOf(prototype)]
+        .filter(([key, value]) => original.get(key) !== value)
+        .map(([key]) => `${name}.prototype.${key}`),
+    )
+}
+
+/**
+ * Applies what the application puts on the class of one copy of ioredis to the clients that replace its instances. It looks
+ * at that class for each access, so it does not matter when or how the application has changed it.
+ */
+export class Overrides {
+  readonly #copy: Copy
+  /** The members that the class had before the application could change it, apart from accessors. */
+  readonly #original = new Map<PropertyKey, unknown>()
+  readonly #accessors = new Set<PropertyKey>()
+  /** For each override that has been used, whether our ioredis has the same patch. */
+  readonly #twins = new WeakMap<object, boolean>()
+
+  constructor(copy: Copy) {
+    this.#copy = copy
+    const { prototype } = copy.Original
+    for (const [name, value] of membersOf(prototype)) {
+      const isOwnMethod =
+        typeof value === 'function' && name !== 'constructor' && !Object.hasOwn(EventEmitter.prototype, name)
+      if (isOwnMethod && this.#isBypassed(name)) prototype[name] = dispatching(name, value as Method)
+    }
+    for (let link = prototype; link !== null; link = Object.getPrototypeOf(link)) {
+      for (const name of Reflect.ownKeys(link)) {
+        if (Object.getOwnPropertyDescriptor(link, name)?.get) this.#accessors.add(name)
+        else this.#original.set(name, prototype[name])
+      }
+    }
+  }
+
+  /** A prototype that has the application's overrides and additions, and otherwise the members of `ours`. */
+  over(ours: Members): Members {
+    const theirs = this.#copy.Original.prototype
+    const isAdded = (name: PropertyKey): boolean =>
+      name in theirs && !this.#original.has(name) && !this.#accessors.has(name)
+    const lookUp = new Proxy(Object.create(ours), {
+      get: (_, name, client) => {
+        if (name in theirs && !this.#accessors.has(name)) {
+          const value = Reflect.get(theirs, name, client)
+          if (!(name in ours) || this.#applies(name, value)) return value
+        }
+        return Reflect.get(ours, name, client)
+      },
+      set: (_, name, value, client) => Reflect.set(isAdded(name) ? theirs : ours, name, value, client),
+      has: (_, name) => name in ours || name in theirs,
+    })
+    return Object.create(lookUp, { [IMPLEMENTATION]: { value: ours } })
+  }
+
+  /** Whether our client does without this method of the copy. On its own ioredis it calls them all, except for one. */
+  #isBypassed(name: PropertyKey): boolean {
+    return this.#copy.isForeign || name === 'duplicate'
+  }
+
+  #applies(name: PropertyKey, value: unknown): boolean {
+    if (!this.#original.has(name)) return true
+    return value !== this.#original.get(name) && this.#isBypassed(name) && !this.#hasTwin(name, value)
+  }
+
+  /** A tracer patches every copy of ioredis that is loaded, including ours, and would see each command twice. */
+  #hasTwin(name: PropertyKey, value: unknown): boolean {
+    if (typeof value !== 'function' || !this.#copy.isForeign) return false
+    if (!this.#twins.has(value))
+      this.#twins.set(value, String(value) === String((require('ioredis') as Copy['Original']).prototype[name]))
+    return this.#twins.get(value) === true
+  }
+}
