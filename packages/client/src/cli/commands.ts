@@ -13,7 +13,11 @@ export const OPTIONS = {
   url: { type: 'string', value: 'URL', summary: 'a redis+sentinel:// URL' },
   service: { type: 'string', value: 'NAME', summary: "the sentinels' Kubernetes Service (NAME_SERVICE_HOST)" },
   name: { type: 'string', value: 'NAME', summary: 'the master name (default: mymaster)' },
-  timeout: { type: 'string', value: 'TIME', summary: 'time limit, such as 500ms or 2m (default: 3s; switchover: 20s)' },
+  timeout: {
+    type: 'string',
+    value: 'TIME',
+    summary: 'time limit, such as 500ms or 2m; milliseconds without a unit (default: 3s; switchover: 20s)',
+  },
   json: { type: 'boolean', summary: 'print JSON' },
   check: {
     type: 'boolean',

@@ -28,7 +28,7 @@ export interface Flags {
 
 /** What is to be done. */
 export type Request =
-  | { readonly type: 'run'; readonly command: CommandName; readonly flags: Flags }
+  | { readonly type: 'run'; readonly command: CommandName; readonly flags: Flags; readonly warning?: string }
   | { readonly type: 'help'; readonly command?: CommandName }
   | { readonly type: 'version' }
   | { readonly type: 'misuse'; readonly reason: string }
@@ -48,6 +48,14 @@ const parseTimeout = (command: CommandName, text: string | undefined): number =>
   throw new Misuse(
     `Expected --timeout to be a duration such as 500ms, 5s or 2m (milliseconds without a unit), at most 1h, got ${show(text)}.`,
   )
+}
+
+/** A small number is likely to be meant as seconds, which it is for `switchmaster-manifests`. */
+const unitWarning = (typed = ''): { readonly warning?: string } => {
+  const text = unquote(typed)
+  return /^\d{1,3}$/.test(text)
+    ? { warning: `--timeout ${text} means ${text} milliseconds. Write ${text}s for seconds.` }
+    : {}
 }
 
 /** Checks with the library's own rules, and reports in terms of the flags. */
@@ -123,7 +131,7 @@ const read = (args: readonly string[]): Request => {
   const timeoutMs = parseTimeout(command, timeout)
   if (command === 'switchover') checkSwitchover(to, timeoutMs)
   const flags = { ...address, ...(to === undefined ? {} : { to }), timeoutMs, json, check, dryRun, operands: more }
-  return { type: 'run', command, flags }
+  return { type: 'run', command, flags, ...unitWarning(timeout) }
 }
 
 const isFromParseArgs = (error: unknown): error is Error =>

@@ -1,3 +1,5 @@
+import { parseNumber } from '../options/text.js'
+
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'] as const
 
 /** `812 B`, `1.5 MB`: two digits at least, and no more than it takes. */
@@ -15,19 +17,28 @@ export const parseDuration = (typed: string): number => {
   const text = typed.trim().toLowerCase()
   if (/^\d+$/.test(text)) return Number(text)
   if (text === '' || text.replace(TERM, '') !== '') return Number.NaN
-  const terms = [...text.matchAll(TERM)].map(([, amount, unit = '']) => Number(amount) * (UNIT_MS[unit] ?? 0))
+  const terms = [...text.matchAll(TERM)].map(([, amount = '', unit = '']) =>
+    unit === 'ms' ? Number(parseNumber(amount)) : Number(amount) * (UNIT_MS[unit] ?? 0),
+  )
   return Math.round(terms.reduce((sum, ms) => sum + ms))
 }
 
-/** Milliseconds as one reads them at night: `850 ms`, `12 s`, `3 min`, `5 h`, `2 d`. */
+const TIME_UNITS = [
+  [86_400_000, 'd'],
+  [3_600_000, 'h'],
+  [60_000, 'min'],
+  [1000, 's'],
+] as const
+
+/** A measured time, with one decimal at most: `850 ms`, `2.5 s`, `3 min`, `5 h`, `2 d`. */
 export const duration = (ms: number): string => {
   if (ms < 1000) return `${Math.round(ms)} ms`
-  const units = [
-    [86_400_000, 'd'],
-    [3_600_000, 'h'],
-    [60_000, 'min'],
-    [1000, 's'],
-  ] as const
-  const [size, unit] = units.find(([one]) => ms >= one * 1.5) ?? units[3]
-  return `${Math.round(ms / size)} ${unit}`
+  const [size, unit] = TIME_UNITS.find(([one]) => ms >= one * 1.5) ?? TIME_UNITS[3]
+  return `${Number((ms / size).toFixed(1))} ${unit}`
+}
+
+/** A configured time, which a reader compares with a limit or with a file: `2.5 s`, `60.001 s`, `3 min`. */
+export const exactDuration = (ms: number): string => {
+  const rounded = duration(ms)
+  return parseDuration(rounded) === ms ? rounded : `${ms / 1000} s`
 }

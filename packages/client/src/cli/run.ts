@@ -57,6 +57,7 @@ export const run = async (args: readonly string[], surroundings: Surroundings): 
       stderr(sentence(`${request.reason} See switchmaster --help.`))
       return 2
     case 'run':
+      if (request.warning) stderr(sentence(`warning: ${request.warning}`))
       break
     default:
       return request satisfies never

@@ -21,7 +21,10 @@ export const doctor = async (flags: Flags, surroundings: Surroundings): Promise<
     await gather({ resolved, limitMs, ask: examineNode, tries: OF_SENTINELS }),
     entries(secrets, { translate, limitMs }),
   )
-  const invocation = invocationOf({ flags, secrets, observation, translate }, surroundings)
+  const invocation = invocationOf(
+    { flags, secrets, provenance: resolved.provenance, observation, translate },
+    surroundings,
+  )
   const findings = CHECKS.flatMap((check) => apply(check, observation, invocation))
   const { columns = Number.POSITIVE_INFINITY } = surroundings
   const hint = loginHint(findings, invocation)

@@ -1,5 +1,6 @@
 import { VARIABLES } from '../../options/environment.js'
-import type { DataSecrets, Secrets } from '../../options/resolved.js'
+import type { DataSecrets, Provenance, Secrets } from '../../options/resolved.js'
+import { MASK } from '../../options/show.js'
 import { unquote } from '../../options/text.js'
 import type { Translate } from '../../sentinels/answer.js'
 import { answering, type Observation } from '../cluster/observation.js'
@@ -85,16 +86,32 @@ const loginOf = (credentials: Credentials, variable: string, isRestricted: boole
 interface Call extends Pick<Invocation, 'translate'> {
   readonly flags: Pick<Flags, 'sentinels' | 'url' | 'service' | 'name'>
   readonly secrets: Secrets
+  readonly provenance?: readonly Provenance[]
   readonly observation: Observation
 }
 
-export const invocationOf = ({ flags, secrets, observation, translate }: Call, sources: Sources): Invocation => {
+export const invocationOf = (
+  { flags, secrets, provenance = [], observation, translate }: Call,
+  sources: Sources,
+): Invocation => {
   const { sentinels, url, service, name } = flags
-  const { sentinelUsername: username, sentinelPassword: password, sentinelTLS: tls } = secrets
+  const { sentinelPassword: password, sentinelTLS: tls } = secrets
+  // A masked user name may be a password, unless a server has accepted it.
+  const userOf = (name: 'username' | 'sentinelUsername', isAccepted: boolean): string | undefined =>
+    isAccepted || !provenance.some(({ setting, value }) => setting === name && value === MASK) ? secrets[name] : 'USER'
+  const username = userOf(
+    'sentinelUsername',
+    observation.sentinels.some(({ seen }) => seen.type === 'answered'),
+  )
   const onNodes = answering(observation).some(({ word }) => word.examined?.forbidden.switchover.length)
   const onSentinels = observation.sentinels.some(({ seen }) => seen.type === 'answered' && seen.refused.length > 0)
   return {
-    node: loginOf(secrets, VARIABLES.password, onNodes, sources),
+    node: loginOf(
+      { ...secrets, username: userOf('username', answering(observation).length > 0) },
+      VARIABLES.password,
+      onNodes,
+      sources,
+    ),
     sentinel: loginOf({ username, password, tls }, VARIABLES.sentinelPassword, onSentinels, sources),
     // A URL that may hold a password is not repeated.
     flags: { sentinels, url: url && (/@|pass|%/i.test(url) ? 'URL' : url), service, name },

@@ -15,8 +15,8 @@ it('the worst comes first, and what is found at several servers is explained onc
     redis-cli -h 10.0.0.1 -p 6380 INFO replication
 
 warning: down-after-long
-  10.0.0.1:26379: down-after is 2 min.
-  10.0.0.1:26380: down-after is 2 min.
+  10.0.0.1:26379: down-after is 1.5 min.
+  10.0.0.1:26380: down-after is 1.5 min.
   After a master crash, write downtime lasts at least this long.
   Use 2.5 s on every sentinel, or more if a command, script or stall can block
   the master for 2 s:

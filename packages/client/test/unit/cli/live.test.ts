@@ -48,7 +48,7 @@ describe('the picture that watch draws', () => {
       '',
       'master    10.0.0.1:6379   up',
       'replica   10.0.0.1:6380   up  100 B',
-      'replica   10.0.0.1:6381   unreachable  2 min',
+      'replica   10.0.0.1:6381   unreachable  1.5 min',
       'sentinel  10.0.0.1:26379  up',
       'sentinel  10.0.0.1:26380  up',
       'sentinel  10.0.0.1:26381  up',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { bytes, duration } from '../../../src/cli/quantities.js'
+import { bytes, duration, exactDuration } from '../../../src/cli/quantities.js'
 
 describe('quantities as one reads them', () => {
   it.each([
@@ -7,10 +7,19 @@ describe('quantities as one reads them', () => {
     [999.4, '999 ms'],
     [1000, '1 s'],
     [89_000, '89 s'],
-    [90_000, '2 min'],
+    [2500, '2.5 s'],
+    [90_000, '1.5 min'],
     [7_200_000, '2 h'],
-    [200_000_000, '2 d'],
+    [200_000_000, '2.3 d'],
   ])('%d ms is %s', (ms, text) => expect(duration(ms)).toBe(text))
+
+  it.each([
+    [999, '999 ms'],
+    [2500, '2.5 s'],
+    [60_001, '60.001 s'],
+    [180_000, '3 min'],
+    [100_000, '100 s'],
+  ])('a setting of %d ms is %s', (ms, text) => expect(exactDuration(ms)).toBe(text))
 
   it.each([
     [0, '0 B'],

@@ -20,7 +20,7 @@ describe('the status of a cluster', () => {
         '         ADDRESS        STATE        LAG    PRIORITY  VERSION  RUN ID',
         'master   10.0.0.1:6379  up           -      -         7.2.4    master',
         'replica  10.0.0.1:6380  up           100 B  100       7.2.4    replica-',
-        'replica  10.0.0.1:6381  unreachable  -      100       -        -         down for 2 min: connect ECONNREFUSED',
+        'replica  10.0.0.1:6381  unreachable  -      100       -        -         down for 1.5 min: connect ECONNREFUSED',
         '',
         '          ADDRESS         STATE  MASTER         EPOCH  VERSION  RUN ID',
         'sentinel  10.0.0.1:26379  up     10.0.0.1:6379  4      7.2.4    id-26379',

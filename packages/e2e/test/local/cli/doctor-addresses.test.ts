@@ -32,8 +32,9 @@ describe.concurrent('switchmaster doctor, on addresses that lead nowhere', () =>
 
     await redis.command(replica, 'CONFIG', 'SET', 'protected-mode', 'yes')
     await finds(redis, ['protected-mode'])
-    await cure(redis)
-    await finds(redis, [])
+    await cure(redis, { known: () => ({ 'NEW-PASSWORD': 'secret' }) })
+    // The server now asks for the password, which this environment lacks.
+    await finds(redis, ['password-refused'])
   })
 
   it('leads a replica and a sentinel back to their own addresses', async () => {

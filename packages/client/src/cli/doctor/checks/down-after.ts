@@ -1,6 +1,6 @@
 import { numberIn } from '../../../server/info.js'
 import { type Observation, watching } from '../../cluster/observation.js'
-import { duration } from '../../quantities.js'
+import { exactDuration } from '../../quantities.js'
 import type { Case, Check } from '../check.js'
 
 const SHORTEST_MS = 1000
@@ -16,7 +16,7 @@ const COMMAND = `redis-cli -h {host} -p {port} SENTINEL SET {name} down-after-mi
 const where = (observation: Observation, isWrong: (ms: number) => boolean): Case[] =>
   watching(observation).flatMap(({ host, port, says }) => {
     const ms = numberIn(says.record, 'down-after-milliseconds')
-    return ms !== undefined && isWrong(ms) ? [{ host, port, found: `down-after is ${duration(ms)}.` }] : []
+    return ms !== undefined && isWrong(ms) ? [{ host, port, found: `down-after is ${exactDuration(ms)}.` }] : []
   })
 
 export const downAfterShort: Check = {

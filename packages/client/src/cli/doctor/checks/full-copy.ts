@@ -1,7 +1,7 @@
 import { numberIn } from '../../../server/info.js'
 import { type Observation, watching } from '../../cluster/observation.js'
 import { masterNode } from '../../cluster/standing.js'
-import { bytes, duration } from '../../quantities.js'
+import { bytes, duration, exactDuration } from '../../quantities.js'
 import type { Check } from '../check.js'
 
 /** What a replica takes in while it is filled, disk and loading included: an ordinary machine, not a fast one. */
@@ -59,7 +59,7 @@ export const failoverTimeoutShort: Check = {
     return watching(observation).flatMap(({ host, port, says }) => {
       const timeoutMs = numberIn(says.record, 'failover-timeout')
       if (timeoutMs === undefined || timeoutMs >= ms) return []
-      const found = `failover-timeout is ${duration(timeoutMs)}, but one full resync takes about ${duration(ms)}.`
+      const found = `failover-timeout is ${exactDuration(timeoutMs)}, but one full resync takes about ${duration(ms)}.`
       return [{ host, port, found, values: { enough: Math.ceil((ms * 3) / 1000) * 1000 } }]
     })
   },

@@ -1,7 +1,7 @@
 import { numberIn } from '../../../server/info.js'
 import { watching } from '../../cluster/observation.js'
 import { masterNode } from '../../cluster/standing.js'
-import { bytes, duration } from '../../quantities.js'
+import { bytes, exactDuration } from '../../quantities.js'
 import type { Check } from '../check.js'
 
 /** With a single replica the setting would make that one as important as the master: its end would stop all writes. */
@@ -17,7 +17,7 @@ export const minReplicas: Check = {
   means: 'In a network partition, an isolated master keeps acknowledging writes, which a failover discards.',
   cure: 'Reject writes while no replica is connected, on every node and in redis.conf:',
   command:
-    'redis-cli -h {host} -p {port} CONFIG SET min-replicas-max-lag 5 && redis-cli -h {host} -p {port} CONFIG SET min-replicas-to-write 1',
+    'redis-cli -h {host} -p {port} CONFIG SET min-replicas-max-lag 3 && redis-cli -h {host} -p {port} CONFIG SET min-replicas-to-write 1',
   scope: 'every node',
   find: (observation) => {
     const master = masterNode(observation)
@@ -33,6 +33,6 @@ export const minReplicas: Check = {
           'failover starts'
         : ''
     const { host, port } = master
-    return [{ host, port, found: `${disabled} is 0, and down-after is ${duration(downAfterMs)}${loss}.` }]
+    return [{ host, port, found: `${disabled} is 0, and down-after is ${exactDuration(downAfterMs)}${loss}.` }]
   },
 }

@@ -47,11 +47,11 @@ const LAYERS: Readonly<Record<Layer, Pick<Check, 'code' | 'trigger' | 'means' | 
     trigger: 'A server rejects the connection with `DENIED`.',
     means: 'The server has no password, so it accepts only local connections.',
     cure:
-      'Set a password, also on replicas (masterauth), sentinels (auth-pass) and clients. Or, on a trusted ' +
-      'network only, disable protected mode locally (stop a sentinel first):',
-    command: 'redis-cli -p {port} CONFIG SET protected-mode no',
+      'Set a password on that host (stop a sentinel first), and then on replicas (masterauth), sentinels ' +
+      '(auth-pass) and clients:',
+    command: 'redis-cli -p {port} CONFIG SET requirepass NEW-PASSWORD',
     // A sentinel has no CONFIG command.
-    commandFor: { sentinel: "sed -i 's/^protected-mode yes/protected-mode no/' sentinel.conf" },
+    commandFor: { sentinel: "echo 'requirepass NEW-PASSWORD' >> sentinel.conf" },
   },
   password: {
     code: 'password-refused',

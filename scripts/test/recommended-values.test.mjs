@@ -1,0 +1,28 @@
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { root } from '../setup/paths.mjs'
+
+const read = (file) => readFileSync(join(root, file), 'utf8')
+
+const BASE = 'packages/manifests/kustomize/base'
+
+/** The settings of the manifests, by the names that Redis and Sentinel use. */
+const installed = new Map([
+  ...[...read(`${BASE}/defaults.conf`).matchAll(/^([a-z-]+) (.*)$/gm)].map(([, name, value]) => [name, value]),
+  ['down-after-milliseconds', /down-after-ms=(\d+)/.exec(read(`${BASE}/kustomization.yaml`))[1]],
+  ['failover-timeout', /failover-timeout-ms=(\d+)/.exec(read(`${BASE}/kustomization.yaml`))[1]],
+])
+
+it('every command that doctor or the manual recommends sets the value that the manifests use', () => {
+  const files = globSync(['packages/client/src/cli/doctor/**/*.ts', '{docs,packages/*/docs}/*.md'], { cwd: root })
+    // Its commands lift a setting for the time of an emergency.
+    .filter((file) => !file.endsWith('runbook.md'))
+  const recommended = files.flatMap((file) =>
+    [...read(file).matchAll(/(?:CONFIG SET|SENTINEL SET \S+) ([a-z-]+) (\w+)/g)]
+      .filter(([, name]) => installed.has(name))
+      .map(([, name, value]) => ({ file, name, value })),
+  )
+  expect(recommended.length).toBeGreaterThan(8)
+  expect(recommended.filter(({ name, value }) => value !== installed.get(name))).toEqual([])
+})
