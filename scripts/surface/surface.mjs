@@ -4,7 +4,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { typesOf } from './types.mjs'
+import { membersOf, typesOf } from './types.mjs'
 
 export const PACKAGES = ['client', 'e2e', 'manifests']
 
@@ -92,6 +92,27 @@ const clientNamesOf = (folder, code) => [
   ...captures(textOf(folder, 'docs/doctor.md'), /^### ([a-z-]+)$/gm).map((id) => `finding ${id}`),
 ]
 
+/** The types of what is printed or stored as JSON, where no entry point exports them. Their keys and identifiers are public. */
+const JSON_OUTPUTS = {
+  'cli/status/report': 'Report',
+  'cli/doctor/check': 'Finding',
+  'results/record': 'RunVerdict',
+  'explore/judge/verdict': 'Verdict',
+}
+
+const jsonOutputsOf = (folder) =>
+  Object.entries(JSON_OUTPUTS).flatMap(([module, type]) => {
+    const file = join(folder, `dist/${module}.d.ts`)
+    if (!existsSync(file)) return []
+    return membersOf(file, type).map((line) => line.replace(`type ${type}.`, `json ${module} `))
+  })
+
+/** These variables are derived from the names of the options. */
+async function optionVariablesOf(folder) {
+  const table = join(folder, 'dist/options/variables.js')
+  return existsSync(table) ? [...(await load(table)).OPTIONS.keys()].map((name) => `variable ${name}`) : []
+}
+
 /** Lists the surface of the package in `folder`. With a snapshot, the lines are comparable with those of the snapshot. */
 export async function surfaceOf(folder, snapshot) {
   const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
@@ -107,6 +128,8 @@ export async function surfaceOf(folder, snapshot) {
     ...(await helmValuesOf(folder)),
     ...kustomizationsOf(folder),
     ...variablesOf(folder, code, snapshot),
+    ...(await optionVariablesOf(folder)),
+    ...jsonOutputsOf(folder),
     ...(manifest.name === '@switchmaster/client' ? clientNamesOf(folder, code) : []),
   ]
   return [...new Set(lines)].sort()

@@ -60,7 +60,7 @@ function describe(checker, start, startPath, isWanted) {
  * An exported type is described once, under its own name. With a snapshot, exactly the paths of the snapshot are followed
  * instead, so that neither a new type nor a newly exported one changes the result.
  */
-export function typesOf(entries, snapshot) {
+export function typesOf(entries, snapshot, followsAll = false) {
   const folder = mkdtempSync(join(tmpdir(), 'switchmaster-surface-'))
   const config = join(folder, 'tsconfig.json')
   const typeRoots = [join(import.meta.dirname, '../../node_modules/@types')]
@@ -78,7 +78,8 @@ export function typesOf(entries, snapshot) {
     )
     const exportedIds = new Set(exported.map(({ symbol }) => symbol.id))
     const isWanted = (path, symbol) =>
-      snapshot ? snapshot.some((line) => line !== path && line.startsWith(path)) : !exportedIds.has(symbol?.id)
+      followsAll ||
+      (snapshot ? snapshot.some((line) => line !== path && line.startsWith(path)) : !exportedIds.has(symbol?.id))
     const typeOf = (symbol) =>
       symbol.flags & SymbolFlags.Type ? checker.getDeclaredTypeOfSymbol(symbol) : checker.getTypeOfSymbol(symbol)
     return exported.flatMap(({ subpath, name, symbol }) => [
@@ -92,3 +93,7 @@ export function typesOf(entries, snapshot) {
     rmSync(folder, { recursive: true })
   }
 }
+
+/** Lists everything inside one type that a declaration file exports. */
+export const membersOf = (file, type) =>
+  typesOf({ '.': file }, undefined, true).filter((line) => line.startsWith(`type ${type}.`))

@@ -36,6 +36,7 @@ const packageWith = (word, moreTypes = '') => {
       export interface Options { timing?: Timing }
       export type ErrorCode = 'KEPT' | '${word}'
       export { ${moreTypes} }`,
+    'dist/results/record.d.ts': `export interface RunVerdict { checks: { id: 'kept' | '${word}' }[] }`,
     'dist/cli.js': `console.log('  ${word}  a command\\n  --${word}  a flag')`,
     'dist/chart/values.js': `export const valuesOf = () => [{ path: 'auth.${word}' }]`,
     'src/index.ts': `env.${variable}; meter.createCounter('switchmaster.${word}'); client.emit('${word}', 1)`,
@@ -61,6 +62,7 @@ it(
       'export . old',
       'flag tool --old',
       'helm-value auth.old',
+      "json results/record checks[].id = 'old'",
       'kustomization kustomize/old',
       'telemetry switchmaster.old',
       "type ErrorCode = 'old'",
