@@ -3,7 +3,7 @@ import { inspect } from 'node:util'
 import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { readOrigin } from './arguments.js'
 import { formatAddress } from './base/address.js'
-import { hasCopiedConnector, MAKE_DUPLICATE } from './base/own-connector.js'
+import { BASE_METHODS, hasCopiedConnector, MAKE_DUPLICATE } from './base/own-connector.js'
 import { TopologyConnector } from './connection/connector.js'
 import { NO_STATS, type Stats } from './delivery/tally.js'
 import { attemptFor } from './duplicate.js'
@@ -46,6 +46,8 @@ const insidesIfAny = (client: object): Insides | undefined => (client as WithIns
 /** Takes a client, or a Proxy or a view of one. */
 export const insidesOf: (client: object) => Insides = insidesIfAny as (client: object) => Insides
 
+const baseOf = (client: object): IORedis => (client as { [BASE_METHODS]?: IORedis })[BASE_METHODS] ?? IORedis.prototype
+
 /**
  * Puts `around` in the place of methods of ioredis that have too many overloads to override. They are replaced on the
  * class: on a client they would make V8 keep it as a hash table, which costs every command 2 to 4 %.
@@ -57,7 +59,7 @@ function override(
 ): void {
   for (const name of names) {
     const value = function (this: object, ...args: unknown[]): unknown {
-      return around(this, () => Reflect.apply(IORedis.prototype[name] as () => unknown, this, args))
+      return around(this, () => Reflect.apply(baseOf(this)[name] as () => unknown, this, args))
     }
     Object.defineProperty(Class.prototype, name, { value, configurable: true, writable: true })
   }
@@ -93,8 +95,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     if (duplicate) duplicate.client = this
     // `register` applies the variables itself, and a duplicate has the options of a client that has been checked.
     const isChecked = Reflect.get(this, MAKE_DUPLICATE) || duplicate || args.some(hasCopiedConnector)
-    if (!isChecked && origin.resolved.kind === 'sentinel')
-      warnOfUnappliedVariables({ ...origin.resolved.ioredis }, 'client')
+    if (!isChecked) warnOfUnappliedVariables({ ...origin.resolved.ioredis }, 'client')
     const redis = new Adapter(this)
     const connector = redis.connector instanceof TopologyConnector ? redis.connector : undefined
     const setting = { client: this as Client<ReplyMapping>, redis, origin, connector }
@@ -177,7 +178,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       if (delivery?.changeover.hasMoved && client.status !== 'end') return nextAttempt(client, error).catch(failed)
       throw error
     }
-    const ready = super.connect.call(client).catch(failed)
+    const ready = baseOf(client).connect.call(client).catch(failed)
     const once = insides?.once
     const connected = once ? ready.then(() => once.permitted) : ready
     if (callback) connected.then(() => callback(null), callback)
@@ -188,7 +189,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     const { client = this, recovery, session } = insidesIfAny(this) ?? {}
     if (reconnect && recovery?.reconnect()) return
     if (!reconnect) session?.shutdown.disconnect()
-    super.disconnect.call(client, reconnect)
+    baseOf(client).disconnect.call(client, reconnect)
   }
 
   /** The number of commands that `enableAutoPipelining` has queued for the end of this event loop iteration. */

@@ -4,6 +4,9 @@ const MADE_FOR = Symbol.for('switchmaster.connector')
 /** A method with this key makes the duplicates of a subclass's clients from their options. `register` has one. */
 export const MAKE_DUPLICATE: unique symbol = Symbol.for('switchmaster.duplicate')
 
+/** A member with this key has the methods of ioredis, if `register` has put the application's overrides above the client's. */
+export const BASE_METHODS: unique symbol = Symbol.for('switchmaster.base')
+
 /** Marks the `Connector` of the options that a client is about to hand to the constructor of ioredis. */
 export const markConnector = <Options extends { readonly Connector: object }>(options: Options): Options => {
   Object.defineProperty(options.Connector, MADE_FOR, { value: options })

@@ -6,8 +6,10 @@ import { settle } from './settings.js'
 import type { ExitCode, Surroundings } from './surroundings.js'
 import { table } from './table.js'
 
-const rowsOf = ({ set }: Variables): Provenance[] =>
-  set.map(({ name, option, value }) => ({ setting: option, value: show(value), source: name }))
+const rowsOf = ({ set, log }: Variables): Provenance[] => [
+  ...set.map(({ name, option, value }) => ({ setting: option, value: show(value), source: name })),
+  ...(log === 'info' ? [] : [{ setting: 'log', value: show(log), source: 'SWITCHMASTER_LOG' }]),
+]
 
 const asText = (settings: readonly Provenance[], { set }: Variables): string => {
   const rows = settings.map(({ setting, value, source }) => [setting, value, source])
@@ -18,19 +20,19 @@ const asText = (settings: readonly Provenance[], { set }: Variables): string => 
 export const env = (flags: Flags, surroundings: Surroundings): ExitCode => {
   const variables = readVariables(surroundings.env)
   const ofVariables = rowsOf(variables)
+  const print = (settings: readonly Provenance[], kind?: string): void =>
+    surroundings.stdout(flags.json ? `${JSON.stringify({ kind, settings }, null, 2)}\n` : asText(settings, variables))
   let resolved: ReturnType<typeof settle>
   try {
     resolved = settle(flags, surroundings)
   } catch (error) {
     // Under `register` the sentinels are in the application's own settings, and the variables are all that there is to see.
-    if (ofVariables.length > 0 && !flags.json) surroundings.stdout(asText(ofVariables, variables))
+    if (ofVariables.length > 0) print(ofVariables)
     throw error
   }
   const isReplaced = ({ setting, source }: Provenance): boolean =>
     source === 'default' && ofVariables.some((row) => row.setting === setting)
-  const settings = [...resolved.provenance.filter((row) => !isReplaced(row)), ...ofVariables]
-  const asJson = `${JSON.stringify({ kind: resolved.kind, settings }, null, 2)}\n`
-  surroundings.stdout(flags.json ? asJson : asText(settings, variables))
+  print([...resolved.provenance.filter((row) => !isReplaced(row)), ...ofVariables], resolved.kind)
   for (const warning of [...(resolved.warnings ?? []), ...variables.warnings])
     surroundings.stderr(`switchmaster: warning: ${warning}\n`)
   return 0

@@ -101,7 +101,7 @@ const checkOperands = (command: CommandName, operands: readonly string[]): void 
     if (operands.length === 1 && SHELLS.some((known) => known === shell)) return
     throw new Misuse(`Expected one of ${SHELLS.join(', ')} after 'completion', got ${show(operands.join(' '))}.`)
   } else if (operands.length > 0) {
-    throw new Misuse(`Expected no arguments after '${command}', got ${show(operands.join(' '))}.`)
+    throw new Misuse(`Expected no arguments after '${command}', got ${operands.length}.`)
   }
 }
 

@@ -8,16 +8,16 @@ import type { Send, Stage } from '../ioredis/stage.js'
  * A value for `autoPipeliningIgnoredCommands` that keeps ioredis from building pipelines of its own. The connection joins
  * the writes of one turn of the event loop instead, so that each command keeps its own order, retries and result.
  */
-export const ignoringEveryCommand = (ignored: readonly string[] = []): readonly string[] =>
-  Object.assign([...ignored], { includes: () => true })
+export const ignoringEveryCommand = (ignored: unknown): readonly string[] =>
+  Object.assign(Array.isArray(ignored) ? [...ignored] : [], { includes: () => true })
 
 /** Counts the commands that ioredis would have collected in an automatic pipeline during this turn of the event loop. */
 export class AutoPipelineCounter implements Stage {
   size = 0
   readonly #ignored: ReadonlySet<string>
 
-  constructor({ autoPipeliningIgnoredCommands = [] }: RedisOptions) {
-    this.#ignored = new Set([...NEVER_AUTO_PIPELINED, ...autoPipeliningIgnoredCommands])
+  constructor({ autoPipeliningIgnoredCommands }: RedisOptions) {
+    this.#ignored = new Set([...NEVER_AUTO_PIPELINED, ...(autoPipeliningIgnoredCommands || [])])
   }
 
   issue(command: Sendable, stream: unknown, next: Send): unknown {

@@ -55,7 +55,7 @@ export const clientSettings = (
   roleTimeoutMs: resolved.timing.roleTimeoutMs,
   searchDelay: Number.isFinite(resolved.timing.discoveryTimeoutMs)
     ? undefined
-    : (round) => options.sentinelRetryStrategy?.(round),
+    : (round) => typeof options.sentinelRetryStrategy === 'function' && options.sentinelRetryStrategy(round),
   joining: resolved.once ? undefined : joiningOf(resolved, options),
   secrets: () => {
     keeper.tryRefresh(options)

@@ -121,6 +121,7 @@ export class Delivery implements Stage {
     else if (status === 'ready') this.#ready()
     else if (status === 'restored') this.gate.restored()
     else if (status === 'end') {
+      this.#outage.cancel()
       this.changeover.ended()
       this.#retries.ended()
       this.#rejectAll(this.gate.end(), connectionClosed())

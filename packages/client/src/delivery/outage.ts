@@ -23,10 +23,15 @@ export class Outage {
     this.#since ??= isReplyDue ? this.#activeAt : this.#clock.now()
   }
 
-  /** Returns the length of the outage that a new connection has ended, in milliseconds. */
-  end(): number {
+  /** The client has ended, so the time until the application connects it again is no outage. */
+  cancel(): void {
+    this.#since = undefined
+  }
+
+  /** Returns the length of the outage that a new connection has ended, in milliseconds, if there was one. */
+  end(): number | undefined {
     this.active()
-    const ms = Math.round(this.#activeAt - (this.#since ?? this.#activeAt))
+    const ms = this.#since === undefined ? undefined : Math.round(this.#activeAt - this.#since)
     this.#since = undefined
     return ms
   }

@@ -67,7 +67,7 @@ interface Message {
 
 /** What is published of a client's connection. */
 export interface ReconnectedMessage extends Message {
-  /** How long the client has had no reply from a master, in milliseconds; `undefined` for the client of a replica. */
+  /** How long the client has had no reply from a master, in milliseconds; `undefined` for a replica, or after `disconnect()`. */
   readonly outageMs: number | undefined
 }
 

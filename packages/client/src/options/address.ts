@@ -33,6 +33,11 @@ export const parseAddress = (text: string, from: string, defaultPort: number = S
   const isValid = ipv6 === undefined ? NAME.test(name) : isIPv6(withoutZone(ipv6))
   if (!isValid || /[@/]/.test(port ?? '')) throw notAnAddress(text, from)
   const host = ipv6 ?? name
+  // In `user:password`, which lacks its host, the password stands where the port belongs.
+  if (/\D/.test(port ?? ''))
+    throw configError(
+      `Expected the port of '${host}' in ${from} to be a whole number from 1 to 65535, such as ${defaultPort}.`,
+    )
   return { host, port: port === undefined ? defaultPort : parsePort(port, `the port of '${host}' in ${from}`) }
 }
 

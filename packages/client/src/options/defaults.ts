@@ -1,5 +1,15 @@
 import { configError } from '../base/errors.js'
-import { type Group, group, milliseconds, millisecondsFrom, oneOf, orOff, positive, wholeNumber } from './group.js'
+import {
+  type Group,
+  group,
+  milliseconds,
+  millisecondsFrom,
+  oneOf,
+  orOff,
+  positive,
+  unlessFalse,
+  wholeNumber,
+} from './group.js'
 import type { JournalLimits, LossReporting } from './loss.js'
 import type { ResolvedSentinel } from './resolved.js'
 import type { Failover, Timing } from './types.js'
@@ -43,7 +53,7 @@ export const JOURNAL: Group<JournalLimits> = group<JournalLimits>('failover.jour
 
 /** Splits the option `failover`. Clients that differ only in how they report loss share one view of the topology. */
 export const resolveFailover = (given: unknown): Pick<ResolvedSentinel, 'failover' | 'loss'> => {
-  const { reportLoss, journal, ...failover } = FAILOVER.resolve(given)
+  const { reportLoss, journal, ...failover } = FAILOVER.resolve(unlessFalse(given))
   if (journal && !reportLoss) {
     throw configError('failover.journal has no effect with failover.reportLoss: false. Remove one of them.')
   }

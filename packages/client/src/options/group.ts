@@ -57,6 +57,14 @@ export const millisecondsFrom = (least: number, most: number): Check => ({
   allows: (value) => isNumber(value, least, most),
 })
 
+/** Returns the value, or what `false` stands for. Throws `CONFIG_INVALID` if the check does not allow it. */
+export const checked = (what: string, check: Check, value: unknown, example: unknown = check.example): unknown => {
+  if (value === false && check.off) return check.off.value
+  if (check.allows(value)) return value
+  const suchAs = example === undefined ? '' : `, such as ${show(example)}`
+  throw configError(`Expected ${what} to be ${check.expected}${suchAs}, got ${show(value)}.`)
+}
+
 /** An option that holds options. */
 export interface Group<Options> {
   /** Its path among the options, such as `failover.journal`. */
@@ -85,13 +93,8 @@ export const group = <Options extends object>(
       const hint = meant ? `did you mean '${title}.${meant}'?` : `valid options are ${names.join(', ')}.`
       throw configError(`Unknown option '${title}.${name}': ${hint}`)
     }
-    const [byDefault, { expected, allows, off }] = declared[known]
-    if (value === undefined) return byDefault
-    if (value === false && off) return off.value
-    if (allows(value)) return value
-    const example = exampleOf(known)
-    const suchAs = example === undefined ? '' : `, such as ${show(example)}`
-    throw configError(`Expected ${title}.${name} to be ${expected}${suchAs}, got ${show(value)}.`)
+    const [byDefault, check] = declared[known]
+    return value === undefined ? byDefault : checked(`${title}.${name}`, check, value, exampleOf(known))
   }
   const resolve = (given: unknown): Options => {
     if (given === undefined || given === null) return defaults

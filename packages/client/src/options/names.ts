@@ -30,6 +30,8 @@ const COMMON: readonly string[] = ['prefix', 'min', 'max']
 /** Too many words are close to these. */
 const SHORT: readonly string[] = ['timeoutMs', 'ttlMs', 'zone']
 
+const lettersOf = (name: string): string => name.toLowerCase().replace(/[._-]/g, '')
+
 const leafOf = (path: string): string => path.slice(path.lastIndexOf('.') + 1)
 
 export const isValues = (value: unknown): value is Values =>
@@ -40,6 +42,8 @@ export const valueAt = (values: Values, path: string): unknown =>
 
 /** The nested options that a name without its group, or with dots, may stand for. */
 const nestedLike = (name: string): string[] => {
+  const joined = NESTED.find((path) => lettersOf(path) === lettersOf(name))
+  if (joined) return [joined]
   const leaves = NESTED.map(leafOf).filter((leaf) => leaf === leafOf(name) || !SHORT.includes(leaf))
   const leaf = suggest(leafOf(name), leaves)
   const found = NESTED.filter((path) => leafOf(path) === leaf)
@@ -63,7 +67,7 @@ const checkTopLevel = (name: string, names: readonly string[]): string[] => {
   const paths = nestedLike(name).filter((path) => name.includes('.') || !COMMON.includes(leafOf(path)))
   if (paths.length > 0) return [misplaced(name, paths)]
   const [group = ''] = name.split('.')
-  if (name.includes('.') && TOP_LEVEL.includes(group)) return [misplaced(name, [name])]
+  if (name.includes('.') && TOP_LEVEL.includes(group)) return [`Unknown option '${name}' is ignored.`]
   return meant ? [`Unknown option '${name}' is ignored: did you mean '${meant}'?`] : []
 }
 

@@ -198,7 +198,7 @@ export interface SwitchmasterOptions {
   /** Timeouts and intervals. Omitted ones keep their defaults. See {@link Timing}. */
   readonly timing?: Given<Timing, 'discoveryTimeoutMs'> | false | undefined
   /** The behavior during a failover. Omitted options keep their defaults. See {@link Failover}. */
-  readonly failover?: Given<Failover & LossReporting, 'fence' | 'isolation'> | undefined
+  readonly failover?: Given<Failover & LossReporting, 'fence' | 'isolation'> | false | undefined
   /**
    * Which commands are retried if the connection is lost before their reply. See {@link Resend}. `false` is `'none'`.
    * @default 'safe', or 'all' with `maxRetriesPerRequest: null`

@@ -134,8 +134,9 @@ const unknownParameter = (parameter: Parameter, all: readonly Parameter[], from:
   const index = all.indexOf(parameter)
   const followsSecret = all.slice(0, index).some(isSecret)
   const precedesHost = all.slice(index).some(({ name, encoded = '' }) => `${name}${encoded}`.includes('@'))
+  const isBareWord = parameter.encoded === undefined && !suggest(parameter.key, OPTION_NAMES)
   return configError(
-    followsSecret || precedesHost
+    followsSecret || precedesHost || isBareWord
       ? `Unknown parameter at position ${index + 1} in the query of the URL in ${from}. ` +
           'If it is part of a password, write & as %26, ? as %3F and @ as %40.'
       : `Unknown parameter ${show(parameter.name)} in the URL in ${from}: ${hintFor(parameter)}`,

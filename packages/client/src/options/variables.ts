@@ -1,5 +1,7 @@
+import { LONGEST_TIMER_MS } from '../base/clock.js'
 import { configError } from '../base/errors.js'
 import { warnOnce } from '../base/warn.js'
+import { type Check, checked, milliseconds, millisecondsFrom, orOff, wholeNumber } from './group.js'
 import { KIND_OF_OPTION, OWN_NAMES } from './known-options.js'
 import type { Values } from './layers.js'
 import { isValues, NESTED, valueAt } from './names.js'
@@ -79,17 +81,43 @@ const unknownVariable = (name: string): Error => {
   return configError(`Unknown environment variable ${name}: ${hint}`)
 }
 
+const TIME: Check = { ...millisecondsFrom(0, LONGEST_TIMER_MS), example: 5000 }
+
+/** A timeout that ioredis has only if it is set. With 0, every command would time out. */
+const TIMEOUT: Check = orOff({ ...milliseconds, example: 5000 }, undefined)
+
+const among = (...choices: readonly unknown[]): Check => ({
+  expected: choices.map(show).join(' or '),
+  allows: (value) => choices.includes(value),
+})
+
+/** The client checks only its own options, and ioredis checks none. */
+const OF_IOREDIS: Readonly<Record<string, Check>> = {
+  commandTimeout: TIMEOUT,
+  socketTimeout: TIMEOUT,
+  blockingTimeout: TIMEOUT,
+  connectTimeout: orOff(TIME, 0),
+  db: { ...wholeNumber(0), example: 1 },
+  maxRetriesPerRequest: {
+    expected: 'null or a whole number, 0 or more',
+    example: 20,
+    allows: (value) => value === null || wholeNumber(0).allows(value),
+  },
+  family: among(0, 4, 6),
+  protocol: among(2, 3),
+  replyMapping: among('legacy', 'resp3'),
+}
+
+const BY_KIND: Readonly<Record<string, Check>> = { number: TIME, boolean: among(true, false) }
+
 const parseValue = (name: string, option: string, text: string): unknown => {
   const kind = OWN_NAMES.includes(option) ? undefined : KIND_OF_OPTION[option]
   const boolean = /^(true|false)$/i.test(text) ? text.toLowerCase() === 'true' : undefined
-  if (kind === 'string' || option === 'marker.prefix') return text
   if (option === 'reads.zone') return boolean ?? text
-  if (option === 'maxRetriesPerRequest' && text === 'null') return null
-  const value = boolean ?? parseNumber(text) ?? text
-  // The client checks only its own options, and ioredis checks none.
-  if (kind === undefined || (typeof value === kind && Number(value) >= 0)) return value
-  const expected = kind === 'number' ? 'a number, 0 or more, such as 3' : "'true' or 'false'"
-  throw configError(`Expected ${name} to be ${expected}, got ${show(text)}.`)
+  const isText = kind === 'string' || option === 'marker.prefix'
+  const value = isText ? text : text === 'null' && kind ? null : (boolean ?? parseNumber(text) ?? text)
+  const check = OF_IOREDIS[option] ?? BY_KIND[kind ?? '']
+  return check ? checked(name, check, value) : value
 }
 
 /** Sets an option such as `failover.journal.maxBytes`. A limit replaces `journal: true`, which it implies. */
@@ -107,7 +135,8 @@ const assign = (options: Values, [name = '', ...rest]: readonly string[], variab
 /** Applies the client's own checks now, so that a bad value does not wait for the first client. */
 const check = (options: Values, set: readonly Variable[]): void => {
   try {
-    resolve([{ sentinels: [{ host: 'localhost' }], ...options }], {}, readTextFile)
+    // The application may choose `resend: 'once'` itself, so a marker needs no other variable.
+    resolve([{ sentinels: [{ host: 'localhost' }], resend: 'once', ...options }], {}, readTextFile)
     resolvePool(options.pool)
   } catch (error) {
     const { message } = error as Error
@@ -173,7 +202,7 @@ const unappliedIn = (env: Environment, options: Values, maker: 'client' | 'pool'
 }
 
 export const WHERE_THEY_APPLY =
-  'The SWITCHMASTER_* variables apply under register, or where the application passes optionsFromEnv().'
+  'The SWITCHMASTER_* variables apply to the clients that register replaces, and where the application passes optionsFromEnv().'
 
 /** An operator who sets a variable expects it to apply, but only `register` applies it without being asked. */
 export const warnOfUnappliedVariables = (options: Values, maker: 'client' | 'pool'): void => {

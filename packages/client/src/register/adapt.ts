@@ -76,13 +76,15 @@ const readOptions = (args: readonly unknown[], context: Context, problems: strin
   if (typeof given.db === 'string') given.db = Number.parseInt(given.db, 10)
   if (typeof given.name === 'number') given.name = String(given.name)
   if (Array.isArray(given.sentinels)) given.sentinels = usableSeeds(given.sentinels, problems)
-  for (const name of UNSET_IF_FALSY) if (!given[name]) delete given[name]
+  for (const name of UNSET_IF_FALSY) if (!given[name] && !(name === 'db' && given.db === 0)) delete given[name]
   return given
 }
 
 /** The options of a group apply one by one. */
-const overlay = (below: unknown, above: unknown): unknown => {
-  if (above === undefined || (above === true && isValues(below))) return below
+const overlay = (name: string, below: unknown, above: unknown): unknown => {
+  // `true` turns these on with any settings, and `false` leaves the other groups unset.
+  const saysNothing = ['durable', 'cache'].includes(name) ? above === true : above === false
+  if (above === undefined || (isValues(below) && (above === null || saysNothing))) return below
   return isValues(below) && isValues(above) ? { ...below, ...above } : above
 }
 
@@ -105,12 +107,12 @@ export const adapt = (args: readonly unknown[], context: Context): Adapted | str
   )
   const { pool: _, ...rest } = context.defaults
   // ioredis waits for its sentinels for as long as it takes.
-  const defaults: Members = { ...rest, timing: overlay({ discoveryTimeoutMs: false }, rest.timing) }
+  const defaults: Members = { ...rest, timing: overlay('timing', { discoveryTimeoutMs: false }, rest.timing) }
   // A URL comes first, so that it wins over the defaults.
   const argsWith = (options: Members): unknown[] => [...urls, withResend(options, ofUrl)]
   const problemWith = (options: Members) => problemOf(() => resolve(argsWith(options), {}, readTextFile))
   const wanted = { ...defaults, ...given }
-  for (const name of OWN_NAMES) if (name in wanted) wanted[name] = overlay(defaults[name], given[name])
+  for (const name of OWN_NAMES) if (name in wanted) wanted[name] = overlay(name, defaults[name], given[name])
   // ioredis 5 speaks RESP2 whatever its options say, and its reply transformers expect that.
   if (context.major === 5) wanted.protocol = 2
   if (problemWith(wanted) === undefined) return { args: argsWith(wanted), problems, foreign: {} }

@@ -1,4 +1,5 @@
 import { EventEmitter } from 'node:events'
+import { BASE_METHODS } from '../base/own-connector.js'
 import type { Copy, Members } from './copy.js'
 
 type Method = (this: unknown, ...args: unknown[]) => unknown
@@ -6,12 +7,25 @@ type Method = (this: unknown, ...args: unknown[]) => unknown
 /** A replaced client has this member: the prototype that has its methods without the application's overrides. */
 const IMPLEMENTATION = Symbol('implementation')
 
-/** An override calls the method that it has replaced, and the code of another ioredis cannot run on our client. */
-const dispatching = (name: string, method: Method): Method =>
+/** An override calls the method that it has replaced. For a replaced client that has to be ours, unless we inherit it. */
+const dispatching = (prototype: Members, name: string, method: Method): Method =>
   function (...args) {
-    const ours = (this as { [IMPLEMENTATION]?: Record<string, Method> } | undefined)?.[IMPLEMENTATION]
-    return (ours?.[name] ?? method).apply(this, args)
+    const ours = (this as { [IMPLEMENTATION]?: Record<string, Method> } | undefined)?.[IMPLEMENTATION]?.[name]
+    return (ours === undefined || ours === prototype[name] ? method : ours).apply(this, args)
   }
+
+const enumerableIn = (object: object): string[] => {
+  const names: string[] = []
+  for (const name in object) names.push(name)
+  return names
+}
+
+/** The descriptor of an own or inherited member. A proxy may report it only as configurable. */
+const descriptorIn = (object: object | null, name: PropertyKey): PropertyDescriptor | undefined => {
+  if (object === null) return undefined
+  const descriptor = Object.getOwnPropertyDescriptor(object, name)
+  return descriptor ? { ...descriptor, configurable: true } : descriptorIn(Object.getPrototypeOf(object), name)
+}
 
 const membersOf = (prototype: object): Map<string, unknown> =>
   new Map(Object.entries(Object.getOwnPropertyDescriptors(prototype)).map(([name, { value }]) => [name, value]))
@@ -38,6 +52,8 @@ export class Overrides {
   readonly #copy: Copy
   /** The members that the class had before the application could change it, apart from accessors. */
   readonly #original = new Map<PropertyKey, unknown>()
+  /** The methods that have been made to dispatch, as they were before. */
+  readonly #dispatched: Members = {}
   readonly #accessors = new Set<PropertyKey>()
   /** For each override that has been used, whether our ioredis has the same patch. */
   readonly #twins = new WeakMap<object, boolean>()
@@ -48,7 +64,9 @@ export class Overrides {
     for (const [name, value] of membersOf(prototype)) {
       const isOwnMethod =
         typeof value === 'function' && name !== 'constructor' && !Object.hasOwn(EventEmitter.prototype, name)
-      if (isOwnMethod && this.#isBypassed(name)) prototype[name] = dispatching(name, value as Method)
+      if (!isOwnMethod || this.#isBeneath(name)) continue
+      this.#dispatched[name] = value
+      prototype[name] = dispatching(prototype, name, value as Method)
     }
     for (let link = prototype; link !== null; link = Object.getPrototypeOf(link)) {
       for (const name of Reflect.ownKeys(link)) {
@@ -71,20 +89,32 @@ export class Overrides {
         }
         return Reflect.get(ours, name, client)
       },
-      set: (_, name, value, client) => Reflect.set(isAdded(name) ? theirs : ours, name, value, client),
+      set: (_, name, value, client) => {
+        const own = { value, configurable: true, enumerable: true, writable: true }
+        // An application may keep something of its own under a name that is read-only in our client.
+        return (
+          Reflect.set(isAdded(name) ? theirs : ours, name, value, client) ||
+          (!(name in theirs) && Reflect.defineProperty(client, name, own))
+        )
+      },
       has: (_, name) => name in ours || name in theirs,
+      // `for...in` does not look beyond a proxy.
+      ownKeys: () => [...new Set([...enumerableIn(ours), ...enumerableIn(theirs)])],
+      getOwnPropertyDescriptor: (_, name): PropertyDescriptor | undefined =>
+        descriptorIn(theirs, name) ?? descriptorIn(ours, name),
     })
-    return Object.create(lookUp, { [IMPLEMENTATION]: { value: ours } })
+    const base = this.#copy.isForeign ? undefined : this.#dispatched
+    return Object.create(lookUp, { [IMPLEMENTATION]: { value: ours }, [BASE_METHODS]: { value: base } })
   }
 
-  /** Whether our client does without this method of the copy. On its own ioredis it calls them all, except for one. */
-  #isBypassed(name: PropertyKey): boolean {
-    return this.#copy.isForeign || name === 'duplicate'
+  /** On its own ioredis, our client calls `sendCommand` at the end of a command's path, which is where tracers belong. */
+  #isBeneath(name: PropertyKey): boolean {
+    return !this.#copy.isForeign && name === 'sendCommand'
   }
 
   #applies(name: PropertyKey, value: unknown): boolean {
     if (!this.#original.has(name)) return true
-    return value !== this.#original.get(name) && this.#isBypassed(name) && !this.#hasTwin(name, value)
+    return value !== this.#original.get(name) && !this.#isBeneath(name) && !this.#hasTwin(name, value)
   }
 
   /** A tracer patches every copy of ioredis that is loaded, including ours, and would see each command twice. */

@@ -101,13 +101,13 @@ export const invocationOf = (
     isAccepted || !provenance.some(({ setting, value }) => setting === name && value === MASK) ? secrets[name] : 'USER'
   const username = userOf(
     'sentinelUsername',
-    observation.sentinels.some(({ seen }) => seen.type === 'answered'),
+    password !== undefined && observation.sentinels.some(({ seen }) => seen.type === 'answered'),
   )
   const onNodes = answering(observation).some(({ word }) => word.examined?.forbidden.switchover.length)
   const onSentinels = observation.sentinels.some(({ seen }) => seen.type === 'answered' && seen.refused.length > 0)
   return {
     node: loginOf(
-      { ...secrets, username: userOf('username', answering(observation).length > 0) },
+      { ...secrets, username: userOf('username', secrets.password !== undefined && answering(observation).length > 0) },
       VARIABLES.password,
       onNodes,
       sources,

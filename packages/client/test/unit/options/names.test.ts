@@ -33,7 +33,8 @@ describe('an option in the wrong place', () => {
     ['readfrom', "'readFrom'"],
     ['comandTimeout', "'commandTimeout'"],
     ['isolaton', '{ failover: { isolation: ... } }'],
-    ['failover.nonsense', '{ failover: { nonsense: ... } }'],
+    ['failover.nonsense', 'is ignored'],
+    ['durableReplicas', '{ durable: { replicas: ... } }'],
   ])('%s gets a warning, because a release has accepted it', (name, meant) => {
     expect(warningsFor({ [name]: true })).toEqual([expect.stringContaining(meant)])
   })
@@ -59,7 +60,7 @@ it('false turns off every option that can be off', () => {
       timing: { discoveryTimeoutMs: Number.POSITIVE_INFINITY },
     },
   )
-  expect(sentinelIn({}, { sentinels, timing: false, reads: false }).timing.askBudgetMs).toBe(400)
+  expect(sentinelIn({}, { sentinels, timing: false, reads: false, failover: false }).timing.askBudgetMs).toBe(400)
 })
 
 it.each(NESTED.filter((path) => !path.startsWith('pool.')))('an error about %s names it and a valid value', (path) => {
@@ -100,4 +101,12 @@ it.each(['redis+sentinel://hunter2@s1/main', 'redis://hunter2@h'])('the user nam
     expect(JSON.stringify([resolved.provenance, resolved.warnings])).not.toContain('hunter2')
   expect(resolveIn({}, url).warnings).toEqual([expect.stringContaining(':password@host')])
   expect(shownFor(resolveIn({}, url.replace('@', ':secret@')), 'username')).toBe('hunter2')
+})
+
+it.each([
+  'redis+sentinel://app:hunter2/main',
+  'redis+sentinel://s1:1:hunter2/main',
+  'redis+sentinel://s1/main?hunter2',
+])('the error about %s shows no password', (url) => {
+  expect(() => resolveIn({}, url)).toThrow(expect.objectContaining({ message: expect.not.stringContaining('hunter2') }))
 })

@@ -108,9 +108,16 @@ it.each([
   expect(adapted(args, defaults)).toMatchObject({ resend })
 })
 
-it('waits for the first master without a limit, unless one is set', () => {
-  expect(adapted([{ sentinels }])).toMatchObject({ timing: { discoveryTimeoutMs: Number.POSITIVE_INFINITY } })
-  expect(adapted([{ sentinels }], { timing: { discoveryTimeoutMs: 5 } })).toMatchObject({
-    timing: { discoveryTimeoutMs: 5 },
-  })
+it("keeps the application's database 0 beside a variable", () => {
+  expect(adapted([{ sentinels, db: 0 }], { db: 3 }).ioredis.db).toBe(0)
 })
+
+it.each([undefined, null, false, true])(
+  'waits for the first master without a limit, unless one is set: timing %s',
+  (timing) => {
+    expect(adapted([{ sentinels, timing }])).toMatchObject({ timing: { discoveryTimeoutMs: Number.POSITIVE_INFINITY } })
+    expect(adapted([{ sentinels }], { timing: { discoveryTimeoutMs: 5 } })).toMatchObject({
+      timing: { discoveryTimeoutMs: 5 },
+    })
+  },
+)

@@ -1,7 +1,8 @@
+import { setTimeout as elapse } from 'node:timers/promises'
 import { logTo, Redis } from '@switchmaster/client'
 import { expect, it, onTestFinished } from 'vitest'
 import { startLocal } from '../../../src/index.js'
-import { errorsOf, optionsFor } from './support.js'
+import { errorsOf, next, optionsFor } from './support.js'
 
 it.each(['kill', 'pause'] as const)('the log states the outage that the application saw: %s', async (fault) => {
   await using cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 1000 })
@@ -15,6 +16,11 @@ it.each(['kill', 'pause'] as const)('the log states the outage that the applicat
   const after = performance.now()
   await redis.set('key', 2)
   const now = performance.now()
+  // The time after `disconnect()` is no outage.
+  redis.disconnect()
+  await next(redis, 'end')
+  await elapse(600)
+  await redis.connect()
   const logged = lines.flatMap((line) => /writes resumed after (\d+) ms/.exec(line)?.[1] ?? []).map(Number)
   expect(logged).toHaveLength(1)
   expect(logged[0]).toBeGreaterThan((now - after) / 2)

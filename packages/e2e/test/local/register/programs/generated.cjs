@@ -96,6 +96,8 @@ const run = async (seed) => {
   // With another role than 'master', ioredis becomes ready only without its ready check.
   const options = { sentinels: random.pick(SEEDS), name: masterName, enableReadyCheck: false }
   for (const [option, values] of Object.entries(VALUES)) if (random.chance(0.2)) options[option] = random.pick(values)
+  // ioredis looks at this only with auto-pipelining.
+  if (!options.enableAutoPipelining) options.autoPipeliningIgnoredCommands = random.pick([null, false, ['get']])
   const redis = new Redis(...random.pick(ARGUMENTS)(options))
   redis.on('error', () => {})
   const seen = [READ_BACK.map((option) => option in options && redis.options[option])]

@@ -141,6 +141,18 @@ const overrides = async (redis) => {
     calls.push(client.stats(), client.label, 'label' in client, (await client.keys('*')).flat(), await twin.echo('a'))
     calls.push(await client.pipeline().echo('b').exec(), await client.multi().echo('c').exec())
   }
+  const { scanStream, connect } = prototype
+  prototype.scanStream = async function* (given) {
+    yield* scanStream.call(this, given)
+  }
+  prototype.connect = (tag) => tag
+  for await (const keys of redis.scanStream({ match: 'none' })) calls.push(...keys)
+  calls.push(redis.connect('tag'))
+  Object.assign(prototype, { scanStream, connect })
+  const enumerated = []
+  for (const member in redis) if (['get', 'on', 'twice'].includes(member)) enumerated.push(member)
+  late.topology = 'mine'
+  calls.push(enumerated.sort(), late.topology)
   delete prototype.stats
   prototype.keys = undefined
   seen.overrides = [...calls, typeof redis.keys]
