@@ -207,6 +207,7 @@ export class Channel {
   sendEarly(): void {
     if (this.#isClosed || !reading.isRecent || !this.#mayUseSocket) return
     this.#dispatch()
+    if (this.#isFree) this.#rounds.sendEarly()
     this.wire.flush()
   }
 
@@ -215,6 +216,7 @@ export class Channel {
     if (this.#isClosed || !this.#mayUseSocket) return
     this.#isFinishing = true
     this.#window = MOST_BATCHES
+    this.#rounds.finish()
     this.#dispatch()
     this.#deleteMarker()
     this.wire.flush()

@@ -6,6 +6,9 @@ import type { Wire } from './wire.js'
 /** WAIT blocks the connection, so one call lasts no longer than this. */
 const WAIT_SLICE_MS = 100
 
+/** A burst gets its first round after this many batches. */
+const EARLY_BATCHES = 2
+
 /** What the option `durable` requires of a connection. */
 export interface Durability {
   round(timeoutMs: number, offset: number | undefined): Round
@@ -31,6 +34,8 @@ export class Rounds {
   readonly #onMoved: (error: Error) => void
   /** No write is sent before this ticket is confirmed. Writes that stay in the client can be rejected as not executed. */
   #barrier = 0
+  /** Whether the outstanding round was sent in the middle of a burst. */
+  #isEarly = false
   /** The replication offset that covers a ticket, so that a further round does not wait for other clients' writes. */
   #covering: { readonly ticket: number; readonly offset: number | undefined } | undefined
   /** A WAIT that has failed at once is not repeated at once. */
@@ -66,6 +71,21 @@ export class Rounds {
     return isWriteWaiting || this.issued > this.#barrier
   }
 
+  /**
+   * Sends a round in the middle of a burst. The burst then goes on as two groups, and the application handles the replies of
+   * one while the servers work on the other.
+   */
+  sendEarly(): void {
+    if (!this.isDue(false) || this.issued - this.#barrier < EARLY_BATCHES || !this.allowsWrites) return
+    this.send()
+    this.#isEarly = this.owed > 0
+  }
+
+  /** The connection is about to end, so the rest of a burst does not wait for its first round. */
+  finish(): void {
+    if (this.#isEarly) this.#barrier = this.confirmed
+  }
+
   /** Sends a WAIT for everything that was sent so far, and holds further writes until the replicas have that. */
   send(): void {
     const durability = this.#durability
@@ -79,6 +99,7 @@ export class Rounds {
     this.#wire.request(commands.map((words) => encode(...words)).join(''), commands.length, (replies) => {
       const reply = read(replies)
       this.owed = 0
+      this.#isEarly = false
       if (isError(reply) && obstacleOf(reply) === 'moved') return this.#onMoved(reply)
       if (isError(reply)) this.#notBefore = since + WAIT_SLICE_MS
       else this.#covering = { ticket, offset: reply.offset }

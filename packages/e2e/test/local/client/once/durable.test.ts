@@ -39,6 +39,19 @@ it('counts replicas, and tells an executed write from one that it has kept back'
   expect(await all.incr('n')).toBe(4)
 })
 
+it('confirms a burst in two groups, and sends both at disconnect()', async () => {
+  const redis = await stage.client({ durable: true })
+  const burst = () => Array.from({ length: 600 }, () => redis.incr('n'))
+  await redis.incr('n')
+  const before = await stage.calls('wait')
+  expect(await Promise.all(burst())).toEqual(Array.from({ length: 600 }, (_, index) => index + 2))
+  expect(await stage.calls('wait')).toBeGreaterThanOrEqual(before + 2)
+  const unawaited = results(burst())
+  redis.disconnect()
+  await executed('n', '1201')
+  await unawaited
+})
+
 it('delivers the real reply of a write that the next master has inherited', async () => {
   const { cluster } = stage
   const redis = await stage.client({ durable: { replicas: 2 } })
