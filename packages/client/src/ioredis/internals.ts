@@ -128,21 +128,12 @@ const usesProperty = (source: string, name: string): boolean => {
   return false
 }
 
-/** `register` puts a Proxy in the place of a class. A Proxy has no source, but its methods have. */
-const sourceOf = (owner: { readonly prototype: object }): string => {
-  const source = String(owner)
-  if (source.includes('.')) return source
-  return Object.values(Object.getOwnPropertyDescriptors(owner.prototype))
-    .map(({ value }) => value)
-    .join('\n')
-}
-
 /** Most fields exist only on a connected client, so they are looked for in the source of their owner. */
 const missingMembers = (): string[] =>
   Object.entries(owners()).flatMap(([name, owner]) => {
     if (typeof owner !== 'function') return name
     const { methods, fields } = MEMBERS[name] ?? {}
-    const source = sourceOf(owner)
+    const source = String(owner)
     // A program that is compiled to bytecode has no source to look at.
     const hasSource = source.includes('.')
     const missing = [

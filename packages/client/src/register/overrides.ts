@@ -4,13 +4,10 @@ import type { Copy, Members } from './copy.js'
 
 type Method = (this: unknown, ...args: unknown[]) => unknown
 
-/** A replaced client has this member: the prototype that has its methods without the application's overrides. */
-const IMPLEMENTATION = Symbol('implementation')
-
 /** An override calls the method that it has replaced. For a replaced client that has to be ours, unless we inherit it. */
-const dispatching = (prototype: Members, name: string, method: Method): Method =>
+const dispatching = (key: symbol, prototype: Members, name: string, method: Method): Method =>
   function (...args) {
-    const ours = (this as { [IMPLEMENTATION]?: Record<string, Method> } | undefined)?.[IMPLEMENTATION]?.[name]
+    const ours = (this as Record<symbol, Record<string, Method> | undefined> | undefined)?.[key]?.[name]
     return (ours === undefined || ours === prototype[name] ? method : ours).apply(this, args)
   }
 
@@ -50,6 +47,8 @@ export const watchUnusedPatches = ({ isForeign, load }: Copy): (() => string[]) 
  */
 export class Overrides {
   readonly #copy: Copy
+  /** This copy's replaced clients have this member: the prototype that has their methods without the overrides. */
+  readonly #implementation = Symbol('implementation')
   /** The members that the class had before the application could change it, apart from accessors. */
   readonly #original = new Map<PropertyKey, unknown>()
   /** The methods that have been made to dispatch, as they were before. */
@@ -66,7 +65,7 @@ export class Overrides {
         typeof value === 'function' && name !== 'constructor' && !Object.hasOwn(EventEmitter.prototype, name)
       if (!isOwnMethod || this.#isBeneath(name)) continue
       this.#dispatched[name] = value
-      prototype[name] = dispatching(prototype, name, value as Method)
+      prototype[name] = dispatching(this.#implementation, prototype, name, value as Method)
     }
     for (let link = prototype; link !== null; link = Object.getPrototypeOf(link)) {
       for (const name of Reflect.ownKeys(link)) {
@@ -104,7 +103,7 @@ export class Overrides {
         descriptorIn(theirs, name) ?? descriptorIn(ours, name),
     })
     const base = this.#copy.isForeign ? undefined : this.#dispatched
-    return Object.create(lookUp, { [IMPLEMENTATION]: { value: ours }, [BASE_METHODS]: { value: base } })
+    return Object.create(lookUp, { [this.#implementation]: { value: ours }, [BASE_METHODS]: { value: base } })
   }
 
   /** On its own ioredis, our client calls `sendCommand` at the end of a command's path, which is where tracers belong. */

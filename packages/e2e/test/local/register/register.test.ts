@@ -80,6 +80,16 @@ it("keeps its background work out of the first request's async context", async (
   expect(resultOf(await registered(code))).toEqual({ context: null })
 })
 
+it("works if the application has wrapped every method of the client's own ioredis first", async () => {
+  const code = `
+    const Redis = require('ioredis')
+    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(Redis.prototype)))
+      if (typeof value === 'function') Redis.prototype[name] = function (...args) { return value.apply(this, args) }
+    const redis = new Redis(options)
+    redis.multi().echo('a').exec().then((replies) => redis.quit().then(() => console.log(JSON.stringify({ replies }))))`
+  expect(resultOf(await registered(code))).toEqual({ replies: [[null, 'a']] })
+})
+
 it('new Redis() and Cluster stay as they are, even where the environment names sentinels', async () => {
   const code = `
     const Redis = require('ioredis')
