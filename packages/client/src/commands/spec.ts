@@ -114,7 +114,15 @@ export type CacheRole =
   | 'ends-tracking'
 
 /** When a successful reply shows that data has changed: for a count other than 0, for a value, or by a special rule. */
-export type ChangeRule = 'never' | 'maybe' | 'always' | 'if-counted' | 'if-returned' | 'set' | 'zadd'
+export type ChangeRule =
+  | 'never'
+  | 'maybe'
+  | 'always'
+  | 'if-counted'
+  | 'if-returned'
+  | 'maybe-if-returned'
+  | 'set'
+  | 'zadd'
 
 /** A column of the specification: for each value, the names that have it. */
 type Column<Value extends string> = Readonly<Partial<Record<Value, string>>>
@@ -155,6 +163,7 @@ const CHANGE: Column<ChangeRule> = {
     zrem zremrangebyscore zremrangebyrank xdel xack`,
   'if-returned': `getdel lpop rpop lmpop lmove rpoplpush blpop brpop blmpop blmove brpoplpush spop zpopmin zpopmax zmpop
     bzpopmin bzpopmax bzmpop xadd`,
+  'maybe-if-returned': 'xreadgroup',
   set: 'set',
   zadd: 'zadd',
 }

@@ -23,6 +23,8 @@ export const changeOf = (command: Call, reply: unknown, facts: { readonly comman
       return Number(reply) === 0 ? 'none' : 'certain'
     case 'if-returned':
       return ifReturned(reply)
+    case 'maybe-if-returned':
+      return reply === null ? 'none' : 'possible'
     case 'set':
       return args.length > 2 && args.some(hidesChange) ? 'possible' : ifReturned(reply)
     // ZADD does not count the scores that it updates.

@@ -248,8 +248,9 @@ export class LossReporter implements Stage, Orphan {
       if (next !== this.#active || sample.role !== 'master') return
       const { status, queues } = this.#parts.redis
       if (status === 'end' && this.#hasExpired(next)) this.stop()
-      else if (sample.history !== master.replication.history) this.#moveTo({ ...master, replication: sample }, false)
-      else floor.raise(sample.offset, sample.readAt, queues.inFlight.length)
+      else if (sample.history === master.replication.history)
+        floor.raise(sample.offset, sample.readAt, queues.inFlight.length)
+      else this.#historyChanged(next, { ...master, replication: sample })
     }
     this.#record = next
     this.#active = next
@@ -274,6 +275,16 @@ export class LossReporter implements Stage, Orphan {
     if (watch.isMasterSuspected && this.#unsettled.some((old) => sameAddress(old.address, master.address)))
       this.#awaitOutcome()
     this.#settleIfFinal()
+  }
+
+  /** A restarted master changes its ID when its first replica connects. Moving on would end the wait for its marker. */
+  #historyChanged(record: WriteRecord, master: Sighting): void {
+    const { marker, redis } = this.#parts
+    const move = (): void => {
+      if (record === this.#active) this.#moveTo(master, false)
+    }
+    if (marker && this.#onProgress && redis.status === 'ready') void marker.progress.then(() => nextTick(move))
+    else move()
   }
 
   /** Delays the reports until `done` is called. `start` returns the function that ends the wait. */

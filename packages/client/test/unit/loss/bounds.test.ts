@@ -151,6 +151,8 @@ it('a large merged span drops its positions, and only widens the bounds', () => 
 
 it.each([
   ['SET', ['k', 'v'], 'OK', 'certain'],
+  ['xreadgroup', ['GROUP', 'g', 'c', 'BLOCK', 5, 'STREAMS', 's', '>'], null, 'none'],
+  ['xreadgroup', ['GROUP', 'g', 'c', 'STREAMS', 's', '0'], [['s', []]], 'possible'],
   ['set', ['k', 'v', 'NX'], null, 'none'],
   ['set', ['k', 'v', 'get'], null, 'possible'],
   ['del', ['k'], '0', 'none'],
