@@ -4,6 +4,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { root } from '../setup/paths.mjs'
 import { namesTests } from '../vitest/arguments.mjs'
 import { durations } from '../vitest/durations.mjs'
+import { register } from '../vitest/files.mjs'
 
 const find = (patterns) => globSync(patterns, { cwd: root })
 
@@ -17,7 +18,8 @@ afterEach(() => vi.unstubAllEnvs())
 
 it('every test file belongs to exactly one project', async () => {
   const inProjects = (await allProjects())
-    .filter(({ name }) => name !== 'published')
+    // Its other files run a second time there.
+    .map((project) => (project.name === 'published' ? { ...project, include: register } : project))
     .flatMap(({ include, exclude = [] }) => {
       const leftOut = new Set(find(exclude))
       return find(include).filter((file) => !leftOut.has(file))

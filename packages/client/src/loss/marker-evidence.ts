@@ -10,6 +10,14 @@ export interface MarkerProgress {
   readonly done: number
   /** Every write after this position has used this marker. Unless `done` has reached it, the marker proves no loss. */
   readonly exactFrom: number
+  /** Whether the client has created the marker again at `done`, because it was missing. */
+  readonly wasMissing?: boolean
+}
+
+/** Reads the score of the marker's member `done`. */
+export const progressOf = (score: unknown, exactFrom: number): MarkerProgress | undefined => {
+  const done = score === null ? Number.NaN : Number(String(score))
+  return Number.isNaN(done) ? undefined : { done: Math.abs(done), exactFrom, wasMissing: done < 0 }
 }
 
 /** Where a write stands in relation to the marker. */
@@ -23,7 +31,7 @@ export interface Placement {
 /** The evidence that a client with `resend: 'once'` has about its writes. */
 export interface MarkerEvidence {
   placementOf(command: Sendable): Placement
-  /** It always resolves, with `undefined` if the current connection has found no marker. */
+  /** It resolves with `undefined` if the current connection has found no marker, and never if that is lost before it has looked. */
   readonly progress: Promise<MarkerProgress | undefined>
   /** Where the marker can be read after the client has ended; `undefined` if it has used several databases. */
   readonly location: MarkerLocation | undefined
@@ -46,7 +54,6 @@ export const readMarker = (
   return SideConnection.open(nodeEndpoint(master, settings), limit, async (connection, limited) => {
     const { replies } = await connection.send(commands, limited)
     connection.socket.destroy()
-    const score = replies.at(-1)
-    return typeof score === 'string' ? { done: Math.abs(Number(score)), exactFrom } : undefined
+    return progressOf(replies.at(-1), exactFrom)
   }).catch(() => undefined)
 }

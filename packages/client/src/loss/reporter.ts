@@ -86,6 +86,8 @@ export class LossReporter implements Stage, Orphan {
   #progress: MarkerProgress | undefined
   /** Defined from the start of a connection until its marker has been read, if there are writes to settle. */
   #onProgress: ((progress: MarkerProgress | undefined) => void) | undefined
+  /** Whether a connection was lost before it had read the marker. It may have created a missing one, but has sent no batch. */
+  #hasMissedMarker = false
   /** Each function stops the wait for one piece of evidence. */
   readonly #waits = new Set<() => void>()
   /** Defined while a report waits for the sentinels to confirm the current master. */
@@ -341,15 +343,18 @@ export class LossReporter implements Stage, Orphan {
       const stopped = new AbortController()
       const onProgress = (progress: MarkerProgress | undefined): void => {
         if (this.#onProgress !== onProgress) return
-        this.#progress = progress
+        this.#progress = this.#hasMissedMarker && progress?.wasMissing ? undefined : progress
+        this.#hasMissedMarker = false
+        this.#onProgress = undefined
+        this.#divideAt(this.#progress)
         done()
       }
       this.#onProgress = onProgress
       if (location) void readMarker(location, address, settings, stopped.signal).then(onProgress)
       return () => {
         stopped.abort()
+        this.#hasMissedMarker ||= this.#onProgress === onProgress
         this.#onProgress = undefined
-        this.#divideAt(this.#progress)
       }
     })
   }

@@ -15,7 +15,7 @@ import { refusalOf } from '../delivery/retry/refusal.js'
 import { notAcknowledging, notReached } from '../durable/errors.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { type Item, type Sendable, stopBlockingTimeout, transformed } from '../ioredis/command.js'
-import type { MarkerProgress } from '../loss/marker-evidence.js'
+import { type MarkerProgress, progressOf } from '../loss/marker-evidence.js'
 import { serverOf } from '../server/description.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import type { Session } from '../session/session.js'
@@ -224,7 +224,6 @@ export class Channel {
 
   close(): void {
     this.#isClosed = true
-    this.#found.resolve(undefined)
     this.#stopPolling?.()
     this.#stopIdling?.()
     this.#stopRefreshing()
@@ -1027,10 +1026,9 @@ export class Channel {
     const { marker } = this.#parts
     const { exactFrom } = marker
     this.#hasLooked = true
-    this.wire.request(encode('zscore', marker.key, 'done'), 1, ([score]) => {
-      const isFound = score !== null && !isError(score)
-      this.#found.resolve(isFound ? { done: Math.abs(Number(String(score))), exactFrom } : undefined)
-    })
+    this.wire.request(encode('zscore', marker.key, 'done'), 1, ([score]) =>
+      this.#found.resolve(progressOf(score, exactFrom)),
+    )
   }
 
   #resetMarker(): void {

@@ -30,13 +30,12 @@ describe('the options', () => {
   })
 
   it.each([
-    [{ durable: 1 }, 'Expected durable to be true, false or an object, got 1'],
+    [{ durable: 1 }, 'Expected durable to be true, false or an object, such as { replicas: 1 }, got 1'],
     [{ durable: '' }, 'Expected durable to be true, false or an object'],
-    [{ durable: { replicas: 0 } }, "'majority' or 'all', got 0"],
-    [{ durable: { replicas: '1' } }, "'majority' or 'all', got '1'"],
+    [{ durable: { replicas: 0 } }, "'majority' or 'all', such as 1, got 0"],
+    [{ durable: { replicas: '1' } }, "'majority' or 'all', such as 1, got '1'"],
     [{ durable: { replicas: 1, timeoutMs: 0.5 } }, 'durable.timeoutMs'],
     [{ durable: { replica: 1 } }, "did you mean 'durable.replicas'"],
-    [{ durabel: { replicas: 1 } }, "did you mean 'durable'"],
     [{ resend: 'once', marker: { prefix: '' } }, 'marker.prefix'],
     [{ resend: 'once', marker: { ttlMs: 1 } }, 'marker.ttlMs'],
     [{ marker: { ttlMs: 1000 } }, 'no effect'],

@@ -27,6 +27,7 @@ describe('an option in the wrong place', () => {
 
   it.each([
     ['durability', "'durable'"],
+    ['durabel', "'durable'"],
     ['cached', "'cache'"],
     ['market', "'marker'"],
     ['clientSideCache', "'cache'"],

@@ -59,6 +59,14 @@ test('a client with a marker reports nothing after a restart right behind its wr
   expect([await restart(cluster, redis), redis.reports]).toEqual([5000, []])
 })
 
+test('neither does one that loses a connection before it has read its marker', LONG, async () => {
+  await using cluster = await startLocal(WITH_AOF)
+  await using redis = open(cluster, { durable: { replicas: 'all' } })
+  await increment(redis, 100)
+  redis.once('ready', () => redis.stream.destroy())
+  expect([await restart(cluster, redis), redis.reports]).toEqual([100, []])
+})
+
 test('neither does a pool that has closed the connection during the outage', LONG, async () => {
   await using cluster = await startLocal(WITH_AOF)
   await using pool = createPool(optionsFor(cluster, { durable: true }))
