@@ -1,6 +1,6 @@
+import { readFileSync } from 'node:fs'
 import { setTimeout as delay } from 'node:timers/promises'
 import { isMainThread } from 'node:worker_threads'
-import { registration } from '../base/registration.js'
 import { warnOnce } from '../base/warn.js'
 import type { Logger } from '../log-to.js'
 import { isForPool, type Variable, type Variables } from '../options/variables.js'
@@ -14,10 +14,21 @@ const NOT_REPLACED = 'SWITCHMASTER_NOT_REPLACED'
 
 const notReplaced = (message: string): void => warnOnce(NOT_REPLACED, message, message)
 
+/** ioredis has this text in its code for sentinels, and a minifier keeps it. */
+const TEXT_OF_IOREDIS = 'All sentinels are unreachable'
+
+const bundlesIoredis = (program: string | undefined): boolean => {
+  try {
+    return program !== undefined && readFileSync(require.resolve(program)).includes(TEXT_OF_IOREDIS)
+  } catch {
+    return false
+  }
+}
+
 const print = (message: string): void => void process.stderr.write(`switchmaster: ${message}\n`)
 const discard = (): void => {}
 
-/** Tells the operator, once each, what was replaced and what could not be. It is silent until ioredis is loaded. */
+/** Tells the operator, once each, what was replaced and what could not be. It is silent in a process without ioredis. */
 export class Notices {
   readonly #variables: Variables
   readonly #logger: Logger
@@ -29,11 +40,11 @@ export class Notices {
     const { log } = variables
     this.#variables = variables
     this.#logger = { info: log === 'info' ? print : discard, warn: log === 'off' ? discard : print }
+    // Most worker threads, such as those of loggers and loaders, have no use for Redis.
+    if (isMainThread && log !== 'off') this.#expectClient()
   }
 
   loaded({ title }: Copy): void {
-    // Most worker threads, such as those of loggers and loaders, have no use for Redis.
-    if (this.#loaded.size === 0 && isMainThread) this.#expectClient()
     this.#loaded.add(title)
     emitWarnings(this.#variables.warnings)
   }
@@ -89,10 +100,13 @@ export class Notices {
   #expectClient(): void {
     const check = (): void => {
       process.off('exit', check)
-      if (this.#replaced.size > 0 || registration()?.isSilent) return
-      const message =
-        `no Redis client has been replaced so far in the main thread of ${process.argv[1] ?? 'this process'}: it has ` +
-        `loaded ${[...this.#loaded].join(' and ')}, but has made no client that uses the sentinels option.`
+      const [, program] = process.argv
+      if (this.#replaced.size > 0 || (this.#loaded.size === 0 && !bundlesIoredis(program))) return
+      const reason =
+        this.#loaded.size === 0
+          ? 'its ioredis is inside a bundle, where it cannot be replaced. Mark ioredis as external.'
+          : `it has loaded ${[...this.#loaded].join(' and ')}, but has made no client that uses the sentinels option.`
+      const message = `no Redis client has been replaced so far in the main thread of ${program ?? 'this process'}: ${reason}`
       // `process.emitWarning()` waits for the next tick, which an exiting process does not have.
       process.emit('warning', Object.assign(new Error(message), { name: 'SwitchmasterWarning', code: NOT_REPLACED }))
     }

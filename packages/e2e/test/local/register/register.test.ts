@@ -197,6 +197,16 @@ describe('what it says', () => {
     expect(await registered('', { SWITCHMASTER_COMMAND_TIMEOUT: '30.000' })).toMatchObject({ status: 0, stderr: '' })
   })
 
+  it('warns of a main file into which ioredis is bundled', async () => {
+    const source = await readFile(
+      join(project.folder, 'node_modules/ioredis-5/built/connectors/SentinelConnector/index.js'),
+      'utf8',
+    )
+    await writeFile(join(project.folder, 'bundle.cjs'), `const unused = () => {\n${source}\n}`)
+    const { stderr } = await project.run(['bundle.cjs'], { NODE_OPTIONS: REQUIRE })
+    expect(stderr).toMatch(/NOT_REPLACED.*inside a bundle/)
+  })
+
   it('names a variable that a client does not apply, also if the client is imported', async () => {
     const env = { SWITCHMASTER_LOG: 'warn', SWITCHMASTER_COMMAND_TIMEOUT: '500', SWITCHMASTER_CACHE_TTL_MS: '9' }
     const made = async (client: string, more: string) =>
