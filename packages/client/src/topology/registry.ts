@@ -2,6 +2,7 @@ import type { RedisOptions } from 'ioredis'
 import { systemClock } from '../base/clock.js'
 import { reading } from '../base/reading.js'
 import { Shared } from '../base/shared.js'
+import { TIMING } from '../options/defaults.js'
 import type { ResolvedSentinel } from '../options/resolved.js'
 import { identify } from '../options/show.js'
 import { createSentinelClient } from '../sentinels/client.js'
@@ -43,8 +44,9 @@ export const watcherOf = (resolved: ResolvedSentinel, options: RedisOptions): Wa
   watchForStrangers(seeds)
   const addresses = seeds.map((seed) => identify(seed)).sort()
   const { family, natMap, learn, connectTimeoutMs } = settings
-  // How long a client waits is its own affair.
-  const shared = { ...timing, discoveryTimeoutMs: undefined }
+  // A client of `register` waits without a limit, and still shares the watcher of one that has the default.
+  const { discoveryTimeoutMs } = Number.isFinite(timing.discoveryTimeoutMs) ? timing : TIMING.resolve(undefined)
+  const shared = { ...timing, discoveryTimeoutMs }
   const key = identify([addresses, shared, secretsKey, family, natMap, learn, connectTimeoutMs])
   return watchers.get(key, () => new Watcher(settings, world))
 }
