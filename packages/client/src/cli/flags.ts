@@ -53,7 +53,7 @@ const parseTimeout = (command: CommandName, text: string | undefined): number =>
 /** A small number is likely to be meant as seconds, which it is for `switchmaster-manifests`. */
 const unitWarning = (typed = ''): { readonly warning?: string } => {
   const text = unquote(typed)
-  return /^\d{1,3}$/.test(text)
+  return /^\d{1,2}$/.test(text)
     ? { warning: `--timeout ${text} means ${text} milliseconds. Write ${text}s for seconds.` }
     : {}
 }
