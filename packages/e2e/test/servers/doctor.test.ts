@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { Redis } from '@switchmaster/client'
 import { describe, expect, it } from 'vitest'
 import { isPromotion, type LocalCluster, type LocalNode, startLocal } from '../../src/index.js'
 import { switchmaster } from '../local/cli/switchmaster.js'
@@ -162,7 +163,11 @@ describe.concurrent('doctor', () => {
         await expect
           .poll(() => redis.command(replica, 'INFO', 'persistence'), { timeout: 10_000 })
           .not.toMatch(/(bgsave_in_progress|rewrite_in_progress|rewrite_scheduled):1/)
+      // This connection is older than the password, so it can remove that for the commands that follow.
+      const admin = code === 'protected-mode' ? new Redis({ host, port }) : undefined
+      await admin?.ping()
       await paste(line, {})
+      await admin?.config('SET', 'requirepass', '').finally(() => admin.disconnect())
     }
   })
 })

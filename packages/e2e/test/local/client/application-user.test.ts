@@ -24,8 +24,8 @@ const optionsWith = (more: Options = {}): Options =>
 const refusals = async (): Promise<string[]> => {
   const logs = await Promise.all(cluster.nodes.map((node) => cluster.command(node, 'ACL', 'LOG')))
   const objects = (logs as string[][][]).flat().map((entry) => entry[entry.indexOf('object') + 1] as string)
-  // Redis 6.2 counts ioredis' CLIENT SETINFO, which it does not know, as refused.
-  return objects.filter((object) => !(isRedis6 && object === 'client'))
+  // Redis 6.2 counts ioredis' CLIENT SETINFO as refused. There, `durable` also asks ACL GETUSER whether the user is unrestricted.
+  return objects.filter((object) => !(isRedis6 && ['client', 'acl'].includes(object)))
 }
 
 it('the documented application user can use every feature, also through a failover', async () => {
