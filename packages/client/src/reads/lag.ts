@@ -15,6 +15,10 @@ const SPACING_MS = 5
 /** Replicas that are further behind are not told apart. */
 const KEPT_MS = 60_000
 
+/** Whether a node has less data than another. A promoted node counts on where it was, but its former history may go further. */
+export const isBehind = (node: MasterPoint, other: MasterPoint): boolean =>
+  other.formerHistory === node.history || (node.formerHistory !== other.history && node.offset < other.offset)
+
 /**
  * What the master has had, and when. A replica that is cut off knows nothing of its lag, and no two clocks agree: so the
  * master's offset is noted with the moment at which it was asked, and a replica that reaches it is as new as that.

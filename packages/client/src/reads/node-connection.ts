@@ -22,7 +22,7 @@ import { bySha, bySource, isScriptRead, needsMaster } from './scripts.js'
 export interface NodeEvents {
   /** The node was asked at `askedAt`, and says this of itself. */
   measured(connection: NodeConnection, info: ReplicationInfo, askedAt: number): void
-  /** The node cannot answer reads now: it is loading, or has lost its master. */
+  /** The node cannot answer reads now: it is loading or busy, or has lost its master. */
   refused(connection: NodeConnection, read: Read): void
   /** The node cannot run a script that the master may be able to run. */
   unable(connection: NodeConnection, read: Read, error: Error): void
@@ -47,7 +47,11 @@ const CONNECT_TIMEOUT_MS = 2000
 /** A way can become longer: so much of the shortest round trip is forgotten with each question that waits behind no read. */
 const FORGETTING = 1.1
 
-const MAX_SCRIPT_REFUSALS = 10
+/** A script can return any error itself, and the master can be the busy node, so these move a read only so often. */
+const MAX_REFUSALS = 10
+
+/** A server replies this to every command while a script or a module keeps it busy beyond its threshold. */
+const isBusy = ({ message }: Error): boolean => message.startsWith('BUSY ')
 
 /** One connection to one node, for reads and for the questions how far it is: opened once and never revived. */
 export class NodeConnection {
@@ -169,8 +173,16 @@ export class NodeConnection {
   }
 
   #failed(read: Read, error: Error): void {
-    if (isScriptRead(read)) this.#scriptFailed(read, error)
+    if (isBusy(error)) this.#refusedOften(read, error)
+    else if (isScriptRead(read)) this.#scriptFailed(read, error)
     else if (refusalOf(error)) this.#parts.events.refused(this, read)
+    else read.reject(error)
+  }
+
+  /** A read that has moved on already gets its reply from the other node. */
+  #refusedOften(read: Read, error: Error): void {
+    const { route } = read
+    if (route.owner !== this || ++route.refusals <= MAX_REFUSALS) this.#parts.events.refused(this, read)
     else read.reject(error)
   }
 
@@ -184,7 +196,7 @@ export class NodeConnection {
       route.loadedOn = this
       this.send(read, bySource(read, source))
     } else if (needsMaster(error)) events.unable(this, read, error)
-    else if (refusalOf(error) && ++route.refusals <= MAX_SCRIPT_REFUSALS) events.refused(this, read)
+    else if (refusalOf(error)) this.#refusedOften(read, error)
     else read.reject(error)
   }
 

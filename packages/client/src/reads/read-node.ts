@@ -17,6 +17,8 @@ export class ReadNode implements ReplicaNode {
   isSilent = false
   /** Whether it has said that it is a replica with data. */
   isMeasured = false
+  /** What it said then. */
+  info: ReplicationInfo | undefined
   isLinked = false
   answersAlone = true
   freshAt: number = Number.NEGATIVE_INFINITY
@@ -65,7 +67,7 @@ export class ReadNode implements ReplicaNode {
     this.freshAt = Number.NEGATIVE_INFINITY
   }
 
-  /** It loads its data, or has no master and `replica-serve-stale-data no`. */
+  /** It is loading its data, is busy, or has no master and `replica-serve-stale-data no`. */
   refused(): void {
     this.isLinked = false
     this.answersAlone = false
@@ -77,6 +79,7 @@ export class ReadNode implements ReplicaNode {
     // that was cut short, which may have left it empty.
     const mayBeEmpty = info.hasNeverSynced || (!info.linked && info.offset <= 1 && marks.latest === undefined)
     this.isMeasured = info.role === 'slave' && !mayBeEmpty
+    this.info = info
     this.isLinked = info.linked
     this.answersAlone ||= info.linked
     this.freshAt = Math.max(this.freshAt, marks.reachedBy(info))

@@ -5,7 +5,7 @@ import type { Access } from '../connection/access.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { mayBeUp } from '../sentinels/replica-health.js'
 import type { ReplicationInfo } from '../server/replication.js'
-import { MasterMarks } from './lag.js'
+import { isBehind, MasterMarks } from './lag.js'
 import { NodeConnection, type NodeEvents } from './node-connection.js'
 import type { Read } from './read.js'
 import { ReadNode } from './read-node.js'
@@ -37,6 +37,9 @@ const WITHIN_MS = 1000
 /** The usual interval of the probes returns this long after the last read with a tighter limit. */
 const TIGHTENED_MS = 10_000
 
+/** Without a master, the first replica that answers waits this long for the others, which may have more data. */
+const COMPARISON_MS = 500
+
 /**
  * One connection to each node that the sentinels name, and each replica's lag, measured against the master's offset. The
  * connection to the master carries the probes, and the few reads that the main connection can no longer take.
@@ -50,6 +53,7 @@ export class ReadNodes {
   readonly #unfollow: () => void
   #intervalMs: number
   #tightenedAt = 0
+  #firstMeasuredAt: number | undefined
   #cancelProbe: () => void = () => {}
   #isClosed = false
   /** Why a connection was lost last. */
@@ -70,11 +74,20 @@ export class ReadNodes {
     this.#probe(true)
   }
 
-  /** The replicas that answer; none before it is known whether the master does. */
+  /**
+   * The replicas that answer; none before it is known whether the master does. If it never has, their lag is unknown, so only
+   * those with the most data count.
+   */
   get replicas(): readonly ReadNode[] {
     const master = this.#master
-    if (master && !master.isSilent && this.heardAt === undefined) return []
-    return [...this.#nodes.values()].filter((node) => node !== master && node.isMeasured)
+    const all = [...this.#nodes.values()].filter((node) => node !== master)
+    const measured = all.filter(({ isMeasured }) => isMeasured)
+    if (this.heardAt !== undefined) return measured
+    const isComparing = this.#parts.clock.now() - (this.#firstMeasuredAt ?? 0) < COMPARISON_MS
+    const isAwaited = ({ info, isSilent }: ReadNode): boolean => isComparing && !info && !isSilent
+    if (master?.isSilent === false || all.some(isAwaited)) return []
+    const rivals = measured.flatMap(({ isLinked, answersAlone, info }) => ((isLinked || answersAlone) && info) || [])
+    return measured.filter(({ info }) => info && !rivals.some((rival) => isBehind(info, rival)))
   }
 
   /** The master, where its connection here can take a read. */
@@ -215,6 +228,7 @@ export class ReadNodes {
     if (!node) return
     node.isSilent = false
     node.authFailures = 0
+    this.#firstMeasuredAt ??= askedAt
     if (node !== this.#master) node.measured(info, this.#marks)
     else if (info.role === 'master') {
       this.#marks.add(info, askedAt)

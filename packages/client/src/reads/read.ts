@@ -17,8 +17,9 @@ export interface Route {
   owner: object | undefined
   sentAt: number
   losses: number
-  /** For a script: how often a node has refused it, and the connection that was last given its source. */
+  /** How often a node was busy, or has refused it as a script. */
   refusals: number
+  /** The connection that was last given the source of its script. */
   loadedOn: object | undefined
 }
 

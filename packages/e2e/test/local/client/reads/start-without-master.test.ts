@@ -1,6 +1,7 @@
 import { type Options, Redis } from '@switchmaster/client'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../src/index.js'
+import { until } from '../../../../src/until.js'
 import { replicated } from '../delivery/staged.js'
 import { codeOf, errorsOf, optionsFor, rejection, within } from '../support.js'
 
@@ -70,4 +71,18 @@ it('no read is answered by replicas that have not synchronized', async () => {
   await Promise.all(cluster.replicas.map(restartEmpty))
   const redis = connect({ readFrom: 'replicaPreferred', timing: { discoveryTimeoutMs: 1500 } })
   expect(codeOf(await rejection(redis.get('key')))).toBe('MASTER_UNREACHABLE')
+})
+
+it.each([0, 1])('reads go to the replica with the most data, and not to replica %i', async (index) => {
+  const [outdated, current] = [cluster.replicas[index], cluster.replicas[1 - index]] as [LocalNode, LocalNode]
+  await cluster.command(outdated, 'CONFIG', 'SET', 'masterauth', 'wrong')
+  await cluster.command(outdated, 'CONFIG', 'SET', 'masteruser', 'nobody')
+  await cluster.command(outdated, 'CLIENT', 'KILL', 'TYPE', 'master')
+  await cluster.command(cluster.master, 'SET', 'key', 'new')
+  const hasWrite = async () => (await cluster.command(current, 'GET', 'key')) === 'new' || undefined
+  await until(hasWrite, { timeoutMs: 5000, what: 'the write to be replicated' })
+  await cluster.kill(cluster.master)
+  const redis = connect({ readFrom: 'replicaPreferred' })
+  for (const _ of ['the first reads', 'later reads'])
+    expect(await Promise.all(Array.from({ length: 20 }, () => redis.get('key')))).toEqual(Array(20).fill('new'))
 })
