@@ -107,7 +107,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     Object.defineProperty(this, INSIDES, { value: () => insides, configurable: true })
     const { cache, reads } = insides
     // With `readFrom`, the cache may answer only the reads that go to the master.
-    if (cache && !reads) shortcutGet(this, USUAL_METHODS, (key) => cache.get(key))
+    if (cache && !reads) shortcutGet(this, USUAL_METHODS, (key) => cache.reader.get(key))
   }
 
   static {

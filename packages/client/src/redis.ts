@@ -107,7 +107,6 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
       parent: insides,
       duplicate: (override) => insidesOf(duplicate(this, override, Redis)),
       onWritesLost: (event) => insides.loss?.forward(event),
-      onDiverted: () => insides.cache?.connection.interrupt(),
     })
     return durableCommands(insides.durable, options)
   }

@@ -2,7 +2,8 @@ import type { Origin } from './arguments.js'
 import { systemClock as clock } from './base/clock.js'
 import { reading } from './base/reading.js'
 import type { ClientCache } from './cache/client-cache.js'
-import { UNKNOWN_TABLE } from './commands/command-table.js'
+import { type ProcessWrites, processWrites } from './cache/process-writes.js'
+import { type CommandTable, UNKNOWN_TABLE } from './commands/command-table.js'
 import { AutoPipelineCounter } from './connection/auto-pipelining.js'
 import type { TopologyConnector } from './connection/connector.js'
 import { SilenceGuard } from './connection/silence-guard.js'
@@ -24,6 +25,7 @@ export interface Stages {
   readonly session: Session
   readonly loss?: LossReporter | undefined
   readonly cache?: ClientCache | undefined
+  readonly processWrites?: ProcessWrites
   readonly silence?: SilenceGuard
   readonly authentication: Authentication
   readonly delivery?: Delivery
@@ -43,6 +45,8 @@ const ORDER: ReadonlyArray<keyof Stages> = [
   'loss',
   // cache/client-cache.ts, with `cache`. send, input, reply, push, status: answers hits, fills and invalidates.
   'cache',
+  // cache/process-writes.ts. reply: tells the caches of the other clients in this process.
+  'processWrites',
   // connection/silence-guard.ts. status: replaces a connection that owes replies and stays silent.
   'silence',
   // credentials/authentication.ts. status: keeps the connection's credentials current.
@@ -74,7 +78,8 @@ export const installStages = (setting: Setting): Stages => {
   const { resolved, secrets } = origin
   const facts = connector?.watch.facts
   const restored = facts && { scripts: facts.scripts, secrets }
-  const session = new Session({ redis, clock, commands: () => facts?.commands ?? UNKNOWN_TABLE, restored })
+  const commands = (): CommandTable => facts?.commands ?? UNKNOWN_TABLE
+  const session = new Session({ redis, clock, commands, scans: facts?.scans, restored })
   const sentinel = resolved.kind === 'sentinel' ? resolved : undefined
   const base: Stages =
     connector && sentinel
@@ -83,6 +88,7 @@ export const installStages = (setting: Setting): Stages => {
   const gate = base.delivery?.gate
   const stages: Stages = {
     ...base,
+    processWrites: processWrites({ redis, facts }),
     reads: sentinel && sentinel.reads.from !== 'master' ? openReads(setting, base) : undefined,
     cache:
       resolved.cache &&
@@ -93,7 +99,7 @@ export const installStages = (setting: Setting): Stages => {
         clock,
         settings: resolved.cache,
         reads: sentinel?.reads,
-        isHolding: gate ? () => gate.isClosed : () => false,
+        gate,
         batchesReads: base.once !== undefined,
       }),
   }

@@ -1,104 +1,71 @@
 import type { Readable } from 'node:stream'
-import { setImmediate } from '../base/clock.js'
 import { blocks } from '../commands/blocking.js'
-import { namedKeys } from '../commands/keys.js'
 import { type CacheRole, specOf } from '../commands/spec.js'
 import type { CacheStats } from '../delivery/tally.js'
-import { encodingOf, type Item, Query, type Sendable } from '../ioredis/command.js'
+import { connectionClosed } from '../ioredis/adapter.js'
+import { type Item, Query } from '../ioredis/command.js'
 import type { Deliver, Input, Send, Stage, Status } from '../ioredis/stage.js'
 import type { ResolvedCache } from '../options/cache.js'
+import { serverOf } from '../server/description.js'
+import { transactionOf } from '../session/transactions.js'
 import { CacheConnection, type ConnectionParts } from './connection.js'
 import { Counters } from './counters.js'
-import { Fill, type FillParts, type Read } from './fill.js'
-import { type Entry, Store } from './store.js'
-import { copyReply, nameOf, signatureOf } from './values.js'
+import type { Fill } from './fill.js'
+import { Pacer } from './pacer.js'
+import type { ReplyListener } from './process-writes.js'
+import { type Read, Reader } from './reader.js'
+import { changedKeysOf, roleOf } from './role.js'
+import { Store } from './store.js'
+import { Toucher } from './toucher.js'
+import { nameOf } from './values.js'
 
 export interface CacheParts
-  extends Pick<ConnectionParts, 'redis' | 'session' | 'connector' | 'clock' | 'isHolding' | 'batchesReads'> {
+  extends Pick<ConnectionParts, 'redis' | 'session' | 'connector' | 'clock' | 'gate' | 'batchesReads'> {
   readonly settings: ResolvedCache
   /** The demand of the reads that follow `readFrom`. */
   readonly reads: object | undefined
 }
 
-const TRACKING_SUBCOMMANDS = /^(?:tracking|caching|reply)$/i
-
-/** An unknown command is a barrier, so a module or a later server cannot hide a write. */
-const roleOf = (command: Sendable): CacheRole => {
-  const { cache, name, isModule } = specOf(command)
-  if (cache !== undefined) return cache
-  if (name === 'client') return TRACKING_SUBCOMMANDS.test(String(command.args[0])) ? 'ends-tracking' : 'none'
-  if (name === 'hello') return String(command.args[0]) === '2' ? 'ends-tracking' : 'flush'
-  return isModule || blocks(command) || namedKeys(command).length === 0 ? 'barrier' : 'writes-keys'
-}
-
-/** How long hits may keep the event loop from reading its sockets. */
-const SLICE_MS = 1
-
-/**
- * Paces cache hits. A loop that awaits only hits would never return to the event loop, and so never read an invalidation.
- * Once hits have used up their slice of a turn, the rest wait for the end of that turn.
- */
-class Pacer {
-  #sliceEnd: number | undefined
-  #waiting: Array<() => void> = []
-
-  /** Whether a hit may be delivered at once. Otherwise it goes to {@link defer}. */
-  allows(now: number): boolean {
-    if (this.#sliceEnd === undefined) {
-      this.#sliceEnd = now + SLICE_MS
-      setImmediate(this.#endTurn)
-    }
-    return now < this.#sliceEnd
-  }
-
-  defer(deliver: () => void): void {
-    this.#waiting.push(deliver)
-  }
-
-  readonly #endTurn = (): void => {
-    this.#sliceEnd = undefined
-    for (const deliver of this.#waiting.splice(0)) deliver()
-  }
-}
-
-/** One client's cache. It sees every command in the order of issue, answers some reads, and has others fill it. */
+/** One client's cache. It sees every command in the order of issue, passes reads to its reader, and follows the writes. */
 export class ClientCache implements Stage {
-  readonly connection: CacheConnection
+  readonly reader: Reader
   readonly #parts: CacheParts
-  readonly #store: Store
+  readonly #connection: CacheConnection
+  readonly #store: Store<Fill>
   readonly #counters: Counters
-  readonly #fillParts: FillParts
   readonly #pacer = new Pacer()
-  /** The database of the client's options. */
-  readonly #database: number
-  #lastFillAt = 0
+  #next: Send = () => {}
+  /** Whether the open transaction has a barrier, which takes effect at EXEC. */
+  #hasQueuedBarrier = false
 
   constructor(parts: CacheParts) {
-    const { session, connector, settings, clock, isHolding } = parts
-    const store = new Store(settings)
+    const { connector, settings, clock } = parts
+    const store = new Store<Fill>(settings, () => counters.publishLater())
+    const counters: Counters = new Counters(connector?.watch.name ?? '', store)
     const connection = new CacheConnection({
       ...parts,
       leaseMs: settings.leaseMs,
-      interrupted: () => store.clear(),
+      onProcessReply: this.#processReply,
       hasEntries: () => {
-        if (clock.now() > this.#lastFillAt + settings.ttlMs) store.clear()
+        store.sweep(clock.now())
         return store.size > 0
       },
+      interrupted: () => {
+        store.clear()
+        toucher.clear()
+        this.reader.watches.record('invalidatedAt', null)
+        this.reader.sendWaiting()
+      },
+      passed: () => this.reader.release(),
+      unproven: () => this.reader.sendWaiting(),
     })
-    this.connection = connection
+    const toucher: Toucher = new Toucher(connection, clock)
+    const next: Send = (command) => this.#next(command, undefined)
+    this.reader = new Reader({ ...parts, store, connection, counters, toucher, pacer: this.#pacer, next })
     this.#parts = parts
+    this.#connection = connection
     this.#store = store
-    this.#counters = new Counters(connector?.watch.name ?? '')
-    this.#database = session.database.index ?? 0
-    this.#fillParts = {
-      store,
-      ttlMs: settings.ttlMs,
-      ask: connection.ask,
-      isHolding,
-      mayAsk: (database) =>
-        connection.isSteady && !session.transactions.isUnderWay && session.database.index === database,
-      refused: (error) => connection.refused('PTTL or HPTTL', error),
-    }
+    this.#counters = counters
   }
 
   get stats(): CacheStats {
@@ -106,108 +73,110 @@ export class ClientCache implements Stage {
   }
 
   send(command: Read, stream: unknown, next: Send): unknown {
-    const role = command instanceof Query ? 'none' : roleOf(command)
-    if (role !== 'reads-key' && role !== 'reads-keys') this.#observe(command, role, stream)
-    else if (stream !== undefined) command.fill = null
-    else if (command.fill === undefined && this.#read(command, role === 'reads-keys')) return command.promise
-    // A read that was issued without a connection begins when ioredis sends its offline queue.
-    if (command.fill?.isWaiting && this.#parts.redis.status === 'ready') this.#begin(command, command.fill)
+    this.#next = next
+    if (command instanceof Query) return next(command, stream)
+    const role = roleOf(command, this.#parts.connector?.watch.facts)
+    if (role === 'reads-key' || role === 'reads-keys') {
+      const isNew = command.fill === undefined
+      command.fill ??= null
+      if (stream === undefined && !isNew) return this.reader.resend(command)
+      if (stream === undefined && this.#mayAnswer(command)) return this.reader.read(command, role === 'reads-keys')
+    }
+    this.reader.sendWaiting()
+    this.#observe(command, role, stream)
     return next(command, stream)
   }
 
   input(_socket: Readable, next: Input): Input {
-    return this.connection.input(next)
+    return this.#connection.input(next)
   }
 
   reply(item: Item, reply: unknown, next: Deliver): void {
     const command: Read = item.command
+    const { stamp } = command
     const isError = reply instanceof Error
-    next(item, command.fill && !isError ? command.fill.complete(command, reply, this.#fillParts) : reply)
+    this.#pacer.flush()
+    const result = command.fill || command.assembly ? this.reader.complete(command, reply) : reply
+    if (result !== undefined) next(item, result)
     // A refused write is retried behind reads that were issued after it.
-    if (isError && !command.isSettled && this.#parts.isHolding()) this.connection.interrupt()
+    if (isError && !command.isSettled && this.#connection.isHolding) this.#connection.interrupt()
+    if (stamp) this.#connection.answered(stamp, !isError)
   }
 
   push([type, keys]: readonly unknown[]): boolean {
-    if (!this.connection.isTracking || String(type) !== 'invalidate') return false
-    this.#invalidate(Array.isArray(keys) ? keys : null)
+    if (!this.#connection.isTracking || String(type) !== 'invalidate') return false
+    this.#invalidate(Array.isArray(keys) ? keys : null, 'invalidatedAt')
     return true
   }
 
   status(status: Status): void {
-    if (status === 'closing' || status === 'end') this.connection.interrupt()
+    if (status === 'closing' && !this.#parts.connector) this.#dropQueries()
+    if (status === 'closing' || status === 'end') this.#connection.interrupt()
   }
 
-  /** Answers a GET for which no command has been made yet. Returns nothing if it has to be sent. */
-  get(key: string): Promise<unknown> | undefined {
-    const { session, clock } = this.#parts
-    // After WATCH, a cached reply could be older than the watch.
-    if (session.database.index !== this.#database || session.transactions.isUnderWay) return undefined
-    const now = clock.now()
-    const entry = this.#hit(nameOf(key), 'get', now)
-    if (entry === undefined) return undefined
-    if (this.#pacer.allows(now)) return Promise.resolve(entry.value)
-    return new Promise((resolve) => this.#pacer.defer(() => resolve(entry.value)))
-  }
-
-  #hit(key: string, signature: string, now: number): Entry | undefined {
-    const entry = this.#store.get(key, signature, now)
-    if (entry === undefined || !this.connection.mayServe(now)) return undefined
-    this.#counters.hit()
-    return entry
-  }
-
-  #read(command: Read, hasManyKeys: boolean): boolean {
-    const { redis, session, settings, clock, reads } = this.#parts
-    const { args, route } = command
-    const encoding = encodingOf(command)
-    const database = session.database.index
-    const asText = encoding === 'utf8'
-    // The reads of from() and durable() ask for a particular node.
-    const isDirected = command.isRouted && (!route || route.demand !== reads)
-    command.fill = null
-    if (isDirected || session.transactions.isUnderWay || args.length === 0 || (encoding && !asText)) return false
-    const key = nameOf(args[0])
-    const signature = signatureOf(command, asText, database ?? -1, this.#database)
-    const others = hasManyKeys && args.length > 1 ? args.slice(1).map(nameOf) : undefined
-    const now = clock.now()
-    const entry = this.#hit(key, signature, now)
-    if (entry) {
-      if (others) for (const other of others) this.#store.touch(other)
-      const reply = asText ? entry.value : copyReply(entry.value, false)
-      if (this.#pacer.allows(now)) redis.answer(command, reply)
-      else this.#pacer.defer(() => redis.answer(command, reply))
-      return true
-    }
-    this.#counters.miss()
-    if (database === undefined || this.connection.isOff || (others?.length ?? 0) >= settings.maxEntries) return false
-    const slots = others?.map((other) => this.#store.reserve(other))
-    command.fill = new Fill(signature, database, this.#store.reserve(key), slots)
-    return false
-  }
-
-  #begin(command: Read, fill: Fill): void {
-    const tracking = this.connection.track()
-    this.#lastFillAt = this.#parts.clock.now()
-    if (tracking) fill.begin(command, tracking, this.#lastFillAt, this.#fillParts)
-    else command.fill = null
+  /** The reads of from() and durable() ask for a particular node. After WATCH, a cached reply could be older than the watch. */
+  #mayAnswer({ isRouted, route }: Read): boolean {
+    const { session, reads } = this.#parts
+    return (!isRouted || (route !== undefined && route.demand === reads)) && !session.transactions.isUnderWay
   }
 
   /** The client's own writes take effect here when they are issued: the server's invalidation comes after their reply. */
-  #observe(command: Sendable, role: CacheRole, stream: unknown): void {
-    const { connection } = this
-    if (role === 'none') return
-    if (role === 'writes-keys') this.#invalidate(namedKeys(command))
-    else if (role === 'barrier') connection.barrier(command)
-    else if (role === 'ends-tracking') connection.endsTracking(command)
-    else if (!this.#parts.redis.isHandshake(command, stream)) this.#invalidate(null)
-    else if (command.name === 'hello') connection.greeting(command)
+  #observe(command: Read, role: CacheRole, stream: unknown): void {
+    const connection = this.#connection
+    const { control, mayBlock, waitsForReplicas, name } = specOf(command)
+    if (role === 'writes-keys' || role === 'writes-arguments')
+      this.#invalidate(changedKeysOf(command, role), 'writtenAt')
+    else if (role === 'barrier' || (control === 'end' && this.#hasQueuedBarrier)) {
+      this.#hasQueuedBarrier = control !== 'end' && transactionOf(command) !== undefined
+      connection.barrier(command)
+    } else if (role === 'ends-tracking') connection.endsTracking(command)
+    else if (role === 'flush' && !this.#parts.redis.isHandshake(command, stream)) this.#invalidate(null, 'writtenAt')
+    else if (role === 'flush' && name === 'hello') connection.greeting(command)
+    // A later read sees what other clients write while this command waits. Its own reply follows their invalidations.
+    if ((mayBlock || waitsForReplicas) && blocks(command) && transactionOf(command) === undefined) {
+      connection.barriers.count++
+      command.stamp = connection.stamp(this.#parts.clock.now())
+    }
   }
 
-  #invalidate(keys: readonly unknown[] | null): void {
-    const { size } = this.#store
-    let dropped = keys === null ? size : 0
-    if (keys === null) this.#store.clear()
-    else if (size > 0) for (const key of keys) if (this.#store.delete(nameOf(key))) dropped++
+  /** Another client of this process is about to get a reply. Unless its server is known to be another, it may be this one. */
+  readonly #processReply: ReplyListener = (command, sender) => {
+    const { redis } = this.#parts
+    if (sender.redis === redis) return
+    const { cache, control, replacesDatabase } = specOf(command)
+    this.#pacer.flush()
+    if (cache === 'reads-key' || cache === 'reads-keys' || (cache === 'none' && control !== 'end')) return
+    const [ours, theirs] = [serverOf(redis.socket)?.runId, serverOf(sender.redis.socket)?.runId]
+    if (ours && theirs && ours !== theirs) return
+    const role = roleOf(command, sender.facts)
+    if (replacesDatabase) this.#invalidate(null)
+    else if (role === 'writes-keys' || role === 'writes-arguments') this.#invalidate(changedKeysOf(command, role))
+    else if (role === 'barrier') this.#connection.barriers.count++
+    else if (control === 'end')
+      for (const member of transactionOf(command)?.commands ?? [])
+        if (member !== command) this.#processReply(member, sender)
+  }
+
+  #invalidate(keys: readonly unknown[] | null, event?: 'invalidatedAt' | 'writtenAt'): void {
+    const store = this.#store
+    const { watches } = this.reader
+    if (store.size === 0 && watches.isEmpty) return
+    let dropped = keys === null ? store.size : 0
+    if (keys === null) store.clear()
+    for (const key of keys?.map(nameOf) ?? [null]) {
+      if (key !== null && store.delete(key)) dropped++
+      if (event && !watches.isEmpty) watches.record(event, key)
+    }
     if (dropped > 0) this.#counters.invalidated(dropped)
+  }
+
+  /** Without sentinels, ioredis would resend the cache's own commands through the application's `sendCommand()`. */
+  #dropQueries(): void {
+    const { queues } = this.#parts.redis
+    const items = queues.take('in-flight')
+    const isQuery = ({ command }: Item): boolean => command instanceof Query
+    const staying = items.filter((item) => !isQuery(item))
+    queues.put('in-flight', staying)
+    for (const { command } of items.filter(isQuery)) command.reject(connectionClosed())
   }
 }

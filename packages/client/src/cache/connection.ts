@@ -3,13 +3,16 @@ import { configError, type SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
 import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
+import type { Gate } from '../delivery/gate.js'
 import { record } from '../delivery/history.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { isReplyError, onSettled, Query, type Sendable } from '../ioredis/command.js'
 import type { Input } from '../ioredis/stage.js'
 import { abilitiesOf, versionInHello } from '../server/description.js'
 import type { Session } from '../session/session.js'
+import { Barriers } from './barriers.js'
 import { PushHoister } from './nested-pushes.js'
+import { type ReplyListener, replyListeners } from './process-writes.js'
 
 export type Answered = (error: Error | undefined, reply?: unknown) => void
 
@@ -23,14 +26,20 @@ export interface ConnectionParts {
   readonly connector: TopologyConnector | undefined
   readonly clock: Clock
   readonly leaseMs: number
-  /** Whether a command that is issued now may be held, or sent out of order. */
-  readonly isHolding: () => boolean
-  /** Whether a read can share a transaction with the writes before it, whose invalidations follow all of its replies. */
+  /** `undefined` for a client without sentinels. */
+  readonly gate: Pick<Gate, 'isClosed' | 'isReplaying'> | undefined
+  /** Whether a read can overtake the writes before it, or share a transaction whose invalidations follow all of its replies. */
   readonly batchesReads: boolean
   /** Whether there is anything in the cache that a heartbeat would keep in use. */
   readonly hasEntries: () => boolean
   /** Invalidations may be missed from now on, so nothing that was read so far may be kept. */
   readonly interrupted: () => void
+  /** Barriers have passed. */
+  readonly passed: () => void
+  /** No command can be sent to prove that the barriers have passed. */
+  readonly unproven: () => void
+  /** Gets the commands of all clients in this process while the connection is tracked. */
+  readonly onProcessReply: ReplyListener
 }
 
 /** The lease survives one heartbeat that is late by a third of its length. */
@@ -43,60 +52,76 @@ const HEARTBEATS_PER_LEASE = 3
  * that every invalidation from before that time has been read, and the lease runs from that time.
  */
 export class Tracking {
-  /** Whether the server has confirmed it, and it has not been interrupted since. */
+  /** Whether it has not been interrupted. */
+  isCurrent = true
+  /** The same, once the server has confirmed it. */
   isOn = false
-  /** Counts the revocations. A reply proves nothing if there has been one since its command was issued. */
-  generation = 0
   leaseEnd: number = Number.NEGATIVE_INFINITY
   /** Cleared when the server turns out not to know HPTTL. */
   hasFieldExpiry: boolean
   readonly socket: object | undefined
-  readonly #leaseMs: number
 
-  constructor(socket: object | undefined, leaseMs: number, hasFieldExpiry: boolean) {
+  constructor(socket: object | undefined, hasFieldExpiry: boolean) {
     this.socket = socket
-    this.#leaseMs = leaseMs
     this.hasFieldExpiry = hasFieldExpiry
-  }
-
-  /** Takes the successful reply to a command that was issued at `issuedAt`, in this `generation`. */
-  renew(issuedAt: number, generation: number): void {
-    if (generation === this.generation) this.leaseEnd = Math.max(this.leaseEnd, issuedAt + this.#leaseMs)
-  }
-
-  /** Ends the lease until a command that is issued from now on has its reply. */
-  revoke(): void {
-    this.generation++
-    this.leaseEnd = Number.NEGATIVE_INFINITY
   }
 }
 
+/** When a command was sent, and how many barriers its reply will pass. */
+export interface Stamp {
+  readonly tracking: Tracking
+  readonly sequence: number
+  readonly at: number
+  readonly barriers: number
+}
+
+const CACHING_YES = ['caching', 'yes']
+
 /** The client's connection as the cache sees it: whether it is tracked, and whether commands pass it in order. */
 export class CacheConnection {
+  readonly barriers: Barriers = new Barriers()
   readonly #parts: ConnectionParts
   #abilities = abilitiesOf(undefined)
   #stopHoisting: () => void = () => {}
   #tracking: Tracking | undefined
   #unwatch: (() => void) | undefined
   #cancelHeartbeat: () => void = () => {}
-  /** The tracking whose heartbeat has no reply yet. */
+  /** The tracking whose PING has no reply yet. */
   #pinging: Tracking | undefined
   /** The socket that cannot be tracked, and the number of unanswered commands that will make one so. */
   #untrackable: unknown
   #endingTracking = 0
+  /** Whether the server tracks only the keys that it is told to. That takes a command right before a read, outside any batch. */
+  #isOptIn: boolean
+  #stamps = 0
+  #isProofDue = false
+  /** Whether the cache has been consulted since the last barrier, and so probably will be after the next one. */
+  #wasConsulted = false
 
   constructor(parts: ConnectionParts) {
     this.#parts = parts
+    this.#isOptIn = !parts.batchesReads
   }
 
   get isTracking(): boolean {
     return this.#tracking !== undefined
   }
 
+  /** Whether a command that is issued now may be held, or sent out of order. */
+  get isHolding(): boolean {
+    return this.#parts.gate?.isClosed === true
+  }
+
   /** Whether a command that is issued now is written at once, behind all earlier ones. */
   get isSteady(): boolean {
-    const { redis, session, isHolding } = this.#parts
-    return redis.isWritable && session.isOpen && !isHolding()
+    const { redis, session } = this.#parts
+    return redis.isWritable && session.isOpen && !this.isHolding
+  }
+
+  /** A command behind a blocking one would not be answered in time, and would hide that command from a failover. */
+  get isBlocked(): boolean {
+    const last = this.#parts.redis.queues.inFlight.peekBack()
+    return last !== undefined && blocks(last.command)
   }
 
   get isOff(): boolean {
@@ -104,11 +129,32 @@ export class CacheConnection {
     return this.#endingTracking > 0 || (status === 'ready' && socket === this.#untrackable)
   }
 
-  mayServe(now: number): boolean {
+  /** Whether a read that was issued at this time may get a cached reply. */
+  mayServe(issuedAt: number): boolean {
     const tracking = this.#tracking
     return (
-      tracking !== undefined && now < tracking.leaseEnd && tracking.socket === this.#parts.redis.socket && this.isSteady
+      tracking !== undefined &&
+      issuedAt < tracking.leaseEnd &&
+      tracking.socket === this.#parts.redis.socket &&
+      this.isSteady
     )
+  }
+
+  /** Whether it may get the reply to a command in flight. */
+  mayFollow(stamp: Stamp | undefined, issuedAt: number): boolean {
+    return stamp !== undefined && issuedAt < stamp.at + this.#parts.leaseMs && this.isSteady
+  }
+
+  /** Whether a command that is issued now would run at once, in this database. */
+  mayAsk(database: number | undefined): boolean {
+    const { session } = this.#parts
+    return this.isSteady && !session.transactions.isUnderWay && session.database.index === database
+  }
+
+  /** Whether the invalidations of so many barriers have been read. */
+  hasPassed(barriers: number): boolean {
+    this.#wasConsulted = true
+    return barriers <= this.barriers.passed
   }
 
   /**
@@ -137,21 +183,74 @@ export class CacheConnection {
     })
   }
 
-  /** Returns the tracking for a read that is about to be sent, or `undefined` if its reply cannot be cached. */
-  track(): Tracking | undefined {
+  /** Prepares for a read that is about to be sent. Returns whether its reply can be cached. */
+  track(): boolean {
     const { protocol, socket } = this.#parts.redis
-    if (!this.isSteady || this.isOff) return undefined
-    if (protocol !== 3) return void this.#turnOff(noResp3())
+    if (!this.isSteady || this.isOff) return false
+    if (protocol !== 3) this.#turnOff(noResp3())
     // A maintenance handoff of ioredis replaces the socket without a change of status.
     if (this.#tracking && this.#tracking.socket !== socket) this.interrupt()
-    if (this.#tracking === undefined) this.#startTracking()
-    return this.#tracking
+    if (this.#tracking === undefined && protocol === 3) this.#startTracking()
+    return protocol === 3
   }
 
-  /** Stops the hits until the invalidations that `command` causes, or waits for, have been read. */
+  /** Has the server track keys. For a single key, the next command has to read it. */
+  trackKeys(keys: readonly unknown[], failed: () => void): void {
+    if (!this.#isOptIn) return
+    const answered = (error: Error | undefined): void => {
+      if (!error) return
+      failed()
+      if (!isLasting(error) || !this.#isOptIn) return
+      // A user who may not send these commands gets the mode in which the server tracks every read.
+      this.#isOptIn = false
+      this.interrupt()
+    }
+    this.ask('client', CACHING_YES, answered)
+    if (keys.length > 1) this.ask('exists', keys, answered)
+  }
+
+  /** Describes a command that is about to be sent, for {@link answered}. */
+  stamp(at: number): Stamp | undefined {
+    const tracking = this.#tracking
+    if (tracking === undefined || !this.isSteady) return undefined
+    // The commands that the gate has held have been counted, but follow those that ioredis is sending from its queues.
+    const barriers = this.#parts.gate?.isReplaying ? 0 : this.barriers.cover()
+    return { tracking, sequence: ++this.#stamps, at, barriers }
+  }
+
+  /** A command has its reply. An error shows that the earlier commands have run, but not that the server serves reads. */
+  answered({ tracking, at, barriers }: Stamp, isSuccess: boolean): void {
+    if (!tracking.isCurrent) return
+    if (isSuccess) tracking.leaseEnd = Math.max(tracking.leaseEnd, at + this.#parts.leaseMs)
+    if (barriers <= this.barriers.passed) return
+    this.barriers.pass(barriers)
+    this.#parts.passed()
+  }
+
+  /** This client sends a command that may change any key. */
   barrier(command: Sendable): void {
-    this.#tracking?.revoke()
-    if (this.#parts.batchesReads) onSettled(command, () => this.#tracking?.revoke())
+    const isExpected = this.#wasConsulted
+    this.#wasConsulted = false
+    if (this.#parts.batchesReads && !command.isSettled) {
+      const ordered = this.barriers.addUnordered()
+      onSettled(command, () => {
+        ordered()
+        if (isExpected || this.#wasConsulted) this.proveSoon()
+      })
+    } else {
+      this.barriers.count++
+      if (isExpected) this.proveSoon()
+    }
+  }
+
+  /** Sends a PING at the end of this tick, unless another command in flight will pass the barriers. */
+  proveSoon(): void {
+    if (this.#isProofDue) return
+    this.#isProofDue = true
+    nextTick(() => {
+      this.#isProofDue = false
+      if (this.barriers.needProof && !this.#ping()) this.#parts.unproven()
+    })
   }
 
   /** The command may be held for a later connection, so only its reply shows which one it has changed. */
@@ -167,7 +266,9 @@ export class CacheConnection {
 
   /** Empties the cache, and discards the replies that are on their way. The next miss starts over. */
   interrupt(): void {
-    if (this.#tracking) this.#tracking.isOn = false
+    if (this.#tracking) this.#tracking.isOn = this.#tracking.isCurrent = false
+    replyListeners.delete(this.#parts.onProcessReply)
+    this.barriers.uncover()
     this.#cancelHeartbeat()
     this.#unwatch?.()
     this.#tracking = this.#unwatch = undefined
@@ -185,15 +286,18 @@ export class CacheConnection {
 
   /** Tracking starts with the first cacheable read, so a connection without one costs the server nothing. */
   #startTracking(): void {
-    const { redis, connector, leaseMs } = this.#parts
-    const tracking = new Tracking(redis.socket, leaseMs, this.#abilities.mayHaveFieldExpiry)
+    const { redis, connector, batchesReads, onProcessReply } = this.#parts
+    const tracking = new Tracking(redis.socket, this.#abilities.mayHaveFieldExpiry)
     this.#tracking = tracking
+    replyListeners.add(onProcessReply)
     // A failover can reorder reads and writes, and a rollback can keep the connection.
     this.#unwatch = connector?.watch.onChange(() => {
       if (connector.watch.isFenced || connector.leadsTo !== 'right') this.interrupt()
     })
     this.#scheduleHeartbeat(tracking)
-    this.ask('client', ['tracking', 'on'], (error) => {
+    // The server changes the mode only while tracking is off.
+    if (!this.#isOptIn && !batchesReads) this.ask('client', ['tracking', 'off'], () => {})
+    this.ask('client', ['tracking', 'on', ...(this.#isOptIn ? ['optin'] : [])], (error) => {
       if (tracking !== this.#tracking) return
       tracking.isOn = !error
       if (!error) return
@@ -205,22 +309,23 @@ export class CacheConnection {
   #scheduleHeartbeat(tracking: Tracking): void {
     this.#cancelHeartbeat = this.#parts.clock.after(this.#parts.leaseMs / HEARTBEATS_PER_LEASE, () => {
       this.#scheduleHeartbeat(tracking)
-      this.#heartbeat(tracking)
+      if (this.#parts.hasEntries() && this.#pinging !== tracking && !this.isBlocked) this.#ping()
     })
   }
 
-  #heartbeat(tracking: Tracking): void {
-    const { redis, session, clock, hasEntries } = this.#parts
-    const last = redis.queues.inFlight.peekBack()
-    // A PING behind a blocking command would prove nothing in time, and would hide that command from a failover.
-    if (this.#pinging === tracking || (last && blocks(last.command))) return
-    if (!hasEntries() || !this.isSteady || session.transactions.isUnderWay) return
-    const [issuedAt, generation] = [clock.now(), tracking.generation]
-    this.#pinging = tracking
+  /** Returns whether a PING could be sent. */
+  #ping(): boolean {
+    const { session, clock, unproven } = this.#parts
+    const stamp = session.transactions.isUnderWay ? undefined : this.stamp(clock.now())
+    if (stamp === undefined) return false
+    this.#pinging = stamp.tracking
     this.ask('ping', [], (error) => {
-      if (this.#pinging === tracking) this.#pinging = undefined
-      if (!error) tracking.renew(issuedAt, generation)
+      if (this.#pinging === stamp.tracking) this.#pinging = undefined
+      if (!error || isReplyError(error)) return this.answered(stamp, !error)
+      this.barriers.uncover()
+      unproven()
     })
+    return true
   }
 
   #turnOff(reason: Error): void {
@@ -247,4 +352,4 @@ const noResp3 = (): SwitchmasterError =>
   configError(`${OFF}, because the server does not support protocol 3. Set cache: false.`)
 
 /** Whether the server will give the same answer again, unlike BUSY, LOADING or a timeout. */
-const isLasting = (error: Error): boolean => isReplyError(error) && /^(?:NOPERM|ERR) /.test(error.message)
+export const isLasting = (error: Error): boolean => isReplyError(error) && /^(?:NOPERM|ERR) /.test(error.message)

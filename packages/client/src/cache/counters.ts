@@ -1,55 +1,68 @@
 import { channel } from 'node:diagnostics_channel'
 import { setImmediate } from '../base/clock.js'
 import type { CacheMessage, CacheStats } from '../delivery/tally.js'
+import type { Store } from './store.js'
 
 const activity = channel('switchmaster:cache')
 
+let lastId = 0
+
+type Sizes = Pick<Store, 'size' | 'bytes' | 'evictions'>
+
 /** Counts a cache's events. It publishes them once in a turn of the event loop, because a message costs more than a hit. */
-export class Counters implements CacheStats {
-  hits = 0
-  misses = 0
-  invalidations = 0
+export class Counters {
+  readonly #id = ++lastId
   readonly #masterName: string
+  readonly #store: Sizes
+  #hits = 0
+  #misses = 0
+  #invalidations = 0
   /** The counts before the first event that is not published yet. */
   #before: CacheStats | undefined
 
-  constructor(masterName: string) {
+  constructor(masterName: string, store: Sizes) {
     this.#masterName = masterName
+    this.#store = store
   }
 
   get stats(): CacheStats {
-    return { hits: this.hits, misses: this.misses, invalidations: this.invalidations }
+    const { size: entries, bytes, evictions } = this.#store
+    return { hits: this.#hits, misses: this.#misses, invalidations: this.#invalidations, evictions, entries, bytes }
   }
 
   hit(): void {
-    this.#publishLater()
-    this.hits++
+    this.publishLater()
+    this.#hits++
   }
 
   miss(): void {
-    this.#publishLater()
-    this.misses++
+    this.publishLater()
+    this.#misses++
   }
 
   invalidated(keys: number): void {
-    this.#publishLater()
-    this.invalidations += keys
+    this.publishLater()
+    this.#invalidations += keys
   }
 
-  #publishLater(): void {
+  /** Must precede every change. */
+  publishLater(): void {
     if (this.#before !== undefined || !activity.hasSubscribers) return
     this.#before = this.stats
     setImmediate(() => this.#publish())
   }
 
   #publish(): void {
-    const before = this.#before as CacheStats
+    const [before, now] = [this.#before as CacheStats, this.stats]
     this.#before = undefined
     const message: CacheMessage = {
+      ...now,
       masterName: this.#masterName,
-      hits: this.hits - before.hits,
-      misses: this.misses - before.misses,
-      invalidations: this.invalidations - before.invalidations,
+      cacheId: this.#id,
+      hits: now.hits - before.hits,
+      misses: now.misses - before.misses,
+      invalidations: now.invalidations - before.invalidations,
+      evictions: now.evictions - before.evictions,
     }
     activity.publish(message)
   }

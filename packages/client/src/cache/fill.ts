@@ -1,128 +1,186 @@
 import { specOf } from '../commands/spec.js'
-import { encodingOf, type Sendable } from '../ioredis/command.js'
-import type { Answered, Ask, Tracking } from './connection.js'
-import type { Entry, Slot, Store } from './store.js'
-import { copyReply, sizeOf } from './values.js'
+import { aroundResult, encodingOf, type Sendable } from '../ioredis/command.js'
+import type { Answered, CacheConnection, Stamp, Tracking } from './connection.js'
+import type { Entry, Store } from './store.js'
+import { pack, unpack } from './values.js'
 
-/** A command as the cache sees it. */
-export interface Read extends Sendable {
-  readonly route?: { readonly demand: object }
-  /** Set when the cache first sees the command, which passes again whenever ioredis sends a queue. */
-  fill?: Fill | null
+/** In place of a reply to GET: MGET has replied nil for a key that exists, for which GET replies with an error. */
+export const OTHER_TYPE: unique symbol = Symbol('other type')
+
+/** What PTTL replies for a key, and HPTTL for a field, that does not exist. */
+const MISSING = -2
+
+/** An entry that a reply will fill. For an MGET, `position` is that of its key among the arguments. */
+interface Target {
+  readonly entry: Entry<Fill>
+  readonly position: number
+  exists: boolean
 }
 
 /** What all fills of one client share. */
 export interface FillParts {
-  readonly store: Store
-  readonly ttlMs: number
-  readonly ask: Ask
-  /** Whether commands are being held or retried, so that a reply may be out of order. */
-  readonly isHolding: () => boolean
-  /** Whether a command that is issued now would run at once, in this database. */
-  readonly mayAsk: (database: number) => boolean
-  /** The server has answered a read, but refused to tell the expiry of its key. */
-  readonly refused: (error: Error) => void
+  readonly store: Store<Fill>
+  readonly connection: CacheConnection
 }
 
-/** A read that has missed, on its way to becoming a cache entry. */
-export class Fill implements Entry {
-  readonly signature: string
-  readonly others: readonly Slot[] | undefined
-  value: unknown
-  bytes = 0
-  expiresAt = 0
+/** A read that has missed, on its way to filling the cache. Later reads of its keys can follow it. */
+export class Fill {
+  readonly command: Sendable
+  /** The number of barriers before it. A read behind a further barrier cannot follow it. */
+  readonly barriers: number
+  readonly isByKey: boolean
+  /** Defined once it has been sent on a tracked connection. */
+  stamp: Stamp | undefined
+  /** The packed reply that its caller has got, or the error. It is kept only for followers. */
+  result: unknown
+  readonly #parts: FillParts
   readonly #database: number
-  readonly #slot: Slot
-  #sent: { readonly tracking: Tracking; readonly generation: number; readonly at: number } | undefined
+  readonly #targets: Target[] = []
+  #positions: Map<Entry<Fill>, number> | undefined
+  #followers: Array<() => void> | undefined
   #unanswered = 0
+  #isSpoilt = false
   #expiryError: Error | undefined
 
-  constructor(signature: string, database: number, slot: Slot, others: readonly Slot[] | undefined) {
-    this.signature = signature
+  constructor(command: Sendable, database: number, parts: FillParts) {
+    this.command = command
+    this.barriers = parts.connection.barriers.count
+    this.isByKey = specOf(command).name === 'mget'
     this.#database = database
-    this.#slot = slot
-    this.others = others
+    this.#parts = parts
   }
 
   /** Whether the read has not been sent yet, and its reply could still be stored. */
   get isWaiting(): boolean {
-    return this.#sent === undefined && this.#slot.isLive
+    return this.stamp === undefined && !this.command.isSettled && this.#targets.some(({ entry }) => entry.slot.isLive)
+  }
+
+  get isInFlight(): boolean {
+    return this.stamp?.tracking.isCurrent === true && !this.command.isSettled
+  }
+
+  add(entry: Entry<Fill>, position: number): void {
+    entry.request = this
+    this.#targets.push({ entry, position, exists: true })
+  }
+
+  /** The part of {@link result} that belongs to one of its entries. */
+  resultFor(entry: Entry<Fill>): unknown {
+    if (!this.isByKey || !Array.isArray(this.result)) return this.result
+    this.#positions ??= new Map(this.#targets.map((target) => [target.entry, target.position]))
+    return this.result[this.#positions.get(entry) as number]
+  }
+
+  /** Calls `follower` right after the read's own caller has been given {@link result}. */
+  follow(follower: () => void): void {
+    if (this.#followers?.push(follower)) return
+    const followers = [follower]
+    this.#followers = followers
+    aroundResult(this.command, (result, settle) => {
+      // The reply still arrives after a timeout, and the followers have timeouts of their own.
+      if (result instanceof Error && result.message === 'Command timed out') return settle()
+      const waiting = followers.splice(0)
+      this.result ??= result instanceof Error ? result : pack(result, Boolean(encodingOf(this.command)))
+      settle()
+      for (const each of waiting) each()
+    })
   }
 
   /**
    * To be called just before the read is sent. The server invalidates an expired key only when it deletes the key, which
-   * can be much later, so a PTTL for each key goes first. Any change between the two commands ends the key's slot.
+   * can be much later, so a PTTL for each key goes first. Any change after the first of these commands ends the key's slot.
    */
-  begin(command: Read, tracking: Tracking, now: number, parts: FillParts): void {
+  begin(stamp: Stamp): void {
+    const { connection } = this.#parts
+    const { command } = this
     const { args } = command
-    const fields = tracking.hasFieldExpiry ? fieldsRead(command) : 'none'
-    const keyCount = 1 + (this.others?.length ?? 0)
-    this.#sent = { tracking, generation: tracking.generation, at: now }
-    this.expiresAt = now + parts.ttlMs
-    this.#unanswered = keyCount + (fields === 'named' ? 1 : 0)
-    const answered = (error: Error | undefined, reply: unknown): void => {
-      this.#unanswered--
-      if (error) this.#expiryError ??= error
-      else this.#expireAfter(reply)
-    }
-    for (let index = 0; index < keyCount; index++) parts.ask('pttl', [args[index]], answered)
-    if (fields === 'named') askFieldExpiry(args[0], args.slice(1), tracking, parts.ask, answered)
+    const first = this.#targets[0] as Target
+    const keys = this.isByKey
+      ? this.#targets.map(({ position }) => args[position])
+      : first.entry.others
+        ? args
+        : [args[0]]
+    this.stamp = stamp
+    connection.trackKeys(keys, () => {
+      this.#isSpoilt = true
+    })
+    for (const [index, key] of keys.entries())
+      connection.ask('pttl', [key], this.#expect(this.#targets[index] ?? first))
+    if (stamp.tracking.hasFieldExpiry && fieldsRead(command) === 'named')
+      this.#askFields(args.slice(1), stamp.tracking, this.#expect(first))
   }
 
-  /** Takes a successful reply to the read, and returns the one for the caller. */
-  complete(command: Read, reply: unknown, parts: FillParts): unknown {
-    const isUsable = this.#unanswered === 0 && this.#sent?.tracking.isOn && !parts.isHolding()
+  /** Takes the server's reply, with an element for each argument if it is an MGET, and returns the one for the caller. */
+  complete(reply: unknown, now: number): unknown {
+    const { store, connection } = this.#parts
+    const isAnswered = this.#unanswered === 0 && this.stamp?.tracking.isOn && !(reply instanceof Error)
     // Only the first reply counts.
     this.#unanswered = -1
-    if (!isUsable || !this.#sent) return reply
-    const { tracking, generation, at } = this.#sent
-    tracking.renew(at, generation)
-    if (this.#expiryError) parts.refused(this.#expiryError)
-    const needsFields = tracking.hasFieldExpiry && fieldsRead(command) === 'all'
-    const isComplete = !this.#expiryError && (!needsFields || this.#askAllFields(command, reply, tracking, parts))
-    return isComplete ? this.#store(command, reply, parts.store) : reply
+    if (isAnswered && this.#expiryError) connection.refused('PTTL or HPTTL', this.#expiryError)
+    if (!isAnswered || this.#expiryError || this.#isSpoilt || connection.isHolding) {
+      this.abandon(now)
+      return reply
+    }
+    const asText = Boolean(encodingOf(this.command))
+    if (this.isByKey) {
+      for (const { entry, position, exists } of this.#targets)
+        store.put(entry, pack((reply as unknown[])[position], asText) ?? (exists ? OTHER_TYPE : null), now)
+      return reply
+    }
+    const { entry } = this.#targets[0] as Target
+    if (!entry.slot.isLive) return reply
+    const value = pack(reply, asText)
+    if (store.put(entry, value, now) && !this.#askAllFields(entry, reply)) store.discard(entry, now)
+    return asText ? unpack(value) : reply
   }
 
-  /** Returns the reply for the caller. ioredis copies the arrays and objects of a reply that it decodes. */
-  #store(command: Read, reply: unknown, store: Store): unknown {
-    if (!this.#slot.isLive) return reply
-    const asText = Boolean(encodingOf(command))
-    this.value = copyReply(reply, asText)
-    this.bytes = sizeOf(reply)
-    store.put(this.#slot, this)
-    return asText ? this.value : reply
+  /** Gives up the entries that have no reply. */
+  abandon(now: number): void {
+    for (const { entry } of this.#targets) if (entry.request === this) this.#parts.store.discard(entry, now)
   }
 
-  /** Only the reply names the fields of a whole hash, so this question follows it. Returns whether it could be asked. */
-  #askAllFields(command: Read, reply: unknown, tracking: Tracking, parts: FillParts): boolean {
-    if (!this.#slot.isLive || !parts.mayAsk(this.#database)) return false
-    const fields = fieldsIn(command, reply)
+  #expect(target: Target): Answered {
+    this.#unanswered++
+    return (error, reply) => {
+      this.#unanswered--
+      if (error) this.#expiryError ??= error
+      else this.#expireAfter(target.entry, reply)
+      if (Number(reply) === MISSING) target.exists = false
+    }
+  }
+
+  /** Only the reply names the fields of a whole hash, so this question follows it. Returns whether the entry may stay. */
+  #askAllFields(entry: Entry<Fill>, reply: unknown): boolean {
+    const { store, connection } = this.#parts
+    const { tracking } = this.stamp as Stamp
+    if (!tracking.hasFieldExpiry || fieldsRead(this.command) !== 'all') return true
+    if (!connection.mayAsk(this.#database)) return false
+    const fields = fieldsIn(this.command, reply)
     if (fields.length === 0) return true
-    askFieldExpiry(command.args[0], fields, tracking, parts.ask, (error, times) => {
+    this.#askFields(fields, tracking, (error, times) => {
       const hasLostField = Array.isArray(times) && times.some((ms) => Number(ms) === MISSING)
-      if (error || hasLostField) this.expiresAt = 0
-      else this.#expireAfter(times)
-      if (error?.message.startsWith('NOPERM')) parts.refused(error)
+      if (error || hasLostField) store.expire(entry, 0)
+      else this.#expireAfter(entry, times)
+      if (error?.message.startsWith('NOPERM')) connection.refused('PTTL or HPTTL', error)
     })
     return true
   }
 
+  #askFields(fields: readonly unknown[], tracking: Tracking, done: Answered): void {
+    const args = [this.command.args[0], 'fields', String(fields.length), ...fields]
+    this.#parts.connection.ask('hpttl', args, (error, reply) => {
+      const isUnknown = error?.message.startsWith('ERR unknown command')
+      if (isUnknown) tracking.hasFieldExpiry = false
+      done(isUnknown ? undefined : error, reply ?? [])
+    })
+  }
+
   /** Takes the reply to PTTL or HPTTL. A negative time means that there is no expiry, or nothing to expire. */
-  #expireAfter(ms: unknown): void {
-    if (Array.isArray(ms)) for (const each of ms) this.#expireAfter(each)
-    else if (Number(ms) >= 0) this.expiresAt = Math.min(this.expiresAt, (this.#sent?.at ?? 0) + Number(ms))
+  #expireAfter(entry: Entry<Fill>, ms: unknown): void {
+    if (Array.isArray(ms)) for (const each of ms) this.#expireAfter(entry, each)
+    else if (Number(ms) >= 0) this.#parts.store.expire(entry, (this.stamp as Stamp).at + Number(ms))
   }
 }
-
-/** What HPTTL replies for a field that does not exist. */
-const MISSING = -2
-
-const askFieldExpiry = (key: unknown, fields: readonly unknown[], tracking: Tracking, ask: Ask, done: Answered) =>
-  ask('hpttl', [key, 'fields', String(fields.length), ...fields], (error, reply) => {
-    const isUnknown = error?.message.startsWith('ERR unknown command')
-    if (isUnknown) tracking.hasFieldExpiry = false
-    done(isUnknown ? undefined : error, reply ?? [])
-  })
 
 /**
  * Which fields of a hash a cacheable command reads: `all`, or those that it names after the key. Since Redis 7.4, each

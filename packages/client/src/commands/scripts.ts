@@ -38,11 +38,3 @@ export const callsOf = (source: string): { readonly names: readonly string[]; re
   names: [...new Set(Array.from(source.matchAll(LITERAL_CALL), ([, name = '']) => name.toLowerCase()))],
   isComplete: !OTHER_CALL.test(source.replace(ALIAS, '').replace(LITERAL_CALL, 'literal')),
 })
-
-/** Whether a script seems to use a key that it has not declared: a call's first argument is not taken from KEYS. */
-export const buildsKeys = (source: string): boolean =>
-  Array.from(source.matchAll(/call\s*\(\s*['"](?!s?publish)[\w.]+['"]\s*,\s*([^,)]*)/gi)).some(([, first = '']) => {
-    const key = first.trim()
-    if (!/^\w+$/.test(key)) return !/^KEYS\[\w+\]$/.test(key)
-    return !new RegExp(`\\b${key}\\s*(?:=\\s*KEYS\\[\\w+\\](?!\\s*\\.)|in\\s+i?pairs\\(KEYS\\))`).test(source)
-  })

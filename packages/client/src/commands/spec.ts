@@ -64,6 +64,8 @@ export interface Spec {
   readonly isModule: boolean
   /** `undefined` if that depends on the arguments. */
   readonly cache: CacheRole | undefined
+  /** How many of its first arguments are the keys that it can change; `undefined` if it can change others. */
+  readonly changedKeys: number | undefined
   /** `undefined` if only the server's table tells whether it writes. */
   readonly change: ChangeRule | undefined
   /** `undefined` if it must not share a batch, because nothing is known about its effects. */
@@ -106,7 +108,9 @@ export type CacheRole =
   | 'none'
   /** May change the keys that it names, and no others. */
   | 'writes-keys'
-  /** May change any key, or waits for other clients. Later reads must see every invalidation up to its end. */
+  /** The same, but any of its arguments may be such a key. */
+  | 'writes-arguments'
+  /** May change any key. Later reads must see every invalidation up to its end. */
   | 'barrier'
   /** Changes replies without an invalidation. */
   | 'flush'
@@ -144,13 +148,24 @@ const CACHE: Column<CacheRole> = {
   none: `${TRANSACTION} ${SUBSCRIBE} ${UNSUBSCRIBE} ${MESSAGES} ${SCANS} ${READ_ONLY_SCRIPTS} ping echo info time role
     command dbsize keys randomkey select quit pubsub script ttl pttl expiretime pexpiretime httl hpttl hlen hvals
     hrandfield srandmember zrandmember dump touch object memory sintercard zdiff zinter zintercard zunion xinfo xpending
-    sort_ro`,
-  // The arguments of the first line do not show every key that can change. For the second, ioredis would list as many
-  // keys as an argument claims, however few there are.
-  barrier: `${SCRIPTS} sort georadius georadiusbymember migrate msetex himport wait waitaof
-    lmpop zmpop blmpop bzmpop zdiffstore zinterstore zunionstore sdiffcard sunioncard`,
+    sort_ro sdiffcard sunioncard xread wait waitaof ft.search ft.aggregate ft.info`,
+  // ioredis does not find every key of the first line. For the second, it would list as many keys as an argument claims,
+  // however few there are.
+  'writes-arguments': `sort georadius georadiusbymember migrate msetex
+    lmpop zmpop blmpop bzmpop zdiffstore zinterstore zunionstore`,
+  barrier: 'himport',
   flush: 'flushall flushdb swapdb auth acl debug',
   'ends-tracking': 'reset',
+}
+
+/** The commands of these modules change only keys that they name. */
+const KEYED_MODULES = /^(?:json|bf|cf|cms|topk|tdigest|ts|cl)\./
+
+// Every other write that can share a batch changes only its first argument.
+const CHANGED_KEYS: Column<'two' | 'all' | 'other'> = {
+  two: 'smove lmove rpoplpush rename renamenx copy',
+  all: 'del unlink',
+  other: 'mset msetnx msetex lmpop zmpop bitop xgroup xreadgroup',
 }
 
 const CHANGE: Column<ChangeRule> = {
@@ -205,6 +220,10 @@ const describe = (name: string): Spec => {
   const valueIn = <Value extends string>(column: Column<Value>): Value | undefined =>
     (Object.keys(column) as Value[]).find((value) => isIn(column[value] as string))
   const isModule = name.includes('.')
+  const cache = valueIn(CACHE) ?? (KEYED_MODULES.test(name) ? 'writes-arguments' : undefined)
+  const changedKeys = { first: 1, two: 2, all: Number.POSITIVE_INFINITY, other: undefined }[
+    valueIn(CHANGED_KEYS) ?? (valueIn(BATCHING) ? 'first' : 'other')
+  ]
   return {
     name,
     control: valueIn(CONTROL),
@@ -226,7 +245,8 @@ const describe = (name: string): Spec => {
     isServerLocal: isIn(SERVER_LOCAL),
     isExpensive: isModule || name.startsWith('georadius') || isIn(EXPENSIVE),
     isModule,
-    cache: valueIn(CACHE),
+    cache,
+    changedKeys: cache === 'none' || cache?.startsWith('reads') ? 0 : changedKeys,
     change: valueIn(CHANGE),
     batching: valueIn(BATCHING),
     scriptReply: valueIn(SCRIPT_REPLY) ?? (valueIn(BATCHING) && 'plain'),

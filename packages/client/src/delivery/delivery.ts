@@ -190,9 +190,7 @@ export class Delivery implements Stage {
       if (!command.isSettled) this.reject(command, error)
     } else if (!this.#retries.errorReply(item, error)) {
       record(command, { hasFailedOnServer: true })
-      // `reconnectOnError` must not see this client's own commands: it could have them sent again as the application's.
-      if (historyOf(command).isInternal) command.reject(error)
-      else next(item, error)
+      next(item, error)
     }
   }
 

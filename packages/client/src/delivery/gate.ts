@@ -1,12 +1,13 @@
-import { AsyncResource } from 'node:async_hooks'
+import { type Context, currentContext } from '../base/context.js'
 import type { SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
 import type { CommandKind } from '../commands/command-table.js'
-import { KeySet, keysOf } from '../commands/keys.js'
+import { KeySet, type Keys, keysOf } from '../commands/keys.js'
 import { type Spec, specOf } from '../commands/spec.js'
 import { type Item, ownCommand, type Sendable } from '../ioredis/command.js'
 import { stillWaiting } from '../ioredis/queues.js'
 import type { Send } from '../ioredis/stage.js'
+import { mayWriteUndeclaredKeys } from '../server/loaded-scripts.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
 import { selectedBy, withSelects } from './databases.js'
 import { fenceTimeout, heldTooMuch, promotionPending, quorumLost } from './errors.js'
@@ -27,12 +28,6 @@ export interface GateParts extends Pick<DeliveryOptions, 'redis' | 'connector' |
 
 /** The limits apply when a command is issued. A command that was accepted is not rejected for its size later. */
 const NO_LIMITS: Limits = { maxHeldCommands: Number.POSITIVE_INFINITY, maxHeldBytes: Number.POSITIVE_INFINITY }
-
-/** `AsyncLocalStorage.snapshot()` does the same at several times the cost. */
-const currentContext = (): HeldItem['context'] => {
-  const resource = new AsyncResource('switchmaster:held')
-  return (work) => resource.runInAsyncScope(work)
-}
 
 const inThisContext = <T>(work: () => T): T => work()
 
@@ -153,7 +148,7 @@ export class Gate {
     }
     const held = { command, stream, context: item.context ?? currentContext() }
     const { commands, bytes } = this.#held
-    const overflow = this.#held.add(held, limits, kind === 'write' || holdsUpReads(specOf(command)))
+    const overflow = this.#held.add(held, limits, this.#keysChangedBy(command, kind))
     const error = overflow.length > 0 ? heldTooMuch(commands, bytes) : undefined
     if (error) for (const rejected of overflow) reject(rejected, error)
     if (command.isSettled) return command.promise
@@ -170,6 +165,11 @@ export class Gate {
 
   #kindOf({ name, args }: Sendable): CommandKind {
     return this.#parts.connector.watch.facts.commands.kindOf(name, args[0])
+  }
+
+  #keysChangedBy(command: Sendable, kind: CommandKind): Keys {
+    if (mayWriteUndeclaredKeys(command, this.#parts.connector.watch.facts.scripts)) return 'any'
+    return kind === 'write' || holdsUpReads(specOf(command)) ? keysOf(command) : []
   }
 
   #goesAhead(command: Sendable, stream: unknown, kind: CommandKind): boolean {
@@ -234,9 +234,6 @@ export class Gate {
 /** A read that overtook one of these would reach another database, a closed connection, or the inside of a MULTI. */
 const holdsUpReads = ({ name, control }: Spec): boolean => control !== undefined || name === 'select'
 
-/** Runs a function in the async context in which a command was issued, so that the command stays in its trace. */
-type Context = <T>(work: () => T) => T
-
 export interface HeldItem extends Item {
   readonly context: Context
 }
@@ -272,7 +269,7 @@ export class Held {
   }
 
   /** Appends a command, and returns the commands for which there is no room. */
-  add(item: HeldItem, limits: Limits, changes: boolean): readonly Sendable[] {
+  add(item: HeldItem, limits: Limits, changes: Keys): readonly Sendable[] {
     const { command, stream } = item
     if (isObject(stream) && this.#overflowed.has(stream)) return [command]
     const size = sizeOf(command)
@@ -283,7 +280,7 @@ export class Held {
     }
     this.#items.push(item)
     this.#bytes += size
-    if (changes) this.#changing.add(keysOf(command))
+    this.#changing.add(changes)
     return []
   }
 

@@ -30,10 +30,16 @@ export interface Stats {
 export interface CacheStats {
   /** Reads that the cache answered. */
   readonly hits: number
-  /** Cacheable reads that went to the server. */
+  /** Cacheable reads that needed a reply from the server, which concurrent reads can share. */
   readonly misses: number
   /** Keys that were dropped because a client changed them, or they expired on the server. */
   readonly invalidations: number
+  /** Keys that were dropped to stay within `maxEntries` or `maxBytes`. */
+  readonly evictions: number
+  /** Keys that are in the cache now. */
+  readonly entries: number
+  /** The memory that they and their replies take, as an estimate. */
+  readonly bytes: number
 }
 
 export const NO_STATS: Stats = {
@@ -46,7 +52,7 @@ export const NO_STATS: Stats = {
   fencedMs: 0,
   sentinelsHeard: 0,
   lost: Object.freeze({ atLeast: 0, atMost: 0 }),
-  cache: Object.freeze({ hits: 0, misses: 0, invalidations: 0 }),
+  cache: Object.freeze({ hits: 0, misses: 0, invalidations: 0, evictions: 0, entries: 0, bytes: 0 }),
 }
 
 /** What can become of a command, beside being answered. */
@@ -71,8 +77,11 @@ export interface ReconnectedMessage extends Message {
   readonly outageMs: number | undefined
 }
 
-/** What is published of a cache: the increase of its counters. `masterName` is empty without sentinels. */
-export interface CacheMessage extends Message, CacheStats {}
+/** What is published of a cache: its size, and the increase of its counters. `masterName` is empty without sentinels. */
+export interface CacheMessage extends Message, CacheStats {
+  /** Tells the caches of this process apart. */
+  readonly cacheId: number
+}
 
 /** What is published of a command. */
 export interface CommandMessage extends Message {

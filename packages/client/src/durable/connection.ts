@@ -30,8 +30,6 @@ export interface DurableParts {
   readonly duplicate: (override: Options) => Connection
   /** Gets the reports about the writes that the second connection has sent. */
   readonly onWritesLost: (event: WritesLostEvent) => void
-  /** Called when a write on the second connection has ended. The client's cache has not seen that write. */
-  readonly onDiverted: () => void
 }
 
 /** How long the reply to WAIT may take beyond its own timeout. */

@@ -123,7 +123,6 @@ export class DurableWrites implements SideConnections {
       return await call(connection.commands, name, args)
     } finally {
       this.#diverted--
-      this.#parts.onDiverted()
     }
   }
 

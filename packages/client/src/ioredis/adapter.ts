@@ -218,10 +218,11 @@ export class Adapter {
     if (item) this.#reply(item, result)
   }
 
-  /** The end of the path, at which a reply goes to its caller. An error first passes `reconnectOnError`. */
+  /** The end of the path, at which a reply goes to its caller. An error of the application first passes `reconnectOnError`. */
   readonly settle: Deliver = (item, reply) => {
-    if (reply instanceof Error) this.#handleError(reply, item)
-    else item.command.resolve(reply)
+    if (!(reply instanceof Error)) item.command.resolve(reply)
+    else if (item.command.isOwn) item.command.reject(reply)
+    else this.#handleError(reply, item)
   }
 
   /** Resolves a command that has not been sent, with a reply as the server would send it. */

@@ -75,7 +75,7 @@ const SETTLED: Promise<unknown> = Promise.resolve()
 /** An own command with a callback in place of a promise, which costs a fraction of a `Command`. */
 export class Query implements Sendable {
   readonly name: string
-  /** Strings and Buffers. Only the first can be a key. */
+  /** Strings and Buffers. */
   readonly args: readonly unknown[]
   readonly promise: Promise<unknown> = SETTLED
   readonly bufferMode: boolean
@@ -105,7 +105,8 @@ export class Query implements Sendable {
   }
 
   getKeys(): Array<string | Buffer> {
-    return this.name.endsWith('ttl') ? [this.args[0] as string | Buffer] : []
+    const count = this.name.endsWith('ttl') ? 1 : this.name === 'client' ? 0 : undefined
+    return this.args.slice(0, count) as Array<string | Buffer>
   }
 
   #settle(error: Error | undefined, reply: unknown): void {
@@ -142,6 +143,13 @@ export const onResult = (command: Sendable, listener: Listener): void => {
 /** The same for the first result only. */
 export const onSettled = (command: Sendable, listener: Listener): void =>
   onResult(command, (error, reply) => command.isSettled || listener(error, reply))
+
+/** Calls `around` with each reply or error that a command gets. It has to call `settle`, which passes that on. */
+export const aroundResult = (command: Sendable, around: (result: unknown, settle: () => void) => void): void => {
+  const { resolve, reject } = command
+  command.resolve = (reply) => around(reply, () => resolve.call(command, reply))
+  command.reject = (error) => around(error, () => reject.call(command, error))
+}
 
 /** Passes a command's successful reply to its caller only when the promise that `until` returns, if any, has resolved. */
 export const delayReply = (command: Sendable, until: () => Promise<void> | undefined): void => {

@@ -1,5 +1,6 @@
 import type { CommandTable } from '../commands/command-table.js'
-import { buildsKeys, callsOf, mayPublish, withoutComments } from '../commands/scripts.js'
+import { writesOnlyDeclaredKeys } from '../commands/script-keys.js'
+import { callsOf, mayPublish, withoutComments } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { type Lua, sha1, wrap } from './lua.js'
 
@@ -46,7 +47,7 @@ const describe = (source: string): AppScript => {
     calls,
     declaresNoWrites,
     namesPublish: mayPublish({ name: 'eval', args: [] }, source),
-    buildsKeys: !calls.isComplete || buildsKeys(code),
+    buildsKeys: !writesOnlyDeclaredKeys(source),
     namesSelect: /['"[]select['"\]]/i.test(source),
   }
 }

@@ -1,5 +1,5 @@
 import { configError } from '../base/errors.js'
-import { type Group, group, milliseconds, wholeNumber } from './group.js'
+import { type Check, type Group, group, milliseconds, wholeNumber } from './group.js'
 import type { ReadFrom } from './reads.js'
 import { show } from './show.js'
 
@@ -29,11 +29,34 @@ export interface CacheLimits {
   readonly ttlMs: number
 }
 
-/** The option `cache`: `true` for the default limits, or the limits that differ. */
-export type CacheOption = boolean | { readonly [K in keyof CacheLimits]?: CacheLimits[K] | undefined }
+/**
+ * Which keys a client caches, by their prefixes. The prefixes follow `keyPrefix`, as keys do.
+ *
+ * @example
+ * ```ts
+ * new Redis({ cache: { include: ['user:', 'config:'], exclude: ['user:online:'] } })
+ * ```
+ */
+export interface CacheKeys {
+  /**
+   * Only keys that start with one of these are cached.
+   * @default every key
+   */
+  readonly include: readonly string[] | undefined
+  /**
+   * Keys that start with one of these are not cached, even if `include` covers them.
+   * @default []
+   */
+  readonly exclude: readonly string[]
+}
+
+type CacheSettings = CacheLimits & CacheKeys
+
+/** The option `cache`: `true` for the default settings, or the settings that differ. */
+export type CacheOption = boolean | { readonly [K in keyof CacheSettings]?: CacheSettings[K] | undefined }
 
 /** A client's resolved cache settings. */
-export interface ResolvedCache extends CacheLimits {
+export interface ResolvedCache extends CacheLimits, CacheKeys {
   /** How long after the server last confirmed the connection a cached reply may be served. */
   readonly leaseMs: number
 }
@@ -41,7 +64,14 @@ export interface ResolvedCache extends CacheLimits {
 /** A `Map` holds fewer than 2^24 keys. */
 const MOST_ENTRIES = 10_000_000
 
-export const CACHE: Group<CacheLimits> = group<CacheLimits>('cache', {
+/** A final `*` is almost certainly meant as a pattern, and would match no key. */
+const prefixes: Check = {
+  expected: "an array of key prefixes without a final *, such as ['user:']",
+  allows: (value) =>
+    Array.isArray(value) && value.every((prefix) => typeof prefix === 'string' && !prefix.endsWith('*')),
+}
+
+export const CACHE: Group<CacheSettings> = group<CacheSettings>('cache', {
   maxEntries: [
     10_000,
     {
@@ -51,6 +81,8 @@ export const CACHE: Group<CacheLimits> = group<CacheLimits>('cache', {
   ],
   maxBytes: [32 * 1024 * 1024, wholeNumber(1)],
   ttlMs: [60_000, milliseconds],
+  include: [undefined, prefixes],
+  exclude: [[], prefixes],
 })
 
 /** The option `cache`, checked against the options that it depends on; `undefined` if it is off. */
@@ -61,9 +93,9 @@ export const resolveCache = (
 ): ResolvedCache | undefined => {
   if (cache === undefined || cache === null || cache === false) return undefined
   if (cache !== true && typeof cache !== 'object') {
-    throw configError(`Expected cache to be true, false or { maxEntries, maxBytes, ttlMs }, got ${show(cache)}.`)
+    throw configError(`Expected cache to be true, false or { ${CACHE.names.join(', ')} }, got ${show(cache)}.`)
   }
-  const limits = CACHE.resolve(cache === true ? undefined : cache)
+  const settings = CACHE.resolve(cache === true ? undefined : cache)
   if (protocol !== undefined && protocol !== 3) {
     throw configError(`The cache option requires protocol 3, got ${show(protocol)}: remove one of the two options.`)
   }
@@ -73,5 +105,5 @@ export const resolveCache = (
         "'master' or 'masterPreferred', with from() for the reads that may go to a replica, or set cache: false.",
     )
   }
-  return { ...limits, leaseMs }
+  return { ...settings, leaseMs }
 }

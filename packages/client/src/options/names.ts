@@ -25,7 +25,7 @@ export const NESTED: readonly string[] = GROUPS.flatMap(({ title, names }) => na
 const TOP_LEVEL: readonly string[] = [...Object.keys(KIND_OF_OPTION), 'pool']
 
 /** Libraries pass their own options on to the client, and these are common among them. */
-const COMMON: readonly string[] = ['prefix', 'min', 'max']
+const COMMON: readonly string[] = ['prefix', 'min', 'max', 'include', 'exclude']
 
 /** Too many words are close to these. */
 const SHORT: readonly string[] = ['timeoutMs', 'ttlMs', 'zone']

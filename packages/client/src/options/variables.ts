@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { LONGEST_TIMER_MS } from '../base/clock.js'
 import { configError } from '../base/errors.js'
 import { warnOnce } from '../base/warn.js'
@@ -114,6 +115,7 @@ const parseValue = (name: string, option: string, text: string): unknown => {
   const kind = OWN_NAMES.includes(option) ? undefined : KIND_OF_OPTION[option]
   const boolean = /^(true|false)$/i.test(text) ? text.toLowerCase() === 'true' : undefined
   if (option === 'reads.zone') return boolean ?? text
+  if (/^cache\.(in|ex)clude$/.test(option)) return text.split(',').flatMap((prefix) => prefix.trim() || [])
   const isText = kind === 'string' || option === 'marker.prefix'
   const value = isText ? text : text === 'null' && kind ? null : (boolean ?? parseNumber(text) ?? text)
   const check = OF_IOREDIS[option] ?? BY_KIND[kind ?? '']
@@ -185,7 +187,7 @@ export const optionsFromEnv = (
 /** Whether these options have a variable's value. An object of settings stands for `true`. */
 export const isApplied = ({ option, value }: Variable, options: Values): boolean => {
   const actual = valueAt(options, option)
-  return actual === value || (value === true && isValues(actual))
+  return isDeepStrictEqual(actual, value) || (value === true && isValues(actual))
 }
 
 export const isForPool = ({ option }: Variable): boolean => option.startsWith('pool.')

@@ -20,6 +20,9 @@ import { attributesOf } from './attributes.js'
  * | `switchmaster.loss.reports` | counter, with `switchmaster.reason` | `{report}` |
  * | `switchmaster.cache.reads` | counter, with `switchmaster.result` | `{command}` |
  * | `switchmaster.cache.invalidations` | counter | `{key}` |
+ * | `switchmaster.cache.evictions` | counter | `{key}` |
+ * | `switchmaster.cache.entries` | gauge | `{key}` |
+ * | `switchmaster.cache.bytes` | gauge | `By` |
  *
  * @param meter Default: the global provider's meter `@switchmaster/client`.
  *
@@ -72,15 +75,41 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     unit: '{key}',
     description: 'Keys dropped from the client-side cache because they changed.',
   })
+  const evictions = meter.createCounter('switchmaster.cache.evictions', {
+    unit: '{key}',
+    description: 'Keys dropped from the client-side cache to stay within its limits.',
+  })
+  const cacheSizes = {
+    entries: meter.createGauge('switchmaster.cache.entries', {
+      unit: '{key}',
+      description: 'Keys in the client-side caches.',
+    }),
+    bytes: meter.createGauge('switchmaster.cache.bytes', {
+      unit: 'By',
+      description: 'Estimated memory of the client-side caches.',
+    }),
+  }
+  /** The last message of each cache that is not empty. */
+  const caches = new Map<number, CacheMessage>()
 
   const countLost = (event: { readonly masterName: string }, atLeast: number, atMost: number): void => {
     lost.add(atLeast, { ...attributesOf(event), 'switchmaster.bound': 'at_least' })
     lost.add(atMost, { ...attributesOf(event), 'switchmaster.bound': 'at_most' })
   }
-  const countCache = (event: CacheMessage): void => {
+  const countCache = (event: Omit<CacheMessage, 'cacheId' | 'entries' | 'bytes'>): void => {
     cacheReads.add(event.hits, { ...attributesOf(event), 'switchmaster.result': 'hit' })
     cacheReads.add(event.misses, { ...attributesOf(event), 'switchmaster.result': 'miss' })
     invalidations.add(event.invalidations, attributesOf(event))
+    evictions.add(event.evictions, attributesOf(event))
+  }
+  const measureCaches = (event: CacheMessage): void => {
+    if (event.entries > 0) caches.set(event.cacheId, event)
+    else caches.delete(event.cacheId)
+    const ofMaster = [...caches.values()].filter(({ masterName }) => masterName === event.masterName)
+    for (const size of ['entries', 'bytes'] as const) {
+      const total = ofMaster.reduce((sum, cache) => sum + cache[size], 0)
+      cacheSizes[size].record(total, attributesOf(event))
+    }
   }
   const countAs = (fate: Fate) => (event: CommandMessage) =>
     commands.add(1, { ...attributesOf(event), 'switchmaster.fate': fate })
@@ -95,7 +124,7 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
       countLost(event, 0, 0)
       unreplicated.add(0, attributesOf(event))
       for (const reason of LOSS_REASONS) lossReports.add(0, { ...attributesOf(event), 'switchmaster.reason': reason })
-      countCache({ ...event, hits: 0, misses: 0, invalidations: 0 })
+      countCache({ ...event, hits: 0, misses: 0, invalidations: 0, evictions: 0 })
     },
     switched: (event) => failovers.add(1, { ...attributesOf(event), 'switchmaster.standing': event.standing }),
     released: (event) =>
@@ -111,7 +140,10 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
       unreplicated.add(event.unreplicated, attributesOf(event))
       lossReports.add(1, { ...attributesOf(event), 'switchmaster.reason': event.reason })
     },
-    cache: countCache,
+    cache(event) {
+      countCache(event)
+      measureCaches(event)
+    },
     reconnected: (event) => reconnects.add(1, attributesOf(event)),
   })
 }

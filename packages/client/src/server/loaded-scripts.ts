@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
+import { writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { specOf } from '../commands/spec.js'
 import { definedSourceOf, type Sendable } from '../ioredis/command.js'
 
@@ -55,10 +56,17 @@ const textOf = (source: unknown): string | undefined =>
   typeof source === 'string' ? source : Buffer.isBuffer(source) && isUtf8(source) ? String(source) : undefined
 
 /** The source of the script that EVAL, EVALSHA or a read-only variant runs, if this process knows it. */
-export const sourceOf = (command: Sendable, scripts: LoadedScripts): string | undefined => {
+export const sourceOf = (command: Sendable, scripts: LoadedScripts | undefined): string | undefined => {
   const defined = definedSourceOf(command)
   const script = textOf(defined ? defined.lua : command.args[0])
   const { name } = specOf(command)
   if (defined || name === 'eval' || name === 'eval_ro') return script
-  return script !== undefined && name.startsWith('evalsha') ? scripts.sourceOf(script) : undefined
+  return script !== undefined && name.startsWith('evalsha') ? scripts?.sourceOf(script) : undefined
+}
+
+/** Whether a command runs a script or a function that may change other keys than those that it declares. */
+export const mayWriteUndeclaredKeys = (command: Sendable, scripts: LoadedScripts | undefined): boolean => {
+  if (!specOf(command).runsScript) return false
+  const source = sourceOf(command, scripts)
+  return source === undefined || !writesOnlyDeclaredKeys(source)
 }

@@ -8,6 +8,7 @@ import { type Item, isReplyError, onResult, onSettled, ownCommand, type Sendable
 import type { Deliver, Send, Stage, Status } from '../ioredis/stage.js'
 import { serverOf } from '../server/description.js'
 import type { LoadedScripts } from '../server/loaded-scripts.js'
+import type { OpenScans } from '../server/open-scans.js'
 import { Cursors } from './cursors.js'
 import { Database, indexOf, selectedByTransaction } from './database.js'
 import { Shutdown } from './shutdown.js'
@@ -17,6 +18,7 @@ export interface SessionParts {
   readonly redis: Adapter
   readonly clock: Clock
   readonly commands: () => CommandTable
+  readonly scans?: OpenScans | undefined
   /**
    * Defined for a client with sentinels. Its next connection gets these, it drops a command that times out before it is
    * written, and it discards a MULTI that has timed out. Any other client does as ioredis does.
@@ -52,7 +54,7 @@ const whenExecuted = (command: Sendable, apply: () => void, counts: (error: Erro
 export class Session implements Stage {
   readonly shutdown: Shutdown
   readonly transactions: Transactions
-  readonly cursors: Cursors = new Cursors(() => serverOf(this.#redis.socket))
+  readonly cursors: Cursors
   readonly #redis: Adapter
   readonly #restored: SessionParts['restored']
   readonly #configuredName: string | undefined
@@ -69,13 +71,14 @@ export class Session implements Stage {
   /** `stuck` means that the server has refused the DISCARD or RESET which should have ended it. */
   #multiOnServer: 'none' | 'open' | 'stuck' = 'none'
 
-  constructor({ redis, clock, commands, restored }: SessionParts) {
+  constructor({ redis, clock, commands, scans, restored }: SessionParts) {
     this.#redis = redis
     this.#restored = restored
     this.#confirmed = Number(redis.options.db ?? 0)
     this.#database = new Database(this.#confirmed)
     this.#configuredName = redis.options.connectionName
     this.shutdown = new Shutdown(clock)
+    this.cursors = new Cursors(() => serverOf(redis.socket), scans)
     this.transactions = new Transactions((command) => changesData(commands(), command))
   }
 

@@ -5,6 +5,7 @@ import { type Answer, type Claim, sameClaim } from '../sentinels/answer.js'
 import type { Heartbeat } from '../sentinels/link.js'
 import { abilitiesOf, type ServerDescription } from '../server/description.js'
 import { LoadedScripts } from '../server/loaded-scripts.js'
+import { OpenScans } from '../server/open-scans.js'
 import { Sightings } from '../server/sightings.js'
 import { Quarantine } from './quarantine.js'
 
@@ -16,6 +17,7 @@ export class MasterFacts {
   /** Whether the clients have switched to the master early, so that the switch can still be rolled back. */
   isProvisional = false
   readonly scripts: LoadedScripts = new LoadedScripts()
+  readonly scans: OpenScans = new OpenScans()
   readonly sightings: Sightings = new Sightings()
   readonly #isolation: Failover['isolation']
   readonly #quarantine = new Quarantine()

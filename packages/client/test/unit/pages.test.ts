@@ -76,6 +76,7 @@ describe('the table of client options', () => {
 
   /** The rows that the table should have for an option: one, or one for each member of a group. */
   const rowsFor = (name: string, value: unknown): string[][] => {
+    if (Array.isArray(value)) return [[name, JSON.stringify(value)]]
     if (value instanceof Object) return Object.entries(value).flatMap(([key, each]) => rowsFor(`${name}.${key}`, each))
     if (value === undefined) return [[name, 'none']]
     if (name.endsWith('Bytes')) return [[name, `${Number(value) / 2 ** 20} MiB`]]

@@ -120,7 +120,11 @@ export class FakeRedis {
     this.status = status
   }
 
+  /** The commands whose errors `reconnectOnError` would have seen. */
+  readonly failed: Sendable[] = []
+
   handleReconnection(error: Error, item: Item): void {
+    this.failed.push(item.command)
     item.command.reject(error)
   }
 

@@ -66,9 +66,9 @@ it('the error of a node check does not reach ioredis, whose reconnectOnError cou
   const client = deliver()
   client.issue('eval script 0')
   await client.reply(noReplicas())
-  const probe = client.redis.commandQueue.shift() as Item
-  client.delivery.reply(probe, noReplicas(), () => expect.unreachable())
-  expect(await resultsOf([probe.command])).toEqual(['NOREPLICAS'])
+  const probe = client.redis.commandQueue.peekFront() as Item
+  await client.reply(noReplicas())
+  expect([await resultsOf([probe.command]), client.redis.failed]).toEqual([['NOREPLICAS'], []])
 })
 
 it('a script waits for the replicas on Redis 6.2, which knows no script flags', async () => {

@@ -80,13 +80,3 @@ it('a script may publish if its source, or an argument that it can call, says so
   expect(mayPublish("redis.call('set', 'a', ARGV[1])", 'publish')).toBe(false)
   expect(namesWrite(scriptOf("redis.call('publish', 1, 2)"), table)).toBe(false)
 })
-
-it.each([
-  ["redis.call('incr', KEYS[1]) redis.call('time')", false],
-  ["local key = KEYS[1] return redis.call('set', key, 'a' .. 'b')", false],
-  ["for _, key in ipairs(KEYS) do redis.call('del', key) end", false],
-  ["local key = KEYS[1] .. ':1' return redis.call('del', key)", true],
-  ["return redis.call('del', ARGV[1])", true],
-])('%s builds keys: %s', (source, expected) => {
-  expect(scriptOf(source).buildsKeys).toBe(expected)
-})

@@ -8,6 +8,7 @@ it('fills in the limits, and takes the lease from the heartbeat interval', () =>
     maxEntries: 10_000,
     maxBytes: 2 ** 25,
     ttlMs: 5,
+    exclude: [],
     leaseMs: 200,
   })
   expect([cacheOf({}), cacheOf({ cache: false, protocol: 2 })]).toEqual([undefined, undefined])
@@ -20,6 +21,11 @@ it.each([
   [{ cache: { ttlMs: 0 } }, 'cache.ttlMs'],
   [{ cache: { maxEntries: 1e9 } }, 'cache.maxEntries'],
   [{ cache: { maxBytes: -1 } }, 'cache.maxBytes'],
+  [
+    { cache: { include: 'user:' } },
+    "cache.include to be an array of key prefixes without a final *, such as ['user:']",
+  ],
+  [{ cache: { exclude: ['user:*'] } }, 'cache.exclude'],
   [{ cache: true, protocol: 2 }, 'requires protocol 3'],
   [{ cache: true, readFrom: 'replicaPreferred' }, "readFrom: 'replicaPreferred'"],
   [{ cache: true, sentinels: undefined, port: 1, enableAutoPipelining: true }, 'enableAutoPipelining'],

@@ -12,7 +12,7 @@ describe('an option in the wrong place', () => {
   it.each(NESTED)('%s is explained in dotted form, and without its group', (path) => {
     const leaf = path.split('.').at(-1) as string
     expect(warningsFor({ [path]: 1 })).toEqual([expect.stringContaining(formOf(path))])
-    const isCommon = ['prefix', 'min', 'max'].includes(leaf)
+    const isCommon = ['prefix', 'min', 'max', 'include', 'exclude'].includes(leaf)
     expect(warningsFor({ [leaf]: 1 })).toEqual(isCommon ? [] : [expect.stringContaining(formOf(path))])
   })
 
@@ -74,7 +74,8 @@ it.each(NESTED.filter((path) => !path.startsWith('pool.')))('an error about %s n
     message = (error as Error).message
   }
   expect(message).toContain(`Expected ${path} to be `)
-  const [, example = ''] = /such as (\d+|'.*?')/.exec(message) ?? /to be (?:false or )?('.*?'|true)/.exec(message) ?? []
+  const [, example = ''] =
+    /such as (\d+|'.*?'|\[.*?\])/.exec(message) ?? /to be (?:false or )?('.*?'|true)/.exec(message) ?? []
   expect(warningsFor({ ...base, ...nest(JSON.parse(example.replaceAll("'", '"'))) })).toEqual([])
 })
 

@@ -18,7 +18,8 @@ it('a failover is counted, and how long writes were held, until nobody wants to 
     channel('switchmaster:command-uncertain').publish({ masterName: 'mymaster', command: 'incr' })
     channel('switchmaster:reconnected').publish({ masterName: 'mymaster' })
     channel('switchmaster:writes-lost').publish({ ...base, atLeast: 3, atMost: 5, unreplicated: 4, reason: 'restart' })
-    channel('switchmaster:cache').publish({ masterName: 'mymaster', hits: 9, misses: 2, invalidations: 1 })
+    const counts = { masterName: 'mymaster', hits: 9, misses: 2, invalidations: 1, evictions: 3 }
+    channel('switchmaster:cache').publish({ ...counts, cacheId: 1, entries: 5, bytes: 900 })
   }
 
   const stop = recordMetrics(meter as unknown as Meter)
@@ -40,6 +41,9 @@ it('a failover is counted, and how long writes were held, until nobody wants to 
     ['switchmaster.cache.reads', 9, { ...common, 'switchmaster.result': 'hit' }],
     ['switchmaster.cache.reads', 2, { ...common, 'switchmaster.result': 'miss' }],
     ['switchmaster.cache.invalidations', 1, common],
+    ['switchmaster.cache.evictions', 3, common],
+    ['switchmaster.cache.entries', 5, common],
+    ['switchmaster.cache.bytes', 900, common],
   ])
 })
 
@@ -73,5 +77,24 @@ it('every counter is there from the beginning, with each of its attributes', () 
     'switchmaster.cache.reads hit 0',
     'switchmaster.cache.reads miss 0',
     'switchmaster.cache.invalidations 0',
+    'switchmaster.cache.evictions 0',
   ])
+})
+
+it("the size of a master's caches is the sum of their last messages", () => {
+  const sizes: number[] = []
+  const ignoring = () => ({ add: () => {}, record: () => {} })
+  const createGauge = (name: string) =>
+    name.endsWith('entries') ? { record: (size: number) => sizes.push(size) } : ignoring()
+  const stop = recordMetrics({ createCounter: ignoring, createHistogram: ignoring, createGauge } as unknown as Meter)
+  for (const [masterName, cacheId, entries] of [
+    ['a', 1, 5],
+    ['a', 2, 7],
+    ['b', 3, 1],
+    ['a', 1, 6],
+    ['a', 2, 0],
+  ])
+    channel('switchmaster:cache').publish({ masterName, cacheId, entries, bytes: 0 })
+  stop()
+  expect(sizes).toEqual([5, 12, 1, 13, 6])
 })

@@ -71,7 +71,7 @@ describe.each(['sentinel', 'plain', 'durable'])('the cache of a %s client', (kin
     await redis.quit()
     await expect(redis.get('k')).rejects.toThrow('closed')
     await warm(twin, () => twin.get('k'))
-    expect(twin.stats().cache).toEqual({ hits: 1, misses: 1, invalidations: 0 })
+    expect(twin.stats().cache).toMatchObject({ hits: 1, misses: 1, invalidations: 0, entries: 1 })
   })
 })
 
@@ -85,13 +85,13 @@ it('from() and durable() pass the cache, and their writes are seen', async () =>
   expect(await Promise.all([durable.set('k', 'new'), redis.get('k')])).toEqual(['OK', 'new'])
 })
 
-it('forgets its replies after a durable write that has taken the second connection', async () => {
+it('sees a durable write that has taken the second connection', async () => {
   await using redis = await cached(cluster)
-  await warm(redis, () => redis.get('other'))
+  await warm(redis, () => redis.get('k'))
   await redis.multi({ pipeline: false })
   await redis.durable({ replicas: 1, timeoutMs: 5000 }).set('k', 'new')
   await redis.discard()
-  expect(await traced(redis, () => redis.get('other'))).toEqual([null, 'server'])
+  expect(await traced(redis, () => redis.get('k'))).toEqual(['new', 'server'])
 })
 
 it("caches with readFrom: 'masterPreferred', and on a client of a replica", async () => {
@@ -118,8 +118,8 @@ it('sees its own write that is retried after a refusal', async () => {
 it("with resend: 'once', a read in the batch of a script does not vouch for the script's invalidations", async () => {
   await using redis = await cached(cluster, { resend: 'once' })
   await warm(redis, () => redis.get('k'))
-  await Promise.all([redis.eval('return 1', 0), redis.get('x')])
-  expect(await traced(redis, () => redis.get('k'))).toEqual(['old', 'server'])
+  await Promise.all([redis.eval("redis.call('set', ARGV[1], 'new')", 0, 'k'), redis.get('x')])
+  expect(await traced(redis, () => redis.get('k'))).toEqual(['new', 'server'])
 })
 
 it('monitor() works, and shows that a hit sends nothing', async () => {
@@ -143,11 +143,22 @@ it('a pool refuses the option', () => {
 it('publishes the counts of each turn in one message', async () => {
   await using redis = await cached(cluster)
   await warm(redis, () => redis.get('k'))
+  await endOfTurn()
   const messages: unknown[] = []
   const listener = (message: unknown) => messages.push(message)
   subscribe('switchmaster:cache', listener)
   await Promise.all([redis.get('k'), redis.get('k'), redis.del('k'), redis.get('k')])
   await endOfTurn()
   unsubscribe('switchmaster:cache', listener)
-  expect(messages).toEqual([{ masterName: cluster.masterName, hits: 2, misses: 1, invalidations: 1 }])
+  const { entries, bytes } = redis.stats().cache
+  expect(messages[0]).toMatchObject({
+    masterName: cluster.masterName,
+    hits: 2,
+    misses: 1,
+    invalidations: 1,
+    evictions: 0,
+  })
+  // The reply to the miss changes the size, in the same turn or in a later one.
+  expect(messages.slice(1)).toMatchObject(messages.length === 1 ? [] : [{ hits: 0, misses: 0, invalidations: 0 }])
+  expect(messages.at(-1)).toMatchObject({ entries, bytes })
 })

@@ -108,3 +108,14 @@ it('a held write is seen, and the new master is tracked from an empty cache', as
   await cluster.command(cluster.master, 'SET', 'other', 'new')
   expect(await warm(redis, () => redis.get('other'))).toBe('new')
 })
+
+it('a read waits behind a held script that may write any key', async () => {
+  await ready(cluster)
+  await using redis = await cached(cluster, { failover: PATIENT })
+  await warm(redis, () => redis.get('k'))
+  let replies: Promise<unknown> | undefined
+  await holdFailover(cluster, redis, () => {
+    replies = Promise.all([redis.eval("return redis.call('set', ARGV[1], 'new')", 1, 'declared', 'k'), redis.get('k')])
+  })
+  expect(await replies).toEqual(['OK', 'new'])
+})

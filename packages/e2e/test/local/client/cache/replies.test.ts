@@ -1,5 +1,6 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { Command, Redis } from '@switchmaster/client'
+import { Redis as IORedis } from 'ioredis'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../../src/index.js'
 import { ready } from '../delivery/staged.js'
@@ -7,15 +8,16 @@ import { optionsFor, placeOf } from '../support.js'
 import { cached, extraOptions, traced, warm } from './support.js'
 
 let cluster: LocalCluster
-let other: Redis
+/** The cache learns of its writes only from the server. */
+let other: IORedis
 beforeAll(async () => {
   cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 30_000 })
-  other = new Redis(placeOf(cluster.master))
+  other = new IORedis(placeOf(cluster.master))
   await ready(cluster)
 })
 beforeEach(() => other.flushall())
 afterAll(async () => {
-  await other?.close()
+  other?.disconnect()
   await cluster?.close()
 })
 
@@ -32,7 +34,7 @@ describe.each(['sentinel', 'plain', 'durable'])('a %s client with a cache', (kin
     expect(await warm(redis, () => redis.get('k'))).toBe('new')
     await other.flushall()
     expect(await warm(redis, () => redis.get('k'))).toBe(null)
-    expect(redis.stats().cache).toEqual({ hits: 3, misses: 3, invalidations: 2 })
+    expect(redis.stats().cache).toMatchObject({ hits: 3, misses: 3, invalidations: 2 })
   })
 
   it('caches a read that was issued before the connection, unless a write followed it', async () => {

@@ -33,3 +33,22 @@ export const warm = async <T>(redis: Redis, read: () => Promise<T>): Promise<T> 
   expect(await traced(redis, read)).toEqual([first, 'hit'])
   return first
 }
+
+/** Runs `work`, and returns the commands that the master has executed meanwhile, apart from the client's routine ones. */
+export const executed = async (
+  cluster: LocalCluster,
+  work: () => Promise<unknown>,
+): Promise<Record<string, number>> => {
+  await cluster.command(cluster.master, 'CONFIG', 'RESETSTAT')
+  await work()
+  const stats = String(await cluster.command(cluster.master, 'INFO', 'commandstats'))
+  const calls = Array.from(
+    stats.matchAll(/cmdstat_(\w+)\S*:calls=(\d+)/g),
+    ([, name = '', count]) => [name, Number(count)] as const,
+  )
+  return Object.fromEntries(calls.filter(([name]) => /get|ttl|touch/.test(name)))
+}
+
+/** The number of keys that the master tracks. */
+export const trackedKeys = async (cluster: LocalCluster): Promise<number> =>
+  Number(/tracking_total_keys:(\d+)/.exec(String(await cluster.command(cluster.master, 'INFO', 'stats')))?.[1])

@@ -1,8 +1,9 @@
 import { Redis } from '@switchmaster/client'
+import { Redis as IORedis } from 'ioredis'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../../src/index.js'
 import { holdFailover, PATIENT, ready } from '../delivery/staged.js'
-import { codeOf, cutOff, errorsOf, failOver, next, optionsFor, reached, rejection } from '../support.js'
+import { codeOf, cutOff, errorsOf, failOver, next, optionsFor, placeOf, reached, rejection } from '../support.js'
 
 const SIZE = 2000
 const NAMES = Array.from({ length: SIZE }, (_, i) => `name:${i}`)
@@ -124,6 +125,29 @@ it('a new scan may pass the number of an old cursor, which stays invalid', async
   expect(await scanAll()).toBe(SIZE)
   for (const [cursor] of waiting) expect(await rejection(redis.sscan('set', cursor))).toMatchObject(INVALID)
 })
+
+it.each(['client', 'process'])(
+  "accepts the new master's cursors in a scan that it shares with another %s",
+  async (kind) => {
+    await ready(cluster)
+    await using redis = new Redis(optionsFor(cluster))
+    /** With COUNT 1, most cursors of the new master equal one that the old master has issued. */
+    const list = async () => {
+      const other = kind === 'client' ? redis.duplicate() : new IORedis(placeOf(cluster.master))
+      const names = new Set<string>()
+      for (let [page, cursor] = [0, '0']; page === 0 || cursor !== '0'; page++) {
+        const reply = await (page % 2 ? other : redis).sscan('set', cursor, 'MATCH', 'name:*', 'COUNT', 1)
+        for (const name of reply[1]) names.add(name)
+        cursor = reply[0]
+      }
+      other.disconnect()
+      return names.size
+    }
+    expect(await list()).toBe(SIZE)
+    await failOver(cluster, redis)
+    expect(await list()).toBe(SIZE)
+  },
+)
 
 it('a restart at the same address counts as another server, also for a scan that was in flight', async () => {
   await using single = await startLocal({ replicas: 0, sentinels: 1, downAfterMs: 30_000 })

@@ -1,0 +1,96 @@
+import { onSettled, type Sendable } from '../ioredis/command.js'
+import { type Fill, OTHER_TYPE } from './fill.js'
+import type { Entry } from './store.js'
+import { unpack } from './values.js'
+
+/** When a key was last invalidated by the server, and last written by this client, as numbers of events. */
+interface Watch {
+  readers: number
+  invalidatedAt: number
+  writtenAt: number
+}
+
+/** Records what happens to the keys of the MGETs whose replies are being assembled. */
+export class KeyWatches {
+  readonly #watches = new Map<string, Watch>()
+  #events = 0
+
+  get isEmpty(): boolean {
+    return this.#watches.size === 0
+  }
+
+  /** Watches keys until `command` is settled. `since` precedes every later event. */
+  watch(command: Sendable, keys: readonly string[]): { readonly watches: readonly Watch[]; readonly since: number } {
+    const watches = keys.map((key) => {
+      let watch = this.#watches.get(key)
+      if (watch === undefined) {
+        watch = { readers: 0, invalidatedAt: 0, writtenAt: 0 }
+        this.#watches.set(key, watch)
+      }
+      watch.readers++
+      return watch
+    })
+    onSettled(command, () => {
+      for (const [index, watch] of watches.entries())
+        if (--watch.readers === 0) this.#watches.delete(keys[index] as string)
+    })
+    return { watches, since: this.#events }
+  }
+
+  /** `null` stands for every key. */
+  record(event: 'invalidatedAt' | 'writtenAt', key: string | null): void {
+    for (const watch of key === null ? this.#watches.values() : [this.#watches.get(key)])
+      if (watch) watch[event] = ++this.#events
+  }
+}
+
+/** Where the value of one key comes from: a cached reply, a request in flight, or a position in the MGET's own reply. */
+export type Source = { readonly entry: Entry<Fill>; readonly fill: Fill | undefined } | number
+
+/** A cached reply to GET as an element of the reply to MGET. */
+export const elementOf = (value: unknown): unknown => (value === OTHER_TYPE ? null : unpack(value))
+
+/**
+ * The reply to an MGET whose values come from several sources. MGET is atomic, so they have to be from one moment: that of
+ * the last request, provided that no key from an earlier source has been invalidated before its reply.
+ */
+export class Assembly {
+  readonly #sources: readonly Source[]
+  /** The request that the MGET follows; `undefined` if it sends the last request itself. */
+  readonly #last: Fill | undefined
+  readonly #watched: ReturnType<KeyWatches['watch']>
+
+  constructor(sources: readonly Source[], last: Fill | undefined, watched: ReturnType<KeyWatches['watch']>) {
+    this.#sources = sources
+    this.#last = last
+    this.#watched = watched
+  }
+
+  /** Whether the values may be from different moments, and a new request would not see a later write of this client. */
+  get shouldRepeat(): boolean {
+    const { watches, since } = this.#watched
+    const isTorn = this.#sources.some((source, index) => {
+      const isEarlier = typeof source !== 'number' && (source.fill === undefined || source.fill !== this.#last)
+      return isEarlier && (watches[index] as Watch).invalidatedAt > since
+    })
+    return isTorn && watches.every(({ writtenAt }) => writtenAt <= since)
+  }
+
+  /** The whole reply, given the MGET's own. It is the error of a request that it has followed, if one has failed. */
+  complete(fetched: readonly unknown[]): unknown[] | Error {
+    const reply: unknown[] = []
+    for (const source of this.#sources) {
+      const value = typeof source === 'number' ? undefined : earlierValue(source)
+      if (value instanceof Error) return value
+      reply.push(typeof source === 'number' ? fetched[source] : elementOf(value))
+    }
+    return reply
+  }
+}
+
+const earlierValue = ({ entry, fill }: Exclude<Source, number>): unknown => {
+  if (fill === undefined) return entry.value
+  const result = fill.resultFor(entry)
+  if (result === undefined) return new Error('The reply to an earlier read of the same key is missing.')
+  return result instanceof Error && result.message.startsWith('WRONGTYPE') ? OTHER_TYPE : result
+}

@@ -1,0 +1,86 @@
+import { COMMENT_OR_STRING, callsOf, withoutComments } from './scripts.js'
+import { specOf } from './spec.js'
+
+const KEY = String.raw`KEYS\[[^[\]]+\]`
+const NAMES = String.raw`\w+(?:\s*,\s*\w+)*`
+
+/** `local a, b = KEYS[1], KEYS[2]` with nothing appended, or a loop over KEYS. */
+const KEY_VARIABLES = new RegExp(
+  String.raw`\blocal\s+(${NAMES})\s*=\s*(${KEY}(?:\s*,\s*${KEY})*)(?=\s*(?:;|$|(?!and\b|or\b)[A-Za-z_]))` +
+    String.raw`|\bfor\s+\w+\s*,\s*(\w+)\s+in\s+i?pairs\(KEYS\)`,
+  'g',
+)
+
+/** The parameters of a function, or a list of names and what follows it. A match that always succeeds takes linear time. */
+const LISTS =
+  /\bfunction\b[^(]*(\([^)]*\))|[\w.]+(?:\[[^\]]*\]+)*(?:\s*,\s*[\w.]+(?:\[[^\]]*\]+)*)*(\s*=(?!=)|\s+in\b)?/g
+
+/** The names that are parameters, loop variables or the targets of an assignment. */
+const assignedIn = (code: string): Set<string> =>
+  new Set(
+    Array.from(code.matchAll(LISTS)).flatMap(([list, parameters, operator]) =>
+      parameters || operator ? list.replace(/\[[^\]]*\]/g, '').split(/\W+/) : [],
+    ),
+  )
+
+/** Any other use of KEYS could change the table. */
+const READS_OF_KEYS = new RegExp(String.raw`${KEY}|#KEYS\b|\b(?:i?pairs|unpack)\(KEYS\b`, 'g')
+
+const CALL = /call\s*\(\s*'([\w.]+)'/gi
+
+/** The arguments that follow a command's name in a call, as source text. */
+const argumentsAt = (code: string, start: number): string[] => {
+  const args: string[] = []
+  for (let [at, from, depth] = [start, start, 0]; at < code.length && depth >= 0; at++) {
+    const character = code[at] as string
+    if ('([{'.includes(character)) depth++
+    else if (')]}'.includes(character)) depth--
+    if (depth > 0 || (depth === 0 && character !== ',')) continue
+    args.push(code.slice(from, at).trim())
+    from = at + 1
+  }
+  return args.slice(1)
+}
+
+const analyze = (source: string): boolean => {
+  if (!callsOf(withoutComments(source)).isComplete) return false
+  const code = withoutComments(source).replace(COMMENT_OR_STRING, (text) =>
+    /^.[\w.]+.$/.test(text) ? `'${text.slice(1, -1)}'` : "''",
+  )
+  const variables = new Set<string>()
+  const rest = code.replace(KEY_VARIABLES, (statement, names?: string, keys?: string, loopVariable?: string) => {
+    if (names && names.split(',').length !== keys?.split(/\]\s*,/).length) return statement
+    for (const name of (names ?? loopVariable ?? '').split(',')) variables.add(name.trim())
+    return ' '
+  })
+  const assigned = assignedIn(rest)
+  if (assigned.has('KEYS') || /\bKEYS\b/.test(code.replace(READS_OF_KEYS, ''))) return false
+  const isDeclared = (arg: string): boolean =>
+    new RegExp(`^(?:${KEY}|unpack\\(KEYS\\))$`).test(arg) || (variables.has(arg) && !assigned.has(arg))
+  return Array.from(code.matchAll(CALL)).every(({ 0: call, 1: name = '', index }) => {
+    const { changedKeys } = specOf({ name })
+    if (changedKeys === undefined) return false
+    return argumentsAt(code, index + call.length)
+      .slice(0, changedKeys)
+      .every(isDeclared)
+  })
+}
+
+/** A program can build a new script for each call, so the results start over when there are this many. */
+const MAX_RESULTS = 500
+
+const results = new Map<string, boolean>()
+
+/**
+ * Whether a script's source shows that it changes no key other than those in KEYS. Every command has to be called by a
+ * literal name, and each key that it changes has to be an element of KEYS, or a variable that is never anything else.
+ */
+export const writesOnlyDeclaredKeys = (source: string): boolean => {
+  let result = results.get(source)
+  if (result === undefined) {
+    if (results.size >= MAX_RESULTS) results.clear()
+    result = analyze(source)
+    results.set(source, result)
+  }
+  return result
+}
