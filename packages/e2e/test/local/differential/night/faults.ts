@@ -110,7 +110,11 @@ export const FAULTS: readonly Fault[] = [
     mode: 'cache',
     found: STALE_READ,
     changes: [
-      { file: 'cache/client-cache.js', replace: 'this.#invalidate(Array.isArray(keys) ? keys : null);', by: '' },
+      {
+        file: 'cache/client-cache.js',
+        replace: "this.#invalidate(Array.isArray(keys) ? keys : null, 'invalidatedAt');",
+        by: '',
+      },
     ],
   },
   {
@@ -118,7 +122,19 @@ export const FAULTS: readonly Fault[] = [
     mode: 'cache',
     found: STALE_READ,
     changes: [
-      { file: 'cache/client-cache.js', replace: 'this.#invalidate((0, keys_js_1.namedKeys)(command));', by: ';' },
+      {
+        file: 'cache/client-cache.js',
+        replace: "this.#invalidate((0, role_js_1.changedKeysOf)(command, role), 'writtenAt');",
+        by: ';',
+      },
+    ],
+  },
+  {
+    name: 'the cache takes every script for one that declares its keys',
+    mode: 'cache',
+    found: STALE_READ,
+    changes: [
+      { file: 'cache/role.js', replace: "? 'barrier' : 'writes-keys';", by: "? 'writes-keys' : 'writes-keys';" },
     ],
   },
 ]
