@@ -22,6 +22,7 @@ export const KINDS = [
   'loss-cost',
   'exactly-once',
   'cache',
+  'cached-service',
   'import',
   'soak',
 ] as const

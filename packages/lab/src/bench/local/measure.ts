@@ -1,6 +1,7 @@
 import { listenForInterrupt, messageOf } from '../../harness.js'
 import { measureAutoPipelining } from './auto-pipelining.js'
 import { measureCache } from './cache.js'
+import { measureCachedService } from './cached-service.js'
 import { clientCalled } from './clients.js'
 import { measureConnections } from './connections.js'
 import { measureExactlyOnce } from './exactly-once.js'
@@ -68,6 +69,8 @@ const perform = async ({ kind, clients, run, failovers = 0, rounds = 20 }: Job):
       return { samples: [], table: await measureExactlyOnce(rounds) }
     case 'cache':
       return { samples: [], table: await measureCache(rounds) }
+    case 'cached-service':
+      return { samples: [], table: await measureCachedService(rounds) }
     case 'import':
       return { samples: await measureImports(adapters) }
     case 'soak':

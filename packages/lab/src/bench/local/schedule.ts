@@ -36,6 +36,7 @@ const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
   'loss-cost': 20,
   'exactly-once': 5,
   cache: 5,
+  'cached-service': 5,
 }
 
 /** Those of the clients that a kind is about. */
@@ -51,6 +52,7 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
     case 'loss-cost':
     case 'exactly-once':
     case 'cache':
+    case 'cached-service':
       return clients.filter((name) => name === OURS)
     case 'reads':
     case 'staleness':
@@ -127,6 +129,8 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
       return 5 + 1.1 * rounds
     case 'cache':
       return 5 + 0.7 * rounds
+    case 'cached-service':
+      return 20 + 1.3 * rounds
     case 'import':
       return 2
     case 'soak':

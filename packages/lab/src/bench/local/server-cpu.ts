@@ -6,7 +6,8 @@ export interface ServerSample extends Sample {
   readonly serverCpuPerOpUs: number
 }
 
-const usedUs = async (server: Pick<IORedis, 'info'>): Promise<number> => {
+/** The CPU time that a server has used since it started. */
+export const usedUs = async (server: Pick<IORedis, 'info'>): Promise<number> => {
   const info = await server.info('cpu')
   const seconds = (field: string): number => Number(new RegExp(`^${field}:(\\S+)`, 'm').exec(info)?.[1])
   return (seconds('used_cpu_sys') + seconds('used_cpu_user')) * 1e6
