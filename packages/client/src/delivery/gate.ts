@@ -218,7 +218,7 @@ export class Gate {
     this.#state = state
     if (!('until' in state)) return
     const { clock } = this.#parts
-    this.#stopWaiting = clock.after(state.until - clock.now(), () => this.#decide({ type: 'time-passed' }))
+    this.#stopWaiting = clock.after(Math.max(0, state.until - clock.now()), () => this.#decide({ type: 'time-passed' }))
   }
 
   #release(): void {

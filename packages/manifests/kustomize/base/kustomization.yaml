@@ -36,6 +36,7 @@ configMapGenerator:
       - scripts/doze.sh
       - scripts/exporter-password.sh
       - scripts/external.sh
+      - scripts/forget.sh
       - scripts/gather.sh
       - scripts/join.sh
       - scripts/lib.sh

@@ -74,6 +74,42 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     expect(shell(command, REDIS, "redis_conf '' 100", { env })).not.toContain('maxmemory 650')
   })
 
+  /** In MiB: maxmemory, the backlog, and the output buffers of a replica and of a subscriber. */
+  const memoryOf = (limitMib: number, ...own: string[]) => {
+    put('config/redis.conf', own.join('\n'))
+    const env = environment('redis-0', { MEMORY_LIMIT_BYTES: String(limitMib * 2 ** 20) })
+    const text = shell(command, REDIS, "is_redis_6() { false; }; redis_conf '' 100", { env })
+    return [
+      'maxmemory',
+      'repl-backlog-size',
+      'client-output-buffer-limit replica',
+      'client-output-buffer-limit pubsub',
+    ].map((name) => {
+      const [, bytes] = new RegExp(`^${name} (\\d{5,})( |$)`, 'm').exec(text) ?? []
+      return bytes && Math.round(Number(bytes) / 2 ** 20)
+    })
+  }
+
+  test.each([
+    [64, [26, 5, 15, 3]],
+    [100, [54, 11, 22, 5]],
+    [512, [333, 64, 109, undefined]],
+    [8192, [5325, 64, 781, undefined]],
+  ])('the backlog and the buffers fit into a limit of %i MiB', (limit, expected) => {
+    expect(memoryOf(limit)).toEqual(expected)
+  })
+
+  test('they follow a maxmemory of redis.conf, and give way to its own lines', () => {
+    expect(memoryOf(512, 'MaxMemory "50mb"')).toEqual([undefined, 10, 126, 5])
+    expect(memoryOf(512, 'maxmemory 0')).toEqual([undefined, 64, 109, undefined])
+    expect(memoryOf(100, 'repl-backlog-size 1m', 'client-output-buffer-limit slave 0 0 0')).toEqual([
+      54,
+      undefined,
+      undefined,
+      5,
+    ])
+  })
+
   test('two pods alone go on writing when one is lost', () => {
     put('config/replicas', '2')
     const text = shell(command, REDIS, "redis_conf '' 100", { env: environment('redis-0') })
@@ -237,6 +273,15 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const env = { ...environment('sentinel-0'), ...services('', '10.7.7') }
     expect(shell(command, SENTINEL, `translated ${state} ${old}`, { env })).toBe(
       'sentinel monitor mymaster 10.7.7.10 6379 2\nsentinel known-replica mymaster 10.7.7.11 6379\nsentinel current-epoch 3\n',
+    )
+  })
+
+  test('a sentinel forgets a replica whose Service has been removed', () => {
+    const old = put('addresses', 'redis-1 10.0.0.11 6379 6379\nredis-7 10.0.0.17 6379 6379\n')
+    const lines = ['10.0.0.11', '10.0.0.17', '10.9.9.9'].map((host) => `sentinel known-replica mymaster ${host} 6379\n`)
+    const state = put('sentinel.conf', lines.join(''))
+    expect(shell(command, SENTINEL, `translated ${state} ${old}`, { env: environment('sentinel-0') })).toBe(
+      `${lines[0]}${lines[2]}`,
     )
   })
 })

@@ -125,15 +125,20 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   /** After so many seconds, with these replicas as a sentinel lists them. The first two follow the master. */
-  const replaceable = (seconds: number, ...replicas: readonly Listed[]): string =>
+  const replaceable = (seconds: number, ...replicas: readonly Listed[]): string => withSecond('100', seconds, replicas)
+
+  /** The same, if the second follower says this priority itself, or nothing. `after` runs next. */
+  const withSecond = (own: string, seconds: number, replicas: readonly Listed[], after = ''): string =>
     shell(
       command,
       ['switchover'],
       `ask_sentinel() { cat; }
       old() { printf '%s' "$INFO_TEXT"; }
+      replication_of() { case $1 in *.11:*) echo slave_priority:100 ;; *) ${own ? `echo slave_priority:${own}` : ':'} ;; esac; }
       date() { echo ${seconds}; }
       MASTER_NAME=mymaster picked=sentinel-0 switch_began=0
-      if replaceable; then echo yes; else echo no; fi`,
+      if replaceable; then echo yes; else echo no; fi
+      ${after}`,
       {
         env: { INFO_TEXT: INFO(even, behind) },
         input: replicas
@@ -159,6 +164,31 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     expect(beside(3, 100, 100)).toBe('yes')
     expect(beside(3, 102, 101)).toBe('no')
     expect(beside(3, 0, 101)).toBe('no')
+  })
+
+  test('a terminating follower is waited for until the sentinel knows that it must not be promoted', () => {
+    const seenAs = (priority: number, seconds: number) =>
+      withSecond('0', seconds, [
+        ['slave', 100],
+        ['slave', priority],
+      ])
+    expect([seenAs(100, 0), seenAs(100, 4), seenAs(0, 0)]).toEqual(['no', 'no', 'yes'])
+  })
+
+  test('a silent follower is waited for until it is down, and the handover then leaves it out', () => {
+    const seenAs = (flags: string, seconds: number) =>
+      withSecond(
+        '',
+        seconds,
+        [
+          ['slave', 100],
+          [flags, 100],
+        ],
+        'followers',
+      ).split('\n')
+    expect(seenAs('slave', 0)[0]).toBe('no')
+    expect(seenAs('s_down,slave', 0)).toEqual(['yes', '10.0.0.11:6379'])
+    expect(seenAs('slave', 3)).toEqual(['yes', '10.0.0.11:6379', '10.0.0.12:6379'])
   })
 
   test('among equals Sentinel takes who has got furthest, in whatever history: that has to be one that follows', () => {
