@@ -6,6 +6,7 @@ export { closeKind, isThere, openKind } from '../../e2e/dist/drivers/kind/lifecy
 export { controlPlane, machineOf, masterOnWorker } from '../../e2e/dist/drivers/kind/machines.js'
 export { outage } from '../../e2e/dist/drivers/kind/outage.js'
 export { withProgress } from '../../e2e/dist/drivers/kind/progress.js'
+export { masterOnFifthPod, scaleTo, untilForgotten } from '../../e2e/dist/drivers/kind/scale-down.js'
 export { type KindSettings, resolveKindSettings } from '../../e2e/dist/drivers/kind/settings.js'
 export {
   type Deed,

@@ -16,6 +16,7 @@ const RELEASES = [
   // Its base brings an empty Secret, which stays in the namespace.
   { commit: '7589c5c', components: ['kind'], secret: {} },
   { commit: '8d0a972', components: ['kind', 'backup'], secret: { password: 'stored' } },
+  { commit: '96841483', components: ['kind', 'backup'], secret: { password: 'stored' } },
 ]
 
 const at =

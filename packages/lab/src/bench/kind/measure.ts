@@ -6,9 +6,12 @@ import {
   evidenceUnderWriters,
   masterDeleted,
   masterKilled,
+  masterOnFifthPod,
   masterOnWorker,
   outage,
   replacePod,
+  scaleTo,
+  untilForgotten,
 } from '../../harness-on-kind.js'
 import type { Sample } from '../benchmark.js'
 import { measureIdle } from './idle.js'
@@ -19,6 +22,16 @@ const samplesOf = (values: Readonly<Record<string, number>>): readonly Sample[] 
 
 const figuresUnder = async (cluster: KindCluster, deed: Deed): Promise<Figures> =>
   figuresOf(await evidenceUnderWriters(cluster, deed))
+
+/** Planned work should cost a pause, and nothing else. */
+const planned = async (kind: Kind, cluster: KindCluster, deed: Deed): Promise<readonly Sample[]> => {
+  const { longestGapMs, lost, attempted, acknowledged } = await figuresUnder(cluster, deed)
+  return samplesOf({
+    [`${kind}-gap`]: longestGapMs,
+    [`${kind}-lost`]: lost,
+    [`${kind}-errors`]: attempted - acknowledged,
+  })
+}
 
 /** One measurement of whatever can be measured on a cluster that stands. */
 export const measure = async (
@@ -44,6 +57,16 @@ export const measure = async (
         heal: (it) => replacePod(it, old),
       })
       return samplesOf({ 'killed-gap': gap, 'killed-lost': lost, 'killed-uncertain': uncertain })
+    }
+    case 'scaled':
+      await masterOnFifthPod(cluster)
+      return planned(kind, cluster, { doing: (it) => scaleTo(it, 3), heal: untilForgotten })
+    case 'drained': {
+      const machine = await masterOnWorker(cluster)
+      return planned(kind, cluster, {
+        doing: (it) => it.faults.drain(machine),
+        heal: (it) => it.faults.uncordon(machine),
+      })
     }
     case 'gone': {
       const machine = await masterOnWorker(cluster)

@@ -1,7 +1,7 @@
 import type { Benchmark, Metric } from '../benchmark.js'
 
 /** What can be measured on Kubernetes. */
-export const KINDS = ['cold-start', 'idle', 'deleted', 'killed', 'gone', 'outage'] as const
+export const KINDS = ['cold-start', 'idle', 'deleted', 'killed', 'scaled', 'drained', 'gone', 'outage'] as const
 export type Kind = (typeof KINDS)[number]
 
 const AGAIN = 'write downtime'
@@ -25,6 +25,17 @@ const METRICS: readonly Metric[] = [
   },
   { name: 'killed-lost', title: `master process killed: ${LOST}`, unit: 'count' },
   { name: 'killed-uncertain', title: 'master process killed: uncertain writes', unit: 'count' },
+  {
+    name: 'scaled-gap',
+    title: `five pods scaled to three, with the master: ${AGAIN}`,
+    unit: 'ms',
+    goal: { worst: 2_000 },
+  },
+  { name: 'scaled-lost', title: `five pods scaled to three: ${LOST}`, unit: 'count', goal: { worst: 0 } },
+  { name: 'scaled-errors', title: 'five pods scaled to three: failed writes', unit: 'count', goal: { worst: 0 } },
+  { name: 'drained-gap', title: `master node drained: ${AGAIN}`, unit: 'ms', goal: { worst: 2_000 } },
+  { name: 'drained-lost', title: `master node drained: ${LOST}`, unit: 'count', goal: { worst: 0 } },
+  { name: 'drained-errors', title: 'master node drained: failed writes', unit: 'count', goal: { worst: 0 } },
   {
     name: 'gone-gap',
     title: `master node disconnected: ${AGAIN}`,
