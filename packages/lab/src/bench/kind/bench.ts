@@ -24,8 +24,8 @@ const volumesGone = ({ namespace: { api, name } }: KindCluster): Promise<unknown
   )
 
 /**
- * Measures everything, run by run, so that whatever the machine does beside hits all alike. Cold starts are each of a
- * cluster of their own; all else happens to one cluster, whose pods are spread over the nodes.
+ * Measures everything, run by run, so that whatever the machine does beside hits all alike. Cold starts and scale-downs
+ * are each of a cluster of their own; all else happens to one cluster, whose pods are spread over the nodes.
  */
 export const measureAll = async (
   { settings, runs, kinds }: Plan,
@@ -42,6 +42,11 @@ export const measureAll = async (
     await volumesGone(cluster)
     return [{ metric: 'cold-start', value }]
   }
+  // Five pods do not fit on three nodes if each needs a node of its own.
+  const scaleDown = async (): Promise<readonly Sample[]> => {
+    await using cluster = await startKind({ ...quiet, hint: 'bench-scaled' })
+    return await measure('scaled', cluster, signal)
+  }
   let standing: KindCluster | undefined
   const later = kinds.filter((kind): kind is Exclude<Kind, 'cold-start'> => kind !== 'cold-start')
   try {
@@ -54,8 +59,11 @@ export const measureAll = async (
       if (later.length < kinds.length) add(await coldStart())
       for (const kind of later) {
         signal.throwIfAborted()
-        standing ??= await startKind({ ...quiet, hint: 'bench', overlays: ['ha-zones'] })
-        add(await measure(kind, standing, signal))
+        if (kind === 'scaled') add(await scaleDown())
+        else {
+          standing ??= await startKind({ ...quiet, hint: 'bench', overlays: ['ha-zones'] })
+          add(await measure(kind, standing, signal))
+        }
       }
     }
   } finally {
