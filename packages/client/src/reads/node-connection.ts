@@ -166,6 +166,9 @@ export class NodeConnection {
   }
 
   readonly #status = (status: Status): void => {
+    // A node can freeze during the handshake, before it has been asked anything.
+    if (status === 'connect') this.#awaitAnswer()
+    if (status === 'ready') this.#answered()
     if (status === 'closing') this.#left = this.#takeUnanswered()
     if (status !== 'end') return
     this.#answered()
