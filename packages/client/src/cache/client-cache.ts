@@ -128,6 +128,7 @@ export class ClientCache implements Stage {
       this.#invalidate(changedKeysOf(command, role), 'writtenAt')
     else if (role === 'barrier' || (control === 'end' && this.#hasQueuedBarrier)) {
       this.#hasQueuedBarrier = control !== 'end' && transactionOf(command) !== undefined
+      this.reader.watches.record('writtenAt', null)
       connection.barrier(command)
     } else if (role === 'ends-tracking') connection.endsTracking(command)
     else if (role === 'flush' && !this.#parts.redis.isHandshake(command, stream)) this.#invalidate(null, 'writtenAt')

@@ -2,7 +2,7 @@ import { specOf } from '../commands/spec.js'
 import { aroundResult, encodingOf, type Sendable } from '../ioredis/command.js'
 import type { Answered, CacheConnection, Stamp, Tracking } from './connection.js'
 import type { Entry, Store } from './store.js'
-import { pack, unpack } from './values.js'
+import { isByKey, pack, unpack } from './values.js'
 
 /** In place of a reply to GET: MGET has replied nil for a key that exists, for which GET replies with an error. */
 export const OTHER_TYPE: unique symbol = Symbol('other type')
@@ -45,7 +45,7 @@ export class Fill {
   constructor(command: Sendable, database: number, parts: FillParts) {
     this.command = command
     this.barriers = parts.connection.barriers.count
-    this.isByKey = specOf(command).name === 'mget'
+    this.isByKey = isByKey(command)
     this.#database = database
     this.#parts = parts
   }
@@ -64,6 +64,10 @@ export class Fill {
     this.#targets.push({ entry, position, exists: true })
   }
 
+  copyOfResult(): unknown {
+    return this.result instanceof Error ? this.result : unpack(this.result)
+  }
+
   /** The part of {@link result} that belongs to one of its entries. */
   resultFor(entry: Entry<Fill>): unknown {
     if (!this.isByKey || !Array.isArray(this.result)) return this.result
@@ -76,6 +80,7 @@ export class Fill {
     if (this.#followers?.push(follower)) return
     const followers = [follower]
     this.#followers = followers
+    this.command.isShared = true
     aroundResult(this.command, (result, settle) => {
       // The reply still arrives after a timeout, and the followers have timeouts of their own.
       if (result instanceof Error && result.message === 'Command timed out') return settle()

@@ -66,14 +66,19 @@ export class Assembly {
     this.#watched = watched
   }
 
-  /** Whether the values may be from different moments, and a new request would not see a later write of this client. */
-  get shouldRepeat(): boolean {
+  /** Whether the values may be from different moments. */
+  get isTorn(): boolean {
     const { watches, since } = this.#watched
-    const isTorn = this.#sources.some((source, index) => {
+    return this.#sources.some((source, index) => {
       const isEarlier = typeof source !== 'number' && (source.fill === undefined || source.fill !== this.#last)
       return isEarlier && (watches[index] as Watch).invalidatedAt > since
     })
-    return isTorn && watches.every(({ writtenAt }) => writtenAt <= since)
+  }
+
+  /** Whether a new request could see a later write of this client. */
+  get isOverwritten(): boolean {
+    const { watches, since } = this.#watched
+    return watches.some(({ writtenAt }) => writtenAt > since)
   }
 
   /** The whole reply, given the MGET's own. It is the error of a request that it has followed, if one has failed. */

@@ -1,8 +1,7 @@
 import type { Clock } from '../base/clock.js'
 import { type Context, currentContext } from '../base/context.js'
-import { specOf } from '../commands/spec.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import { encodingOf, isReplyError, type Sendable, sendAs } from '../ioredis/command.js'
+import { encodingOf, type Sendable, sendAs } from '../ioredis/command.js'
 import type { Send } from '../ioredis/stage.js'
 import type { CacheKeys } from '../options/cache.js'
 import { databaseOf, type Session } from '../session/session.js'
@@ -14,7 +13,7 @@ import { Assembly, elementOf, KeyWatches, type Source } from './mget.js'
 import type { Pacer } from './pacer.js'
 import { type Entry, TOO_LARGE } from './store.js'
 import type { Toucher } from './toucher.js'
-import { nameOf, signatureOf, unpack } from './values.js'
+import { isByKey, nameOf, signatureOf, unpack } from './values.js'
 
 /** A command as the cache sees it. */
 export interface Read extends Sendable {
@@ -104,7 +103,7 @@ export class Reader {
   resend(command: Read): unknown {
     const { leader, fill } = command
     command.leader = undefined
-    if (leader?.isInFlight) return this.#follow(command, leader, () => this.#share(command, leader.result))
+    if (leader?.isInFlight) return this.#follow(command, leader, () => this.#share(command, leader.copyOfResult()))
     if (fill?.isWaiting && this.#parts.redis.status === 'ready') this.#begin(command, fill)
     return this.#parts.next(command)
   }
@@ -159,7 +158,8 @@ export class Reader {
     if (use === 'hit' && entry) return this.#hit(lookup, [entry], unpack(entry.value), now)
     if (use === 'wait') return this.#wait(lookup)
     counters.miss()
-    if (use === 'follow' && leader) return this.#follow(command, leader, () => this.#share(command, leader.result))
+    if (use === 'follow' && leader)
+      return this.#follow(command, leader, () => this.#share(command, leader.copyOfResult()))
     if (leader?.isWaiting && leader.barriers === lookup.barriers) command.leader = leader
     else if (!leader?.isInFlight) this.#reserve(lookup, keys, 0, now)
     return this.#send(command, now)
@@ -195,8 +195,7 @@ export class Reader {
     const last = missing.length > 0 ? undefined : [...leaders].reduce((a, b) => (isLater(b, a) ? b : a))
     const assembly = new Assembly(sources, last, this.watches.watch(command, keys))
     for (const leader of leaders) if (leader !== last) leader.follow(() => {})
-    if (last)
-      return this.#follow(command, last, () => this.#share(command, this.#assemble(command, assembly, []), true))
+    if (last) return this.#follow(command, last, () => this.#share(command, this.#assemble(command, assembly, [])))
     command.assembly = assembly
     let result: unknown
     sendAs(command, { name: command.name, args: missing }, () => {
@@ -238,29 +237,20 @@ export class Reader {
     return command.promise
   }
 
-  /** Gives a follower its result. An error that is not the server's reply to the same read says nothing about it. */
-  #share(command: Read, result: unknown, isAssembled = false): void {
-    const { redis, next } = this.#parts
-    if (
-      result === undefined ||
-      (result instanceof Error && !isAssembled && !isReplyError(result) && this.#mayRepeat(command))
-    )
-      next(command)
+  /** Gives a follower a reply, or the error of its leader. `undefined` means that it has to be sent after all. */
+  #share(command: Read, result: unknown): void {
+    if (result === undefined) this.#parts.next(command)
     else if (result instanceof Error) command.reject(result)
-    else redis.answer(command, isAssembled ? result : unpack(result))
+    else this.#parts.redis.answer(command, result)
   }
 
   /** Returns `undefined` if the MGET has to be sent again as a whole. */
   #assemble(command: Read, assembly: Assembly, fetched: readonly unknown[]): unknown {
     const reply = assembly.complete(fetched)
-    const shouldRepeat = reply instanceof Error || (assembly.shouldRepeat && !this.#parts.session.isBlocked)
-    return shouldRepeat && this.#mayRepeat(command) ? undefined : reply
-  }
-
-  /** Whether a read that is sent now would run as it was issued: the program has gone on since. */
-  #mayRepeat(command: Read): boolean {
     const { session } = this.#parts
-    return databaseOf(command) === session.database.index && session.executesCommands && session.isOpen
+    const isInOrder = !assembly.isOverwritten && databaseOf(command) === session.database.index
+    const mayRepeat = isInOrder && session.executesCommands && session.isOpen && !session.isBlocked
+    return mayRepeat && (reply instanceof Error || assembly.isTorn) ? undefined : reply
   }
 
   #reserve({ command, signature, database }: Lookup, keys: readonly string[], position: number, now: number): void {
@@ -293,7 +283,5 @@ export class Reader {
     return this.#parts.next(command)
   }
 }
-
-const isByKey = (command: Sendable): boolean => specOf(command).name === 'mget'
 
 const isLater = (a: Fill, b: Fill): boolean => (a.stamp as Stamp).sequence > (b.stamp as Stamp).sequence

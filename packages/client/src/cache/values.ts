@@ -77,12 +77,15 @@ export const sizeOf = (value: unknown): number => {
   return (value as unknown[]).reduce((sum: number, element) => sum + POINTER_BYTES + sizeOf(element), ARRAY_BYTES)
 }
 
+/** Whether each key of a read has an entry of its own. */
+export const isByKey = (command: Sendable): boolean => specOf(command).name === 'mget'
+
 /**
  * Tells apart the reads of one key. The usual read has no further argument and runs in the client's own database, and its
  * signature is its name, which costs no allocation. Each key of an MGET counts as a GET.
  */
 export const signatureOf = (command: Sendable, asText: boolean, database: number, usual: number): string => {
-  const [name, count] = specOf(command).name === 'mget' ? ['get', 1] : [command.name, command.args.length]
+  const [name, count] = isByKey(command) ? ['get', 1] : [command.name, command.args.length]
   if (count === 1 && asText && database === usual) return name
   let signature = `${name} ${database} ${asText}`
   for (let index = 1; index < count; index++) {

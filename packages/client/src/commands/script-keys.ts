@@ -4,9 +4,9 @@ import { specOf } from './spec.js'
 const KEY = String.raw`KEYS\[[^[\]]+\]`
 const NAMES = String.raw`\w+(?:\s*,\s*\w+)*`
 
-/** `local a, b = KEYS[1], KEYS[2]` with nothing appended, or a loop over KEYS. */
+/** `local a, b = KEYS[1], KEYS[2]` with nothing appended to a key, or a loop over KEYS. */
 const KEY_VARIABLES = new RegExp(
-  String.raw`\blocal\s+(${NAMES})\s*=\s*(${KEY}(?:\s*,\s*${KEY})*)(?=\s*(?:;|$|(?!and\b|or\b)[A-Za-z_]))` +
+  String.raw`\blocal\s+(${NAMES})\s*=\s*(${KEY}(?:\s*,\s*${KEY})*)(?=\s*(?:[;,]|$|(?!and\b|or\b)[A-Za-z_]))` +
     String.raw`|\bfor\s+\w+\s*,\s*(\w+)\s+in\s+i?pairs\(KEYS\)`,
   'g',
 )
@@ -43,17 +43,19 @@ const argumentsAt = (code: string, start: number): string[] => {
 }
 
 const analyze = (source: string): boolean => {
-  if (!callsOf(withoutComments(source)).isComplete) return false
-  const code = withoutComments(source).replace(COMMENT_OR_STRING, (text) =>
+  const uncommented = withoutComments(source)
+  if (!callsOf(uncommented).isComplete) return false
+  const code = uncommented.replace(COMMENT_OR_STRING, (text) =>
     /^.[\w.]+.$/.test(text) ? `'${text.slice(1, -1)}'` : "''",
   )
   const variables = new Set<string>()
-  const rest = code.replace(KEY_VARIABLES, (statement, names?: string, keys?: string, loopVariable?: string) => {
-    if (names && names.split(',').length !== keys?.split(/\]\s*,/).length) return statement
-    for (const name of (names ?? loopVariable ?? '').split(',')) variables.add(name.trim())
-    return ' '
+  const rest = code.replace(KEY_VARIABLES, (_, names?: string, keys?: string, loopVariable?: string) => {
+    const others = (names ?? loopVariable ?? '').split(',').map((name) => name.trim())
+    for (const name of others.splice(0, keys?.split(/\]\s*,/).length ?? 1)) variables.add(name)
+    return `; ${others.join()} = 0 `
   })
-  const assigned = assignedIn(rest)
+  // The fields of a table look like assignments.
+  const assigned = assignedIn(rest.replace(/\{[^{}]*\}/g, (table) => (/\bfunction\b/.test(table) ? table : '{}')))
   if (assigned.has('KEYS') || /\bKEYS\b/.test(code.replace(READS_OF_KEYS, ''))) return false
   const isDeclared = (arg: string): boolean =>
     new RegExp(`^(?:${KEY}|unpack\\(KEYS\\))$`).test(arg) || (variables.has(arg) && !assigned.has(arg))

@@ -108,7 +108,7 @@ export type CacheRole =
   | 'none'
   /** May change the keys that it names, and no others. */
   | 'writes-keys'
-  /** The same, but any of its arguments may be such a key. */
+  /** The same, but ioredis does not know its keys: they are the first `changedKeys` arguments, or else any of them. */
   | 'writes-arguments'
   /** May change any key. Later reads must see every invalidation up to its end. */
   | 'barrier'
@@ -146,7 +146,7 @@ const CACHE: Column<CacheRole> = {
     zrangebyscore zrevrange zrevrangebylex zrevrangebyscore geodist geohash geopos geosearch xlen xrange xrevrange`,
   'reads-keys': 'mget exists sdiff sinter sunion',
   none: `${TRANSACTION} ${SUBSCRIBE} ${UNSUBSCRIBE} ${MESSAGES} ${SCANS} ${READ_ONLY_SCRIPTS} ping echo info time role
-    command dbsize keys randomkey select quit pubsub script ttl pttl expiretime pexpiretime httl hpttl hlen hvals
+    command dbsize keys randomkey select quit pubsub script ttl pttl expiretime pexpiretime httl hpttl hexpiretime hpexpiretime hlen hvals
     hrandfield srandmember zrandmember dump touch object memory sintercard zdiff zinter zintercard zunion xinfo xpending
     sort_ro sdiffcard sunioncard xread wait waitaof ft.search ft.aggregate ft.info`,
   // ioredis does not find every key of the first line. For the second, it would list as many keys as an argument claims,
@@ -161,11 +161,11 @@ const CACHE: Column<CacheRole> = {
 /** The commands of these modules change only keys that they name. */
 const KEYED_MODULES = /^(?:json|bf|cf|cms|topk|tdigest|ts|cl)\./
 
-// Every other write that can share a batch changes only its first argument.
+// Every other write that can share a batch, or belongs to such a module, changes only its first argument.
 const CHANGED_KEYS: Column<'two' | 'all' | 'other'> = {
   two: 'smove lmove rpoplpush rename renamenx copy',
   all: 'del unlink',
-  other: 'mset msetnx msetex lmpop zmpop bitop xgroup xreadgroup',
+  other: 'mset msetnx msetex lmpop zmpop bitop xgroup xreadgroup json.mset ts.madd ts.createrule ts.deleterule',
 }
 
 const CHANGE: Column<ChangeRule> = {
@@ -222,7 +222,7 @@ const describe = (name: string): Spec => {
   const isModule = name.includes('.')
   const cache = valueIn(CACHE) ?? (KEYED_MODULES.test(name) ? 'writes-arguments' : undefined)
   const changedKeys = { first: 1, two: 2, all: Number.POSITIVE_INFINITY, other: undefined }[
-    valueIn(CHANGED_KEYS) ?? (valueIn(BATCHING) ? 'first' : 'other')
+    valueIn(CHANGED_KEYS) ?? (valueIn(BATCHING) || KEYED_MODULES.test(name) ? 'first' : 'other')
   ]
   return {
     name,

@@ -139,7 +139,7 @@ export class Delivery implements Stage {
   /** Rejects a single command that still waits and has certainly not been executed. Returns whether there was one. */
   giveUp(reply: Promise<unknown>, error: Error): boolean {
     const command = unsentOf(reply) ?? this.#options.policy.findUnsent(reply)
-    if (command === undefined || command.isSettled || mayHaveRun(command)) return false
+    if (command === undefined || command.isSettled || command.isShared || mayHaveRun(command)) return false
     command.reject(error)
     return true
   }

@@ -23,6 +23,8 @@ export interface Sendable extends Call {
   isRouted?: boolean
   /** Its reply is delivered ahead of those of earlier commands. */
   hasOvertaken?: boolean
+  /** Other commands wait for its reply, so it is sent even if its own caller gives up. */
+  isShared?: boolean
   /** The rule that `with()` has given it. */
   readonly resend?: Resend
 }

@@ -56,16 +56,16 @@ const textOf = (source: unknown): string | undefined =>
   typeof source === 'string' ? source : Buffer.isBuffer(source) && isUtf8(source) ? String(source) : undefined
 
 /** The source of the script that EVAL, EVALSHA or a read-only variant runs, if this process knows it. */
-export const sourceOf = (command: Sendable, scripts: LoadedScripts | undefined): string | undefined => {
+export const sourceOf = (command: Sendable, scripts: LoadedScripts): string | undefined => {
   const defined = definedSourceOf(command)
   const script = textOf(defined ? defined.lua : command.args[0])
   const { name } = specOf(command)
   if (defined || name === 'eval' || name === 'eval_ro') return script
-  return script !== undefined && name.startsWith('evalsha') ? scripts?.sourceOf(script) : undefined
+  return script !== undefined && name.startsWith('evalsha') ? scripts.sourceOf(script) : undefined
 }
 
 /** Whether a command runs a script or a function that may change other keys than those that it declares. */
-export const mayWriteUndeclaredKeys = (command: Sendable, scripts: LoadedScripts | undefined): boolean => {
+export const mayWriteUndeclaredKeys = (command: Sendable, scripts: LoadedScripts): boolean => {
   if (!specOf(command).runsScript) return false
   const source = sourceOf(command, scripts)
   return source === undefined || !writesOnlyDeclaredKeys(source)

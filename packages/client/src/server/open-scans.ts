@@ -12,10 +12,12 @@ export const isSameProcess = (a: Server, b: Server): boolean =>
 interface Issued {
   readonly cursor: string
   readonly server: Server
+  /** It is the last one that was passed back. It stays, because the application may retry that page. */
+  readonly isUsed?: boolean
 }
 
 /**
- * The cursors that the clients of one master have received and not passed back yet. Cursors are small numbers that recur,
+ * The cursors that the clients of one master have received and not used yet. Cursors are small numbers that recur,
  * so they are kept by scan, which is a command with its key and filters.
  */
 export class OpenScans {
@@ -34,9 +36,13 @@ export class OpenScans {
    */
   redeem(scan: string, cursor: string, server: Server): Server | undefined {
     const issued = this.#scans.get(scan) ?? []
-    const at = issued.findLastIndex((each) => each.cursor === cursor && isSameProcess(each.server, server))
-    const found = at >= 0 ? issued.splice(at, 1)[0] : issued.findLast((each) => each.cursor === cursor)
-    if (found === undefined || issued.length === 0) this.#scans.delete(scan)
+    const equal = issued.filter((each) => each.cursor === cursor)
+    const own = equal.filter((each) => isSameProcess(each.server, server))
+    const valid = own.findLast(({ isUsed }) => !isUsed) ?? own[0]
+    const found = valid ?? equal.findLast(({ isUsed }) => !isUsed)
+    if (found === undefined) this.#scans.delete(scan)
+    else if (valid)
+      this.#scans.set(scan, [...issued.filter((each) => each !== valid && !each.isUsed), { ...valid, isUsed: true }])
     return found?.server
   }
 }

@@ -3,6 +3,8 @@ import { writesOnlyDeclaredKeys } from '../../../src/commands/script-keys.js'
 
 it.each([
   'return 1',
+  "local key, n = KEYS[1], tonumber(ARGV[1]) redis.call('incrby', key, n)",
+  "local key = KEYS[1] redis.call('json.set', key, '$', cjson.encode({ key = key }))",
   "redis.call('incr', KEYS[1]) redis.call('time')",
   "local key = KEYS[1] return redis.call('set', key, 'a' .. 'b')",
   "local a, b = KEYS[1], KEYS[2]\nredis.pcall('RENAME', a, b)",
@@ -28,6 +30,7 @@ it.each([
   "redis.call('bitop', KEYS[1], 'other', KEYS[2])",
   "redis.call('sort', KEYS[1], 'store', 'other')",
   "redis.call('flushall')",
+  "local a, b = KEYS[1], KEYS[2] .. 'x' redis.call('del', b)",
   "redis.call('some.module', KEYS[1])",
   'redis.call(ARGV[1], KEYS[1])',
   "local call = redis['call'] call('del', KEYS[1])",

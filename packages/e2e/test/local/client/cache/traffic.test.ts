@@ -71,6 +71,36 @@ describe.each(['sentinel', 'plain', 'durable'])('a %s client with a cache', (kin
     expect(await Promise.all([...step(), ...step()])).toEqual([1, '1', ['1', '1'], 2, '2', ['2', '2']])
   })
 
+  it('does not repeat an MGET behind such a script', async () => {
+    await using redis = await open()
+    for (let round = 0; round < 100; round++) {
+      await redis.get('a')
+      const changed = other.incr('a')
+      const [[, n]] = await Promise.all([redis.mget('a', 'n'), redis.eval(UNDECLARED, 0, 'n'), changed])
+      expect(Number(n)).toBe(round)
+    }
+  })
+
+  it("drops only the key of a module's command, and knows a script that it has loaded", async () => {
+    await using redis = await open()
+    const sha = String(await redis.script('LOAD', `${DECLARED} -- ${kind}`))
+    await warm(redis, () => redis.get('user:1'))
+    const replies = Promise.allSettled([redis.call('BF.EXISTS', 'known', 'user:1'), redis.evalsha(sha, 1, 'n')])
+    expect(await traced(redis, () => redis.get('user:1'))).toEqual([null, 'hit'])
+    await replies
+  })
+
+  it('keeps a read in its place for its followers if its own caller gives up', async () => {
+    await using redis = await open()
+    await redis.set('k', 'old')
+    const abort = new AbortController()
+    const first = redis.set('x', 1)
+    const aborted = redis.abortable(redis.get('k'), abort.signal).catch(({ code }) => code)
+    const replies = Promise.all([first, aborted, redis.get('k'), redis.set('k', 'new')])
+    abort.abort()
+    expect(await replies).toEqual(['OK', 'ABORTED', 'old', 'OK'])
+  })
+
   it('applies commandTimeout to a read that waits for a blocking command', async () => {
     await using redis = await open({ commandTimeout: 300 })
     await warm(redis, () => redis.get('k'))
