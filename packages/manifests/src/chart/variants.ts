@@ -29,7 +29,7 @@ const baseGroupOf = (key: string): string => {
 
 /**
  * Renders the manifests under every set of switches that matters. This relies on one property of the source: a switch
- * that leaves an object unchanged on its own also leaves it unchanged together with others.
+ * that leaves an object unchanged on its own, and beside each switch that creates or changes it, never changes it.
  */
 export const variantsOf = (source: Files, values: readonly ChartValue[]): ChartObject[] => {
   const switches = Object.keys(SWITCHES)
@@ -47,16 +47,19 @@ export const variantsOf = (source: Files, values: readonly ChartValue[]): ChartO
   const keys = new Set(switches.flatMap((name) => [...renderedWith([name]).keys()]))
   return [...keys].map((key) => {
     const under = (...some: string[]): JsonObject | undefined => renderedWith(some).get(key)
-    const changing = switches.filter((name) => {
+    const changes = (name: string, ...beside: string[]): boolean => {
       const implied = IMPLIES[name]
-      return !sameJson(under(name), implied === undefined ? under() : under(implied))
-    })
+      const before = implied === undefined ? beside : [...beside, implied]
+      return excludesOf([name, ...beside]) === undefined && !sameJson(under(name, ...beside), under(...before))
+    }
+    const alone = switches.filter((name) => changes(name))
+    const changing = switches.filter((name) => alone.includes(name) || alone.some((other) => changes(name, other)))
     const isClosed = (some: readonly string[]): boolean =>
       withImplied(some).every((name) => some.includes(name) || !changing.includes(name))
     const sets = subsets(changing).filter((some) => isClosed(some) && excludesOf(some) === undefined)
     return {
       key,
-      group: under() === undefined ? (changing[0] ?? '') : baseGroupOf(key),
+      group: under() === undefined ? (alone[0] ?? '') : baseGroupOf(key),
       variants: sets.map((some) => ({ on: new Set(some), value: under(...some) })),
     }
   })

@@ -4,9 +4,9 @@ import { losesData } from '../../../src/cluster/data-formats.js'
 import type { JsonObject } from '../../../src/kustomize/json.js'
 import { inOrder } from '../../../src/kustomize/order.js'
 import type { RenderOptions } from '../../../src/options/options.js'
-import { knownOverlays } from '../../../src/options/overlays.js'
+import { excludesOf, knownOverlays } from '../../../src/options/overlays.js'
 import { manifestsFolder, readFolder } from '../../../src/render/manifests-folder.js'
-import { render } from '../../../src/render/render.js'
+import { render, renderFiles } from '../../../src/render/render.js'
 import { CHART, find, folderWith, HELMS, helmMissing, objectsOf, runHelm } from './helm.js'
 
 /** The chart's values for each overlay. */
@@ -27,6 +27,36 @@ const VALUES: Readonly<Record<string, JsonObject>> = {
     sentinel: { resources: { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '64Mi' } } },
   },
 }
+
+/** The values for every switch, including the two components that have no overlay. */
+const SWITCHED: typeof VALUES = {
+  ...VALUES,
+  external: { externalAccess: { enabled: true } },
+  join: { join: 'old:26379' },
+}
+
+/** The manifests with an overlay for those two components, and with the setting that a user of join adds. */
+const sourceWithAllOverlays = (): Map<string, string> => {
+  const files = new Map(readFolder(manifestsFolder()))
+  const join = 'components/join/kustomization.yaml'
+  const setting = 'configMapGenerator: [{ name: redis-config, behavior: merge, literals: ["join=old:26379"] }]\n'
+  for (const name of ['external', 'join']) files.set(`overlays/${name}/kustomization.yaml`, '')
+  return files.set(join, files.get(join) + setting)
+}
+
+const goTogether = (names: readonly string[]): boolean =>
+  excludesOf(names) === undefined &&
+  !(names.includes('external') && (names.includes('haproxy') || names.includes('role-labels')))
+
+const SWITCH_NAMES = [...Object.keys(SWITCHES), 'valkey']
+const allBut = (...left: string[]): string[] => SWITCH_NAMES.filter((name) => !left.includes(name))
+
+/** Every pair of switches that the chart accepts, and the two largest sets. */
+const COMBINATIONS = [
+  ...SWITCH_NAMES.flatMap((one, at) => SWITCH_NAMES.slice(at + 1).map((other) => [one, other])).filter(goTogether),
+  allBut('tls', 'external'),
+  allBut('haproxy', 'role-labels'),
+]
 
 /** No password, unless the values have one. */
 const OPEN = { enabled: false }
@@ -73,6 +103,14 @@ describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
   for (const overlays of [[], ...Object.keys(VALUES).map((name) => [name])])
     it(`makes the same objects as the installer with ${overlays.join() || 'no overlay'}`, () =>
       expectSame(VALUES[overlays.join()] ?? {}, { overlays }))
+
+  for (const overlays of COMBINATIONS)
+    it.concurrent(`makes the same objects as the components ${overlays.join(', ')}`, async ({ expect }) => {
+      const values = Object.assign({ auth: { password: 'x' } }, ...overlays.map((name) => SWITCHED[name]))
+      expect(inOrder(withoutHelmParts(await objectsOf(values)))).toEqual(
+        renderFiles({ name: 'orders', namespace: 'shop', password: 'x', overlays }, sourceWithAllOverlays()),
+      )
+    })
 
   it.for<[string, JsonObject, RenderOptions]>([
     [
