@@ -45,9 +45,11 @@ spec:
           enableServiceLinks: true
           securityContext:
             runAsNonRoot: true
+            {{- if not .Values.userAssigned.enabled }}
             runAsUser: 999
             runAsGroup: 999
             fsGroup: 999
+            {{- end }}
             fsGroupChangePolicy: OnRootMismatch
             seccompProfile: { type: RuntimeDefault }
           containers:
@@ -200,9 +202,11 @@ spec:
           enableServiceLinks: true
           securityContext:
             runAsNonRoot: true
+            {{- if not .Values.userAssigned.enabled }}
             runAsUser: 999
             runAsGroup: 999
             fsGroup: 999
+            {{- end }}
             fsGroupChangePolicy: OnRootMismatch
             seccompProfile: { type: RuntimeDefault }
           containers:

@@ -36,9 +36,11 @@ spec:
       enableServiceLinks: true
       securityContext:
         runAsNonRoot: true
+        {{- if not .Values.userAssigned.enabled }}
         runAsUser: 99
         runAsGroup: 99
         fsGroup: 99
+        {{- end }}
         seccompProfile: { type: RuntimeDefault }
       affinity:
         podAntiAffinity:

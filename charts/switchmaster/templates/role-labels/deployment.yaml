@@ -36,9 +36,11 @@ spec:
       enableServiceLinks: true
       securityContext:
         runAsNonRoot: true
+        {{- if not .Values.userAssigned.enabled }}
         runAsUser: 1000
         runAsGroup: 1000
         fsGroup: 1000
+        {{- end }}
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: role-labels
