@@ -47,7 +47,9 @@ const copiedFiles = (): [string, string][] =>
 /** Returns the Helm chart as the text of each file by its path. Its templates yield the same objects as `render`. */
 export const chart = (version: string): Files => {
   const source = readFolder(realpathSync(manifestsFolder()))
-  const objects = ['backup', 'metrics', 'tls'].flatMap((name) => buildKustomization(source, `overlays/${name}`))
+  const objects = ['backup', 'metrics', 'tls', 'ha-zones'].flatMap((name) =>
+    buildKustomization(source, `overlays/${name}`),
+  )
   const server = splitImage(imageOf(objects, 'redis'))
   const values = settle(valuesOf(server, splitImage(imageOf(objects, 'exporter'))), objects)
   return new Map([

@@ -46,14 +46,15 @@ export const podValues = (group: string, set: string): ChartValue[] => {
     },
     {
       path: 'affinity',
-      description: 'Affinity rules. A podAntiAffinity here replaces the one of podAntiAffinityPreset.',
+      description:
+        'Affinity rules. A podAntiAffinity here replaces the one of podAntiAffinityPreset if it selects these pods.',
       initially: {},
       allows: { propertyNames: { enum: ['nodeAffinity', 'podAffinity', 'podAntiAffinity'] } },
       templated: true,
     },
     {
       path: 'topologySpreadConstraints',
-      description: 'Replaces the default, which spreads the pods over zones if possible.',
+      description: 'Constraints that select these pods replace the default, which spreads them over zones if possible.',
       initially: [],
       allows: OBJECTS,
       templated: true,

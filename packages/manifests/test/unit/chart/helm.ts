@@ -7,6 +7,7 @@ import { promisify } from 'node:util'
 import type { KubeConfig } from '@kubernetes/client-node'
 import { parseAllDocuments } from 'yaml'
 import type { JsonObject } from '../../../src/kustomize/json.js'
+import { readFolder } from '../../../src/render/manifests-folder.js'
 
 /** The committed chart. */
 export const CHART = fileURLToPath(new URL('../../../../../charts/switchmaster', import.meta.url))
@@ -74,6 +75,23 @@ export const objectsOf = async (values: JsonObject, options?: HelmRun): Promise<
     if (document.errors.length > 0) throw document.errors[0]
     return document.toJS() ?? []
   })
+
+/** The objects of a release and the warnings in its notes. `helm template` prints no notes, so they become an object. */
+export const releaseOf = async (
+  values: JsonObject,
+  options?: HelmRun,
+): Promise<{ objects: JsonObject[]; warnings: string[] }> => {
+  const files = new Map(readFolder(CHART))
+  const notes = `{{ define "notes" }}${files.get('templates/NOTES.txt')}{{ end }}{{ include "switchmaster.init" . }}
+{ kind: Notes, metadata: {}, text: {{ include "notes" . | toJson }} }`
+  using chart = folderWith(files.set('templates/notes.yaml', notes))
+  const all = await objectsOf(values, { ...options, chart: chart.path })
+  const text = String(all.find(({ kind }) => kind === 'Notes')?.text)
+  return {
+    objects: all.filter(({ kind }) => kind !== 'Notes'),
+    warnings: [...text.matchAll(/^WARNING: (.*)$/gm)].map(([, warning = '']) => warning),
+  }
+}
 
 /** The problems for which the chart refuses the values, one per item. */
 export const problemsOf = (values: JsonObject, options?: HelmRun): Promise<string[]> =>
