@@ -111,9 +111,9 @@ replica:
   nodeSelector: {}
   # Node taints that the pods tolerate. The backup, HAProxy, role-labels and test pods use them too. (tpl)
   tolerations: []
-  # Affinity rules. A podAntiAffinity here replaces the one of podAntiAffinityPreset. (tpl)
+  # Affinity rules. A podAntiAffinity here replaces the one of podAntiAffinityPreset if it selects these pods. (tpl)
   affinity: {}
-  # Replaces the default, which spreads the pods over zones if possible. (tpl)
+  # Constraints that select these pods replace the default, which spreads them over zones if possible. (tpl)
   topologySpreadConstraints: []
   # An existing PriorityClass.
   priorityClassName: ""
@@ -174,9 +174,9 @@ sentinel:
   nodeSelector: {}
   # Node taints that the pods tolerate. (tpl)
   tolerations: []
-  # Affinity rules. A podAntiAffinity here replaces the one of podAntiAffinityPreset. (tpl)
+  # Affinity rules. A podAntiAffinity here replaces the one of podAntiAffinityPreset if it selects these pods. (tpl)
   affinity: {}
-  # Replaces the default, which spreads the pods over zones if possible. (tpl)
+  # Constraints that select these pods replace the default, which spreads them over zones if possible. (tpl)
   topologySpreadConstraints: []
   # An existing PriorityClass.
   priorityClassName: ""

@@ -211,6 +211,7 @@ template if it uses Helm's context or escapes braces. Prints the value as the on
 {{- range $variables }}
   {{- if not (or (kindIs "string" .value) (kindIs "invalid" .value)) }}{{ $_ := set . "value" (toJson .value) }}{{ end }}
 {{- end }}
+{{- range $group := list "replica" "sentinel" }}{{ include "switchmaster.keepSpreading" (list $ $group) }}{{ end }}
 {{- $adapt := .Values.global.compatibility.openshift.adaptSecurityContext }}
 {{- if or (eq $adapt "force") (and (eq $adapt "auto") (.Capabilities.APIVersions.Has "security.openshift.io/v1")) }}
   {{- $_ := set .Values.userAssigned "enabled" true }}
