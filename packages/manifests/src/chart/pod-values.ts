@@ -12,7 +12,10 @@ const COUNT_OR_PERCENT: Pick<ChartValue, 'initially' | 'allows' | 'form'> = {
 /** Returns the values that the Redis pods and the sentinel pods both have. `set` is the name of their StatefulSet. */
 export const podValues = (group: string, set: string): ChartValue[] => {
   const at = (path: string): string[] => [`StatefulSet/${set}/spec/template/spec/${path}`]
-  const memory = set === 'redis' ? ' Redis uses 65% of the memory limit for data.' : ''
+  const memory =
+    set === 'redis'
+      ? ' The memory limit must be at least 64Mi. maxmemory, which covers the data and the replication backlog, defaults to 65% of it, or less below 171Mi.'
+      : ''
   const others = set === 'redis' ? ' The backup, HAProxy, role-labels and test pods use them too.' : ''
   const values: ChartValue[] = [
     {

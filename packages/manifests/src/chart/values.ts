@@ -126,6 +126,12 @@ const SERVERS: readonly ChartValue[] = [
     templated: true,
   },
   {
+    path: 'allowUnsafeSettings',
+    description:
+      'Only warns of memory settings and modules with which Redis would be OOMKilled or fail to start. For a release that already runs with them under Argo CD.',
+    initially: false,
+  },
+  {
     path: 'persistence.size',
     description: "The size of each Redis pod's volume. Kubernetes cannot change it in an existing StatefulSet.",
     at: [claimSize('redis')],

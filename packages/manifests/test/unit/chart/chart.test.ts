@@ -139,8 +139,8 @@ describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
     ],
     [
       'lines for redis.conf',
-      { commonConfiguration: 'maxmemory 1gb\nsave ""' },
-      { redisConf: 'maxmemory 1gb\nsave ""' },
+      { commonConfiguration: 'maxmemory 256mb\nsave ""' },
+      { redisConf: 'maxmemory 256mb\nsave ""' },
     ],
     ['a password', { auth: { password: 'p"\\ :#' } }, { password: 'p"\\ :#' }],
     [

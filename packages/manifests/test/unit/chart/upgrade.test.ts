@@ -3,7 +3,7 @@ import { valueAt } from '../../../src/chart/places.js'
 import { REFUSALS } from '../../../src/cluster/refusals.js'
 import type { JsonObject } from '../../../src/kustomize/json.js'
 import { fakeKubernetes } from '../fake-kubernetes.js'
-import { find, helmMissing, objectsOf, parentOf, problemsOf } from './helm.js'
+import { find, helmMissing, objectsOf, parentOf, problemsOf, releaseOf } from './helm.js'
 
 const OWNER = { 'meta.helm.sh/release-name': 'orders', 'meta.helm.sh/release-namespace': 'shop' }
 
@@ -12,6 +12,8 @@ const running = ({
   chart = 'root' as string | null,
   storageClassName = 'fast' as string | null,
   replicas = 3,
+  memory = '512Mi',
+  redisConf = '',
 } = {}) => {
   const set = (component: string, storage: string) => ({
     apiVersion: 'apps/v1',
@@ -31,7 +33,12 @@ const running = ({
       template: {
         spec: {
           containers: [
-            { name: component, image: 'valkey/valkey:9.0', env: [{ name: 'ANNOUNCE', value: 'clusterip' }] },
+            {
+              name: component,
+              image: 'valkey/valkey:9.0',
+              env: [{ name: 'ANNOUNCE', value: 'clusterip' }],
+              resources: { limits: { memory } },
+            },
           ],
           volumes: [
             { name: 'auth', secret: { secretName: 'mine' } },
@@ -53,6 +60,7 @@ const running = ({
     '/api/v1/namespaces/shop/configmaps/orders-redis-config-abc': object('ConfigMap', {
       'master-name': 'mymaster',
       sentinels: '3',
+      'redis.conf': redisConf,
     }),
     '/api/v1/namespaces/shop/secrets/mine': object('Secret', { password: x, 'sentinel-password': x, next: y }),
     '/api/v1/namespaces/shop/secrets/copy': object('Secret', { 'redis-password': x }),
@@ -147,6 +155,22 @@ describe.skipIf(helmMissing)('an upgrade of a running release', { timeout: 60_00
     await using kubernetes = await running({ replicas: 0 })
     const changed = { auth: { enabled: false }, useHostnames: true, sentinel: { masterSet: 'shop' } }
     expect(await problemsOf({ ...SAME, ...changed }, { cluster: kubernetes.kubeConfig })).toEqual([])
+  })
+
+  it('gets a warning for unsafe memory settings that it already has, and a refusal for new ones', async () => {
+    await using kubernetes = await running({ memory: '1Gi', redisConf: 'maxmemory 4gb' })
+    const options = { cluster: kubernetes.kubeConfig }
+    const values = (memory: string, commonConfiguration: string) => ({
+      ...SAME,
+      replica: { resources: { limits: { memory } } },
+      commonConfiguration,
+    })
+    const { warnings } = await releaseOf(values('1024Mi', 'maxmemory 4096mb\nhz 20'), options)
+    expect(warnings).toEqual([expect.stringContaining('maxmemory (4096Mi) must stay')])
+    expect(await problemsOf(values('1Gi', 'maxmemory 4gb\nrepl-backlog-size 4gb'), options)).toEqual([
+      expect.stringMatching(/^repl-backlog-size/),
+    ])
+    expect(await problemsOf(values('512Mi', 'maxmemory 4gb'), options)).toEqual([expect.stringMatching(/^maxmemory/)])
   })
 
   it('keeps the names and claim templates of an alias that an earlier version installed', async () => {

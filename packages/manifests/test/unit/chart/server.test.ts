@@ -1,0 +1,69 @@
+import { describe, expect, it } from 'vitest'
+import type { Json, JsonObject } from '../../../src/kustomize/json.js'
+import { HELMS, helmMissing, problemsOf, releaseOf } from './helm.js'
+
+const valuesWith = (memory: Json, commonConfiguration: string, more: JsonObject = {}): JsonObject => ({
+  auth: { password: 'x' },
+  replica: { resources: { limits: { memory } } },
+  commonConfiguration,
+  ...more,
+})
+const matching = (patterns: readonly RegExp[]) => patterns.map((pattern) => expect.stringMatching(pattern))
+const MODULE = 'loadmodule /opt/bitnami/modules/json.so'
+
+describe.skipIf(helmMissing)('the settings of Redis', { timeout: 60_000 }, () => {
+  it.for<[Json, string, RegExp]>([
+    ['63Mi', '', /^the memory limit of 63Mi is too small .* at least 64Mi/],
+    ['64M', '', /^the memory limit of 61Mi is too small/],
+    ['512m', '', /is too small/],
+    ['512Mi', 'maxmemory 4gb', /^maxmemory \(4096Mi\) .* limit of 512Mi.* to get 332\.8Mi, .* to 6302Mi/],
+    ['100Mi', 'maxmemory 88080385', /^maxmemory \(84Mi\) must stay at least 16Mi below .* to get 54\.4Mi, .* to 138Mi/],
+    ['0.5Gi', 'maxmemory 1mb\n "MaxMemory"\t\'497MB\'\r', /^maxmemory \(497Mi\) .* limit of 512Mi/],
+    ['1e9', 'maxmemory 1g', /^maxmemory \(953\.7Mi\) .* limit of 953\.7Mi/],
+    [536_870_912, 'maxmemory 0600000k', /^maxmemory \(572\.2Mi\) .* limit of 512Mi/],
+    ['1Ti', 'maxmemory 99999999999999999999gb', /must stay at least 16Mi below/],
+    ['1Gi', 'maxmemory 512Mi', /^maxmemory 512Mi in redis\.conf would stop Redis from starting/],
+    ['1Gi', 'repl-backlog-size 0.5gb', /^repl-backlog-size 0\.5gb in redis\.conf would stop Redis/],
+    ['100Mi', 'repl-backlog-size 64mb', /^repl-backlog-size \(64Mi\) counts towards maxmemory \(54\.4Mi, the default/],
+    [null, 'maxmemory 50mb\nrepl-backlog-size 51200kb', /counts towards maxmemory \(50Mi\) .* lower it to 10240kb/],
+    ['128Mi', 'maxmemory 0\nrepl-backlog-size 1gb', /^repl-backlog-size \(1024Mi\) does not fit into/],
+    ['1Gi', MODULE, /^loadmodule \S+ in redis\.conf would stop Redis from starting/],
+  ])('are refused with a limit of %s and %j', async ([memory, lines, problem]) => {
+    expect(await problemsOf(valuesWith(memory, lines))).toEqual(matching([problem]))
+  })
+
+  it.for<[Json, string, ...RegExp[]]>([
+    ['64Mi', ''],
+    ['67108864000m', 'repl-backlog-size 25mb'],
+    ['1.Gi', '# maxmemory 4gb\nmaxmemory-clients 2gb\nmaxmemory 4gb\nmaxmemory 800mb'],
+    ['100Mi', 'maxmemory 80mb'],
+    ['100Mi', 'maxmemory 84mb', /^maxmemory \(84Mi\) is more than 80% of the memory limit of 100Mi/],
+    ['1Gi', 'maxmemory 0', /^maxmemory 0 lets Redis grow/],
+    [null, 'maxmemory 64gb\nrepl-backlog-size 1gb'],
+    [null, 'repl-backlog-size 1gb'],
+    [0, 'maxmemory 64gb'],
+  ])('are accepted with a limit of %s and %j', async ([memory, lines, ...warnings]) => {
+    expect((await releaseOf(valuesWith(memory, lines))).warnings).toEqual(matching(warnings))
+  })
+
+  it.for<[string, JsonObject, ...RegExp[]]>([
+    ['no resources', { replica: { resources: null }, commonConfiguration: 'maxmemory 4gb' }],
+    [
+      'a request that raises the default limit',
+      { replica: { resources: { requests: { memory: '8Gi' } } }, commonConfiguration: 'maxmemory 4gb' },
+    ],
+    ["bitnami's image", { image: { repository: 'bitnamilegacy/redis' } }, /^image is bitnami's .* not tested/],
+    ['an unknown image', { image: { repository: 'example/redis' } }, /will not start unless example\/redis:8\.0 has/],
+    [
+      'a mounted module',
+      { extraVolumes: [{ name: 'm' }], extraVolumeMounts: [{ name: 'm', mountPath: '/opt/bitnami/modules/' }] },
+    ],
+  ])('are accepted with %s', async ([, values, ...warnings]) => {
+    expect((await releaseOf(valuesWith('512Mi', MODULE, values))).warnings).toEqual(matching(warnings))
+  })
+
+  it.for(HELMS)('get warnings instead with allowUnsafeSettings and %s', async (helm) => {
+    const values = valuesWith('512Mi', 'maxmemory 4gb', { allowUnsafeSettings: true })
+    expect((await releaseOf(values, { helm })).warnings).toEqual(matching([/^maxmemory \(4096Mi\) must stay/]))
+  })
+})
