@@ -82,6 +82,9 @@ tls:
 # Lines for redis.conf. They override the chart's defaults; settings that would break failover are refused. (tpl)
 commonConfiguration: ""
 
+# Only warns of memory settings and modules with which Redis would be OOMKilled or fail to start. For a release that already runs with them under Argo CD.
+allowUnsafeSettings: false
+
 persistence:
   # The size of each Redis pod's volume. Kubernetes cannot change it in an existing StatefulSet.
   size: 8Gi
@@ -96,7 +99,7 @@ replica:
   replicaCount: 3
   # More lines for redis.conf, after commonConfiguration. (tpl)
   configuration: ""
-  # Requests and limits. Redis uses 65% of the memory limit for data. Avoid a CPU limit: throttling causes false failovers.
+  # Requests and limits. The memory limit must be at least 64Mi. maxmemory, which covers the data and the replication backlog, defaults to 65% of it, or less below 171Mi. Avoid a CPU limit: throttling causes false failovers.
   resources:
     requests:
       cpu: 100m

@@ -30,6 +30,7 @@ paths:
   - tls.certKeyFilename
   - tls.certCAFilename
   - commonConfiguration
+  - allowUnsafeSettings
   - persistence.size
   - persistence.storageClass
   - podAntiAffinityPreset
@@ -255,6 +256,8 @@ values:
   commonConfiguration:
     default: ""
     templated: true
+  allowUnsafeSettings:
+    default: false
   persistence.size:
     default: 8Gi
     form:

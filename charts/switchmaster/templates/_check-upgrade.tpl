@@ -114,12 +114,7 @@ Argo CD, so they refuse nothing there.
 {{/* Compares the values with the ConfigMap that the live pods mount. */}}
 {{- define "switchmaster.check.settings" }}
 {{- $set := .Switchmaster.live.redis }}
-{{- $config := dict }}
-{{- range dig "projected" "sources" (list) (include "switchmaster.liveVolume" (list . "config") | fromJson) }}
-  {{- if regexMatch "-redis-config-[a-z0-9]+$" (dig "configMap" "name" "" .) }}
-    {{- $config = (lookup "v1" "ConfigMap" (include "switchmaster.namespace" $) .configMap.name).data | default dict }}
-  {{- end }}
-{{- end }}
+{{- $config := include "switchmaster.liveConfig" . | fromJson }}
 {{- $sentinels := $config.sentinels | default (dig "spec" "replicas" 0 .Switchmaster.live.sentinel) | int }}
 {{- if and $sentinels (ne $sentinels (int .Values.sentinel.replicaCount)) }}
 - sentinel.replicaCount cannot change from {{ $sentinels }} to {{ .Values.sentinel.replicaCount }}, because the sentinels would disagree about the majority: set it back, or install a second release and migrate with join
@@ -168,4 +163,15 @@ Argo CD, so they refuse nothing there.
   {{- if eq .name (index $ 1) }}{{ $found = . }}{{ end }}
 {{- end }}
 {{- toJson $found }}
+{{- end }}
+
+{{/* The data of the ConfigMap that the live Redis pods mount, as JSON. */}}
+{{- define "switchmaster.liveConfig" }}
+{{- $config := dict }}
+{{- range dig "projected" "sources" (list) (include "switchmaster.liveVolume" (list . "config") | fromJson) }}
+  {{- if regexMatch "-redis-config-[a-z0-9]+$" (dig "configMap" "name" "" .) }}
+    {{- $config = (lookup "v1" "ConfigMap" (include "switchmaster.namespace" $) .configMap.name).data | default dict }}
+  {{- end }}
+{{- end }}
+{{- toJson $config }}
 {{- end }}

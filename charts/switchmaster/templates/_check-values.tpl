@@ -1,6 +1,6 @@
 {{/* Checks that need only the values, and therefore also run under `helm template` and Argo CD. */}}
 {{- define "switchmaster.checkValues" }}
-{{- range $check := list "names" "auth" "image" "features" "redisConf" "externalAccess" }}
+{{- range $check := list "names" "auth" "image" "features" "redisConf" "server" "externalAccess" }}
   {{- include (print "switchmaster.check." $check) $ }}
 {{- end }}
 {{- range $group := list "replica" "sentinel" }}{{ include "switchmaster.check.pods" (list $ $group) }}{{ end }}
@@ -58,6 +58,9 @@
   {{- $default := (get $.Switchmaster.rules.values (print $path ".repository")).default }}
   {{- if and (eq $image.repository $default) (regexMatch "-debian-[0-9]+(-r[0-9]+)?$" $image.tag) }}
 - {{ $path }}.tag is {{ quote $image.tag }}, which is a tag of bitnami's image: use a tag of {{ $default }}
+  {{- end }}
+  {{- if and (include "switchmaster.isBitnamis" $image.repository) (or (eq $path "image") $.Values.metrics.enabled) }}
+    {{- include "switchmaster.warn" (list $ (printf "%s is bitnami's %s, which this chart is not tested with, and whose own settings, such as REDIS_EXTRA_FLAGS, may have no effect. Prefer %s." $path $image.repository $default)) }}
   {{- end }}
 {{- end }}
 {{- if regexMatch `(^|/)redis:([1-5]|6\.0)($|[-.@])` (include "switchmaster.image" (list . .Values.image)) }}

@@ -115,7 +115,7 @@ items:
 
 {{/* A quantity as a number. Kubernetes may spell one differently than it was given, such as 1Ti for 1024Gi. */}}
 {{- define "switchmaster.amount" }}
-{{- $factors := dict "" 1.0 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "E" 1e18 "Ki" 1024.0 "Mi" 1048576.0 "Gi" 1073741824.0 "Ti" 1099511627776.0 "Pi" 1125899906842624.0 "Ei" 1152921504606846976.0 }}
+{{- $factors := dict "" 1.0 "n" 1e-9 "u" 1e-6 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "E" 1e18 "Ki" 1024.0 "Mi" 1048576.0 "Gi" 1073741824.0 "Ti" 1099511627776.0 "Pi" 1125899906842624.0 "Ei" 1152921504606846976.0 }}
 {{- $number := regexFind `^\+?[0-9.]+([eE][-+]?[0-9]+)?` (toString .) }}
 {{- mulf (float64 $number) (get $factors (trimPrefix $number (toString .))) }}
 {{- end }}

@@ -228,7 +228,7 @@ template if it uses Helm's context or escapes braces. Prints the value as the on
   {{- range $resource, $amount := $amounts }}
     {{- if kindIs "invalid" $amount }}
       {{- $_ := unset $amounts $resource }}
-    {{- else if not (regexMatch `^\+?[0-9]*\.?[0-9]+([eE][-+]?[0-9]+|[mkMGTPE]|[KMGTPE]i)?$` (toString $amount)) }}
+    {{- else if not (regexMatch `^\+?([0-9]+\.?[0-9]*|\.[0-9]+)([eE][-+]?[0-9]+|[numkMGTPE]|[KMGTPE]i)?$` (toString $amount)) }}
 - {{ $path }}.{{ $side }}.{{ $resource }} is {{ quote $amount }}: write a Kubernetes quantity, like 256Mi or 100m
     {{- end }}
   {{- end }}
