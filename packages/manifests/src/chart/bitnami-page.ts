@@ -1,5 +1,6 @@
+import type { Json } from '../kustomize/json.js'
 import { toYaml } from '../yaml.js'
-import { REFUSED, RENAMED } from './bitnami-values.js'
+import { ANY, REFUSED, RENAMED } from './bitnami-values.js'
 import type { ChartValue } from './values.js'
 
 /** Values of this chart that bitnami's does not have. Every other value has the same name and meaning in both. */
@@ -8,13 +9,23 @@ export const OWN_VALUES: RegExp =
 
 const code = (text: string): string => `\`${text}\``
 
+const listed = (label: string, settings: readonly Json[] | undefined): string => {
+  const texts = settings?.map((one) => (one === ANY ? ANY : toYaml(one, { flow: true }).replace(/\s+/g, ' ').trim()))
+  return texts ? ` (${label}: ${texts.map(code).join(', ')})` : ''
+}
+
 const INTRODUCTION = `# Values of bitnami's redis chart
 
 This table covers every value of bitnami's \`redis\` chart 23.1.1, and a few that other charts use.
 
 - **same**: the value has the same name here. Defaults can differ; see values.yaml.
 - **renamed**: the chart accepts the value and applies it to the one shown. Setting both differently is refused.
-- **refused**: the chart fails with the reason shown, unless the value is empty or has a setting listed as accepted.
+- **refused**: the chart fails with the reason shown, unless the value is empty or has a setting that is listed.
+  - An **accepted** setting is what the chart does anyway.
+  - A **noted** setting is not applied, and the notes of the release say so. \`${ANY}\` is any setting.
+  - Any part of a listed mapping counts, and a feature that is off may have any other settings.
+  - Nothing under \`tls\` or \`metrics\` is refused while that feature is off, nor \`auth.sentinel\` without \`auth.enabled\`.
+  - \`enabled: false\` is noted if the chart has no parent, because only a parent's \`condition\` reads it.
 
 \`{a,b}.c\` means \`a.c\` and \`b.c\`. A row for a group covers the values in it that have no row. Sentinels run in separate
 pods here, so \`replica.*\` does not apply to them: set the same keys under \`sentinel\`.
@@ -32,10 +43,11 @@ export const bitnamiPage = (values: readonly ChartValue[]): string => {
   const rows = [
     ...[...same.values()].map((paths) => [paths.map(code).join(', '), 'same', '']),
     ...[...RENAMED].map(([path, to]) => [code(path), 'renamed', to.map(code).join(' and ')]),
-    ...REFUSED.map(([paths, reason, ...accepts]) => {
-      const accepted = accepts.map((setting) => code(toYaml(setting, { flow: true }).trim())).join(', ')
-      return [code(paths), 'refused', `${reason}${accepted && ` (accepted: ${accepted})`}`]
-    }),
+    ...REFUSED.map(([paths, { reason, accepts, notes }]) => [
+      code(paths),
+      'refused',
+      reason + listed('accepted', accepts) + listed('noted', notes),
+    ]),
   ]
   return INTRODUCTION + rows.map((cells) => `| ${cells.join(' | ')} |\n`).join('')
 }

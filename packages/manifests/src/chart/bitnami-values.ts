@@ -4,9 +4,31 @@ import type { Json } from '../kustomize/json.js'
 export interface Refusal {
   /** The reason, and what to do instead. */
   readonly reason: string
-  /** Settings that describe what this chart does anyway, and so are accepted. A mapping matches by the keys that it has. */
+  /**
+   * Settings that describe what this chart does anyway, and so are accepted. A mapping matches any part of itself, and one
+   * that turns a feature off matches whatever else the feature is given.
+   */
   readonly accepts?: readonly Json[]
+  /** Settings, mostly bitnami's defaults, that the chart can leave out without harm. The notes list them as not applied. */
+  readonly notes?: readonly Json[]
+  /** The switch without which the value has no effect in either chart. */
+  readonly onlyWith?: string
 }
+
+/** Stands for every setting. */
+export const ANY = '*'
+
+/** Marks a setting for {@link Refusal.notes}. */
+class Noted {
+  readonly setting: Json
+  constructor(setting: Json) {
+    this.setting = setting
+  }
+}
+
+const noted = (setting: Json): Noted => new Noted(setting)
+
+type Row = readonly [paths: string, reason: string, ...settings: (Json | Noted)[]]
 
 /** Expands `{a,b}.c` to `a.c` and `b.c`. */
 export const expand = (pattern: string): string[] => {
@@ -52,8 +74,55 @@ export const RENAMED: ReadonlyMap<string, readonly string[]> = new Map([
 
 const OFF = { enabled: false }
 
-/** Values that this chart refuses unless they are empty. An entry for a group covers all values in it that have no entry. */
-export const REFUSED: readonly (readonly [paths: string, reason: string, ...accepts: Json[]])[] = [
+const FIXED_PROBES = 'the probes are fixed, so that they never restart a server that is loading or resyncing'
+const FIXED_SERVICES =
+  'pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy'
+const RESTRICTED =
+  'pods always meet the restricted Pod Security Standard; if the namespace assigns user IDs, set userAssigned.enabled instead'
+const ONE_IMAGE = 'sentinels run the image of Redis; set image'
+const ONE_AT_A_TIME = 'pods are replaced one at a time, so that the master can hand over'
+const ONE_ENDPOINT = 'the ServiceMonitor has one plain HTTP endpoint; add another with extraDeploy'
+
+/** The row of a probe, with bitnami's default timing. */
+const probe = (
+  paths: string,
+  enabled: boolean,
+  delay: number,
+  period: number,
+  timeout: number,
+  failures: number,
+): Row => [
+  paths,
+  FIXED_PROBES,
+  noted({
+    enabled,
+    initialDelaySeconds: delay,
+    periodSeconds: period,
+    timeoutSeconds: timeout,
+    successThreshold: 1,
+    failureThreshold: failures,
+  }),
+]
+
+const USER = {
+  enabled: true,
+  runAsNonRoot: true,
+  runAsUser: 999,
+  runAsGroup: 999,
+  seccompProfile: { type: 'RuntimeDefault' },
+}
+const POD_CONTEXT = { ...USER, fsGroup: 999, fsGroupChangePolicy: 'OnRootMismatch' }
+const CONTAINER_CONTEXT = {
+  ...USER,
+  privileged: false,
+  allowPrivilegeEscalation: false,
+  readOnlyRootFilesystem: true,
+  capabilities: { drop: ['ALL'] },
+}
+const BITNAMI_USER = { runAsUser: 1001, runAsGroup: 1001 }
+
+/** An entry for a group covers all values in it that have no entry. */
+const ROWS: readonly Row[] = [
   [
     'enabled',
     "the chart was rendered although it is disabled; add `condition: ALIAS.enabled` to the dependency in the parent's Chart.yaml",
@@ -73,18 +142,24 @@ export const REFUSED: readonly (readonly [paths: string, reason: string, ...acce
   ['global.security.allowInsecureImages', 'the chart does not restrict images', true, false],
   ['kubeVersion', "no template depends on the Kubernetes version; use Helm's --kube-version"],
   ['clusterDomain', 'pods read the cluster domain from their resolv.conf', 'cluster.local'],
-  ['{nameResolutionThreshold,nameResolutionTimeout}', 'pods announce stable Services and do not wait for DNS'],
+  [
+    '{nameResolutionThreshold,nameResolutionTimeout}',
+    'pods announce stable Services and do not wait for DNS',
+    noted(ANY),
+  ],
   ['configmapChecksumAnnotations', 'a changed configuration always restarts the pods', true],
-  ['secretChecksumAnnotations', 'pods pick up a changed password without a restart', false],
+  ['secretChecksumAnnotations', 'pods pick up a changed password without a restart', false, noted(true)],
   ['diagnosticMode', 'use `kubectl switchmaster fence redis-0` to keep a pod running without Redis', OFF],
   ['{image,sentinel.image}.debug', 'set loglevel in commonConfiguration', false],
-  ['sentinel.image', 'sentinels run the image of Redis; set image'],
+  ['sentinel.image', ONE_IMAGE],
+  ['sentinel.image.repository', ONE_IMAGE, noted('bitnami/redis-sentinel'), noted('bitnamilegacy/redis-sentinel')],
+  ['sentinel.image.{registry,tag,pullPolicy}', ONE_IMAGE, noted(ANY)],
   [
     'auth.sentinel',
     'sentinels require a password whenever Redis does; auth.sentinelPassword sets a separate one',
     true,
   ],
-  ['auth.{usePasswordFiles,usePasswordFileFromSecret}', 'passwords are always mounted as files', true],
+  ['auth.{usePasswordFiles,usePasswordFileFromSecret}', 'passwords are always mounted as files', true, noted(false)],
   ['auth.acl', 'write `user` lines in commonConfiguration', OFF],
   ['{existingConfigmap,configmap,redis}', 'write the lines of redis.conf in commonConfiguration'],
   ['{master,replica}.extraFlags', 'write these settings as lines in commonConfiguration'],
@@ -97,43 +172,60 @@ export const REFUSED: readonly (readonly [paths: string, reason: string, ...acce
     'pods write sentinel.conf themselves; set sentinel.downAfterMilliseconds and sentinel.failoverTimeout',
   ],
   ['sentinel.parallelSyncs', 'replicas resync one at a time', 1],
+  ['sentinel.getMasterTimeout', 'the pod scripts wait for a master for as long as it takes', noted(ANY)],
   [
-    'sentinel.{getMasterTimeout,automateClusterRecovery,replicaSyncCheck}',
-    'the pod scripts always wait for a master, repair the cluster and check replication',
+    'sentinel.{automateClusterRecovery,replicaSyncCheck}',
+    'the pod scripts always repair the cluster and check replication',
+    true,
+    noted(false),
   ],
   [
     '{master,replica,sentinel}.{command,args,preExecCmds,lifecycleHooks}',
     'the start and stop scripts perform the failover; use initContainers or sidecars',
   ],
+  ['{master,replica,sentinel,metrics}.{customStartupProbe,customLivenessProbe,customReadinessProbe}', FIXED_PROBES],
+  probe('master.startupProbe', false, 20, 5, 5, 5),
+  probe('{replica,sentinel}.startupProbe', true, 10, 10, 5, 22),
+  probe('metrics.startupProbe', false, 10, 10, 5, 5),
+  probe('{master,replica}.livenessProbe', true, 20, 5, 5, 5),
+  probe('sentinel.livenessProbe', true, 20, 10, 5, 6),
+  probe('metrics.livenessProbe', true, 10, 10, 5, 5),
+  probe('{master,replica}.readinessProbe', true, 20, 5, 1, 5),
+  probe('sentinel.readinessProbe', true, 20, 5, 1, 6),
+  probe('metrics.readinessProbe', true, 5, 10, 1, 3),
+  ['{master,replica,sentinel,metrics}.resourcesPreset', 'set resources instead of a preset', 'none', noted('nano')],
   [
-    '{master,replica,sentinel,metrics}.{startupProbe,livenessProbe,readinessProbe,customStartupProbe,customLivenessProbe,customReadinessProbe}',
-    'the probes are fixed, so that they never restart a server that is loading or resyncing',
+    '{master,replica,sentinel}.podSecurityContext',
+    RESTRICTED,
+    POD_CONTEXT,
+    noted({ ...POD_CONTEXT, ...BITNAMI_USER, fsGroup: 1001, fsGroupChangePolicy: ANY }),
   ],
-  ['{master,replica,sentinel,metrics}.resourcesPreset', 'set resources instead of a preset', 'none'],
   [
-    '{master.podSecurityContext,replica.podSecurityContext,master.containerSecurityContext,replica.containerSecurityContext,sentinel.containerSecurityContext,metrics.containerSecurityContext}',
-    'pods always meet the restricted Pod Security Standard; set userAssigned.enabled if the namespace assigns user IDs',
+    '{master,replica,sentinel,metrics}.containerSecurityContext',
+    RESTRICTED,
+    CONTAINER_CONTEXT,
+    noted({ ...CONTAINER_CONTEXT, ...BITNAMI_USER, readOnlyRootFilesystem: ANY }),
   ],
   [
     '{master,replica,sentinel}.terminationGracePeriodSeconds',
     'a master needs up to 60 seconds to hand over and save',
     60,
+    noted(30),
   ],
   ['{master,replica,sentinel}.enableServiceLinks', 'pods find each other through Service variables', true],
   ['{master,replica}.kind', 'pods need the stable names of a StatefulSet', 'StatefulSet'],
   [
     '{master,replica}.updateStrategy',
-    'pods are replaced one at a time, so that the master can hand over',
+    ONE_AT_A_TIME,
     { type: 'RollingUpdate' },
+    noted({ type: 'RollingUpdate', rollingUpdate: ANY }),
   ],
   ['replica.podManagementPolicy', 'after an outage all pods must start at once', 'Parallel'],
-  ['{master,replica}.minReadySeconds', 'the sentinels need 15 seconds to discover a restarted pod', 15],
+  ['{master,replica}.minReadySeconds', 'the sentinels need 15 seconds to discover a restarted pod', 15, noted(0)],
   ['{master,replica}.revisionHistoryLimit', "the StatefulSets keep Kubernetes' default", 10],
   ['{master,replica}.shareProcessNamespace', 'the start script must be process 1 of its container', false],
-  [
-    '{master,replica}.{dnsPolicy,dnsConfig}',
-    'the chart sets short DNS timeouts, because a slow lookup blocks a sentinel',
-  ],
+  ['{master,replica}.dnsPolicy', "pods need the cluster's DNS", 'ClusterFirst'],
+  ['{master,replica}.dnsConfig', 'the chart sets short DNS timeouts, because a slow lookup blocks a sentinel'],
   ['{master,replica}.podAffinityPreset', 'write the rule in replica.affinity and sentinel.affinity'],
   ['{master,replica}.nodeAffinityPreset', 'write the rule in replica.affinity and sentinel.affinity', { type: '' }],
   ['{master,replica,sentinel}.extraPodSpec', 'the chart cannot check arbitrary fields; use a post-renderer'],
@@ -145,12 +237,13 @@ export const REFUSED: readonly (readonly [paths: string, reason: string, ...acce
     'Redis pods have volumes unless cache.enabled is true',
     true,
   ],
-  ['sentinel.persistence.enabled', 'sentinels always keep their state on a volume', true],
+  ['sentinel.persistence.enabled', 'sentinels always keep their state on a volume', true, noted(false)],
   [
     '{master,replica,sentinel}.persistence.accessModes',
     'each pod has a separate ReadWriteOnce volume',
     ['ReadWriteOnce'],
   ],
+  ['{master,replica,sentinel}.persistence.accessMode', 'each pod has a separate ReadWriteOnce volume', 'ReadWriteOnce'],
   ['{master,replica}.persistence.path', 'data is always in /data', '/data'],
   [
     '{master,replica,sentinel}.persistence',
@@ -160,7 +253,7 @@ export const REFUSED: readonly (readonly [paths: string, reason: string, ...acce
     '{master,replica,sentinel}.persistentVolumeClaimRetentionPolicy',
     'volumes are always retained',
     OFF,
-    { whenScaled: 'Retain', whenDeleted: 'Retain' },
+    { enabled: true, whenScaled: 'Retain', whenDeleted: 'Retain' },
   ],
   [
     '{master,replica,sentinel,metrics}.service.type',
@@ -179,10 +272,17 @@ export const REFUSED: readonly (readonly [paths: string, reason: string, ...acce
   ],
   ['sentinel.externalAccess.service.redisPort', 'the port of Redis is fixed', 6379],
   ['metrics.{containerPorts,service.ports}.http', 'the port of the exporter is fixed', 9121],
+  ['{master,replica,sentinel,metrics}.service', FIXED_SERVICES],
   [
-    '{master,replica,sentinel,metrics}.service',
-    'pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy',
+    '{master,replica,sentinel,metrics}.service.{externalTrafficPolicy,internalTrafficPolicy}',
+    FIXED_SERVICES,
+    'Cluster',
   ],
+  ['{master,replica,sentinel}.service.sessionAffinity', FIXED_SERVICES, 'None'],
+  ['{master,replica,sentinel}.service.nodePorts.{redis,sentinel}', 'set externalAccess.service.type to NodePort'],
+  ['sentinel.service.headless.{annotations,extraPorts}', FIXED_SERVICES],
+  ['master.service.portNames.redis', FIXED_SERVICES, 'redis', noted('tcp-redis')],
+  ['metrics.service.enabled', 'the exporters have a Service if metrics.serviceMonitor.enabled is true', noted(ANY)],
   [
     'sentinel.service.createMaster',
     'set haproxy.enabled or roleLabels.enabled for a Service that leads to the master',
@@ -197,7 +297,7 @@ export const REFUSED: readonly (readonly [paths: string, reason: string, ...acce
   ['serviceBindings', 'create the binding Secret with extraDeploy', OFF],
   ['podSecurityPolicy', 'Kubernetes 1.25 removed PodSecurityPolicy', OFF, { create: false }],
   ['rbac', 'Redis and sentinel pods need no permissions; add a Role for sidecars with extraDeploy', { create: false }],
-  ['kubectl', 'no pod runs kubectl; roleLabels.enabled labels the master'],
+  ['kubectl', 'no pod runs kubectl; roleLabels.enabled labels the master', noted(ANY)],
   ['volumePermissions', 'no container runs as root; fsGroup makes the volumes writable', OFF],
   ['sysctl', 'no container is privileged; set kernel parameters on the nodes', OFF],
   ['tls.authClients', 'clients authenticate with a password, not with a certificate', false],
@@ -208,15 +308,15 @@ export const REFUSED: readonly (readonly [paths: string, reason: string, ...acce
     'configure the exporter with REDIS_EXPORTER_* variables in metrics.extraEnvVars',
   ],
   ['metrics.redisTargetHost', 'each exporter reads the server in its pod', 'localhost'],
+  ['metrics.podLabels', 'the exporter runs in the Redis and sentinel pods; set podLabels under replica and sentinel'],
   [
-    'metrics.{podLabels,podAnnotations}',
-    'the exporter runs in the Redis and sentinel pods; set podLabels or podAnnotations under replica and sentinel',
+    'metrics.podAnnotations',
+    'the exporter runs in the Redis and sentinel pods; set podAnnotations under replica and sentinel',
+    { 'prometheus.io/scrape': 'true', 'prometheus.io/port': '9121' },
   ],
   ['metrics.podMonitor', 'set metrics.serviceMonitor', OFF],
-  [
-    'metrics.serviceMonitor.{port,tlsConfig,podTargetLabels,additionalEndpoints}',
-    'the ServiceMonitor has one plain HTTP endpoint; add another with extraDeploy',
-  ],
+  ['metrics.serviceMonitor.port', ONE_ENDPOINT, 'metrics', noted('http-metrics')],
+  ['metrics.serviceMonitor.{tlsConfig,podTargetLabels,additionalEndpoints}', ONE_ENDPOINT],
   ['metrics.serviceMonitor.{sampleLimit,targetLimit}', 'set these limits in Prometheus', false],
   ['replicas', 'set replica.replicaCount'],
   ['persistentVolume', 'set persistence.size and persistence.storageClass'],
@@ -225,10 +325,25 @@ export const REFUSED: readonly (readonly [paths: string, reason: string, ...acce
   ['hardAntiAffinity', 'set podAntiAffinityPreset to hard', false],
 ]
 
+const refusalOf = ([, reason, ...settings]: Row): Refusal => {
+  const accepts = settings.filter((one): one is Json => !(one instanceof Noted))
+  const notes = settings.filter((one) => one instanceof Noted).map(({ setting }) => setting)
+  return { reason, ...(accepts.length > 0 && { accepts }), ...(notes.length > 0 && { notes }) }
+}
+
+/** Values that this chart refuses unless they are empty, as patterns for {@link expand}. */
+export const REFUSED: readonly (readonly [paths: string, refusal: Refusal])[] = ROWS.map((row) => [
+  row[0],
+  refusalOf(row),
+])
+
 /** {@link REFUSED} by single path. */
 export const refusedByPath = (): Record<string, Refusal> =>
   Object.fromEntries(
-    REFUSED.flatMap(([paths, reason, ...accepts]) =>
-      expand(paths).map((path) => [path, accepts.length === 0 ? { reason } : { reason, accepts }]),
+    REFUSED.flatMap(([paths, refusal]) =>
+      expand(paths).map((path) => {
+        const group = /^(tls|metrics)(?=\.)|^auth(?=\.(sentinel$|usePassword))/.exec(path)?.[0]
+        return [path, group ? { ...refusal, onlyWith: `${group}.enabled` } : refusal]
+      }),
     ),
   )

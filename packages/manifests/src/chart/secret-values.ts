@@ -51,7 +51,6 @@ export const SECRETS: readonly ChartValue[] = [
     path: 'tls.existingSecret',
     description: 'The Secret with the certificate, as cert-manager writes it.',
     initially: 'redis-tls',
-    allows: { minLength: 1 },
     form: OBJECT_NAME,
     templated: true,
   },

@@ -32,6 +32,9 @@ const childOf = (parent: JsonObject, key: string, made: JsonObject): JsonObject 
   return made
 }
 
+/** An empty value means "not set", and values files write it in any of these forms. */
+const unlessEmpty = (schema: JsonObject): JsonObject => ({ if: { enum: ['', null, [], {}] }, else: schema })
+
 /** Returns the text of `values.schema.json`. A renamed value, given as its path and its target's, has the target's type. */
 export const schemaFile = (values: readonly SettledValue[], renamed: ReadonlyMap<string, string>): string => {
   const root: JsonObject = { $schema: 'http://json-schema.org/draft-07/schema#', type: 'object' }
@@ -42,12 +45,15 @@ export const schemaFile = (values: readonly SettledValue[], renamed: ReadonlyMap
       .reduce((at, key) => childOf(childOf(at, 'properties', {}), key, { ...group }), root)
     childOf(parent, 'properties', {})[keys.at(-1) ?? ''] = schema
   }
-  for (const { path, description, allows, default: value } of values)
-    put(path, { type: 'object' }, { type: typeOf(value), description, default: value, ...allows })
+  for (const { path, description, allows, default: value } of values) {
+    const own = { type: typeOf(value), ...allows }
+    const isCollection = ['[]', '{}'].includes(JSON.stringify(value))
+    put(path, { type: 'object' }, { description, default: value, ...(isCollection ? unlessEmpty(own) : own) })
+  }
   for (const [path, to] of renamed) {
     const target = `#/properties/${to.replaceAll('.', '/properties/')}`
-    // An empty value means "not set". The groups have no type, because a parent chart may use `global.redis` differently.
-    put(path, {}, { if: { enum: ['', null] }, else: { $ref: target } })
+    // The groups have no type, because a parent chart may use `global.redis` differently.
+    put(path, {}, unlessEmpty({ $ref: target }))
   }
   return `${JSON.stringify(root, null, 2)}\n`
 }

@@ -1,9 +1,10 @@
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { OWN_VALUES } from '../../../src/chart/bitnami-page.js'
-import { expand, RENAMED, refusedByPath } from '../../../src/chart/bitnami-values.js'
+import { ANY, expand, RENAMED, refusedByPath } from '../../../src/chart/bitnami-values.js'
 import { valuesOf } from '../../../src/chart/values.js'
-import { helmMissing, nested, problemsOf, runHelm } from './helm.js'
+import { HELMS, helmMissing, nested, parentOf, problemsOf, releaseOf, runHelm } from './helm.js'
 
 const BITNAMI = readFileSync(new URL('bitnami-paths.txt', import.meta.url), 'utf8')
   .trim()
@@ -55,8 +56,10 @@ it("the table has exactly one row for each of bitnami's values", () => {
 
 describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
   it('refuses every refused value with the reason in the table', async () => {
-    const paths = BITNAMI.filter((path) => !isAccepted(path))
-    const problems = await problemsOf(nested([['auth.password', 'x'], ...paths.map((path) => [path, 'set'] as const)]))
+    const paths = BITNAMI.filter((path) => !isAccepted(path) && !REFUSED[rowOf(path) ?? '']?.notes?.includes(ANY))
+    const problems = await problemsOf(
+      nested([['auth.password', 'x'], ...ON, ...paths.map((path) => [path, 'set'] as const)]),
+    )
     const reported = problems.map((problem) => problem.split(/ is not supported(?: except as \S+)?: /))
     const isReported = (path: string) =>
       reported.some(([name = '', reason]) => isWithin(path, name) && reason === REFUSED[rowOf(path) ?? '']?.reason)
@@ -67,7 +70,76 @@ describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
     const accepted = Object.entries(REFUSED).flatMap(([path, { accepts }]) =>
       accepts ? [[path, accepts[0]] as const] : [],
     )
-    expect(await problemsOf(nested([['auth.password', 'x'], ...accepted]))).toEqual([])
+    expect(await problemsOf(nested([['auth.password', 'x'], ...ON, ...accepted]))).toEqual([])
+  })
+
+  it('lists the noted settings in its notes, and applies none of them', async () => {
+    const noted = Object.entries(REFUSED).flatMap(([path, { notes }]) => (notes ? [[path, notes[0]] as const] : []))
+    const plain = await releaseOf(nested([['auth.password', 'x'], ...ON]))
+    const { objects, warnings } = await releaseOf(nested([['auth.password', 'x'], ...ON, ...noted]))
+    expect(objects).toEqual(plain.objects)
+    expect(warnings).toEqual([expect.stringMatching(/^These values are not applied/)])
+    expect(
+      warnings[0]
+        ?.replace(/^.*: |\.$/g, '')
+        .split(', ')
+        .sort(),
+    ).toEqual(noted.map(([path]) => path).sort())
+  })
+
+  it.for(HELMS)('accepts without a word what changes nothing, with %s', async (helm) => {
+    const harmless = nested([
+      ['auth', { enabled: false, sentinel: false }],
+      ['tls', { authClients: true, existingSecret: '' }],
+      ['metrics.livenessProbe.periodSeconds', 77],
+      ['volumePermissions.image.tag', '1'],
+      ['replica.persistentVolumeClaimRetentionPolicy.whenDeleted', 'Delete'],
+      ['replica.containerSecurityContext', { capabilities: { drop: ['ALL'] }, seLinuxOptions: {} }],
+      ['sentinel.podSecurityContext.seccompProfile.type', 'RuntimeDefault'],
+      ['sentinel.service', { nodePorts: { sentinel: '' }, headless: { annotations: {} } }],
+      ['replica.tolerations', {}],
+      ['replica.podLabels', []],
+      ['sentinel.affinity', ''],
+      ['master.sidecars', {}],
+    ])
+    expect(await releaseOf(harmless, { helm })).toEqual(await releaseOf({ auth: { enabled: false } }, { helm }))
+  })
+
+  it('refuses the same values where they would change something', async () => {
+    const changes = [
+      ['auth.sentinel', false],
+      ['tls.authClients', true],
+      ['metrics.livenessProbe', { periodSeconds: 77 }],
+      ['volumePermissions', { enabled: true }],
+      ['replica.persistentVolumeClaimRetentionPolicy', { enabled: true, whenDeleted: 'Delete' }],
+      ['replica.containerSecurityContext', { capabilities: { drop: ['ALL'], add: ['NET_RAW'] } }],
+      ['replica.podSecurityContext', { fsGroup: null }],
+      ['master.podSecurityContext', { enabled: false }],
+      ['master.containerSecurityContext', { runAsUser: 0 }],
+      ['sentinel.service.nodePorts.sentinel', 30_000],
+    ] as const
+    const problems = await problemsOf(nested([['auth.password', 'x'], ...ON, ...changes]))
+    expect(problems.map((problem) => problem.split(' ')[0]).sort()).toEqual(changes.map(([path]) => path).sort())
+  })
+
+  it('takes tls.certificatesSecret beside an empty tls.existingSecret, and needs one of them', async () => {
+    const values = (certificatesSecret: string) => ({
+      auth: { password: 'x' },
+      tls: { enabled: true, existingSecret: '', certificatesSecret },
+    })
+    expect(await runHelm(values('theirs'))).toContain('secretName: "theirs"')
+    expect(await problemsOf(values(''))).toEqual([expect.stringMatching(/^tls\.existingSecret is empty/)])
+  })
+
+  it('refuses `enabled: false` only in a parent chart that has no condition for it', async () => {
+    const values = { enabled: false, auth: { password: 'x' } }
+    expect((await releaseOf(values)).warnings).toEqual([expect.stringMatching(/not applied.*: enabled\.$/)])
+    using parent = parentOf('cache')
+    const file = join(parent.path, 'Chart.yaml')
+    writeFileSync(file, readFileSync(file, 'utf8').replace(',"condition":"cache.enabled"', ''))
+    expect(await problemsOf({ cache: values }, { chart: parent.path })).toEqual([
+      expect.stringMatching(/^enabled is not supported except as true: .* add `condition: ALIAS\.enabled`/),
+    ])
   })
 
   it('puts every text, map and list value into the objects', async () => {

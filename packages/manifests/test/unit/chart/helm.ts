@@ -76,11 +76,11 @@ export const objectsOf = async (values: JsonObject, options?: HelmRun): Promise<
     return document.toJS() ?? []
   })
 
-/** The objects of a release and the warnings in its notes. `helm template` prints no notes, so they become an object. */
+/** The objects of a release with its notes and their warnings. `helm template` prints no notes, so they become an object. */
 export const releaseOf = async (
   values: JsonObject,
   options?: HelmRun,
-): Promise<{ objects: JsonObject[]; warnings: string[] }> => {
+): Promise<{ objects: JsonObject[]; notes: string; warnings: string[] }> => {
   const files = new Map(readFolder(CHART))
   const notes = `{{ define "notes" }}${files.get('templates/NOTES.txt')}{{ end }}{{ include "switchmaster.init" . }}
 { kind: Notes, metadata: {}, text: {{ include "notes" . | toJson }} }`
@@ -89,6 +89,7 @@ export const releaseOf = async (
   const text = String(all.find(({ kind }) => kind === 'Notes')?.text)
   return {
     objects: all.filter(({ kind }) => kind !== 'Notes'),
+    notes: text,
     warnings: [...text.matchAll(/^WARNING: (.*)$/gm)].map(([, warning = '']) => warning),
   }
 }

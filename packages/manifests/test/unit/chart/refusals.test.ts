@@ -22,7 +22,6 @@ const ROUNDS: readonly Mistakes[] = [
     [{ fullnameOverride: 'a'.repeat(44) }, /^the name prefix a+ has 44 characters, and the limit is 43/],
     [{ 'global.storageClas': 'x' }, /^global\.storageClas is not .* closest one is global\.storageClass$/],
     [{ 'global.redis.pasword': 'x' }, /^global\.redis\.pasword is not .* closest one is global\.redis\.password$/],
-    [{ enabled: false }, /^enabled is not supported except as true: .* add `condition: ALIAS\.enabled`/],
     [{ 'replica.sidecars': [{ name: 'redis' }] }, /^replica\.sidecars uses redis, which the pod already has/],
     [{ 'sentinel.extraEnvVars': [{ name: 'ANNOUNCE' }] }, /^sentinel\.extraEnvVars uses ANNOUNCE/],
     [{ 'replica.extraVolumeMounts': [{ name: 'x', mountPath: '/x' }] }, /mounts the volume x, which does not exist/],
