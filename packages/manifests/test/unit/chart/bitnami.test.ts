@@ -142,6 +142,11 @@ describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
     ])
   })
 
+  it("says that fullnameOverride does not name the Service, as it does in bitnami's chart", async () => {
+    const { notes } = await releaseOf({ auth: { password: 'x' }, fullnameOverride: 'cart' })
+    expect(notes).toMatch(/Service is cart-redis-sentinel\. .* no Service named cart\./)
+  })
+
   it('puts every text, map and list value into the objects', async () => {
     const samples = OURS.filter((path) => !OVERRIDDEN.test(path))
       .map((path, index) => ({ path, word: `w${index}w`, sample: sampleFor(path, `w${index}w`) }))
