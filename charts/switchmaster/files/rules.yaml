@@ -661,6 +661,11 @@ groups:
   - sentinel.containerPorts
   - metrics.containerPorts
   - metrics.service.ports
+  - master.service.nodePorts
+  - replica.service.nodePorts
+  - sentinel.service.nodePorts
+  - sentinel.service.headless
+  - master.service.portNames
 renamed:
   global.redis.password:
     - auth.password
@@ -855,8 +860,12 @@ refused:
       - cluster.local
   nameResolutionThreshold:
     reason: pods announce stable Services and do not wait for DNS
+    notes:
+      - "*"
   nameResolutionTimeout:
     reason: pods announce stable Services and do not wait for DNS
+    notes:
+      - "*"
   configmapChecksumAnnotations:
     reason: a changed configuration always restarts the pods
     accepts:
@@ -865,6 +874,8 @@ refused:
     reason: pods pick up a changed password without a restart
     accepts:
       - false
+    notes:
+      - true
   diagnosticMode:
     reason: use `kubectl switchmaster fence redis-0` to keep a pod running without Redis
     accepts:
@@ -879,18 +890,42 @@ refused:
       - false
   sentinel.image:
     reason: sentinels run the image of Redis; set image
+  sentinel.image.repository:
+    reason: sentinels run the image of Redis; set image
+    notes:
+      - bitnami/redis-sentinel
+      - bitnamilegacy/redis-sentinel
+  sentinel.image.registry:
+    reason: sentinels run the image of Redis; set image
+    notes:
+      - "*"
+  sentinel.image.tag:
+    reason: sentinels run the image of Redis; set image
+    notes:
+      - "*"
+  sentinel.image.pullPolicy:
+    reason: sentinels run the image of Redis; set image
+    notes:
+      - "*"
   auth.sentinel:
     reason: sentinels require a password whenever Redis does; auth.sentinelPassword sets a separate one
     accepts:
       - true
+    onlyWith: auth.enabled
   auth.usePasswordFiles:
     reason: passwords are always mounted as files
     accepts:
       - true
+    notes:
+      - false
+    onlyWith: auth.enabled
   auth.usePasswordFileFromSecret:
     reason: passwords are always mounted as files
     accepts:
       - true
+    notes:
+      - false
+    onlyWith: auth.enabled
   auth.acl:
     reason: write `user` lines in commonConfiguration
     accepts:
@@ -916,11 +951,21 @@ refused:
     accepts:
       - 1
   sentinel.getMasterTimeout:
-    reason: the pod scripts always wait for a master, repair the cluster and check replication
+    reason: the pod scripts wait for a master for as long as it takes
+    notes:
+      - "*"
   sentinel.automateClusterRecovery:
-    reason: the pod scripts always wait for a master, repair the cluster and check replication
+    reason: the pod scripts always repair the cluster and check replication
+    accepts:
+      - true
+    notes:
+      - false
   sentinel.replicaSyncCheck:
-    reason: the pod scripts always wait for a master, repair the cluster and check replication
+    reason: the pod scripts always repair the cluster and check replication
+    accepts:
+      - true
+    notes:
+      - false
   master.command:
     reason: the start and stop scripts perform the failover; use initContainers or sidecars
   master.args:
@@ -945,23 +990,11 @@ refused:
     reason: the start and stop scripts perform the failover; use initContainers or sidecars
   sentinel.lifecycleHooks:
     reason: the start and stop scripts perform the failover; use initContainers or sidecars
-  master.startupProbe:
-    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
-  master.livenessProbe:
-    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
-  master.readinessProbe:
-    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
   master.customStartupProbe:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
   master.customLivenessProbe:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
   master.customReadinessProbe:
-    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
-  replica.startupProbe:
-    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
-  replica.livenessProbe:
-    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
-  replica.readinessProbe:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
   replica.customStartupProbe:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
@@ -969,70 +1002,348 @@ refused:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
   replica.customReadinessProbe:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
-  sentinel.startupProbe:
-    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
-  sentinel.livenessProbe:
-    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
-  sentinel.readinessProbe:
-    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
   sentinel.customStartupProbe:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
   sentinel.customLivenessProbe:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
   sentinel.customReadinessProbe:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
-  metrics.startupProbe:
-    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
-  metrics.livenessProbe:
-    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
-  metrics.readinessProbe:
-    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
   metrics.customStartupProbe:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    onlyWith: metrics.enabled
   metrics.customLivenessProbe:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    onlyWith: metrics.enabled
   metrics.customReadinessProbe:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    onlyWith: metrics.enabled
+  master.startupProbe:
+    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    notes:
+      - enabled: false
+        initialDelaySeconds: 20
+        periodSeconds: 5
+        timeoutSeconds: 5
+        successThreshold: 1
+        failureThreshold: 5
+  replica.startupProbe:
+    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    notes:
+      - enabled: true
+        initialDelaySeconds: 10
+        periodSeconds: 10
+        timeoutSeconds: 5
+        successThreshold: 1
+        failureThreshold: 22
+  sentinel.startupProbe:
+    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    notes:
+      - enabled: true
+        initialDelaySeconds: 10
+        periodSeconds: 10
+        timeoutSeconds: 5
+        successThreshold: 1
+        failureThreshold: 22
+  metrics.startupProbe:
+    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    notes:
+      - enabled: false
+        initialDelaySeconds: 10
+        periodSeconds: 10
+        timeoutSeconds: 5
+        successThreshold: 1
+        failureThreshold: 5
+    onlyWith: metrics.enabled
+  master.livenessProbe:
+    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    notes:
+      - enabled: true
+        initialDelaySeconds: 20
+        periodSeconds: 5
+        timeoutSeconds: 5
+        successThreshold: 1
+        failureThreshold: 5
+  replica.livenessProbe:
+    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    notes:
+      - enabled: true
+        initialDelaySeconds: 20
+        periodSeconds: 5
+        timeoutSeconds: 5
+        successThreshold: 1
+        failureThreshold: 5
+  sentinel.livenessProbe:
+    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    notes:
+      - enabled: true
+        initialDelaySeconds: 20
+        periodSeconds: 10
+        timeoutSeconds: 5
+        successThreshold: 1
+        failureThreshold: 6
+  metrics.livenessProbe:
+    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    notes:
+      - enabled: true
+        initialDelaySeconds: 10
+        periodSeconds: 10
+        timeoutSeconds: 5
+        successThreshold: 1
+        failureThreshold: 5
+    onlyWith: metrics.enabled
+  master.readinessProbe:
+    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    notes:
+      - enabled: true
+        initialDelaySeconds: 20
+        periodSeconds: 5
+        timeoutSeconds: 1
+        successThreshold: 1
+        failureThreshold: 5
+  replica.readinessProbe:
+    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    notes:
+      - enabled: true
+        initialDelaySeconds: 20
+        periodSeconds: 5
+        timeoutSeconds: 1
+        successThreshold: 1
+        failureThreshold: 5
+  sentinel.readinessProbe:
+    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    notes:
+      - enabled: true
+        initialDelaySeconds: 20
+        periodSeconds: 5
+        timeoutSeconds: 1
+        successThreshold: 1
+        failureThreshold: 6
+  metrics.readinessProbe:
+    reason: the probes are fixed, so that they never restart a server that is loading or resyncing
+    notes:
+      - enabled: true
+        initialDelaySeconds: 5
+        periodSeconds: 10
+        timeoutSeconds: 1
+        successThreshold: 1
+        failureThreshold: 3
+    onlyWith: metrics.enabled
   master.resourcesPreset:
     reason: set resources instead of a preset
     accepts:
       - none
+    notes:
+      - nano
   replica.resourcesPreset:
     reason: set resources instead of a preset
     accepts:
       - none
+    notes:
+      - nano
   sentinel.resourcesPreset:
     reason: set resources instead of a preset
     accepts:
       - none
+    notes:
+      - nano
   metrics.resourcesPreset:
     reason: set resources instead of a preset
     accepts:
       - none
+    notes:
+      - nano
+    onlyWith: metrics.enabled
   master.podSecurityContext:
-    reason: pods always meet the restricted Pod Security Standard; set userAssigned.enabled if the namespace assigns user IDs
+    reason: pods always meet the restricted Pod Security Standard; if the namespace assigns user IDs, set userAssigned.enabled instead
+    accepts:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 999
+        runAsGroup: 999
+        seccompProfile:
+          type: RuntimeDefault
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+    notes:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 1001
+        runAsGroup: 1001
+        seccompProfile:
+          type: RuntimeDefault
+        fsGroup: 1001
+        fsGroupChangePolicy: "*"
   replica.podSecurityContext:
-    reason: pods always meet the restricted Pod Security Standard; set userAssigned.enabled if the namespace assigns user IDs
+    reason: pods always meet the restricted Pod Security Standard; if the namespace assigns user IDs, set userAssigned.enabled instead
+    accepts:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 999
+        runAsGroup: 999
+        seccompProfile:
+          type: RuntimeDefault
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+    notes:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 1001
+        runAsGroup: 1001
+        seccompProfile:
+          type: RuntimeDefault
+        fsGroup: 1001
+        fsGroupChangePolicy: "*"
+  sentinel.podSecurityContext:
+    reason: pods always meet the restricted Pod Security Standard; if the namespace assigns user IDs, set userAssigned.enabled instead
+    accepts:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 999
+        runAsGroup: 999
+        seccompProfile:
+          type: RuntimeDefault
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+    notes:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 1001
+        runAsGroup: 1001
+        seccompProfile:
+          type: RuntimeDefault
+        fsGroup: 1001
+        fsGroupChangePolicy: "*"
   master.containerSecurityContext:
-    reason: pods always meet the restricted Pod Security Standard; set userAssigned.enabled if the namespace assigns user IDs
+    reason: pods always meet the restricted Pod Security Standard; if the namespace assigns user IDs, set userAssigned.enabled instead
+    accepts:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 999
+        runAsGroup: 999
+        seccompProfile:
+          type: RuntimeDefault
+        privileged: false
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities:
+          drop:
+            - ALL
+    notes:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 1001
+        runAsGroup: 1001
+        seccompProfile:
+          type: RuntimeDefault
+        privileged: false
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: "*"
+        capabilities:
+          drop:
+            - ALL
   replica.containerSecurityContext:
-    reason: pods always meet the restricted Pod Security Standard; set userAssigned.enabled if the namespace assigns user IDs
+    reason: pods always meet the restricted Pod Security Standard; if the namespace assigns user IDs, set userAssigned.enabled instead
+    accepts:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 999
+        runAsGroup: 999
+        seccompProfile:
+          type: RuntimeDefault
+        privileged: false
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities:
+          drop:
+            - ALL
+    notes:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 1001
+        runAsGroup: 1001
+        seccompProfile:
+          type: RuntimeDefault
+        privileged: false
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: "*"
+        capabilities:
+          drop:
+            - ALL
   sentinel.containerSecurityContext:
-    reason: pods always meet the restricted Pod Security Standard; set userAssigned.enabled if the namespace assigns user IDs
+    reason: pods always meet the restricted Pod Security Standard; if the namespace assigns user IDs, set userAssigned.enabled instead
+    accepts:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 999
+        runAsGroup: 999
+        seccompProfile:
+          type: RuntimeDefault
+        privileged: false
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities:
+          drop:
+            - ALL
+    notes:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 1001
+        runAsGroup: 1001
+        seccompProfile:
+          type: RuntimeDefault
+        privileged: false
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: "*"
+        capabilities:
+          drop:
+            - ALL
   metrics.containerSecurityContext:
-    reason: pods always meet the restricted Pod Security Standard; set userAssigned.enabled if the namespace assigns user IDs
+    reason: pods always meet the restricted Pod Security Standard; if the namespace assigns user IDs, set userAssigned.enabled instead
+    accepts:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 999
+        runAsGroup: 999
+        seccompProfile:
+          type: RuntimeDefault
+        privileged: false
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities:
+          drop:
+            - ALL
+    notes:
+      - enabled: true
+        runAsNonRoot: true
+        runAsUser: 1001
+        runAsGroup: 1001
+        seccompProfile:
+          type: RuntimeDefault
+        privileged: false
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: "*"
+        capabilities:
+          drop:
+            - ALL
+    onlyWith: metrics.enabled
   master.terminationGracePeriodSeconds:
     reason: a master needs up to 60 seconds to hand over and save
     accepts:
       - 60
+    notes:
+      - 30
   replica.terminationGracePeriodSeconds:
     reason: a master needs up to 60 seconds to hand over and save
     accepts:
       - 60
+    notes:
+      - 30
   sentinel.terminationGracePeriodSeconds:
     reason: a master needs up to 60 seconds to hand over and save
     accepts:
       - 60
+    notes:
+      - 30
   master.enableServiceLinks:
     reason: pods find each other through Service variables
     accepts:
@@ -1057,10 +1368,16 @@ refused:
     reason: pods are replaced one at a time, so that the master can hand over
     accepts:
       - type: RollingUpdate
+    notes:
+      - type: RollingUpdate
+        rollingUpdate: "*"
   replica.updateStrategy:
     reason: pods are replaced one at a time, so that the master can hand over
     accepts:
       - type: RollingUpdate
+    notes:
+      - type: RollingUpdate
+        rollingUpdate: "*"
   replica.podManagementPolicy:
     reason: after an outage all pods must start at once
     accepts:
@@ -1069,10 +1386,14 @@ refused:
     reason: the sentinels need 15 seconds to discover a restarted pod
     accepts:
       - 15
+    notes:
+      - 0
   replica.minReadySeconds:
     reason: the sentinels need 15 seconds to discover a restarted pod
     accepts:
       - 15
+    notes:
+      - 0
   master.revisionHistoryLimit:
     reason: the StatefulSets keep Kubernetes' default
     accepts:
@@ -1090,10 +1411,14 @@ refused:
     accepts:
       - false
   master.dnsPolicy:
-    reason: the chart sets short DNS timeouts, because a slow lookup blocks a sentinel
-  master.dnsConfig:
-    reason: the chart sets short DNS timeouts, because a slow lookup blocks a sentinel
+    reason: pods need the cluster's DNS
+    accepts:
+      - ClusterFirst
   replica.dnsPolicy:
+    reason: pods need the cluster's DNS
+    accepts:
+      - ClusterFirst
+  master.dnsConfig:
     reason: the chart sets short DNS timeouts, because a slow lookup blocks a sentinel
   replica.dnsConfig:
     reason: the chart sets short DNS timeouts, because a slow lookup blocks a sentinel
@@ -1149,6 +1474,8 @@ refused:
     reason: sentinels always keep their state on a volume
     accepts:
       - true
+    notes:
+      - false
   master.persistence.accessModes:
     reason: each pod has a separate ReadWriteOnce volume
     accepts:
@@ -1161,6 +1488,18 @@ refused:
     reason: each pod has a separate ReadWriteOnce volume
     accepts:
       - - ReadWriteOnce
+  master.persistence.accessMode:
+    reason: each pod has a separate ReadWriteOnce volume
+    accepts:
+      - ReadWriteOnce
+  replica.persistence.accessMode:
+    reason: each pod has a separate ReadWriteOnce volume
+    accepts:
+      - ReadWriteOnce
+  sentinel.persistence.accessMode:
+    reason: each pod has a separate ReadWriteOnce volume
+    accepts:
+      - ReadWriteOnce
   master.persistence.path:
     reason: data is always in /data
     accepts:
@@ -1179,19 +1518,22 @@ refused:
     reason: volumes are always retained
     accepts:
       - enabled: false
-      - whenScaled: Retain
+      - enabled: true
+        whenScaled: Retain
         whenDeleted: Retain
   replica.persistentVolumeClaimRetentionPolicy:
     reason: volumes are always retained
     accepts:
       - enabled: false
-      - whenScaled: Retain
+      - enabled: true
+        whenScaled: Retain
         whenDeleted: Retain
   sentinel.persistentVolumeClaimRetentionPolicy:
     reason: volumes are always retained
     accepts:
       - enabled: false
-      - whenScaled: Retain
+      - enabled: true
+        whenScaled: Retain
         whenDeleted: Retain
   master.service.type:
     reason: set externalAccess.enabled for clients outside Kubernetes
@@ -1209,6 +1551,7 @@ refused:
     reason: set externalAccess.enabled for clients outside Kubernetes
     accepts:
       - ClusterIP
+    onlyWith: metrics.enabled
   master.containerPorts.redis:
     reason: the port of Redis is fixed
     accepts:
@@ -1249,10 +1592,12 @@ refused:
     reason: the port of the exporter is fixed
     accepts:
       - 9121
+    onlyWith: metrics.enabled
   metrics.service.ports.http:
     reason: the port of the exporter is fixed
     accepts:
       - 9121
+    onlyWith: metrics.enabled
   master.service:
     reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
   replica.service:
@@ -1261,6 +1606,80 @@ refused:
     reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
   metrics.service:
     reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    onlyWith: metrics.enabled
+  master.service.externalTrafficPolicy:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    accepts:
+      - Cluster
+  master.service.internalTrafficPolicy:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    accepts:
+      - Cluster
+  replica.service.externalTrafficPolicy:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    accepts:
+      - Cluster
+  replica.service.internalTrafficPolicy:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    accepts:
+      - Cluster
+  sentinel.service.externalTrafficPolicy:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    accepts:
+      - Cluster
+  sentinel.service.internalTrafficPolicy:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    accepts:
+      - Cluster
+  metrics.service.externalTrafficPolicy:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    accepts:
+      - Cluster
+    onlyWith: metrics.enabled
+  metrics.service.internalTrafficPolicy:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    accepts:
+      - Cluster
+    onlyWith: metrics.enabled
+  master.service.sessionAffinity:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    accepts:
+      - None
+  replica.service.sessionAffinity:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    accepts:
+      - None
+  sentinel.service.sessionAffinity:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    accepts:
+      - None
+  master.service.nodePorts.redis:
+    reason: set externalAccess.service.type to NodePort
+  master.service.nodePorts.sentinel:
+    reason: set externalAccess.service.type to NodePort
+  replica.service.nodePorts.redis:
+    reason: set externalAccess.service.type to NodePort
+  replica.service.nodePorts.sentinel:
+    reason: set externalAccess.service.type to NodePort
+  sentinel.service.nodePorts.redis:
+    reason: set externalAccess.service.type to NodePort
+  sentinel.service.nodePorts.sentinel:
+    reason: set externalAccess.service.type to NodePort
+  sentinel.service.headless.annotations:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+  sentinel.service.headless.extraPorts:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+  master.service.portNames.redis:
+    reason: pods announce the addresses of these Services, so they are fixed; add another Service with extraDeploy
+    accepts:
+      - redis
+    notes:
+      - tcp-redis
+  metrics.service.enabled:
+    reason: the exporters have a Service if metrics.serviceMonitor.enabled is true
+    notes:
+      - "*"
+    onlyWith: metrics.enabled
   sentinel.service.createMaster:
     reason: set haproxy.enabled or roleLabels.enabled for a Service that leads to the master
     accepts:
@@ -1292,6 +1711,8 @@ refused:
       - create: false
   kubectl:
     reason: no pod runs kubectl; roleLabels.enabled labels the master
+    notes:
+      - "*"
   volumePermissions:
     reason: no container runs as root; fsGroup makes the volumes writable
     accepts:
@@ -1304,48 +1725,72 @@ refused:
     reason: clients authenticate with a password, not with a certificate
     accepts:
       - false
+    onlyWith: tls.enabled
   tls.autoGenerated:
     reason: let cert-manager write the Secret named in tls.existingSecret
     accepts:
       - false
+    onlyWith: tls.enabled
   tls.dhParamsFilename:
     reason: the servers use ECDHE, which needs no DH parameters
+    onlyWith: tls.enabled
   metrics.command:
     reason: configure the exporter with REDIS_EXPORTER_* variables in metrics.extraEnvVars
+    onlyWith: metrics.enabled
   metrics.extraArgs:
     reason: configure the exporter with REDIS_EXPORTER_* variables in metrics.extraEnvVars
+    onlyWith: metrics.enabled
   metrics.extraVolumes:
     reason: configure the exporter with REDIS_EXPORTER_* variables in metrics.extraEnvVars
+    onlyWith: metrics.enabled
   metrics.extraVolumeMounts:
     reason: configure the exporter with REDIS_EXPORTER_* variables in metrics.extraEnvVars
+    onlyWith: metrics.enabled
   metrics.redisTargetHost:
     reason: each exporter reads the server in its pod
     accepts:
       - localhost
+    onlyWith: metrics.enabled
   metrics.podLabels:
-    reason: the exporter runs in the Redis and sentinel pods; set podLabels or podAnnotations under replica and sentinel
+    reason: the exporter runs in the Redis and sentinel pods; set podLabels under replica and sentinel
+    onlyWith: metrics.enabled
   metrics.podAnnotations:
-    reason: the exporter runs in the Redis and sentinel pods; set podLabels or podAnnotations under replica and sentinel
+    reason: the exporter runs in the Redis and sentinel pods; set podAnnotations under replica and sentinel
+    accepts:
+      - prometheus.io/scrape: "true"
+        prometheus.io/port: "9121"
+    onlyWith: metrics.enabled
   metrics.podMonitor:
     reason: set metrics.serviceMonitor
     accepts:
       - enabled: false
+    onlyWith: metrics.enabled
   metrics.serviceMonitor.port:
     reason: the ServiceMonitor has one plain HTTP endpoint; add another with extraDeploy
+    accepts:
+      - metrics
+    notes:
+      - http-metrics
+    onlyWith: metrics.enabled
   metrics.serviceMonitor.tlsConfig:
     reason: the ServiceMonitor has one plain HTTP endpoint; add another with extraDeploy
+    onlyWith: metrics.enabled
   metrics.serviceMonitor.podTargetLabels:
     reason: the ServiceMonitor has one plain HTTP endpoint; add another with extraDeploy
+    onlyWith: metrics.enabled
   metrics.serviceMonitor.additionalEndpoints:
     reason: the ServiceMonitor has one plain HTTP endpoint; add another with extraDeploy
+    onlyWith: metrics.enabled
   metrics.serviceMonitor.sampleLimit:
     reason: set these limits in Prometheus
     accepts:
       - false
+    onlyWith: metrics.enabled
   metrics.serviceMonitor.targetLimit:
     reason: set these limits in Prometheus
     accepts:
       - false
+    onlyWith: metrics.enabled
   replicas:
     reason: set replica.replicaCount
   persistentVolume:

@@ -4,9 +4,12 @@ at once, before Helm changes anything. Helpers that check something print one "-
 */}}
 {{- define "switchmaster.init" }}
 {{- if not (hasKey . "Switchmaster") }}
-  {{- $_ := set . "Switchmaster" (dict "rules" (.Files.Get "files/rules.yaml" | fromYaml) "given" (dict) "warnings" (list)) }}
+  {{- $_ := set . "Switchmaster" (dict "rules" (.Files.Get "files/rules.yaml" | fromYaml) "given" (dict) "noted" (list) "warnings" (list)) }}
   {{- $_ = set . "Values" (deepCopy .Values) }}
   {{- $problems := include "switchmaster.collect" (list . "" .Values "") }}
+  {{- with .Switchmaster.noted }}
+    {{- include "switchmaster.warn" (list $ (printf "These values are not applied, for the reasons in the chart's BITNAMI.md: %s." (join ", " .))) }}
+  {{- end }}
   {{- range $step := list "rename" "complete" "adjust" "findLive" "checkValues" "checkUpgrade" }}
     {{- $problems = print $problems (include (print "switchmaster." $step) $) }}
   {{- end }}
@@ -26,13 +29,19 @@ at once, before Helm changes anything. Helpers that check something print one "-
   {{- $reason := $refusal.reason | default $groupReason }}
   {{- $isEmpty := has (toJson $value) (list "null" `""` "[]" "{}") }}
   {{- if has $path $rules.paths }}
-    {{- if not (kindIs "invalid" $value) }}{{ $_ := set $root.Switchmaster.given $path $value }}{{ end }}
+    {{- /* An empty list or mapping may be written as any empty value. */}}
+    {{- $isDefault := and $isEmpty (has (toJson (get $rules.values $path).default) (list "[]" "{}")) }}
+    {{- if not (or $isDefault (kindIs "invalid" $value)) }}{{ $_ := set $root.Switchmaster.given $path $value }}{{ end }}
   {{- else if hasKey $rules.renamed $path }}
     {{- if not $isEmpty }}{{ $_ := set $root.Switchmaster.given $path $value }}{{ end }}
+  {{- else if and $refusal.onlyWith (not (include "switchmaster.isOn" (list $root $refusal.onlyWith))) }}
   {{- else if and (has $path $rules.groups) (kindIs "map" $value) }}
     {{- include "switchmaster.collect" (list $root (print $path ".") $value $reason) }}
   {{- else if and $isEmpty (or $reason (has $path $rules.groups)) }}
   {{- else if include "switchmaster.isAccepted" (list $value $refusal.accepts) }}
+  {{- /* Without a parent chart there is no condition that `enabled` could be meant for. */}}
+  {{- else if or (include "switchmaster.isAccepted" (list $value $refusal.notes)) (and (eq $path "enabled") (not (include "switchmaster.isSubchart" $root))) }}
+    {{- $_ := set $root.Switchmaster "noted" (append $root.Switchmaster.noted $path) }}
   {{- else if $reason }}
 - {{ $path }} is not supported{{ with $refusal.accepts }} except as {{ first . | toJson }}{{ end }}: {{ $reason }}
   {{- else if hasPrefix "global." $path }}
@@ -49,13 +58,31 @@ at once, before Helm changes anything. Helpers that check something print one "-
 {{- define "switchmaster.isAccepted" }}
 {{- $value := index . 0 }}
 {{- range $accepted := index . 1 }}
-  {{- $compared := $value }}
   {{- if and (kindIs "map" $value) (kindIs "map" $accepted) }}
-    {{- $compared = dict }}
-    {{- range $key := keys $accepted }}{{ $_ := set $compared $key (index $value $key) }}{{ end }}
+    {{- /* In a mapping that turns a feature off, only the switch counts. */}}
+    {{- $compared := values $accepted | compact | empty | ternary (keys $accepted) (keys $value) }}
+    {{- $matches := true }}
+    {{- range $key := $compared }}
+      {{- $item := index $value $key }}
+      {{- if not (hasKey $value $key) }}
+      {{- else if hasKey $accepted $key }}
+        {{- if not (include "switchmaster.isAccepted" (list $item (list (get $accepted $key)))) }}{{ $matches = false }}{{ end }}
+      {{- else if not (has (toJson $item) (list "null" `""` "[]" "{}")) }}
+        {{- $matches = false }}
+      {{- end }}
+    {{- end }}
+    {{- if $matches }}yes{{ end }}
+  {{- else if has (toJson $accepted) (list `"*"` (toJson $value)) }}yes
   {{- end }}
-  {{- if eq (toJson $compared) (toJson $accepted) }}yes{{ end }}
 {{- end }}
+{{- end }}
+
+{{/* Prints something if a switch such as "tls.enabled" is on. It works before the defaults are filled in. */}}
+{{- define "switchmaster.isOn" }}
+{{- $root := index . 0 }}
+{{- $keys := splitList "." (index . 1) }}
+{{- $default := (get $root.Switchmaster.rules.values (index . 1)).default }}
+{{- if dig (last $keys) $default (get $root.Values (first $keys) | default dict) }}yes{{ end }}
 {{- end }}
 
 {{/*
@@ -98,7 +125,7 @@ is refused if it is under global.redis or at most two characters away from a kno
       {{- $value := deepCopy (get $given $path) }}
       {{- if kindIs "map" $default }}{{ $value = mergeOverwrite (deepCopy $default) $value }}{{ end }}
       {{- $current := ternary (get $given $target) $default (hasKey $given $target) | toJson }}
-      {{- if and (ne $current (toJson $value)) (or (hasKey $setBy $target) (ne $current (toJson $default))) }}
+      {{- if and (ne $current (toJson $value)) (or (hasKey $setBy $target) (not (has $current (list `""` (toJson $default))))) }}
 - {{ $path }} and {{ get $setBy $target | default $target }} differ, but both set {{ $target }}: keep one of them
       {{- end }}
       {{- $_ := set $given $target $value }}
