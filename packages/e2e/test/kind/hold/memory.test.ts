@@ -7,22 +7,14 @@ import { infoIn } from './readings.js'
 
 const MIB = 2 ** 20
 
-/** Writes ARGV[2] values of 1 kB: under consecutive keys from ARGV[1] on, or else under random ones below it. */
+/** Writes 100 values of 1 kB: under new keys, or under random ones up to ARGV[1]. */
 const WRITE = `math.randomseed(redis.call('time')[2])
 local value = string.rep('x', 1000)
-for i = 1, ARGV[2] do redis.call('set', ARGV[3] and math.random(ARGV[1]) or ARGV[1] + i, value) end`
+for _ = 1, 100 do redis.call('set', ARGV[1] and math.random(ARGV[1]) or redis.call('incr', 'keys'), value) end`
 
-const infoOf = async (cluster: KindCluster, node = cluster.master) =>
-  infoIn(String(await cluster.command(node, 'INFO')))
-
-/** Writes until the master evicts, and returns the number of keys. */
-const fillUp = async (cluster: KindCluster, limitMib: number): Promise<number> => {
-  const batch = Math.min(limitMib * 10, 10_000)
-  let keys = 0
-  for (; (await infoOf(cluster)).get('evicted_keys') === '0' && keys < limitMib * 1000; keys += batch)
-    await cluster.command(cluster.master, 'EVAL', WRITE, 0, keys, batch)
-  return keys
-}
+/** A master that forks or waits for its disk can be slow to reply. */
+const infoOf = (cluster: KindCluster) =>
+  until(async () => infoIn(String(await cluster.command(cluster.master, 'INFO'))), { timeoutMs: 120_000, what: 'INFO' })
 
 test.for([64, 100, 256, 1024, 8192])(
   'a full pod with a limit of %i MiB survives a full resync and an AOF rewrite under 2,000 writes a second',
@@ -43,27 +35,19 @@ test.for([64, 100, 256, 1024, 8192])(
       ],
     })
     const { master, replicas } = cluster
-    const keys = await fillUp(cluster, limitMib)
+    const keys = Math.ceil(Number((await infoOf(cluster)).get('maxmemory')) / 100_000) * 100
     const { name } = await cluster.idlePod('writer', 'redis:8.0')
-    const write = [
-      'redis-cli',
-      '-h',
-      master.host,
-      '-r',
-      '-1',
-      '-i',
-      '0.05',
-      'EVAL',
-      WRITE,
-      '0',
-      `${keys}`,
-      '100',
-      'random',
+    const write = (times: number, seconds: number, ...args: string[]) => [
+      ...['redis-cli', '-h', master.host, '-r', `${times}`, '-i', `${seconds}`, 'EVAL', WRITE, '0'],
+      ...args,
     ]
-    await cluster.namespace.exec(name, ['sh', '-c', '"$@" >/dev/null 2>&1 &', 'sh', ...write])
+    await cluster.namespace.exec(name, write(keys / 100, 0.002), { timeoutMs: 900_000 })
+    await cluster.waitHealthy({ timeoutMs: 900_000 })
+    await cluster.namespace.exec(name, ['sh', '-c', '"$@" >/dev/null 2>&1 &', 'sh', ...write(-1, 0.05, `${keys}`)])
     const waitFor = (what: string, holds: (info: ReadonlyMap<string, string>) => boolean) =>
       until(async () => holds(await infoOf(cluster)) || undefined, { timeoutMs: 900_000, everyMs: 500, what })
     const before = await infoOf(cluster)
+    expect(Number(before.get('evicted_keys'))).toBeGreaterThan(0)
     const hasGrown = (info: ReadonlyMap<string, string>, field: string, by = 1) =>
       Number(info.get(field)) >= Number(before.get(field)) + by
     await waitFor('the writer', (info) => hasGrown(info, 'master_repl_offset', MIB))
