@@ -63,11 +63,13 @@ configMapGenerator:
       - scripts/sentinel-prestop.sh
       - scripts/sentinel-start.sh
       - scripts/settle.sh
+      - scripts/status.sh
       - scripts/step-down.sh
       - scripts/surroundings.sh
       - scripts/switchmaster.sh
       - scripts/switchover.sh
       - scripts/tend-redis.sh
       - scripts/tend-sentinel.sh
+      - scripts/write-probe.sh
       - scripts/writes.sh
       - scripts/yield.sh

@@ -1,13 +1,16 @@
 import { diagnose } from '../cluster/diagnose.js'
 import { ManifestsError, messageOf } from '../errors.js'
 import { type LiveCluster, runInPod, runningPods } from './live-cluster.js'
-import { factsIn, masterIn, problemsIn, type Report, withFullNames } from './status-report.js'
+import { factsIn, masterIn, problemsIn, problemsOfAll, type Report, withFullNames } from './status-report.js'
 
-const STATUS = 'sh /scripts/switchmaster.sh status'
 const TIMEOUT_MS = 30_000
 
+/** Passes the number of pods, because after scaling the pods see the new number up to a minute later. */
+const statusCommand = ({ configured }: LiveCluster): string =>
+  `EXPECTED_REDIS_PODS=${configured.redis} sh /scripts/switchmaster.sh status`
+
 const reportOf = (cluster: LiveCluster, pod: string): Promise<Report> =>
-  runInPod(cluster, pod, STATUS, TIMEOUT_MS).then(
+  runInPod(cluster, pod, statusCommand(cluster), TIMEOUT_MS).then(
     ({ text, succeeded }) => ({ pod, text: withFullNames(text, cluster.prefix), succeeded }),
     (error: unknown) => ({ pod, failure: messageOf(error) }),
   )
@@ -35,20 +38,21 @@ const notReady = async (cluster: LiveCluster, lines: readonly string[]): Promise
  */
 export const statusOf = async (cluster: LiveCluster): Promise<string> => {
   const running = await podsToAsk(cluster)
+  const reports: Report[] = []
   const confirmed = async (pod: string): Promise<Report> => {
     const report = await reportOf(cluster, pod)
-    // A busy pod can miss the scripts' timeout once.
-    return 'text' in report && problemsIn(report, running).length > 0 ? reportOf(cluster, pod) : report
+    // A busy pod can miss the scripts' timeout once. That cannot change the verdict after another pod has confirmed a problem.
+    const isFirstProblem = problemsIn(report, running).length > 0 && problemsOfAll(reports, running).length === 0
+    return 'text' in report && isFirstProblem ? reportOf(cluster, pod) : report
   }
   // Each script queries all pods. Running them together overloads a busy node, and healthy peers then miss their timeouts.
-  const reports: Report[] = []
   for (const pod of running) {
     cluster.signal.throwIfAborted()
     reports.push(await confirmed(pod))
   }
   const problems = [
     ...expectedPods(cluster).flatMap((pod) => (running.includes(pod) ? [] : [`${pod} is not running`])),
-    ...reports.flatMap((report) => problemsIn(report, running)),
+    ...problemsOfAll(reports, running),
   ]
   const texts = reports.flatMap((report) => ('text' in report ? [factsIn(report.text)] : []))
   const facts = texts.find((text) => masterIn(text) !== undefined) ?? texts[0] ?? ''
@@ -59,12 +63,12 @@ export const statusOf = async (cluster: LiveCluster): Promise<string> => {
 /** The pod that a majority of the sentinels names as master. This also works in a degraded cluster. */
 export const masterOf = async (cluster: LiveCluster): Promise<string> => {
   const running = await podsToAsk(cluster)
-  const problems: string[] = []
+  const reports: Report[] = []
   for (const pod of running) {
     const report = await reportOf(cluster, pod)
     const master = 'text' in report ? masterIn(report.text) : undefined
     if (master !== undefined) return master
-    problems.push(...problemsIn(report, running))
+    reports.push(report)
   }
-  throw await notReady(cluster, ['No pod can name the master.', ...problems])
+  throw await notReady(cluster, ['No pod can name the master.', ...problemsOfAll(reports, running)])
 }

@@ -75,6 +75,9 @@ test('programs move to a new cluster, and back, and there again, and lose no wri
   await joined(old, cluster)
 
   const [first, second] = cluster.nodes as [ScriptedPod, ScriptedPod]
+  // The master is none of the pods, and status checks its writes all the same.
+  const status = () => first.run('switchmaster.sh', 'status')
+  await expect.poll(status, { timeout: 20_000 }).toMatchObject({ code: 0 })
   for (const node of [first, old.master, second]) {
     await switchedOver(redis, node)
     await writers.acknowledge(100)

@@ -161,7 +161,12 @@ export class ScriptedPod implements ClusterNode {
 
   /** Runs one of the scripts in the pod, as `kubectl exec` and the kubelet's hooks do, and resolves with its output. */
   run(script: string, ...args: string[]): Promise<Outcome> {
-    return runScript(this.#script(script), args, this.#environment())
+    return this.runWith({}, script, ...args)
+  }
+
+  /** The same, with more variables. */
+  runWith(more: Readonly<Record<string, string>>, script: string, ...args: string[]): Promise<Outcome> {
+    return runScript(this.#script(script), args, { ...this.#environment(), ...more })
   }
 
   /** The path of a script, from the folder in the variable SCRIPTS if the pod was started with one. */

@@ -41,6 +41,7 @@ const clusterWith = (outputs: Record<string, (string | Error)[]>, running = PODS
   return {
     connection: { core, exec: { exec }, clock: systemClock, retryForMs: 0 },
     prefix: 'orders-',
+    configured: { redis: 2, sentinel: 3 },
     redis: { metadata: { name: 'orders-redis' }, spec: { replicas: 2 } },
     sentinel: { metadata: { name: 'orders-sentinel' }, spec: { replicas: 3 } },
     subject: { workloads: [{ labels: {} }] },
@@ -72,6 +73,12 @@ describe('status', () => {
       code: 'NOT_READY',
       message: expect.stringContaining(problem),
     })
+  })
+
+  it('lists a problem that every pod reports once', async () => {
+    const full = 'master: redis-1 10.0.0.2:6379\nPROBLEM: the master redis-1 does not accept writes: OOM\nexit code 1'
+    const message = await statusOf(clusterWith(Object.fromEntries(PODS.map((pod) => [pod, [full]])))).catch(String)
+    expect(message.match(/^PROBLEM.*/gm)).toEqual(['PROBLEM: the master orders-redis-1 does not accept writes: OOM'])
   })
 
   it('fails if a pod is not running', async () => {
