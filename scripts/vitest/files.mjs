@@ -12,7 +12,7 @@ export const slow = [
   'packages/manifests/test/unit/{chart,scripts}/**/*.test.ts',
   'packages/manifests/test/unit/kustomize/same-as-kubectl.test.ts',
   'packages/manifests/test/unit/operate/operate.test.ts',
-  'packages/manifests/test/unit/{apply,command,data-format,growth,kube-config,labels,manifests}.test.ts',
+  'packages/manifests/test/unit/{apply,command,data-format,growth,kube-config,labels,manifests,memory}.test.ts',
   'packages/manifests/test/unit/{needed-secrets,options,password-change,remove,retry,versions,wait-ready,yaml}.test.ts',
   'scripts/test/{code,kubernetes}-in-pages.test.mjs',
   'scripts/test/surface.test.mjs',

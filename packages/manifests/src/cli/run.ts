@@ -77,7 +77,10 @@ const perform = async (command: CommandName, flags: Flags, surroundings: Surroun
     return
   }
   const kubeConfig = await loadKubeConfig(flags.kubeconfig, flags.context)
-  const onProgress = (progress: Progress) => stdout(printable(`${withConnection(progressLine(progress), flags)}\n`))
+  const onProgress = (progress: Progress) => {
+    const print = progress.type === 'warning' ? stderr : stdout
+    print(printable(`${withConnection(progressLine(progress), flags)}\n`))
+  }
   const common = { ...options, timeoutMs, signal, onProgress }
   if (command === 'apply') await apply(kubeConfig, { ...common, createNamespace, wait })
   else await remove(kubeConfig, { ...common, volumes })

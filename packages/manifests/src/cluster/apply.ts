@@ -9,6 +9,7 @@ import { failuresOf } from './failures.js'
 import { findGrowths, rehearsal, release } from './growth.js'
 import { makePassword } from './make-password.js'
 import { FIELD_MANAGER, marked } from './managed.js'
+import { checkMemory } from './memory.js'
 import { checkSurroundings, checkWithoutNamespace, hasNamespace } from './preflight.js'
 import type { Progress } from './progress.js'
 import { checkStorageClasses } from './storage-classes.js'
@@ -97,6 +98,8 @@ export const apply = async (kubeConfig: KubeConfig, options: ApplyOptions = {}):
     const made = await makePassword(connection, namespace, rest, signal)
     const objects = made ? rendering({ password: made.password }) : rendered
     await checkStorageClasses(connection, objects, signal)
+    for (const message of await checkMemory(connection, namespace, objects, signal))
+      onProgress({ type: 'warning', message })
     if (await hasNamespace(connection, namespace, signal))
       await checkSurroundings(connection, namespace, options, objects, signal)
     else {

@@ -3,6 +3,8 @@ export type Progress =
   | { readonly type: 'namespace-created'; readonly name: string }
   /** A password was generated and stored in this Secret. */
   | { readonly type: 'password-made'; readonly name: string }
+  /** The cluster already runs with a setting that would be refused for a new one. */
+  | { readonly type: 'warning'; readonly message: string }
   | { readonly type: 'applied'; readonly kind: string; readonly name: string }
   /** A StatefulSet was deleted without its pods, to be recreated with larger volumes. */
   | { readonly type: 'released'; readonly kind: string; readonly name: string }
@@ -22,6 +24,8 @@ export const progressLine = (progress: Progress): string => {
       return `Namespace ${progress.name} created`
     case 'password-made':
       return `Secret ${progress.name} created with a generated password; your applications need it`
+    case 'warning':
+      return `warning: ${progress.message}`
     case 'applied':
       return `${progress.kind} ${progress.name} applied`
     case 'released':

@@ -1,6 +1,7 @@
 import type { V1Pod, V1StatefulSet } from '@kubernetes/client-node'
 import { type Connection, orMissing, request } from '../cluster/connection.js'
 import { execScript } from '../cluster/exec.js'
+import { liveConfig } from '../cluster/live-set.js'
 import type { Subject } from '../cluster/look.js'
 import { podsOf } from '../cluster/look.js'
 import { masterNameOf, workloadsOf } from '../cluster/workloads.js'
@@ -42,13 +43,6 @@ const choose = (sets: readonly V1StatefulSet[], namespace: string, name: string 
   return name ?? instances[0] ?? ''
 }
 
-const configOf = async (connection: Connection, namespace: string, set: V1StatefulSet, signal: AbortSignal) => {
-  const volume = set.spec?.template.spec?.volumes?.find(({ name }) => name === 'config')
-  const name = volume?.projected?.sources?.find(({ configMap }) => configMap)?.configMap?.name ?? 'redis-config'
-  const read = () => connection.core.readNamespacedConfigMap({ namespace, name })
-  return orMissing(request(connection, `a read of ConfigMap ${name}`, read, signal))
-}
-
 /** Looks for a cluster in a namespace. `name` may be left out where there is one only. */
 export const findCluster = async (
   connection: Connection,
@@ -66,7 +60,7 @@ export const findCluster = async (
   }
   const [redis, sentinel] = [setOf('redis'), setOf('sentinel')]
   const objects = [redis, sentinel].map((set) => ({ ...set, kind: 'StatefulSet' }) as ManifestObject)
-  const config = await configOf(connection, namespace, redis, signal)
+  const config = await liveConfig(connection, namespace, redis, signal)
   const prefix = (redis.metadata?.name ?? '').replace(/redis$/, '')
   const read = () => connection.core.readNamespacedConfigMap({ namespace, name: `${prefix}redis-switches` })
   const switches = await orMissing(request(connection, `a read of ConfigMap ${prefix}redis-switches`, read, signal))

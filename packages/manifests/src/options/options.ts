@@ -35,8 +35,9 @@ export interface RenderOptions {
   /** Sentinel's `failover-timeout`, from 1000 to 3,600,000. Default: 10000. */
   readonly failoverTimeoutMs?: number | undefined
   /**
-   * Additional lines for the redis.conf of every Redis pod, such as `maxmemory 4gb`. Settings that would break
-   * failover or the pod scripts are refused. Default: none.
+   * Additional lines for the redis.conf of every Redis pod, such as `maxmemory-policy allkeys-lru`. Settings that
+   * would break failover or the pod scripts are refused, and `apply` also refuses sizes that do not fit the memory
+   * limit. Default: none.
    */
   readonly redisConf?: string | undefined
   /** Disables authentication. Default: false, except with the `kind` overlay. */

@@ -25,8 +25,21 @@ export const refusedSettings = (files: Files): RefusedSetting[] =>
     return [{ settings: settings.split(','), firstArguments: firstArguments.split(','), reason: reason.join(' ') }]
   })
 
+/** The words of a line, ignoring case and quotes as the server does. */
+const wordsOf = (line: string): string[] => line.replace(/["']/g, '').trim().toLowerCase().split(/\s+/)
+
+const SIZE_UNITS: Readonly<Record<string, number>> = { k: 1e3, kb: 2 ** 10, m: 1e6, mb: 2 ** 20, g: 1e9, gb: 2 ** 30 }
+
+/** The bytes that a redis.conf gives to a setting such as `maxmemory`, whose last line wins; `undefined` if it gives none. */
+export const sizeIn = (redisConf: string, setting: string): number | undefined => {
+  const lines = redisConf.split('\n').map(wordsOf)
+  const [, size = ''] = lines.findLast(([name]) => name === setting) ?? []
+  const [, digits, unit = ''] = /^(\d+)([kmg]?b?)$/.exec(size) ?? []
+  return digits === undefined ? undefined : Number(digits) * (SIZE_UNITS[unit] ?? 1)
+}
+
 const whyRefused = (line: string, table: readonly RefusedSetting[]): string | undefined => {
-  const [setting = '', first = '""'] = line.replace(/["']/g, '').trim().toLowerCase().split(/\s+/)
+  const [setting = '', first = '""'] = wordsOf(line)
   if (setting.startsWith('#')) return undefined
   const rows = table.filter(({ settings }) => settings.includes(setting))
   const row = rows.find(({ firstArguments }) => firstArguments.includes('*') || firstArguments.includes(first))
