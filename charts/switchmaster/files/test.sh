@@ -1,11 +1,12 @@
 # shellcheck shell=sh
-# Does what a client does first: asks a sentinel for the master, then checks that server's role. It retries, because a new
-# cluster needs some time to elect a master.
+# Does what a client does first: asks a sentinel for the master, then checks that this server is a master and accepts writes.
+# It retries, because a new cluster needs some time to elect a master. The pod puts write-probe.sh in front of this file.
 cli=$(command -v valkey-cli || command -v redis-cli)
+sentinel_port=${PORT_OF_SENTINELS:-26379}
 
 # ask PASSWORD-KEY HOST PORT COMMAND...: prints the reply or the error.
 ask() {
-  REDISCLI_AUTH=$(head -n 1 "/auth/$1")
+  REDISCLI_AUTH=$(head -n 1 "${AUTH_DIR:-/auth}/$1")
   export REDISCLI_AUTH
   [ -n "$REDISCLI_AUTH" ] || unset REDISCLI_AUTH
   host=$2 port=$3
@@ -14,14 +15,15 @@ ask() {
   timeout 5 "$cli" -h "$host" -p "$port" "$@" 2>&1
 }
 
-# check: sets quorum, address and role, and succeeds if the cluster is usable.
+# check: sets quorum, address, role and writes, and succeeds if the cluster is usable.
 check() {
-  address=unknown role=unknown
-  quorum=$(ask sentinel-password "$SENTINEL_HOST" 26379 SENTINEL CKQUORUM "$MASTER_NAME")
+  address=unknown role=unknown writes=unknown
+  quorum=$(ask sentinel-password "$SENTINEL_HOST" "$sentinel_port" SENTINEL CKQUORUM "$MASTER_NAME")
   case $quorum in OK*) ;; *) return 1 ;; esac
-  address=$(ask sentinel-password "$SENTINEL_HOST" 26379 SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | paste -s -d ' ' -)
+  address=$(ask sentinel-password "$SENTINEL_HOST" "$sentinel_port" SENTINEL GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" | paste -s -d ' ' -)
   role=$(ask password "${address% *}" "${address##* }" ROLE | head -n 1)
-  [ "$role" = master ]
+  writes=$(why_no_writes ask password "${address% *}" "${address##* }")
+  [ "$role" = master ] && [ -z "$writes" ]
 }
 
 status=0
@@ -34,5 +36,5 @@ until check; do
   fi
   sleep 2
 done
-printf '%s\n' "quorum: ${quorum:-no reply}" "master: $address" "role: ${role:-no reply}"
+printf '%s\n' "quorum: ${quorum:-no reply}" "master: $address" "role: ${role:-no reply}" "writes: ${writes:-accepted}"
 exit "$status"

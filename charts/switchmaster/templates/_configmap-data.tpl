@@ -38,6 +38,7 @@ decide.sh: {{ .Files.Get "files/base/scripts/decide.sh" | toJson }}
 doze.sh: {{ .Files.Get "files/base/scripts/doze.sh" | toJson }}
 exporter-password.sh: {{ .Files.Get "files/base/scripts/exporter-password.sh" | toJson }}
 external.sh: {{ .Files.Get "files/base/scripts/external.sh" | toJson }}
+forget.sh: {{ .Files.Get "files/base/scripts/forget.sh" | toJson }}
 gather.sh: {{ .Files.Get "files/base/scripts/gather.sh" | toJson }}
 join.sh: {{ .Files.Get "files/base/scripts/join.sh" | toJson }}
 lib.sh: {{ .Files.Get "files/base/scripts/lib.sh" | toJson }}
@@ -64,12 +65,14 @@ sentinel-conf.sh: {{ .Files.Get "files/base/scripts/sentinel-conf.sh" | toJson }
 sentinel-prestop.sh: {{ .Files.Get "files/base/scripts/sentinel-prestop.sh" | toJson }}
 sentinel-start.sh: {{ .Files.Get "files/base/scripts/sentinel-start.sh" | toJson }}
 settle.sh: {{ .Files.Get "files/base/scripts/settle.sh" | toJson }}
+status.sh: {{ .Files.Get "files/base/scripts/status.sh" | toJson }}
 step-down.sh: {{ .Files.Get "files/base/scripts/step-down.sh" | toJson }}
 surroundings.sh: {{ .Files.Get "files/base/scripts/surroundings.sh" | toJson }}
 switchmaster.sh: {{ .Files.Get "files/base/scripts/switchmaster.sh" | toJson }}
 switchover.sh: {{ .Files.Get "files/base/scripts/switchover.sh" | toJson }}
 tend-redis.sh: {{ .Files.Get "files/base/scripts/tend-redis.sh" | toJson }}
 tend-sentinel.sh: {{ .Files.Get "files/base/scripts/tend-sentinel.sh" | toJson }}
+write-probe.sh: {{ .Files.Get "files/base/scripts/write-probe.sh" | toJson }}
 writes.sh: {{ .Files.Get "files/base/scripts/writes.sh" | toJson }}
 yield.sh: {{ .Files.Get "files/base/scripts/yield.sh" | toJson }}
 {{- end }}

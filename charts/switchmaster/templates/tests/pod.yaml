@@ -1,4 +1,4 @@
-{{- /* `helm test`: asks a sentinel for the master and checks its role. Helm prints the log, then deletes the pod. */}}
+{{- /* `helm test`: asks a sentinel for the master and checks that it accepts writes. Helm prints the log, then deletes the pod. */}}
 {{- include "switchmaster.init" . }}
 {{- $name := include "switchmaster.name" . }}
 {{- $hook := dict
@@ -16,7 +16,7 @@ spec:
   containers:
     - name: test
       {{- include "switchmaster.taskContainer" . | nindent 6 }}
-      command: [sh, -c, {{ .Files.Get "files/test.sh" | toJson }}]
+      command: [sh, -c, {{ print (.Files.Get "files/base/scripts/write-probe.sh") (.Files.Get "files/test.sh") | toJson }}]
       env:
         - { name: SENTINEL_HOST, value: {{ $name }}-redis-sentinel }
         - { name: MASTER_NAME, value: {{ quote .Values.sentinel.masterSet }} }

@@ -8,7 +8,7 @@ damage=''
 # look_for_damage: sets damage to what the server says of data that it cannot load.
 look_for_damage() {
   [ -z "$damage" ] && [ -f "$STATE_DIR/loading" ] || return 0
-  log 'the previous server exited while loading its data: checking the data files'
+  log 'the previous server exited before it had loaded its data: checking its configuration and its data files'
   start_alone
   if ! loads_alone; then
     wait "$alone_pid"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Before a redis pod ends: if it is the master, another one becomes it first. Never fails, because the pod ends anyway.
+# Before a redis pod ends: a replica makes sure that it is not promoted, and a master hands over. Never fails, because the pod ends anyway.
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
 for part in lib gather links pick-sentinel named-master switchover preflight writes retire; do
@@ -21,5 +21,14 @@ for _ in 1 2 3; do
   case $role in BUSY*) role='' && sleep 2 ;; esac
 done
 [ -n "$role" ] || log "no switchover: the local server did not reply to ROLE"
-[ "$role" != master ] || retire
+if [ "$role" = slave ]; then
+  step_aside
+  # A failover may have chosen it before.
+  role=$(near_redis ROLE | head -n 1)
+fi
+if [ "$role" = master ]; then
+  # This keeps it from being chosen again while it is a replica of its successor.
+  near_redis CONFIG SET replica-priority 0 >/dev/null
+  retire
+fi
 exit 0

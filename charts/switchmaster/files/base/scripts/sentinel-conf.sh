@@ -75,7 +75,7 @@ remembered_master() {
 }
 
 # translated STATE-FILE OLD-ADDRESSES: the state with the addresses of today. Services that were deleted and created
-# again have others, and a state that names the old ones would wait for them for ever.
+# again have others, and a state that names the old ones would wait for them for ever. A replica whose Service is gone has been removed.
 translated() {
   [ -f "$1" ] || return 0
   if [ ! -f "$2" ]; then
@@ -88,6 +88,7 @@ translated() {
     $1 == "sentinel" && ($2 == "monitor" || $2 == "known-replica") {
       pod = name[$4 " " $5]
       if (pod in now) { split(now[pod], part, " "); $4 = part[1]; $5 = part[2] }
+      else if (pod != "" && $2 == "known-replica") next
     }
     { print }' - "$2" "$1"
 }

@@ -7,7 +7,7 @@
 #   kubectl exec redis-1 -- sh /scripts/switchmaster.sh adopt                  (the dump.rdb in its volume, while fenced)
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib gather pick-sentinel switchover preflight named-master promote memory own-settings alone adopt; do
+for part in lib gather pick-sentinel switchover preflight named-master promote memory own-settings alone adopt write-probe status; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done
@@ -15,27 +15,6 @@ done
 usage() {
   sed -n 's/^#   //p' "$0"
   exit 2
-}
-
-# status: what every pod says, and whether one and the same master comes of it.
-status() {
-  own=${SELF%-*}_fact
-  [ "$own" = redis_fact ] || own=sentinel_fact
-  facts=$({
-    gather 'sentinels peers'
-    "$own" "$SELF"
-  } | grep -v '^replica ' | sort)
-  # Services that have no pod yet are there to be scaled up to.
-  echo "$facts" | awk -v replicas="$REPLICAS" '!($1 == "redis" && ($4 == "silent" || $4 == "absent") && substr($2, 7) + 0 >= replicas)'
-  named=$(named_master)
-  if [ -z "$named" ]; then
-    echo 'PROBLEM: no majority of the sentinels reports a master'
-    return 1
-  fi
-  echo "master: $(name_of "$named") $named"
-  strangers=$(echo "$facts" | awk '{ name = $2; state = $1 == "sentinel" ? $3 : $4 } state == "refuses" { printf " %s", name }')
-  [ -z "$strangers" ] || { echo "PROBLEM: $SELF is refused by$strangers: the pods use different passwords or certificates"; return 1; }
-  [ -n "$(pick_sentinel)" ] || { echo 'PROBLEM: no sentinel can run a failover (no quorum, or TILT mode)'; return 1; }
 }
 
 switchover() {

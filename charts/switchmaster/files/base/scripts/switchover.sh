@@ -11,6 +11,9 @@ retiring=''
 # When the current pause was requested, and whether the master was unpaused at any time since the first request.
 paused_at='' pause_lapsed=''
 
+# The replicas that the master still lists, although they do not reply and cannot be promoted (replaceable).
+absent=''
+
 # in_time [SECONDS]: succeeds if more than that is left.
 in_time() { [ -z "$over_by" ] || [ $(($(date +%s) + ${1:-0})) -lt "$over_by" ]; }
 
@@ -168,20 +171,36 @@ abandoned() {
 # replaceable: the sentinel knows a replica that may be promoted, and follows. One that has started a moment ago may not (settle.sh),
 # and nobody has to wait for it under a pause. Sentinel promotes one that does not follow, too, by a priority and an offset that may be
 # from before its start: such a straggler is waited for until those are new, and must not be preferred then. Sentinel's order is the
-# lower priority, then the higher offset, of whatever history (compareSlavesForPromotion in sentinel.c).
+# lower priority, then the higher offset, of whatever history (compareSlavesForPromotion in sentinel.c). A follower whose pod is
+# terminating has priority 0 (retire.sh), and is a straggler until the sentinel has seen that. A silent one is waited for as well.
 replaceable() {
-  standing=$(old INFO replication)
-  ask_sentinel "$picked" SENTINEL REPLICAS "$MASTER_NAME" |
-    FOLLOWERS=$(followers) awk -v patient="$(($(date +%s) - switch_began < 3))" '
-      BEGIN { for (n = split(ENVIRON["FOLLOWERS"], address); n; n--) follows[address[n]] }
+  standing=$(old INFO replication) absent=''
+  priorities=$(own_priorities)
+  absent=$(ask_sentinel "$picked" SENTINEL REPLICAS "$MASTER_NAME" |
+    PRIORITIES=$priorities awk -v patient="$(($(date +%s) - switch_began < 3))" '
+      BEGIN { for (n = split(ENVIRON["PRIORITIES"], word); n > 0; n -= 2) own[word[n - 1]] = word[n] }
       function beats(a, b) { return !priority[b] || priority[a] < priority[b] || (priority[a] == priority[b] && offset[a] > offset[b]) }
       before == "slave-repl-offset" && value["flags"] == "slave" && value["slave-priority"] > 0 {
         priority["this"] = value["slave-priority"] + 0; offset["this"] = $0 + 0
-        kind = ((value["ip"] ":" value["port"]) in follows) ? "follower" : "straggler"
+        address = value["ip"] ":" value["port"]
+        eligible[address]
+        kind = (address in own) && (own[address] == "silent" ? !patient : own[address] > 0) ? "follower" : "straggler"
         if (beats("this", kind)) { priority[kind] = priority["this"]; offset[kind] = offset["this"] }
       }
       { value[before] = $0; before = $0 }
-      END { exit !(priority["follower"] && beats("follower", "straggler") && !(patient && priority["straggler"])) }'
+      END {
+        for (address in own) if (own[address] == "silent" && !(address in eligible)) printf "%s ", address
+        exit !(priority["follower"] && beats("follower", "straggler") && !(patient && priority["straggler"]))
+      }')
+}
+
+# own_priorities: asks all followers at once, and prints ADDRESS PRIORITY of each, or ADDRESS silent.
+own_priorities() {
+  for follower in $(followers); do
+    replication_of "$follower" | awk -F: -v address="$follower" '
+      $1 == "slave_priority" { priority = $2 + 0 }
+      END { print address, (priority == "" ? "silent" : priority) }' &
+  done
 }
 
 # heeded: the sentinel has an answer for good. One whose last look found a replica without its link, as in the wake of a
@@ -237,11 +256,14 @@ online_replicas() {
     /^slave[0-9]+:/ && /state=online/ { print value("ip") ":" value("port"), value("offset") }'
 }
 
+# present_replicas: the same for standing, without the replicas that are absent.
+present_replicas() { printf '%s\n' "$standing" | online_replicas | awk -v absent=" $absent" '!index(absent, " " $1 " ")'; }
+
 # caught_up: every replica that is online has all of it; after a second one of them is enough, the one that is chosen.
 caught_up() {
   standing=$(old INFO replication)
   {
-    printf '%s\n' "$standing" | online_replicas
+    present_replicas
     # Only at the first try: one that hangs would use up the time of the others.
     [ "$tries" -lt 30 ] || level_replicas
   } | awk -v patient="$((tries > 20))" -v chosen="$chosen_address" '
@@ -266,7 +288,7 @@ level_replicas() {
 # followers [OFFSET]: the replicas that are online, but for those that have acknowledged that offset. Only they can be promoted, and each
 # of them answers: the Service of a pod that is not there may be silent for a second, in which clients wait.
 followers() {
-  printf '%s\n' "$standing" | online_replicas | awk -v level="${1:-}" '$1 != "goal" && $2 != level { print $1 }'
+  present_replicas | awk -v level="${1:-}" '$1 != "goal" && $2 != level { print $1 }'
 }
 
 # promoted: one of them says that it is master, and its history is the old one's up to then.

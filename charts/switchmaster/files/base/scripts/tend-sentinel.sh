@@ -1,11 +1,11 @@
 #!/bin/sh
 # What has to be done once while a sentinel runs: to let it look more often, to end its patience with a master that it has
 # not heard yet, and the cure of links.sh; and, as long as it runs, to take in changed passwords
-# and certificates, and to notice that it alone names another master.
+# and certificates, to forget removed pods, and to notice that it alone names another master.
 # tend-sentinel.sh SERVER-PID
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib links gather consent redis-conf rotate certificates outvoted; do
+for part in lib links gather consent redis-conf rotate certificates outvoted forget; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done
@@ -58,6 +58,7 @@ while lives; do
     log 'restarting: the redis pods refuse the credentials that this sentinel started with, and accept those in the Secrets'
     near_sentinel SHUTDOWN
   fi
+  forget_removed
   correct_in=$((correct_in - 1))
   if [ "$correct_in" -eq 0 ]; then
     correct

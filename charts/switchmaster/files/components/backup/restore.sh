@@ -1,6 +1,6 @@
 #!/bin/sh
-# Restores a backup: a server that nobody can reach loads it, and hands its keys to the master, which gives them to the replicas.
-# So it does not matter which version or how many pods the cluster has, and nothing restarts.
+# Restores a backup: a server that nobody can reach loads it, and hands its functions and keys to the master, which gives them to
+# the replicas. So it does not matter which version or how many pods the cluster has, and nothing restarts.
 set -u
 SCRIPTS=${SCRIPTS:-/scripts}
 for part in "$SCRIPTS/lib.sh" "$SCRIPTS/surroundings.sh" "$SCRIPTS/gather.sh" "$SCRIPTS/own-settings.sh" "$SCRIPTS/alone.sh" "$(dirname "$0")/backups.sh"; do
@@ -23,13 +23,18 @@ case $master in
   redis-?) ;;
   *) fail "nothing restored: expected exactly one master, found '$master'" ;;
 esac
-keyspace=$(ask_redis "$master" INFO keyspace)
-case $keyspace in
-  *'# Keyspace'*) there=$(echo "$keyspace" | keys) ;;
-  *) fail "nothing restored: $master did not reply to INFO keyspace" ;;
+on_master() { ASK_TIMEOUT=600 ask_redis "$master" "$@"; }
+
+# library_count: how many function libraries a server has, from its INFO. Redis 6.2 has no such line.
+library_count() { awk -F : '$1 == "number_of_libraries" { count = $2 } END { print count + 0 }'; }
+
+info=$(ask_redis "$master" INFO)
+case $info in
+  *'# Keyspace'*) there=$(echo "$info" | keys) libraries_there=$(echo "$info" | library_count) ;;
+  *) fail "nothing restored: $master did not reply to INFO" ;;
 esac
 [ "$there" = 0 ] || [ "${REPLACE:-}" = yes ] ||
-  fail "nothing restored: the cluster has $there keys. To back them up and replace them with $file, run 'kubectl switchmaster replace', or run the Job with REPLACE=yes"
+  fail "nothing restored: the cluster has $there keys. To back them up and replace them with $file, run 'kubectl switchmaster replace $file', or run the Job with REPLACE=yes"
 
 ln -sf "$BACKUP_DIR/$file" "$DATA_DIR/dump.rdb"
 trap stop_alone EXIT
@@ -38,13 +43,60 @@ set -- 'appendonly no' 'min-replicas-to-write 0'
 start_alone "$@"
 loads_alone || fail "nothing restored: $file cannot be loaded: $(last_words_alone)"
 
-if [ "$there" != 0 ]; then
+if [ "${REPLACE:-}" = yes ] && [ $((there + libraries_there)) != 0 ]; then
   # And none before it goes for that, least of all the one that is being restored.
   KEEP=9999 sh "$(dirname "$0")/backup.sh" || fail 'nothing restored: the current data could not be backed up'
   # Not at once: a master that is busy with it for longer than down-after is replaced by one that still has the old data.
-  [ "$(ASK_TIMEOUT=600 ask_redis "$master" FLUSHALL ASYNC)" = OK ] ||
+  [ "$(on_master FLUSHALL ASYNC)" = OK ] ||
     fail "nothing restored: $master did not confirm FLUSHALL. Check whether it still has its data, which was backed up first"
+  # FLUSHALL keeps functions. If this fails, restore_functions reports the libraries that are in the way.
+  [ "$libraries_there" = 0 ] || on_master FUNCTION FLUSH ASYNC >/dev/null
 fi
+
+complete=yes
+not_restored() {
+  log "NOT RESTORED: $*"
+  complete=''
+}
+
+# libraries ASK: the names of the function libraries of the server that this command asks.
+libraries() { "$1" FUNCTION LIST | awk 'before == "library_name" { print } { before = $0 }'; }
+
+# code_of ASK LIBRARY
+code_of() { "$1" FUNCTION LIST LIBRARYNAME "$2" WITHCODE | sed '1,/^library_code$/d'; }
+
+# restore_functions: adds the libraries that the master lacks. One that it has stays, because an application may have loaded a newer
+# version, of which there is no backup.
+restore_functions() {
+  for library in $(libraries on_master); do
+    code=$(code_of alone "$library")
+    [ -n "$code" ] || continue
+    if [ "$code" != "$(code_of on_master "$library")" ]; then
+      not_restored "the function library $library: the cluster keeps its own, different library of that name"
+      restored_libraries=$((restored_libraries - 1))
+    fi
+    alone FUNCTION DELETE "$library" >/dev/null
+  done
+  missing=$(alone INFO memory | library_count)
+  [ "$missing" != 0 ] || return 0
+  # The command line appends a newline to the binary payload.
+  reply=$(alone FUNCTION DUMP | head -c -1 | on_master -x FUNCTION RESTORE | head -n 1)
+  [ "$reply" != OK ] || return 0
+  not_restored "the function libraries $(libraries alone | sort | paste -s -d ' ' -): ${reply:-no reply from $master}"
+  restored_libraries=$((restored_libraries - missing))
+}
+
+# indexes ASK: the names of the search indexes of a server, or nothing if it lacks the search module.
+indexes() { "$1" FT._LIST | sed '/^ERR /d; /^$/d'; }
+
+# Before the keys, because a master that they fill up refuses functions.
+restored_libraries=$(alone INFO memory | library_count)
+[ "$restored_libraries" = 0 ] || restore_functions
+
+# An index is no key, and no command copies its definition.
+indexes on_master >"$RUN_DIR/indexes"
+lacking=$(indexes alone | awk 'FILENAME == ARGV[1] { there[$0]; next } !($0 in there)' "$RUN_DIR/indexes" - | paste -s -d ' ' -)
+[ -z "$lacking" ] || not_restored "the search indexes $lacking: create them again with FT.CREATE"
 
 # hand_over DATABASE CURSOR: some of its keys; prints the next cursor, or what went wrong. The password comes by the standard input.
 hand_over() {
@@ -68,4 +120,7 @@ for database in $(alone INFO keyspace | sed -n 's/^db\([0-9]*\):.*/\1/p'); do
     esac
   done
 done
-log "restored $file: $(alone INFO keyspace | keys) keys, on $master"
+restored="$(alone INFO keyspace | keys) keys"
+[ "$restored_libraries" = 0 ] || restored="$restored, function libraries: $restored_libraries"
+[ -n "$complete" ] || fail "restore incomplete: $master has the rest of $file ($restored), but not what is listed as NOT RESTORED"
+log "restored $file: $restored, on $master"
