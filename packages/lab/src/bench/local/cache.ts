@@ -11,7 +11,7 @@ const DURATION_MS = 60
 const MAX_ENTRIES = 1_000
 /** Read in a cycle, these keys all fit into the cache. */
 const HOT_KEYS = MAX_ENTRIES / 2
-/** Read in a cycle, each of these keys is evicted before it is read again. */
+/** Read in a cycle, none of these keys is still cached when it is read again. */
 const COLD_KEYS = MAX_ENTRIES * 20
 
 const keysOf = (prefix: string, length: number): string[] => Array.from({ length }, (_, n) => `${prefix}:${n}`)
