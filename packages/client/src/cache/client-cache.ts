@@ -100,7 +100,7 @@ export class ClientCache implements Stage {
     if (result !== undefined) next(item, result)
     // A refused write is retried behind reads that were issued after it.
     if (isError && !command.isSettled && this.#connection.isHolding) this.#connection.interrupt()
-    if (stamp) this.#connection.answered(stamp, !isError)
+    if (stamp) this.#connection.answered(stamp, isError ? reply : undefined)
   }
 
   push([type, keys]: readonly unknown[]): boolean {

@@ -218,10 +218,18 @@ export class CacheConnection {
     return { tracking, sequence: ++this.#stamps, at, barriers }
   }
 
-  /** A command has its reply. An error shows that the earlier commands have run, but not that the server serves reads. */
-  answered({ tracking, at, barriers }: Stamp, isSuccess: boolean): void {
+  /**
+   * A command has its result. An error reply shows that the earlier commands have run, but not that the server serves reads.
+   * Any other error shows nothing.
+   */
+  answered({ tracking, at, barriers }: Stamp, error: Error | undefined): void {
     if (!tracking.isCurrent) return
-    if (isSuccess) tracking.leaseEnd = Math.max(tracking.leaseEnd, at + this.#parts.leaseMs)
+    if (error && !isReplyError(error)) {
+      this.barriers.uncover()
+      this.#parts.unproven()
+      return
+    }
+    if (!error) tracking.leaseEnd = Math.max(tracking.leaseEnd, at + this.#parts.leaseMs)
     if (barriers <= this.barriers.passed) return
     this.barriers.pass(barriers)
     this.#parts.passed()
@@ -315,15 +323,13 @@ export class CacheConnection {
 
   /** Returns whether a PING could be sent. */
   #ping(): boolean {
-    const { session, clock, unproven } = this.#parts
+    const { session, clock } = this.#parts
     const stamp = session.transactions.isUnderWay ? undefined : this.stamp(clock.now())
     if (stamp === undefined) return false
     this.#pinging = stamp.tracking
     this.ask('ping', [], (error) => {
       if (this.#pinging === stamp.tracking) this.#pinging = undefined
-      if (!error || isReplyError(error)) return this.answered(stamp, !error)
-      this.barriers.uncover()
-      unproven()
+      this.answered(stamp, error)
     })
     return true
   }
