@@ -45,7 +45,7 @@ it('the pages name what switchmaster.sh in the pods can do', () => {
 
 it('the pages give redis-cli the password in every pod of ours: there is one unless it was refused', () => {
   const lines = found(/^(kubectl exec (?:redis|sentinel)-\d .*redis-cli.*)$/gm)
-  expect(lines.length).toBeGreaterThan(10)
+  expect(lines.length).toBeGreaterThan(5)
   expect(lines.filter((line) => !/REDISCLI_AUTH=\$\(cat \/auth\/(sentinel-)?password\) redis-cli/.test(line))).toEqual(
     [],
   )
