@@ -18,6 +18,7 @@ export class Relay implements AsyncDisposable {
   readonly #server: Server
   readonly #sockets = new Set<Socket>()
   #isDeaf = false
+  #deafensAt: RegExp | undefined
   readonly #links = new Map<Socket, Socket>()
 
   private constructor(targets: readonly Place[]) {
@@ -26,6 +27,7 @@ export class Relay implements AsyncDisposable {
       const to = connect(target)
       from.on('data', (data) => {
         this.sent += data
+        this.#isDeaf ||= this.#deafensAt?.test(String(data)) ?? false
       })
       from.pipe(to)
       this.#links.set(from, to)
@@ -63,6 +65,11 @@ export class Relay implements AsyncDisposable {
   /** Swallows every reply from now on, on the connections that there are and on new ones. */
   deafen(): void {
     this.#isDeaf = true
+  }
+
+  /** The same from the first request on that matches. */
+  deafenAt(request: RegExp): void {
+    this.#deafensAt = request
   }
 
   hear(): void {

@@ -3,7 +3,8 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../src/index.js'
 import { until } from '../../../../src/until.js'
 import { replicated } from '../delivery/staged.js'
-import { codeOf, errorsOf, optionsFor, rejection, within } from '../support.js'
+import { Relays } from '../relay.js'
+import { codeOf, errorsOf, optionsFor, reached, rejection, within } from '../support.js'
 
 let cluster: LocalCluster
 let clients: Redis[]
@@ -85,4 +86,12 @@ it.each([0, 1])('reads go to the replica with the most data, and not to replica 
   const redis = connect({ readFrom: 'replicaPreferred' })
   for (const _ of ['the first reads', 'later reads'])
     expect(await Promise.all(Array.from({ length: 20 }, () => redis.get('key')))).toEqual(Array(20).fill('new'))
+})
+
+it('reads move to a replica if the master falls silent during the handshake of its probe', async () => {
+  await using relays = await Relays.before(cluster)
+  const redis = connect({ natMap: relays.natMap })
+  await reached(redis, 'ready')
+  relays.of(cluster.master).deafenAt(/hello/i)
+  expect(await within(8000, 'the read', redis.from('replica').get('key'))).toBe('value')
 })
