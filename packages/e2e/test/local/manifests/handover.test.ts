@@ -54,7 +54,7 @@ test('a master at maxmemory hands over with all its data', async () => {
   await master.ask('SET', 'kept', 'yes')
   await master.ask('CONFIG', 'SET', 'maxmemory', '1')
   await expect(master.ask('SET', 'more', 'no')).rejects.toThrow('OOM')
-  expect((await master.run('prestop.sh')).output).toContain('switched over to')
+  expect((await master.preStop()).output).toContain('switched over to')
   await master.ask('CONFIG', 'SET', 'maxmemory', '0')
   master = await cluster.master()
   expect(await master.ask('GET', 'kept')).toBe('yes')

@@ -40,7 +40,7 @@ describe('the scripts of the manifests', () => {
       timeoutMs: 5_000,
       what: `${first.name} to be in TILT`,
     })
-    const { code, output } = await master.run('prestop.sh')
+    const { code, output } = await master.preStop()
     expect({ code, output }).toEqual({
       code: 0,
       output: expect.stringMatching(/switched over to .*, through sentinel-[12]/),
@@ -74,7 +74,7 @@ describe('the scripts of the manifests', () => {
 
   test('let a master that nobody can take over from accept no more writes before it ends', async () => {
     for (const sentinel of cluster.sentinels) await sentinel.kill()
-    expect((await master.run('prestop.sh')).output).toContain('no switchover')
+    expect((await master.preStop()).output).toContain('no switchover')
     await expect(master.ask('SET', 'too', 'late')).rejects.toThrow('NOREPLICAS')
   })
 

@@ -119,6 +119,13 @@ export class ScriptedPod implements ClusterNode {
     await this.#exited
   }
 
+  /** Runs the preStop hook of a pod that the test goes on using. The hook makes it ineligible, which only its restart would undo. */
+  async preStop(): Promise<Outcome> {
+    const outcome = await this.run('prestop.sh')
+    await this.ask('CONFIG', 'SET', 'replica-priority', 100)
+    return outcome
+  }
+
   /** Stops the container's processes for a while: nothing ends, and nothing gets on. */
   async freeze(ms: number): Promise<void> {
     using _stopped = this.stop()

@@ -89,7 +89,7 @@ describe('the scripts of the manifests, on processes of this machine', () => {
     const writers = startWriters({ write: (id) => client.write(id), count: 8 })
     await writers.acknowledge(200)
     const old = master
-    const { code, output } = await old.run('prestop.sh')
+    const { code, output } = await old.preStop()
     expect(output).toContain('switched over to')
     expect(code).toBe(0)
     await old.kill()
@@ -123,7 +123,7 @@ describe('the scripts of the manifests, on processes of this machine', () => {
 
   test('do nothing in the preStop of a replica', async () => {
     const replica = cluster.nodes.find((node) => node !== master) as ScriptedPod
-    expect(await replica.run('prestop.sh')).toEqual({ code: 0, output: '' })
+    expect(await replica.preStop()).toEqual({ code: 0, output: '' })
     expect(await cluster.master()).toBe(master)
   })
 

@@ -21,14 +21,15 @@ for _ in 1 2 3; do
   case $role in BUSY*) role='' && sleep 2 ;; esac
 done
 [ -n "$role" ] || log "no switchover: the local server did not reply to ROLE"
-if [ "$role" = slave ]; then
-  step_aside
-  # A failover may have chosen it before.
-  role=$(near_redis ROLE | head -n 1)
+# A cluster that hibernates wakes with the same master, so none of its pods may wait for another.
+if [ "$(setting hibernate false)" != true ]; then
+  # For a master, this applies once it is a replica of its successor.
+  [ -z "$role" ] || near_redis CONFIG SET replica-priority 0 >/dev/null
+  if [ "$role" = slave ]; then
+    step_aside
+    # A failover may have chosen it before.
+    role=$(near_redis ROLE | head -n 1)
+  fi
 fi
-if [ "$role" = master ]; then
-  # This keeps it from being chosen again while it is a replica of its successor.
-  near_redis CONFIG SET replica-priority 0 >/dev/null
-  retire
-fi
+[ "$role" != master ] || retire
 exit 0

@@ -91,7 +91,7 @@ test('a cold start with a new password does not hang while one node is lost', as
 test('adopt and the preStop hooks do not take a slow local server for one that is gone or idle', async () => {
   await using cluster = await ScriptedCluster.prepare(SETTINGS)
   const [master, replica] = await started(cluster)
-  const [, handover] = await Promise.all([master.freeze(1_800), master.run('prestop.sh')])
+  const [, handover] = await Promise.all([master.freeze(1_800), master.preStop()])
   expect(handover.output).toContain('switched over to')
 
   using _replica = slow([replica])
