@@ -2,10 +2,10 @@ import type { Origin } from './arguments.js'
 import { systemClock as clock } from './base/clock.js'
 import { reading } from './base/reading.js'
 import type { ClientCache } from './cache/client-cache.js'
-import { type ProcessWrites, processWrites } from './cache/process-writes.js'
 import { type CommandTable, UNKNOWN_TABLE } from './commands/command-table.js'
 import { AutoPipelineCounter } from './connection/auto-pipelining.js'
 import type { TopologyConnector } from './connection/connector.js'
+import { type ProcessWrites, processWrites } from './connection/process-writes.js'
 import { SilenceGuard } from './connection/silence-guard.js'
 import { Authentication } from './credentials/authentication.js'
 import { Delivery } from './delivery/delivery.js'
@@ -45,7 +45,7 @@ const ORDER: ReadonlyArray<keyof Stages> = [
   'loss',
   // cache/client-cache.ts, with `cache`. send, input, reply, push, status: answers hits, fills and invalidates.
   'cache',
-  // cache/process-writes.ts. reply: tells the caches of the other clients in this process.
+  // connection/process-writes.ts. reply: tells the caches of the other clients in this process.
   'processWrites',
   // connection/silence-guard.ts. status: replaces a connection that owes replies and stays silent.
   'silence',

@@ -3,6 +3,7 @@ import { configError, type SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
 import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
+import { type ReplyListener, replyListeners } from '../connection/process-writes.js'
 import type { Gate } from '../delivery/gate.js'
 import { record } from '../delivery/history.js'
 import type { Adapter } from '../ioredis/adapter.js'
@@ -12,7 +13,6 @@ import { abilitiesOf, versionInHello } from '../server/description.js'
 import type { Session } from '../session/session.js'
 import { Barriers } from './barriers.js'
 import { PushHoister } from './nested-pushes.js'
-import { type ReplyListener, replyListeners } from './process-writes.js'
 
 export type Answered = (error: Error | undefined, reply?: unknown) => void
 
