@@ -1,7 +1,8 @@
 import { namedKeys } from '../commands/keys.js'
+import { writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { type CacheRole, specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
-import { LoadedScripts, mayWriteUndeclaredKeys } from '../server/loaded-scripts.js'
+import { LoadedScripts, sourceOf } from '../server/loaded-scripts.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 
 const TRACKING_SUBCOMMANDS = /^(?:tracking|caching|reply)$/i
@@ -19,7 +20,10 @@ export const roleOf = (command: Sendable, facts: MasterFacts | undefined): Cache
   const { cache, name, isModule, runsScript } = specOf(command)
   if (facts === undefined) remember(command, name)
   if (cache !== undefined) return cache
-  if (runsScript) return mayWriteUndeclaredKeys(command, facts?.scripts ?? withoutSentinels) ? 'barrier' : 'writes-keys'
+  if (runsScript) {
+    const source = sourceOf(command, facts?.scripts ?? withoutSentinels)
+    return source === undefined || !writesOnlyDeclaredKeys(source) ? 'barrier' : 'writes-keys'
+  }
   if (name === 'client') return TRACKING_SUBCOMMANDS.test(String(command.args[0])) ? 'ends-tracking' : 'none'
   if (name === 'hello') return String(command.args[0]) === '2' ? 'ends-tracking' : 'flush'
   if (!isModule && namedKeys(command).length > 0) return 'writes-keys'

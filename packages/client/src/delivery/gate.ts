@@ -3,11 +3,12 @@ import type { SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
 import type { CommandKind } from '../commands/command-table.js'
 import { KeySet, type Keys, keysOf } from '../commands/keys.js'
+import { writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { type Spec, specOf } from '../commands/spec.js'
 import { type Item, ownCommand, type Sendable } from '../ioredis/command.js'
 import { stillWaiting } from '../ioredis/queues.js'
 import type { Send } from '../ioredis/stage.js'
-import { mayWriteUndeclaredKeys } from '../server/loaded-scripts.js'
+import { sourceOf } from '../server/loaded-scripts.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
 import { selectedBy, withSelects } from './databases.js'
 import { fenceTimeout, heldTooMuch, promotionPending, quorumLost } from './errors.js'
@@ -167,8 +168,11 @@ export class Gate {
     return this.#parts.connector.watch.facts.commands.kindOf(name, args[0])
   }
 
+  /** A script whose source is unknown counts with the keys that it declares, so that it does not hold up every read. */
   #keysChangedBy(command: Sendable, kind: CommandKind): Keys {
-    if (mayWriteUndeclaredKeys(command, this.#parts.connector.watch.facts.scripts)) return 'any'
+    const { scripts } = this.#parts.connector.watch.facts
+    const source = specOf(command).runsScript ? sourceOf(command, scripts) : undefined
+    if (source !== undefined && !writesOnlyDeclaredKeys(source)) return 'any'
     return kind === 'write' || holdsUpReads(specOf(command)) ? keysOf(command) : []
   }
 

@@ -1,6 +1,5 @@
 import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
-import { writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { specOf } from '../commands/spec.js'
 import { definedSourceOf, type Sendable } from '../ioredis/command.js'
 
@@ -62,11 +61,4 @@ export const sourceOf = (command: Sendable, scripts: LoadedScripts): string | un
   const { name } = specOf(command)
   if (defined || name === 'eval' || name === 'eval_ro') return script
   return script !== undefined && name.startsWith('evalsha') ? scripts.sourceOf(script) : undefined
-}
-
-/** Whether a command runs a script or a function that may change other keys than those that it declares. */
-export const mayWriteUndeclaredKeys = (command: Sendable, scripts: LoadedScripts): boolean => {
-  if (!specOf(command).runsScript) return false
-  const source = sourceOf(command, scripts)
-  return source === undefined || !writesOnlyDeclaredKeys(source)
 }
