@@ -31,7 +31,7 @@ export class Fill {
   readonly isByKey: boolean
   /** Defined once it has been sent on a tracked connection. */
   stamp: Stamp | undefined
-  /** The packed reply that its caller has got, or the error. It is kept only for followers. */
+  /** The latest packed reply, or the error. It is kept only for followers. */
   result: unknown
   readonly #parts: FillParts
   readonly #database: number
@@ -85,7 +85,7 @@ export class Fill {
       // The reply still arrives after a timeout, and the followers have timeouts of their own.
       if (result instanceof Error && result.message === 'Command timed out') return settle()
       const waiting = followers.splice(0)
-      this.result ??= result instanceof Error ? result : pack(result, Boolean(encodingOf(this.command)))
+      this.#keep(result)
       settle()
       for (const each of waiting) each()
     })
@@ -118,6 +118,8 @@ export class Fill {
   /** Takes the server's reply, with an element for each argument if it is an MGET, and returns the one for the caller. */
   complete(reply: unknown, now: number): unknown {
     const { store, connection } = this.#parts
+    // A reply that is withheld during a failover is needed too, for the MGET whose own reply comes behind it.
+    if (this.#followers) this.#keep(reply)
     const isAnswered = this.#unanswered === 0 && this.stamp?.tracking.isOn && !(reply instanceof Error)
     // Only the first reply counts.
     this.#unanswered = -1
@@ -142,6 +144,10 @@ export class Fill {
   /** Gives up the entries that have no reply. */
   abandon(now: number): void {
     for (const { entry } of this.#targets) if (entry.request === this) this.#parts.store.discard(entry, now)
+  }
+
+  #keep(result: unknown): void {
+    this.result = result instanceof Error ? result : pack(result, Boolean(encodingOf(this.command)))
   }
 
   #expect(target: Target): Answered {

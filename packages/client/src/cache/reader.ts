@@ -247,8 +247,9 @@ export class Reader {
   /** Returns `undefined` if the MGET has to be sent again as a whole. */
   #assemble(command: Read, assembly: Assembly, fetched: readonly unknown[]): unknown {
     const reply = assembly.complete(fetched)
-    const { session } = this.#parts
-    const isInOrder = !assembly.isOverwritten && databaseOf(command) === session.database.index
+    const { session, connection } = this.#parts
+    // While commands are held, the next stage waits for this reply, and decides on a retry itself.
+    const isInOrder = !connection.isHolding && !assembly.isOverwritten && databaseOf(command) === session.database.index
     const mayRepeat = isInOrder && session.executesCommands && session.isOpen && !session.isBlocked
     return mayRepeat && (reply instanceof Error || assembly.isTorn) ? undefined : reply
   }

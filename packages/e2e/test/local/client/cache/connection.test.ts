@@ -115,6 +115,17 @@ it('sees its own write that is retried after a refusal', async () => {
   expect([await first, await second, await redis.get('k')]).toEqual([['OK', 'new'], 'new', 'new'])
 })
 
+it('answers an MGET that shares requests behind a write that is refused', async () => {
+  await using redis = await cached(cluster)
+  await warm(redis, () => redis.get('cached'))
+  await onMaster('CONFIG', 'SET', 'min-replicas-to-write', '9')
+  const many = () => [redis.mget('k', 'cached', 'missing'), redis.mget('missing', 'k')]
+  const replies = Promise.all([redis.set('k', 'new'), redis.get('k'), ...many(), redis.del('missing')])
+  await until(() => redis.stats().refused > 0 || undefined, { timeoutMs: 5000, what: 'the refusal', everyMs: 2 })
+  await onMaster('CONFIG', 'SET', 'min-replicas-to-write', '0')
+  expect(await replies).toEqual(['OK', 'new', ['new', null, null], [null, 'new'], 0])
+})
+
 it("with resend: 'once', a read in the batch of a script does not vouch for the script's invalidations", async () => {
   await using redis = await cached(cluster, { resend: 'once' })
   await warm(redis, () => redis.get('k'))
