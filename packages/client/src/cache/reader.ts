@@ -103,7 +103,7 @@ export class Reader {
   resend(command: Read): unknown {
     const { leader, fill } = command
     command.leader = undefined
-    if (leader?.isInFlight) return this.#follow(command, leader, () => this.#share(command, leader.copyOfResult()))
+    if (leader?.isInFlight) return this.#follow(command, leader)
     if (fill?.isWaiting && this.#parts.redis.status === 'ready') this.#begin(command, fill)
     return this.#parts.next(command)
   }
@@ -158,8 +158,7 @@ export class Reader {
     if (use === 'hit' && entry) return this.#hit(lookup, [entry], unpack(entry.value), now)
     if (use === 'wait') return this.#wait(lookup)
     counters.miss()
-    if (use === 'follow' && leader)
-      return this.#follow(command, leader, () => this.#share(command, leader.copyOfResult()))
+    if (use === 'follow' && leader) return this.#follow(command, leader)
     if (leader?.isWaiting && leader.barriers === lookup.barriers) command.leader = leader
     else if (!leader?.isInFlight) this.#reserve(lookup, keys, 0, now)
     return this.#send(command, now)
@@ -194,8 +193,13 @@ export class Reader {
     if (missing.length === keys.length) return this.#send(command, now)
     const last = missing.length > 0 ? undefined : [...leaders].reduce((a, b) => (isLater(b, a) ? b : a))
     const assembly = new Assembly(sources, last, this.watches.watch(command, keys))
-    for (const leader of leaders) if (leader !== last) leader.follow(() => {})
-    if (last) return this.#follow(command, last, () => this.#share(command, this.#assemble(command, assembly, [])))
+    // A failover can reorder the requests, so an MGET that sends none of its own waits for all of them.
+    let unanswered = leaders.size
+    const answered = (): void => {
+      if (--unanswered === 0 && last && !command.isSettled) this.#share(command, this.#assemble(command, assembly, []))
+    }
+    for (const leader of leaders) leader.follow(answered)
+    if (last) return this.#unsent(command)
     command.assembly = assembly
     let result: unknown
     sendAs(command, { name: command.name, args: missing }, () => {
@@ -225,8 +229,8 @@ export class Reader {
     return this.#unsent(lookup.command)
   }
 
-  #follow(command: Read, leader: Fill, done: () => void): unknown {
-    leader.follow(() => command.isSettled || done())
+  #follow(command: Read, leader: Fill): unknown {
+    leader.follow(() => command.isSettled || this.#share(command, leader.copyOfResult()))
     return this.#unsent(command)
   }
 
