@@ -64,6 +64,12 @@ export class Fill {
     this.#targets.push({ entry, position, exists: true })
   }
 
+  /** Sets {@link result}, if the read has followers. */
+  keep(result: unknown): void {
+    if (this.#followers)
+      this.result = result instanceof Error ? result : pack(result, Boolean(encodingOf(this.command)))
+  }
+
   copyOfResult(): unknown {
     return this.result instanceof Error ? this.result : unpack(this.result)
   }
@@ -85,7 +91,7 @@ export class Fill {
       // The reply still arrives after a timeout, and the followers have timeouts of their own.
       if (result instanceof Error && result.message === 'Command timed out') return settle()
       const waiting = followers.splice(0)
-      this.#keep(result)
+      this.keep(result)
       settle()
       for (const each of waiting) each()
     })
@@ -119,7 +125,7 @@ export class Fill {
   complete(reply: unknown, now: number): unknown {
     const { store, connection } = this.#parts
     // A reply that is withheld during a failover is needed too, for the MGET whose own reply comes behind it.
-    if (this.#followers) this.#keep(reply)
+    this.keep(reply)
     const isAnswered = this.#unanswered === 0 && this.stamp?.tracking.isOn && !(reply instanceof Error)
     // Only the first reply counts.
     this.#unanswered = -1
@@ -144,10 +150,6 @@ export class Fill {
   /** Gives up the entries that have no reply. */
   abandon(now: number): void {
     for (const { entry } of this.#targets) if (entry.request === this) this.#parts.store.discard(entry, now)
-  }
-
-  #keep(result: unknown): void {
-    this.result = result instanceof Error ? result : pack(result, Boolean(encodingOf(this.command)))
   }
 
   #expect(target: Target): Answered {

@@ -251,6 +251,8 @@ export class Reader {
   /** Returns `undefined` if the MGET has to be sent again as a whole. */
   #assemble(command: Read, assembly: Assembly, fetched: readonly unknown[]): unknown {
     const reply = assembly.complete(fetched)
+    // The MGETs behind this one need the values that it has fetched, even if it is sent again.
+    command.fill?.keep(reply)
     const { session, connection } = this.#parts
     // While commands are held, the next stage waits for this reply, and decides on a retry itself.
     const isInOrder = !connection.isHolding && !assembly.isOverwritten && databaseOf(command) === session.database.index
