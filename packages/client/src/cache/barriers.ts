@@ -25,8 +25,9 @@ export class Barriers {
 
   /** A command is about to be sent. Returns what to give to {@link pass} when it has its reply. */
   cover(): number {
-    if (this.#unordered === 0) this.#covered = this.count
-    return this.#unordered === 0 ? this.count : 0
+    if (this.#unordered > 0) return 0
+    this.#covered = this.count
+    return this.count
   }
 
   pass(count: number): void {

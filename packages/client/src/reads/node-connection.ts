@@ -159,8 +159,7 @@ export class NodeConnection {
   }
 
   readonly #reply = (item: Item, reply: unknown, next: Deliver): void => {
-    if (!(reply instanceof Error)) next(item, reply)
-    else if (item.command.isOwn) item.command.reject(reply)
+    if (!(reply instanceof Error) || item.command.isOwn) next(item, reply)
     // Another node may be able to answer the read.
     else this.#failed(item.command as Read, reply)
   }
