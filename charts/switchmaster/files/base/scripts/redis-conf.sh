@@ -24,6 +24,7 @@ redis_conf() {
 # - maxmemory leaves a third for what a save copies and for the replicas' buffers, and at least 32 MiB for the processes themselves.
 # - The backlog counts towards maxmemory.
 # - A replica's buffer includes the backlog, and may take a quarter of what maxmemory leaves. Redis 6.2 has one for each replica.
+#   It copies the backlog there in a partial resync, and would retry that for ever if the copy did not fit.
 memory_settings() {
   copies=1
   ! is_redis_6 || [ "$REPLICAS" -le 2 ] || copies=$((REPLICAS - 1))
@@ -48,8 +49,8 @@ memory_settings() {
       if (!limit) { derive("repl-backlog-size", 64 * MIB); exit }
       memory = derive("maxmemory", max(min(limit * 0.65, (limit - 32 * MIB) * 0.8), limit / 4))
       if (!memory || memory > limit) memory = limit * 0.65
-      backlog = derive("repl-backlog-size", min(64 * MIB, memory / 5))
-      limit_buffer("replica", (backlog + (limit - memory) / 4) / copies)
+      backlog = derive("repl-backlog-size", min(64 * MIB, memory / 5) / copies)
+      limit_buffer("replica", backlog + (limit - memory) / 4 / copies)
       if (memory / 10 < 32 * MIB) limit_buffer("pubsub", memory / 10)
     }'
 }

@@ -110,6 +110,19 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ])
   })
 
+  test.each([
+    [3, ''],
+    [10, ''],
+    [5, 'repl-backlog-size 100000000'],
+  ])("on Redis 6.2, a replica's buffer holds the whole backlog with %i pods and %j", (pods, own) => {
+    put('config/replicas', String(pods))
+    put('config/redis.conf', own)
+    const env = environment('redis-0', { MEMORY_LIMIT_BYTES: String(512 * 2 ** 20) })
+    const text = shell(command, REDIS, "is_redis_6() { true; }; redis_conf '' 100", { env })
+    const bytesOf = (name: string): number => Number(new RegExp(`^${name} (\\d+)`, 'm').exec(text)?.[1])
+    expect(bytesOf('client-output-buffer-limit replica')).toBeGreaterThan(bytesOf('repl-backlog-size'))
+  })
+
   test('two pods alone go on writing when one is lost', () => {
     put('config/replicas', '2')
     const text = shell(command, REDIS, "redis_conf '' 100", { env: environment('redis-0') })
