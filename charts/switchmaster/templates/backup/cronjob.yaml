@@ -79,7 +79,7 @@ spec:
               command: [ sh, /backup-scripts/backup.sh ]
               terminationMessagePolicy: FallbackToLogsOnError
               env:
-                - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+                - { name: POD_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.name } } }
                 - { name: KEEP, value: "14" }
               resources: { requests: { cpu: 50m, memory: 64Mi }, limits: { memory: 128Mi } }
               securityContext:
@@ -142,7 +142,7 @@ spec:
               command: [ sh, /backup-scripts/backup.sh ]
               terminationMessagePolicy: FallbackToLogsOnError
               env:
-                - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+                - { name: POD_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.name } } }
                 - { name: KEEP, value: "14" }
               resources: { requests: { cpu: 50m, memory: 64Mi }, limits: { memory: 128Mi } }
               securityContext:
@@ -216,7 +216,7 @@ spec:
               command: [ sh, /backup-scripts/restore.sh ]
               terminationMessagePolicy: FallbackToLogsOnError
               env:
-                - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+                - { name: POD_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.name } } }
                 - { name: BACKUP, value: "" }
                 - { name: REPLACE, value: "no" }
               {{- with .Values.backup.restoreResources }}

@@ -56,7 +56,7 @@ spec:
           image: {{ include "switchmaster.registry" . }}haproxy:3.0
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           command: [ sh, /scripts/haproxy.sh ]
-          env: [ { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } } ]
+          env: [ { name: POD_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.name } } } ]
           ports: [ { name: redis, containerPort: 6379 }, { name: health, containerPort: 8080 } ]
           readinessProbe:
             httpGet: { path: /master, port: health }

@@ -112,13 +112,14 @@ spec:
             {{- if or .Values.useHostnames .Values.tls.enabled }}
             - { name: ANNOUNCE, value: hostnames }
             {{- end }}
-            - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
-            - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+            - { name: POD_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.name } } }
+            - name: POD_NAMESPACE
+              valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.namespace } }
             {{- if not (or .Values.useHostnames .Values.tls.enabled) }}
             - { name: ANNOUNCE, value: clusterip }
             {{- end }}
             - name: MEMORY_LIMIT_BYTES
-              valueFrom: { resourceFieldRef: { containerName: redis, resource: limits.memory } }
+              valueFrom: { resourceFieldRef: { containerName: redis, resource: limits.memory, divisor: "0" } }
             {{- with .Values.replica.extraEnvVars }}
             {{- toYaml . | nindent 12 }}
             {{- end }}

@@ -48,7 +48,7 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           command: [ node, /scripts/role-labels.mjs ]
           env:
-            - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: POD_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.name } } }
             - { name: NODE_EXTRA_CA_CERTS, value: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt }
           ports: [ { name: health, containerPort: 8080 } ]
           livenessProbe: { httpGet: { path: /alive, port: health }, periodSeconds: 20, timeoutSeconds: 5 }

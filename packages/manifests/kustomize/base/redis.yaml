@@ -51,12 +51,13 @@ spec:
           imagePullPolicy: IfNotPresent
           command: [sh, /scripts/redis-start.sh]
           env:
-            - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
-            - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+            - { name: POD_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.name } } }
+            - { name: POD_NAMESPACE, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.namespace } } }
             # clusterip: the address of the pod's own Service. hostnames: that Service's name.
             - { name: ANNOUNCE, value: clusterip }
             - name: MEMORY_LIMIT_BYTES
-              valueFrom: { resourceFieldRef: { containerName: redis, resource: limits.memory } }
+              # 0 is what Kubernetes stores for no divisor. Without it and apiVersion above, two field managers would conflict.
+              valueFrom: { resourceFieldRef: { containerName: redis, resource: limits.memory, divisor: "0" } }
           ports: [{ name: redis, containerPort: 6379 }, { name: board, containerPort: 6380 }]
           lifecycle:
             preStop: { exec: { command: [sh, /scripts/prestop.sh] } }

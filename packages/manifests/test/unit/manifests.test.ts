@@ -59,6 +59,15 @@ describe('the manifests as the loader reads them', { timeout: 60_000 }, () => {
     }
   })
 
+  // Server-side apply compares each reference as a whole, so a second field manager would conflict over a missing default.
+  it('references to fields of the pod have the defaults that Kubernetes would add', () => {
+    for (const name of knownOverlays(files)) {
+      const text = JSON.stringify(renderFiles({ overlays: [name] }, files))
+      const references = text.match(/"(fieldRef|resourceFieldRef)":\{.*?\}/g)
+      expect(references?.filter((one) => !/"apiVersion":"v1"|"divisor":"0"/.test(one))).toEqual([])
+    }
+  })
+
   it('the order in which overlays are named does not matter', () => {
     const [one, other] = [
       ['metrics', 'kind', 'valkey'],

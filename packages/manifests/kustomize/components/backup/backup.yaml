@@ -34,7 +34,7 @@ spec:
               # What it said last outlives its pod, and its Job tells it.
               terminationMessagePolicy: FallbackToLogsOnError
               env:
-                - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+                - { name: POD_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.name } } }
                 # How many good ones are kept.
                 - { name: KEEP, value: "14" }
               resources:

@@ -36,7 +36,7 @@ spec:
               # What it said last outlives its pod, and its Job tells it.
               terminationMessagePolicy: FallbackToLogsOnError
               env:
-                - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+                - { name: POD_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.name } } }
                 # Which one: the name of a file on the volume; empty means the last.
                 - { name: BACKUP, value: "" }
                 # "yes": into a cluster that has data, which is backed up first and then removed.

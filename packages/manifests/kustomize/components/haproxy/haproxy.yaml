@@ -42,7 +42,7 @@ spec:
           imagePullPolicy: IfNotPresent
           command: [sh, /scripts/haproxy.sh]
           env:
-            - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: POD_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.name } } }
           ports: [{ name: redis, containerPort: 6379 }, { name: health, containerPort: 8080 }]
           # HAProxy is ready where there is a master: without one it closes every connection.
           # It takes every server for good until it has asked twice, so nobody is let in before that.
