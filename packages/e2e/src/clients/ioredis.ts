@@ -110,13 +110,16 @@ export const sentinelOptions = (settings: ClientSettings): SentinelOptions => {
   }
 }
 
-const adapter = (name: string, extra: IoredisOptions): ClientAdapter => ({
+/** ioredis with these options. */
+export const ioredisWith = (name: string, extra: IoredisOptions): ClientAdapter => ({
   name,
   open: ({ env, key }) => trafficOf(new Redis({ ...sentinelOptions(settingsFrom(env)), ...extra }), key),
 })
 
 /** ioredis with default options. */
-export const ioredis: ClientAdapter = adapter('ioredis', {})
+export const ioredis: ClientAdapter = ioredisWith('ioredis', {})
 
 /** ioredis with `failoverDetector`, which subscribes to the sentinels. */
-export const ioredisFailoverDetector: ClientAdapter = adapter('ioredis-failover-detector', { failoverDetector: true })
+export const ioredisFailoverDetector: ClientAdapter = ioredisWith('ioredis-failover-detector', {
+  failoverDetector: true,
+})

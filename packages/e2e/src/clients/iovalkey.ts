@@ -5,7 +5,8 @@ import { settingsFrom } from './settings.js'
 
 const require = createRequire(import.meta.url)
 
-const adapter = (name: string, extra: { readonly failoverDetector?: boolean }): ClientAdapter => ({
+/** iovalkey with these options. */
+export const iovalkeyWith = (name: string, extra: { readonly failoverDetector?: boolean }): ClientAdapter => ({
   name,
   open: ({ env, key }) => {
     const { Redis } = require('iovalkey') as typeof import('iovalkey')
@@ -14,7 +15,9 @@ const adapter = (name: string, extra: { readonly failoverDetector?: boolean }): 
 })
 
 /** iovalkey with default options. */
-export const iovalkey: ClientAdapter = adapter('iovalkey', {})
+export const iovalkey: ClientAdapter = iovalkeyWith('iovalkey', {})
 
 /** iovalkey with `failoverDetector`, which subscribes to the sentinels. */
-export const iovalkeyFailoverDetector: ClientAdapter = adapter('iovalkey-failover-detector', { failoverDetector: true })
+export const iovalkeyFailoverDetector: ClientAdapter = iovalkeyWith('iovalkey-failover-detector', {
+  failoverDetector: true,
+})

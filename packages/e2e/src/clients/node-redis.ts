@@ -14,9 +14,9 @@ const atMost = async (ms: number, promise: Promise<unknown>): Promise<void> => {
   patience.abort()
 }
 
-/** The Sentinel client of node-redis with default options. It does not report which server replied. */
-export const nodeRedis: ClientAdapter = {
-  name: 'node-redis',
+/** The Sentinel client of node-redis with these options. */
+export const nodeRedisWith = (label: string, extra: { readonly scanInterval?: number }): ClientAdapter => ({
+  name: label,
   open: ({ env, key }) => {
     // Not before: it takes longer to load than all the rest, and most who use the harness bring a client of their own.
     const { createSentinel } = require('redis') as typeof import('redis')
@@ -24,6 +24,7 @@ export const nodeRedis: ClientAdapter = {
     const { sentinels, name, sentinelPassword, tls } = settings
     const socket = tls ? { socket: { tls: true as const, ...tls } } : {}
     const sentinel = createSentinel({
+      ...extra,
       name,
       sentinelRootNodes: [...sentinels],
       nodeClientOptions: { ...socket, ...userOf(settings) },
@@ -47,4 +48,7 @@ export const nodeRedis: ClientAdapter = {
         ),
     }
   },
-}
+})
+
+/** The Sentinel client of node-redis with default options. It does not report which server replied. */
+export const nodeRedis: ClientAdapter = nodeRedisWith('node-redis', {})

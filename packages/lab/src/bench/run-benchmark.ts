@@ -24,6 +24,16 @@ interface BenchmarkProgram<Told extends Orders<string>> extends Benchmark {
   readonly measure: (told: Told, say: (line: string) => void, signal: AbortSignal) => Promise<Results>
 }
 
+/** One line for each run and figure keeps a file small enough to commit. */
+const toJson = (results: object): string => {
+  const line = (value: unknown): string =>
+    JSON.stringify(value, (_, field) => (typeof field === 'number' ? Number(field.toFixed(4)) : field))
+  const fields = Object.entries(results).map(
+    ([key, value]) => `${line(key)}: ${Array.isArray(value) ? `[\n${value.map(line).join(',\n')}\n]` : line(value)}`,
+  )
+  return `{\n${fields.join(',\n')}\n}\n`
+}
+
 /** Measures, prints the figures, keeps them where that is asked for, and ends the process. */
 export const runBenchmark = async <Told extends Orders<string>>(program: BenchmarkProgram<Told>): Promise<never> => {
   const say = (line: string): void => void process.stderr.write(`${line}\n`)
@@ -33,7 +43,7 @@ export const runBenchmark = async <Told extends Orders<string>>(program: Benchma
     const blocks = [where, report(figures, program.metrics), ...below].filter((lines) => lines.length > 0)
     process.stdout.write(`${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`)
     const { json, ...plan } = told
-    if (json) await writeFile(json, `${JSON.stringify({ ...plan, ...details, figures }, null, 2)}\n`)
+    if (json) await writeFile(json, toJson({ ...plan, ...details, figures }))
   }
   const { usage, readOptions } = program
   process.exit(await runProgram({ name: 'The benchmark', usage, readOptions, action }, process.argv.slice(2)))

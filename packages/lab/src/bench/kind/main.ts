@@ -1,5 +1,4 @@
 #!/usr/bin/env node
-import { loadavg } from 'node:os'
 import { WRITERS } from '../../harness.js'
 import {
   closeKind,
@@ -11,6 +10,7 @@ import {
   resolveKindSettings,
   withProgress,
 } from '../../harness-on-kind.js'
+import { thisMachine } from '../machine.js'
 import type { Orders } from '../orders.js'
 import { type Results, runBenchmark } from '../run-benchmark.js'
 import { measureAll } from './bench.js'
@@ -24,7 +24,7 @@ const measure = async (
 ): Promise<Results> => {
   const settings = resolveKindSettings(process.env)
   const wasThere = await isThere(settings.name)
-  const load = loadavg()[0] ?? 0
+  const machine = thisMachine()
   try {
     await withProgress(say, 'preparing the kind cluster', async () => {
       await openKind(settings, () => {})
@@ -33,8 +33,8 @@ const measure = async (
     })
     const samples = await measureAll({ settings, runs, kinds }, say, signal)
     const { nodeInfo } = (await openApi(settings.kubeconfig).core.listNode()).items[0]?.status ?? {}
-    const where = `Kubernetes ${nodeInfo?.kubeletVersion} on kind, ${settings.workers + 1} nodes, load ${load.toFixed(2)} before, base settings, ${WRITERS} writers in a pod`
-    return { where: [where], samples, details: { where, samples } }
+    const where = `Kubernetes ${nodeInfo?.kubeletVersion} on kind, ${settings.workers + 1} nodes, load ${machine.load.toFixed(2)} before, base settings, ${WRITERS} writers in a pod`
+    return { where: [where], samples, details: { ...machine, kubernetes: nodeInfo?.kubeletVersion, where, samples } }
   } finally {
     await closeKind(settings, { wasThere }, say)
   }

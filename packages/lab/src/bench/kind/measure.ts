@@ -1,4 +1,3 @@
-import type { Figures } from '@switchmaster/e2e'
 import type { KindCluster } from '@switchmaster/e2e/kind'
 import { figuresOf } from '../../harness.js'
 import {
@@ -20,16 +19,14 @@ import type { Kind } from './metrics.js'
 const samplesOf = (values: Readonly<Record<string, number>>): readonly Sample[] =>
   Object.entries(values).map(([metric, value]) => ({ metric, value }))
 
-const figuresUnder = async (cluster: KindCluster, deed: Deed): Promise<Figures> =>
-  figuresOf(await evidenceUnderWriters(cluster, deed))
-
-/** Planned work should cost a pause, and nothing else. */
-const planned = async (kind: Kind, cluster: KindCluster, deed: Deed): Promise<readonly Sample[]> => {
-  const { longestGapMs, lost, attempted, acknowledged } = await figuresUnder(cluster, deed)
+const underWriters = async (kind: Kind, cluster: KindCluster, deed: Deed): Promise<readonly Sample[]> => {
+  const figures = figuresOf(await evidenceUnderWriters(cluster, deed))
   return samplesOf({
-    [`${kind}-gap`]: longestGapMs,
-    [`${kind}-lost`]: lost,
-    [`${kind}-errors`]: attempted - acknowledged,
+    [`${kind}-gap`]: figures.longestGapMs,
+    [`${kind}-lost`]: figures.lost,
+    [`${kind}-errors`]: figures.attempted - figures.acknowledged,
+    [`${kind}-uncertain`]: figures.uncertain,
+    ...(kind === 'gone' && figures.promotionMs !== null && { 'gone-promoted': figures.promotionMs }),
   })
 }
 
@@ -42,40 +39,28 @@ export const measure = async (
   switch (kind) {
     case 'idle':
       return measureIdle(cluster, signal)
-    case 'deleted': {
-      const { longestGapMs: gap, lost, uncertain } = await figuresUnder(cluster, { doing: masterDeleted })
-      return samplesOf({ 'deleted-gap': gap, 'deleted-lost': lost, 'deleted-uncertain': uncertain })
-    }
+    case 'deleted':
+      return underWriters(kind, cluster, { doing: masterDeleted })
     case 'killed': {
       const old = cluster.master
-      const {
-        longestGapMs: gap,
-        lost,
-        uncertain,
-      } = await figuresUnder(cluster, {
-        doing: masterKilled,
-        heal: (it) => replacePod(it, old),
-      })
-      return samplesOf({ 'killed-gap': gap, 'killed-lost': lost, 'killed-uncertain': uncertain })
+      return underWriters(kind, cluster, { doing: masterKilled, heal: (it) => replacePod(it, old) })
     }
     case 'scaled':
       await masterOnFifthPod(cluster)
-      return planned(kind, cluster, { doing: (it) => scaleTo(it, 3), heal: untilForgotten })
+      return underWriters(kind, cluster, { doing: (it) => scaleTo(it, 3), heal: untilForgotten })
     case 'drained': {
       const machine = await masterOnWorker(cluster)
-      return planned(kind, cluster, {
+      return underWriters(kind, cluster, {
         doing: (it) => it.faults.drain(machine),
         heal: (it) => it.faults.uncordon(machine),
       })
     }
     case 'gone': {
       const machine = await masterOnWorker(cluster)
-      const { longestGapMs, lost, promotionMs } = await figuresUnder(cluster, {
+      return underWriters(kind, cluster, {
         doing: (it) => it.faults.disconnectNode(machine),
         heal: (it) => it.faults.connectNode(machine),
       })
-      const promoted = promotionMs === null ? {} : { 'gone-promoted': promotionMs }
-      return samplesOf({ 'gone-gap': longestGapMs, 'gone-lost': lost, ...promoted })
     }
     case 'outage':
       return samplesOf({ outage: await outage(cluster) })

@@ -15,6 +15,7 @@ const METRICS: readonly Metric[] = [
     goal: { median: 15_000 },
   },
   { name: 'deleted-gap', title: `master pod deleted: ${AGAIN}`, unit: 'ms', goal: { median: 1_000, worst: 1_500 } },
+  { name: 'deleted-errors', title: 'master pod deleted: failed writes', unit: 'count' },
   { name: 'deleted-lost', title: `master pod deleted: ${LOST}`, unit: 'count', goal: { worst: 0 } },
   { name: 'deleted-uncertain', title: 'master pod deleted: uncertain writes', unit: 'count' },
   {
@@ -23,6 +24,7 @@ const METRICS: readonly Metric[] = [
     unit: 'ms',
     goal: { worst: 2_000 },
   },
+  { name: 'killed-errors', title: 'master process killed: failed writes', unit: 'count' },
   { name: 'killed-lost', title: `master process killed: ${LOST}`, unit: 'count' },
   { name: 'killed-uncertain', title: 'master process killed: uncertain writes', unit: 'count' },
   {
@@ -43,6 +45,7 @@ const METRICS: readonly Metric[] = [
     goal: { median: 4_000 },
   },
   { name: 'gone-promoted', title: 'master node disconnected: time until a replica is promoted', unit: 'ms' },
+  { name: 'gone-errors', title: 'master node disconnected: failed writes', unit: 'count' },
   { name: 'gone-lost', title: `master node disconnected: ${LOST}`, unit: 'count' },
   {
     name: 'outage',

@@ -1,6 +1,7 @@
 import { loadavg } from 'node:os'
 import type { Sample } from '../benchmark.js'
 import { inWords } from '../show-value.js'
+import { isFaultKind } from './faults/scenarios.js'
 import type { Job, JobResult } from './job.js'
 import { CLIENTS_COMPARED } from './metrics.js'
 import { runJob } from './run-job.js'
@@ -12,12 +13,18 @@ const ATTEMPTS = 3
 export interface Run extends Job, JobResult {
   /** The load of the machine, its own share included, when it was over. */
   readonly load: number
+  /** The attempts that gave no result, for example because the sentinels elected no leader. */
+  readonly failedAttempts?: number
 }
 
-const attempt = async (job: Job, say: (line: string) => void, signal: AbortSignal): Promise<JobResult> => {
+const attempt = async (
+  job: Job,
+  say: (line: string) => void,
+  signal: AbortSignal,
+): Promise<JobResult & Pick<Run, 'failedAttempts'>> => {
   for (let left = ATTEMPTS; left > 0; left--) {
     const result = await runJob(job, signal)
-    if (result) return result
+    if (result) return { ...result, failedAttempts: ATTEMPTS - left }
     say(`  ${job.kind} with ${job.clients.join(', ')} failed${left > 1 ? '; retrying' : ''}`)
   }
   throw new Error(
@@ -36,7 +43,8 @@ export const measureAll = async (
     signal.throwIfAborted()
     const result = await attempt(job, say, signal)
     runs.push({ ...job, ...result, load: loadavg()[0] ?? 0 })
-    const found = inWords(result.samples, CLIENTS_COMPARED.metrics) || 'measured'
+    const shown = result.samples.filter(({ metric }) => !isFaultKind(job.kind) || metric.endsWith('-lost'))
+    const found = inWords(shown, CLIENTS_COMPARED.metrics) || 'measured'
     say(`${index + 1}/${jobs.length}  ${job.kind}: ${found}${result.apart ? ` (excluded: ${result.apart})` : ''}`)
   }
   return runs
@@ -54,9 +62,12 @@ export const reportApart = (runs: readonly Run[]): readonly string[] =>
 
 /** How many rejections the clients have left to nobody: a line for each client that did. */
 export const unhandledRejectionsOf = (runs: readonly Run[]): readonly string[] => {
-  const byClients = Map.groupBy(runs, ({ clients }) => clients.join(', '))
-  return [...byClients].flatMap(([who, own]) => {
-    const count = own.reduce((sum, { unhandledRejections }) => sum + unhandledRejections, 0)
+  const counts = runs.flatMap(({ clients, unhandledRejections, unhandledByClient = {} }): [string, number][] => [
+    [clients.join(', '), unhandledRejections],
+    ...Object.entries(unhandledByClient),
+  ])
+  return [...Map.groupBy(counts, ([who]) => who)].flatMap(([who, own]) => {
+    const count = own.reduce((sum, [, one]) => sum + one, 0)
     return count === 0 ? [] : [`Unhandled rejections with ${who}: ${count}`]
   })
 }

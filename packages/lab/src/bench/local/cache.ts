@@ -3,6 +3,7 @@ import { startLocal } from '@switchmaster/e2e'
 import { createClient } from 'redis'
 import { callInLoop } from './closed-loop.js'
 import { interleave, ratioOf } from './interleave.js'
+import { FAST_NODE_REDIS } from './peer-options.js'
 import { type ResultTable, showRate, showRatio } from './result-table.js'
 import { COST_HEADINGS, costCells, withServerCpu } from './server-cpu.js'
 import { sentinelOptions } from './target.js'
@@ -26,7 +27,11 @@ export const measureCache = async (rounds: number): Promise<ResultTable> => {
   await using cluster = await startLocal({ replicas: 0, sentinels: 1 })
   await using plain = new Redis(sentinelOptions(cluster))
   await using cached = new Redis({ ...sentinelOptions(cluster), cache: { maxEntries: MAX_ENTRIES } })
-  const peer = { socket: { host: cluster.master.host, port: cluster.master.port }, RESP: 3 } as const
+  const peer = {
+    socket: { host: cluster.master.host, port: cluster.master.port },
+    ...FAST_NODE_REDIS,
+    RESP: 3,
+  } as const
   const peerPlain = await createClient(peer).connect()
   const peerCached = await createClient({ ...peer, clientSideCache: { maxEntries: MAX_ENTRIES } }).connect()
   const [hot, cold] = [keysOf('hot', HOT_KEYS), keysOf('cold', COLD_KEYS)]
@@ -38,7 +43,7 @@ export const measureCache = async (rounds: number): Promise<ResultTable> => {
     const hits = await compare({ ours: cycle(cached, hot), peer: cycle(peerCached, hot) }, 64)
     const ratio = ratioOf(hits.ours, hits.peer)
     const rows = [
-      ['Hit, 64', 'This client', showRate(hits.ours), `${showRatio(ratio)} of node-redis`, ...costCells(hits.ours)],
+      ['Hit, 64', 'Switchmaster', showRate(hits.ours), `${showRatio(ratio)} of node-redis`, ...costCells(hits.ours)],
       ['', 'node-redis', showRate(hits.peer), '', ...costCells(hits.peer)],
     ]
     const targets = [{ title: 'Hits relative to node-redis, 64', ratio, atLeast: 2 }]
@@ -53,7 +58,7 @@ export const measureCache = async (rounds: number): Promise<ResultTable> => {
       const [ours, theirs] = [ratioOf(found.ours, found.oursPlain), ratioOf(found.peer, found.peerPlain)]
       const title = `Miss, ${inFlight}`
       rows.push(
-        [title, 'This client', showRate(found.ours), `${showRatio(ours)} of uncached`, ...costCells(found.ours)],
+        [title, 'Switchmaster', showRate(found.ours), `${showRatio(ours)} of uncached`, ...costCells(found.ours)],
         ['', 'node-redis', showRate(found.peer), `${showRatio(theirs)} of uncached`, ...costCells(found.peer)],
       )
       targets.push({ title: `Misses relative to uncached reads, ${inFlight}`, ratio: ours, atLeast: 1 / 1.1 })

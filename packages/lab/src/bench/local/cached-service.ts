@@ -5,6 +5,7 @@ import { createClient } from 'redis'
 import { medianOf } from '../statistics.js'
 import { callInLoop, type Sample } from './closed-loop.js'
 import { interleave, ratioOf } from './interleave.js'
+import { FAST_NODE_REDIS } from './peer-options.js'
 import { type ResultTable, showRate, showRatio } from './result-table.js'
 import { usedUs } from './server-cpu.js'
 import { sentinelOptions } from './target.js'
@@ -49,7 +50,11 @@ interface Service extends Disposable {
   counts(): { readonly hits: number; readonly misses: number }
 }
 
-const TITLES = { cached: 'This client', peer: 'node-redis with its cache', uncached: 'This client, uncached' } as const
+const TITLES = {
+  cached: 'Switchmaster',
+  peer: 'node-redis with its cache',
+  uncached: 'Switchmaster, uncached',
+} as const
 
 type Name = keyof typeof TITLES
 
@@ -65,7 +70,12 @@ const startService = async (name: Name, cluster: LocalCluster, keys: readonly st
   for (let at = 0; at < keys.length; at += 1000)
     await writer.mset(keys.slice(at, at + 1000).flatMap((key) => [key, VALUE]))
   if (name === 'peer') {
-    const peer = createClient({ socket: { host, port }, RESP: 3, clientSideCache: { maxEntries: MAX_ENTRIES } })
+    const peer = createClient({
+      socket: { host, port },
+      ...FAST_NODE_REDIS,
+      RESP: 3,
+      clientSideCache: { maxEntries: MAX_ENTRIES },
+    })
     await peer.connect()
     const sha = await peer.scriptLoad(RATE_LIMIT)
     const limit = (key: string) => peer.evalSha(sha, { keys: [key], arguments: ['60000'] })

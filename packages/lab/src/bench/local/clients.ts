@@ -10,24 +10,53 @@ import {
   switchmasterDurable,
   switchmasterIsolationFence,
 } from '@switchmaster/e2e'
+import { ioredisWith, iovalkeyWith, nodeRedisWith, switchmasterWith } from '../../harness.js'
+import { TUNED_IOREDIS, TUNED_NODE_REDIS } from './peer-options.js'
 
-/** Everybody who is measured unless somebody is named, ours first. */
+const durableTrue = switchmasterWith('switchmaster-durable-true', { durable: true })
+const ioredisTuned = ioredisWith('ioredis-tuned', TUNED_IOREDIS)
+const iovalkeyTuned = iovalkeyWith('iovalkey-tuned', TUNED_IOREDIS)
+const nodeRedisTuned = nodeRedisWith('node-redis-tuned', TUNED_NODE_REDIS)
+
+/** The peer of `durable: true`: it follows each write with `WAIT`. */
+const ioredisWait: ClientAdapter = {
+  name: 'ioredis-wait',
+  open: (target) => {
+    const traffic = ioredisTuned.open(target)
+    return { ...traffic, write: async (id) => void (await traffic.durable?.(id)) }
+  },
+}
+
+/** The clients that are measured by default. */
 export const CLIENTS: readonly ClientAdapter[] = [
   switchmaster,
+  durableTrue,
   ioredis,
-  ioredisFailoverDetector,
-  iovalkeyFailoverDetector,
+  ioredisTuned,
+  ioredisWait,
+  iovalkeyTuned,
   nodeRedis,
+  nodeRedisTuned,
 ]
 
-/** Everybody who can be measured. */
-export const KNOWN: readonly ClientAdapter[] = [...CLIENTS, iovalkey, switchmasterIsolationFence, switchmasterDurable]
+/** The clients that `--client` accepts. */
+export const KNOWN: readonly ClientAdapter[] = [
+  ...CLIENTS,
+  ioredisFailoverDetector,
+  iovalkey,
+  iovalkeyFailoverDetector,
+  switchmasterIsolationFence,
+  switchmasterDurable,
+]
+
+/** ioredis in its best configuration. */
+export const TUNED: string = ioredisTuned.name
 
 /** The one that does not write while it is cut off. */
 export const FENCED: string = switchmasterIsolationFence.name
 
 /** The one that waits for a replica. */
-export const DURABLE: string = switchmasterDurable.name
+export const DURABLE: string = durableTrue.name
 
 /** Ours as it comes. */
 export const OURS: string = switchmaster.name
@@ -36,13 +65,14 @@ export const OURS: string = switchmaster.name
 export const PLAIN: string = ioredis.name
 
 /** Those that read from replicas and from the master as one client. */
-export const READS_FROM_REPLICAS: readonly string[] = [OURS, nodeRedis.name]
+export const READS_FROM_REPLICAS: readonly string[] = [OURS, nodeRedis.name, nodeRedisTuned.name]
 
-/** The packages that they are, each once. */
+/** The clients whose import is measured, with their packages. */
 export const PACKAGES: Readonly<Record<string, string>> = {
   [switchmaster.name]: '@switchmaster/client',
   [ioredis.name]: 'ioredis',
   [iovalkeyFailoverDetector.name]: 'iovalkey',
+  [iovalkeyTuned.name]: 'iovalkey',
   [nodeRedis.name]: 'redis',
 }
 

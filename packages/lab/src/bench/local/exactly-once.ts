@@ -1,10 +1,11 @@
 import { Redis } from '@switchmaster/client'
 import { startLocal } from '@switchmaster/e2e'
 import { Redis as IORedis } from 'ioredis'
+import { medianOf } from '../statistics.js'
 import { callInLoop } from './closed-loop.js'
 import { interleave, ratioOf } from './interleave.js'
 import { type ResultTable, showRate, showRatio, type Target } from './result-table.js'
-import { COST_HEADINGS, costCells, withServerCpu } from './server-cpu.js'
+import { withServerCpu } from './server-cpu.js'
 import { sentinelOptions } from './target.js'
 
 const DURATION_MS = 60
@@ -35,8 +36,6 @@ const CASES: readonly {
   { command: 'RPUSH', inFlight: 512, atLeast: 0.8 },
 ]
 
-const LABELS = { ioredis: 'ioredis', plain: 'Default', once: "`'once'`", durable: '`durable: true`' } as const
-
 /** Measures what `resend: 'once'` and `durable: true` cost, on a master that has one replica. */
 export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> => {
   await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
@@ -45,7 +44,8 @@ export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> =
   await using once = new Redis({ ...common, resend: 'once' })
   await using durable = new Redis({ ...common, durable: true })
   const ioredis = new IORedis({ host: cluster.master.host, port: cluster.master.port })
-  const clients = { ioredis, plain, once, durable }
+  const pipelined = ioredis.duplicate({ enableAutoPipelining: true })
+  const clients = { ioredis, pipelined, plain, once, durable }
   for (const client of Object.values(clients)) client.defineCommand('count', { numberOfKeys: 1, lua: SCRIPT })
   const rows: string[][] = []
   const targets: Target[] = []
@@ -56,21 +56,27 @@ export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> =
         await durable.del('queue')
         return withServerCpu(ioredis, () => callInLoop((key) => COMMANDS[command](client, key), inFlight, DURATION_MS))
       })
-      for (const name of Object.keys(LABELS) as (keyof typeof LABELS)[]) {
-        const own = found[name]
-        const [first, ratio] =
-          name === 'ioredis' ? [`${command}, ${inFlight}`, ''] : ['', showRatio(ratioOf(own, found.ioredis))]
-        rows.push([first, LABELS[name], showRate(own), ratio, ...costCells(own)])
-      }
+      const ratios = [found.pipelined, found.plain, found.once, found.durable].map((own) => ratioOf(own, found.ioredis))
+      const cpu = [found.plain, found.durable].map((own) => medianOf(own.map((one) => one.serverCpuPerOpUs)).toFixed(1))
+      rows.push([`${command}, ${inFlight}`, showRate(found.ioredis), ...ratios.map(showRatio), cpu.join(' → ')])
       const title = `durable: true relative to ioredis, ${command}, ${inFlight}`
       if (atLeast) targets.push({ title, ratio: ratioOf(found.durable, found.ioredis), atLeast })
     }
   } finally {
     ioredis.disconnect()
+    pipelined.disconnect()
   }
   return {
     title: `exactly-once: writes with one replica, ${rounds} rounds of ${DURATION_MS} ms`,
-    headings: ['In flight', 'Client', 'ops/s', 'Relative to ioredis', ...COST_HEADINGS],
+    headings: [
+      'Command, in flight',
+      'ioredis (ops/s)',
+      'ioredis, pipelining',
+      'Switchmaster',
+      "`resend: 'once'`",
+      '`durable: true`',
+      'Master CPU (µs/op)',
+    ],
     rows,
     targets,
   }

@@ -1,14 +1,10 @@
 import type { Sample } from '../benchmark.js'
+import type { Timeline } from './faults/impact.js'
+import { FAULT_KINDS, type FaultKind } from './faults/scenarios.js'
 import type { ResultTable } from './result-table.js'
 import type { ThroughputCase } from './throughput.js'
 
-/** What can be measured. */
-export const KINDS = [
-  'planned',
-  'switchover',
-  'kill',
-  'pause',
-  'partition',
+const OTHER_KINDS = [
   'held',
   'scaling',
   'frozen-sentinel',
@@ -24,9 +20,33 @@ export const KINDS = [
   'cache',
   'cached-service',
   'import',
+  'memory',
   'soak',
 ] as const
-export type Kind = (typeof KINDS)[number]
+export type Kind = FaultKind | (typeof OTHER_KINDS)[number]
+
+/** What can be measured. */
+export const KINDS: readonly Kind[] = [...FAULT_KINDS, ...OTHER_KINDS]
+
+/** What docs/benchmarks.md shows. */
+export const PUBLISHED_KINDS: readonly Kind[] = [
+  ...FAULT_KINDS,
+  'throughput',
+  'loss-cost',
+  'exactly-once',
+  'cache',
+  'cached-service',
+  'replica-kill',
+  'import',
+  'memory',
+]
+
+/** The numbers of commands in flight. The last two scenarios are shorter parts of the same comparison. */
+export const DEPTHS = {
+  throughput: [1, 4, 16, 64, 512],
+  'few-in-flight': [1, 2, 3, 4],
+  'auto-pipelining': [8, 64, 512],
+} as const
 
 /** One piece of work for a process of its own. */
 export interface Job {
@@ -48,6 +68,9 @@ export interface Findings {
   readonly apart?: string
   readonly throughput?: readonly ThroughputCase[]
   readonly table?: ResultTable
+  readonly timelines?: Readonly<Record<string, Timeline>>
+  /** The unhandled rejections of clients that ran in their own processes. */
+  readonly unhandledByClient?: Readonly<Record<string, number>>
   /** What the samples were made of, to be kept with them. */
   readonly details?: unknown
 }

@@ -7,6 +7,7 @@ import { type BenchOptions, readOptions, USAGE } from './options.js'
 import { showTable } from './result-table.js'
 import { estimate, schedule } from './schedule.js'
 import { surroundings } from './surroundings.js'
+import { DOWN_AFTER_MS } from './target.js'
 import { throughputReport } from './throughput-report.js'
 
 const measure = async (plan: BenchOptions, say: (line: string) => void, signal: AbortSignal): Promise<Results> => {
@@ -20,7 +21,7 @@ const measure = async (plan: BenchOptions, say: (line: string) => void, signal: 
   const load = all.reduce((sum, run) => sum + run.load, 0) / all.length
   return {
     where: [
-      `1 master, 2 replicas, 3 sentinels, down-after 1 s, ${WRITERS} writers, ${plan.runs} ${plan.runs === 1 ? 'run' : 'runs'}`,
+      `1 master, 2 replicas, 3 sentinels, down-after ${DOWN_AFTER_MS / 1000} s, ${WRITERS} writers, ${plan.runs} ${plan.runs === 1 ? 'run' : 'runs'}`,
       `redis ${where.redis}, ${names.join(', ')}, Node.js ${where.node}, ` +
         `${where.processors} CPUs, load average ${where.load.toFixed(2)} before, ${load.toFixed(2)} during the runs`,
     ],

@@ -1,48 +1,30 @@
 import { listenForInterrupt, messageOf } from '../../harness.js'
-import { measureAutoPipelining } from './auto-pipelining.js'
 import { measureCache } from './cache.js'
 import { measureCachedService } from './cached-service.js'
 import { clientCalled } from './clients.js'
 import { measureConnections } from './connections.js'
 import { measureExactlyOnce } from './exactly-once.js'
-import { measureFewInFlight } from './few-in-flight.js'
+import { measureFault } from './faults/measure-fault.js'
+import { isFaultKind } from './faults/scenarios.js'
 import { measureFrozenSentinel } from './frozen-sentinel.js'
 import { measureHeldWrites } from './held-writes.js'
 import { measureImports } from './import-cost.js'
-import type { Findings, Job, JobResult } from './job.js'
+import { DEPTHS, type Findings, type Job, type JobResult } from './job.js'
 import { measureLossCost } from './loss-cost.js'
-import { measureMasterFault } from './master-fault.js'
-import { measurePartition } from './partition.js'
-import { measurePlannedFailover } from './planned-failover.js'
 import { measureReads } from './read-throughput.js'
 import { measureReplicaKill } from './replica-kill.js'
 import { measureScaling } from './scaling.js'
 import { measureSoak } from './soak.js'
 import { measureStaleness } from './staleness.js'
-import { measureSwitchover } from './switchover.js'
-import { measureThroughput, type ThroughputCase } from './throughput.js'
+import { measureMemory, measureThroughput } from './throughput.js'
 
 const interrupt = listenForInterrupt()
 const { signal } = interrupt
 
-const tellCase = ({ command, inFlight, autoPipelining }: ThroughputCase): void => {
-  process.stderr.write(`  throughput: ${command}, ${inFlight} in flight${autoPipelining ? ', autopipelining' : ''}\n`)
-}
-
 const perform = async ({ kind, clients, run, failovers = 0, rounds = 20 }: Job): Promise<Findings> => {
+  if (isFaultKind(kind)) return measureFault(kind, clients, run, signal)
   const adapters = clients.map(clientCalled)
-  const [only] = adapters
-  if (!only) throw new Error(`The scenario ${kind} has no client to measure. Choose another --client.`)
   switch (kind) {
-    case 'planned':
-      return measurePlannedFailover(only, run, signal)
-    case 'switchover':
-      return measureSwitchover(adapters, signal)
-    case 'kill':
-    case 'pause':
-      return measureMasterFault(kind, only, signal)
-    case 'partition':
-      return measurePartition(only, signal)
     case 'held':
       return measureHeldWrites(signal)
     case 'scaling':
@@ -58,11 +40,11 @@ const perform = async ({ kind, clients, run, failovers = 0, rounds = 20 }: Job):
     case 'replica-kill':
       return { samples: await measureReplicaKill(adapters) }
     case 'throughput':
-      return { samples: [], throughput: await measureThroughput({ rounds, onCase: tellCase }) }
     case 'few-in-flight':
-      return { samples: [], table: await measureFewInFlight(rounds) }
     case 'auto-pipelining':
-      return { samples: [], table: await measureAutoPipelining(rounds) }
+      return { samples: [], throughput: await measureThroughput(rounds, DEPTHS[kind]) }
+    case 'memory':
+      return { samples: await measureMemory() }
     case 'loss-cost':
       return { samples: [], table: await measureLossCost(rounds) }
     case 'exactly-once':

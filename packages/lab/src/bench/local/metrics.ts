@@ -1,6 +1,6 @@
-import { WRITERS } from '../../harness.js'
 import type { Benchmark, Goal, Metric } from '../benchmark.js'
 import { DURABLE, FENCED, OURS } from './clients.js'
+import { FAULT_KINDS, scenarioOf } from './faults/scenarios.js'
 
 /** The sentinels of the cluster that everything is measured on. */
 export const SENTINELS = 3
@@ -20,7 +20,7 @@ export const MAX_LAG_MS = 100
 
 /** What is imported of the other packages, and the modules without which it could do nothing. */
 export const ENTRIES = [
-  { name: 'render', from: '@switchmaster/manifests', needs: ['./dist/render.js'] },
+  { name: 'render', from: '@switchmaster/manifests', needs: ['./dist/render/render.js'] },
   { name: 'startLocal', from: '@switchmaster/e2e', needs: ['@switchmaster/client', 'ioredis'] },
 ] as const
 
@@ -36,38 +36,44 @@ export const SCALING_PATHS = {
 
 const NONE: Goal = { worst: 0 }
 const AFTER_PROMOTION: Goal = { median: 10, worst: 50 }
-const FIRST_ACK = 'time from the promotion to the first write acknowledged by the new master'
+
+/** What `impactOf` reports. A scenario has only those that apply to its fault. */
+const IMPACTS: readonly Metric[] = [
+  { name: 'lost', title: 'acknowledged writes lost', unit: 'count' },
+  { name: 'repeated', title: 'writes executed twice', unit: 'count' },
+  { name: 'errors', title: 'rejected writes', unit: 'count' },
+  { name: 'downtime', title: 'longest time without an acknowledged write that was kept', unit: 'ms' },
+  { name: 'gap', title: 'longest time without an acknowledged write', unit: 'ms' },
+  { name: 'rate', title: 'writes in the second before the fault', unit: 'count' },
+  { name: 'first-ack', title: 'time from the promotion to the first write acknowledged by the new master', unit: 'ms' },
+  { name: 'uncertain', title: 'uncertain writes', unit: 'count' },
+  { name: 'uncertain-each', title: 'most uncertain writes of one writer', unit: 'count' },
+  { name: 'stale', title: 'writes acknowledged by the old master after it resumes', unit: 'count' },
+  { name: 'lost-after', title: 'lost writes acknowledged more than down-after after its start', unit: 'count' },
+  { name: 'window', title: 'length of the data loss window', unit: 'ms' },
+]
+
+const FAULT_GOALS: Readonly<Record<string, Goal>> = {
+  'planned-lost': NONE,
+  'planned-gap': { worst: 150 },
+  'planned-min-replicas-lost': NONE,
+  'switchover-lost': NONE,
+  'kill-first-ack': AFTER_PROMOTION,
+  'kill-uncertain-each': { worst: 1 },
+  'pause-first-ack': AFTER_PROMOTION,
+  'pause-stale': NONE,
+  'partition-lost': NONE,
+  'partition-lost-after': NONE,
+}
 
 const METRICS: readonly Metric[] = [
-  { name: 'planned-lost', title: 'planned failover: acknowledged writes lost', unit: 'count', goal: NONE },
-  { name: 'planned-gap', title: 'planned failover: write downtime', unit: 'ms', goal: { worst: 150 } },
-  { name: 'switchover-lost', title: 'switchover(): acknowledged writes lost', unit: 'count', goal: NONE },
-  { name: 'switchover-gap', title: 'switchover(): write downtime', unit: 'ms' },
-  { name: 'kill-first-ack', title: `kill -9: ${FIRST_ACK}`, unit: 'ms', goal: AFTER_PROMOTION },
-  { name: 'kill-uncertain', title: `kill -9: uncertain writes (${WRITERS} writers)`, unit: 'count' },
-  {
-    name: 'kill-uncertain-each',
-    title: 'kill -9: most uncertain writes of one writer',
-    unit: 'count',
-    goal: { worst: 1 },
-  },
-  { name: 'kill-gap', title: 'kill -9: write downtime', unit: 'ms' },
-  { name: 'pause-first-ack', title: `SIGSTOP: ${FIRST_ACK}`, unit: 'ms', goal: AFTER_PROMOTION },
-  {
-    name: 'pause-stale',
-    title: 'SIGSTOP: writes acknowledged by the old master after it resumes',
-    unit: 'count',
-    goal: NONE,
-  },
-  { name: 'pause-gap', title: 'SIGSTOP: write downtime', unit: 'ms' },
-  { name: 'partition-lost', title: 'network partition: acknowledged writes lost', unit: 'count', goal: NONE },
-  {
-    name: 'partition-lost-after',
-    title: 'network partition: lost writes acknowledged more than down-after (1 s) after its start',
-    unit: 'count',
-    goal: NONE,
-  },
-  { name: 'partition-window', title: 'network partition: length of the data loss window', unit: 'ms' },
+  ...FAULT_KINDS.flatMap((kind) =>
+    IMPACTS.map((impact): Metric => {
+      const name = `${kind}-${impact.name}`
+      const goal = FAULT_GOALS[name]
+      return { ...impact, name, title: `${scenarioOf(kind).title}: ${impact.title}`, ...(goal && { goal }) }
+    }),
+  ),
   {
     name: 'held',
     title: `${HELD} writes held during a failover: time from the promotion to the last reply`,
@@ -124,6 +130,8 @@ const METRICS: readonly Metric[] = [
   },
   { name: 'replica-kill-worst', title: 'kill -9 of a replica: maximum read latency in the next second', unit: 'ms' },
   { name: 'replica-kill-failed', title: 'kill -9 of a replica: failed reads', unit: 'count', goal: NONE },
+  { name: 'memory-heap', title: 'process with one client: heap', unit: 'bytes' },
+  { name: 'memory-rss', title: 'process with one client: resident memory', unit: 'bytes' },
   { name: 'import', title: 'import: CPU time', unit: 'ms', goal: { median: 150 } },
   ...ENTRIES.flatMap(({ name, from }): Metric[] => [
     {

@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util'
 import { wholeNumber } from '../../harness.js'
 import { MEASURING, type Orders, ordersOf } from '../orders.js'
 import { CLIENTS, clientCalled, KNOWN } from './clients.js'
-import { KINDS, type Kind } from './job.js'
+import { KINDS, type Kind, PUBLISHED_KINDS } from './job.js'
 import type { Plan } from './schedule.js'
 
 export const USAGE: string = `Usage: npm run bench [-- OPTIONS]
@@ -12,6 +12,7 @@ Compares Redis clients on a local Redis Sentinel cluster.
   --runs N        runs per scenario; where clients take turns, it multiplies the rounds (default: 10)
   --client NAME   measure only this client; repeatable: ${KNOWN.map(({ name }) => name).join(', ')}
   --only NAME     run only this scenario; repeatable: ${KINDS.join(', ')}
+                  --only published selects the scenarios of docs/benchmarks.md
   --failovers N   number of failovers in the soak scenario (default: 200)
   --json FILE     also write the results of every run to this file
 `
@@ -30,8 +31,9 @@ export const readOptions = (args: readonly string[]): BenchOptions | undefined =
     },
   })
   if (values.help) return undefined
+  const only = values.only?.flatMap((name) => (name === 'published' ? PUBLISHED_KINDS : name))
   return {
-    ...ordersOf(values, KINDS),
+    ...ordersOf({ ...values, ...(only && { only }) }, KINDS),
     failovers: wholeNumber('failovers', values.failovers),
     clients: values.client ? values.client.map((name) => clientCalled(name).name) : CLIENTS.map(({ name }) => name),
   }

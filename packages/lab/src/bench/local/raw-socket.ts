@@ -2,12 +2,8 @@ import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { type Load, type Sample, sampleOf } from './closed-loop.js'
 
-/** For `INCR`, `value` is a number with as many digits as the counters have. */
-type RawLoad = Omit<Load, 'command'> & { readonly command: Load['command'] | 'INCR' }
-
 /** All replies of a load have the same length, so they can be counted without being parsed. */
-const replyBytes = ({ command, value }: RawLoad): number =>
-  ({ SET: '+OK\r\n', GET: bulk(value), INCR: `:${value}\r\n` })[command].length
+const replyBytes = ({ command, value }: Load): number => ({ SET: '+OK\r\n', GET: bulk(value) })[command].length
 
 /**
  * What a client can reach at most in this process: it encodes its commands and counts the answers, and knows no promises,
@@ -27,7 +23,7 @@ export class RawSocket {
   }
 
   /** As many commands in flight as the load says, until its time is over. */
-  async run(load: RawLoad): Promise<Sample> {
+  async run(load: Load): Promise<Sample> {
     const { command, inFlight, durationMs, value } = load
     const each = replyBytes(load)
     const head = `*${command === 'SET' ? 3 : 2}\r\n${bulk(command)}`

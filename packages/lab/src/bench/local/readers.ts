@@ -1,7 +1,8 @@
 import { type Reads, Redis } from '@switchmaster/client'
-import type { LocalCluster } from '@switchmaster/e2e'
+import { type LocalCluster, nodeRedis } from '@switchmaster/e2e'
 import { createSentinel } from 'redis'
 import { OURS } from './clients.js'
+import { TUNED_NODE_REDIS } from './peer-options.js'
 
 /** A client that reads from all the nodes it can. */
 export interface Reader {
@@ -35,8 +36,12 @@ const openOurs = async ({ sentinels, masterName: name }: ReadersCluster, reads: 
   }
 }
 
-const openNodeRedis = async ({ sentinels, masterName: name, hasReplicas }: ReadersCluster): Promise<Reader> => {
+const openNodeRedis = async (
+  { sentinels, masterName: name, hasReplicas }: ReadersCluster,
+  isTuned: boolean,
+): Promise<Reader> => {
   const sentinel = createSentinel({
+    ...(isTuned && TUNED_NODE_REDIS),
     name,
     sentinelRootNodes: [...sentinels],
     replicaPoolSize: hasReplicas ? 1 : 0,
@@ -52,4 +57,4 @@ const openNodeRedis = async ({ sentinels, masterName: name, hasReplicas }: Reade
 
 /** `reads` is for ours: node-redis has nothing like it. */
 export const openReader = (client: string, cluster: ReadersCluster, reads: Reads = {}): Promise<Reader> =>
-  client === OURS ? openOurs(cluster, reads) : openNodeRedis(cluster)
+  client === OURS ? openOurs(cluster, reads) : openNodeRedis(cluster, client !== nodeRedis.name)

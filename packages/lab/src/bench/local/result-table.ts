@@ -17,20 +17,26 @@ export interface ResultTable {
   readonly targets: readonly Target[]
 }
 
-export const showRatio = ({ median, margin }: Estimate): string => `${median.toFixed(2)} ± ${margin.toFixed(2)}`
+export const showRatio = ({ median, margin }: Estimate): string => `${median.toFixed(2)}× ± ${margin.toFixed(2)}`
 
 export const showRate = (samples: readonly Sample[]): string =>
   count(Math.round(medianOf(samples.map(({ opsPerSecond }) => opsPerSecond))))
 
-const verdictOn = ({ title, ratio: { median, margin }, atLeast }: Target): string => {
+export const verdictOn = ({ title, ratio: { median, margin }, atLeast }: Target): string => {
   const verdict = median >= atLeast ? 'met' : 'missed'
   const doubt = Math.abs(median - atLeast) < margin ? ', within the noise' : ''
   return `${title}: ${median.toFixed(3)}, goal ${atLeast.toFixed(2)}: ${verdict}${doubt}`
 }
 
-/** The table is Markdown, so that it can be pasted into docs/benchmarks.md as it is. */
-export const showTable = ({ title, headings, rows, targets }: ResultTable): readonly string[] => {
+export const markdownTable = (headings: readonly string[], rows: ResultTable['rows']): string => {
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
-  const rule = `|${'---|'.repeat(headings.length)}`
-  return [title, '', line(headings), rule, ...rows.map(line), '', ...targets.map(verdictOn)]
+  return [line(headings), `|${'---|'.repeat(headings.length)}`, ...rows.map(line)].join('\n')
 }
+
+export const showTable = ({ title, headings, rows, targets }: ResultTable): readonly string[] => [
+  title,
+  '',
+  ...markdownTable(headings, rows).split('\n'),
+  '',
+  ...targets.map(verdictOn),
+]

@@ -1,5 +1,6 @@
-import { DURABLE, FENCED, OURS, PACKAGES, PLAIN, READS_FROM_REPLICAS } from './clients.js'
-import type { Job, Kind } from './job.js'
+import { FENCED, OURS, PACKAGES, READS_FROM_REPLICAS } from './clients.js'
+import { isFaultKind, scenarioOf } from './faults/scenarios.js'
+import { DEPTHS, type Job, type Kind } from './job.js'
 
 /** What is to be done. */
 export interface Plan {
@@ -15,24 +16,11 @@ const rotate = <T>(list: readonly T[], by: number): readonly T[] => {
   return [...list.slice(at), ...list.slice(0, at)]
 }
 
-/** Kinds in which the clients share a cluster, and hence a job. */
-const SHARED: ReadonlySet<Kind> = new Set<Kind>([
-  'switchover',
-  'frozen-sentinel',
-  'connections',
-  'reads',
-  'staleness',
-  'replica-kill',
-  'throughput',
-  'import',
-  'soak',
-])
-
 /** Kinds in which the clients take turns within one job, with the number of rounds that each run adds. */
 const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
   throughput: 2,
-  'few-in-flight': 15,
-  'auto-pipelining': 10,
+  'few-in-flight': 2,
+  'auto-pipelining': 2,
   'loss-cost': 20,
   'exactly-once': 5,
   cache: 5,
@@ -41,9 +29,10 @@ const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
 
 /** Those of the clients that a kind is about. */
 const participants = (kind: Kind, clients: readonly string[]): readonly string[] => {
+  if (kind === 'partition' && clients.includes(OURS)) return [...new Set([FENCED, ...clients])]
+  if (isFaultKind(kind)) return clients
   switch (kind) {
-    case 'switchover':
-      return clients.filter((name) => name === OURS || name === PLAIN)
+    case 'memory':
     case 'held':
     case 'scaling':
     case 'throughput':
@@ -60,11 +49,6 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
       return clients.filter((name) => READS_FROM_REPLICAS.includes(name))
     case 'import':
       return clients.filter((name) => name in PACKAGES)
-    case 'partition':
-      return clients.includes(OURS) ? [...new Set([FENCED, DURABLE, ...clients])] : clients
-    case 'planned':
-    case 'kill':
-    case 'pause':
     case 'frozen-sentinel':
     case 'connections':
     case 'soak':
@@ -84,25 +68,15 @@ export const schedule = ({ kinds, clients, runs, failovers }: Plan): readonly Jo
       if (order.length === 0 || (repeatsItself && run > 0)) return []
       if (kind === 'soak') return [{ kind, clients: order, run, failovers }]
       if (rounds !== undefined) return [{ kind, clients: order, run, rounds: rounds * runs }]
-      return SHARED.has(kind)
-        ? [{ kind, clients: order, run }]
-        : order.map((client): Job => ({ kind, clients: [client], run }))
+      return [{ kind, clients: order, run }]
     }),
   )
 
-/** Seconds as they were seen; a client that does not come back takes all the time there is. */
+/** The usual duration of a job. */
 const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number => {
+  if (isFaultKind(kind)) return scenarioOf(kind).seconds
   switch (kind) {
-    case 'planned':
-      return 11
-    case 'switchover':
-      return 8
-    case 'kill':
-      return 9
-    case 'pause':
-      return clients.includes(PLAIN) ? 31 : 14
-    case 'partition':
-      return 11
+    case 'memory':
     case 'held':
       return 4
     case 'scaling':
@@ -118,11 +92,9 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
     case 'replica-kill':
       return 5 * clients.length
     case 'throughput':
-      return 15 * (rounds + 1)
     case 'few-in-flight':
-      return 3 + rounds
     case 'auto-pipelining':
-      return 3 + 0.6 * rounds
+      return 8 + 1.7 * DEPTHS[kind].length * rounds
     case 'loss-cost':
       return 3 + 0.4 * rounds
     case 'exactly-once':

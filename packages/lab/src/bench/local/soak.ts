@@ -86,7 +86,8 @@ export const measureSoak = async (
   failovers: number,
   signal: AbortSignal,
 ): Promise<Findings> => {
-  await using cluster = await startCluster()
+  // The recommended down-after would only make hundreds of failovers take longer.
+  await using cluster = await startCluster({ downAfterMs: 1_000 })
   const patients = clients.map(
     ({ name }): Patient => ({ name, child: fork(PROCESS, { execArgv: ['--expose-gc'] }), footprints: [] }),
   )

@@ -1,17 +1,14 @@
 import { execFile } from 'node:child_process'
-import { availableParallelism, loadavg } from 'node:os'
 import { promisify } from 'node:util'
 import { findRedisServer } from '../../harness.js'
+import { type Machine, thisMachine } from '../machine.js'
 import { versions } from './clients.js'
 
 /** What figures are worth nothing without. */
-export interface Surroundings {
+export interface Surroundings extends Machine {
   readonly redis: string
   readonly node: string
   readonly clients: Readonly<Record<string, string>>
-  readonly processors: number
-  /** The machine's load before anything was measured. */
-  readonly load: number
 }
 
 export const surroundings = async (): Promise<Surroundings> => {
@@ -20,7 +17,6 @@ export const surroundings = async (): Promise<Surroundings> => {
     redis: /v=(\S+)/.exec(stdout)?.[1] ?? stdout.trim(),
     node: process.versions.node,
     clients: versions(),
-    processors: availableParallelism(),
-    load: loadavg()[0] ?? 0,
+    ...thisMachine(),
   }
 }

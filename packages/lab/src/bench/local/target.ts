@@ -1,8 +1,8 @@
 import { type ClientTarget, type LocalCluster, type LocalOptions, startLocal } from '@switchmaster/e2e'
 import { SENTINELS } from './metrics.js'
 
-/** Silence after which a sentinel takes the master for down. */
-export const DOWN_AFTER_MS = 1_000
+/** Sentinel's `down-after-milliseconds`, as the manual recommends it. */
+export const DOWN_AFTER_MS = 2_500
 
 /** The cluster that everything is measured on. */
 export const startCluster = (different: LocalOptions = {}): Promise<LocalCluster> =>

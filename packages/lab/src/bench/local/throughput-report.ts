@@ -1,6 +1,8 @@
 import { type Column, paint, table } from '../../harness.js'
 import { medianOf } from '../statistics.js'
 import type { Sample } from './closed-loop.js'
+import { ratioOf } from './interleave.js'
+import { type Target, verdictOn } from './result-table.js'
 import { CONTESTANTS, type Contestant, type ThroughputCase } from './throughput.js'
 
 /** A contestant beside bare ioredis: medians over the rounds, ratios being those of the rounds. */
@@ -37,8 +39,7 @@ export const compare = ({ samples }: ThroughputCase, contestant: Contestant): Co
 }
 
 /** The share of bare ioredis' throughput that is asked for. */
-export const throughputGoal = ({ inFlight, autoPipelining }: Omit<ThroughputCase, 'samples'>): number => {
-  if (autoPipelining) return 1
+export const throughputGoal = ({ inFlight }: Omit<ThroughputCase, 'samples'>): number => {
   if (inFlight >= 512) return 2.5
   return inFlight >= 64 ? 2 : 0.98
 }
@@ -61,9 +62,9 @@ const COLUMNS: readonly Column[] = [
 const LABELS: Readonly<Record<Contestant, string>> = {
   bare: 'ioredis',
   ours: 'switchmaster',
-  plain: 'switchmaster without autopipelining',
+  pipelined: 'ioredis, auto-pipelining',
   second: 'ioredis, second instance (noise)',
-  iovalkey: 'iovalkey',
+  iovalkey: 'iovalkey, auto-pipelining',
   nodeRedis: 'node-redis',
   glide: 'valkey-glide',
   limit: 'raw socket (upper limit)',
@@ -81,7 +82,7 @@ const rowsOf = (result: ThroughputCase): string[][] =>
     const found = compare(result, contestant)
     const toBare = (value: number): string => (contestant === 'bare' ? '' : value.toFixed(2))
     return [
-      `${result.command}, ${result.inFlight}${result.autoPipelining ? ', autopipelining' : ''}`,
+      `${result.command}, ${result.inFlight}`,
       LABELS[contestant],
       found.opsPerSecond.toFixed(0),
       toBare(found.ratio),
@@ -96,6 +97,18 @@ const rowsOf = (result: ThroughputCase): string[][] =>
     ]
   })
 
-/** The lines of the table. */
-export const throughputReport = (cases: readonly ThroughputCase[]): readonly string[] =>
-  table(COLUMNS, cases.flatMap(rowsOf))
+const PEERS = ['bare', 'pipelined', 'iovalkey', 'nodeRedis', 'glide'] as const
+
+/** This client relative to the peer that it compares worst with. */
+export const againstFastestPeer = ({ command, inFlight, samples }: ThroughputCase): Target => ({
+  title: `${command}, ${inFlight}, relative to the fastest peer`,
+  ratio: PEERS.map((peer) => ratioOf(samples.ours, samples[peer])).reduce((a, b) => (b.median < a.median ? b : a)),
+  atLeast: inFlight >= 64 ? 1.5 : 0.98,
+})
+
+/** The lines of the table, and the comparison with the fastest peer. */
+export const throughputReport = (cases: readonly ThroughputCase[]): readonly string[] => [
+  ...table(COLUMNS, cases.flatMap(rowsOf)),
+  '',
+  ...cases.map(againstFastestPeer).map(verdictOn),
+]

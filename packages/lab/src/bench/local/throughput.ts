@@ -1,108 +1,69 @@
-import { Redis } from '@switchmaster/client'
 import { type LocalCluster, startLocal } from '@switchmaster/e2e'
-import { Redis as IORedis } from 'ioredis'
-import { Redis as Valkey } from 'iovalkey'
-import { createClient } from 'redis'
-import { type Client, type CommandName, closedLoop, type Load, type Sample } from './closed-loop.js'
+import type { Sample as Measurement } from '../benchmark.js'
+import type { CommandName, Sample } from './closed-loop.js'
 import { interleave } from './interleave.js'
-import { RawSocket } from './raw-socket.js'
+import { endAll, type Subprocess, startSubprocess } from './subprocess.js'
+import { sentinelOptions } from './target.js'
+import type { ThroughputApi } from './throughput-process.js'
 
-/** What {@link measureThroughput} can be told. */
-export interface ThroughputOptions {
-  /** How often each client is measured in each case, in alternating order. Default: 20. */
-  readonly rounds?: number
-  /** Length of one measurement in milliseconds. Default: 50. */
-  readonly durationMs?: number
-  /** Callers that wait for their reply each. Default: 1, 2, 3, 4, 6, 8, 16, 64, 512. */
-  readonly inFlight?: readonly number[]
-  /** Default: SET and GET. */
-  readonly commands?: readonly CommandName[]
-  /** `enableAutoPipelining` of all clients that have it. Default: false, then true. */
-  readonly autoPipelining?: readonly boolean[]
-  /** Length of the values in bytes. Default: 64. */
-  readonly valueBytes?: number
-  /** Is told of each case as soon as it has been measured. */
-  readonly onCase?: (result: ThroughputCase) => void
-}
-
-/**
- * `second` is another bare client, made and used like the first: what it differs by is noise. `plain` is ours without
- * `enableAutoPipelining` in every case, and shows what that option costs. `limit` is a socket without a client.
- */
+/** `second` is configured like `bare`, so their difference is noise. `limit` is a socket without a client. */
+export const CONTESTANTS = ['bare', 'ours', 'pipelined', 'second', 'iovalkey', 'nodeRedis', 'glide', 'limit'] as const
 export type Contestant = (typeof CONTESTANTS)[number]
 
-/** One command at one number of callers; samples of one index belong to one round. */
+/** One command at one number of callers. Samples with the same index belong to the same round. */
 export interface ThroughputCase {
   readonly command: CommandName
   readonly inFlight: number
-  readonly autoPipelining: boolean
   readonly samples: Readonly<Record<Contestant, readonly Sample[]>>
 }
 
-export const CONTESTANTS = ['bare', 'ours', 'plain', 'second', 'iovalkey', 'nodeRedis', 'glide', 'limit'] as const
+const PROCESS = new URL('./throughput-process.js', import.meta.url)
+const DURATION_MS = 100
+const VALUE = 'x'.repeat(64)
 
-type Measure = (load: Load) => Promise<Sample>
+/** Connects a client, and runs it until V8 has optimized its code. */
+const warmUp = async (child: Subprocess<ThroughputApi>, name: Contestant, cluster: LocalCluster): Promise<void> => {
+  await child.call('connect', name, {
+    host: cluster.master.host,
+    port: cluster.master.port,
+    ...sentinelOptions(cluster),
+  })
+  for (const command of ['SET', 'GET'] as const)
+    await child.call('run', { command, inFlight: 64, durationMs: 250, value: VALUE })
+}
 
-const DEPTHS = [1, 2, 3, 4, 6, 8, 16, 64, 512]
-
-/**
- * Ours against ioredis and others, in one process, on one master: a round measures each client once, and the next round goes
- * the other way, so that whatever else the machine does meets all of them alike.
- */
-export const measureThroughput = async (options: ThroughputOptions = {}): Promise<ThroughputCase[]> => {
-  const { rounds = 20, durationMs = 50, valueBytes = 64, onCase } = options
-  const { commands = ['SET', 'GET'], inFlight: depths = DEPTHS, autoPipelining = [false, true] } = options
-  const value = 'x'.repeat(valueBytes)
+/** The clients take turns on one master, each in its own process. */
+export const measureThroughput = async (rounds: number, depths: readonly number[]): Promise<ThroughputCase[]> => {
   await using cluster = await startLocal({ replicas: 0, sentinels: 1 })
+  const entries = CONTESTANTS.map((name) => [name, startSubprocess<ThroughputApi>(PROCESS)])
+  const children: Record<Contestant, Subprocess<ThroughputApi>> = Object.fromEntries(entries)
+  using _children = endAll(Object.values(children))
+  for (const name of CONTESTANTS) await warmUp(children[name], name, cluster)
   const cases: ThroughputCase[] = []
-  for (const enableAutoPipelining of autoPipelining) {
-    const { measures, close } = await open(cluster, enableAutoPipelining)
-    try {
-      for (const inFlight of depths) {
-        for (const command of commands) {
-          const load = { command, inFlight, durationMs, value }
-          const samples = await interleave(measures, rounds, (measure) => measure(load))
-          const result = { command, inFlight, autoPipelining: enableAutoPipelining, samples }
-          cases.push(result)
-          onCase?.(result)
-        }
-      }
-    } finally {
-      close()
+  for (const inFlight of depths) {
+    for (const command of ['SET', 'GET'] as const) {
+      const load = { command, inFlight, durationMs: DURATION_MS, value: VALUE }
+      cases.push({ command, inFlight, samples: await interleave(children, rounds, (child) => child.call('run', load)) })
     }
   }
   return cases
 }
 
-const open = async ({ master, sentinels, masterName: name }: LocalCluster, enableAutoPipelining: boolean) => {
-  const { host, port } = master
-  const theirs = { host, port, enableAutoPipelining }
-  const ours = { sentinels: sentinels.map(({ host, port }) => ({ host, port })), name }
-  const likeIoredis = {
-    ours: new Redis({ ...ours, enableAutoPipelining }),
-    plain: new Redis(ours),
-    bare: new IORedis(theirs),
-    second: new IORedis(theirs),
-    iovalkey: new Valkey(theirs),
+/** Measures the memory of a process with one client, after its warm-up and a garbage collection. */
+export const measureMemory = async (): Promise<readonly Measurement[]> => {
+  await using cluster = await startLocal({ replicas: 0, sentinels: 1 })
+  const samples: Measurement[] = []
+  const clients = {
+    switchmaster: 'ours',
+    ioredis: 'bare',
+    'iovalkey-tuned': 'iovalkey',
+    'node-redis': 'nodeRedis',
+  } as const
+  for (const [client, contestant] of Object.entries(clients)) {
+    using child = startSubprocess<ThroughputApi>(PROCESS)
+    await warmUp(child, contestant, cluster)
+    const { heapUsed, rss } = await child.call('memory')
+    samples.push({ metric: 'memory-heap', client, value: heapUsed }, { metric: 'memory-rss', client, value: rss })
   }
-  const nodeRedis = createClient({ socket: { host, port } })
-  await nodeRedis.connect()
-  // It brings a library of its own, which is no business of the other measurements.
-  const { GlideClient } = await import('@valkey/valkey-glide')
-  const glide = await GlideClient.createClient({ addresses: [{ host, port }] })
-  const limit = await RawSocket.connect(host, port)
-  const clients = { ...likeIoredis, nodeRedis, glide } as unknown as Readonly<Record<string, Client>>
-  const measures = {
-    ...Object.fromEntries(
-      Object.entries(clients).map(([who, client]) => [who, (load: Load) => closedLoop(client, load)]),
-    ),
-    limit: (load: Load) => limit.run(load),
-  } as Readonly<Record<Contestant, Measure>>
-  const close = () => {
-    for (const client of Object.values(likeIoredis)) client.disconnect()
-    nodeRedis.destroy()
-    glide.close()
-    limit.close()
-  }
-  return { measures, close }
+  return samples
 }

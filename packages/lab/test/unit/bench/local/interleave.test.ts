@@ -45,7 +45,7 @@ it('a result is a Markdown table, followed by a verdict on each goal', () => {
     '',
     '| Command | Ratio |',
     '|---|---|',
-    '| SET | 0.95 ± 0.01 |',
+    '| SET | 0.95× ± 0.01 |',
     '',
     'a: 0.950, goal 0.98: missed',
     'b: 0.975, goal 0.98: missed, within the noise',

@@ -64,10 +64,10 @@ describe('the report', () => {
     expect(cellsOf(runs)).toEqual([
       ['client', 'median', 'worst', 'runs', 'goal'],
       expect.anything(),
-      ['planned failover: acknowledged writes lost'],
+      ['Planned failover: acknowledged writes lost'],
       ['switchmaster', '0', '0', '1', '0: met'],
       ['node-redis', '5,892', '5,892', '1'],
-      ['kill -9: time from the promotion to the first write acknowledged by the new master'],
+      ['Master killed: time from the promotion to the first write acknowledged by the new master'],
       ['switchmaster', '4.8 ms', '4.8 ms', '1', 'median 10 ms, worst 50 ms: met'],
       ['ioredis', 'not within 20 s', 'not within 20 s', '1'],
       ['node-redis', '2.87 s', '2.87 s', '1'],
@@ -85,6 +85,8 @@ describe('the report', () => {
       run('node-redis', {}, { unhandledRejections: 1 }),
     ]
     expect(unhandledRejectionsOf(runs)).toEqual(['Unhandled rejections with node-redis: 3'])
+    runs.push(run('ioredis', {}, { unhandledByClient: { ioredis: 0, 'node-redis': 4 } }))
+    expect(unhandledRejectionsOf(runs)).toEqual(['Unhandled rejections with node-redis: 7'])
   })
 
   it('says values the way people do', () => {

@@ -15,13 +15,13 @@ const plan = (kind: Kind, more: Partial<Plan> = {}): Plan => ({
 describe('the schedule', () => {
   it('lets another client go first in each run', () => {
     const jobs = schedule(plan('kill', { runs: 4 }))
-    expect(jobs.map(({ clients }) => clients.join())).toEqual([
+    expect(jobs.flatMap(({ clients }) => clients)).toEqual([
       ...['switchmaster', 'ioredis', 'node-redis'],
       ...['ioredis', 'node-redis', 'switchmaster'],
       ...['node-redis', 'switchmaster', 'ioredis'],
       ...['switchmaster', 'ioredis', 'node-redis'],
     ])
-    expect(jobs.map(({ run }) => run)).toEqual([0, 0, 0, 1, 1, 1, 2, 2, 2, 3, 3, 3])
+    expect(jobs.map(({ run }) => run)).toEqual([0, 1, 2, 3])
   })
 
   it('rotates in a shared cluster as well, one job a run', () => {
@@ -38,12 +38,12 @@ describe('the schedule', () => {
 
   it('asks of each kind those whom it is about', () => {
     const names = (kind: Kind, clients = CLIENTS) => schedule(plan(kind, { clients })).flatMap((job) => job.clients)
-    expect(names('switchover')).toEqual(['switchmaster', 'ioredis'])
+    expect(names('switchover')).toEqual(CLIENTS)
     expect(names('held')).toEqual(['switchmaster'])
     expect(names('held', ['ioredis'])).toEqual([])
     expect(names('reads')).toEqual(['switchmaster', 'node-redis'])
     expect(names('staleness', ['ioredis'])).toEqual([])
-    expect(names('partition')).toEqual(['switchmaster-isolation-fence', 'switchmaster-durable', ...CLIENTS])
+    expect(names('partition')).toEqual(['switchmaster-isolation-fence', ...CLIENTS])
     expect(names('partition', ['ioredis'])).toEqual(['ioredis'])
   })
 
@@ -54,9 +54,7 @@ describe('the schedule', () => {
 
   it('is estimated with the patience that it takes', () => {
     expect(estimate([])).toBe(0)
-    const [slow, quick] = ['ioredis', 'switchmaster'].map((client) =>
-      estimate(schedule(plan('pause', { clients: [client] }))),
-    ) as [number, number]
+    const [slow = 0, quick = 0] = (['pause', 'kill'] as const).map((kind) => estimate(schedule(plan(kind))))
     expect(slow).toBeGreaterThan(quick)
   })
 })

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { Sample } from '../../../../src/bench/local/closed-loop.js'
 import type { ThroughputCase } from '../../../../src/bench/local/throughput.js'
-import { compare, throughputGoal, throughputReport } from '../../../../src/bench/local/throughput-report.js'
+import {
+  againstFastestPeer,
+  compare,
+  throughputGoal,
+  throughputReport,
+} from '../../../../src/bench/local/throughput-report.js'
 
 const sample = (opsPerSecond: number, cpuPerOpUs: number, p99Ms: number): Sample => ({
   operations: opsPerSecond,
@@ -13,11 +18,10 @@ const sample = (opsPerSecond: number, cpuPerOpUs: number, p99Ms: number): Sample
 const measured: ThroughputCase = {
   command: 'SET',
   inFlight: 64,
-  autoPipelining: false,
   samples: {
     bare: [sample(100, 10, 3), sample(10, 10, 30), sample(200, 10, 3)],
     ours: [sample(300, 5, 1), sample(20, 2, 9), sample(200, 4, 2)],
-    plain: [sample(300, 5, 1), sample(20, 2, 9), sample(200, 4, 2)],
+    pipelined: [sample(250, 5, 1), sample(16, 2, 9), sample(200, 4, 2)],
     second: [sample(100, 10, 3), sample(10, 11, 30), sample(200, 9, 3)],
     iovalkey: [sample(90, 11, 3), sample(10, 11, 30), sample(200, 9, 3)],
     nodeRedis: [sample(110, 9, 3), sample(10, 11, 30), sample(200, 9, 3)],
@@ -49,9 +53,11 @@ describe('throughput', () => {
   })
 
   it('is to be as much as that of ioredis at least, and a multiple where much is in flight', () => {
-    const goal = (inFlight: number, autoPipelining = false) =>
-      throughputGoal({ command: 'GET', inFlight, autoPipelining })
+    const goal = (inFlight: number) => throughputGoal({ command: 'GET', inFlight })
     expect([1, 64, 512].map((inFlight) => goal(inFlight))).toEqual([0.98, 2, 2.5])
-    expect([1, 64, 512].map((inFlight) => goal(inFlight, true))).toEqual([1, 1, 1])
+  })
+
+  it('is compared with the fastest peer, which the raw socket is not', () => {
+    expect(againstFastestPeer(measured)).toMatchObject({ ratio: { median: 1.2 }, atLeast: 1.5 })
   })
 })

@@ -1,0 +1,128 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { Redis } from '@switchmaster/client'
+import { isPromotion, type LocalCluster, type LocalOptions, readFinalState } from '@switchmaster/e2e'
+import { accountFor, monotonicNow } from '../../../harness.js'
+import { BOUND_MS } from '../../benchmark.js'
+import type { Findings } from '../job.js'
+import { watchForPromotion } from '../promotion-prober.js'
+import { endAll, startSubprocess } from '../subprocess.js'
+import { sentinelOptions, startCluster, targetOf } from '../target.js'
+import { describeTwice, promotedSince } from '../twice-promoted.js'
+import { impactOf, TIMELINE, timelineOf } from './impact.js'
+import { FAULT_MS, type Fault, type FaultKind, scenarioOf } from './scenarios.js'
+import type { WriterApi } from './writer-process.js'
+
+const WRITER = new URL('./writer-process.js', import.meta.url)
+const PLACE = 'bench'
+/** A client has recovered when the new master has received this many of its writes, which takes about a second. */
+const RECOVERED_WRITES = 800
+/** Sentinel pings once a second, so the moment of a fault within that second decides how soon it is detected. */
+const PING_PERIOD_MS = 1_000
+
+/** The settings of the manifests that decide when a master accepts writes. */
+const MIN_REPLICAS: LocalOptions = {
+  config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '3' },
+  sentinelConfig: { 'sentinel parallel-syncs': 'mymaster 10' },
+}
+
+/** Causes the fault and ends it. Returns its start and, if that was polled, the time of the promotion. */
+const inflict = async (
+  fault: Fault,
+  cluster: LocalCluster,
+  run: number,
+  signal: AbortSignal,
+): Promise<{ readonly since: number; readonly promotedAt: number | undefined }> => {
+  const { master, sentinels, replicas } = cluster
+  const leadMs = TIMELINE.leadMs + Math.random() * PING_PERIOD_MS
+  await using prober =
+    fault === 'kill' || fault === 'pause' ? watchForPromotion(replicas, leadMs + FAULT_MS) : undefined
+  await sleep(leadMs, undefined, { signal })
+  const since = performance.now()
+  if (fault === 'planned') {
+    const via = sentinels[run % sentinels.length]
+    await cluster.failover({ signal, ...(via && { via }) })
+  } else if (fault === 'switchover') {
+    await using admin = new Redis(sentinelOptions(cluster))
+    admin.on('error', () => {})
+    await admin.switchover({ signal })
+  } else if (fault === 'partition') await cluster.isolate([master, await cluster.place(PLACE)])
+  else await cluster[fault](master)
+
+  const promotion = await prober?.promoted(signal)
+  await cluster.events.waitFor(isPromotion, { since, timeoutMs: FAULT_MS, signal })
+  await prober?.[Symbol.asyncDispose]()
+  if (fault === 'pause' || fault === 'partition') {
+    await sleep(Math.max(0, since + FAULT_MS - performance.now()), undefined, { signal })
+    await (fault === 'pause' ? cluster.resume(master) : cluster.heal())
+  }
+  return { since, promotedAt: promotion?.at }
+}
+
+/** Waits until every client writes to the new master, or until the time is up. */
+const untilRecovered = async (
+  cluster: LocalCluster,
+  keys: readonly string[],
+  since: number,
+  signal: AbortSignal,
+): Promise<void> => {
+  const lengths = (): Promise<number[]> => {
+    const address = promotedSince(cluster.events.all, since).at(-1)
+    const master = cluster.nodes.find(({ host, port }) => `${host}:${port}` === address) ?? cluster.master
+    return Promise.all(keys.map(async (key) => Number(await cluster.command(master, 'LLEN', key))))
+  }
+  const before = await lengths()
+  for (const end = performance.now() + BOUND_MS; performance.now() < end; await sleep(100, undefined, { signal }))
+    if ((await lengths()).every((length, index) => length >= (before[index] ?? 0) + RECOVERED_WRITES)) return
+}
+
+/** Puts all clients through the same fault on a new cluster. Each has its own process and its own list. */
+export const measureFault = async (
+  kind: FaultKind,
+  clients: readonly string[],
+  run: number,
+  signal: AbortSignal,
+): Promise<Findings> => {
+  const { fault, minReplicas } = scenarioOf(kind)
+  const network = fault === 'partition' ? 'proxied' : 'direct'
+  await using cluster = await startCluster({ network, ...(minReplicas && MIN_REPLICAS) })
+  const place = fault === 'partition' ? await cluster.place(PLACE) : undefined
+  const writers = clients.map((client) => ({ client, child: startSubprocess<WriterApi>(WRITER, place?.childEnv) }))
+  using children = endAll(writers.map(({ child }) => child))
+  await Promise.all(writers.map(({ client, child }) => child.call('start', client, targetOf(cluster, client))))
+
+  const { since, promotedAt } = await inflict(fault, cluster, run, signal)
+  await untilRecovered(cluster, clients, since, signal)
+  const stopped = await Promise.all(
+    writers.map(async ({ client, child }) => ({ client, ...(await child.call('stop')) })),
+  )
+  children[Symbol.dispose]()
+  for (const node of cluster.nodes) if (node.state === 'stopped') await cluster.start(node)
+  await cluster.waitHealthy({ hurry: true, signal })
+
+  const offset = monotonicNow() - performance.now()
+  const observations = await Promise.all(
+    stopped.map(async ({ client, history }) => ({
+      client,
+      history,
+      account: accountFor(history, await readFinalState(cluster, client)),
+      faultAt: since + offset,
+      promotedAt: promotedAt && promotedAt + offset,
+    })),
+  )
+  const promoted = promotedSince(cluster.events.all, since)
+  const lost = observations.flatMap(({ account }) => account.lost)
+  return {
+    samples: observations.flatMap(({ client, ...observation }) =>
+      Object.entries(impactOf(fault, observation)).map(([name, value]) => ({
+        metric: `${kind}-${name}`,
+        client,
+        value,
+      })),
+    ),
+    unhandledByClient: Object.fromEntries(stopped.map((one) => [one.client, one.unhandledRejections])),
+    ...(kind === 'planned' && {
+      timelines: Object.fromEntries(observations.map((one) => [one.client, timelineOf(one)])),
+    }),
+    ...(promoted.length > 1 && { apart: describeTwice(promoted, lost) }),
+  }
+}

@@ -1,0 +1,27 @@
+import { type ClientTarget, type History, startWriters, type Writers } from '@switchmaster/e2e'
+import { inSharedTime } from '../../../harness.js'
+import { clientCalled } from '../clients.js'
+import { serve } from '../subprocess.js'
+import { REST_MS } from './scenarios.js'
+
+const WARM_UP_WRITES = 200
+
+export type WriterApi = {
+  start(client: string, target: ClientTarget): Promise<void>
+  /** The history's times are on the clock that all processes share. */
+  stop(): Promise<{ readonly history: History; readonly unhandledRejections: number }>
+}
+
+let writers: Writers
+let unhandledRejections = 0
+process.on('unhandledRejection', () => unhandledRejections++)
+
+serve({
+  async start(client, target) {
+    const traffic = clientCalled(client).open(target)
+    await traffic.ready()
+    writers = startWriters({ write: (id) => traffic.write(id), restMs: REST_MS })
+    await writers.acknowledge(WARM_UP_WRITES)
+  },
+  stop: async () => ({ history: inSharedTime(await writers.stop()), unhandledRejections }),
+} satisfies WriterApi)

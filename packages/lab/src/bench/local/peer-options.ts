@@ -1,0 +1,19 @@
+/** The options with which ioredis and iovalkey follow a failover soonest. docs/benchmarks.md lists them. */
+export const TUNED_IOREDIS = {
+  failoverDetector: true,
+  enableAutoPipelining: true,
+  // The default backoff can sleep for seconds after the promotion.
+  retryStrategy: (): number => 50,
+  sentinelRetryStrategy: (): number => 50,
+  // At 50 ms per attempt, the default of 20 attempts would reject commands before the promotion.
+  maxRetriesPerRequest: null,
+  // By default, a frozen master gets two seconds to close the connection.
+  disconnectTimeout: 50,
+  reconnectOnError: ({ message }: Error): 2 | false => /^(READONLY|NOREPLICAS)/.test(message) && 2,
+} as const
+
+/** By default, node-redis starts a timer for every command, which costs throughput. */
+export const FAST_NODE_REDIS = { commandOptions: { timeout: 0 } } as const
+
+/** node-redis does not subscribe to `+switch-master`, so it notices a failover sooner if it polls. */
+export const TUNED_NODE_REDIS = { reserveClient: true, scanInterval: 250 } as const
