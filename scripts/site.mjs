@@ -6,7 +6,7 @@ import { runQuietly, say } from './setup/shell.mjs'
 
 const tool = (name) => join(root, 'docs/node_modules/.bin', name)
 
-/** One page for each package, made of the comments on what it exports. */
+/** One folder for each package, with a page for each export, made of its doc comments. */
 function makeReference(env) {
   for (const name of ['client', 'e2e', 'manifests']) {
     say(`reading the doc comments of packages/${name}`)
@@ -17,7 +17,7 @@ function makeReference(env) {
         ...['--options', join(root, 'docs/typedoc.json')],
         ...['--tsconfig', join(source, 'tsconfig.json')],
         ...['--entryPoints', join(source, 'src/index.ts')],
-        ...['--entryFileName', name],
+        ...['--out', join(root, 'docs/reference', name)],
         ...['--name', `@switchmaster/${name}`],
       ],
       { env, cwd: root },

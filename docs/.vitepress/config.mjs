@@ -2,9 +2,10 @@ import { globSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitepress'
 import { anchorOf } from './anchor.mjs'
-import { followLinks } from './links.mjs'
+import { copyResults, followLinks } from './links.mjs'
 import { routeOf, SECTIONS } from './pages.mjs'
 import { miniSearch } from './search.mjs'
+import { stackWideTables } from './tables.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const { GITHUB_SERVER_URL = 'https://github.com', GITHUB_REPOSITORY, SITE_BASE = '/' } = process.env
@@ -38,6 +39,15 @@ const literalCode = (md) => {
   md.renderer.rules.code_inline = (...args) => render(...args).replace('<code', '<code v-pre')
 }
 
+const linkTo = ({ route }) => `/${route.replace(/index$/, '')}`
+
+const BENCHMARKS = { text: 'Benchmarks', link: '/benchmarks' }
+
+const sectionsInNav = SECTIONS.filter(({ nav }) => nav).map(({ nav, pages }) => {
+  const links = pages.map(linkTo).filter((link) => link !== BENCHMARKS.link)
+  return { text: nav, link: links[0], activeMatch: `^(${links.join('|')})$` }
+})
+
 export default defineConfig({
   title: 'Switchmaster',
   description:
@@ -50,10 +60,9 @@ export default defineConfig({
   outDir: './dist',
   cacheDir: './node_modules/.vitepress',
   rewrites: (file) => `${routeOf(file) ?? file.replace(/\.md$/, '')}.md`,
-  // The table of faults has six columns, and needs the width of the outline.
-  transformPageData: ({ relativePath, frontmatter }) => {
-    if (relativePath === 'guarantees.md') frontmatter.aside = false
-  },
+  buildEnd: copyResults,
+  // Otherwise every page embeds the list of all pages.
+  metaChunk: true,
   vite: {
     publicDir: fileURLToPath(new URL('../public', import.meta.url)),
     plugins: [vueFromHere],
@@ -61,7 +70,7 @@ export default defineConfig({
   head: [['link', { rel: 'icon', type: 'image/svg+xml', href: `${SITE_BASE}mark.svg` }]],
   markdown: {
     anchor: { slugify: anchorOf },
-    config: (md) => md.use(followLinks(repository)).use(literalCode),
+    config: (md) => md.use(followLinks(repository)).use(literalCode).use(stackWideTables),
     codeTransformers: [untilTheEnd],
     theme: { light: 'github-light', dark: 'github-dark-dimmed' },
   },
@@ -69,9 +78,12 @@ export default defineConfig({
     logo: '/mark.svg',
     search: { provider: 'local', options: { miniSearch } },
     outline: { level: [2, 3], label: 'On this page' },
+    nav: [...sectionsInNav, BENCHMARKS],
     sidebar: SECTIONS.map(({ title, pages }) => ({
       text: title,
-      items: pages.map(({ route, title }) => ({ text: title, link: `/${route.replace(/index$/, '')}` })),
+      // VitePress opens the section of the current page.
+      collapsed: true,
+      items: pages.map((page) => ({ text: page.title, link: linkTo(page) })),
     })),
     socialLinks: repository ? [{ icon: 'github', link: repository }] : undefined,
     docFooter: { prev: false, next: false },

@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs'
+import { cpSync, globSync, statSync } from 'node:fs'
 import { dirname, join, posix, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { routeOf } from './pages.mjs'
@@ -6,8 +6,15 @@ import { routeOf } from './pages.mjs'
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const isFolder = (path) => statSync(join(ROOT, path), { throwIfNoEntry: false })?.isDirectory() ?? false
 
+/** The benchmarks' result files. They keep their path in the repository, where the development server finds them too. */
+const RESULTS = globSync('docs/benchmarks/*.json', { cwd: ROOT })
+
+export function copyResults({ outDir }) {
+  for (const file of RESULTS) cpSync(join(ROOT, file), join(outDir, file))
+}
+
 /**
- * Where a link of a Markdown file leads on the site: to another page, or, for what is no page, to the repository.
+ * Where a link of a Markdown file leads on the site: to another page, to a result file, or else to the repository.
  *
  * @returns undefined where there is no such place
  */
@@ -17,6 +24,7 @@ export function destination(file, href, repository) {
   const target = posix.join(dirname(file), path).replace(/\/$/, '')
   const route = routeOf(target) ?? routeOf(`${target}/README.md`)
   if (route !== undefined) return `/${route}.md${hash}`
+  if (RESULTS.includes(target)) return `/${target}`
   return repository && `${repository}/${isFolder(target) ? 'tree' : 'blob'}/main/${target}`
 }
 

@@ -5,13 +5,19 @@ const guide = pagesIn('docs', '')
 const client = pagesIn('packages/client/docs', 'client/')
 const kubernetes = pagesIn('packages/manifests/docs', 'kubernetes/')
 const harness = pagesIn('packages/e2e/docs', 'harness/')
+const api = pagesIn('docs/reference', 'reference/')
 
-/** The site's navigation: each page's file, route and title. A page's text stays next to the package that it describes. */
+/**
+ * The site's navigation: each page's file, route and title. A page's text stays next to the package that it describes.
+ * A section with `nav` also appears in the top bar, under that name.
+ */
 export const SECTIONS = [
   {
     title: 'Introduction',
+    nav: 'Guide',
     pages: [
       guide('start', 'Getting started'),
+      guide('configurations', 'Choosing a configuration'),
       guide('failover', 'How failover works'),
       guide('guarantees', 'Guarantees and data loss'),
       guide('production-checklist', 'Production checklist'),
@@ -21,15 +27,15 @@ export const SECTIONS = [
   },
   {
     title: 'Client',
+    nav: 'Client',
     pages: [
-      { file: 'packages/client/README.md', route: 'client/index', title: 'Overview' },
-      client('migration', 'Migration'),
+      { file: 'packages/client/README.md', route: 'client/index', title: 'Using the client' },
+      client('migration', 'Migrating your code'),
       client('register', 'Without a code change'),
       client('integrations', 'Integrations'),
-      client('configuration', 'Configuration'),
+      client('configuration', 'Client options'),
       client('retries', 'Retries and ordering'),
       client('lost-writes', 'Lost writes'),
-      client('exactly-once', 'Exactly-once writes'),
       client('durable-writes', 'Durable writes'),
       client('switchover', 'Switchover'),
       client('replica-reads', 'Replica reads'),
@@ -50,19 +56,20 @@ export const SECTIONS = [
   },
   {
     title: 'Kubernetes',
+    nav: 'Kubernetes',
     pages: [
-      { file: 'packages/manifests/README.md', route: 'kubernetes/index', title: 'Overview' },
+      { file: 'packages/manifests/README.md', route: 'kubernetes/index', title: 'Running on Kubernetes' },
       kubernetes('helm', 'Helm chart'),
       kubernetes('installer', 'Installer'),
-      kubernetes('configuration', 'Configuration'),
-      kubernetes('operations', 'Operations'),
+      kubernetes('configuration', 'Cluster settings'),
+      kubernetes('operations', 'Cluster maintenance'),
       kubernetes('backups', 'Backups'),
       kubernetes('networking', 'Networking'),
       kubernetes('credential-rotation', 'Credential rotation'),
       kubernetes('runbook', 'Runbook'),
       kubernetes('security', 'Security'),
-      kubernetes('migration', 'Migration'),
-      kubernetes('comparison', 'Comparison'),
+      kubernetes('migration', 'Migrating from bitnami'),
+      kubernetes('comparison', 'Other charts compared'),
       {
         file: 'packages/manifests/kustomize/classic/README.md',
         route: 'kubernetes/classic',
@@ -73,11 +80,11 @@ export const SECTIONS = [
   {
     title: 'Test harness',
     pages: [
-      { file: 'packages/e2e/README.md', route: 'harness/index', title: 'Overview' },
+      { file: 'packages/e2e/README.md', route: 'harness/index', title: 'Testing failovers' },
       harness('clients', 'Testing any client'),
       harness('in-a-workflow', 'GitHub Actions'),
       harness('cluster', 'Test clusters'),
-      harness('checks', 'Workloads and checks'),
+      harness('checks', 'Traffic and checks'),
       harness('explorer', 'Fault fuzzer'),
       harness('differential', 'Differential test'),
     ],
@@ -102,9 +109,17 @@ export const SECTIONS = [
   {
     // `npm run site` generates these pages from the doc comments.
     title: 'API',
-    pages: ['client', 'e2e', 'manifests'].map((name) =>
-      pagesIn('docs/reference', 'reference/')(name, `@switchmaster/${name}`),
-    ),
+    nav: 'API',
+    pages: [
+      api('client/classes/Redis', 'Redis'),
+      api('client/interfaces/SwitchmasterOptions', 'SwitchmasterOptions'),
+      api('client/interfaces/Topology', 'Topology'),
+      api('client/interfaces/Pool', 'Pool'),
+      api('client/classes/SwitchmasterError', 'SwitchmasterError'),
+      api('client/index', 'All client exports'),
+      api('e2e/index', 'Harness exports'),
+      api('manifests/index', 'Installer exports'),
+    ],
   },
 ]
 
@@ -112,5 +127,8 @@ const HOME = { file: 'docs/index.md', route: 'index', title: 'Switchmaster' }
 
 export const PAGES = [HOME, ...SECTIONS.flatMap(({ pages }) => pages)]
 
+/** Each export has a generated page, and the navigation lists only the main ones. */
+const API_PAGE = /^docs\/(reference\/\w+\/.+)\.md$/
+
 /** Returns the route of a repository file, or undefined if the file is not a page. */
-export const routeOf = (file) => PAGES.find((page) => page.file === file)?.route
+export const routeOf = (file) => PAGES.find((page) => page.file === file)?.route ?? API_PAGE.exec(file)?.[1]

@@ -7,8 +7,14 @@ const processTerm = (term) =>
     .replace(/(?<=..)ies$/, 'y')
     .replace(/(?<=..[^s])s$/, '')
 
-/** The generated API pages repeat every term many times, and would otherwise outrank the guides. */
-const boostDocument = (id) => (/\/reference\/\w+(#|$)/.test(id) ? 0.001 : 1)
+/**
+ * The generated API pages repeat every term many times, and would otherwise outrank the guides. The top of a page, which
+ * has no headings above it, counts for more than a section, so that a page about a term beats a passage about it.
+ */
+const boostDocument = (id, _term, { titles }) => {
+  if (/\/reference\/(client|e2e|manifests)\//.test(id)) return 0.001
+  return titles.length === 0 ? 1.5 : 1
+}
 
 export const miniSearch = {
   options: { processTerm },
