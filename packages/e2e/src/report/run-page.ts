@@ -7,8 +7,8 @@ import { phasesOf } from './phases.js'
 import { timelineOf } from './timeline.js'
 import { timelineSvg } from './timeline-svg.js'
 
-/** Pixels: for a page or a README, and for a telephone. */
-const WIDTHS = { wide: 960, narrow: 380 } as const
+/** In pixels. The page has a timeline for each kind of screen; the standalone picture must be legible on both. */
+const WIDTHS = { wide: 960, narrow: 380, picture: 520 } as const
 
 const nameOf = ({ client, version }: Recorded['run']): string =>
   version === undefined ? client : `${client} ${version}`
@@ -20,7 +20,7 @@ const headlineOf = ({ run }: Recorded, verdict: RunVerdict): readonly string[] =
 
 /** The timeline of a run as a picture of its own. */
 export const pictureOf = (recorded: Recorded, verdict: RunVerdict): string =>
-  timelineSvg(timelineOf(recorded), headlineOf(recorded, verdict), WIDTHS.wide)
+  timelineSvg(timelineOf(recorded), headlineOf(recorded, verdict), WIDTHS.picture)
 
 const number = (text: string): Cell => ({ number: text })
 const latency = (ms: number | null): Cell => number(ms === null ? '-' : ms < 10 ? `${ms.toFixed(1)} ms` : duration(ms))
@@ -55,7 +55,7 @@ export const runPage = (recorded: Recorded, verdict: RunVerdict): string => {
   const { run } = recorded
   const timeline = timelineOf(recorded)
   const word = wordOf(verdict)
-  const draw = (kind: keyof typeof WIDTHS): string =>
+  const draw = (kind: 'wide' | 'narrow'): string =>
     element('div', { class: kind }, timelineSvg(timeline, headlineOf(recorded, verdict), WIDTHS[kind]))
   const { nodes, sentinels, redis, node, processors, writers, date } = run
   return pageOf(

@@ -5,15 +5,17 @@ import { element, escaped } from './markup.js'
 import type { Role } from './roles.js'
 import { type Mark, SLICE, type Timeline } from './timeline.js'
 
-const GUTTER = 78
-const LINE = 17
+const GUTTER = 84
+/** Room for the half of the last time label that extends beyond the axis. */
+const RIGHT_MARGIN = 24
+const LINE = 19
 const LANE = 18
 const CHART = 54
 /** The width of a character on average, for where a line has to be broken and on which side of its tick a text fits. */
-const CHARACTER = 6.6
+const CHARACTER = 7
 
 const STYLE = `${colours('.timeline')}
-.timeline{background:var(--paper);font:12px system-ui,sans-serif}.timeline text{fill:var(--ink)}.timeline .faint{fill:var(--faint)}
+.timeline{background:var(--paper);font:14px Helvetica,Arial,sans-serif}.timeline text{fill:var(--ink)}.timeline .faint{fill:var(--faint)}
 .timeline .title{font-weight:600}.rule{stroke:var(--rule)}.master{fill:var(--master)}.replica{fill:var(--replica)}
 .silent{fill:none;stroke:var(--rule);stroke-dasharray:3 3}.fault{fill:var(--fault)}.lost{fill:var(--lost)}
 .tick{stroke:var(--ink)}.timeline rect{shape-rendering:crispEdges}.acks{fill:var(--acks)}.errors{fill:var(--errors)}.slow{fill:var(--faint)}
@@ -32,6 +34,16 @@ const DOING = { writes: 'acks', astray: 'stale', fails: 'errors', waits: 'silent
   ClientDoing,
   string
 >
+
+/** Switchmaster's events in plain words. Any other event appears under its own name. */
+const EVENTS: ReadonlyMap<string, string> = new Map([
+  ['failover-detected', 'failover detected'],
+  ['candidate-selected', 'selected replica known'],
+  ['fenced', 'writes held'],
+  ['switched', 'switched to the new master'],
+  ['released', 'writes resumed'],
+  ['confirmed', 'switch confirmed'],
+])
 
 const LEGEND: readonly (readonly [Role | 'lost' | 'errors', string])[] = [
   ['master', 'master'],
@@ -67,7 +79,7 @@ const thinned = (times: readonly number[]): readonly number[] => [
 /** Draws a timeline of so many pixels in width, the sentence that sums it up above it. It needs nothing beside itself. */
 export const timelineSvg = (timeline: Timeline, headline: readonly string[], width: number): string => {
   const { from, to, faults, nodes, sentinels, client, told, slices, lostNowhere } = timeline
-  const right = width - 10
+  const right = width - RIGHT_MARGIN
   const x = (at: number): number =>
     GUTTER + ((Math.min(Math.max(at, from), to) - from) / (to - from)) * (right - GUTTER)
   const sheet = new Sheet()
@@ -87,7 +99,7 @@ export const timelineSvg = (timeline: Timeline, headline: readonly string[], wid
   }
 
   for (const [index, paragraph] of headline.entries()) {
-    for (const line of wrap(paragraph, Math.floor((width - 16) / (CHARACTER + 0.2)))) {
+    for (const line of wrap(paragraph, Math.floor((width - 16) / (CHARACTER + 0.4)))) {
       sheet.add(text(8, sheet.y + 12, line, { class: index === 0 ? 'title' : '' }))
       sheet.y += LINE
     }
@@ -122,11 +134,14 @@ export const timelineSvg = (timeline: Timeline, headline: readonly string[], wid
   const clientY = lane('client')
   for (const { doing, at, until } of client) sheet.add(bar(DOING[doing], at, until, clientY + 2))
   sheet.y += LANE + 4
-  ticks(told, 'events')
+  ticks(
+    told.map(({ at, text: event }) => ({ at, text: EVENTS.get(event) ?? event })),
+    'events',
+  )
 
   const chart = (name: string, unit: string, draw: (bottom: number) => readonly string[]): void => {
     const bottom = sheet.y + CHART
-    sheet.add(text(8, sheet.y + 20, name), text(8, sheet.y + 35, unit, { class: 'faint' }), ...draw(bottom))
+    sheet.add(text(8, sheet.y + 20, name), text(8, sheet.y + 37, unit, { class: 'faint' }), ...draw(bottom))
     sheet.add(element('line', { class: 'rule', x1: GUTTER, x2: right, y1: bottom, y2: bottom }))
     sheet.y = bottom + 4
   }
@@ -153,7 +168,7 @@ export const timelineSvg = (timeline: Timeline, headline: readonly string[], wid
   )
   for (const at of thinned(lostNowhere)) sheet.add(bar('lost', at, at + SLICE, sheet.y - 4, 4))
 
-  const step = [0.5, 1, 2, 5, 10, 20].find((each) => ((right - GUTTER) / (to - from)) * each >= 40) ?? 60
+  const step = [0.5, 1, 2, 5, 10, 20].find((each) => ((right - GUTTER) / (to - from)) * each >= 48) ?? 60
   for (let at = Math.ceil(from / step) * step; at <= to; at += step) {
     sheet.add(
       element('line', { class: 'rule', x1: x(at), x2: x(at), y1: top, y2: sheet.y, 'stroke-opacity': '0.5' }),

@@ -54,7 +54,7 @@ const STEPS: Readonly<Record<string, string>> = {
 type Clock = (at: number) => number
 
 /** The bar itself shows how long a fault lasts. */
-const withoutDuration = (fault: string): string => fault.replace(/,? (back after|for) \d+ ms/, '')
+const withoutDuration = (fault: string): string => fault.replace(/,? (back after|restart after|for) \d+ ms/, '')
 
 const faultsOf = ({ evidence }: Recorded, seconds: Clock): readonly Span[] =>
   evidence.flatMap((line) =>

@@ -56,6 +56,15 @@ test('the page needs no script and nothing beside itself, and a name is text in 
   }
 })
 
+test('the picture explains the events that it knows, and leaves room for its last time label', () => {
+  const states = ['fenced', 'reconnecting'].map((state) => ({ at: run.stoppedAt, state }))
+  const picture = pictureOf({ ...recorded(), states }, judgeRun(recorded()))
+  expect(picture).toMatch(/>writes held<.*>reconnecting</)
+  const width = Number(/ width="(\d+)"/.exec(picture)?.[1])
+  const middle = Number(/<text x="([\d.]+)"[^>]*>4 s</.exec(picture)?.[1])
+  expect(width - middle).toBeGreaterThanOrEqual(20)
+})
+
 test('the page marks each check as pass or fail', () => {
   const checks = [true, false].map((passed) => ({ name: 'stale reads', passed, expected: '0', found: '0' }))
   const page = runPage(recorded(), { ...judgeRun(recorded()), checks })
