@@ -42,12 +42,22 @@ const section = ({ code, trigger, means, cure, command, commandFor = {}, variant
     ),
   ].join('\n')
 
+const checksOf = (severity: string): Check[] => CHECKS.filter((check) => check.severity === severity)
+
+/** Alphabetical, because a reader arrives with a code from the output. */
+const index = ([severity, heading]: [string, string]): string => {
+  const links = checksOf(severity).map(({ code }) => `[${code}](#${code})`)
+  return `**${heading}**\n\n${wrapped(links.sort().join(', '), COLUMNS)}\n`
+}
+
 const page = (): string =>
   [
     INTRODUCTION,
+    '## Index\n',
+    ...Object.entries(HEADINGS).map(index),
     ...Object.entries(HEADINGS).flatMap(([severity, heading]) => [
       `## ${heading}\n`,
-      ...CHECKS.filter((check) => check.severity === severity).map(section),
+      ...checksOf(severity).map(section),
     ]),
   ].join('\n')
 
