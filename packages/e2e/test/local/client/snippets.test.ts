@@ -8,12 +8,16 @@ import { placeOf } from './support.js'
 
 const PAGES = [
   'README.md',
+  '../../docs/guarantees.md',
+  '../../docs/failover.md',
   ...[
     'migration',
     'errors',
     'observability',
     'pool',
+    'retries',
     'durable-writes',
+    'caching',
     'switchover',
     'replica-reads',
     'configuration',
