@@ -1,5 +1,6 @@
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
+import { COPIES, manualOf, writeFiles } from './packages/manual.mjs'
 import { placeOf, withPlace } from './packages/place.mjs'
 import { published } from './packages/published.mjs'
 import { runInForeground } from './run.mjs'
@@ -15,19 +16,24 @@ if (!place) {
 }
 
 const env = setUp(toolchain, workspace, build)
-const manifests = published().map(({ folder, manifest }) => {
-  const file = join(folder, 'package.json')
-  const before = readFileSync(file)
-  writeFileSync(file, `${JSON.stringify(withPlace(manifest, place, relative(root, folder)), null, 2)}\n`)
-  return () => writeFileSync(file, before)
+// Each package copies pages of the others, so all are read before any is changed.
+const changes = published().map(({ folder, manifest }) => {
+  const placed = `${JSON.stringify(withPlace(manifest, place, relative(root, folder)), null, 2)}\n`
+  const files = manualOf(folder).set('package.json', placed)
+  const own = [...files.keys()].filter((path) => !path.startsWith(`${COPIES}/`))
+  return { folder, files, before: own.map((path) => [path, readFileSync(join(folder, path))]) }
 })
 const summary = join(root, 'pnpm-publish-summary.json')
 try {
+  for (const { folder, files } of changes) writeFiles(folder, files)
   const how = isRehearsal ? ['--dry-run'] : ['--provenance', '--report-summary']
   await runInForeground('pnpm', ['publish', '--recursive', '--access', 'public', '--no-git-checks', ...how], env)
   if (!isRehearsal && !process.exitCode) tagAll(JSON.parse(readFileSync(summary, 'utf8')).publishedPackages)
 } finally {
-  for (const restore of manifests) restore()
+  for (const { folder, before } of changes) {
+    writeFiles(folder, before)
+    rmSync(join(folder, COPIES), { recursive: true, force: true })
+  }
   rmSync(summary, { force: true })
 }
 

@@ -1,10 +1,25 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
 import { runQuietly } from '../setup/shell.mjs'
+import { manualOf, writeFiles } from './manual.mjs'
 import { published } from './published.mjs'
 
-const packInto = (source, destination, env) =>
-  runQuietly('pnpm', ['pack', '--pack-destination', destination], { cwd: source, env })
+/** Adds the manual to what pnpm has packed, so that the pages in the checkout stay as they are. */
+function packInto(source, destination, env) {
+  const stage = mkdtempSync(join(tmpdir(), 'switchmaster-pack-'))
+  try {
+    runQuietly('pnpm', ['pack', '--pack-destination', stage], { cwd: source, env })
+    const [name] = readdirSync(stage)
+    // Without this variable, macOS adds a file of attributes for each file.
+    const options = { cwd: stage, env: { ...env, COPYFILE_DISABLE: '1' } }
+    runQuietly('tar', ['-xzf', name], options)
+    writeFiles(join(stage, 'package'), manualOf(source))
+    runQuietly('tar', ['--format=ustar', '-czf', resolve(destination, name), 'package'], options)
+  } finally {
+    rmSync(stage, { recursive: true, force: true })
+  }
+}
 
 /** Packs a package as it would be published, and says where in `folder` the tarball is. */
 export function pack(source, folder, env = process.env) {

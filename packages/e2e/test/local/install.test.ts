@@ -1,6 +1,6 @@
 import { exec } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync } from 'node:fs'
+import { existsSync, globSync } from 'node:fs'
 import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { deadLinks } from '../../../../scripts/test/dead-links.mjs'
 import { isPromotion, startLocal } from '../../src/index.js'
 import { going } from './cli/going.js'
 import { blockWith } from './cli/typed.js'
@@ -123,6 +124,18 @@ describe('installed outside the checkout: from git, and from the tarballs with n
     const resolve = `require('node:module').createRequire(require.resolve('@switchmaster/e2e')).resolve`
     for (const name of ['client', 'manifests'])
       expect(await sh(`node -p "${resolve}('@switchmaster/${name}')"`, cwd)).toContain(cwd)
+  })
+
+  it.each([
+    ['git', 'client'],
+    ['npm', 'client'],
+    ['npm', 'e2e'],
+    ['npm', 'manifests'],
+  ])('%s: every link and picture in the pages of %s leads to a file of that package', (way, name) => {
+    const cwd = join(base, way, 'node_modules/@switchmaster', name)
+    const pages = globSync('**/*.md', { cwd }).filter((page) => !page.startsWith('node_modules/'))
+    expect(pages).toContainEqual(expect.stringContaining('guarantees.md'))
+    expect(pages.flatMap((page) => deadLinks(cwd, page).map((href) => `${page}: ${href}`))).toEqual([])
   })
 
   it('a program in each project writes through a killed master', async () => {
