@@ -31,9 +31,29 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
   {{- end }}
 {{- end }}
 {{- range $found.warnings }}{{ include "switchmaster.warn" (list $ .) }}{{ end }}
+{{- include "switchmaster.check.otherLimits" (list . $found.maxmemory) }}
 {{- end }}
 
-{{/* Takes the limit, conf, image and mounts of a Redis container. Prints its problems and warnings as JSON. */}}
+{{/* Checks the memory limits of the other containers. Takes the context and maxmemory. */}}
+{{- define "switchmaster.check.otherLimits" }}
+{{- $root := index . 0 }}
+{{- $values := $root.Values }}
+{{- range $group, $runs := dict "sentinel" true "metrics" $values.metrics.enabled }}
+  {{- $limit := ((get $values $group).resources.limits | default dict).memory | default 0 }}
+  {{- $bytes := include "switchmaster.amount" $limit | float64 }}
+  {{- /* No container starts with less than 6Mi. Such a limit usually has the wrong unit, as in 128m. */}}
+  {{- if and $runs $bytes (lt $bytes 6291456.0) }}
+- {{ $group }}.resources.limits.memory is {{ $limit }}, with which the container cannot start: write a larger limit with its unit, like 64Mi
+  {{- end }}
+{{- end }}
+{{- $restore := include "switchmaster.amount" (($values.backup.restoreResources.limits | default dict).memory | default 0) | float64 }}
+{{- $max := index . 1 | float64 }}
+{{- if and (or $values.backup.enabled $values.backup.s3.enabled) $restore (lt $restore $max) }}
+  {{- include "switchmaster.warn" (list $root (printf "A restore loads all data within a memory limit of %s, but maxmemory is %s, so it can be OOMKilled. Raise backup.restoreResources.limits.memory." (include "switchmaster.mebibytes" $restore) (include "switchmaster.mebibytes" $max))) }}
+{{- end }}
+{{- end }}
+
+{{/* Takes the limit, conf, image and mounts of a Redis container. Prints its problems, warnings and maxmemory as JSON. */}}
 {{- define "switchmaster.judgeServer" }}
 {{- $problems := list }}
 {{- $warnings := list }}
@@ -90,12 +110,15 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
 
 {{- $backlog := include "switchmaster.redisBytes" (get $lines "repl-backlog-size") | int64 }}
 {{- $backlogText := printf "repl-backlog-size (%s)" (include "switchmaster.mebibytes" $backlog) }}
-{{- if and $max (ge $backlog $max) }}
+{{- /* A server without keys already counts about 1Mi towards maxmemory. */}}
+{{- if and $max (le $max $mi) }}
+  {{- $problems = append $problems (printf "maxmemory is %d bytes, which an empty server already uses: write a larger size with its unit, like 256mb" $max) }}
+{{- else if and $max (ge (add $backlog $mi) $max) }}
   {{- $problems = append $problems (printf "%s counts towards %s and would leave no room for data: remove the line, or lower it to %dkb" $backlogText $maxText (div $max 5120)) }}
 {{- else if and (not $max) (ge $limit (mul 64 $mi)) (gt $backlog $ceiling) }}
   {{- $problems = append $problems (printf "%s does not fit into %s: remove the line, or %s" $backlogText $limitText $raise) }}
 {{- end }}
-{{- dict "problems" $problems "warnings" $warnings | toJson }}
+{{- dict "problems" $problems "warnings" $warnings "maxmemory" $max | toJson }}
 {{- end }}
 
 {{/* A size of redis.conf in bytes, or nothing if Redis cannot read it. Unlike in Kubernetes, m means a million. */}}

@@ -1,7 +1,7 @@
 import type { V1StatefulSet } from '@kubernetes/client-node'
 import { refuse } from '../errors.js'
 import type { ManifestObject } from '../render/objects.js'
-import { sizeIn } from '../render/own-settings.js'
+import { sizeIn, unreadableSizes } from '../render/own-settings.js'
 import type { Connection } from './connection.js'
 import { configNameOf, liveConfig, liveSet } from './live-set.js'
 import { bytesOf } from './quantity.js'
@@ -10,6 +10,10 @@ const MI = 2 ** 20
 const SMALLEST_LIMIT = 64 * MI
 /** What the server and the pod scripts need beside `maxmemory`, even when they are idle. */
 const OVERHEAD = 16 * MI
+/** What a server without keys already counts towards `maxmemory`. */
+const EMPTY_SERVER = MI
+/** No container starts with less. Such a limit usually has the wrong unit, as in `128m`. */
+const SMALLEST_CONTAINER = 6 * MI
 
 /** The same as in redis-conf.sh. */
 const defaultMaxmemory = (limit: number): number => Math.floor(Math.min(limit * 0.65, (limit - 32 * MI) * 0.8))
@@ -20,15 +24,28 @@ const inMi = (bytes: number): string => `${Number((bytes / MI).toFixed(2))}Mi`
 const bytesIn = (quantity: string | number | undefined): number | undefined =>
   quantity === undefined ? undefined : Number(quantity) || bytesOf(String(quantity)) || undefined
 
-/** What cannot work in the memory settings of a StatefulSet's Redis container, each with its numbers and its remedy. */
+/** What cannot work in the memory settings of a StatefulSet, each with its numbers and its remedy. */
 const memoryProblems = ({ spec }: Pick<V1StatefulSet, 'spec'>, redisConf = ''): string[] => {
-  const container = spec?.template.spec?.containers.find(({ name }) => name === 'redis')
-  if (container === undefined) return []
+  const containers = spec?.template.spec?.containers ?? []
+  const problems: string[] = []
+  for (const { name, resources } of containers)
+    if (
+      ['sentinel', 'exporter'].includes(name) &&
+      (bytesIn(resources?.limits?.memory) ?? Infinity) < SMALLEST_CONTAINER
+    )
+      problems.push(
+        `The ${name} container cannot start with a memory limit of ${resources?.limits?.memory}: write a larger one with its unit, like 64Mi.`,
+      )
+  const container = containers.find(({ name }) => name === 'redis')
+  if (container === undefined) return problems
   const limit = bytesIn(container.resources?.limits?.memory)
   const request = bytesIn(container.resources?.requests?.memory)
   const ownMaxmemory = sizeIn(redisConf, 'maxmemory')
   const backlog = sizeIn(redisConf, 'repl-backlog-size')
-  const problems: string[] = []
+  for (const line of unreadableSizes(redisConf, ['maxmemory', 'repl-backlog-size']))
+    problems.push(
+      `The line ${JSON.stringify(line)} of redis.conf would stop Redis from starting: write a whole number of bytes, or one with k, kb, m, mb, g or gb, like 256mb.`,
+    )
   if (limit !== undefined) {
     if (limit < SMALLEST_LIMIT)
       problems.push(
@@ -42,10 +59,18 @@ const memoryProblems = ({ spec }: Pick<V1StatefulSet, 'spec'>, redisConf = ''): 
       problems.push(
         `redis.conf sets maxmemory to ${inMi(ownMaxmemory)}, but the memory limit of ${inMi(limit)} allows at most ${inMi(limit - OVERHEAD)}, so the pods would be killed as they fill up: lower maxmemory, remove the line, or raise the limit.`,
       )
+    if (ownMaxmemory === 0 && backlog !== undefined && backlog > limit - OVERHEAD)
+      problems.push(
+        `redis.conf sets repl-backlog-size to ${inMi(backlog)}, which does not fit into the memory limit of ${inMi(limit)}: remove the line or raise the limit.`,
+      )
   }
   // A maxmemory of 0 is unlimited.
   const maxmemory = ownMaxmemory ?? (limit === undefined ? 0 : defaultMaxmemory(limit))
-  if (backlog !== undefined && maxmemory > 0 && backlog >= maxmemory)
+  if (ownMaxmemory && ownMaxmemory <= EMPTY_SERVER)
+    problems.push(
+      `redis.conf sets maxmemory to ${ownMaxmemory} bytes, which an empty server already uses: write a larger size with its unit, like 256mb.`,
+    )
+  else if (backlog !== undefined && maxmemory > 0 && backlog + EMPTY_SERVER >= maxmemory)
     problems.push(
       `redis.conf sets repl-backlog-size to ${inMi(backlog)}, which would fill the maxmemory of ${inMi(maxmemory)} and leave no room for data: lower repl-backlog-size or remove the line.`,
     )

@@ -30,11 +30,20 @@ const wordsOf = (line: string): string[] => line.replace(/["']/g, '').trim().toL
 
 const SIZE_UNITS: Readonly<Record<string, number>> = { k: 1e3, kb: 2 ** 10, m: 1e6, mb: 2 ** 20, g: 1e9, gb: 2 ** 30 }
 
+const SIZE = /^(\d+)([kmg]?b?)$/
+
+/** The lines for these settings whose size the server cannot read. Any of them stops it, even if a later line replaces it. */
+export const unreadableSizes = (redisConf: string, settings: readonly string[]): string[] =>
+  redisConf.split('\n').flatMap((line) => {
+    const [name = '', ...rest] = wordsOf(line)
+    return settings.includes(name) && !SIZE.test(rest.join(' ')) ? [line.trim()] : []
+  })
+
 /** The bytes that a redis.conf gives to a setting such as `maxmemory`, whose last line wins; `undefined` if it gives none. */
 export const sizeIn = (redisConf: string, setting: string): number | undefined => {
   const lines = redisConf.split('\n').map(wordsOf)
   const [, size = ''] = lines.findLast(([name]) => name === setting) ?? []
-  const [, digits, unit = ''] = /^(\d+)([kmg]?b?)$/.exec(size) ?? []
+  const [, digits, unit = ''] = SIZE.exec(size) ?? []
   return digits === undefined ? undefined : Number(digits) * (SIZE_UNITS[unit] ?? 1)
 }
 

@@ -27,6 +27,8 @@ describe.skipIf(helmMissing)('the settings of Redis', { timeout: 60_000 }, () =>
     ['100Mi', 'repl-backlog-size 64mb', /^repl-backlog-size \(64Mi\) counts towards maxmemory \(54\.4Mi, the default/],
     [null, 'maxmemory 50mb\nrepl-backlog-size 51200kb', /counts towards maxmemory \(50Mi\) .* lower it to 10240kb/],
     ['128Mi', 'maxmemory 0\nrepl-backlog-size 1gb', /^repl-backlog-size \(1024Mi\) does not fit into/],
+    ['64Mi', 'repl-backlog-size 25mb', /would leave no room for data/],
+    ['1Gi', 'maxmemory 512', /^maxmemory is 512 bytes, which an empty server already uses/],
     ['1Gi', MODULE, /^loadmodule \S+ in redis\.conf would stop Redis from starting/],
   ])('are refused with a limit of %s and %j', async ([memory, lines, problem]) => {
     expect(await problemsOf(valuesWith(memory, lines))).toEqual(matching([problem]))
@@ -34,7 +36,7 @@ describe.skipIf(helmMissing)('the settings of Redis', { timeout: 60_000 }, () =>
 
   it.for<[Json, string, ...RegExp[]]>([
     ['64Mi', ''],
-    ['67108864000m', 'repl-backlog-size 25mb'],
+    ['67108864000m', 'repl-backlog-size 24mb'],
     ['1.Gi', '# maxmemory 4gb\nmaxmemory-clients 2gb\nmaxmemory 4gb\nmaxmemory 800mb'],
     ['100Mi', 'maxmemory 80mb'],
     ['100Mi', 'maxmemory 84mb', /^maxmemory \(84Mi\) is more than 80% of the memory limit of 100Mi/],
@@ -61,6 +63,22 @@ describe.skipIf(helmMissing)('the settings of Redis', { timeout: 60_000 }, () =>
   ])('are accepted with %s', async ([, values, ...warnings]) => {
     expect((await releaseOf(valuesWith('512Mi', MODULE, values))).warnings).toEqual(matching(warnings))
   })
+
+  it.for(HELMS)('are refused with a limit under which another container cannot start, with %s', async (helm) => {
+    const resources = { limits: { memory: '128m' } }
+    const check = (enabled: boolean) =>
+      problemsOf(valuesWith('1Gi', '', { sentinel: { resources }, metrics: { enabled, resources } }), { helm })
+    expect(await check(true)).toEqual(matching([/^metrics\S+ is 128m/, /^sentinel\S+ is 128m/]))
+    expect(await check(false)).toEqual(matching([/^sentinel/]))
+  })
+
+  it.for<[Json, ...RegExp[]]>([['512Mi', /^A restore .* of 512Mi, but maxmemory is 5324\.8Mi/], ['8Gi'], [null]])(
+    'get a warning only if the data can outgrow a restore with a limit of %s',
+    async ([memory, ...warnings]) => {
+      const backup = { enabled: true, restoreResources: { limits: { memory } } }
+      expect((await releaseOf(valuesWith('8Gi', '', { backup }))).warnings).toEqual(matching(warnings))
+    },
+  )
 
   it.for(HELMS)('get warnings instead with allowUnsafeSettings and %s', async (helm) => {
     const values = valuesWith('512Mi', 'maxmemory 4gb', { allowUnsafeSettings: true })
