@@ -858,6 +858,8 @@ refused:
     reason: pods read the cluster domain from their resolv.conf
     accepts:
       - cluster.local
+    notes:
+      - "*"
   nameResolutionThreshold:
     reason: pods announce stable Services and do not wait for DNS
     notes:
@@ -947,9 +949,11 @@ refused:
   sentinel.configuration:
     reason: pods write sentinel.conf themselves; set sentinel.downAfterMilliseconds and sentinel.failoverTimeout
   sentinel.parallelSyncs:
-    reason: replicas resync one at a time
+    reason: all replicas follow a new master at once, so that one that is gone delays no other
     accepts:
-      - 1
+      - 10
+    notes:
+      - "*"
   sentinel.getMasterTimeout:
     reason: the pod scripts wait for a master for as long as it takes
     notes:
@@ -1029,7 +1033,7 @@ refused:
   replica.startupProbe:
     reason: the probes are fixed, so that they never restart a server that is loading or resyncing
     notes:
-      - enabled: true
+      - enabled: "*"
         initialDelaySeconds: 10
         periodSeconds: 10
         timeoutSeconds: 5
@@ -1164,6 +1168,16 @@ refused:
           type: RuntimeDefault
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
+    acceptsWith:
+      userAssigned.enabled:
+        enabled: "*"
+        runAsNonRoot: true
+        runAsUser: null
+        runAsGroup: null
+        seccompProfile:
+          type: RuntimeDefault
+        fsGroup: null
+        fsGroupChangePolicy: OnRootMismatch
     notes:
       - enabled: true
         runAsNonRoot: true
@@ -1183,6 +1197,16 @@ refused:
         seccompProfile:
           type: RuntimeDefault
         fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+    acceptsWith:
+      userAssigned.enabled:
+        enabled: "*"
+        runAsNonRoot: true
+        runAsUser: null
+        runAsGroup: null
+        seccompProfile:
+          type: RuntimeDefault
+        fsGroup: null
         fsGroupChangePolicy: OnRootMismatch
     notes:
       - enabled: true
@@ -1204,6 +1228,16 @@ refused:
           type: RuntimeDefault
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
+    acceptsWith:
+      userAssigned.enabled:
+        enabled: "*"
+        runAsNonRoot: true
+        runAsUser: null
+        runAsGroup: null
+        seccompProfile:
+          type: RuntimeDefault
+        fsGroup: null
+        fsGroupChangePolicy: OnRootMismatch
     notes:
       - enabled: true
         runAsNonRoot: true
@@ -1220,6 +1254,20 @@ refused:
         runAsNonRoot: true
         runAsUser: 999
         runAsGroup: 999
+        seccompProfile:
+          type: RuntimeDefault
+        privileged: false
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities:
+          drop:
+            - ALL
+    acceptsWith:
+      userAssigned.enabled:
+        enabled: "*"
+        runAsNonRoot: true
+        runAsUser: null
+        runAsGroup: null
         seccompProfile:
           type: RuntimeDefault
         privileged: false
@@ -1256,6 +1304,20 @@ refused:
         capabilities:
           drop:
             - ALL
+    acceptsWith:
+      userAssigned.enabled:
+        enabled: "*"
+        runAsNonRoot: true
+        runAsUser: null
+        runAsGroup: null
+        seccompProfile:
+          type: RuntimeDefault
+        privileged: false
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities:
+          drop:
+            - ALL
     notes:
       - enabled: true
         runAsNonRoot: true
@@ -1284,6 +1346,20 @@ refused:
         capabilities:
           drop:
             - ALL
+    acceptsWith:
+      userAssigned.enabled:
+        enabled: "*"
+        runAsNonRoot: true
+        runAsUser: null
+        runAsGroup: null
+        seccompProfile:
+          type: RuntimeDefault
+        privileged: false
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities:
+          drop:
+            - ALL
     notes:
       - enabled: true
         runAsNonRoot: true
@@ -1304,6 +1380,20 @@ refused:
         runAsNonRoot: true
         runAsUser: 999
         runAsGroup: 999
+        seccompProfile:
+          type: RuntimeDefault
+        privileged: false
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities:
+          drop:
+            - ALL
+    acceptsWith:
+      userAssigned.enabled:
+        enabled: "*"
+        runAsNonRoot: true
+        runAsUser: null
+        runAsGroup: null
         seccompProfile:
           type: RuntimeDefault
         privileged: false
@@ -1462,14 +1552,20 @@ refused:
     reason: Redis pods have volumes unless cache.enabled is true
     accepts:
       - true
+    acceptsWith:
+      cache.enabled: false
   master.persistence.enabled:
     reason: Redis pods have volumes unless cache.enabled is true
     accepts:
       - true
+    acceptsWith:
+      cache.enabled: false
   replica.persistence.enabled:
     reason: Redis pods have volumes unless cache.enabled is true
     accepts:
       - true
+    acceptsWith:
+      cache.enabled: false
   sentinel.persistence.enabled:
     reason: sentinels always keep their state on a volume
     accepts:

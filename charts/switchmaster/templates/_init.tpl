@@ -28,6 +28,10 @@ at once, before Helm changes anything. Helpers that check something print one "-
   {{- $refusal := get $rules.refused $path | default dict }}
   {{- $reason := $refusal.reason | default $groupReason }}
   {{- $isEmpty := has (toJson $value) (list "null" `""` "[]" "{}") }}
+  {{- $accepts := $refusal.accepts | default list }}
+  {{- range $switch, $setting := $refusal.acceptsWith }}
+    {{- if include "switchmaster.isOn" (list $root $switch) }}{{ $accepts = append $accepts $setting }}{{ end }}
+  {{- end }}
   {{- if has $path $rules.paths }}
     {{- /* An empty list or mapping may be written as any empty value. */}}
     {{- $isDefault := and $isEmpty (has (toJson (get $rules.values $path).default) (list "[]" "{}")) }}
@@ -38,7 +42,7 @@ at once, before Helm changes anything. Helpers that check something print one "-
   {{- else if and (has $path $rules.groups) (kindIs "map" $value) }}
     {{- include "switchmaster.collect" (list $root (print $path ".") $value $reason) }}
   {{- else if and $isEmpty (or $reason (has $path $rules.groups)) }}
-  {{- else if include "switchmaster.isAccepted" (list $value $refusal.accepts) }}
+  {{- else if include "switchmaster.isAccepted" (list $value $accepts) }}
   {{- /* Without a parent chart there is no condition that `enabled` could be meant for. */}}
   {{- else if or (include "switchmaster.isAccepted" (list $value $refusal.notes)) (and (eq $path "enabled") (not (include "switchmaster.isSubchart" $root))) }}
     {{- $_ := set $root.Switchmaster "noted" (append $root.Switchmaster.noted $path) }}
@@ -125,11 +129,14 @@ is refused if it is under global.redis or at most two characters away from a kno
       {{- $value := deepCopy (get $given $path) }}
       {{- if kindIs "map" $default }}{{ $value = mergeOverwrite (deepCopy $default) $value }}{{ end }}
       {{- $current := ternary (get $given $target) $default (hasKey $given $target) | toJson }}
-      {{- if and (ne $current (toJson $value)) (or (hasKey $setBy $target) (not (has $current (list `""` (toJson $default))))) }}
+      {{- /* With Sentinel, bitnami's chart ignores master.*, so a copy of its values.yaml keeps the defaults there. */}}
+      {{- if not (and (hasPrefix "master." $path) (hasKey $given $target) (eq (toJson $value) (toJson $default))) }}
+        {{- if and (ne $current (toJson $value)) (or (hasKey $setBy $target) (not (has $current (list `""` (toJson $default))))) }}
 - {{ $path }} and {{ get $setBy $target | default $target }} differ, but both set {{ $target }}: keep one of them
+        {{- end }}
+        {{- $_ := set $given $target $value }}
+        {{- $_ = set $setBy $target $path }}
       {{- end }}
-      {{- $_ := set $given $target $value }}
-      {{- $_ = set $setBy $target $path }}
     {{- end }}
   {{- end }}
 {{- end }}

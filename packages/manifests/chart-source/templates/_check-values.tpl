@@ -56,10 +56,11 @@
 - {{ $path }} has neither a tag nor a digest, so pods could run different versions: set {{ $path }}.tag
   {{- end }}
   {{- $default := (get $.Switchmaster.rules.values (print $path ".repository")).default }}
-  {{- if and (eq $image.repository $default) (regexMatch "-debian-[0-9]+(-r[0-9]+)?$" $image.tag) }}
+  {{- $isUsed := or (eq $path "image") $.Values.metrics.enabled }}
+  {{- if and $isUsed (eq $image.repository $default) (regexMatch "-debian-[0-9]+(-r[0-9]+)?$" $image.tag) }}
 - {{ $path }}.tag is {{ quote $image.tag }}, which is a tag of bitnami's image: use a tag of {{ $default }}
   {{- end }}
-  {{- if and (include "switchmaster.isBitnamis" $image.repository) (or (eq $path "image") $.Values.metrics.enabled) }}
+  {{- if and $isUsed (include "switchmaster.isBitnamis" $image.repository) }}
     {{- include "switchmaster.warn" (list $ (printf "%s is bitnami's %s, which this chart is not tested with, and whose own settings, such as REDIS_EXTRA_FLAGS, may have no effect. Prefer %s." $path $image.repository $default)) }}
   {{- end }}
 {{- end }}

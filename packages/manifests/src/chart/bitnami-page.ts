@@ -19,7 +19,8 @@ const INTRODUCTION = `# Values of bitnami's redis chart
 This table covers every value of bitnami's \`redis\` chart 23.1.1, and a few that other charts use.
 
 - **same**: the value has the same name here. Defaults can differ; see values.yaml.
-- **renamed**: the chart accepts the value and applies it to the one shown. Setting both differently is refused.
+- **renamed**: the chart accepts the value and applies it to the one shown. Setting both differently is refused, but a value under
+  \`master\` that has this chart's default gives way.
 - **refused**: the chart fails with the reason shown, unless the value is empty or has a setting that is listed.
   - An **accepted** setting is what the chart does anyway.
   - A **noted** setting is not applied, and the notes of the release say so. \`${ANY}\` is any setting.
@@ -43,10 +44,15 @@ export const bitnamiPage = (values: readonly ChartValue[]): string => {
   const rows = [
     ...[...same.values()].map((paths) => [paths.map(code).join(', '), 'same', '']),
     ...[...RENAMED].map(([path, to]) => [code(path), 'renamed', to.map(code).join(' and ')]),
-    ...REFUSED.map(([paths, { reason, accepts, notes }]) => [
+    ...REFUSED.map(([paths, { reason, accepts, acceptsWith = {}, notes }]) => [
       code(paths),
       'refused',
-      reason + listed('accepted', accepts) + listed('noted', notes),
+      reason +
+        listed('accepted', accepts) +
+        Object.entries(acceptsWith)
+          .map(([path, one]) => listed(`accepted with ${code(path)}`, [one]))
+          .join('') +
+        listed('noted', notes),
     ]),
   ]
   return INTRODUCTION + rows.map((cells) => `| ${cells.join(' | ')} |\n`).join('')

@@ -11,6 +11,8 @@ export interface Refusal {
   readonly accepts?: readonly Json[]
   /** Settings, mostly bitnami's defaults, that the chart can leave out without harm. The notes list them as not applied. */
   readonly notes?: readonly Json[]
+  /** By switch, a setting that describes what the chart does while that switch is on. */
+  readonly acceptsWith?: Readonly<Record<string, Json>>
   /** The switch without which the value has no effect in either chart. */
   readonly onlyWith?: string
 }
@@ -28,7 +30,15 @@ class Noted {
 
 const noted = (setting: Json): Noted => new Noted(setting)
 
-type Row = readonly [paths: string, reason: string, ...settings: (Json | Noted)[]]
+/** Marks the settings for {@link Refusal.acceptsWith}. */
+class Switched {
+  readonly settings: Readonly<Record<string, Json>>
+  constructor(path: string, setting: Json) {
+    this.settings = { [path]: setting }
+  }
+}
+
+type Row = readonly [paths: string, reason: string, ...settings: (Json | Noted | Switched)[]]
 
 /** Expands `{a,b}.c` to `a.c` and `b.c`. */
 export const expand = (pattern: string): string[] => {
@@ -86,7 +96,7 @@ const ONE_ENDPOINT = 'the ServiceMonitor has one plain HTTP endpoint; add anothe
 /** The row of a probe, with bitnami's default timing. */
 const probe = (
   paths: string,
-  enabled: boolean,
+  enabled: boolean | typeof ANY,
   delay: number,
   period: number,
   timeout: number,
@@ -120,6 +130,8 @@ const CONTAINER_CONTEXT = {
   capabilities: { drop: ['ALL'] },
 }
 const BITNAMI_USER = { runAsUser: 1001, runAsGroup: 1001 }
+/** bitnami's chart leaves the IDs to the namespace if they are null, or if the context is disabled. */
+const NO_USER = { enabled: ANY, runAsUser: null, runAsGroup: null }
 
 /** An entry for a group covers all values in it that have no entry. */
 const ROWS: readonly Row[] = [
@@ -141,7 +153,7 @@ const ROWS: readonly Row[] = [
   ['master.count', 'there is one master, chosen among replica.replicaCount pods', 1],
   ['global.security.allowInsecureImages', 'the chart does not restrict images', true, false],
   ['kubeVersion', "no template depends on the Kubernetes version; use Helm's --kube-version"],
-  ['clusterDomain', 'pods read the cluster domain from their resolv.conf', 'cluster.local'],
+  ['clusterDomain', 'pods read the cluster domain from their resolv.conf', 'cluster.local', noted(ANY)],
   [
     '{nameResolutionThreshold,nameResolutionTimeout}',
     'pods announce stable Services and do not wait for DNS',
@@ -171,7 +183,12 @@ const ROWS: readonly Row[] = [
     'sentinel.configuration',
     'pods write sentinel.conf themselves; set sentinel.downAfterMilliseconds and sentinel.failoverTimeout',
   ],
-  ['sentinel.parallelSyncs', 'replicas resync one at a time', 1],
+  [
+    'sentinel.parallelSyncs',
+    'all replicas follow a new master at once, so that one that is gone delays no other',
+    10,
+    noted(ANY),
+  ],
   ['sentinel.getMasterTimeout', 'the pod scripts wait for a master for as long as it takes', noted(ANY)],
   [
     'sentinel.{automateClusterRecovery,replicaSyncCheck}',
@@ -185,7 +202,8 @@ const ROWS: readonly Row[] = [
   ],
   ['{master,replica,sentinel,metrics}.{customStartupProbe,customLivenessProbe,customReadinessProbe}', FIXED_PROBES],
   probe('master.startupProbe', false, 20, 5, 5, 5),
-  probe('{replica,sentinel}.startupProbe', true, 10, 10, 5, 22),
+  probe('replica.startupProbe', ANY, 10, 10, 5, 22),
+  probe('sentinel.startupProbe', true, 10, 10, 5, 22),
   probe('metrics.startupProbe', false, 10, 10, 5, 5),
   probe('{master,replica}.livenessProbe', true, 20, 5, 5, 5),
   probe('sentinel.livenessProbe', true, 20, 10, 5, 6),
@@ -198,12 +216,14 @@ const ROWS: readonly Row[] = [
     '{master,replica,sentinel}.podSecurityContext',
     RESTRICTED,
     POD_CONTEXT,
+    new Switched('userAssigned.enabled', { ...POD_CONTEXT, ...NO_USER, fsGroup: null }),
     noted({ ...POD_CONTEXT, ...BITNAMI_USER, fsGroup: 1001, fsGroupChangePolicy: ANY }),
   ],
   [
     '{master,replica,sentinel,metrics}.containerSecurityContext',
     RESTRICTED,
     CONTAINER_CONTEXT,
+    new Switched('userAssigned.enabled', { ...CONTAINER_CONTEXT, ...NO_USER }),
     noted({ ...CONTAINER_CONTEXT, ...BITNAMI_USER, readOnlyRootFilesystem: ANY }),
   ],
   [
@@ -236,6 +256,7 @@ const ROWS: readonly Row[] = [
     '{persistence,master.persistence,replica.persistence}.enabled',
     'Redis pods have volumes unless cache.enabled is true',
     true,
+    new Switched('cache.enabled', false),
   ],
   ['sentinel.persistence.enabled', 'sentinels always keep their state on a volume', true, noted(false)],
   [
@@ -326,9 +347,15 @@ const ROWS: readonly Row[] = [
 ]
 
 const refusalOf = ([, reason, ...settings]: Row): Refusal => {
-  const accepts = settings.filter((one): one is Json => !(one instanceof Noted))
+  const accepts = settings.filter((one): one is Json => !(one instanceof Noted || one instanceof Switched))
   const notes = settings.filter((one) => one instanceof Noted).map(({ setting }) => setting)
-  return { reason, ...(accepts.length > 0 && { accepts }), ...(notes.length > 0 && { notes }) }
+  const acceptsWith = settings.find((one) => one instanceof Switched)?.settings
+  return {
+    reason,
+    ...(accepts.length > 0 && { accepts }),
+    ...(acceptsWith && { acceptsWith }),
+    ...(notes.length > 0 && { notes }),
+  }
 }
 
 /** Values that this chart refuses unless they are empty, as patterns for {@link expand}. */

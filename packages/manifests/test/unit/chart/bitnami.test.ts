@@ -92,6 +92,7 @@ describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
       ['auth', { enabled: false, sentinel: false }],
       ['tls', { authClients: true, existingSecret: '' }],
       ['metrics.livenessProbe.periodSeconds', 77],
+      ['metrics.image.tag', '1.45.0-debian-11-r1'],
       ['volumePermissions.image.tag', '1'],
       ['replica.persistentVolumeClaimRetentionPolicy.whenDeleted', 'Delete'],
       ['replica.containerSecurityContext', { capabilities: { drop: ['ALL'] }, seLinuxOptions: {} }],
@@ -103,6 +104,44 @@ describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
       ['master.sidecars', {}],
     ])
     expect(await releaseOf(harmless, { helm })).toEqual(await releaseOf({ auth: { enabled: false } }, { helm }))
+  })
+
+  it.for(HELMS)('accepts what a switch does only while that switch is on, with %s', async (helm) => {
+    const auth = { password: 'x' }
+    const on = { auth, cache: { enabled: true }, userAssigned: { enabled: true } }
+    const replica = {
+      persistence: { enabled: false },
+      podSecurityContext: { enabled: false },
+      containerSecurityContext: { runAsUser: null, runAsNonRoot: true },
+    }
+    expect(await releaseOf({ ...on, replica }, { helm })).toEqual(await releaseOf(on, { helm }))
+    expect(await problemsOf({ auth, replica }, { helm })).toHaveLength(3)
+    expect(await problemsOf({ ...on, replica: { containerSecurityContext: { runAsUser: 0 } } }, { helm })).toHaveLength(
+      1,
+    )
+  })
+
+  it('notes a cluster domain, a disabled startup probe, and replicas that resync one at a time', async () => {
+    const { warnings } = await releaseOf({
+      auth: { password: 'x' },
+      clusterDomain: 'corp.example',
+      replica: { startupProbe: { enabled: false } },
+      sentinel: { parallelSyncs: 1 },
+    })
+    expect(warnings).toEqual([
+      expect.stringContaining(': clusterDomain, replica.startupProbe, sentinel.parallelSyncs.'),
+    ])
+  })
+
+  it('lets the defaults under master give way to what is set under replica', async () => {
+    const master = { podAntiAffinityPreset: 'soft', persistence: { size: '8Gi' }, resources: { limits: {} } }
+    const replica = {
+      podAntiAffinityPreset: 'hard',
+      persistence: { size: '20Gi' },
+      resources: { limits: { memory: '1Gi' } },
+    }
+    const values = { auth: { password: 'x' }, replica }
+    expect(await runHelm({ ...values, master })).toBe(await runHelm(values))
   })
 
   it('refuses the same values where they would change something', async () => {
