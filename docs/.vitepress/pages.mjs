@@ -17,7 +17,7 @@ export const SECTIONS = [
     nav: 'Guide',
     pages: [
       guide('start', 'Getting started'),
-      guide('configurations', 'Choosing a configuration'),
+      guide('configurations', 'Recommended configurations'),
       guide('failover', 'How failover works'),
       guide('guarantees', 'Guarantees and data loss'),
       guide('production-checklist', 'Production checklist'),

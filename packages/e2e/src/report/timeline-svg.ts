@@ -40,7 +40,7 @@ const EVENTS: ReadonlyMap<string, string> = new Map([
   ['failover-detected', 'failover detected'],
   ['candidate-selected', 'selected replica known'],
   ['fenced', 'writes held'],
-  ['switched', 'switched to the new master'],
+  ['switched', 'master switched'],
   ['released', 'writes resumed'],
   ['confirmed', 'switch confirmed'],
 ])

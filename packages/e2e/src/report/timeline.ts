@@ -44,7 +44,7 @@ export const SLICE = 0.05
 const LEAD = 1
 
 const STEPS: Readonly<Record<string, string>> = {
-  '+sdown': 'a sentinel marks the master down',
+  '+sdown': 'master marked down',
   '+odown': 'quorum reached',
   '+selected-slave': 'replica selected',
   '+promoted-slave': 'promotion confirmed',
