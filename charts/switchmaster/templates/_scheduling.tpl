@@ -89,7 +89,10 @@ something if the chart's rule is then needed. Takes the context, the group, the 
 {{- range $key, $value := $selector.matchLabels }}{{ $tests = append $tests (dict "key" $key "operator" "In" "values" (list $value)) }}{{ end }}
 {{- /* An empty selector selects every pod, and a missing one none. */}}
 {{- $selects := kindIs "map" $rule.labelSelector }}
-{{- if and $rule.namespaces (not (kindIs "map" $rule.namespaceSelector)) (not (has (include "switchmaster.namespace" $root) $rule.namespaces)) }}
+{{- /* Of a namespace's labels, only its name is known here. Any other selector may include it. */}}
+{{- $named := dig "matchLabels" "kubernetes.io/metadata.name" "" ($rule.namespaceSelector | default dict) }}
+{{- $namespaces := append ($rule.namespaces | default list) $named | compact }}
+{{- if and $namespaces (or $named (not (kindIs "map" $rule.namespaceSelector))) (not (has (include "switchmaster.namespace" $root) $namespaces)) }}
   {{- $selects = false }}
 {{- end }}
 {{- /* These labels get their values only in the cluster, so any test of them may pass. */}}

@@ -67,6 +67,12 @@ describe.skipIf(helmMissing)("a user's scheduling rules", { timeout: 60_000 }, (
     ['only the sentinels', [ownRule('sentinel')], true],
     ['no selector', [{ topologyKey: NODE }], true],
     ['another namespace', [{ ...ownRule('redis'), namespaces: ['other'] }], true],
+    [
+      'a selector for another namespace',
+      [{ ...ownRule('redis'), namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'other' } } }],
+      true,
+    ],
+    ['all namespaces', [{ ...ownRule('redis'), namespaces: ['other'], namespaceSelector: {} }], false],
     ['its own labels and another application', [ownRule('redis'), FOREIGN], false],
     ['its own labels only for zones', [ownRule('redis', ZONE), FOREIGN], true],
     ['nothing, which turns spreading off', [], false],
