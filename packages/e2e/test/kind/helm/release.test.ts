@@ -55,16 +55,18 @@ test.for(HELMS)(
   },
 )
 
-test.for(HELMS.slice(0, 1))(
+test.for(HELMS)(
   'Helm $major: a cluster that kubectl has applied is taken over without a restart, upgraded and rolled back without loss',
   { timeout: 900_000 },
-  async ({ program }, { start }) => {
+  async ({ program, major }, { start }) => {
     const cluster = await start({ hint: 'helm', name: 'orders', overlays: ['kind'] })
     const helm = helmIn(cluster.namespace, program)
     const before = await podsIn(cluster.namespace)
     await helm('install', 'orders', CHART, ...OPEN, '--take-ownership', ...WAIT)
     expect(await podsIn(cluster.namespace)).toEqual(before)
 
+    // Helm 4 applies on the server, where the earlier manager still owns its fields.
+    const force = major < 4 ? [] : ['--force-conflicts']
     await underWriters(cluster, {
       scenario: 'helm upgrade and helm rollback',
       expected: { maxLost: 0 },
@@ -77,6 +79,7 @@ test.for(HELMS.slice(0, 1))(
           '--reuse-values',
           '--set',
           'sentinel.downAfterMilliseconds=4000',
+          ...force,
           ...WAIT,
         )
         await helm('rollback', 'orders', ...WAIT)
