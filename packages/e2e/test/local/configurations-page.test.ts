@@ -53,7 +53,7 @@ const releaseOf = (heading: string) => {
 }
 
 let folder: string
-let imported: Promise<unknown> = Promise.resolve()
+let turn: Promise<unknown> = Promise.resolve()
 
 /** Runs the code under a heading, unchanged, on servers with the settings of its values. */
 const start = async (heading: string) => {
@@ -64,18 +64,22 @@ const start = async (heading: string) => {
   const natMap = Object.entries(relays.natMap).map(([from, { host, port }]) => `${from}=${host}:${port}`)
   const file = join(folder, `${cluster.master.port}.mts`)
   await writeFile(file, blockOf(heading, 'ts'))
-  // The code reads the environment, so the concurrent tests take turns to load it.
-  const loading = imported.then(() => {
-    for (const [name, value] of Object.entries({ ...cluster.env, REDIS_NAT_MAP: natMap.join() }))
-      vi.stubEnv(name, value)
-    return import(file)
-  })
-  imported = loading.catch(() => {})
-  const page = await loading
+  // Clients and their duplicates read the environment, so the concurrent tests take turns to create them.
+  const inEnvironment = <T>(create: () => T): Promise<T> => {
+    const created = turn.then(() => {
+      for (const [name, value] of Object.entries({ ...cluster.env, REDIS_NAT_MAP: natMap.join() }))
+        vi.stubEnv(name, value)
+      return create()
+    })
+    turn = created.catch(() => {})
+    return created
+  }
+  const page = await inEnvironment(() => import(file))
   return {
     cluster,
     relays,
     page,
+    inEnvironment,
     async [Symbol.asyncDispose]() {
       for (const client of [page.redis, page.producer, page.consumer]) client?.disconnect()
       await relays[Symbol.asyncDispose]()
@@ -157,9 +161,11 @@ describe.concurrent('the code', () => {
     await using stage = await start('Job queue')
     const { cluster, relays, page } = stage
     const done = new Set<string>()
-    const worker = page.startWorker(async ({ id }: { id: string }) => void done.add(id))
+    const send = async ({ id }: { id: string }) => void done.add(id)
+    const worker = await stage.inEnvironment(() => page.startWorker(send))
     try {
-      await next(worker, 'drained', SOON.timeout)
+      const clients = async () => String(await cluster.command(cluster.master, 'CLIENT', 'LIST'))
+      await vi.waitUntil(async () => (await clients()).includes('cmd=bzpopmin'), SOON)
       relays.of(cluster.master).deafenAt(/during/)
       const during = page.enqueue('during', {})
       await replicated(cluster, 'bull:mail:during')
