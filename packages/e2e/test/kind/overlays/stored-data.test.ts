@@ -79,7 +79,7 @@ test.for(RELEASES)(
 
       if (!components.includes('backup')) return
       await at(cluster)('FLUSHALL')
-      // Only the function library is left: FLUSHALL keeps it, and a restore does not transfer it.
+      // Only the function library is left: FLUSHALL keeps it.
       expect(await snapshot(at(cluster))).toEqual(stored.slice(STORED_KEYS))
       await runJob(cluster, 'redis-restore')
       await expectEverywhere(cluster, stored)
