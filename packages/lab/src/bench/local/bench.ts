@@ -45,20 +45,16 @@ export const measureAll = async (
     runs.push({ ...job, ...result, load: loadavg()[0] ?? 0 })
     const shown = result.samples.filter(({ metric }) => !isFaultKind(job.kind) || metric.endsWith('-lost'))
     const found = inWords(shown, CLIENTS_COMPARED.metrics) || 'measured'
-    say(`${index + 1}/${jobs.length}  ${job.kind}: ${found}${result.apart ? ` (excluded: ${result.apart})` : ''}`)
+    say(`${index + 1}/${jobs.length}  ${job.kind}: ${found}${result.remark ? ` (${result.remark})` : ''}`)
   }
   return runs
 }
 
-/** What counts for the figures: what was found in runs that are not reported apart. */
-export const samplesOf = (runs: readonly Run[]): readonly Sample[] =>
-  runs.filter(({ apart }) => apart === undefined).flatMap((run) => run.samples)
+export const samplesOf = (runs: readonly Run[]): readonly Sample[] => runs.flatMap((run) => run.samples)
 
-/** What the figures leave out, one line for each run. */
-export const reportApart = (runs: readonly Run[]): readonly string[] =>
-  runs.flatMap(({ kind, clients, apart }) =>
-    apart === undefined ? [] : [`Excluded from the results, ${kind} with ${clients.join(', ')}: ${apart}.`],
-  )
+/** One line for each unusual run. */
+export const remarksOf = (runs: readonly Run[]): readonly string[] =>
+  runs.flatMap(({ kind, run, remark }) => (remark === undefined ? [] : [`${kind}, run ${run + 1}: ${remark}.`]))
 
 /** How many rejections the clients have left to nobody: a line for each client that did. */
 export const unhandledRejectionsOf = (runs: readonly Run[]): readonly string[] => {

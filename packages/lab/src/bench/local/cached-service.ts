@@ -159,7 +159,15 @@ export const measureCachedService = async (rounds: number): Promise<ResultTable>
   }
   return {
     title: `cached-service: ${IN_FLIGHT} requests in flight, ${rounds} rounds of ${DURATION_MS} ms`,
-    headings: ['Reads per request', 'Client', 'Requests/s', 'Relative', 'Hits', 'p99 (ms)', 'Master CPU (µs/request)'],
+    headings: [
+      'Reads per request',
+      'Client',
+      'Requests/s',
+      'Against the uncached row',
+      'Hits',
+      'p99 (ms)',
+      'Master CPU (µs/request)',
+    ],
     rows,
     targets,
   }

@@ -36,6 +36,16 @@ const CASES: readonly {
   { command: 'RPUSH', inFlight: 512, atLeast: 0.8 },
 ]
 
+/** The cheapest way to wait for a replica with ioredis is one `WAIT` behind all the writes of a tick. */
+const sharedWait = (redis: IORedis): (() => Promise<unknown>) => {
+  let pending: Promise<unknown> | undefined
+  return () =>
+    (pending ??= new Promise((resolve) => process.nextTick(resolve)).then(() => {
+      pending = undefined
+      return redis.wait(1, 1_000)
+    }))
+}
+
 /** Measures what `resend: 'once'` and `durable: true` cost, on a master that has one replica. */
 export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> => {
   await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
@@ -45,7 +55,9 @@ export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> =
   await using durable = new Redis({ ...common, durable: true })
   const ioredis = new IORedis({ host: cluster.master.host, port: cluster.master.port })
   const pipelined = ioredis.duplicate({ enableAutoPipelining: true })
-  const clients = { ioredis, pipelined, plain, once, durable }
+  const waiting = pipelined.duplicate()
+  const wait = sharedWait(waiting)
+  const clients = { ioredis, pipelined, waiting, plain, once, durable }
   for (const client of Object.values(clients)) client.defineCommand('count', { numberOfKeys: 1, lua: SCRIPT })
   const rows: string[][] = []
   const targets: Target[] = []
@@ -54,9 +66,13 @@ export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> =
       const found = await interleave(clients, rounds, async (client: Client) => {
         // Otherwise the replica would still be working on the writes of the previous client.
         await durable.del('queue')
-        return withServerCpu(ioredis, () => callInLoop((key) => COMMANDS[command](client, key), inFlight, DURATION_MS))
+        const write = (key: string) => COMMANDS[command](client, key)
+        const call = client === waiting ? (key: string) => Promise.all([write(key), wait()]) : write
+        return withServerCpu(ioredis, () => callInLoop(call, inFlight, DURATION_MS))
       })
-      const ratios = [found.pipelined, found.plain, found.once, found.durable].map((own) => ratioOf(own, found.ioredis))
+      const ratios = [found.pipelined, found.waiting, found.plain, found.once, found.durable].map((own) =>
+        ratioOf(own, found.ioredis),
+      )
       const cpu = [found.plain, found.durable].map((own) => medianOf(own.map((one) => one.serverCpuPerOpUs)).toFixed(1))
       rows.push([`${command}, ${inFlight}`, showRate(found.ioredis), ...ratios.map(showRatio), cpu.join(' → ')])
       const title = `durable: true relative to ioredis, ${command}, ${inFlight}`
@@ -65,6 +81,7 @@ export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> =
   } finally {
     ioredis.disconnect()
     pipelined.disconnect()
+    waiting.disconnect()
   }
   return {
     title: `exactly-once: writes with one replica, ${rounds} rounds of ${DURATION_MS} ms`,
@@ -72,6 +89,7 @@ export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> =
       'Command, in flight',
       'ioredis (ops/s)',
       'ioredis, pipelining',
+      'The same + WAIT',
       'Switchmaster',
       "`resend: 'once'`",
       '`durable: true`',

@@ -64,8 +64,8 @@ export interface Job {
 /** What was measured. */
 export interface Findings {
   readonly samples: readonly Sample[]
-  /** Why these are figures of something else than what was to be measured: they are reported apart. */
-  readonly apart?: string
+  /** What was unusual about the run. It counts like any other. */
+  readonly remark?: string
   readonly throughput?: readonly ThroughputCase[]
   readonly table?: ResultTable
   readonly timelines?: Readonly<Record<string, Timeline>>

@@ -5,12 +5,12 @@ import { interleave, ratioOf } from './interleave.js'
 import { type ResultTable, showRate, showRatio, type Target } from './result-table.js'
 import { sentinelOptions } from './target.js'
 
-/** One sampling interval of the client, so that each measurement pays for one sample. */
-const DURATION_MS = 30
+/** Several sampling intervals, so that little of one client's cost falls into the next client's turn. */
+const DURATION_MS = 120
 
 /** Compares clients that differ only in how they report lost writes, in alternating order on one master. */
 export const measureLossCost = async (rounds: number): Promise<ResultTable> => {
-  await using cluster = await startLocal({ replicas: 0, sentinels: 1 })
+  await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
   const common = sentinelOptions(cluster)
   await using off = new Redis({ ...common, failover: { reportLoss: false } })
   await using second = new Redis({ ...common, failover: { reportLoss: false } })

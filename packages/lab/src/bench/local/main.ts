@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { WRITERS } from '../../harness.js'
 import { type Results, runBenchmark } from '../run-benchmark.js'
-import { measureAll, reportApart, samplesOf, unhandledRejectionsOf } from './bench.js'
+import { measureAll, remarksOf, samplesOf, unhandledRejectionsOf } from './bench.js'
 import { CLIENTS_COMPARED } from './metrics.js'
 import { type BenchOptions, readOptions, USAGE } from './options.js'
 import { showTable } from './result-table.js'
@@ -29,7 +29,7 @@ const measure = async (plan: BenchOptions, say: (line: string) => void, signal: 
     below: [
       throughput.length > 0 ? throughputReport(throughput) : [],
       ...all.flatMap(({ table }) => (table ? [showTable(table)] : [])),
-      [...reportApart(all), ...unhandledRejectionsOf(all)],
+      [...remarksOf(all), ...unhandledRejectionsOf(all)],
     ],
     details: { ...where, all },
   }

@@ -1,4 +1,4 @@
-import { type Reads, Redis } from '@switchmaster/client'
+import { type Options, Redis } from '@switchmaster/client'
 import { type LocalCluster, nodeRedis } from '@switchmaster/e2e'
 import { createSentinel } from 'redis'
 import { OURS } from './clients.js'
@@ -25,8 +25,8 @@ export const placeOf = ({ masterName, sentinels, replicas }: LocalCluster): Read
   hasReplicas: replicas.length > 0,
 })
 
-const openOurs = async ({ sentinels, masterName: name }: ReadersCluster, reads: Reads): Promise<Reader> => {
-  const redis = new Redis({ sentinels: [...sentinels], name, readFrom: 'nearest', reads })
+const openOurs = async ({ sentinels, masterName: name }: ReadersCluster, options: Options): Promise<Reader> => {
+  const redis = new Redis({ sentinels: [...sentinels], name, readFrom: 'nearest', ...options })
   redis.on('error', () => {})
   await redis.ping()
   return {
@@ -55,6 +55,6 @@ const openNodeRedis = async (
   }
 }
 
-/** `reads` is for ours: node-redis has nothing like it. */
-export const openReader = (client: string, cluster: ReadersCluster, reads: Reads = {}): Promise<Reader> =>
-  client === OURS ? openOurs(cluster, reads) : openNodeRedis(cluster, client !== nodeRedis.name)
+/** `options` is for ours: node-redis has nothing like it. */
+export const openReader = (client: string, cluster: ReadersCluster, options: Options = {}): Promise<Reader> =>
+  client === OURS ? openOurs(cluster, options) : openNodeRedis(cluster, client !== nodeRedis.name)

@@ -45,7 +45,8 @@ const measure = async (client: string): Promise<readonly Sample[]> => {
   const [replica] = cluster.replicas
   if (replica === undefined) throw new Error('There is no replica to kill.')
   await cluster.command(cluster.master, 'SET', KEY, 'x')
-  const reader = await openReader(client, placeOf(cluster))
+  // node-redis does not read from the master either.
+  const reader = await openReader(client, placeOf(cluster), { readFrom: 'replicaPreferred' })
   const callers = reading(reader)
   await sleep(BEFORE_MS)
   const killedAt = performance.now()

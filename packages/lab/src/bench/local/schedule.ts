@@ -21,8 +21,8 @@ const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
   throughput: 2,
   'few-in-flight': 2,
   'auto-pipelining': 2,
-  'loss-cost': 20,
-  'exactly-once': 5,
+  'loss-cost': 4,
+  'exactly-once': 3,
   cache: 5,
   'cached-service': 5,
 }
@@ -96,9 +96,9 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
     case 'auto-pipelining':
       return 8 + 1.7 * DEPTHS[kind].length * rounds
     case 'loss-cost':
-      return 3 + 0.4 * rounds
+      return 3 + 1.5 * rounds
     case 'exactly-once':
-      return 5 + 1.1 * rounds
+      return 5 + 3.2 * rounds
     case 'cache':
       return 5 + 0.7 * rounds
     case 'cached-service':

@@ -31,7 +31,7 @@ const keepTime = ({ master: { host, port } }: LocalCluster): AsyncDisposable => 
 
 /** How old the oldest answer was when it was asked for. */
 const oldestAnswer = async (client: string, cluster: LocalCluster): Promise<number> => {
-  const reader = await openReader(client, placeOf(cluster), { maxLagMs: MAX_LAG_MS })
+  const reader = await openReader(client, placeOf(cluster), { reads: { maxLagMs: MAX_LAG_MS } })
   try {
     let oldest = 0
     for (const end = performance.now() + MEASURED_MS; performance.now() < end; await sleep(EVERY_MS)) {

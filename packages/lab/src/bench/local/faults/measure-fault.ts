@@ -123,6 +123,6 @@ export const measureFault = async (
     ...(kind === 'planned' && {
       timelines: Object.fromEntries(observations.map((one) => [one.client, timelineOf(one)])),
     }),
-    ...(promoted.length > 1 && { apart: describeTwice(promoted, lost) }),
+    ...(promoted.length > 1 && { remark: describeTwice(promoted, lost) }),
   }
 }

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { type Figure, figuresOf as figuresFrom } from '../../../../src/bench/figures.js'
-import { type Run, reportApart, samplesOf, unhandledRejectionsOf } from '../../../../src/bench/local/bench.js'
+import { type Run, remarksOf, samplesOf, unhandledRejectionsOf } from '../../../../src/bench/local/bench.js'
 import { CLIENTS_COMPARED } from '../../../../src/bench/local/metrics.js'
 import { report as reportOn } from '../../../../src/bench/report.js'
 import { showValue } from '../../../../src/bench/show-value.js'
@@ -44,13 +44,13 @@ describe('figures', () => {
     ])
   })
 
-  it('leave out what is reported apart', () => {
+  it('include an unusual run, and remark on it', () => {
     const runs = [
       run('switchmaster', { 'kill-first-ack': 4 }),
-      run('switchmaster', { 'kill-first-ack': 9_000 }, { apart: 'two were promoted' }),
+      run('switchmaster', { 'kill-first-ack': 9_000 }, { remark: 'two were promoted' }),
     ]
-    expect(figuresOf(runs)[0]).toMatchObject({ count: 1, worst: 4, met: true })
-    expect(reportApart(runs)).toEqual(['Excluded from the results, kill with switchmaster: two were promoted.'])
+    expect(figuresOf(runs)[0]).toMatchObject({ count: 2, worst: 9_000, met: false })
+    expect(remarksOf(runs)).toEqual(['kill, run 1: two were promoted.'])
   })
 })
 
