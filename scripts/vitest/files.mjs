@@ -67,7 +67,7 @@ export const kind = ['packages/e2e/test/kind/**/*.test.ts']
 export const kindAtNight = [
   'packages/e2e/test/kind/overlays/**',
   'packages/e2e/test/kind/helm/**',
-  'packages/e2e/test/kind/classic/{images,same-seat}.test.ts',
+  'packages/e2e/test/kind/classic/{images,same-seat,stories}.test.ts',
   'packages/e2e/test/kind/hold/{dns,images,memory,neighbours,scale-down,sentinels,size}.test.ts',
   'packages/e2e/test/kind/foreign.test.ts',
 ]
