@@ -1,0 +1,62 @@
+import { duration } from '../../harness.js'
+import type { Metric } from '../benchmark.js'
+import type { Figure } from '../figures.js'
+import type { Run } from '../local/bench.js'
+import { DURABLE, FENCED, OURS, PLAIN, TUNED } from '../local/clients.js'
+import type { Surroundings } from '../local/surroundings.js'
+import type { Machine } from '../machine.js'
+import { showValue } from '../show-value.js'
+
+/** What `--json` writes for every benchmark. */
+export interface Results {
+  readonly runs: number
+  readonly figures: readonly Figure[]
+}
+
+export interface LocalResults extends Results, Surroundings {
+  readonly all: readonly Run[]
+}
+
+export interface KindResults extends Results, Machine {
+  readonly kubernetes: string
+}
+
+/** The names of the clients in the pages, in the order of the rows. */
+export const LABELS: Readonly<Record<string, string>> = {
+  [OURS]: 'Switchmaster',
+  [DURABLE]: 'Switchmaster, durable',
+  [FENCED]: 'Switchmaster, isolation',
+  [PLAIN]: 'ioredis',
+  [TUNED]: 'ioredis, tuned',
+  'ioredis-wait': 'ioredis, tuned + WAIT',
+  'iovalkey-tuned': 'iovalkey, tuned',
+  'node-redis': 'node-redis',
+  'node-redis-tuned': 'node-redis, tuned',
+}
+
+export const labelOf = (client: string): string => LABELS[client] ?? client
+
+/** Every client that has this metric, so that a page cannot leave one out. */
+export const clientsOf = ({ figures }: Results, metric: string): readonly string[] => {
+  const order = Object.keys(LABELS)
+  const clients = figures.flatMap((figure) => (figure.metric === metric && figure.client ? [figure.client] : []))
+  return clients.sort((a, b) => order.indexOf(a) - order.indexOf(b))
+}
+
+export const figureOf = ({ figures }: Results, metric: string, client?: string): Figure => {
+  const figure = figures.find((one) => one.metric === metric && one.client === client)
+  if (figure) return figure
+  throw new Error(`The result file has no ${metric}${client ? ` for ${client}` : ''}. Run the whole benchmark.`)
+}
+
+/** A value with no-break spaces, so that a narrow table keeps it on one line. */
+export const show = (value: number | null, unit: Metric['unit']): string => {
+  if (value === null) return 'no recovery'
+  return (unit === 'ms' ? duration(value) : showValue(value, unit)).replace(' ', '\u00a0')
+}
+
+/** The median, and the worst run in parentheses if it differs. */
+export const medianAndWorst = (figure: Figure, unit: Metric['unit']): string => {
+  const [median, worst] = [show(figure.median, unit), show(figure.worst, unit)]
+  return median === worst ? median : `${median} (${worst})`
+}

@@ -1,0 +1,106 @@
+import { wrap } from '../../harness.js'
+import { remarksOf, unhandledRejectionsOf } from '../local/bench.js'
+import { DURABLE, OURS, PLAIN, TUNED } from '../local/clients.js'
+import { FAULT_KINDS } from '../local/faults/scenarios.js'
+import { ratioOf } from '../local/interleave.js'
+import { markdownTable } from '../local/result-table.js'
+import type { ThroughputCase } from '../local/throughput.js'
+import { againstFastestPeer, compare } from '../local/throughput-report.js'
+import type { Machine } from '../machine.js'
+import { figureOf, type KindResults, type LocalResults, show } from './results.js'
+import {
+  faultTable,
+  headlineTable,
+  kubernetesTables,
+  memoryTable,
+  replicaKillTable,
+  throughputCases,
+  throughputTable,
+} from './tables.js'
+
+const paragraph = (text: string, indent = ''): string => wrap(text.replace(/\n\s*/g, ' '), 136).join(`\n${indent}`)
+
+const range = (values: readonly number[], digits: number): string =>
+  `${Math.min(...values).toFixed(digits)} to ${Math.max(...values).toFixed(digits)}`
+
+/** The sentences describe the committed run, so read them again after a new one. */
+const findings = (results: LocalResults): string => {
+  const lost = (kind: string, client: string): string => show(figureOf(results, `${kind}-lost`, client).median, 'count')
+  const time = (metric: string, client: string): string => show(figureOf(results, metric, client).median, 'ms')
+  const speed = (
+    depths: readonly number[],
+    ratio = (one: ThroughputCase) => againstFastestPeer(one).ratio.median,
+  ): string =>
+    range(
+      throughputCases(results)
+        .filter(({ inFlight }) => depths.includes(inFlight))
+        .map(ratio),
+      2,
+    )
+  const durableLosses = FAULT_KINDS.flatMap((kind) => figureOf(results, `${kind}-lost`, DURABLE).values)
+  return [
+    `**A planned failover loses no writes.** Switchmaster lost ${figureOf(results, 'planned-lost', OURS).worst} in its worst run. Tuned
+    ioredis lost ${lost('planned', TUNED)}, tuned node-redis ${lost('planned', 'node-redis-tuned')}, and default ioredis
+    ${lost('planned', PLAIN)}. With \`min-replicas-to-write\`, default ioredis lost ${lost('planned-min-replicas', PLAIN)}, and
+    Switchmaster paused for ${time('planned-min-replicas-gap', OURS)} instead of ${time('planned-gap', OURS)}. A
+    [switchover](#switchover) protects every client.`,
+    `**After a crash, writes resume sooner, but most of the downtime is Sentinel's.** It was ${time('kill-downtime', OURS)}, against
+    ${time('kill-downtime', TUNED)} for tuned ioredis. With \`min-replicas-to-write\`, which we recommend, little of that lead remains:
+    ${time('kill-min-replicas-downtime', OURS)} against ${time('kill-min-replicas-downtime', TUNED)}.`,
+    `**In a partition, Switchmaster's default loses writes too:** ${lost('partition', OURS)}, against ${lost('partition', TUNED)} for
+    tuned ioredis and ${lost('partition', 'node-redis-tuned')} for tuned node-redis.`,
+    `**\`durable: true\` lost writes in ${durableLosses.filter(Boolean).length} of ${durableLosses.length} runs,** at a
+    [cost in throughput](#durable-writes). ioredis with \`WAIT\` after every write lost ${lost('partition', 'ioredis-wait')} in a
+    partition, but ${lost('planned', 'ioredis-wait')} in a planned failover.`,
+    `**Throughput is ${speed([64, 512], (one) => ratioOf(one.samples.ours, one.samples.pipelined).median)} times that of ioredis with
+    auto-pipelining,** at 64 and 512 commands in flight. node-redis is faster in most rows: against the fastest peer, it is ${speed([64, 512])} times there, and
+    ${speed([1])} times with one in flight. These figures are [noisy](#method).`,
+  ]
+    .map((finding, index) => `${index + 1}. ${paragraph(finding, '   ')}`)
+    .join('\n')
+}
+
+const machine = ({ date, commit, processors, cpu }: Machine): string =>
+  `Measured on ${date} at commit \`${commit}\`, on a shared virtual machine with ${processors} cores (${cpu}).`
+
+const localMethod = (results: LocalResults): string => {
+  const { redis, node, clients, runs, all, figures } = results
+  const versions = Object.entries(clients).map((entry) => entry.join(' '))
+  const rates = figures.filter(({ metric }) => metric.endsWith('-rate')).map(({ median }) => median ?? 0)
+  const failed = all.reduce((sum, run) => sum + (run.failedAttempts ?? 0), 0)
+  const noise = throughputCases(results).map((one) => compare(one, 'second').ratio)
+  return [
+    `${machine(results)} Redis ${redis}, Node.js ${node}, ${versions.join(', ')}.`,
+    `Each fault ran ${runs} times. Before it, the clients made ${range(rates, 0)} writes a second each (medians).`,
+    `No finished run is left out. Runs in which Sentinel promoted two replicas: ${remarksOf(all).length}. Attempts repeated because they gave no result:
+    ${failed}. ${unhandledRejectionsOf(all).join('. ') || 'No client caused an unhandled rejection'}.`,
+    `A second, identical ioredis process reached ${range(noise, 2)} times the throughput of the first. Smaller differences mean nothing.`,
+  ]
+    .map((item) => `- ${paragraph(item, '  ')}`)
+    .join('\n')
+}
+
+/** The generated sections of the pages, by name. */
+export const sectionsOf = (local: LocalResults, onKind: KindResults): Readonly<Record<string, string>> => ({
+  ...Object.fromEntries(FAULT_KINDS.map((kind) => [kind, faultTable(local, kind)])),
+  ...Object.fromEntries(
+    local.all.flatMap(({ kind, table }) => (table ? [[kind, markdownTable(table.headings, table.rows)]] : [])),
+  ),
+  findings: `These are medians of ${local.runs} runs of each fault.\n\n${findings(local)}`,
+  headline: headlineTable(local),
+  throughput: throughputTable(local),
+  'replica-kill': replicaKillTable(local),
+  memory: memoryTable(local),
+  method: localMethod(local),
+  kubernetes: kubernetesTables(onKind),
+  'kubernetes-method': paragraph(
+    `${machine(onKind)} Kubernetes ${onKind.kubernetes}; ${onKind.runs} runs of each row.`,
+  ),
+})
+
+/** Replaces the text between each `<!-- bench:NAME -->` and the next `<!-- /bench -->`. */
+export const fillPage = (page: string, sections: Readonly<Record<string, string>>): string =>
+  page.replace(/(<!-- bench:(\S+) -->).*?(<!-- \/bench -->)/gs, (_, open: string, name: string, close: string) => {
+    if (!Object.hasOwn(sections, name)) throw new Error(`The result files have no section ${name}.`)
+    return `${open}\n\n${sections[name]}\n\n${close}`
+  })

@@ -1,0 +1,108 @@
+import { count } from '../../harness.js'
+import type { Metric } from '../benchmark.js'
+import { DURABLE, OURS, PACKAGES, PLAIN, TUNED } from '../local/clients.js'
+import { type FaultKind, scenarioOf } from '../local/faults/scenarios.js'
+import { markdownTable, showRatio } from '../local/result-table.js'
+import type { Contestant, ThroughputCase } from '../local/throughput.js'
+import { againstFastestPeer, compare } from '../local/throughput-report.js'
+import { clientsOf, figureOf, type LocalResults, labelOf, medianAndWorst, type Results, show } from './results.js'
+
+type Column = readonly [heading: string, metric: string, unit: Metric['unit']]
+
+const byClient = (results: Results, columns: readonly [Column, ...Column[]], label = labelOf): string =>
+  markdownTable(
+    ['Client', ...columns.map(([heading]) => heading)],
+    clientsOf(results, columns[0][1]).map((client) => [
+      label(client),
+      ...columns.map(([, metric, unit]) => medianAndWorst(figureOf(results, metric, client), unit)),
+    ]),
+  )
+
+export const faultTable = (results: Results, kind: FaultKind): string =>
+  byClient(results, [
+    ['Lost', `${kind}-lost`, 'count'],
+    ['Errors', `${kind}-errors`, 'count'],
+    ['Downtime', `${kind}-downtime`, 'ms'],
+    ['Pause', `${kind}-gap`, 'ms'],
+    ['Ran twice', `${kind}-repeated`, 'count'],
+  ])
+
+export const replicaKillTable = (results: Results): string =>
+  byClient(results, [
+    ['Failed reads', 'replica-kill-failed', 'count'],
+    ['p99', 'replica-kill-p99', 'ms'],
+    ['Slowest read', 'replica-kill-worst', 'ms'],
+  ])
+
+export const memoryTable = (results: Results): string =>
+  byClient(
+    results,
+    [
+      ['Heap', 'memory-heap', 'bytes'],
+      ['Resident', 'memory-rss', 'bytes'],
+      ['Import', 'import', 'ms'],
+    ],
+    (client) => `\`${PACKAGES[client]}\``,
+  )
+
+export const headlineTable = (results: Results): string => {
+  const clients = [OURS, DURABLE, PLAIN, TUNED, 'node-redis-tuned']
+  const row = (kind: FaultKind, metric: 'lost' | 'downtime'): readonly string[] => [
+    `${scenarioOf(kind).title}: ${metric === 'lost' ? 'writes lost' : metric}`,
+    ...clients.map((client) =>
+      show(figureOf(results, `${kind}-${metric}`, client).median, metric === 'lost' ? 'count' : 'ms'),
+    ),
+  ]
+  return markdownTable(
+    [`Median of ${results.runs} runs`, ...clients.map(labelOf)],
+    [row('planned', 'lost'), row('planned', 'downtime'), row('kill', 'downtime'), row('partition', 'lost')],
+  )
+}
+
+export const CONTESTANT_LABELS: Readonly<Record<Exclude<Contestant, 'second'>, string>> = {
+  ours: 'Switchmaster',
+  bare: 'ioredis',
+  pipelined: 'ioredis, pipelining',
+  iovalkey: 'iovalkey, pipelining',
+  nodeRedis: 'node-redis',
+  glide: 'GLIDE',
+  limit: 'Raw socket',
+}
+
+export const throughputCases = ({ all }: LocalResults): readonly ThroughputCase[] =>
+  all.find(({ kind }) => kind === 'throughput')?.throughput ?? []
+
+export const throughputTable = (results: LocalResults): string =>
+  markdownTable(
+    ['In flight', 'Against the fastest peer', ...Object.values(CONTESTANT_LABELS)],
+    throughputCases(results).map((one) => [
+      `${one.command},\u00a0${one.inFlight}`,
+      showRatio(againstFastestPeer(one).ratio),
+      ...Object.keys(CONTESTANT_LABELS).map((name) => count(compare(one, name as Contestant).opsPerSecond / 1000)),
+    ]),
+  )
+
+const KUBERNETES_FAULTS = {
+  deleted: 'Master pod deleted',
+  drained: "Master's node drained",
+  scaled: 'Five pods scaled to three, master removed',
+  killed: 'Master process killed',
+  gone: "Master's node disconnected",
+} as const
+
+export const kubernetesTables = (results: Results): string => {
+  const cell = (metric: string, unit: Metric['unit']): string => medianAndWorst(figureOf(results, metric), unit)
+  const faults = Object.entries(KUBERNETES_FAULTS).map(([kind, title]) => [
+    title,
+    cell(`${kind}-lost`, 'count'),
+    cell(`${kind}-errors`, 'count'),
+    cell(`${kind}-gap`, 'ms'),
+  ])
+  const others = [
+    ['Installation until healthy, with the images present', cell('cold-start', 'ms')],
+    ['All pods deleted by force, until healthy', cell('outage', 'ms')],
+    ['CPU of six idle pods', cell('idle-cpu', 'cores')],
+    ['Memory of six idle pods', cell('idle-memory', 'bytes')],
+  ]
+  return `${markdownTable(['Event', 'Lost', 'Errors', 'Pause'], faults)}\n\n${markdownTable(['Cluster', 'Result'], others)}`
+}
