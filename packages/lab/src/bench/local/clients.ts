@@ -52,6 +52,12 @@ export const KNOWN: readonly ClientAdapter[] = [
 /** ioredis in its best configuration. */
 export const TUNED: string = ioredisTuned.name
 
+/** Tuned ioredis with `WAIT` after each write. */
+export const WITH_WAIT: string = ioredisWait.name
+
+/** node-redis in its best configuration. */
+export const POLLING: string = nodeRedisTuned.name
+
 /** The one that does not write while it is cut off. */
 export const FENCED: string = switchmasterIsolationFence.name
 

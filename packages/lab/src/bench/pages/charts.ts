@@ -1,5 +1,5 @@
 import { count, element, escaped } from '../../harness.js'
-import { DURABLE, OURS, PLAIN, TUNED } from '../local/clients.js'
+import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
 import { TIMELINE } from '../local/faults/impact.js'
 import { scenarioOf } from '../local/faults/scenarios.js'
 import { compare } from '../local/throughput-report.js'
@@ -76,7 +76,7 @@ export const failoverChart = (results: LocalResults): string =>
     ['Acknowledged and lost', 'Downtime'],
     (['planned', 'kill', 'partition'] as const).map((kind) => ({
       title: scenarioOf(kind).title,
-      rows: [OURS, DURABLE, PLAIN, TUNED, 'ioredis-wait', 'node-redis-tuned'].map((client) => {
+      rows: [OURS, DURABLE, PLAIN, TUNED, WITH_WAIT, POLLING].map((client) => {
         const bar = (metric: string, unit: 'count' | 'ms') => {
           const value = figureOf(results, `${kind}-${metric}`, client).median
           return { value, text: show(value, unit) }

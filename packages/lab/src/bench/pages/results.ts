@@ -2,7 +2,7 @@ import { duration } from '../../harness.js'
 import type { Metric } from '../benchmark.js'
 import type { Figure } from '../figures.js'
 import type { Run } from '../local/bench.js'
-import { DURABLE, FENCED, OURS, PLAIN, TUNED } from '../local/clients.js'
+import { DURABLE, FENCED, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
 import type { Surroundings } from '../local/surroundings.js'
 import type { Machine } from '../machine.js'
 import { showValue } from '../show-value.js'
@@ -28,10 +28,10 @@ export const LABELS: Readonly<Record<string, string>> = {
   [FENCED]: 'Switchmaster, isolation',
   [PLAIN]: 'ioredis',
   [TUNED]: 'ioredis, tuned',
-  'ioredis-wait': 'ioredis, tuned + WAIT',
+  [WITH_WAIT]: 'ioredis, tuned + WAIT',
   'iovalkey-tuned': 'iovalkey, tuned',
   'node-redis': 'node-redis',
-  'node-redis-tuned': 'node-redis, tuned',
+  [POLLING]: 'node-redis, tuned',
 }
 
 export const labelOf = (client: string): string => LABELS[client] ?? client

@@ -1,6 +1,6 @@
 import { wrap } from '../../harness.js'
 import { remarksOf, unhandledRejectionsOf } from '../local/bench.js'
-import { DURABLE, OURS, PLAIN, TUNED } from '../local/clients.js'
+import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
 import { FAULT_KINDS } from '../local/faults/scenarios.js'
 import { ratioOf } from '../local/interleave.js'
 import { markdownTable } from '../local/result-table.js'
@@ -40,7 +40,7 @@ const findings = (results: LocalResults): string => {
   const durableLosses = FAULT_KINDS.flatMap((kind) => figureOf(results, `${kind}-lost`, DURABLE).values)
   return [
     `**A planned failover loses no writes.** Switchmaster lost ${figureOf(results, 'planned-lost', OURS).worst} in its worst run. Tuned
-    ioredis lost ${lost('planned', TUNED)}, tuned node-redis ${lost('planned', 'node-redis-tuned')}, and default ioredis
+    ioredis lost ${lost('planned', TUNED)}, tuned node-redis ${lost('planned', POLLING)}, and default ioredis
     ${lost('planned', PLAIN)}. With \`min-replicas-to-write\`, default ioredis lost ${lost('planned-min-replicas', PLAIN)}, and
     Switchmaster paused for ${time('planned-min-replicas-gap', OURS)} instead of ${time('planned-gap', OURS)}. A
     [switchover](#switchover) protects every client.`,
@@ -48,10 +48,10 @@ const findings = (results: LocalResults): string => {
     ${time('kill-downtime', TUNED)} for tuned ioredis. With \`min-replicas-to-write\`, which we recommend, little of that lead remains:
     ${time('kill-min-replicas-downtime', OURS)} against ${time('kill-min-replicas-downtime', TUNED)}.`,
     `**In a partition, Switchmaster's default loses writes too:** ${lost('partition', OURS)}, against ${lost('partition', TUNED)} for
-    tuned ioredis and ${lost('partition', 'node-redis-tuned')} for tuned node-redis.`,
+    tuned ioredis and ${lost('partition', POLLING)} for tuned node-redis.`,
     `**\`durable: true\` lost writes in ${durableLosses.filter(Boolean).length} of ${durableLosses.length} runs,** at a
-    [cost in throughput](#durable-writes). ioredis with \`WAIT\` after every write lost ${lost('partition', 'ioredis-wait')} in a
-    partition, but ${lost('planned', 'ioredis-wait')} in a planned failover.`,
+    [cost in throughput](#durable-writes). ioredis with \`WAIT\` after every write lost ${lost('partition', WITH_WAIT)} in a
+    partition, but ${lost('planned', WITH_WAIT)} in a planned failover.`,
     `**Throughput is ${speed([64, 512], (one) => ratioOf(one.samples.ours, one.samples.pipelined).median)} times that of ioredis with
     auto-pipelining,** at 64 and 512 commands in flight. node-redis is faster in most rows: against the fastest peer, it is ${speed([64, 512])} times there, and
     ${speed([1])} times with one in flight. These figures are [noisy](#method).`,
