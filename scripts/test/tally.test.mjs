@@ -19,13 +19,14 @@ test('a skip without a reason is a failure', () => {
   expect(good).toBe(false)
 })
 
-test('a test that never ended is a failure', () => {
+test('a test that failed or never ended is named', () => {
   expect(
     tally([
       { name: 'a', state: 'passed' },
       { name: 'b', state: 'pending' },
+      { name: 'c', state: 'failed' },
     ]).lines,
-  ).toEqual(['1 passed, 1 failed, 0 skipped'])
+  ).toEqual(['failed: b', 'failed: c', '1 passed, 2 failed, 0 skipped'])
 })
 
 test('a run in which nothing ran is not good', () => {

@@ -10,11 +10,13 @@ export function tally(outcomes) {
   const unexplained = of('skipped').filter(({ reason }) => !reason)
   const passed = of('passed').length
   // A test that is still pending when the run is over went down with its process.
-  const failed = of('failed', 'pending').length + unexplained.length
+  const broken = of('failed', 'pending')
+  const failed = broken.length + unexplained.length
   return {
     lines: [
       ...skipped.map(({ name, reason }) => `skipped: ${name}: ${reason}`),
       ...unexplained.map(({ name }) => `skipped: ${name}: no reason given, so it counts as failed`),
+      ...broken.map(({ name }) => `failed: ${name}`),
       `${passed} passed, ${failed} failed, ${skipped.length} skipped`,
     ],
     good: failed === 0 && passed > 0,
