@@ -171,6 +171,7 @@ export class Channel {
   #unanswered: Entry[] = []
   #repeatable: KeySet | undefined
   #isFinishing = false
+  #isDisconnecting = false
   #stall: Stall | undefined
 
   #refusal: { readonly error: Error; readonly since: number; readonly at: number } | undefined
@@ -222,6 +223,16 @@ export class Channel {
     this.wire.flush()
   }
 
+  /**
+   * Finishes, and calls `endSocket` when that is safe. If a connection ends while WAIT blocks it, Redis discards the
+   * commands behind the WAIT.
+   */
+  disconnect(endSocket: () => void): void {
+    this.finish()
+    this.#isDisconnecting = true
+    this.#rounds.afterEarlyRound(endSocket)
+  }
+
   close(): void {
     this.#isClosed = true
     this.#stopPolling?.()
@@ -234,7 +245,7 @@ export class Channel {
   }
 
   get #mayUseSocket(): boolean {
-    return this.wire.isWritable && !this.#isLeaving
+    return this.wire.isWritable && !this.#isLeaving && !this.#isDisconnecting
   }
 
   /** Whether a command is outstanding behind which nothing may be sent. */

@@ -147,8 +147,10 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     if (!channel.isResetting) this.#firstReset.resolve()
     const { end } = socket
     socket.end = (...args: unknown[]) => {
-      if (connector.isDisconnecting) channel.finish()
-      return Reflect.apply(end, socket, args)
+      const endSocket = (): void => void Reflect.apply(end, socket, args)
+      if (connector.isDisconnecting) channel.disconnect(endSocket)
+      else endSocket()
+      return socket
     }
     const stopFlushing = flushAtExit(() => channel.finish())
     const stopWatching = connector.watch.onChange(() => {

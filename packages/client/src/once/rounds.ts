@@ -36,6 +36,7 @@ export class Rounds {
   #barrier = 0
   /** Whether the outstanding round was sent in the middle of a burst. */
   #isEarly = false
+  #afterEarly: (() => void) | undefined
   /** The replication offset that covers a ticket, so that a further round does not wait for other clients' writes. */
   #covering: { readonly ticket: number; readonly offset: number | undefined } | undefined
   /** A WAIT that has failed at once is not repeated at once. */
@@ -86,6 +87,12 @@ export class Rounds {
     if (this.#isEarly) this.#barrier = this.confirmed
   }
 
+  /** Calls `then` once no round from the middle of a burst is outstanding. */
+  afterEarlyRound(then: () => void): void {
+    if (this.#isEarly) this.#afterEarly = then
+    else then()
+  }
+
   /** Sends a WAIT for everything that was sent so far, and holds further writes until the replicas have that. */
   send(): void {
     const durability = this.#durability
@@ -100,6 +107,7 @@ export class Rounds {
       const reply = read(replies)
       this.owed = 0
       this.#isEarly = false
+      this.#afterEarly?.()
       if (isError(reply) && obstacleOf(reply) === 'moved') return this.#onMoved(reply)
       if (isError(reply)) this.#notBefore = since + WAIT_SLICE_MS
       else this.#covering = { ticket, offset: reply.offset }

@@ -46,6 +46,9 @@ it('confirms a burst in two groups, and sends both at disconnect()', async () =>
   const before = await stage.calls('wait')
   expect(await Promise.all(burst())).toEqual(Array.from({ length: 600 }, (_, index) => index + 2))
   expect(await stage.calls('wait')).toBeGreaterThanOrEqual(before + 2)
+  // The first group's WAIT then blocks, with the second group behind it.
+  for (const node of stage.cluster.replicas) await stage.cluster.pause(node)
+  expect(await redis.get('n')).toBe('601')
   const unawaited = results(burst())
   redis.disconnect()
   await executed('n', '1201')
