@@ -23,9 +23,12 @@ const volumesGone = ({ namespace: { api, name } }: KindCluster): Promise<unknown
     { timeoutMs: 120_000, everyMs: 500, what: `the volumes of ${name} to be gone` },
   )
 
+/** These scenarios start a new Redis cluster for each run. Five pods do not fit on the shared one, which needs a node for each. */
+const needsOwnCluster = (kind: Kind): boolean => kind === 'cold-start' || kind === 'scaled'
+
 /**
- * Measures everything, run by run, so that whatever the machine does beside hits all alike. Cold starts and scale-downs
- * are each of a cluster of their own; all else happens to one cluster, whose pods are spread over the nodes.
+ * Measures with one Redis cluster at a time, because a second one takes the processors from the first. The scenarios
+ * alternate run by run, so that noise affects all alike.
  */
 export const measureAll = async (
   { settings, runs, kinds }: Plan,
@@ -34,40 +37,35 @@ export const measureAll = async (
 ): Promise<readonly Sample[]> => {
   const samples: Sample[] = []
   const quiet = { kubeconfig: settings.kubeconfig, kindCluster: settings.name, progress: () => {} }
-  const coldStart = async (): Promise<readonly Sample[]> => {
-    const since = performance.now()
-    const cluster = await startKind({ ...quiet, hint: 'bench-cold' })
-    const value = performance.now() - since
-    await cluster.close()
-    await volumesGone(cluster)
-    return [{ metric: 'cold-start', value }]
-  }
-  // Five pods do not fit on three nodes if each needs a node of its own.
-  const scaleDown = async (): Promise<readonly Sample[]> => {
-    await using cluster = await startKind({ ...quiet, hint: 'bench-scaled' })
-    return await measure('scaled', cluster, signal)
-  }
-  let standing: KindCluster | undefined
-  const later = kinds.filter((kind): kind is Exclude<Kind, 'cold-start'> => kind !== 'cold-start')
-  try {
+  const repeat = async <Some extends Kind>(
+    some: readonly Some[],
+    measureOnce: (kind: Some) => Promise<readonly Sample[]>,
+  ): Promise<void> => {
     for (let run = 1; run <= runs; run++) {
-      const add = (found: readonly Sample[]): void => {
+      for (const kind of some) {
+        signal.throwIfAborted()
+        const found = await measureOnce(kind)
         samples.push(...found)
         say(`${run}/${runs}  ${inWords(found, CLUSTER_ON_KIND.metrics)}`)
       }
-      signal.throwIfAborted()
-      if (later.length < kinds.length) add(await coldStart())
-      for (const kind of later) {
-        signal.throwIfAborted()
-        if (kind === 'scaled') add(await scaleDown())
-        else {
-          standing ??= await startKind({ ...quiet, hint: 'bench', overlays: ['ha-zones'] })
-          add(await measure(kind, standing, signal))
-        }
-      }
     }
-  } finally {
-    await standing?.close()
   }
+
+  await repeat(kinds.filter(needsOwnCluster), async (kind) => {
+    const since = performance.now()
+    await using cluster = await startKind({ ...quiet, hint: `bench-${kind}` })
+    const found =
+      kind === 'cold-start'
+        ? [{ metric: kind, value: performance.now() - since }]
+        : await measure(kind, cluster, signal)
+    await cluster.close()
+    await volumesGone(cluster)
+    return found
+  })
+
+  const shared = kinds.filter((kind): kind is Exclude<Kind, 'cold-start'> => !needsOwnCluster(kind))
+  if (shared.length === 0) return samples
+  await using cluster = await startKind({ ...quiet, hint: 'bench', overlays: ['ha-zones'] })
+  await repeat(shared, (kind) => measure(kind, cluster, signal))
   return samples
 }
