@@ -110,6 +110,10 @@ hand_over() {
     return found[1]' 0 "$2" "$(host_of "$master")" "$(port_of "$master")" "$1"
 }
 
+# A master that evicts accepts every key, so only this counter shows that the backup did not fit.
+evictions() { on_master INFO stats | awk -F : '$1 == "evicted_keys" { print $2 + 0 }'; }
+
+evicted_before=$(evictions)
 for database in $(alone INFO keyspace | sed -n 's/^db\([0-9]*\):.*/\1/p'); do
   cursor=0
   while :; do
@@ -120,7 +124,13 @@ for database in $(alone INFO keyspace | sed -n 's/^db\([0-9]*\):.*/\1/p'); do
     esac
   done
 done
+evicted_after=$(evictions)
+if [ -z "$evicted_before" ] || [ -z "$evicted_after" ]; then
+  fail "restore not verified: $master did not reply to INFO, so it may have evicted keys of $file"
+fi
+evicted=$((evicted_after - evicted_before))
+[ "$evicted" -le 0 ] || not_restored "$evicted keys, which $master evicted at maxmemory: raise its memory limit"
 restored="$(alone INFO keyspace | keys) keys"
 [ "$restored_libraries" = 0 ] || restored="$restored, function libraries: $restored_libraries"
-[ -n "$complete" ] || fail "restore incomplete: $master has the rest of $file ($restored), but not what is listed as NOT RESTORED"
+[ -n "$complete" ] || fail "restore incomplete: $master has $file ($restored), except for what is listed as NOT RESTORED"
 log "restored $file: $restored, on $master"

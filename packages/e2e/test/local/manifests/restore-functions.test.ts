@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { ScriptedCluster } from './scripted-cluster.js'
 import type { ScriptedPod } from './scripted-pod.js'
 
@@ -64,6 +64,28 @@ describe('a restore', () => {
       output: expect.stringContaining('NOT RESTORED: the search indexes lost:'),
     })
     expect(await master.ask('GET', 'key')).toBe('then')
+  })
+
+  test('counts the keys that the master evicts, and fails', async () => {
+    await master.ask('EVAL', "for i = 1, 2000 do redis.call('setrange', i, 4000, 'x') end", 0)
+    await master.ask('WAIT', 2, 5_000)
+    const before = backups()
+    expect(await cluster.job('backup/backup.sh', volume, { KEEP: '9999' })).toMatchObject({ code: 0 })
+    const large = backups().find((name) => !before.includes(name)) ?? ''
+    await master.ask('FLUSHALL')
+    const used = Number(/used_memory:(\d+)/.exec(String(await master.ask('INFO', 'memory')))?.[1])
+    const [, maxmemory = ''] = (await master.ask('CONFIG', 'GET', 'maxmemory')) as string[]
+    onTestFinished(async () => {
+      await master.ask('CONFIG', 'SET', 'maxmemory', maxmemory)
+      await master.ask('CONFIG', 'SET', 'maxmemory-policy', 'noeviction')
+    })
+    await master.ask('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru')
+    await master.ask('CONFIG', 'SET', 'maxmemory', used + 6_000_000)
+    expect(await restore({ BACKUP: large })).toEqual({
+      code: 1,
+      output: expect.stringMatching(/NOT RESTORED: \d+ keys, which redis-\d evicted/),
+    })
+    expect(await master.ask('DBSIZE')).toBeLessThan(2000)
   })
 
   describe('of functions', () => {
