@@ -31,48 +31,65 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
   {{- end }}
 {{- end }}
 {{- range $found.warnings }}{{ include "switchmaster.warn" (list $ .) }}{{ end }}
-{{- include "switchmaster.check.otherLimits" (list . $found.maxmemory) }}
+{{- $hasBackups := or .Values.backup.enabled .Values.backup.s3.enabled }}
+{{- if and $hasBackups $found.mountedModules }}
+  {{- include "switchmaster.warn" (list $ (printf "The restore Job has no replica.extraVolumes, so it cannot load %s, and every restore fails. Put the module into the image." (join ", " $found.mountedModules))) }}
+{{- end }}
+{{- include "switchmaster.check.otherLimits" (list . $found.maxmemory $hasBackups) }}
 {{- end }}
 
-{{/* Checks the memory limits of the other containers. Takes the context and maxmemory. */}}
+{{/* Checks the memory limits of the other containers. Takes the context, maxmemory, and whether backups are on. */}}
 {{- define "switchmaster.check.otherLimits" }}
 {{- $root := index . 0 }}
 {{- $values := $root.Values }}
-{{- range $group, $runs := dict "sentinel" true "metrics" $values.metrics.enabled }}
-  {{- $limit := ((get $values $group).resources.limits | default dict).memory | default 0 }}
+{{- $running := dict "sentinel.resources" $values.sentinel.resources }}
+{{- if $values.metrics.enabled }}{{ $_ := set $running "metrics.resources" $values.metrics.resources }}{{ end }}
+{{- if index . 2 }}{{ $_ := set $running "backup.restoreResources" $values.backup.restoreResources }}{{ end }}
+{{- range $path, $resources := $running }}
+  {{- $limit := ($resources.limits | default dict).memory | default 0 }}
   {{- $bytes := include "switchmaster.amount" $limit | float64 }}
   {{- /* No container starts with less than 6Mi. Such a limit usually has the wrong unit, as in 128m. */}}
-  {{- if and $runs $bytes (lt $bytes 6291456.0) }}
-- {{ $group }}.resources.limits.memory is {{ $limit }}, with which the container cannot start: write a larger limit with its unit, like 64Mi
+  {{- if and $bytes (lt $bytes 6291456.0) }}
+- {{ $path }}.limits.memory is {{ $limit }}, with which the container cannot start: write a larger limit with its unit, like 64Mi
   {{- end }}
 {{- end }}
 {{- $restore := include "switchmaster.amount" (($values.backup.restoreResources.limits | default dict).memory | default 0) | float64 }}
 {{- $max := index . 1 | float64 }}
-{{- if and (or $values.backup.enabled $values.backup.s3.enabled) $restore (lt $restore $max) }}
+{{- if and (index . 2) $restore (lt $restore $max) }}
   {{- include "switchmaster.warn" (list $root (printf "A restore loads all data within a memory limit of %s, but maxmemory is %s, so it can be OOMKilled. Raise backup.restoreResources.limits.memory." (include "switchmaster.mebibytes" $restore) (include "switchmaster.mebibytes" $max))) }}
 {{- end }}
 {{- end }}
 
-{{/* Takes the limit, conf, image and mounts of a Redis container. Prints its problems, warnings and maxmemory as JSON. */}}
+{{/* Takes the limit, conf, image and mounts of a Redis container. Prints its problems, warnings, maxmemory and mounted modules as JSON. */}}
 {{- define "switchmaster.judgeServer" }}
 {{- $problems := list }}
 {{- $warnings := list }}
+{{- $mountedModules := list }}
 {{- $lines := dict }}
 {{- range splitList "\n" .conf }}
   {{- $words := regexSplit `[\s\v]+` (regexReplaceAll `["']` . "" | trim) -1 }}
   {{- $setting := first $words | lower }}
   {{- $argument := rest $words | join " " }}
-  {{- if has $setting (list "maxmemory" "repl-backlog-size") }}
-    {{- /* The last line wins, but the server refuses to start with any that it cannot read. */}}
+  {{- $sizes := list }}
+  {{- if has $setting (list "maxmemory" "repl-backlog-size" "proto-max-bulk-len" "client-query-buffer-limit" "auto-aof-rewrite-min-size") }}
     {{- $_ := set $lines $setting $argument }}
-    {{- if not (include "switchmaster.redisBytes" $argument) }}
-      {{- $problems = append $problems (printf "%s %s in redis.conf would stop Redis from starting: write a whole number of bytes, or one with k, kb, m, mb, g or gb, like 256mb" $setting $argument) }}
-    {{- end }}
-  {{- else if and (eq $setting "loadmodule") (hasPrefix "/opt/bitnami/" $argument) }}
+    {{- $sizes = list $argument }}
+  {{- else if eq $setting "client-output-buffer-limit" }}
+    {{- /* Each group of four words has a class, two sizes and a time. */}}
+    {{- range $at, $word := rest $words }}{{ if has (mod $at 4 | int) (list 1 2) }}{{ $sizes = append $sizes $word }}{{ end }}{{ end }}
+  {{- end }}
+  {{- /* The last line wins, but the server refuses to start with any that it cannot read. */}}
+  {{- $isReadable := true }}
+  {{- range $sizes }}{{ if not (include "switchmaster.redisBytes" .) }}{{ $isReadable = false }}{{ end }}{{ end }}
+  {{- if not $isReadable }}
+    {{- $problems = append $problems (printf "%s %s in redis.conf would stop Redis from starting: write a whole number of bytes, or one with k, kb, m, mb, g or gb, like 256mb" $setting $argument) }}
+  {{- else if and (eq $setting "loadmodule") $argument }}
     {{- $module := index $words 1 }}
     {{- $isMounted := false }}
     {{- range $.mounts }}{{ if hasPrefix (print (trimSuffix "/" .) "/") (print $module "/") }}{{ $isMounted = true }}{{ end }}{{ end }}
-    {{- if or $isMounted (include "switchmaster.isBitnamis" $.image) }}
+    {{- if $isMounted }}
+      {{- $mountedModules = append $mountedModules $module }}
+    {{- else if or (not (hasPrefix "/opt/bitnami/" $module)) (include "switchmaster.isBitnamis" $.image) }}
     {{- else if regexMatch `(^|^docker\.io/|(^|/)library/)redis[:@]|(^|/)valkey/valkey[:@]` $.image }}
       {{- $problems = append $problems (printf "loadmodule %s in redis.conf would stop Redis from starting, because the official images have no /opt/bitnami: remove the line, or use the module's path in your image (/usr/local/lib/redis/modules in redis:8)" $module) }}
     {{- else }}
@@ -103,6 +120,8 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
   {{- $problems = append $problems (printf "%s must stay at least 16Mi below %s, or the pods are OOMKilled as they fill up: remove the line to get %s, or %s to %dMi" $maxText $limitText $defaultText $raise (max (div (add (div (mul $max 100) 65) $mi -1) $mi) (div (add (div (mul $max 100) 80) (mul 33 $mi) -1) $mi))) }}
 {{- else if gt (mul $max 100) (mul $limit 80) }}
   {{- $warnings = append $warnings (printf "%s is more than 80%% of %s, so a resync or an AOF rewrite can get a pod OOMKilled. Remove the line to get %s, or %s." $maxText $limitText $defaultText $raise) }}
+{{- else if gt $max (sub $limit (mul 32 $mi)) }}
+  {{- $warnings = append $warnings (printf "%s leaves less than 32Mi of %s, so a resync or an AOF rewrite can get a pod OOMKilled. Remove the line to get %s, or %s." $maxText $limitText $defaultText $raise) }}
 {{- end }}
 {{- if eq $given "0" }}
   {{- $warnings = append $warnings "maxmemory 0 lets Redis grow until its pod is OOMKilled or evicted, and the replicas hold the same data. Remove the line, or set a size." }}
@@ -117,8 +136,10 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
   {{- $problems = append $problems (printf "%s counts towards %s and would leave no room for data: remove the line, or lower it to %dkb" $backlogText $maxText (div $max 5120)) }}
 {{- else if and (not $max) (ge $limit (mul 64 $mi)) (gt $backlog $ceiling) }}
   {{- $problems = append $problems (printf "%s does not fit into %s: remove the line, or %s" $backlogText $limitText $raise) }}
+{{- else if and $max (gt (mul $backlog 2) $max) }}
+  {{- $warnings = append $warnings (printf "%s takes more than half of %s, and only the rest holds data. Remove the line, or lower it to %dkb." $backlogText $maxText (div $max 5120)) }}
 {{- end }}
-{{- dict "problems" $problems "warnings" $warnings "maxmemory" $max | toJson }}
+{{- dict "problems" $problems "warnings" $warnings "maxmemory" $max "mountedModules" $mountedModules | toJson }}
 {{- end }}
 
 {{/* A size of redis.conf in bytes, or nothing if Redis cannot read it. Unlike in Kubernetes, m means a million. */}}

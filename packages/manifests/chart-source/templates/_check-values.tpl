@@ -44,7 +44,7 @@
 {{- if and (not .enabled) (or .existingSecret $hasPassword) }}
 - auth.enabled is false, but a password or auth.existingSecret is set: remove it, or enable auth
 {{- end }}
-{{- if and (not .existingSecret) (or .existingSecretPasswordKey .existingSecretSentinelPasswordKey) }}
+{{- if and .enabled (not .existingSecret) (or .existingSecretPasswordKey .existingSecretSentinelPasswordKey) }}
 - auth.existingSecretPasswordKey and auth.existingSecretSentinelPasswordKey need auth.existingSecret: set it, or remove them
 {{- end }}
 {{- end }}
@@ -79,6 +79,9 @@
 {{- $majority := add1 (div (int .Values.sentinel.replicaCount) 2) }}
 {{- if not (has (int .Values.sentinel.quorum) (list 0 (int $majority))) }}
 - sentinel.quorum is {{ .Values.sentinel.quorum }}, but it is always the majority, {{ $majority }} of {{ .Values.sentinel.replicaCount }} sentinels: remove it
+{{- end }}
+{{- if ge (int .Values.sentinel.downAfterMilliseconds) 30000 }}
+  {{- include "switchmaster.warn" (list $ (printf "sentinel.downAfterMilliseconds is %d, so writes stop for that long when the master's node is lost. Remove it to get %d." (int .Values.sentinel.downAfterMilliseconds) (int (get .Switchmaster.rules.values "sentinel.downAfterMilliseconds").default))) }}
 {{- end }}
 {{- if and (not .Values.metrics.enabled) (or .Values.metrics.serviceMonitor.enabled .Values.metrics.prometheusRule.enabled) }}
 - metrics.serviceMonitor and metrics.prometheusRule need the exporters: set metrics.enabled to true

@@ -95,14 +95,22 @@ something if the chart's rule is then needed. Takes the context, the group, the 
 {{- if and $namespaces (or $named (not (kindIs "map" $rule.namespaceSelector))) (not (has (include "switchmaster.namespace" $root) $namespaces)) }}
   {{- $selects = false }}
 {{- end }}
-{{- /* These labels get their values only in the cluster, so any test of them may pass. */}}
+{{- $namespace := include "switchmaster.namespace" $root }}
+{{- range dig "matchExpressions" list ($rule.namespaceSelector | default dict) }}
+  {{- $isIn := has $namespace (.values | default list) }}
+  {{- $fails := get (dict "In" (not $isIn) "NotIn" $isIn) (toString .operator) }}
+  {{- if and (eq (toString .key) "kubernetes.io/metadata.name") $fails (not (has $namespace ($rule.namespaces | default list))) }}{{ $selects = false }}{{ end }}
+{{- end }}
+{{- /* These labels get their values only in the cluster, so any test of them may pass, except a list of other pods' names. */}}
 {{- $unknown := list "statefulset.kubernetes.io/pod-name" "apps.kubernetes.io/pod-index" "controller-revision-hash" }}
+{{- $podName := printf "(^| )%s-%s-[0-9]+( |$)" (include "switchmaster.name" $root) (index . 1 | replace "replica" "redis") }}
 {{- range $tests }}
   {{- $key := toString .key }}
   {{- $exists := hasKey $labels $key }}
   {{- $isIn := and $exists (has (get $labels $key) (toStrings (.values | default list))) }}
   {{- $passes := get (dict "In" $isIn "NotIn" (not $isIn) "Exists" $exists "DoesNotExist" (not $exists)) (toString .operator) }}
-  {{- if not (or $passes (has $key $unknown)) }}{{ $selects = false }}{{ end }}
+  {{- $namesOthers := and (eq $key (first $unknown)) (eq (toString .operator) "In") (not (regexMatch $podName (join " " .values))) }}
+  {{- if or $namesOthers (not (or $passes (has $key $unknown))) }}{{ $selects = false }}{{ end }}
 {{- end }}
 {{- if $selects }}yes{{ end }}
 {{- end }}

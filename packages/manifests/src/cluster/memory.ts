@@ -42,7 +42,7 @@ const memoryProblems = ({ spec }: Pick<V1StatefulSet, 'spec'>, redisConf = ''): 
   const request = bytesIn(container.resources?.requests?.memory)
   const ownMaxmemory = sizeIn(redisConf, 'maxmemory')
   const backlog = sizeIn(redisConf, 'repl-backlog-size')
-  for (const line of unreadableSizes(redisConf, ['maxmemory', 'repl-backlog-size']))
+  for (const line of unreadableSizes(redisConf))
     problems.push(
       `The line ${JSON.stringify(line)} of redis.conf would stop Redis from starting: write a whole number of bytes, or one with k, kb, m, mb, g or gb, like 256mb.`,
     )

@@ -32,12 +32,25 @@ const SIZE_UNITS: Readonly<Record<string, number>> = { k: 1e3, kb: 2 ** 10, m: 1
 
 const SIZE = /^(\d+)([kmg]?b?)$/
 
-/** The lines for these settings whose size the server cannot read. Any of them stops it, even if a later line replaces it. */
-export const unreadableSizes = (redisConf: string, settings: readonly string[]): string[] =>
-  redisConf.split('\n').flatMap((line) => {
-    const [name = '', ...rest] = wordsOf(line)
-    return settings.includes(name) && !SIZE.test(rest.join(' ')) ? [line.trim()] : []
-  })
+const SIZE_SETTINGS = [
+  'maxmemory',
+  'repl-backlog-size',
+  'proto-max-bulk-len',
+  'client-query-buffer-limit',
+  'auto-aof-rewrite-min-size',
+]
+
+const sizesOf = ([name = '', ...rest]: readonly string[]): string[] => {
+  // Each group of four words has a class, two sizes and a time.
+  if (name === 'client-output-buffer-limit') return rest.filter((_, at) => at % 4 === 1 || at % 4 === 2)
+  return SIZE_SETTINGS.includes(name) ? [rest.join(' ')] : []
+}
+
+/** The lines with a size that the server cannot read. Any of them stops it, even if a later line replaces it. */
+export const unreadableSizes = (redisConf: string): string[] =>
+  redisConf
+    .split('\n')
+    .flatMap((line) => (sizesOf(wordsOf(line)).every((size) => SIZE.test(size)) ? [] : [line.trim()]))
 
 /** The bytes that a redis.conf gives to a setting such as `maxmemory`, whose last line wins; `undefined` if it gives none. */
 export const sizeIn = (redisConf: string, setting: string): number | undefined => {

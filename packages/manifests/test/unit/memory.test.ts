@@ -52,6 +52,8 @@ describe('the memory settings of Redis', () => {
     [sized('1Gi', 'maxmemory 512Mi\nmaxmemory 512mb'), /"maxmemory 512Mi" .* would stop Redis from starting/],
     [sized('1Gi', 'maxmemory 512mb # half'), /would stop Redis from starting/],
     [sized('8Gi', 'repl-backlog-size 0.5gb'), /would stop Redis from starting/],
+    [sized('1Gi', 'client-output-buffer-limit replica 256mb 64Mi 60'), /would stop Redis from starting/],
+    [sized('1Gi', 'proto-max-bulk-len 1Gi'), /would stop Redis from starting/],
     [sized('1Gi', 'maxmemory 512'), /512 bytes, which an empty server already uses/],
     [sized('128Mi', 'maxmemory 0\nrepl-backlog-size 1gb'), /does not fit into the memory limit of 128Mi/],
     [sized('128m', undefined, '128m', 'sentinel'), /sentinel container cannot start with a memory limit of 128m/],
@@ -69,6 +71,7 @@ describe('the memory settings of Redis', () => {
     sized('64Mi'),
     sized('512Mi', 'maxmemory 4gb\nmaxmemory 496mb\n# maxmemory 8gb\nmaxmemory-clients 1gb'),
     sized('512Mi', 'maxmemory 0\nrepl-backlog-size 64mb'),
+    sized('1Gi', 'client-output-buffer-limit normal 0 0 0 replica 256mb 64MB 60'),
     sized(undefined, 'maxmemory 4gb', '8Gi'),
   ])('are applied without a warning if they fit: %#', async (options) => {
     await using kubernetes = await fakeKubernetes()

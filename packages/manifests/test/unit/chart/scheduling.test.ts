@@ -19,6 +19,11 @@ const expression = (key: string, operator: string, ...values: string[]) => ({
   topologyKey: NODE,
   labelSelector: { matchExpressions: [{ key, operator, values }] },
 })
+const inNamespaces = (operator: string, ...values: string[]) => ({
+  ...ownRule('redis'),
+  namespaceSelector: { matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator, values }] },
+})
+const POD_NAME = 'statefulset.kubernetes.io/pod-name'
 const requiring = (...terms: JsonObject[]) => ({ podAntiAffinity: { [REQUIRED]: terms } })
 const FOREIGN = rule({ [NAME]: 'redis' })
 
@@ -72,6 +77,10 @@ describe.skipIf(helmMissing)("a user's scheduling rules", { timeout: 60_000 }, (
       [{ ...ownRule('redis'), namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'other' } } }],
       true,
     ],
+    ['an expression for another namespace', [inNamespaces('In', 'other')], true],
+    ['an expression that excludes another namespace', [inNamespaces('NotIn', 'other')], false],
+    ["another chart's pod names", [expression(POD_NAME, 'In', 'redis-node-0')], true],
+    ['its own pod names', [expression(POD_NAME, 'In', 'orders-redis-0', 'orders-redis-1')], false],
     ['all namespaces', [{ ...ownRule('redis'), namespaces: ['other'], namespaceSelector: {} }], false],
     ['its own labels and another application', [ownRule('redis'), FOREIGN], false],
     ['its own labels only for zones', [ownRule('redis', ZONE), FOREIGN], true],

@@ -24,6 +24,8 @@ describe.skipIf(helmMissing)('the settings of Redis', { timeout: 60_000 }, () =>
     ['1Ti', 'maxmemory 99999999999999999999gb', /must stay at least 16Mi below/],
     ['1Gi', 'maxmemory 512Mi', /^maxmemory 512Mi in redis\.conf would stop Redis from starting/],
     ['1Gi', 'repl-backlog-size 0.5gb', /^repl-backlog-size 0\.5gb in redis\.conf would stop Redis/],
+    ['1Gi', 'client-output-buffer-limit replica 256Mi 64Mi 60', /^client-output-buffer-limit .* would stop Redis/],
+    ['1Gi', 'proto-max-bulk-len 1Gi', /^proto-max-bulk-len 1Gi in redis\.conf would stop Redis/],
     ['100Mi', 'repl-backlog-size 64mb', /^repl-backlog-size \(64Mi\) counts towards maxmemory \(54\.4Mi, the default/],
     [null, 'maxmemory 50mb\nrepl-backlog-size 51200kb', /counts towards maxmemory \(50Mi\) .* lower it to 10240kb/],
     ['128Mi', 'maxmemory 0\nrepl-backlog-size 1gb', /^repl-backlog-size \(1024Mi\) does not fit into/],
@@ -36,9 +38,12 @@ describe.skipIf(helmMissing)('the settings of Redis', { timeout: 60_000 }, () =>
 
   it.for<[Json, string, ...RegExp[]]>([
     ['64Mi', ''],
-    ['67108864000m', 'repl-backlog-size 24mb'],
+    ['67108864000m', 'repl-backlog-size 12mb'],
+    ['64Mi', 'repl-backlog-size 24mb', /^repl-backlog-size \(24Mi\) takes more than half of maxmemory \(25\.6Mi/],
+    ['1Gi', 'client-output-buffer-limit normal 0 0 0 replica 256mb 64MB 60'],
     ['1.Gi', '# maxmemory 4gb\nmaxmemory-clients 2gb\nmaxmemory 4gb\nmaxmemory 800mb'],
-    ['100Mi', 'maxmemory 80mb'],
+    ['100Mi', 'maxmemory 68mb'],
+    ['100Mi', 'maxmemory 80mb', /^maxmemory \(80Mi\) leaves less than 32Mi of the memory limit of 100Mi/],
     ['100Mi', 'maxmemory 84mb', /^maxmemory \(84Mi\) is more than 80% of the memory limit of 100Mi/],
     ['1Gi', 'maxmemory 0', /^maxmemory 0 lets Redis grow/],
     [null, 'maxmemory 64gb\nrepl-backlog-size 1gb'],
@@ -60,15 +65,38 @@ describe.skipIf(helmMissing)('the settings of Redis', { timeout: 60_000 }, () =>
       'a mounted module',
       { extraVolumes: [{ name: 'm' }], extraVolumeMounts: [{ name: 'm', mountPath: '/opt/bitnami/modules/' }] },
     ],
+    [
+      'a mounted module and backups',
+      {
+        extraVolumes: [{ name: 'm' }],
+        extraVolumeMounts: [{ name: 'm', mountPath: '/modules' }],
+        commonConfiguration: 'loadmodule /modules/x.so\nloadmodule /usr/lib/y.so',
+        backup: { enabled: true },
+      },
+      /^The restore Job .* cannot load \/modules\/x\.so, and/,
+    ],
+    [
+      "bitnami's down-after",
+      { commonConfiguration: '', sentinel: { downAfterMilliseconds: 60_000 } },
+      /^sentinel\.downAfterMilliseconds is 60000, .* to get 2500\.$/,
+    ],
+    [
+      'the key of a password that is turned off',
+      { commonConfiguration: '', auth: { enabled: false, existingSecretPasswordKey: 'redis-password' } },
+      /^No password is set/,
+    ],
   ])('are accepted with %s', async ([, values, ...warnings]) => {
     expect((await releaseOf(valuesWith('512Mi', MODULE, values))).warnings).toEqual(matching(warnings))
   })
 
   it.for(HELMS)('are refused with a limit under which another container cannot start, with %s', async (helm) => {
     const resources = { limits: { memory: '128m' } }
-    const check = (enabled: boolean) =>
-      problemsOf(valuesWith('1Gi', '', { sentinel: { resources }, metrics: { enabled, resources } }), { helm })
-    expect(await check(true)).toEqual(matching([/^metrics\S+ is 128m/, /^sentinel\S+ is 128m/]))
+    const check = (enabled: boolean) => {
+      const backup = { enabled, restoreResources: resources }
+      const values = valuesWith('1Gi', '', { sentinel: { resources }, metrics: { enabled, resources }, backup })
+      return problemsOf(values, { helm })
+    }
+    expect(await check(true)).toEqual(matching([/^backup\S+ is 128m/, /^metrics\S+ is 128m/, /^sentinel\S+ is 128m/]))
     expect(await check(false)).toEqual(matching([/^sentinel/]))
   })
 
