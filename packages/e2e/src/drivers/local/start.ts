@@ -144,7 +144,7 @@ const waitUntilFormed = async (cluster: LocalCluster, { fastStart, startTimeoutM
  *
  * @example
  * ```ts
- * await using redis = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 1000 })
+ * await using redis = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 2500 })
  * await redis.kill(redis.master, 'SIGKILL')
  * await redis.events.waitFor(isPromotion)
  * ```
