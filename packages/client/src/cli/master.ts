@@ -21,7 +21,9 @@ const mayPass = ({ code }: SwitchmasterError): boolean => code === 'SENTINEL_UNR
 export const findMaster = async (flags: Flags, surroundings: Surroundings): Promise<Found> => {
   const resolved = sentinelsOf(flags, surroundings)
   const signal = AbortSignal.timeout(flags.timeoutMs)
-  const watcher = watcherOf(resolved, resolved.ioredis)
+  // Discovery waits for a silent sentinel, which must not use up a short timeout.
+  const askBudgetMs = Math.min(resolved.timing.askBudgetMs, flags.timeoutMs / 2)
+  const watcher = watcherOf({ ...resolved, timing: { ...resolved.timing, askBudgetMs } }, resolved.ioredis)
   const watch = watcher.master(resolved.masterName, resolved.failover)
   const release = watcher.retain(watch)
   try {

@@ -15,6 +15,7 @@ import type { ReadFrom, Reads } from './reads.js'
 export interface Timing {
   /**
    * The sentinel query timeout: how long discovery waits for slow sentinels after querying all of them in parallel.
+   * At least half of it remains after the first reply.
    * Range: 50 to 5000.
    * @default 400
    */

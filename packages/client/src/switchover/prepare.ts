@@ -40,7 +40,7 @@ interface Preparation {
   readonly waitUntil: number
 }
 
-/** How long a new client waits for its connections to the remaining sentinels. */
+/** How long a switchover waits for the connections to the remaining sentinels. */
 const ALL_SENTINELS_MS = 400
 
 /** The interval for inspecting all nodes while an earlier failover finishes. */
@@ -60,7 +60,7 @@ const TRANSIENT: ReadonlySet<RefusalReason> = new Set(['down', 'not-linked', 'la
 export const connectToMaster = async ({ watch, settings }: Access, signal: AbortSignal): Promise<AdminConnection> => {
   if (watch.master === undefined) await watch.settled(signal)
   if (watch.master === undefined) throw watch.problem()
-  // A new client reaches one sentinel before the others, but the leader must be chosen among all of them.
+  // A connection to a sentinel may be coming back, and the leader must be chosen among all of them.
   const deadline = settings.clock.now() + ALL_SENTINELS_MS
   while (settings.clock.now() < deadline) {
     const { reachable, known } = watch.topology.quorum

@@ -57,7 +57,7 @@ const confirmed = (
   now: number,
 ): Belief | undefined => {
   const majority = found.find((support) => isMajority(support.votes, state.views))
-  if (believed === undefined && majority === undefined && stillAsking(state, now)) return undefined
+  if (believed === undefined && stillAsking(state, now)) return undefined
 
   // Where nothing is known and nobody agrees, the highest epoch is the best guess.
   const isGuess = believed === undefined && majority === undefined
@@ -84,8 +84,20 @@ const confirmed = (
   return { type: 'confirmed', claim: chosen, since: now }
 }
 
-const stillAsking = (state: TopologyState, now: number): boolean =>
-  now < state.askingUntil && [...state.views.values()].some((view) => view.status === 'pending')
+/**
+ * Whether the first discovery has to wait. A majority is not enough, because only the leader knows of a failover until it
+ * has recorded the promotion, and the others learn of the new epoch a tick of its timer later.
+ */
+const stillAsking = ({ views, askingUntil }: TopologyState, now: number): boolean => {
+  if (now >= askingUntil) return false
+  const agreed = agreedIn(views)
+  const isAhead = ({ claim }: Support): boolean => agreed !== undefined && claim.epoch > agreed.claim.epoch
+  return [...views.values()].some(({ status }) => status === 'pending') || supports(views.values()).some(isAhead)
+}
+
+/** Whether a sentinel has named a master, and the first discovery waits for the others. */
+export const isDeciding = ({ belief, views }: TopologyState): boolean =>
+  belief === undefined && supports(views.values()).length > 0
 
 /** When {@link believe} could say something else although nothing more is heard. */
 export const reconsiderAt = (state: TopologyState, now: number): number | undefined => {

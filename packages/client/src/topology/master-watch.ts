@@ -9,7 +9,7 @@ import type { AsideReason } from '../sentinels/aside.js'
 import type { SentinelEvent } from '../sentinels/events.js'
 import type { Members, UnheardSentinel } from '../sentinels/members.js'
 import { Announcer } from './announcer.js'
-import { witnessOf } from './believe.js'
+import { isDeciding, witnessOf } from './believe.js'
 import { Followers } from './followers.js'
 import { KnownReplicas } from './known-replicas.js'
 import { MasterFacts } from './master-facts.js'
@@ -44,6 +44,8 @@ const BY_URGENCY: readonly ErrorCode[] = [
   'SENTINEL_UNREACHABLE',
 ]
 
+type MasterAnswer = Extract<Answer, { type: 'master' }>
+
 /** The cause that events carry for a data node's own reply. */
 const causeOf = (node: Address): string => `ROLE of ${formatAddress(node)}`
 
@@ -76,6 +78,8 @@ export class MasterWatch {
   #state: TopologyState
   readonly #replicas = new ReplicaLists()
   readonly #suspicions = new Suspicions()
+  /** Answers that arrived before the first master was found. Their details apply once it is. */
+  readonly #earlyAnswers = new Map<string, MasterAnswer>()
   #unheard: readonly UnheardSentinel[] = []
   #stopPolling: () => void = () => {}
   #stopLooking: () => void = () => {}
@@ -175,6 +179,7 @@ export class MasterWatch {
     this.#roles.watch([])
     // The next start discovers the master again, because it may have changed in the meantime.
     this.#state = initialState(this.#world.clock.now(), this.#timing.askBudgetMs)
+    this.#earlyAnswers.clear()
     this.#replicas.clear()
     this.knownReplicas.clear()
   }
@@ -186,7 +191,8 @@ export class MasterWatch {
 
   /** Whether a sentinel may still reply and name a master. */
   get #mayLearn(): boolean {
-    return this.#state.views.size === 0 || [...this.#state.views.values()].some(({ status }) => status === 'pending')
+    const { views } = this.#state
+    return views.size === 0 || [...views.values()].some(({ status }) => status === 'pending') || isDeciding(this.#state)
   }
 
   /**
@@ -213,7 +219,13 @@ export class MasterWatch {
       }
       const done = end(resolve)
       const aborted = end(() => reject(signal.reason))
-      const stopWaiting = afterSteps(this.#world.clock, this.#timing.askBudgetMs + GRACE_MS, done)
+      // A late first answer extends the budget, and a master is then certain to be found by its end.
+      const wait = (): (() => void) =>
+        afterSteps(this.#world.clock, this.#timing.askBudgetMs + GRACE_MS, () => {
+          if (isDeciding(this.#state)) stopWaiting = wait()
+          else done()
+        })
+      let stopWaiting = wait()
       const stopListening = this.onChange(() => {
         if (this.master === undefined ? !this.#mayLearn : !this.isDeaf) done()
       })
@@ -273,8 +285,21 @@ export class MasterWatch {
       this.#observe({ type: 'answered', sentinel, answer: 'unknown-name' }, cause)
       return
     }
+    const isEarly = this.master === undefined
+    if (isEarly) {
+      // A process that was still loading may have used up the budget before its first answer, so half of it always remains.
+      const until = this.#world.clock.now() + this.#timing.askBudgetMs / 2
+      if (!isDeciding(this.#state) && until > this.#state.askingUntil) this.#observe({ type: 'asking', until }, cause)
+      this.#earlyAnswers.set(sentinel, answer)
+    }
+    this.#observe({ type: 'answered', sentinel, answer: answer.claim, candidate: answer.candidate }, cause)
+    if (!isEarly) this.#applyDetails(sentinel, answer)
+  }
+
+  /** Takes the replicas, the candidate and the settings from an answer, if it is about the believed master. */
+  #applyDetails(sentinel: string, answer: MasterAnswer): void {
     const { claim, candidate } = answer
-    this.#observe({ type: 'answered', sentinel, answer: claim, candidate }, cause)
+    const cause = `answer of ${sentinel}`
     if (this.#state.belief?.claim.epoch !== claim.epoch) return
     this.#replicas.heard(sentinel, claim.epoch, answer.replicas)
     this.knownReplicas.update(this.master, this.replicas, this.#world.clock.now())
@@ -319,6 +344,13 @@ export class MasterWatch {
     if (state.phase !== phase) this.#askReplicas()
     this.#changed()
     for (const consequence of consequences) this.#announcer.tell(consequence, this.#snapshot(), cause)
+    if (master === undefined && this.master !== undefined) this.#applyEarlyAnswers()
+  }
+
+  #applyEarlyAnswers(): void {
+    const answers = [...this.#earlyAnswers]
+    this.#earlyAnswers.clear()
+    for (const [sentinel, answer] of answers) if (this.#state.views.has(sentinel)) this.#applyDetails(sentinel, answer)
   }
 
   #askReplicas(): void {

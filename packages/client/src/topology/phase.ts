@@ -30,7 +30,7 @@ export const leadersTo = (candidate: Address, phase: Phase): readonly string[] =
  * another node, and its failover counts: it has the newer epoch.
  */
 export const isAboutAnother = ({ belief, replaced, views }: TopologyState, observation: Observation): boolean => {
-  if (belief === undefined) return false
+  if (belief === undefined) return 'master' in observation
   const { address } = belief.claim
   if (observation.type === 'announced') return !sameAddress(observation.to, address)
   if (!('master' in observation)) return false
@@ -128,7 +128,8 @@ export const foretoldAfter = (
 
 /**
  * Where another master is at from now on. One that comes with a new epoch may be on its way out already: a program that was
- * busy hears of the second failover before it has asked who the first one has made master.
+ * busy hears of the second failover before it has asked who the first one has made master. The same holds for the first
+ * master that a process finds, however long its discovery took.
  */
 export const phaseOf = (
   { type, claim: master }: Belief,
@@ -137,10 +138,10 @@ export const phaseOf = (
   now: number,
   told: Consequence[],
 ): Phase => {
-  const isNew = before !== undefined && (type === 'provisional' || master.epoch > before.epoch)
-  const isLeaving = isNew && foretold && sameAddress(foretold.choice.master, master.address)
-  if (!isLeaving || now >= foretold.at + FORETOLD_MS) return { type: 'steady' }
-  return phaseAfter({ type: 'steady' }, foretold.choice, now, told)
+  if (foretold === undefined || !sameAddress(foretold.choice.master, master.address)) return { type: 'steady' }
+  const isLeaving =
+    before === undefined || ((type === 'provisional' || master.epoch > before.epoch) && now < foretold.at + FORETOLD_MS)
+  return isLeaving ? phaseAfter({ type: 'steady' }, foretold.choice, now, told) : { type: 'steady' }
 }
 
 const without = (choices: readonly Choice[], leader: string): readonly Choice[] =>

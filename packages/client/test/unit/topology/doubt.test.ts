@@ -16,6 +16,7 @@ describe('a newer master that one sentinel alone names', () => {
 
   it('is not the one that a client begins with', () => {
     const world = new World().answer('s3', claim(3, 999)).answer('s1', claim(1, 1)).answer('s2', claim(1, 1))
+    world.pass(400)
     expect(world.tellings('discovered')).toEqual([{ type: 'discovered', claim: claim(1, 1) }])
   })
 

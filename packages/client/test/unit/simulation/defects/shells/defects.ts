@@ -59,7 +59,11 @@ export const DEFECTS: readonly Defect[] = [
   },
   {
     name: 'a connector does not pass on what was heard',
-    breaks: ['no write passes a closed fence', 'writes go to the master that is believed'],
+    breaks: [
+      'no write passes a closed fence',
+      'writes go to the master that is believed',
+      'a held write is sent or rejected within the bound',
+    ],
     file: 'connection/connector.ts',
     replace: 'this.owner?.reconsider()',
     by: '',
