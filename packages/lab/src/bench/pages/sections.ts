@@ -24,19 +24,27 @@ const range = (values: readonly number[], digits: number): string =>
   `${Math.min(...values).toFixed(digits)} to ${Math.max(...values).toFixed(digits)}`
 
 /** The sentences describe the committed run, so read them again after a new one. */
+const againstFastest = (one: ThroughputCase): number => againstFastestPeer(one).ratio.median
+const againstPipelining = ({ samples }: ThroughputCase): number => ratioOf(samples.ours, samples.pipelined).median
+
+/** The range of a throughput ratio over the cases with these numbers of commands in flight. */
+const speed = (results: LocalResults, depths: readonly number[], ratio: (one: ThroughputCase) => number): string =>
+  range(
+    throughputCases(results)
+      .filter(({ inFlight }) => depths.includes(inFlight))
+      .map(ratio),
+    2,
+  )
+
+const headline = (results: LocalResults): string =>
+  `${headlineTable(results)}\n\n${paragraph(
+    `With 64 to 512 commands in flight, throughput is ${speed(results, [64, 512], againstPipelining)} times that of ioredis with
+    auto-pipelining, and ${speed(results, [64, 512], againstFastest)} times that of the fastest peer.`,
+  )}`
+
 const findings = (results: LocalResults): string => {
   const lost = (kind: string, client: string): string => show(figureOf(results, `${kind}-lost`, client).median, 'count')
   const time = (metric: string, client: string): string => show(figureOf(results, metric, client).median, 'ms')
-  const speed = (
-    depths: readonly number[],
-    ratio = (one: ThroughputCase) => againstFastestPeer(one).ratio.median,
-  ): string =>
-    range(
-      throughputCases(results)
-        .filter(({ inFlight }) => depths.includes(inFlight))
-        .map(ratio),
-      2,
-    )
   const durableLosses = FAULT_KINDS.flatMap((kind) => figureOf(results, `${kind}-lost`, DURABLE).values)
   return [
     `**A planned failover loses no writes.** Switchmaster lost ${figureOf(results, 'planned-lost', OURS).worst} in its worst run. Tuned
@@ -52,9 +60,9 @@ const findings = (results: LocalResults): string => {
     `**\`durable: true\` lost writes in ${durableLosses.filter(Boolean).length} of ${durableLosses.length} runs,** at a
     [cost in throughput](#durable-writes). ioredis with \`WAIT\` after every write lost ${lost('partition', WITH_WAIT)} in a
     partition, but ${lost('planned', WITH_WAIT)} in a planned failover.`,
-    `**Throughput is ${speed([64, 512], (one) => ratioOf(one.samples.ours, one.samples.pipelined).median)} times that of ioredis with
-    auto-pipelining,** at 64 and 512 commands in flight. node-redis is faster in most rows: against the fastest peer, it is ${speed([64, 512])} times there, and
-    ${speed([1])} times with one in flight. These figures are [noisy](#method).`,
+    `**Throughput is ${speed(results, [64, 512], againstPipelining)} times that of ioredis with
+    auto-pipelining,** at 64 and 512 commands in flight. node-redis is faster in most rows: against the fastest peer, it is ${speed(results, [64, 512], againstFastest)} times there, and
+    ${speed(results, [1], againstFastest)} times with one in flight. These figures are [noisy](#method).`,
   ]
     .map((finding, index) => `${index + 1}. ${paragraph(finding, '   ')}`)
     .join('\n')
@@ -87,7 +95,7 @@ export const sectionsOf = (local: LocalResults, onKind: KindResults): Readonly<R
     local.all.flatMap(({ kind, table }) => (table ? [[kind, markdownTable(table.headings, table.rows)]] : [])),
   ),
   findings: `These are medians of ${local.runs} runs of each fault.\n\n${findings(local)}`,
-  headline: headlineTable(local),
+  headline: headline(local),
   throughput: throughputTable(local),
   'replica-kill': replicaKillTable(local),
   memory: memoryTable(local),
