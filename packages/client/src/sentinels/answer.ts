@@ -62,6 +62,9 @@ export type Answer =
       readonly downAfterMs: number
     }
 
+/** The answer of a sentinel that knows the master name. */
+export type MasterAnswer = Extract<Answer, { type: 'master' }>
+
 /** Maps an address that Sentinel tells to one that can be reached from here (ioredis' `natMap`). */
 export type Translate = (address: Address) => Address
 

@@ -1,7 +1,7 @@
 import { type Address, sameAddress } from '../base/address.js'
 import { type CommandTable, commandTables } from '../commands/command-table.js'
 import type { Failover } from '../options/types.js'
-import { type Answer, type Claim, sameClaim } from '../sentinels/answer.js'
+import { type Claim, type MasterAnswer, sameClaim } from '../sentinels/answer.js'
 import type { Heartbeat } from '../sentinels/link.js'
 import { abilitiesOf, type ServerDescription } from '../server/description.js'
 import { LoadedScripts } from '../server/loaded-scripts.js'
@@ -38,7 +38,7 @@ export class MasterFacts {
   }
 
   /** A sentinel that knows who is master has answered. */
-  heard({ claim, downAfterMs, masterRunId, masterForMs }: Extract<Answer, { type: 'master' }>, now: number): void {
+  heard({ claim, downAfterMs, masterRunId, masterForMs }: MasterAnswer, now: number): void {
     this.#downAfterMs = downAfterMs
     this.#runId = masterRunId
     const since = masterForMs === undefined ? Infinity : now - masterForMs

@@ -4,7 +4,7 @@ import { type ErrorCode, SwitchmasterError } from '../base/errors.js'
 import type { Failover, Timing } from '../options/types.js'
 import { Probe } from '../promotion/probe.js'
 import { type NodeTasks, watchPromotions, watchRoles } from '../promotion/role-watch.js'
-import type { Answer, Replica, Translate } from '../sentinels/answer.js'
+import type { Answer, MasterAnswer, Replica, Translate } from '../sentinels/answer.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import type { SentinelEvent } from '../sentinels/events.js'
 import type { Members, UnheardSentinel } from '../sentinels/members.js'
@@ -43,8 +43,6 @@ const BY_URGENCY: readonly ErrorCode[] = [
   'SENTINEL_PUT_ASIDE',
   'SENTINEL_UNREACHABLE',
 ]
-
-type MasterAnswer = Extract<Answer, { type: 'master' }>
 
 /** The cause that events carry for a data node's own reply. */
 const causeOf = (node: Address): string => `ROLE of ${formatAddress(node)}`

@@ -23,7 +23,6 @@ const paragraph = (text: string, indent = ''): string => wrap(text.replace(/\n\s
 const range = (values: readonly number[], digits: number): string =>
   `${Math.min(...values).toFixed(digits)} to ${Math.max(...values).toFixed(digits)}`
 
-/** The sentences describe the committed run, so read them again after a new one. */
 const againstFastest = (one: ThroughputCase): number => againstFastestPeer(one).ratio.median
 const againstPipelining = ({ samples }: ThroughputCase): number => ratioOf(samples.ours, samples.pipelined).median
 
@@ -42,6 +41,7 @@ const headline = (results: LocalResults): string =>
     auto-pipelining, and ${speed(results, [64, 512], againstFastest)} times that of the fastest peer.`,
   )}`
 
+/** The sentences describe the committed run, so read them again after a new one. */
 const findings = (results: LocalResults): string => {
   const lost = (kind: string, client: string): string => show(figureOf(results, `${kind}-lost`, client).median, 'count')
   const time = (metric: string, client: string): string => show(figureOf(results, metric, client).median, 'ms')
