@@ -6,6 +6,10 @@ export type LinkOptions = Pick<RedisOptions, 'host' | 'port' | 'password' | 'tls
 /** Milliseconds the harness waits for any one reply: a frozen server must not freeze the harness. */
 const REPLY_TIMEOUT_MS = 1_000
 
+/** Whether a command failed only because its reply took too long. ioredis gives that error no code. */
+export const isReplyTimeout = (error: unknown): boolean =>
+  error instanceof Error && error.message === 'Command timed out'
+
 /** A plain connection that neither reconnects nor retries, because whoever looks at a cluster wants to see it as it is. */
 export const openLink = async (options: LinkOptions): Promise<Redis> => {
   const redis = new Redis({

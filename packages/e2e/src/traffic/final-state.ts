@@ -1,4 +1,5 @@
 import type { Cluster, ClusterNode } from '../cluster/cluster.js'
+import { isReplyTimeout } from '../cluster/link.js'
 import { HarnessError } from '../errors.js'
 import { until } from '../until.js'
 
@@ -20,8 +21,28 @@ export interface FinalState {
 /** Ids per reply: few enough for a reply to be small, many enough for the round trips not to count. */
 const PAGE = 10_000
 
+/** A busy machine can delay a reply beyond the second that the harness allows while it polls. */
+const READ_TIMEOUT_MS = 10_000
+
+type Servers = Pick<Cluster, 'command'>
+
+/** Repeats a read whose reply is late. Any other error is passed on at once, so that a crash is not hidden. */
+const withLongerTimeout = (cluster: Cluster): Servers => ({
+  async command(node, name, ...args) {
+    const deadline = performance.now() + READ_TIMEOUT_MS
+    while (performance.now() < deadline) {
+      try {
+        return await cluster.command(node, name, ...args)
+      } catch (error) {
+        if (!isReplyTimeout(error)) throw error
+      }
+    }
+    throw new HarnessError('TIMED_OUT', `${node.name} did not reply to ${name} within ${READ_TIMEOUT_MS} ms.`)
+  },
+})
+
 /** Reads a whole list from one server. */
-export const readList = async (cluster: Cluster, node: ClusterNode, key: string): Promise<readonly string[]> => {
+export const readList = async (cluster: Servers, node: ClusterNode, key: string): Promise<readonly string[]> => {
   const ids: string[] = []
   while (true) {
     const page = (await cluster.command(node, 'LRANGE', key, ids.length, ids.length + PAGE - 1)) as string[]
@@ -32,7 +53,7 @@ export const readList = async (cluster: Cluster, node: ClusterNode, key: string)
 
 /** Waits until no replica is behind, or for a second: a difference that stays is for the checks to find. */
 const letReplicasCatchUp = async (
-  cluster: Cluster,
+  cluster: Servers,
   master: ClusterNode,
   nodes: readonly ClusterNode[],
 ): Promise<readonly string[]> => {
@@ -52,7 +73,7 @@ const letReplicasCatchUp = async (
   return still
 }
 
-const digestsOf = async (cluster: Cluster, nodes: readonly ClusterNode[]): Promise<FinalState['digests']> => {
+const digestsOf = async (cluster: Servers, nodes: readonly ClusterNode[]): Promise<FinalState['digests']> => {
   const digest = async (node: ClusterNode) => [node.name, String(await cluster.command(node, 'DEBUG', 'DIGEST'))]
   return Promise.all(nodes.map(digest)).then(Object.fromEntries, () => undefined)
 }
@@ -64,11 +85,12 @@ const digestsOf = async (cluster: Cluster, nodes: readonly ClusterNode[]): Promi
 export const readFinalState = async (cluster: Cluster, key: string): Promise<FinalState> => {
   const master = await cluster.findMaster()
   const running = cluster.nodes.filter((node) => node.state === 'running')
-  const behind = await letReplicasCatchUp(cluster, master, running)
-  const lists = await Promise.all(running.map((node) => readList(cluster, node, key)))
+  const servers = withLongerTimeout(cluster)
+  const behind = await letReplicasCatchUp(servers, master, running)
+  const lists = await Promise.all(running.map((node) => readList(servers, node, key)))
   const byNode = Object.fromEntries(running.map((node, index) => [node.name, lists[index] as readonly string[]]))
   const survivors = byNode[master.name]
   if (survivors === undefined) throw new HarnessError('NO_MASTER', `The master ${master.name} is not running.`)
-  const digests = await digestsOf(cluster, running)
+  const digests = await digestsOf(servers, running)
   return { master: master.name, survivors, byNode, behind, ...(digests && { digests }) }
 }
