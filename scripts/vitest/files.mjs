@@ -69,5 +69,5 @@ export const kindAtNight = [
   'packages/e2e/test/kind/helm/**',
   'packages/e2e/test/kind/classic/{images,same-seat,stories}.test.ts',
   'packages/e2e/test/kind/hold/{dns,images,memory,neighbours,scale-down,sentinels,size}.test.ts',
-  'packages/e2e/test/kind/{driver,faults,foreign}.test.ts',
+  'packages/e2e/test/kind/{driver,faults,foreign,loader}.test.ts',
 ]
