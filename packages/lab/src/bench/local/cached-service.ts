@@ -54,6 +54,7 @@ const TITLES = {
   cached: 'Switchmaster',
   peer: 'node-redis with its cache',
   uncached: 'Switchmaster, uncached',
+  uncachedPeer: 'node-redis, uncached',
 } as const
 
 type Name = keyof typeof TITLES
@@ -69,12 +70,12 @@ const startService = async (name: Name, cluster: LocalCluster, keys: readonly st
   })
   for (let at = 0; at < keys.length; at += 1000)
     await writer.mset(keys.slice(at, at + 1000).flatMap((key) => [key, VALUE]))
-  if (name === 'peer') {
+  if (name === 'peer' || name === 'uncachedPeer') {
     const peer = createClient({
       socket: { host, port },
       ...FAST_NODE_REDIS,
       RESP: 3,
-      clientSideCache: { maxEntries: MAX_ENTRIES },
+      ...(name === 'peer' && { clientSideCache: { maxEntries: MAX_ENTRIES } }),
     })
     await peer.connect()
     const sha = await peer.scriptLoad(RATE_LIMIT)
@@ -119,10 +120,12 @@ export const measureCachedService = async (rounds: number): Promise<ResultTable>
   await using first = await startMaster()
   await using second = await startMaster()
   await using third = await startMaster()
+  await using fourth = await startMaster()
   using cached = await startService('cached', first, keys)
   using peer = await startService('peer', second, keys)
   using uncached = await startService('uncached', third, keys)
-  const services = { cached, peer, uncached }
+  using uncachedPeer = await startService('uncachedPeer', fourth, keys)
+  const services = { cached, peer, uncached, uncachedPeer }
   const rows: string[][] = []
   const targets = []
   for (const reads of [10, 1]) {
@@ -145,7 +148,7 @@ export const measureCachedService = async (rounds: number): Promise<ResultTable>
         TITLES[name],
         showRate(found[name]),
         name === 'uncached' ? '' : showRatio(ratioOf(found[name], found.uncached)),
-        name === 'uncached' ? '' : `${Math.round((100 * hits) / (hits + misses))} %`,
+        hits + misses === 0 ? '' : `${Math.round((100 * hits) / (hits + misses))} %`,
         medianOf(found[name].map(({ p99Ms }) => p99Ms)).toFixed(2),
         ((after.us - start.us) / (requests.get(services[name]) ?? 0)).toFixed(1),
       ])
@@ -163,7 +166,7 @@ export const measureCachedService = async (rounds: number): Promise<ResultTable>
       'Reads per request',
       'Client',
       'Requests/s',
-      'Against the uncached row',
+      'Against Switchmaster, uncached',
       'Hits',
       'p99 (ms)',
       'Master CPU (µs/request)',

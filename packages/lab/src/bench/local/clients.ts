@@ -10,12 +10,13 @@ import {
   switchmasterDurable,
   switchmasterIsolationFence,
 } from '@switchmaster/e2e'
-import { ioredisWith, iovalkeyWith, nodeRedisWith, switchmasterWith } from '../../harness.js'
-import { TUNED_IOREDIS, TUNED_NODE_REDIS } from './peer-options.js'
+import { nodeRedisWith, switchmasterWith } from '../../harness.js'
+import { TUNED_NODE_REDIS } from './peer-options.js'
+import { tuned } from './tuned-ioredis.js'
 
 const durableTrue = switchmasterWith('switchmaster-durable-true', { durable: true })
-const ioredisTuned = ioredisWith('ioredis-tuned', TUNED_IOREDIS)
-const iovalkeyTuned = iovalkeyWith('iovalkey-tuned', TUNED_IOREDIS)
+const ioredisTuned = tuned('ioredis')
+const iovalkeyTuned = tuned('iovalkey')
 const nodeRedisTuned = nodeRedisWith('node-redis-tuned', TUNED_NODE_REDIS)
 
 /** The peer of `durable: true`: it follows each write with `WAIT`. */
@@ -55,7 +56,7 @@ export const TUNED: string = ioredisTuned.name
 /** Tuned ioredis with `WAIT` after each write. */
 export const WITH_WAIT: string = ioredisWait.name
 
-/** node-redis in its best configuration. */
+/** node-redis in the configuration that loses the fewest writes. */
 export const POLLING: string = nodeRedisTuned.name
 
 /** The one that does not write while it is cut off. */

@@ -18,7 +18,7 @@ const rotate = <T>(list: readonly T[], by: number): readonly T[] => {
 
 /** Kinds in which the clients take turns within one job, with the number of rounds that each run adds. */
 const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
-  throughput: 2,
+  throughput: 4,
   'few-in-flight': 2,
   'auto-pipelining': 2,
   'loss-cost': 4,
@@ -94,7 +94,7 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
     case 'throughput':
     case 'few-in-flight':
     case 'auto-pipelining':
-      return 8 + 1.7 * DEPTHS[kind].length * rounds
+      return (2 + 2.1 * DEPTHS[kind].length) * rounds
     case 'loss-cost':
       return 3 + 1.5 * rounds
     case 'exactly-once':
@@ -102,7 +102,7 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
     case 'cache':
       return 5 + 0.7 * rounds
     case 'cached-service':
-      return 20 + 1.3 * rounds
+      return 25 + 1.7 * rounds
     case 'import':
       return 2
     case 'soak':

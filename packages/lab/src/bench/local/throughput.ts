@@ -19,6 +19,8 @@ export interface ThroughputCase {
 
 const PROCESS = new URL('./throughput-process.js', import.meta.url)
 const DURATION_MS = 100
+/** V8 optimizes the same code differently from one process to the next, so no process decides a result alone. */
+const ROUNDS_PER_PROCESS = 4
 const VALUE = 'x'.repeat(64)
 
 /** Connects a client, and runs it until V8 has optimized its code. */
@@ -33,7 +35,11 @@ const warmUp = async (child: Subprocess<ThroughputApi>, name: Contestant, cluste
 }
 
 /** The clients take turns on one master, each in its own process. */
-export const measureThroughput = async (rounds: number, depths: readonly number[]): Promise<ThroughputCase[]> => {
+const measureInNewProcesses = async (
+  rounds: number,
+  depths: readonly number[],
+  earlierRounds: number,
+): Promise<ThroughputCase[]> => {
   await using cluster = await startLocal({ replicas: 0, sentinels: 1 })
   const entries = CONTESTANTS.map((name) => [name, startSubprocess<ThroughputApi>(PROCESS)])
   const children: Record<Contestant, Subprocess<ThroughputApi>> = Object.fromEntries(entries)
@@ -43,8 +49,24 @@ export const measureThroughput = async (rounds: number, depths: readonly number[
   for (const inFlight of depths) {
     for (const command of ['SET', 'GET'] as const) {
       const load = { command, inFlight, durationMs: DURATION_MS, value: VALUE }
-      cases.push({ command, inFlight, samples: await interleave(children, rounds, (child) => child.call('run', load)) })
+      const samples = await interleave(children, rounds, (child) => child.call('run', load), earlierRounds)
+      cases.push({ command, inFlight, samples })
     }
+  }
+  return cases
+}
+
+const joined = (later: ThroughputCase, earlier: ThroughputCase | undefined): ThroughputCase => {
+  const entries = CONTESTANTS.map((name) => [name, [...(earlier?.samples[name] ?? []), ...later.samples[name]]])
+  return { ...later, samples: Object.fromEntries(entries) }
+}
+
+/** Measures `SET` and `GET` at each of these numbers of callers. */
+export const measureThroughput = async (rounds: number, depths: readonly number[]): Promise<ThroughputCase[]> => {
+  let cases: ThroughputCase[] = []
+  for (let done = 0; done < rounds; done += ROUNDS_PER_PROCESS) {
+    const more = await measureInNewProcesses(Math.min(ROUNDS_PER_PROCESS, rounds - done), depths, done)
+    cases = more.map((one, index) => joined(one, cases[index]))
   }
   return cases
 }

@@ -1,12 +1,13 @@
 import { wrap } from '../../harness.js'
 import { remarksOf, unhandledRejectionsOf } from '../local/bench.js'
 import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
-import { FAULT_KINDS } from '../local/faults/scenarios.js'
+import { FAULT_KINDS, type FaultKind, isFaultKind } from '../local/faults/scenarios.js'
 import { ratioOf } from '../local/interleave.js'
 import { markdownTable } from '../local/result-table.js'
 import type { ThroughputCase } from '../local/throughput.js'
 import { againstFastestPeer, compare } from '../local/throughput-report.js'
 import type { Machine } from '../machine.js'
+import { type Estimate, medianOf } from '../statistics.js'
 import { figureOf, type KindResults, type LocalResults, show } from './results.js'
 import {
   faultTable,
@@ -23,32 +24,42 @@ const paragraph = (text: string, indent = ''): string => wrap(text.replace(/\n\s
 const range = (values: readonly number[], digits: number): string =>
   `${Math.min(...values).toFixed(digits)} to ${Math.max(...values).toFixed(digits)}`
 
-const againstFastest = (one: ThroughputCase): number => againstFastestPeer(one).ratio.median
-const againstPipelining = ({ samples }: ThroughputCase): number => ratioOf(samples.ours, samples.pipelined).median
+type Ratio = (one: ThroughputCase) => Estimate
 
-/** The range of a throughput ratio over the cases with these numbers of commands in flight. */
-const speed = (results: LocalResults, depths: readonly number[], ratio: (one: ThroughputCase) => number): string =>
-  range(
-    throughputCases(results)
-      .filter(({ inFlight }) => depths.includes(inFlight))
-      .map(ratio),
-    2,
-  )
+const againstFastest: Ratio = (one) => againstFastestPeer(one).ratio
+const againstPipelining: Ratio = ({ samples }) => ratioOf(samples.ours, samples.pipelined)
+const againstPlain: Ratio = ({ samples }) => ratioOf(samples.ours, samples.bare)
+
+/** The range of a throughput ratio over the cases with these numbers of commands in flight, and its widest margin. */
+const speed = (results: LocalResults, depths: readonly number[], ratio: Ratio): string => {
+  const estimates = throughputCases(results)
+    .filter(({ inFlight }) => depths.includes(inFlight))
+    .map(ratio)
+  const medians = estimates.map(({ median }) => median)
+  return `${range(medians, 2)}\u00a0(±\u00a0${Math.max(...estimates.map(({ margin }) => margin)).toFixed(2)})`
+}
+
+/** A median hides a client that loses nothing in some runs and much in the others. */
+const losslessRuns = (results: LocalResults, kind: FaultKind, client: string): string =>
+  `${figureOf(results, `${kind}-lost`, client).values.filter((lost) => lost === 0).length} of ${results.runs} runs`
 
 const headline = (results: LocalResults): string =>
   `${headlineTable(results)}\n\n${paragraph(
-    `With 64 to 512 commands in flight, throughput is ${speed(results, [64, 512], againstPipelining)} times that of ioredis with
-    auto-pipelining, and ${speed(results, [64, 512], againstFastest)} times that of the fastest peer.`,
+    `Tuned node-redis lost nothing in the planned failover in ${losslessRuns(results, 'planned', POLLING)}. Throughput is
+    ${speed(results, [1, 4], againstPlain)} times that of ioredis with up to 4 commands in flight, and
+    ${speed(results, [64, 512], againstPipelining)} times that of ioredis with auto-pipelining at 64 to 512. node-redis is faster.`,
   )}`
 
 /** The sentences describe the committed run, so read them again after a new one. */
 const findings = (results: LocalResults): string => {
   const lost = (kind: string, client: string): string => show(figureOf(results, `${kind}-lost`, client).median, 'count')
   const time = (metric: string, client: string): string => show(figureOf(results, metric, client).median, 'ms')
-  const durableLosses = FAULT_KINDS.flatMap((kind) => figureOf(results, `${kind}-lost`, DURABLE).values)
+  const losses = (client: string): readonly (number | null)[] =>
+    FAULT_KINDS.flatMap((kind) => figureOf(results, `${kind}-lost`, client).values)
   return [
     `**A planned failover loses no writes.** Switchmaster lost ${figureOf(results, 'planned-lost', OURS).worst} in its worst run. Tuned
-    ioredis lost ${lost('planned', TUNED)}, tuned node-redis ${lost('planned', POLLING)}, and default ioredis
+    ioredis lost ${lost('planned', TUNED)}, tuned node-redis ${lost('planned', POLLING)} (but nothing in
+    ${losslessRuns(results, 'planned', POLLING)}), and default ioredis
     ${lost('planned', PLAIN)}. With \`min-replicas-to-write\`, default ioredis lost ${lost('planned-min-replicas', PLAIN)}, and
     Switchmaster paused for ${time('planned-min-replicas-gap', OURS)} instead of ${time('planned-gap', OURS)}. A
     [switchover](#switchover) protects every client.`,
@@ -57,12 +68,14 @@ const findings = (results: LocalResults): string => {
     ${time('kill-min-replicas-downtime', OURS)} against ${time('kill-min-replicas-downtime', TUNED)}.`,
     `**In a partition, Switchmaster's default loses writes too:** ${lost('partition', OURS)}, against ${lost('partition', TUNED)} for
     tuned ioredis and ${lost('partition', POLLING)} for tuned node-redis.`,
-    `**\`durable: true\` lost writes in ${durableLosses.filter(Boolean).length} of ${durableLosses.length} runs,** at a
-    [cost in throughput](#durable-writes). ioredis with \`WAIT\` after every write lost ${lost('partition', WITH_WAIT)} in a
+    `**\`durable: true\` lost writes in ${losses(DURABLE).filter(Boolean).length} of ${losses(DURABLE).length} runs,** and the default in
+    ${losses(OURS).filter(Boolean).length}, all of them partitions. The crashes here cost no client a write, so they do not test it. It has a
+    [cost in throughput](#durable-writes). ioredis with \`WAIT 1\` after every write lost ${lost('partition', WITH_WAIT)} in a
     partition, but ${lost('planned', WITH_WAIT)} in a planned failover.`,
-    `**Throughput is ${speed(results, [64, 512], againstPipelining)} times that of ioredis with
-    auto-pipelining,** at 64 and 512 commands in flight. node-redis is faster in most rows: against the fastest peer, it is ${speed(results, [64, 512], againstFastest)} times there, and
-    ${speed(results, [1], againstFastest)} times with one in flight. These figures are [noisy](#method).`,
+    `**Throughput exceeds that of ioredis only with many commands in flight, and node-redis is faster.** With 1 and 4 in flight, it is
+    ${speed(results, [1, 4], againstPlain)} times that of default ioredis. With 64 and 512, it is
+    ${speed(results, [64, 512], againstPipelining)} times that of ioredis with auto-pipelining, and
+    ${speed(results, [64, 512], againstFastest)} times that of the fastest peer. The ± is the widest [margin](#method) of those rows.`,
   ]
     .map((finding, index) => `${index + 1}. ${paragraph(finding, '   ')}`)
     .join('\n')
@@ -76,10 +89,12 @@ const localMethod = (results: LocalResults): string => {
   const versions = Object.entries(clients).map((entry) => entry.join(' '))
   const rates = figures.filter(({ metric }) => metric.endsWith('-rate')).map(({ median }) => median ?? 0)
   const failed = all.reduce((sum, run) => sum + (run.failedAttempts ?? 0), 0)
+  const load = medianOf(all.filter(({ kind }) => isFaultKind(kind)).map((run) => run.load))
   const noise = throughputCases(results).map((one) => compare(one, 'second').ratio)
   return [
     `${machine(results)} Redis ${redis}, Node.js ${node}, ${versions.join(', ')}.`,
-    `Each fault ran ${runs} times. Before it, the clients made ${range(rates, 0)} writes a second each (medians).`,
+    `Each fault ran ${runs} times. Before it, the clients made ${range(rates, 0)} writes a second each (medians).
+    Nothing else ran on the machine, but the benchmark's own processes brought its load average to ${load.toFixed(1)} (median).`,
     `No finished run is left out. Runs in which Sentinel promoted two replicas: ${remarksOf(all).length}. Attempts repeated because they gave no result:
     ${failed}. ${unhandledRejectionsOf(all).join('. ') || 'No client caused an unhandled rejection'}.`,
     `A second, identical ioredis process reached ${range(noise, 2)} times the throughput of the first. Smaller differences mean nothing.`,

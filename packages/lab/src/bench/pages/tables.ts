@@ -1,6 +1,6 @@
 import { count } from '../../harness.js'
 import type { Metric } from '../benchmark.js'
-import { DURABLE, OURS, PACKAGES, PLAIN, POLLING, TUNED } from '../local/clients.js'
+import { DURABLE, OURS, PACKAGES, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
 import { type FaultKind, scenarioOf } from '../local/faults/scenarios.js'
 import { markdownTable, showRatio } from '../local/result-table.js'
 import type { Contestant, ThroughputCase } from '../local/throughput.js'
@@ -46,7 +46,7 @@ export const memoryTable = (results: Results): string =>
   )
 
 export const headlineTable = (results: Results): string => {
-  const clients = [OURS, DURABLE, PLAIN, TUNED, POLLING]
+  const clients = [OURS, DURABLE, PLAIN, TUNED, WITH_WAIT, POLLING]
   const row = (kind: FaultKind, metric: 'lost' | 'downtime'): readonly string[] => [
     `${scenarioOf(kind).title}: ${metric === 'lost' ? 'writes lost' : metric}`,
     ...clients.map((client) =>

@@ -31,5 +31,5 @@ export const scenarioOf = (kind: FaultKind): Scenario => SCENARIOS[kind]
 /** The duration of a freeze or a partition. It leaves the sentinels time to finish the failover. */
 export const FAULT_MS = 8_000
 
-/** Each writer's pause after a reply. All clients together then leave most of two cores idle. */
+/** Each writer's pause after a reply. Without it, the clients would compete for the two cores. */
 export const REST_MS = 20

@@ -19,6 +19,12 @@ describe('clients that take turns', () => {
     expect(found).toEqual({ a: ['A3', 'A6'], b: ['B4', 'B5'] })
   })
 
+  it('continue the order of earlier rounds', async () => {
+    const order: string[] = []
+    await interleave({ a: 'a', b: 'b', c: 'c' }, 1, async (name) => order.push(name), 2)
+    expect(order.slice(-3)).toEqual(['b', 'c', 'a'])
+  })
+
   it('are compared round by round', () => {
     expect(ratioOf(rates(20, 200, 3), rates(10, 100, 30)).median).toBe(2)
   })

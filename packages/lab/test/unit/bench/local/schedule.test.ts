@@ -49,7 +49,7 @@ describe('the schedule', () => {
 
   it('does once what repeats itself', () => {
     expect(schedule(plan('soak', { runs: 3 }))).toEqual([{ kind: 'soak', clients: CLIENTS, run: 0, failovers: 7 }])
-    expect(schedule(plan('throughput', { runs: 3 }))).toMatchObject([{ rounds: 6 }])
+    expect(schedule(plan('throughput', { runs: 3 }))).toMatchObject([{ rounds: 12 }])
   })
 
   it('is estimated with the patience that it takes', () => {
