@@ -45,8 +45,8 @@ const losslessRuns = (results: LocalResults, kind: FaultKind, client: string): s
 
 const headline = (results: LocalResults): string =>
   `${headlineTable(results)}\n\n${paragraph(
-    `Tuned node-redis lost nothing in the planned failover in ${losslessRuns(results, 'planned', POLLING)}. Throughput is
-    ${speed(results, [1, 4], againstPlain)} times that of ioredis with up to 4 commands in flight, and
+    `Tuned node-redis lost nothing in the planned failover in ${losslessRuns(results, 'planned', POLLING)}. On a master
+    without replicas, throughput is ${speed(results, [1, 4], againstPlain)} times that of ioredis with up to 4 commands in flight, and
     ${speed(results, [64, 512], againstPipelining)} times that of ioredis with auto-pipelining at 64 to 512. node-redis is faster.`,
   )}`
 
@@ -75,7 +75,7 @@ const findings = (results: LocalResults): string => {
     `**Throughput exceeds that of ioredis only with many commands in flight, and node-redis is faster.** With 1 and 4 in flight, it is
     ${speed(results, [1, 4], againstPlain)} times that of default ioredis. With 64 and 512, it is
     ${speed(results, [64, 512], againstPipelining)} times that of ioredis with auto-pipelining, and
-    ${speed(results, [64, 512], againstFastest)} times that of the fastest peer. The ± is the widest [margin](#method) of those rows.`,
+    ${speed(results, [64, 512], againstFastest)} times that of the fastest peer. The master has no replicas here, and the ± is the widest [margin](#method) of those rows.`,
   ]
     .map((finding, index) => `${index + 1}. ${paragraph(finding, '   ')}`)
     .join('\n')
