@@ -111,7 +111,7 @@ export const sentinelOptions = (settings: ClientSettings): SentinelOptions => {
 }
 
 /** ioredis with these options. */
-export const ioredisWith = (name: string, extra: IoredisOptions): ClientAdapter => ({
+const ioredisWith = (name: string, extra: IoredisOptions): ClientAdapter => ({
   name,
   open: ({ env, key }) => trafficOf(new Redis({ ...sentinelOptions(settingsFrom(env)), ...extra }), key),
 })

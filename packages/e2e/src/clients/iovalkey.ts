@@ -6,7 +6,7 @@ import { settingsFrom } from './settings.js'
 const require = createRequire(import.meta.url)
 
 /** iovalkey with these options. */
-export const iovalkeyWith = (name: string, extra: { readonly failoverDetector?: boolean }): ClientAdapter => ({
+const iovalkeyWith = (name: string, extra: { readonly failoverDetector?: boolean }): ClientAdapter => ({
   name,
   open: ({ env, key }) => {
     const { Redis } = require('iovalkey') as typeof import('iovalkey')

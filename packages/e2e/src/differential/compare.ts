@@ -1,5 +1,6 @@
 import { inspect, isDeepStrictEqual } from 'node:util'
 import { SwitchmasterError } from '@switchmaster/client'
+import { isReplyTimeout } from '../cluster/link.js'
 import type { Program, Step, Trace } from './program.js'
 
 /** A reply or an error as plain data, without stack traces. */
@@ -10,7 +11,7 @@ export const plain = (value: unknown): unknown => {
     const previous: unknown = Reflect.get(value, 'previousErrors')
     // The client also adds an outcome to some errors of the server, which are equal to those of ioredis all the same.
     const { code, outcome } = value as Partial<SwitchmasterError>
-    const isOwn = value instanceof SwitchmasterError || value.message === 'Command timed out'
+    const isOwn = value instanceof SwitchmasterError || isReplyTimeout(value)
     return {
       error: `${value.name}: ${value.message}`,
       ...(isOwn && { code, outcome }),

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createPool, type FromOptions, type Options, type Pool, type ReadFrom, Redis } from '@switchmaster/client'
 import { Redis as IORedis } from 'ioredis'
+import { isReplyTimeout } from '../cluster/link.js'
 import type { ClientPlace } from '../cluster/network.js'
 import type { LocalCluster } from '../drivers/local/cluster.js'
 import { until } from '../until.js'
@@ -109,7 +110,7 @@ export abstract class Side {
     })
     redis.on('error', (error: NodeJS.ErrnoException) => {
       // A `commandTimeout` also applies to the handshake of a new connection.
-      const isHasty = opening.commandTimeout !== undefined && error.message === 'Command timed out'
+      const isHasty = opening.commandTimeout !== undefined && isReplyTimeout(error)
       const isFailure = this.site.isFaulty && (isHasty || CONNECTION_FAILURES.includes(error.code ?? ''))
       if (!isFailure) this.errors.push(`${name}: ${error.message}`)
     })
