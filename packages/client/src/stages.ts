@@ -79,8 +79,10 @@ export const installStages = (setting: Setting): Stages => {
   const facts = connector?.watch.facts
   const restored = facts && { scripts: facts.scripts, secrets }
   const commands = (): CommandTable => facts?.commands ?? UNKNOWN_TABLE
-  const session = new Session({ redis, clock, commands, scans: facts?.scans, restored })
   const sentinel = resolved.kind === 'sentinel' ? resolved : undefined
+  const scans = facts &&
+    sentinel && { open: facts.scans, restarts: sentinel.restartScans, storesReplies: sentinel.once !== undefined }
+  const session = new Session({ redis, clock, commands, scans, restored })
   const base: Stages =
     connector && sentinel
       ? failoverStages(setting, connector, sentinel, session)

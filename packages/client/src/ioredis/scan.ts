@@ -1,10 +1,15 @@
 import type { CommandInternals, Sendable } from './command.js'
 
 export interface PageObserver {
-  /** ioredis is about to queue or write the command. The last call before the reply is for the connection that replies. */
-  sending(): void
-  /** The server has returned `page`, which continues at `cursor`. An error that this throws replaces the page. */
-  received(cursor: string, page: unknown): void
+  /**
+   * ioredis is about to queue or write the command with `args`, which this may change. The last call before the reply is
+   * for the connection that replies.
+   */
+  sending(args: unknown[]): void
+  /** The server has returned `reply`, which this may change. An error that this throws replaces the page. */
+  received(reply: unknown[]): void
+  /** The caller gets `page` for that reply. */
+  decoded(page: unknown): void
 }
 
 /** Observes a SCAN, HSCAN, SSCAN or ZSCAN, also where its page arrives inside the reply to a pipeline's EXEC. */
@@ -12,12 +17,14 @@ export const observePage = (scan: Sendable, observer: PageObserver): void => {
   const command = scan as CommandInternals
   const { setReplyContext, transformReply } = command
   command.setReplyContext = function (context) {
-    observer.sending()
+    observer.sending(this.args as unknown[])
     setReplyContext?.call(this, context)
   }
   command.transformReply = function (reply) {
+    if (!Array.isArray(reply)) return transformReply.call(this, reply)
+    observer.received(reply)
     const page = transformReply.call(this, reply)
-    if (Array.isArray(reply)) observer.received(String(reply[0]), page)
+    observer.decoded(page)
     return page
   }
 }

@@ -1,5 +1,6 @@
 import { configError } from '../base/errors.js'
 import {
+  type Check,
   type Group,
   group,
   milliseconds,
@@ -12,7 +13,7 @@ import {
 } from './group.js'
 import type { JournalLimits, LossReporting } from './loss.js'
 import type { ResolvedSentinel } from './resolved.js'
-import type { Failover, Timing } from './types.js'
+import type { Failover, ScanRestart, Timing } from './types.js'
 
 /** How long is waited, and for what: {@link Timing} says it of each. */
 export const TIMING: Group<Timing> = group<Timing>('timing', {
@@ -27,8 +28,12 @@ export const TIMING: Group<Timing> = group<Timing>('timing', {
   secretsIntervalMs: [60_000, milliseconds],
 })
 
+type FailoverOptions = Failover & LossReporting & ScanRestart
+
+const trueOrFalse: Check = { expected: 'true or false', allows: (value) => typeof value === 'boolean' }
+
 /** What is done while the master is being replaced: {@link Failover} says it of each. */
-export const FAILOVER: Group<Failover & LossReporting> = group<Failover & LossReporting>('failover', {
+export const FAILOVER: Group<FailoverOptions> = group<FailoverOptions>('failover', {
   fence: ['writes', orOff(oneOf('writes', 'all', 'off'), 'off')],
   fenceTimeoutMs: [2000, milliseconds],
   promote: ['early', oneOf('early', 'confirmed')],
@@ -36,7 +41,8 @@ export const FAILOVER: Group<Failover & LossReporting> = group<Failover & LossRe
   isolation: ['serve', orOff(oneOf('serve', 'fence'), 'serve')],
   maxHeldCommands: [100_000, positive],
   maxHeldBytes: [64 * 1024 * 1024, positive],
-  reportLoss: [true, { expected: 'true or false', allows: (value) => typeof value === 'boolean' }],
+  restartScans: [false, trueOrFalse],
+  reportLoss: [true, trueOrFalse],
   journal: [
     false,
     {
@@ -51,12 +57,12 @@ export const JOURNAL: Group<JournalLimits> = group<JournalLimits>('failover.jour
   maxBytes: [32 * 1024 * 1024, wholeNumber(1)],
 })
 
-/** Splits the option `failover`. Clients that differ only in how they report loss share one view of the topology. */
-export const resolveFailover = (given: unknown): Pick<ResolvedSentinel, 'failover' | 'loss'> => {
-  const { reportLoss, journal, ...failover } = FAILOVER.resolve(unlessFalse(given))
+/** Splits the option `failover`. Clients that differ only in loss reports or scans share one view of the topology. */
+export const resolveFailover = (given: unknown): Pick<ResolvedSentinel, 'failover' | 'loss' | 'restartScans'> => {
+  const { reportLoss, journal, restartScans, ...failover } = FAILOVER.resolve(unlessFalse(given))
   if (journal && !reportLoss) {
     throw configError('failover.journal has no effect with failover.reportLoss: false. Remove one of them.')
   }
   const limits = journal ? JOURNAL.resolve(journal === true ? undefined : journal) : undefined
-  return { failover: Object.freeze(failover), loss: reportLoss ? { journal: limits } : undefined }
+  return { failover: Object.freeze(failover), loss: reportLoss ? { journal: limits } : undefined, restartScans }
 }

@@ -144,7 +144,7 @@ const plainFromEnvironment = (merged: Merged, scheme: boolean, environment: Opti
   return resolvePlain(merged, found, { ...values, ...readSecrets(found) } as RedisOptions)
 }
 
-type Behaviour = Pick<ResolvedSentinel, 'timing' | 'failover' | 'loss' | 'resend' | 'once' | 'reads'>
+type Behaviour = Pick<ResolvedSentinel, 'timing' | 'failover' | 'loss' | 'restartScans' | 'resend' | 'once' | 'reads'>
 
 const withMasterName = (merged: Merged, environment: OptionSources | undefined): Merged => {
   const name = isNamed(merged, 'name') || !environment ? undefined : variable(VARIABLES.name, environment)

@@ -68,6 +68,7 @@ export interface ResolvedSentinel extends ResolvedBase {
   readonly failover: Failover
   /** `undefined` if lost writes are not reported. */
   readonly loss: { readonly journal: JournalLimits | undefined } | undefined
+  readonly restartScans: boolean
   readonly resend: Resend
   readonly once: ResolvedOnce | undefined
   readonly reads: ResolvedReads

@@ -134,6 +134,17 @@ export interface Failover {
   readonly maxHeldBytes: number
 }
 
+/** The option in `failover` that concerns scan cursors. */
+export interface ScanRestart {
+  /**
+   * What SCAN, HSCAN, SSCAN and ZSCAN do with the cursor of a server that has been replaced or restarted. With `true`, they
+   * return the new server's first page, so a loop misses no element but can repeat some. With `false`, they reject with
+   * `CURSOR_INVALID`.
+   * @default false, or true under `register`
+   */
+  readonly restartScans: boolean
+}
+
 /**
  * Which commands are retried if the connection is lost before their reply: idempotent ones (`'safe'`), all as in
  * ioredis (`'all'`), or `'none'`. Writes that are not retried reject with `UNCERTAIN_WRITE`. The rule does not affect
@@ -199,7 +210,7 @@ export interface SwitchmasterOptions {
   /** Timeouts and intervals. Omitted ones keep their defaults. See {@link Timing}. */
   readonly timing?: Given<Timing, 'discoveryTimeoutMs'> | false | undefined
   /** The behavior during a failover. Omitted options keep their defaults. See {@link Failover}. */
-  readonly failover?: Given<Failover & LossReporting, 'fence' | 'isolation'> | false | undefined
+  readonly failover?: Given<Failover & LossReporting & ScanRestart, 'fence' | 'isolation'> | false | undefined
   /**
    * Which commands are retried if the connection is lost before their reply. See {@link Resend}. `false` is `'none'`.
    * @default 'safe', or 'all' with `maxRetriesPerRequest: null`

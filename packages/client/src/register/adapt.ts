@@ -85,7 +85,9 @@ const overlay = (name: string, below: unknown, above: unknown): unknown => {
   // `true` turns these on with any settings, and `false` leaves the other groups unset.
   const saysNothing = ['durable', 'cache'].includes(name) ? above === true : above === false
   if (above === undefined || (isValues(below) && (above === null || saysNothing))) return below
-  return isValues(below) && isValues(above) ? { ...below, ...above } : above
+  if (!isValues(below) || !isValues(above)) return above
+  const said = Object.entries(above).filter(([option, value]) => value !== undefined || !(option in below))
+  return { ...below, ...Object.fromEntries(said) }
 }
 
 /** An application that was written for ioredis expects every command to be retried. `durable` has its own rule. */
@@ -106,8 +108,13 @@ export const adapt = (args: readonly unknown[], context: Context): Adapted | str
     problems,
   )
   const { pool: _, ...rest } = context.defaults
-  // ioredis waits for its sentinels for as long as it takes.
-  const defaults: Members = { ...rest, timing: overlay('timing', { discoveryTimeoutMs: false }, rest.timing) }
+  const defaults: Members = {
+    ...rest,
+    // ioredis waits for its sentinels for as long as it takes.
+    timing: overlay('timing', { discoveryTimeoutMs: false }, rest.timing),
+    // An application that was written for ioredis does not expect its scan loops to reject.
+    failover: overlay('failover', { restartScans: true }, rest.failover),
+  }
   // A URL comes first, so that it wins over the defaults.
   const argsWith = (options: Members): unknown[] => [...urls, withResend(options, ofUrl)]
   const problemWith = (options: Members) => problemOf(() => resolve(argsWith(options), {}, readTextFile))

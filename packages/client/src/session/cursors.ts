@@ -1,10 +1,12 @@
 import { createHash } from 'node:crypto'
 import { formatAddress } from '../base/address.js'
 import { SwitchmasterError } from '../base/errors.js'
+import type { Adapter } from '../ioredis/adapter.js'
 import type { Sendable } from '../ioredis/command.js'
-import { observePage, type PageReader } from '../ioredis/scan.js'
-import type { ServerDescription as Server } from '../server/description.js'
+import { observePage, type PageObserver, type PageReader } from '../ioredis/scan.js'
+import { type ServerDescription as Server, serverOf } from '../server/description.js'
 import { isSameProcess, type OpenScans } from '../server/open-scans.js'
+import { membershipOf } from './transactions.js'
 
 const START = '0'
 
@@ -27,36 +29,94 @@ const cursorInvalid = (name: string, issuer: Server): SwitchmasterError =>
       'replaced or restarted: start again from cursor 0, or use a scan stream, which does that itself',
   )
 
+/** ioredis does not pass the reply to EXEC on to the commands of a transaction that is not a pipeline. */
+const observeInExec = (command: Sendable, observer: PageObserver): void => {
+  const membership = membershipOf(command)
+  if (membership === undefined) return
+  const { transaction, position } = membership
+  transaction.onExecuted ??= []
+  transaction.onExecuted.push((replies) => {
+    // A command that the server did not queue, such as a nested WATCH, shifts the later replies.
+    const isComplete = Array.isArray(replies) && replies.length === transaction.commands.length - 2
+    const reply: unknown = isComplete ? replies[position - 1] : undefined
+    if (Array.isArray(reply)) observer.received(reply)
+  })
+}
+
+export interface ScanSettings {
+  readonly open: OpenScans
+  /** The option `failover.restartScans`. */
+  readonly restarts: boolean
+  /** Whether the marker of `resend: 'once'` can supply the reply of a server whose connection was lost. */
+  readonly storesReplies: boolean
+}
+
 /** Checks the scan cursors of one client. A server would accept the cursor of another, and skip keys. */
 export class Cursors {
-  readonly #server: () => Server | undefined
-  readonly #open: OpenScans | undefined
+  readonly #redis: Adapter
+  readonly #settings: ScanSettings | undefined
   readonly #pages = new WeakMap<object, Server>()
 
-  /** `server` returns the server of the current connection. A client without sentinels knows neither. */
-  constructor(server: () => Server | undefined, open: OpenScans | undefined) {
-    this.#server = server
-    this.#open = open
+  /** A client without sentinels has no `settings`, because it does not know its servers. */
+  constructor(redis: Adapter, settings: ScanSettings | undefined) {
+    this.#redis = redis
+    this.#settings = settings
   }
 
-  /** Makes a scan command reject if a server other than the issuer of its cursor answers it. */
-  guard(command: Sendable): void {
-    const open = this.#open
-    if (open === undefined) return
+  /** Keeps a scan command from continuing on a server other than the issuer of its cursor. */
+  guard(command: Sendable, isInPipeline: boolean): void {
+    const settings = this.#settings
+    // The server rejects a command without a cursor.
+    if (settings === undefined || command.args.length <= cursorIndex(command.name)) return
+    const observer = settings.restarts ? this.#restarter(command, settings) : this.#rejecter(command, settings)
+    observePage(command, observer)
+    if (settings.restarts && !isInPipeline) observeInExec(command, observer)
+  }
+
+  #rejecter(command: Sendable, { open }: ScanSettings): PageObserver {
     const [scan, given] = [scanId(command), String(command.args[cursorIndex(command.name)])]
     let server: Server | undefined
-    observePage(command, {
+    return {
       sending: () => {
-        server = this.#server()
+        server = serverOf(this.#redis.socket)
       },
-      received: (cursor, page) => {
+      received: ([next]) => {
         if (server === undefined) return
         const issuer = given === START ? server : open.redeem(scan, given, server)
         if (issuer && !isSameProcess(issuer, server)) throw cursorInvalid(command.name, issuer)
-        if (page instanceof Object) this.#pages.set(page, server)
-        if (issuer && cursor !== START) open.add(scan, cursor, server)
+        if (issuer && String(next) !== START) open.add(scan, String(next), server)
       },
-    })
+      decoded: (page) => this.#remember(page, server),
+    }
+  }
+
+  /** The cursor is chosen each time that the command is written, so a page inside a transaction needs no second request. */
+  #restarter(command: Sendable, { open, storesReplies }: ScanSettings): PageObserver {
+    const at = cursorIndex(command.name)
+    const [scan, given] = [scanId(command), command.args[at]]
+    let server: Server | undefined
+    let firstServer: Server | undefined
+    return {
+      sending: (args) => {
+        server = serverOf(this.#redis.socket)
+        if (this.#redis.isWritable) firstServer ??= server
+        args[at] = server && open.isStale(scan, String(given), server) ? START : given
+      },
+      received: (reply) => {
+        // A stored reply looks like any other. If the page is the new server's after all, the scan only restarts once more.
+        if (storesReplies) server = firstServer ?? server
+        if (server === undefined) return
+        open.use(scan, String(given), server)
+        if (String(reply[0]) === START) return
+        const next = open.addDistinct(scan, String(reply[0]), server)
+        reply[0] = Buffer.isBuffer(reply[0]) ? Buffer.from(next) : next
+      },
+      decoded: (page) => this.#remember(page, server),
+    }
+  }
+
+  #remember(page: unknown, server: Server | undefined): void {
+    if (server && page instanceof Object) this.#pages.set(page, server)
   }
 
   /** Makes one scan stream start again when its server changes, even if its cursor has been forgotten here. */

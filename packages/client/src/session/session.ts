@@ -6,10 +6,8 @@ import type { SecretsKeeper } from '../credentials/secrets-keeper.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { type Item, isReplyError, onResult, onSettled, ownCommand, type Sendable } from '../ioredis/command.js'
 import type { Deliver, Send, Stage, Status } from '../ioredis/stage.js'
-import { serverOf } from '../server/description.js'
 import type { LoadedScripts } from '../server/loaded-scripts.js'
-import type { OpenScans } from '../server/open-scans.js'
-import { Cursors } from './cursors.js'
+import { Cursors, type ScanSettings } from './cursors.js'
 import { Database, indexOf, selectedByTransaction } from './database.js'
 import { Shutdown } from './shutdown.js'
 import { type Transaction, Transactions, transactionOf, type Watch, watchOf } from './transactions.js'
@@ -18,7 +16,7 @@ export interface SessionParts {
   readonly redis: Adapter
   readonly clock: Clock
   readonly commands: () => CommandTable
-  readonly scans?: OpenScans | undefined
+  readonly scans?: ScanSettings | undefined
   /**
    * Defined for a client with sentinels. Its next connection gets these, it drops a command that times out before it is
    * written, and it discards a MULTI that has timed out. Any other client does as ioredis does.
@@ -78,7 +76,7 @@ export class Session implements Stage {
     this.#database = new Database(this.#confirmed)
     this.#configuredName = redis.options.connectionName
     this.shutdown = new Shutdown(clock)
-    this.cursors = new Cursors(() => serverOf(redis.socket), scans)
+    this.cursors = new Cursors(redis, scans)
     this.transactions = new Transactions((command) => changesData(commands(), command))
   }
 
@@ -164,7 +162,7 @@ export class Session implements Stage {
       this.#bind(command)
       this.#isAltered ||= altersConnection || (name === 'client' && !isClientQuery(command))
     }
-    if (scans) this.cursors.guard(command)
+    if (scans) this.cursors.guard(command, stream !== undefined)
     else if (name === 'select' && !isHandshake) this.#select(command)
     else if (name === 'reset') this.#changeDatabase(command, 0, (error) => (error ? undefined : 0))
     else if (name === 'script' || name === 'eval' || name === 'eval_ro') this.#cacheScript(command, name)
@@ -219,7 +217,7 @@ export class Session implements Stage {
     this.#selectWith(transaction, end)
     if (!onExecuted) return
     onResult(end, (error, reply) => {
-      if (error ? hasRun(error) : Array.isArray(reply)) for (const apply of onExecuted) apply()
+      if (error ? hasRun(error) : Array.isArray(reply)) for (const apply of onExecuted) apply(reply)
     })
   }
 

@@ -25,8 +25,8 @@ export interface Transaction {
   selects?: number[]
   /** The database that the server has selected for it outside of EXEC. */
   selected?: number | undefined
-  /** What changes in the session if the server executes it. */
-  onExecuted?: Array<() => void>
+  /** What changes in the session if the server executes it. Each function gets the reply to EXEC, unless that is lost. */
+  onExecuted?: Array<(replies: unknown) => void>
   /** One of its commands is missing, so that nothing of it may be executed. */
   isBroken?: true
 }

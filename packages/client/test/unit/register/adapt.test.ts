@@ -121,3 +121,20 @@ it.each([undefined, null, false, true])(
     })
   },
 )
+
+it.each([
+  [{}, {}, true],
+  [{ failover: { fence: 'all', restartScans: undefined } }, { failover: { promote: 'confirmed' } }, true],
+  [{ failover: true }, {}, true],
+  [{ failover: false }, {}, true],
+  [{ failover: { restartScans: false } }, {}, false],
+  [{}, { failover: { restartScans: false } }, false],
+])('restarts scans unless that is turned off: %j, %j', (options, defaults, restartScans) => {
+  expect(adapted([{ sentinels, ...options }], defaults)).toMatchObject({ restartScans })
+})
+
+it('reports a value of restartScans that is not a boolean', () => {
+  expect(adapted([{ sentinels, failover: { restartScans: 'no' } }]).problems).toEqual([
+    expect.stringContaining('failover.restartScans to be true or false'),
+  ])
+})

@@ -1,9 +1,21 @@
-import { Redis } from '@switchmaster/client'
+import { createPool, Redis } from '@switchmaster/client'
 import { Redis as IORedis } from 'ioredis'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../../src/index.js'
+import { until } from '../../../../src/until.js'
 import { holdFailover, PATIENT, ready } from '../delivery/staged.js'
-import { codeOf, cutOff, errorsOf, failOver, next, optionsFor, placeOf, reached, rejection } from '../support.js'
+import {
+  codeOf,
+  cutOff,
+  errorsOf,
+  failOver,
+  next,
+  nodeOf,
+  optionsFor,
+  placeOf,
+  reached,
+  rejection,
+} from '../support.js'
 
 const SIZE = 2000
 const NAMES = Array.from({ length: SIZE }, (_, i) => `name:${i}`)
@@ -31,6 +43,29 @@ const halfway = async (stream: AsyncIterable<unknown[]>): Promise<() => Promise<
   }
   await readUntil(SIZE / 2)
   return () => readUntil(Number.POSITIVE_INFINITY)
+}
+
+type Page = [cursor: string | Buffer, elements: Array<string | Buffer>]
+
+/** A scan loop as an application writes it, which a test can run a few pages at a time. */
+class Loop {
+  readonly names = new Set<string>()
+  cursor = '0'
+  pages = 0
+  readonly #readPage: (cursor: string) => Promise<Page>
+
+  constructor(readPage: (cursor: string) => Promise<Page>) {
+    this.#readPage = readPage
+  }
+
+  async read(count: number): Promise<void> {
+    for (let i = 0; i < count && (this.pages === 0 || this.cursor !== '0'); i++) {
+      const [cursor, elements] = await this.#readPage(this.cursor)
+      for (const name of elements.map(String)) if (name.startsWith('name:')) this.names.add(name)
+      this.cursor = String(cursor)
+      this.pages++
+    }
+  }
 }
 
 let cluster: LocalCluster
@@ -65,7 +100,7 @@ it('after a failover, every stream is complete and every old cursor is rejected'
   ]
   const rests = await Promise.all(streams.map(halfway))
   const forgotten = await halfway(redis.scanStream({ match: 'n*' }))
-  await Promise.all(Array.from({ length: 1100 }, (_, i) => redis.scan(0, 'MATCH', `other:${i}`)))
+  await Promise.all(Array.from({ length: 10_100 }, (_, i) => redis.scan(0, 'MATCH', `other:${i}`)))
   const [cursor] = await redis.scan(0, 'MATCH', '*e:*')
   const [ofSet] = await redis.sscanBuffer('set', 0, 'MATCH', '*e:*')
   const [[, [inMulti]]] = (await redis.multi().hscan('hash', 0, 'MATCH', '*e:*').exec()) as [[null, [string]]]
@@ -149,6 +184,62 @@ it.each(['client', 'process'])(
   },
 )
 
+it('with restartScans, every kind of loop gets through two failovers and misses nothing', async () => {
+  await ready(cluster)
+  const options = optionsFor(cluster, { failover: { ...PATIENT, restartScans: true } })
+  await using redis = new Redis(options)
+  await using durable = new Redis({ ...options, durable: true })
+  await using reader = new Redis({ ...options, readFrom: 'replicaPreferred', keyPrefix: 's' })
+  await using caching = new Redis({ ...options, cache: true })
+  await using inMulti = new Redis(options)
+  await using pool = createPool(options)
+  const first = async (results: Promise<unknown>) => ((await results) as [[null, Page]])[0][1]
+  const readers: Record<string, (cursor: string) => Promise<Page>> = {
+    scan: (cursor) => redis.scan(cursor, 'COUNT', 50),
+    number: (cursor) => redis.call('SCAN', Number(cursor), 'MATCH', 'n*', 'COUNT', 50) as Promise<Page>,
+    buffer: (cursor) => redis.hscanBuffer('hash', Buffer.from(cursor), 'COUNT', 50),
+    pipeline: (cursor) => first(redis.pipeline().zscan('zset', cursor, 'COUNT', 50).exec()),
+    multi: (cursor) => first(redis.multi().scan(cursor, 'MATCH', 'na*', 'COUNT', 50).exec()),
+    unpipelined: (cursor) => {
+      void inMulti.multi({ pipeline: false })
+      void inMulti.scan(cursor, 'MATCH', 'nam*', 'COUNT', 50)
+      return first(inMulti.exec())
+    },
+    durable: (cursor) => durable.scan(cursor, 'MATCH', 'name*', 'COUNT', 50),
+    reader: (cursor) => reader.sscan('et', cursor, 'COUNT', 50),
+    caching: (cursor) => caching.hscan('hash', cursor, 'MATCH', 'n*', 'COUNT', 50),
+    pool: (cursor) => pool.use((each) => each.scan(cursor, 'MATCH', '*:*', 'COUNT', 50)),
+  }
+  const loops = Object.entries(readers).map(([name, read]) => ({ name, loop: new Loop(read) }))
+  const readPages = (count: number) => Promise.all(loops.map(({ loop }) => loop.read(count)))
+  await readPages(15)
+  await failOver(cluster, redis)
+  await readPages(15)
+  let held: Promise<unknown> | undefined
+  await holdFailover(cluster, redis, () => {
+    held = Promise.all([redis.set('held', 1), durable.set('held', 1), readPages(15)])
+  })
+  await until(() => nodeOf(cluster, redis) === cluster.master || undefined, { timeoutMs: 5000, what: 'the new master' })
+  await Promise.all([held, ready(cluster)])
+  await readPages(Number.POSITIVE_INFINITY)
+  expect(loops.map(({ name, loop }) => [name, loop.names.size])).toEqual(loops.map(({ name }) => [name, SIZE]))
+})
+
+it('with restartScans, a loop is not taken for another that has the same cursor on the new master', async () => {
+  await ready(cluster)
+  await using redis = new Redis(optionsFor(cluster, { failover: { restartScans: true } }))
+  const newLoop = () => new Loop((cursor) => redis.sscan('set', cursor, 'MATCH', '*', 'COUNT', 10))
+  const waiting = Array.from({ length: 100 }, newLoop)
+  await Promise.all(waiting.map((loop, i) => loop.read(i + 1)))
+  await failOver(cluster, redis)
+  const fresh = Array.from({ length: 100 }, newLoop)
+  await Promise.all(fresh.map((loop, i) => loop.read(i + 1)))
+  expect(fresh.some(({ cursor }) => Number(cursor) > 2 ** 40)).toBe(true)
+  await Promise.all([...waiting, ...fresh].map((loop) => loop.read(Number.POSITIVE_INFINITY)))
+  expect(new Set([...waiting, ...fresh].map(({ names }) => names.size))).toEqual(new Set([SIZE]))
+  expect(new Set(fresh.map(({ pages }) => pages)).size).toBe(1)
+})
+
 it('a restart at the same address counts as another server, also for a scan that was in flight', async () => {
   await using single = await startLocal({ replicas: 0, sentinels: 1, downAfterMs: 30_000 })
   await using redis = new Redis(optionsFor(single))
@@ -157,8 +248,13 @@ it('a restart at the same address counts as another server, also for a scan that
   await redis.save()
   const rest = await halfway(redis.scanStream())
   const [cursor] = await redis.zscan('zset', 0)
+  await using restarting = new Redis(optionsFor(single, { failover: { restartScans: true } }))
+  errorsOf(restarting)
+  const loop = new Loop((cursor) => restarting.sscan('set', cursor))
+  await loop.read(50)
   await single.pause(single.master)
   const inFlight = redis.zscan('zset', cursor).catch(codeOf)
+  const restarted = loop.read(Number.POSITIVE_INFINITY)
   const count = rest()
   const closed = next(redis, 'close')
   await single.kill(single.master)
@@ -167,4 +263,6 @@ it('a restart at the same address counts as another server, also for a scan that
   await reached(redis, 'ready')
   expect(await inFlight).toBe('CURSOR_INVALID')
   expect(await count).toBe(SIZE)
+  await restarted
+  expect(loop.names.size).toBe(SIZE)
 })
