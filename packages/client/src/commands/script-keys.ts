@@ -68,21 +68,27 @@ const analyze = (source: string): boolean => {
   })
 }
 
-/** A program can build a new script for each call, so the results start over when there are this many. */
+/** A program can build a new script for each call, so the results start over at this many sources or characters. */
 const MAX_RESULTS = 500
+const MAX_TOTAL_LENGTH = 2 * 1024 * 1024
 
 const results = new Map<string, boolean>()
+let totalLength = 0
 
 /**
  * Whether a script's source shows that it changes no key other than those in KEYS. Every command has to be called by a
  * literal name, and each key that it changes has to be an element of KEYS, or a variable that is never anything else.
  */
 export const writesOnlyDeclaredKeys = (source: string): boolean => {
-  let result = results.get(source)
-  if (result === undefined) {
-    if (results.size >= MAX_RESULTS) results.clear()
-    result = analyze(source)
-    results.set(source, result)
+  const known = results.get(source)
+  if (known !== undefined) return known
+  const result = analyze(source)
+  if (source.length > MAX_TOTAL_LENGTH) return result
+  if (results.size >= MAX_RESULTS || totalLength + source.length > MAX_TOTAL_LENGTH) {
+    results.clear()
+    totalLength = 0
   }
+  results.set(source, result)
+  totalLength += source.length
   return result
 }

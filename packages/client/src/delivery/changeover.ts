@@ -231,15 +231,15 @@ export class Changeover implements Owner {
   /** Resolves when `last` has its reply, when the connection has ended, or after this share of the time for draining. */
   #drain(share: number, last?: Item): Promise<void> {
     const { clock, failover, redis } = this.#parts
-    return new Promise<void>((resolve) => {
-      const stop = (): void => {
-        cancel()
-        resolve()
-      }
-      const cancel = clock.after(share * Math.min(DRAIN_MS, failover.fenceTimeoutMs / 2), resolve)
-      this.#stopDraining = stop
-      if (last) redis.queues.whenGone(last, stop)
-    })
+    const { promise, resolve } = Promise.withResolvers<void>()
+    const cancel = clock.after(share * Math.min(DRAIN_MS, failover.fenceTimeoutMs / 2), resolve)
+    // This function outlives the drain, so no closure here may refer to `last`.
+    this.#stopDraining = () => {
+      cancel()
+      resolve()
+    }
+    if (last) redis.queues.whenGone(last, this.#stopDraining)
+    return promise
   }
 }
 

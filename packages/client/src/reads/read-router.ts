@@ -6,7 +6,7 @@ import { specOf } from '../commands/spec.js'
 import type { Access } from '../connection/access.js'
 import { lostError } from '../delivery/errors.js'
 import { type Adapter, connectionClosed } from '../ioredis/adapter.js'
-import type { Sendable } from '../ioredis/command.js'
+import { onSettled, type Sendable } from '../ioredis/command.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
 import type { Timing } from '../options/types.js'
 import type { Database } from '../session/database.js'
@@ -291,8 +291,6 @@ const GRACE_MS = 500
 /** The same while the node still answers the probe: a client that waits for the sentinels' announcement takes longer. */
 const ANSWERING_GRACE_MS = 3000
 
-const MIN_COMPACTION = 64
-
 /** The client's own connection as a target of reads. It keeps those that are unanswered, so that they can move. */
 class MainConnection implements MasterNode {
   readonly isLinked = true
@@ -302,8 +300,7 @@ class MainConnection implements MasterNode {
   readonly #redis: Adapter
   readonly #session: Session
   readonly #send: (command: Sendable) => unknown
-  #reads: Read[] = []
-  #compactAt = MIN_COMPACTION
+  readonly #reads = new Set<Read>()
   #awaySince: number | undefined
 
   constructor(redis: Adapter, session: Session, send: (command: Sendable) => unknown) {
@@ -345,16 +342,16 @@ class MainConnection implements MasterNode {
 
   send(read: Read): void {
     read.route.owner = this
-    if (this.#reads.push(read) >= this.#compactAt) this.unanswered()
+    this.#reads.add(read)
+    onSettled(read, () => this.#reads.delete(read))
     // A script that returns from a replica still waits here. It may write although it is declared read-only.
     if (!(read.route.script && read.isRouted)) this.#send(read)
   }
 
   /** The reads that wait here. Forgets the others. */
   unanswered(): readonly Read[] {
-    this.#reads = this.#reads.filter(({ isSettled, route }) => !isSettled && route.owner === this)
-    this.#compactAt = this.#reads.length * 2 + MIN_COMPACTION
-    return this.#reads
+    for (const read of this.#reads) if (read.isSettled || read.route.owner !== this) this.#reads.delete(read)
+    return [...this.#reads]
   }
 }
 

@@ -3,23 +3,83 @@ import { createHash } from 'node:crypto'
 import { specOf } from '../commands/spec.js'
 import { definedSourceOf, type Sendable } from '../ioredis/command.js'
 
-/** A program that builds a new script for each call must not make every connection slow to open. */
+/** A program that builds a new script for each call must not fill the heap, or make every connection slow to open. */
+const MAX_LOADED = 1000
 const MAX_EVALUATED = 100
 const MAX_EVALUATED_LENGTH = 65_536
+/** Applies to each of the two lists. */
+const MAX_BYTES = 8 * 1024 * 1024
+
+const SHA_LENGTH = 40
+
+/** Scripts by their SHA-1. Beyond the limits, the one that has been unused for longest is forgotten. */
+class RecentScripts {
+  readonly #maxCount: number
+  /** By SHA-1, the least recently used first. */
+  readonly #sources = new Map<string, string>()
+  /** By source, in the order of loading. It spares a repeated EVAL the hashing. */
+  readonly #shas = new Map<string, string>()
+  #bytes = 0
+
+  constructor(maxCount: number) {
+    this.#maxCount = maxCount
+  }
+
+  get sources(): Iterable<string> {
+    return this.#shas.keys()
+  }
+
+  get(sha: string): string | undefined {
+    return this.#sources.get(sha)
+  }
+
+  add(source: string): void {
+    const known = this.#shas.get(source)
+    if (known === undefined) this.#insert(source)
+    else this.use(known)
+  }
+
+  use(sha: string): void {
+    const source = this.#sources.get(sha)
+    if (source === undefined) return
+    this.#sources.delete(sha)
+    this.#sources.set(sha, source)
+  }
+
+  clear(): void {
+    this.#sources.clear()
+    this.#shas.clear()
+    this.#bytes = 0
+  }
+
+  #insert(source: string): void {
+    const bytes = Buffer.byteLength(source)
+    if (bytes > MAX_BYTES) return
+    const sha = createHash('sha1').update(source).digest('hex')
+    this.#sources.set(sha, source)
+    this.#shas.set(source, sha)
+    this.#bytes += bytes
+    for (const [oldestSha, oldest] of this.#sources) {
+      if (this.#sources.size <= this.#maxCount && this.#bytes <= MAX_BYTES) return
+      this.#sources.delete(oldestSha)
+      this.#shas.delete(oldest)
+      this.#bytes -= Buffer.byteLength(oldest)
+    }
+  }
+}
 
 /**
  * The scripts in the master's cache, which is not replicated. Each new connection loads them, so that EVALSHA finds them
- * on whichever node is master: all that SCRIPT LOAD has loaded, and the latest that EVAL has run.
+ * on whichever node is master. Those of SCRIPT LOAD have a list of their own, so that EVAL cannot displace them.
  */
 export class LoadedScripts {
-  /** Each source, with its SHA-1 once that has been needed. */
-  readonly #loaded = new Map<string, string | undefined>()
-  readonly #evaluated = new Map<string, string | undefined>()
+  readonly #loaded = new RecentScripts(MAX_LOADED)
+  readonly #evaluated = new RecentScripts(MAX_EVALUATED)
 
   /** SCRIPT has succeeded with these arguments. */
   called([subcommand, source]: readonly unknown[]): void {
     const name = String(subcommand).toLowerCase()
-    if (name === 'load') this.#loaded.set(String(source), undefined)
+    if (name === 'load') this.#loaded.add(String(source))
     if (name !== 'flush') return
     this.#loaded.clear()
     this.#evaluated.clear()
@@ -27,27 +87,27 @@ export class LoadedScripts {
 
   /** EVAL has run this script. */
   evaluated(source: string): void {
-    if (source.length > MAX_EVALUATED_LENGTH || this.#evaluated.has(source)) return
-    this.#evaluated.set(source, undefined)
-    const [oldest = ''] = this.#evaluated.keys()
-    if (this.#evaluated.size > MAX_EVALUATED) this.#evaluated.delete(oldest)
+    if (source.length <= MAX_EVALUATED_LENGTH) this.#evaluated.add(source)
+  }
+
+  /** A command with this first argument runs a script. If the argument is a SHA-1, its script is forgotten last. */
+  used(script: unknown): void {
+    if (typeof script !== 'string' || script.length !== SHA_LENGTH) return
+    const sha = script.toLowerCase()
+    this.#loaded.use(sha)
+    this.#evaluated.use(sha)
   }
 
   /** The script that EVALSHA means by `sha`, if it is one of these. */
   sourceOf(sha: string): string | undefined {
     const wanted = sha.toLowerCase()
-    for (const scripts of [this.#loaded, this.#evaluated]) {
-      for (const [source, known] of scripts) {
-        if (known === undefined) scripts.set(source, createHash('sha1').update(source).digest('hex'))
-        if (scripts.get(source) === wanted) return source
-      }
-    }
-    return undefined
+    return this.#loaded.get(wanted) ?? this.#evaluated.get(wanted)
   }
 
   /** The commands that load them again. */
   get commands(): string[][] {
-    return [...new Set([...this.#loaded.keys(), ...this.#evaluated.keys()])].map((source) => ['SCRIPT', 'LOAD', source])
+    const sources = new Set([...this.#loaded.sources, ...this.#evaluated.sources])
+    return [...sources].map((source) => ['SCRIPT', 'LOAD', source])
   }
 }
 

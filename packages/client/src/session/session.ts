@@ -126,9 +126,10 @@ export class Session implements Stage {
   }
 
   issue(command: Bound, stream: unknown, next: Send): unknown {
-    const { changesSession, mayBlock, subscription } = specOf(command)
+    const { changesSession, mayBlock, runsScript, subscription } = specOf(command)
     command.database = this.#database
     if (changesSession || this.transactions.isUnderWay) this.#record(command, stream)
+    if (runsScript) this.#restored?.scripts.used(command.args[0])
     if (mayBlock || subscription === 'subscribe') {
       this.#lasting.add(command)
       onSettled(command, () => this.#lasting.delete(command))

@@ -107,9 +107,11 @@ export class Transactions {
   readonly #isWrite: (command: Sendable) => boolean
   #state: State = 'idle'
   #watch: Watch | undefined
-  #latest: Transaction | undefined
+  #open: Transaction | undefined
+  /** Collects the transactions that end during {@link trackResult}. */
+  #ended: Transaction[] | undefined
   /** Ends the wait of the state `reported`. */
-  #stopWaiting: () => void = () => {}
+  #stopWaiting: (() => void) | undefined
   #onDecided: () => void = () => {}
 
   constructor(isWrite: (command: Sendable) => boolean) {
@@ -123,7 +125,7 @@ export class Transactions {
 
   /** The transaction for which the application has issued MULTI, and neither EXEC nor DISCARD. */
   get open(): Transaction | undefined {
-    return this.#state === 'idle' || this.#state === 'watching' ? undefined : this.#latest
+    return this.#open
   }
 
   /** Whether it is still unknown if the application goes on with a transaction that was lost. */
@@ -138,14 +140,17 @@ export class Transactions {
     // The server rejects a MULTI with arguments. Only the state `reported` treats reads and writes differently.
     const event = control === 'multi' && command.args.length > 0 ? undefined : control
     const role = this.#advance(event ?? (isUndecided && this.#isWrite(command) ? 'write' : 'read'))
-    if (role === 'begin') this.#latest = { commands: [], watch: this.#watch }
+    if (role === 'begin') this.#open = { commands: [], watch: this.#watch }
     if (role === 'watch') {
       command.watch = this.#watch ??= { first: command, count: 0 }
       command.watch.count++
     } else if (role !== 'none') {
-      const transaction = this.#latest as Transaction
+      const transaction = (role === 'begin' ? this.#open : open) as Transaction
       command.membership = { transaction, position: transaction.commands.push(command) - 1 }
-      if (role === 'end') transaction.end = command
+      if (role === 'end') {
+        transaction.end = command
+        this.#ended?.push(transaction)
+      }
     }
     if (this.#state !== 'watching') this.#watch = undefined
     if (isUndecided && !this.isUndecided) this.#decided(role === 'end' ? undefined : open)
@@ -193,16 +198,22 @@ export class Transactions {
 
   /** Calls `exec()`, and remembers the promise that ioredis derives from that of EXEC. */
   trackResult<T>(exec: () => T): T {
-    const before = this.#latest?.end
-    const result = exec()
-    const transaction = this.#latest
-    if (transaction?.end && transaction.end !== before && result instanceof Promise) transaction.result = result
-    return result
+    const outer = this.#ended
+    const ended: Transaction[] = []
+    this.#ended = ended
+    try {
+      const result = exec()
+      const transaction = ended.at(-1)
+      if (transaction && result instanceof Promise) transaction.result = result
+      return result
+    } finally {
+      this.#ended = outer
+    }
   }
 
   /** The client has ended; a later `connect()` starts outside any transaction. */
   reset(): void {
-    this.#stopWaiting()
+    this.#endWait()
     this.#advance('reset')
     this.#watch = undefined
   }
@@ -210,12 +221,19 @@ export class Transactions {
   #advance(event: Issued | Incident): Role {
     const [next = this.#state, role = 'none'] = TRANSITIONS[this.#state][event] ?? []
     this.#state = next
+    if (next === 'idle' || next === 'watching') this.#open = undefined
     return role
+  }
+
+  #endWait(): void {
+    this.#stopWaiting?.()
+    // The timer's callback refers to the transaction.
+    this.#stopWaiting = undefined
   }
 
   /** If the application has `dropped` the transaction, the pipelines that it has issued since were no part of it. */
   #decided(dropped: Transaction | undefined): void {
-    this.#stopWaiting()
+    this.#endWait()
     for (const command of dropped?.commands ?? []) if (!command.isSettled) setMembership(command, undefined)
     this.#onDecided()
   }
