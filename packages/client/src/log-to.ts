@@ -1,7 +1,9 @@
 import { type Address, formatAddress } from './base/address.js'
 import { systemClock } from './base/clock.js'
+import { configError } from './base/errors.js'
 import { listen } from './listen.js'
 import type { WritesLostEvent } from './loss/report.js'
+import { show } from './options/show.js'
 
 /** A logger such as `console`, pino or winston. */
 export interface Logger {
@@ -42,6 +44,9 @@ const isSame = (outage: Period, logged: Period | undefined): boolean =>
  * ```
  */
 export const logTo = (logger: Logger): (() => void) => {
+  // Otherwise the mistake would only show in the first failover, as an uncaught exception.
+  if (!logger)
+    throw configError(`Expected the argument of logTo() to be a logger such as console, got ${show(logger)}.`)
   const info =
     <Event extends { readonly masterName: string }>(text: (event: Event) => string) =>
     (event: Event) =>

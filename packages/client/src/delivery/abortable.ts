@@ -1,4 +1,5 @@
-import type { Outcome } from '../base/errors.js'
+import { configError, type Outcome } from '../base/errors.js'
+import { show } from '../options/show.js'
 import { aborted } from './errors.js'
 
 /**
@@ -11,6 +12,9 @@ export const abortable = <T>(
   giveUp: (answer: Promise<unknown>, error: Error) => boolean,
 ): Promise<T> =>
   new Promise((resolve, reject) => {
+    if (!('addEventListener' in Object(signal))) {
+      throw configError(`Expected the second argument of abortable() to be an AbortSignal, got ${show(signal)}.`)
+    }
     const error = (outcome: Outcome): Error => aborted(outcome, signal.reason)
     const abort = () => {
       if (!giveUp(answer, error('not-executed'))) reject(error('unknown'))

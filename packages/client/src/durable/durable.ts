@@ -22,10 +22,13 @@ type ExcludedName = ConnectionCommand | 'pipeline'
 export type Durable = Omit<RedisCommander, ExcludedName | `${ExcludedName}Buffer`>
 
 /** Throws `CONFIG_INVALID` where that makes no sense. */
-const readDemand = (
-  { replicas, timeoutMs }: DurableOptions,
-  { redis, topology }: DurableWrites['parent'],
-): DurableOptions => {
+const readDemand = (options: DurableOptions, { redis, topology }: DurableWrites['parent']): DurableOptions => {
+  if (typeof options !== 'object' || options === null) {
+    throw configError(
+      `Expected the argument of durable() to be { replicas, timeoutMs }, such as { replicas: 1, timeoutMs: 1000 }, got ${show(options)}.`,
+    )
+  }
+  const { replicas, timeoutMs } = options
   const { role } = redis.options
   if (!replicaCount.allows(replicas)) {
     throw configError(`Expected replicas of durable() to be ${replicaCount.expected}, got ${show(replicas)}.`)

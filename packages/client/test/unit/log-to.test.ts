@@ -65,3 +65,7 @@ it.each([
   stop()
   expect(lines).toEqual([`m: ${line}`])
 })
+
+it('refuses a missing logger at once', () => {
+  expect(() => logTo(undefined as never)).toThrow('Expected the argument of logTo() to be a logger')
+})

@@ -44,3 +44,11 @@ it('one that still waits is given up, and certainly not executed', async () => {
   controller.abort()
   expect(await outcomeOf(given)).toMatchObject({ code: 'ABORTED', outcome: 'not-executed' })
 })
+
+it('names a missing signal', async () => {
+  const result = abortable(Promise.resolve(), undefined as never, () => false)
+  await expect(result).rejects.toMatchObject({
+    code: 'CONFIG_INVALID',
+    message: expect.stringContaining('AbortSignal'),
+  })
+})

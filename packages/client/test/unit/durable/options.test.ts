@@ -13,6 +13,11 @@ it.each([
   expect(() => client().durable(options)).toThrow(message)
 })
 
+it.each([undefined, null, true, 1, 'majority'])('%j in place of the options is refused with an example', (options) => {
+  const message = expect.stringContaining('such as { replicas: 1, timeoutMs: 1000 }')
+  expect(() => client().durable(options as never)).toThrow(expect.objectContaining({ code: 'CONFIG_INVALID', message }))
+})
+
 it('a client that reads from replicas writes nothing durable', () => {
   expect(() => client({ role: 'slave' }).durable({ replicas: 1, timeoutMs: 1 })).toThrow(/role: 'slave'/)
 })
