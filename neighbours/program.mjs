@@ -48,20 +48,29 @@ const moment = () => ({ at: performance.now(), starvedMs: starvedMs() })
 let last
 let longest = { longestMs: 0, starvedMs: 0 }
 
+/** The messages that their workers no longer wait for, and that have not arrived yet. */
+const overdue = new Set()
+
+async function perform(id, goOn) {
+  try {
+    await work(id, goOn)
+    done.push(id)
+    const now = moment()
+    const longestMs = now.at - last.at
+    if (longestMs > longest.longestMs) longest = { longestMs, starvedMs: now.starvedMs - last.starvedMs }
+    last = now
+  } catch (error) {
+    const message = error.message ?? error
+    rejected[message] = (rejected[message] ?? 0) + 1
+  }
+  overdue.delete(id)
+}
+
 async function worker() {
   while (!stopped) {
     const id = nextId++
-    try {
-      await work(id)
-      done.push(id)
-      const now = moment()
-      const longestMs = now.at - last.at
-      if (longestMs > longest.longestMs) longest = { longestMs, starvedMs: now.starvedMs - last.starvedMs }
-      last = now
-    } catch (error) {
-      const message = error.message ?? error
-      rejected[message] = (rejected[message] ?? 0) + 1
-    }
+    const isOverdue = await new Promise((resolve) => perform(id, () => resolve(true)).then(() => resolve(false)))
+    if (isOverdue) overdue.add(id)
     await sleep(20)
   }
 }
@@ -89,10 +98,10 @@ async function compare() {
 
 // The first may come before a subscription is there.
 const succeeds = (id) =>
-  work(id).then(
-    () => true,
-    () => false,
-  )
+  new Promise((resolve) => {
+    const fail = () => resolve(false)
+    work(id, fail).then(() => resolve(true), fail)
+  })
 while (!(await succeeds(nextId++)));
 last = moment()
 for (let i = 0; i < 4; i++) void worker()
@@ -102,5 +111,8 @@ process.once('message', async () => {
   const alive = await works()
   stopped = true
   const figures = alive ? { end: 'works', ...(await compare()) } : { end: 'hangs' }
+  // Messages arrive in order, so one that a later message has overtaken never will.
+  const missing = [...overdue].filter((id) => id < done.at(-1))
+  if (missing.length > 0) rejected['not arrived'] = missing.length
   process.send({ ...figures, done: done.length, ...longest, rejected }, () => process.exit())
 })

@@ -1,4 +1,10 @@
-/** Messages that are sent and have to arrive within half a second. `arrived` is to be called with each that does. */
+/** After this time a sender goes on with its next message, and the earlier one may still arrive. */
+const PATIENCE_MS = 500
+
+/**
+ * Messages that are sent, and have to arrive by the end of the run. Call `arrived` with each that does. `work` resolves
+ * when its message arrives, and calls `goOn` if that takes long.
+ */
 export const messages = (send) => {
   const found = []
   const waiting = new Map()
@@ -6,11 +12,12 @@ export const messages = (send) => {
     arrived: (id) => {
       found.push(id)
       waiting.get(id)?.()
+      waiting.delete(id)
     },
-    work: (id) =>
+    work: (id, goOn) =>
       new Promise((resolve, reject) => {
         waiting.set(id, resolve)
-        setTimeout(reject, 500, new Error('not arrived'))
+        setTimeout(goOn, PATIENCE_MS)
         Promise.resolve(send(id)).catch(reject)
       }),
     found: () => found,

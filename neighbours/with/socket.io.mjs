@@ -9,10 +9,25 @@ const adapters = {
     createAdapter(connect(), { streamName }),
 }
 
-/** Two servers of which one sends to the other. */
+/** Calls `listener` with each broadcast that a server is about to deliver to its own sockets. */
+const onBroadcast = ({ encoder }, listener) => {
+  const { encode } = encoder
+  encoder.encode = (packet) => {
+    listener(...packet.data)
+    return encode.call(encoder, packet)
+  }
+}
+
+/** Two servers of which one broadcasts. The streams adapter uses its stream only for broadcasts. */
 export const start = async ({ name, library, connect, prefix }) => {
   const [sender, receiver] = [0, 1].map(() => new Server({ adapter: adapters[name](library, connect, prefix) }))
-  const { arrived, ...rest } = messages((id) => void sender.serverSideEmit('message', id))
-  receiver.on('message', arrived)
-  return rest
+  const { arrived, ...rest } = messages((id) => void sender.emit('message', id))
+  onBroadcast(receiver, (_, id) => arrived(id))
+  if (!name.includes('streams')) return rest
+  const redis = connect()
+  const found = async () => {
+    if ((await redis.xlen(prefix)) < 10) throw new Error('The messages have not passed through the stream.')
+    return rest.found()
+  }
+  return { ...rest, found }
 }
