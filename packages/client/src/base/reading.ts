@@ -1,4 +1,5 @@
 import { setImmediate, systemClock } from './clock.js'
+import { boundToHost } from './simulated-host.js'
 
 /** What arrived longer ago than this has to have been read. Sentinel takes 53 to 100 ms from choosing a replica to promoting it. */
 const RECENT_MS = 25
@@ -79,7 +80,7 @@ export class Reading {
   /** Calls `done` as soon as {@link isRecent} is true: at once, or after a few turns of the loop. */
   whenRecent(done: () => void): void {
     if (this.isRecent) done()
-    else this.#waiting.push(done)
+    else this.#waiting.push(boundToHost(done))
   }
 
   /** The returned function removes the source. */

@@ -2,6 +2,7 @@ import type { Socket } from 'node:net'
 import { isDeepStrictEqual } from 'node:util'
 import RedisParser from 'redis-parser'
 import type { Address } from '../base/address.js'
+import { boundToHost, keyOnHost } from '../base/simulated-host.js'
 import { nodeEndpoint } from '../connection/connect-to.js'
 import type { ClientSettings } from '../connection/settings.js'
 import { encodeCommand } from '../server/exchange.js'
@@ -88,6 +89,7 @@ const active = new Set<Sampler>()
  */
 export class Sampler {
   readonly log: SampleLog = new SampleLog()
+  readonly #key: string
   readonly #runId: string
   readonly #settings: ClientSettings
   readonly #subscribers = new Set<Subscriber>()
@@ -105,14 +107,16 @@ export class Sampler {
   #followUps = 0
   #canDefer = true
 
-  private constructor(runId: string, settings: ClientSettings) {
+  private constructor(key: string, runId: string, settings: ClientSettings) {
+    this.#key = key
     this.#runId = runId
     this.#settings = settings
   }
 
   static join(runId: string, subscriber: Subscriber): Sampler {
-    const sampler = samplers.get(runId) ?? new Sampler(runId, subscriber.settings)
-    samplers.set(runId, sampler)
+    const key = keyOnHost(runId)
+    const sampler = samplers.get(key) ?? new Sampler(key, runId, subscriber.settings)
+    samplers.set(key, sampler)
     sampler.#subscribers.add(subscriber)
     return sampler
   }
@@ -122,7 +126,7 @@ export class Sampler {
     this.#waiting.delete(subscriber)
     for (const { served } of this.#pending) served.delete(subscriber)
     if (!this.#subscribers.delete(subscriber) || this.#subscribers.size > 0) return
-    samplers.delete(this.#runId)
+    samplers.delete(this.#key)
     active.delete(this)
     this.#cancel()
     this.#disconnect()
@@ -234,7 +238,7 @@ export class Sampler {
     this.#cancel = this.#settings.clock.after(ms, this.#tick)
   }
 
-  readonly #tick = (): void => {
+  readonly #tick = boundToHost((): void => {
     const [first] = this.#waiting
     if (first && this.#mayAsk) this.#ask(0)
     else if (this.#isAwaiting && ++this.#ticks > MAX_TICKS) this.#failed()
@@ -246,7 +250,7 @@ export class Sampler {
       active.delete(this)
       if (this.#followUps > 0) this.#cancel = this.#settings.clock.after(FLUSH_MS, this.#followUp)
     }
-  }
+  })
 
   readonly #followUp = (): void => {
     this.#followUps--

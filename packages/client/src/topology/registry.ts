@@ -2,6 +2,7 @@ import type { RedisOptions } from 'ioredis'
 import { systemClock } from '../base/clock.js'
 import { reading } from '../base/reading.js'
 import { Shared } from '../base/shared.js'
+import { keyOnHost } from '../base/simulated-host.js'
 import { TIMING } from '../options/defaults.js'
 import type { ResolvedSentinel } from '../options/resolved.js'
 import { identify } from '../options/show.js'
@@ -48,5 +49,5 @@ export const watcherOf = (resolved: ResolvedSentinel, options: RedisOptions): Wa
   const { discoveryTimeoutMs } = Number.isFinite(timing.discoveryTimeoutMs) ? timing : TIMING.resolve(undefined)
   const shared = { ...timing, discoveryTimeoutMs }
   const key = identify([addresses, shared, secretsKey, family, natMap, learn, connectTimeoutMs])
-  return watchers.get(key, () => new Watcher(settings, world))
+  return watchers.get(keyOnHost(key), () => new Watcher(settings, world))
 }

@@ -1,6 +1,6 @@
 import type { NatMap } from 'ioredis'
 import type { SwitchmasterError } from '../base/errors.js'
-import { outside } from '../base/outside.js'
+import { outsideOnThisHost } from '../base/outside.js'
 import { Shared } from '../base/shared.js'
 import type { Seed } from '../options/resolved.js'
 import { identify } from '../options/show.js'
@@ -48,6 +48,7 @@ export class Watcher implements Sentinels {
   readonly translate: Translate
   readonly #settings: WatcherSettings
   readonly #world: World
+  readonly #outside = outsideOnThisHost()
   readonly #known = new Shared<MasterWatch>()
   /** The watches in use, each with the number of its users. */
   readonly #masters = new Map<MasterWatch, number>()
@@ -80,7 +81,7 @@ export class Watcher implements Sentinels {
    */
   retain(watch: MasterWatch): () => void {
     const users = this.#masters.get(watch) ?? 0
-    if (users === 0) outside(() => this.#start(watch))
+    if (users === 0) this.#outside(() => this.#start(watch))
     this.#masters.set(watch, users + 1)
     let released = false
     return () => {
@@ -93,13 +94,13 @@ export class Watcher implements Sentinels {
   }
 
   ask(masterName: string, sentinel?: string): void {
-    outside(() => {
+    this.#outside(() => {
       for (const { link } of this.#entriesOf(sentinel)) link.ask(masterName)
     })
   }
 
   hurry(sentinel?: string): void {
-    outside(() => {
+    this.#outside(() => {
       for (const { link } of this.#entriesOf(sentinel)) link.hurry()
     })
   }

@@ -9,8 +9,8 @@ const require = createRequire(import.meta.url)
 const copies = new Map<string, Client>()
 
 /**
- * `@switchmaster/client` as a program has it that runs where the caller does. What the client does for all of its users
- * happens in the async context that it was loaded in, and a place is such a context: so each place has a copy of its own.
+ * A separate copy of `@switchmaster/client` for the caller's place. `place.run()` alone separates the connections. With a
+ * copy, clients at different places share no other state either, such as the writes that invalidate a cache.
  */
 export const clientHere = (): Client => {
   const place = sourceAddress()

@@ -1,12 +1,16 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { Socket } from 'node:net'
+import { isIP, Socket } from 'node:net'
 
 // This file imports nothing else of the package, because it is also what a child process loads first: see `childEnv`.
 
 /** Names the source address in the environment of a child process. */
 const VARIABLE = 'SWITCHMASTER_SOURCE_ADDRESS'
 
-const current = new AsyncLocalStorage<string>()
+/** `@switchmaster/client` reads the storage under this key, to keep the connections that its clients share at their place. */
+const KEY = Symbol.for('switchmaster.simulated-host')
+
+const current: AsyncLocalStorage<string> = Reflect.get(globalThis, KEY) ?? new AsyncLocalStorage()
+Reflect.set(globalThis, KEY, current)
 
 type Options = { readonly host?: string; readonly port?: number | string; readonly localAddress?: string }
 
@@ -17,10 +21,23 @@ const optionsOf = ([first, second]: readonly unknown[]): Options => {
   return { port: first as number, ...(typeof second === 'string' ? { host: second } : {}) }
 }
 
-const bound = (args: readonly unknown[]): readonly unknown[] => {
+/** The range from which a proxied cluster draws its addresses. */
+const isClusterAddress = (address: string): boolean => address.startsWith('127.') && Number(address.split('.')[1]) >= 16
+
+/** The source address has to be chosen before a name is resolved, and a loopback one cannot reach other machines. */
+const refuseClusterByName = (socket: Socket, host: string): void => {
+  socket.on('lookup', (error, address) => {
+    if (error || !isClusterAddress(address)) return
+    socket.destroy(new Error(`A client at a place cannot connect to a host name: use ${address} instead of ${host}.`))
+  })
+}
+
+const bound = (socket: Socket, args: readonly unknown[]): readonly unknown[] => {
   const localAddress = current.getStore() ?? process.env[VARIABLE]
   const options = optionsOf(args)
-  if (!localAddress || options.localAddress || !options.host?.startsWith('127.')) return args
+  if (!localAddress || options.localAddress || !options.host) return args
+  if (isIP(options.host) === 0) refuseClusterByName(socket, options.host)
+  if (!options.host.startsWith('127.')) return args
   const [first, ...rest] = args
   if (Array.isArray(first)) {
     first[0] = { ...options, localAddress }
@@ -41,7 +58,7 @@ const patch = (): void => {
   const prototype = Socket.prototype as unknown as { connect: (...args: unknown[]) => Socket }
   const { connect } = prototype
   prototype.connect = function connectFromSource(this: Socket, ...args: unknown[]): Socket {
-    return connect.apply(this, [...bound(args)])
+    return connect.apply(this, [...bound(this, args)])
   }
 }
 

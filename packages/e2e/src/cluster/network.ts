@@ -5,15 +5,15 @@ export interface ClientPlace {
   readonly kind: 'client'
   readonly name: string
   /**
-   * The environment for clients at this place. Each place has a separate sentinel address, so clients at different
-   * places share no connection, even within one process.
+   * The environment for clients at this place. Each place has a separate sentinel address.
    */
   readonly env: Readonly<Record<string, string>>
   /** The environment for a Node.js child process whose connections all originate from this place. */
   readonly childEnv: Readonly<Record<string, string>>
   /**
-   * Runs `action` so that every connection it opens, including asynchronously, originates from this place. Create and
-   * use the client inside it.
+   * Runs `action` so that every connection it opens, including asynchronously, originates from this place. That
+   * includes the connections that Switchmaster's clients share, which are shared only within a place. Create and use the
+   * client inside it. A connection to a host name that resolves to the cluster fails, because it cannot be placed.
    */
   run<T>(action: () => T): T
 }

@@ -55,3 +55,13 @@ test('what the caller has is left alone: its own choice of an address, and its o
   await sourceOf(connectingFrom(SOURCE, () => new Socket().connect(plain)))
   expect(plain).toEqual({ host: HOST, port })
 })
+
+test('a host name that leads to a cluster is refused, and any other is left alone', async () => {
+  const byName = (address: string) =>
+    connectingFrom(SOURCE, () =>
+      connect({ host: 'redis.test', port, family: 4, lookup: (_, __, found) => setImmediate(found, null, address, 4) }),
+    )
+  const [error] = await once(byName('127.20.1.1'), 'error')
+  expect(error.message).toContain('use 127.20.1.1 instead of redis.test')
+  expect(await sourceOf(byName(HOST))).toBe(HOST)
+})
