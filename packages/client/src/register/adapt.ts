@@ -20,7 +20,7 @@ export interface Adapted {
   readonly args: readonly unknown[]
   /** Why something was left out. The application may not be ours to fix, so none of these stops it. */
   readonly problems: readonly string[]
-  /** The options that were left out and mean nothing to ioredis. The application may want to read them back. */
+  /** The options that were left out or extended, and mean nothing to ioredis. The application may want to read them back. */
   readonly foreign: Members
 }
 
@@ -122,14 +122,14 @@ export const adapt = (args: readonly unknown[], context: Context): Adapted | str
   for (const name of OWN_NAMES) if (name in wanted) wanted[name] = overlay(name, defaults[name], given[name])
   // ioredis 5 speaks RESP2 whatever its options say, and its reply transformers expect that.
   if (context.major === 5) wanted.protocol = 2
-  if (problemWith(wanted) === undefined) return { args: argsWith(wanted), problems, foreign: {} }
+  const foreign: Members = { failover: overlay('failover', rest.failover, given.failover) }
+  if (problemWith(wanted) === undefined) return { args: argsWith(wanted), problems, foreign }
 
   const unknown = Object.keys(wanted).filter((name) => !Object.hasOwn(KIND_OF_OPTION, name))
   const optional = ['role', ...OWN_NAMES, ...unknown].filter((name) => name in wanted)
   const options = Object.fromEntries(Object.entries(wanted).filter(([name]) => !optional.includes(name)))
   const obstacle = problemWith(options)
-  if (obstacle !== undefined) return urls.length > 0 ? { args: argsWith(wanted), problems, foreign: {} } : obstacle
-  const foreign: Members = {}
+  if (obstacle !== undefined) return urls.length > 0 ? { args: argsWith(wanted), problems, foreign } : obstacle
   for (const name of optional) {
     const problem = problemWith({ ...options, [name]: wanted[name] })
     if (problem === undefined) {
