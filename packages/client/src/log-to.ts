@@ -4,6 +4,7 @@ import { configError } from './base/errors.js'
 import { listen } from './listen.js'
 import type { WritesLostEvent } from './loss/report.js'
 import { show } from './options/show.js'
+import { describeTilt } from './sentinels/errors.js'
 
 /** A logger such as `console`, pino or winston. */
 export interface Logger {
@@ -85,6 +86,7 @@ export const logTo = (logger: Logger): (() => void) => {
     'sentinel-put-aside': warn(
       ({ sentinel, reason }) => `temporarily ignoring sentinel ${nameOf(sentinel)} (${reason})`,
     ),
+    'sentinel-tilt': warn(({ sentinel }) => `the master does not reply, and ${describeTilt([sentinel])}`),
     'writes-lost': warn(describeLoss),
     'command-uncertain': warn(({ command }) => `${command.toUpperCase()} may have been executed: its reply was lost`),
   })

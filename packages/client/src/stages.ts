@@ -9,6 +9,7 @@ import { type ProcessWrites, processWrites } from './connection/process-writes.j
 import { SilenceGuard } from './connection/silence-guard.js'
 import { Authentication } from './credentials/authentication.js'
 import { Delivery } from './delivery/delivery.js'
+import { internalCommand } from './delivery/history.js'
 import { UNTRACKED } from './delivery/options.js'
 import { Recovery } from './delivery/recovery.js'
 import type { Adapter } from './ioredis/adapter.js'
@@ -47,7 +48,7 @@ const ORDER: ReadonlyArray<keyof Stages> = [
   'cache',
   // connection/process-writes.ts. reply: tells the caches of the other clients in this process.
   'processWrites',
-  // connection/silence-guard.ts. status: replaces a connection that owes replies and stays silent.
+  // connection/silence-guard.ts. status: replaces a connection whose far side has gone.
   'silence',
   // credentials/authentication.ts. status: keeps the connection's credentials current.
   'authentication',
@@ -120,7 +121,12 @@ const failoverStages = (
   session: Session,
 ): Stages => {
   const shared = { redis, session, connector, clock }
-  const silence = new SilenceGuard(redis, connector, timing, clock)
+  const ping = (): boolean => {
+    const mayPing = redis.status === 'ready' && !redis.options.monitor && !session.isInMulti && !delivery.gate.isClosed
+    if (mayPing) void redis.send(internalCommand('ping'))
+    return mayPing
+  }
+  const silence = new SilenceGuard({ redis, connector, timing, clock, ping })
   const once = options && new (loadOnce().ExactlyOnce)({ ...shared, options, delivery: () => delivery })
   const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
   const delivery: Delivery = new Delivery({ ...shared, policy: once ?? UNTRACKED, failover, resend, reading, waitedMs })

@@ -30,6 +30,13 @@ export interface Clock {
   after(ms: number, task: () => void): () => void
 }
 
+/** A clock for time limits on servers that may be far away. */
+export interface Pace {
+  readonly clock: Clock
+  /** Extends a limit that suits a nearby server by the latency of the network. */
+  readonly withLatency: (ms: number) => number
+}
+
 /** What a timer of Node.js can hold: anything longer fires at once. */
 export const LONGEST_TIMER_MS: number = 2 ** 31 - 1
 

@@ -6,10 +6,10 @@ import { sleep } from '../base/sleep.js'
 import { markLoaded } from '../ioredis/input.js'
 import { healthOf } from '../sentinels/replica-health.js'
 import { rememberServer } from '../server/description.js'
-import { askRoleAndIdentity } from '../server/role.js'
+import { askForClient } from '../server/role.js'
 import { type Endpoint, SideConnection } from '../server/side-connection.js'
 import type { Access } from './access.js'
-import { dataError, notTheRole, quarantined, refusedError } from './errors.js'
+import { dataError, diagnose, notTheRole, quarantined, refusedError } from './errors.js'
 import type { ClientSettings } from './settings.js'
 
 /** Aborts an attempt whose target is no longer the right one; never seen by the user. */
@@ -31,6 +31,10 @@ export const nodeEndpoint = (address: Address, { dial, secrets, family }: Client
   login: secrets,
 })
 
+/** How long a node may be silent during the handshake of a new connection. */
+export const handshakeTimeoutOf = ({ settings, watch }: NodeAccess): number =>
+  settings.handshakeTimeoutMs ?? watch.withLatency(settings.roleTimeoutMs)
+
 const requiredRole = (target: Address, { settings: { role }, watch }: NodeAccess) => {
   if (role !== 'slave-master') return role
   return sameAddress(target, watch.master) ? 'master' : 'slave'
@@ -42,12 +46,13 @@ const verify = async (connection: SideConnection, access: NodeAccess, signal: Ab
   const { settings, watch } = access
   const { provided } = settings
   const role = requiredRole(target, access)
-  const answer = await askRoleAndIdentity(connection, signal)
+  const answer = await askForClient(connection, signal)
   if (answer.type === 'refused') {
     if (role === 'master') provided?.refused()
     else provided?.refusedByReplica()
     throw refusedError(target, answer.reason)
   }
+  watch.facts.reached(target)
   watch.facts.sightings.add(answer)
   if (answer.role !== role) {
     if (role === 'master') watch.denied(target)
@@ -70,6 +75,7 @@ const verify = async (connection: SideConnection, access: NodeAccess, signal: Ab
  */
 export const connectTo = async (target: Address, access: NodeAccess, cancel: AbortController): Promise<Socket> => {
   const { clock, probesReplicas } = access.settings
+  if (access.watch.willDisconnect(target)) await access.watch.disconnected(target, cancel.signal)
   for (let waitedMs = 0; ; waitedMs += DEMOTED_RETRY_MS) {
     try {
       return await attempt(target, access, cancel)
@@ -83,16 +89,20 @@ export const connectTo = async (target: Address, access: NodeAccess, cancel: Abo
 
 const attempt = async (target: Address, access: NodeAccess, cancel: AbortController): Promise<Socket> => {
   const { settings } = access
-  const limit = (ms: number, what: string) =>
-    afterReading(settings.clock, ms, () =>
-      cancel.abort(dataError(target, new Error(`${what} timed out after ${ms} ms`))),
-    )
+  // A limit starts over if something has arrived, because the command table can take long on a slow link.
+  const limit = (ms: number, what: string, socket?: Socket): (() => void) => {
+    const received = socket?.bytesRead
+    return afterReading(settings.clock, ms, () => {
+      if (socket?.bytesRead === received) cancel.abort(new Error(`${what} timed out after ${ms} ms`))
+      else stop = limit(ms, what, socket)
+    })
+  }
   let stop = limit(settings.connectTimeoutMs, 'connecting')
   try {
     await settings.provided?.known(cancel.signal)
     return await SideConnection.open(nodeEndpoint(target, settings), cancel.signal, async (connection, signal) => {
       stop()
-      stop = limit(settings.roleTimeoutMs, 'waiting for the reply to ROLE')
+      stop = limit(handshakeTimeoutOf(access), 'waiting for the reply to ROLE', connection.socket)
       await verify(connection, access, signal)
       stop()
       // After a partition the old master may be reachable before the sentinels are, which may have replaced it.
@@ -110,7 +120,7 @@ const attempt = async (target: Address, access: NodeAccess, cancel: AbortControl
 
 /** A replica client also tries doubtful replicas. If one is unreachable and none is up, the error is that it has none. */
 const explain = (cause: unknown, target: Address, { settings, watch }: NodeAccess): SwitchmasterError => {
-  const error = dataError(target, cause)
+  const error = dataError(target, cause, diagnose(target, watch))
   if (error.code !== 'MASTER_UNREACHABLE' || settings.role !== 'slave' || settings.probesReplicas) return error
   return watch.replicas.some((replica) => healthOf(replica) === 'up')
     ? error

@@ -10,7 +10,7 @@ import type { MasterWatch } from '../topology/master-watch.js'
 import type { Watcher } from '../topology/watcher.js'
 import type { Access } from './access.js'
 import { connectTo, MOVED, nodeEndpoint } from './connect-to.js'
-import { closedError, notTheRole } from './errors.js'
+import { closedError, dataError, diagnose, notTheRole } from './errors.js'
 import { JoinedWrites } from './joined-writes.js'
 import { chooseReplica } from './replica-choice.js'
 import type { ClientSettings } from './settings.js'
@@ -79,6 +79,19 @@ export class TopologyConnector extends AbstractConnector implements Follower {
   get leadsTo(): 'none' | 'right' | 'wrong' {
     if (this.#state.type !== 'connected') return 'none'
     return this.#isRight(this.#state.target) ? 'right' : 'wrong'
+  }
+
+  /** What the attempt that is under way is waiting for, as an error. */
+  get delay(): SwitchmasterError | undefined {
+    const state = this.#state
+    if (state.type === 'dialling')
+      return dataError(state.target, new Error('no reply yet'), diagnose(state.target, this.watch))
+    if (state.type !== 'resolving') return undefined
+    return this.#whyNoTarget()
+  }
+
+  #whyNoTarget(): SwitchmasterError {
+    return this.watch.master ? notTheRole.noReplica(this.#settings.masterName) : this.watch.problem()
   }
 
   /** Whether the last attempt knew where to go. */
@@ -235,17 +248,17 @@ export class TopologyConnector extends AbstractConnector implements Follower {
    * goes on searching as ioredis does: the client stays `connecting`, and emits an error for each round.
    */
   async #target(emit: Emit): Promise<Address> {
-    const { searchDelay, masterName } = this.#settings
+    const { searchDelay } = this.#settings
     const avoided = this.#state.type === 'idle' ? this.#state.tried : undefined
     const known = this.#choose(avoided)
     if (known) return known
     const cancel = new AbortController()
     this.#state = { type: 'resolving', cancel }
     for (let round = 1; ; round++) {
-      await this.watch.settled(cancel.signal)
+      await this.watch.settled(cancel.signal, this.#settings.connectTimeoutMs)
       const found = this.#choose(undefined)
       if (found) return found
-      const problem = this.watch.master ? notTheRole.noReplica(masterName) : this.watch.problem()
+      const problem = this.#whyNoTarget()
       // This is set first, because a `searchDelay` that throws gives up too.
       this.hasGivenUp = searchDelay !== undefined
       const ms = searchDelay?.(round)

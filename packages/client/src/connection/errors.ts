@@ -1,24 +1,30 @@
 import { type Address, formatAddress } from '../base/address.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { reasonOf } from '../base/excerpt.js'
-import { isTlsError } from '../sentinels/errors.js'
+import { AT_MAXCLIENTS, describeTilt, isFull, isTlsError } from '../sentinels/errors.js'
 import type { Role } from '../server/role.js'
+import type { MasterWatch } from '../topology/master-watch.js'
+
+const CHECK_ADDRESS = 'retrying; if this persists, check that the address is reachable from here'
+
+/** Says what happens next for a node that cannot be used. Only one that this process has never reached may be cut off from it. */
+export const diagnose = (address: Address, watch: MasterWatch): string => {
+  if (watch.tilted.length > 0) return `retrying; ${describeTilt(watch.tilted)}`
+  const isDown = watch.facts.hasReached(address) || watch.isMasterSuspected || watch.isFailingOver
+  return isDown ? 'retrying until it returns or the sentinels replace it' : CHECK_ADDRESS
+}
 
 /** Why a data node could not be used. */
-export const dataError = (address: Address, cause: unknown): SwitchmasterError => {
+export const dataError = (address: Address, cause: unknown, advice: string = CHECK_ADDRESS): SwitchmasterError => {
   if (cause instanceof SwitchmasterError) return cause
   const text = reasonOf(cause)
   const at = formatAddress(address)
-  return isTlsError(cause)
-    ? new SwitchmasterError('TLS_FAILED', `the TLS connection to ${at} failed (${text}): check tls, or REDIS_TLS_CA`, {
-        cause,
-      })
-    : new SwitchmasterError(
-        'MASTER_UNREACHABLE',
-        `cannot use ${at}, the node that the sentinels report (${text}): retrying; if this persists, check that ` +
-          'the address is reachable from here',
-        { cause },
-      )
+  if (isTlsError(cause)) {
+    const message = `the TLS connection to ${at} failed (${text}): check tls, or REDIS_TLS_CA`
+    return new SwitchmasterError('TLS_FAILED', message, { cause })
+  }
+  const message = `cannot use ${at}, the node that the sentinels report (${text}): ${isFull(cause) ? AT_MAXCLIENTS : advice}`
+  return new SwitchmasterError('MASTER_UNREACHABLE', message, { cause })
 }
 
 export const refusedError = (address: Address, cause: Error): SwitchmasterError =>

@@ -4,6 +4,7 @@ import { type Clock, LONGEST_TIMER_MS, systemClock } from '../base/clock.js'
 import type { Random } from '../base/random.js'
 import type { ProvidedCredentials } from '../credentials/provided.js'
 import type { SecretsKeeper } from '../credentials/secrets-keeper.js'
+import { CONNECT_TIMEOUT_MS } from '../options/defaults.js'
 import type { DataSecrets, ResolvedSentinel } from '../options/resolved.js'
 import type { Failover } from '../options/types.js'
 import { dial } from '../server/dial.js'
@@ -22,6 +23,8 @@ export interface ClientSettings {
   readonly connectTimeoutMs: number
   readonly disconnectTimeoutMs: number
   readonly roleTimeoutMs: number
+  /** How long a node may be silent during a handshake; `undefined` for `roleTimeoutMs` plus the network's latency. */
+  readonly handshakeTimeoutMs?: number | undefined
   /**
    * Defined if the search for a node has no time limit. It returns the delay after a round that has found none, or anything
    * but a number to give up.
@@ -50,9 +53,12 @@ export const clientSettings = (
   preferredSlaves: options.preferredSlaves,
   family: options.family ?? 0,
   // As in ioredis, 0 turns the limit off.
-  connectTimeoutMs: (options.connectTimeout ?? 10_000) || LONGEST_TIMER_MS,
+  connectTimeoutMs: (options.connectTimeout ?? CONNECT_TIMEOUT_MS) || LONGEST_TIMER_MS,
   disconnectTimeoutMs: options.disconnectTimeout ?? 2000,
   roleTimeoutMs: resolved.timing.roleTimeoutMs,
+  // Another replica can be tried in place of a slow one, but there is only one master.
+  handshakeTimeoutMs:
+    resolved.role === 'master' && !resolved.hasRoleTimeout ? options.connectTimeout || CONNECT_TIMEOUT_MS : undefined,
   searchDelay: Number.isFinite(resolved.timing.discoveryTimeoutMs)
     ? undefined
     : (round) => typeof options.sentinelRetryStrategy === 'function' && options.sentinelRetryStrategy(round),

@@ -1,124 +1,182 @@
+import { Socket } from 'node:net'
+import type { Address } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { blockingMs } from '../commands/blocking.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import type { Sendable } from '../ioredis/command.js'
+import { type Sendable, sizeOf } from '../ioredis/command.js'
 import type { Stage, Status } from '../ioredis/stage.js'
 import type { Timing } from '../options/types.js'
-import { connectTo } from './connect-to.js'
+import { serverOf } from '../server/description.js'
+import { handshakeTimeoutOf, nodeEndpoint } from './connect-to.js'
 import type { TopologyConnector } from './connector.js'
-import { closedError } from './errors.js'
+import { checkLiveness, type Silence, type Verdict } from './liveness.js'
 
-/**
- * What can be seen of a connection from outside, at one moment. Silent is not yet dead: the guard asks the node on
- * another connection first.
- */
+/** What can be seen of a connection from outside, at one moment. */
 export interface Sample {
-  /** Bytes received so far on this connection. */
+  /** The bytes that have arrived so far. */
   readonly received: number
-  /** Whether a command is in flight whose reply is due, because it does not block or its timeout has passed. */
-  readonly owed: boolean
-  readonly now: number
+  /** The bytes of the current write that the operating system has not accepted yet. */
+  readonly unsent: number
+  /** The first command in flight. */
+  readonly head: Sendable | undefined
 }
 
-/** Since when nothing was received although an answer is owed; `undefined` while none is. */
-export interface Silence {
-  readonly received: number
-  readonly since: number | undefined
+/** A new first command counts too, because each command gets the whole limit. */
+export const hasProgressed = (before: Sample, after: Sample): boolean =>
+  after.received !== before.received ||
+  after.head !== before.head ||
+  (before.unsent > 0 && after.unsent !== before.unsent)
+
+/** The server reads this at any time, also from a client that is blocked or inside MULTI, and sends no reply. */
+const EMPTY_COMMAND = '*0\r\n'
+
+/** A reply that the server has sent together with its verdict may arrive a little later. */
+const OVERTAKEN_MS = 100
+
+interface GuardParts {
+  readonly redis: Adapter
+  readonly connector: TopologyConnector
+  readonly timing: Timing
+  readonly clock: Clock
+  /** Sends PING on an idle connection, and returns `false` if the connection cannot take one now. */
+  readonly ping: () => boolean
 }
 
-export const NO_SILENCE: Silence = { received: -1, since: undefined }
-
-/** An idle connection does not count as silent, because no reply is due. TCP keep-alive detects its failure. */
-export const listen = (before: Silence, { received, owed, now }: Sample): Silence => {
-  if (!owed) return { received, since: undefined }
-  return before.since !== undefined && before.received === received ? before : { received, since: now }
+/** A time without progress on one connection. */
+interface Stretch {
+  readonly since: number
+  keepaliveAt?: number
 }
-
-export const isSilent = ({ since }: Silence, now: number, limitMs: number): boolean =>
-  since !== undefined && now - since >= limitMs
 
 /**
- * Notices a data connection on which nothing arrives any more although answers are owed, as behind a firewall that has
- * forgotten it. Before such a connection is given up, the node is asked over a second one: a master that is frozen or
- * busy is silent there as well, and replacing the connection would only send commands twice.
+ * Replaces a data connection whose far side has gone, as behind a proxy or a firewall that has forgotten it. After half of
+ * the limit without progress, it sends a keepalive. After the whole limit, it asks the node on another connection, because
+ * replacing a connection to a master that is frozen, paused or still receiving would only make its commands uncertain.
  */
 export class SilenceGuard implements Stage {
-  readonly #redis: Adapter
-  readonly #connector: TopologyConnector
-  readonly #timing: Timing
-  readonly #clock: Clock
-  #silence: Silence = NO_SILENCE
-  #head: { readonly command: Sendable; readonly since: number } | undefined
+  readonly #parts: GuardParts
+  #sample: Sample = { received: 0, unsent: 0, head: undefined }
+  #headSince = 0
+  #stretch: Stretch = { since: 0 }
   #cancel: (() => void) | undefined
-  #probe: AbortController | undefined
 
-  constructor(redis: Adapter, connector: TopologyConnector, timing: Timing, clock: Clock) {
-    this.#redis = redis
-    this.#connector = connector
-    this.#timing = timing
-    this.#clock = clock
+  constructor(parts: GuardParts) {
+    this.#parts = parts
   }
 
   status(status: Status): void {
     if (status !== 'connect' && status !== 'close' && status !== 'end') return
     this.#cancel?.()
     this.#cancel = undefined
-    this.#probe?.abort(closedError())
-    if (status !== 'connect') return
-    this.#silence = NO_SILENCE
-    this.#head = undefined
-    this.#schedule()
+    this.#stretch = { since: this.#parts.clock.now() }
+    // Delivery asks for `waitedMs()` before this, at `closing`.
+    this.#sample = { received: 0, unsent: 0, head: undefined }
+    if (status === 'connect') this.#schedule()
   }
 
   /** For how long a command has certainly been the first in flight, give or take a heartbeat. */
   waitedMs(command: Sendable): number {
-    return this.#head?.command === command ? this.#clock.now() - this.#head.since : 0
+    return this.#sample.head === command ? this.#parts.clock.now() - this.#headSince : 0
   }
 
   #schedule(): void {
-    this.#cancel = this.#clock.after(this.#timing.heartbeatIntervalMs, () => {
-      void this.#look()
-    })
+    this.#cancel = this.#parts.clock.after(this.#parts.timing.heartbeatIntervalMs, () => void this.#look())
   }
 
-  /** No command of the program has been sent yet: nothing is lost by trying again. */
-  #giveUpHandshake(): void {
-    const { roleTimeoutMs } = this.#timing
-    const message = `the server replied to ROLE, then sent nothing for ${roleTimeoutMs} ms: reconnecting`
-    this.#redis.emitError(new SwitchmasterError('MASTER_UNREACHABLE', message))
-    this.#connector.drop()
-  }
-
-  /** Whether the node answers, as what it should be, on a connection of its own that is closed again. */
-  async #answersElsewhere(): Promise<boolean> {
-    const { target, access, watch } = this.#connector
-    if (target === undefined) return false
-    this.#probe = new AbortController()
-    try {
-      const socket = await connectTo(target, access, this.#probe)
-      socket.destroy()
-      return true
-    } catch {
-      watch.refresh()
-      return false
+  /** Returns whether the connection has made progress since the last call. */
+  #update(): boolean {
+    const { redis, clock } = this.#parts
+    const { socket, queues } = redis
+    const before = this.#sample
+    this.#sample = {
+      received: socket?.bytesRead ?? 0,
+      unsent: unsentOf(socket),
+      head: queues.inFlight.peekFront()?.command,
     }
+    if (this.#sample.head !== before.head) this.#headSince = clock.now()
+    const isActive = hasProgressed(before, this.#sample)
+    if (isActive) this.#stretch = { since: clock.now() }
+    return isActive
   }
 
   async #look(): Promise<void> {
+    const { redis, connector, timing, clock } = this.#parts
     const scheduled = this.#cancel
-    const now = this.#clock.now()
-    const received = this.#redis.socket?.bytesRead ?? 0
-    const head = this.#redis.queues.inFlight.peekFront()
-    if (head?.command !== this.#head?.command) this.#head = head && { command: head.command, since: now }
-    // A blocking command is owed a reply once its timeout has passed.
-    const owed = head !== undefined && this.waitedMs(head.command) >= blockingMs(head.command)
-    this.#silence = listen(this.#silence, { received, owed, now })
-    if (this.#redis.status !== 'ready') {
-      if (isSilent(this.#silence, now, this.#timing.roleTimeoutMs)) this.#giveUpHandshake()
-    } else if (isSilent(this.#silence, now, this.#timing.silenceTimeoutMs) && (await this.#answersElsewhere())) {
-      if (this.#cancel === scheduled) this.#connector.drop()
+    this.#update()
+    const { head } = this.#sample
+    const stretch = this.#stretch
+    // A command that blocks briefly is left alone until its reply is due.
+    const blocksMs = head ? blockingMs(head) : 0
+    const silentMs = clock.now() - stretch.since - (blocksMs <= timing.silenceTimeoutMs ? blocksMs : 0)
+    let verdict: Verdict = 'unknown'
+    if (redis.status === 'connect') {
+      if (head && silentMs >= handshakeTimeoutOf(connector.access)) this.#giveUpHandshake()
+    } else if (stretch.keepaliveAt === undefined) {
+      if (silentMs >= timing.silenceTimeoutMs / 2) this.#sendKeepalive()
+    } else if (silentMs >= timing.silenceTimeoutMs && connector.target) {
+      verdict = await this.#check(connector.target, clock.now() - stretch.keepaliveAt)
     }
-    if (this.#cancel === scheduled) this.#schedule()
+    if (this.#cancel !== scheduled) return
+    if (verdict === 'alive') this.#stretch = { since: clock.now() }
+    if (verdict === 'dead') this.#cancel = clock.after(connector.watch.withLatency(OVERTAKEN_MS), this.#dropIfSilent)
+    else this.#schedule()
   }
+
+  readonly #dropIfSilent = (): void => {
+    if (this.#update()) this.#schedule()
+    else this.#parts.connector.drop()
+  }
+
+  #sendKeepalive(): void {
+    const { redis, clock, ping } = this.#parts
+    const { socket } = redis
+    if (!socket?.writable || (this.#sample.head === undefined && ping())) return
+    this.#stretch.keepaliveAt = clock.now()
+    // The socket's own `write()` is replaced by one that counts commands.
+    Socket.prototype.write.call(socket, EMPTY_COMMAND)
+  }
+
+  async #check(node: Address, sinceKeepaliveMs: number): Promise<Verdict> {
+    const { redis, connector, clock } = this.#parts
+    const { watch, settings } = connector.access
+    const { head } = this.#sample
+    const server = serverOf(redis.socket)
+    const silence: Silence = {
+      runId: server?.runId,
+      clientId: server?.clientId,
+      awaits: head === undefined ? 'nothing' : this.waitedMs(head) < blockingMs(head) ? 'unblocking' : 'reply',
+      bytes: head ? sizeOf(head) : 0,
+      silentMs: clock.now() - this.#stretch.since,
+      sinceKeepaliveMs,
+    }
+    const endpoint = nodeEndpoint(node, settings)
+    const verdict = await checkLiveness(
+      silence,
+      (commands) => watch.inspector.ask(endpoint, commands),
+      () => clock.now(),
+    )
+    if (verdict === 'unknown') watch.refresh()
+    return verdict
+  }
+
+  /** No command of the application has been sent yet, so nothing is lost by trying again. */
+  #giveUpHandshake(): void {
+    const { redis, connector } = this.#parts
+    const message = `the server replied to ROLE, then sent nothing for ${handshakeTimeoutOf(connector.access)} ms: reconnecting`
+    redis.emitError(new SwitchmasterError('MASTER_UNREACHABLE', message))
+    connector.drop()
+  }
+}
+
+interface Handle {
+  readonly writeQueueSize?: number
+  /** The TCP handle beneath a TLS handle. */
+  readonly _parent?: Handle
+}
+
+/** Node.js has no public way to see how far one large write has come: `writableLength` changes only at its end. */
+const unsentOf = (socket: Socket | undefined): number => {
+  const handle = (socket as { _handle?: Handle | null } | undefined)?._handle
+  return (handle?._parent ?? handle)?.writeQueueSize ?? 0
 }

@@ -1,4 +1,4 @@
-import type { Clock } from '../base/clock.js'
+import type { Limit } from '../base/within.js'
 import { blocks } from '../commands/blocking.js'
 import { specOf } from '../commands/spec.js'
 import type { Owner } from '../connection/connector.js'
@@ -187,7 +187,8 @@ export class Changeover implements Owner {
       this.#stopWaiting = undefined
       this.reconsider()
     }
-    if (gate.isClosed) this.#stopWaiting = this.#subscribers.wait(this, clock, arrived)
+    const limit = { clock, ms: connector.watch.withLatency(SUBSCRIBERS_MS) }
+    if (gate.isClosed) this.#stopWaiting = this.#subscribers.wait(this, limit, arrived)
     if (this.#isSubscriber) void this.#resubscribed()
     gate.ready(connector.isForMaster ? this.#input() : undefined)
     redis.keepSubscriptions(() => this.#subscribing)
@@ -230,9 +231,10 @@ export class Changeover implements Owner {
 
   /** Resolves when `last` has its reply, when the connection has ended, or after this share of the time for draining. */
   #drain(share: number, last?: Item): Promise<void> {
-    const { clock, failover, redis } = this.#parts
+    const { clock, failover, redis, connector } = this.#parts
+    const limitMs = connector.watch.withLatency(Math.min(DRAIN_MS, failover.fenceTimeoutMs / 2))
     const { promise, resolve } = Promise.withResolvers<void>()
-    const cancel = clock.after(share * Math.min(DRAIN_MS, failover.fenceTimeoutMs / 2), resolve)
+    const cancel = clock.after(share * limitMs, resolve)
     // This function outlives the drain, so no closure here may refer to `last`.
     this.#stopDraining = () => {
       cancel()
@@ -273,7 +275,7 @@ class MovingSubscribers {
    * Calls `done` when all have arrived, or at the limit, and returns a function that cancels this. Returns nothing if there
    * is no need to wait. A subscriber waits for no other, since two would wait for each other.
    */
-  wait(client: object, clock: Clock, done: () => void): (() => void) | undefined {
+  wait(client: object, { clock, ms }: Limit, done: () => void): (() => void) | undefined {
     if (this.#clients.size === 0 || this.#clients.has(client)) return undefined
     const cancel = (): void => {
       stopTimer()
@@ -283,7 +285,7 @@ class MovingSubscribers {
       cancel()
       done()
     }
-    const stopTimer = clock.after(SUBSCRIBERS_MS, finish)
+    const stopTimer = clock.after(ms, finish)
     this.#waiting.add(finish)
     return cancel
   }

@@ -5,7 +5,7 @@ import type { CommandKind } from '../commands/command-table.js'
 import { KeySet, type Keys, keysOf } from '../commands/keys.js'
 import { writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { type Spec, specOf } from '../commands/spec.js'
-import { type Item, ownCommand, type Sendable } from '../ioredis/command.js'
+import { type Item, ownCommand, type Sendable, sizeOf } from '../ioredis/command.js'
 import { stillWaiting } from '../ioredis/queues.js'
 import type { Send } from '../ioredis/stage.js'
 import { sourceOf } from '../server/loaded-scripts.js'
@@ -246,9 +246,6 @@ interface Limits {
   readonly maxHeldCommands: number
   readonly maxHeldBytes: number
 }
-
-const sizeOf = ({ args }: Sendable): number =>
-  args.reduce<number>((sum, arg) => sum + (arg instanceof Uint8Array ? arg.length : String(arg).length), 0)
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 

@@ -121,7 +121,7 @@ export class Recovery implements Stage {
 
   /** Commands do not wait longer for a node to connect to, except where the program has said that they wait for ever. */
   #rejectWaiting(): void {
-    const { problem } = this
+    const problem = this.problem ?? this.#connector.delay
     if (problem === undefined || this.#redis.options.maxRetriesPerRequest === null) return
     const { queues } = this.#redis
     for (const { command } of [...queues.take('left-behind'), ...queues.take('queued')]) {

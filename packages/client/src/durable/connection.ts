@@ -126,7 +126,7 @@ export class WaitConnection {
 
   async #send({ demand, resolve, promise }: Round): Promise<void> {
     const { redis, connector } = this.connection
-    const ms = demand.timeoutMs + GRACE_MS
+    const ms = demand.timeoutMs + (connector?.watch.withLatency(GRACE_MS) ?? GRACE_MS)
     const socket = redis.status === 'ready' ? redis.socket : undefined
     const failed = (cause: unknown) => {
       const isConnectionLost = redis.status !== 'ready' || (socket !== undefined && socket !== redis.socket)

@@ -23,8 +23,8 @@ interface Entry {
 const entriesByWatch = new WeakMap<MasterWatch, Map<string, Entry>>()
 
 const ask = async (connector: TopologyConnector, announced: Address): Promise<SelfReport> => {
-  const { watcher, settings } = connector.access
-  return within({ clock: settings.clock, ms: REPLY_TIMEOUT_MS }, async (signal) => {
+  const { watcher, watch, settings } = connector.access
+  return within({ clock: settings.clock, ms: watch.withLatency(REPLY_TIMEOUT_MS) }, async (signal) => {
     const interview = await connector.interview(watcher.translate(announced), signal)
     const { runId, replication } = await interview.askRoleAndIdentity(signal).finally(interview.end)
     return { runId, priority: replication?.priority }

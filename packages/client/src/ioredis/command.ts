@@ -119,6 +119,10 @@ export class Query implements Sendable {
   }
 }
 
+/** The size of a command's arguments, with one byte for each character. */
+export const sizeOf = ({ args }: Call): number =>
+  args.reduce<number>((sum, arg) => sum + (arg instanceof Uint8Array ? arg.length : String(arg).length), 0)
+
 /** Whether an error is the server's reply, and not a timeout or a lost connection. */
 export const isReplyError = (error: unknown): boolean => error instanceof Error && error.name === 'ReplyError'
 

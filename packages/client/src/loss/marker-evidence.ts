@@ -1,6 +1,6 @@
 import type { Address } from '../base/address.js'
+import type { Access } from '../connection/access.js'
 import { nodeEndpoint } from '../connection/connect-to.js'
-import type { ClientSettings } from '../connection/settings.js'
 import type { Sendable } from '../ioredis/command.js'
 import { SideConnection } from '../server/side-connection.js'
 
@@ -46,10 +46,10 @@ export interface MarkerLocation extends Pick<MarkerProgress, 'exactFrom'> {
 export const readMarker = (
   { key, database, exactFrom }: MarkerLocation,
   master: Address,
-  settings: ClientSettings,
+  { settings, watch }: Access,
   signal: AbortSignal,
 ): Promise<MarkerProgress | undefined> => {
-  const limit = { clock: settings.clock, ms: settings.roleTimeoutMs, signal }
+  const limit = { clock: settings.clock, ms: watch.withLatency(settings.roleTimeoutMs), signal }
   const commands = [...(database === 0 ? [] : [['SELECT', String(database)]]), ['ZSCORE', key, 'done']]
   return SideConnection.open(nodeEndpoint(master, settings), limit, async (connection, limited) => {
     const { replies } = await connection.send(commands, limited)

@@ -306,7 +306,8 @@ export class LossReporter implements Stage, Orphan {
 
   #takeLastSample(previous: WriteRecord): void {
     this.#await((done) => {
-      const cancel = afterSteps(this.#parts.settings.clock, ANSWER_MS, done)
+      const { settings, watch } = this.#parts
+      const cancel = afterSteps(settings.clock, watch.withLatency(ANSWER_MS), done)
       previous.onSample = () => {
         if (previous.isCovered) done()
       }
@@ -333,7 +334,7 @@ export class LossReporter implements Stage, Orphan {
 
   /** A new connection reads the marker itself. That of a closed pool connection is read on a side connection. */
   #awaitMarker({ address }: Sighting, isNewConnection: boolean): void {
-    const { redis, marker, settings } = this.#parts
+    const { redis, marker } = this.#parts
     const location = redis.status === 'end' ? marker?.location : undefined
     if (!isNewConnection && !location) {
       this.#divideAt(undefined)
@@ -350,7 +351,7 @@ export class LossReporter implements Stage, Orphan {
         done()
       }
       this.#onProgress = onProgress
-      if (location) void readMarker(location, address, settings, stopped.signal).then(onProgress)
+      if (location) void readMarker(location, address, this.#parts, stopped.signal).then(onProgress)
       return () => {
         stopped.abort()
         this.#hasMissedMarker ||= this.#onProgress === onProgress

@@ -25,7 +25,7 @@ const begin = (watch: MasterWatch, clock: Clock, history: string, nodes: readonl
     waiting.clear()
     for (const done of listeners) done()
   }
-  const cancel = afterSteps(clock, ANSWER_MS, stop)
+  const cancel = afterSteps(clock, watch.withLatency(ANSWER_MS), stop)
   const ask = async (node: Address): Promise<void> => {
     const interview = await watch.followers.first?.interview(node, signal)
     await interview?.askRoleAndIdentity(signal).finally(interview.end)

@@ -15,6 +15,9 @@ import type { JournalLimits, LossReporting } from './loss.js'
 import type { ResolvedSentinel } from './resolved.js'
 import type { Failover, ScanRestart, Timing } from './types.js'
 
+/** The default of ioredis' `connectTimeout`. */
+export const CONNECT_TIMEOUT_MS = 10_000
+
 /** How long is waited, and for what: {@link Timing} says it of each. */
 export const TIMING: Group<Timing> = group<Timing>('timing', {
   // Shorter and a sentinel in the next zone is not heard; longer and one frozen sentinel makes every discovery crawl.

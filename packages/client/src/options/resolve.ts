@@ -144,7 +144,10 @@ const plainFromEnvironment = (merged: Merged, scheme: boolean, environment: Opti
   return resolvePlain(merged, found, { ...values, ...readSecrets(found) } as RedisOptions)
 }
 
-type Behaviour = Pick<ResolvedSentinel, 'timing' | 'failover' | 'loss' | 'restartScans' | 'resend' | 'once' | 'reads'>
+type Behaviour = Pick<
+  ResolvedSentinel,
+  'timing' | 'hasRoleTimeout' | 'failover' | 'loss' | 'restartScans' | 'resend' | 'once' | 'reads'
+>
 
 const withMasterName = (merged: Merged, environment: OptionSources | undefined): Merged => {
   const name = isNamed(merged, 'name') || !environment ? undefined : variable(VARIABLES.name, environment)
@@ -202,6 +205,7 @@ const interpret = (settings: Settings, env: Environment): Resolved => {
   checkJoinWrites(merged)
   const behaviour = {
     timing: TIMING.resolve(unlessFalse(values.timing)),
+    hasRoleTimeout: Object(values.timing).roleTimeoutMs !== undefined,
     ...resolveFailover(values.failover),
     resend: resolveResend(values.resend ?? (values.durable ? 'once' : undefined), values.maxRetriesPerRequest),
     once: resolveOnce(values, hasSentinels),

@@ -65,6 +65,8 @@ export interface ResolvedSentinel extends ResolvedBase {
   readonly masterName: string
   readonly role: 'master' | 'slave' | 'slave-master'
   readonly timing: Timing
+  /** Whether the application has set `timing.roleTimeoutMs`, which then limits the handshake with the master too. */
+  readonly hasRoleTimeout: boolean
   readonly failover: Failover
   /** `undefined` if lost writes are not reported. */
   readonly loss: { readonly journal: JournalLimits | undefined } | undefined

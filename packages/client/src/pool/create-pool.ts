@@ -43,6 +43,7 @@ export const createPool = (...args: PoolArguments): Pool => {
     if (loss) loss.group = group
     return client.on('writes-lost', (event: WritesLostEvent) => tellListeners(() => pool.emit('writes-lost', event)))
   }
-  const pool: Pool = new Pool(settings, { clock: systemClock, random: Math.random, template, make })
+  const withLatency = (ms: number): number => insidesOf(template).connector?.watch.withLatency(ms) ?? ms
+  const pool: Pool = new Pool(settings, { clock: systemClock, random: Math.random, withLatency, template, make })
   return pool
 }

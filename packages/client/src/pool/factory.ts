@@ -1,5 +1,5 @@
 import type { Factory } from 'generic-pool'
-import type { Clock } from '../base/clock.js'
+import type { Pace } from '../base/clock.js'
 import type { Random } from '../base/random.js'
 import { reconnectDelay } from '../base/reconnect-delay.js'
 import { sleep } from '../base/sleep.js'
@@ -7,8 +7,7 @@ import { within } from '../base/within.js'
 import type { PooledRedis } from './connection.js'
 
 /** All that a pool has from outside. The simulation has its own. */
-export interface PoolSurroundings {
-  readonly clock: Clock
+export interface PoolSurroundings extends Pace {
   readonly random: Random
   /** Never connected: holds the options, and the topology. A pool that closes gets it where no other can be made. */
   readonly template: PooledRedis
@@ -52,7 +51,8 @@ export class ConnectionFactory implements Factory<PooledRedis> {
   async validate(client: PooledRedis): Promise<boolean> {
     if (client.isFit || this.#closing.aborted) return true
     if (client.status === 'end') return false
-    const limit = { clock: this.#surroundings.clock, ms: REVIVE_MS, signal: this.#closing }
+    const { clock, withLatency } = this.#surroundings
+    const limit = { clock, ms: withLatency(REVIVE_MS), signal: this.#closing }
     return (await within(limit, (signal) => becomesReady(client, signal))) && client.isFit
   }
 

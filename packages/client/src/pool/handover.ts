@@ -1,4 +1,4 @@
-import type { Clock } from '../base/clock.js'
+import type { Pace } from '../base/clock.js'
 import { unlessAborted } from '../base/unless-aborted.js'
 import { within } from '../base/within.js'
 import type { TopologyConnector } from '../connection/connector.js'
@@ -32,8 +32,8 @@ export const judgeReturn = ({ redis, session }: Pooled, isAbandoned: boolean): H
 }
 
 /** Resolves with whether the command that `send` issues succeeds in time. */
-export const undo = (clock: Clock, send: () => Promise<unknown>): Promise<boolean> =>
-  within({ clock, ms: RESET_MS }, (signal) => unlessAborted(send(), signal)).then(
+export const undo = ({ clock, withLatency }: Pace, send: () => Promise<unknown>): Promise<boolean> =>
+  within({ clock, ms: withLatency(RESET_MS) }, (signal) => unlessAborted(send(), signal)).then(
     () => true,
     () => false,
   )

@@ -1,6 +1,6 @@
 import { EventEmitter } from 'eventemitter3'
 import type { Pool as GenericPool } from 'generic-pool'
-import { type Clock, LONGEST_TIMER_MS } from '../base/clock.js'
+import { type Clock, LONGEST_TIMER_MS, type Pace } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { sleep } from '../base/sleep.js'
 import { tellListeners } from '../base/tell-listeners.js'
@@ -41,6 +41,7 @@ const evictionIntervalMs = (idleTimeoutMs: number): number =>
 export class Pool extends EventEmitter<PoolEvents> {
   readonly #settings: PoolSettings
   readonly #clock: Clock
+  readonly #pace: Pace
   readonly #template: PooledRedis
   readonly #pool: GenericPool<PooledRedis>
   readonly #factory: ConnectionFactory
@@ -58,6 +59,7 @@ export class Pool extends EventEmitter<PoolEvents> {
     super()
     this.#settings = settings
     this.#clock = surroundings.clock
+    this.#pace = surroundings
     this.#template = surroundings.template
     this.#factory = new ConnectionFactory(surroundings, this.#closing.signal, (error) =>
       tellListeners(() => this.emit('error', error)),
@@ -180,7 +182,7 @@ export class Pool extends EventEmitter<PoolEvents> {
     if (verdict === 'keep') keep()
     else if (verdict === 'replace') this.#replace(client, abandoned)
     else {
-      const reset = undo(this.#clock, () => client[verdict]())
+      const reset = undo(this.#pace, () => client[verdict]())
       // The replies that have arrived meanwhile may show that a command of the borrower has failed.
       const isClean = (): boolean => ['keep', 'ping'].includes(client.verdict(false))
       const resetting = reset.then((worked) => (worked && isClean() ? keep() : this.#replace(client, false)))

@@ -1,5 +1,5 @@
 import { type Address, sameAddress } from '../base/address.js'
-import { afterReading, type Clock } from '../base/clock.js'
+import { afterReading, type Pace } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
 import type { Replica } from '../sentinels/answer.js'
 import { isSuccessor } from '../server/replication.js'
@@ -38,14 +38,14 @@ export interface Witness {
  */
 export class Probe {
   readonly #prober: () => Prober | undefined
-  readonly #clock: Clock
+  readonly #pace: Pace
   readonly #promoted: (candidate: Address) => void
   #candidate: Candidate | undefined
   #stop: () => void = () => {}
 
-  constructor(prober: () => Prober | undefined, clock: Clock, promoted: (candidate: Address) => void) {
+  constructor(prober: () => Prober | undefined, pace: Pace, promoted: (candidate: Address) => void) {
     this.#prober = prober
-    this.#clock = clock
+    this.#pace = pace
     this.#promoted = promoted
   }
 
@@ -65,7 +65,7 @@ export class Probe {
     this.#candidate = candidate
     const stopped = new AbortController()
     this.#stop = () => stopped.abort()
-    void run(candidate, prober, this.#clock, stopped.signal).then((isPromoted) => {
+    void run(candidate, prober, this.#pace, stopped.signal).then((isPromoted) => {
       if (isPromoted && !stopped.signal.aborted) this.#promoted(witness.address)
     })
   }
@@ -82,12 +82,12 @@ interface Candidate extends Witness {
 }
 
 /** Whether the candidate was promoted; `false` when it was stopped, or is not to be asked. Never rejects. */
-const run = async (candidate: Candidate, prober: Prober, clock: Clock, stopped: AbortSignal): Promise<boolean> => {
+const run = async (candidate: Candidate, prober: Prober, pace: Pace, stopped: AbortSignal): Promise<boolean> => {
   while (!stopped.aborted) {
-    const answer = await askOnOneConnection(candidate, prober, clock, stopped).catch(() => 'lost' as const)
+    const answer = await askOnOneConnection(candidate, prober, pace, stopped).catch(() => 'lost' as const)
     if (answer === 'promoted') return true
     if (answer === 'stranger' || answer === 'refused') return false
-    if (answer === 'lost') await sleep(clock, ASK_EVERY_MS, stopped).catch(() => {})
+    if (answer === 'lost') await sleep(pace.clock, ASK_EVERY_MS, stopped).catch(() => {})
   }
   return false
 }
@@ -95,14 +95,13 @@ const run = async (candidate: Candidate, prober: Prober, clock: Clock, stopped: 
 const askOnOneConnection = async (
   candidate: Candidate,
   prober: Prober,
-  clock: Clock,
+  { clock, withLatency }: Pace,
   stopped: AbortSignal,
 ): Promise<'promoted' | 'stranger' | 'refused' | 'ended'> => {
   const silent = new AbortController()
   const signal = AbortSignal.any([stopped, silent.signal])
   const within = async <T>(answer: Promise<T>): Promise<T> => {
-    const late = new Error(`no reply within ${ANSWER_TIMEOUT_MS} ms`)
-    const stop = afterReading(clock, ANSWER_TIMEOUT_MS, () => silent.abort(late))
+    const stop = afterReading(clock, withLatency(ANSWER_TIMEOUT_MS), () => silent.abort(new Error('no reply')))
     return answer.finally(stop)
   }
   let interview: Interview | undefined

@@ -1,5 +1,5 @@
 import { type Address, formatAddress } from '../base/address.js'
-import type { Clock } from '../base/clock.js'
+import type { Pace } from '../base/clock.js'
 import type { Random } from '../base/random.js'
 import { reconnectDelay } from '../base/reconnect-delay.js'
 import { sleep } from '../base/sleep.js'
@@ -43,11 +43,12 @@ export class NodeTasks {
 /** Keeps reporting the roles of the candidates of a stalled failover. A node that does not reply is retried. */
 export const watchRoles = (
   prober: () => Prober | undefined,
-  clock: Clock,
+  pace: Pace,
   report: (node: Address, role: Role) => void,
 ): NodeTasks =>
   new NodeTasks(async (node, stopped) => {
-    const limit = replyLimit(clock, stopped)
+    const { clock } = pace
+    const limit = replyLimit(pace, stopped)
     const pollOnOneConnection = async (): Promise<void> => {
       const interview = await connect(prober(), node, limit)
       try {
@@ -76,25 +77,28 @@ export const watchRoles = (
  */
 export const watchPromotions = (
   prober: () => Prober | undefined,
-  { clock, random }: { readonly clock: Clock; readonly random: Random },
+  pace: Pace & { readonly random: Random },
   promoted: (replica: Address) => void,
 ): NodeTasks =>
   new NodeTasks(async (replica, stopped) => {
+    const { clock, random } = pace
     let before: (Pick<Identity, 'runId'> & { readonly role: Role }) | undefined
     let failures = 0
+    let repliedAt: number | undefined
     const pollOnOneConnection = async (): Promise<void> => {
-      const interview = await connect(prober(), replica, replyLimit(clock, stopped))
+      const interview = await connect(prober(), replica, replyLimit(pace, stopped))
       const ended = new AbortController()
       interview.whenEnded(() => ended.abort())
       const signal = AbortSignal.any([stopped, ended.signal])
       try {
         for (;;) {
-          const now = await within(replyLimit(clock, signal), (limited) => interview.askRoleAndIdentity(limited))
+          const now = await within(replyLimit(pace, signal), (limited) => interview.askRoleAndIdentity(limited))
           if (now.type === 'refused') return
           // A node that is a master from the start may be a former one that has not been demoted yet, and a node with
           // another run id has restarted.
           const isPromoted = before?.role === 'slave' && now.role === 'master' && before.runId === now.runId
           before = now
+          repliedAt ??= clock.now()
           failures = Math.min(failures, 1)
           if (isPromoted && !stopped.aborted) promoted(replica)
           await sleep(clock, REPLICA_POLL_MS, signal)
@@ -104,17 +108,17 @@ export const watchPromotions = (
       }
     }
     while (!stopped.aborted) {
-      const since = clock.now()
+      repliedAt = undefined
       await pollOnOneConnection().catch(() => {})
-      if (clock.now() - since > REPLICA_POLL_MS && failures === 1) failures = 0
+      if (clock.now() - (repliedAt ?? Number.POSITIVE_INFINITY) > REPLICA_POLL_MS) failures = 0
       // A connection that has lasted may have ended because of a promotion: the next one is opened at once.
       if (failures++ > 0) await sleep(clock, reconnectDelay('candidate', failures, random()), stopped).catch(() => {})
     }
   })
 
-const replyLimit = (clock: Clock, signal: AbortSignal): Limit => ({
+const replyLimit = ({ clock, withLatency }: Pace, signal: AbortSignal): Limit => ({
   clock,
-  ms: REPLY_TIMEOUT_MS,
+  ms: withLatency(REPLY_TIMEOUT_MS),
   late: new Error('no reply'),
   signal,
 })

@@ -214,7 +214,7 @@ export class NodeConnection {
     const { clock, access } = this.#parts
     const { socket } = this.#client.adapter
     const received = socket?.bytesRead
-    this.#asked = afterReading(clock, access.settings.roleTimeoutMs, () => {
+    this.#asked = afterReading(clock, access.watch.withLatency(access.settings.roleTimeoutMs), () => {
       if (socket?.bytesRead === received) this.#parts.events.stalled(this)
       else this.#awaitAnswer()
     })
@@ -227,8 +227,8 @@ export class NodeConnection {
 }
 
 const optionsFor = (address: Address, { parent, access }: NodeConnectionParts): RedisOptions => {
-  const connectTimeoutMs = Math.min(access.settings.connectTimeoutMs, CONNECT_TIMEOUT_MS)
-  const settings = { ...access.settings, probesReplicas: true, connectTimeoutMs }
+  const connectTimeoutMs = Math.min(access.settings.connectTimeoutMs, access.watch.withLatency(CONNECT_TIMEOUT_MS))
+  const settings = { ...access.settings, probesReplicas: true, connectTimeoutMs, handshakeTimeoutMs: undefined }
   // ioredis calls it with `new`.
   function Connector(): NodeConnector {
     return new NodeConnector(address, { ...access, settings })

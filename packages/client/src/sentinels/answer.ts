@@ -42,6 +42,16 @@ const doubtIn = (master: SentinelRecord): Doubt | undefined => {
   return hasFlag(master, 'failover_in_progress') ? 'failing-over' : undefined
 }
 
+/** A sentinel enters TILT mode if its timer, which also marks servers as down, has not run for this long. */
+const TILT_TRIGGER_MS = 2000
+
+/** A sentinel in TILT mode goes on monitoring, but does not mark a master as down, however long that has been silent. */
+const isTilted = (master: SentinelRecord): boolean => {
+  const sinceReply = hasFlag(master, 'disconnected') ? toNumber(master['last-ok-ping-reply']) : 0
+  const silentMs = toNumber(master['last-ping-sent']) || sinceReply
+  return doubtIn(master) === undefined && silentMs > toNumber(master['down-after-milliseconds']) + TILT_TRIGGER_MS
+}
+
 /** What one sentinel says about one master name. */
 export type Answer =
   | { readonly type: 'unknown-name' }
@@ -58,6 +68,10 @@ export type Answer =
       readonly masterForMs?: number | undefined
       /** Whether this sentinel holds the master of its claim down, or has begun to replace it. */
       readonly doubt: Doubt | undefined
+      /** Whether this sentinel should have marked the master as down, and is kept from it by TILT mode. */
+      readonly isTilted?: boolean
+      /** Whether this sentinel leads a coordinated failover, which Valkey has since version 9. */
+      readonly isCoordinating?: boolean
       /** `down-after-milliseconds` as configured on this sentinel. */
       readonly downAfterMs: number
     }
@@ -108,6 +122,8 @@ export const readAnswer = (replies: readonly Reply[], translate: Translate): Ans
     masterForMs: isOfClaim && record['role-reported'] === 'master' ? toNumber(record['role-reported-time']) : undefined,
     masterRunId: (isOfClaim && record.runid) || undefined,
     doubt: isOfClaim ? doubtIn(record) : undefined,
+    isTilted: isOfClaim && isTilted(record),
+    isCoordinating: hasFlag(record, 'coordinated_failover'),
     downAfterMs: toNumber(record['down-after-milliseconds']),
   }
 }

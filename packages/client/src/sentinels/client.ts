@@ -1,9 +1,12 @@
+import type { Socket } from 'node:net'
+import { AbstractConnector } from 'ioredis'
 import type { Clock } from '../base/clock.js'
 import { Authentication } from '../credentials/authentication.js'
 import { SecretsKeeper } from '../credentials/secrets-keeper.js'
 import { SideClient } from '../ioredis/side-client.js'
 import type { Secrets } from '../options/resolved.js'
 import type { CredentialsProvider, Timing } from '../options/types.js'
+import { openSocket } from '../server/dial.js'
 import { isLogOnRefusal } from './errors.js'
 import type { Endpoint } from './members.js'
 
@@ -19,8 +22,8 @@ export interface Opened {
 export interface SentinelClient {
   onFailure(listener: (error: unknown) => void): void
   onMessage(listener: (channel: string, payload: string) => void): void
-  /** Connects and subscribes. */
-  open(channels: readonly string[]): Promise<Opened>
+  /** Connects and subscribes. `progressed` is called after each step of the handshake. */
+  open(channels: readonly string[], progressed: () => void): Promise<Opened>
   ping(): Promise<unknown>
   /** One request, one round trip. */
   ask(commands: ReadonlyArray<readonly string[]>): Promise<Array<[error: Error | null, reply: unknown]>>
@@ -33,7 +36,7 @@ export interface SentinelSettings {
   /** Throws where a file cannot be read. */
   readonly readSecrets: () => Secrets
   readonly sentinelCredentials: CredentialsProvider | undefined
-  readonly connectTimeoutMs: number
+  readonly family: number
   readonly timing: Pick<Timing, 'secretsIntervalMs'>
 }
 
@@ -50,13 +53,23 @@ const shown = ({ sentinelUsername, sentinelPassword, sentinelTLS }: Secrets, ser
  */
 export const createSentinelClient = (
   { host, port, servername }: Endpoint,
-  { readSecrets, sentinelCredentials, connectTimeoutMs, timing }: SentinelSettings,
+  { readSecrets, sentinelCredentials, family, timing }: SentinelSettings,
   clock: Clock,
 ): SentinelClient => {
   const secrets = new SecretsKeeper(() => shown(readSecrets(), servername), sentinelCredentials)
+  let onProgress = (): void => {}
+  // ioredis calls it with `new`.
+  function Connector(): SentinelConnector {
+    return new SentinelConnector(() =>
+      openSocket({ host, port }, { tls: secrets.latest.tls, family })
+        .once('connect', onProgress)
+        .once('secureConnect', onProgress),
+    )
+  }
   const options = {
     host,
     port,
+    Connector: Connector as never,
     ...secrets.latest,
     protocol: 3,
     retryStrategy: () => null,
@@ -65,7 +78,8 @@ export const createSentinelClient = (
     maxRetriesPerRequest: null,
     disableClientInfo: true,
     maintNotifications: 'disabled',
-    connectTimeout: connectTimeoutMs,
+    // The link limits the whole handshake.
+    connectTimeout: 0,
   } as const
   // A failed renewal is retried, and the next connection reports what is wrong.
   const renewal = {
@@ -89,7 +103,8 @@ export const createSentinelClient = (
     onMessage(listener) {
       client.on('message', listener)
     },
-    async open(channels) {
+    async open(channels, progressed) {
+      onProgress = progressed
       try {
         if (secrets.provided) {
           await secrets.provided.known(ended.signal)
@@ -97,6 +112,7 @@ export const createSentinelClient = (
           ended.signal.throwIfAborted()
         }
         await client.connect()
+        progressed()
         const [runId, isSubscribed = false] = await Promise.all([
           optional(client.call('SENTINEL', 'MYID').then(String), /^NOPERM|unknown.*subcommand/i),
           optional(client.subscribe(...channels).then(() => true)),
@@ -119,6 +135,23 @@ export const createSentinelClient = (
       ended.abort()
       client.destroy()
     },
+  }
+}
+
+/** ioredis' own connector would look the host name up again for every attempt. */
+class SentinelConnector extends AbstractConnector {
+  readonly #open: () => Socket
+
+  constructor(open: () => Socket) {
+    super(0)
+    this.#open = open
+  }
+
+  override async connect(): Promise<Socket> {
+    this.stream = this.#open().once('error', (error) => {
+      this.firstError = error
+    })
+    return this.stream
   }
 }
 

@@ -46,8 +46,17 @@ export const sentinelError = (address: Address, cause: unknown): SwitchmasterErr
       { cause },
     )
   }
-  return new SwitchmasterError('SENTINEL_UNREACHABLE', `the sentinel ${at} cannot be reached (${text})`, { cause })
+  const problem = isFull(cause) ? `refuses connections (${text}): ${AT_MAXCLIENTS}` : `cannot be reached (${text})`
+  return new SwitchmasterError('SENTINEL_UNREACHABLE', `the sentinel ${at} ${problem}`, { cause })
 }
+
+export const isFull = (error: unknown): boolean => /max number of clients/.test(reasonOf(error))
+
+export const AT_MAXCLIENTS = 'it has reached maxclients, so close unused connections or raise that setting'
+
+export const describeTilt = (sentinels: readonly Address[]): string =>
+  `${sentinels.map(formatAddress).join(', ')} ${sentinels.length === 1 ? 'is a sentinel' : 'are sentinels'} in TILT mode, ` +
+  'which delays a failover until 30 s after the stall or clock change that caused it'
 
 export const isLogOnRefusal = (error: unknown): boolean => /WRONGPASS|NOAUTH|invalid password/i.test(reasonOf(error))
 

@@ -94,6 +94,7 @@ const PARSERS = {
   '-failover-abort-not-elected': ofMaster('failover-ended'),
   '-failover-abort-no-good-slave': ofMaster('failover-ended'),
   '-failover-abort-slave-timeout': ofMaster('failover-ended'),
+  '-failover-abort-master-timeout': ofMaster('failover-ended'),
   '+reset-master': ofMaster('forgotten'),
   '-monitor': ofMaster('forgotten'),
   '+config-update-from': changed,

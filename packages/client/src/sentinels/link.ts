@@ -24,7 +24,8 @@ export interface LinkOptions {
   /** Opens nothing yet; called anew for each attempt, so that rotated secrets are picked up. */
   readonly createClient: (endpoint: Endpoint) => SentinelClient
   readonly translate: Translate
-  readonly connectTimeoutMs: number
+  /** The limit for connecting and subscribing. */
+  readonly connectTimeoutMs: () => number
   /** As it is to be from the next beat on. */
   readonly heartbeat: () => Heartbeat
 }
@@ -35,6 +36,8 @@ interface LinkListener {
   up(opened: Opened): void
   /** A second has passed on a connection that tells no events: something may have happened. */
   mayHaveMissed(): void
+  /** The first attempt has made no progress for a while, and goes on. It may be called repeatedly. */
+  slow(error: SwitchmasterError): void
   down(error: SwitchmasterError): void
   event(event: SentinelEvent): void
   answer(name: string, answer: Answer): void
@@ -50,6 +53,12 @@ type State =
 /** A SYN that was lost is sent again after a second, and then after two and four more. */
 const LOST_SYN_MS = 1000
 
+/** A reconnection that makes no progress for this long starts over, so that the end of a partition is noticed soon. */
+const STALLED_MS = 2000
+
+/** The shortest of this many round trips is the network's share, because a busy process only makes them longer. */
+const ROUND_TRIP_SAMPLES = 3
+
 /**
  * The connection to one sentinel: kept up, subscribed before it asks, and replaced as soon as it falls silent.
  *
@@ -62,7 +71,9 @@ export class Link {
   readonly #asking = new Map<string, 'asked' | 'ask-again'>()
   #state: State
   #failures = 0
-  #triedAt = 0
+  /** When the last attempt began, or completed a step of its handshake. */
+  #progressAt = 0
+  #roundTrips: readonly number[] = []
   #upSince = 0
   #asideMs = 0
 
@@ -72,11 +83,17 @@ export class Link {
     this.#state = this.#connect()
   }
 
+  /** The recent round-trip time; `undefined` unless the link is up and has had a reply. */
+  get roundTripMs(): number | undefined {
+    return this.#roundTrips.length > 0 ? Math.min(...this.#roundTrips) : undefined
+  }
+
   /** Tries now instead of after the back-off, or a moment later where it has only just tried. */
   hurry(): void {
     const { type } = this.#state
-    const triedFor = this.#options.clock.now() - this.#triedAt
-    if (type !== 'waiting' && (type !== 'connecting' || triedFor < LOST_SYN_MS)) return
+    const triedFor = this.#options.clock.now() - this.#progressAt
+    const isStalled = type === 'connecting' && this.#failures > 0 && triedFor >= LOST_SYN_MS
+    if (type !== 'waiting' && !isStalled) return
     this.#leave()
     this.#state = this.#connectAfter(Math.max(0, RECONNECT_DELAYS.sentinel.firstMs - triedFor))
   }
@@ -111,8 +128,8 @@ export class Link {
   }
 
   #connect(): State {
-    const { createClient, endpoint, clock, connectTimeoutMs } = this.#options
-    this.#triedAt = clock.now()
+    const { createClient, endpoint, clock } = this.#options
+    this.#progressAt = clock.now()
     let client: SentinelClient
     try {
       client = createClient(endpoint)
@@ -127,12 +144,31 @@ export class Link {
       const event = this.#owns(client) ? parseEvent(channel, payload) : undefined
       if (event) this.#tell(event)
     })
-    client.open(CHANNELS).then((opened) => {
+    let stopWatching = (): void => {}
+    const watch = (): void => {
+      stopWatching()
+      stopWatching = afterSteps(clock, STALLED_MS, () => {
+        const error = new Error(`no reply within ${STALLED_MS} ms`)
+        if (this.#failures > 0) return this.#fail(error)
+        watch()
+        this.#listener.slow(sentinelError(endpoint, error))
+      })
+    }
+    const progressed = (): void => {
+      if (!this.#owns(client) || this.#state.type !== 'connecting') return
+      this.#progressAt = clock.now()
+      watch()
+    }
+    client.open(CHANNELS, progressed).then((opened) => {
       if (this.#owns(client)) this.#opened(client, opened)
     }, failed)
-    const cancel = afterSteps(clock, connectTimeoutMs, () =>
-      this.#fail(new Error(`no reply within ${connectTimeoutMs} ms`)),
-    )
+    const limitMs = this.#options.connectTimeoutMs()
+    const stopLimit = afterSteps(clock, limitMs, () => this.#fail(new Error(`no reply within ${limitMs} ms`)))
+    watch()
+    const cancel = (): void => {
+      stopLimit()
+      stopWatching()
+    }
     return { type: 'connecting', client, cancel }
   }
 
@@ -173,10 +209,12 @@ export class Link {
       })
     })
     this.#state.cancel = silent
+    const sentAt = this.#options.clock.now()
     client.ping().then(
       () => {
         silent()
         if (!this.#owns(client) || this.#state.type !== 'up') return
+        this.#measure(sentAt)
         this.#scheduleBeat(client)
         if (!this.#state.isSubscribed) this.#listener.mayHaveMissed()
       },
@@ -193,12 +231,18 @@ export class Link {
   }
 
   async #question(client: SentinelClient, name: string): Promise<void> {
+    const sentAt = this.#options.clock.now()
     const replies = await client.ask(questions(name))
     if (!this.#owns(client)) return
+    this.#measure(sentAt)
     const again = this.#asking.get(name) === 'ask-again'
     this.#asking.delete(name)
     this.#listener.answer(name, readAnswer(replies, this.#options.translate))
     if (again) this.ask(name)
+  }
+
+  #measure(sentAt: number): void {
+    this.#roundTrips = [...this.#roundTrips, this.#options.clock.now() - sentAt].slice(-ROUND_TRIP_SAMPLES)
   }
 
   #fail(cause: unknown): void {
@@ -229,6 +273,7 @@ export class Link {
   #leave(): void {
     const state = this.#state
     this.#asking.clear()
+    this.#roundTrips = []
     if ('cancel' in state) state.cancel()
     if ('client' in state) state.client.destroy()
   }

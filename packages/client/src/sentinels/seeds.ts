@@ -1,7 +1,7 @@
-import { lookup } from 'node:dns/promises'
 import { isIP } from 'node:net'
 import type { SwitchmasterError } from '../base/errors.js'
 import type { Seed } from '../options/resolved.js'
+import { hostNames } from '../server/host-names.js'
 import { sentinelError } from './errors.js'
 import type { Endpoint } from './members.js'
 
@@ -9,7 +9,7 @@ import type { Endpoint } from './members.js'
 export type Resolver = (host: string, family: number) => Promise<readonly string[]>
 
 export const systemResolver: Resolver = async (host, family) =>
-  (await lookup(host, { all: true, family })).map(({ address }) => address)
+  (await hostNames.resolve(host, family)).addresses.map(({ address }) => address)
 
 /**
  * Seeds as they resolve now. Names stay names: behind one there may be several sentinels (a headless Service), and
@@ -22,24 +22,52 @@ export const resolveSeed = async (seed: Seed, defaultFamily: number, resolve: Re
   return [...new Set(addresses)].map((address) => ({ host: address, port, servername: seed.servername ?? host }))
 }
 
-/** The seeds that a client was given, as they resolved last. */
-export interface ResolvedSeeds {
-  readonly endpoints: readonly Endpoint[]
-  /** Why one of them does not resolve. */
-  readonly error: SwitchmasterError | undefined
+/** The seeds that a client was given. Each is resolved on its own, so that a slow name does not hold up the others. */
+export class Seeds {
+  readonly #states: SeedState[]
+  readonly #family: number
+  readonly #resolve: Resolver
+
+  constructor(seeds: readonly Seed[], defaultFamily: number, resolve: Resolver) {
+    this.#states = seeds.map((seed) => ({ seed, endpoints: [], error: undefined, pending: undefined }))
+    this.#family = defaultFamily
+    this.#resolve = resolve
+  }
+
+  /** A name that no longer resolves keeps its last addresses. */
+  get endpoints(): readonly Endpoint[] {
+    return this.#states.flatMap(({ endpoints }) => endpoints)
+  }
+
+  /** Why one of the names does not resolve. */
+  get error(): SwitchmasterError | undefined {
+    return this.#states.find(({ error }) => error)?.error
+  }
+
+  /** The names that have neither resolved nor failed yet. */
+  get unresolved(): readonly string[] {
+    return this.#states.flatMap(({ seed, endpoints, error }) => (endpoints.length > 0 || error ? [] : seed.host))
+  }
+
+  /** Resolves the seeds again, and calls `changed` after each. */
+  renew(changed: () => void): void {
+    for (const state of this.#states) state.pending ??= this.#renew(state).then(changed)
+  }
+
+  async #renew(state: SeedState): Promise<void> {
+    try {
+      state.endpoints = await resolveSeed(state.seed, this.#family, this.#resolve)
+      state.error = undefined
+    } catch (error) {
+      state.error = sentinelError(state.seed, error)
+    }
+    state.pending = undefined
+  }
 }
 
-/** All of them, asked for anew. Never rejects: where a name does not resolve, what was known `before` stays. */
-export const resolveSeeds = async (
-  seeds: readonly Seed[],
-  defaultFamily: number,
-  resolve: Resolver,
-  before: ResolvedSeeds,
-): Promise<ResolvedSeeds> => {
-  const round = await Promise.allSettled(seeds.map((seed) => resolveSeed(seed, defaultFamily, resolve)))
-  const endpoints = round.flatMap((result) => (result.status === 'fulfilled' ? result.value : []))
-  const errors = round.flatMap((result, index) =>
-    result.status === 'rejected' ? [sentinelError(seeds[index] as Seed, result.reason)] : [],
-  )
-  return { endpoints: errors.length > 0 ? [...endpoints, ...before.endpoints] : endpoints, error: errors[0] }
+interface SeedState {
+  readonly seed: Seed
+  endpoints: readonly Endpoint[]
+  error: SwitchmasterError | undefined
+  pending: Promise<void> | undefined
 }

@@ -23,6 +23,8 @@ export interface Abilities {
 export interface ServerDescription {
   readonly address: Address
   readonly runId?: string | undefined
+  /** The ID under which the server knows this connection. */
+  readonly clientId?: string | undefined
   readonly version?: string | undefined
   /** The version, build and modules. Servers with equal values know the same commands. */
   readonly software?: string | undefined

@@ -15,6 +15,8 @@ export type RoleAnswer =
 /** As much of a server's description as is known. */
 export type Identity = Partial<ServerDescription>
 
+const INFO: Commands = INFO_SECTIONS.map((section) => ['INFO', section])
+
 const toRole = (word: unknown): Role => {
   const role = String(word)
   if (role === 'replica') return 'slave'
@@ -50,9 +52,19 @@ export const askRoleAndIdentity = async (
   connection: SideConnection,
   signal: AbortSignal,
 ): Promise<RoleAnswer & ServerDescription> => {
-  const info = INFO_SECTIONS.map((section) => ['INFO', section])
-  const [answer, sections] = await askRoleWith(connection, info, signal)
+  const [answer, sections] = await askRoleWith(connection, INFO, signal)
   return { ...answer, ...describeServer(connection.address, sections) }
+}
+
+/** The same for a connection that a client is going to use, together with the connection's ID. */
+export const askForClient = async (
+  connection: SideConnection,
+  signal: AbortSignal,
+): Promise<RoleAnswer & ServerDescription> => {
+  // Unlike CLIENT ID, HELLO needs no permission.
+  const [answer, [hello, ...sections]] = await askRoleWith(connection, [['HELLO', '2'], ...INFO], signal)
+  const clientId = Array.isArray(hello) ? helloField(hello, 'id') : undefined
+  return { ...answer, ...describeServer(connection.address, sections), clientId }
 }
 
 /** A connection to a data node that only asks for its role and description. */

@@ -1,9 +1,8 @@
 import { type Address, formatAddress } from '../base/address.js'
-import type { Clock } from '../base/clock.js'
 import { within } from '../base/within.js'
+import type { Access } from '../connection/access.js'
 import { nodeEndpoint } from '../connection/connect-to.js'
 import { dataError, refusedError } from '../connection/errors.js'
-import type { ClientSettings } from '../connection/settings.js'
 import type { Commands } from '../server/exchange.js'
 import { askRole } from '../server/role.js'
 import { SideConnection } from '../server/side-connection.js'
@@ -18,19 +17,20 @@ const REPLY_TIMEOUT_MS = 1000
 export class AdminConnection implements Disposable {
   readonly address: Address
   readonly #connection: SideConnection
-  readonly #clock: Clock
+  readonly #access: Access
   #turn: Promise<unknown> = Promise.resolve()
 
-  private constructor(connection: SideConnection, clock: Clock) {
+  private constructor(connection: SideConnection, access: Access) {
     this.address = connection.address
     this.#connection = connection
-    this.#clock = clock
+    this.#access = access
   }
 
   /** Connects and authenticates, or rejects with a typed error. */
-  static async open(address: Address, settings: ClientSettings): Promise<AdminConnection> {
+  static async open(address: Address, access: Access): Promise<AdminConnection> {
+    const { settings, watch } = access
     const { clock, connectTimeoutMs } = settings
-    const ms = Math.min(connectTimeoutMs, REPLY_TIMEOUT_MS)
+    const ms = Math.min(connectTimeoutMs, watch.withLatency(REPLY_TIMEOUT_MS))
     const late = new Error(`connecting timed out after ${ms} ms`)
     try {
       return await SideConnection.open(
@@ -39,7 +39,7 @@ export class AdminConnection implements Disposable {
         async (connection, signal) => {
           const answer = await askRole(connection, signal)
           if (answer.type === 'refused') throw refusedError(address, answer.reason)
-          return new AdminConnection(connection, clock)
+          return new AdminConnection(connection, access)
         },
       )
     } catch (error) {
@@ -71,8 +71,9 @@ export class AdminConnection implements Disposable {
 
   async #exchange(commands: Commands): Promise<unknown[]> {
     if (this.isClosed) throw new Error(`the connection to ${formatAddress(this.address)} is closed`)
-    const late = new Error(`${formatAddress(this.address)} did not reply within ${REPLY_TIMEOUT_MS} ms`)
-    const limit = { clock: this.#clock, ms: REPLY_TIMEOUT_MS, late }
+    const ms = this.#access.watch.withLatency(REPLY_TIMEOUT_MS)
+    const late = new Error(`${formatAddress(this.address)} did not reply within ${ms} ms`)
+    const limit = { clock: this.#access.settings.clock, ms, late }
     const { replies } = await within(limit, (signal) => this.#connection.send(commands, signal))
     return replies
   }

@@ -1,6 +1,6 @@
 import { formatAddress } from '../base/address.js'
 import { sleep } from '../base/sleep.js'
-import type { ClientSettings } from '../connection/settings.js'
+import type { Access } from '../connection/access.js'
 import type { HistoryPoint } from '../server/replication.js'
 import { AdminConnection } from './admin.js'
 import { SwitchoverRefusedError } from './errors.js'
@@ -23,18 +23,18 @@ const POLL_MS = 2
 /** The replicas of which one becomes master, on connections that are opened before anybody is made to wait. */
 export class Candidates implements Disposable {
   readonly #connections: readonly AdminConnection[]
-  readonly #settings: ClientSettings
+  readonly #access: Access
 
-  private constructor(connections: readonly AdminConnection[], settings: ClientSettings) {
+  private constructor(connections: readonly AdminConnection[], access: Access) {
     this.#connections = connections
-    this.#settings = settings
+    this.#access = access
   }
 
-  static async open(candidates: readonly ReplicaReport[], settings: ClientSettings): Promise<Candidates> {
-    const opening = await Promise.allSettled(candidates.map(({ address }) => AdminConnection.open(address, settings)))
+  static async open(candidates: readonly ReplicaReport[], access: Access): Promise<Candidates> {
+    const opening = await Promise.allSettled(candidates.map(({ address }) => AdminConnection.open(address, access)))
     const open = opening.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
     const failed = opening.find((one) => one.status === 'rejected')
-    if (failed === undefined) return new Candidates(open, settings)
+    if (failed === undefined) return new Candidates(open, access)
     for (const connection of open) connection[Symbol.dispose]()
     throw new SwitchoverRefusedError('down', String(failed.reason?.message ?? failed.reason), { cause: failed.reason })
   }
@@ -51,7 +51,7 @@ export class Candidates implements Disposable {
   }
 
   async #poll(connection: AdminConnection, offset: number, limitMs: number, signal: AbortSignal): Promise<void> {
-    const { clock } = this.#settings
+    const { clock } = this.#access.settings
     const deadline = clock.now() + limitMs
     for (;;) {
       const info = await askReplication(connection)

@@ -1,5 +1,5 @@
 import { type Address, sameAddress } from '../base/address.js'
-import type { ClientSettings } from '../connection/settings.js'
+import type { Access } from '../connection/access.js'
 import type { Replica, Translate } from '../sentinels/answer.js'
 import { parseInfo } from '../server/info.js'
 import { connectedReplicas, parseReplication, type ReplicationInfo } from '../server/replication.js'
@@ -28,11 +28,11 @@ export const askReplication = async (connection: AdminConnection): Promise<Repli
 }
 
 /** Asks every replica that a sentinel lists, all at once. One that does not answer is reported, not thrown. */
-export const inspectReplicas = (replicas: readonly Replica[], settings: ClientSettings): Promise<ReplicaReport[]> =>
+export const inspectReplicas = (replicas: readonly Replica[], access: Access): Promise<ReplicaReport[]> =>
   Promise.all(
     replicas.map(async (replica): Promise<ReplicaReport> => {
       const { host, port, status, priority, record } = replica
-      const info = await askOnce({ host, port }, settings)
+      const info = await askOnce({ host, port }, access)
       return {
         address: { host, port },
         announced: { host: record.ip ?? host, port: Number(record.port ?? port) },
@@ -48,7 +48,7 @@ export const inspectHidden = async (
   master: AdminConnection,
   listed: readonly ReplicaReport[],
   translate: Translate,
-  settings: ClientSettings,
+  access: Access,
 ): Promise<ReplicaReport[]> => {
   const connected = connectedReplicas(parseInfo(await master.ask('INFO', 'replication')))
   const unlisted = connected
@@ -56,7 +56,7 @@ export const inspectHidden = async (
     .filter((address) => !listed.some(({ announced }) => sameAddress(announced, address)))
   const reports = unlisted.map(async (announced): Promise<ReplicaReport[]> => {
     const address = translate(announced)
-    const info = await askOnce(address, settings)
+    const info = await askOnce(address, access)
     return info?.priority === undefined
       ? []
       : [{ address, announced, sentinelSays: 'up', priority: info.priority, info }]
@@ -64,9 +64,9 @@ export const inspectHidden = async (
   return (await Promise.all(reports)).flat()
 }
 
-const askOnce = async (address: Address, settings: ClientSettings): Promise<ReplicationInfo | undefined> => {
+const askOnce = async (address: Address, access: Access): Promise<ReplicationInfo | undefined> => {
   try {
-    using connection = await AdminConnection.open(address, settings)
+    using connection = await AdminConnection.open(address, access)
     return await askReplication(connection)
   } catch {
     return undefined

@@ -3,7 +3,6 @@ import { reasonOf } from '../base/excerpt.js'
 import { sleep } from '../base/sleep.js'
 import type { Access } from '../connection/access.js'
 import { nodeEndpoint } from '../connection/connect-to.js'
-import type { ClientSettings } from '../connection/settings.js'
 import { asRecord } from '../sentinels/answer.js'
 import { abilitiesOf } from '../server/description.js'
 import { type Commands, exchange } from '../server/exchange.js'
@@ -57,11 +56,12 @@ const LOCK_NAME = 'switchmaster-switchover'
 const TRANSIENT: ReadonlySet<RefusalReason> = new Set(['down', 'not-linked', 'lags', 'no-replica'])
 
 /** Connects to the master, once it and the sentinels have been discovered. */
-export const connectToMaster = async ({ watch, settings }: Access, signal: AbortSignal): Promise<AdminConnection> => {
-  if (watch.master === undefined) await watch.settled(signal)
+export const connectToMaster = async (access: Access, signal: AbortSignal): Promise<AdminConnection> => {
+  const { watch, settings } = access
+  if (watch.master === undefined) await watch.settled(signal, settings.connectTimeoutMs)
   if (watch.master === undefined) throw watch.problem()
   // A connection to a sentinel may be coming back, and the leader must be chosen among all of them.
-  const deadline = settings.clock.now() + ALL_SENTINELS_MS
+  const deadline = settings.clock.now() + watch.withLatency(ALL_SENTINELS_MS)
   while (settings.clock.now() < deadline) {
     const { reachable, known } = watch.topology.quorum
     if (reachable === known) break
@@ -69,7 +69,7 @@ export const connectToMaster = async ({ watch, settings }: Access, signal: Abort
   }
   const { master } = watch
   try {
-    return await AdminConnection.open(master, settings)
+    return await AdminConnection.open(master, access)
   } catch (cause) {
     const reason = reasonOf(cause instanceof Error ? (cause.cause ?? cause) : cause)
     throw new SwitchoverRefusedError(
@@ -84,7 +84,6 @@ export const connectToMaster = async ({ watch, settings }: Access, signal: Abort
 /** Locks the master and plans the switchover, or throws {@link SwitchoverRefusedError} without having changed anything. */
 export const prepare = async (preparation: Preparation, signal: AbortSignal): Promise<Prepared> => {
   const { access, sentinels, master } = preparation
-  const { settings } = access
   await lockMaster(master)
   await checkCommands(master)
   const config = await askConfig(master)
@@ -92,8 +91,8 @@ export const prepare = async (preparation: Preparation, signal: AbortSignal): Pr
   const planned = await plan(preparation, signal)
   await Promise.all([
     sentinels.checkFailoverCommand(planned.leader.sentinel),
-    checkPriorityChanges(planned, settings),
-    ...planned.candidates.map(({ address }) => checkMasterauth(master.address, config, address, settings)),
+    checkPriorityChanges(planned, access),
+    ...planned.candidates.map(({ address }) => checkMasterauth(master.address, config, address, access)),
   ])
   return { ...planned, config }
 }
@@ -164,9 +163,9 @@ const checkCommands = async (master: AdminConnection): Promise<void> => {
 }
 
 /** Refuses where a priority that has to change cannot be set. */
-const checkPriorityChanges = async ({ changes }: SwitchoverPlan, settings: ClientSettings): Promise<void> => {
+const checkPriorityChanges = async ({ changes }: SwitchoverPlan, access: Access): Promise<void> => {
   for (const { replica } of changes) {
-    using connection = await AdminConnection.open(replica.address, settings)
+    using connection = await AdminConnection.open(replica.address, access)
     await probe(connection, [['CONFIG', 'SET', 'replica-priority', 'probe']])
   }
 }
@@ -180,13 +179,14 @@ const askConfig = async (master: AdminConnection): Promise<Config> => {
 
 /** Inspects the nodes until an earlier failover has finished, and then chooses the candidates. */
 const plan = async (
-  { access: { settings, watcher }, sentinels, to, master, waitUntil }: Preparation,
+  { access, sentinels, to, master, waitUntil }: Preparation,
   signal: AbortSignal,
 ): Promise<Omit<Prepared, 'config'>> => {
+  const { settings, watcher } = access
   for (let waited = false; ; waited = true) {
     const reports = await sentinels.reports()
     const leader = chooseLeader(reports, master.address)
-    const [replicas, info] = await Promise.all([inspectReplicas(leader.replicas, settings), askReplication(master)])
+    const [replicas, info] = await Promise.all([inspectReplicas(leader.replicas, access), askReplication(master)])
     if (info.role !== 'master') {
       throw new SwitchoverRefusedError(
         'master-down',
@@ -194,7 +194,7 @@ const plan = async (
       )
     }
     const unaware = unawareOf(replicas, reports)
-    const hidden = leader.hiddenCount > 0 ? await inspectHidden(master, replicas, watcher.translate, settings) : []
+    const hidden = leader.hiddenCount > 0 ? await inspectHidden(master, replicas, watcher.translate, access) : []
     checkHiddenReplicas(leader.hiddenCount, hidden)
 
     const [one] = unaware
@@ -226,11 +226,11 @@ const checkMasterauth = async (
   master: Address,
   config: Config,
   candidate: Address,
-  settings: ClientSettings,
+  { settings, watch }: Access,
 ): Promise<void> => {
   if (config.masterauth === undefined) return
   const auth = authCommand(replicationLogin(config) ?? {})
-  const limit = { clock: settings.clock, ms: LOGIN_TIMEOUT_MS }
+  const limit = { clock: settings.clock, ms: watch.withLatency(LOGIN_TIMEOUT_MS) }
   const [reply] = await SideConnection.open(nodeEndpoint(candidate, settings), limit, ({ socket }, signal) =>
     exchange(socket, [auth ?? ['PING']], signal).finally(() => socket.destroy()),
   ).catch(() => [])

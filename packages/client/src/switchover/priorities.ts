@@ -1,5 +1,5 @@
 import { formatAddress } from '../base/address.js'
-import type { ClientSettings } from '../connection/settings.js'
+import type { Access } from '../connection/access.js'
 import { AdminConnection } from './admin.js'
 import { commandRefused } from './errors.js'
 import type { ReplicaReport } from './inspect.js'
@@ -58,16 +58,16 @@ const setPriority = (value: number): readonly string[] => ['CONFIG', 'SET', 'rep
 
 /** The priorities that one switchover has changed and must restore. */
 export class ChangedPriorities {
-  readonly #settings: ClientSettings
+  readonly #access: Access
   readonly #changes: PriorityChange[] = []
 
-  constructor(settings: ClientSettings) {
-    this.#settings = settings
+  constructor(access: Access) {
+    this.#access = access
   }
 
   async apply(changes: readonly PriorityChange[]): Promise<void> {
     for (const change of changes) {
-      using connection = await AdminConnection.open(change.replica.address, this.#settings)
+      using connection = await AdminConnection.open(change.replica.address, this.#access)
       // The change is recorded first, because it may take effect even if its reply is lost.
       this.#changes.push(change)
       const [reply] = await connection.tell([setPriority(change.to)])
@@ -82,7 +82,7 @@ export class ChangedPriorities {
   async restore({ rewrite }: { readonly rewrite: boolean }): Promise<readonly string[]> {
     const left = firstOf(this.#changes).map(async ({ replica: { address }, from, to }) => {
       try {
-        using connection = await AdminConnection.open(address, this.#settings)
+        using connection = await AdminConnection.open(address, this.#access)
         // CONFIG REWRITE fails on a node without a file, which is harmless: nothing can bring the changed value back.
         const [reply] = await connection.tell([setPriority(from), ...(rewrite ? [['CONFIG', 'REWRITE']] : [])])
         if (reply instanceof Error) throw reply

@@ -131,12 +131,13 @@ export class SwitchoverSentinels {
 
   /** Never rejects. */
   async #answers(commands: Commands, only?: string): Promise<ReadonlyMap<string, Reply[] | Error>> {
-    const { watcher, settings } = this.#access
+    const { watcher, watch, settings } = this.#access
     const requests = [...watcher.request(commands, only)]
     const { clock } = settings
-    const late = new Error(`did not reply within ${ANSWER_TIMEOUT_MS} ms`)
+    const ms = watch.withLatency(ANSWER_TIMEOUT_MS)
+    const late = new Error(`did not reply within ${ms} ms`)
     const answers = requests.map(async ([sentinel, replies]): Promise<readonly [string, Reply[] | Error]> => {
-      const answer = within({ clock, ms: ANSWER_TIMEOUT_MS, late }, (signal) => unlessAborted(replies, signal))
+      const answer = within({ clock, ms, late }, (signal) => unlessAborted(replies, signal))
       return [sentinel, await answer.catch((error) => (error instanceof Error ? error : new Error(String(error))))]
     })
     return new Map(await Promise.all(answers))

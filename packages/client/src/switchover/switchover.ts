@@ -106,7 +106,7 @@ class Run {
     this.#clock = clock
     this.#request = request
     this.#sentinels = new SwitchoverSentinels(access)
-    this.#priorities = new ChangedPriorities(access.settings)
+    this.#priorities = new ChangedPriorities(access)
     this.#startedAt = clock.now()
     this.#deadline = this.#startedAt + timeoutMs
     this.#beginBy = this.#deadline - reserveOf(timeoutMs)
@@ -125,14 +125,14 @@ class Run {
     using old = await connectToMaster(this.#access, this.#cancelled)
     const prepared = await this.#prepare(old)
     const { leader } = prepared
-    using candidates = await Candidates.open(prepared.candidates, this.#access.settings)
+    using candidates = await Candidates.open(prepared.candidates, this.#access)
     let pause: WritePause | undefined
     let pausedAt: HistoryPoint
     try {
       await this.#steer(prepared)
       await candidates.reach(old, FOLLOW_MS, this.#cancelled)
       this.#checkMayBegin()
-      pause = await WritePause.begin(old, this.#access.settings, leader.downAfterMs)
+      pause = await WritePause.begin(old, this.#access, leader.downAfterMs)
       this.#report({ type: 'paused' })
       pausedAt = await candidates.reach(old, CATCH_UP_MS, this.#cancelled)
       this.#report({ type: 'caught-up' })
@@ -239,7 +239,7 @@ class Run {
   async #pollReplica(replica: ReplicaReport, pausedAt: HistoryPoint, signal: AbortSignal): Promise<Promotion> {
     for (;;) {
       try {
-        using connection = await AdminConnection.open(replica.address, this.#access.settings)
+        using connection = await AdminConnection.open(replica.address, this.#access)
         for (;;) {
           const info = await askReplication(connection)
           if (isSuccessor(info, pausedAt.history)) return { replica, hasAll: hasAll(info, pausedAt) }
@@ -289,7 +289,7 @@ class Run {
 
   /** Promotes the leader's own choice, if it has all the data. The leader then sees a master there and goes on. */
   async #promote(replica: Address, pausedAt: HistoryPoint, signal: AbortSignal): Promise<void> {
-    using connection = await AdminConnection.open(replica, this.#access.settings)
+    using connection = await AdminConnection.open(replica, this.#access)
     const { history, offset } = await askReplication(connection)
     signal.throwIfAborted()
     if (history === pausedAt.history && offset >= pausedAt.offset) await connection.ask('REPLICAOF', 'NO', 'ONE')
@@ -387,7 +387,7 @@ class Run {
    */
   async #askAnotherSentinel(promoted: ReplicaReport, oldMaster: Address, signal: AbortSignal): Promise<void> {
     const leader = chooseLeader(await this.#sentinels.reports(), oldMaster)
-    const replicas = await inspectReplicas(leader.replicas, this.#access.settings)
+    const replicas = await inspectReplicas(leader.replicas, this.#access)
     const target = replicas.find(({ address }) => sameAddress(address, promoted.address))
     if (target === undefined) return
     const changes = raiseOthers(target, replicas)

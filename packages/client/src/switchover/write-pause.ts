@@ -1,5 +1,5 @@
 import type { Clock } from '../base/clock.js'
-import type { ClientSettings } from '../connection/settings.js'
+import type { Access } from '../connection/access.js'
 import type { Commands } from '../server/exchange.js'
 import { AdminConnection } from './admin.js'
 import { commandRefused } from './errors.js'
@@ -26,7 +26,7 @@ const RENEWALS = 6
 export class WritePause implements Disposable {
   #connection: AdminConnection
   #turn: Promise<unknown> = Promise.resolve()
-  readonly #settings: ClientSettings
+  readonly #access: Access
   #leaseMs: number
   readonly #startedAt: number
   #sealed = true
@@ -34,16 +34,16 @@ export class WritePause implements Disposable {
   #renewal: Promise<void> | undefined
   #stopRenewing: () => void = () => {}
 
-  private constructor(connection: AdminConnection, settings: ClientSettings, downAfterMs: number) {
+  private constructor(connection: AdminConnection, access: Access, downAfterMs: number) {
     this.#connection = connection
-    this.#settings = settings
+    this.#access = access
     this.#leaseMs = leaseFor(downAfterMs)
     this.#startedAt = this.#clock.now()
     this.#heldUntil = this.#startedAt + this.#leaseMs
   }
 
-  static async begin(connection: AdminConnection, settings: ClientSettings, downAfterMs: number): Promise<WritePause> {
-    const pause = new WritePause(connection, settings, downAfterMs)
+  static async begin(connection: AdminConnection, access: Access, downAfterMs: number): Promise<WritePause> {
+    const pause = new WritePause(connection, access, downAfterMs)
     const [reply] = await connection.tell([pause.#command]).catch(async (error: unknown) => {
       // It may be the answer that was lost.
       await pause.end()
@@ -96,7 +96,7 @@ export class WritePause implements Disposable {
   tell(commands: Commands): Promise<unknown[]> {
     const replies = this.#turn.then(async () => {
       if (this.#connection.isClosed) {
-        this.#connection = await AdminConnection.open(this.#connection.address, this.#settings)
+        this.#connection = await AdminConnection.open(this.#connection.address, this.#access)
       }
       return this.#connection.tell(commands)
     })
@@ -110,7 +110,7 @@ export class WritePause implements Disposable {
   }
 
   get #clock(): Clock {
-    return this.#settings.clock
+    return this.#access.settings.clock
   }
 
   get #command(): readonly string[] {

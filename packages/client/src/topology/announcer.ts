@@ -88,6 +88,10 @@ export class Announcer {
     this.#emit('sentinel-put-aside', { ...this.#base(epoch, 'what the sentinel says'), sentinel, reason })
   }
 
+  tilt(sentinel: Address, { epoch }: TopologySnapshot): void {
+    this.#emit('sentinel-tilt', { ...this.#base(epoch, 'what the sentinel says'), sentinel })
+  }
+
   /** Once for each time, however many there are. */
   unheard({ unheard, epoch }: TopologySnapshot): void {
     const isForewarned = unheard.length === 0

@@ -78,6 +78,10 @@ export interface SentinelPutAsideEvent extends TopologyEventBase {
   readonly reason: AsideReason
 }
 
+export interface TiltEvent extends TopologyEventBase {
+  readonly sentinel: Address
+}
+
 export interface UnheardEvent extends TopologyEventBase {
   /** The sentinels whose events this process does not receive, each with the reason. */
   readonly unheard: readonly UnheardSentinel[]
@@ -116,6 +120,8 @@ export interface TopologyEvents {
   'sentinels-changed': (event: SentinelsChangedEvent) => void
   /** A reachable sentinel is ignored for a minute, or longer if this has happened before. */
   'sentinel-put-aside': (event: SentinelPutAsideEvent) => void
+  /** The master does not reply, and a sentinel starts no failover because it is in TILT mode. */
+  'sentinel-tilt': (event: TiltEvent) => void
   /** The client does not receive events from a sentinel that can lead a failover. See `topology.unheard`. */
   'forewarning-lost': (event: UnheardEvent) => void
   /** The client receives events from all sentinels again, so it gets advance notice of planned failovers. */

@@ -1,4 +1,4 @@
-import { type Address, sameAddress } from '../base/address.js'
+import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import { type CommandTable, commandTables } from '../commands/command-table.js'
 import type { Failover } from '../options/types.js'
 import { type Claim, type MasterAnswer, sameClaim } from '../sentinels/answer.js'
@@ -12,6 +12,9 @@ import { Quarantine } from './quarantine.js'
 /** Until a sentinel has told its own: with less, one crash makes several failovers. */
 const LEAST_DOWN_AFTER_MS = 1000
 
+/** Addresses change in Kubernetes, so only the latest ones are kept. */
+const MOST_REACHED = 64
+
 /** What is known of a master besides where it is, shared by all clients that watch it. */
 export class MasterFacts {
   /** Whether the clients have switched to the master early, so that the switch can still be rolled back. */
@@ -21,6 +24,7 @@ export class MasterFacts {
   readonly sightings: Sightings = new Sightings()
   readonly #isolation: Failover['isolation']
   readonly #quarantine = new Quarantine()
+  readonly #reached = new Set<string>()
   #software = ''
   #abilities = abilitiesOf(undefined)
   #downAfterMs: number | undefined
@@ -59,6 +63,16 @@ export class MasterFacts {
     this.#software = software
     this.#abilities = abilities
     await commandTables.learn(software, ask)
+  }
+
+  /** A node has replied to this process, so the network can reach its address. */
+  reached(address: Address): void {
+    const [oldest = ''] = this.#reached.add(formatAddress(address))
+    if (this.#reached.size > MOST_REACHED) this.#reached.delete(oldest)
+  }
+
+  hasReached(address: Address): boolean {
+    return this.#reached.has(formatAddress(address))
   }
 
   /** A node has answered as master. Returns whether it may be used; see {@link Quarantine}. */

@@ -1,6 +1,7 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import { afterSteps } from '../base/clock.js'
 import { type ErrorCode, SwitchmasterError } from '../base/errors.js'
+import { unlessAborted } from '../base/unless-aborted.js'
 import type { Failover, Timing } from '../options/types.js'
 import { Probe } from '../promotion/probe.js'
 import { type NodeTasks, watchPromotions, watchRoles } from '../promotion/role-watch.js'
@@ -8,6 +9,7 @@ import type { Answer, MasterAnswer, Replica, Translate } from '../sentinels/answ
 import type { AsideReason } from '../sentinels/aside.js'
 import type { SentinelEvent } from '../sentinels/events.js'
 import type { Members, UnheardSentinel } from '../sentinels/members.js'
+import { Inspector } from '../server/inspector.js'
 import { Announcer } from './announcer.js'
 import { isDeciding, witnessOf } from './believe.js'
 import { Followers } from './followers.js'
@@ -33,6 +35,12 @@ const FENCED_POLL_MS = 100
 /** The end of the discovery budget may itself decide on a master, so `settled()` waits this much longer. */
 const GRACE_MS = 50
 
+/** After a slow first answer, the other sentinels get as long again and a little more, up to this limit. */
+const SLOW_ANSWERS = { factor: 1.25, mostMs: 2000 }
+
+/** A new connection takes this many round trips to its first reply: TCP, up to two for TLS, and the command. */
+const ROUND_TRIPS = 4
+
 /** If sentinels fail for several reasons, the error that needs an operator is reported first. */
 const BY_URGENCY: readonly ErrorCode[] = [
   'CONFIG_INVALID',
@@ -55,6 +63,7 @@ export class MasterWatch {
   readonly topology: Topology
   readonly facts: MasterFacts
   readonly name: string
+  readonly inspector: Inspector
   readonly followers: Followers = new Followers()
   readonly knownReplicas: KnownReplicas = new KnownReplicas()
   /** Whether a master that is being replaced is expected to reply: the failover was requested, and it is not down. */
@@ -78,7 +87,11 @@ export class MasterWatch {
   readonly #suspicions = new Suspicions()
   /** Answers that arrived before the first master was found. Their details apply once it is. */
   readonly #earlyAnswers = new Map<string, MasterAnswer>()
+  /** The sentinels whose last answer showed TILT mode, and those whose last answer showed a coordinated failover. */
+  readonly #tilted = new Set<string>()
+  readonly #coordinating = new Set<string>()
   #unheard: readonly UnheardSentinel[] = []
+  #startedAt = 0
   #stopPolling: () => void = () => {}
   #stopLooking: () => void = () => {}
 
@@ -93,16 +106,18 @@ export class MasterWatch {
     this.topology = new Topology(name, () => this.#snapshot())
     this.#announcer = new Announcer(this.topology, world.clock)
     const prober = () => this.followers.first
-    this.#probe = new Probe(prober, world.clock, (candidate) =>
+    const pace = { clock: world.clock, random: world.random, withLatency: this.withLatency }
+    this.inspector = new Inspector(pace)
+    this.#probe = new Probe(prober, pace, (candidate) =>
       this.#observe({ type: 'candidate-promoted', candidate }, causeOf(candidate)),
     )
-    this.#promotions = watchPromotions(prober, world, (replica) => {
+    this.#promotions = watchPromotions(prober, pace, (replica) => {
       this.#observe({ type: 'replica-promoted', replica }, causeOf(replica))
       // A user that may not subscribe gets no event, so the sentinels must be asked.
       this.#poll()
       this.refresh()
     })
-    this.#roles = watchRoles(prober, world.clock, (candidate, role) =>
+    this.#roles = watchRoles(prober, pace, (candidate, role) =>
       this.#observe({ type: 'candidate-role', candidate, role }, causeOf(candidate)),
     )
   }
@@ -152,6 +167,30 @@ export class MasterWatch {
     return this.#state.quorum === 'lost'
   }
 
+  /** The sentinels that would mark the master as down if they were not in TILT mode. */
+  get tilted(): readonly Address[] {
+    const sentinels = this.#sentinels.sentinels().map(({ host, port }) => ({ host, port }))
+    return sentinels.filter((sentinel) => this.#tilted.has(formatAddress(sentinel)))
+  }
+
+  /**
+   * Whether a sentinel is about to close all connections to this node. In a coordinated failover it does so when it
+   * confirms the promotion, and not with the promotion itself, which would make the writes in flight uncertain.
+   */
+  willDisconnect(node: Address): boolean {
+    return this.#coordinating.size > 0 && this.facts.isProvisional && sameAddress(node, this.master)
+  }
+
+  /** Resolves when {@link willDisconnect} no longer holds, which `failover.confirmTimeoutMs` bounds. */
+  disconnected(node: Address, signal: AbortSignal): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>()
+    const stop = this.onChange(() => this.willDisconnect(node) || resolve())
+    return unlessAborted(promise, signal).finally(stop)
+  }
+
+  /** Extends a time limit that suits a nearby server by the latency of this network. */
+  readonly withLatency = (ms: number): number => ms + Math.floor(ROUND_TRIPS * this.#sentinels.roundTripMs)
+
   /** A node that was believed to be master has said that it is not. */
   denied(address: Address): void {
     this.#observe({ type: 'master-denied', address }, causeOf(address))
@@ -165,7 +204,8 @@ export class MasterWatch {
   }
 
   start(): void {
-    this.#observe({ type: 'asking', until: this.#world.clock.now() + this.#timing.askBudgetMs }, 'start')
+    this.#startedAt = this.#world.clock.now()
+    this.#observe({ type: 'asking', until: this.#startedAt + this.#timing.askBudgetMs }, 'start')
     this.#poll()
   }
 
@@ -173,6 +213,9 @@ export class MasterWatch {
     this.#stopPolling()
     this.#stopLooking()
     this.#probe.stop()
+    this.inspector.close()
+    this.#tilted.clear()
+    this.#coordinating.clear()
     this.#promotions.watch([])
     this.#roles.watch([])
     // The next start discovers the master again, because it may have changed in the meantime.
@@ -189,8 +232,13 @@ export class MasterWatch {
 
   /** Whether a sentinel may still reply and name a master. */
   get #mayLearn(): boolean {
-    const { views } = this.#state
-    return views.size === 0 || [...views.values()].some(({ status }) => status === 'pending') || isDeciding(this.#state)
+    return this.#state.views.size === 0 || this.#isConnecting || isDeciding(this.#state)
+  }
+
+  /** Whether the first look-up of a seed or the first connection to a sentinel is still under way. */
+  get #isConnecting(): boolean {
+    const views = [...this.#state.views.values()]
+    return this.#sentinels.unresolvedSeeds.length > 0 || views.some(({ status }) => status === 'pending')
   }
 
   /**
@@ -202,10 +250,10 @@ export class MasterWatch {
   }
 
   /**
-   * Resolves when the sentinels have named a master, when it is certain that none will, or after the discovery budget. It
-   * rejects only with the reason of `signal`.
+   * Resolves when the sentinels have named a master, when it is certain that none will, or after the discovery budget.
+   * Sentinels that are still connecting are waited for up to `connectTimeoutMs`. It rejects only with the reason of `signal`.
    */
-  settled(signal: AbortSignal): Promise<void> {
+  settled(signal: AbortSignal, connectTimeoutMs = 0): Promise<void> {
     if (this.isDeaf) this.#sentinels.hurry()
     return new Promise((resolve, reject) => {
       signal.throwIfAborted()
@@ -218,12 +266,15 @@ export class MasterWatch {
       const done = end(resolve)
       const aborted = end(() => reject(signal.reason))
       // A late first answer extends the budget, and a master is then certain to be found by its end.
-      const wait = (): (() => void) =>
-        afterSteps(this.#world.clock, this.#timing.askBudgetMs + GRACE_MS, () => {
-          if (isDeciding(this.#state)) stopWaiting = wait()
+      const budgetMs = this.#timing.askBudgetMs + GRACE_MS
+      const wait = (ms: number, leftMs: number): (() => void) =>
+        afterSteps(this.#world.clock, ms, () => {
+          const isSlow = leftMs > 0 && this.master === undefined && this.#isConnecting
+          if (isDeciding(this.#state)) stopWaiting = wait(budgetMs, leftMs - budgetMs)
+          else if (isSlow) stopWaiting = wait(Math.min(budgetMs, leftMs), leftMs - budgetMs)
           else done()
         })
-      let stopWaiting = wait()
+      let stopWaiting = wait(budgetMs, connectTimeoutMs - budgetMs)
       const stopListening = this.onChange(() => {
         if (this.master === undefined ? !this.#mayLearn : !this.isDeaf) done()
       })
@@ -246,10 +297,11 @@ export class MasterWatch {
     const code = BY_URGENCY.find((candidate) => errors.some((error) => error.code === candidate))
     const first = errors.find((error) => error.code === code)
     if (first === undefined) {
+      const lookups = this.#sentinels.unresolvedSeeds.map((host) => `the look-up of ${host} has not finished`)
+      const awaited = [...views.map(([sentinel]) => sentinel), ...lookups].join(', ') || 'no address known'
       return new SwitchmasterError(
         'SENTINEL_UNREACHABLE',
-        `no sentinel has replied yet (${views.map(([sentinel]) => sentinel).join(', ') || 'no address known'}): ` +
-          'check that the sentinels are running and reachable',
+        `no sentinel has replied yet (${awaited}): check that the sentinels are running and reachable`,
       )
     }
     const others = errors.length - 1
@@ -271,6 +323,8 @@ export class MasterWatch {
 
   lost(sentinel: string): void {
     this.#replicas.lost(sentinel)
+    this.#tilted.delete(sentinel)
+    this.#coordinating.delete(sentinel)
     this.#observe({ type: 'lost', sentinel }, `lost ${sentinel}`)
   }
 
@@ -283,15 +337,28 @@ export class MasterWatch {
       this.#observe({ type: 'answered', sentinel, answer: 'unknown-name' }, cause)
       return
     }
+    this.#noteMode(sentinel, answer)
     const isEarly = this.master === undefined
     if (isEarly) {
       // A process that was still loading may have used up the budget before its first answer, so half of it always remains.
-      const until = this.#world.clock.now() + this.#timing.askBudgetMs / 2
+      const now = this.#world.clock.now()
+      const slowMs = Math.min(SLOW_ANSWERS.factor * (now - this.#startedAt), SLOW_ANSWERS.mostMs)
+      const until = now + Math.max(this.#timing.askBudgetMs / 2, slowMs)
       if (!isDeciding(this.#state) && until > this.#state.askingUntil) this.#observe({ type: 'asking', until }, cause)
       this.#earlyAnswers.set(sentinel, answer)
     }
     this.#observe({ type: 'answered', sentinel, answer: answer.claim, candidate: answer.candidate }, cause)
     if (!isEarly) this.#applyDetails(sentinel, answer)
+  }
+
+  #noteMode(sentinel: string, { isTilted, isCoordinating }: MasterAnswer): void {
+    if (isCoordinating) this.#coordinating.add(sentinel)
+    else this.#coordinating.delete(sentinel)
+    if (!isTilted) this.#tilted.delete(sentinel)
+    if (!isTilted || this.#tilted.has(sentinel)) return
+    this.#tilted.add(sentinel)
+    const address = this.tilted.find((each) => formatAddress(each) === sentinel)
+    if (address) this.#announcer.tilt(address, this.#snapshot())
   }
 
   /** Takes the replicas, the candidate and the settings from an answer, if it is about the believed master. */
@@ -314,7 +381,8 @@ export class MasterWatch {
     if (observation?.type === 'failover-started' && !this.isMasterSuspected)
       this.#suspicions.requested(sentinel, observation.master)
     if (observation) this.#observe(observation, `${event.channel} from ${sentinel}`)
-    else this.#sentinels.ask(this.name, sentinel)
+    // Only an answer shows whether a failover is coordinated.
+    if (!observation || observation.type === 'failover-started') this.#sentinels.ask(this.name, sentinel)
   }
 
   #observe(observation: Observation, cause: string): void {

@@ -3,12 +3,13 @@ import { systemClock } from '../base/clock.js'
 import { reading } from '../base/reading.js'
 import { Shared } from '../base/shared.js'
 import { keyOnHost } from '../base/simulated-host.js'
-import { TIMING } from '../options/defaults.js'
+import { CONNECT_TIMEOUT_MS, TIMING } from '../options/defaults.js'
 import type { ResolvedSentinel } from '../options/resolved.js'
 import { identify } from '../options/show.js'
 import { createSentinelClient } from '../sentinels/client.js'
 import { systemResolver } from '../sentinels/seeds.js'
 import { watchForStrangers } from '../sentinels/strangers.js'
+import { hostNames } from '../server/host-names.js'
 import { observe } from './observe.js'
 import type { World } from './surroundings.js'
 import { Watcher } from './watcher.js'
@@ -22,12 +23,10 @@ const world: World = {
   random: Math.random,
   reading,
   resolve: systemResolver,
+  refreshName: (host, family) => hostNames.refresh(host, family),
   createClient: createSentinelClient,
   observe,
 }
-
-/** A sentinel is not worth waiting for as long as ioredis' default of 10 s: there are others. */
-const CONNECT_TIMEOUT_MS = 2000
 
 /** The watcher over these sentinels: one for each set of them in a process, whatever the number of clients. */
 export const watcherOf = (resolved: ResolvedSentinel, options: RedisOptions): Watcher => {
@@ -40,14 +39,15 @@ export const watcherOf = (resolved: ResolvedSentinel, options: RedisOptions): Wa
     family: options.family ?? 0,
     natMap: options.natMap,
     learn: options.updateSentinels !== false,
-    connectTimeoutMs: Math.min(options.connectTimeout || CONNECT_TIMEOUT_MS, CONNECT_TIMEOUT_MS),
   }
   watchForStrangers(seeds)
   const addresses = seeds.map((seed) => identify(seed)).sort()
-  const { family, natMap, learn, connectTimeoutMs } = settings
+  const { family, natMap, learn } = settings
   // A client of `register` waits without a limit, and still shares the watcher of one that has the default.
   const { discoveryTimeoutMs } = Number.isFinite(timing.discoveryTimeoutMs) ? timing : TIMING.resolve(undefined)
   const shared = { ...timing, discoveryTimeoutMs }
-  const key = identify([addresses, shared, secretsKey, family, natMap, learn, connectTimeoutMs])
-  return watchers.get(keyOnHost(key), () => new Watcher(settings, world))
+  const key = keyOnHost(identify([addresses, shared, secretsKey, family, natMap, learn]))
+  const watcher = watchers.get(key, () => new Watcher(settings, world))
+  watcher.allowConnecting(options.connectTimeout || CONNECT_TIMEOUT_MS)
+  return watcher
 }

@@ -14,12 +14,17 @@ export interface World {
   readonly random: Random
   readonly reading: Pick<Reading, 'whenRecent' | 'addSource'>
   readonly resolve: Resolver
+  /** Keeps the addresses of a server's name current, before a failover needs them. */
+  readonly refreshName: (host: string, family: number) => void
   readonly createClient: typeof createSentinelClient
   readonly observe: typeof observe
 }
 
 /** What a master's watch needs of the connections to the sentinels. */
 export interface Sentinels {
+  /** The seeds whose first look-up has not ended. */
+  readonly unresolvedSeeds: readonly string[]
+  readonly roundTripMs: number
   /** Asks one sentinel about a master, or all of them at once. */
   ask(masterName: string, sentinel?: string): void
   /** Tries to reach those that are not heard, now instead of after their back-off. */

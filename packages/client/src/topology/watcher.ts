@@ -12,14 +12,13 @@ import type { SentinelEvent } from '../sentinels/events.js'
 import { type Heartbeat, Link } from '../sentinels/link.js'
 import { type Endpoint, endpointKey, type Member, type Members, plan } from '../sentinels/members.js'
 import { translator } from '../sentinels/nat.js'
-import { type ResolvedSeeds, resolveSeeds } from '../sentinels/seeds.js'
+import { Seeds } from '../sentinels/seeds.js'
 import { MasterWatch } from './master-watch.js'
 import type { TopologySentinel } from './snapshot.js'
 import type { Sentinels, World } from './surroundings.js'
 
 interface WatcherSettings extends SentinelSettings {
   readonly seeds: readonly Seed[]
-  readonly family: number
   readonly natMap: NatMap | null | undefined
   readonly learn: boolean
   readonly timing: Timing
@@ -55,18 +54,35 @@ export class Watcher implements Sentinels {
   readonly #entries = new Map<string, Entry>()
   readonly #aliases = new Map<string, string>()
   #members = NO_MEMBERS
-  #seeds: ResolvedSeeds = { endpoints: [], error: undefined }
+  readonly #seeds: Seeds
+  #connectTimeoutMs = 0
   #stopResolving: () => void = () => {}
   #removeSource: () => void = () => {}
 
   constructor(settings: WatcherSettings, world: World) {
     this.#settings = settings
     this.#world = world
+    this.#seeds = new Seeds(settings.seeds, settings.family, world.resolve)
     this.translate = translator(settings.natMap)
   }
 
   get members(): Members {
     return this.#members
+  }
+
+  get unresolvedSeeds(): readonly string[] {
+    return this.#seeds.unresolved
+  }
+
+  /** The median over the connected sentinels, or 0 if there are none. */
+  get roundTripMs(): number {
+    const times = [...this.#entries.values()].flatMap(({ link }) => link.roundTripMs ?? []).sort((a, b) => a - b)
+    return times[(times.length - 1) >> 1] ?? 0
+  }
+
+  /** The connections are shared, so they get the longest `connectTimeout` of all clients. */
+  allowConnecting(timeoutMs: number): void {
+    this.#connectTimeoutMs = Math.max(this.#connectTimeoutMs, timeoutMs)
   }
 
   /** Returns the watch of one master name. Clients with equal failover options share it. */
@@ -143,7 +159,7 @@ export class Watcher implements Sentinels {
       this.ask(watch.name)
       return
     }
-    void this.#resolveSeeds()
+    this.#resolveSeeds()
     this.#removeSource = this.#world.reading.addSource(() => this.request([['PING']]).values())
   }
 
@@ -163,16 +179,17 @@ export class Watcher implements Sentinels {
     return [...this.#entries.values()].filter(({ key }) => sentinel === undefined || key === sentinel)
   }
 
-  async #resolveSeeds(): Promise<void> {
-    const { seeds, family, timing } = this.#settings
-    const resolved = await resolveSeeds(seeds, family, this.#world.resolve, this.#seeds)
-    if (this.#masters.size === 0) return
-    this.#seeds = resolved
-    this.#replan()
-    this.#stopResolving()
-    const lost = [...this.#entries.values()].every(({ member }) => member.link.type === 'down')
-    this.#stopResolving = this.#world.clock.after(lost ? LOST_RESOLVE_MS : timing.pollIntervalMs, () => {
-      void this.#resolveSeeds()
+  #resolveSeeds(): void {
+    const schedule = (): void => {
+      const isLost = [...this.#entries.values()].every(({ member }) => member.link.type === 'down')
+      const ms = isLost ? LOST_RESOLVE_MS : this.#settings.timing.pollIntervalMs
+      this.#stopResolving()
+      this.#stopResolving = this.#world.clock.after(ms, () => this.#resolveSeeds())
+    }
+    this.#seeds.renew(() => {
+      if (this.#masters.size === 0) return
+      this.#replan()
+      schedule()
     })
   }
 
@@ -196,7 +213,7 @@ export class Watcher implements Sentinels {
 
   #open(endpoint: Endpoint): void {
     const key = endpointKey(endpoint)
-    const { connectTimeoutMs, timing } = this.#settings
+    const { timing } = this.#settings
     const { clock, random, reading, createClient } = this.#world
     const slow: Heartbeat = { intervalMs: timing.heartbeatIntervalMs, timeoutMs: timing.heartbeatTimeoutMs }
     const link = new Link(
@@ -207,13 +224,14 @@ export class Watcher implements Sentinels {
         reading,
         createClient: (to) => createClient(to, this.#settings, clock),
         translate: this.translate,
-        connectTimeoutMs,
+        connectTimeoutMs: () => this.#connectTimeoutMs,
         // The link is shared, so it uses the fastest heartbeat that any master needs.
         heartbeat: () => [...this.#masters.keys()].reduce((least, watch) => watch.facts.heartbeat(least), slow),
       },
       {
         up: (opened) => this.#up(entry, opened),
         mayHaveMissed: () => this.#askAll(key),
+        slow: (error) => this.#slow(entry, error),
         down: (error) => this.#down(entry, error),
         event: (event) => this.#event(entry, event),
         answer: (name, answer) => this.#answer(entry, name, answer),
@@ -246,6 +264,12 @@ export class Watcher implements Sentinels {
     for (const name of new Set([...this.#masters.keys()].map((watch) => watch.name))) this.ask(name, key)
   }
 
+  /** While no sentinel has replied, the network may be slow. After that, this sentinel is the one that fails. */
+  #slow(entry: Entry, error: SwitchmasterError): void {
+    const isAnyUp = [...this.#entries.values()].some(({ member }) => member.link.type === 'up')
+    if (isAnyUp && entry.member.link.type === 'connecting') this.#down(entry, error)
+  }
+
   #down(entry: Entry, error: SwitchmasterError): void {
     entry.member = { ...entry.member, link: { type: 'down' } }
     entry.error = error
@@ -274,6 +298,9 @@ export class Watcher implements Sentinels {
       this.#replan()
     }
     for (const watch of this.#watching(name)) watch.answer(entry.key, answer)
+    if (answer.type !== 'master') return
+    const nodes = [answer.claim.address, ...answer.replicas.filter(({ status }) => status === 'up')]
+    for (const { host } of [...nodes, entry.member.endpoint]) this.#world.refreshName(host, this.#settings.family)
   }
 
   #watching(name: string): MasterWatch[] {

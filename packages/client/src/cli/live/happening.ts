@@ -38,6 +38,7 @@ const WORDS: { readonly [E in keyof TopologyEvents]: (event: Payload<E>) => stri
   'replicas-changed': ({ replicas }) => `replicas: ${withState(replicas)}`,
   'sentinels-changed': ({ sentinels }) => `sentinels: ${withState(sentinels)}`,
   'sentinel-put-aside': ({ sentinel, reason }) => `temporarily ignoring sentinel ${at(sentinel)} (${reason})`,
+  'sentinel-tilt': ({ sentinel }) => `sentinel ${at(sentinel)} is in TILT mode and starts no failover`,
   'forewarning-lost': ({ unheard }) => `not receiving events from sentinels: ${list(unheard)}`,
   'forewarning-restored': () => 'receiving events from all sentinels again',
   'quorum-lost': ({ reachable, known }) => `majority lost: ${reachable} of ${known} sentinels reachable`,

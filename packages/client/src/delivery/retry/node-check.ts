@@ -1,6 +1,7 @@
 import type { Address } from '../../base/address.js'
 import { within } from '../../base/within.js'
 import type { TopologyConnector } from '../../connection/connector.js'
+import { PROBE_KEY } from '../../connection/liveness.js'
 import type { Sendable } from '../../ioredis/command.js'
 import type { Identity, RoleAnswer } from '../../server/role.js'
 import { internalCommand } from '../history.js'
@@ -9,8 +10,6 @@ import { type Refusal, refusalOf } from './refusal.js'
 
 /** A script that declares that it may write, and does nothing. Redis 7 and later refuse it whenever they refuse writes. */
 const EMPTY_SCRIPT = '#!lua flags=allow-oom\nreturn 0'
-
-const PROBE_KEY = '__switchmaster__:probe'
 
 /** A sentinel closes all client connections of a node that it reconfigures, which can hit the one that asks. */
 export const ATTEMPTS = 3
@@ -39,10 +38,13 @@ export const nodeCheck = ({ connector, clock, write }: NodeCheckParts, isConnect
 
   const isNotServingAsMaster = async (attempts = ATTEMPTS): Promise<boolean> => {
     if (target === undefined) return false
-    return within({ clock, ms: connector.access.settings.roleTimeoutMs }, async (signal) => {
-      const answer = await askNode(connector, target, signal)
-      return answer.type === 'role' && (answer.role === 'slave' || answer.hasLoaded === false)
-    }).catch(() => attempts > 1 && isNotServingAsMaster(attempts - 1))
+    return within(
+      { clock, ms: connector.watch.withLatency(connector.access.settings.roleTimeoutMs) },
+      async (signal) => {
+        const answer = await askNode(connector, target, signal)
+        return answer.type === 'role' && (answer.role === 'slave' || answer.hasLoaded === false)
+      },
+    ).catch(() => attempts > 1 && isNotServingAsMaster(attempts - 1))
   }
 
   /** Resolves with the error of a command that changes nothing. */

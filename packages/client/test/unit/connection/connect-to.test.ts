@@ -17,7 +17,7 @@ const withoutRole = async (hello: string) => {
   const peers: Socket[] = []
   server = createServer((peer) => {
     peers.push(peer)
-    peer.on('data', (data) => peer.write(String(data).includes('HELLO') ? hello : UNKNOWN + NOT_TOLD))
+    peer.on('data', (data) => peer.write(String(data).includes('ROLE') ? UNKNOWN + hello + NOT_TOLD : hello))
   }).listen(0, '127.0.0.1')
   await once(server, 'listening')
   const settings = {
@@ -31,7 +31,17 @@ const withoutRole = async (hello: string) => {
   }
   const watch = {
     denied: () => {},
-    facts: { admits: () => true, sightings: new Set(), learnCommands: async () => {}, scripts: { commands: [] } },
+    willDisconnect: () => false,
+    tilted: [],
+    withLatency: (ms: number) => ms,
+    facts: {
+      reached: () => {},
+      hasReached: () => false,
+      admits: () => true,
+      sightings: new Set(),
+      learnCommands: async () => {},
+      scripts: { commands: [] },
+    },
   }
   const target = { host: '127.0.0.1', port: (server.address() as AddressInfo).port }
   const connected = connectTo(target, { settings, watch } as unknown as Access, new AbortController())

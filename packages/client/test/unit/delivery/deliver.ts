@@ -25,6 +25,7 @@ const watchOf = () => ({
   isChoiceFresh: true,
   listeners: new Set<() => void>(),
   refresh: () => {},
+  withLatency: (ms: number) => ms,
   onChange(listener: () => void) {
     this.listeners.add(listener)
     return () => this.listeners.delete(listener)

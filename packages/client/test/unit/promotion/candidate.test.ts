@@ -73,7 +73,7 @@ describe('a candidate that is silent until it has been promoted', () => {
     const followed: Address[] = []
     const probe = new Probe(
       () => prober,
-      new ManualClock(),
+      { clock: new ManualClock(), withLatency: (ms) => ms },
       (candidate) => followed.push(candidate),
     )
     for (const replicas of lists) probe.ask({ address, since: 0 }, replicas, 'present')

@@ -65,6 +65,7 @@ export class Client {
       this.#judge.observed(before, observation, consequences),
     )
     this.#watcher = this.#createWatcher()
+    this.#watcher.allowConnecting(CONNECT_TIMEOUT_MS)
     this.watch = this.#watcher.master(MASTER_NAME, settings.failover)
     const gateMayHaveMoved = () => this.#judge?.gateMayHaveMoved()
     this.commands = new Commands(process, {
@@ -152,7 +153,6 @@ export class Client {
       sentinelCredentials: undefined,
       natMap: undefined,
       learn: true,
-      connectTimeoutMs: CONNECT_TIMEOUT_MS,
       timing: TIMING.resolve(undefined),
     }
     return new Watcher(settings, {
@@ -161,6 +161,7 @@ export class Client {
       // What has reached a process while it stood still is read at the moment in which it goes on.
       reading: { whenRecent: (done) => void clock.after(0, done), addSource: () => () => {} },
       resolve: async (host) => [host],
+      refreshName: () => {},
       createClient: ({ host }) =>
         new SentinelLine(this.process, found(sentinels.find(({ process }) => process.name === host)), network),
       observe: this.topology.observe,

@@ -32,6 +32,7 @@ export class PoolProgram {
     this.#pool = new Pool(resolvePool({ max: 3, acquireTimeoutMs: NEVER_MS, idleTimeoutMs: NEVER_MS }), {
       clock: process.clock,
       random: () => random.next(),
+      withLatency: client.watch.withLatency,
       template: make(),
       make,
     })

@@ -1,0 +1,146 @@
+import dns, { type LookupAddress } from 'node:dns'
+import { isIP } from 'node:net'
+import { type Clock, systemClock } from '../base/clock.js'
+import { outside } from '../base/outside.js'
+
+export type Addresses = readonly LookupAddress[]
+
+/** Asks the system's resolver. The request cannot be cancelled. */
+export type Lookup = (host: string, family: number) => Promise<Addresses>
+
+/** The addresses of a name. `renewed` is defined if they are from an earlier look-up, because this one is slow. */
+export interface Resolution {
+  readonly addresses: Addresses
+  /** It never rejects. */
+  readonly renewed?: Promise<Addresses>
+}
+
+/** A failover opens several connections to one node within this time, and they share one answer. */
+const REUSE_MS = 1000
+
+/** A look-up that takes longer is not waited for if the name has known addresses. */
+const SLOW_MS = 250
+
+/** Kubernetes' DNS caches an answer for this long too. */
+const REFRESH_MS = 30_000
+
+/** An address that has not been confirmed for this long may belong to another server by now. */
+const FORGET_MS = 300_000
+
+interface Name {
+  answer: { readonly addresses: Addresses; readonly at: number } | undefined
+  /** When the last look-up ended; `undefined` before the first. */
+  endedAt: number | undefined
+  /** The look-up that is running or waiting for its turn. */
+  pending: Promise<Addresses> | undefined
+}
+
+/**
+ * Resolves the host names of servers for the whole process.
+ *
+ * Node.js runs at most two look-ups at a time, and the name of a dead machine can occupy one of them for many seconds. So
+ * only the first look-up of a name starts at once. All later ones run one after the other, which leaves a thread to the
+ * application, and a connection that would have to wait for them uses the name's last addresses.
+ */
+export class HostNames {
+  readonly #lookup: Lookup
+  readonly #clock: Clock
+  readonly #names = new Map<string, Name>()
+  /** When each running look-up began, the oldest first. */
+  readonly #running = new Map<Name, number>()
+  /** The look-ups that wait for their turn, each with the function that starts it. */
+  readonly #queue = new Map<Name, () => void>()
+
+  constructor(lookup: Lookup, clock: Clock) {
+    this.#lookup = lookup
+    this.#clock = clock
+  }
+
+  /** Rejects if the name does not exist, or if the resolver fails and the name has no known addresses. */
+  async resolve(host: string, family: number): Promise<Resolution> {
+    const name = this.#nameOf(host, family)
+    const now = this.#clock.now()
+    const { answer } = name
+    if (answer && now - answer.at < REUSE_MS) return answer
+    const pending = this.#lookUp(name, host, family, name.endedAt === undefined)
+    if (answer === undefined || now - answer.at >= FORGET_MS) return { addresses: await pending }
+    const renewed = pending.catch((error: unknown) => {
+      if (isUnknownName(error)) throw error
+      return answer.addresses
+    })
+    const [oldest = now] = this.#running.values()
+    return new Promise((resolve, reject) => {
+      const cancel = this.#clock.after(Math.max(0, oldest + SLOW_MS - now), () =>
+        resolve({ addresses: answer.addresses, renewed: renewed.catch(() => answer.addresses) }),
+      )
+      renewed.then((addresses) => resolve({ addresses }), reject).finally(cancel)
+    })
+  }
+
+  /** Keeps a name's addresses current in the background, so that a failover does not depend on the resolver. */
+  refresh(host: string, family: number): void {
+    if (isIP(host) !== 0) return
+    const name = this.#nameOf(host, family)
+    if (name.endedAt !== undefined && this.#clock.now() - name.endedAt < REFRESH_MS) return
+    this.#lookUp(name, host, family, false).catch(() => {})
+  }
+
+  #nameOf(host: string, family: number): Name {
+    const key = `${family} ${host}`
+    const known = this.#names.get(key)
+    if (known) return known
+    const now = this.#clock.now()
+    for (const [other, { pending, endedAt = now }] of this.#names)
+      if (!pending && now - endedAt >= FORGET_MS) this.#names.delete(other)
+    const name: Name = { answer: undefined, endedAt: undefined, pending: undefined }
+    this.#names.set(key, name)
+    return name
+  }
+
+  #lookUp(name: Name, host: string, family: number, isUrgent: boolean): Promise<Addresses> {
+    if (!name.pending) {
+      const { promise, resolve } = Promise.withResolvers<Addresses>()
+      name.pending = promise
+      this.#queue.set(name, () => resolve(outside(() => this.#run(name, host, family))))
+    }
+    const { pending } = name
+    if (isUrgent || this.#running.size === 0) this.#start(name)
+    return pending
+  }
+
+  #start(name: Name): void {
+    const start = this.#queue.get(name)
+    this.#queue.delete(name)
+    start?.()
+  }
+
+  async #run(name: Name, host: string, family: number): Promise<Addresses> {
+    this.#running.set(name, this.#clock.now())
+    try {
+      const addresses = await this.#lookup(host, family)
+      name.answer = { addresses, at: this.#clock.now() }
+      return addresses
+    } catch (error) {
+      if (isUnknownName(error)) name.answer = undefined
+      throw error
+    } finally {
+      name.endedAt = this.#clock.now()
+      name.pending = undefined
+      this.#running.delete(name)
+      const [next] = this.#queue.keys()
+      if (next && this.#running.size === 0) this.#start(next)
+    }
+  }
+}
+
+/** Any other error, such as `EAI_AGAIN`, says nothing about the name. */
+const isUnknownName = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === 'ENOTFOUND'
+
+/** `dns.lookup` is read for each call, as `net.connect()` does, because an application may replace it. */
+const systemLookup: Lookup = (host, family) =>
+  new Promise((resolve, reject) => {
+    const hints = family === 0 && process.platform !== 'win32' ? dns.ADDRCONFIG : 0
+    dns.lookup(host, { all: true, family, hints }, (error, addresses) => (error ? reject(error) : resolve(addresses)))
+  })
+
+export const hostNames: HostNames = new HostNames(systemLookup, systemClock)

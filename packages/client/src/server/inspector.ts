@@ -1,0 +1,107 @@
+import { formatAddress } from '../base/address.js'
+import type { Pace } from '../base/clock.js'
+import { within } from '../base/within.js'
+import type { Commands } from './exchange.js'
+import { askRoleAndIdentity } from './role.js'
+import { type Endpoint, SideConnection } from './side-connection.js'
+
+/** The connection stays open for this long, because a client that blocks asks again and again. */
+const LINGER_MS = 60_000
+
+/** A node that takes longer is frozen, busy or paused. */
+const REPLY_TIMEOUT_MS = 1000
+
+export interface Inspection {
+  /** The run ID of the server that has replied, if the user may call INFO. */
+  readonly runId: string | undefined
+  readonly replies: readonly unknown[]
+}
+
+interface Round {
+  readonly commands: Array<Commands[number]>
+  readonly result: Promise<Inspection>
+}
+
+interface Line {
+  open: { readonly connection: SideConnection; readonly runId: string | undefined } | undefined
+  /** The round that collects commands while the one before it runs. */
+  next: Round | undefined
+  last: Promise<unknown>
+  stopLingering: () => void
+}
+
+/**
+ * Asks data nodes about their state for all clients of one master, whose own connections may be blocked, paused or dead.
+ * It keeps at most one connection to a node, and sends concurrent questions in one round trip.
+ */
+export class Inspector {
+  readonly #pace: Pace
+  readonly #lines = new Map<string, Line>()
+  #closing = new AbortController()
+
+  constructor(pace: Pace) {
+    this.#pace = pace
+  }
+
+  /** Resolves with `undefined` if the node cannot be asked, or does not reply in time. It never rejects. */
+  async ask(endpoint: Endpoint, commands: Commands): Promise<Inspection | undefined> {
+    const key = formatAddress(endpoint.address)
+    const line = this.#lines.get(key) ?? {
+      open: undefined,
+      next: undefined,
+      last: Promise.resolve(),
+      stopLingering() {},
+    }
+    this.#lines.set(key, line)
+    line.next ??= this.#plan(key, line, endpoint)
+    const end = line.next.commands.push(...commands)
+    return line.next.result.then(
+      ({ runId, replies }) => ({ runId, replies: replies.slice(end - commands.length, end) }),
+      () => undefined,
+    )
+  }
+
+  /** Closes every connection. A later question opens a new one. */
+  close(): void {
+    this.#closing.abort()
+    this.#closing = new AbortController()
+    for (const [key, line] of this.#lines) this.#drop(key, line)
+  }
+
+  #plan(key: string, line: Line, endpoint: Endpoint): Round {
+    const { clock, withLatency } = this.#pace
+    const { signal } = this.#closing
+    const commands: Round['commands'] = []
+    const result = line.last.then(async () => {
+      line.next = undefined
+      line.stopLingering()
+      const limit = { clock, ms: withLatency(REPLY_TIMEOUT_MS), signal }
+      try {
+        if (line.open?.connection.socket.destroyed !== false)
+          line.open = await SideConnection.open(endpoint, limit, greet)
+        const { connection, runId } = line.open
+        const { replies } = await within(limit, (late) => connection.send(commands, late))
+        // A paused socket does not notice that the server has closed it.
+        connection.socket.resume()
+        return { runId, replies }
+      } finally {
+        if (signal.aborted) line.open?.connection.socket.destroy()
+        else line.stopLingering = clock.after(LINGER_MS, () => this.#drop(key, line))
+      }
+    })
+    line.last = result.catch(() => {})
+    return { commands, result }
+  }
+
+  #drop(key: string, line: Line): void {
+    this.#lines.delete(key)
+    line.stopLingering()
+    line.open?.connection.socket.destroy()
+  }
+}
+
+const greet = async (connection: SideConnection, signal: AbortSignal): Promise<NonNullable<Line['open']>> => {
+  const answer = await askRoleAndIdentity(connection, signal)
+  if (answer.type === 'refused') throw answer.reason
+  return { connection, runId: answer.runId }
+}
