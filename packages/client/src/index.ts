@@ -44,6 +44,7 @@ export type {
   StandaloneConnectionOptions,
 } from 'ioredis'
 export type { Address } from './base/address.js'
+export type { CommandTimeoutError } from './base/errors.js'
 export { type ErrorCode, type Outcome, SwitchmasterError, UncertainWriteError } from './base/errors.js'
 export type { CloseOptions } from './connection/goodbye.js'
 export type { CacheStats, Stats } from './delivery/tally.js'

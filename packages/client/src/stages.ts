@@ -52,7 +52,7 @@ const ORDER: ReadonlyArray<keyof Stages> = [
   'silence',
   // credentials/authentication.ts. status: keeps the connection's credentials current.
   'authentication',
-  // delivery/delivery.ts. send, input, reply, status: holds, retries and rejects commands during a failover.
+  // delivery/delivery.ts. send, input, reply, timeout, status: holds, retries and rejects commands during a failover.
   'delivery',
   // delivery/recovery.ts. status, flush: decides when to reconnect, and explains why commands are given up.
   'recovery',

@@ -108,6 +108,19 @@ export class UncertainWriteError extends SwitchmasterError {
   }
 }
 
+/** The error of `commandTimeout`. It is a plain `Error` with ioredis' message, so that existing checks keep matching. */
+export interface CommandTimeoutError extends Error {
+  readonly code: 'COMMAND_TIMEOUT'
+  /** `not-executed` if the command had not been sent, and never will be. */
+  readonly outcome: Exclude<Outcome, 'executed'>
+}
+
+export const commandTimedOut = (outcome: CommandTimeoutError['outcome']): CommandTimeoutError =>
+  Object.assign(new Error('Command timed out'), { code: 'COMMAND_TIMEOUT', outcome } as const)
+
+export const isCommandTimeout = (error: unknown): boolean =>
+  error instanceof Error && 'code' in error && error.code === 'COMMAND_TIMEOUT'
+
 /** Bad options, a malformed URL or environment variable: raised by the constructor, before anything is opened. */
 export const configError = (message: string, cause?: unknown): SwitchmasterError =>
   new SwitchmasterError('CONFIG_INVALID', message, { cause })

@@ -1,3 +1,4 @@
+import { isCommandTimeout } from '../base/errors.js'
 import { specOf } from '../commands/spec.js'
 import { aroundResult, encodingOf, type Sendable } from '../ioredis/command.js'
 import type { Answered, CacheConnection, Stamp, Tracking } from './connection.js'
@@ -89,7 +90,7 @@ export class Fill {
     this.command.isShared = true
     aroundResult(this.command, (result, settle) => {
       // The reply still arrives after a timeout, and the followers have timeouts of their own.
-      if (result instanceof Error && result.message === 'Command timed out') return settle()
+      if (isCommandTimeout(result)) return settle()
       const waiting = followers.splice(0)
       this.keep(result)
       settle()

@@ -236,8 +236,7 @@ export class Reader {
 
   /** ioredis starts the timer of `commandTimeout` only for a command that reaches it. */
   #unsent(command: Read): unknown {
-    const { commandTimeout } = this.#parts.redis.options
-    if (typeof commandTimeout === 'number') command.setTimeout?.(commandTimeout)
+    this.#parts.redis.startTimeout(command)
     return command.promise
   }
 

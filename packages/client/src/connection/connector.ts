@@ -293,6 +293,11 @@ export class TopologyConnector extends AbstractConnector implements Follower {
     this.owner?.reconsider()
   }
 
+  /** Discards those of the unsent writes that are marked. */
+  dropUnsent(marks: readonly boolean[]): void {
+    this.#joined?.dropUnsent(marks)
+  }
+
   /** Gives back what has not left, where its master is being replaced. */
   takeBack(): void {
     this.#joined?.heard()

@@ -114,6 +114,11 @@ export class JoinedWrites implements Readings {
     return this.#outbox.writes
   }
 
+  /** Takes one mark for each of the {@link unsentWrites}, and discards those that are marked. */
+  dropUnsent(marks: readonly boolean[]): void {
+    for (const [index, data] of this.#outbox.clear().entries()) if (!marks[index]) this.#outbox.add(data)
+  }
+
   /**
    * From now on, nothing leaves before a process that has stalled has read the sentinels' messages. If the master is being
    * replaced, what has not left is taken back. What a lost connection has not sent stays for the owner to count.

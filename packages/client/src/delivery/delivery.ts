@@ -6,19 +6,31 @@ import { type CommandTable, changesData } from '../commands/command-table.js'
 import { specOf } from '../commands/spec.js'
 import { connectionClosed } from '../ioredis/adapter.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
-import { stillWaiting, unsentCommands } from '../ioredis/queues.js'
+import { unsentCommands } from '../ioredis/queues.js'
 import type { Deliver, Input, Send, Stage, Status } from '../ioredis/stage.js'
 import { type Transaction, transactionOf, watchOf } from '../session/transactions.js'
 import { Changeover, type Departure, MOST_PROMPT_COMMANDS } from './changeover.js'
 import { endsConnections, expiryUncertain, lostError, notSentAgain, withOutcome } from './errors.js'
 import { decideResends, describe } from './fate.js'
 import { Gate } from './gate.js'
-import { historyOf, internalCommand, isDisposable, mayHaveRun, record, rejectQuietly, unsentOf } from './history.js'
+import {
+  historyOf,
+  internalCommand,
+  isDisposable,
+  mayHaveRun,
+  mayHaveTakenEffect,
+  record,
+  rejectQuietly,
+  stillNeeded,
+  stillWaiting,
+  unsentOf,
+} from './history.js'
 import type { DeliveryOptions, Tracking } from './options.js'
 import { Outage } from './outage.js'
 import { Retries } from './retry/retries.js'
 import { isBlockingRead, type Refused } from './retry/tail.js'
 import { Tally } from './tally.js'
+import { UnsentCommands } from './unsent.js'
 import { Writer } from './writer.js'
 
 /** How many connections one command may end if `maxRetriesPerRequest` sets no limit; it is ioredis' default. */
@@ -45,14 +57,24 @@ export class Delivery implements Stage {
   readonly #writer: Writer
   readonly #retries: Retries
   readonly #outage: Outage
+  readonly #unsent: UnsentCommands
 
   constructor(options: DeliveryOptions) {
     const { connector, session } = options
     const changed = () => this.changeover.reconsider()
     const tally = new Tally(connector.watch)
-    const writer = new Writer(options, changed)
     const isCollecting = () => retries.isCollecting
-    const gate = new Gate({ ...options, tally, send: writer.send, isCollecting, reject: this.notSent })
+    const reject = this.notSent
+    const unsent = new UnsentCommands({ ...options, gate: () => gate, isCollecting, reject })
+    const writer = new Writer(options, changed, (item) => unsent.queued(item))
+    const gate: Gate = new Gate({
+      ...options,
+      tally,
+      send: writer.send,
+      isCollecting,
+      reject,
+      queued: () => unsent.size,
+    })
     const retries: Retries = new Retries({
       ...options,
       tally,
@@ -77,6 +99,7 @@ export class Delivery implements Stage {
     this.tally = tally
     this.#options = options
     this.#writer = writer
+    this.#unsent = unsent
     this.#retries = retries
     this.#outage = new Outage(options.clock)
   }
@@ -122,10 +145,17 @@ export class Delivery implements Stage {
     else if (status === 'restored') this.gate.restored()
     else if (status === 'end') {
       this.#outage.cancel()
+      this.#unsent.ended()
       this.changeover.ended()
       this.#retries.ended()
       this.#rejectAll(this.gate.end(), connectionClosed())
     }
+  }
+
+  timeout(command: Sendable): boolean {
+    this.#unsent.sweepSoon()
+    const isUnsent = historyOf(command).isUnsent || this.#options.policy.findUnsent(command.promise) !== undefined
+    return isUnsent && !mayHaveTakenEffect(command)
   }
 
   /** Gives each command of these queues the error with its own outcome. */
@@ -138,9 +168,12 @@ export class Delivery implements Stage {
 
   /** Rejects a single command that still waits and has certainly not been executed. Returns whether there was one. */
   giveUp(reply: Promise<unknown>, error: Error): boolean {
-    const command = unsentOf(reply) ?? this.#options.policy.findUnsent(reply)
+    const inBacklog = this.#options.policy.findUnsent(reply)
+    const isSingle = inBacklog && inBacklog.pipelineIndex === undefined && transactionOf(inBacklog) === undefined
+    const command = unsentOf(reply) ?? (isSingle ? inBacklog : undefined)
     if (command === undefined || command.isSettled || command.isShared || mayHaveRun(command)) return false
     command.reject(error)
+    this.#unsent.sweepSoon()
     return true
   }
 
@@ -246,7 +279,8 @@ export class Delivery implements Stage {
     this.#unwritten(items)
     this.#writer.takenBack(items)
     for (const { command } of items) this.#retries.tail?.remove(command)
-    this.gate.putBack(items)
+    // A command that has timed out may have lost its values.
+    this.gate.putBack(stillNeeded(items))
     for (const { command } of items) record(command, { isRetry: true })
   }
 
@@ -270,6 +304,7 @@ export class Delivery implements Stage {
   #ready(): void {
     const { redis, connector, policy } = this.#options
     connector.ready()
+    this.#unsent.connected()
     policy.connected()
     for (const place of ['left-behind', 'queued'] as const)
       redis.queues.put(place, stillWaiting(redis.queues.take(place)))

@@ -6,14 +6,13 @@ import { KeySet, type Keys, keysOf } from '../commands/keys.js'
 import { writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { type Spec, specOf } from '../commands/spec.js'
 import { type Item, ownCommand, type Sendable, sizeOf } from '../ioredis/command.js'
-import { stillWaiting } from '../ioredis/queues.js'
 import type { Send } from '../ioredis/stage.js'
 import { sourceOf } from '../server/loaded-scripts.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
 import { selectedBy, withSelects } from './databases.js'
 import { fenceTimeout, heldTooMuch, promotionPending, quorumLost } from './errors.js'
 import { decide, type Event, type GateInput, type GateState } from './failover.js'
-import { historyOf, markUnsent, record } from './history.js'
+import { historyOf, markUnsent, record, stillNeeded, stillWaiting } from './history.js'
 import type { DeliveryOptions } from './options.js'
 import type { Tally } from './tally.js'
 
@@ -25,6 +24,13 @@ export interface GateParts extends Pick<DeliveryOptions, 'redis' | 'connector' |
   /** Rejects a command that cannot be sent, or not again. */
   readonly reject: (command: Sendable, why: SwitchmasterError) => void
   readonly tally: Pick<Tally, 'count'>
+  /** The size of ioredis' offline queue, which counts toward the same limits. */
+  readonly queued: () => Size
+}
+
+export interface Size {
+  readonly commands: number
+  readonly bytes: number
 }
 
 /** The limits apply when a command is issued. A command that was accepted is not rejected for its size later. */
@@ -59,6 +65,15 @@ export class Gate {
 
   get held(): readonly Item[] {
     return this.#held.items
+  }
+
+  get size(): Size {
+    return this.#held
+  }
+
+  /** Forgets the held commands whose callers have given up. */
+  sweep(): void {
+    this.#held.sweep()
   }
 
   update(input: GateInput): void {
@@ -149,8 +164,13 @@ export class Gate {
     }
     const held = { command, stream, context: item.context ?? currentContext() }
     const { commands, bytes } = this.#held
-    const overflow = this.#held.add(held, limits, this.#keysChangedBy(command, kind))
-    const error = overflow.length > 0 ? heldTooMuch(commands, bytes) : undefined
+    const queued = this.#parts.queued()
+    const room = {
+      maxHeldCommands: limits.maxHeldCommands - queued.commands,
+      maxHeldBytes: limits.maxHeldBytes - queued.bytes,
+    }
+    const overflow = this.#held.add(held, room, this.#keysChangedBy(command, kind))
+    const error = overflow.length > 0 ? heldTooMuch(commands + queued.commands, bytes + queued.bytes) : undefined
     if (error) for (const rejected of overflow) reject(rejected, error)
     if (command.isSettled) return command.promise
     markUnsent(command, stream)
@@ -159,8 +179,7 @@ export class Gate {
       tally.count('held', command)
       record(command, { wasHeld: true })
     }
-    const { commandTimeout } = redis.options
-    if (typeof commandTimeout === 'number' && !command.isOwn) command.setTimeout?.(commandTimeout)
+    redis.startTimeout(command)
     return command.promise
   }
 
@@ -297,6 +316,13 @@ export class Held {
     this.#changing.clear()
     this.#bytes = 0
     return items
+  }
+
+  /** The keys of the commands that go are kept, so a read of one still waits for the others. */
+  sweep(): void {
+    this.#items = stillNeeded(this.#items)
+    this.#bytes = this.#items.reduce((sum, { command }) => sum + sizeOf(command), 0)
+    if (this.#items.length === 0) this.#changing.clear()
   }
 
   /** A pipeline is issued in one call, so its commands are the last ones. */

@@ -1,10 +1,13 @@
-import { ownCommand, type Sendable } from '../ioredis/command.js'
-import { transactionOf } from '../session/transactions.js'
+import { commandTimedOut } from '../base/errors.js'
+import { type Item, ownCommand, type Sendable } from '../ioredis/command.js'
+import { membershipOf, transactionOf } from '../session/transactions.js'
 
 /** What has happened to a command besides being sent and replied to. Most commands have no history. */
 interface History {
   /** It changes data, and a connection was lost after it had been sent; or it may have published before its refusal. */
   mayHaveRun?: true
+  /** It waits in this client to be written, for the first time or again. */
+  isUnsent?: boolean
   /** It was counted as held, which happens once however often it waits. */
   wasHeld?: true
   /** It was written before, so ioredis may wrongly believe that the server has its script. */
@@ -53,11 +56,13 @@ export const isDisposable = (command: Sendable): boolean =>
 export const markUnsent = (command: Sendable, stream: unknown): void => {
   const reply: Reply = command.promise
   if (stream === undefined) reply[UNSENT] = command
+  record(command, { isUnsent: true })
 }
 
 export const markWritten = (command: Sendable): void => {
   const reply: Reply = command.promise
   if (reply[UNSENT]) reply[UNSENT] = undefined
+  if (historyOf(command).isUnsent) record(command, { isUnsent: false })
 }
 
 export const unsentOf = (reply: Reply): Sendable | undefined => reply[UNSENT]
@@ -68,4 +73,32 @@ export const rejectQuietly = (command: Sendable, error: Error): void => {
   command.promise.catch(() => {})
   if (transaction?.end === command) transaction.result?.catch(() => {})
   command.reject(error)
+}
+
+/** Whether a command, or the transaction that it belongs to, may have been executed on an earlier connection. */
+export const mayHaveTakenEffect = (command: Sendable): boolean =>
+  mayHaveRun(command) || mayHaveRun(transactionOf(command)?.end ?? command)
+
+/**
+ * Leaves out the commands that have timed out, and rejects the rest of their pipelines. ioredis writes a pipeline when it
+ * has all of its commands, so a part of one would never be sent.
+ */
+export const stillWaiting = <T extends Item>(items: readonly T[]): T[] => {
+  const broken = new Set<unknown>()
+  for (const { command, stream } of items) if (stream !== undefined && command.isSettled) broken.add(stream)
+  return items.filter(({ command, stream }) => {
+    if (command.isSettled) return false
+    if (!broken.has(stream)) return true
+    command.reject(commandTimedOut(mayHaveTakenEffect(command) ? 'unknown' : 'not-executed'))
+    return false
+  })
+}
+
+/** The same between two connections. ioredis rejects a queued EXEC whose MULTI is missing, so a transaction stays whole. */
+export const stillNeeded = <T extends Item>(items: readonly T[]): T[] => {
+  const waiting = new Set(stillWaiting(items))
+  return items.filter((item) => {
+    const transaction = membershipOf(item.command)?.transaction
+    return waiting.has(item) || (transaction !== undefined && !transaction.end?.isSettled)
+  })
 }

@@ -26,7 +26,7 @@ export interface RetryPolicy {
   requeue(item: Item): Item
   /** Whether the gate must go on holding a command that may have run. The policy then rejects it at its own limit. */
   keepsWaiting(command: Sendable): boolean
-  /** The single command with this promise, if it is in ioredis' queue and has not been sent. */
+  /** The command with this promise, if it is in ioredis' queue and has not been sent. */
   findUnsent(reply: Promise<unknown>): Sendable | undefined
 }
 

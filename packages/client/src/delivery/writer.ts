@@ -25,14 +25,16 @@ export class Writer {
   readonly scripts: ScriptCache = new ScriptCache()
   readonly #options: DeliveryOptions
   readonly #changed: () => void
+  readonly #onQueued: (item: Item) => void
   #connection: object = {}
   /** The command that must come next, while the server is inside a MULTI. */
   #expected: Membership | undefined
 
-  /** `changed` is called when the gate has to look at its input again. */
-  constructor(options: DeliveryOptions, changed: () => void) {
+  /** `changed` is called when the gate has to look at its input again, and `onQueued` for each offline command. */
+  constructor(options: DeliveryOptions, changed: () => void, onQueued: (item: Item) => void) {
     this.#options = options
     this.#changed = changed
+    this.#onQueued = onQueued
   }
 
   /** Whether a transaction has been written in part. */
@@ -191,7 +193,11 @@ export class Writer {
       queues.put('queued', [{ command, stream, select: redis.database }])
     else {
       const result = redis.transmit(command, stream)
-      if (queues.lastQueued?.command === command) markUnsent(command, stream)
+      if (queues.lastQueued?.command !== command) markWritten(command)
+      else {
+        markUnsent(command, stream)
+        this.#onQueued({ command, stream })
+      }
       return result
     }
     return command.promise

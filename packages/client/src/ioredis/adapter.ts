@@ -3,6 +3,7 @@ import { Readable } from 'node:stream'
 import { Command, Redis as IORedis, type RedisOptions } from 'ioredis'
 import DataHandler from 'ioredis/built/DataHandler.js'
 import { nextTick, queueMicrotask } from '../base/clock.js'
+import { commandTimedOut } from '../base/errors.js'
 import { specOf } from '../commands/spec.js'
 import { type CommandInternals, type Item, isReplyError, onResult, type Sendable } from './command.js'
 import { hasLoadedData, isCompletePush, readDirectly } from './input.js'
@@ -132,6 +133,7 @@ export class Adapter {
   readonly transmit: Send = (command, stream) => {
     const send = command.isOwn ? this.#sendUntraced : this.#sendCommand
     const writer = this.#writer
+    this.startTimeout(command)
     if (writer === undefined) return send(command, stream)
     const encoded = command as CommandInternals
     const { toWritable } = encoded
@@ -144,6 +146,15 @@ export class Adapter {
     const result = send(command, stream)
     if (encoded.toWritable === divert) encoded.toWritable = toWritable
     return result
+  }
+
+  /** Starts the timer of `commandTimeout` unless it is running. ioredis would start one whose error has no outcome. */
+  startTimeout(command: Sendable): void {
+    const { commandTimeout } = this.#client.options
+    if (typeof commandTimeout !== 'number' || command.isOwn) return
+    command.setTimeout?.(commandTimeout, () =>
+      commandTimedOut(this.#stages.some((stage) => stage.timeout?.(command)) ? 'not-executed' : 'unknown'),
+    )
   }
 
   /** Does what ioredis' `sendCommand()` does. Tracers wrap that method, and no wrapper can be told to skip a command. */

@@ -10,7 +10,7 @@ export interface Sendable extends Call {
   /** Whether it was settled with a successful reply. */
   readonly isResolved?: boolean
   getKeys(): Array<string | Buffer>
-  setTimeout?(ms: number): void
+  setTimeout?(ms: number, createError: () => Error): void
   setReplyContext?(context: unknown): void
   /** Takes a reply as the server sends it. */
   resolve(reply: unknown): void
@@ -122,6 +122,19 @@ export class Query implements Sendable {
 /** The size of a command's arguments, with one byte for each character. */
 export const sizeOf = ({ args }: Call): number =>
   args.reduce<number>((sum, arg) => sum + (arg instanceof Uint8Array ? arg.length : String(arg).length), 0)
+
+/** Shorter arguments are not worth a new array. */
+const LARGE_VALUE = 1024
+
+/** Frees the large values of a command that has its result and only waits for its reply. It keeps the keys. */
+export const releaseValues = (command: Sendable): void => {
+  const isLarge = (arg: unknown): boolean => ((arg as { length?: number } | undefined)?.length ?? 0) > LARGE_VALUE
+  if (!command.args.some(isLarge)) return
+  const keys: readonly unknown[] = command.getKeys()
+  const args = command.args.map((arg, index) => (index > 0 && isLarge(arg) && !keys.includes(arg) ? '' : arg))
+  // The command must never be written without its values.
+  Object.assign(command, { args, toWritable: () => 'PING\r\n' })
+}
 
 /** Whether an error is the server's reply, and not a timeout or a lost connection. */
 export const isReplyError = (error: unknown): boolean => error instanceof Error && error.name === 'ReplyError'

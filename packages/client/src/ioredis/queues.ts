@@ -30,6 +30,10 @@ export class Queues {
     return this.#client.offlineQueue.peekBack()
   }
 
+  get queuedCount(): number {
+    return this.#client.offlineQueue.length
+  }
+
   get all(): Item[] {
     return PLACES.flatMap((place) => this.in(place))
   }
@@ -57,6 +61,34 @@ export class Queues {
   takeUnsent(writes: number): Item[] {
     const queue = this.#client.commandQueue
     return Array.from({ length: unsentCommands(queue.toArray(), writes) }, () => queue.pop() as Item).reverse()
+  }
+
+  /** Takes the last command out of the offline queue, together with the earlier ones of its pipeline. */
+  takeLastQueued(): Item[] {
+    const queue = this.#client.offlineQueue
+    return Array.from({ length: lastWriteOf(queue).length }, () => queue.pop() as Item).reverse()
+  }
+
+  /**
+   * Removes those of the last `writes` calls of the socket's `write()` whose commands are all dispensable. Returns for each
+   * of the calls whether it was removed.
+   */
+  dropUnsent(writes: number, isDispensable: (item: Item) => boolean): boolean[] {
+    const queue = this.#client.commandQueue
+    // The queue's own method may be watched, and the commands that are kept are not leaving.
+    const { pop }: Queue = Object.getPrototypeOf(queue)
+    const kept: Item[] = []
+    const dropped = Array.from({ length: writes }, () => {
+      const items = lastWriteOf(queue)
+      const isDropped = items.length > 0 && items.every(isDispensable)
+      for (let left = items.length; left > 0; left--) {
+        if (isDropped) queue.pop()
+        else kept.push(pop.call(queue) as Item)
+      }
+      return isDropped
+    })
+    for (const item of kept.reverse()) queue.push(item)
+    return dropped.reverse()
   }
 
   /** Makes these commands in flight the first, in this order, so that they get the next replies. */
@@ -105,19 +137,16 @@ export class Queues {
   }
 }
 
-/**
- * Leaves out the commands that have timed out, and rejects the rest of their pipelines. ioredis writes a pipeline when it
- * has all of its commands, so a part of one would never be sent.
- */
-export const stillWaiting = <T extends Item>(items: readonly T[]): T[] => {
-  const broken = new Set<unknown>()
-  for (const { command, stream } of items) if (stream !== undefined && command.isSettled) broken.add(stream)
-  return items.filter(({ command, stream }) => {
-    if (command.isSettled) return false
-    if (!broken.has(stream)) return true
-    command.reject(new Error('Command timed out'))
-    return false
-  })
+/** The last command of a queue and the rest of its pipeline, the last first. */
+const lastWriteOf = (queue: Queue): Item[] => {
+  const items: Item[] = []
+  const stream = queue.peekBack()?.stream
+  for (let index = queue.length - 1; index >= 0; index--) {
+    const item = queue.peekAt(index) as Item
+    if (items.length > 0 && (stream === undefined || item.stream !== stream)) break
+    items.push(item)
+  }
+  return items
 }
 
 /**

@@ -42,6 +42,8 @@ export interface Stage {
   push?(push: readonly unknown[]): boolean
   /** Is called before ioredis acts on the status. Its events would come a tick too late for that. */
   status?(status: Status): void
+  /** Is called when `commandTimeout` ends a command. Returns whether the command certainly will not be executed. */
+  timeout?(command: Sendable): boolean
   /** Is called before ioredis rejects the commands that are in flight, the queued ones, or both. */
   flush?(error: Error, queues: { readonly inFlight: boolean; readonly queued: boolean }): void
 }

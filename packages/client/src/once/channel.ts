@@ -1,5 +1,5 @@
 import { type Clock, nextTick } from '../base/clock.js'
-import { SwitchmasterError } from '../base/errors.js'
+import { commandTimedOut, SwitchmasterError } from '../base/errors.js'
 import { reading } from '../base/reading.js'
 import { hasInvalidTimeout } from '../commands/blocking.js'
 import { changesData } from '../commands/command-table.js'
@@ -7,6 +7,7 @@ import { KeySet, namedKeys } from '../commands/keys.js'
 import { needsWrites } from '../commands/scripts.js'
 import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
+import { Resync } from '../connection/resync.js'
 import type { Delivery } from '../delivery/delivery.js'
 import { heldTooMuch, promotionPending, withOutcome } from '../delivery/errors.js'
 import { mayHaveRun } from '../delivery/history.js'
@@ -82,6 +83,8 @@ export interface ChannelParts {
   readonly doubtMs: number
   /** The limit for the other writes. */
   readonly waitMs: number
+  /** Whether a resync extends these limits. */
+  readonly waitsForResync: boolean
   /** Makes the error for a marker that the user may not use. */
   readonly forbidden: (cause: Error) => Error
   /** Called after each reset of the marker, with its error. */
@@ -548,7 +551,7 @@ export class Channel {
     const last = pending.at(-1) as Entry
     if (last.doubt || last.hasReply) return this.#resolveTransaction(pending)
     if (pending.some(({ command }) => command.isSettled)) {
-      this.#reject(first, withOutcome(new Error('Command timed out'), mayHaveBeenExecuted(last)))
+      this.#reject(first, commandTimedOut(mayHaveBeenExecuted(last) ? 'unknown' : 'not-executed'))
       return true
     }
     if (isExec(last.command)) return this.#stepExec(pending)
@@ -1148,10 +1151,12 @@ export class Channel {
 
   /** Rejects the writes whose limit has passed. The time runs only while something is known to be in their way. */
   #expire(releasable: number): void {
-    const { clock, doubtMs, waitMs } = this.#parts
+    const { clock, connector, doubtMs, waitMs, waitsForResync } = this.#parts
     const since = this.#stalledSince
     if (since === undefined) return
     const now = clock.now()
+    const lacksReplicas = waitsForResync && this.#failoverSince === undefined && !this.#isLeaving
+    if (lacksReplicas && Resync.allowsWaiting(connector.access, now - since, Math.min(doubtMs, waitMs))) return
     for (const entry of this.backlog) {
       const waited = now - Math.max(since, entry.since)
       if (waited < Math.min(doubtMs, waitMs)) return

@@ -141,6 +141,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       delivery: delivery(),
       doubtMs: this.#doubtMs,
       waitMs: durable?.timeoutMs ?? connector.access.settings.failover.fenceTimeoutMs,
+      waitsForResync: !options.hasTimeout,
       forbidden: this.#forbidden,
       onReset: (error) => this.#reset(error),
     })
@@ -216,8 +217,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
 
   findUnsent(reply: Promise<unknown>): Sendable | undefined {
     const entry = this.#channel?.backlog.find(reply)
-    const isSingle = entry?.kind !== 'member' && entry?.kind !== 'direct' && entry?.command.pipelineIndex === undefined
-    return isSingle && !entry?.hasReply && !entry?.isSent ? entry?.command : undefined
+    return entry && entry.kind !== 'direct' && !entry.hasReply && !entry.isSent ? entry.command : undefined
   }
 
   #noteDatabase(command: Sendable): void {

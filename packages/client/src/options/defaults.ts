@@ -39,6 +39,7 @@ const trueOrFalse: Check = { expected: 'true or false', allows: (value) => typeo
 export const FAILOVER: Group<FailoverOptions> = group<FailoverOptions>('failover', {
   fence: ['writes', orOff(oneOf('writes', 'all', 'off'), 'off')],
   fenceTimeoutMs: [2000, milliseconds],
+  resyncTimeoutMs: [120_000, orOff(milliseconds, 0)],
   promote: ['early', oneOf('early', 'confirmed')],
   confirmTimeoutMs: [3000, milliseconds],
   isolation: ['serve', orOff(oneOf('serve', 'fence'), 'serve')],

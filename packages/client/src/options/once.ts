@@ -44,6 +44,8 @@ type Complete<T> = { readonly [K in keyof T]-?: Exclude<T[K], undefined> }
 export interface ResolvedOnce {
   readonly marker: Complete<MarkerOptions>
   readonly durable: Complete<Durability> | undefined
+  /** Whether the application has set `durable.timeoutMs`, which a resync then does not extend. */
+  readonly hasTimeout: boolean
 }
 
 export const DURABLE_TIMEOUT_MS = 30_000
@@ -106,5 +108,7 @@ export const resolveOnce = (values: Values, hasSentinels: boolean): ResolvedOnce
   if (values.role === 'slave-master')
     throw configError(`${option} cannot be used with role: 'slave-master', which may connect to a replica.`)
   // A replica accepts no writes, so a duplicate that reads from one has no use for these options.
-  return values.role === 'slave' ? undefined : { marker, durable }
+  return values.role === 'slave'
+    ? undefined
+    : { marker, durable, hasTimeout: Object(values.durable).timeoutMs !== undefined }
 }

@@ -104,6 +104,12 @@ export interface Failover {
    */
   readonly fenceTimeoutMs: number
   /**
+   * How long writes that lack replicas keep waiting while a replica resynchronizes, in milliseconds. `commandTimeout` and
+   * a `durable.timeoutMs` that you set still apply. With `false`, which resolves to 0, a resync extends no wait.
+   * @default 120000
+   */
+  readonly resyncTimeoutMs: number
+  /**
    * When to switch to the new master. `'early'` switches as soon as the candidate reports the master role, about a
    * second before Sentinel announces it. `'confirmed'` waits for that announcement.
    * @default 'early'
@@ -210,7 +216,10 @@ export interface SwitchmasterOptions {
   /** Timeouts and intervals. Omitted ones keep their defaults. See {@link Timing}. */
   readonly timing?: Given<Timing, 'discoveryTimeoutMs'> | false | undefined
   /** The behavior during a failover. Omitted options keep their defaults. See {@link Failover}. */
-  readonly failover?: Given<Failover & LossReporting & ScanRestart, 'fence' | 'isolation'> | false | undefined
+  readonly failover?:
+    | Given<Failover & LossReporting & ScanRestart, 'fence' | 'isolation' | 'resyncTimeoutMs'>
+    | false
+    | undefined
   /**
    * Which commands are retried if the connection is lost before their reply. See {@link Resend}. `false` is `'none'`.
    * @default 'safe', or 'all' with `maxRetriesPerRequest: null`

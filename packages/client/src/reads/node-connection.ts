@@ -117,8 +117,7 @@ export class NodeConnection {
       this.#db = db
       this.#client.select(db).catch(() => this.drop())
     }
-    const { commandTimeout } = this.#parts.parent.options
-    if (commandTimeout !== undefined) command.setTimeout?.(commandTimeout)
+    this.#parts.parent.startTimeout(command)
     const { adapter } = this.#client
     if (form) sendAs(command, form, () => adapter.issue(command))
     else adapter.issue(command)

@@ -125,7 +125,7 @@ export class ReadRouter implements SideConnections {
     else if (demand.after?.at === Number.POSITIVE_INFINITY) this.#park(read, demand.after.settled)
     else if (database.index === undefined) this.#park(read, database.known)
     else {
-      this.#startTimeout(read)
+      this.#parts.redis.startTimeout(read)
       this.#waiting.set(read, now)
       this.#probeSoon()
     }
@@ -187,14 +187,9 @@ export class ReadRouter implements SideConnections {
   }
 
   #park(read: Read, until: Promise<void> | undefined): void {
-    this.#startTimeout(read)
+    this.#parts.redis.startTimeout(read)
     this.#parked.add(read)
     void until?.then(() => this.#parked.delete(read) && this.#route(read))
-  }
-
-  #startTimeout(read: Read): void {
-    const { commandTimeout } = this.#parts.client.options
-    if (typeof commandTimeout === 'number') read.setTimeout?.(commandTimeout)
   }
 
   #open(): ReadNodes {

@@ -68,6 +68,8 @@ export class MasterWatch {
   readonly knownReplicas: KnownReplicas = new KnownReplicas()
   /** Whether a master that is being replaced is expected to reply: the failover was requested, and it is not down. */
   oldMasterAnswers = true
+  /** When the master last changed. */
+  switchedAt: number = Number.NEGATIVE_INFINITY
   /** Whether the last news of a candidate was its choice, which precedes the promotion, and not a later step. */
   isChoiceFresh = false
   readonly #timing: Timing
@@ -390,6 +392,7 @@ export class MasterWatch {
     const { state, consequences, lookAgainAt } = observe(this.#state, observation, clock.now(), this.#policy)
     const [{ phase }, master] = [this.#state, this.master]
     this.#state = state
+    if (master && !sameAddress(master, this.master)) this.switchedAt = clock.now()
     if (!sameAddress(master, this.master)) this.knownReplicas.update(this.master, this.replicas, clock.now())
     this.#suspicions.keepOnly((sentinel) => state.views.get(sentinel)?.status === 'live', clock.now())
     if (observation.type === 'candidate-seen') this.isChoiceFresh = observation.by === undefined

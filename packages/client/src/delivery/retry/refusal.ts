@@ -36,6 +36,12 @@ export const failedLineOf = ({ message }: Error): number | undefined => {
   return Number(first ?? last) || undefined
 }
 
+/** Whether a call of Redis has ended a script, and not the script itself. The server refuses only a script's first write. */
+export const isRaisedByServer = (error: Error, source: string | undefined): boolean => {
+  const line = source?.split('\n')[(failedLineOf(error) ?? 0) - 1]
+  return line !== undefined && /call\b/.test(line) && !/\b(?:error|assert)\b/.test(line)
+}
+
 /** Whether the server gives this refusal only to a script that it has not started. */
 export const precedesScripts = ({ message }: Error): boolean =>
   /^(?:MASTERDOWN|LOADING|READONLY Can not run script)/.test(message) && !SCRIPT_SUFFIX.test(message.trimEnd())

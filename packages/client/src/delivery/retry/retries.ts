@@ -2,8 +2,10 @@ import { timeOfDay } from '../../base/clock.js'
 import type { SwitchmasterError } from '../../base/errors.js'
 import { blocks, latestEntryIds } from '../../commands/blocking.js'
 import { specOf } from '../../commands/spec.js'
+import { Resync } from '../../connection/resync.js'
 import { detach, type Item, type Sendable } from '../../ioredis/command.js'
 import type { Queues } from '../../ioredis/queues.js'
+import { type LoadedScripts, sourceOf } from '../../server/loaded-scripts.js'
 import { membershipOf, transactionOf } from '../../session/transactions.js'
 import type { ReplyTiming } from '../changeover.js'
 import { lostError, ranOnReplica, transactionLost, unprovenWrite, withOutcome } from '../errors.js'
@@ -15,7 +17,7 @@ import type { Tally } from '../tally.js'
 import { type NodeCheck, nodeCheck } from './node-check.js'
 import { type Action, hasDoubtfulReplies, planRetry, type Unit } from './plan.js'
 import { isPublishingScript, mayHavePublished } from './published.js'
-import { causeOf, endsConnection, type Refusal, refusalOf } from './refusal.js'
+import { causeOf, endsConnection, isRaisedByServer, type Refusal, refusalOf } from './refusal.js'
 import { SurvivalCheck } from './survival.js'
 import {
   acknowledgesWrite,
@@ -84,7 +86,11 @@ export class Retries {
 
   /** Takes an error reply. Returns whether the reply is withheld. */
   errorReply(item: Item, error: Error): boolean {
-    return this.#withholds(item, { error }, refusalInError(item.command, error))
+    return this.#withholds(
+      item,
+      { error },
+      refusalInError(item.command, error, this.#parts.connector.watch.facts.scripts),
+    )
   }
 
   /** Takes a successful reply of a command that is examined. Returns whether the reply is withheld. */
@@ -206,14 +212,19 @@ export class Retries {
 
   /** A refusal ends with the failover, or when the replicas are back. One that lasts is passed on to the caller. */
   #mayRetry(group: Group, refused: Refused): boolean {
-    const { redis, clock, failover } = this.#parts
+    const { redis, clock } = this.#parts
     const leader = leaderOf(group)
     const { times, since } = historyOf(leader).refusals ?? { times: 0, since: clock.now() }
     record(leader, { refusals: { times: times + 1, since } })
     if (cannotResume(leader, refused)) return false
-    if (refused.refusal === 'not-now') return clock.now() - since < failover.fenceTimeoutMs
+    if (refused.refusal === 'not-now') return this.#mayWaitForReplicas(since)
     const { maxRetriesPerRequest: most } = redis.options
     return typeof most !== 'number' || most < 0 || times < most
+  }
+
+  #mayWaitForReplicas(since: number): boolean {
+    const { connector, clock, failover } = this.#parts
+    return Resync.allowsWaiting(connector.access, clock.now() - since, failover.fenceTimeoutMs)
   }
 
   /**
@@ -221,11 +232,10 @@ export class Retries {
    * no later one can overtake it. A script is not started again; `check` asks for the node's state instead.
    */
   #waitForReplicas(since: number, check: NodeCheck | undefined): void {
-    const { clock, failover, changed } = this.#parts
+    const { clock, changed } = this.#parts
     const attempt = async (): Promise<void> => {
       // At the limit everything is sent once more, and the callers get the server's own errors.
-      const isOver = clock.now() - since >= failover.fenceTimeoutMs
-      const mustWait = !isOver && (await (check ? check('not-now') : this.#tryFirst()))
+      const mustWait = this.#mayWaitForReplicas(since) && (await (check ? check('not-now') : this.#tryFirst()))
       if (this.#replicaWait !== wait) return
       if (mustWait) wait.cancel = clock.after(REPLICA_RETRY_MS, () => void attempt())
       else {
@@ -260,11 +270,13 @@ const leaderOf = ({ entries, transaction }: Group): Sendable =>
   transaction?.commands[0] ?? (entries[0] as Entry).item.command
 
 /** The refusal in an error reply. A script that the server has started can have written, and then returned that text. */
-const refusalInError = (command: Sendable, error: Error): Refused | undefined => {
+const refusalInError = (command: Sendable, error: Error, scripts: LoadedScripts): Refused | undefined => {
   const cause = causeOf(error)
   const refusal = refusalOf(cause)
   const mayHaveStarted = specOf(command).runsScript && membershipOf(command) === undefined
-  return refusal && { refusal, cause, certainty: mayHaveStarted ? 'suspected' : 'certain' }
+  // The replicas may be back by the time that the node is asked, so it cannot always confirm this refusal.
+  const isCertain = !mayHaveStarted || (refusal === 'not-now' && isRaisedByServer(error, sourceOf(command, scripts)))
+  return refusal && { refusal, cause, certainty: isCertain ? 'certain' : 'suspected' }
 }
 
 /**

@@ -38,7 +38,7 @@ class FakeConnector {
   readonly hasNews = false
   readonly isDisconnecting = false
   readonly target = { host: 'master', port: 6379 }
-  readonly access = { settings: { roleTimeoutMs: 1000 } }
+  readonly access = { settings: { roleTimeoutMs: 1000, failover: { resyncTimeoutMs: 0 } } }
   leadsTo = 'right'
   /** What the node replies on a second connection. */
   role = 'master'
@@ -50,6 +50,7 @@ class FakeConnector {
   watch = watchOf()
   ready(): void {}
   takeBack(): void {}
+  dropUnsent(): void {}
   halfClose(): void {
     this.halfCloses++
   }

@@ -32,6 +32,7 @@ export class Place {
   constructor(policy: Partial<Failover> = {}) {
     const { adapter } = this.redis
     const gate = new Gate({
+      queued: () => ({ commands: 0, bytes: 0 }),
       redis: adapter,
       connector: { watch: { facts: { commands: table } } } as TopologyConnector,
       policy: UNTRACKED,

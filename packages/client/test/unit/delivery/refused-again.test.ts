@@ -14,6 +14,7 @@ import { CALM } from './place.js'
 const refusing = () => {
   const clock = new VirtualTime()
   const gate = new Gate({
+    queued: () => ({ commands: 0, bytes: 0 }),
     redis: new FakeRedis().adapter,
     connector: { watch: { facts: { commands: table } } } as TopologyConnector,
     policy: UNTRACKED,

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
+import { stillWaiting } from '../../../src/delivery/history.js'
 import type { Item } from '../../../src/ioredis/command.js'
-import { Queues, stillWaiting } from '../../../src/ioredis/queues.js'
+import { Queues } from '../../../src/ioredis/queues.js'
 import { command, FakeQueue, lineOf, outcomeOf } from '../delivery/fake.js'
 
 const queueOf = (...lines: string[]): FakeQueue => {

@@ -1,0 +1,117 @@
+import { specOf } from '../commands/spec.js'
+import { definedScriptOf, type Item, releaseValues, type Sendable, sizeOf } from '../ioredis/command.js'
+import { membershipOf } from '../session/transactions.js'
+import { heldTooMuch } from './errors.js'
+import type { Gate, Size } from './gate.js'
+import { historyOf, stillNeeded } from './history.js'
+import type { DeliveryOptions } from './options.js'
+
+/** A sweep looks at every waiting command, so the timeouts of this period share one. */
+const SWEEP_MS = 250
+
+export interface UnsentParts extends Pick<DeliveryOptions, 'redis' | 'connector' | 'policy' | 'failover' | 'clock'> {
+  readonly gate: () => Pick<Gate, 'size' | 'sweep'>
+  /** Whether replies are being withheld, which refers to the commands in flight. */
+  readonly isCollecting: () => boolean
+  readonly reject: (command: Sendable, why: ReturnType<typeof heldTooMuch>) => void
+}
+
+/** A transaction must keep its places, and other commands wait for a shared one. */
+const isAbandoned = ({ command }: Item): boolean =>
+  command.isSettled === true && !command.isShared && membershipOf(command) === undefined
+
+/**
+ * Bounds the memory of commands that cannot be sent now. It applies the limits on held commands to ioredis' offline queue,
+ * and forgets the commands whose callers have given up.
+ */
+export class UnsentCommands {
+  readonly #parts: UnsentParts
+  /** A bulk load that is issued before the first connection has no limit. */
+  #hasConnected = false
+  #queued: Size = { commands: 0, bytes: 0 }
+  /** Pipelines over the limit. A pipeline is queued whole or not at all. */
+  readonly #overflowed = new WeakSet<object>()
+  #stopSweeping: (() => void) | undefined
+
+  constructor(parts: UnsentParts) {
+    this.#parts = parts
+  }
+
+  /** The size of ioredis' offline queue, as far as it counts toward the limits. */
+  get size(): Size {
+    const { queues } = this.#parts.redis
+    if (!this.#hasConnected) return { commands: 0, bytes: 0 }
+    if (queues.queuedCount !== this.#queued.commands) this.#measure()
+    return this.#queued
+  }
+
+  connected(): void {
+    this.#hasConnected = true
+    this.#queued = { commands: 0, bytes: 0 }
+  }
+
+  ended(): void {
+    this.#hasConnected = false
+    this.#stopSweeping?.()
+    this.#stopSweeping = undefined
+  }
+
+  /** ioredis has just appended this command to its offline queue. It is rejected if there is no room for it. */
+  queued({ command, stream }: Item): void {
+    if (!this.#hasConnected) return
+    const { redis, gate, failover, reject } = this.#parts
+    const { commands, bytes } = this.#queued
+    this.#queued = { commands: commands + 1, bytes: bytes + sizeOf(command) }
+    const [queued, held] = [this.size, gate().size]
+    const total = { commands: queued.commands + held.commands, bytes: queued.bytes + held.bytes }
+    const isOver = total.commands > failover.maxHeldCommands || total.bytes > failover.maxHeldBytes
+    if (!isOver && !this.#overflowed.has(stream as object)) return
+    // A command that was accepted earlier is not rejected for its size later.
+    const { wasHeld, isRetry } = historyOf(command)
+    if (wasHeld || isRetry || command.isOwn || specOf(command).name === 'quit') return
+    if (stream) this.#overflowed.add(stream)
+    const removed = redis.queues.takeLastQueued()
+    redis.database = removed[0]?.select ?? redis.database
+    const freed = removed.reduce((sum, item) => sum + sizeOf(item.command), 0)
+    this.#queued = { commands: queued.commands - removed.length, bytes: queued.bytes - freed }
+    const error = heldTooMuch(total.commands - removed.length, total.bytes - freed)
+    for (const item of removed) reject(item.command, error)
+  }
+
+  /** A caller has given up a command. */
+  sweepSoon(): void {
+    if (this.#parts.redis.status !== 'end') this.#stopSweeping ??= this.#parts.clock.after(SWEEP_MS, this.#sweep)
+  }
+
+  readonly #sweep = (): void => {
+    const { redis, gate, isCollecting, policy } = this.#parts
+    this.#stopSweeping = undefined
+    gate().sweep()
+    for (const place of ['left-behind', 'queued'] as const)
+      redis.queues.put(place, stillNeeded(redis.queues.take(place)))
+    this.#measure()
+    if (isCollecting()) this.sweepSoon()
+    else if (policy.hasDoubtfulReplies && redis.status === 'ready') this.#sweepInFlight()
+  }
+
+  /** A frozen master reads nothing, so commands pile up in front of the socket and in its buffers. */
+  #sweepInFlight(): void {
+    const { redis, connector } = this.#parts
+    const { commands } = connector.watch.facts
+    const isDispensable = (item: Item): boolean => {
+      if (!isAbandoned(item) || item.command.isOwn) return false
+      // ioredis takes a script for loaded once it has encoded its source.
+      const { name, args } = item.command
+      const loadsScript = definedScriptOf(item.command) !== undefined && name === 'eval'
+      const kind = commands.kindOf(name, args[0])
+      return !loadsScript && !specOf(item.command).changesSession && (kind === 'read' || kind === 'write')
+    }
+    connector.dropUnsent(redis.queues.dropUnsent(connector.unsentWrites, isDispensable))
+    for (const item of redis.queues.in('in-flight')) if (isDispensable(item)) releaseValues(item.command)
+  }
+
+  #measure(): void {
+    const items = this.#parts.redis.queues.in('queued')
+    this.#queued = { commands: items.length, bytes: items.reduce((sum, { command }) => sum + sizeOf(command), 0) }
+  }
+}
