@@ -130,15 +130,18 @@ export class SilenceGuard implements Stage {
 
   #sendKeepalive(): void {
     const { redis, clock, ping } = this.#parts
-    const { socket } = redis
-    if (!socket?.writable || (this.#sample.head === undefined && ping())) return
+    const { socket, queues } = redis
+    if (!socket?.writable) return
     this.#stretch.keepaliveAt = clock.now()
+    // The PING is no progress, so it must not count as a new first command.
+    if (this.#sample.head === undefined && ping())
+      this.#sample = { ...this.#sample, head: queues.inFlight.peekFront()?.command }
     // The socket's own `write()` is replaced by one that counts commands.
-    Socket.prototype.write.call(socket, EMPTY_COMMAND)
+    else Socket.prototype.write.call(socket, EMPTY_COMMAND)
   }
 
   async #check(node: Address, sinceKeepaliveMs: number): Promise<Verdict> {
-    const { redis, connector, clock } = this.#parts
+    const { redis, connector, timing, clock } = this.#parts
     const { watch, settings } = connector.access
     const { head } = this.#sample
     const server = serverOf(redis.socket)
@@ -151,9 +154,11 @@ export class SilenceGuard implements Stage {
       sinceKeepaliveMs,
     }
     const endpoint = nodeEndpoint(node, settings)
+    // A connection that is silent by design is checked again after the next limit.
+    const againMs = silence.awaits === 'reply' ? 0 : timing.silenceTimeoutMs + 2 * timing.heartbeatIntervalMs
     const verdict = await checkLiveness(
       silence,
-      (commands) => watch.inspector.ask(endpoint, commands),
+      (commands) => watch.inspector.ask(endpoint, commands, againMs),
       () => clock.now(),
     )
     if (verdict === 'unknown') watch.refresh()

@@ -28,6 +28,8 @@ export interface RetryPolicy {
   keepsWaiting(command: Sendable): boolean
   /** The command with this promise, if it is in ioredis' queue and has not been sent. */
   findUnsent(reply: Promise<unknown>): Sendable | undefined
+  /** Frees what the settled commands in ioredis' queue occupy. Only a policy that writes to the socket itself has it. */
+  sweep?(): void
 }
 
 /** The default policy finds out nothing, so each command's own nature and the option `resend` decide. */

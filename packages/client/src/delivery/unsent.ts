@@ -90,8 +90,9 @@ export class UnsentCommands {
     for (const place of ['left-behind', 'queued'] as const)
       redis.queues.put(place, stillNeeded(redis.queues.take(place)))
     this.#measure()
-    if (isCollecting()) this.sweepSoon()
-    else if (policy.hasDoubtfulReplies && redis.status === 'ready') this.#sweepInFlight()
+    if (policy.sweep) policy.sweep()
+    else if (isCollecting()) this.sweepSoon()
+    else if (redis.status === 'ready') this.#sweepInFlight()
   }
 
   /** A frozen master reads nothing, so commands pile up in front of the socket and in its buffers. */

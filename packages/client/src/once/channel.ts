@@ -15,7 +15,7 @@ import { scriptMayHavePublished } from '../delivery/retry/published.js'
 import { refusalOf } from '../delivery/retry/refusal.js'
 import { notAcknowledging, notReached } from '../durable/errors.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import { type Item, type Sendable, stopBlockingTimeout, transformed } from '../ioredis/command.js'
+import { type Item, releaseValues, type Sendable, stopBlockingTimeout, transformed } from '../ioredis/command.js'
 import { type MarkerProgress, progressOf } from '../loss/marker-evidence.js'
 import { serverOf } from '../server/description.js'
 import type { ReplicationInfo } from '../server/replication.js'
@@ -236,6 +236,16 @@ export class Channel {
     this.#rounds.afterEarlyRound(endSocket)
   }
 
+  /** Frees the values of the writes that were given up before they were sent. */
+  sweep(): void {
+    for (let entry = this.backlog.cursor; entry; entry = entry.next) {
+      if (entry.kind !== 'write' || entry.isSent || entry.hasReply || !this.#isGivenUp(entry)) continue
+      entry.setReply(REJECTED)
+      entry.data = ''
+      releaseValues(entry.command)
+    }
+  }
+
   close(): void {
     this.#isClosed = true
     this.#stopPolling?.()
@@ -402,8 +412,8 @@ export class Channel {
     this.#repeatable = undefined
     if (!this.#hasLooked && this.#isFree) this.#lookAtMarker()
     if (this.#chain.type === 'broken' && this.#chain.isDue && this.#isFree) this.#isLinked()
-    while (backlog.cursor && wire.owed < MOST_OWED && !this.#isOccupied && this.#step(backlog.cursor))
-      if (wire.isFull) wire.flush()
+    const hasRoom = (): boolean => wire.owed < MOST_OWED && (this.#isFinishing || !wire.isCongested)
+    while (backlog.cursor && hasRoom() && !this.#isOccupied && this.#step(backlog.cursor)) if (wire.isFull) wire.flush()
   }
 
   #step(entry: Entry): boolean {

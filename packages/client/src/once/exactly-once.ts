@@ -220,6 +220,10 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     return entry && entry.kind !== 'direct' && !entry.hasReply && !entry.isSent ? entry.command : undefined
   }
 
+  sweep(): void {
+    this.#channel?.sweep()
+  }
+
   #noteDatabase(command: Sendable): void {
     const { name } = specOf(command)
     const index = name === 'select' ? indexOf(command.args) : name === 'reset' ? 0 : undefined

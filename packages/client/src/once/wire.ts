@@ -7,6 +7,9 @@ import { encode } from './marker.js'
 
 const FULL = 4096
 
+/** What waits in the socket can no longer be withdrawn when its caller gives up. */
+const CONGESTED = 2 * 1024 * 1024
+
 interface Request {
   readonly count: number
   readonly replies: unknown[]
@@ -36,6 +39,11 @@ export class Wire {
   /** Whether enough has been added to keep the server busy while more is being prepared. */
   get isFull(): boolean {
     return this.#text.length >= FULL
+  }
+
+  /** Whether the server is not reading what has been sent. */
+  get isCongested(): boolean {
+    return this.owed > 0 && this.#socket.writableLength > CONGESTED
   }
 
   /** Adds to what the next {@link flush} sends. */

@@ -48,6 +48,8 @@ export interface MembersInput {
 /** What a member is known by. */
 export const endpointKey: (endpoint: Address) => string = formatAddress
 
+const nameKey = ({ host, port, servername = host }: Endpoint): string => endpointKey({ host: servername, port })
+
 /** Those that at least half of the lists name: one sentinel alone may make them up. */
 const agreed = (lists: ReadonlyArray<readonly Listed[]>): readonly Listed[] => {
   const telling = lists.filter((list) => list.length > 0)
@@ -105,7 +107,15 @@ export const plan = ({ members, seeds, aliases, learn }: MembersInput): Plan => 
   const forgotten = (key: string, { link }: Member): boolean =>
     duplicates.has(key) || (ups.length > 0 && link.type === 'down' && !wanted.has(key))
   const close = [...members].filter(([key, member]) => forgotten(key, member)).map(([key]) => key)
-  const open = [...wanted].filter(([key]) => !members.has(key)).map(([, endpoint]) => endpoint)
+  // A sentinel may announce the name of a seed, and only one of the two connections would be kept.
+  const isOpenAlready = (endpoint: Endpoint): boolean => {
+    const byName = members.get(nameKey(endpoint))
+    if (endpoint.servername !== undefined) return byName !== undefined && byName.link.type !== 'down'
+    const isSeed = ({ endpoint: seed, link }: Member) =>
+      link.type === 'connecting' && nameKey(seed) === nameKey(endpoint)
+    return [...members.values()].some(isSeed)
+  }
+  const open = [...wanted].flatMap(([key, endpoint]) => (members.has(key) || isOpenAlready(endpoint) ? [] : endpoint))
   // As long as nobody was reached, or nobody may be learnt, the seeds are all there is to count.
   const addresses = new Set([...voters, ...members.keys(), ...wanted.keys()])
   const counted = ups.length > 0 && learn ? voters : [...addresses].slice(0, Math.max(voters.size, sentinelsKnown(ups)))

@@ -1,12 +1,12 @@
 import { formatAddress } from '../base/address.js'
-import type { Pace } from '../base/clock.js'
+import { LONGEST_TIMER_MS, type Pace } from '../base/clock.js'
 import { within } from '../base/within.js'
 import type { Commands } from './exchange.js'
 import { askRoleAndIdentity } from './role.js'
 import { type Endpoint, SideConnection } from './side-connection.js'
 
-/** The connection stays open for this long, because a client that blocks asks again and again. */
-const LINGER_MS = 60_000
+/** The connection stays open for this long after a question, because another usually follows. */
+const LINGER_MS = 1500
 
 /** A node that takes longer is frozen, busy or paused. */
 const REPLY_TIMEOUT_MS = 1000
@@ -27,6 +27,8 @@ interface Line {
   /** The round that collects commands while the one before it runs. */
   next: Round | undefined
   last: Promise<unknown>
+  /** The time until which a caller wants the connection kept. */
+  neededUntil: number
   stopLingering: () => void
 }
 
@@ -43,16 +45,21 @@ export class Inspector {
     this.#pace = pace
   }
 
-  /** Resolves with `undefined` if the node cannot be asked, or does not reply in time. It never rejects. */
-  async ask(endpoint: Endpoint, commands: Commands): Promise<Inspection | undefined> {
+  /**
+   * Resolves with `undefined` if the node cannot be asked, or does not reply in time. It never rejects. `againMs` is the time
+   * within which the caller expects to ask again.
+   */
+  async ask(endpoint: Endpoint, commands: Commands, againMs = 0): Promise<Inspection | undefined> {
     const key = formatAddress(endpoint.address)
     const line = this.#lines.get(key) ?? {
       open: undefined,
       next: undefined,
       last: Promise.resolve(),
+      neededUntil: 0,
       stopLingering() {},
     }
     this.#lines.set(key, line)
+    line.neededUntil = Math.max(line.neededUntil, this.#pace.clock.now() + againMs)
     line.next ??= this.#plan(key, line, endpoint)
     const end = line.next.commands.push(...commands)
     return line.next.result.then(
@@ -85,8 +92,9 @@ export class Inspector {
         connection.socket.resume()
         return { runId, replies }
       } finally {
+        const lingerMs = LINGER_MS + Math.max(0, line.neededUntil - clock.now())
         if (signal.aborted) line.open?.connection.socket.destroy()
-        else line.stopLingering = clock.after(LINGER_MS, () => this.#drop(key, line))
+        else line.stopLingering = clock.after(Math.min(lingerMs, LONGEST_TIMER_MS), () => this.#drop(key, line))
       }
     })
     line.last = result.catch(() => {})
