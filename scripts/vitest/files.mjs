@@ -34,6 +34,7 @@ export const failover = [
 export const paired = [
   `${LOCAL}/client/{certificates,connection-options,credentials,drop-in,nat,quarantine,readonly,rights}.test.ts`,
   `${LOCAL}/client/{rotation,sentinel-auth,sentinel-credentials,subscriptions,tls,unused}.test.ts`,
+  `${LOCAL}/client/networks/*.test.ts`,
   `${LOCAL}/client/delivery/{command-table,corners,refused-transactions}.test.ts`,
   `${LOCAL}/manifests/{crash,external,handover,operator,restore,slow-peers,straggler,strangers,wake}.test.ts`,
   `${LOCAL}/cli/watch.test.ts`,

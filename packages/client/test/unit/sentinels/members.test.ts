@@ -34,6 +34,23 @@ describe('the connections to the sentinels', () => {
     expect(opens(input([up(1, list(2, 3))]))).toEqual([key(2), key(3)])
   })
 
+  it('include one for a sentinel that announces the name of a seed', () => {
+    const [name, seed] = [
+      { host: 'second', port: 26379 },
+      { ...at(2), servername: 'second' },
+    ]
+    const first = up(1, [{ address: name, runId: id(2) }])
+    const member = (endpoint: Member['endpoint'], type: 'connecting' | 'down'): [string, Member] => [
+      endpointKey(endpoint),
+      { endpoint, link: { type }, listed: [] },
+    ]
+    const seeds = [at(1), seed]
+    expect(opens(input([first, member(name, 'connecting')], { seeds }))).toEqual([])
+    expect(opens(input([first, member(seed, 'connecting')], { seeds }))).toEqual([])
+    expect(opens(input([first, member(name, 'down')], { seeds }))).toEqual([key(2)])
+    expect(opens(input([first, member(seed, 'down')], { seeds }))).toEqual([endpointKey(name)])
+  })
+
   it('stay with the seeds where nothing is to be learnt', () => {
     const given = input([up(1, list(2, 3))], { learn: false })
     expect(plan(given)).toEqual({ open: [], close: [], voters: [key(1)], unheard: [unreachable(2), unreachable(3)] })

@@ -1,4 +1,5 @@
 import { connect, createServer, type Server, type Socket } from 'node:net'
+import { Transform } from 'node:stream'
 import type { LocalCluster } from '../../../src/index.js'
 import { next } from './support.js'
 
@@ -6,6 +7,9 @@ interface Place {
   readonly host: string
   readonly port: number
 }
+
+const throttle = (bytesPerMs: number): Transform =>
+  new Transform({ transform: (chunk, _, done) => setTimeout(done, chunk.length / bytesPerMs, null, chunk) })
 
 /**
  * A TCP port that stands for other ones: the NAT in front of a server, or a Service in front of several. `passed` counts
@@ -15,6 +19,9 @@ export class Relay implements AsyncDisposable {
   passed = 0
   /** What was sent through it. */
   sent = ''
+  /** New connections get their replies this much later, and send no faster than this. */
+  latencyMs = 0
+  bytesPerMs = Number.POSITIVE_INFINITY
   readonly #server: Server
   readonly #sockets = new Set<Socket>()
   #isDeaf = false
@@ -29,10 +36,14 @@ export class Relay implements AsyncDisposable {
         this.sent += data
         this.#isDeaf ||= this.#deafensAt?.test(String(data)) ?? false
       })
-      from.pipe(to)
+      const { latencyMs, bytesPerMs } = this
+      if (Number.isFinite(bytesPerMs)) from.pipe(throttle(bytesPerMs)).pipe(to)
+      else from.pipe(to)
       this.#links.set(from, to)
       to.on('data', (data) => {
-        if (!this.#isDeaf) from.write(data)
+        if (this.#isDeaf) return
+        if (latencyMs > 0) setTimeout(() => from.write(data), latencyMs)
+        else from.write(data)
       })
       for (const [socket, other] of [
         [from, to],

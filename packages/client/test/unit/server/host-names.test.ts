@@ -1,0 +1,77 @@
+import { expect, it } from 'vitest'
+import { type Addresses, HostNames } from '../../../src/server/host-names.js'
+import { ManualClock } from '../delivery/manual-clock.js'
+
+const at = (address: string): Addresses => [{ address, family: 4 }]
+const failure = (code: string) => Object.assign(new Error(code), { code })
+const turn = () => new Promise(setImmediate)
+
+const resolver = () => {
+  const clock = new ManualClock()
+  const running = new Map<string, PromiseWithResolvers<Addresses>>()
+  const started: string[] = []
+  const names = new HostNames((host) => {
+    started.push(host)
+    running.set(host, Promise.withResolvers())
+    return running.get(host)?.promise as Promise<Addresses>
+  }, clock)
+  const end = async (host: string, result: Addresses | Error) => {
+    if (result instanceof Error) running.get(host)?.reject(result)
+    else running.get(host)?.resolve(result)
+    await turn()
+  }
+  const learn = async (...hosts: string[]) => {
+    for (const host of hosts) await Promise.all([names.resolve(host, 0), end(host, at(`${host}-1`))])
+    clock.advance(2000)
+    started.length = 0
+  }
+  return { names, clock, started, end, learn }
+}
+
+it('callers of one name share its look-up, and a new name waits for no other', async () => {
+  const { names, started, end } = resolver()
+  const results = ['a', 'a', 'b'].map((host) => names.resolve(host, 0))
+  expect(started).toEqual(['a', 'b'])
+  await end('a', at('1'))
+  expect(await Promise.all(results.slice(0, 2))).toMatchObject([{ addresses: at('1') }, { addresses: at('1') }])
+})
+
+it('dead names take one thread together, and hold up no live name', async () => {
+  const { names, clock, started, learn } = resolver()
+  await learn('dead', 'gone', 'live')
+  for (const host of ['dead', 'gone', 'dead']) void names.resolve(host, 0)
+  clock.advance(250)
+  const live = names.resolve('live', 0)
+  clock.advance(0)
+  expect(await live).toMatchObject({ addresses: at('live-1') })
+  expect(started).toEqual(['dead'])
+})
+
+it('a caller that was given old addresses learns the new ones', async () => {
+  const { names, clock, end, learn } = resolver()
+  await learn('a')
+  const resolving = names.resolve('a', 0)
+  clock.advance(250)
+  const { renewed } = await resolving
+  await end('a', at('a-2'))
+  expect(await renewed).toEqual(at('a-2'))
+})
+
+it('a temporary failure keeps the addresses, and a name that does not exist loses them', async () => {
+  const { names, end, learn } = resolver()
+  await learn('a')
+  const [kept] = await Promise.all([names.resolve('a', 0), end('a', failure('EAI_AGAIN'))])
+  expect(kept.addresses).toEqual(at('a-1'))
+  for (const code of ['ENOTFOUND', 'EAI_AGAIN'])
+    await Promise.all([expect(names.resolve('a', 0)).rejects.toMatchObject({ code }), end('a', failure(code))])
+})
+
+it('a name is refreshed twice a minute, and an IP address never', async () => {
+  const { names, clock, started, learn } = resolver()
+  await learn('a')
+  for (const host of ['a', '10.0.0.1']) names.refresh(host, 0)
+  expect(started).toEqual([])
+  clock.advance(30_000)
+  for (const host of ['a', 'a', '10.0.0.1']) names.refresh(host, 0)
+  expect(started).toEqual(['a'])
+})
