@@ -35,6 +35,7 @@ export const SECTIONS = [
       client('integrations', 'Integrations'),
       client('configuration', 'Client options'),
       client('retries', 'Retries and ordering'),
+      client('networks', 'Slow networks'),
       client('lost-writes', 'Lost writes'),
       client('durable-writes', 'Durable writes'),
       client('switchover', 'Switchover'),
