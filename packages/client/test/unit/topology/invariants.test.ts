@@ -104,6 +104,9 @@ describe('whatever is heard, in whatever order', () => {
           expect(world.now).toBeLessThan(fence.until)
           expect(world.lookAgainAt).toBeLessThanOrEqual(fence.until)
         }
+        // A failover that was announced during the discovery becomes pending only when that ends.
+        const { belief, askingUntil } = world.state
+        if (belief === undefined) world.wait(Math.max(0, askingUntil - world.now)).hear({ type: 'time-passed' })
         // Nobody is heard any more: a pending promotion expires, and the end is put off, but only once.
         if (world.state.pending.length > 0) world.wait(PENDING_MS).hear({ type: 'time-passed' })
         for (let i = 0; i < 2; i++) world.wait(POLICY.fenceTimeoutMs).hear({ type: 'time-passed' })
