@@ -271,7 +271,8 @@ export class MasterWatch {
       const budgetMs = this.#timing.askBudgetMs + GRACE_MS
       const wait = (ms: number, leftMs: number): (() => void) =>
         afterSteps(this.#world.clock, ms, () => {
-          const isSlow = leftMs > 0 && this.master === undefined && this.#isConnecting
+          // A wrong password or address is reported at once, because waiting would not correct it.
+          const isSlow = leftMs > 0 && this.master === undefined && this.#isConnecting && this.problem().retryable
           if (isDeciding(this.#state)) stopWaiting = wait(budgetMs, leftMs - budgetMs)
           else if (isSlow) stopWaiting = wait(Math.min(budgetMs, leftMs), leftMs - budgetMs)
           else done()

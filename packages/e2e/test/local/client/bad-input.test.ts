@@ -50,7 +50,7 @@ const guarded = (more: Options = {}): Options =>
 
 /** connect(), the error event and a command all say the same, each within its time; the client goes on trying. */
 const expectRefusal = async (options: Options, code: ErrorCode): Promise<void> => {
-  const timing = { discoveryTimeoutMs: 700 }
+  const timing = { ...options.timing, discoveryTimeoutMs: 700 }
   await using redis = new Redis({ ...options, timing, lazyConnect: true, retryStrategy: () => 50 })
   const errors = errorsOf(redis)
   const startedAt = performance.now()
@@ -83,7 +83,7 @@ describe('no sentinel that can be used', () => {
       'SENTINEL_UNREACHABLE',
     ],
   ])('%s', async (_, make, code) => {
-    await expectRefusal({ sentinels: [await make()], name: 'mymaster' }, code)
+    await expectRefusal({ sentinels: [await make()], name: 'mymaster', connectTimeout: 500 }, code)
   })
 
   it('a data node', async () => {
