@@ -48,9 +48,16 @@ export const judgeListed = (line: string, { awaits, sinceKeepaliveMs }: Silence,
   return awaits === 'nothing' || isBlocked || isReceiving ? 'alive' : 'dead'
 }
 
+/** Such a reply says nothing about the connection, whose own script may be the cause. */
+const isOccupied = (reply: unknown): boolean => reply instanceof Error && /^(?:BUSY|LOADING) /.test(reply.message)
+
 /** Asks the server whether a silent connection still works. */
-export const checkLiveness = async (silence: Silence, ask: Ask, now: () => number): Promise<Verdict> => {
+export const checkLiveness = async (silence: Silence, send: Ask, now: () => number): Promise<Verdict> => {
   const { runId, clientId } = silence
+  const ask: Ask = async (commands) => {
+    const inspection = await send(commands)
+    return inspection?.replies.some(isOccupied) ? undefined : inspection
+  }
   const askedAt = now()
   const listed = await ask([clientId ? ['CLIENT', 'LIST', 'ID', clientId] : ['PING']])
   if (listed === undefined) return 'unknown'

@@ -56,8 +56,13 @@ export class Resync {
     Resync.#byWatch.set(watch, resync)
     const now = settings.clock.now()
     if (!resync.#isAsking && now - resync.#askedAt >= POLL_MS) void resync.#ask(access)
-    const isUnderWay = now - resync.#lastSeenAt < watch.withLatency(GRACE_MS)
-    return waitedMs < limitMs || (isUnderWay && now - resync.#firstSeenAt < resyncTimeoutMs)
+    return waitedMs < limitMs || (Resync.isAwaited(access) && now - resync.#firstSeenAt < resyncTimeoutMs)
+  }
+
+  /** Whether writes have just been seen to wait for a resync. */
+  static isAwaited({ watch, settings }: Access): boolean {
+    const resync = Resync.#byWatch.get(watch)
+    return resync !== undefined && settings.clock.now() - resync.#lastSeenAt < watch.withLatency(GRACE_MS)
   }
 
   async #ask({ watch, settings }: Access): Promise<void> {

@@ -22,11 +22,8 @@ export interface Sample {
   readonly head: Sendable | undefined
 }
 
-/** A new first command counts too, because each command gets the whole limit. */
 export const hasProgressed = (before: Sample, after: Sample): boolean =>
-  after.received !== before.received ||
-  after.head !== before.head ||
-  (before.unsent > 0 && after.unsent !== before.unsent)
+  after.received !== before.received || (before.unsent > 0 && after.unsent !== before.unsent)
 
 /** The server reads this at any time, also from a client that is blocked or inside MULTI, and sends no reply. */
 const EMPTY_COMMAND = '*0\r\n'
@@ -46,7 +43,9 @@ interface GuardParts {
 /** A time without progress on one connection. */
 interface Stretch {
   readonly since: number
-  keepaliveAt?: number
+  /** Whether no command has been in flight. The first one starts the time again, so that it gets the whole limit. */
+  readonly isIdle: boolean
+  readonly keepaliveAt?: number
 }
 
 /**
@@ -58,7 +57,7 @@ export class SilenceGuard implements Stage {
   readonly #parts: GuardParts
   #sample: Sample = { received: 0, unsent: 0, head: undefined }
   #headSince = 0
-  #stretch: Stretch = { since: 0 }
+  #stretch: Stretch = { since: 0, isIdle: true }
   #cancel: (() => void) | undefined
 
   constructor(parts: GuardParts) {
@@ -69,9 +68,9 @@ export class SilenceGuard implements Stage {
     if (status !== 'connect' && status !== 'close' && status !== 'end') return
     this.#cancel?.()
     this.#cancel = undefined
-    this.#stretch = { since: this.#parts.clock.now() }
     // Delivery asks for `waitedMs()` before this, at `closing`.
     this.#sample = { received: 0, unsent: 0, head: undefined }
+    this.#startStretch()
     if (status === 'connect') this.#schedule()
   }
 
@@ -95,9 +94,13 @@ export class SilenceGuard implements Stage {
       head: queues.inFlight.peekFront()?.command,
     }
     if (this.#sample.head !== before.head) this.#headSince = clock.now()
-    const isActive = hasProgressed(before, this.#sample)
-    if (isActive) this.#stretch = { since: clock.now() }
+    const isActive = hasProgressed(before, this.#sample) || (this.#stretch.isIdle && this.#sample.head !== undefined)
+    if (isActive) this.#startStretch()
     return isActive
+  }
+
+  #startStretch(): void {
+    this.#stretch = { since: this.#parts.clock.now(), isIdle: this.#sample.head === undefined }
   }
 
   async #look(): Promise<void> {
@@ -118,7 +121,7 @@ export class SilenceGuard implements Stage {
       verdict = await this.#check(connector.target, clock.now() - stretch.keepaliveAt)
     }
     if (this.#cancel !== scheduled) return
-    if (verdict === 'alive') this.#stretch = { since: clock.now() }
+    if (verdict === 'alive') this.#startStretch()
     if (verdict === 'dead') this.#cancel = clock.after(connector.watch.withLatency(OVERTAKEN_MS), this.#dropIfSilent)
     else this.#schedule()
   }
@@ -130,14 +133,11 @@ export class SilenceGuard implements Stage {
 
   #sendKeepalive(): void {
     const { redis, clock, ping } = this.#parts
-    const { socket, queues } = redis
+    const { socket } = redis
     if (!socket?.writable) return
-    this.#stretch.keepaliveAt = clock.now()
-    // The PING is no progress, so it must not count as a new first command.
-    if (this.#sample.head === undefined && ping())
-      this.#sample = { ...this.#sample, head: queues.inFlight.peekFront()?.command }
+    this.#stretch = { since: this.#stretch.since, isIdle: false, keepaliveAt: clock.now() }
     // The socket's own `write()` is replaced by one that counts commands.
-    else Socket.prototype.write.call(socket, EMPTY_COMMAND)
+    if (this.#sample.head !== undefined || !ping()) Socket.prototype.write.call(socket, EMPTY_COMMAND)
   }
 
   async #check(node: Address, sinceKeepaliveMs: number): Promise<Verdict> {

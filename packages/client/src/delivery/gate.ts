@@ -36,6 +36,8 @@ export interface Size {
 /** The limits apply when a command is issued. A command that was accepted is not rejected for its size later. */
 const NO_LIMITS: Limits = { maxHeldCommands: Number.POSITIVE_INFINITY, maxHeldBytes: Number.POSITIVE_INFINITY }
 
+const HEALTH_CHECKS: ReadonlySet<string> = new Set(['ping', 'echo', 'info', 'role'])
+
 const inThisContext = <T>(work: () => T): T => work()
 
 /**
@@ -210,6 +212,8 @@ export class Gate {
     if (stream !== undefined || membershipOf(command)) return false
     // A read that blocks would keep every held command waiting behind it, so it waits its turn.
     if (kind === 'read' && !blocks(command)) return !this.#held.isAbout(command)
+    // A master can lack replicas for minutes, and a health check must not fail for that.
+    if (type === 'refused' && !command.isOwn && HEALTH_CHECKS.has(specOf(command).name)) return true
     if (kind === 'write' || this.#held.commands > 0 || type === 'refused') return false
     return specOf(command).control !== 'watch'
   }

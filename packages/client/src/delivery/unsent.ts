@@ -1,6 +1,7 @@
+import type { CommandTable } from '../commands/command-table.js'
 import { specOf } from '../commands/spec.js'
 import { definedScriptOf, type Item, releaseValues, type Sendable, sizeOf } from '../ioredis/command.js'
-import { membershipOf } from '../session/transactions.js'
+import { transactionOf } from '../session/transactions.js'
 import { heldTooMuch } from './errors.js'
 import type { Gate, Size } from './gate.js'
 import { historyOf, stillNeeded } from './history.js'
@@ -16,9 +17,30 @@ export interface UnsentParts extends Pick<DeliveryOptions, 'redis' | 'connector'
   readonly reject: (command: Sendable, why: ReturnType<typeof heldTooMuch>) => void
 }
 
-/** A transaction must keep its places, and other commands wait for a shared one. */
-const isAbandoned = ({ command }: Item): boolean =>
-  command.isSettled === true && !command.isShared && membershipOf(command) === undefined
+/** Whether nobody waits for a command, and later commands work the same without it. */
+const isDispensable = (command: Sendable, table: CommandTable): boolean => {
+  if (!command.isSettled || command.isShared || command.isOwn) return false
+  const { control, changesSession, runsScript } = specOf(command)
+  if (control === 'multi' || control === 'end') return true
+  // ioredis takes a defined script for loaded once it has encoded its source.
+  if (runsScript) return definedScriptOf(command) === undefined || command.name !== 'eval'
+  return !changesSession && ['read', 'write'].includes(table.kindOf(command.name, command.args[0]))
+}
+
+/** Whether each transaction among these commands begins and ends among them, and has no WATCH that its EXEC would end. */
+const hasWholeTransactions = (items: readonly Item[]): boolean => {
+  const commands = new Set(items.map(({ command }) => command))
+  return items.every(({ command }) => {
+    const transaction = transactionOf(command)
+    if (transaction === undefined) return true
+    const {
+      watch,
+      end,
+      commands: [multi = command],
+    } = transaction
+    return watch === undefined && end !== undefined && commands.has(end) && commands.has(multi)
+  })
+}
 
 /**
  * Bounds the memory of commands that cannot be sent now. It applies the limits on held commands to ioredis' offline queue,
@@ -99,16 +121,11 @@ export class UnsentCommands {
   #sweepInFlight(): void {
     const { redis, connector } = this.#parts
     const { commands } = connector.watch.facts
-    const isDispensable = (item: Item): boolean => {
-      if (!isAbandoned(item) || item.command.isOwn) return false
-      // ioredis takes a script for loaded once it has encoded its source.
-      const { name, args } = item.command
-      const loadsScript = definedScriptOf(item.command) !== undefined && name === 'eval'
-      const kind = commands.kindOf(name, args[0])
-      return !loadsScript && !specOf(item.command).changesSession && (kind === 'read' || kind === 'write')
-    }
-    connector.dropUnsent(redis.queues.dropUnsent(connector.unsentWrites, isDispensable))
-    for (const item of redis.queues.in('in-flight')) if (isDispensable(item)) releaseValues(item.command)
+    const isDropped = (items: readonly Item[]): boolean =>
+      items.every(({ command }) => isDispensable(command, commands)) && hasWholeTransactions(items)
+    connector.dropUnsent(redis.queues.dropUnsent(connector.unsentWrites, isDropped))
+    for (const { command } of redis.queues.in('in-flight'))
+      if (isDispensable(command, commands) && transactionOf(command) === undefined) releaseValues(command)
   }
 
   #measure(): void {

@@ -3,6 +3,7 @@ import { type Clock, nextTick } from '../base/clock.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import { closeClient } from '../connection/goodbye.js'
 import type { Authentication } from '../credentials/authentication.js'
+import type { Delivery } from '../delivery/delivery.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
 import { borrowScript, commandsThrough } from '../ioredis/views.js'
@@ -22,6 +23,7 @@ export interface Connection {
   readonly session: Session
   readonly authentication: Authentication
   readonly connector: TopologyConnector | undefined
+  readonly delivery?: Delivery | undefined
   readonly topology: Topology
 }
 

@@ -2,6 +2,7 @@ import { sameAddress } from '../base/address.js'
 import { type Clock, nextTick, systemClock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { blockingMs, blocks } from '../commands/blocking.js'
+import { Resync } from '../connection/resync.js'
 import { type Adapter, connectionClosed } from '../ioredis/adapter.js'
 import { ownCommand } from '../ioredis/command.js'
 import { commandsThrough, type Method } from '../ioredis/views.js'
@@ -12,7 +13,7 @@ import { type HistoryPoint, parseReplication } from '../server/replication.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
 import { type Connection, type DurableParts, WaitConnection } from './connection.js'
-import { notReached } from './errors.js'
+import { notEnough, notReached } from './errors.js'
 import { ReplicaCounter } from './replica-counter.js'
 import { type ExecutedWrite, judge, type WaitResult } from './verdict.js'
 import type { Demand } from './waiter.js'
@@ -22,6 +23,9 @@ const MAX_WAITS = 3
 
 /** A durable write does not queue behind a command that may block for this long. */
 const LONG_BLOCK_MS = 1000
+
+/** A write that waits for replicas is in flight now and then, and can be withdrawn only in between. */
+const RECHECK_MS = 70
 
 const call = (commands: object, name: string, args: readonly unknown[]): Promise<unknown> =>
   Reflect.apply(Reflect.get(commands, name) as Method, commands, args) as Promise<unknown>
@@ -82,6 +86,7 @@ export class DurableWrites implements SideConnections {
       const { redis } = isDiverted ? (this.#connection as WaitConnection).connection : this.parent
       const write = isDiverted ? this.#divert(name, args) : call(this.#main, name, args)
       const probe = isDiverted ? undefined : this.#joinProbe()
+      const stopLimiting = this.#limitResync(write, demand)
       let reply: unknown
       // A further promise would let the probe's reply be seen first, as if it had overtaken the write.
       try {
@@ -89,12 +94,26 @@ export class DurableWrites implements SideConnections {
       } catch (error) {
         // "Executed" tells the caller not to repeat the write, which is right only once the replicas have it.
         if (!(error instanceof SwitchmasterError && error.outcome === 'executed')) throw error
+      } finally {
+        stopLimiting()
       }
       if (!this.isCoveredByOption(demand.replicas)) await this.#confirm(redis, probe, demand, reply)
       return await write
     } finally {
       this.#pending--
     }
+  }
+
+  /** Withdraws a write that a resync still holds back after its `timeoutMs`. Returns a function that cancels this. */
+  #limitResync(write: Promise<unknown>, { replicas, timeoutMs }: Demand): () => void {
+    const { connector, delivery } = this.parent
+    const check = (): void => {
+      const error = () => notEnough(this.replicas.available(replicas).required, 0, 'a replica is resynchronizing')
+      const isOver = connector && Resync.isAwaited(connector.access) && delivery?.giveUp(write, error())
+      if (!isOver) cancel = this.#clock.after(RECHECK_MS, check)
+    }
+    let cancel = this.#clock.after(timeoutMs, check)
+    return () => cancel()
   }
 
   /** Whether the option `durable` has certainly waited for this many replicas already. */

@@ -70,17 +70,17 @@ export class Queues {
   }
 
   /**
-   * Removes those of the last `writes` calls of the socket's `write()` whose commands are all dispensable. Returns for each
+   * Removes those of the last `writes` calls of the socket's `write()` whose commands are dispensable. Returns for each
    * of the calls whether it was removed.
    */
-  dropUnsent(writes: number, isDispensable: (item: Item) => boolean): boolean[] {
+  dropUnsent(writes: number, areDispensable: (items: readonly Item[]) => boolean): boolean[] {
     const queue = this.#client.commandQueue
     // The queue's own method may be watched, and the commands that are kept are not leaving.
     const { pop }: Queue = Object.getPrototypeOf(queue)
     const kept: Item[] = []
     const dropped = Array.from({ length: writes }, () => {
       const items = lastWriteOf(queue)
-      const isDropped = items.length > 0 && items.every(isDispensable)
+      const isDropped = items.length > 0 && areDispensable(items)
       for (let left = items.length; left > 0; left--) {
         if (isDropped) queue.pop()
         else kept.push(pop.call(queue) as Item)

@@ -131,6 +131,14 @@ const membersFrom = (first: Entry): Entry[] => {
   return members
 }
 
+/** The write or the whole transaction that begins at an unsent entry whose caller has given up. A WATCH needs its EXEC. */
+const abandonedFrom = (first: Entry): Entry[] => {
+  if (!isMulti(first)) return first.kind === 'write' ? [first] : []
+  const members = membersFrom(first)
+  const { command, doubt } = members.at(-1) as Entry
+  return isExec(command) && command.isSettled && !doubt && !transactionOf(command)?.watch ? members : []
+}
+
 /** Each database has a marker of its own, so these commands remove the marker or put another in its place. */
 const changesMarker = ({ command }: Entry): boolean =>
   specOf(command).replacesDatabase || specOf(command).name === 'select'
@@ -238,9 +246,10 @@ export class Channel {
 
   /** Frees the values of the writes that were given up before they were sent. */
   sweep(): void {
-    for (let entry = this.backlog.cursor; entry; entry = entry.next) {
-      if (entry.kind !== 'write' || entry.isSent || entry.hasReply || !this.#isGivenUp(entry)) continue
-      entry.setReply(REJECTED)
+    for (const entry of this.backlog) {
+      if (entry.isSent || !entry.command.isSettled) continue
+      if (!entry.hasReply) for (const each of abandonedFrom(entry)) each.setReply(REJECTED)
+      if (entry.reply !== REJECTED) continue
       entry.data = ''
       releaseValues(entry.command)
     }

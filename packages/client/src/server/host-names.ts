@@ -31,6 +31,8 @@ interface Name {
   answer: { readonly addresses: Addresses; readonly at: number } | undefined
   /** When the last look-up ended; `undefined` before the first. */
   endedAt: number | undefined
+  /** Whether the last look-up took long. */
+  wasSlow: boolean
   /** The look-up that is running or waiting for its turn. */
   pending: Promise<Addresses> | undefined
 }
@@ -39,8 +41,9 @@ interface Name {
  * Resolves the host names of servers for the whole process.
  *
  * Node.js runs at most two look-ups at a time, and the name of a dead machine can occupy one of them for many seconds. So
- * only the first look-up of a name starts at once. All later ones run one after the other, which leaves a thread to the
- * application, and a connection that would have to wait for them uses the name's last addresses.
+ * a look-up starts at once only if a connection has no address without it, and the name has not been slow. All others
+ * run one after the other, which leaves a thread to the application, and a connection that would have to wait for them uses
+ * the name's last addresses.
  */
 export class HostNames {
   readonly #lookup: Lookup
@@ -62,9 +65,9 @@ export class HostNames {
     const now = this.#clock.now()
     const { answer } = name
     if (answer && now - answer.at < REUSE_MS) return answer
-    const pending = this.#lookUp(name, host, family, name.endedAt === undefined)
-    if (answer === undefined || now - answer.at >= FORGET_MS) return { addresses: await pending }
-    const renewed = pending.catch((error: unknown) => {
+    if (answer === undefined || now - answer.at >= FORGET_MS)
+      return { addresses: await this.#lookUp(name, host, family, !name.wasSlow) }
+    const renewed = this.#lookUp(name, host, family, false).catch((error: unknown) => {
       if (isUnknownName(error)) throw error
       return answer.addresses
     })
@@ -75,6 +78,12 @@ export class HostNames {
       )
       renewed.then((addresses) => resolve({ addresses }), reject).finally(cancel)
     })
+  }
+
+  /** Resolves when a connection to this host would no longer wait for its first look-up. It never rejects. */
+  async known(host: string, family: number): Promise<void> {
+    if (isIP(host) === 0 && this.#nameOf(host, family).endedAt === undefined)
+      await this.resolve(host, family).catch(() => {})
   }
 
   /** Keeps a name's addresses current in the background, so that a failover does not depend on the resolver. */
@@ -92,7 +101,7 @@ export class HostNames {
     const now = this.#clock.now()
     for (const [other, { pending, endedAt = now }] of this.#names)
       if (!pending && now - endedAt >= FORGET_MS) this.#names.delete(other)
-    const name: Name = { answer: undefined, endedAt: undefined, pending: undefined }
+    const name: Name = { answer: undefined, endedAt: undefined, wasSlow: false, pending: undefined }
     this.#names.set(key, name)
     return name
   }
@@ -115,7 +124,8 @@ export class HostNames {
   }
 
   async #run(name: Name, host: string, family: number): Promise<Addresses> {
-    this.#running.set(name, this.#clock.now())
+    const startedAt = this.#clock.now()
+    this.#running.set(name, startedAt)
     try {
       const addresses = await this.#lookup(host, family)
       name.answer = { addresses, at: this.#clock.now() }
@@ -125,6 +135,7 @@ export class HostNames {
       throw error
     } finally {
       name.endedAt = this.#clock.now()
+      name.wasSlow = name.endedAt - startedAt >= SLOW_MS
       name.pending = undefined
       this.#running.delete(name)
       const [next] = this.#queue.keys()

@@ -1,9 +1,11 @@
 import { type Address, formatAddress } from '../base/address.js'
+import { unlessAborted } from '../base/unless-aborted.js'
 import { within } from '../base/within.js'
 import type { Access } from '../connection/access.js'
 import { nodeEndpoint } from '../connection/connect-to.js'
 import { dataError, refusedError } from '../connection/errors.js'
 import type { Commands } from '../server/exchange.js'
+import { hostNames } from '../server/host-names.js'
 import { askRole } from '../server/role.js'
 import { SideConnection } from '../server/side-connection.js'
 
@@ -33,6 +35,9 @@ export class AdminConnection implements Disposable {
     const ms = Math.min(connectTimeoutMs, watch.withLatency(REPLY_TIMEOUT_MS))
     const late = new Error(`connecting timed out after ${ms} ms`)
     try {
+      // A slow resolver says nothing about the server.
+      const lookup = { clock, ms: connectTimeoutMs, late: new Error('the look-up of its name timed out') }
+      await within(lookup, (signal) => unlessAborted(hostNames.known(address.host, settings.family), signal))
       return await SideConnection.open(
         nodeEndpoint(address, settings),
         { clock, ms, late },

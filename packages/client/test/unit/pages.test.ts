@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { type ErrorCode, SwitchmasterError } from '../../src/base/errors.js'
+import { commandTimedOut, type ErrorCode, SwitchmasterError } from '../../src/base/errors.js'
 import { COMMANDS } from '../../src/cli/commands.js'
 import { CACHE } from '../../src/options/cache.js'
 import { FAILOVER, JOURNAL } from '../../src/options/defaults.js'
@@ -65,7 +65,9 @@ describe('the page of errors', () => {
   })
 
   it('has no heading for a code that does not exist', () => {
-    expect([...text.matchAll(/^## ([A-Z_]+)$/gm)].map(([, code]) => code)).toEqual(CODES)
+    const headings = [...text.matchAll(/^## ([A-Z_]+)$/gm)].map(([, code]) => code)
+    // The error of commandTimeout is no SwitchmasterError.
+    expect(headings.filter((code) => code !== commandTimedOut('unknown').code)).toEqual(CODES)
   })
 })
 

@@ -9,7 +9,7 @@ describe('progress on a connection', () => {
   it.each([
     ['nothing has changed', before, {}, false],
     ['a part of a reply has arrived', before, { received: 20 }, true],
-    ['another command is first', before, { head: ownCommand('get', ['b']) }, true],
+    ['another command is first, because one was given up', before, { head: ownCommand('get', ['b']) }, false],
     ['a part of a large command has left', { ...before, unsent: 900 }, { unsent: 500 }, true],
     ['a large command is stuck', { ...before, unsent: 900 }, {}, false],
     ['the application has filled the buffer of a dead connection', before, { unsent: 900 }, false],
@@ -45,6 +45,11 @@ describe("the server's view of a silent connection", () => {
     ['it monitors', line({ flags: 'O' }), 'nothing', 'alive'],
   ] as const)('%s', (_, listed, awaits, verdict) => {
     expect(judgeListed(listed, { ...SILENCE, awaits }, 0)).toBe(verdict)
+  })
+
+  it('is unknown while a script keeps the server busy', async () => {
+    const ask = async () => ({ runId: 'a', replies: [new Error('BUSY Redis is busy running a script.')] })
+    expect(await checkLiveness(SILENCE, ask, () => 0)).toBe('unknown')
   })
 
   it('counts for nothing if another server has taken the address', async () => {

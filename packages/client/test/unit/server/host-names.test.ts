@@ -66,6 +66,14 @@ it('a temporary failure keeps the addresses, and a name that does not exist lose
     await Promise.all([expect(names.resolve('a', 0)).rejects.toMatchObject({ code }), end('a', failure(code))])
 })
 
+it('a name that was missing for a moment waits for no dead name', async () => {
+  const { names, started, end, learn } = resolver()
+  await learn('dead')
+  await Promise.all([names.resolve('restarting', 0).catch(() => {}), end('restarting', failure('ENOTFOUND'))])
+  for (const host of ['dead', 'restarting']) void names.resolve(host, 0)
+  expect(started).toEqual(['restarting', 'dead', 'restarting'])
+})
+
 it('a name is refreshed twice a minute, and an IP address never', async () => {
   const { names, clock, started, learn } = resolver()
   await learn('a')

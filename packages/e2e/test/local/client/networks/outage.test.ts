@@ -94,8 +94,13 @@ describe.each(MODES)('a %s client', (mode, options) => {
   const expectFreed = async (redis: Redis) => {
     const before = usedMb()
     const value = () => Buffer.alloc(100_000, 97).toString()
-    const write = (i: number) =>
-      i % 2 ? redis.set(`big:${i}`, value()) : redis.pipeline().set(`big:${i}`, value()).exec()
+    const writes = [
+      (key: string) => redis.set(key, value()),
+      (key: string) => redis.pipeline().set(key, value()).exec(),
+      (key: string) => redis.multi().set(key, value()).exec(),
+      (key: string) => redis.eval("return redis.call('SET', KEYS[1], ARGV[1])", 1, key, value()),
+    ]
+    const write = (i: number) => writes[i % writes.length]?.(`big:${i}`)
     await Promise.allSettled(Array.from({ length: 1000 }, (_, i) => write(i)))
     const kept = () => usedMb() - before
     await until(() => kept() < 20 || undefined, { timeoutMs: 5000, what: 'free memory', explain: () => `${kept()} MB` })

@@ -21,6 +21,7 @@ it('writes wait for a full resync, unless a limit of the application ends first'
   const rows: Record<string, Options> = {
     default: { failover },
     script: { failover },
+    'durable()': { failover },
     once: { failover, resend: 'once' },
     durable: { failover, durable: true },
     'durable.timeoutMs': { durable: { timeoutMs: 1500 } },
@@ -35,13 +36,20 @@ it('writes wait for a full resync, unless a limit of the application ends first'
     for (const [, redis] of clients) errorsOf(redis)
     await Promise.all(clients.map(([, redis]) => redis.mset(Array.from({ length: 100 }, (_, i) => [i, i]).flat())))
     await forceResync(cluster)
-    const results = clients.map(async ([name, redis]) => {
-      const write = name === 'script' ? redis.eval("return redis.call('INCR', KEYS[1])", 1, name) : redis.incr(name)
-      return [name, await write.catch(({ code, message }) => code ?? message.split(' ')[0])]
-    })
+    const write = (name: string, redis: Redis) => {
+      if (name === 'script') return redis.eval("return redis.call('INCR', KEYS[1])", 1, name)
+      return (name === 'durable()' ? redis.durable({ replicas: 1, timeoutMs: 1000 }) : redis).incr(name)
+    }
+    const results = clients.map(async ([name, redis]) => [
+      name,
+      await write(name, redis).catch(({ code, message }) => code ?? message.split(' ')[0]),
+    ])
+    await results.at(-1)
+    expect(await Promise.race([clients[0]?.[1].ping(), results[0]])).toBe('PONG')
     expect(Object.fromEntries(await Promise.all(results))).toEqual({
       default: 1,
       script: 1,
+      'durable()': 'NOT_ENOUGH_REPLICAS',
       once: 1,
       durable: 1,
       'durable.timeoutMs': 'NOT_ENOUGH_REPLICAS',

@@ -65,6 +65,14 @@ describe.concurrent('a connection whose far side has gone is replaced', () => {
     expect(stage.seen).toEqual(['close'])
   })
 
+  it('a durable client whose writes keep timing out', async () => {
+    await using stage = await behindProxy({ durable: true, commandTimeout: 50 })
+    await stage.relay.delay().release()
+    const writing = setInterval(() => stage.redis.set(stage.key, 1).catch(() => {}), 10)
+    await next(stage.redis, 'close', 10_000).finally(() => clearInterval(writing))
+    expect(stage.seen).toEqual(['close'])
+  })
+
   it('a monitor', async () => {
     await using stage = await behindProxy({})
     const monitor = await stage.redis.monitor()
