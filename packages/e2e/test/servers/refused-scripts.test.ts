@@ -122,3 +122,12 @@ describe.each(['NOREPLICAS', 'READONLY'] as const)('a script that meets %s', (re
     expect(reply).toBe(refusal === 'READONLY' ? 'UNCERTAIN_WRITE unknown' : 1)
   })
 })
+
+it('a script behind a write that lacks replicas runs at most once, also where the server lets it write', async () => {
+  await using redis = new Redis(optionsFor(cluster, { failover: { fenceTimeoutMs: 300 } }))
+  await redis.del('ran')
+  await REFUSALS.NOREPLICAS.begin()
+  const [, script] = await Promise.allSettled([redis.incr('refused'), redis.eval(WRITE, 1, 'ran')])
+  await REFUSALS.NOREPLICAS.end()
+  expect(await redis.get('ran')).toBe(script.status === 'fulfilled' ? '1' : null)
+})

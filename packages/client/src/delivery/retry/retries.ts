@@ -5,6 +5,7 @@ import { specOf } from '../../commands/spec.js'
 import { Resync } from '../../connection/resync.js'
 import { detach, type Item, type Sendable } from '../../ioredis/command.js'
 import type { Queues } from '../../ioredis/queues.js'
+import { serverOf } from '../../server/description.js'
 import { type LoadedScripts, sourceOf } from '../../server/loaded-scripts.js'
 import { membershipOf, transactionOf } from '../../session/transactions.js'
 import type { ReplyTiming } from '../changeover.js'
@@ -172,7 +173,11 @@ export class Retries {
         for (const { item } of group.entries) record(item.command, { mayHaveRun: true })
       return { ...unit, mayHavePublished: true }
     })
-    const plan = planRetry(units, refusal !== undefined && hasDoubtfulReplies(units) && (await check(refusal)))
+    // On Redis 6.2, a script can write although the master refuses other writes for lack of replicas.
+    const server = serverOf(this.#parts.redis.socket)
+    const scriptsMayWrite = refusal === 'not-now' && server?.version !== undefined && !server.abilities.hasStrictScripts
+    const isDoubtful = refusal !== undefined && !scriptsMayWrite && hasDoubtfulReplies(units)
+    const plan = planRetry(units, isDoubtful && (await check(refusal)))
     const actions = survival.isReplaced ? withoutUnproven(groups, plan, this.#parts) : plan
     const errors = new Map<string, SwitchmasterError>()
     const again = groups.flatMap((group, i) => settle(group, actions[i] as Action, this.#parts, errors))
