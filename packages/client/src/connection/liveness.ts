@@ -6,10 +6,12 @@ export interface Silence {
   /** The server and the connection's ID there, as far as they are known. */
   readonly runId: string | undefined
   readonly clientId: string | undefined
-  /** `reply`: one is due. `unblocking`: a command may still block. `nothing`: no command is in flight. */
-  readonly awaits: 'reply' | 'unblocking' | 'nothing'
-  /** The size of the command that is first in flight. */
+  /** `reply`: one is due. `unblocking`: a command may still block. `commands`: it monitors. `nothing`: it is idle. */
+  readonly awaits: 'reply' | 'unblocking' | 'commands' | 'nothing'
+  /** The size of the largest command in flight. */
   readonly bytes: number
+  /** A key of the commands in flight, which the user may probably write to. */
+  readonly key?: string | undefined
   readonly silentMs: number
   /** How long ago the client sent an empty command, which resets the server's idle time for the connection. */
   readonly sinceKeepaliveMs: number
@@ -32,9 +34,9 @@ const LEAST_BYTES_PER_MS = 100
 export const PROBE_KEY = '__switchmaster__:probe'
 
 /** These change nothing, and a server that has paused its writers does not reply. A user may lack one of them. */
-const PAUSE_PROBES: Commands = [
+const pauseProbes = (key: string): Commands => [
   ['EVAL', 'return 0', '0'],
-  ['SETRANGE', PROBE_KEY, '0', ''],
+  ['SETRANGE', key, '0', ''],
 ]
 
 /** Judges by the connection's line in CLIENT LIST, which is empty if the server has lost the connection. */
@@ -58,6 +60,8 @@ export const checkLiveness = async (silence: Silence, send: Ask, now: () => numb
     const inspection = await send(commands)
     return inspection?.replies.some(isOccupied) ? undefined : inspection
   }
+  // A monitor that works receives this PING, and that saves it.
+  if (silence.awaits === 'commands') return (await ask([['PING']])) ? 'dead' : 'unknown'
   const askedAt = now()
   const listed = await ask([clientId ? ['CLIENT', 'LIST', 'ID', clientId] : ['PING']])
   if (listed === undefined) return 'unknown'
@@ -69,7 +73,10 @@ export const checkLiveness = async (silence: Silence, send: Ask, now: () => numb
 }
 
 /** CLIENT LIST is in the ACL category @dangerous, so many users have to do without it. */
-const checkUnlisted = async ({ clientId, awaits, bytes, silentMs }: Silence, ask: Ask): Promise<Verdict> => {
+const checkUnlisted = async (
+  { clientId, awaits, bytes, silentMs, key = PROBE_KEY }: Silence,
+  ask: Ask,
+): Promise<Verdict> => {
   if (clientId) {
     // The server accepts a redirection only to a connection that it has.
     const redirected = await ask([
@@ -81,5 +88,5 @@ const checkUnlisted = async ({ clientId, awaits, bytes, silentMs }: Silence, ask
   }
   if (awaits !== 'reply') return 'alive'
   if (silentMs < Math.min(bytes, BUFFERED_BYTES) / LEAST_BYTES_PER_MS) return 'unknown'
-  return (await ask(PAUSE_PROBES)) === undefined ? 'unknown' : 'dead'
+  return (await ask(pauseProbes(key))) === undefined ? 'unknown' : 'dead'
 }

@@ -3,6 +3,7 @@ import type { Address } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { blockingMs } from '../commands/blocking.js'
+import { namedKeys } from '../commands/keys.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { type Sendable, sizeOf } from '../ioredis/command.js'
 import type { Stage, Status } from '../ioredis/stage.js'
@@ -145,11 +146,15 @@ export class SilenceGuard implements Stage {
     const { watch, settings } = connector.access
     const { head } = this.#sample
     const server = serverOf(redis.socket)
+    const commands = redis.queues.in('in-flight').map(({ command }) => command)
+    const idle = redis.options.monitor ? 'commands' : 'nothing'
+    const keyed = commands.find((command) => namedKeys(command).length > 0)
     const silence: Silence = {
       runId: server?.runId,
       clientId: server?.clientId,
-      awaits: head === undefined ? 'nothing' : this.waitedMs(head) < blockingMs(head) ? 'unblocking' : 'reply',
-      bytes: head ? sizeOf(head) : 0,
+      awaits: head === undefined ? idle : this.waitedMs(head) < blockingMs(head) ? 'unblocking' : 'reply',
+      bytes: commands.reduce((most, command) => Math.max(most, sizeOf(command)), 0),
+      key: keyed && String(namedKeys(keyed)[0]),
       silentMs: clock.now() - this.#stretch.since,
       sinceKeepaliveMs,
     }

@@ -154,7 +154,10 @@ export class Delivery implements Stage {
 
   timeout(command: Sendable): boolean {
     this.#unsent.sweepSoon()
-    const isUnsent = historyOf(command).isUnsent || this.#options.policy.findUnsent(command.promise) !== undefined
+    // The retry policy sends a read even if it has timed out.
+    const isWithheld = transactionOf(command) !== undefined || changesData(this.#table, command)
+    const isUnsent =
+      historyOf(command).isUnsent || (isWithheld && this.#options.policy.findUnsent(command.promise) !== undefined)
     return isUnsent && !mayHaveTakenEffect(command)
   }
 

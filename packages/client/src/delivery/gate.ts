@@ -194,7 +194,7 @@ export class Gate {
     const { scripts } = this.#parts.connector.watch.facts
     const source = specOf(command).runsScript ? sourceOf(command, scripts) : undefined
     if (source !== undefined && !writesOnlyDeclaredKeys(source)) return 'any'
-    return kind === 'write' || holdsUpReads(specOf(command)) ? keysOf(command) : []
+    return kind === 'write' || changesMeaning(specOf(command)) ? keysOf(command) : []
   }
 
   #goesAhead(command: Sendable, stream: unknown, kind: CommandKind): boolean {
@@ -258,8 +258,8 @@ export class Gate {
   }
 }
 
-/** A read that overtook one of these would reach another database, a closed connection, or the inside of a MULTI. */
-const holdsUpReads = ({ name, control }: Spec): boolean => control !== undefined || name === 'select'
+/** A command that overtook one of these would reach another database, a closed connection, or the inside of a MULTI. */
+export const changesMeaning = ({ name, control }: Spec): boolean => control !== undefined || name === 'select'
 
 export interface HeldItem extends Item {
   readonly context: Context
@@ -269,6 +269,8 @@ interface Limits {
   readonly maxHeldCommands: number
   readonly maxHeldBytes: number
 }
+
+export const bytesOf = (items: readonly Item[]): number => items.reduce((sum, { command }) => sum + sizeOf(command), 0)
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
@@ -325,7 +327,7 @@ export class Held {
   /** The keys of the commands that go are kept, so a read of one still waits for the others. */
   sweep(): void {
     this.#items = stillNeeded(this.#items)
-    this.#bytes = this.#items.reduce((sum, { command }) => sum + sizeOf(command), 0)
+    this.#bytes = bytesOf(this.#items)
     if (this.#items.length === 0) this.#changing.clear()
   }
 

@@ -3,7 +3,7 @@ import { specOf } from '../commands/spec.js'
 import { definedScriptOf, type Item, releaseValues, type Sendable, sizeOf } from '../ioredis/command.js'
 import { transactionOf } from '../session/transactions.js'
 import { heldTooMuch } from './errors.js'
-import type { Gate, Size } from './gate.js'
+import { bytesOf, changesMeaning, type Gate, type Size } from './gate.js'
 import { historyOf, stillNeeded } from './history.js'
 import type { DeliveryOptions } from './options.js'
 
@@ -90,11 +90,13 @@ export class UnsentCommands {
     if (!isOver && !this.#overflowed.has(stream as object)) return
     // A command that was accepted earlier is not rejected for its size later.
     const { wasHeld, isRetry } = historyOf(command)
-    if (wasHeld || isRetry || command.isOwn || specOf(command).name === 'quit') return
+    if (wasHeld || isRetry || command.isOwn) return
+    // Later commands would have another meaning without a single MULTI, WATCH, SELECT or QUIT.
+    if (stream === undefined && changesMeaning(specOf(command))) return
     if (stream) this.#overflowed.add(stream)
     const removed = redis.queues.takeLastQueued()
     redis.database = removed[0]?.select ?? redis.database
-    const freed = removed.reduce((sum, item) => sum + sizeOf(item.command), 0)
+    const freed = bytesOf(removed)
     this.#queued = { commands: queued.commands - removed.length, bytes: queued.bytes - freed }
     const error = heldTooMuch(total.commands - removed.length, total.bytes - freed)
     for (const item of removed) reject(item.command, error)
@@ -130,6 +132,6 @@ export class UnsentCommands {
 
   #measure(): void {
     const items = this.#parts.redis.queues.in('queued')
-    this.#queued = { commands: items.length, bytes: items.reduce((sum, { command }) => sum + sizeOf(command), 0) }
+    this.#queued = { commands: items.length, bytes: bytesOf(items) }
   }
 }

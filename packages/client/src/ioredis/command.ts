@@ -1,4 +1,5 @@
 import { Command } from 'ioredis'
+import { namedKeys } from '../commands/keys.js'
 import { type Call, specOf } from '../commands/spec.js'
 import type { Resend } from '../options/types.js'
 
@@ -130,7 +131,7 @@ const LARGE_VALUE = 1024
 export const releaseValues = (command: Sendable): void => {
   const isLarge = (arg: unknown): boolean => ((arg as { length?: number } | undefined)?.length ?? 0) > LARGE_VALUE
   if (!command.args.some(isLarge)) return
-  const keys: readonly unknown[] = command.getKeys()
+  const keys: readonly unknown[] = namedKeys(command)
   const args = command.args.map((arg, index) => (index > 0 && isLarge(arg) && !keys.includes(arg) ? '' : arg))
   // The command must never be written without its values.
   Object.assign(command, { args, toWritable: () => 'PING\r\n' })

@@ -34,7 +34,7 @@ interface Line {
 
 /**
  * Asks data nodes about their state for all clients of one master, whose own connections may be blocked, paused or dead.
- * It keeps at most one connection to a node, and sends concurrent questions in one round trip.
+ * It keeps at most one connection for each node and user, and sends concurrent questions in one round trip.
  */
 export class Inspector {
   readonly #pace: Pace
@@ -50,7 +50,8 @@ export class Inspector {
    * within which the caller expects to ask again.
    */
   async ask(endpoint: Endpoint, commands: Commands, againMs = 0): Promise<Inspection | undefined> {
-    const key = formatAddress(endpoint.address)
+    // Users differ in what they may ask.
+    const key = `${formatAddress(endpoint.address)} ${endpoint.login().username ?? ''}`
     const line = this.#lines.get(key) ?? {
       open: undefined,
       next: undefined,

@@ -112,7 +112,7 @@ describe.each(Object.keys(USERS))('a connection that works is kept, %s', (user) 
 
   it.concurrent.each([false, true])('during a slow upload, durable: %s', async (durable) => {
     await using stage = await behindProxy({ ...options, durable }, 4000)
-    expect(await stage.redis.rpush(stage.key, Buffer.alloc(10e6, 97))).toBe(1)
+    expect(await stage.redis.multi().rpush(stage.key, Buffer.alloc(10e6, 97)).exec()).toEqual([[null, 1]])
     expect(stage.seen).toEqual([])
   })
 
