@@ -36,8 +36,11 @@ const bound = (socket: Socket, args: readonly unknown[]): readonly unknown[] => 
   const localAddress = current.getStore() ?? process.env[VARIABLE]
   const options = optionsOf(args)
   if (!localAddress || options.localAddress || !options.host) return args
-  if (isIP(options.host) === 0) refuseClusterByName(socket, options.host)
-  if (!options.host.startsWith('127.')) return args
+  // The names of the harness's own resolver begin with their address, so they get the source address too.
+  if (!options.host.startsWith('127.')) {
+    if (isIP(options.host) === 0) refuseClusterByName(socket, options.host)
+    return args
+  }
   const [first, ...rest] = args
   if (Array.isArray(first)) {
     first[0] = { ...options, localAddress }
