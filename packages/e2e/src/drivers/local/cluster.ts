@@ -114,6 +114,19 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
     this.#proxied.delay(from, to, ms, jitterMs)
   }
 
+  /** Limits the bandwidth of each connection in one direction. The latest call for a pair applies, until {@link heal}. */
+  async throttle(from: Endpoints, to: Endpoints, bytesPerSecond: number): Promise<void> {
+    this.#proxied.throttle(from, to, bytesPerSecond)
+  }
+
+  /**
+   * Silences the existing connections between two endpoints, like a proxy that has lost its far side: the side that
+   * connected can still send, and receives nothing. New connections work. Resolves with a function that resets the silent ones.
+   */
+  async blackhole(one: Endpoints, other: Endpoints): Promise<() => void> {
+    return this.#proxied.blackhole(one, other)
+  }
+
   async reset(one: Endpoints, other: Endpoints): Promise<void> {
     this.#proxied.reset(one, other)
   }

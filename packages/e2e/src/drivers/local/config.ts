@@ -78,6 +78,7 @@ export const sentinelConfig = (
   return [
     ...listening(address, settings, certificates),
     ...announcing('sentinel ', address),
+    ...(settings.resolver ? ['sentinel resolve-hostnames yes', 'sentinel announce-hostnames yes'] : []),
     `sentinel monitor ${masterName} ${master.host} ${master.port} ${settings.quorum}`,
     `sentinel down-after-milliseconds ${masterName} ${settings.downAfterMs}`,
     `sentinel failover-timeout ${masterName} ${settings.failoverTimeoutMs}`,

@@ -1,6 +1,7 @@
 import { majorityOf } from '../../cluster/master.js'
 import { HarnessError } from '../../errors.js'
 import { findRedisServer, isRedis6 } from './binary.js'
+import type { Resolver } from './network/resolver.js'
 
 /** Options for {@link startLocal}. */
 export interface LocalOptions {
@@ -69,6 +70,8 @@ export interface LocalSettings {
   readonly redisServer: string
   /** Whether the server knows `bind-source-addr`. Redis 6.2 does not, and connects from the address it is bound to. */
   readonly hasSourceAddress: boolean
+  /** With a resolver, the servers of a proxied cluster announce host names instead of addresses. */
+  readonly resolver?: Resolver
   readonly fastStart: boolean
   readonly startTimeoutMs: number
 }

@@ -27,6 +27,8 @@ export interface ProcessSpec {
   readonly folder: string
   readonly config: string
   readonly redisServer: string
+  /** Variables that the process has in addition to those of the harness. */
+  readonly env?: Readonly<Record<string, string>> | undefined
   readonly link: LinkOptions
   readonly reaper: Reaper
   readonly events: EventLog
@@ -148,7 +150,8 @@ export class ServerProcess implements LocalNode {
     const output = openSync(this.#path('output.log'), 'a')
     const args = [this.#path('redis.conf'), ...(this.kind === 'sentinel' ? ['--sentinel'] : [])]
     // A session of its own, so that Ctrl-C in a terminal reaches the test run and not its servers.
-    const child = spawn(redisServer, args, { cwd: folder, stdio: ['ignore', output, output], detached: true })
+    const env = { ...process.env, ...this.#spec.env }
+    const child = spawn(redisServer, args, { cwd: folder, env, stdio: ['ignore', output, output], detached: true })
     closeSync(output)
     const { pid } = child
     if (pid !== undefined) reaper.watch(pid)

@@ -10,6 +10,7 @@ import { LocalCluster } from './cluster.js'
 import { type Address, dataConfig, type Listening, sentinelConfig } from './config.js'
 import { environmentOf } from './environment.js'
 import { Network, type Seat } from './network/network.js'
+import { hostNameOf } from './network/resolver.js'
 import { type LocalOptions, type LocalSettings, resolveLocalOptions } from './options.js'
 import { freePorts } from './ports.js'
 import { ServerProcess } from './process.js'
@@ -38,18 +39,19 @@ class Site {
 
   /** Starts one server on a port that turns out to be free. */
   async launch(kind: NodeKind, index: number, config: (address: Listening) => string): Promise<ServerProcess> {
-    const { redisServer, startTimeoutMs } = this.settings
+    const { redisServer, startTimeoutMs, resolver } = this.settings
     const name = `${kind}-${index}`
     const seat = await this.#seatOf(name)
     for (let attempt = 1; ; attempt++) {
       const [port] = (await freePorts(seat.host, 1)) as [number]
-      const announced = seat.publish(port)
+      const front = seat.publish(port)
+      const announced = resolver ? { ...front, host: hostNameOf(front.host) } : front
       const listening = { host: seat.host, port, ...(announced.host === seat.host ? {} : { announced }) }
       const { events, reaper } = this
       const folder = join(this.folder, name)
       const link = this.#linkTo(listening, kind)
       const spec = { ...announced, name, kind, folder, redisServer, link, reaper, events, config: config(listening) }
-      const process = new ServerProcess(spec)
+      const process = new ServerProcess({ ...spec, env: resolver?.serverEnv })
       this.processes.add(process)
       try {
         await process.launch(startTimeoutMs)
@@ -92,7 +94,8 @@ const assemble = async (site: Site): Promise<LocalCluster> => {
   if (settings.network === 'proxied') site.network = await Network.open()
   if (settings.tls !== 'off') {
     const hosts = site.network?.hosts(1 + settings.replicas + settings.sentinels) ?? [settings.host]
-    site.certificates = await makeCertificates(join(folder, TLS_FOLDER), ...hosts)
+    const names = settings.resolver ? hosts.map(hostNameOf) : []
+    site.certificates = await makeCertificates(join(folder, TLS_FOLDER), ...hosts, ...names)
   }
   const { certificates } = site
   // The master first: a replica that finds nobody at its first try waits a second before the next.
@@ -138,6 +141,17 @@ const waitUntilFormed = async (cluster: LocalCluster, { fastStart, startTimeoutM
   await cluster.command(master, 'WAIT', replicas.length, startTimeoutMs)
 }
 
+/** Starts a cluster from complete settings, which can include a resolver. */
+export const startWithSettings = async (settings: LocalSettings): Promise<LocalCluster> => {
+  const site = new Site(settings, await mkdtemp(join(tmpdir(), 'switchmaster-')))
+  try {
+    return await assemble(site)
+  } catch (error) {
+    await site.dispose()
+    throw error
+  }
+}
+
 /**
  * Starts a Redis Sentinel cluster of local processes and waits until it is healthy. The processes and their files are
  * removed by {@link LocalCluster.close}, or when this process exits for any reason.
@@ -149,13 +163,5 @@ const waitUntilFormed = async (cluster: LocalCluster, { fastStart, startTimeoutM
  * await redis.events.waitFor(isPromotion)
  * ```
  */
-export const startLocal = async (options: LocalOptions = {}): Promise<LocalCluster> => {
-  const settings = resolveLocalOptions(options, process.env)
-  const site = new Site(settings, await mkdtemp(join(tmpdir(), 'switchmaster-')))
-  try {
-    return await assemble(site)
-  } catch (error) {
-    await site.dispose()
-    throw error
-  }
-}
+export const startLocal = async (options: LocalOptions = {}): Promise<LocalCluster> =>
+  startWithSettings(resolveLocalOptions(options, process.env))

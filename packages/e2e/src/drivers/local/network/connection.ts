@@ -57,6 +57,15 @@ export class Connection {
     this.#closed()
   }
 
+  /** Acts as a proxy that has lost its far side: the server's end is reset, and the dialler's end stays open and silent. */
+  blackhole(): void {
+    const state = this.#state
+    if (state.type !== 'open') return
+    for (const lane of state.lanes) lane.discard()
+    state.upstream.resetAndDestroy()
+    this.#socket.on('end', this.#giveUp)
+  }
+
   readonly #giveUp = (): void => {
     this.#socket.destroy()
   }

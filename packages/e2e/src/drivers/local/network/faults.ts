@@ -14,16 +14,22 @@ export type Fault =
       readonly ms: number
       readonly jitterMs: number
     }
+  | {
+      readonly type: 'throttle'
+      readonly from: ReadonlySet<string>
+      readonly to: ReadonlySet<string>
+      readonly bytesPerSecond: number
+    }
 
 /** What becomes of bytes on their way. */
 export type Passage =
   | { readonly type: 'drop' }
-  | { readonly type: 'pass'; readonly ms: number; readonly jitterMs: number }
+  | { readonly type: 'pass'; readonly ms: number; readonly jitterMs: number; readonly bytesPerSecond?: number }
 
 /** What becomes of a connection: it is opened, kept waiting, or reset. */
 export type Admission = 'open' | 'hold' | 'reset'
 
-const AT_ONCE: Passage = { type: 'pass', ms: 0, jitterMs: 0 }
+const AT_ONCE = { type: 'pass', ms: 0, jitterMs: 0 } as const
 
 const isCut = (faults: readonly Fault[], how: 'drop' | 'reset', from: string, to: string): boolean =>
   faults.some((fault) => {
@@ -40,7 +46,12 @@ const isCut = (faults: readonly Fault[], how: 'drop' | 'reset', from: string, to
 export const passage = (faults: readonly Fault[], from: string, to: string): Passage => {
   if (isCut(faults, 'drop', from, to)) return { type: 'drop' }
   const slow = faults.findLast((fault) => fault.type === 'delay' && fault.from.has(from) && fault.to.has(to))
-  return slow?.type === 'delay' ? { type: 'pass', ms: slow.ms, jitterMs: slow.jitterMs } : AT_ONCE
+  const narrow = faults.findLast((fault) => fault.type === 'throttle' && fault.from.has(from) && fault.to.has(to))
+  return {
+    ...AT_ONCE,
+    ...(slow?.type === 'delay' && { ms: slow.ms, jitterMs: slow.jitterMs }),
+    ...(narrow?.type === 'throttle' && { bytesPerSecond: narrow.bytesPerSecond }),
+  }
 }
 
 /** What becomes of a connection, new or old. Its handshake goes both ways: it takes only one that is cut to stop it. */

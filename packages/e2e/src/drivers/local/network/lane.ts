@@ -21,6 +21,9 @@ export class Lane {
   readonly #queue: Item[] = []
   #queued = 0
   #lastDueAt = 0
+  /** When the bytes so far will have left at the limited bandwidth. */
+  #sentAt = 0
+  #isDiscarding = false
   #timer: NodeJS.Timeout | undefined
   #isFull = false
 
@@ -28,7 +31,7 @@ export class Lane {
     this.#source = source
     this.#target = target
     this.#passage = passage
-    source.on('data', (chunk: Buffer) => this.#enqueue({ type: 'bytes', chunk, dueAt: this.#due() }))
+    source.on('data', (chunk: Buffer) => this.#enqueue({ type: 'bytes', chunk, dueAt: this.#due(chunk.length) }))
     source.on('end', () => this.#enqueue({ type: 'end', dueAt: this.#due() }))
     source.on('close', () => {
       if (!source.readableEnded || source.errored) this.#enqueue({ type: 'reset', dueAt: this.#due() })
@@ -50,14 +53,26 @@ export class Lane {
     else this.#source.pause()
   }
 
-  #due(): number {
+  /** Drops what is on its way, and all that follows. The source is still read, so its sender notices nothing. */
+  discard(): void {
+    this.#isDiscarding = true
+    this.#isFull = false
+    this.#queue.length = 0
+    this.#queued = 0
+    this.update()
+  }
+
+  #due(bytes = 0): number {
     const passage = this.#passage()
+    const bytesPerSecond = (passage.type === 'pass' && passage.bytesPerSecond) || Infinity
+    this.#sentAt = Math.max(this.#sentAt, performance.now()) + (1000 * bytes) / bytesPerSecond
     const delay = passage.type === 'pass' && passage.ms > 0 ? randomDelay(passage.ms, passage.jitterMs) : 0
-    this.#lastDueAt = Math.max(this.#lastDueAt, performance.now() + delay)
+    this.#lastDueAt = Math.max(this.#lastDueAt, this.#sentAt + delay)
     return this.#lastDueAt
   }
 
   #enqueue(item: Item): void {
+    if (this.#isDiscarding) return
     this.#queue.push(item)
     if (item.type === 'bytes') this.#queued += item.chunk.length
     this.update()

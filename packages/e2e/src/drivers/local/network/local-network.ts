@@ -57,6 +57,25 @@ export class LocalNetwork {
     this.#parts.network.add({ type: 'delay', from: senders, to: receivers, ms, jitterMs })
   }
 
+  throttle(from: Endpoints, to: Endpoints, bytesPerSecond: number): void {
+    if (!(bytesPerSecond > 0)) {
+      throw new HarnessError('OPTIONS_INVALID', `Expected bytesPerSecond to be above 0, got ${bytesPerSecond}.`)
+    }
+    const [senders, receivers] = [this.#names(from), this.#names(to)]
+    this.#note('delay', say(senders), `to ${say(receivers)}, ${bytesPerSecond} bytes per second`)
+    this.#parts.network.add({ type: 'throttle', from: senders, to: receivers, bytesPerSecond })
+  }
+
+  blackhole(one: Endpoints, other: Endpoints): () => void {
+    const [ones, others] = [this.#names(one), this.#names(other)]
+    this.#note('isolate', say(ones), `from ${say(others)}, existing connections only`)
+    const end = this.#parts.network.blackhole(ones, others)
+    return () => {
+      this.#note('heal', say(ones), `from ${say(others)}`)
+      end()
+    }
+  }
+
   reset(one: Endpoints, other: Endpoints): void {
     const [ones, others] = [this.#names(one), this.#names(other)]
     this.#note('reset', say(ones), `and ${say(others)}`)

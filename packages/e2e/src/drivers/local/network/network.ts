@@ -91,10 +91,15 @@ export class Network {
 
   /** Resets all connections between the two groups. */
   reset(ones: ReadonlySet<string>, others: ReadonlySet<string>): void {
-    for (const connection of [...this.#connections]) {
-      const { dialler, target } = connection.route
-      const between = (a: ReadonlySet<string>, b: ReadonlySet<string>): boolean => a.has(dialler) && b.has(target)
-      if (between(ones, others) || between(others, ones)) connection.reset()
+    for (const connection of this.#between(ones, others)) connection.reset()
+  }
+
+  /** Silences the existing connections between the two groups. The returned function resets those that are left. */
+  blackhole(ones: ReadonlySet<string>, others: ReadonlySet<string>): () => void {
+    const silenced = this.#between(ones, others)
+    for (const connection of silenced) connection.blackhole()
+    return () => {
+      for (const connection of silenced) if (this.#connections.has(connection)) connection.reset()
     }
   }
 
@@ -106,6 +111,13 @@ export class Network {
     const closing = this.#fronts.map((front) => front.close())
     for (const connection of [...this.#connections]) connection.reset()
     await Promise.all(closing)
+  }
+
+  #between(ones: ReadonlySet<string>, others: ReadonlySet<string>): readonly Connection[] {
+    return [...this.#connections].filter(
+      ({ route: { dialler, target } }) =>
+        (ones.has(dialler) && others.has(target)) || (others.has(dialler) && ones.has(target)),
+    )
   }
 
   async #front(host: string, target: () => string | undefined): Promise<Front> {
