@@ -156,6 +156,8 @@ export interface StallReport {
   readonly kind: 'stall'
   readonly from: number
   readonly at: number
+  /** The processor time that its thread used meanwhile. Absent in the folders of earlier versions. */
+  readonly cpuMs?: number
 }
 
 /** A command from the client's journal. */

@@ -3,12 +3,11 @@ import type { Durability, Message } from '../record.js'
 import type { Ledger } from './ledger.js'
 
 /** What the kinds of traffic have in common. */
-export interface Ground {
+export interface BasicGround {
   readonly redis: Redis
-  readonly pool: Pool
   readonly ledger: Ledger
-  /** What the `durable()` writes ask for. */
-  readonly durability: Durability
+  /** The channel of the numbered messages. */
+  readonly channel: string
   /** The steady traffic begins no new round while this has an entry. */
   readonly pauses: Set<object>
   /** A connection of its own, for what blocks or subscribes. Closed with the others. */
@@ -16,10 +15,17 @@ export interface Ground {
   hear(message: Omit<Message, 'kind' | 'at'>): void
 }
 
+/** Adds what plain ioredis does not have. */
+export interface Ground extends BasicGround {
+  readonly pool: Pool
+  /** What the `durable()` writes ask for. */
+  readonly durability: Durability
+}
+
 /** One kind of traffic: `begin` gives what is done over and over, with a rest of `restMs` after each time. */
-export interface Worker {
+export interface Worker<Needs extends BasicGround = BasicGround> {
   readonly restMs: number
   /** How many of them there are. */
   readonly count: number
-  readonly begin: (ground: Ground, worker: number) => () => Promise<unknown>
+  readonly begin: (ground: Needs, worker: number) => () => Promise<unknown>
 }

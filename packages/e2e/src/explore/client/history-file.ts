@@ -7,7 +7,7 @@ const FLUSH_MS = 100
  * Writes the history, some lines at a time. To a file and not to the player: a player that is busy must not hold up the
  * program under test, and what a stopped program has not written yet it writes when it goes on.
  */
-export class HistoryFile {
+export class HistoryFile<Line = HistoryLine> {
   readonly #file: number
   readonly #timer: NodeJS.Timeout
   #lines: string[] = []
@@ -18,7 +18,7 @@ export class HistoryFile {
     this.#timer = setInterval(() => this.#flush(), FLUSH_MS).unref()
   }
 
-  write(line: HistoryLine): void {
+  write(line: Line): void {
     this.#lines.push(`${JSON.stringify(line)}\n`)
   }
 

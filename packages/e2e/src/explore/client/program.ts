@@ -104,6 +104,7 @@ export class Program {
       redis: this.#redis,
       pool: this.#pool,
       ledger: this.#ledger,
+      channel: 'news',
       durability: this.#durability,
       pauses: this.#pauses,
       open: () => {

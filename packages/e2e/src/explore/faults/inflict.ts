@@ -6,7 +6,7 @@ import { disconnect } from './clients.js'
 import { failDisk } from './disk.js'
 import { last } from './lasting.js'
 import { lie } from './lie.js'
-import { cut, delay, reset } from './links.js'
+import { blackhole, cut, delay, reset } from './links.js'
 import { crashLeader, failover, forgetMaster, resetSentinel, setSentinels } from './sentinels.js'
 import { freeze, kill } from './servers.js'
 import { script, set } from './settings.js'
@@ -29,6 +29,8 @@ const actOnCluster = async (stage: ClusterStage, fault: ClusterFault): Promise<E
       return delay(stage, fault)
     case 'reset':
       return reset(stage, fault)
+    case 'blackhole':
+      return blackhole(stage, fault)
     case 'set':
       return set(stage, fault)
     case 'fail-disk':

@@ -57,3 +57,12 @@ export const reset = async (stage: ClusterStage, { one, other }: FaultOf<'reset'
   await stage.cluster.reset(link[0], link[1])
   return { on: namesOf(link) }
 }
+
+export const blackhole = async (stage: ClusterStage, { one, other, forMs }: FaultOf<'blackhole'>): Promise<Effect> => {
+  const link = await linkOf(stage, one, other)
+  if (link === undefined) return NO_LINK
+  const end = await stage.cluster.blackhole(link[0], link[1])
+  await last(forMs, stage.over)
+  end()
+  return { on: namesOf(link), link: 'cut' }
+}

@@ -7,7 +7,7 @@ import { Random } from './random.js'
 const CALL_LIMIT_MS = 45_000
 
 /** What `durable: true` means, as the client's documentation states it. */
-const DEFAULT_DURABILITY: Durability = { replicas: 1, timeoutMs: 30_000 }
+export const DEFAULT_DURABILITY: Durability = { replicas: 1, timeoutMs: 30_000 }
 
 export const durabilityOf = ({ durable }: ClientOptions): Durability | undefined =>
   durable === true ? DEFAULT_DURABILITY : durable

@@ -45,6 +45,8 @@ export type Fault =
     }
   | { readonly kind: 'delay'; readonly one: End; readonly other: End; readonly ms: number; readonly forMs: number }
   | { readonly kind: 'reset'; readonly one: End; readonly other: End }
+  /** A proxy loses the far side of the existing connections, and resets them only at the end. New connections work. */
+  | { readonly kind: 'blackhole'; readonly one: End; readonly other: End; readonly forMs: number }
   /** CONFIG SET, and back. */
   | {
       readonly kind: 'set'
@@ -94,7 +96,7 @@ export const durationOf = (fault: Fault): number =>
   'forMs' in fault ? fault.forMs : 'backAfterMs' in fault ? fault.backAfterMs : 0
 
 /** Whether a fault takes a network whose links can be broken. */
-export const concernsLinks = ({ kind }: Fault): boolean => kind === 'cut' || kind === 'delay' || kind === 'reset'
+export const concernsLinks = ({ kind }: Fault): boolean => ['cut', 'delay', 'reset', 'blackhole'].includes(kind)
 
 /** Whether it is a link of the client that is broken. */
 export const concernsClient = (fault: Fault): boolean =>
@@ -131,6 +133,8 @@ export const describeFault = (fault: Fault): string => {
       return `${fault.ms} ms of latency from ${fault.one} to ${fault.other} for ${fault.forMs} ms`
     case 'reset':
       return `connections between ${fault.one} and ${fault.other} are reset`
+    case 'blackhole':
+      return `connections between ${fault.one} and ${fault.other} are silent for ${fault.forMs} ms`
     case 'set':
       return `${fault.name} is ${fault.value} on the ${fault.target} for ${fault.forMs} ms`
     case 'fail-disk':

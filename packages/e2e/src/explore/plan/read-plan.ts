@@ -92,6 +92,7 @@ const faultIn = (cluster: ClusterSettings): Schema => {
     },
     delay: { one: end, other: end, ms: forMs, forMs },
     reset: { one: end, other: end },
+    blackhole: { one: end, other: end, forMs },
     set: { target, name: string, value: string, forMs },
     'fail-disk': { target, forMs },
     disconnect: { target },

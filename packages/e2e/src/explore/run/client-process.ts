@@ -15,16 +15,16 @@ const PROGRAM = fileURLToPath(new URL('../client/main.js', import.meta.url))
 const EXIT_MS = 3_000
 
 /** The process of the client under test, as the player sees it. */
-export class ClientProcess {
+export class ClientProcess<Settings = ClientSettings, Orders = Order> {
   readonly #child: ChildProcess
   readonly #heard = new Map<Word['word'], number>()
   readonly #exited: Promise<{ readonly code: number | null; readonly at: number }>
   #output = ''
   #isGone = false
 
-  constructor(settings: ClientSettings, env: Readonly<Record<string, string>>) {
+  constructor(settings: Settings, env: Readonly<Record<string, string>>, program: string = PROGRAM) {
     // A group of its own: Ctrl-C in a terminal reaches the player, which then ends it in good order.
-    this.#child = spawn(process.execPath, ['--enable-source-maps', PROGRAM, JSON.stringify(settings)], {
+    this.#child = spawn(process.execPath, ['--enable-source-maps', program, JSON.stringify(settings)], {
       env: { ...withoutRedis(process.env), ...env },
       stdio: ['pipe', 'pipe', 'pipe'],
       detached: true,
@@ -45,7 +45,7 @@ export class ClientProcess {
     if (this.#child.stdout) createInterface({ input: this.#child.stdout }).on('line', (line) => this.#hear(line))
   }
 
-  order(order: Order): void {
+  order(order: Orders): void {
     this.#child.stdin?.write(`${JSON.stringify(order)}\n`)
   }
 

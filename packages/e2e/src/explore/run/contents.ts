@@ -38,17 +38,23 @@ const keysOf = async (cluster: LocalCluster, node: LocalNode, type: string): Pro
   return [...keys]
 }
 
-/** Everything that the master of a healed cluster holds. */
-export const readContents = async (cluster: LocalCluster): Promise<FinalContents> => {
+/** Everything that the master of a healed cluster holds in one database, apart from the keys that match `skip`. */
+export const readContents = async (
+  cluster: LocalCluster,
+  { db = 0, skip }: { readonly db?: number; readonly skip?: RegExp } = {},
+): Promise<FinalContents> => {
   const master = await cluster.findMaster()
+  await cluster.command(master, 'SELECT', db)
+  const wanted = async (type: string): Promise<readonly string[]> =>
+    (await keysOf(cluster, master, type)).filter((key) => !skip?.test(key))
   const contents: Record<string, string | readonly string[]> = {}
-  const strings = await keysOf(cluster, master, 'string')
+  const strings = await wanted('string')
   for (let from = 0; from < strings.length; from += PAGE) {
     const page = strings.slice(from, from + PAGE)
     const values = (await cluster.command(master, 'MGET', ...page)) as string[]
     for (const [index, key] of page.entries()) contents[key] = values[index] ?? ''
   }
-  for (const key of await keysOf(cluster, master, 'list')) contents[key] = await readList(cluster, master, key)
-  for (const key of await keysOf(cluster, master, 'stream')) contents[key] = await readStream(cluster, master, key)
+  for (const key of await wanted('list')) contents[key] = await readList(cluster, master, key)
+  for (const key of await wanted('stream')) contents[key] = await readStream(cluster, master, key)
   return { master: master.name, contents }
 }

@@ -46,7 +46,10 @@ const runOf = ({ seed, class: kind, client, cluster }: Plan, { nodes, sentinels 
 })
 
 /** Ends the traffic and the client's process. One that cannot be closed, or has died, is for the judge to find. */
-const endClient = async (client: ClientProcess, signal: AbortSignal): Promise<ClientExit> => {
+export const endClient = async (
+  client: Pick<ClientProcess<unknown, { order: 'stop' }>, 'order' | 'hears' | 'end'>,
+  signal: AbortSignal,
+): Promise<ClientExit> => {
   client.order({ order: 'stop' })
   await client.hears('closed', CLOSE_MS, 1, signal).catch(() => signal.throwIfAborted())
   return client.end()

@@ -1,4 +1,4 @@
-import type { Worker } from '../ground.js'
+import type { Ground, Worker } from '../ground.js'
 import type { Result } from '../ledger.js'
 
 const SMALL = 10
@@ -52,7 +52,7 @@ export const multi: Worker = {
  * Two that compare and set: each transaction counts `watched` up and adds itself to `watchers`, so that the one is as
  * long as the other is high for as long as nobody's change was overwritten.
  */
-export const watch: Worker = {
+export const watch: Worker<Ground> = {
   restMs: 20,
   count: 2,
   begin:
@@ -81,7 +81,7 @@ export const script: Worker = {
 }
 
 /** RPUSH that counts only once replicas have it. */
-export const durable: Worker = {
+export const durable: Worker<Ground> = {
   restMs: 20,
   count: 2,
   begin: ({ redis, ledger, durability }, worker) => {

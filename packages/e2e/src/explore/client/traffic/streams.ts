@@ -39,10 +39,10 @@ export const xreadgroup: Worker = {
 export const messages: Worker = {
   restMs: 20,
   count: 1,
-  begin: ({ redis, open, hear, ledger }) => {
+  begin: ({ redis, open, hear, ledger, channel }) => {
     const subscriber = open()
-    subscriber.on('message', (channel: string, value: string) => hear({ channel, value }))
-    subscriber.subscribe('news').catch(() => {})
-    return () => ledger.write('publish', 'news', (value) => redis.publish('news', value))
+    subscriber.on('message', (from: string, value: string) => hear({ channel: from, value }))
+    subscriber.subscribe(channel).catch(() => {})
+    return () => ledger.write('publish', channel, (value) => redis.publish(channel, value))
   },
 }

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Traffic } from '../../record.js'
-import type { Ground, Worker } from '../ground.js'
+import type { BasicGround, Ground, Worker } from '../ground.js'
 import { burst, durable, multi, pipeline, script, watch } from './lists.js'
 import { blpop, brpoplpush, producers } from './queues.js'
 import { messages, xadd, xreadgroup } from './streams.js'
 import { forgotten, incr, ownWrites, set } from './strings.js'
 
-const WORKERS: readonly Worker[] = [
+const WORKERS: readonly Worker<Ground>[] = [
   set,
   incr,
   ownWrites,
@@ -48,7 +48,7 @@ export const ALL_TRAFFIC: readonly Traffic[] = [
 const keepOn = async (
   round: () => Promise<unknown>,
   restMs: number,
-  { pauses }: Ground,
+  { pauses }: BasicGround,
   stop: AbortSignal,
 ): Promise<void> => {
   while (!stop.aborted) {
@@ -58,10 +58,17 @@ const keepOn = async (
   }
 }
 
-/** Keeps all kinds of traffic going until `stop`, and resolves when what was issued by then is settled. */
-export const work = async (ground: Ground, stop: AbortSignal): Promise<void> => {
-  const rounds = WORKERS.flatMap(({ restMs, count, begin }) =>
+/** Keeps these workers going until `stop`, and resolves when what was issued by then is settled. */
+export const runWorkers = async <Needs extends BasicGround>(
+  workers: readonly Worker<Needs>[],
+  ground: Needs,
+  stop: AbortSignal,
+): Promise<void> => {
+  const rounds = workers.flatMap(({ restMs, count, begin }) =>
     Array.from({ length: count }, (_, worker) => keepOn(begin(ground, worker), restMs, ground, stop)),
   )
   await Promise.all(rounds)
 }
+
+/** Runs all kinds of traffic. */
+export const work = (ground: Ground, stop: AbortSignal): Promise<void> => runWorkers(WORKERS, ground, stop)
