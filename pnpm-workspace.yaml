@@ -23,6 +23,7 @@ catalog:
   "@types/redis-parser": 3.0.3
   "@valkey/valkey-glide": 2.5.3
   "@xterm/headless": 6.0.0
+  bullmq: 6.7.12
   commander: 15.1.0
   eventemitter3: 5.0.4
   fast-check: 4.10.2
@@ -41,7 +42,8 @@ catalog:
 # The set-up brings the pinned pnpm itself; pnpm must not go looking for it.
 pmOnFail: ignore
 
-# Neither needs its install script: one only checks a version, the other only matters in a global install.
+# None needs its install script: they build an optional add-on, check a version, or only matter in a global install.
 allowBuilds:
+  msgpackr-extract: false
   protobufjs: false
   yarn: false

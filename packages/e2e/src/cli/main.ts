@@ -30,6 +30,10 @@ const COMMANDS: Readonly<Record<string, Subcommand>> = {
     description: 'run random fault schedules and check each one',
     run: async (args) => runProgram((await import('./explore.js')).exploring, args),
   },
+  field: {
+    description: 'run an application through faults on a production-like network',
+    run: async (args) => runProgram((await import('./field.js')).fieldTesting, args),
+  },
 }
 
 const run = async (args: readonly string[]): Promise<number> => {

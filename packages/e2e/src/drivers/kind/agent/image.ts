@@ -35,7 +35,7 @@ export const commonFolder = (paths: readonly string[]): string => {
 
 /** What nothing in a pod imports: a change there is no reason to build and load the image again. */
 const NOT_IN_PODS =
-  /^dist\/(bench|bench-kind|cli|demo|differential|report|results|run|scenarios|terminal|drivers\/kind)($|\/)|\.(map|d\.ts)$|tsbuildinfo/
+  /^dist\/(bench|bench-kind|cli|demo|differential|field|report|results|run|scenarios|terminal|drivers\/kind)($|\/)|\.(map|d\.ts)$|tsbuildinfo/
 
 /** A package of the workspace is what it publishes; of any other, everything but what is installed in it. */
 const copied =

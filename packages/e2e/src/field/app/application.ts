@@ -1,0 +1,97 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Redis } from '@switchmaster/client'
+import { type ConnectionOptions, Queue, Worker } from 'bullmq'
+import { hostNameOf } from '../../drivers/local/network/resolver.js'
+import { Answering } from '../../explore/client/answering.js'
+import { Ledger } from '../../explore/client/ledger.js'
+import { openResources } from '../../explore/client/leftovers.js'
+import { reportLosses, reportTopology } from '../../explore/client/reports.js'
+import { runWorkers } from '../../explore/client/traffic/traffic.js'
+import type { HistoryLine } from '../../explore/record.js'
+import { monotonicNow } from '../../pod/monotonic.js'
+import { openClient } from './clients.js'
+import type { Monitor } from './monitor.js'
+import type { AppSettings } from './protocol.js'
+import { type AppGround, moveLargeValue, WORKERS } from './traffic.js'
+
+/** Commands that are under way when the traffic ends have this long to settle. */
+const SETTLE_MS = 20_000
+
+/** Node.js frees a socket only when the server has closed its side too, which takes a round trip. */
+const FREE_MS = 1000
+
+/** One process of the application, with its clients and its traffic. */
+export class Application {
+  readonly #write: (line: HistoryLine) => void
+  readonly #monitor: Monitor
+  readonly #stop = new AbortController()
+  readonly #clients: Redis[] = []
+  readonly #ground: AppGround
+  readonly #worker: Worker
+  readonly #traffic: Promise<void>
+
+  constructor(settings: AppSettings, monitor: Monitor, write: (line: HistoryLine) => void) {
+    this.#write = write
+    this.#monitor = monitor
+    const answering = new Answering()
+    // The judge knows the servers by their announced names.
+    const server = (): string => answering.server.replace(/^[^:]+/, hostNameOf)
+    const redis = this.#adopt(openClient(settings, 'main'))
+    const connection = (purpose: 'producer' | 'worker'): { connection: ConnectionOptions } => ({
+      connection: this.#adopt(openClient(settings, purpose)) as ConnectionOptions,
+    })
+    const onError = ({ message }: Error): void => monitor.incident('error', message)
+    this.#worker = new Worker('mail', async () => monitor.succeeded('job'), { ...connection('worker'), concurrency: 4 })
+    this.#worker.on('error', onError)
+    this.#ground = {
+      redis,
+      pages: this.#adopt(openClient(settings, 'pages')),
+      queue: new Queue('mail', connection('producer')).on('error', onError),
+      ledger: new Ledger((line) => this.#record(line), server),
+      channel: `news:${settings.role}`,
+      pauses: new Set(),
+      monitor,
+      stop: this.#stop.signal,
+      open: () => this.#adopt(redis.duplicate() as Redis),
+      hear: (message) => this.#record({ kind: 'message', at: monotonicNow(), ...message }),
+    }
+    if (settings.role !== 'ioredis') {
+      reportTopology(redis.topology, write)
+      reportLosses(write)
+    }
+    this.#traffic = runWorkers(WORKERS, this.#ground, this.#stop.signal)
+  }
+
+  moveLargeValue(): Promise<void> {
+    return moveLargeValue(this.#ground)
+  }
+
+  /** Ends the traffic, closes every client, and records what is left open. The baseline is killed instead. */
+  async close(): Promise<void> {
+    this.#stop.abort()
+    await Promise.race([this.#traffic, sleep(SETTLE_MS, undefined, { ref: false })])
+    const issuedAt = monotonicNow()
+    await Promise.all([this.#worker.close(), this.#ground.queue.close()])
+    await Promise.all(this.#clients.map((client) => client.close()))
+    const at = monotonicNow()
+    await sleep(FREE_MS)
+    this.#ground.ledger.close()
+    // The monitor's own look-up may be under way.
+    const resources = openResources().filter((name) => name !== 'GetAddrInfoReqWrap')
+    this.#write({ kind: 'closed', issuedAt, at, resources, listeners: [] })
+  }
+
+  #adopt(client: Redis): Redis {
+    client.on('error', ({ message }: Error) => this.#monitor.incident('error', message))
+    this.#clients.push(client)
+    return client
+  }
+
+  #record(line: HistoryLine): void {
+    this.#write(line)
+    if (line.kind === 'message') this.#monitor.succeeded('message')
+    if (line.kind !== 'call') return
+    if (line.settled.how === 'acknowledged') this.#monitor.succeeded(line.traffic)
+    if (line.settled.how === 'rejected') this.#monitor.failed(line.traffic, line.settled)
+  }
+}

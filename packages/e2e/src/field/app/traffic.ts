@@ -1,0 +1,104 @@
+import { randomBytes, randomInt } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Redis } from '@switchmaster/client'
+import type { Queue } from 'bullmq'
+import type { BasicGround, Worker } from '../../explore/client/ground.js'
+import { multi, script } from '../../explore/client/traffic/lists.js'
+import { messages, xadd, xreadgroup } from '../../explore/client/traffic/streams.js'
+import { incr, ownWrites, set } from '../../explore/client/traffic/strings.js'
+import { CATALOG_KEYS } from '../record.js'
+import type { Monitor } from './monitor.js'
+
+/** What the application's traffic runs on. */
+export interface AppGround extends BasicGround {
+  /** The client of the page cache. */
+  readonly pages: Redis
+  readonly queue: Queue
+  readonly monitor: Monitor
+  readonly stop: AbortSignal
+}
+
+const PRODUCTS = 16
+const PAGE_BYTES = 128 * 1024
+const PAGE_SECONDS = 120
+const SESSION_SECONDS = 5
+const LARGE_BYTES = 20_000_000
+const REST_MS = 250
+
+/** Requests arrive whether or not the earlier ones were answered. A miss or an error renders the page and stores it. */
+const products: Worker<AppGround> = {
+  restMs: 100,
+  count: 1,
+  begin: ({ pages, monitor }) => {
+    let requests = 0
+    const serve = async (id: number): Promise<void> => {
+      if (await monitor.track('product', pages.get(`product:${id}`))) return
+      void monitor.track('fill', pages.set(`page:${id}`, randomBytes(PAGE_BYTES), 'EX', PAGE_SECONDS), PAGE_BYTES)
+      void monitor.track('fill', pages.set(`product:${id}`, id, 'EX', randomInt(PAGE_SECONDS / 2, PAGE_SECONDS)))
+    }
+    return async () => void serve(requests++ % PRODUCTS)
+  },
+}
+
+/** Sessions are short, so that keys expire all the time. */
+const sessions: Worker<AppGround> = {
+  restMs: REST_MS,
+  count: 1,
+  begin: ({ redis, monitor }) => {
+    let id = 0
+    return async () => {
+      await monitor.track('session', redis.set(`session:${++id}`, randomBytes(512), 'EX', SESSION_SECONDS))
+      await monitor.track('session-read', redis.getex(`session:${id - 1}`, 'EX', SESSION_SECONDS))
+    }
+  },
+}
+
+const jobs: Worker<AppGround> = {
+  restMs: REST_MS,
+  count: 1,
+  begin:
+    ({ queue, monitor }) =>
+    () =>
+      monitor.track('enqueue', queue.add('mail', { to: 'ada' }, { removeOnComplete: true, removeOnFail: true })),
+}
+
+const scans: Worker<AppGround> = {
+  restMs: 0,
+  count: 1,
+  begin:
+    ({ redis, monitor, stop }) =>
+    async () => {
+      const found = new Set<string>()
+      try {
+        for await (const keys of redis.scanStream({ match: 'catalog:*', count: 100 })) {
+          for (const key of keys as string[]) found.add(key)
+          monitor.succeeded('scan')
+          if (stop.aborted) return
+          await sleep(REST_MS)
+        }
+        if (found.size !== CATALOG_KEYS) monitor.wrongReply(`a scan found ${found.size} of ${CATALOG_KEYS} keys`)
+      } catch (error) {
+        monitor.failed('scan', error)
+        await sleep(REST_MS)
+      }
+    },
+}
+
+/** The explorer's workers run at a pace that leaves most of the processor free. */
+export const WORKERS: readonly Worker<AppGround>[] = [
+  ...[set, incr, ownWrites, multi, script, xadd, messages].map((worker) => ({ ...worker, restMs: REST_MS, count: 1 })),
+  xreadgroup,
+  products,
+  sessions,
+  jobs,
+  scans,
+]
+
+/** Stores a large value, reads it back and deletes it, on the connection of the other commands. */
+export const moveLargeValue = async ({ redis, monitor }: AppGround): Promise<void> => {
+  const value = randomBytes(LARGE_BYTES)
+  await monitor.track('large-write', redis.set('large', value))
+  const reply = await monitor.track('large-read', redis.getBuffer('large'))
+  if (reply !== undefined && !reply?.equals(value)) monitor.wrongReply('a large value came back changed')
+  await monitor.track('large-delete', redis.del('large'))
+}

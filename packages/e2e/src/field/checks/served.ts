@@ -1,0 +1,28 @@
+import { type Observation, type Period, STEADY_TRAFFIC } from '../record.js'
+import { rejectionsIn } from './baseline.js'
+import { type Check, observedIn, quietPartOf, TESTED, tally } from './check.js'
+
+/** The kinds of traffic that had no success in a period. */
+export const stuckIn = (observations: readonly Observation[], period: Period): readonly string[] => {
+  const successes = observedIn(observations, 'operation', period).filter(({ error }) => error === undefined)
+  return STEADY_TRAFFIC.filter((kind) => !successes.some(({ traffic }) => traffic === kind))
+}
+
+/**
+ * Covers the promises for the traffic that the explorer's judge does not see: nothing stays stuck, no reply is wrong, and
+ * only an unplanned fault rejects a command. The `caching` process sets a timeout, so it may reject at any time.
+ */
+export const served: Check = ({ observations }, round) => {
+  const mayNotReject = round.fault === 'unplanned' ? quietPartOf(round) : round
+  const rejected = rejectionsIn(observations.default, mayNotReject)
+  const perProcess = TESTED.flatMap((role) => {
+    const during = round.resumed ? stuckIn(observations[role], round.resumed) : []
+    const after = stuckIn(observations[role], quietPartOf(round))
+    return [
+      ...(during.length > 0 ? [`still stuck while new connections worked: ${during.join(', ')}`] : []),
+      ...(after.length > 0 ? [`still stuck on a healthy cluster: ${after.join(', ')}`] : []),
+      ...observedIn(observations[role], 'wrong-reply', round).map(({ detail }) => detail),
+    ].map((line) => `${role}: ${line}`)
+  })
+  return [...perProcess, ...(rejected.length > 0 ? [`default: rejected without a failure: ${tally(rejected)}`] : [])]
+}

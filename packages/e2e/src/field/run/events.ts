@@ -1,0 +1,157 @@
+import { execFile } from 'node:child_process'
+import { createRequire } from 'node:module'
+import { dirname, join } from 'node:path'
+import { promisify } from 'node:util'
+import { published } from '../../cluster/events.js'
+import type { LocalNode } from '../../drivers/local/process.js'
+import { HarnessError } from '../../errors.js'
+import { inflictOnCluster, played } from '../../explore/faults/inflict.js'
+import { last } from '../../explore/faults/lasting.js'
+import type { ClusterFault, FaultKind } from '../../explore/plan/fault.js'
+import type { PlayedFault } from '../../explore/record.js'
+import { monotonicNow } from '../../pod/monotonic.js'
+import { withoutRedis } from '../../program/environment.js'
+import { observedIn } from '../checks/check.js'
+import type { EventName } from '../plan.js'
+import type { Period, Round } from '../record.js'
+import { type FieldStage, observeUntil } from './stage.js'
+
+/** What happens at the start of a round. */
+interface FieldEvent {
+  readonly fault: Round['fault']
+  /** Resolves when the event is over, with the period in which the client had to work in spite of it. */
+  readonly play: (stage: FieldStage) => Promise<{ readonly resumed: Period } | undefined>
+}
+
+/** This is longer than a failover, so that the master is replaced. */
+const DOWN_MS = 6000
+const DEAD_HOST_MS = 12_000
+const OUTAGE_MS = 12_000
+const DEAD_NAME = { delayMs: 5000, fails: true }
+
+/** The client has `timing.silenceTimeoutMs` and two heartbeats to notice, and the rest to reconnect. */
+const SILENT_MS = 18_000
+const NOTICED_MS = 6000
+
+/** Records a fault. One that had no effect would let the round pass without testing anything. */
+const record = ({ log }: FieldStage, type: FaultKind, fault: PlayedFault): PlayedFault => {
+  log.add({ ...fault, type })
+  if (fault.on.length > 0) return fault
+  throw new HarnessError('COMMAND_FAILED', `The fault "${fault.fault}" had no effect: ${fault.detail}`)
+}
+
+const inflict = async (stage: FieldStage, fault: ClusterFault): Promise<PlayedFault> => {
+  const { cluster, place, apps, signal: over } = stage
+  const onCluster = { cluster, place, client: apps.default, passwords: undefined, over }
+  return record(stage, fault.kind, await inflictOnCluster(onCluster, fault))
+}
+
+const unplanned = (fault: ClusterFault): FieldEvent => ({
+  fault: 'unplanned',
+  play: async (stage) => void (await inflict(stage, fault)),
+})
+
+/** Waits for the sentinels, because the cluster still looks healthy just after they have accepted a failover. */
+const planned = (begin: (stage: FieldStage) => Promise<unknown>): FieldEvent => ({
+  fault: 'planned',
+  play: async (stage) => {
+    const since = performance.now()
+    await begin(stage)
+    await stage.cluster.events.waitFor(published('+switch-master'), { since, signal: stage.signal })
+    return undefined
+  },
+})
+
+/** The guarantee for `SENTINEL FAILOVER` needs a round trip of at most this, so a longer one counts as a fault. */
+const MAX_ROUND_TRIP_MS = 40
+
+const failover = async (stage: FieldStage): Promise<void> => {
+  const { latencyMs } = stage.network
+  const { master } = stage.cluster
+  const { at, until } = await inflict(stage, { kind: 'failover', by: 'sentinel-0' })
+  if (2 * latencyMs <= MAX_ROUND_TRIP_MS) return
+  const fault = `${latencyMs} ms of latency between the client and the master`
+  record(stage, 'delay', { kind: 'played', at, until, fault, on: ['client', master.name], link: latencyMs })
+}
+
+const coordinatedFailover = async (stage: FieldStage): Promise<void> => {
+  const { cluster } = stage
+  const leader = cluster.sentinels[0] as LocalNode
+  const fault = await played('SENTINEL FAILOVER COORDINATED', async () => {
+    await cluster.command(leader, 'SENTINEL', 'FAILOVER', cluster.masterName, 'COORDINATED')
+    return { on: [leader.name] }
+  })
+  record(stage, 'failover', fault)
+}
+
+/** An operator runs the command, because the application's user lacks the permissions. */
+const switchover = async (stage: FieldStage): Promise<void> => {
+  const { cluster, resolver, signal } = stage
+  const require = createRequire(import.meta.url)
+  const manifest = require.resolve('@switchmaster/client/package.json')
+  const program = join(dirname(manifest), (require(manifest) as { bin: { switchmaster: string } }).bin.switchmaster)
+  const env = {
+    ...withoutRedis(process.env),
+    ...cluster.env,
+    ...resolver.serverEnv,
+    REDIS_SENTINELS: cluster.sentinelList,
+  }
+  const from = cluster.master.name
+  const fault = await played('switchover() by the operator', async () => {
+    await promisify(execFile)(process.execPath, [program, 'switchover'], { env, signal })
+    const { host, port } = await cluster.findMaster({ signal })
+    return { on: [from], promoted: `${host}:${port}` }
+  })
+  record(stage, 'switchover', fault)
+}
+
+/** The master dies together with a sentinel, and the look-ups of some of their names are slow to fail. */
+const deadHost = (deadNames: (master: LocalNode, sentinel: LocalNode) => readonly string[]): FieldEvent => ({
+  fault: 'unplanned',
+  play: async (stage) => {
+    const { cluster, resolver, network, signal } = stage
+    const names = deadNames(cluster.master, cluster.sentinels[2] as LocalNode)
+    const kill = { kind: 'kill', signal: 'SIGKILL', backAfterMs: DEAD_HOST_MS } as const
+    await resolver.set(names, DEAD_NAME)
+    await Promise.all([
+      inflict(stage, { ...kill, target: 'master' }),
+      inflict(stage, { ...kill, target: 'sentinel-2' }),
+      last(DEAD_HOST_MS, signal).then(() => resolver.set(names, { delayMs: network.lookupMs, fails: false })),
+    ])
+    return undefined
+  },
+})
+
+const silentProxy = async (stage: FieldStage): Promise<{ readonly resumed: Period }> => {
+  const { at } = await inflict(stage, { kind: 'blackhole', one: 'client', other: 'master', forMs: SILENT_MS })
+  // The period ends before the proxy resets the connections, which would wake any client.
+  return { resumed: { from: at + NOTICED_MS, until: at + SILENT_MS } }
+}
+
+const LARGE_VALUE_MS = 90_000
+
+const largeValue = async (stage: FieldStage): Promise<undefined> => {
+  const period = { from: monotonicNow(), until: Infinity }
+  const apps = Object.values(stage.apps)
+  for (const app of apps) app.order({ order: 'large-value' })
+  const isDone = (): boolean =>
+    apps.every((app) => observedIn(app.observations, 'operation', period).some((one) => one.traffic === 'large-delete'))
+  await observeUntil(stage, isDone, LARGE_VALUE_MS)
+  return undefined
+}
+
+export const EVENTS: Readonly<Record<EventName, FieldEvent>> = {
+  'large-value': { fault: 'none', play: largeValue },
+  failover: planned(failover),
+  'coordinated-failover': planned(coordinatedFailover),
+  switchover: planned(switchover),
+  crash: unplanned({ kind: 'kill', target: 'master', signal: 'SIGKILL', backAfterMs: DOWN_MS }),
+  freeze: unplanned({ kind: 'freeze', target: 'master', forMs: DOWN_MS }),
+  partition: unplanned({ kind: 'cut', one: 'master', other: 'servers', how: 'drop', forMs: DOWN_MS }),
+  'replica-crash': unplanned({ kind: 'kill', target: 'replica-0', signal: 'SIGKILL', backAfterMs: DOWN_MS }),
+  'dead-name': deadHost((master) => [master.host]),
+  'dead-names': deadHost((master, sentinel) => [master.host, sentinel.host]),
+  'silent-proxy': { fault: 'unplanned', play: silentProxy },
+  reset: unplanned({ kind: 'reset', one: 'client', other: 'master' }),
+  outage: unplanned({ kind: 'cut', one: 'client', other: 'master', how: 'reset', forMs: OUTAGE_MS }),
+}

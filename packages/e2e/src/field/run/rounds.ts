@@ -1,0 +1,76 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { HarnessError } from '../../errors.js'
+import { played } from '../../explore/faults/inflict.js'
+import { settle } from '../../explore/faults/settle.js'
+import { monotonicNow } from '../../pod/monotonic.js'
+import { observedIn, TESTED } from '../checks/check.js'
+import { excessOf, levelOf, quietLevelOf } from '../checks/resources.js'
+import { stuckIn } from '../checks/served.js'
+import type { EventName } from '../plan.js'
+import { ROLES, type Round } from '../record.js'
+import { EVENTS } from './events.js'
+import { type FieldStage, observeUntil } from './stage.js'
+
+/** How long the application may take to recover once the cluster is healthy. The quiet part then begins in any case. */
+const RECOVERY_MS = 30_000
+
+/** The first look-up of a name often misses every cache. */
+const COLD_LOOKUP = { delayMs: 600, fails: false }
+
+/** The processes write their observations every 100 ms. */
+const FLUSH_MS = 200
+
+const isWorking = ({ apps }: FieldStage, from: number): boolean =>
+  ROLES.every((role) => stuckIn(apps[role].observations, { from, until: Infinity }).length === 0)
+
+const isBackAtLevel = ({ apps }: FieldStage, start: Round, from: number): boolean =>
+  TESTED.every((role) => {
+    const { observations } = apps[role]
+    const latest = observedIn(observations, 'resources', { from, until: Infinity }).slice(-1)
+    return latest.length > 0 && excessOf(levelOf(latest), quietLevelOf(observations, [start])).length === 0
+  })
+
+const stayQuiet = async (
+  { apps, signal }: FieldStage,
+  quietMs: number,
+): Promise<Pick<Round, 'quietFrom' | 'until'>> => {
+  const quietFrom = monotonicNow()
+  await sleep(quietMs, undefined, { signal })
+  await Promise.all(Object.values(apps).map((app) => app.read()))
+  return { quietFrom, until: monotonicNow() - FLUSH_MS }
+}
+
+/** Plays the first round, in which the processes that have just been spawned connect while the resolver is slow. */
+export const playStart = async (stage: FieldStage, quietMs: number): Promise<Round> => {
+  const { cluster, resolver, network, apps, signal } = stage
+  const from = monotonicNow()
+  const names = [...cluster.nodes, ...cluster.sentinels].map(({ host }) => host)
+  await resolver.set(names, COLD_LOOKUP)
+  await Promise.all(ROLES.map((role) => apps[role].hears('started', RECOVERY_MS, 1, signal)))
+  await sleep(2 * COLD_LOOKUP.delayMs, undefined, { signal })
+  await resolver.set(names, { delayMs: network.lookupMs, fails: false })
+  await observeUntil(stage, () => isWorking(stage, from), RECOVERY_MS)
+  for (const role of TESTED) apps[role].order({ order: 'measure' })
+  return { name: 'start', fault: 'none', from, ...(await stayQuiet(stage, quietMs)) }
+}
+
+/** Plays an event, waits until the cluster and the application have recovered, and then leaves them alone. */
+export const playRound = async (
+  stage: FieldStage,
+  name: EventName,
+  earlier: readonly Round[],
+  quietMs: number,
+): Promise<Round> => {
+  const { cluster, log, signal } = stage
+  const { fault, play } = EVENTS[name]
+  const from = earlier.at(-1)?.until ?? monotonicNow()
+  const outcome = await play(stage)
+  const settled = await played('wait until the cluster has settled', () => settle({ cluster, over: signal }))
+  log.add({ ...settled, type: 'settle' })
+  signal.throwIfAborted()
+  if (settled.on.length === 0) throw new HarnessError('TIMED_OUT', `After the event ${name}: ${settled.detail}`)
+  const hasRecovered = (): boolean =>
+    isWorking(stage, settled.until) && isBackAtLevel(stage, earlier[0] as Round, settled.until)
+  await observeUntil(stage, hasRecovered, RECOVERY_MS)
+  return { name, fault, from, ...outcome, ...(await stayQuiet(stage, quietMs)) }
+}
