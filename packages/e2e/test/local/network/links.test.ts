@@ -201,3 +201,25 @@ test('a delay holds up one direction, in order, whatever the jitter', async () =
   await callee.hears('in time')
   expect(performance.now() - healedAt).toBeLessThan(100)
 })
+
+test('a throttled connection takes as long as its bandwidth requires', async () => {
+  const { caller, callee } = await wire.call('a', 'x')
+  wire.network.add({ type: 'throttle', from: new Set(['a']), to: new Set(['x']), bytesPerSecond: 1_000_000 })
+  const since = performance.now()
+  caller.say(`${'.'.repeat(300_000)}end`)
+  await callee.hears('end')
+  expect(performance.now() - since).toBeGreaterThanOrEqual(300)
+})
+
+test('a blackholed connection stays open and silent for its caller until it is reset, and a new one works', async () => {
+  const { caller, callee } = await wire.call('a', 'x')
+  const end = wire.network.blackhole(new Set(['a']), new Set(['x']))
+  await callee.meets('reset')
+  caller.say('anybody?')
+  const next = await wire.call('a', 'x')
+  await wire.settle()
+  expect([caller.fate, caller.received, callee.received]).toEqual(['open', 'hello', 'hello'])
+  end()
+  await caller.meets('reset')
+  expect(next.caller.fate).toBe('open')
+})
