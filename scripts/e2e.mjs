@@ -1,5 +1,15 @@
 import { runInForeground } from './run.mjs'
-import { build, redis, setUp, toolchain, workspace } from './setup/index.mjs'
+import { build, compiler, openssl, redis, setUp, toolchain, workspace } from './setup/index.mjs'
+import { serverNamed } from './setup/servers.mjs'
 
-const env = setUp(redis, toolchain, workspace, build)
-await runInForeground('node', ['packages/e2e/dist/cli/main.js', ...process.argv.slice(2)], env)
+const args = process.argv.slice(2)
+
+/** Replaces `--server redis` and `--server valkey` with the path of the newest release. */
+function server(env) {
+  const at = args.indexOf('--server') + 1
+  if (at > 0 && at < args.length) args[at] = serverNamed(args[at], env)
+  return env
+}
+
+const env = setUp(redis, ...(args[0] === 'field' ? [openssl, compiler, server] : []), toolchain, workspace, build)
+await runInForeground('node', ['packages/e2e/dist/cli/main.js', ...args], env)

@@ -17,6 +17,7 @@ export function setUp(...steps) {
 
 export { setUpBuild as build, setUpPublished as published } from './build.mjs'
 export { setUpCheckers as checkers } from './checkers.mjs'
+export { setUpCompiler as compiler } from './compiler.mjs'
 export { setUpHelm as helm } from './helm.mjs'
 export { setUpKind as kind, setUpKindOrFail as kindOrFail } from './kind.mjs'
 export { setUpOpenssl as openssl } from './openssl.mjs'

@@ -30,7 +30,10 @@ const managers = [
 ]
 
 /** What the package of a command is called, where that is not the command's own name. */
-const PACKAGES = { 'redis-server': { apk: 'redis', dnf: 'redis', brew: 'redis' } }
+const PACKAGES = {
+  'redis-server': { apk: 'redis', dnf: 'redis', brew: 'redis' },
+  cc: { 'apt-get': 'build-essential', apk: 'build-base', dnf: 'gcc' },
+}
 
 /**
  * How a command can be installed on this machine.

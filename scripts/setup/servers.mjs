@@ -23,6 +23,12 @@ function installed({ folder, spec, program }, env) {
   )
 }
 
+/** Installs the server that has this name, such as `valkey`, and returns its path. Returns any other text unchanged. */
+export function serverNamed(name, env) {
+  const known = PACKAGES.find(({ folder }) => folder === name)
+  return known ? installed(known, env) : name
+}
+
 function nameOf(bin, env) {
   if (!isExecutable(bin))
     throw new SetupError(`${bin} is not an executable file: pass the path of a redis-server or valkey-server.`)
