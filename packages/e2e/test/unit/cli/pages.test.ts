@@ -3,13 +3,21 @@ import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { comparing } from '../../../src/cli/compare.js'
 import { exploring } from '../../../src/cli/explore.js'
+import { fieldTesting } from '../../../src/cli/field.js'
 import { judging } from '../../../src/cli/judge.js'
 import { listing } from '../../../src/cli/list.js'
 import { running } from '../../../src/cli/run.js'
 
 const root = fileURLToPath(new URL('../../../../../', import.meta.url))
 
-const PROGRAMS = { list: listing, run: running, compare: comparing, judge: judging, explore: exploring }
+const PROGRAMS = {
+  list: listing,
+  run: running,
+  compare: comparing,
+  judge: judging,
+  explore: exploring,
+  field: fieldTesting,
+}
 
 /** What stands behind the command where a page says what to type; two of the root's commands are the same. */
 const COMMAND = /(?:(?:^|`|\.bin\/)switchmaster-e2e(?= )|npm run e2e --|npm run (?=explore -- )) ?([a-z][^`\n#&>|]*)/gm
