@@ -45,8 +45,13 @@ export const paired = [
 export const localAtNight = [
   `${LOCAL}/explore/planted/**`,
   `${LOCAL}/**/night/**`,
-  `${LOCAL}/cli/{doctor-*,on-call,operator,pages}.test.ts`,
-  `${LOCAL}/{npm,readme}.test.ts`,
+  `${LOCAL}/cli/{doctor-*,failing,on-call,operator,pages}.test.ts`,
+  `${LOCAL}/{npm,readme,start-page}.test.ts`,
+  // These test the harness and the demo. The other tests use the same drivers and checkers.
+  `${LOCAL}/{driver,planted-fault,run/run,explore/explore,network/split-brain}.test.ts`,
+  'packages/lab/test/local/demo.test.ts',
+  // The pods' scripts also run in the unit tests and on kind.
+  `${LOCAL}/manifests/{join,restore-functions,scale-down,scripts}.test.ts`,
 ]
 
 /** Tests that run only with the client as it is published, because `register` is bundled apart from it there. */
