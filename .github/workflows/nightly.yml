@@ -69,3 +69,24 @@ jobs:
           name: explore-report
           path: explore-report
           if-no-files-found: ignore
+
+  field:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        server: [redis, valkey]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - uses: mamba-org/setup-micromamba@v2
+      - run: npm run e2e -- field --minutes 60 --server ${{ matrix.server }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: field-report-${{ matrix.server }}
+          path: field-report
+          if-no-files-found: ignore
