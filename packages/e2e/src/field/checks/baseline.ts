@@ -12,18 +12,31 @@ const RESUME_MARGIN_MS = 2000
 export const rejectionsIn = (observations: readonly Observation[], period: Period): readonly string[] =>
   observedIn(observations, 'operation', period).flatMap(({ error }) => error ?? [])
 
+const lengthOf = ({ from, until }: Period): number => until - from
+
+/** The periods between two successes of each of these kinds of traffic. */
+const gapsIn = (observations: readonly Observation[], kinds: readonly string[], period: Period): readonly Period[] => {
+  const successes = observedIn(observations, 'operation', period).filter(({ error }) => error === undefined)
+  return kinds.flatMap((kind) => {
+    const times = [...successes.filter(({ traffic }) => traffic === kind).map(({ at }) => at), period.until]
+    return times.map((until, index) => ({ from: times[index - 1] ?? period.from, until }))
+  })
+}
+
+const isOutage = (gap: Period): boolean => lengthOf(gap) > MIN_OUTAGE_MS
+
 /** The periods in which one of these kinds of traffic had no success. */
 export const outagesIn = (
   observations: readonly Observation[],
   kinds: readonly string[],
   period: Period,
-): readonly Period[] => {
-  const successes = observedIn(observations, 'operation', period).filter(({ error }) => error === undefined)
-  return kinds.flatMap((kind) => {
-    const times = [...successes.filter(({ traffic }) => traffic === kind).map(({ at }) => at), period.until]
-    const gaps = times.map((until, index) => ({ from: times[index - 1] ?? period.from, until }))
-    return gaps.filter(({ from, until }) => until - from > MIN_OUTAGE_MS)
-  })
+): readonly Period[] => gapsIn(observations, kinds, period).filter(isOutage)
+
+/** How long an outage lasted after ioredis had resumed, from its last outage or from a shorter pause at the same time. */
+const latenessOf = ({ from, until }: Period, baselineGaps: readonly Period[]): number => {
+  const pauses = baselineGaps.filter((gap) => !isOutage(gap) && gap.from < until && gap.until > from)
+  const outageEnds = baselineGaps.filter(isOutage).map((gap) => gap.until)
+  return until - Math.max(from + Math.max(0, ...pauses.map(lengthOf)), ...outageEnds)
 }
 
 /** With default options, the client rejects no more commands than ioredis, apart from `UNCERTAIN_WRITE`, and resumes no later. */
@@ -35,9 +48,9 @@ export const baseline: Check = ({ observations, hasDefaultOptions, rounds }, rou
   // The processes do not start at the same moment, and have nothing to resume from.
   const flows = round === rounds[0] ? [] : Object.entries(FLOWS)
   const late = flows.flatMap(([flow, kinds]) => {
-    const resumedAt = Math.max(round.from, ...outagesIn(observations.ioredis, kinds, round).map(({ until }) => until))
+    const baselineGaps = gapsIn(observations.ioredis, kinds, round)
     const outages = outagesIn(observations.default, kinds, round)
-    const lateMs = Math.max(...outages.map(({ from, until }) => until - Math.max(from, resumedAt)))
+    const lateMs = Math.max(...outages.map((outage) => latenessOf(outage, baselineGaps)))
     return lateMs > RESUME_MARGIN_MS ? [`${flow} resumed ${duration(lateMs)} later than with ioredis`] : []
   })
   return [...rejected, ...late].map((line) => `default: ${line}`)

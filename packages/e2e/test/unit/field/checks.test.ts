@@ -126,6 +126,12 @@ describe('the comparison with ioredis', () => {
     ])
   })
 
+  it('an outage that ioredis does not have fails, less the pause that ioredis had meanwhile', () => {
+    expect(check(without('set', 31_000, 35_000))).toEqual([
+      'baseline: default: commands resumed 3.00 s later than with ioredis',
+    ])
+  })
+
   it('does not apply to other options', () => {
     expect(checkRound({ ...evidenceOf(plus(rejection('X'))), hasDefaultOptions: false }, CRASH)).toEqual([])
   })
