@@ -16,9 +16,9 @@ export const CATALOG_KEYS = 2000
 
 /** The steady kinds of traffic, by the connection that they depend on. */
 export const FLOWS = {
-  commands: ['set', 'incr', 'overwrite', 'read', 'multi', 'eval', 'xadd', 'publish', 'session', 'scan'],
+  commands: ['set', 'incr', 'overwrite', 'read', 'multi', 'eval', 'xadd', 'session', 'scan'],
   'cached reads': ['product'],
-  subscriber: ['message'],
+  'pub/sub': ['publish', 'message'],
   'stream consumer': ['xreadgroup'],
   'job queue': ['enqueue', 'job'],
 } as const

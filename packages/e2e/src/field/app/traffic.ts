@@ -84,9 +84,15 @@ const scans: Worker<AppGround> = {
     },
 }
 
+/** The publisher has its own connection. On a shared one, its messages would wait in order behind any held write. */
+const news: Worker = {
+  ...messages,
+  begin: (ground, index) => messages.begin({ ...ground, redis: ground.open() }, index),
+}
+
 /** The explorer's workers run at a pace that leaves most of the processor free. */
 export const WORKERS: readonly Worker<AppGround>[] = [
-  ...[set, incr, ownWrites, multi, script, xadd, messages].map((worker) => ({ ...worker, restMs: REST_MS, count: 1 })),
+  ...[set, incr, ownWrites, multi, script, xadd, news].map((worker) => ({ ...worker, restMs: REST_MS, count: 1 })),
   xreadgroup,
   products,
   sessions,

@@ -5,7 +5,7 @@ import { type Check, observedIn, tally } from './check.js'
 /** A shorter time without a success is the traffic's own pace. */
 const MIN_OUTAGE_MS = 1500
 
-/** Both clients retry with ioredis' back-off of up to 5 s, whose jitter decides which of them tries first. */
+/** Both clients retry with ioredis' back-off, whose jitter decides which of them tries first. */
 const RESUME_MARGIN_MS = 2000
 
 /** The errors of the commands that a process rejected in a period. */

@@ -26,8 +26,10 @@ interface FieldEvent {
 /** This is longer than a failover, so that the master is replaced. */
 const DOWN_MS = 6000
 const DEAD_HOST_MS = 12_000
-const OUTAGE_MS = 12_000
 const DEAD_NAME = { delayMs: 5000, fails: true }
+
+/** Both clients retry at about 7 s and 12 s. If the outage ended at one of those times, jitter would pick the winner. */
+const OUTAGE_MS = 10_000
 
 /** The client has `timing.silenceTimeoutMs` and two heartbeats to notice, and the rest to reconnect. */
 const SILENT_MS = 18_000
