@@ -18,6 +18,8 @@ const LOOKUP_MS = 1000
 const OWN_NAME = hostNameOf('127.0.0.1')
 
 setFlagsFromString('--expose-gc')
+// Otherwise V8 frees dead buffers after the collection has returned, and they would count as memory in use.
+setFlagsFromString('--no-concurrent-array-buffer-sweeping')
 const collectGarbage: () => void = runInNewContext('gc')
 
 /** Records what a process of the application does and holds. */
