@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { accessSync, constants, statSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { delimiter, join, resolve } from 'node:path'
 import { HarnessError } from '../../errors.js'
 
 const isExecutable = (path: string): boolean => {
@@ -24,7 +24,7 @@ export const findRedisServer = (option: string | undefined, env: NodeJS.ProcessE
   const named = option ?? env.REDIS_SERVER_BIN
   const found = named
     ? isExecutable(named)
-      ? named
+      ? resolve(named)
       : onPath(named, env.PATH ?? '')
     : onPath('redis-server', env.PATH ?? '')
   if (found) return found
