@@ -45,6 +45,11 @@ export class ClientProcess<Settings = ClientSettings, Orders = Order> {
     if (this.#child.stdout) createInterface({ input: this.#child.stdout }).on('line', (line) => this.#hear(line))
   }
 
+  throwIfGone(): void {
+    if (!this.#isGone) return
+    throw new HarnessError('CLIENT_FAILED', `The client's process exited unexpectedly.\n${this.#output}`)
+  }
+
   order(order: Orders): void {
     this.#child.stdin?.write(`${JSON.stringify(order)}\n`)
   }
@@ -53,8 +58,8 @@ export class ClientProcess<Settings = ClientSettings, Orders = Order> {
   async hears(word: Word['word'], timeoutMs: number, times: number = 1, signal?: AbortSignal): Promise<void> {
     const look = (): true | undefined => {
       if (this.times(word) >= times) return true
-      if (!this.#isGone) return undefined
-      throw new HarnessError('CLIENT_FAILED', `The client's process exited unexpectedly.\n${this.#output}`)
+      this.throwIfGone()
+      return undefined
     }
     const explain = (): string => this.#output
     await until(look, { timeoutMs, what: `the client's process to report '${word}'`, explain, signal })

@@ -20,6 +20,7 @@ export class AppProcess extends ClientProcess<AppSettings, AppOrder> {
 
   /** Reads only the new lines, because this process also runs the network and must not pause for long. */
   async read(): Promise<void> {
+    this.throwIfGone()
     await using file = await open(this.#path)
     const { size } = await file.stat()
     const { buffer, bytesRead } = await file.read(Buffer.alloc(size - this.#position), { position: this.#position })
