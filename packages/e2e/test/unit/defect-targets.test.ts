@@ -3,12 +3,14 @@ import { FAULTS } from '../local/differential/night/faults.js'
 import { plantedFiles } from '../local/explore/planted/copy.js'
 import { DEFECTS } from '../local/explore/planted/defects.js'
 import { PLANNED_DEFECTS } from '../local/explore/planted/plans.js'
+import { FIELD_DEFECTS } from '../local/field/night/defects.js'
 
 // The tests that plant these run only at night, so a change to the client would otherwise break them unnoticed.
 describe.each([
   ['explore/planted/defects.ts', DEFECTS],
   ['explore/planted/plans.ts', PLANNED_DEFECTS],
   ['differential/night/faults.ts', FAULTS],
+  ['field/night/defects.ts', FIELD_DEFECTS],
 ])('a defect in %s finds its target', (_, defects) => {
   for (const defect of defects) {
     it(defect.name, async () => {
