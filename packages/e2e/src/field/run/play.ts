@@ -1,11 +1,13 @@
 import { join } from 'node:path'
 import { Resolver } from '../../drivers/local/network/resolver.js'
+import { HarnessError } from '../../errors.js'
 import { settle } from '../../explore/faults/settle.js'
 import { EvidenceLog } from '../../explore/run/log.js'
 import { heal } from '../../explore/run/mend.js'
 import { endClient } from '../../explore/run/play.js'
 import { sampleNodes } from '../../explore/run/sampler.js'
 import { TESTED } from '../checks/check.js'
+import { stuckIn } from '../checks/served.js'
 import { NETWORKS } from '../networks.js'
 import type { FieldOptions } from '../options.js'
 import { type EventName, eventAt } from '../plan.js'
@@ -46,7 +48,15 @@ const playRounds = async (
   }
   const quietMs = minutes === undefined ? QUIET_MS.once : QUIET_MS.repeated
   const endsAt = performance.now() + (minutes ?? 0) * 60_000
-  await add(await playStart(stage, quietMs))
+  const start = await playStart(stage, quietMs)
+  await add(start)
+  const stuck = ROLES.filter((role) => stuckIn(observations[role], start).length > 0)
+  if (stuck.length > 0) {
+    throw new HarnessError(
+      'CLIENT_FAILED',
+      `These processes did not start working: ${stuck.join(', ')}. See ${report}.`,
+    )
+  }
   for (let index = 0; minutes === undefined ? index < events.length : performance.now() < endsAt; index++) {
     await add(await playRound(stage, eventAt(events, seed, index), rounds, quietMs))
   }
