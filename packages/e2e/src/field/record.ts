@@ -46,7 +46,7 @@ export interface Incident {
 export interface Resources {
   readonly kind: 'resources'
   readonly at: number
-  /** The JavaScript heap and the buffers. */
+  /** The JavaScript heap and the buffers, without compiled code. */
   readonly heapBytes: number
   /** The size of the values whose commands have not settled. The client has to keep those. */
   readonly unsettledBytes: number

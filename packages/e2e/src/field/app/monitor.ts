@@ -1,7 +1,7 @@
 import { subscribe } from 'node:diagnostics_channel'
 import { lookup } from 'node:dns'
 import type { Socket } from 'node:net'
-import { setFlagsFromString } from 'node:v8'
+import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { logTo } from '@switchmaster/client'
 import { hostNameOf } from '../../drivers/local/network/resolver.js'
@@ -21,6 +21,12 @@ setFlagsFromString('--expose-gc')
 // Otherwise V8 frees dead buffers after the collection has returned, and they would count as memory in use.
 setFlagsFromString('--no-concurrent-array-buffer-sweeping')
 const collectGarbage: () => void = runInNewContext('gc')
+
+/** V8 keeps machine code and bytecode in these spaces. They grow by megabytes as it compiles the paths of each fault. */
+const compiledBytes = (): number =>
+  getHeapSpaceStatistics()
+    .filter(({ space_name }) => /^(code|trusted)_/.test(space_name))
+    .reduce((sum, { space_used_size }) => sum + space_used_size, 0)
 
 /** Records what a process of the application does and holds. */
 export class Monitor {
@@ -98,7 +104,7 @@ export class Monitor {
     this.#write({
       kind: 'resources',
       at: monotonicNow(),
-      heapBytes: heapUsed + external,
+      heapBytes: heapUsed + external - compiledBytes(),
       unsettledBytes: this.#unsettledBytes,
       sockets: this.#sockets,
       timers,

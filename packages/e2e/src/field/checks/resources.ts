@@ -9,10 +9,10 @@ type Measure = (typeof MEASURES)[number]
 
 export type Level = Readonly<Record<Measure, number>>
 
-/** V8 compiles the code of each new fault and the journal fills, and a timer or two belong to commands in flight. */
+/** V8 gathers type feedback on each new fault and the journal fills, and a timer or two belong to commands in flight. */
 const MARGINS: Level = { heapBytes: 6 * MIB, sockets: 0, timers: 4, lookups: 0 }
 
-/** Compilation has ended by the second third of a long run, so a smaller margin applies from then on. */
+/** A long run has warmed up by its second third, so a smaller margin applies from then on. */
 const GROWTH_MARGINS: Level = { ...MARGINS, heapBytes: 1.5 * MIB, timers: 2 }
 
 const ROUNDS_FOR_GROWTH = 24
