@@ -63,6 +63,7 @@ export class SilenceGuard implements Stage {
 
   constructor(parts: GuardParts) {
     this.#parts = parts
+    parts.redis.hasHandshakeLimit = true
   }
 
   status(status: Status): void {

@@ -36,6 +36,8 @@ const isHandshakeCommand = ({ name }: Sendable): boolean =>
  */
 export class Adapter {
   readonly queues: Queues
+  /** Whether a stage limits the time of ioredis' handshake, which `commandTimeout` then does not. */
+  hasHandshakeLimit = false
   readonly #client: Internals
   readonly #isMonitor: boolean
   readonly #sendCommand: Send
@@ -152,6 +154,8 @@ export class Adapter {
   startTimeout(command: Sendable): void {
     const { commandTimeout } = this.#client.options
     if (typeof commandTimeout !== 'number' || command.isOwn) return
+    const isOpening = this.status === 'connect' && this.#handshake === undefined && isHandshakeCommand(command)
+    if (isOpening && this.hasHandshakeLimit) command.setTimeout = () => {}
     command.setTimeout?.(commandTimeout, () =>
       commandTimedOut(this.#stages.some((stage) => stage.timeout?.(command)) ? 'not-executed' : 'unknown'),
     )

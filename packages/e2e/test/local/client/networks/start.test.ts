@@ -38,6 +38,14 @@ it('connect() waits for a sentinel and a master that reply after more than a sec
   expect({ errors, attempts: [far.passed, relays.of(cluster.master).passed] }).toEqual({ errors: [], attempts: [1, 1] })
 })
 
+it('a commandTimeout below the round trip does not end the handshake', async () => {
+  await using relays = await Relays.before(cluster)
+  relays.of(cluster.master).latencyMs = 150
+  await using redis = new Redis(optionsFor(cluster, { natMap: relays.natMap, commandTimeout: 50, lazyConnect: true }))
+  await redis.connect()
+  expect(await rejection(redis.get('a'))).toMatchObject({ code: 'COMMAND_TIMEOUT' })
+})
+
 it('connect() waits for a slow name, unless another seed leads to the master', async () => {
   slowNames({ 'slow.test': 900, 'slower.test': 2500 })
   const { port } = sentinel()
