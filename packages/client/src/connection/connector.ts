@@ -52,6 +52,8 @@ export class TopologyConnector extends AbstractConnector implements Follower {
   readonly #settings: ClientSettings
   #state: State = { type: 'idle', tried: undefined }
   #joined: JoinedWrites | undefined
+  /** The socket's own method, before others replace it. */
+  #write: Socket['write'] | undefined
   #release: (() => void) | undefined
 
   constructor(watcher: Watcher, settings: ClientSettings) {
@@ -121,6 +123,7 @@ export class TopologyConnector extends AbstractConnector implements Follower {
       this.lastError = undefined
       this.#state = { type: 'connected', target, socket, since: this.#settings.clock.now() }
       socket.once('close', () => this.#lost(socket))
+      this.#write = socket.write
       this.#joined = this.#settings.joining && new JoinedWrites(socket, this.#settings.joining)
       this.stream = socket
       return socket
@@ -167,6 +170,11 @@ export class TopologyConnector extends AbstractConnector implements Follower {
   /** Frees the connection at once; ioredis then reconnects. Nothing that is in flight is answered any more. */
   drop(): void {
     if (this.#state.type === 'connected') this.#state.socket.destroy()
+  }
+
+  /** Writes something that is no command of ioredis' queue, ahead of the commands that have not reached the socket. */
+  writeDirectly(data: string): void {
+    if (this.#state.type === 'connected') this.#write?.call(this.#state.socket, data)
   }
 
   /** Ends the sending side. Replies still arrive until the server closes its side. */

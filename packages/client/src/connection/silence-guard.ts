@@ -1,4 +1,4 @@
-import { Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import type { Address } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
@@ -134,12 +134,10 @@ export class SilenceGuard implements Stage {
   }
 
   #sendKeepalive(): void {
-    const { redis, clock, ping } = this.#parts
-    const { socket } = redis
-    if (!socket?.writable) return
+    const { redis, connector, clock, ping } = this.#parts
+    if (!redis.socket?.writable) return
     this.#stretch = { since: this.#stretch.since, isIdle: false, keepaliveAt: clock.now() }
-    // The socket's own `write()` is replaced by one that counts commands.
-    if (this.#sample.head !== undefined || !ping()) Socket.prototype.write.call(socket, EMPTY_COMMAND)
+    if (this.#sample.head !== undefined || !ping()) connector.writeDirectly(EMPTY_COMMAND)
   }
 
   async #check(node: Address, sinceKeepaliveMs: number): Promise<Verdict> {

@@ -232,7 +232,8 @@ export class Changeover implements Owner {
   /** Resolves when `last` has its reply, when the connection has ended, or after this share of the time for draining. */
   #drain(share: number, last?: Item): Promise<void> {
     const { clock, failover, redis, connector } = this.#parts
-    const limitMs = connector.watch.withLatency(Math.min(DRAIN_MS, failover.fenceTimeoutMs / 2))
+    // The connection must be gone before the gate stops holding writes, which would otherwise go to the old master.
+    const limitMs = Math.min(connector.watch.withLatency(DRAIN_MS), failover.fenceTimeoutMs / 2)
     const { promise, resolve } = Promise.withResolvers<void>()
     const cancel = clock.after(share * limitMs, resolve)
     // This function outlives the drain, so no closure here may refer to `last`.

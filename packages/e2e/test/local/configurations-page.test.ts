@@ -129,12 +129,12 @@ describe('the Helm values', () => {
 
 // These tests mostly wait for the page's own timeouts.
 describe.concurrent('the code', () => {
-  it('of the data reports a write as unconfirmed if no master replies within its timeout', async () => {
+  it('of the data reports a write as not stored if no master replies within its timeout', async () => {
     await using stage = await start('Data that must not be lost')
     const { cluster, page } = stage
     await page.credit('ada', 'p-1', 1)
     await Promise.all([next(page.redis, 'close'), ...cluster.nodes.map((node) => cluster.kill(node))])
-    expect(await within(20_000, 'the timeout', page.credit('ada', 'p-2', 1))).toEqual({ status: 'unconfirmed' })
+    expect(await within(20_000, 'the timeout', page.credit('ada', 'p-2', 1))).toEqual({ status: 'not-stored' })
   })
 
   it('of the cache answers from the source while there is no master, and caches again afterwards', async () => {

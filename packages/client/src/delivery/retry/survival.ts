@@ -80,9 +80,7 @@ export class SurvivalCheck {
     const { connector, clock, failover } = this.#parts
     if (this.#isCalledOff || connector.watch.isOverdue) this.#limit.abort()
     else if (this.isReplaced)
-      this.#stopTimer ??= afterSteps(clock, connector.watch.withLatency(failover.fenceTimeoutMs / 2), () =>
-        this.#limit.abort(),
-      )
+      this.#stopTimer ??= afterSteps(clock, failover.fenceTimeoutMs / 2, () => this.#limit.abort())
   }
 
   async #askOld(attempts = ATTEMPTS): Promise<ReplicationInfo | undefined> {

@@ -86,7 +86,8 @@ export class Commands {
     this.session = session
     this.delivery = new Delivery(options)
     this.#recovery = new Recovery(redis, connector, this.delivery, timing, this.#process.clock)
-    redis.use([session, new SilenceGuard(redis, connector, timing, this.#process.clock), this.delivery, this.#recovery])
+    const guard = new SilenceGuard({ redis, connector, timing, clock: this.#process.clock, ping: () => false })
+    redis.use([session, guard, this.delivery, this.#recovery])
   }
 
   async connect(): Promise<void> {

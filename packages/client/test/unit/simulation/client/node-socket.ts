@@ -51,6 +51,8 @@ export class NodeSocket extends EventEmitter {
   }
 
   write(questions: string): boolean {
+    // An empty command has no reply.
+    if (questions.startsWith('*0')) return true
     const { node, connection } = this
     const answer = () => {
       const data = Buffer.from(introduction(node, questions))

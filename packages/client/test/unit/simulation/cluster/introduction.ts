@@ -31,10 +31,11 @@ const sectionOf = ({ info, histories: { present, former } }: DataNode, section: 
 
 const bulk = (text: string): string => `$${Buffer.byteLength(text)}\r\n${text}\r\n`
 
-/** What a node answers, in RESP2, to the questions that a client has for it before any other: ROLE, and sections of INFO. */
+/** What a node answers in RESP2 on a side connection. It knows ROLE and sections of INFO, and refuses the rest. */
 export const introduction = (node: DataNode, questions: string): string =>
-  [...questions.matchAll(/ROLE|INFO\r\n\$\d+\r\n(\w+)/g)]
-    .map(([question, section]) =>
-      question === 'ROLE' ? `*1\r\n${bulk(node.isMaster ? 'master' : 'slave')}` : bulk(sectionOf(node, section)),
-    )
+  [...questions.matchAll(/ROLE|INFO\r\n\$\d+\r\n(\w+)|HELLO|PING|EVAL|SETRANGE/g)]
+    .map(([question, section]) => {
+      if (question === 'ROLE') return `*1\r\n${bulk(node.isMaster ? 'master' : 'slave')}`
+      return section ? bulk(sectionOf(node, section)) : '-ERR unknown command\r\n'
+    })
     .join('')

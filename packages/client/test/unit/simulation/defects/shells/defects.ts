@@ -61,6 +61,7 @@ export const DEFECTS: readonly Defect[] = [
     name: 'a connector does not pass on what was heard',
     breaks: [
       'no write passes a closed fence',
+      "with isolation: 'fence' no write is issued without a majority",
       'writes go to the master that is believed',
       'a held write is sent or rejected within the bound',
     ],
