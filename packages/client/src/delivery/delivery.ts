@@ -275,7 +275,10 @@ export class Delivery implements Stage {
     for (const item of items) this.#writer.retrying(item)
     // The first WATCH still stands on this connection, and a retried write ahead of it would trip it.
     const unwatch = items.some(({ command }) => watchOf(command)?.first === command)
-    this.gate.requeue([...(unwatch ? [{ command: internalCommand('unwatch') }] : []), ...this.#writer.rewind(items)])
+    // A stalled failover may have moved later writes to the offline queue, from which they would be sent first.
+    const later = items.length > 0 ? this.#options.redis.queues.take('queued') : []
+    const first = unwatch ? [{ command: internalCommand('unwatch') }] : []
+    this.gate.requeue([...first, ...this.#writer.rewind(items), ...later])
   }
 
   #takenBack(items: readonly Item[]): void {
