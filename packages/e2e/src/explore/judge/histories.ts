@@ -15,6 +15,17 @@ const UNFED_MS = 1000 + 100
 
 const hasParent = ({ replid2 }: NodeSample): boolean => !/^0*$/.test(replid2)
 
+/** A binary search, because each write of a long run looks at the samples of its node, which are in the order of time. */
+const countWhile = (samples: readonly NodeSample[], isEarly: (sample: NodeSample) => boolean): number => {
+  let [low, high] = [0, samples.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (isEarly(samples[middle] as NodeSample)) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
 /**
  * The histories that a cluster's masters have written, and how they go on each other. A promoted replica begins a new
  * one and remembers where it left the old one (`master_replid2`, `second_repl_offset`); a master that is started again,
@@ -42,12 +53,14 @@ export class Histories {
 
   /** What a node said of itself last before `at`; `node` is its name or its address. */
   before(node: string, at: number): NodeSample | undefined {
-    return this.#samplesOf(node).findLast((sample) => sample.at <= at)
+    const samples = this.#samplesOf(node)
+    return samples[countWhile(samples, (sample) => sample.at <= at) - 1]
   }
 
   /** The first thing that it said after `at`. */
   after(node: string, at: number): NodeSample | undefined {
-    return this.#samplesOf(node).find((sample) => sample.askedAt >= at)
+    const samples = this.#samplesOf(node)
+    return samples[countWhile(samples, (sample) => sample.askedAt < at)]
   }
 
   /** The first time after `at` that a node said that it is master. */
