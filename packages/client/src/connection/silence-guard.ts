@@ -19,8 +19,6 @@ export interface Sample {
   readonly received: number
   /** The bytes of the current write that the operating system has not accepted yet. */
   readonly unsent: number
-  /** The first command in flight. */
-  readonly head: Sendable | undefined
 }
 
 export const hasProgressed = (before: Sample, after: Sample): boolean =>
@@ -56,8 +54,9 @@ interface Stretch {
  */
 export class SilenceGuard implements Stage {
   readonly #parts: GuardParts
-  #sample: Sample = { received: 0, unsent: 0, head: undefined }
-  #headSince = 0
+  #sample: Sample = { received: 0, unsent: 0 }
+  /** The first command in flight at the last look. It must not keep its transaction in memory until the next one. */
+  #head: { readonly command: WeakRef<Sendable>; readonly since: number } | undefined
   #stretch: Stretch = { since: 0, isIdle: true }
   #cancel: (() => void) | undefined
 
@@ -71,14 +70,15 @@ export class SilenceGuard implements Stage {
     this.#cancel?.()
     this.#cancel = undefined
     // Delivery asks for `waitedMs()` before this, at `closing`.
-    this.#sample = { received: 0, unsent: 0, head: undefined }
+    this.#head = undefined
+    this.#sample = { received: 0, unsent: 0 }
     this.#startStretch()
     if (status === 'connect') this.#schedule()
   }
 
   /** For how long a command has certainly been the first in flight, give or take a heartbeat. */
   waitedMs(command: Sendable): number {
-    return this.#sample.head === command ? this.#parts.clock.now() - this.#headSince : 0
+    return this.#head?.command.deref() === command ? this.#parts.clock.now() - this.#head.since : 0
   }
 
   #schedule(): void {
@@ -90,26 +90,24 @@ export class SilenceGuard implements Stage {
     const { redis, clock } = this.#parts
     const { socket, queues } = redis
     const before = this.#sample
-    this.#sample = {
-      received: socket?.bytesRead ?? 0,
-      unsent: unsentOf(socket),
-      head: queues.inFlight.peekFront()?.command,
-    }
-    if (this.#sample.head !== before.head) this.#headSince = clock.now()
-    const isActive = hasProgressed(before, this.#sample) || (this.#stretch.isIdle && this.#sample.head !== undefined)
+    const head = queues.inFlight.peekFront()?.command
+    this.#sample = { received: socket?.bytesRead ?? 0, unsent: unsentOf(socket) }
+    if (head === undefined || head !== this.#head?.command.deref())
+      this.#head = head && { command: new WeakRef(head), since: clock.now() }
+    const isActive = hasProgressed(before, this.#sample) || (this.#stretch.isIdle && head !== undefined)
     if (isActive) this.#startStretch()
     return isActive
   }
 
   #startStretch(): void {
-    this.#stretch = { since: this.#parts.clock.now(), isIdle: this.#sample.head === undefined }
+    this.#stretch = { since: this.#parts.clock.now(), isIdle: this.#head === undefined }
   }
 
   async #look(): Promise<void> {
     const { redis, connector, timing, clock } = this.#parts
     const scheduled = this.#cancel
     this.#update()
-    const { head } = this.#sample
+    const head = this.#head?.command.deref()
     const stretch = this.#stretch
     // A command that blocks briefly is left alone until its reply is due.
     const blocksMs = head ? blockingMs(head) : 0
@@ -137,13 +135,13 @@ export class SilenceGuard implements Stage {
     const { redis, connector, clock, ping } = this.#parts
     if (!redis.socket?.writable) return
     this.#stretch = { since: this.#stretch.since, isIdle: false, keepaliveAt: clock.now() }
-    if (this.#sample.head !== undefined || !ping()) connector.writeDirectly(EMPTY_COMMAND)
+    if (this.#head !== undefined || !ping()) connector.writeDirectly(EMPTY_COMMAND)
   }
 
   async #check(node: Address, sinceKeepaliveMs: number): Promise<Verdict> {
     const { redis, connector, timing, clock } = this.#parts
     const { watch, settings } = connector.access
-    const { head } = this.#sample
+    const head = this.#head?.command.deref()
     const server = serverOf(redis.socket)
     const commands = redis.queues.in('in-flight').map(({ command }) => command)
     const idle = redis.options.monitor ? 'commands' : 'nothing'

@@ -1,15 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { checkLiveness, judgeListed, type Silence } from '../../../src/connection/liveness.js'
 import { hasProgressed } from '../../../src/connection/silence-guard.js'
-import { ownCommand } from '../../../src/ioredis/command.js'
 
 describe('progress on a connection', () => {
-  const before = { received: 10, unsent: 0, head: ownCommand('get', ['a']) }
+  const before = { received: 10, unsent: 0 }
 
   it.each([
     ['nothing has changed', before, {}, false],
     ['a part of a reply has arrived', before, { received: 20 }, true],
-    ['another command is first, because one was given up', before, { head: ownCommand('get', ['b']) }, false],
     ['a part of a large command has left', { ...before, unsent: 900 }, { unsent: 500 }, true],
     ['a large command is stuck', { ...before, unsent: 900 }, {}, false],
     ['the application has filled the buffer of a dead connection', before, { unsent: 900 }, false],

@@ -145,3 +145,18 @@ it('a bulk load before the first connection has no limit', async () => {
   const replies = await Promise.all(Array.from({ length: 100 }, () => redis.incr('bulk')))
   expect(replies.at(-1)).toBe(100)
 })
+
+it('the check of a connection keeps no command that has its reply', async () => {
+  await using redis = await direct({})
+  const before = usedMb()
+  await cluster.command(cluster.master, 'CLIENT', 'PAUSE', 1100, 'ALL')
+  // The values must not be in this function's own frame.
+  const write = async () => {
+    const transaction = redis.multi()
+    for (let i = 0; i < 300; i++) transaction.set('large', `${i}`.padEnd(100_000))
+    await transaction.exec()
+  }
+  await write()
+  await redis.del('large')
+  expect(usedMb() - before).toBeLessThan(15)
+})
