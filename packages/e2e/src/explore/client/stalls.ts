@@ -6,7 +6,8 @@ const LOOK_MS = 20
 const STALL_MS = 100
 
 const cpuMsSoFar = (): number => {
-  const { user, system } = process.threadCpuUsage()
+  // Early releases of Node.js 22 can only measure the whole process.
+  const { user, system } = process.threadCpuUsage?.() ?? process.cpuUsage()
   return (user + system) / 1000
 }
 
