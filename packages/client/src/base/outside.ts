@@ -13,7 +13,7 @@ const inRootContext: Runner = registration()?.outside ?? AsyncLocalStorage.snaps
  */
 export const outside: Runner = (work) => inRootContext(boundToHost(work))
 
-/** An {@link outside} that stays on the current simulated host, whoever calls it later. */
+/** Returns a variant of {@link outside} that is bound to the current simulated host. */
 export const outsideOnThisHost = (): Runner => {
   const onHost = boundToHost((work: () => unknown) => work()) as Runner
   return (work) => inRootContext(() => onHost(work))

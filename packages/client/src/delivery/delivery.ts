@@ -40,6 +40,10 @@ type TrackingOf = (command: Sendable) => Tracking
 
 const isQuit = ({ command }: Item): boolean => specOf(command).name === 'quit'
 
+/** A part of a pipeline or a transaction cannot be withdrawn. */
+const ifSingle = (command: Sendable | undefined): Sendable | undefined =>
+  command && command.pipelineIndex === undefined && transactionOf(command) === undefined ? command : undefined
+
 /** DISCARD was written in place of an EXEC that has its reply while other commands of it are in flight. */
 const isDiscarded = ({ end }: Transaction): boolean =>
   end !== undefined && (end.isResolved === true || specOf(end).name === 'discard')
@@ -171,9 +175,7 @@ export class Delivery implements Stage {
 
   /** Rejects a single command that still waits and has certainly not been executed. Returns whether there was one. */
   giveUp(reply: Promise<unknown>, error: Error): boolean {
-    const inBacklog = this.#options.policy.findUnsent(reply)
-    const isSingle = inBacklog && inBacklog.pipelineIndex === undefined && transactionOf(inBacklog) === undefined
-    const command = unsentOf(reply) ?? (isSingle ? inBacklog : undefined)
+    const command = unsentOf(reply) ?? ifSingle(this.#options.policy.findUnsent(reply))
     if (command === undefined || command.isSettled || command.isShared || mayHaveRun(command)) return false
     command.reject(error)
     this.#unsent.sweepSoon()

@@ -1,6 +1,6 @@
 import { commandTimedOut } from '../base/errors.js'
 import { type Item, ownCommand, type Sendable } from '../ioredis/command.js'
-import { membershipOf, transactionOf } from '../session/transactions.js'
+import { transactionOf } from '../session/transactions.js'
 
 /** What has happened to a command besides being sent and replied to. Most commands have no history. */
 interface History {
@@ -98,7 +98,7 @@ export const stillWaiting = <T extends Item>(items: readonly T[]): T[] => {
 export const stillNeeded = <T extends Item>(items: readonly T[]): T[] => {
   const waiting = new Set(stillWaiting(items))
   return items.filter((item) => {
-    const transaction = membershipOf(item.command)?.transaction
+    const transaction = transactionOf(item.command)
     return waiting.has(item) || (transaction !== undefined && !transaction.end?.isSettled)
   })
 }

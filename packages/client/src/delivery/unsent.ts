@@ -17,7 +17,7 @@ export interface UnsentParts extends Pick<DeliveryOptions, 'redis' | 'connector'
   readonly reject: (command: Sendable, why: ReturnType<typeof heldTooMuch>) => void
 }
 
-/** Whether nobody waits for a command, and later commands work the same without it. */
+/** Whether a command is settled and can be removed without affecting later commands. */
 const isDispensable = (command: Sendable, table: CommandTable): boolean => {
   if (!command.isSettled || command.isShared || command.isOwn) return false
   const { control, changesSession, runsScript } = specOf(command)
