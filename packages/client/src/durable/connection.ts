@@ -1,5 +1,5 @@
 import type { Redis as IORedis } from 'ioredis'
-import { type Clock, nextTick } from '../base/clock.js'
+import type { Clock } from '../base/clock.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import { closeClient } from '../connection/goodbye.js'
 import type { Authentication } from '../credentials/authentication.js'
@@ -8,13 +8,13 @@ import type { Adapter } from '../ioredis/adapter.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
 import { borrowScript, commandsThrough } from '../ioredis/views.js'
 import type { WritesLostEvent } from '../loss/report.js'
+import type { ReplicaCount } from '../options/once.js'
 import type { Options } from '../options/types.js'
-import { serverOf } from '../server/description.js'
 import type { Session } from '../session/session.js'
 import type { Topology } from '../topology/topology.js'
 import type { ReplicaCounter } from './replica-counter.js'
 import type { WaitResult } from './verdict.js'
-import { type Demand, Waiter } from './waiter.js'
+import { Waiter } from './waiter.js'
 
 /** A client, as far as it is used here. */
 export interface Connection {
@@ -34,18 +34,9 @@ export interface DurableParts {
   readonly onWritesLost: (event: WritesLostEvent) => void
 }
 
-/** How long the reply to WAIT may take beyond its own timeout. */
-const GRACE_MS = 1000
-
-interface Round extends PromiseWithResolvers<WaitResult> {
-  readonly demand: Demand
-}
-
 /**
- * A second connection to the master for WAIT, which blocks its connection: no other command is to wait behind it.
- *
- * One WAIT at a time speaks for all writes that were answered before it, and later writes share the next one. So a
- * replica that is down costs a write at most two timeouts, however many writes are under way.
+ * A second connection to the master for WAIT, which blocks its connection: no other command is to wait behind it. That
+ * includes a WAIT for fewer replicas, so each count of replicas has a connection of its own.
  */
 export class WaitConnection {
   readonly connection: Connection
@@ -54,14 +45,16 @@ export class WaitConnection {
   readonly #parent: Connection
   readonly #clock: Clock
   readonly #waiter: Waiter
-  #next = new Map<string, Round>()
-  #isWaiting = false
   #database = 0
 
-  constructor({ parent, duplicate, onWritesLost }: DurableParts, counter: ReplicaCounter, clock: Clock) {
+  constructor(
+    { parent, duplicate, onWritesLost }: DurableParts,
+    counter: ReplicaCounter,
+    replicas: ReplicaCount,
+    clock: Clock,
+  ) {
     this.#parent = parent
     this.#clock = clock
-    this.#waiter = new Waiter(counter, clock)
     const { username, password, connectionName } = parent.redis.options
     this.connection = duplicate({
       lazyConnect: false,
@@ -73,7 +66,8 @@ export class WaitConnection {
       db: this.#database,
       ...(connectionName ? { connectionName } : {}),
     })
-    const { client, redis } = this.connection
+    const { client, redis, connector } = this.connection
+    this.#waiter = new Waiter({ redis, connector, counter, replicas, clock })
     redis.becomeSideConnection()
     this.commands = commandsThrough(client, (command) => redis.issue(command))
     Object.assign(client.options, { username, password })
@@ -86,16 +80,10 @@ export class WaitConnection {
     return closeClient(this.connection.client, this.connection.redis, 0, this.#clock)
   }
 
-  /** Joins the next WAIT for this demand. */
-  wait(demand: Demand): Promise<WaitResult> {
-    const key = `${demand.replicas} ${demand.timeoutMs}`
-    let round = this.#next.get(key)
-    if (!round) {
-      round = { demand, ...Promise.withResolvers<WaitResult>() }
-      if (this.#next.size === 0 && !this.#isWaiting) nextTick(() => void this.#sendRounds())
-      this.#next.set(key, round)
-    }
-    return round.promise
+  /** See {@link Waiter.wait}. */
+  wait(timeoutMs: number, limitMs: number): Promise<WaitResult> {
+    this.#followCredentials()
+    return this.#waiter.wait(timeoutMs, limitMs)
   }
 
   /** Makes this connection ready for a write that the main connection cannot take. `name` may be a defined script. */
@@ -113,34 +101,5 @@ export class WaitConnection {
     if (redis.options.username === username && redis.options.password === password) return
     Object.assign(redis.options, { username, password })
     if (redis.status === 'ready') authentication.update().catch((error) => this.#parent.redis.emitError(error))
-  }
-
-  async #sendRounds(): Promise<void> {
-    this.#isWaiting = true
-    while (this.#next.size > 0) {
-      const rounds = [...this.#next.values()]
-      this.#next = new Map()
-      this.#followCredentials()
-      await Promise.all(rounds.map((round) => this.#send(round)))
-    }
-    this.#isWaiting = false
-  }
-
-  async #send({ demand, resolve, promise }: Round): Promise<void> {
-    const { redis, connector } = this.connection
-    const ms = demand.timeoutMs + (connector?.watch.withLatency(GRACE_MS) ?? GRACE_MS)
-    const socket = redis.status === 'ready' ? redis.socket : undefined
-    const failed = (cause: unknown) => {
-      const isConnectionLost = redis.status !== 'ready' || (socket !== undefined && socket !== redis.socket)
-      resolve({ type: 'failed', cause, isConnectionLost })
-    }
-    const cancel = this.#clock.after(ms, () => failed(new Error(`no reply to WAIT within ${ms} ms`)))
-    this.#waiter.wait(redis, demand).then((count) => {
-      // A connection to a replaced master stays open until it has answered what it was sent.
-      const isReplaced = connector?.leadsTo === 'wrong'
-      resolve(isReplaced ? { type: 'replaced' } : { type: 'counted', count, server: serverOf(redis.socket) })
-    }, failed)
-    await promise
-    cancel()
   }
 }

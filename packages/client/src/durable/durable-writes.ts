@@ -16,7 +16,12 @@ import { type Connection, type DurableParts, WaitConnection } from './connection
 import { notEnough, notReached } from './errors.js'
 import { ReplicaCounter } from './replica-counter.js'
 import { type ExecutedWrite, judge, type WaitResult } from './verdict.js'
-import type { Demand } from './waiter.js'
+
+/** How many replicas are required, and how long they may take. */
+interface Demand {
+  readonly replicas: ReplicaCount
+  readonly timeoutMs: number
+}
 
 /** A WAIT that fails, or is cut short by a failover, is sent again, but not for ever. */
 const MAX_WAITS = 3
@@ -42,13 +47,14 @@ export class DurableWrites implements SideConnections {
   readonly #clock: Clock
   /** The commands of the main connection, whatever `readFrom` says. */
   readonly #main: object
-  #connection: WaitConnection | undefined
+  readonly #connections = new Map<ReplicaCount, WaitConnection>()
   /** The probe that follows the writes of this tick. */
   #probe: OffsetProbe | undefined
-  #backupProbe: OffsetProbe | undefined
+  readonly #backupProbes = new Map<ReplicaCount, OffsetProbe>()
   #pending = 0
   /** Writes on the second connection that are unanswered; later ones follow them there, to stay in order. */
   #diverted = 0
+  #divertedTo: WaitConnection | undefined
 
   constructor(parts: DurableParts, clock: Clock = systemClock) {
     const { client, session, connector } = parts.parent
@@ -72,9 +78,9 @@ export class DurableWrites implements SideConnections {
   }
 
   async end(): Promise<void> {
-    const connection = this.#connection
-    this.#connection = undefined
-    await connection?.close()
+    const connections = [...this.#connections.values()]
+    this.#connections.clear()
+    await Promise.all(connections.map((connection) => connection.close()))
   }
 
   /** Calls a method of the client, and resolves with its reply once enough replicas hold the state that it describes. */
@@ -82,10 +88,12 @@ export class DurableWrites implements SideConnections {
     this.#pending++
     try {
       // The second connection is opened while the write is under way.
-      const isDiverted = this.#session.isOpen && this.#connect() && this.#isMainOccupied
-      const { redis } = isDiverted ? (this.#connection as WaitConnection).connection : this.parent
-      const write = isDiverted ? this.#divert(name, args) : call(this.#main, name, args)
-      const probe = isDiverted ? undefined : this.#joinProbe()
+      const own = this.#session.isOpen ? this.#connect(demand.replicas) : undefined
+      if (this.#diverted === 0) this.#divertedTo = own
+      const second = own && this.#isMainOccupied ? this.#divertedTo : undefined
+      const { redis } = second?.connection ?? this.parent
+      const write = second ? this.#divert(second, name, args) : call(this.#main, name, args)
+      const probe = second ? undefined : this.#joinProbe()
       const stopLimiting = this.#limitResync(write, demand)
       let reply: unknown
       // A further promise would let the probe's reply be seen first, as if it had overtaken the write.
@@ -132,9 +140,8 @@ export class DurableWrites implements SideConnections {
     return only !== undefined && blocks(only.command) && blockingMs(only.command) >= LONG_BLOCK_MS
   }
 
-  async #divert(name: string, args: readonly unknown[]): Promise<unknown> {
+  async #divert(connection: WaitConnection, name: string, args: readonly unknown[]): Promise<unknown> {
     const { database } = this.#session
-    const connection = this.#connection as WaitConnection
     this.#diverted++
     try {
       await database.known
@@ -145,11 +152,11 @@ export class DurableWrites implements SideConnections {
     }
   }
 
-  #connect(): WaitConnection | undefined {
+  #connect(replicas: ReplicaCount): WaitConnection | undefined {
     if (this.#session.shutdown.state === 'closed') return undefined
-    if (!this.#connection || this.#connection.connection.redis.status === 'end')
-      this.#connection = new WaitConnection(this.#parts, this.replicas, this.#clock)
-    return this.#connection
+    if ((this.#connections.get(replicas)?.connection.redis.status ?? 'end') === 'end')
+      this.#connections.set(replicas, new WaitConnection(this.#parts, this.replicas, replicas, this.#clock))
+    return this.#connections.get(replicas)
   }
 
   #joinProbe(): OffsetProbe {
@@ -159,13 +166,15 @@ export class DurableWrites implements SideConnections {
   }
 
   /** A probe on the second connection, behind the writes that were answered in this tick. */
-  #joinBackupProbe(): OffsetProbe {
-    if (this.#backupProbe) return this.#backupProbe
+  #joinBackupProbe(replicas: ReplicaCount): OffsetProbe {
+    const joined = this.#backupProbes.get(replicas)
+    if (joined) return joined
     const probe = new OffsetProbe()
-    this.#backupProbe = probe
+    this.#backupProbes.set(replicas, probe)
     nextTick(() => {
-      this.#backupProbe = undefined
-      if (this.#connection) probe.send(this.#connection.connection.redis)
+      this.#backupProbes.delete(replicas)
+      const second = this.#connections.get(replicas)
+      if (second) probe.send(second.connection.redis)
     })
     return probe
   }
@@ -180,7 +189,7 @@ export class DurableWrites implements SideConnections {
     const { replicas, timeoutMs } = demand
     const server = serverOf(socket)
     // The probe on the main connection may have been left out, or held by the fence.
-    const backup = !probe?.wasSent || this.#isFailingOver({ server }) ? this.#joinBackupProbe() : undefined
+    const backup = !probe?.wasSent || this.#isFailingOver({ server }) ? this.#joinBackupProbe(replicas) : undefined
     const points = [probe?.after(socket), backup?.after(socket)]
     const point = () => points[0]?.() ?? points[1]?.()
     const verdictOn = (result: WaitResult) => {
@@ -188,10 +197,10 @@ export class DurableWrites implements SideConnections {
       return judge(write, result, this.#isFailingOver(write))
     }
     for (let waits = 1; ; waits++) {
-      const result = await this.#wait(demand)
-      // WAIT 0 answers at once. It shows whether a new master has the write, and whether a lost connection was a failover.
+      const result = await this.#wait(demand, timeoutMs)
+      // A single round shows whether a new master has the write, and whether a lost connection was a failover.
       const isInDoubt = result.type === 'replaced' || (result.type === 'failed' && result.isConnectionLost)
-      const check = isInDoubt ? verdictOn(await this.#wait({ replicas: 0, timeoutMs })) : undefined
+      const check = isInDoubt ? verdictOn(await this.#wait(demand, 0)) : undefined
       const verdict = check?.type === 'unknown' ? check : verdictOn(result)
       if (verdict.type === 'reached') return
       if (verdict.type === 'missed') {
@@ -205,9 +214,9 @@ export class DurableWrites implements SideConnections {
     }
   }
 
-  #wait(demand: Demand): Promise<WaitResult> {
+  #wait({ replicas, timeoutMs }: Demand, ms: number): Promise<WaitResult> {
     const closed = (): WaitResult => ({ type: 'failed', cause: connectionClosed(), isConnectionLost: true })
-    return this.#connect()?.wait(demand) ?? Promise.resolve(closed())
+    return this.#connect(replicas)?.wait(ms, timeoutMs) ?? Promise.resolve(closed())
   }
 
   /** Whether the master that executed a write is being replaced, or has been. */

@@ -3,7 +3,14 @@ import type { Clock } from '../base/clock.js'
 import { warnOnce } from '../base/warn.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { ReplicaCount } from '../options/once.js'
-import { type ConnectedReplica, type MasterRole, parseMasterRole } from '../server/replication.js'
+import { parseInfo } from '../server/info.js'
+import {
+  type ConnectedReplica,
+  connectedReplicas,
+  type MasterRole,
+  parseMasterRole,
+  replicationIn,
+} from '../server/replication.js'
 import type { KnownReplica } from '../topology/known-replicas.js'
 import { type Count, countReplicas, replicasFor } from './count.js'
 import { selfReportOf, URGENT_AGE_MS, USUAL_AGE_MS } from './self-reports.js'
@@ -16,15 +23,20 @@ export interface Round {
   readonly commands: readonly (readonly string[])[]
   /**
    * Takes one reply for each command, and returns the server's error if the replicas could not be counted. `offset` covers
-   * the writes.
+   * the writes, and `at` counts the replicas that have an earlier offset.
    */
-  read(replies: readonly unknown[]): (Count & { readonly offset?: number }) | Error
+  read(
+    replies: readonly unknown[],
+  ): (Count & { readonly offset?: number; readonly at?: (offset: number) => Count }) | Error
 }
 
 /** A WAIT for more replicas than are required may ask for too many, so it is kept short. */
 const EXTRA_WAIT_MS = 100
 
 const ROLE = ['role']
+
+/** Whether a command is not available to this user. */
+export const isDenied = ({ message }: Error): boolean => /^(?:NOPERM|ERR unknown command)/.test(message)
 
 /**
  * The lowest offset that is known to cover the writes. WAIT does not say which replicas it has counted, but they are those
@@ -60,6 +72,11 @@ export class ReplicaCounter {
     this.#clock = clock
   }
 
+  /** Whether a round tells the replicas apart, and finds the offset of its writes. */
+  get readsOffsets(): boolean {
+    return this.#connector !== undefined && this.#mayCallRole
+  }
+
   /** How many of the replicas that the sentinels know are required, and how many are up and would count. */
   available(count: ReplicaCount): Count {
     const replicas = standingsOf(this.#known, [], () => undefined)
@@ -68,7 +85,7 @@ export class ReplicaCounter {
 
   /** `offset` is that of an earlier round for the same writes. Without it, each round also waits for other clients' writes. */
   round(count: ReplicaCount, timeoutMs: number, offset: number = Number.POSITIVE_INFINITY): Round {
-    const isIdentifying = this.#connector !== undefined && this.#mayCallRole && count !== 0
+    const isIdentifying = this.readsOffsets
     // A replica whose priority is unknown may turn out not to be required.
     const known = isIdentifying ? this.#known.filter(({ priority }) => priority !== undefined) : this.#known
     const least = replicasFor(count, known)
@@ -89,20 +106,34 @@ export class ReplicaCounter {
         const [before, after] = [parseMasterRole(first), parseMasterRole(second)]
         if (!before || !after) return { required: least, reached: 0, reason: 'the master has become a replica' }
         const covering = Math.min(offset, offsetOfWrites(before, Number(waited), after))
-        const result = this.count(count, after.replicas, covering)
+        const result = this.#count(count, after.replicas, covering)
         if (result.reached >= result.required) this.#shortAt.delete(count)
         else this.#shortAt.set(count, Number(waited))
-        return { ...result, offset: covering }
+        return { ...result, offset: covering, at: (earlier) => this.#count(count, after.replicas, earlier) }
+      },
+    }
+  }
+
+  /** A round without WAIT, which covers the writes of all connections. */
+  poll(count: ReplicaCount, offset: number | undefined): Round {
+    return {
+      commands: [['info', 'replication']],
+      read: ([reply]) => {
+        if (reply instanceof Error) return reply
+        const info = parseInfo(String(reply))
+        const online = connectedReplicas(info).filter(({ isOnline }) => isOnline)
+        const at = (covering: number): Count => this.#count(count, online, covering)
+        const covering = offset ?? replicationIn(info).offset
+        return { ...at(covering), offset: covering, at }
       },
     }
   }
 
   /** Counts the master's online replicas that have acknowledged `offset`. */
-  count(count: ReplicaCount, connected: readonly ConnectedReplica[], offset: number): Count {
+  #count(count: ReplicaCount, connected: readonly ConnectedReplica[], offset: number): Count {
     const connector = this.#connector
     const hasWrite = (replica: Pick<Standing, 'offset'>): boolean => (replica.offset ?? -1) >= offset
-    if (!connector || count === 0)
-      return { required: replicasFor(count, []), reached: connected.filter(hasWrite).length }
+    if (!connector) return { required: replicasFor(count, []), reached: connected.filter(hasWrite).length }
     const maxAgeMs = this.#shortAt.has(count) ? URGENT_AGE_MS : USUAL_AGE_MS
     const ask = (address: Address) => selfReportOf(connector, address, maxAgeMs)
     const { watch } = connector
@@ -114,8 +145,8 @@ export class ReplicaCounter {
     return this.#connector?.watch.knownReplicas.at(this.#clock.now()) ?? []
   }
 
-  #isRoleDenied({ message }: Error): boolean {
-    if (!/^(?:NOPERM|ERR unknown command)/.test(message)) return false
+  #isRoleDenied(error: Error): boolean {
+    if (!isDenied(error)) return false
     this.#mayCallRole = false
     warnOnce(
       'SWITCHMASTER_REPLICAS_NOT_IDENTIFIED',

@@ -1,109 +1,182 @@
-import type { Clock } from '../base/clock.js'
+import { type Clock, nextTick } from '../base/clock.js'
 import { type Backoff, backoffMs } from '../base/reconnect-delay.js'
 import { sleep } from '../base/sleep.js'
+import type { TopologyConnector } from '../connection/connector.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { isReplyError, ownCommand } from '../ioredis/command.js'
 import type { ReplicaCount } from '../options/once.js'
-import { abilitiesOf, versionInHello } from '../server/description.js'
-import { parseInfo } from '../server/info.js'
-import { connectedReplicas, replicationIn } from '../server/replication.js'
-import type { Count } from './count.js'
-import type { ReplicaCounter, Round } from './replica-counter.js'
-
-/** How many replicas are required, and how long they may take. */
-export interface Demand {
-  readonly replicas: ReplicaCount
-  readonly timeoutMs: number
-}
+import { abilitiesOf, serverOf, versionInHello } from '../server/description.js'
+import { type Count, isDenied, type ReplicaCounter } from './replica-counter.js'
+import type { WaitResult } from './verdict.js'
+import { type Cover, WAIT_SLICE_MS, WaitLoop } from './wait-loop.js'
 
 const CHANNEL = '__switchmaster__:durable'
 const MORE_THAN_ANY_CLUSTER = 1_000_000
 const POLL_BACKOFF: Backoff = { firstMs: 2, maxMs: 50 }
 
-const connectionChanged = (): Error => new Error('the connection was lost')
+/** How long the reply to WAIT may take beyond a call's timeout. */
+const GRACE_MS = 1000
 
-/** Rejects unless the server has answered every command. */
-const exchange = (redis: Adapter, { commands }: Round): Promise<unknown[]> =>
-  Promise.all(
-    commands.map(([name = '', ...args]) =>
-      redis.send(ownCommand(name, args)).catch((error: unknown) => {
-        if (isReplyError(error)) return error
-        throw error
-      }),
-    ),
-  )
+const NONE_MISSING: Count = { required: 0, reached: 0 }
+
+interface WaiterParts {
+  readonly redis: Adapter
+  readonly connector: TopologyConnector | undefined
+  readonly counter: ReplicaCounter
+  readonly replicas: ReplicaCount
+  readonly clock: Clock
+}
+
+interface Call {
+  readonly ticket: number
+  /** How long the replicas may take, from `since` on. */
+  readonly timeoutMs: number
+  since: number
+  settle(result: WaitResult): void
+}
 
 /**
- * Waits for the replicas to hold everything that the master has now, whichever connection wrote it.
+ * Runs the {@link WaitLoop} for the calls of `durable()` that require the same replicas. Their writes went on another
+ * connection, so a round covers them in one of these ways:
  *
  * | method | for | how |
  * |---|---|---|
- * | `wait` | Redis before 7.2 | WAIT covers the master's offset as of the connection's last command. |
+ * | `hello`, then `ping` | Redis before 7.2 | WAIT covers the master's offset as of the connection's last command. |
  * | `publish` | later servers | WAIT covers only what the connection has propagated, so it publishes an empty message. |
  * | `poll` | the same, for a user who may not publish | INFO lists the offset that each replica has acknowledged. |
  */
 export class Waiter {
-  readonly #counter: ReplicaCounter
-  readonly #clock: Clock
-  #method: 'wait' | 'publish' | 'poll' = 'wait'
-  /** The connection whose server is known to be older than 7.2: there PING, which is cheaper, stands in for HELLO. */
-  #oldServer: unknown
+  readonly #parts: WaiterParts
+  readonly #loop: WaitLoop
+  readonly #calls = new Set<Call>()
+  #method: 'hello' | 'ping' | 'publish' | 'poll' = 'hello'
+  /** The socket that has answered the last round. */
+  #socket: object | undefined
+  /** The last ticket of the outstanding round; `undefined` while no call waits. */
+  #sent: number | undefined
+  #polls = 0
 
-  constructor(counter: ReplicaCounter, clock: Clock) {
-    this.#counter = counter
-    this.#clock = clock
+  constructor(parts: WaiterParts) {
+    this.#parts = parts
+    this.#loop = new WaitLoop(parts.clock)
   }
 
-  /** Rejects where a command fails, or where the commands were answered on different connections. */
-  async wait(redis: Adapter, demand: Demand): Promise<Count> {
-    const method = this.#method
-    if (method === 'poll') return this.#poll(redis, demand)
-    const deadline = this.#clock.now() + demand.timeoutMs
-    const isKnown = method === 'wait' && this.#oldServer !== undefined && this.#oldServer === redis.socket
-    let markedOn: unknown
-    const marker = redis.send(
-      method === 'wait' ? ownCommand(isKnown ? 'ping' : 'hello') : ownCommand('publish', [CHANNEL, '']),
-    )
-    marker.then(
-      (reply) => {
-        markedOn = redis.socket
-        if (method !== 'wait' || isKnown) return
-        if (abilitiesOf(versionInHello(reply)).waitCoversAllWrites) this.#oldServer = markedOn
-        else this.#method = 'publish'
-      },
-      (error: unknown) => {
-        if (method === 'wait' && isReplyError(error)) this.#method = 'publish'
-        else if (/^(?:NOPERM|ERR unknown command)/.test((error as Error).message)) this.#method = 'poll'
-      },
-    )
-    let round = this.#counter.round(demand.replicas, demand.timeoutMs)
-    for (;;) {
-      const count = round.read(await exchange(redis, round))
-      if (count instanceof Error) throw count
-      const hasMoved = isKnown && this.#oldServer !== redis.socket
-      if (this.#method !== method || hasMoved) return this.wait(redis, demand)
-      if (markedOn !== redis.socket) throw connectionChanged()
-      const leftMs = Math.floor(deadline - this.#clock.now())
-      if (count.reached >= count.required || leftMs < 1) return count
-      round = this.#counter.round(demand.replicas, leftMs, count.offset)
+  /** Waits `timeoutMs` for the replicas to hold what the master has now, and somewhat over `limitMs` for the master. */
+  wait(timeoutMs: number, limitMs: number): Promise<WaitResult> {
+    const { redis, connector, counter, replicas, clock } = this.#parts
+    const { promise, resolve } = Promise.withResolvers<WaitResult>()
+    const settle = (result: WaitResult): void => {
+      this.#calls.delete(call)
+      cancel()
+      resolve(result)
     }
+    const call: Call = { ticket: this.#loop.issueForRead(), timeoutMs, since: clock.now(), settle }
+    const graceMs = connector?.watch.withLatency(GRACE_MS) ?? GRACE_MS
+    let cancel = clock.after(limitMs + WAIT_SLICE_MS, () => {
+      // The replicas have not even acknowledged the earlier write, whose WAIT is not sliced.
+      const isBehind = !counter.readsOffsets && redis.status === 'ready' && call.ticket > Number(this.#sent)
+      if (isBehind) return settle(this.#counted({ required: counter.available(replicas).required, reached: 0 }))
+      const cause = new Error(`no reply to WAIT within ${limitMs + graceMs} ms`)
+      cancel = clock.after(graceMs - WAIT_SLICE_MS, () => settle(this.#failed(cause, this.#socket)))
+    })
+    this.#calls.add(call)
+    if (this.#sent === undefined) nextTick(() => void this.#run())
+    this.#sent ??= call.ticket
+    return promise
   }
 
-  async #poll(redis: Adapter, { replicas, timeoutMs }: Demand): Promise<Count> {
-    const deadline = this.#clock.now() + timeoutMs
-    const ask = async () => parseInfo(String(await redis.send(ownCommand('info', ['replication']))))
-    let info = await ask()
-    const { socket } = redis
-    const { offset } = replicationIn(info)
-    for (let attempt = 0; ; attempt++) {
-      const online = connectedReplicas(info).filter(({ isOnline }) => isOnline)
-      const count = this.#counter.count(replicas, online, offset)
-      if (count.reached >= count.required || this.#clock.now() >= deadline) return count
+  async #run(): Promise<void> {
+    while (this.#calls.size > 0) {
+      this.#sent = this.#loop.issued
+      const { status, socket } = this.#parts.redis
+      const [calls, sentOn] = [[...this.#calls], status === 'ready' ? socket : undefined]
+      const failure = await this.#round(calls).catch((cause: unknown) => this.#failed(cause, sentOn))
+      if (!failure) continue
+      for (const call of calls) call.settle(failure)
+      this.#restart()
+    }
+    this.#sent = undefined
+  }
+
+  /** Settles the calls that one round decides, or returns the result for all that it was sent for. */
+  async #round(calls: readonly Call[]): Promise<WaitResult | undefined> {
+    const { redis, connector, counter, replicas, clock } = this.#parts
+    const [loop, isPolling] = [this.#loop, this.#method === 'poll']
+    const deadline = calls.reduce((first, call) => Math.min(first, call.since + call.timeoutMs), Infinity)
+    // Without an offset, each slice would wait for newer writes than the last, and never catch a replica that lags.
+    const ms = Math.max(1, Math.min(Math.ceil(deadline - clock.now()), counter.readsOffsets ? WAIT_SLICE_MS : Infinity))
+    const round = isPolling
+      ? loop.next((offset) => counter.poll(replicas, offset), undefined)
+      : loop.next((offset) => counter.round(replicas, ms, offset), this.#cover())
+    const { replies, socket, at } = await exchange(redis, round.commands, clock)
+    // A connection to a replaced master stays open until it has answered what it was sent.
+    if (connector?.leadsTo === 'wrong') return { type: 'replaced' }
+    if (socket !== this.#socket) for (const call of calls) call.since = Math.max(call.since, at)
+    if (socket !== (this.#socket ?? socket)) return void this.#restart()
+    this.#socket = socket
+    const error = round.read(replies)
+    if (error) throw error
+    const now = clock.now()
+    for (const call of this.#calls) {
+      const count = loop.countOf(call.ticket)
+      if (call.ticket <= loop.confirmed) call.settle(this.#counted(NONE_MISSING))
+      else if (count && now >= call.since + call.timeoutMs) call.settle(this.#counted(count))
+      // The time behind a round that has succeeded was not spent waiting for replicas.
+      else if (!count && !loop.shortage) call.since = Math.min(now, call.since + WAIT_SLICE_MS)
+    }
+    if (!loop.shortage || this.#calls.size === 0) this.#polls = 0
+    else if (isPolling) {
       // Replicas acknowledge once a second, unless a WAIT that cannot be satisfied makes the master ask them.
-      void redis.send(ownCommand('wait', [MORE_THAN_ANY_CLUSTER, 1]))
-      await sleep(this.#clock, backoffMs(POLL_BACKOFF, attempt))
-      info = await ask()
-      if (redis.socket !== socket) throw connectionChanged()
+      redis.send(ownCommand('wait', [MORE_THAN_ANY_CLUSTER, 1])).catch(() => {})
+      await sleep(clock, backoffMs(POLL_BACKOFF, this.#polls++))
+    }
+    return undefined
+  }
+
+  #cover(): Cover {
+    const method = this.#method
+    return {
+      command: method === 'publish' ? [method, CHANNEL, ''] : [method],
+      read: (reply) => {
+        const isError = reply instanceof Error
+        if (method === 'publish' && isError && !isDenied(reply)) return reply
+        if (isError) this.#method = method === 'publish' ? 'poll' : 'publish'
+        else if (method === 'hello')
+          this.#method = abilitiesOf(versionInHello(reply)).waitCoversAllWrites ? 'ping' : 'publish'
+        return this.#method === method || this.#method === 'ping'
+      },
     }
   }
+
+  #restart(): void {
+    this.#loop.restart()
+    this.#socket = undefined
+    if (this.#method === 'ping') this.#method = 'hello'
+  }
+
+  #counted(count: Count): WaitResult {
+    return { type: 'counted', count, server: serverOf(this.#socket) }
+  }
+
+  #failed(cause: unknown, sentOn: object | undefined): WaitResult {
+    const { status, socket } = this.#parts.redis
+    return { type: 'failed', cause, isConnectionLost: status !== 'ready' || socket !== (sentOn ?? socket) }
+  }
+}
+
+/** Rejects unless one socket has answered every command. `at` is the time of the first reply. */
+const exchange = async (redis: Adapter, commands: readonly (readonly string[])[], clock: Clock) => {
+  let first: { readonly socket: object | undefined; readonly at: number } | undefined
+  const replies = await Promise.all(
+    commands.map(async ([name = '', ...args]) => {
+      const reply = await redis.send(ownCommand(name, args)).catch((error: unknown) => {
+        if (isReplyError(error)) return error
+        throw error
+      })
+      first ??= { socket: redis.socket, at: clock.now() }
+      if (first.socket !== redis.socket) throw new Error('the connection was lost')
+      return reply
+    }),
+  )
+  return { replies, socket: first?.socket, at: first?.at ?? 0 }
 }

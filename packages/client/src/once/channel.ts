@@ -192,12 +192,15 @@ export class Channel {
   #hasMoved = false
 
   constructor(parts: ChannelParts) {
-    const { redis, durable, connector, marker, clock } = parts
+    const { redis, connector, marker } = parts
     this.#parts = parts
     this.server = serverOf(redis.socket)?.replication
     this.wire = new Wire(redis, this.advance)
     this.#recorder = new Recorder(redis, connector.watch.facts, marker, this.wire)
-    this.#rounds = new Rounds(this.wire, clock, durable, (error) => this.#refused(error))
+    this.#rounds = new Rounds(this.wire, parts, {
+      onMoved: (error) => this.#refused(error),
+      onMarkerMissing: () => this.#breakChain(true),
+    })
     this.#awaitDirect(redis.queues.in('in-flight'))
     this.#refreshLater()
     this.#advance()

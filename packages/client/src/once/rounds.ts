@@ -1,10 +1,8 @@
 import type { Clock } from '../base/clock.js'
-import type { Count, Round } from '../durable/replica-counter.js'
-import { encode, isError, obstacleOf } from './marker.js'
+import type { Round } from '../durable/replica-counter.js'
+import { type Cover, WAIT_SLICE_MS, WaitLoop } from '../durable/wait-loop.js'
+import { encode, isError, type Marker, obstacleOf } from './marker.js'
 import type { Wire } from './wire.js'
-
-/** WAIT blocks the connection, so one call lasts no longer than this. */
-const WAIT_SLICE_MS = 100
 
 /** A burst gets its first round after this many batches. */
 const EARLY_BATCHES = 2
@@ -15,52 +13,58 @@ export interface Durability {
   readonly timeoutMs: number
 }
 
-/**
- * Follows which writes of one connection enough replicas have. Writes are numbered with tickets, and each round of WAIT
- * confirms the tickets that were issued before it. Without `durability`, every ticket counts as confirmed.
- */
-export class Rounds {
-  /** The last ticket that was issued. */
-  issued = 0
-  /** The last ticket that enough replicas have. */
-  confirmed: number
+interface RoundsParts {
+  readonly clock: Clock
+  readonly marker: Pick<Marker, 'key' | 'ttlMs'>
+  /** Without it, every ticket counts as confirmed. */
+  readonly durable: Durability | undefined
+}
+
+interface RoundsEvents {
+  /** The server is no longer the master. */
+  readonly onMoved: (error: Error) => void
+  /** No ticket of a read is confirmed until the marker has been reset. */
+  readonly onMarkerMissing: () => void
+}
+
+/** Runs the {@link WaitLoop} on the connection that writes, and holds further writes during a round. */
+export class Rounds extends WaitLoop {
   /** The replies of the round that is waiting for the replicas; 0 if none is. */
   owed = 0
-  /** Defined while too few replicas acknowledge. */
-  shortage: (Count & { readonly since: number }) | undefined
   readonly #wire: Wire
-  readonly #clock: Clock
-  readonly #durability: Durability | undefined
+  readonly #parts: RoundsParts
   readonly #onMoved: (error: Error) => void
+  /** Renewing the marker is a write that the server propagates, so the WAIT behind it covers all earlier ones. */
+  readonly #cover: Cover
   /** No write is sent before this ticket is confirmed. Writes that stay in the client can be rejected as not executed. */
   #barrier = 0
   /** Whether the outstanding round was sent in the middle of a burst. */
   #isEarly = false
   #afterEarly: (() => void) | undefined
-  /** The replication offset that covers a ticket, so that a further round does not wait for other clients' writes. */
-  #covering: { readonly ticket: number; readonly offset: number | undefined } | undefined
   /** A WAIT that has failed at once is not repeated at once. */
   #notBefore = Number.NEGATIVE_INFINITY
 
-  /** `onMoved` is called if the server is no longer the master. */
-  constructor(wire: Wire, clock: Clock, durability: Durability | undefined, onMoved: (error: Error) => void) {
+  constructor(wire: Wire, parts: RoundsParts, { onMoved, onMarkerMissing }: RoundsEvents) {
+    super(parts.clock)
     this.#wire = wire
-    this.#clock = clock
-    this.#durability = durability
+    this.#parts = parts
     this.#onMoved = onMoved
-    this.confirmed = durability ? 0 : Number.POSITIVE_INFINITY
+    this.#cover = {
+      command: ['pexpire', parts.marker.key, `${parts.marker.ttlMs}`],
+      read: (reply) => {
+        if (isError(reply)) return reply
+        if (Number(reply) === 0) onMarkerMissing()
+        return Number(reply) !== 0
+      },
+    }
+    if (!parts.durable) this.confirmed = Number.POSITIVE_INFINITY
   }
 
   get allowsWrites(): boolean {
     return this.confirmed >= this.#barrier
   }
 
-  /** Returns the ticket of a write that is being sent. */
-  issue(): number {
-    return ++this.issued
-  }
-
-  /** The same for a write that the replicas must have before another is sent. */
+  /** Returns the ticket of a write that the replicas must have before another is sent. */
   issueBarrier(): number {
     this.#barrier = this.issue()
     return this.#barrier
@@ -95,28 +99,23 @@ export class Rounds {
 
   /** Sends a WAIT for everything that was sent so far, and holds further writes until the replicas have that. */
   send(): void {
-    const durability = this.#durability
-    const since = this.#clock.now()
-    if (!durability || since < this.#notBefore) return
-    const ticket = this.issued
-    const offset = this.#covering?.ticket === ticket ? this.#covering.offset : undefined
-    const { commands, read } = durability.round(Math.min(WAIT_SLICE_MS, durability.timeoutMs), offset)
+    const { durable, clock } = this.#parts
+    const since = clock.now()
+    if (!durable || since < this.#notBefore) return
+    const ms = Math.min(WAIT_SLICE_MS, durable.timeoutMs)
+    const { commands, read } = this.next((offset) => durable.round(ms, offset), this.#cover)
     this.owed = commands.length
-    this.#barrier = ticket
+    this.#barrier = this.issued
     this.#wire.request(commands.map((words) => encode(...words)).join(''), commands.length, (replies) => {
-      const reply = read(replies)
+      const { shortage } = this
+      const error = read(replies)
       this.owed = 0
       this.#isEarly = false
       this.#afterEarly?.()
-      if (isError(reply) && obstacleOf(reply) === 'moved') return this.#onMoved(reply)
-      if (isError(reply)) this.#notBefore = since + WAIT_SLICE_MS
-      else this.#covering = { ticket, offset: reply.offset }
-      const count = isError(reply)
-        ? { required: this.shortage?.required ?? 1, reached: 0, reason: reply.message }
-        : reply
-      const isReached = count.reached >= count.required
-      if (isReached) this.confirmed = ticket
-      this.shortage = isReached ? undefined : { ...count, since: this.shortage?.since ?? since }
+      if (error && obstacleOf(error) === 'moved') {
+        this.shortage = shortage
+        this.#onMoved(error)
+      } else if (error) this.#notBefore = since + WAIT_SLICE_MS
     })
   }
 

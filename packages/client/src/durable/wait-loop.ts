@@ -1,0 +1,106 @@
+import type { Clock } from '../base/clock.js'
+import type { Count, Round } from './replica-counter.js'
+
+/** WAIT blocks its connection, so a longer wait is made of rounds that last this long. */
+export const WAIT_SLICE_MS = 100
+
+/** In a long shortage, further tickets share the last mark. */
+const MAX_MARKS = 64
+
+/** A command that makes the WAIT behind it cover the writes of other connections. */
+export interface Cover {
+  readonly command: readonly string[]
+  /** Returns whether the command has had that effect, or an error that counts as a shortage. */
+  read(reply: unknown): boolean | Error
+}
+
+/** What the last round has found for the tickets up to `ticket`. */
+interface Mark {
+  readonly ticket: number
+  /** The replication offset that covers these tickets, so that a further round does not wait for later writes. */
+  readonly offset: number | undefined
+  readonly count: Count
+}
+
+const isReached = ({ reached, required }: Count): boolean => reached >= required
+
+/**
+ * Follows which replies of one connection enough replicas can reproduce. Replies are numbered with tickets, and each round
+ * of WAIT confirms the tickets that were issued before it. The caller sends the rounds, one at a time.
+ */
+export class WaitLoop {
+  /** The last ticket that was issued. */
+  issued = 0
+  /** The last ticket that enough replicas have. */
+  confirmed = 0
+  /** Defined while too few replicas acknowledge. */
+  shortage: (Count & { readonly since: number }) | undefined
+  readonly #clock: Clock
+  /** The first ticket that still needs a {@link Cover}. */
+  #uncovered: number | undefined
+  #marks: readonly Mark[] = []
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** Returns the ticket of a write that is being sent on this connection. */
+  issue(): number {
+    return ++this.issued
+  }
+
+  /** Returns the ticket of a reply that has arrived, and may show the writes of other connections. */
+  issueForRead(): number {
+    this.#uncovered ??= this.issued + 1
+    return this.issue()
+  }
+
+  /** The last count for an unconfirmed ticket; `undefined` if no round has covered it. */
+  countOf(ticket: number): Count | undefined {
+    return this.#marks.find((mark) => mark.ticket >= ticket)?.count
+  }
+
+  /** The next round goes to another connection, where the earlier rounds mean nothing. */
+  restart(): void {
+    this.#marks = []
+    this.#uncovered = this.confirmed + 1
+  }
+
+  /** Makes the next round. Its `read` takes one reply for each command, and returns the server's error if there is one. */
+  next(
+    makeRound: (offset: number | undefined) => Round,
+    cover: Cover | undefined,
+  ): Pick<Round, 'commands'> & { read(replies: readonly unknown[]): Error | undefined } {
+    const [ticket, uncovered, last, since] = [this.issued, this.#uncovered, this.#marks.at(-1), this.#clock.now()]
+    const round = makeRound(last?.ticket === ticket ? last.offset : undefined)
+    const covers = cover && uncovered !== undefined ? [cover] : []
+    this.#uncovered = undefined
+    return {
+      commands: [...covers.map(({ command }) => command), ...round.commands],
+      read: (replies) => {
+        const isCovered = covers[0]?.read(replies[0]) ?? true
+        const result = round.read(replies.slice(covers.length))
+        if (isCovered !== true) this.#uncovered = uncovered
+        if (!(result instanceof Error)) this.#record(isCovered === true ? ticket : Number(uncovered) - 1, result)
+        const outcome = isCovered instanceof Error && !(result instanceof Error) ? isCovered : result
+        const isFailure = outcome instanceof Error
+        const count = isFailure
+          ? { required: this.shortage?.required ?? 1, reached: 0, reason: outcome.message }
+          : outcome
+        this.shortage = isReached(count) ? undefined : { ...count, since: this.shortage?.since ?? since }
+        return isFailure ? outcome : undefined
+      },
+    }
+  }
+
+  /** Earlier marks are counted again, because replicas that lag by more than a round never have the newest one. */
+  #record(ticket: number, result: Exclude<ReturnType<Round['read']>, Error>): void {
+    const earlier = this.#marks
+      .filter((mark) => mark.ticket < ticket)
+      .slice(0, MAX_MARKS - 1)
+      .map((mark) => ({ ...mark, count: mark.offset === undefined ? result : (result.at?.(mark.offset) ?? result) }))
+    const marks = [...earlier, { ticket, offset: result.offset, count: result }]
+    this.confirmed = Math.max(this.confirmed, marks.findLast(({ count }) => isReached(count))?.ticket ?? 0)
+    this.#marks = marks.filter((mark) => mark.ticket > this.confirmed)
+  }
+}

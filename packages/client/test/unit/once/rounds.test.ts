@@ -1,0 +1,96 @@
+import { expect, it, vi } from 'vitest'
+import { Rounds } from '../../../src/once/rounds.js'
+import type { Wire } from '../../../src/once/wire.js'
+
+/** The reply to its WAIT is the master's offset and that of the only replica. */
+const setUp = () => {
+  const requests: Array<{ words: string[]; done: (replies: unknown[]) => void }> = []
+  const wire = {
+    request: (data: string, _count: number, done: (replies: unknown[]) => void) =>
+      requests.push({ words: data.split('\r\n').filter((word) => /^[^*$]/.test(word)), done }),
+  } as unknown as Wire
+  let now = 0
+  const events = { onMoved: vi.fn(), onMarkerMissing: vi.fn() }
+  const rounds = new Rounds(
+    wire,
+    {
+      clock: { now: () => now, after: () => () => {} },
+      marker: { key: 'marker', ttlMs: 500 },
+      durable: {
+        timeoutMs: 1000,
+        round: (_ms, earlier) => ({
+          commands: [['wait']],
+          read: ([reply]) => {
+            const [master, replica] = reply as [number, number]
+            const at = (offset: number) => ({ required: 1, reached: Number(replica >= offset) })
+            return { ...at(earlier ?? master), offset: earlier ?? master, at }
+          },
+        }),
+      },
+    },
+    events,
+  )
+  /** Sends a round, answers it, and returns its words. */
+  const round = (...replies: unknown[]): string[] | undefined => {
+    now += 100
+    rounds.send()
+    const request = requests.shift()
+    request?.done(replies)
+    return request?.words
+  }
+  return { rounds, round, requests, ...events }
+}
+
+it('renews the marker only in the first round for a read', () => {
+  const { rounds, round } = setUp()
+  rounds.issue()
+  expect(round([10, 10])).toEqual(['wait'])
+  const read = rounds.issueForRead()
+  expect(round(1, [20, 10])).toEqual(['pexpire', 'marker', '500', 'wait'])
+  expect(rounds.confirmed).toBe(read - 1)
+  expect(round([30, 20])).toEqual(['wait'])
+  expect(rounds.confirmed).toBe(read)
+})
+
+it('renews it again for a read that arrives during a round', () => {
+  const { rounds, round, requests } = setUp()
+  const first = rounds.issueForRead()
+  rounds.send()
+  rounds.issueForRead()
+  requests.shift()?.done([1, [10, 10]])
+  expect(rounds.confirmed).toBe(first)
+  expect(round('1', [20, 20])).toContain('pexpire')
+  expect(rounds.confirmed).toBe(first + 1)
+})
+
+it.each([
+  ['a missing marker', 0, { missing: 1, moved: 0, reason: undefined }],
+  ['a missing marker with stringNumbers', '0', { missing: 1, moved: 0, reason: undefined }],
+  ['a refusal', new Error('MISCONF no disk'), { missing: 0, moved: 0, reason: 'MISCONF no disk' }],
+  [
+    'a demotion',
+    new Error("READONLY You can't write against a read only replica."),
+    { missing: 0, moved: 1, reason: undefined },
+  ],
+])('after %s, confirms only the writes before the read', (_, reply, expected) => {
+  const { rounds, round, onMarkerMissing, onMoved } = setUp()
+  const [write, read] = [rounds.issue(), rounds.issueForRead()]
+  round(reply, [10, 10])
+  expect(rounds.confirmed).toBe(write)
+  const [missing, moved] = [onMarkerMissing.mock.calls.length, onMoved.mock.calls.length]
+  expect({ missing, moved, reason: rounds.shortage?.reason }).toEqual(expected)
+  expect(round(1, [20, 10])).toContain('pexpire')
+  expect(rounds.confirmed).toBe(write)
+  round([20, 20])
+  expect(rounds.confirmed).toBe(read)
+})
+
+it('confirms the tickets of earlier rounds while the replica lags behind the newest', () => {
+  const { rounds, round } = setUp()
+  const confirmed = [10, 20, 30, 40].map((offset) => {
+    rounds.issueForRead()
+    round(1, [offset, offset - 20])
+    return rounds.confirmed
+  })
+  expect(confirmed).toEqual([0, 0, 1, 2])
+})
