@@ -72,7 +72,18 @@ export interface Spec {
   readonly batching: Batching | undefined
   /** `undefined` if a script cannot run it, or cannot return its reply unchanged. */
   readonly scriptReply: ScriptReply | undefined
+  /** The most that it can do to existing data, if it is a write. */
+  readonly effect: Effect
+  /** It counts as a write, but its reply is data that stays on the server. */
+  readonly returnsData: boolean
+  /** It returns the entries of a stream, and changes nothing. */
+  readonly readsStream: boolean
 }
+
+/** What a write does to the data that an earlier read has seen, from the least to the most. */
+export const EFFECTS = ['none', 'adds', 'overwrites', 'removes'] as const
+
+export type Effect = (typeof EFFECTS)[number]
 
 /** A server stops its clock during a batch, and serves blocked clients only after it. This says how a command could tell. */
 export type Batching =
@@ -209,6 +220,15 @@ const SCRIPT_REPLY: Column<ScriptReply> = {
     dump touch object sort sort_ro bitfield_ro expiretime pexpiretime hexpiretime hpexpiretime dbsize keys randomkey time ping echo flushall flushdb ${SCANS}`,
 }
 
+// Every other write may remove data.
+const EFFECT: Column<Effect> = {
+  none: `persist hpersist ${MESSAGES}`,
+  adds: `incr decr incrby decrby incrbyfloat hincrby hincrbyfloat zincrby append lpush rpush lpushx rpushx linsert sadd pfadd
+    setnx msetnx hsetnx`,
+  overwrites: `set setex psetex mset msetex getset getex setrange setbit bitfield hset hmset hsetex hgetex lset zadd geoadd
+    expire pexpire expireat pexpireat hexpire hpexpire hexpireat hpexpireat sort georadius georadiusbymember`,
+}
+
 const SERVER_LOCAL = `${SCANS} clusterscan memory object pfcount touch bf.scandump cf.compact cf.scandump ft.config _ft.config
   ft.cursor ft.debug _ft.debug ft.dictadd ft.dictdel graph.config graph.slowlog`
 
@@ -241,7 +261,7 @@ const describe = (name: string): Spec => {
     setsExpiry: isIn('expire pexpire expireat pexpireat'),
     replacesDatabase: isIn('flushall flushdb swapdb'),
     isKeyless: isIn(MESSAGES, 'script function'),
-    isHarmless: isIn('auth client command echo hello info ping quit role subscribe'),
+    isHarmless: isIn('auth client command echo hello info ping pubsub quit role subscribe time'),
     isServerLocal: isIn(SERVER_LOCAL),
     isExpensive: isModule || name.startsWith('georadius') || isIn(EXPENSIVE),
     isModule,
@@ -250,6 +270,9 @@ const describe = (name: string): Spec => {
     change: valueIn(CHANGE),
     batching: valueIn(BATCHING),
     scriptReply: valueIn(SCRIPT_REPLY) ?? (valueIn(BATCHING) && 'plain'),
+    effect: valueIn(EFFECT) ?? 'removes',
+    returnsData: isIn('getex hgetex sort georadius georadiusbymember'),
+    readsStream: isIn('xread xrange xrevrange'),
   }
 }
 

@@ -17,6 +17,8 @@ export interface Abilities {
   readonly splitsReplies: boolean
   /** A script is subject to `min-replicas-to-write`, and can check a command's ACL permissions, from 7.0. */
   readonly hasStrictScripts: boolean
+  /** Whether CLIENT TRACKING covers the keys that a script reads, and not only those that it declares. */
+  readonly tracksReadsOfScripts: boolean
 }
 
 /** A server as it described itself when a connection was opened. The optional fields need permission to call INFO. */
@@ -53,6 +55,7 @@ export const abilitiesOf = (version: string | undefined): Abilities => {
     waitCoversAllWrites: isBefore('7.2'),
     splitsReplies: !isAtLeast('7.2'),
     hasStrictScripts: isAtLeast('7.0'),
+    tracksReadsOfScripts: isAtLeast('7.2'),
   }
 }
 
