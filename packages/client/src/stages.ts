@@ -127,7 +127,8 @@ const failoverStages = (
     return mayPing
   }
   const silence = new SilenceGuard({ redis, connector, timing, clock, ping })
-  const once = options && new (loadOnce().ExactlyOnce)({ ...shared, options, delivery: () => delivery })
+  const hasCache = origin.resolved.cache !== undefined
+  const once = options && new (loadOnce().ExactlyOnce)({ ...shared, options, hasCache, delivery: () => delivery })
   const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
   const delivery: Delivery = new Delivery({ ...shared, policy: once ?? UNTRACKED, failover, resend, reading, waitedMs })
   return {

@@ -1,13 +1,20 @@
-import { specOf } from '../commands/spec.js'
+import { withoutRenewal } from '../commands/effects.js'
+import { type Call, specOf } from '../commands/spec.js'
 import { definedScriptOf, type Sendable } from '../ioredis/command.js'
 import { hasAll, isSuccessor, type ReplicationInfo } from '../server/replication.js'
 import { transactionOf } from '../session/transactions.js'
-import type { Doubt, Entry } from './backlog.js'
+import { type Doubt, type Entry, membersOf } from './entry.js'
 import type { Progress } from './marker.js'
 
 export type Verdict =
   /** It is not in this history, and the old connection can no longer put it there. */
   | { readonly type: 'send' }
+  /** It is in this history, and has had no effect, so it can run again at a new position. */
+  | { readonly type: 'repeat' }
+  /** It is in this history, and `call` returns what it has returned. */
+  | { readonly type: 'read-again'; readonly call: Call }
+  /** It is a read whose reply is gone, and a later write may have destroyed what it has seen. */
+  | { readonly type: 'overwritten' }
   | { readonly type: 'reply'; readonly value: unknown }
   /** The marker has its reply, as a script returns it: for a transaction, a list in which some may be `undefined`. */
   | { readonly type: 'stored'; readonly value: unknown }
@@ -22,22 +29,20 @@ const UNKNOWN_SCRIPT: Verdict = { type: 'unknown', because: 'unknown-script' }
 const isSameHistory = (doubt: Doubt, history: string | undefined): boolean =>
   history !== undefined && history === doubt.history
 
+const isRepeatable = ({ kind, route }: Entry): boolean => kind === 'read' || route === 'plain'
+
 /** A write has a ticket unless it has had no effect. What a read has seen, the next master may lack. */
-const isFinal = ({ ticket, kind, isRepeatable }: Entry): boolean =>
-  ticket === 0 && kind !== 'read' && (kind === 'message' || !isRepeatable)
+const isFinal = (entry: Entry): boolean => entry.ticket === 0 && (entry.kind === 'message' || !isRepeatable(entry))
 
 /** The doubt about an entry of a connection that is lost. `earlier` is the one that it had when it was queued there. */
 export const doubtOf = (entry: Entry, earlier: Doubt | undefined, history: string | undefined): Doubt => ({
   position: entry.position,
-  reply:
-    entry.hasReply && !(entry.isIncomplete && entry.kind === 'member')
-      ? { value: entry.reply, isFinal: isFinal(entry) }
-      : undefined,
+  reply: entry.hasReply && entry.state !== 'incomplete' ? { value: entry.reply, isFinal: isFinal(entry) } : undefined,
   history,
   isForked: earlier !== undefined && (earlier.isForked || !isSameHistory(earlier, history)),
   unbatched: entry.unbatched,
   isStored: entry.isStored,
-  isRepeatable: entry.isRepeatable,
+  isRepeatable: isRepeatable(entry),
 })
 
 /** Whether the offset behind an unbatched write shows that this master has it. */
@@ -63,9 +68,21 @@ export const judge = (
   const isExecuted = progress.type === 'known' && progress.done >= doubt.position
   const isUnknown = progress.type === 'missing' && progress.upTo >= doubt.position
   const found = isExecuted ? (trusted ?? storedReply(command, doubt.position, progress)) : undefined
-  // A read that is executed again would see the later writes of its batch.
-  if (found || kind === 'read' || doubt.isRepeatable) return found ?? SEND
-  if (isExecuted) return derivedReply(command) ?? (isByHash(command) ? UNKNOWN_SCRIPT : { type: 'executed' })
+  // The marker shows that a pop which had to wait has taken nothing.
+  if (kind === 'blocking' && found?.type === 'stored' && found.value === null) return { type: 'repeat' }
+  if (found) return found
+  const reached = progress.type === 'known' ? progress.done : progress.upTo
+  const isOverwritten = doubt.overwrittenAt !== undefined && reached >= doubt.overwrittenAt
+  if (doubt.isRepeatable) return isOverwritten ? (trusted ?? { type: 'overwritten' }) : SEND
+  if (isExecuted && !isOverwritten) {
+    const call = withoutRenewal(command)
+    if (call) return { type: 'read-again', call }
+    if (progress.unchanged.has(doubt.position)) return { type: 'repeat' }
+  }
+  if (isExecuted) {
+    const isUnknownScript = isByHash(command) && !doubt.isStored
+    return derivedReply(command) ?? (isUnknownScript ? UNKNOWN_SCRIPT : { type: 'executed' })
+  }
   // The subscribers of another server have received a message whether or not it was replicated.
   if (kind === 'message') return kept ?? SEND
   if (kept && (isSame || hasInherited(doubt, server))) return kept
@@ -78,7 +95,7 @@ export const judge = (
 /** The commands of a transaction have the positions up to that of its EXEC. */
 const storedReply = (command: Sendable, position: number, progress: Progress): Verdict | undefined => {
   if (progress.type !== 'known') return undefined
-  const members = transactionOf(command)?.commands.slice(1, -1)
+  const members = transactionOf(command) && membersOf(command)
   const positions = members?.map((_, index) => position - members.length + 1 + index) ?? [position]
   if (!positions.some((each) => progress.replies.has(each))) return undefined
   const values = positions.map((each) => progress.replies.get(each))

@@ -1,5 +1,7 @@
 import { SwitchmasterError, UncertainWriteError } from '../base/errors.js'
 import { warnOnce } from '../base/warn.js'
+import type { Count } from '../durable/count.js'
+import { DurabilityError } from '../durable/errors.js'
 import type { Verdict } from './doubt.js'
 
 export const replyGone = (name: string): SwitchmasterError =>
@@ -7,6 +9,31 @@ export const replyGone = (name: string): SwitchmasterError =>
     'REPLY_LOST',
     `${name.toUpperCase()} was executed once, but the connection was lost before its reply: do not repeat it`,
     { outcome: 'executed' },
+  )
+
+export const readOverwritten = (name: string): SwitchmasterError =>
+  new SwitchmasterError(
+    'REPLY_LOST',
+    `the connection was lost before the reply to ${name.toUpperCase()}, and a later write of this client may have ` +
+      'overwritten or removed what it has read, so it was not retried',
+    { outcome: 'unknown' },
+  )
+
+export const readUnconfirmed = (name: string, ms: number, shortage: Count | undefined): SwitchmasterError =>
+  new DurabilityError(
+    'DURABILITY_NOT_REACHED',
+    `${name.toUpperCase()} has found entries that too few replicas have confirmed within ${ms} ms` +
+      `${shortage?.reason ? ` (${shortage.reason})` : ''}, so a failover could remove them: read them again later`,
+    shortage?.required ?? 1,
+    shortage?.reached,
+    { outcome: 'unknown' },
+  )
+
+export const fallenBehind = (ms: number): SwitchmasterError =>
+  new SwitchmasterError(
+    'HELD_TOO_MUCH',
+    `commands have been issued faster than the servers confirm them for ${Math.ceil(ms / 1000)} s, so this command was ` +
+      'not sent: issue fewer at a time, or spread them over more connections',
   )
 
 const REASONS: Readonly<Record<Extract<Verdict, { type: 'unknown' }>['because'], string>> = {

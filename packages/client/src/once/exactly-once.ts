@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { nextTick, setImmediate, timeOfDay } from '../base/clock.js'
-import { latestEntryIds } from '../commands/blocking.js'
+import { blocks, latestEntryIds } from '../commands/blocking.js'
 import { type CommandTable, changesData } from '../commands/command-table.js'
 import { isIdempotent } from '../commands/idempotent.js'
 import { specOf } from '../commands/spec.js'
@@ -15,12 +15,13 @@ import type { MarkerEvidence, MarkerProgress, Placement } from '../loss/marker-e
 import { DURABLE_TIMEOUT_MS, type ResolvedOnce } from '../options/once.js'
 import { indexOf } from '../session/database.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
-import { type Doubt, Entry, isExec, isWrite, kindOf, type Positioned } from './backlog.js'
 import { MOST_COMMANDS } from './batching.js'
-import { Channel, type ChannelParts } from './channel.js'
+import { Channel } from './channel.js'
 import { doubtOf } from './doubt.js'
+import { type Doubt, Entry, isExec, kindOf } from './entry.js'
 import { markerForbidden, undecidedInTime } from './errors.js'
 import { Marker, obstacleOf } from './marker.js'
+import type { ClientParts } from './parts.js'
 import { OldConnections } from './wire.js'
 
 /** The doubt stays with a command while it passes through the queues of ioredis and the gate. */
@@ -30,11 +31,11 @@ type Doubted = Sendable & { doubt?: Doubt | undefined }
 const isRepeatable = (command: Sendable, table: CommandTable): boolean => {
   const { control, waitsForReplicas } = specOf(command)
   if (control === 'reset' || waitsForReplicas || membershipOf(command) || isDisposable(command)) return false
-  if (command.isSettled || latestEntryIds(command).length > 0) return false
+  if (command.isSettled) return false
   return !changesData(table, command) || isIdempotent(command.name, command.args, timeOfDay())
 }
 
-export interface ExactlyOnceParts extends Pick<ChannelParts, 'redis' | 'session' | 'connector' | 'clock'> {
+export interface ExactlyOnceParts extends Pick<ClientParts, 'redis' | 'session' | 'connector' | 'clock' | 'hasCache'> {
   /** Delivery is made later, with this as its policy. */
   readonly delivery: () => Delivery
   readonly options: ResolvedOnce
@@ -84,7 +85,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     return database === undefined || databases.size > 1 ? undefined : { key, database, exactFrom }
   }
 
-  placementOf(command: Positioned): Placement {
+  placementOf(command: Sendable & Placement): Placement {
     return command
   }
 
@@ -172,23 +173,26 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     this.#channel = undefined
     this.#release()
     this.#firstReset?.resolve()
-    const entries = [...(channel?.backlog ?? [])]
-    const lastWrite = entries.findLastIndex((entry) => isWrite(entry) && (entry.isSent || entry.earlier))
-    for (const [index, entry] of entries.entries()) {
+    const { redis, connector, delivery } = this.#parts
+    const overwritten = channel?.hazards.overwrittenAt()
+    for (const entry of channel?.backlog ?? []) {
+      const { kind, route, hasReply, earlier } = entry
       const command: Doubted = entry.command
-      const isSent = entry.isSent && (entry.hasReply || !isRestUnexecuted)
-      const isTracked = entry.hasReply || !entry.unbatched || entry.kind === 'blocking'
-      const isDoubtful = entry.kind !== 'member' || isExec(command) || entry.reply instanceof Error
-      if (isDoubtful)
-        command.doubt =
-          isSent && isTracked
-            ? { ...doubtOf(entry, entry.earlier, channel?.server?.history), isFollowed: index < lastWrite }
-            : entry.earlier
-      this.#marker.isContested ||= isSent && !entry.hasReply && !entry.isStored && !entry.isRepeatable
-      if (isSent && !entry.hasReply && entry.unbatched) this.#oldConnections.lost()
+      const isSent = route !== undefined && (hasReply || !isRestUnexecuted)
+      // XREAD from `$` would skip the entries that have been added since.
+      const isTracked = entry.unbatched ? hasReply || kind === 'blocking' : latestEntryIds(command).length === 0
+      if (kind !== 'member' || isExec(command) || entry.reply instanceof Error) {
+        const doubt = isSent && isTracked ? doubtOf(entry, earlier, channel?.server?.history) : earlier
+        const positions = [overwritten?.get(entry), earlier?.overwrittenAt].filter((each) => each !== undefined)
+        command.doubt = doubt && positions.length > 0 ? { ...doubt, overwrittenAt: Math.min(...positions) } : doubt
+      }
+      if (isSent && !hasReply) {
+        this.#marker.isContested ||= route === 'multi' || route === 'alone'
+        if (entry.unbatched) this.#oldConnections.lost()
+        if (kind === 'read' && isTracked && blocks(command)) delivery().tally.count('resent', command)
+      }
       states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')
     }
-    const { redis, connector, delivery } = this.#parts
     for (const { command } of channel ? redis.queues.in('in-flight') : []) {
       if (states.has(command) || !isRepeatable(command, connector.watch.facts.commands)) continue
       states.set(command, 'tracked')
@@ -217,7 +221,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
 
   findUnsent(reply: Promise<unknown>): Sendable | undefined {
     const entry = this.#channel?.backlog.find(reply)
-    return entry && entry.kind !== 'direct' && !entry.hasReply && !entry.isSent ? entry.command : undefined
+    return entry && entry.kind !== 'direct' && entry.isWaiting ? entry.command : undefined
   }
 
   sweep(): void {

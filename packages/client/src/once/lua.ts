@@ -13,8 +13,14 @@ const luaOf = (source: string): Lua => ({ source, sha: sha1(source) })
 /** A record of replies has this score plus its last position, which keeps it apart from the marker's other members. */
 export const RECORDS: number = 1e15
 
-/** The replies of one call that do not fit into this many bytes are not stored. */
-export const MOST_STORED_BYTES: number = 2 ** 20
+/** A larger reply is not stored. */
+export const MAX_REPLY_BYTES: number = 2 ** 20
+
+/** A batch stops once its replies have this size, which limits the memory of Lua. The client sends the rest again. */
+export const MAX_BATCH_REPLY_BYTES: number = 8 * 2 ** 20
+
+/** For each write, this many bytes of the replies that only show data are replicated. */
+export const ROOM_PER_WRITE = 512
 
 /** Lua cannot pass many more arguments to a function. */
 export const MOST_WORDS = 7000
@@ -29,8 +35,6 @@ const FLUSHED_TTL_MS = 600_000
 export const MODES = {
   plain: 0,
   counter: 1,
-  /** A read whose reply is not stored. */
-  unstored: 2,
   resp3: 3,
   /** A pop that tries each of its keys. */
   perKey: 4,
@@ -38,6 +42,18 @@ export const MODES = {
   /** A blocking pop, which is not run. The user needs its permissions, because the next command stands in for it. */
   checked: 6,
 } as const
+
+/**
+ * Where a reply is stored.
+ *
+ * - `replicated`: on the master and its replicas.
+ * - `ifSmall`: the same within {@link ROOM_PER_WRITE}, and otherwise on the master alone. This suits a reply that only shows
+ *   data, because replication would else grow with what is read.
+ * - `nowhere`: the client can ask for it again.
+ */
+export const STORAGE = { replicated: 0, ifSmall: 1, nowhere: 2 } as const
+
+export type Storage = keyof typeof STORAGE
 
 /** The number of arguments that {@link CHECK} takes. */
 export const MARKER_ARGS = 6
@@ -47,46 +63,78 @@ export const MARKER_ARGS = 6
  *
  * - `null`: the marker does not have the expected link, so nothing has run.
  * - an error: the server refuses the marker, so nothing has run.
- * - `{ ...replies, update }`: it has run. `update` is an error if the marker could not be updated.
+ * - `{ ...replies, update }`: the first commands have run, and usually all. `update` is the size of their replies, which is
+ *   negative if a script that wrote nothing has returned data, or else the error with which the marker was refused.
  *
  * The parts of a transaction share one link, so each accepts the link that an earlier part has set. The option `probe` makes
  * the check a write, which the server refuses whenever it would refuse the update.
  */
 const CHECK = `
+if rawget(redis, 'replicate_commands') then redis.replicate_commands() end
 local key, link, nextLink, done, score, options = unpack(ARGV, #ARGV - ${MARKER_ARGS - 1})
 local found
 if options:find('probe', 1, true) then found = redis.pcall('zadd', key, 'xx', 'incr', '0', 'link')
 else found = redis.pcall('zscore', key, 'link') end
 if found ~= link and found ~= nextLink then return type(found) == 'table' and found end`
 
-/** Puts `stored` into the marker, drops the records that the option `drop` names, and returns `replies`. */
-const MARK = `
-local record = cmsgpack.pack(score, #replies, stored)
-if #record > ${MOST_STORED_BYTES} then
-  local room, fitting = ${MOST_STORED_BYTES}, {}
-  for i, reply in pairs(stored) do
-    local size = #cmsgpack.pack(i, reply)
-    if size <= room then fitting[i], room = reply, room - size end
-  end
-  record = cmsgpack.pack(score, #replies, fitting)
+/**
+ * Defines `store()`, which sorts a reply into `stored` or `masterOnly`, and returns whether the batch has to stop. The option
+ * `whole` forbids that. The size is measured first, because packing a large reply would copy it.
+ */
+const STORE = `
+local replies, stored, masterOnly, unchanged, bytes, room = {}, {}, nil, nil, 0, nil
+local function sizeOf(value)
+  local kind = type(value)
+  if kind == 'string' then return #value + 2 elseif kind ~= 'table' then return 5 end
+  local size = 1
+  for _, each in next, value do size = size + sizeOf(each) end
+  return size
 end
+local function store(i, reply, storage)
+  local size = sizeOf(reply)
+  bytes = bytes + size
+  if size > ${MAX_REPLY_BYTES} or storage == ${STORAGE.nowhere} then
+  elseif storage == ${STORAGE.replicated} then stored[i] = reply else
+    room = room or tonumber(options:match('room=(%d+)'))
+    if size <= room then stored[i], room = reply, room - size
+    elseif bytes <= ${MAX_BATCH_REPLY_BYTES} or not options:find('whole', 1, true) then
+      masterOnly = masterOnly or {}
+      masterOnly[i] = reply
+    end
+  end
+  return bytes > ${MAX_BATCH_REPLY_BYTES} and not options:find('whole', 1, true)
+end`
+
+/**
+ * Puts the records into the marker, drops those that the option `drop` names, and returns `replies`. A batch that has stopped
+ * before `total` commands keeps the link, so that the batches behind it do not run.
+ */
+const MARK = `
+if #replies < total then nextLink, done, score = link, done - total + #replies, score - total + #replies end
+local record = cmsgpack.pack(score, #replies, stored, unchanged)
 local added = redis.pcall('zadd', key, 'gt', nextLink, 'link', done, 'done', score, record)
 if added == 3 then redis.pcall('pexpire', key, '${FLUSHED_TTL_MS}') end
 local drop = options:match('drop=(%d+)')
 if drop then redis.pcall('zremrangebyscore', key, '${RECORDS}', drop) end
-replies[#replies + 1] = added
+if type(added) == 'table' then bytes = added elseif unchanged then bytes = -bytes end
+if masterOnly and type(added) == 'number' then
+  redis.set_repl(redis.REPL_NONE)
+  redis.pcall('zadd', key, score, cmsgpack.pack(score, #replies, masterOnly))
+end
+replies[#replies + 1] = bytes
 return replies`
 
 /**
- * Runs commands, and stores their replies. The first argument is a plan, with three numbers for each run of like commands:
- * their mode, the number of arguments of each, and how many there are. The name and the arguments of each run follow. With
- * the option `acl` it first checks the user's permissions, as MULTI would, and replies 0 if one is missing.
+ * Runs commands, and stores their replies. The first argument is a plan, with four numbers for each run of like commands:
+ * their mode, the number of arguments of each, how many there are, and their storage. The name and the arguments of each run
+ * follow. With the option `acl` it first checks the user's permissions, as MULTI would, and replies 0 if one is missing. With
+ * the option `pop` it stops, without a record, if its command takes nothing.
  */
-export const BATCH: Lua = luaOf(`if rawget(redis, 'replicate_commands') then redis.replicate_commands() end${CHECK}
-local plan, call, words, unpack = cjson.decode(ARGV[1]), redis.pcall, ARGV, unpack
+export const BATCH: Lua = luaOf(`${CHECK}${STORE}
+local plan, call, words, unpack, type = cjson.decode(ARGV[1]), redis.pcall, ARGV, unpack, type
 if options:find('acl', 1, true) then
   local at = 1
-  for step = 1, #plan, 3 do
+  for step = 1, #plan, 4 do
     local name, size = words[at + 1], plan[step + 1]
     at = at + 1
     for _ = 1, plan[step + 2] do
@@ -99,15 +147,16 @@ if options:find('acl', 1, true) then
   end
   if options:find('only', 1, true) then return {0} end
 end
-local replies, unstored, at, count = {}, {}, 1, 0
-for step = 1, #plan, 3 do
-  local name, mode, size = words[at + 1], plan[step], plan[step + 1]
+local at, count, total, isFull, isPop = 1, 0, 0, false, options:find('pop', 1, true)
+for step = 1, #plan, 4 do
+  local name, mode, size, times, storage = words[at + 1], unpack(plan, step, step + 3)
   local isResp3 = mode == ${MODES.resp3} or mode == ${MODES.perKeyResp3}
   at = at + 1
   if isResp3 then redis.setresp(3) end
-  local times = plan[step + 2]
   if mode == ${MODES.checked} then at, times = at + size, 0 end
+  total = total + times
   for _ = 1, times do
+    if isFull then break end
     local reply
     if mode < ${MODES.perKey} then reply = call(name, unpack(words, at + 1, at + size)) else
       for i = at + 1, at + size do
@@ -118,30 +167,36 @@ for step = 1, #plan, 3 do
         if reply then break end
       end
     end
-    count = count + 1
-    if mode == ${MODES.unstored} then unstored[count] = true
-    elseif mode == ${MODES.counter} and type(reply) == 'number' and (reply >= 2^53 or reply <= -2^53) then
+    local kind = type(reply)
+    if isPop and (not reply or kind == 'table' and reply.err) then return {0} end
+    if not reply then reply = false
+    elseif mode == ${MODES.counter} and kind == 'number' and (reply >= 2^53 or reply <= -2^53) then
       local exact = size == 3 and call('hget', words[at + 1], words[at + 2]) or call('get', words[at + 1])
       if type(exact) == 'string' then reply = exact end
     end
-    replies[count], at = reply or false, at + size
+    count = count + 1
+    replies[count], at = reply, at + size
+    if storage == ${STORAGE.replicated} and (kind == 'number' or kind == 'table' and reply.ok) then stored[count] = reply
+    else isFull = store(count, reply, storage) end
   end
   if isResp3 then redis.setresp(2) end
-end
-local stored = replies
-if next(unstored) then
-  stored = {}
-  for i = 1, count do if not unstored[i] then stored[i] = replies[i] end end
 end${MARK}`)
 
-/** Drops the delivered replies from a marker if it is given their score. Otherwise it returns all, each with its position. */
+/** Frees the copies that Lua has made of large replies. They are not counted in `maxmemory`, and would stay for long. */
+export const COLLECT_GARBAGE = 'collectgarbage()'
+
+/**
+ * Drops the delivered replies from a marker if it is given their score. Otherwise it returns all, each after its position. A
+ * position alone is that of a script that wrote nothing.
+ */
 export const RECALL: Lua = luaOf(`
 local key, drop = ARGV[1], ARGV[2]
 if drop then return redis.call('zremrangebyscore', key, '${RECORDS}', drop) end
 local found = {}
 for _, record in ipairs(redis.call('zrangebyscore', key, '${RECORDS}', '+inf')) do
-  local score, count, replies = cmsgpack.unpack(record)
+  local score, count, replies, unchanged = cmsgpack.unpack(record)
   for i, reply in pairs(replies) do found[#found + 1] = {score - ${RECORDS} - count + i, reply} end
+  for _, i in ipairs(unchanged or {}) do found[#found + 1] = {score - ${RECORDS} - count + i} end
 end
 local empty = redis.call('zscore', key, 'empty')
 if empty then found[#found + 1] = {tonumber(empty), false} end
@@ -157,22 +212,27 @@ const failure = (sha: string): string => `
     reply = {err = reply}`
 
 /**
- * Stores a copy of `reply` in a form that survives cmsgpack, unless it is nested too deeply, or has a boolean whose meaning
- * the script may have changed.
+ * Defines `copy()`, which returns a reply in a form that survives cmsgpack. It throws if the reply is nested too deeply, or has
+ * a boolean whose meaning the script may have changed.
  */
-const copy = (mayUseResp3: boolean): string => `
-    local function copy(value, depth)
-      local kind = type(value)
-      if kind == 'string' or kind == 'number' then return value end
-      if kind == 'boolean' then ${mayUseResp3 ? 'error()' : 'return value'} end
-      if kind ~= 'table' then return false end
-      if depth == 0 then error() end
-      local result = {}
-      for name, each in next, value do result[name] = copy(each, depth - 1) end
-      return result
-    end
-    local isCopied, result = pcall(copy, reply, 14)
-    if isCopied then stored[i] = result end`
+const copying = (mayUseResp3: boolean): string => `
+local function copy(value, depth)
+  local kind = type(value)
+  if kind == 'string' or kind == 'number' then return value end
+  if kind == 'boolean' then ${mayUseResp3 ? 'error()' : 'return value'} end
+  if kind ~= 'table' then return false end
+  if depth == 0 then error() end
+  local result = {}
+  for name, each in next, value do result[name] = copy(each, depth - 1) end
+  return result
+end`
+
+/** Defines `countChanges()`. The server's count of changes is the only sign of whether a script has written. */
+const COUNT_CHANGES = `
+local function countChanges()
+  local info = redis.pcall('info', 'persistence')
+  return type(info) == 'string' and info:match('changes_since_last_save:(%d+)')
+end`
 
 /** Defines `run()` from a source that may not compile. Redis 6.2 compiles a source as the body of a function. */
 const compiling = (body: string): string => {
@@ -190,6 +250,9 @@ end`
  * Wraps a script of the application, so that it stores its reply. The source keeps its line numbers. With the option `calls`,
  * the keys and the arguments are those of several calls. With `isCompiledLate`, each call compiles the source, which is slow
  * but reports a syntax error as the server would.
+ *
+ * With the option `count`, a call that writes nothing and returns more than a number is listed as `unchanged`, and its reply is
+ * stored only with the option `keep`. The option `small` says that the script removes no data.
  */
 export const wrap = (source: string, sha: string, isCompiledLate: boolean): Lua => {
   const line = /^#![^\n]*\n/.exec(source)?.[0] ?? ''
@@ -197,21 +260,31 @@ export const wrap = (source: string, sha: string, isCompiledLate: boolean): Lua 
   const run = isCompiledLate
     ? compiling(shebang ? `\n${body}` : body)
     : `local KEYS, ARGV = KEYS, ARGV local run = function(...) ${body}\nend`
-  return luaOf(`${shebang}${run}${CHECK}
+  return luaOf(`${shebang}${run}${CHECK}${STORE}${copying(source.includes('setresp'))}${COUNT_CHANGES}
 for i = #ARGV, #ARGV - ${MARKER_ARGS - 1}, -1 do ARGV[i] = nil end
-local calls, keys, args, replies, stored = tonumber(options:match('calls=(%d+)') or 1), KEYS, ARGV, {}, {}
-for i = 1, calls do
-  if calls > 1 then
-    KEYS = {unpack(keys, (i - 1) * #keys / calls + 1, i * #keys / calls)}
-    ARGV = {unpack(args, (i - 1) * #args / calls + 1, i * #args / calls)}
+local total, keys, args = tonumber(options:match('calls=(%d+)') or 1), KEYS, ARGV
+local changes = options:find('count', 1, true) and countChanges()
+for i = 1, total do
+  if total > 1 then
+    KEYS = {unpack(keys, (i - 1) * #keys / total + 1, i * #keys / total)}
+    ARGV = {unpack(args, (i - 1) * #args / total + 1, i * #args / total)}
   end
   local hasRun, reply = xpcall(run, __redis__err__handler)
   if not hasRun then${failure(sha)}
   end
-  if type(reply) == 'number' or type(reply) == 'string' then stored[i] = reply else${copy(source.includes('setresp'))}
+  local before, kind = changes, type(reply)
+  changes = changes and countChanges()
+  if reply == nil then replies[i] = cjson.null else replies[i] = reply end
+  if kind == 'number' then stored[i] = reply else
+    local storage = options:find('small', 1, true) and ${STORAGE.ifSmall} or ${STORAGE.replicated}
+    if changes and changes == before and (kind == 'string' or kind == 'table') then
+      unchanged = unchanged or {}
+      unchanged[#unchanged + 1] = i
+      storage = options:find('keep', 1, true) and ${STORAGE.ifSmall} or ${STORAGE.nowhere}
+    end
+    local isCopied, result = pcall(copy, reply, 14)
+    if isCopied and store(i, result, storage) then break end
   end
-  if reply == nil then reply = cjson.null end
-  replies[i] = reply
 end
 ${source.includes('set_repl') ? 'redis.set_repl(redis.REPL_ALL)' : ''}
 local database = options:match('db=(%d+)')

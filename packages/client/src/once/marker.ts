@@ -26,7 +26,8 @@ export const OPENING_REPLIES = 4
  * - `done`: the position of the last write. A negative score means that the key was missing after that position.
  * - `link`: a number that no other batch has had. A batch runs only if it finds the link of the batch before it.
  * - `empty`: the position of the last blocking pop that is known to have taken nothing.
- * - a record of replies for each batch that a script has run, until the client has delivered them.
+ * - a record of replies for each batch that a script has run, until the client has delivered them. A second record with the
+ *   same score has the replies that are not replicated.
  *
  * The link makes a batch fail if its predecessor has failed, so that writes stay in order. A new connection sets a new
  * link, which makes every delayed batch of an old connection fail.
@@ -47,6 +48,7 @@ export class Marker {
   readonly #setTwo: string
   #position = 0
   #link = 0
+  #highestLink = 0
   #dropped = 0
 
   constructor(prefix: string, ttlMs: number) {
@@ -68,6 +70,14 @@ export class Marker {
     return this.#link++
   }
 
+  /** The batch that expected `link` has left it unchanged. Returns whether the next batch can expect the same. */
+  reuseLink(link: number): boolean {
+    if (this.#link !== link + 1) return false
+    this.#link = link
+    this.#highestLink = link + 1
+    return true
+  }
+
   /** The score up to which records can be dropped, unless the server has been told that already. */
   takeDroppable(): number | undefined {
     if (this.#dropped === this.delivered) return undefined
@@ -84,12 +94,13 @@ export class Marker {
     return [this.#watch, MULTI, EXEC, ...(isDurable ? [encode('wait', 0, 1)] : [])]
   }
 
-  /** The commands that start a new chain of batches. The last one reads the progress. */
+  /** The commands that start a new chain of batches. The second replies 1 if the key was missing, and the last reads the progress. */
   reset(): readonly string[] {
     const { key } = this
+    this.#link = Math.max(this.#link, this.#highestLink) + 1
     return [
       // A reset that an old connection delivers late must not break the new chain.
-      encode('zadd', key, 'gt', ++this.#link, 'link'),
+      encode('zadd', key, 'gt', this.#link, 'link'),
       encode('zadd', key, 'nx', -this.#position, 'done'),
       encode('pexpire', key, this.ttlMs),
       encode('zscore', key, 'done'),
@@ -133,7 +144,13 @@ export class Marker {
 
 /** What a marker shows: the position of the last write in this history, or that it was missing when `upTo` was the last. */
 export type Progress =
-  | { readonly type: 'known'; readonly done: number; readonly replies: ReadonlyMap<number, unknown> }
+  | {
+      readonly type: 'known'
+      readonly done: number
+      readonly replies: ReadonlyMap<number, unknown>
+      /** The positions of the scripts that are known to have written nothing. */
+      readonly unchanged: ReadonlySet<number>
+    }
   | { readonly type: 'missing'; readonly upTo: number }
 
 /** `stored` is the reply of the script that recalls the stored replies. */
@@ -141,8 +158,12 @@ export const readProgress = (score: unknown, stored?: unknown): Progress => {
   // The key can be deleted between the commands of a reset.
   const done = score === null ? Number.NEGATIVE_INFINITY : Number(String(score))
   if (done < 0) return { type: 'missing', upTo: -done }
-  const pairs = Array.isArray(stored) ? (stored as ReadonlyArray<readonly [unknown, unknown]>) : []
-  return { type: 'known', done, replies: new Map(pairs.map(([position, reply]) => [Number(position), reply])) }
+  const [replies, unchanged] = [new Map<number, unknown>(), new Set<number>()]
+  for (const found of Array.isArray(stored) ? (stored as unknown[][]) : []) {
+    if (found.length > 1) replies.set(Number(found[0]), found[1])
+    else unchanged.add(Number(found[0]))
+  }
+  return { type: 'known', done, replies, unchanged }
 }
 
 /**
@@ -175,6 +196,8 @@ export const isTemporary = (reply: unknown): reply is Error =>
 export type Outcome =
   /** Without `isMarked`, the marker has not been updated, so the next batch fails. */
   | { readonly type: 'executed'; readonly results: readonly unknown[]; readonly isMarked: boolean }
+  /** Only the commands with a result have run, and the marker still has `link`. */
+  | { readonly type: 'stopped'; readonly results: readonly unknown[]; readonly link: number }
   /** MULTI was refused, so the server has executed the commands one by one. */
   | { readonly type: 'unframed'; readonly results: readonly unknown[]; readonly multi: Error; readonly exec: unknown }
   /** The link is not the expected one, or a key that the application watches has changed. */

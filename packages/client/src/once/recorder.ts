@@ -2,6 +2,7 @@ import { blocks, hasInvalidTimeout, withoutBlocking } from '../commands/blocking
 import { isIdempotent } from '../commands/idempotent.js'
 import { isNoScript } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
+import type { TopologyConnector } from '../connection/connector.js'
 import { causeOf } from '../delivery/retry/refusal.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { definedScriptOf, type Sendable } from '../ioredis/command.js'
@@ -12,23 +13,35 @@ import { sourceOf } from '../server/loaded-scripts.js'
 import { databaseOf } from '../session/session.js'
 import { membershipOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
-import type { Entry } from './backlog.js'
+import type { Backlog } from './backlog.js'
 import { joinHalves, withHalves } from './bitfield.js'
-import { alwaysSucceeds } from './doubt.js'
+import { alwaysSucceeds, isByHash } from './doubt.js'
+import type { Entry } from './entry.js'
 import {
   BATCH,
+  COLLECT_GARBAGE,
   type Lua,
   MARKER_ARGS,
+  MAX_REPLY_BYTES,
   MODES,
-  MOST_STORED_BYTES,
   MOST_TRANSACTION_WORDS,
   MOST_WORDS,
   RECALL,
   RECORDS,
+  ROOM_PER_WRITE,
+  STORAGE,
 } from './lua.js'
 import { EXEC, encode, encodeNumber, isError, isTemporary, type Marker, MULTI, type Outcome } from './marker.js'
-import { type AppScript, callsOnlyReads, MOST_SCRIPTS, publishes, scriptOf, selects } from './scripts.js'
+import { type AppScript, CHECKED_CALLS, callsOnlyReads, MOST_SCRIPTS, publishes, scriptOf, selects } from './scripts.js'
 import type { Wire } from './wire.js'
+
+export interface RecorderParts {
+  readonly redis: Adapter
+  readonly connector: TopologyConnector
+  readonly marker: Marker
+  /** Whether the client has a cache, whose reads the server must track. */
+  readonly hasCache: boolean
+}
 
 /** One call of a script: a run of commands, or calls of one script of the application. */
 interface Part {
@@ -38,6 +51,14 @@ interface Part {
   readonly isAside?: boolean
 }
 
+/** Consecutive commands of a batch that differ only in the values of their arguments. */
+interface Run {
+  readonly form: Call
+  readonly mode: number
+  readonly storage: Entry['storage']
+  readonly calls: Array<Entry | Call>
+}
+
 /** The commands of a batch, or those between MULTI and EXEC. They have the positions up to `position`. */
 export interface Recording {
   readonly entries: readonly Entry[]
@@ -45,18 +66,27 @@ export interface Recording {
   readonly transaction?: { readonly isWatched: boolean }
   /** Whether the connection allows a MULTI that the application has not issued. */
   readonly allowsMulti?: boolean
+  /** Whether a later write can destroy what these commands read. */
+  readonly isAtRisk?: () => boolean
 }
+
+/** Lua copies what passes through it, outside `maxmemory`, so larger commands and transactions are sent as they are. */
+const MAX_COMMAND_BYTES = 4 * 2 ** 20
+const MAX_TRANSACTION_BYTES = 16 * 2 ** 20
 
 const [EVAL, EVALSHA, NO_KEYS] = ['eval', 'evalsha', '0'].map(encodeWord) as [string, string, string]
 
 /** A script has failed while it was running, and not before that. */
 const RUNTIME_ERROR = / script: .*on @|^ERR Error running script/
 
-/** A script's own text for a command that the server has not executed. */
-const NOT_RUN_BY_SCRIPT =
-  /^(?:ERR|@user_script: ?\d+:) (?:Wrong number of args|Unknown (?:Redis )?command called|ACL failure|The user executing)/
+/** A script's own texts for a command that the server has not executed. */
+const MALFORMED = /^(?:ERR|@user_script: ?\d+:) (?:Wrong number of args|Unknown (?:Redis )?command called)/
+const DENIED = /^(?:ERR|@user_script: ?\d+:) (?:ACL failure|The user executing)/
 
-export const isNotRunByScript = (reply: unknown): boolean => isError(reply) && NOT_RUN_BY_SCRIPT.test(reply.message)
+export const isMalformedInScript = (reply: unknown): boolean => isError(reply) && MALFORMED.test(reply.message)
+
+export const isNotRunByScript = (reply: unknown): boolean =>
+  isMalformedInScript(reply) || (isError(reply) && DENIED.test(reply.message))
 
 /** Inside a script, SORT puts the members of a set in order although BY says not to. With STORE it always does. */
 const mayBeUnsorted = ({ args }: Call): boolean => {
@@ -87,11 +117,22 @@ const sourceLoadedBy = (command: Sendable): unknown => {
       : undefined
 }
 
+/** The bytes of replies with the storage `ifSmall` that one call of a script may replicate. */
+const roomFor = (entries: readonly Entry[]): number => {
+  const writes = entries.filter(({ kind, storage }) => kind === 'write' || storage === 'replicated')
+  return ROOM_PER_WRITE * Math.max(1, writes.length)
+}
+
 /** How deep the doubles are in the reply to a `decimal` command. */
 const depthOf = (name: string): number => (name === 'zmscore' ? 1 : name === 'geopos' ? 2 : 3)
 
+/** Whether the bytes of an entry have as many words as its call. A subclass of ioredis' `Command` can encode anything. */
+const encodesItsCall = ({ call, data }: Entry): boolean =>
+  Number.parseInt(typeof data === 'string' ? data.slice(1, 12) : String.fromCharCode(...data.subarray(1, 12)), 10) ===
+  call.args.length + 1
+
 /** The encoded arguments of a command, without `skipped`, which is the encoded first one. */
-const argumentsOf = ({ command: { name, args }, data }: Entry, skipped = ''): Data => {
+const argumentsOf = ({ call: { name, args }, data }: Entry, skipped = ''): Data => {
   const start = `*${args.length + 1}\r\n$${name.length}\r\n`.length + name.length + 2
   return typeof data === 'string'
     ? data.slice(start + skipped.length)
@@ -99,7 +140,7 @@ const argumentsOf = ({ command: { name, args }, data }: Entry, skipped = ''): Da
 }
 
 /** The encoded arguments of EVAL or EVALSHA from the number of keys on. */
-const afterScript = (entry: Entry): Data => argumentsOf(entry, encodeWord(String(entry.command.args[0])))
+const afterScript = (entry: Entry): Data => argumentsOf(entry, encodeWord(String(entry.call.args[0])))
 
 /**
  * Sends the writes of one connection through scripts that store their replies in the marker, and turns what those scripts
@@ -115,20 +156,32 @@ export class Recorder {
   readonly #marker: Marker
   readonly #wire: Wire
   readonly #key: string
+  readonly #backlog: Backlog
   readonly #isStrict: boolean
+  /** Whether a read may run in a script. An old server would not tell the cache when its key changes. */
+  readonly #mayRunReads: boolean
+  /** Whether the user may call INFO, by which a script finds out whether it has written. */
+  readonly #mayCountChanges: boolean
   /** The scripts that the server has in its cache, as far as this connection knows. */
   #loaded = new WeakSet<Lua>()
   /** The scripts that the application has run by EVAL, which it may call by their hash before it has the reply. */
   readonly #evaluated = new Map<string, AppScript>()
   #pinned = 0
+  /** The sequence number of the last EVALSHA whose source is unknown. */
+  #lastByHash = 0
 
-  constructor(redis: Adapter, facts: MasterFacts, marker: Marker, wire: Wire) {
+  constructor({ redis, connector, marker, hasCache }: RecorderParts, wire: Wire, backlog: Backlog) {
+    const server = serverOf(redis.socket)
+    const abilities = server?.abilities ?? abilitiesOf(undefined)
     this.#redis = redis
-    this.#facts = facts
+    this.#facts = connector.watch.facts
+    this.#backlog = backlog
     this.#marker = marker
     this.#wire = wire
     this.#key = encodeWord(marker.key)
-    this.#isStrict = (serverOf(redis.socket)?.abilities ?? abilitiesOf(undefined)).hasStrictScripts
+    this.#isStrict = abilities.hasStrictScripts
+    this.#mayRunReads = !hasCache || abilities.tracksReadsOfScripts
+    this.#mayCountChanges = server?.replication !== undefined
     this.mayStandIn = this.#isStrict
   }
 
@@ -174,8 +227,18 @@ export class Recorder {
     return loader ? scriptOf(String(sourceLoadedBy(loader))) : this.#evaluated.get(sha)
   }
 
+  /** Whether this is a script whose source shows that it removes no data. */
+  removesNothing(command: Sendable): boolean {
+    return (this.scriptOf(command)?.effect ?? 'removes') !== 'removes'
+  }
+
+  /** Whether sending this command now would load a script that an earlier EVALSHA, if that is sent again, must not find. */
+  loadsTooEarly(command: Sendable): boolean {
+    return this.#lastByHash >= (this.#backlog.first?.sequence ?? 1) && this.#wouldLoad(command)
+  }
+
   /** Whether sending this command loads its script, even if its batch fails. */
-  wouldLoad(command: Sendable): boolean {
+  #wouldLoad(command: Sendable): boolean {
     const script = isEval(command) && this.isEnabled && this.#pinned < MOST_SCRIPTS ? this.scriptOf(command) : undefined
     return script?.wrapped !== undefined && !this.#loaded.has(script)
   }
@@ -199,12 +262,13 @@ export class Recorder {
    * never sent, and NOSCRIPT must not follow an update of the marker.
    */
   addUnscripted(entry: Entry): void {
-    const { command, data, kind } = entry
+    const { command, call, data, kind } = entry
     const script = definedScriptOf(command) && this.scriptOf(command)
+    if (isByHash(command) && !this.scriptOf(command)) this.#lastByHash = entry.sequence
     if (!script || (kind === 'read' && this.#loaded.has(script))) this.#wire.add(data)
     else {
       if (kind === 'read') this.#loaded.add(script)
-      this.#wire.add(`*${command.args.length + 1}\r\n${EVAL}${encodeWord(script.source)}`)
+      this.#wire.add(`*${call.args.length + 1}\r\n${EVAL}${encodeWord(script.source)}`)
       this.#wire.add(afterScript(entry))
     }
   }
@@ -213,8 +277,8 @@ export class Recorder {
 
   /** Whether a script can run this command and store its reply. */
   accepts(entry: Entry): boolean {
-    const { command, data, isUnscripted } = entry
-    if (!this.isEnabled || isUnscripted) return false
+    const { command, call, data, kind, restriction } = entry
+    if (!this.isEnabled || restriction === 'no-script' || !encodesItsCall(entry)) return false
     const script = this.scriptOf(command)
     if (script) {
       // The wrapper writes, so the server cannot keep such a script from writing.
@@ -222,14 +286,12 @@ export class Recorder {
       const mayWrap = !isReadOnly || (this.#isStrict && callsOnlyReads(script, this.#facts.commands))
       return script.wrapped !== undefined && mayWrap && hasValidKeys(command)
     }
-    const form = formOf(command)
-    if (form === undefined || (blocks(command) && !this.mayStandIn) || form.args.length >= MOST_WORDS) return false
-    const { scriptReply } = specOf(form)
+    if (data.length > MAX_COMMAND_BYTES || (kind === 'read' && !this.#mayRunReads)) return false
+    const form = formOf(call)
+    if (form === undefined || (blocks(call) && !this.mayStandIn) || form.args.length >= MOST_WORDS) return false
     // Lua would copy a large value for a reply that is known anyway.
-    return (
-      scriptReply !== undefined &&
-      (data.length <= MOST_STORED_BYTES || entry.kind === 'member' || !alwaysSucceeds(command))
-    )
+    const isKnown = data.length > MAX_REPLY_BYTES && kind !== 'member' && alwaysSucceeds(command)
+    return specOf(form).scriptReply !== undefined && !isKnown
   }
 
   /** The same for the commands of a transaction, which the server would not run at all if one of them were invalid. */
@@ -238,7 +300,9 @@ export class Recorder {
     const fits = (entry: Entry): boolean =>
       commands.fitsArity(entry.command) === true && (this.accepts(entry) || this.isStateless(entry.command))
     const words = members.reduce((sum, { command }) => sum + command.args.length + 1, 0)
-    return this.isEnabled && this.mayStandIn && words <= MOST_TRANSACTION_WORDS && members.every(fits)
+    const bytes = members.reduce((sum, { data }) => sum + data.length, 0)
+    const isSmall = words <= MOST_TRANSACTION_WORDS && bytes <= MAX_TRANSACTION_BYTES
+    return this.isEnabled && this.mayStandIn && isSmall && members.every(fits)
   }
 
   /** Whether a command neither reads nor changes data, so that it can be sent again for its reply. */
@@ -258,7 +322,7 @@ export class Recorder {
     return !this.#isStrict && !specOf(command).runsScript
   }
 
-  send({ entries, position, transaction, allowsMulti }: Recording, done: (outcome: Outcome) => void): void {
+  send({ entries, position, transaction, allowsMulti, isAtRisk }: Recording, done: (outcome: Outcome) => void): void {
     const [wire, marker] = [this.#wire, this.#marker]
     const parts: readonly Part[] = transaction
       ? this.#partsOf(entries)
@@ -280,7 +344,13 @@ export class Recorder {
         : []
     const checksFirst = parts.length > 1 && checked.length > 0
     const droppable = marker.takeDroppable()
-    const common = `${droppable ? `drop=${droppable} ` : ''}${checked.length > 0 && !checksFirst ? 'acl ' : ''}`
+    const common = droppable ? [`drop=${droppable}`] : []
+    if (checked.length > 0 && !checksFirst) common.push('acl')
+    if (transaction) common.push('whole')
+    else if (first.kind === 'blocking') common.push('pop')
+    // A message is an effect that the server does not count.
+    const counts = first.kind === 'write' && !mayPublish && this.#mayCountChanges && (firstScript?.checksLeft ?? 0) > 0
+    if (counts) common.push(isAtRisk?.() ? 'count keep' : 'count')
 
     for (const { script, entries } of parts) if (script) for (const { command } of entries) this.#pin(command, script)
     if (isFramed) wire.add(MULTI + marker.probe())
@@ -290,24 +360,29 @@ export class Recorder {
     }
     let score = RECORDS + position - entries.length
     for (const { script, entries, isAside } of parts) {
-      const { command } = entries[0] as Entry
+      const { command, storage } = entries[0] as Entry
       score += entries.length
       if (isAside) {
         this.addUnscripted(entries[0] as Entry)
         continue
       }
       const probes = !isFramed && (!script || entries.length > 1 || mayPublish)
-      let options = probes ? `${common}probe` : common
+      const options = probes ? [...common, 'probe'] : [...common]
+      if (counts || entries.some(({ storage }) => storage === 'ifSmall')) options.push(`room=${roomFor(entries)}`)
       if (!script) this.#addCommands(entries, loaded)
       else {
         this.#addScript(entries, needsSources || script.isBroken ? script.compiling() : (script.wrapped as Lua), loaded)
-        if (entries.length > 1) options += ` calls=${entries.length}`
-        if (selects(command, script)) options += ` db=${databaseOf(command) ?? 0}`
+        if (entries.length > 1) options.push(`calls=${entries.length}`)
+        if (storage !== 'replicated') options.push('small')
+        if (selects(command, script)) options.push(`db=${databaseOf(command) ?? 0}`)
       }
-      wire.add(`${chain}${encodeNumber(score)}${encodeWord(options)}`)
+      wire.add(`${chain}${encodeNumber(score)}${encodeWord(options.join(' '))}`)
     }
-    if (!isFramed) wire.request('', 1, (replies) => done(this.#read(parts, replies)))
-    else wire.request(EXEC, parts.length + Number(checksFirst) + 3, (replies) => done(this.#readFramed(parts, replies)))
+    if (!isFramed) wire.request('', 1, (replies) => done(this.#read(parts, replies, link)))
+    else {
+      const count = parts.length + Number(checksFirst) + 3
+      wire.request(EXEC, count, (replies) => done(this.#readFramed(parts, replies, link)))
+    }
   }
 
   #partsOf(members: readonly Entry[]): Part[] {
@@ -328,7 +403,7 @@ export class Recorder {
 
   /** EVAL leaves a script in the server's cache, where any client can call it. Newer servers never evict a loaded one. */
   #pin(command: Sendable, script: AppScript): void {
-    if (!this.wouldLoad(command)) return
+    if (!this.#wouldLoad(command)) return
     this.#pinned++
     this.#loaded.add(script)
     this.#wire.request(encode('script', 'load', script.source), 1)
@@ -343,39 +418,42 @@ export class Recorder {
   #addScript(entries: readonly Entry[], lua: Lua, loaded: WeakSet<Lua>): void {
     const wire = this.#wire
     const first = entries[0] as Entry
-    const { args } = first.command
+    const { args } = first.call
     this.#addCall(lua, 1 + entries.length * (args.length - 2), loaded)
     if (entries.length === 1) wire.add(afterScript(first))
     else {
       const keys = Number(args[1])
       wire.add(encodeNumber(entries.length * keys))
-      for (const { command } of entries) wire.addWords(command.args.slice(2, 2 + keys))
-      for (const { command } of entries) wire.addWords(command.args.slice(2 + keys))
+      for (const { call } of entries) wire.addWords(call.args.slice(2, 2 + keys))
+      for (const { call } of entries) wire.addWords(call.args.slice(2 + keys))
     }
   }
 
   #addCommands(entries: readonly Entry[], loaded: WeakSet<Lua>): void {
     const wire = this.#wire
-    const runs: Array<{ readonly form: Call; readonly mode: number; readonly calls: Array<Entry | Call> }> = []
+    const runs: Run[] = []
     let run = runs[0]
     let words = 2
     for (const entry of entries) {
-      const form = formOf(entry.command) as Call
-      const mode = this.#modeOf(form, entry)
-      if (form.name !== entry.command.name) {
-        run = { form: entry.command, mode: MODES.checked, calls: [entry] }
+      const { call, storage } = entry
+      const form = formOf(call) as Call
+      const mode = this.#modeOf(form)
+      if (form.name !== call.name) {
+        run = { form: call, mode: MODES.checked, storage, calls: [entry] }
         runs.push(run)
-        words += entry.command.args.length
+        words += call.args.length
       }
-      if (run?.form.name !== form.name || run.form.args.length !== form.args.length || run.mode !== mode) {
-        run = { form, mode, calls: [] }
+      const isAlike = run?.form.name === form.name && run.form.args.length === form.args.length
+      if (!run || !isAlike || run.mode !== mode || run.storage !== storage) {
+        run = { form, mode, storage, calls: [] }
         runs.push(run)
       }
-      run.calls.push(form === entry.command ? entry : form)
+      run.calls.push(form === call ? entry : form)
       words += form.args.length
     }
     this.#addCall(BATCH, words + runs.length, loaded)
-    wire.add(NO_KEYS + encodeWord(`[${runs.map(({ mode, form, calls }) => [mode, form.args.length, calls.length])}]`))
+    const plan = runs.map(({ mode, form, calls, storage }) => [mode, form.args.length, calls.length, STORAGE[storage]])
+    wire.add(NO_KEYS + encodeWord(`[${plan}]`))
     for (const { form, calls } of runs) {
       wire.add(encodeWord(form.name))
       for (const call of calls) {
@@ -385,31 +463,31 @@ export class Recorder {
     }
   }
 
-  #modeOf(form: Call & { readonly isPerKey?: boolean }, { isRepeatable }: Entry): number {
+  #modeOf(form: Call & { readonly isPerKey?: boolean }): number {
     const { scriptReply } = specOf(form)
     const isResp3 = scriptReply === 'typed' && this.#redis.protocol === 3
     if (form.isPerKey) return isResp3 ? MODES.perKeyResp3 : MODES.perKey
     if (scriptReply === 'counter') return MODES.counter
-    return isResp3 ? MODES.resp3 : isRepeatable ? MODES.unstored : MODES.plain
+    return isResp3 ? MODES.resp3 : MODES.plain
   }
 
   // Replies
 
   /** Reads the replies to MULTI, the probe of the marker, the calls of scripts, and EXEC. */
-  #readFramed(parts: readonly Part[], replies: readonly unknown[]): Outcome {
+  #readFramed(parts: readonly Part[], replies: readonly unknown[], link: number): Outcome {
     const exec = replies.at(-1)
     if (Array.isArray(exec)) {
       const isDenied = exec.length > parts.length + 1 && exec[1] !== null && !Array.isArray(exec[1])
-      return isDenied ? { type: 'unscripted', isMissing: false } : this.#read(parts, exec.slice(-parts.length))
+      return isDenied ? { type: 'unscripted', isMissing: false } : this.#read(parts, exec.slice(-parts.length), link)
     }
-    if (isError(replies[0])) return this.#read(parts, replies.slice(-parts.length - 1, -1))
+    if (isError(replies[0])) return this.#read(parts, replies.slice(-parts.length - 1, -1), link)
     if (!isError(exec)) return { type: 'skipped' }
     const error = [...replies, causeOf(exec)].find(isTemporary)
     return error ? { type: 'refused', error } : { type: 'unscripted', isMissing: false }
   }
 
   /** Reads the reply to each part. */
-  #read(parts: readonly Part[], replies: readonly unknown[]): Outcome {
+  #read(parts: readonly Part[], replies: readonly unknown[], link: number): Outcome {
     const scripted = replies.filter((_, index) => !parts[index]?.isAside)
     const [first] = scripted
     const hasRun = (reply: unknown): boolean =>
@@ -430,14 +508,27 @@ export class Recorder {
     for (const [index, { entries, script, isAside }] of parts.entries()) {
       const reply = replies[index]
       if (script && isError(reply)) reply.message = reply.message.replace(/\b[0-9a-f]{40}\b/, script.sha)
-      for (let at = 0; at < entries.length; at++)
-        results.push(Array.isArray(reply) && !isAside ? this.decode((entries[at] as Entry).command, reply[at]) : reply)
+      if (!Array.isArray(reply) || isAside) {
+        results.push(...entries.map(() => reply))
+        continue
+      }
+      const count = reply.length - 1
+      for (let at = 0; at < count; at++) results.push(this.decode((entries[at] as Entry).call, reply[at]))
+      this.#noteSize(Number(reply.at(-1)), count, script)
+      if (count < entries.length) return { type: 'stopped', results, link }
     }
     return {
       type: 'executed',
       results,
       isMarked: scripted.some((reply) => Array.isArray(reply) && !isError(reply.at(-1))),
     }
+  }
+
+  /** `bytes` is the size of the replies to `calls` commands, and is negative if a script has returned data without writing. */
+  #noteSize(bytes: number, calls: number, script: AppScript | undefined): void {
+    if (script)
+      script.checksLeft = bytes < 0 || bytes > ROOM_PER_WRITE * calls ? CHECKED_CALLS : script.checksLeft - calls
+    if (Math.abs(bytes) > MAX_COMMAND_BYTES) this.#wire.request(encode('eval', COLLECT_GARBAGE, 0), 1)
   }
 
   /** Turns what a script has returned for a command into the server's own reply. */

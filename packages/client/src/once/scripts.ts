@@ -1,7 +1,7 @@
 import type { CommandTable } from '../commands/command-table.js'
 import { writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { callsOf, mayPublish, withoutComments } from '../commands/scripts.js'
-import { type Call, specOf } from '../commands/spec.js'
+import { type Call, EFFECTS, type Effect, specOf } from '../commands/spec.js'
 import { type Lua, sha1, wrap } from './lua.js'
 
 /** What the source of one of the application's scripts shows. */
@@ -19,15 +19,30 @@ export interface AppScript extends Lua {
   readonly namesPublish: boolean
   readonly namesSelect: boolean
   readonly buildsKeys: boolean
+  /** The most that it can do to existing data. */
+  readonly effect: Effect
+  /** How many more calls have to write and return little before the server stops checking whether they wrote. */
+  checksLeft: number
 }
 
-/** A program can build a new script for each call, so every table of scripts starts over when it has this many. */
+/** A program can build a new script for each call, so every table of scripts starts over at this many scripts or characters. */
 export const MOST_SCRIPTS = 500
+
+const MAX_TOTAL_LENGTH = 2 * 1024 * 1024
+
+/** The check of whether a script wrote costs the server about as much as a short script, so it ends where it finds nothing. */
+export const CHECKED_CALLS = 32
 
 /** A script with one of these can take long, read a clock, or leave a state behind for the next call. */
 const NOT_BATCHABLE = /^#!|\b(?:for|while|repeat|function|os|random|randomseed|rep|setresp|set_repl)\b/
 
 const scripts = new Map<string, AppScript>()
+let totalLength = 0
+
+const effectOfCalls = ({ names, isComplete }: AppScript['calls']): Effect => {
+  const effects = names.map((name) => specOf({ name })).flatMap((spec) => (spec.changedKeys === 0 ? [] : spec.effect))
+  return isComplete ? (EFFECTS.findLast((effect) => effects.includes(effect)) ?? 'none') : 'removes'
+}
 
 const describe = (source: string): AppScript => {
   const sha = sha1(source)
@@ -48,6 +63,8 @@ const describe = (source: string): AppScript => {
     declaresNoWrites,
     namesPublish: mayPublish({ name: 'eval', args: [] }, source),
     buildsKeys: !writesOnlyDeclaredKeys(source),
+    effect: effectOfCalls(calls),
+    checksLeft: CHECKED_CALLS,
     namesSelect: /['"[]select['"\]]/i.test(source),
   }
 }
@@ -55,7 +72,11 @@ const describe = (source: string): AppScript => {
 export const scriptOf = (source: string): AppScript => {
   let script = scripts.get(source)
   if (script === undefined) {
-    if (scripts.size >= MOST_SCRIPTS) scripts.clear()
+    if (scripts.size >= MOST_SCRIPTS || totalLength > MAX_TOTAL_LENGTH) {
+      scripts.clear()
+      totalLength = 0
+    }
+    totalLength += source.length
     script = describe(source)
     scripts.set(source, script)
   }

@@ -1,7 +1,8 @@
 import { KeySet } from '../commands/keys.js'
 import { specOf } from '../commands/spec.js'
 import type { Failover } from '../options/types.js'
-import type { Backlog, Entry } from './backlog.js'
+import type { Backlog } from './backlog.js'
+import type { Entry } from './entry.js'
 
 /** After this time, new entries are compared with a fresh count, because waiting commands may have been given up. */
 const FRESH_MS = 50
@@ -19,20 +20,23 @@ const unitsOf = (entries: readonly Entry[]): Entry[][] => {
   return units
 }
 
-const isWaiting = ({ isSent, hasReply, command }: Entry): boolean => !isSent && !hasReply && !command.isSettled
-
 /** The end of a transaction changes the session, so it keeps its place even if it is rejected. */
-const mayLeave = ({ kind, isSent }: Entry): boolean => !isSent && kind !== 'member' && kind !== 'direct'
+const mayLeave = ({ kind, route }: Entry): boolean => !route && kind !== 'member' && kind !== 'direct'
 
 /**
- * The commands that wait behind a write which the master refuses, or which too few replicas have. It looks at each entry once,
- * and is valid for as long as that write is the first of the backlog.
+ * The commands that wait behind a write which the master refuses, which too few replicas have, or which is the first of too
+ * many. It looks at each entry once, and is valid for as long as that write is the first of the backlog.
  */
 export class Stall {
+  /** When the obstacle was known. The limits apply to the commands that were issued after that. */
+  readonly since: number
   commands = 0
   bytes = 0
   readonly #backlog: Backlog
-  readonly #first: Entry | undefined
+  readonly #mayPass: (read: Entry) => boolean
+  /** The sequence numbers of the first entry, and of the last that has been examined. */
+  readonly #first: number | undefined
+  #last = 0
   readonly #epoch: number
   readonly #madeAt: number
   readonly #written = new KeySet()
@@ -45,17 +49,19 @@ export class Stall {
   #sent = 0
   #taken = 0
 
-  constructor(backlog: Backlog, now: number) {
+  constructor(backlog: Backlog, since: number, now: number, mayPass: (read: Entry) => boolean) {
+    this.since = since
     this.#backlog = backlog
-    this.#first = backlog.first
+    this.#mayPass = mayPass
+    this.#first = backlog.first?.sequence
     this.#epoch = backlog.epoch
     this.#madeAt = now
   }
 
   isValid(now: number): boolean {
-    const { first, last, epoch } = this.#backlog
-    const isStale = last?.seenBy !== this && now - this.#madeAt >= FRESH_MS && this.isReplaceable(now)
-    return this.#first === first && this.#epoch === epoch && !isStale
+    const { first, added, epoch } = this.#backlog
+    const isStale = added > this.#last && now - this.#madeAt >= FRESH_MS && this.isReplaceable(now)
+    return this.#first === first?.sequence && this.#epoch === epoch && !isStale
   }
 
   /** Whether enough time has passed for another stall to look at the whole backlog. */
@@ -63,15 +69,15 @@ export class Stall {
     return now - this.#madeAt >= Math.floor(this.#examined / ENTRIES_PER_MS)
   }
 
-  /**
-   * Looks at the new entries. It returns those that have been given up, and the `excess` for which there is no room. The limits
-   * apply to the commands that were issued after `since`, when the obstacle was known.
-   */
-  examine({ maxHeldCommands, maxHeldBytes }: Failover, since: number): { excess: Entry[]; leaving: Entry[] } {
+  /** Looks at the new entries. It returns those that have been given up, and the `excess` for which there is no room. */
+  examine({ maxHeldCommands, maxHeldBytes }: Failover): { excess: Entry[]; leaving: Entry[] } {
     const [excess, leaving]: [Entry[], Entry[]] = [[], []]
-    const isNew = (entry: Entry): boolean => entry.since >= since && entry.position === 0 && !entry.command.isOwn
-    for (const unit of unitsOf(this.#backlog.newest(({ seenBy }) => seenBy === this))) {
-      const waiting = unit.filter((entry) => isWaiting(entry) && isNew(entry) && !this.#isIndependent(entry))
+    const isHeld = ({ isWaiting, since, position, command }: Entry): boolean =>
+      isWaiting && since >= this.since && position === 0 && !command.isOwn && !command.isSettled
+    const entries = this.#backlog.after(this.#last)
+    this.#last = this.#backlog.added
+    for (const unit of unitsOf(entries)) {
+      const waiting = unit.filter((entry) => isHeld(entry) && !this.#isIndependent(entry))
       const bytes = waiting.reduce((sum, { data }) => sum + data.length, this.bytes)
       const isOver = this.commands + waiting.length > maxHeldCommands || bytes > maxHeldBytes
       const isRejected = isOver && waiting.length > 0
@@ -80,7 +86,6 @@ export class Stall {
         this.bytes = bytes
       }
       for (const entry of unit) {
-        entry.seenBy = this
         this.#examined++
         if (isRejected) excess.push(entry)
         if (isRejected || (entry.command.isSettled && !entry.hasReply && entry.kind !== 'read' && mayLeave(entry))) {
@@ -95,24 +100,26 @@ export class Stall {
   /** The next independent read that has not been sent. */
   nextUnsent(): Entry | undefined {
     for (let entry = this.#passing[this.#sent]; entry; entry = this.#passing[++this.#sent])
-      if (!entry.isSent && !entry.hasReply) return entry
+      if (entry.isWaiting) return entry
     return undefined
   }
 
   /** Takes the independent reads that have their replies, in their order. */
   takeReplied(): Entry[] {
     const from = this.#taken
-    while (this.#passing[this.#taken]?.hasReply && !this.#passing[this.#taken]?.isIncomplete) this.#taken++
+    while (this.#passing[this.#taken]?.state === 'replied') this.#taken++
     const replied = this.#passing.slice(from, this.#taken)
     if (this.#taken === this.#passing.length) [this.#passing, this.#sent, this.#taken] = [[], 0, 0]
     return replied
   }
 
-  #isIndependent({ kind, command, doubt, keys }: Entry): boolean {
+  #isIndependent(entry: Entry): boolean {
+    const { kind, command, state } = entry
     const { isHarmless, runsScript, runsReadOnlyScript } = specOf(command)
     // The client's own INFO and PING are meant to come behind the writes.
-    if (kind !== 'read' || doubt || this.#isClosed || (command.isOwn && isHarmless)) return false
-    return !(this.#awaitsScripts && (runsScript || runsReadOnlyScript)) && !this.#written.overlaps(keys)
+    if (kind !== 'read' || state === 'in-doubt' || this.#isClosed || (command.isOwn && isHarmless)) return false
+    if (!this.#mayPass(entry)) return false
+    return !(this.#awaitsScripts && (runsScript || runsReadOnlyScript)) && !this.#written.overlaps(entry.keys)
   }
 
   #note({ kind, command, keys }: Entry): void {

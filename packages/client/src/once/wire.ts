@@ -26,8 +26,11 @@ export class Wire {
   #text = ''
 
   constructor(redis: Adapter, onReplies: () => void) {
-    this.#socket = redis.socket as Socket
-    this.#write = redis.takeSocket()
+    const socket = redis.socket as Socket
+    const write = redis.takeSocket()
+    this.#socket = socket
+    // A reply can cause another request after the application has ended the socket.
+    this.#write = (data) => socket.writable && write(data)
     // ioredis has put its decoder first, so this runs after the replies of each packet.
     this.#socket.on('data', onReplies)
   }

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { ownCommand } from '../../../src/ioredis/command.js'
-import { Backlog, Entry } from '../../../src/once/backlog.js'
-import { gather, repeatableReads } from '../../../src/once/batching.js'
+import { Backlog } from '../../../src/once/backlog.js'
+import { gather } from '../../../src/once/batching.js'
+import { Entry } from '../../../src/once/entry.js'
 import { namesWrite, onlyReads, publishes, scriptOf } from '../../../src/once/scripts.js'
 
 const READS = ['get', 'hgetall', 'time']
@@ -29,12 +30,11 @@ it.each([
   ['eval loops 1 a, eval loops 1 a', 1],
   ['eval pushes 1 a, eval pushes 1 a', 1],
   ['incr a, expire a 1, get a, set b 1 EX 1, sadd c 1', 5],
-  ['incr a, get a, get b', 1],
+  ['hgetall h, del h, set a 1 EX 1', 2],
   ['incr a, rpush q x, rpush q y', 2],
   ['zadd z 1 a, incr a', 1],
   ['del a, set a 1, set b 1 PX 1', 2],
   ['del s, xgroup CREATE s g 0 MKSTREAM', 1],
-  ['incr a, time, incr a', 1],
   ['incr a, eval counts 0', 1],
   ['json.set a . 1, incr a', 1],
 ])('%s begins with a batch of %i', (program, length) => {
@@ -44,11 +44,6 @@ it.each([
 it('the rest of a run of identical pushes is one batch', () => {
   const entries = entriesOf('rpush q a, rpush q b, rpush q c, lpush q d')
   expect(entries.slice(0, 2).map((entry) => gather(entry, () => true, scriptIn).length)).toEqual([1, 2])
-})
-
-it('a read of a batch can be repeated unless a later write has its key', () => {
-  const entries = entriesOf('incr a, get a, get b, incr b')
-  expect(repeatableReads(entries)).toEqual([entries[1]])
 })
 
 const table = { kindOf: (name: string) => (READS.includes(name) ? 'read' : 'write'), fitsArity: () => true } as const

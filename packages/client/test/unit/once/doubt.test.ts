@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { ownCommand } from '../../../src/ioredis/command.js'
-import { type Doubt, Entry, type Kind } from '../../../src/once/backlog.js'
 import { doubtOf, judge } from '../../../src/once/doubt.js'
+import { type Doubt, Entry, type Kind } from '../../../src/once/entry.js'
 import { readProgress } from '../../../src/once/marker.js'
 
 import { parseReplication } from '../../../src/server/replication.js'

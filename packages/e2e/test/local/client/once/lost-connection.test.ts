@@ -43,7 +43,7 @@ describe.each([2, 3] as const)("resend: 'once' on RESP%i", (protocol) => {
 describe('after a lost connection', () => {
   it('an executed write whose reply cannot be stored is not retryable', async () => {
     const redis = await stage.client()
-    const error = await stage.loseReplies(() => redis.sort('list', 'BY', 'nosort').catch((error) => error))
+    const error = await stage.loseReplies(() => redis.rpush('list', ...Array(7000).fill('x')).catch((error) => error))
     expect(error).toMatchObject({ code: 'REPLY_LOST', outcome: 'executed', retryable: false })
   })
 

@@ -17,8 +17,8 @@ const COMMANDS = `set s abc|set s d NX|set s e GET|setnx s x|setex t 1000 v|pset
   bitcount bits|bitpos bits 1|bitop NOT other bits|bitfield field INCRBY u2 0 3 OVERFLOW FAIL INCRBY u2 0 3|incr n|decr n
   incrby n 9007199254740993|incr n|decrby m 9223372036854775807|incrbyfloat f 0.1|incr f|getdel f|expire a 1000|ttl a|pexpire a 100000
   expireat a 4102444800|expiretime a|pexpireat a 4102444800000|persist a|pttl a|copy a d|rename d e|renamenx e a|move e 9|touch a
-  unlink b|del a nothing|hset h z 1 __proto__ 2 a 3|hsetnx h z 2|hmset h y 4|hget h z|hmget h z nothing|hgetall h|hgetall nothing
-  hincrby h big 9007199254740993|hincrbyfloat h f 1.5|hexists h z|hlen h|hstrlen h z|hkeys h|hvals h|hscan h 0|hdel h f|hset one a 1
+  unlink b|del a nothing|hset h z 1 __proto__ 2 a 3|hsetnx h z 2|hmset h y 4|hget h z|hmget h z nothing|hincrby h big 9007199254740993
+  hincrbyfloat h f 1.5|hgetall h|hgetall nothing|hexists h z|hlen h|hstrlen h z|hkeys h|hvals h|hscan h 0|hdel h f|hset one a 1
   hrandfield one 1 WITHVALUES|lpush l a b|rpush l c d e f g h i j|lpushx l k|rpushx nothing k|linsert l BEFORE a z|lset l 0 y|lindex l 0
   lpos l a|llen l|lrange l 0 -1|lpop l|rpop l 2|lpop nothing 2|lmove l l2 LEFT RIGHT|rpoplpush l l2|lrem l 1 a|ltrim l 0 5|lpush s x
   blpop nothing l 1|brpop l 1|blpop s 1|blmove l l2 LEFT LEFT 1|brpoplpush l2 l 1|sadd set 1 2 3|sadd set2 3|smembers set|scard set

@@ -67,8 +67,8 @@ export const FAULTS: readonly Fault[] = [
     mode: 'durable',
     found: /^ {2}at .*exec.*\n.*\n {2}ioredis +null/im,
     changes: [
-      { file: 'once/channel.js', replace: 'return !session.isWatchedOnServer && ', by: 'return ' },
-      { file: 'once/channel.js', replace: '[this.#allowsMulti, this.#mayStore(entry)]', by: '[true, false]' },
+      { file: 'once/sender.js', replace: 'return !session.isWatchedOnServer && ', by: 'return ' },
+      { file: 'once/channel.js', replace: "this.#mayStore(entry) ? 'script' : 'multi'", by: "'multi'" },
     ],
   },
   {
@@ -100,8 +100,8 @@ export const FAULTS: readonly Fault[] = [
     changes: [
       {
         file: 'once/recorder.js',
-        replace: "wire.request('', 1, (replies) => done(this.#read(parts, replies)));",
-        by: 'wire.request(marker.trailer(position), 3, ([reply]) => done(this.#read(parts, [reply])));',
+        replace: "wire.request('', 1, (replies) => done(this.#read(parts, replies, link)));",
+        by: 'wire.request(marker.trailer(position), 3, ([reply]) => done(this.#read(parts, [reply], link)));',
       },
     ],
   },

@@ -1,0 +1,129 @@
+import { type MarkerProgress, progressOf } from '../loss/marker-evidence.js'
+import { warnOfUnkeptReplies } from './errors.js'
+import { encode, isError, type Progress, readProgress } from './marker.js'
+import type { ConnectionParts } from './parts.js'
+
+/** What the marker showed at its last reset. `ticket` covers all of that. */
+export interface Link {
+  readonly progress: Progress
+  readonly ticket: number
+}
+
+type State =
+  /** No batch may be sent. If `isDue`, the marker is reset even though no write waits. */
+  | { readonly type: 'broken'; readonly isDue: boolean }
+  /** No batch may follow yet: if the network delayed both, the reset would let that batch run after its retry. */
+  | { readonly type: 'resetting' }
+  | ({ readonly type: 'linked' } & Link)
+
+/** Follows whether the marker on one connection's server has the link that the next batch expects, and resets it if not. */
+export class Chain {
+  /** A position that the marker on this server is known to have reached. */
+  marked = 0
+  readonly #parts: ConnectionParts
+  readonly #onRefused: (error: Error) => void
+  readonly #found = Promise.withResolvers<MarkerProgress | undefined>()
+  #state: State = { type: 'broken', isDue: true }
+  /** The ticket that covers the existence of the marker; `undefined` until this connection has reset that marker. */
+  #ticket: number | undefined
+  #isPermitted = false
+  #hasLooked = false
+  #hasReset = false
+
+  constructor(parts: ConnectionParts, onRefused: (error: Error) => void) {
+    this.#parts = parts
+    this.#onRefused = onRefused
+  }
+
+  /** What the marker showed when this connection was opened. */
+  get found(): Promise<MarkerProgress | undefined> {
+    return this.#found.promise
+  }
+
+  get isResetting(): boolean {
+    return this.#state.type === 'resetting'
+  }
+
+  get link(): Link | undefined {
+    return this.#state.type === 'linked' ? this.#state : undefined
+  }
+
+  /** Resets the marker if that is needed and allowed, and returns whether a batch may follow. */
+  ensureLinked(): boolean {
+    if (this.#state.type === 'broken' && this.#parts.obstacles.mayWrite) this.#reset()
+    return this.#state.type === 'linked'
+  }
+
+  /** Sends what is due without a write. The connection must be free. */
+  maintain(): void {
+    if (!this.#hasLooked) this.#look()
+    if (this.#state.type === 'broken' && this.#state.isDue) this.ensureLinked()
+  }
+
+  break(isDue = false): void {
+    this.#state = { type: 'broken', isDue }
+  }
+
+  /** A command has removed the marker or put another in its place, whose position says nothing about the writes so far. */
+  markerReplaced(isDue = false): void {
+    this.#parts.marker.markGap()
+    this.#ticket = undefined
+    this.break(isDue)
+  }
+
+  /** The connection must be free. */
+  deleteMarker(): void {
+    const { marker, wire } = this.#parts
+    if (marker.isContested) return
+    this.break()
+    const commands = marker.deletion()
+    wire.request(commands.join(''), commands.length)
+  }
+
+  /** This is a read, so that a master which refuses writes shows the marker too. */
+  #look(): void {
+    const { marker, wire } = this.#parts
+    const { exactFrom } = marker
+    this.#hasLooked = true
+    wire.request(encode('zscore', marker.key, 'done'), 1, ([score]) =>
+      this.#found.resolve(progressOf(score, exactFrom)),
+    )
+  }
+
+  #reset(): void {
+    const { session, marker, durable, oldConnections, onReset, wire, rounds, recorder, obstacles } = this.#parts
+    if (!this.#hasReset) oldConnections.opened(wire)
+    this.#hasReset = true
+    // The check of permissions would end the application's WATCH.
+    const checks = this.#isPermitted || session.isWatchedOnServer ? [] : marker.permissionChecks(durable !== undefined)
+    const commands = [...checks, ...marker.reset()]
+    const resetting: State = { type: 'resetting' }
+    // A marker that the next master lacks would leave the first batch in doubt, so writes wait until the replicas have it.
+    const isFirst = this.#ticket === undefined
+    let ticket = this.#ticket ?? rounds.issueBarrier()
+    this.#state = resetting
+    let replies: readonly unknown[] = []
+    wire.request(commands.join(''), commands.length, (all) => {
+      replies = all
+    })
+    recorder.recall((stored, scriptError) => {
+      const error = replies.find(isError)
+      this.#isPermitted ||= checks.length > 0 && !error
+      if (scriptError && !error) warnOfUnkeptReplies(scriptError)
+      const wasMissing = Number(replies[checks.length + 1]) === 1
+      if (this.#state !== resetting || error) this.#ticket = undefined
+      if (this.#state !== resetting) return
+      if (error) this.break()
+      else {
+        if (wasMissing && !isFirst) ticket = rounds.issueBarrier()
+        const progress = readProgress(replies.at(-1), stored)
+        this.#ticket = ticket
+        this.#state = { type: 'linked', progress, ticket }
+        this.marked = progress.type === 'known' ? progress.done : 0
+      }
+      onReset(error)
+      if (error) this.#onRefused(error)
+      else obstacles.setRefusal(undefined)
+    })
+  }
+}

@@ -1,0 +1,230 @@
+import { blocks, hasInvalidTimeout } from '../commands/blocking.js'
+import { type Keys, keysOf } from '../commands/keys.js'
+import { type Call, specOf } from '../commands/spec.js'
+import { releaseValues, type Sendable } from '../ioredis/command.js'
+import type { Data } from '../ioredis/stage.js'
+import { sourceOf } from '../server/loaded-scripts.js'
+import { transactionOf } from '../session/transactions.js'
+import type { MasterFacts } from '../topology/master-facts.js'
+import type { Storage } from './lua.js'
+import { onlyReads } from './scripts.js'
+
+/**
+ * What a command needs.
+ *
+ * - `read`: it can be executed again, so it needs no marker.
+ * - `write`: it goes into a batch.
+ * - `message`: it goes into a batch if the server accepts writes, and does not wait for replicas.
+ * - `blocking`: it changes data, but would not block inside a batch, so it is sent alone if it has to wait.
+ * - `member`: it belongs to a transaction of the application.
+ * - `direct`: it changes the connection or the server. It is sent after every earlier reply has been delivered.
+ */
+export type Kind = 'read' | 'write' | 'message' | 'blocking' | 'member' | 'direct'
+
+/**
+ * The life cycle of a command on one connection:
+ *
+ * ```text
+ * in-doubt → queued ⇄ sent → incomplete → replied → delivered
+ * ```
+ *
+ * - `in-doubt`: an earlier connection has sent it, and the marker has to show whether it was executed.
+ * - `queued`: it waits to be sent. It returns here if its batch does not run.
+ * - `sent`: the server may have executed it.
+ * - `incomplete`: it has been executed, and the server has been asked for the rest of its reply.
+ * - `replied`: it has its result, and waits for earlier commands and for the replicas. The marker or a rejection can give a
+ *   result in any earlier state.
+ * - `delivered`: it has left the backlog, and nothing changes it any more.
+ */
+export type State = 'in-doubt' | 'queued' | 'sent' | 'incomplete' | 'replied' | 'delivered'
+
+/**
+ * How a command has been sent.
+ *
+ * - `plain`: as it is, because it can simply be sent again.
+ * - `script`: in a script that updates the marker, and can store its reply.
+ * - `multi`: in a transaction that updates the marker.
+ * - `alone`: as it is, followed by an update of the marker.
+ */
+export type Route = 'plain' | 'script' | 'multi' | 'alone'
+
+/**
+ * What an attempt has shown about how a command has to be sent.
+ *
+ * - `no-script`: a script cannot run it.
+ * - `no-marker`: the server refuses the marker, or does not allow the command beside it.
+ * - `marker-only`: the server has refused it outside a batch too.
+ * - `must-block`: it is a pop that has found nothing to take.
+ */
+export type Restriction = 'no-script' | 'no-marker' | 'marker-only' | 'must-block'
+
+/** What is known of a command whose connection was lost before its reply was delivered. */
+export interface Doubt {
+  readonly position: number
+  /** The reply that had arrived. `isFinal` means that it depends on no write, and so holds on every master. */
+  readonly reply: { readonly value: unknown; readonly isFinal: boolean } | undefined
+  /** The replication ID of the master that it was last sent to, if the user may read that. */
+  readonly history: string | undefined
+  /** Whether it was sent to another history before, where it may have had another reply. */
+  readonly isForked: boolean
+  readonly unbatched: Readonly<Unbatched> | undefined
+  /** The position of the first later write that was sent, and that may have overwritten or removed what it has read. */
+  readonly overwrittenAt?: number | undefined
+  /** Whether the server was asked to store its reply. */
+  readonly isStored: boolean
+  /** Whether it changes no data. */
+  readonly isRepeatable: boolean
+}
+
+/** What has followed a write outside a batch. The marker's update is a separate command, which a pause can hold up. */
+export interface Unbatched {
+  /** A position that the marker had reached before the write. */
+  readonly markedBefore: number
+  /** A replication offset at or after the write. */
+  offset: number | undefined
+  /** Whether the server has updated the marker. */
+  isMarked: boolean
+}
+
+/** The keys that a command reads or writes. */
+export const keysUsedBy = (command: Sendable): Keys => {
+  const { name, control, isHarmless } = specOf(command)
+  // EXEC stands for its whole transaction, whose other commands can have their replies long before it.
+  const members = name === 'exec' ? membersOf(command).map(keysUsedBy) : undefined
+  if (members) return members.includes('any') ? 'any' : members.flat()
+  // SORT finds further keys by their patterns.
+  if (name.startsWith('sort')) return 'any'
+  return control !== undefined || isHarmless ? [] : keysOf(command)
+}
+
+/** The commands between MULTI and this EXEC. */
+export const membersOf = (exec: Sendable): Sendable[] => transactionOf(exec)?.commands.slice(1, -1) ?? []
+
+/** A command that ioredis has queued, and whose reply it has not been given yet. */
+export class Entry {
+  readonly command: Sendable
+  /** When it was queued on this connection. */
+  readonly since: number
+  /** The name and the arguments that `data` encodes. Those of the command can change afterwards. */
+  call: Call
+  data: Data
+  kind: Kind
+  /** Its place in the backlog, from 1. */
+  sequence = 0
+  previous: Entry | undefined
+  next: Entry | undefined
+  /** Its place in the order of the client's commands, from 1. It is assigned at the first send, and kept for retries. */
+  position = 0
+  state: State = 'queued'
+  /** `undefined` unless this connection's server may have executed it. */
+  route: Route | undefined
+  /** Where the route `script` stores its reply. */
+  storage: Storage = 'replicated'
+  restriction: Restriction | undefined
+  /** Defined on the route `alone`. */
+  unbatched: Unbatched | undefined
+  reply: unknown
+  /** The write that the replicas must acknowledge before the reply is delivered; 0 if the reply depends on none. */
+  ticket = 0
+  /** What is known from an earlier connection. It is kept for the case that this connection is lost as well. */
+  earlier: Doubt | undefined
+  #keys: Keys | undefined
+
+  constructor(command: Sendable, data: Data, kind: Kind, since: number) {
+    this.command = command
+    this.call = { name: command.name, args: command.args.slice() }
+    this.data = data
+    this.kind = kind
+    this.since = since
+  }
+
+  get keys(): Keys {
+    this.#keys ??= keysUsedBy(this.command)
+    return this.#keys
+  }
+
+  get hasReply(): boolean {
+    return this.state === 'incomplete' || this.state === 'replied' || this.state === 'delivered'
+  }
+
+  /** Whether it has neither been sent on this connection nor got a result. */
+  get isWaiting(): boolean {
+    return this.state === 'queued' || this.state === 'in-doubt'
+  }
+
+  /** Whether the server has been asked to store its reply, on this connection or an earlier one. */
+  get isStored(): boolean {
+    return this.route ? this.route === 'script' && this.storage !== 'nowhere' : this.earlier?.isStored === true
+  }
+
+  inherit(doubt: Doubt): void {
+    this.position = doubt.position
+    this.earlier = doubt
+    if (doubt.reply?.isFinal) this.setReply(doubt.reply.value)
+    // Any other read is sent again whatever the marker shows.
+    else if (this.kind !== 'read' || doubt.reply || doubt.isStored || doubt.overwrittenAt) this.state = 'in-doubt'
+  }
+
+  markSent(route: Route): void {
+    this.state = 'sent'
+    this.route = route
+    this.unbatched = undefined
+  }
+
+  /** The server has not executed it, so it is sent again unless it has been rejected meanwhile. */
+  requeue(): void {
+    if (this.hasReply) return
+    this.state = 'queued'
+    this.route = undefined
+  }
+
+  setReply(reply: unknown, ticket = 0): void {
+    if (this.state === 'delivered') return
+    this.state = 'replied'
+    this.reply = reply
+    this.ticket = ticket
+  }
+
+  /** Holds the reply back. The returned function replaces it, unless the entry has been rejected by then. */
+  awaitRest(): (reply: unknown) => void {
+    this.state = 'incomplete'
+    return (reply) => this.state === 'incomplete' && this.setReply(reply, this.ticket)
+  }
+
+  /** ioredis gets the reply to `data` in place of this command's own, as it gets that of any direct command. */
+  becomeDirect(data: Data = this.data): void {
+    this.kind = 'direct'
+    this.state = 'queued'
+    this.data = data
+  }
+
+  /** Frees the arguments of a command that will never be sent. */
+  release(): void {
+    releaseValues(this.command)
+    this.call = this.command
+    this.data = ''
+  }
+
+  /** A delivered entry can outlive its command in a callback, and must not keep its neighbors alive. */
+  markDelivered(): void {
+    this.state = 'delivered'
+    this.previous = this.next = this.reply = undefined
+  }
+}
+
+export const isWrite = ({ kind }: Entry): boolean => kind !== 'read' && kind !== 'direct'
+
+export const isExec = (command: Sendable): boolean => specOf(command).name === 'exec'
+
+/** The kind that a command has outside a transaction. */
+export const kindOf = (command: Sendable, { commands: table, scripts }: MasterFacts): Exclude<Kind, 'member'> => {
+  const { name, batching, occupiesConnection, mayBlock, publishes, isHarmless, runsScript } = specOf(command)
+  if (runsScript && onlyReads(sourceOf(command, scripts), table)) return 'read'
+  // The server rejects such a command at once, so it changes nothing.
+  if (batching === undefined && (mayBlock || !occupiesConnection) && table.fitsArity(command) === false) return 'read'
+  const kind = name === 'script' ? 'other' : table.kindOf(command.name, command.args[0])
+  if (blocks(command)) return kind === 'write' && !hasInvalidTimeout(command) ? 'blocking' : 'read'
+  if (occupiesConnection && !mayBlock) return 'direct'
+  if (kind === 'write') return publishes ? 'message' : 'write'
+  return kind === 'read' || isHarmless ? 'read' : 'direct'
+}

@@ -1,0 +1,173 @@
+import { effectOf } from '../commands/effects.js'
+import { KeySet, type Keys } from '../commands/keys.js'
+import { type Effect, specOf } from '../commands/spec.js'
+import type { Sendable } from '../ioredis/command.js'
+import type { MasterFacts } from '../topology/master-facts.js'
+import type { Backlog } from './backlog.js'
+import { type Entry, isExec, isWrite, keysUsedBy, kindOf, membersOf } from './entry.js'
+import type { AppScript } from './scripts.js'
+
+/** What a write can do, and to which keys. */
+interface Change {
+  readonly keys: Keys
+  readonly effect: Effect
+}
+
+/** What later writes can do to the data of a read. `overwritten` includes its removal. */
+export type Hazard = 'extended' | 'overwritten'
+
+const isDestructive = ({ effect }: Change): boolean => effect === 'overwrites' || effect === 'removes'
+
+/** For each key, the highest number that it was added with. Numbers must be added in ascending order. */
+class KeyIndex {
+  readonly #byKey = new Map<string, number>()
+  #ofAny = 0
+  #highest = 0
+
+  add(keys: Keys, number: number): void {
+    if (keys === 'any') this.#ofAny = number
+    else for (const key of keys) this.#byKey.set(key, number)
+    if (keys.length > 0) this.#highest = number
+  }
+
+  /** 0 if none of the keys was added. */
+  highest(keys: Keys): number {
+    if (keys === 'any') return this.#highest
+    return keys.reduce((highest, key) => Math.max(highest, this.#ofAny, this.#byKey.get(key) ?? 0), 0)
+  }
+}
+
+/** The sequence numbers of the writes behind `from`. It is made anew once the cursor has passed `validUntil`. */
+interface Lookahead {
+  readonly from: number
+  readonly validUntil: number
+  upTo: number
+  readonly extended: KeyIndex
+  readonly overwritten: KeyIndex
+}
+
+/**
+ * A read whose reply is lost has to be sent again, and would then see the client's later writes. This finds the writes that
+ * matter to a read, so that each is dealt with at the least cost:
+ *
+ * - If the write is queued when the read is sent, the server stores the read's reply.
+ * - If it is issued later, it waits for that reply. The read was in flight by then, so these waits do not add up.
+ * - If the reply can be neither stored nor awaited, and is lost, the read is rejected.
+ */
+export class Hazards {
+  readonly #backlog: Backlog
+  readonly #facts: MasterFacts
+  readonly #scriptOf: (command: Sendable) => AppScript | undefined
+  #lookahead: Lookahead | undefined
+  /** The reads for whose replies a write has to wait, and their keys, which each dispatch collects again. */
+  #awaited: Entry[] = []
+  #awaitedKeys: KeySet | undefined
+
+  constructor(backlog: Backlog, facts: MasterFacts, scriptOf: (command: Sendable) => AppScript | undefined) {
+    this.#backlog = backlog
+    this.#facts = facts
+    this.#scriptOf = scriptOf
+  }
+
+  /** What the writes that are queued behind an entry can do to the data that it reads. */
+  of(entry: Entry): Hazard | undefined {
+    if (entry.next === undefined) return undefined
+    const { overwritten, extended } = this.#lookBehind(entry)
+    if (overwritten.highest('any') <= entry.sequence && extended.highest('any') <= entry.sequence) return undefined
+    const keys = this.#keysReadBy(entry)
+    if (overwritten.highest(keys) > entry.sequence) return 'overwritten'
+    return extended.highest(keys) > entry.sequence ? 'extended' : undefined
+  }
+
+  /** The commands of a transaction that read what a later one of them can remove. */
+  removedIn(members: readonly Entry[]): Set<Entry> {
+    const [removed, keys] = [new Set<Entry>(), new KeySet()]
+    for (const member of members.toReversed()) {
+      if (keys.overlaps(member.keys)) removed.add(member)
+      const change = this.#changeOfMember(member.command)
+      if (change?.effect === 'removes') keys.add(change.keys)
+    }
+    return removed
+  }
+
+  /** A read has been sent whose reply is not stored. Writes that are issued from now on respect it. */
+  await(read: Entry): void {
+    this.#awaitedKeys?.add(read.keys)
+    this.#awaited.push(read)
+  }
+
+  /** Replies have arrived, or may have. */
+  refresh(): void {
+    this.#awaitedKeys = undefined
+    if (this.#backlog.cursor === undefined) this.#lookahead = undefined
+    // Replies arrive in order, so this usually frees every answered read.
+    const answered = this.#awaited.findIndex(({ state }) => state === 'sent')
+    this.#awaited.splice(0, answered < 0 ? this.#awaited.length : answered)
+  }
+
+  /** Whether a write has to wait for the reply to an earlier read. */
+  holds(write: Entry): boolean {
+    if (this.#awaited.length === 0) return false
+    const changes = this.#changesOf(write).filter(isDestructive)
+    if (changes.length === 0) return false
+    if (this.#awaitedKeys === undefined) {
+      this.#awaitedKeys = new KeySet()
+      for (const { keys, state } of this.#awaited) if (state === 'sent') this.#awaitedKeys.add(keys)
+    }
+    return changes.some(({ keys }) => this.#awaitedKeys?.overlaps(keys))
+  }
+
+  /** After a lost connection: for each entry, the position of the first sent write behind it that can destroy what it reads. */
+  overwrittenAt(): Map<Entry, number> {
+    const [found, index] = [new Map<Entry, number>(), new KeyIndex()]
+    const positions: number[] = []
+    for (let entry = this.#backlog.last; entry; entry = entry.previous) {
+      const position = positions.length > 0 ? positions[index.highest(this.#keysReadBy(entry)) - 1] : undefined
+      if (position !== undefined) found.set(entry, position)
+      if (entry.position === 0) continue
+      for (const { keys } of this.#changesOf(entry).filter(isDestructive))
+        index.add(keys, positions.push(entry.position))
+    }
+    return found
+  }
+
+  #lookBehind({ sequence }: Entry): Lookahead {
+    const { added } = this.#backlog
+    let lookahead = this.#lookahead
+    if (!lookahead || sequence < lookahead.from || sequence > lookahead.validUntil) {
+      const [extended, overwritten] = [new KeyIndex(), new KeyIndex()]
+      lookahead = { from: sequence, validUntil: added, upTo: sequence, extended, overwritten }
+      this.#lookahead = lookahead
+    }
+    if (lookahead.upTo === added) return lookahead
+    for (const entry of this.#backlog.after(lookahead.upTo)) {
+      for (const change of this.#changesOf(entry)) {
+        const index = isDestructive(change) ? lookahead.overwritten : lookahead.extended
+        if (change.effect !== 'none') index.add(change.keys, entry.sequence)
+      }
+    }
+    lookahead.upTo = added
+    return lookahead
+  }
+
+  #keysReadBy(entry: Entry): Keys {
+    return entry.kind === 'write' && this.#scriptOf(entry.command)?.buildsKeys ? 'any' : entry.keys
+  }
+
+  #changesOf(entry: Entry): readonly Change[] {
+    const { kind, command } = entry
+    if (kind !== 'member') return isWrite(entry) ? [this.#changeOf(command, entry.keys)] : []
+    return isExec(command) ? membersOf(command).flatMap((member) => this.#changeOfMember(member) ?? []) : []
+  }
+
+  #changeOfMember(command: Sendable): Change | undefined {
+    const kind = kindOf(command, this.#facts)
+    return kind === 'write' || kind === 'blocking' ? this.#changeOf(command, keysUsedBy(command)) : undefined
+  }
+
+  #changeOf(command: Sendable, keys: Keys): Change {
+    if (!specOf(command).runsScript) return { keys, effect: effectOf(command) }
+    const script = this.#scriptOf(command)
+    return { keys: script?.buildsKeys === false ? keys : 'any', effect: script?.effect ?? 'removes' }
+  }
+}

@@ -1,0 +1,497 @@
+import { SwitchmasterError } from '../base/errors.js'
+import { blocks } from '../commands/blocking.js'
+import { namedKeys } from '../commands/keys.js'
+import { needsWrites } from '../commands/scripts.js'
+import { specOf } from '../commands/spec.js'
+import { withOutcome } from '../delivery/errors.js'
+import { mayHaveTakenEffect } from '../delivery/history.js'
+import { scriptMayHavePublished } from '../delivery/retry/published.js'
+import { refusalOf } from '../delivery/retry/refusal.js'
+import { type Sendable, stopBlockingTimeout } from '../ioredis/command.js'
+import { serverOf } from '../server/description.js'
+import type { ReplicationInfo } from '../server/replication.js'
+import { type Transaction, transactionOf } from '../session/transactions.js'
+import { Chain } from './chain.js'
+import { isByHash, judge, type Verdict } from './doubt.js'
+import { type Doubt, type Entry, isExec, isWrite, membersOf, type Route } from './entry.js'
+import { readOverwritten, undecided } from './errors.js'
+import { EXEC, encode, isError, MULTI, OPENING_REPLIES, type Outcome, obstacleOf, readOutcome } from './marker.js'
+import type { ConnectionParts } from './parts.js'
+import { isMalformedInScript, isNotRunByScript, type Recording } from './recorder.js'
+import { namesWrite, publishes } from './scripts.js'
+
+/** This limits what has to be sent again behind a batch that has failed, and the records in the marker. */
+const MAX_BATCHES = 4096
+
+const ROLE = encode('role')
+const DISCARD = encode('discard')
+
+/** In place of a reply: the caller has been given an error. */
+export const REJECTED: SwitchmasterError = new SwitchmasterError('ABORTED', 'the command has been rejected')
+
+/** In place of a reply: the command was executed, and the reply is lost. */
+export const GONE: unique symbol = Symbol('gone')
+
+/** The entries of the transaction that `first` belongs to, from `first` on. */
+export const membersFrom = (first: Entry): Entry[] => {
+  const members: Entry[] = []
+  const transaction = transactionOf(first.command)
+  for (let entry: Entry | undefined = first; entry && transactionOf(entry.command) === transaction; entry = entry.next)
+    members.push(entry)
+  return members
+}
+
+/** Each database has a marker of its own, so these commands remove the marker or put another in its place. */
+export const changesMarker = ({ command }: Entry): boolean =>
+  specOf(command).replacesDatabase || specOf(command).name === 'select'
+
+export const mayHaveBeenExecuted = ({ command, hasReply }: Entry): boolean => hasReply || mayHaveTakenEffect(command)
+
+const hasData = (reply: unknown): boolean =>
+  Array.isArray(reply) ? reply.length > 0 : reply !== null && !isError(reply)
+
+/**
+ * Moves the entries of one connection through their life cycle. It sends them on the route that its caller has chosen, and
+ * gives them their results: from the server, from the marker, or by a rejection. Entries must be sent from the cursor on.
+ */
+export class Sender {
+  readonly chain: Chain
+  /** What the server said of its history when this connection was opened. */
+  readonly server: ReplicationInfo | undefined
+  readonly #parts: ConnectionParts
+  readonly #onRejected: (transaction: Transaction) => void
+  /** The command behind which nothing may be sent, until it has its reply. */
+  #exclusive: Entry | undefined
+  /** The checks of commands that have no reply yet. Each opens a MULTI, which may take another command to end. */
+  #checks = 0
+  /** The batches without a reply, and how many there may be. A failure lowers that, so that little is sent in vain. */
+  #batches = 0
+  #window = MAX_BATCHES
+  /** The sequence number of the last entry that was counted as refused. */
+  #lastRefused = 0
+
+  /** `onRejected` is called for a transaction that will not be sent. */
+  constructor(parts: ConnectionParts, onRejected: (transaction: Transaction) => void) {
+    this.#parts = parts
+    this.#onRejected = onRejected
+    this.server = serverOf(parts.redis.socket)?.replication
+    this.chain = new Chain(parts, (error) => this.refused(error))
+  }
+
+  /** Whether a command is outstanding behind which nothing may be sent. */
+  get isOccupied(): boolean {
+    if (this.#exclusive?.state !== 'sent') this.#exclusive = undefined
+    return this.#exclusive !== undefined || this.#checks > 0
+  }
+
+  /** Whether that command waits for data, which may take any time. */
+  get isBlocked(): boolean {
+    return this.#exclusive?.state === 'sent' && blocks(this.#exclusive.call)
+  }
+
+  get hasRoomForBatch(): boolean {
+    return this.#batches < this.#window
+  }
+
+  /** The EXEC of a batch would end the application's WATCH, and an old server would put a message inside its reply. */
+  get allowsMulti(): boolean {
+    const { redis, session, connector } = this.#parts
+    return !session.isWatchedOnServer && !(redis.isSubscriber && connector.watch.facts.splitsReplies)
+  }
+
+  /** Whether a write may be sent without the marker, once it is the first entry. */
+  get allowsUnmarkedWrite(): boolean {
+    return this.#parts.obstacles.mayWrite && !this.#parts.rounds.shortage
+  }
+
+  /** Whether a batch may be sent. One that `writes` also waits until the replicas have the earlier ones. */
+  isOpen(writes: boolean): boolean {
+    const { obstacles, rounds } = this.#parts
+    return obstacles.mayWrite && this.chain.ensureLinked() && (!writes || rounds.allowsWrites)
+  }
+
+  /** The connection is about to end, so there will be no time for a small window to grow. */
+  openWindow(): void {
+    this.#window = MAX_BATCHES
+  }
+
+  // Sending
+
+  /** Sends a read or a message as it is. */
+  sendPlain(entry: Entry): void {
+    const { wire, backlog, recorder } = this.#parts
+    const { epoch } = backlog
+    this.begin([entry], 'plain')
+    if (blocks(entry.call)) this.#exclusive = entry
+    recorder.addUnscripted(entry)
+    wire.request('', 1, ([reply]) => {
+      // A read behind a failed batch has not seen its writes.
+      if (backlog.epoch === epoch || entry.kind === 'message') this.#setResult(entry, reply, 0)
+    })
+  }
+
+  /** Sends writes, and the reads between them, as one unit. */
+  sendBatch(entries: readonly Entry[], route: 'script' | 'multi'): void {
+    const { rounds, recorder, hazards } = this.#parts
+    const [first, last] = [entries[0], entries.at(-1)] as [Entry, Entry]
+    this.begin(entries, route)
+    const ticket = entries.some(({ kind }) => kind === 'write') ? rounds.issue() : 0
+    const isAtRisk = (): boolean => entries.some((entry) => hazards.of(entry) === 'overwritten')
+    this.sendMarked({ entries, position: last.position, allowsMulti: this.allowsMulti, isAtRisk }, route, (outcome) => {
+      const count = outcome.type === 'stopped' ? outcome.results.length : entries.length
+      for (let index = 0; index < count; index++) {
+        const entry = entries[index] as Entry
+        if ('results' in outcome) this.#setBatchResult(entry, outcome.results[index], ticket)
+        else if (outcome.type === 'invalid') this.#applyQueueError(entry, outcome.queued[index])
+        else if (outcome.type === 'unscripted' && !outcome.isMissing) entry.restriction = 'no-script'
+      }
+      if (first.kind !== 'blocking') return
+      if (first.restriction === 'no-script') recorder.mayStandIn = false
+      else if (outcome.type === 'stopped') first.restriction = 'must-block'
+    })
+    if (changesMarker(first)) this.chain.markerReplaced(true)
+  }
+
+  /** Sends commands that run only if the marker has the expected link. */
+  sendMarked(recording: Recording, route: 'script' | 'multi', setReplies: (outcome: Outcome) => void): void {
+    const { wire, backlog, recorder, marker, obstacles } = this.#parts
+    const { epoch } = backlog
+    const { entries, position } = recording
+    const done = (outcome: Outcome, replies: readonly unknown[] = []): void => {
+      const isObsolete = backlog.epoch !== epoch
+      this.#batches--
+      if (isObsolete && !('results' in outcome)) return
+      setReplies(outcome)
+      if (isObsolete) this.#rejectOvertaken(position, replies)
+      if (outcome.type === 'unscripted' && outcome.isMissing) recorder.forgetScripts()
+      if (outcome.type === 'stopped' && this.chain.link && marker.reuseLink(outcome.link)) backlog.rewind()
+      else if (outcome.type !== 'executed' || !outcome.isMarked) this.#startOver()
+      else {
+        this.chain.marked = position
+        this.#window = Math.min(this.#window + 1, MAX_BATCHES)
+        obstacles.setRefusal(undefined)
+      }
+      if (outcome.type === 'refused') this.refused(outcome.error)
+    }
+    this.#batches++
+    if (route === 'script') recorder.send(recording, done)
+    else {
+      wire.add(marker.opening(position))
+      for (const entry of entries) recorder.addUnscripted(entry)
+      wire.request(EXEC, OPENING_REPLIES + entries.length + 1, (replies) => done(readOutcome(replies), replies))
+    }
+  }
+
+  /** Sends a write without a batch. Nothing else may be outstanding, or be sent before its reply. */
+  sendAlone(entry: Entry): void {
+    const { command, kind } = entry
+    const { marker, connector, wire, recorder, rounds } = this.#parts
+    const { runsScript } = specOf(command)
+    this.begin([entry], 'alone')
+    if (kind === 'blocking') {
+      this.#sendBlocking(entry)
+      return
+    }
+    recorder.addUnscripted(entry)
+    // A script can return the text of a refusal, so the server must have refused the probe too.
+    wire.request(runsScript ? marker.probe() : '', runsScript ? 2 : 1, ([reply, probe = reply]) => {
+      if (!isError(reply) || !refusalOf(reply) || !isError(probe)) {
+        entry.setReply(reply, kind === 'message' ? 0 : rounds.issue())
+        recorder.evaluating(command)
+        this.addTrailer(entry)
+        if (changesMarker(entry)) this.chain.markerReplaced()
+      } else if (runsScript && scriptMayHavePublished(command, reply, connector.watch.facts.scripts))
+        this.reject(entry, withOutcome(reply, true))
+      else {
+        if (entry.restriction !== 'no-marker') entry.restriction = 'marker-only'
+        this.#startOver()
+        this.refused(reply)
+      }
+    })
+  }
+
+  /**
+   * Tries a script on a master that refuses the marker, in case it does not write. One that publishes and then writes would
+   * be refused after its message, and could not be retried.
+   */
+  tryUnmarked(entry: Entry): void {
+    const { command, call } = entry
+    const { connector, recorder, wire, backlog } = this.#parts
+    const { commands } = connector.watch.facts
+    const script = recorder.scriptOf(command)
+    if (script && publishes(command, script) && namesWrite(script, commands)) return
+    if (script || !isByHash(command) || commands.kindOf('evalsha_ro') !== 'read') this.sendAlone(entry)
+    else {
+      // Nothing is known about this script, but the read-only variant can have no effect.
+      this.#exclusive = entry
+      entry.restriction = 'marker-only'
+      this.begin([entry], 'plain')
+      wire.addCommand({ name: 'evalsha_ro', args: call.args })
+      wire.request('', 1, ([reply]) => {
+        const isRefused = isError(reply) && (needsWrites(reply) || obstacleOf(reply) !== 'broken')
+        if (isRefused) backlog.rewind()
+        else entry.setReply(reply)
+      })
+    }
+  }
+
+  /** Marks entries as sent, and moves the cursor past them. */
+  begin(entries: readonly Entry[], route: Route): void {
+    const { marker, backlog, recorder } = this.#parts
+    for (const entry of entries) {
+      // The commands of a transaction have the position of their EXEC.
+      if (entry.kind !== 'member') entry.position ||= marker.nextPosition()
+      entry.markSent(route)
+      backlog.cursor = entry.next
+    }
+    if (route === 'alone') {
+      this.#exclusive = entries.at(-1) as Entry
+      this.#exclusive.unbatched = { markedBefore: this.chain.marked, offset: undefined, isMarked: false }
+    }
+    recorder.evaluating((entries[0] as Entry).command)
+  }
+
+  /** Updates the marker behind a write on the route `alone`. ROLE comes first, because a pause would hold it up otherwise. */
+  addTrailer({ unbatched, position }: Entry, isWatching = false): void {
+    const { wire, marker } = this.#parts
+    wire.request(ROLE, 1, ([role]) => {
+      if (unbatched && Array.isArray(role) && String(role[0]) === 'master') unbatched.offset = Number(role[1])
+    })
+    if (isWatching) wire.request(marker.unlessServed(position), 3)
+    wire.request(marker.trailer(position), 2, ([update]) => {
+      if (isError(update)) return
+      if (unbatched) unbatched.isMarked = true
+      this.chain.marked = position
+    })
+  }
+
+  /** Asks the server whether it accepts these commands, without executing them. `done` gets MULTI's reply and theirs. */
+  check(entries: readonly Entry[], done: (replies: readonly unknown[]) => void): void {
+    const { wire, recorder } = this.#parts
+    wire.add(MULTI)
+    for (const entry of entries) recorder.addUnscripted(entry)
+    this.requestExclusively(DISCARD, entries.length + 2, (replies) => {
+      // A refused DISCARD makes EXEC fail, which ends the transaction as well.
+      if (!isError(replies[0]) && isError(replies.at(-1))) wire.request(EXEC, 1)
+      done(replies.slice(0, -1))
+    })
+  }
+
+  /** Sends commands behind which nothing is sent until they have their replies. */
+  requestExclusively(data: string, count: number, done: (replies: readonly unknown[]) => void): void {
+    this.#checks++
+    this.#parts.wire.request(data, count, (replies) => {
+      this.#checks--
+      done(replies)
+    })
+  }
+
+  /** The marker's update is sent with a pop that waits, so that the server records it even if the reply is lost. */
+  #sendBlocking(entry: Entry): void {
+    const { wire, session, rounds } = this.#parts
+    const { command } = entry
+    // XREADGROUP can take entries without changing its key.
+    const watches = specOf(command).name !== 'xreadgroup' && !session.isWatchedOnServer
+    if (watches) {
+      wire.addCommand({ name: 'watch', args: namedKeys(command) })
+      wire.request('', 1)
+    }
+    wire.request(entry.data, 1, ([reply]) => {
+      if (reply === null) entry.setReply(null)
+      else if (isError(reply) && refusalOf(reply)) {
+        // The server may still accept the trailer, which must not speak for the retry.
+        this.#renumber(entry)
+        this.#startOver()
+        this.refused(reply)
+      } else {
+        stopBlockingTimeout(command)
+        entry.setReply(reply, rounds.issue())
+      }
+    })
+    this.addTrailer(entry, watches)
+  }
+
+  // Results
+
+  /** A consumer must not get an entry that a failover can remove, so the reply to a stream read needs a ticket of its own. */
+  ticketForRead(command: Sendable, reply: unknown): number {
+    const { durable, rounds } = this.#parts
+    return durable && specOf(command).readsStream && !command.isOwn && hasData(reply) ? rounds.issueForRead() : 0
+  }
+
+  /** `ticket` is that of the entry's batch. */
+  #setResult(entry: Entry, result: unknown, ticket: number): void {
+    const { kind, command } = entry
+    const own = kind === 'blocking' ? this.#parts.rounds.issue() : this.ticketForRead(command, result)
+    if (own > 0) stopBlockingTimeout(command)
+    entry.setReply(result, kind === 'write' ? ticket : own)
+  }
+
+  #setBatchResult(entry: Entry, result: unknown, ticket: number): void {
+    const { command } = entry
+    this.#setResult(entry, result, ticket)
+    if (specOf(command).runsScript) this.#parts.recorder.evaluating(command)
+    else if (isNotRunByScript(result)) this.#askForWording(entry)
+  }
+
+  /** The server has aborted a batch on the route `multi`, and `reply` is what it has said when it was to queue this entry. */
+  #applyQueueError(entry: Entry, reply: unknown): void {
+    if (!isError(reply)) return
+    if (reply.message.includes('inside a transaction')) entry.restriction = 'no-marker'
+    else entry.setReply(reply)
+  }
+
+  /** Replaces a script's text for a command that the server has rejected by the server's own. */
+  #askForWording(entry: Entry): void {
+    const { session, wire } = this.#parts
+    // No server can execute such a command, so it is safe to send as it is.
+    const isMalformed = isMalformedInScript(entry.reply)
+    if (!isMalformed && session.isWatchedOnServer) return
+    const [{ reply: scripts }, complete] = [entry, entry.awaitRest()]
+    const answer = (reply: unknown): void => complete(isError(reply) ? reply : scripts)
+    if (isMalformed) wire.request(entry.data, 1, ([reply]) => answer(reply))
+    else this.check([entry], ([, reply]) => answer(reply))
+  }
+
+  #startOver(): void {
+    this.#parts.backlog.rewind()
+    this.#window = 1
+    this.chain.break()
+  }
+
+  // Entries in doubt
+
+  /** Consults the marker, if it is linked, about an entry in doubt. */
+  resolve(entry: Entry): void {
+    if (this.#applyVerdict(entry) === 'repeat') this.#renumber(entry)
+  }
+
+  #applyVerdict(entry: Entry): Verdict['type'] | undefined {
+    const { delivery, recorder, wire } = this.#parts
+    const { link } = this.chain
+    if (link === undefined) return undefined
+    const { command, kind } = entry
+    const verdict = judge(entry, entry.earlier as Doubt, link.progress, this.server)
+    const ticket = kind === 'message' || (kind === 'read' && !specOf(command).readsStream) ? 0 : link.ticket
+    entry.state = 'queued'
+    switch (verdict.type) {
+      case 'send':
+      case 'repeat':
+        delivery.tally.count('resent', command)
+        break
+      case 'unknown':
+        this.reject(entry, undecided(command.name, verdict.because))
+        break
+      case 'overwritten':
+        this.reject(entry, readOverwritten(command.name))
+        break
+      case 'executed':
+        entry.setReply(GONE, ticket)
+        break
+      case 'read-again': {
+        entry.setReply(GONE, ticket)
+        const complete = entry.awaitRest()
+        wire.addCommand(verdict.call)
+        wire.request('', 1, ([reply]) => complete(reply))
+        break
+      }
+      case 'reply':
+        entry.setReply(verdict.value, ticket)
+        if (!specOf(command).runsScript && isNotRunByScript(verdict.value)) this.#askForWording(entry)
+        break
+      case 'stored':
+        if (kind === 'member') this.#setStoredResults(entry, verdict.value as unknown[], ticket)
+        else this.#setBatchResult(entry, recorder.decode(command, verdict.value), ticket)
+    }
+    if (entry.hasReply) recorder.evaluating(command)
+    return verdict.type
+  }
+
+  /** Gives EXEC the replies that the marker has. A command that has nothing to do with the data is asked again. */
+  #setStoredResults(exec: Entry, stored: readonly unknown[], ticket: number): void {
+    const { recorder, wire } = this.#parts
+    const members = membersOf(exec.command)
+    const missing = [...members.entries()].filter(([at]) => stored[at] === undefined)
+    const isComplete = missing.every(([, member]) => recorder.isStateless(member))
+    const results = members.map((member, at) => recorder.decode(member, stored[at]))
+    exec.setReply(isComplete ? results : GONE, ticket)
+    if (!isComplete || missing.length === 0) return
+    const complete = exec.awaitRest()
+    for (const [, member] of missing) wire.addCommand(member)
+    wire.request('', missing.length, (replies) => {
+      for (const [index, [at]] of missing.entries()) results[at] = replies[index]
+      complete(results)
+    })
+  }
+
+  /**
+   * An entry that has had no effect is sent again, although the marker has passed its position, so it needs another. So do
+   * the commands behind it that this master has not executed.
+   */
+  #renumber(first: Entry): void {
+    for (let entry: Entry | undefined = first; entry; entry = entry.next) {
+      if (entry.state === 'in-doubt') this.#applyVerdict(entry)
+      if (!entry.hasReply) Object.assign(entry, { position: 0, earlier: undefined })
+      // Nothing is sent behind a pop that has not been sent itself.
+      if (entry.next?.kind === 'blocking' && entry.next.position === 0) return
+    }
+  }
+
+  // Giving up
+
+  /** The server has refused the marker or a write. The waiting writes are rejected unless that can pass. */
+  refused(error: Error): void {
+    const { delivery, forbidden, backlog, obstacles } = this.#parts
+    const obstacle = obstacleOf(error)
+    const isPassing = obstacle === 'moved' || obstacle === 'not-now'
+    const { cursor } = backlog
+    if (isPassing && cursor && isWrite(cursor) && cursor.sequence > this.#lastRefused) {
+      this.#lastRefused = cursor.sequence
+      delivery.tally.count('refused', cursor.command)
+    }
+    obstacles.hasMoved ||= obstacle === 'moved'
+    obstacles.setRefusal(isPassing ? error : undefined)
+    const failure = obstacle === 'forbidden' ? forbidden(error) : error
+    for (const entry of isPassing ? [] : backlog) {
+      if (!entry.isWaiting) continue
+      if (!isWrite(entry)) this.resolveWithoutMarker(entry)
+      else if (obstacle === 'full' && entry.state === 'queued') entry.restriction = 'no-marker'
+      else this.reject(entry, withOutcome(failure, mayHaveBeenExecuted(entry)))
+    }
+    if (obstacles.hasMoved) delivery.changeover.refused()
+  }
+
+  /** The marker cannot be consulted about a read, which is sent again unless it could miss data. */
+  resolveWithoutMarker(read: Entry): void {
+    const { overwrittenAt, reply } = (read.state === 'in-doubt' && read.earlier) || {}
+    if (overwrittenAt === undefined) read.requeue()
+    else if (reply && !specOf(read.command).readsStream) read.setReply(reply.value)
+    else this.reject(read, readOverwritten(read.command.name))
+  }
+
+  /** Rejects an entry at once. A transaction that was not sent is rejected as a whole. */
+  reject(entry: Entry, error: Error): void {
+    const { session, delivery } = this.#parts
+    const transaction = entry.isWaiting ? transactionOf(entry.command) : undefined
+    if (transaction) {
+      session.break(transaction)
+      this.#onRejected(transaction)
+    }
+    for (const member of transaction ? membersFrom(entry) : [entry]) {
+      if (!member.command.isSettled) delivery.reject(member.command, error)
+      // The server would go on watching the keys of a transaction that it never gets.
+      if (transaction?.watch && isExec(member.command)) member.becomeDirect(encode('unwatch'))
+      else member.setReply(REJECTED)
+    }
+  }
+
+  /** A batch has run behind a failed one, because the server refused only its check. A retry would change the order. */
+  #rejectOvertaken(position: number, replies: readonly unknown[]): void {
+    const error = withOutcome(replies.find(isError) ?? new Error('the server has refused the command'), false)
+    for (const entry of this.#parts.backlog) {
+      if (entry.kind === 'member' && !isExec(entry.command)) continue
+      if (entry.position === 0 || entry.position > position) return
+      if (!entry.hasReply && entry.kind !== 'read') this.reject(entry, error)
+    }
+  }
+}
