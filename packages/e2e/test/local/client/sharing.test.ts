@@ -70,7 +70,8 @@ it('fifty clients have one connection to each sentinel, also after one of them w
   await cluster.start(victim)
   await oneEach('after a restart')
   const runId = () => clients.first.topology.sentinels.find(({ port }) => port === victim.port)?.runId
-  const before = runId()
+  // The sentinel lists the connection from its HELLO on, which is a round trip before the client has the run id.
+  const before = await until(runId, { timeoutMs: 8000, what: 'the run id after a restart' })
   expect(before).toMatch(/^[0-9a-f]{40}$/)
 
   await cluster.kill(victim)
