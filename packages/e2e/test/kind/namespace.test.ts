@@ -1,6 +1,7 @@
 import { expect, inject, test } from 'vitest'
 import { found, openApi } from '../../src/drivers/kind/api.js'
 import { openNamespace } from '../../src/drivers/kind/namespace.js'
+import { podProblem } from '../../src/drivers/kind/pod-state.js'
 import { until } from '../../src/until.js'
 
 const kubeconfig = inject('kubeconfig')
@@ -59,7 +60,14 @@ test('a pod that restricted pod security forbids is refused with its reason', as
 test('a wait for a pod that cannot start says why it does not', async () => {
   await using namespace = await openNamespace(api, kubeconfig, { name: 'smoke' })
   await namespace.applyYaml(sleeper('a').replace('redis:8.0', 'no-such-image').replace('IfNotPresent', 'Never'))
-  await expect(namespace.podReady('a', { timeoutMs: 3_000 })).rejects.toThrow(/main is waiting: ErrImageNeverPull/)
+  const reason = async () => (await namespace.pod('a'))?.status?.containerStatuses?.[0]?.state?.waiting?.reason
+  await until(async () => (await reason()) === 'ErrImageNeverPull' || undefined, {
+    timeoutMs: 60_000,
+    everyMs: 200,
+    what: 'the kubelet to find the image missing',
+    explain: async () => podProblem('a', await namespace.pod('a')),
+  })
+  await expect(namespace.podReady('a', { timeoutMs: 200 })).rejects.toThrow(/main is waiting: ErrImageNeverPull/)
 })
 
 test('a NetworkPolicy is applied with those it lets in', async () => {
