@@ -373,10 +373,20 @@ class Collector {
     this.#late = []
     if (!this.#hasSurvived) return
     this.#hasSurvived = await this.survival.run()
-    if (!this.#hasSurvived) return this.#parts.onUnproven()
+    if (!this.#hasSurvived) {
+      this.survival.whenCalledOff(() => this.#clear())
+      return this.#parts.onUnproven()
+    }
     for (const entry of entries) entry.isUnproven = false
-    this.#isCleared ||= this.#late.length === 0 && !this.#hasRefusal && !this.tail.isCutOff
-    if (this.#isCleared) this.#cleared.resolve('cleared')
+    if (this.#late.length === 0) this.#clear()
+  }
+
+  /** The late writes are all safe, so the replies so far can be delivered unless a command has to be retried. */
+  #clear(): void {
+    if (this.#hasRefusal || this.tail.isCutOff) return
+    for (const entry of this.tail.entries) entry.isUnproven = false
+    this.#isCleared = true
+    this.#cleared.resolve('cleared')
   }
 
   /** A check speaks only for the replies that arrived before it began. */

@@ -27,6 +27,7 @@ export class SurvivalCheck {
   readonly #limit = new AbortController()
   #stopWatching: (() => void) | undefined
   #stopTimer: (() => void) | undefined
+  #onCalledOff: (() => void) | undefined
 
   constructor(parts: SurvivalParts) {
     this.#parts = parts
@@ -45,7 +46,7 @@ export class SurvivalCheck {
   async run(): Promise<boolean> {
     const { connector, clock } = this.#parts
     const { watch } = connector
-    this.#stopWatching ??= watch.onChange(this.#applyLimit)
+    this.#stopWatching ??= watch.onChange(this.#changed)
     this.#applyLimit()
     // The first offset of a master is kept: it is the lowest one that is certainly behind these writes.
     let old = await this.#askOld()
@@ -62,6 +63,12 @@ export class SurvivalCheck {
     return true
   }
 
+  /** After {@link run} has given up, calls `listener` if the failover still ends without a switch. */
+  whenCalledOff(listener: () => void): void {
+    this.#onCalledOff = listener
+    this.#changed()
+  }
+
   abort(): void {
     this.#limit.abort()
   }
@@ -75,8 +82,15 @@ export class SurvivalCheck {
     return !this.isReplaced && !this.#parts.connector.watch.isFenced
   }
 
+  readonly #changed = (): void => {
+    this.#applyLimit()
+    // A node that has been replaced may have lost its writes, even if it becomes the master again.
+    if (this.isReplaced) this.#onCalledOff = undefined
+    else if (this.#isCalledOff) this.#onCalledOff?.()
+  }
+
   /** After the switch, held writes wait for nothing but this check, so it gets only half of their time. */
-  readonly #applyLimit = (): void => {
+  #applyLimit(): void {
     const { connector, clock, failover } = this.#parts
     if (this.#isCalledOff || connector.watch.isOverdue) this.#limit.abort()
     else if (this.isReplaced)
