@@ -96,8 +96,7 @@ export class ClientCache implements Stage {
     const { stamp } = command
     const isError = reply instanceof Error
     this.#pacer.flush()
-    const result = command.fill || command.assembly ? this.reader.complete(command, reply) : reply
-    if (result !== undefined) next(item, result)
+    next(item, command.fill ? command.fill.complete(reply, this.#parts.clock.now()) : reply)
     // A refused write is retried behind reads that were issued after it.
     if (isError && !command.isSettled && this.#connection.isHolding) this.#connection.interrupt()
     if (stamp) this.#connection.answered(stamp, isError ? reply : undefined)

@@ -32,13 +32,13 @@ export class Fill {
   readonly isByKey: boolean
   /** Defined once it has been sent on a tracked connection. */
   stamp: Stamp | undefined
-  /** The latest packed reply, or the error. It is kept only for followers. */
-  result: unknown
   readonly #parts: FillParts
   readonly #database: number
   readonly #targets: Target[] = []
   #positions: Map<Entry<Fill>, number> | undefined
   #followers: Array<() => void> | undefined
+  /** The packed reply, or the error. It is kept only for followers. */
+  #result: unknown
   #unanswered = 0
   #isSpoilt = false
   #expiryError: Error | undefined
@@ -65,24 +65,18 @@ export class Fill {
     this.#targets.push({ entry, position, exists: true })
   }
 
-  /** Sets {@link result}, if the read has followers. */
-  keep(result: unknown): void {
-    if (this.#followers)
-      this.result = result instanceof Error ? result : pack(result, Boolean(encodingOf(this.command)))
-  }
-
   copyOfResult(): unknown {
-    return this.result instanceof Error ? this.result : unpack(this.result)
+    return this.#result instanceof Error ? this.#result : unpack(this.#result)
   }
 
-  /** The part of {@link result} that belongs to one of its entries. */
+  /** The part of the packed result that belongs to one of its entries. */
   resultFor(entry: Entry<Fill>): unknown {
-    if (!this.isByKey || !Array.isArray(this.result)) return this.result
+    if (!this.isByKey || !Array.isArray(this.#result)) return this.#result
     this.#positions ??= new Map(this.#targets.map((target) => [target.entry, target.position]))
-    return this.result[this.#positions.get(entry) as number]
+    return this.#result[this.#positions.get(entry) as number]
   }
 
-  /** Calls `follower` right after the read's own caller has been given {@link result}. */
+  /** Calls `follower` right after the read's own caller has been given the result. */
   follow(follower: () => void): void {
     if (this.#followers?.push(follower)) return
     const followers = [follower]
@@ -92,7 +86,7 @@ export class Fill {
       // The reply still arrives after a timeout, and the followers have timeouts of their own.
       if (isCommandTimeout(result)) return settle()
       const waiting = followers.splice(0)
-      this.keep(result)
+      this.#result = result instanceof Error ? result : pack(result, Boolean(encodingOf(this.command)))
       settle()
       for (const each of waiting) each()
     })
@@ -125,8 +119,6 @@ export class Fill {
   /** Takes the server's reply, with an element for each argument if it is an MGET, and returns the one for the caller. */
   complete(reply: unknown, now: number): unknown {
     const { store, connection } = this.#parts
-    // A reply that is withheld during a failover is needed too, for the MGET whose own reply comes behind it.
-    this.keep(reply)
     const isAnswered = this.#unanswered === 0 && this.stamp?.tracking.isOn && !(reply instanceof Error)
     // Only the first reply counts.
     this.#unanswered = -1

@@ -1,4 +1,5 @@
-import { onSettled, type Sendable } from '../ioredis/command.js'
+import { aroundResult, onSettled, type Sendable } from '../ioredis/command.js'
+import type { Stamp } from './connection.js'
 import { type Fill, OTHER_TYPE } from './fill.js'
 import type { Entry } from './store.js'
 import { unpack } from './values.js'
@@ -44,7 +45,7 @@ export class KeyWatches {
   }
 }
 
-/** Where the value of one key comes from: a cached reply, a request in flight, or a position in the MGET's own reply. */
+/** Where the value of one key comes from: a cached reply, a request in flight, or a position in the request for the missing keys. */
 export type Source = { readonly entry: Entry<Fill>; readonly fill: Fill | undefined } | number
 
 /** A cached reply to GET as an element of the reply to MGET. */
@@ -56,21 +57,53 @@ export const elementOf = (value: unknown): unknown => (value === OTHER_TYPE ? nu
  */
 export class Assembly {
   readonly #sources: readonly Source[]
-  /** The request that the MGET follows; `undefined` if it sends the last request itself. */
-  readonly #last: Fill | undefined
+  /** The MGET of the missing keys, if there are any. */
+  readonly #part: Sendable | undefined
+  readonly #leaders = new Set<Fill>()
+  /** The request that was issued last. */
+  readonly #last: Sendable
   readonly #watched: ReturnType<KeyWatches['watch']>
+  #fetched: readonly unknown[] = []
+  #isReordered = false
 
-  constructor(sources: readonly Source[], last: Fill | undefined, watched: ReturnType<KeyWatches['watch']>) {
+  constructor(sources: readonly Source[], part: Sendable | undefined, watched: ReturnType<KeyWatches['watch']>) {
+    for (const source of sources) if (typeof source !== 'number' && source.fill) this.#leaders.add(source.fill)
     this.#sources = sources
-    this.#last = last
+    this.#part = part
+    this.#last = part ?? [...this.#leaders].reduce((a, b) => (isLater(b, a) ? b : a)).command
     this.#watched = watched
+  }
+
+  /**
+   * Calls `done` when every request has its result, because a failover or a stalled write can reorder them. If the request
+   * for the missing keys fails, it calls `done` at once with that error.
+   */
+  whenAnswered(done: (error?: Error) => void): void {
+    const part = this.#part
+    let unanswered = this.#leaders.size + (part ? 1 : 0)
+    const answered = (request: Sendable): void => {
+      if (--unanswered > 0) return
+      this.#isReordered = request !== this.#last
+      done()
+    }
+    for (const leader of this.#leaders) leader.follow(() => answered(leader.command))
+    if (part === undefined) return
+    aroundResult(part, (result, settle) => {
+      const wasSettled = part.isSettled
+      settle()
+      if (wasSettled) return
+      if (result instanceof Error) return done(result)
+      this.#fetched = result as unknown[]
+      answered(part)
+    })
   }
 
   /** Whether the values may be from different moments. */
   get isTorn(): boolean {
     const { watches, since } = this.#watched
+    if (this.#isReordered) return true
     return this.#sources.some((source, index) => {
-      const isEarlier = typeof source !== 'number' && (source.fill === undefined || source.fill !== this.#last)
+      const isEarlier = typeof source !== 'number' && source.fill?.command !== this.#last
       return isEarlier && (watches[index] as Watch).invalidatedAt > since
     })
   }
@@ -81,21 +114,22 @@ export class Assembly {
     return watches.some(({ writtenAt }) => writtenAt > since)
   }
 
-  /** The whole reply, given the MGET's own. It is the error of a request that it has followed, if one has failed. */
-  complete(fetched: readonly unknown[]): unknown[] | Error {
+  /** The whole reply, or the error of a request that the MGET has followed. */
+  complete(): unknown[] | Error {
     const reply: unknown[] = []
     for (const source of this.#sources) {
       const value = typeof source === 'number' ? undefined : earlierValue(source)
       if (value instanceof Error) return value
-      reply.push(typeof source === 'number' ? fetched[source] : elementOf(value))
+      reply.push(typeof source === 'number' ? this.#fetched[source] : elementOf(value))
     }
     return reply
   }
 }
 
+const isLater = (a: Fill, b: Fill): boolean => (a.stamp as Stamp).sequence > (b.stamp as Stamp).sequence
+
 const earlierValue = ({ entry, fill }: Exclude<Source, number>): unknown => {
   if (fill === undefined) return entry.value
   const result = fill.resultFor(entry)
-  if (result === undefined) return new Error('The reply to an earlier read of the same key is missing.')
   return result instanceof Error && result.message.startsWith('WRONGTYPE') ? OTHER_TYPE : result
 }

@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.js'
 import { type Context, currentContext } from '../base/context.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import { encodingOf, type Sendable, sendAs } from '../ioredis/command.js'
+import { encodingOf, partOf, type Sendable } from '../ioredis/command.js'
 import type { Send } from '../ioredis/stage.js'
 import type { CacheKeys } from '../options/cache.js'
 import { databaseOf, type Session } from '../session/session.js'
@@ -22,7 +22,6 @@ export interface Read extends Sendable {
   fill?: Fill | null
   /** A read that waits for a connection will follow this fill, if that is in flight by then. */
   leader?: Fill | undefined
-  assembly?: Assembly | undefined
   /** Its reply renews the lease, and passes the barriers before it. */
   stamp?: Stamp | undefined
 }
@@ -108,17 +107,6 @@ export class Reader {
     return this.#parts.next(command)
   }
 
-  /** Takes the server's reply to a read. Returns the one for the caller, or `undefined` if the read has been sent again. */
-  complete(command: Read, reply: unknown): unknown {
-    const { assembly, fill } = command
-    command.assembly = undefined
-    // A retry on another connection asks for all keys.
-    const isPart = assembly && Array.isArray(reply) && reply.length < command.args.length
-    const whole = isPart ? this.#assemble(command, assembly, reply) : reply
-    if (whole !== undefined) return fill ? fill.complete(whole, this.#parts.clock.now()) : whole
-    return void this.#parts.next(command)
-  }
-
   /** Some barriers have passed. */
   release(): void {
     if (this.#waiting.length === 0) return
@@ -175,37 +163,36 @@ export class Reader {
     }
     if (uses.every((use) => use === 'wait')) return this.#wait(lookup)
     counters.miss()
-    const missing: unknown[] = []
-    const leaders = new Set<Fill>()
+    const missing: number[] = []
     const sources = entries.map((entry, position): Source => {
-      const key = keys[position] as string
-      if (entry && (uses[position] === 'hit' || uses[position] === 'follow')) {
-        if (entry.request) leaders.add(entry.request)
-        else this.#touch(entry, lookup.database)
-        return { entry, fill: entry.request }
-      }
+      if (!entry || (uses[position] !== 'hit' && uses[position] !== 'follow')) return missing.push(position) - 1
+      if (!entry.request) this.#touch(entry, lookup.database)
+      return { entry, fill: entry.request }
+    })
+    if (missing.length === keys.length) return this.#fetchByKey(lookup, now)
+    const pick = <T>(all: readonly T[]): T[] => missing.map((position) => all[position] as T)
+    const part: Read | undefined = missing.length > 0 ? partOf(command, pick(command.args)) : undefined
+    const assembly = new Assembly(sources, part, this.watches.watch(command, keys))
+    assembly.whenAnswered(
+      (error) => command.isSettled || this.#share(command, error ?? this.#assemble(command, assembly)),
+    )
+    if (part) {
+      part.fill = null
+      this.#fetchByKey({ ...lookup, command: part, keys: pick(keys) }, now)
+    }
+    return this.#unsent(command)
+  }
+
+  /** Sends an MGET of which no key is cached. */
+  #fetchByKey(lookup: Lookup, now: number): unknown {
+    const { command, keys, signature } = lookup
+    for (const [position, key] of keys.entries()) {
       // A key that occurs twice has an entry by now.
-      const known = store.get(key, signature, now)
+      const known = this.#parts.store.get(key, signature, now)
       if (this.#isCached(key) && (!known || known.request?.command.isSettled))
         this.#reserve(lookup, [key], position, now)
-      return missing.push(command.args[position]) - 1
-    })
-    if (missing.length === keys.length) return this.#send(command, now)
-    const last = missing.length > 0 ? undefined : [...leaders].reduce((a, b) => (isLater(b, a) ? b : a))
-    const assembly = new Assembly(sources, last, this.watches.watch(command, keys))
-    // A failover can reorder the requests, so an MGET that sends none of its own waits for all of them.
-    let unanswered = leaders.size
-    const answered = (): void => {
-      if (--unanswered === 0 && last && !command.isSettled) this.#share(command, this.#assemble(command, assembly, []))
     }
-    for (const leader of leaders) leader.follow(answered)
-    if (last) return this.#unsent(command)
-    command.assembly = assembly
-    let result: unknown
-    sendAs(command, { name: command.name, args: missing }, () => {
-      result = this.#send(command, now)
-    })
-    return result
+    return this.#send(command, now)
   }
 
   #hit({ command, database }: Lookup, entries: readonly Entry<Fill>[], reply: unknown, now: number): unknown {
@@ -236,7 +223,7 @@ export class Reader {
 
   /** ioredis starts the timer of `commandTimeout` only for a command that reaches it. */
   #unsent(command: Read): unknown {
-    this.#parts.redis.startTimeout(command)
+    if (!command.isSettled) this.#parts.redis.startTimeout(command)
     return command.promise
   }
 
@@ -248,13 +235,10 @@ export class Reader {
   }
 
   /** Returns `undefined` if the MGET has to be sent again as a whole. */
-  #assemble(command: Read, assembly: Assembly, fetched: readonly unknown[]): unknown {
-    const reply = assembly.complete(fetched)
-    // The MGETs behind this one need the values that it has fetched, even if it is sent again.
-    command.fill?.keep(reply)
-    const { session, connection } = this.#parts
-    // While commands are held, the next stage waits for this reply, and decides on a retry itself.
-    const isInOrder = !connection.isHolding && !assembly.isOverwritten && databaseOf(command) === session.database.index
+  #assemble(command: Read, assembly: Assembly): unknown {
+    const reply = assembly.complete()
+    const { session } = this.#parts
+    const isInOrder = !assembly.isOverwritten && databaseOf(command) === session.database.index
     const mayRepeat = isInOrder && session.executesCommands && session.isOpen && !session.isBlocked
     return mayRepeat && (reply instanceof Error || assembly.isTorn) ? undefined : reply
   }
@@ -289,5 +273,3 @@ export class Reader {
     return this.#parts.next(command)
   }
 }
-
-const isLater = (a: Fill, b: Fill): boolean => (a.stamp as Stamp).sequence > (b.stamp as Stamp).sequence

@@ -1,3 +1,4 @@
+import { tracingChannel } from 'node:diagnostics_channel'
 import { Redis } from '@switchmaster/client'
 import { Redis as IORedis } from 'ioredis'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
@@ -90,6 +91,23 @@ describe.each(['sentinel', 'plain'])('a %s client with a cache', (kind) => {
     expect(await traced(redis, () => redis.mget('l', 'c'))).toEqual([[null, '3'], 'hit'])
     expect(await traced(redis, () => redis.get('a'))).toEqual(['1', 'hit'])
     await expect(redis.get('l')).rejects.toThrow('WRONGTYPE')
+  })
+
+  it('shows a tracer the MGET that it sends, and passes on its error and its timeout', async () => {
+    await using redis = await open({ ...(await asUser('resetkeys', '~a', '~b', '~c')), commandTimeout: 500 })
+    await warm(redis, () => redis.get('a'))
+    const seen: unknown[] = []
+    const onStart = (message: unknown) => seen.push(message)
+    const { start } = tracingChannel('ioredis:command')
+    start.subscribe(onStart)
+    const reply = redis.mget('a', 'b')
+    start.unsubscribe(onStart)
+    expect([await reply, seen]).toMatchObject([[null, null], [{ command: 'mget', args: { length: 1 } }]])
+    await expect(redis.mget('a', 'forbidden')).rejects.toThrow('NOPERM')
+    await warm(redis, () => redis.get('a'))
+    redis.stream.pause()
+    await expect(redis.mget('a', 'c')).rejects.toThrow('timed out')
+    redis.stream.resume()
   })
 
   it('does not mix the values from before and after an MSET', async () => {

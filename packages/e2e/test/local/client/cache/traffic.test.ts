@@ -81,6 +81,16 @@ describe.each(['sentinel', 'plain', 'durable'])('a %s client with a cache', (kin
     }
   })
 
+  it('fetches the missing key of an MGET between two writes on the same connection', async () => {
+    await other.mset({ 'app:hot': 'H', 'app:cold': 'C' })
+    await using redis = await open({ keyPrefix: 'app:' })
+    await warm(redis, () => redis.getBuffer('hot'))
+    const { stream } = redis
+    const replies = await Promise.all([redis.incr('a'), redis.mgetBuffer('hot', Buffer.from('cold')), redis.incr('b')])
+    expect(replies).toEqual([1, [Buffer.from('H'), Buffer.from('C')], 1])
+    expect(redis.stream === stream, 'the connection is the same').toBe(true)
+  })
+
   it("drops only the key of a module's command, and knows a script that it has loaded", async () => {
     await using redis = await open()
     const sha = String(await redis.script('LOAD', `${DECLARED} -- ${kind}`))
