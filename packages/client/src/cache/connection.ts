@@ -60,8 +60,11 @@ export class Tracking {
   /** Cleared when the server turns out not to know HPTTL. */
   hasFieldExpiry: boolean
   readonly socket: object | undefined
+  /** Whether a read that is sent before the confirmation can still reach the server ahead of CLIENT TRACKING. */
+  readonly mayBeOvertaken: boolean
 
-  constructor(socket: object | undefined, hasFieldExpiry: boolean) {
+  constructor(socket: object | undefined, hasFieldExpiry: boolean, mayBeOvertaken: boolean) {
+    this.mayBeOvertaken = mayBeOvertaken
     this.socket = socket
     this.hasFieldExpiry = hasFieldExpiry
   }
@@ -295,7 +298,9 @@ export class CacheConnection {
   /** Tracking starts with the first cacheable read, so a connection without one costs the server nothing. */
   #startTracking(): void {
     const { redis, connector, batchesReads, onProcessReply } = this.#parts
-    const tracking = new Tracking(redis.socket, this.#abilities.mayHaveFieldExpiry)
+    // With exactly-once writes, CLIENT TRACKING waits for the earlier commands, and reads pass it if one of those stalls.
+    const mayBeOvertaken = batchesReads && redis.queues.has('in-flight')
+    const tracking = new Tracking(redis.socket, this.#abilities.mayHaveFieldExpiry, mayBeOvertaken)
     this.#tracking = tracking
     replyListeners.add(onProcessReply)
     // A failover can reorder reads and writes, and a rollback can keep the connection.

@@ -107,6 +107,7 @@ export class Fill {
         ? args
         : [args[0]]
     this.stamp = stamp
+    this.#isSpoilt = stamp.tracking.mayBeOvertaken && !stamp.tracking.isOn
     connection.trackKeys(keys, () => {
       this.#isSpoilt = true
     })

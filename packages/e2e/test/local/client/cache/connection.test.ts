@@ -1,8 +1,8 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { setImmediate as endOfTurn } from 'node:timers/promises'
 import { createPool, type Redis } from '@switchmaster/client'
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { type LocalCluster, startLocal } from '../../../../src/index.js'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { type LocalCluster, type LocalNode, startLocal } from '../../../../src/index.js'
 import { until } from '../../../../src/until.js'
 import { replicated } from '../delivery/staged.js'
 import { codeOf, cutOff, optionsFor, reached } from '../support.js'
@@ -53,6 +53,23 @@ describe.each(['sentinel', 'plain', 'durable'])('the cache of a %s client', (kin
     expect([await redis.get('k'), await redis.get('k'), redis.stats().cache.hits]).toEqual(['new', 'new', 0])
     expect(redis.errors).toMatchObject([{ code: 'CONFIG_INVALID', message: expect.stringContaining('NOPERM') }])
   })
+
+  it.each(['client', 'client|caching', 'exists', 'pttl', 'hpttl', 'ping'])(
+    'keeps the refusal of its own %s from reconnectOnError',
+    async (command) => {
+      const rules = ['reset', 'on', '>secret', '~*', '&*', '+@all']
+      await onMaster('ACL', 'SETUSER', 'app', ...rules)
+      const reconnectOnError = vi.fn(() => true)
+      await using redis = await cached(cluster, { username: 'app', password: 'secret', reconnectOnError }, kind)
+      // An older server knows no HPTTL, and has no rules for subcommands.
+      await onMaster('ACL', 'SETUSER', 'app', `-${command}`).catch(() => {})
+      const reads = () => Promise.all([redis.hget('h', 'f'), redis.hgetall('h'), redis.mget('k', 'none')])
+      expect(await reads()).toEqual([null, {}, ['old', null]])
+      await redis.eval("return redis.call('del', ARGV[1])", 0, 'none')
+      expect(await reads()).toEqual([null, {}, ['old', null]])
+      expect(reconnectOnError).not.toHaveBeenCalled()
+    },
+  )
 
   it('does not show one user what another has read', async () => {
     await onMaster('ACL', 'SETUSER', 'guest', 'reset', 'on', '>secret', '~public', '+@all')
@@ -131,6 +148,20 @@ it("with resend: 'once', a read in the batch of a script does not vouch for the 
   await warm(redis, () => redis.get('k'))
   await Promise.all([redis.eval("redis.call('set', ARGV[1], 'new')", 0, 'k'), redis.get('x')])
   expect(await traced(redis, () => redis.get('k'))).toEqual(['new', 'server'])
+})
+
+it('with durable, does not store a read that has overtaken the start of tracking', async () => {
+  await using redis = await cached(cluster, {}, 'durable')
+  await redis.set('x', 0)
+  const [replica] = cluster.replicas as [LocalNode]
+  await cluster.pause(replica)
+  const write = redis.set('x', 1)
+  // This read is answered once the client knows that the write has to wait.
+  await redis.ttl('none')
+  await Promise.all([write, redis.get('k'), cluster.resume(replica)])
+  await onMaster('SET', 'k', 'new')
+  await redis.ping()
+  expect(await redis.get('k')).toBe('new')
 })
 
 it('monitor() works, and shows that a hit sends nothing', async () => {
