@@ -46,7 +46,7 @@ const ORDER: ReadonlyArray<keyof Stages> = [
   'loss',
   // cache/client-cache.ts, with `cache`. send, input, reply, push, status: answers hits, fills and invalidates.
   'cache',
-  // connection/process-writes.ts. reply: tells the caches of the other clients in this process.
+  // connection/process-writes.ts. reply, message: tells the caches of this process.
   'processWrites',
   // connection/silence-guard.ts. status: replaces a connection whose far side has gone.
   'silence',

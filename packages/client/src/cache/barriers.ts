@@ -1,6 +1,7 @@
 /**
- * Counts the commands whose effect on the cache only the server can tell, such as a script that builds its keys. Replies and
- * invalidations share a connection, so the reply to a later command proves that a barrier's invalidations have been read.
+ * Counts the events after which only the server can tell what has changed, such as a script that builds its keys, or a
+ * message. Replies and invalidations share a connection, so the reply to a later command proves that a barrier's
+ * invalidations have been read.
  */
 export class Barriers {
   count = 0

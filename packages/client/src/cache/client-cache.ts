@@ -1,10 +1,10 @@
 import type { Readable } from 'node:stream'
 import { blocks } from '../commands/blocking.js'
 import { type CacheRole, specOf } from '../commands/spec.js'
-import type { ReplyListener } from '../connection/process-writes.js'
+import type { Sender } from '../connection/process-writes.js'
 import type { CacheStats } from '../delivery/tally.js'
 import { connectionClosed } from '../ioredis/adapter.js'
-import { type Item, Query } from '../ioredis/command.js'
+import { type Item, Query, type Sendable } from '../ioredis/command.js'
 import type { Deliver, Input, Send, Stage, Status } from '../ioredis/stage.js'
 import type { ResolvedCache } from '../options/cache.js'
 import { serverOf } from '../server/description.js'
@@ -14,7 +14,7 @@ import { Counters } from './counters.js'
 import type { Fill } from './fill.js'
 import { Pacer } from './pacer.js'
 import { type Read, Reader } from './reader.js'
-import { changedKeysOf, roleOf } from './role.js'
+import { changedKeysOf, hasReceived, roleOf } from './role.js'
 import { Store } from './store.js'
 import { Toucher } from './toucher.js'
 import { nameOf } from './values.js'
@@ -45,7 +45,10 @@ export class ClientCache implements Stage {
     const connection = new CacheConnection({
       ...parts,
       leaseMs: settings.leaseMs,
-      onProcessReply: this.#processReply,
+      processListener: {
+        reply: (command, reply, sender) => this.#processReply(command, reply, sender),
+        message: (sender) => this.#processMessage(sender),
+      },
       hasEntries: () => {
         store.sweep(clock.now())
         return store.size > 0
@@ -139,22 +142,39 @@ export class ClientCache implements Stage {
     }
   }
 
-  /** Another client of this process is about to get a reply. Unless its server is known to be another, it may be this one. */
-  readonly #processReply: ReplyListener = (command, sender) => {
-    const { redis } = this.#parts
-    if (sender.redis === redis) return
-    const { cache, control, replacesDatabase } = specOf(command)
+  /** A client of this process is about to get a reply. This client's own replies follow the invalidations before them. */
+  #processReply(command: Sendable, reply: unknown, sender: Sender): void {
+    if (sender.redis === this.#parts.redis) return
     this.#pacer.flush()
+    this.#processWrite(command, sender)
+    if (hasReceived(command, reply, sender.facts)) this.#processMessage(sender)
+  }
+
+  #processWrite(command: Sendable, sender: Sender): void {
+    const { cache, control, replacesDatabase } = specOf(command)
     if (cache === 'reads-key' || cache === 'reads-keys' || (cache === 'none' && control !== 'end')) return
-    const [ours, theirs] = [serverOf(redis.socket)?.runId, serverOf(sender.redis.socket)?.runId]
-    if (ours && theirs && ours !== theirs) return
+    if (this.#isOnAnotherServer(sender)) return
     const role = roleOf(command, sender.facts)
     if (replacesDatabase) this.#invalidate(null)
     else if (role === 'writes-keys' || role === 'writes-arguments') this.#invalidate(changedKeysOf(command, role))
     else if (role === 'barrier') this.#connection.barriers.count++
     else if (control === 'end')
       for (const member of transactionOf(command)?.commands ?? [])
-        if (member !== command) this.#processReply(member, sender)
+        if (member !== command) this.#processWrite(member, sender)
+  }
+
+  /** A message can announce a change whose invalidation is still unread, even on this client's own connection. */
+  #processMessage(sender: Sender): void {
+    // A replica passes on the messages and streams of its master.
+    if (this.#isOnAnotherServer(sender) && serverOf(sender.redis.socket)?.replication?.role === 'master') return
+    this.#pacer.flush()
+    this.#connection.barriers.count++
+  }
+
+  /** A server that is not known to be another may be this client's. */
+  #isOnAnotherServer({ redis }: Sender): boolean {
+    const [ours, theirs] = [serverOf(this.#parts.redis.socket)?.runId, serverOf(redis.socket)?.runId]
+    return ours !== undefined && theirs !== undefined && ours !== theirs
   }
 
   #invalidate(keys: readonly unknown[] | null, event?: 'invalidatedAt' | 'writtenAt'): void {

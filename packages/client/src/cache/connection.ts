@@ -3,7 +3,7 @@ import { configError, type SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
 import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
-import { type ReplyListener, replyListeners } from '../connection/process-writes.js'
+import { type ProcessListener, processListeners } from '../connection/process-writes.js'
 import type { Gate } from '../delivery/gate.js'
 import { record } from '../delivery/history.js'
 import type { Adapter } from '../ioredis/adapter.js'
@@ -38,8 +38,8 @@ export interface ConnectionParts {
   readonly passed: () => void
   /** No command can be sent to prove that the barriers have passed. */
   readonly unproven: () => void
-  /** Gets the commands of all clients in this process while the connection is tracked. */
-  readonly onProcessReply: ReplyListener
+  /** Gets the replies and messages of all clients in this process while the connection is tracked. */
+  readonly processListener: ProcessListener
 }
 
 /** The lease survives one heartbeat that is late by a third of its length. */
@@ -278,7 +278,7 @@ export class CacheConnection {
   /** Empties the cache, and discards the replies that are on their way. The next miss starts over. */
   interrupt(): void {
     if (this.#tracking) this.#tracking.isOn = this.#tracking.isCurrent = false
-    replyListeners.delete(this.#parts.onProcessReply)
+    processListeners.delete(this.#parts.processListener)
     this.barriers.uncover()
     this.#cancelHeartbeat()
     this.#unwatch?.()
@@ -297,12 +297,12 @@ export class CacheConnection {
 
   /** Tracking starts with the first cacheable read, so a connection without one costs the server nothing. */
   #startTracking(): void {
-    const { redis, connector, batchesReads, onProcessReply } = this.#parts
+    const { redis, connector, batchesReads, processListener } = this.#parts
     // With exactly-once writes, CLIENT TRACKING waits for the earlier commands, and reads pass it if one of those stalls.
     const mayBeOvertaken = batchesReads && redis.queues.has('in-flight')
     const tracking = new Tracking(redis.socket, this.#abilities.mayHaveFieldExpiry, mayBeOvertaken)
     this.#tracking = tracking
-    replyListeners.add(onProcessReply)
+    processListeners.add(processListener)
     // A failover can reorder reads and writes, and a rollback can keep the connection.
     this.#unwatch = connector?.watch.onChange(() => {
       if (connector.watch.isFenced || connector.leadsTo !== 'right') this.interrupt()

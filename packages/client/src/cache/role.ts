@@ -1,8 +1,9 @@
 import { namedKeys } from '../commands/keys.js'
-import { writesOnlyDeclaredKeys } from '../commands/script-keys.js'
+import { scriptReceives, writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { type CacheRole, specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
 import { LoadedScripts, sourceOf } from '../server/loaded-scripts.js'
+import { transactionOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 
 const TRACKING_SUBCOMMANDS = /^(?:tracking|caching|reply)$/i
@@ -28,6 +29,26 @@ export const roleOf = (command: Sendable, facts: MasterFacts | undefined): Cache
   if (name === 'hello') return String(command.args[0]) === '2' ? 'ends-tracking' : 'flush'
   if (!isModule && namedKeys(command).length > 0) return 'writes-keys'
   return facts?.commands.kindOf(name, command.args[0]) === 'read' ? 'none' : 'barrier'
+}
+
+const mayReceive = (command: Sendable, facts: MasterFacts | undefined): boolean => {
+  const { receives, runsScript, runsReadOnlyScript } = specOf(command)
+  const source = runsScript || runsReadOnlyScript ? sourceOf(command, facts?.scripts ?? withoutSentinels) : undefined
+  return source === undefined ? receives : scriptReceives(source)
+}
+
+const isServed = (reply: unknown): boolean =>
+  Array.isArray(reply) ? reply.length > 0 : reply !== null && !(reply instanceof Error)
+
+/** Whether a reply brings a popped element or a stream's entries, which can announce a change of any key. */
+export const hasReceived = (command: Sendable, reply: unknown, facts: MasterFacts | undefined): boolean => {
+  const transaction = transactionOf(command)
+  if (transaction === undefined) return isServed(reply) && mayReceive(command, facts)
+  if (command !== transaction.end || !Array.isArray(reply)) return false
+  const members = transaction.commands.slice(1, -1)
+  // EXEC has no result for a nested MULTI or WATCH, and the results can then not be matched to their commands.
+  const isMatched = members.length === reply.length
+  return members.some((member, index) => (!isMatched || isServed(reply[index])) && mayReceive(member, facts))
 }
 
 /** The keys that a command with one of the two roles can change. */

@@ -42,9 +42,8 @@ const argumentsAt = (code: string, start: number): string[] => {
   return args.slice(1)
 }
 
-const analyze = (source: string): boolean => {
-  const uncommented = withoutComments(source)
-  if (!callsOf(uncommented).isComplete) return false
+/** Takes a script without comments that calls every command by a literal name. */
+const declaresChangedKeys = (uncommented: string): boolean => {
   const code = uncommented.replace(COMMENT_OR_STRING, (text) =>
     /^.[\w.]+.$/.test(text) ? `'${text.slice(1, -1)}'` : "''",
   )
@@ -68,18 +67,28 @@ const analyze = (source: string): boolean => {
   })
 }
 
+interface Analysis {
+  readonly writesOnlyDeclaredKeys: boolean
+  readonly receives: boolean
+}
+
+const analyze = (source: string): Analysis => {
+  const uncommented = withoutComments(source)
+  const { names, isComplete } = callsOf(uncommented)
+  return {
+    writesOnlyDeclaredKeys: isComplete && declaresChangedKeys(uncommented),
+    receives: names.some((name) => specOf({ name }).receives),
+  }
+}
+
 /** A program can build a new script for each call, so the results start over at this many sources or characters. */
 const MAX_RESULTS = 500
 const MAX_TOTAL_LENGTH = 2 * 1024 * 1024
 
-const results = new Map<string, boolean>()
+const results = new Map<string, Analysis>()
 let totalLength = 0
 
-/**
- * Whether a script's source shows that it changes no key other than those in KEYS. Every command has to be called by a
- * literal name, and each key that it changes has to be an element of KEYS, or a variable that is never anything else.
- */
-export const writesOnlyDeclaredKeys = (source: string): boolean => {
+const analysisOf = (source: string): Analysis => {
   const known = results.get(source)
   if (known !== undefined) return known
   const result = analyze(source)
@@ -92,3 +101,12 @@ export const writesOnlyDeclaredKeys = (source: string): boolean => {
   totalLength += source.length
   return result
 }
+
+/**
+ * Whether a script's source shows that it changes no key other than those in KEYS. Every command has to be called by a
+ * literal name, and each key that it changes has to be an element of KEYS, or a variable that is never anything else.
+ */
+export const writesOnlyDeclaredKeys = (source: string): boolean => analysisOf(source).writesOnlyDeclaredKeys
+
+/** Whether a script calls a pop or a stream read by its name. */
+export const scriptReceives = (source: string): boolean => analysisOf(source).receives

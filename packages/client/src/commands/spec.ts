@@ -46,6 +46,8 @@ export interface Spec {
   readonly runsReadOnlyScript: boolean
   /** It sends a message to subscribers, which a replica accepts too. */
   readonly publishes: boolean
+  /** It pops an element or reads a stream, so its reply can be a message from another client. */
+  readonly receives: boolean
   /** It takes and returns a cursor that is valid on one server process only. */
   readonly scans: boolean
   /** It is EXPIRE or a variant. */
@@ -229,6 +231,10 @@ const EFFECT: Column<Effect> = {
     expire pexpire expireat pexpireat hexpire hpexpire hexpireat hpexpireat sort georadius georadiusbymember`,
 }
 
+// Every blocking command receives too.
+const RECEIVING = `lpop rpop lmpop lmove lmovem rpoplpush spop zpopmin zpopmax zmpop zmove xrange xrevrange xclaim
+  xautoclaim`
+
 const SERVER_LOCAL = `${SCANS} clusterscan memory object pfcount touch bf.scandump cf.compact cf.scandump ft.config _ft.config
   ft.cursor ft.debug _ft.debug ft.dictadd ft.dictdel graph.config graph.slowlog`
 
@@ -257,6 +263,7 @@ const describe = (name: string): Spec => {
     runsScript: isIn(SCRIPTS),
     runsReadOnlyScript: isIn(READ_ONLY_SCRIPTS),
     publishes: isIn(MESSAGES),
+    receives: isIn(BLOCKING, RECEIVING),
     scans: isIn(SCANS),
     setsExpiry: isIn('expire pexpire expireat pexpireat'),
     replacesDatabase: isIn('flushall flushdb swapdb'),

@@ -46,6 +46,7 @@ export class Adapter {
   #issue: Send = () => {}
   #send: Send = () => {}
   #reply: Deliver = () => {}
+  #messageStages: readonly With<'message'>[] = []
   /** After `ready`, ioredis resends its queues and selects the database that it began with, all without a pause. */
   #phase: 'steady' | 'restoring' | 'last-select' = 'steady'
   #restoredDatabase = 0
@@ -86,6 +87,7 @@ export class Adapter {
   /** Sets the list of stages. It must be called once, before the first command. */
   use(stages: readonly Stage[]): void {
     this.#stages = stages
+    this.#messageStages = this.#with('message')
     this.#send = this.#with('send').reduceRight<Send>(
       (next, stage) => (command, stream) => stage.send(command, stream, next),
       this.transmit,
@@ -222,7 +224,10 @@ export class Adapter {
     const item = this.#client.commandQueue.peekFront()
     // ioredis adds the command to an error, and then calls `handleReconnection()`.
     if (reply instanceof Error) ioredisHandler.returnError.call(handler, reply)
-    else if (item === undefined || this.#isMonitor || this.isResp2Subscriber || specOf(item.command).subscription)
+    else if (this.isResp2Subscriber) {
+      this.#message(reply)
+      ioredisHandler.returnReply.call(handler, reply)
+    } else if (item === undefined || this.#isMonitor || specOf(item.command).subscription)
       ioredisHandler.returnReply.call(handler, reply)
     else this.#reply(handler.shiftCommand(reply) as Item, reply)
   }
@@ -465,9 +470,14 @@ export class Adapter {
     const listeners = this.#with('push')
     handler.returnReply = handler.returnError = (reply) => receiver?.receive(reply) || this.deliver(reply)
     handler.returnPush = (push) => {
-      if (isCompletePush(push) && !listeners.some((stage) => stage.push(push)))
-        ioredisHandler.returnPush.call(handler, push)
+      if (!isCompletePush(push) || listeners.some((stage) => stage.push(push))) return
+      this.#message(push)
+      ioredisHandler.returnPush.call(handler, push)
     }
+  }
+
+  #message(data: unknown): void {
+    for (const stage of this.#messageStages) stage.message(data)
   }
 
   #announce(status: Status): void {

@@ -33,6 +33,9 @@ export const isCompletePush = (push: unknown): push is readonly unknown[] => {
   return push.length >= read && push.slice(0, read).every((element) => element != null)
 }
 
+/** Whether a push, or a reply to a RESP2 subscriber, is a published message. */
+export const isMessage = (data: unknown): boolean => Array.isArray(data) && /^[ps]?message$/.test(String(data[0]))
+
 const loaded = new WeakSet<object>()
 
 /** Records that the server of a socket has said that it is not loading its data, so that ioredis need not ask. */

@@ -8,6 +8,7 @@ import type { Access } from '../connection/access.js'
 import { connectTo } from '../connection/connect-to.js'
 import { closeClient } from '../connection/goodbye.js'
 import { JoinedWrites } from '../connection/joined-writes.js'
+import { processWrites } from '../connection/process-writes.js'
 import { Authentication } from '../credentials/authentication.js'
 import { refusalOf } from '../delivery/retry/refusal.js'
 import type { Adapter } from '../ioredis/adapter.js'
@@ -74,7 +75,8 @@ export class NodeConnection {
     this.#client = new SideClient(optionsFor(address, parts))
     const { adapter } = this.#client
     this.#authentication = new Authentication(adapter, parts.parent.options)
-    adapter.use([this.#authentication, { reply: this.#reply, status: this.#status }])
+    const caches = processWrites({ redis: adapter, facts: parts.access.watch.facts })
+    adapter.use([this.#authentication, caches, { reply: this.#reply, status: this.#status }])
     this.#client.on('error', (error) => {
       this.problem ??= error
     })
