@@ -200,6 +200,9 @@ importers:
       '@valkey/valkey-glide':
         specifier: 'catalog:'
         version: 2.5.3
+      bullmq:
+        specifier: 'catalog:'
+        version: 6.7.12(ioredis@6.2.0(supports-color@7.2.0))(redis@6.3.1(@opentelemetry/api@1.10.0))
       ioredis:
         specifier: 'catalog:'
         version: 6.2.0(supports-color@7.2.0)

@@ -6,6 +6,7 @@ import { callInLoop } from './closed-loop.js'
 import { interleave, ratioOf } from './interleave.js'
 import { type ResultTable, showRate, showRatio, type Target } from './result-table.js'
 import { withServerCpu } from './server-cpu.js'
+import { waitPerTick } from './shared-wait.js'
 import { sentinelOptions } from './target.js'
 
 const DURATION_MS = 60
@@ -36,16 +37,6 @@ const CASES: readonly {
   { command: 'RPUSH', inFlight: 512, atLeast: 0.8 },
 ]
 
-/** The cheapest way to wait for a replica with ioredis is one `WAIT` behind all the writes of a tick. */
-const sharedWait = (redis: IORedis): (() => Promise<unknown>) => {
-  let pending: Promise<unknown> | undefined
-  return () =>
-    (pending ??= new Promise((resolve) => process.nextTick(resolve)).then(() => {
-      pending = undefined
-      return redis.wait(1, 1_000)
-    }))
-}
-
 /** Measures what `resend: 'once'` and `durable: true` cost, on a master that has one replica. */
 export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> => {
   await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
@@ -56,7 +47,7 @@ export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> =
   const ioredis = new IORedis({ host: cluster.master.host, port: cluster.master.port })
   const pipelined = ioredis.duplicate({ enableAutoPipelining: true })
   const waiting = pipelined.duplicate()
-  const wait = sharedWait(waiting)
+  const wait = waitPerTick(waiting)
   const clients = { ioredis, pipelined, waiting, plain, once, durable }
   for (const client of Object.values(clients)) client.defineCommand('count', { numberOfKeys: 1, lua: SCRIPT })
   const rows: string[][] = []

@@ -17,6 +17,7 @@ const OTHER_KINDS = [
   'auto-pipelining',
   'loss-cost',
   'exactly-once',
+  'mixed',
   'cache',
   'cached-service',
   'import',

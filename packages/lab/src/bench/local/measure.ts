@@ -11,6 +11,7 @@ import { measureHeldWrites } from './held-writes.js'
 import { measureImports } from './import-cost.js'
 import { DEPTHS, type Findings, type Job, type JobResult } from './job.js'
 import { measureLossCost } from './loss-cost.js'
+import { measureMixed } from './mixed.js'
 import { measureReads } from './read-throughput.js'
 import { measureReplicaKill } from './replica-kill.js'
 import { measureScaling } from './scaling.js'
@@ -49,6 +50,8 @@ const perform = async ({ kind, clients, run, failovers = 0, rounds = 20 }: Job):
       return { samples: [], table: await measureLossCost(rounds) }
     case 'exactly-once':
       return { samples: [], table: await measureExactlyOnce(rounds) }
+    case 'mixed':
+      return { samples: [], table: await measureMixed(rounds) }
     case 'cache':
       return { samples: [], table: await measureCache(rounds) }
     case 'cached-service':

@@ -2,12 +2,11 @@ import { count } from '../../harness.js'
 import { type Estimate, medianOf } from '../statistics.js'
 import type { Sample } from './closed-loop.js'
 
-/** A ratio that should reach a limit. */
-export interface Target {
-  readonly title: string
-  readonly ratio: Estimate
-  readonly atLeast: number
-}
+/** A ratio that should reach a limit, or stay within one. */
+export type Target = { readonly title: string; readonly ratio: Estimate } & (
+  | { readonly atLeast: number }
+  | { readonly atMost: number }
+)
 
 /** The result of a scenario in which clients take turns. */
 export interface ResultTable {
@@ -22,10 +21,14 @@ export const showRatio = ({ median, margin }: Estimate): string => `${median.toF
 export const showRate = (samples: readonly Sample[]): string =>
   count(Math.round(medianOf(samples.map(({ opsPerSecond }) => opsPerSecond))))
 
-export const verdictOn = ({ title, ratio: { median, margin }, atLeast }: Target): string => {
-  const verdict = median >= atLeast ? 'met' : 'missed'
-  const doubt = Math.abs(median - atLeast) < margin ? ', within the noise' : ''
-  return `${title}: ${median.toFixed(3)}, goal ${atLeast.toFixed(2)}: ${verdict}${doubt}`
+export const verdictOn = (target: Target): string => {
+  const { median, margin } = target.ratio
+  const [limit, isMet, bound] =
+    'atLeast' in target
+      ? [target.atLeast, median >= target.atLeast, '']
+      : [target.atMost, median <= target.atMost, 'at most ']
+  const doubt = Math.abs(median - limit) < margin ? ', within the noise' : ''
+  return `${target.title}: ${median.toFixed(3)}, goal ${bound}${limit.toFixed(2)}: ${isMet ? 'met' : 'missed'}${doubt}`
 }
 
 export const markdownTable = (headings: readonly string[], rows: ResultTable['rows']): string => {

@@ -23,6 +23,7 @@ const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
   'auto-pipelining': 2,
   'loss-cost': 4,
   'exactly-once': 3,
+  mixed: 1,
   cache: 5,
   'cached-service': 5,
 }
@@ -40,6 +41,7 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
     case 'auto-pipelining':
     case 'loss-cost':
     case 'exactly-once':
+    case 'mixed':
     case 'cache':
     case 'cached-service':
       return clients.filter((name) => name === OURS)
@@ -99,6 +101,8 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
       return 3 + 1.5 * rounds
     case 'exactly-once':
       return 5 + 3.2 * rounds
+    case 'mixed':
+      return 35 + 25 * rounds
     case 'cache':
       return 5 + 0.7 * rounds
     case 'cached-service':
