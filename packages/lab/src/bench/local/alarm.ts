@@ -4,12 +4,15 @@ import { monotonicNow } from '../../harness.js'
 
 /**
  * A timer that is accurate to about 0.1 ms, where `setTimeout` can be a whole millisecond late. Another thread does the
- * sleeping, so the event loop neither blocks nor spins.
+ * sleeping, so the event loop stays free.
  */
 export interface Alarm extends Disposable {
   /** Resolves when `monotonicNow()` has reached this time. Only one call may be pending. */
   until(at: number): Promise<void>
 }
+
+/** Waking both threads takes about this long. The sleep ends earlier by as much, and any remainder is a busy wait. */
+const WAKE_UP_MS = 0.12
 
 /** The thread is given as source, so that it also starts from the TypeScript files in tests. */
 const THREAD = `
@@ -25,10 +28,11 @@ export const startAlarm = async (): Promise<Alarm> => {
   await once(thread, 'online')
   return {
     async until(at) {
-      while (monotonicNow() < at) {
-        thread.postMessage(at)
+      if (monotonicNow() < at - WAKE_UP_MS) {
+        thread.postMessage(at - WAKE_UP_MS)
         await once(thread, 'message')
       }
+      while (monotonicNow() < at);
     },
     [Symbol.dispose]: () => void thread.terminate(),
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Sample } from '../../../../src/bench/local/closed-loop.js'
 import { interleave, orderOf, ratioOf } from '../../../../src/bench/local/interleave.js'
-import { showRatio, showTable } from '../../../../src/bench/local/result-table.js'
+import { showRatio, showTable, verdictOn } from '../../../../src/bench/local/result-table.js'
 import { estimateOf } from '../../../../src/bench/statistics.js'
 
 const rates = (...values: number[]): Sample[] =>
@@ -40,6 +40,11 @@ describe('the margin of a median', () => {
   it('spans all of very few values', () => {
     expect(estimateOf([3, 1, 2])).toEqual({ median: 2, margin: 1 })
   })
+})
+
+it('an upper limit is met at or below it', () => {
+  const verdict = (median: number) => verdictOn({ title: 'a', ratio: { median, margin: 0 }, atMost: 1.5 })
+  expect([1.5, 1.6].map(verdict)).toEqual(['a: 1.500, goal at most 1.50: met', 'a: 1.600, goal at most 1.50: missed'])
 })
 
 it('a result is a Markdown table, followed by a verdict on each goal', () => {
