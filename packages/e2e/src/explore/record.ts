@@ -23,6 +23,8 @@ export interface Run {
   /** The data nodes: `redis-0` and the address that clients use. */
   readonly nodes: readonly NamedAddress[]
   readonly sentinels: readonly NamedAddress[]
+  /** The faults between two settled states count as one, as when a host with a master and a sentinel dies. */
+  readonly hasOneFaultPerRound?: boolean
 }
 
 /** Which faults a schedule draws from. */

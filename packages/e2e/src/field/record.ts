@@ -11,6 +11,8 @@ export type Role = (typeof ROLES)[number]
 /** Each process has its own database, so that all can use the same keys. */
 export const databaseOf = (role: Role): number => ROLES.indexOf(role)
 
+export const hasDurable = (options: Readonly<Record<string, unknown>>): boolean => Boolean(options.durable)
+
 /** The number of keys `catalog:N` in each database. They never change, so a scan has to find them all. */
 export const CATALOG_KEYS = 2000
 
@@ -40,6 +42,8 @@ export interface Incident {
   readonly at: number
   readonly what: 'close' | 'error' | 'warning'
   readonly detail: string
+  /** When the connection that has closed was opened. */
+  readonly openedAt?: number
 }
 
 /** What the process holds just after a garbage collection. */
@@ -94,4 +98,6 @@ export interface FieldEvidence {
   readonly observations: Readonly<Record<Role, readonly Observation[]>>
   /** Whether the `default` process really has the default options, which the comparison with ioredis requires. */
   readonly hasDefaultOptions: boolean
+  /** Whether all clients under test have the option `durable`. */
+  readonly isDurable: boolean
 }

@@ -9,7 +9,9 @@ import { reportLosses, reportTopology } from '../../explore/client/reports.js'
 import { runWorkers } from '../../explore/client/traffic/traffic.js'
 import type { HistoryLine } from '../../explore/record.js'
 import { monotonicNow } from '../../pod/monotonic.js'
+import { hasDurable } from '../record.js'
 import { openClient } from './clients.js'
+import { DURABLE_WORKERS } from './durable-traffic.js'
 import type { Monitor } from './monitor.js'
 import type { AppSettings } from './protocol.js'
 import { type AppGround, moveLargeValue, WORKERS } from './traffic.js'
@@ -52,6 +54,7 @@ export class Application {
       pauses: new Set(),
       monitor,
       stop: this.#stop.signal,
+      isDurable: settings.role !== 'ioredis' && hasDurable(settings.options),
       open: () => this.#adopt(redis.duplicate() as Redis),
       hear: (message) => this.#record({ kind: 'message', at: monotonicNow(), ...message }),
     }
@@ -59,7 +62,8 @@ export class Application {
       reportTopology(redis.topology, write)
       reportLosses(write)
     }
-    this.#traffic = runWorkers(WORKERS, this.#ground, this.#stop.signal)
+    const workers = this.#ground.isDurable ? [...WORKERS, ...DURABLE_WORKERS] : WORKERS
+    this.#traffic = runWorkers(workers, this.#ground, this.#stop.signal)
   }
 
   moveLargeValue(): Promise<void> {

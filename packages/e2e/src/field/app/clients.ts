@@ -2,7 +2,7 @@ import { Redis } from '@switchmaster/client'
 import { Redis as Ioredis } from 'ioredis'
 import { sentinelOptions } from '../../clients/ioredis.js'
 import { settingsFrom } from '../../clients/settings.js'
-import { databaseOf } from '../record.js'
+import { databaseOf, hasDurable } from '../record.js'
 import type { AppSettings } from './protocol.js'
 
 /** What a client is used for. `main` carries the traffic that the explorer's judge checks. */
@@ -21,16 +21,13 @@ const optionsFor = ({ role, options, cacheTimeoutMs }: AppSettings, purpose: Pur
       const failover = { ...(options.failover as object | undefined), reportLoss: true, journal: JOURNAL }
       return { ...options, failover, ...(isCaching && { cache: { include: ['own:'] } }) }
     }
-    case 'pages':
-      // The `caching` process has the recommended configuration for a cache, which rules out options such as `durable`.
-      return isCaching
-        ? {
-            commandTimeout: cacheTimeoutMs,
-            resend: 'all',
-            cache: { include: ['product:'] },
-            failover: { reportLoss: false },
-          }
-        : options
+    case 'pages': {
+      if (!isCaching) return options
+      const cache = { include: ['product:'] }
+      // The recommended configuration for a cache rules out `durable`, so a durable run does without it.
+      if (hasDurable(options)) return { ...options, cache }
+      return { commandTimeout: cacheTimeoutMs, resend: 'all', cache, failover: { reportLoss: false } }
+    }
     case 'producer':
       return options
     case 'worker':

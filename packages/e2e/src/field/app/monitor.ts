@@ -86,13 +86,14 @@ export class Monitor {
 
   #watchSocket(socket: Socket): void {
     let peer = 'never connected'
+    const openedAt = monotonicNow()
     this.#sockets++
     socket.once('connect', () => {
       peer = `${socket.remoteAddress}:${socket.remotePort}`
     })
     socket.once('close', () => {
       this.#sockets--
-      this.incident('close', peer)
+      this.#write({ kind: 'incident', at: monotonicNow(), what: 'close', detail: peer, openedAt })
     })
   }
 

@@ -16,6 +16,7 @@ export interface AppGround extends BasicGround {
   readonly queue: Queue
   readonly monitor: Monitor
   readonly stop: AbortSignal
+  readonly isDurable: boolean
 }
 
 const PRODUCTS = 16
@@ -23,7 +24,7 @@ const PAGE_BYTES = 128 * 1024
 const PAGE_SECONDS = 120
 const SESSION_SECONDS = 5
 const LARGE_BYTES = 20_000_000
-const REST_MS = 250
+export const REST_MS = 250
 
 /** Requests arrive whether or not the earlier ones were answered. A miss or an error renders the page and stores it. */
 const products: Worker<AppGround> = {
@@ -56,10 +57,17 @@ const sessions: Worker<AppGround> = {
 const jobs: Worker<AppGround> = {
   restMs: REST_MS,
   count: 1,
-  begin:
-    ({ queue, monitor }) =>
-    () =>
-      monitor.track('enqueue', queue.add('mail', { to: 'ada' }, { removeOnComplete: true, removeOnFail: true })),
+  begin: ({ queue, monitor, isDurable }) => {
+    let lastId = 0
+    return async () => {
+      const options = { removeOnComplete: true, removeOnFail: true }
+      const job = await monitor.track('enqueue', queue.add('mail', { to: 'ada' }, options))
+      if (!job) return
+      // BullMQ takes the IDs from a counter, so a lost job repeats an ID, and a repeated job skips one.
+      if (isDurable && Number(job.id) !== lastId + 1) monitor.wrongReply(`job ${job.id} followed job ${lastId}`)
+      lastId = Number(job.id)
+    }
+  },
 }
 
 const scans: Worker<AppGround> = {

@@ -1,11 +1,12 @@
 import type { FieldEvidence, Round } from '../record.js'
 import { baseline } from './baseline.js'
+import { durable } from './durable.js'
 import { quiet } from './quiet.js'
 import { resources } from './resources.js'
 import { responsive } from './responsive.js'
 import { served } from './served.js'
 
-const CHECKS = { quiet, resources, responsive, baseline, served }
+const CHECKS = { quiet, resources, responsive, baseline, served, durable }
 
 /** The violations of one round, each with the name of its check in front. */
 export const checkRound = (evidence: FieldEvidence, round: Round): readonly string[] =>

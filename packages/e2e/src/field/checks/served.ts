@@ -10,7 +10,7 @@ export const stuckIn = (observations: readonly Observation[], period: Period): r
 
 /**
  * Covers the promises for the traffic that the explorer's judge does not see: nothing stays stuck, no reply is wrong, and
- * only an unplanned fault rejects a command. The `caching` process sets a timeout, so it may reject at any time.
+ * only an unplanned fault rejects a command. The `caching` process sets a timeout unless it is durable, so it may reject.
  */
 export const served: Check = ({ observations }, round) => {
   const mayNotReject = round.fault === 'unplanned' ? quietPartOf(round) : round

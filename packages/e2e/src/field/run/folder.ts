@@ -38,7 +38,8 @@ export const prepareFolder = async (
   cluster: LocalCluster,
 ): Promise<void> => {
   const [nodes, sentinels] = [addressesOf(cluster.nodes), addressesOf(cluster.sentinels)]
-  const run: Run = { seed, class: 'network', client: judgedOptions(clientOptions), cluster: CLUSTER, nodes, sentinels }
+  const client = judgedOptions(clientOptions)
+  const run: Run = { seed, class: 'network', client, cluster: CLUSTER, nodes, sentinels, hasOneFaultPerRound: true }
   for (const role of ROLES) {
     await mkdir(join(report, role), { recursive: true })
     for (const earlier of ['events.jsonl', 'final.json', 'verdict.json', 'timeline.txt']) {

@@ -11,7 +11,7 @@ import { stuckIn } from '../checks/served.js'
 import { NETWORKS } from '../networks.js'
 import type { FieldOptions } from '../options.js'
 import { type EventName, eventAt } from '../plan.js'
-import { type FieldEvidence, ROLES, type Role, type Round } from '../record.js'
+import { type FieldEvidence, hasDurable, ROLES, type Role, type Round } from '../record.js'
 import { AppProcess } from './app-process.js'
 import { APP_USERS, loadData, shapeServerLinks, startCluster } from './cluster.js'
 import { prepareFolder, saveContents, saveServerLogs, writeJson } from './folder.js'
@@ -40,7 +40,8 @@ const playRounds = async (
 ): Promise<FieldEvidence> => {
   const rounds: Round[] = []
   const observations = byRole((role) => stage.apps[role].observations)
-  const evidence = { rounds, observations, hasDefaultOptions: Object.keys(clientOptions).length === 0 }
+  const hasDefaultOptions = Object.keys(clientOptions).length === 0
+  const evidence = { rounds, observations, hasDefaultOptions, isDurable: hasDurable(clientOptions) }
   const add = async (round: Round): Promise<void> => {
     rounds.push(round)
     await writeJson(join(report, 'rounds.json'), rounds)

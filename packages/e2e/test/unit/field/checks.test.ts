@@ -33,6 +33,7 @@ const evidenceOf = (ours: readonly Observation[], theirs = healthy(), round = CR
   rounds: [roundAt(0, 'none'), round],
   observations: { default: ours, caching: healthy(), ioredis: theirs },
   hasDefaultOptions: true,
+  isDurable: false,
 })
 
 const check = (ours: readonly Observation[], theirs = healthy(), round = CRASH): readonly string[] =>
@@ -89,7 +90,7 @@ describe('resources', () => {
       one.kind === 'resources' ? { ...one, heapBytes: one.heapBytes + 8 * one.at } : one,
     )
     const observations = { default: leaking, caching: steady, ioredis: steady }
-    expect(growth({ rounds, observations, hasDefaultOptions: true })).toEqual([
+    expect(growth({ rounds, observations, hasDefaultOptions: true, isDurable: false })).toEqual([
       expect.stringMatching(/^default: grew to/),
     ])
   })
@@ -153,6 +154,40 @@ describe('service', () => {
 
   it('a wrong reply fails', () => {
     expect(check(plus({ kind: 'wrong-reply', at: 40_000, detail: 'x' }))).toEqual(['served: default: x'])
+  })
+})
+
+describe('durable clients', () => {
+  const LARGE_VALUE = roundAt(1, 'none')
+  const checkCaching = (round: Round, more: Observation, rounds = [roundAt(0, 'none'), round]): readonly string[] => {
+    const observations = { default: healthy(), caching: plus(more), ioredis: healthy() }
+    return checkRound({ rounds, observations, hasDefaultOptions: false, isDurable: true }, round)
+  }
+  const closed = (openedAt: number, at: number): Observation => ({
+    kind: 'incident',
+    at,
+    what: 'close',
+    detail: 'x',
+    openedAt,
+  })
+
+  it.each(['DURABILITY_NOT_REACHED', 'UNCERTAIN_WRITE', 'REPLY_LOST'])('may not reject with %s in a fault', (error) => {
+    expect(checkCaching(CRASH, rejection(error))).toEqual([`durable: caching: rejected 1 × incr (${error})`])
+  })
+
+  it('may lose the reply of a blocking pop only during an unplanned fault', () => {
+    const lost = { kind: 'operation', at: 35_000, traffic: 'xreadgroup', error: 'REPLY_LOST' } as const
+    expect(checkCaching(CRASH, lost)).toEqual([])
+    expect(checkCaching(CRASH, { ...lost, at: 55_000 })).toHaveLength(1)
+    expect(checkCaching(roundAt(1, 'planned'), lost)).toHaveLength(1)
+  })
+
+  it('may close a temporary connection while a large value replicates, and no other', () => {
+    expect(checkCaching(LARGE_VALUE, closed(35_000, 40_000))).toEqual([])
+    expect(checkCaching(LARGE_VALUE, closed(1000, 40_000))).toHaveLength(1)
+    expect(checkCaching(LARGE_VALUE, closed(35_000, 55_000))).toHaveLength(1)
+    expect(checkCaching(LARGE_VALUE, closed(35_000, 40_000), [LARGE_VALUE])).toHaveLength(1)
+    expect(check(plus(closed(35_000, 40_000)), healthy(), LARGE_VALUE)).toHaveLength(1)
   })
 })
 

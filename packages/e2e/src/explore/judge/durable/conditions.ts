@@ -4,7 +4,8 @@ import { samplesOf } from '../loss-rules/failovers.js'
 import type { Played } from '../played.js'
 
 /** Whether each fault began on a cluster that had settled since the fault before it. */
-export const hasOneFaultAtATime = ({ evidence }: Played): boolean => {
+export const hasOneFaultAtATime = ({ run, evidence }: Played): boolean => {
+  if (run.hasOneFaultPerRound) return true
   let isSettled = true
   for (const { type, on } of evidence.filter((line) => line.kind === 'played').sort((a, b) => a.at - b.at)) {
     if (type === 'settle') isSettled = on.length > 0
