@@ -29,12 +29,14 @@ export type Kind = FaultKind | (typeof OTHER_KINDS)[number]
 /** What can be measured. */
 export const KINDS: readonly Kind[] = [...FAULT_KINDS, ...OTHER_KINDS]
 
-/** What docs/benchmarks.md shows. */
+/** The section on durable writes in docs/benchmarks.md has its own result file, so that it can be measured alone. */
+export const DURABLE_KINDS: readonly Kind[] = ['exactly-once', 'mixed']
+
+/** What the rest of docs/benchmarks.md shows. */
 export const PUBLISHED_KINDS: readonly Kind[] = [
   ...FAULT_KINDS,
   'throughput',
   'loss-cost',
-  'exactly-once',
   'cache',
   'cached-service',
   'replica-kill',

@@ -32,6 +32,8 @@ type Samples = Readonly<Record<Contestant, readonly MixedSample[]>>
 const CONTESTANTS = Object.keys(LABELS) as Contestant[]
 const PROCESS = new URL('./mixed-process.js', import.meta.url)
 const DELAY_MS = 1
+/** A trial that finds more has been disturbed by other work on the machine. */
+const MAX_FORWARDING_MS = 0.25
 const DURATION_MS = 1000
 const MAX_DRAIN_MS = 3000
 /** The last reply of a round can be a few milliseconds late without any backlog. */
@@ -52,12 +54,24 @@ const routeThrough = async (cluster: LocalCluster, { host, port }: Address): Pro
   await waitFor('the sentinel', () => cluster.command(sentinel, 'SENTINEL', 'REPLICAS', masterName), /link-status,ok/)
 }
 
-/** The median round trip of a `PING`. */
-const pingMs = async ({ host, port }: Address): Promise<string> => {
+/** The median round trip of a `PING` in the best of several tries, because other work on the machine only adds to it. */
+const pingMs = async ({ host, port }: Address): Promise<number> => {
   const redis = new IORedis({ host, port })
-  const { p50Ms } = await callInLoop(() => redis.ping(), 1, 300)
+  const medians: number[] = []
+  for (let tries = 0; tries < 8; tries++) medians.push((await callInLoop(() => redis.ping(), 1, 100)).p50Ms)
   redis.disconnect()
-  return p50Ms.toFixed(2)
+  return Math.min(...medians)
+}
+
+/** What a relay adds to a round trip. */
+const addedMs = async (relay: Address, master: Address): Promise<number> =>
+  (await pingMs(relay)) - (await pingMs(master))
+
+/** Forwarding takes time too, so a trial relay measures how much less the real one has to wait. */
+const calibratedDelayMs = async (master: Address): Promise<number> => {
+  using trial = await startDelayRelay(master, DELAY_MS)
+  const forwardingMs = (await addedMs(trial, master)) / 2 - DELAY_MS
+  return DELAY_MS - Math.min(Math.max(forwardingMs, 0), MAX_FORWARDING_MS)
 }
 
 const offsetOf = async (master: IORedis): Promise<number> => Number((await master.role())[1])
@@ -102,9 +116,9 @@ const targetsOf = (workload: WorkloadName, samples: Samples): readonly Target[] 
 /** Measures mixed reads and writes at fixed rates, with latency. This process runs the relay, and each client has its own. */
 export const measureMixed = async (rounds: number): Promise<ResultTable> => {
   await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
-  using relay = await startDelayRelay(cluster.master, DELAY_MS)
+  using relay = await startDelayRelay(cluster.master, await calibratedDelayMs(cluster.master))
   await routeThrough(cluster, relay)
-  const roundTrips = `PING takes ${await pingMs(relay)} ms through the relay and ${await pingMs(cluster.master)} ms without it`
+  const roundTripMs = await addedMs(relay, cluster.master)
   const entries = CONTESTANTS.map((name) => [name, startSubprocess<MixedApi>(PROCESS)])
   const children: Record<Contestant, Subprocess<MixedApi>> = Object.fromEntries(entries)
   using _children = endAll(Object.values(children))
@@ -128,7 +142,7 @@ export const measureMixed = async (rounds: number): Promise<ResultTable> => {
     master.disconnect()
   }
   return {
-    title: `mixed: ${DELAY_MS} ms each way, ${rounds} rounds of ${DURATION_MS} ms; ${roundTrips}`,
+    title: `mixed: ${DELAY_MS} ms each way, ${rounds} rounds of ${DURATION_MS} ms; the relay adds ${roundTripMs.toFixed(2)} ms to a PING`,
     headings: [
       'Workload, offered',
       'Client',

@@ -103,11 +103,23 @@ const localMethod = (results: LocalResults): string => {
     .join('\n')
 }
 
+const durableMethod = (results: LocalResults): string =>
+  paragraph(
+    `${machine(results)} Redis ${results.redis}, Node.js ${results.node}, \`--runs\u00a0${results.runs}\`. The load average before the run was
+    ${results.load.toFixed(1)}.`,
+  )
+
 /** The generated sections of the pages, by name. */
-export const sectionsOf = (local: LocalResults, onKind: KindResults): Readonly<Record<string, string>> => ({
+export const sectionsOf = (
+  local: LocalResults,
+  durable: LocalResults,
+  onKind: KindResults,
+): Readonly<Record<string, string>> => ({
   ...Object.fromEntries(FAULT_KINDS.map((kind) => [kind, faultTable(local, kind)])),
   ...Object.fromEntries(
-    local.all.flatMap(({ kind, table }) => (table ? [[kind, markdownTable(table.headings, table.rows)]] : [])),
+    [...local.all, ...durable.all].flatMap(({ kind, table }) =>
+      table ? [[kind, markdownTable(table.headings, table.rows)]] : [],
+    ),
   ),
   findings: `These are medians of ${local.runs} runs of each fault.\n\n${findings(local)}`,
   headline: headline(local),
@@ -115,6 +127,7 @@ export const sectionsOf = (local: LocalResults, onKind: KindResults): Readonly<R
   'replica-kill': replicaKillTable(local),
   memory: memoryTable(local),
   method: localMethod(local),
+  'durable-method': durableMethod(durable),
   kubernetes: kubernetesTables(onKind),
   'kubernetes-method': paragraph(
     `${machine(onKind)} Kubernetes ${onKind.kubernetes}; ${onKind.runs} runs of each row.`,

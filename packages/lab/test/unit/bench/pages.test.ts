@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { PUBLISHED_KINDS } from '../../../src/bench/local/job.js'
+import { DURABLE_KINDS, PUBLISHED_KINDS } from '../../../src/bench/local/job.js'
 import { DOWN_AFTER_MS } from '../../../src/bench/local/target.js'
 import { failoverChart, plannedFailoverPicture, throughputChart } from '../../../src/bench/pages/charts.js'
 import { fillPage, sectionsOf } from '../../../src/bench/pages/sections.js'
@@ -10,8 +10,9 @@ const pathOf = (file: string) => fileURLToPath(new URL(`../../../../../${file}`,
 const read = (file: string) => readFileSync(pathOf(file), 'utf8')
 
 const local = JSON.parse(read('docs/benchmarks/local.json'))
+const durable = JSON.parse(read('docs/benchmarks/durable.json'))
 const onKind = JSON.parse(read('docs/benchmarks/kind.json'))
-const sections = sectionsOf(local, onKind)
+const sections = sectionsOf(local, durable, onKind)
 const PAGES = ['README.md', 'docs/index.md', 'docs/benchmarks.md']
 
 it.for(PAGES)('%s agrees with the result files; vitest --update writes it', async (page) => {
@@ -29,7 +30,7 @@ it.for([
 it.for(PAGES)('%s disagrees with a result file in which one figure differs', (page) => {
   const changed = structuredClone(local)
   changed.figures.find(({ metric, client }) => metric === 'partition-lost' && client === 'switchmaster').median += 1
-  expect(fillPage(read(page), sectionsOf(changed, onKind))).not.toBe(fillPage(read(page), sections))
+  expect(fillPage(read(page), sectionsOf(changed, durable, onKind))).not.toBe(fillPage(read(page), sections))
 })
 
 it('shows every section, and refuses an unknown one', () => {
@@ -40,6 +41,7 @@ it('shows every section, and refuses an unknown one', () => {
 
 it('gives the commands of the published runs, which use the down-after of the manifests', () => {
   expect(local.kinds).toEqual(PUBLISHED_KINDS)
+  expect(durable.kinds).toEqual(DURABLE_KINDS)
   expect(read('docs/benchmarks.md')).toContain(`--only published --runs ${local.runs} `)
   expect(read('docs/benchmarks.md')).toContain(`bench:kind -- --runs ${onKind.runs} `)
   expect(read('packages/manifests/kustomize/base/kustomization.yaml')).toContain(`down-after-ms=${DOWN_AFTER_MS}`)
