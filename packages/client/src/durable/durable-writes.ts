@@ -1,5 +1,5 @@
 import { sameAddress } from '../base/address.js'
-import { type Clock, nextTick, systemClock } from '../base/clock.js'
+import { afterReading, type Clock, nextTick, systemClock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { blockingMs, blocks } from '../commands/blocking.js'
 import { Resync } from '../connection/resync.js'
@@ -13,7 +13,7 @@ import { type HistoryPoint, parseReplication } from '../server/replication.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
 import { type Connection, type DurableParts, WaitConnection } from './connection.js'
-import { notEnough, notReached } from './errors.js'
+import { notConfirmed, notEnough, notReached } from './errors.js'
 import { ReplicaCounter } from './replica-counter.js'
 import { type ExecutedWrite, judge, type WaitResult } from './verdict.js'
 
@@ -21,6 +21,15 @@ import { type ExecutedWrite, judge, type WaitResult } from './verdict.js'
 interface Demand {
   readonly replicas: ReplicaCount
   readonly timeoutMs: number
+}
+
+/** One call, as its time limit sees it. */
+interface Attempt extends Demand {
+  /** The promise of its command; `undefined` until that has been issued. */
+  write?: Promise<unknown>
+  isRejected?: boolean
+  /** Rejects the call, whatever becomes of its command. */
+  readonly reject: (error: Error) => void
 }
 
 /** A WAIT that fails, or is cut short by a failover, is sent again, but not for ever. */
@@ -32,8 +41,10 @@ const LONG_BLOCK_MS = 1000
 /** A write that waits for replicas is in flight now and then, and can be withdrawn only in between. */
 const RECHECK_MS = 70
 
-const call = (commands: object, name: string, args: readonly unknown[]): Promise<unknown> =>
-  Reflect.apply(Reflect.get(commands, name) as Method, commands, args) as Promise<unknown>
+const call = (commands: object, name: string, args: readonly unknown[], attempt: Attempt): Promise<unknown> => {
+  attempt.write = Reflect.apply(Reflect.get(commands, name) as Method, commands, args) as Promise<unknown>
+  return attempt.write
+}
 
 /**
  * The durable writes of one client. A write goes on the main connection, in order with all other commands and in the
@@ -84,17 +95,23 @@ export class DurableWrites implements SideConnections {
   }
 
   /** Calls a method of the client, and resolves with its reply once enough replicas hold the state that it describes. */
-  async execute(name: string, args: readonly unknown[], demand: Demand): Promise<unknown> {
+  execute(name: string, args: readonly unknown[], demand: Demand): Promise<unknown> {
+    return new Promise((resolve, reject) => this.#execute(name, args, { ...demand, reject }).then(resolve, reject))
+  }
+
+  async #execute(name: string, args: readonly unknown[], attempt: Attempt): Promise<unknown> {
+    const { replicas, timeoutMs } = attempt
+    const since = this.#clock.now()
     this.#pending++
     try {
       // The second connection is opened while the write is under way.
-      const own = this.#session.isOpen ? this.#connect(demand.replicas) : undefined
+      const own = this.#session.isOpen ? this.#connect(replicas) : undefined
       if (this.#diverted === 0) this.#divertedTo = own
       const second = own && this.#isMainOccupied ? this.#divertedTo : undefined
-      const { redis } = second?.connection ?? this.parent
-      const write = second ? this.#divert(second, name, args) : call(this.#main, name, args)
+      const { redis, delivery } = second?.connection ?? this.parent
+      const write = second ? this.#divert(second, name, args, attempt) : call(this.#main, name, args, attempt)
       const probe = second ? undefined : this.#joinProbe()
-      const stopLimiting = this.#limitResync(write, demand)
+      const stopLimiting = this.#limit(attempt, delivery)
       let reply: unknown
       // A further promise would let the probe's reply be seen first, as if it had overtaken the write.
       try {
@@ -105,28 +122,44 @@ export class DurableWrites implements SideConnections {
       } finally {
         stopLimiting()
       }
-      if (!this.isCoveredByOption(demand.replicas)) await this.#confirm(redis, probe, demand, reply)
+      const leftMs = this.#option ? since + timeoutMs - this.#clock.now() : timeoutMs
+      if (!attempt.isRejected && !this.isCoveredByOption(replicas))
+        await this.#confirm(redis, probe, attempt, leftMs, reply)
       return await write
     } finally {
       this.#pending--
     }
   }
 
-  /** Withdraws a write that a resync still holds back after its `timeoutMs`. Returns a function that cancels this. */
-  #limitResync(write: Promise<unknown>, { replicas, timeoutMs }: Demand): () => void {
-    const { connector, delivery } = this.parent
+  /**
+   * Ends a call that the option `durable` or a resync still holds after its `timeoutMs`. Returns a function that cancels this.
+   */
+  #limit(attempt: Attempt, delivery: Connection['delivery']): () => void {
+    const { replicas, timeoutMs } = attempt
+    const { connector } = this.parent
     const check = (): void => {
-      const error = () => notEnough(this.replicas.available(replicas).required, 0, 'a replica is resynchronizing')
-      const isOver = connector && Resync.isAwaited(connector.access) && delivery?.giveUp(write, error())
-      if (!isOver) cancel = this.#clock.after(RECHECK_MS, check)
+      const isResyncing = connector !== undefined && Resync.isAwaited(connector.access)
+      if (isResyncing || this.#option) {
+        const { required } = this.replicas.available(replicas)
+        const unsent = notEnough(required, 0, isResyncing ? 'a replica is resynchronizing' : `after ${timeoutMs} ms`)
+        const isWithdrawn = attempt.write === undefined || delivery?.giveUp(attempt.write, unsent) === true
+        attempt.isRejected = isWithdrawn || this.#option !== undefined
+        if (attempt.isRejected) attempt.reject(isWithdrawn ? unsent : notConfirmed(required, timeoutMs))
+      }
+      if (!attempt.isRejected) cancel = this.#clock.after(RECHECK_MS, check)
     }
-    let cancel = this.#clock.after(timeoutMs, check)
+    let cancel = afterReading(this.#clock, timeoutMs, check)
     return () => cancel()
+  }
+
+  /** The replicas that the option `durable` requires. */
+  get #option(): ReplicaCount | undefined {
+    return resolveDurable((this.parent.redis.options as Options).durable)?.replicas
   }
 
   /** Whether the option `durable` has certainly waited for this many replicas already. */
   isCoveredByOption(count: ReplicaCount): boolean {
-    const option = resolveDurable((this.parent.redis.options as Options).durable)?.replicas
+    const option = this.#option
     if (option === undefined) return false
     if (typeof count === 'number') return this.replicas.available(option).required >= count
     return option === count || option === 'all'
@@ -140,13 +173,19 @@ export class DurableWrites implements SideConnections {
     return only !== undefined && blocks(only.command) && blockingMs(only.command) >= LONG_BLOCK_MS
   }
 
-  async #divert(connection: WaitConnection, name: string, args: readonly unknown[]): Promise<unknown> {
+  async #divert(
+    connection: WaitConnection,
+    name: string,
+    args: readonly unknown[],
+    attempt: Attempt,
+  ): Promise<unknown> {
     const { database } = this.#session
     this.#diverted++
     try {
       await database.known
+      if (attempt.isRejected) return undefined
       connection.prepare(name.replace(/Buffer$/, ''), database.index ?? 0)
-      return await call(connection.commands, name, args)
+      return await call(connection.commands, name, args, attempt)
     } finally {
       this.#diverted--
     }
@@ -185,7 +224,13 @@ export class DurableWrites implements SideConnections {
     if (this.#session.isOpen && !this.#session.isInMulti) probe?.send(this.parent.redis)
   }
 
-  async #confirm({ socket }: Adapter, probe: OffsetProbe | undefined, demand: Demand, reply: unknown): Promise<void> {
+  async #confirm(
+    { socket }: Adapter,
+    probe: OffsetProbe | undefined,
+    demand: Demand,
+    leftMs: number,
+    reply: unknown,
+  ): Promise<void> {
     const { replicas, timeoutMs } = demand
     const server = serverOf(socket)
     // The probe on the main connection may have been left out, or held by the fence.
@@ -197,7 +242,7 @@ export class DurableWrites implements SideConnections {
       return judge(write, result, this.#isFailingOver(write))
     }
     for (let waits = 1; ; waits++) {
-      const result = await this.#wait(demand, timeoutMs)
+      const result = await this.#wait(demand, waits === 1 ? leftMs : timeoutMs)
       // A single round shows whether a new master has the write, and whether a lost connection was a failover.
       const isInDoubt = result.type === 'replaced' || (result.type === 'failed' && result.isConnectionLost)
       const check = isInDoubt ? verdictOn(await this.#wait(demand, 0)) : undefined

@@ -12,7 +12,10 @@ import { DurabilityError, notEnough } from './errors.js'
 export interface DurableOptions {
   /** How many replicas must acknowledge a write. If all do, it survives the promotion of any of them. */
   readonly replicas: ReplicaCount
-  /** How long to wait for the replicas after the master has executed the write, in milliseconds. */
+  /**
+   * How long to wait for the replicas after the master has executed the write, in milliseconds. On a client with the option
+   * `durable`, where a write can also wait to be sent, it counts from the call.
+   */
   readonly timeoutMs: number
 }
 

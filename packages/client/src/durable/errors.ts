@@ -79,6 +79,17 @@ export const notReached = (
   )
 }
 
+/** With the option `durable`, a write has no reply and no count until the replicas confirm it. */
+export const notConfirmed = (asked: number, timeoutMs: number): DurabilityError =>
+  new DurabilityError(
+    'DURABILITY_NOT_REACHED',
+    `the write was sent, but ${replicas(asked)} did not confirm it within ${timeoutMs} ms: it may have been executed, ` +
+      'and can be lost in a failover; retry it only if it is idempotent',
+    asked,
+    undefined,
+    { outcome: 'unknown' },
+  )
+
 export const notAcknowledging = (asked: number, reached: number, timeoutMs: number, reason?: string): DurabilityError =>
   new DurabilityError(
     'NOT_ENOUGH_REPLICAS',

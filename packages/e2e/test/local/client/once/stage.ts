@@ -29,8 +29,8 @@ export class Stage {
     this.relays = relays
   }
 
-  static async start(replicas: number): Promise<Stage> {
-    const cluster = await startLocal({ replicas, sentinels: 3 })
+  static async start(replicas: number, more: { downAfterMs?: number } = {}): Promise<Stage> {
+    const cluster = await startLocal({ replicas, sentinels: 3, ...more })
     return new Stage(cluster, await Relays.before(cluster))
   }
 
