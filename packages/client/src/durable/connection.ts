@@ -66,8 +66,8 @@ export class WaitConnection {
       db: this.#database,
       ...(connectionName ? { connectionName } : {}),
     })
-    const { client, redis, connector } = this.connection
-    this.#waiter = new Waiter({ redis, connector, counter, replicas, clock })
+    const { client, redis } = this.connection
+    this.#waiter = new Waiter({ ...this.connection, counter, replicas, clock })
     redis.becomeSideConnection()
     this.commands = commandsThrough(client, (command) => redis.issue(command))
     Object.assign(client.options, { username, password })

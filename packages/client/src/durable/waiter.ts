@@ -2,6 +2,8 @@ import { type Clock, nextTick } from '../base/clock.js'
 import { type Backoff, backoffMs } from '../base/reconnect-delay.js'
 import { sleep } from '../base/sleep.js'
 import type { TopologyConnector } from '../connection/connector.js'
+import type { Delivery } from '../delivery/delivery.js'
+import { endsConnection } from '../delivery/retry/refusal.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { isReplyError, ownCommand } from '../ioredis/command.js'
 import type { ReplicaCount } from '../options/once.js'
@@ -19,9 +21,13 @@ const GRACE_MS = 1000
 
 const NONE_MISSING: Count = { required: 0, reached: 0 }
 
+const isDemoted = (error: Error): boolean =>
+  error.message.startsWith('ERR WAIT cannot be used with') || endsConnection(error)
+
 interface WaiterParts {
   readonly redis: Adapter
   readonly connector: TopologyConnector | undefined
+  readonly delivery?: Delivery | undefined
   readonly counter: ReplicaCounter
   readonly replicas: ReplicaCount
   readonly clock: Clock
@@ -100,7 +106,7 @@ export class Waiter {
 
   /** Settles the calls that one round decides, or returns the result for all that it was sent for. */
   async #round(calls: readonly Call[]): Promise<WaitResult | undefined> {
-    const { redis, connector, counter, replicas, clock } = this.#parts
+    const { redis, connector, delivery, counter, replicas, clock } = this.#parts
     const [loop, isPolling] = [this.#loop, this.#method === 'poll']
     const deadline = calls.reduce((first, call) => Math.min(first, call.since + call.timeoutMs), Infinity)
     // Without an offset, each slice would wait for newer writes than the last, and never catch a replica that lags.
@@ -115,6 +121,11 @@ export class Waiter {
     if (socket !== (this.#socket ?? socket)) return void this.#restart()
     this.#socket = socket
     const error = round.read(replies)
+    if (error && delivery && isDemoted(error)) {
+      // No other command of a round is refused by a replica, so the next round would be sent there again.
+      delivery.changeover.refused()
+      return { type: 'replaced' }
+    }
     if (error) throw error
     const now = clock.now()
     for (const call of this.#calls) {

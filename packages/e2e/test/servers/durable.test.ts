@@ -1,6 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { expect, it } from 'vitest'
 import { type LocalNode, startLocal } from '../../src/index.js'
+import { until } from '../../src/until.js'
 import { errorsOf, optionsFor, rejection } from '../local/client/support.js'
 
 // What WAIT covers differs between versions, and so does the way in which durable() makes it cover everything.
@@ -21,4 +22,22 @@ it('durable() waits for the state that its reply describes, with or without the 
     expect(await redis.durable({ replicas: 1, timeoutMs: 5000 }).sadd('paid', member)).toBe(0)
     expect(await cluster.command(replica, 'SISMEMBER', 'paid', member)).toBe(1)
   }
+})
+
+it('durable() follows a master that is demoted before the sentinels report it', async () => {
+  await using cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 30_000 })
+  const { master } = cluster
+  const [[replica], [sentinel]] = [cluster.replicas as [LocalNode], cluster.sentinels as [LocalNode]]
+  await using redis = new Redis(optionsFor(cluster, { failover: { fence: 'off' } }))
+  errorsOf(redis)
+  const durable = redis.durable({ replicas: 1, timeoutMs: 20_000 })
+  await durable.set('warm', 'up')
+  // From Redis 7.2 on, the pause holds the PUBLISH that precedes WAIT.
+  const written = durable.incr('n').catch((error: unknown) => error)
+  await redis.call('CLIENT', 'PAUSE', 10_000, 'WRITE')
+  await until(async () => (await cluster.command(replica, 'GET', 'n')) ?? undefined, { timeoutMs: 5000, what: 'n' })
+  await cluster.command(master, 'REPLICAOF', replica.host, replica.port)
+  await cluster.command(master, 'CLIENT', 'UNPAUSE')
+  await cluster.command(sentinel, 'SENTINEL', 'FAILOVER', cluster.masterName)
+  expect(await written).toBe(1)
 })
