@@ -176,7 +176,7 @@ const KEYED_MODULES = /^(?:json|bf|cf|cms|topk|tdigest|ts|cl)\./
 
 // Every other write that can share a batch, or belongs to such a module, changes only its first argument.
 const CHANGED_KEYS: Column<'two' | 'all' | 'other'> = {
-  two: 'smove lmove rpoplpush rename renamenx copy',
+  two: 'smove lmove lmovem zmove rpoplpush rename renamenx copy',
   all: 'del unlink',
   other: 'mset msetnx msetex lmpop zmpop bitop xgroup xreadgroup json.mset ts.madd ts.createrule ts.deleterule',
 }
@@ -199,27 +199,29 @@ const CHANGE: Column<ChangeRule> = {
 const BATCHING: Column<Batching> = {
   fast: `get mget exists type strlen getbit hget hmget hexists hlen llen scard sismember smismember zcard set setnx getset mset
     msetnx append incr decr incrby decrby incrbyfloat hset hsetnx hmset hdel hincrby hincrbyfloat persist
-    hpersist sadd srem smove zrem pfadd xack xdel ${MESSAGES}`,
+    hpersist sadd srem smove zrem spersist pfadd xack xdel xcfgset arset armset ardel arinsert arseek ${MESSAGES}`,
   timed: `ttl pttl setex psetex msetex getex hsetex hgetex expire pexpire expireat pexpireat hexpire hpexpire hexpireat
-    hpexpireat`,
+    hpexpireat saddex sexpire spexpire sexpireat spexpireat xidmprecord`,
   slow: `del unlink delex delifeq getdel hgetdel lpop rpop lmpop lrem lset ltrim spop sdiffstore sinterstore sunionstore
     zpopmin zpopmax zmpop zremrangebylex zremrangebyrank zremrangebyscore bitop pfmerge xtrim xackdel xdelex
-    setrange setbit bitfield`,
-  wakes: `lpush rpush lpushx rpushx linsert lmove rpoplpush zadd zincrby zdiffstore zinterstore zunionstore zrangestore geoadd
-    geosearchstore xadd xsetid xgroup xclaim xautoclaim xreadgroup rename renamenx copy move restore`,
+    setrange setbit bitfield ardelrange arring`,
+  wakes: `lpush rpush lpushx rpushx linsert lmove lmovem rpoplpush zadd zincrby zmove zdiffstore zinterstore zunionstore
+    zrangestore geoadd geosearchstore xadd xsetid xgroup xclaim xautoclaim xreadgroup xnack rename renamenx copy move restore
+    restore-asking`,
 }
 
 // Every other command that can share a batch is `plain` too.
 const SCRIPT_REPLY: Column<ScriptReply> = {
   counter: 'incr decr incrby decrby hincrby',
-  typed: `zadd zincrby zpopmin zpopmax zmpop zscore zrank zrevrank zrange zrangebyscore zrevrange zrevrangebyscore
+  typed: `zadd zincrby zpopmin zpopmax zmpop zmove zscore zrank zrevrank zrange zrangebyscore zrevrange zrevrangebyscore
     zrandmember zdiff zinter zunion hrandfield`,
-  decimal: 'zmscore geopos geosearch georadius georadiusbymember',
+  decimal: 'zmscore geopos geosearch georadius georadiusbymember georadius_ro georadiusbymember_ro',
   hash: 'hgetall',
   pairs: 'xread xreadgroup',
   plain: `getrange bitcount bitpos hkeys hvals hstrlen httl hpttl lindex lpos lrange smembers srandmember sdiff sinter sunion
     sintercard zcount zlexcount zrangebylex zrevrangebylex zintercard geodist geohash xlen xrange xrevrange xpending pfcount
-    dump touch object sort sort_ro bitfield_ro expiretime pexpiretime hexpiretime hpexpiretime dbsize keys randomkey time ping echo flushall flushdb ${SCANS}`,
+    dump touch object sort sort_ro bitfield_ro expiretime pexpiretime hexpiretime hpexpiretime dbsize keys randomkey time ping echo flushall flushdb ${SCANS}
+    substr digest arcount arget armget argetrange arlastitems vcard vdim vgetattr vrange vrandmember`,
 }
 
 // Every other write may remove data.
