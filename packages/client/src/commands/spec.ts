@@ -103,6 +103,10 @@ export type ScriptReply =
   | 'plain'
   /** The reply is the new value of a key or field, which a Lua number may be too small for. */
   | 'counter'
+  /** The reply is such a value and its increment, or two doubles. */
+  | 'increment'
+  /** RESP3 has a boolean in place of 0 or 1. */
+  | 'boolean'
   /** It has to call the command with RESP3 if the connection uses that. */
   | 'typed'
   /** The reply is a list in which RESP3 has doubles, and which can have gaps. */
@@ -201,10 +205,10 @@ const BATCHING: Column<Batching> = {
     msetnx append incr decr incrby decrby incrbyfloat hset hsetnx hmset hdel hincrby hincrbyfloat persist
     hpersist sadd srem smove zrem spersist pfadd xack xdel xcfgset arset armset ardel arinsert arseek ${MESSAGES}`,
   timed: `ttl pttl setex psetex msetex getex hsetex hgetex expire pexpire expireat pexpireat hexpire hpexpire hexpireat
-    hpexpireat saddex sexpire spexpire sexpireat spexpireat xidmprecord`,
+    hpexpireat saddex sexpire spexpire sexpireat spexpireat xidmprecord increx`,
   slow: `del unlink delex delifeq getdel hgetdel lpop rpop lmpop lrem lset ltrim spop sdiffstore sinterstore sunionstore
     zpopmin zpopmax zmpop zremrangebylex zremrangebyrank zremrangebyscore bitop pfmerge xtrim xackdel xdelex
-    setrange setbit bitfield ardelrange arring`,
+    setrange setbit bitfield ardelrange arring vadd vrem vsetattr`,
   wakes: `lpush rpush lpushx rpushx linsert lmove lmovem rpoplpush zadd zincrby zmove zdiffstore zinterstore zunionstore
     zrangestore geoadd geosearchstore xadd xsetid xgroup xclaim xautoclaim xreadgroup xnack rename renamenx copy move restore
     restore-asking`,
@@ -213,6 +217,8 @@ const BATCHING: Column<Batching> = {
 // Every other command that can share a batch is `plain` too.
 const SCRIPT_REPLY: Column<ScriptReply> = {
   counter: 'incr decr incrby decrby hincrby',
+  increment: 'increx',
+  boolean: 'vadd vrem vsetattr vismember',
   typed: `zadd zincrby zpopmin zpopmax zmpop zmove zscore zrank zrevrank zrange zrangebyscore zrevrange zrevrangebyscore
     zrandmember zdiff zinter zunion hrandfield`,
   decimal: 'zmscore geopos geosearch georadius georadiusbymember georadius_ro georadiusbymember_ro',

@@ -35,6 +35,8 @@ const FLUSHED_TTL_MS = 600_000
 export const MODES = {
   plain: 0,
   counter: 1,
+  /** If a number in the reply is too large for Lua, the reply is the key's value after and before, in a nested list. */
+  increment: 2,
   resp3: 3,
   /** A pop that tries each of its keys. */
   perKey: 4,
@@ -158,6 +160,7 @@ for step = 1, #plan, 4 do
   for _ = 1, times do
     if isFull then break end
     local reply
+    local before = mode == ${MODES.increment} and call('get', words[at + 1])
     if mode < ${MODES.perKey} then reply = call(name, unpack(words, at + 1, at + size)) else
       for i = at + 1, at + size do
         local popped = call(name, words[i])
@@ -170,6 +173,9 @@ for step = 1, #plan, 4 do
     local kind = type(reply)
     if isPop and (not reply or kind == 'table' and reply.err) then return {0} end
     if not reply then reply = false
+    elseif mode == ${MODES.increment} and type(reply[1]) == 'number' and math.max(math.abs(reply[1]), math.abs(reply[2])) >= 2^53 then
+      local after = call('get', words[at + 1])
+      if type(after) == 'string' then reply = {{after, before or '0'}} end
     elseif mode == ${MODES.counter} and kind == 'number' and (reply >= 2^53 or reply <= -2^53) then
       local exact = size == 3 and call('hget', words[at + 1], words[at + 2]) or call('get', words[at + 1])
       if type(exact) == 'string' then reply = exact end

@@ -467,7 +467,7 @@ export class Recorder {
     const { scriptReply } = specOf(form)
     const isResp3 = scriptReply === 'typed' && this.#redis.protocol === 3
     if (form.isPerKey) return isResp3 ? MODES.perKeyResp3 : MODES.perKey
-    if (scriptReply === 'counter') return MODES.counter
+    if (scriptReply === 'counter' || scriptReply === 'increment') return MODES[scriptReply]
     return isResp3 ? MODES.resp3 : MODES.plain
   }
 
@@ -538,11 +538,20 @@ export class Recorder {
     if (name.startsWith('bitfield') && Array.isArray(reply))
       return joinHalves(command, reply, (digits) => this.#integerOf(digits))
     if (scriptReply === 'counter' && Buffer.isBuffer(reply)) return this.#integerOf(String(reply))
+    if (scriptReply === 'increment' && Array.isArray(reply)) return this.#incrementIn(reply)
+    if (scriptReply === 'boolean' && this.#redis.protocol === 3 && !isError(reply))
+      return this.#decodesTypes ? Number(reply) === 1 : Number(reply)
     if ((scriptReply !== 'hash' && scriptReply !== 'pairs') || !Array.isArray(reply) || this.#redis.protocol !== 3)
       return reply
     const flat: unknown[] = scriptReply === 'pairs' ? reply.flat() : reply
     if (!this.#decodesTypes) return flat
     return Object.fromEntries(flat.flatMap((key, index) => (index % 2 === 0 ? [[String(key), flat[index + 1]]] : [])))
+  }
+
+  #incrementIn(reply: readonly unknown[]): unknown {
+    if (!Array.isArray(reply[0])) return this.#redis.protocol === 3 ? this.#doublesIn(reply, 1) : reply
+    const [after = 0n, before = 0n] = reply[0].map((digits) => BigInt(String(digits)))
+    return [after, after - before].map((value) => this.#integerOf(`${value}`))
   }
 
   #doublesIn(value: unknown, depth: number): unknown {
