@@ -16,7 +16,7 @@ const COMMANDS = `set s abc|set s d NX|set s e GET|setnx s x|setex t 1000 v|pset
   msetnx a 1 c 2|mget a nothing|append s 0|setrange s 0 2|getrange s 0 1|strlen s|type s|exists s a|setbit bits 7 1|getbit bits 7
   bitcount bits|bitpos bits 1|bitop NOT other bits|bitfield field INCRBY u2 0 3 OVERFLOW FAIL INCRBY u2 0 3|incr n|decr n
   incrby n 9007199254740993|incr n|decrby m 9223372036854775807|incrbyfloat f 0.1|incr f|getdel f|expire a 1000|ttl a|pexpire a 100000
-  expireat a 4102444800|expiretime a|pexpireat a 4102444800000|persist a|pttl a|copy a d|rename d e|renamenx e a|move e 9|touch a
+  expireat a 4102444800|pexpireat a 4102444800000|persist a|pttl a|copy a d|rename d e|renamenx e a|move e 9|touch a
   unlink b|del a nothing|hset h z 1 __proto__ 2 a 3|hsetnx h z 2|hmset h y 4|hget h z|hmget h z nothing|hincrby h big 9007199254740993
   hincrbyfloat h f 1.5|hgetall h|hgetall nothing|hexists h z|hlen h|hstrlen h z|hkeys h|hvals h|hscan h 0|hdel h f|hset one a 1
   hrandfield one 1 WITHVALUES|lpush l a b|rpush l c d e f g h i j|lpushx l k|rpushx nothing k|linsert l BEFORE a z|lset l 0 y|lindex l 0
@@ -34,9 +34,26 @@ const COMMANDS = `set s abc|set s d NX|set s e GET|setnx s x|setex t 1000 v|pset
   xreadgroup GROUP g c BLOCK 100 STREAMS x >|xread STREAMS y x 0 0|xpending x g|xclaim x g d 0 1-1|xautoclaim x g e 0 0|xdel x 1-1
   xreadgroup GROUP g e STREAMS x 0|xack x g 1-1|xtrim x MAXLEN 0|xsetid x 9-9
   bitfield wide SET i64 #1 -9007199254740993 INCRBY i64 #1 -2 GET u63 65 SET i64 #1 9223372036854775807 OVERFLOW FAIL INCRBY i64 64 1 GET u8 64
-  bitfield wide GET i64|sort set4 DESC|sort set4 BY nosort STORE sorted|publish channel text|echo text|ping`
+  bitfield wide GET i64|sort set4 DESC|sort set4 BY nosort STORE sorted|publish channel text|echo text|ping
+  substr s 0 1|georadius_ro g 15 37 500 km ASC WITHCOORD WITHHASH|georadiusbymember_ro g a 1 km WITHCOORD|restore-asking r 0 invalid`
 
-const SINCE_7 = 'lmpop 1 l2 LEFT|blmpop 1 1 l LEFT|zmpop 1 z3 MIN COUNT 2|bzmpop 1 1 z3 MAX|sintercard 1 set4'
+/** Newer commands, each of which is called on the servers that have it. */
+const NEWER = `expiretime a|lmpop 1 l2 LEFT|blmpop 1 1 l LEFT|zmpop 1 z3 MIN COUNT 2|bzmpop 1 1 z3 MAX|sintercard 1 set4
+  msetex 2 k1 a k2 b EX 1000|digest k1|digest nothing|delex k1 IFEQ a|delifeq k2 b|hsetex he EX 1000 FIELDS 2 a 1 b 2
+  hgetex he EX 1000 FIELDS 2 nothing a|hexpire he 1000 FIELDS 2 a nothing|hpexpire he 1000000 FIELDS 1 a|hpersist he FIELDS 1 a
+  hexpireat he 4102444800 FIELDS 1 a|hpexpireat he 4102444800000 FIELDS 1 a|hgetdel he FIELDS 2 nothing a
+  increx i|increx i BYINT -3 EX 1000|increx i BYINT 9 UBOUND 5|increx i BYINT 9 UBOUND 5 SATURATE|increx l|increx i BYINT x
+  increx j BYINT 9007199254740993|increx j BYINT 2|increx j BYINT -9007199254740997|increx j BYINT 9223372036854775807 SATURATE
+  increx j BYINT 9223372036854775807 SATURATE|increx j BYINT 1|increx j UBOUND 5 SATURATE|increx i BYFLOAT 0.1|increx i BYFLOAT 1e20
+  increx f BYFLOAT 0.12345678901234567|increx f BYFLOAT 1e-7|arset ar 0 x y 1.5 7|armset ar 9 z 9007199254740993 w|arcount ar|arget ar 3
+  armget ar 77 0|argetrange ar 2 10|ardel ar 0 77|ardelrange ar 0 2|arinsert log a b|arseek log 4294967296|arinsert log c|arseek nothing 1
+  arring ring 3 a b c d|arlastitems ring 2|arset l 0 x|vadd v VALUES 2 1 2 a|vadd v VALUES 2 1 2 a|vadd v VALUES 2 2 1 b CAS|vadd v VALUES 1 1 c
+  vsetattr v a {"n":1}|vsetattr v nothing {}|vgetattr v a|vgetattr v b|vcard v|vdim v|vismember v a|vismember v nothing|vrange v - + 5
+  vrem v b|vrem v b|vrandmember v|xnack y g FAIL IDS 1 1-1|xcfgset y IDMP-DURATION 100|xidmprecord y producer id 1-1
+  xackdel y g IDS 2 1-1 9-9|xdelex y IDS 1 1-1|rpush m a b c|lmovem m m2 LEFT RIGHT COUNT 2 OBO|blmovem m m2 LEFT RIGHT 1
+  lmovem m m2 LEFT RIGHT|saddex se EX 1000 MEMBERS 2 a b|sexpire se 1000 MEMBERS 2 a nothing|spexpire se 1000000 MEMBERS 1 a
+  sexpireat se 4102444800 MEMBERS 1 a|spexpireat se 4102444800000 MEMBERS 1 a|spersist se MEMBERS 1 a|zadd zm 1.5 a 2 b|zmove zm zm2 MIN
+  bzmove zm zm2 MAX 1|zmove zm zm2 MIN`
 
 const SCRIPTS = [
   'return',
@@ -75,8 +92,8 @@ describe.each<Options>([
   const compare = async (
     program: (redis: IORedis, lose: <T>(issue: () => Promise<T>) => Promise<T>, calls: string[][]) => Promise<unknown>,
   ) => {
-    const isOld = String(await stage.ask('INFO', 'server')).includes('redis_version:6.')
-    const commands = callsIn(isOld ? COMMANDS.replace('expiretime a|', '') : `${COMMANDS}|${SINCE_7}`)
+    const known = new Set(((await stage.ask('COMMAND')) as string[][]).map(([name]) => name?.toLowerCase()))
+    const commands = [...callsIn(COMMANDS), ...callsIn(NEWER).filter(([name]) => known.has(name))]
     const calls = [...commands, ...SCRIPTS.flatMap((lua) => [writing(lua), writing(lua)])]
     const { host, port } = stage.cluster.master
     const reference = new IORedis({ host, port, ...(options as object) })
@@ -92,6 +109,8 @@ describe.each<Options>([
       const invalid = [
         ['incr'],
         ['nothing'],
+        ['increx', 'unknown-to-some'],
+        ['vrem', 'unknown-to-some', 'a'],
         ['eval', 'return x y', '0'],
         ['eval', 'return 1', '5'],
         ['blpop', 'l', 'soon'],
