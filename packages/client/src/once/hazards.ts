@@ -1,6 +1,7 @@
 import { effectOf } from '../commands/effects.js'
 import { KeySet, type Keys } from '../commands/keys.js'
 import { type Effect, specOf } from '../commands/spec.js'
+import { isDisposable } from '../delivery/history.js'
 import type { Sendable } from '../ioredis/command.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { Backlog } from './backlog.js'
@@ -71,7 +72,7 @@ export class Hazards {
 
   /** What the writes that are queued behind an entry can do to the data that it reads. */
   of(entry: Entry): Hazard | undefined {
-    if (entry.next === undefined) return undefined
+    if (entry.next === undefined || isDisposable(entry.command)) return undefined
     const { overwritten, extended } = this.#lookBehind(entry)
     if (overwritten.highest('any') <= entry.sequence && extended.highest('any') <= entry.sequence) return undefined
     const keys = this.#keysReadBy(entry)
@@ -92,6 +93,7 @@ export class Hazards {
 
   /** A read has been sent whose reply is not stored. Writes that are issued from now on respect it. */
   await(read: Entry): void {
+    if (isDisposable(read.command)) return
     this.#awaitedKeys?.add(read.keys)
     this.#awaited.push(read)
   }

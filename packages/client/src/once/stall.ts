@@ -1,5 +1,6 @@
 import { KeySet } from '../commands/keys.js'
 import { specOf } from '../commands/spec.js'
+import { Query } from '../ioredis/command.js'
 import type { Failover } from '../options/types.js'
 import type { Backlog } from './backlog.js'
 import type { Entry } from './entry.js'
@@ -116,8 +117,9 @@ export class Stall {
   #isIndependent(entry: Entry): boolean {
     const { kind, command, state } = entry
     const { isHarmless, runsScript, runsReadOnlyScript } = specOf(command)
-    // The client's own INFO and PING are meant to come behind the writes.
-    if (kind !== 'read' || state === 'in-doubt' || this.#isClosed || (command.isOwn && isHarmless)) return false
+    // The client's own INFO and PING are meant to come behind the writes. The cache's PING only has to follow invalidations.
+    const isProbe = command.isOwn && isHarmless && !(command instanceof Query)
+    if (kind !== 'read' || state === 'in-doubt' || this.#isClosed || isProbe) return false
     if (!this.#mayPass(entry)) return false
     return !(this.#awaitsScripts && (runsScript || runsReadOnlyScript)) && !this.#written.overlaps(entry.keys)
   }
