@@ -47,12 +47,12 @@ export const showsData = (call: Call): boolean => {
   return returnsData || isRotation
 }
 
-/** For a write that returns data and at most renews its TTL: the call that returns the same and changes nothing. */
-export const withoutRenewal = (call: Call): Call | undefined => {
+/** For a write that returns data and at most sets its TTL: the call that returns the same and changes nothing. */
+export const withoutExpiry = (call: Call): Call | undefined => {
   const { name, returnsData } = specOf(call)
-  if (!returnsData || effectOf(call) !== 'none') return undefined
+  if (!returnsData) return undefined
   const [key, ...rest] = call.args
   if (name === 'getex') return { name: 'get', args: [key] }
-  if (name !== 'hgetex') return call
+  if (name !== 'hgetex') return effectOf(call) === 'none' ? call : undefined
   return { name: 'hmget', args: [key, ...rest.slice(rest.findIndex((arg) => /^fields$/i.test(String(arg))) + 2)] }
 }

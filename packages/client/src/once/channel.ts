@@ -2,7 +2,7 @@ import { nextTick } from '../base/clock.js'
 import { reading } from '../base/reading.js'
 import { blocks } from '../commands/blocking.js'
 import { changesData } from '../commands/command-table.js'
-import { showsData, withoutRenewal } from '../commands/effects.js'
+import { effectOf, showsData } from '../commands/effects.js'
 import { specOf } from '../commands/spec.js'
 import { Resync } from '../connection/resync.js'
 import { heldTooMuch, promotionPending, withOutcome } from '../delivery/errors.js'
@@ -254,8 +254,10 @@ export class Channel {
     const { redis, connector, clock, obstacles, backlog, wire, recorder, durable } = this.#parts
     const { since: stalledSince, behindSince } = obstacles
     const since = stalledSince ?? behindSince
-    if (since === undefined || backlog.last === undefined) this.#stall = undefined
-    if (since === undefined || backlog.last === undefined || this.#direct?.isRunning) return
+    if (since === undefined || backlog.last === undefined) {
+      this.#stall = undefined
+      return
+    }
     const isStalled = stalledSince !== undefined
     if (isStalled ? this.#isOccupied || redis.isResp2Subscriber : backlog.last.since < since) return
     const now = clock.now()
@@ -423,7 +425,8 @@ export class Channel {
 
   #storageOf(entry: Entry): Storage {
     const { kind, call, command } = entry
-    if (kind === 'read' || withoutRenewal(call)) return this.hazards.of(entry) ? 'ifSmall' : 'nowhere'
+    const isRead = kind === 'read' || (specOf(call).returnsData && effectOf(call) === 'none')
+    if (isRead) return this.hazards.of(entry) ? 'ifSmall' : 'nowhere'
     return showsData(call) || this.#parts.recorder.removesNothing(command) ? 'ifSmall' : 'replicated'
   }
 

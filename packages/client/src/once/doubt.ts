@@ -1,4 +1,4 @@
-import { withoutRenewal } from '../commands/effects.js'
+import { withoutExpiry } from '../commands/effects.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { definedScriptOf, type Sendable } from '../ioredis/command.js'
 import { hasAll, isSuccessor, type ReplicationInfo } from '../server/replication.js'
@@ -11,7 +11,7 @@ export type Verdict =
   | { readonly type: 'send' }
   /** It is in this history, and has had no effect, so it can run again at a new position. */
   | { readonly type: 'repeat' }
-  /** It is in this history, and `call` returns what it has returned. */
+  /** It is in this history, and `call` returns what it has returned, unless that has expired. */
   | { readonly type: 'read-again'; readonly call: Call }
   /** It is a read whose reply is gone, and a later write may have destroyed what it has seen. */
   | { readonly type: 'overwritten' }
@@ -75,7 +75,7 @@ export const judge = (
   const isOverwritten = doubt.overwrittenAt !== undefined && reached >= doubt.overwrittenAt
   if (doubt.isRepeatable) return isOverwritten ? (trusted ?? { type: 'overwritten' }) : SEND
   if (isExecuted && !isOverwritten) {
-    const call = withoutRenewal(command)
+    const call = withoutExpiry(command)
     if (call) return { type: 'read-again', call }
     if (progress.unchanged.has(doubt.position)) return { type: 'repeat' }
   }

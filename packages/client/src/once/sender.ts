@@ -1,5 +1,6 @@
 import { SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
+import { effectOf } from '../commands/effects.js'
 import { namedKeys } from '../commands/keys.js'
 import { needsWrites } from '../commands/scripts.js'
 import { specOf } from '../commands/spec.js'
@@ -392,7 +393,9 @@ export class Sender {
         entry.setReply(GONE, ticket)
         const complete = entry.awaitRest()
         wire.addCommand(verdict.call)
-        wire.request('', 1, ([reply]) => complete(reply))
+        // A short TTL may have removed the value that the command has returned.
+        const hasExpired = (reply: unknown): boolean => effectOf(command) !== 'none' && [reply].flat().includes(null)
+        wire.request('', 1, ([reply]) => complete(hasExpired(reply) ? GONE : reply))
         break
       }
       case 'reply':
