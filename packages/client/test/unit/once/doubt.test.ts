@@ -99,3 +99,29 @@ it('a stored reply stands in for one that is lost, or that another history has g
 it('an EVALSHA without its reply may not have found its script', () => {
   expect(verdict(entryOf('evalsha abc 0'), 5)).toBe('unknown')
 })
+
+describe('a call that only shows data, and whose reply is lost', () => {
+  const overwritten = { overwrittenAt: 7 }
+
+  it.each([
+    [6, 'send'],
+    [7, 'overwritten'],
+    [-6, 'send'],
+    [-7, 'overwritten'],
+  ])('is a read before a destructive write, and is judged by the score %s as %s', (score, expected) => {
+    expect(verdict(entryOf('get k', 'read'), score, overwritten)).toBe(expected)
+  })
+
+  it('is read again without its expiry, unless a later write may have destroyed the value', () => {
+    const getex = entryOf('getex k EX 100')
+    expect([4, 6, 7].map((score) => verdict(getex, score, overwritten))).toEqual(['send', 'read-again', 'executed'])
+  })
+
+  it('runs again only if the marker says that it is a script that wrote nothing', () => {
+    const script = entryOf('eval source 0')
+    const found = (stored: unknown[], doubt: Partial<Doubt> = {}) =>
+      judge(script, { ...doubtOf(script, undefined, 'a'), ...doubt }, readProgress(9, stored), undefined).type
+    const verdicts = [found([]), found([[5]]), found([[5]], overwritten), found([[5], [5, 'v']], overwritten)]
+    expect(verdicts).toEqual(['executed', 'repeat', 'executed', 'stored'])
+  })
+})

@@ -1,0 +1,248 @@
+import type { Redis } from '@switchmaster/client'
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import type { LocalNode } from '../../../../src/index.js'
+import { errorsOf, next } from '../support.js'
+import { EXECUTED, piped, result, results, Stage } from './stage.js'
+
+let stage: Stage
+beforeAll(async () => {
+  stage = await Stage.start(1)
+})
+afterEach(async () => {
+  for (const replica of stage.cluster.replicas) if (replica.state === 'paused') await stage.cluster.resume(replica)
+  await stage.reset()
+})
+afterAll(() => stage?.close())
+
+const times = <T>(count: number, issue: (index: number) => T): T[] => Array.from({ length: count }, (_, i) => issue(i))
+
+const LARGE = 'x'.repeat(20_000)
+const OVERWRITTEN = 'REPLY_LOST unknown'
+const GET_OR_LOCK = "return redis.call('GET', KEYS[1]) or redis.call('SET', KEYS[2], 1, 'NX')"
+
+/** The master executes everything up to the write of `last`, and the connection is lost before any reply. */
+const lose = (redis: Redis, issue: () => Array<Promise<unknown>>, meanwhile?: () => Promise<unknown>) => {
+  const executed = async () => {
+    await stage.until('the last write', () => stage.ask('GET', 'last'))
+    await meanwhile?.()
+  }
+  const all = () => results([...issue(), redis.incr('last')]).then((replies) => replies.slice(0, -1))
+  return stage.loseReplies(all, { batches: 0, meanwhile: executed })
+}
+
+/** Leaves in the master's marker what the replica has, as a failover would. */
+const keepReplicated = async (): Promise<void> => {
+  const [marker = ''] = await stage.markers()
+  const replica = stage.cluster.replicas[0] as LocalNode
+  await stage.until('the replica', () => stage.cluster.command(replica, 'GET', 'last'))
+  const digests = `local found = {}
+for _, member in ipairs(redis.call('ZRANGE', ARGV[1], 0, -1)) do found[#found + 1] = redis.sha1hex(member) end
+return table.concat(found, ' ')`
+  const replicated = String(await stage.cluster.command(replica, 'EVAL', digests, 0, marker))
+  const prune = `for _, member in ipairs(redis.call('ZRANGE', ARGV[1], 0, -1)) do
+  if not ARGV[2]:find(redis.sha1hex(member)) then redis.call('ZREM', ARGV[1], member) end
+end`
+  await stage.ask('EVAL', prune, 0, marker, replicated)
+}
+
+describe('a read whose reply is lost', () => {
+  type Issue = (redis: Redis) => Array<Promise<unknown>>
+  const destroyed: Array<[string, Issue]> = [
+    ['DEL', (redis) => [redis.get('k'), redis.del('k')]],
+    ['SET', (redis) => [redis.get('k'), redis.set('k', 'new')]],
+    ['EXPIRE 0', (redis) => [redis.get('k'), redis.expire('k', 0)]],
+    ['a transaction', (redis) => [redis.get('k'), redis.multi().del('k').exec()]],
+    ['a script that does not declare it', (redis) => [redis.get('k'), redis.eval("redis.call('DEL', 'k')", 1, 'a')]],
+    ['DEL, far behind it', (redis) => [redis.get('k'), ...times(100, (i) => redis.zadd('z', i, i)), redis.del('k')]],
+    ['DEL, in a script', (redis) => [redis.eval("return redis.call('GET', KEYS[1])", 1, 'k'), redis.del('k')]],
+    ['DEL, in a script that can write', (redis) => [redis.eval(GET_OR_LOCK, 2, 'k', 'lock'), redis.del('k')]],
+    ['DEL, in a transaction', (redis) => [piped(redis.multi().get('k')).then(([value]) => value), redis.del('k')]],
+    ['DEL, by GETEX', (redis) => [redis.getex('k', 'EX', 3600), redis.del('k')]],
+  ]
+
+  it.each(destroyed)('keeps its value before %s', async (_, issue) => {
+    const redis = await stage.client()
+    for (const [value, afterFailover] of [
+      ['small', 'small'],
+      [LARGE, expect.stringMatching(/^REPLY_LOST/)],
+    ]) {
+      for (const meanwhile of [undefined, keepReplicated]) {
+        await Promise.all([redis.set('k', value), redis.del('last')])
+        await redis.wait(1, 5000)
+        expect((await lose(redis, () => issue(redis), meanwhile))[0]).toEqual(meanwhile ? afterFailover : value)
+      }
+    }
+  })
+
+  it('is sent again behind writes that destroy nothing', async () => {
+    const redis = await stage.client()
+    await Promise.all([redis.set('k', LARGE), redis.rpush('l', 'a')])
+    const issue = () => [
+      redis.get('k'),
+      redis.expire('k', 3600),
+      redis.getex('k', 'EX', 7200),
+      redis.persist('k'),
+      redis.lrange('l', 0, -1),
+      redis.rpush('l', 'b'),
+    ]
+    expect(await lose(redis, issue, keepReplicated)).toEqual([LARGE, 1, LARGE, 1, ['a', 'b'], 2])
+    expect(await redis.ttl('k')).toBe(-1)
+  })
+
+  it('is rejected if its reply could not be stored, and only if the write has run', async () => {
+    const redis = await stage.clientWithout(['-@scripting'])
+    await redis.set('k', 'v')
+    expect(await lose(redis, () => [redis.get('k'), redis.get('other'), redis.del('k')])).toEqual([
+      OVERWRITTEN,
+      null,
+      EXECUTED,
+    ])
+    await redis.set('k', 'v')
+    expect(await stage.delayRequests(() => results([redis.get('k'), redis.del('k')]))).toEqual(['v', 1])
+  })
+
+  it('holds back a write that is issued while it is in flight', async () => {
+    const redis = await stage.client()
+    await redis.set('k', LARGE)
+    const before = await stage.calls('get')
+    stage.relay.deafen()
+    const read = result(redis.get('k'))
+    await stage.until('the read', async () => (await stage.calls('get')) > before)
+    const deleted = redis.del('k')
+    expect(await stage.ask('EXISTS', 'k')).toBe(1)
+    stage.relay.cut()
+    stage.relay.hear()
+    expect([await read, await deleted]).toEqual([LARGE, 1])
+  })
+
+  it('is not taken for empty if its own short TTL has passed', async () => {
+    const redis = await stage.client()
+    await redis.mset('short', LARGE, 'over', LARGE)
+    const issue = () => [redis.getex('short', 'EX', 50), redis.getex('over', 'PXAT', 1)]
+    expect(await lose(redis, issue, keepReplicated)).toEqual([LARGE, EXECUTED])
+  })
+})
+
+describe('after a failover', () => {
+  it('what a write has removed is recovered', async () => {
+    const redis = await stage.client()
+    await Promise.all([
+      redis.rpush(
+        'l',
+        times(4, () => LARGE),
+      ),
+      redis.set('k', LARGE),
+    ])
+    const issue = () => [
+      redis.lpop('l'),
+      redis.lmove('l', 'to', 'LEFT', 'LEFT'),
+      redis.eval("return redis.call('LPOP', KEYS[1])", 1, 'l'),
+      piped(redis.multi().lrange('l', 0, -1).del('l')),
+      redis.getset('k', 1),
+    ]
+    expect(await lose(redis, issue, keepReplicated)).toEqual([LARGE, LARGE, LARGE, [[LARGE], 1], LARGE])
+  })
+
+  it('a script that wrote nothing runs again, and the writes around it do not', async () => {
+    const redis = await stage.client()
+    await redis.set('k', LARGE)
+    const issue = () => [redis.incr('n'), redis.eval(GET_OR_LOCK, 2, 'k', 'lock'), redis.incr('n')]
+    expect(await lose(redis, issue, keepReplicated)).toEqual([1, LARGE, 2])
+    expect(await stage.loseReplies(() => redis.incr('n'))).toBe(3)
+  })
+})
+
+describe('pops that share a batch', () => {
+  it.each([
+    [100, 20_000],
+    [30, 900_000],
+  ])('%i of %i bytes each get their elements through a lost connection', async (count, size) => {
+    const redis = await stage.client()
+    const jobs = times(count, (i) => String(i).padEnd(size, '.'))
+    for (const job of jobs) await redis.rpush('q', job)
+    const popped = await stage.loseReplies(() => results([...jobs.map(() => redis.lpop('q')), redis.llen('q')]))
+    expect(popped.map((job) => String(job).slice(0, 10))).toEqual([...jobs, 0].map((job) => String(job).slice(0, 10)))
+  })
+
+  it('keep their order around one that has to wait', async () => {
+    const redis = await stage.client({ durable: true })
+    await redis.rpush('q', 'a', 'b')
+    const answers = results([...times(4, () => redis.blpop('q', 0)), redis.llen('q'), redis.incr('n')])
+    await stage.until('the third pop to wait', async () => (await stage.ask('EXISTS', 'q')) === 0)
+    await stage.blocked()
+    expect(await stage.ask('GET', 'n')).toBeNull()
+    await stage.ask('RPUSH', 'q', 'c', 'd', 'e')
+    expect(await answers).toEqual([...['a', 'b', 'c', 'd'].map((job) => ['q', job]), 1, 1])
+  })
+})
+
+describe('a durable stream read', () => {
+  it.each<[string, (redis: Redis) => Promise<unknown>]>([
+    ['XREAD', (redis) => redis.xread('STREAMS', 'x', '0')],
+    ['XREAD BLOCK', (redis) => redis.xread('BLOCK', 0, 'STREAMS', 'x', '0')],
+    ['XRANGE', (redis) => redis.xrange('x', '-', '+')],
+    ['a transaction', (redis) => redis.multi().xrevrange('x', '+', '-').exec()],
+  ])('by %s returns only entries that the replica has', async (_, read) => {
+    const redis = await stage.client({ durable: { timeoutMs: 300 } })
+    const replica = stage.cluster.replicas[0] as LocalNode
+    await redis.set('k', 1)
+    await stage.cluster.pause(replica)
+    await stage.ask('XADD', 'x', '1-1', 'f', 'v')
+    expect(await result(redis.xread('STREAMS', 'x', '1-1'))).toBeNull()
+    expect(await result(read(redis))).toBe('DURABILITY_NOT_REACHED unknown')
+    await stage.cluster.resume(replica)
+    await stage.until('the replica', () => stage.cluster.command(replica, 'EXISTS', 'x'))
+    expect(String(await read(redis))).toContain('1-1')
+  })
+})
+
+it.each([{}, { durable: true }])('nothing is written after QUIT with %j', async (options) => {
+  const redis = await stage.client(options)
+  const [errors, ended] = [errorsOf(redis), next(redis, 'end')]
+  const late = redis.incr('n').then(() => redis.incr('n').catch((error) => error))
+  const [quit, behind] = [redis.quit(), redis.ping().catch((error) => error)]
+  await quit
+  redis.disconnect()
+  const closed = { message: 'Connection is closed.' }
+  expect([await late, await behind]).toMatchObject([closed, closed])
+  await ended
+  expect([errors, await stage.ask('GET', 'n')]).toEqual([[], '1'])
+})
+
+it('an unknown subcommand behind a watched transaction has the error of the server', async () => {
+  const redis = await stage.client({ durable: true })
+  await redis.watch('w')
+  const [, error] = await Promise.all([
+    redis.multi().set('a', 1).exec(),
+    redis.call('xgroup', 'NOSUCH', 's').catch(String),
+  ])
+  expect(error).toMatch(/unknown subcommand/i)
+})
+
+it('reads between the writes of a client with a cache are invalidated', async () => {
+  const redis = await stage.client({ cache: true })
+  await redis.mset('a', 'old', 'b', 'old')
+  await redis.get('warm')
+  await Promise.all([redis.incr('n'), redis.get('a'), redis.incr('n'), redis.get('b'), redis.incr('n')])
+  await stage.ask('MSET', 'a', 'new', 'b', 'new')
+  await stage.until('the new values', async () => String(await redis.mget('a', 'b')) === 'new,new')
+})
+
+it.each([
+  ['too many wait', { maxHeldCommands: 20 }],
+  ['their time is up', { fenceTimeoutMs: 50 }],
+])('a client that has fallen behind rejects new commands if %s, and executes the others', async (_, failover) => {
+  const redis = await stage.client({ failover })
+  // Nothing is sent behind WAIT until it has timed out.
+  const old = results(times(16, () => [redis.wait(9, 100), redis.incr('n')]).flat())
+  const answers: Array<Promise<unknown>> = []
+  let isOver = false
+  void old.then(() => {
+    isOver = true
+  })
+  await stage.until('the old commands', () => answers.push(result(redis.incr('n'))) && isOver)
+  expect(await old).toEqual(times(16, (i) => [1, i + 1]).flat())
+  const executed = (await Promise.all(answers)).filter((answer) => answer !== 'HELD_TOO_MUCH not-executed')
+  expect(executed.length).toBeLessThan(answers.length)
+  expect([executed, await redis.incr('n')]).toEqual([executed.map((_, i) => 17 + i), 17 + executed.length])
+})
