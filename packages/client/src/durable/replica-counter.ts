@@ -74,7 +74,7 @@ export class ReplicaCounter {
 
   /** Whether a round tells the replicas apart, and finds the offset of its writes. */
   get readsOffsets(): boolean {
-    return this.#connector !== undefined && this.#mayCallRole
+    return this.#mayCallRole
   }
 
   /** How many of the replicas that the sentinels know are required, and how many are up and would count. */
@@ -146,8 +146,10 @@ export class ReplicaCounter {
   }
 
   #isRoleDenied(error: Error): boolean {
-    if (!isDenied(error)) return false
+    // Without sentinels, the server may be a proxy that words its refusal differently.
+    if (this.#connector && !isDenied(error)) return false
     this.#mayCallRole = false
+    if (!this.#connector) return true
     warnOnce(
       'SWITCHMASTER_REPLICAS_NOT_IDENTIFIED',
       'Durable writes also count replicas that Sentinel cannot promote, because this Redis user may not call ROLE. Grant +role.',

@@ -32,11 +32,14 @@ afterEach(async () => {
 })
 afterAll(() => stage?.close())
 
-describe.each(['sentinels', 'no sentinels'])('durable() with %s', (mode) => {
+describe.each(['sentinels', 'neither sentinels nor ROLE'])('durable() with %s', (mode) => {
   const connect = async (): Promise<Redis> => {
     const { host, port } = stage.cluster.master
+    await stage.ask('ACL', 'SETUSER', 'no-role', 'on', '>secret', '~*', '&*', '+@all', '-role')
     const redis =
-      mode === 'sentinels' ? await stage.client({ resend: undefined }) : stage.adopt(new Redis({ host, port }))
+      mode === 'sentinels'
+        ? await stage.client({ resend: undefined })
+        : stage.adopt(new Redis({ host, port, username: 'no-role', password: 'secret' }))
     for (const replicas of [1, 2]) await redis.durable({ replicas, timeoutMs: NEVER_MS }).set('warm', 1)
     return redis
   }
@@ -78,8 +81,9 @@ it('durable() counts the time behind an earlier call', async () => {
   expect(await second).toBe(NOT_REACHED)
 })
 
-it('durable() counts the replicas for a call that has shared its rounds', async () => {
-  const redis = await stage.client({ resend: undefined })
+it('durable() without sentinels counts the replicas for a call that has shared its rounds', async () => {
+  const { host, port } = stage.cluster.master
+  const redis = stage.adopt(new Redis({ host, port }))
   await pause(1)
   const patient = result(redis.durable({ replicas: 2, timeoutMs: NEVER_MS }).incr('n'))
   await stage.blocked()
