@@ -1,5 +1,5 @@
 import { COMMENT_OR_STRING, callsOf, withoutComments } from './scripts.js'
-import { specOf } from './spec.js'
+import { type Spec, specOf } from './spec.js'
 
 const KEY = String.raw`KEYS\[[^[\]]+\]`
 const NAMES = String.raw`\w+(?:\s*,\s*\w+)*`
@@ -42,8 +42,19 @@ const argumentsAt = (code: string, start: number): string[] => {
   return args.slice(1)
 }
 
+/** How many of a command's first arguments are keys that matter; `undefined` if there can be others. */
+type KeyCount = (spec: Spec) => number | undefined
+
+const changedKeys: KeyCount = (spec) => spec.changedKeys
+
+const usedKeys: KeyCount = ({ name, cache, changedKeys, isKeyless, isHarmless }) => {
+  if (changedKeys !== 0) return changedKeys
+  if (cache === 'reads-key' || /^p?ttl$/.test(name)) return 1
+  return cache === 'reads-keys' ? Number.POSITIVE_INFINITY : isKeyless || isHarmless ? 0 : undefined
+}
+
 /** Takes a script without comments that calls every command by a literal name. */
-const declaresChangedKeys = (uncommented: string): boolean => {
+const declares = (uncommented: string, countOf: KeyCount): boolean => {
   const code = uncommented.replace(COMMENT_OR_STRING, (text) =>
     /^.[\w.]+.$/.test(text) ? `'${text.slice(1, -1)}'` : "''",
   )
@@ -59,16 +70,17 @@ const declaresChangedKeys = (uncommented: string): boolean => {
   const isDeclared = (arg: string): boolean =>
     new RegExp(`^(?:${KEY}|unpack\\(KEYS\\))$`).test(arg) || (variables.has(arg) && !assigned.has(arg))
   return Array.from(code.matchAll(CALL)).every(({ 0: call, 1: name = '', index }) => {
-    const { changedKeys } = specOf({ name })
-    if (changedKeys === undefined) return false
+    const count = countOf(specOf({ name }))
+    if (count === undefined) return false
     return argumentsAt(code, index + call.length)
-      .slice(0, changedKeys)
+      .slice(0, count)
       .every(isDeclared)
   })
 }
 
 interface Analysis {
   readonly writesOnlyDeclaredKeys: boolean
+  readonly usesOnlyDeclaredKeys: boolean
   readonly receives: boolean
 }
 
@@ -76,7 +88,8 @@ const analyze = (source: string): Analysis => {
   const uncommented = withoutComments(source)
   const { names, isComplete } = callsOf(uncommented)
   return {
-    writesOnlyDeclaredKeys: isComplete && declaresChangedKeys(uncommented),
+    writesOnlyDeclaredKeys: isComplete && declares(uncommented, changedKeys),
+    usesOnlyDeclaredKeys: isComplete && declares(uncommented, usedKeys),
     receives: names.some((name) => specOf({ name }).receives),
   }
 }
@@ -107,6 +120,9 @@ const analysisOf = (source: string): Analysis => {
  * literal name, and each key that it changes has to be an element of KEYS, or a variable that is never anything else.
  */
 export const writesOnlyDeclaredKeys = (source: string): boolean => analysisOf(source).writesOnlyDeclaredKeys
+
+/** The same for the keys that it reads too. */
+export const usesOnlyDeclaredKeys = (source: string): boolean => analysisOf(source).usesOnlyDeclaredKeys
 
 /** Whether a script calls a pop or a stream read by its name. */
 export const scriptReceives = (source: string): boolean => analysisOf(source).receives

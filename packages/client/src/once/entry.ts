@@ -25,16 +25,18 @@ export type Kind = 'read' | 'write' | 'message' | 'blocking' | 'member' | 'direc
  * The life cycle of a command on one connection:
  *
  * ```text
- * in-doubt → queued ⇄ sent → incomplete → replied → delivered
+ * in-doubt → queued ⇄ sent → replied → delivered
+ *                               ⇅
+ *                           incomplete
  * ```
  *
  * - `in-doubt`: an earlier connection has sent it, and the marker has to show whether it was executed.
  * - `queued`: it waits to be sent. It returns here if its batch does not run.
  * - `sent`: the server may have executed it.
- * - `incomplete`: it has been executed, and the server has been asked for the rest of its reply.
  * - `replied`: it has its result, and waits for earlier commands and for the replicas. The marker or a rejection can give a
  *   result in any earlier state.
- * - `delivered`: it has left the backlog, and nothing changes it any more.
+ * - `incomplete`: the server has been asked for the rest of its reply.
+ * - `delivered`: it has left the backlog, as a direct command does when it is sent. Only an open transaction still refers to it.
  */
 export type State = 'in-doubt' | 'queued' | 'sent' | 'incomplete' | 'replied' | 'delivered'
 
@@ -193,6 +195,7 @@ export class Entry {
 
   /** ioredis gets the reply to `data` in place of this command's own, as it gets that of any direct command. */
   becomeDirect(data: Data = this.data): void {
+    if (this.hasReply) return
     this.kind = 'direct'
     this.state = 'queued'
     this.data = data

@@ -84,7 +84,7 @@ export class Hazards {
   removedIn(members: readonly Entry[]): Set<Entry> {
     const [removed, keys] = [new Set<Entry>(), new KeySet()]
     for (const member of members.toReversed()) {
-      if (keys.overlaps(member.keys)) removed.add(member)
+      if (keys.overlaps(this.#keysReadBy(member))) removed.add(member)
       const change = this.#changeOfMember(member.command)
       if (change?.effect === 'removes') keys.add(change.keys)
     }
@@ -94,7 +94,7 @@ export class Hazards {
   /** A read has been sent whose reply is not stored. Writes that are issued from now on respect it. */
   await(read: Entry): void {
     if (isDisposable(read.command)) return
-    this.#awaitedKeys?.add(read.keys)
+    this.#awaitedKeys?.add(this.#keysReadBy(read))
     this.#awaited.push(read)
   }
 
@@ -114,7 +114,7 @@ export class Hazards {
     if (changes.length === 0) return false
     if (this.#awaitedKeys === undefined) {
       this.#awaitedKeys = new KeySet()
-      for (const { keys, state } of this.#awaited) if (state === 'sent') this.#awaitedKeys.add(keys)
+      for (const read of this.#awaited) if (read.state === 'sent') this.#awaitedKeys.add(this.#keysReadBy(read))
     }
     return changes.some(({ keys }) => this.#awaitedKeys?.overlaps(keys))
   }
@@ -152,8 +152,12 @@ export class Hazards {
     return lookahead
   }
 
-  #keysReadBy(entry: Entry): Keys {
-    return entry.kind === 'write' && this.#scriptOf(entry.command)?.buildsKeys ? 'any' : entry.keys
+  #keysReadBy({ command, keys }: Entry): Keys {
+    const mayReadOthers = (each: Sendable): boolean => {
+      const { runsScript, runsReadOnlyScript } = specOf(each)
+      return (runsScript || runsReadOnlyScript) && !this.#scriptOf(each)?.usesOnlyDeclaredKeys
+    }
+    return (isExec(command) ? membersOf(command).some(mayReadOthers) : mayReadOthers(command)) ? 'any' : keys
   }
 
   #changesOf(entry: Entry): readonly Change[] {
@@ -170,6 +174,6 @@ export class Hazards {
   #changeOf(command: Sendable, keys: Keys): Change {
     if (!specOf(command).runsScript) return { keys, effect: effectOf(command) }
     const script = this.#scriptOf(command)
-    return { keys: script?.buildsKeys === false ? keys : 'any', effect: script?.effect ?? 'removes' }
+    return { keys: script?.writesOnlyDeclaredKeys ? keys : 'any', effect: script?.effect ?? 'removes' }
   }
 }

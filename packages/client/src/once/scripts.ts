@@ -1,5 +1,5 @@
 import type { CommandTable } from '../commands/command-table.js'
-import { writesOnlyDeclaredKeys } from '../commands/script-keys.js'
+import { usesOnlyDeclaredKeys, writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { callsOf, mayPublish, withoutComments } from '../commands/scripts.js'
 import { type Call, EFFECTS, type Effect, specOf } from '../commands/spec.js'
 import { type Lua, sha1, wrap } from './lua.js'
@@ -18,7 +18,8 @@ export interface AppScript extends Lua {
   readonly declaresNoWrites: boolean
   readonly namesPublish: boolean
   readonly namesSelect: boolean
-  readonly buildsKeys: boolean
+  readonly writesOnlyDeclaredKeys: boolean
+  readonly usesOnlyDeclaredKeys: boolean
   /** The most that it can do to existing data. */
   readonly effect: Effect
   /** How many more calls have to write and return little before the server stops checking whether they wrote. */
@@ -62,7 +63,8 @@ const describe = (source: string): AppScript => {
     calls,
     declaresNoWrites,
     namesPublish: mayPublish({ name: 'eval', args: [] }, source),
-    buildsKeys: !writesOnlyDeclaredKeys(source),
+    writesOnlyDeclaredKeys: writesOnlyDeclaredKeys(source),
+    usesOnlyDeclaredKeys: usesOnlyDeclaredKeys(source),
     effect: effectOfCalls(calls),
     checksLeft: CHECKED_CALLS,
     namesSelect: /['"[]select['"\]]/i.test(source),

@@ -205,8 +205,7 @@ export class Sender {
         this.reject(entry, withOutcome(reply, true))
       else {
         if (entry.restriction !== 'no-marker') entry.restriction = 'marker-only'
-        this.#startOver()
-        this.refused(reply)
+        this.retryLater(reply)
       }
     })
   }
@@ -302,8 +301,7 @@ export class Sender {
       else if (isError(reply) && refusalOf(reply)) {
         // The server may still accept the trailer, which must not speak for the retry.
         this.#renumber(entry)
-        this.#startOver()
-        this.refused(reply)
+        this.retryLater(reply)
       } else {
         stopBlockingTimeout(command)
         entry.setReply(reply, rounds.issue())
@@ -352,6 +350,12 @@ export class Sender {
     const answer = (reply: unknown): void => complete(isError(reply) ? reply : scripts)
     if (isMalformed) wire.request(entry.data, 1, ([reply]) => answer(reply))
     else this.check([entry], ([, reply]) => answer(reply))
+  }
+
+  /** The server has refused a write on the route `alone`. */
+  retryLater(refusal: Error): void {
+    this.#startOver()
+    this.refused(refusal)
   }
 
   #startOver(): void {

@@ -2,6 +2,7 @@ import { commandTimedOut } from '../base/errors.js'
 import { changesData } from '../commands/command-table.js'
 import { showsData } from '../commands/effects.js'
 import { specOf } from '../commands/spec.js'
+import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
 import type { Sendable } from '../ioredis/command.js'
 import { membershipOf, type Transaction, transactionOf } from '../session/transactions.js'
 import { type Entry, isExec, type Kind, kindOf } from './entry.js'
@@ -199,7 +200,7 @@ export class Transactions {
   }
 
   /** Sends a transaction as it is. `extra` is one more command. */
-  #sendUnmarked({ pending, members }: Unit, route: 'plain' | 'alone', extra = ''): void {
+  #sendUnmarked({ pending, members, isWatched }: Unit, route: 'plain' | 'alone', extra = ''): void {
     const { wire, backlog, marker, recorder, rounds } = this.#parts
     const { epoch } = backlog
     const exec = pending.at(-1) as Entry
@@ -210,6 +211,11 @@ export class Transactions {
     wire.request(extra + EXEC, members.length + (extra ? 3 : 2), (replies) => {
       if (backlog.epoch !== epoch) return
       const results = replies.at(-1)
+      const errors = route === 'alone' && isError(results) ? [...replies.filter(isError), causeOf(results)] : []
+      const refusal = errors.find(refusalOf)
+      // The refusal has ended the application's WATCH, so a retry would not be guarded.
+      if (refusal && isWatched) return this.#answer(pending, null)
+      if (refusal) return this.#sender.retryLater(refusal)
       const ticket = route === 'alone' ? rounds.issue() : this.#ticketForReads(members, results)
       this.#answer(pending, results, ticket, extra ? [] : replies.slice(1, -1))
       if (isError(replies[0]) && isMulti(pending[0] as Entry)) pending[0]?.setReply(replies[0])

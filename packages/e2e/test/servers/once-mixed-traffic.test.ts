@@ -1,2 +1,2 @@
-// Newer servers stop their clock during a batch, and Redis 6.2 lets a script write without replicas.
+// The servers differ in what WAIT covers, in how scripts are replicated, and in which reads they track.
 import '../local/client/once/mixed-traffic.test.js'

@@ -90,23 +90,27 @@ it('a script that always writes is soon no longer checked', async () => {
   expect((await stage.calls('info')) - before).toBeLessThan(20)
 })
 
-it.runIf(process.platform === 'linux')('large values cost the master no more memory than with ioredis', async () => {
-  const peakWith = async (options: object): Promise<number> => {
+it.runIf(process.platform === 'linux')('a large value is not copied, and a large reply at most twice', async () => {
+  const value = Buffer.alloc(30 << 20)
+  const peaksWith = async (options: object): Promise<number[]> => {
     const own = await Stage.start(1)
+    const status = () => readFile(`/proc/${own.cluster.master.pid}/status`, 'utf8')
+    const peakInValues = async () => (Number(/VmHWM:\s*(\d+)/.exec(await status())?.[1]) * 1024) / value.length
     try {
       const redis = await own.client({ ...options, natMap: undefined })
-      const value = Buffer.alloc(30 << 20)
-      for (let i = 0; i < 2; i++) {
-        await Promise.all([redis.rpush('l', value), redis.lpopBuffer('l')])
-        await redis.multi().hset('h', 'f', value).expire('h', 60).exec()
-        await Promise.all([redis.hgetallBuffer('h'), redis.del('h')])
-      }
-      return Number(/VmHWM:\s*(\d+)/.exec(await readFile(`/proc/${own.cluster.master.pid}/status`, 'utf8'))?.[1])
+      await redis.rpush('l', value)
+      await redis.multi().hset('h', 'f', value).expire('h', 60).exec()
+      const written = await peakInValues()
+      await redis.del('h')
+      for (let i = 0; i < 3; i++) await Promise.all([redis.lpopBuffer('l'), redis.rpush('l', value)])
+      return [written, await peakInValues()]
     } finally {
       await own.close()
     }
   }
-  expect(await peakWith({ resend: 'once' })).toBeLessThan(1.5 * (await peakWith({ resend: 'safe' })))
+  const [plain, once] = [await peaksWith({ resend: 'safe' }), await peaksWith({ resend: 'once' })]
+  expect(once[0] - plain[0]).toBeLessThan(0.5)
+  expect(once[1] - plain[1]).toBeLessThan(2.5)
 })
 
 it('a blocking pop that has to wait neither resets the marker nor records its first attempt', async () => {

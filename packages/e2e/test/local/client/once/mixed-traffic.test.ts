@@ -55,6 +55,10 @@ describe('a read whose reply is lost', () => {
     ['a script that does not declare it', (redis) => [redis.get('k'), redis.eval("redis.call('DEL', 'k')", 1, 'a')]],
     ['DEL, far behind it', (redis) => [redis.get('k'), ...times(100, (i) => redis.zadd('z', i, i)), redis.del('k')]],
     ['DEL, in a script', (redis) => [redis.eval("return redis.call('GET', KEYS[1])", 1, 'k'), redis.del('k')]],
+    [
+      'DEL, in a script that does not declare it',
+      (redis) => [redis.eval("return redis.call('GET', 'k')", 1, 'a'), redis.del('k')],
+    ],
     ['DEL, in a script that can write', (redis) => [redis.eval(GET_OR_LOCK, 2, 'k', 'lock'), redis.del('k')]],
     ['DEL, in a transaction', (redis) => [piped(redis.multi().get('k')).then(([value]) => value), redis.del('k')]],
     ['DEL, by GETEX', (redis) => [redis.getex('k', 'EX', 3600), redis.del('k')]],
