@@ -101,6 +101,18 @@ it.each([
   await expect(redis.call(name, ...args)).rejects.toThrow(/NOPERM|unknown command|ACL failure|can't run this command/)
 })
 
+it('a user with a marker prefix of its own keeps its replies from other users', async () => {
+  await cluster.command(cluster.master, 'ACL', 'SETUSER', 'billing', ...rulesOf('billing'))
+  await using billing = new Redis(
+    optionsWith({ username: 'billing', durable: true, marker: { prefix: 'billing:once:' } }),
+  )
+  await using other = new Redis(optionsWith({ durable: true }))
+  await Promise.all([billing.set('billing:code', 'a'), other.set('code', 'b')])
+  const [marker = ''] = (await cluster.command(cluster.master, 'KEYS', 'switchmaster:once:*')) as string[]
+  expect(await billing.getdel('billing:code')).toBe('a')
+  await expect(billing.zrange(marker, 0, -1)).rejects.toThrow(/NOPERM/)
+})
+
 it("the manifests' page defines the same user", () => {
   const page = readFileSync(`${ROOT}/packages/manifests/docs/configuration.md`, 'utf8')
   expect(/^user shop on #HASH (.*)$/m.exec(page)?.[1]?.split(' ')).toEqual(rulesOf('program').slice(2))
