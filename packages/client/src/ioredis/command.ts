@@ -46,8 +46,6 @@ export interface CommandInternals extends Sendable {
   readonly isReadOnly?: boolean
   readonly replyEncoding?: string | null
   readonly bufferMode?: boolean
-  /** The session's database when the command was issued. */
-  readonly database?: object
   readonly _blockingTimeoutTimer?: NodeJS.Timeout
   toWritable(socket: object): string | Buffer
   transformReply(reply: unknown): unknown
@@ -80,8 +78,9 @@ export const copyOf = (command: Sendable): Sendable => {
  * A command that does a part of another's work, with some of its arguments. It is traced, timed and retried like a command of
  * the application, but has no caller, so its reply is not transformed.
  */
-export const partOf = (command: Sendable, args: readonly unknown[]): Sendable => {
-  const { name, replyEncoding, bufferMode, database, resend } = inside(command)
+export const partOf = (command: Sendable & { readonly database?: object }, args: readonly unknown[]): Sendable => {
+  const { name, database, resend } = command
+  const { replyEncoding, bufferMode } = inside(command)
   const part = new Command(name) as unknown as Sendable
   part.promise.catch(() => {})
   // The arguments have been prefixed and transformed already, which the constructor would repeat.
