@@ -43,8 +43,21 @@ export const effectOf = (call: Call): Effect => {
 /** Whether the reply of a write shows data that stays where it is, as the reply of a read does. */
 export const showsData = (call: Call): boolean => {
   const { returnsData, name } = specOf(call)
-  const isRotation = call.args[0] === call.args[1] && /^b?(?:lmove|rpoplpush)$/.test(name)
-  return returnsData || isRotation
+  const { args } = call
+  switch (name) {
+    case 'lmove':
+    case 'blmove':
+    case 'rpoplpush':
+    case 'brpoplpush':
+      return args[0] === args[1]
+    case 'set':
+      return args.length > 3 && hasOption(call, 2, /^nx$/i) && hasOption(call, 2, /^get$/i)
+    // Each new entry is delivered once, whereas pending ones can be read again and again.
+    case 'xreadgroup':
+      return !hasOption(call, 0, /^>$/)
+    default:
+      return returnsData || name === 'xclaim' || name === 'xautoclaim'
+  }
 }
 
 /** For a write that returns data and at most sets its TTL: the call that returns the same and changes nothing. */

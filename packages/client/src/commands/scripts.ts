@@ -7,6 +7,9 @@ export const isNoScript = (reply: unknown): boolean => reply instanceof Error &&
 export const needsWrites = ({ message }: Error): boolean =>
   /(?:^|-)READONLY |Write commands are not allowed from read-only scripts|script with write flag/.test(message)
 
+/** Whether a call of SCRIPT can be repeated at any time with the same effect. */
+export const isScriptQuery = ({ args }: Call): boolean => /^(?:load|exists)$/i.test(String(args[0]))
+
 const QUOTED_PUBLISH = /['"[]s?publish['"\]]/i
 
 const isPublish = (arg: unknown): boolean => typeof arg === 'string' && /^s?publish$/i.test(arg)

@@ -236,7 +236,7 @@ const EFFECT: Column<Effect> = {
   adds: `incr decr incrby decrby incrbyfloat hincrby hincrbyfloat zincrby append lpush rpush lpushx rpushx linsert sadd pfadd
     setnx msetnx hsetnx`,
   overwrites: `set setex psetex mset msetex getset getex setrange setbit bitfield hset hmset hsetex hgetex lset zadd geoadd
-    expire pexpire expireat pexpireat hexpire hpexpire hexpireat hpexpireat sort georadius georadiusbymember`,
+    xadd expire pexpire expireat pexpireat hexpire hpexpire hexpireat hpexpireat sort georadius georadiusbymember`,
 }
 
 // Every blocking command receives too.

@@ -3,8 +3,8 @@ import type { Entry } from './entry.js'
 import type { AppScript } from './scripts.js'
 
 /** A batch keeps the server from its other clients, and may have to be sent again as a whole. */
-export const MOST_COMMANDS = 128
-const MOST_BYTES = 65_536
+export const MAX_COMMANDS = 128
+const MAX_BYTES = 65_536
 
 const batchingOf = ({ call, kind }: Entry): Batching | undefined => {
   const { batching, name, runsScript, runsReadOnlyScript } = specOf(call)
@@ -26,9 +26,9 @@ const isSameCall = ({ call: one, data }: Entry, other: Entry): boolean =>
 const gatherWhile = (first: Entry, joins: (entry: Entry, index: number) => boolean): Entry[] => {
   const entries = [first]
   let bytes = first.data.length
-  for (let entry = first.next; entry && entries.length < MOST_COMMANDS; entry = entry.next) {
+  for (let entry = first.next; entry && entries.length < MAX_COMMANDS; entry = entry.next) {
     bytes += entry.data.length
-    if (bytes > MOST_BYTES || !joins(entry, entries.length)) break
+    if (bytes > MAX_BYTES || !joins(entry, entries.length)) break
     entries.push(entry)
   }
   return entries

@@ -111,7 +111,7 @@ export class Chain {
       this.#isPermitted ||= checks.length > 0 && !error
       if (scriptError && !error) warnOfUnkeptReplies(scriptError)
       const wasMissing = Number(replies[checks.length + 1]) === 1
-      if (this.#state !== resetting || error) this.#ticket = undefined
+      this.#ticket = undefined
       if (this.#state !== resetting) return
       if (error) this.break()
       else {

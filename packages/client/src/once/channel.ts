@@ -13,7 +13,7 @@ import type { ReplicationInfo } from '../server/replication.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
 import { Backlog } from './backlog.js'
 import { gather } from './batching.js'
-import { type Entry, isExec, isWrite } from './entry.js'
+import { type Entry, GONE, isExec, isWrite, REJECTED } from './entry.js'
 import { fallenBehind, readUnconfirmed, replyGone, undecidedInTime } from './errors.js'
 import { Hazards } from './hazards.js'
 import type { Storage } from './lua.js'
@@ -21,7 +21,7 @@ import { Obstacles, RETRY_MS } from './obstacles.js'
 import type { ClientParts, ConnectionParts } from './parts.js'
 import { Recorder } from './recorder.js'
 import { Rounds } from './rounds.js'
-import { GONE, mayHaveBeenExecuted, membersFrom, REJECTED, Sender } from './sender.js'
+import { mayHaveBeenExecuted, membersFrom, Sender } from './sender.js'
 import { Stall } from './stall.js'
 import { isMulti, Transactions } from './transactions.js'
 import { Wire } from './wire.js'
@@ -251,7 +251,7 @@ export class Channel {
    * every command keeps its place.
    */
   #overtake(): void {
-    const { redis, connector, clock, obstacles, backlog, wire, recorder, durable } = this.#parts
+    const { redis, session, connector, clock, obstacles, backlog, wire, recorder } = this.#parts
     const { since: stalledSince, behindSince } = obstacles
     const since = stalledSince ?? behindSince
     if (since === undefined || backlog.last === undefined) {
@@ -262,11 +262,12 @@ export class Channel {
     if (isStalled ? this.#isOccupied || redis.isResp2Subscriber : backlog.last.since < since) return
     const now = clock.now()
     const isValid = (): boolean => this.#stall?.since === since && this.#stall.isValid(now)
-    const mayPass = ({ call }: Entry): boolean => isStalled && !blocks(call) && !(durable && specOf(call).readsStream)
+    const mayPass = ({ call, command }: Entry): boolean =>
+      isStalled && !blocks(call) && !this.#sender.isDurableRead(command)
     if (!isValid() && (this.#stall?.isReplaceable(now) ?? true)) this.#stall = new Stall(backlog, since, now, mayPass)
     const stall = this.#stall
     if (!stall || !isValid()) return
-    const { excess, leaving } = stall.examine(connector.access.settings.failover)
+    const { excess, leaving } = stall.examine(connector.access.settings.failover, session.isWatchedOnServer)
     if (excess.length > 0) {
       const error = isStalled ? heldTooMuch(stall.commands, stall.bytes) : fallenBehind(now - since)
       for (const entry of excess) if (!entry.hasReply) this.#sender.reject(entry, error)
@@ -491,12 +492,13 @@ export class Channel {
 
   /** Rejects a write that was issued while the client was behind, and whose turn has come too late. */
   #rejectIfOverdue(entry: Entry): boolean {
-    const { obstacles, clock, waitMs } = this.#parts
+    const { obstacles, clock, doubtMs } = this.#parts
     const { behindSince } = obstacles
     if (behindSince === undefined || entry.since < behindSince || entry.earlier || !isWrite(entry)) return false
     const now = clock.now()
-    if (now - entry.since >= waitMs) this.#sender.reject(entry, fallenBehind(now - behindSince))
-    return now - entry.since >= waitMs
+    const isOverdue = now - entry.since >= doubtMs
+    if (isOverdue) this.#sender.reject(entry, fallenBehind(now - behindSince))
+    return isOverdue
   }
 
   /** Rejects the commands whose limit has passed. The time runs only while something is known to be in their way. */

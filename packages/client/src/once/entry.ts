@@ -1,5 +1,7 @@
+import { SwitchmasterError } from '../base/errors.js'
 import { blocks, hasInvalidTimeout } from '../commands/blocking.js'
 import { type Keys, keysOf } from '../commands/keys.js'
+import { isScriptQuery } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { releaseValues, type Sendable } from '../ioredis/command.js'
 import type { Data } from '../ioredis/stage.js'
@@ -87,6 +89,12 @@ export interface Unbatched {
   /** Whether the server has updated the marker. */
   isMarked: boolean
 }
+
+/** In place of a reply: the caller has been given an error. */
+export const REJECTED: SwitchmasterError = new SwitchmasterError('ABORTED', 'the command has been rejected')
+
+/** In place of a reply: the command was executed, and the reply is lost. */
+export const GONE: unique symbol = Symbol('gone')
 
 /** The keys that a command reads or writes. */
 export const keysUsedBy = (command: Sendable): Keys => {
@@ -187,6 +195,12 @@ export class Entry {
     this.ticket = ticket
   }
 
+  /** The marker can drop a record before its reply has been delivered, so the next connection must not depend on it. */
+  keepRecoveredReply(): void {
+    if (this.earlier && this.state === 'replied' && this.reply !== GONE)
+      this.earlier = { ...this.earlier, reply: { value: this.reply, isFinal: false } }
+  }
+
   /** Holds the reply back. The returned function replaces it, unless the entry has been rejected by then. */
   awaitRest(): (reply: unknown) => void {
     this.state = 'incomplete'
@@ -225,7 +239,8 @@ export const kindOf = (command: Sendable, { commands: table, scripts }: MasterFa
   if (runsScript && onlyReads(sourceOf(command, scripts), table)) return 'read'
   // The server rejects such a command at once, so it changes nothing.
   if (batching === undefined && (mayBlock || !occupiesConnection) && table.fitsArity(command) === false) return 'read'
-  const kind = name === 'script' ? 'other' : table.kindOf(command.name, command.args[0])
+  if (name === 'script') return isScriptQuery(command) ? 'read' : 'direct'
+  const kind = table.kindOf(command.name, command.args[0])
   if (blocks(command)) return kind === 'write' && !hasInvalidTimeout(command) ? 'blocking' : 'read'
   if (occupiesConnection && !mayBlock) return 'direct'
   if (kind === 'write') return publishes ? 'message' : 'write'

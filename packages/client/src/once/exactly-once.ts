@@ -15,7 +15,7 @@ import type { MarkerEvidence, MarkerProgress, Placement } from '../loss/marker-e
 import { DURABLE_TIMEOUT_MS, type ResolvedOnce } from '../options/once.js'
 import { indexOf } from '../session/database.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
-import { MOST_COMMANDS } from './batching.js'
+import { MAX_COMMANDS } from './batching.js'
 import { Channel } from './channel.js'
 import { doubtOf } from './doubt.js'
 import { type Doubt, Entry, isExec, kindOf } from './entry.js'
@@ -28,7 +28,7 @@ import { OldConnections } from './wire.js'
 type Doubted = Sendable & { doubt?: Doubt | undefined }
 
 /** Whether a direct command can be sent again, even if it is the rest of a pipeline or belongs to its connection. */
-const isRepeatable = (command: Sendable, table: CommandTable): boolean => {
+const mayResend = (command: Sendable, table: CommandTable): boolean => {
   const { control, waitsForReplicas } = specOf(command)
   if (control === 'reset' || waitsForReplicas || membershipOf(command) || isDisposable(command)) return false
   if (command.isSettled) return false
@@ -96,7 +96,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       this.#tickBeganAt = clock.now()
       if (redis.options.enableAutoPipelining) setImmediate(this.#endTick)
       else nextTick(this.#endTick)
-    } else if (this.#queuedInTick > MOST_COMMANDS && !membershipOf(command)?.position) {
+    } else if (this.#queuedInTick > MAX_COMMANDS && !membershipOf(command)?.position) {
       this.#queuedInTick = 1
       channel.sendEarly()
     }
@@ -138,6 +138,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       durable: durable && {
         timeoutMs: durable.timeoutMs,
         round: (ms, offset) => this.#replicas.round(durable.replicas, ms, offset),
+        poll: (offset) => this.#replicas.poll(durable.replicas, offset),
       },
       delivery: delivery(),
       doubtMs: this.#doubtMs,
@@ -194,7 +195,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')
     }
     for (const { command } of channel ? redis.queues.in('in-flight') : []) {
-      if (states.has(command) || !isRepeatable(command, connector.watch.facts.commands)) continue
+      if (states.has(command) || !mayResend(command, connector.watch.facts.commands)) continue
       states.set(command, 'tracked')
       delivery().tally.count('resent', command)
     }

@@ -23,10 +23,10 @@ export const MAX_BATCH_REPLY_BYTES: number = 8 * 2 ** 20
 export const ROOM_PER_WRITE = 512
 
 /** Lua cannot pass many more arguments to a function. */
-export const MOST_WORDS = 7000
+export const MAX_WORDS = 7000
 
 /** Redis 6.2 takes about a million words in one call, and a longer script would make any server report that it is busy. */
-export const MOST_TRANSACTION_WORDS = 500_000
+export const MAX_TRANSACTION_WORDS = 500_000
 
 /** A flush takes the marker with it. The new one has this expiry until the client renews it. */
 const FLUSHED_TTL_MS = 600_000
@@ -80,8 +80,8 @@ else found = redis.pcall('zscore', key, 'link') end
 if found ~= link and found ~= nextLink then return type(found) == 'table' and found end`
 
 /**
- * Defines `store()`, which sorts a reply into `stored` or `masterOnly`, and returns whether the batch has to stop. The option
- * `whole` forbids that. The size is measured first, because packing a large reply would copy it.
+ * Defines `store()`, which sorts a reply into `stored` or `masterOnly`, and returns whether the batch has to stop. With the option
+ * `whole` it goes on instead, and stores no more. The size is measured first, because packing a large reply would copy it.
  */
 const STORE = `
 local replies, stored, masterOnly, unchanged, bytes, room = {}, {}, nil, nil, 0, nil
@@ -95,16 +95,16 @@ end
 local function store(i, reply, storage)
   local size = sizeOf(reply)
   bytes = bytes + size
-  if size > ${MAX_REPLY_BYTES} or storage == ${STORAGE.nowhere} then
-  elseif storage == ${STORAGE.replicated} then stored[i] = reply else
-    room = room or tonumber(options:match('room=(%d+)'))
-    if size <= room then stored[i], room = reply, room - size
-    elseif bytes <= ${MAX_BATCH_REPLY_BYTES} or not options:find('whole', 1, true) then
-      masterOnly = masterOnly or {}
-      masterOnly[i] = reply
-    end
+  local isFull = bytes > ${MAX_BATCH_REPLY_BYTES}
+  if isFull and options:find('whole', 1, true) then return false end
+  if size > ${MAX_REPLY_BYTES} or storage == ${STORAGE.nowhere} then return isFull end
+  if storage == ${STORAGE.replicated} then stored[i] = reply return isFull end
+  room = room or tonumber(options:match('room=(%d+)'))
+  if size <= math.min(room, ${ROOM_PER_WRITE}) then stored[i], room = reply, room - size else
+    masterOnly = masterOnly or {}
+    masterOnly[i] = reply
   end
-  return bytes > ${MAX_BATCH_REPLY_BYTES} and not options:find('whole', 1, true)
+  return isFull
 end`
 
 /**
@@ -258,7 +258,8 @@ end`
  * but reports a syntax error as the server would.
  *
  * With the option `count`, a call that writes nothing and returns more than a number is listed as `unchanged`, and its reply is
- * stored only with the option `keep`. The option `small` says that the script removes no data.
+ * stored only with the option `keep`. With `once`, the call must not run again, so it is not listed. The option `small` says
+ * that the script removes no data.
  */
 export const wrap = (source: string, sha: string, isCompiledLate: boolean): Lua => {
   const line = /^#![^\n]*\n/.exec(source)?.[0] ?? ''
@@ -284,9 +285,11 @@ for i = 1, total do
   if kind == 'number' then stored[i] = reply else
     local storage = options:find('small', 1, true) and ${STORAGE.ifSmall} or ${STORAGE.replicated}
     if changes and changes == before and (kind == 'string' or kind == 'table') then
-      unchanged = unchanged or {}
-      unchanged[#unchanged + 1] = i
       storage = options:find('keep', 1, true) and ${STORAGE.ifSmall} or ${STORAGE.nowhere}
+      if not options:find('once', 1, true) then
+        unchanged = unchanged or {}
+        unchanged[#unchanged + 1] = i
+      end
     end
     local isCopied, result = pcall(copy, reply, 14)
     if isCopied and store(i, result, storage) then break end

@@ -1,6 +1,6 @@
 import { blocks, hasInvalidTimeout, withoutBlocking } from '../commands/blocking.js'
 import { isIdempotent } from '../commands/idempotent.js'
-import { isNoScript } from '../commands/scripts.js'
+import { isNoScript, isScriptQuery } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import { causeOf } from '../delivery/retry/refusal.js'
@@ -23,16 +23,16 @@ import {
   type Lua,
   MARKER_ARGS,
   MAX_REPLY_BYTES,
+  MAX_TRANSACTION_WORDS,
+  MAX_WORDS,
   MODES,
-  MOST_TRANSACTION_WORDS,
-  MOST_WORDS,
   RECALL,
   RECORDS,
   ROOM_PER_WRITE,
   STORAGE,
 } from './lua.js'
 import { EXEC, encode, encodeNumber, isError, isTemporary, type Marker, MULTI, type Outcome } from './marker.js'
-import { type AppScript, CHECKED_CALLS, callsOnlyReads, MOST_SCRIPTS, publishes, scriptOf, selects } from './scripts.js'
+import { type AppScript, CHECKED_CALLS, callsOnlyReads, MAX_SCRIPTS, publishes, scriptOf, selects } from './scripts.js'
 import type { Wire } from './wire.js'
 
 export interface RecorderParts {
@@ -99,7 +99,7 @@ const formOf = (command: Call): (Call & { readonly isPerKey?: boolean }) | undef
   const { name, mayBlock } = specOf(command)
   if (mayBlock && blocks(command)) return withoutBlocking(command)
   if (name.startsWith('bitfield')) return withHalves(command)
-  return name === 'sort' && mayBeUnsorted(command) ? undefined : command
+  return name.startsWith('sort') && mayBeUnsorted(command) ? undefined : command
 }
 
 const hasValidKeys = ({ args }: Call): boolean =>
@@ -164,7 +164,7 @@ export class Recorder {
   readonly #mayCountChanges: boolean
   /** The scripts that the server has in its cache, as far as this connection knows. */
   #loaded = new WeakSet<Lua>()
-  /** The scripts that the application has run by EVAL, which it may call by their hash before it has the reply. */
+  /** The scripts that the application has loaded or run by EVAL, which it may call by their hash before it has the reply. */
   readonly #evaluated = new Map<string, AppScript>()
   #pinned = 0
   /** The sequence number of the last EVALSHA whose source is unknown. */
@@ -239,15 +239,16 @@ export class Recorder {
 
   /** Whether sending this command loads its script, even if its batch fails. */
   #wouldLoad(command: Sendable): boolean {
-    const script = isEval(command) && this.isEnabled && this.#pinned < MOST_SCRIPTS ? this.scriptOf(command) : undefined
+    const script = isEval(command) && this.isEnabled && this.#pinned < MAX_SCRIPTS ? this.scriptOf(command) : undefined
     return script?.wrapped !== undefined && !this.#loaded.has(script)
   }
 
   /** A command is being executed, or has been. */
   evaluating(command: Sendable): void {
-    const script = isEval(command) ? this.scriptOf(command) : undefined
-    if (script === undefined) return
-    if (this.#evaluated.size >= MOST_SCRIPTS) this.#evaluated.clear()
+    const source = sourceLoadedBy(command)
+    if (source === undefined) return
+    const script = this.scriptOf(command) ?? scriptOf(String(source))
+    if (this.#evaluated.size >= MAX_SCRIPTS) this.#evaluated.clear()
     this.#evaluated.set(script.sha, script)
   }
 
@@ -288,7 +289,7 @@ export class Recorder {
     }
     if (data.length > MAX_COMMAND_BYTES || (kind === 'read' && !this.#mayRunReads)) return false
     const form = formOf(call)
-    if (form === undefined || (blocks(call) && !this.mayStandIn) || form.args.length >= MOST_WORDS) return false
+    if (form === undefined || (blocks(call) && !this.mayStandIn) || form.args.length >= MAX_WORDS) return false
     // Lua would copy a large value for a reply that is known anyway.
     const isKnown = data.length > MAX_REPLY_BYTES && kind !== 'member' && alwaysSucceeds(command)
     return specOf(form).scriptReply !== undefined && !isKnown
@@ -301,7 +302,7 @@ export class Recorder {
       commands.fitsArity(entry.command) === true && (this.accepts(entry) || this.isStateless(entry.command))
     const words = members.reduce((sum, { command }) => sum + command.args.length + 1, 0)
     const bytes = members.reduce((sum, { data }) => sum + data.length, 0)
-    const isSmall = words <= MOST_TRANSACTION_WORDS && bytes <= MAX_TRANSACTION_BYTES
+    const isSmall = words <= MAX_TRANSACTION_WORDS && bytes <= MAX_TRANSACTION_BYTES
     return this.isEnabled && this.mayStandIn && isSmall && members.every(fits)
   }
 
@@ -310,8 +311,8 @@ export class Recorder {
     const { name, occupiesConnection, runsScript, runsReadOnlyScript } = specOf(command)
     if (runsScript || runsReadOnlyScript) return !hasValidKeys(command)
     if (hasInvalidTimeout(command)) return true
+    if (name === 'script') return isScriptQuery(command)
     const subcommand = String(command.args[0]).toLowerCase()
-    if (name === 'script') return subcommand === 'load' || subcommand === 'exists'
     const kind = this.#facts.commands.kindOf(name, subcommand)
     const isQuery = kind === 'admin' ? isIdempotent(name, command.args, 0) : kind === 'other'
     return isQuery && (!occupiesConnection || isIdempotent(name, command.args, 0))
@@ -348,9 +349,6 @@ export class Recorder {
     if (checked.length > 0 && !checksFirst) common.push('acl')
     if (transaction) common.push('whole')
     else if (first.kind === 'blocking') common.push('pop')
-    // A message is an effect that the server does not count.
-    const counts = first.kind === 'write' && !mayPublish && this.#mayCountChanges && (firstScript?.checksLeft ?? 0) > 0
-    if (counts) common.push(isAtRisk?.() ? 'count keep' : 'count')
 
     for (const { script, entries } of parts) if (script) for (const { command } of entries) this.#pin(command, script)
     if (isFramed) wire.add(MULTI + marker.probe())
@@ -360,7 +358,7 @@ export class Recorder {
     }
     let score = RECORDS + position - entries.length
     for (const { script, entries, isAside } of parts) {
-      const { command, storage } = entries[0] as Entry
+      const { command, kind, storage } = entries[0] as Entry
       score += entries.length
       if (isAside) {
         this.addUnscripted(entries[0] as Entry)
@@ -368,6 +366,10 @@ export class Recorder {
       }
       const probes = !isFramed && (!script || entries.length > 1 || mayPublish)
       const options = probes ? [...common, 'probe'] : [...common]
+      const counts = this.#mayCountChanges && kind !== 'read' && (script?.checksLeft ?? 0) > 0
+      // Neither a part of a transaction nor a message, which the server does not count as a change, may be repeated.
+      if (counts && (transaction || mayPublish)) options.push('count keep once')
+      else if (counts) options.push(isAtRisk?.() ? 'count keep' : 'count')
       if (counts || entries.some(({ storage }) => storage === 'ifSmall')) options.push(`room=${roomFor(entries)}`)
       if (!script) this.#addCommands(entries, loaded)
       else {

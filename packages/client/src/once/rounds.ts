@@ -10,6 +10,8 @@ const EARLY_BATCHES = 2
 /** What the option `durable` requires of a connection. */
 export interface Durability {
   round(timeoutMs: number, offset: number | undefined): Round
+  /** A round that needs no write to cover those of other clients. It does not wait. */
+  poll(offset: number | undefined): Round
   readonly timeoutMs: number
 }
 
@@ -23,7 +25,7 @@ interface RoundsParts {
 interface RoundsEvents {
   /** The server is no longer the master. */
   readonly onMoved: (error: Error) => void
-  /** No ticket of a read is confirmed until the marker has been reset. */
+  /** Reads are confirmed more slowly until the marker has been reset. */
   readonly onMarkerMissing: () => void
 }
 
@@ -41,7 +43,9 @@ export class Rounds extends WaitLoop {
   /** Whether the outstanding round was sent in the middle of a burst. */
   #isEarly = false
   #afterEarly: (() => void) | undefined
-  /** A WAIT that has failed at once is not repeated at once. */
+  /** Whether the marker could not be renewed, as on a full master, so that the replicas' own reports have to be awaited. */
+  #isPolling = false
+  /** A round that has failed at once is not repeated at once. */
   #notBefore = Number.NEGATIVE_INFINITY
 
   constructor(wire: Wire, parts: RoundsParts, { onMoved, onMarkerMissing }: RoundsEvents) {
@@ -52,9 +56,10 @@ export class Rounds extends WaitLoop {
     this.#cover = {
       command: ['pexpire', parts.marker.key, `${parts.marker.ttlMs}`],
       read: (reply) => {
-        if (isError(reply)) return reply
+        if (isError(reply) && obstacleOf(reply) === 'moved') return reply
         if (Number(reply) === 0) onMarkerMissing()
-        return Number(reply) !== 0
+        this.#isPolling = Number(reply) !== 1
+        return !this.#isPolling
       },
     }
     if (!parts.durable) this.confirmed = Number.POSITIVE_INFINITY
@@ -103,7 +108,10 @@ export class Rounds extends WaitLoop {
     const since = clock.now()
     if (!durable || since < this.#notBefore) return
     const ms = Math.min(WAIT_SLICE_MS, durable.timeoutMs)
-    const { commands, read } = this.next((offset) => durable.round(ms, offset), this.#cover)
+    const isPolling = this.#isPolling
+    const { commands, read } = isPolling
+      ? this.next((offset) => durable.poll(offset), undefined)
+      : this.next((offset) => durable.round(ms, offset), this.#cover)
     this.owed = commands.length
     this.#barrier = this.issued
     this.#wire.request(commands.map((words) => encode(...words)).join(''), commands.length, (replies) => {
@@ -115,7 +123,9 @@ export class Rounds extends WaitLoop {
       if (error && obstacleOf(error) === 'moved') {
         this.shortage = shortage
         this.#onMoved(error)
-      } else if (error) this.#notBefore = since + WAIT_SLICE_MS
+      } else if (error || (isPolling && this.shortage)) this.#notBefore = since + WAIT_SLICE_MS
+      // Only a poll counts up to an offset that covers the reads, so no other round may follow one that has fallen short.
+      else if (isPolling) this.#isPolling = false
     })
   }
 

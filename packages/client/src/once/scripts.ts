@@ -16,6 +16,7 @@ export interface AppScript extends Lua {
   readonly isBatchable: boolean
   readonly calls: ReturnType<typeof callsOf>
   readonly declaresNoWrites: boolean
+  readonly readsStream: boolean
   readonly namesPublish: boolean
   readonly namesSelect: boolean
   readonly writesOnlyDeclaredKeys: boolean
@@ -27,7 +28,7 @@ export interface AppScript extends Lua {
 }
 
 /** A program can build a new script for each call, so every table of scripts starts over at this many scripts or characters. */
-export const MOST_SCRIPTS = 500
+export const MAX_SCRIPTS = 500
 
 const MAX_TOTAL_LENGTH = 2 * 1024 * 1024
 
@@ -62,6 +63,7 @@ const describe = (source: string): AppScript => {
     isBatchable: calls.isComplete && calls.names.every(isFast) && !NOT_BATCHABLE.test(code),
     calls,
     declaresNoWrites,
+    readsStream: calls.names.some((name) => specOf({ name }).readsStream),
     namesPublish: mayPublish({ name: 'eval', args: [] }, source),
     writesOnlyDeclaredKeys: writesOnlyDeclaredKeys(source),
     usesOnlyDeclaredKeys: usesOnlyDeclaredKeys(source),
@@ -74,7 +76,7 @@ const describe = (source: string): AppScript => {
 export const scriptOf = (source: string): AppScript => {
   let script = scripts.get(source)
   if (script === undefined) {
-    if (scripts.size >= MOST_SCRIPTS || totalLength > MAX_TOTAL_LENGTH) {
+    if (scripts.size >= MAX_SCRIPTS || totalLength > MAX_TOTAL_LENGTH) {
       scripts.clear()
       totalLength = 0
     }

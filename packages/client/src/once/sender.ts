@@ -1,4 +1,3 @@
-import { SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
 import { effectOf } from '../commands/effects.js'
 import { namedKeys } from '../commands/keys.js'
@@ -14,7 +13,7 @@ import type { ReplicationInfo } from '../server/replication.js'
 import { type Transaction, transactionOf } from '../session/transactions.js'
 import { Chain } from './chain.js'
 import { isByHash, judge, type Verdict } from './doubt.js'
-import { type Doubt, type Entry, isExec, isWrite, membersOf, type Route } from './entry.js'
+import { type Doubt, type Entry, GONE, isExec, isWrite, membersOf, REJECTED, type Route } from './entry.js'
 import { readOverwritten, undecided } from './errors.js'
 import { EXEC, encode, isError, MULTI, OPENING_REPLIES, type Outcome, obstacleOf, readOutcome } from './marker.js'
 import type { ConnectionParts } from './parts.js'
@@ -26,12 +25,6 @@ const MAX_BATCHES = 4096
 
 const ROLE = encode('role')
 const DISCARD = encode('discard')
-
-/** In place of a reply: the caller has been given an error. */
-export const REJECTED: SwitchmasterError = new SwitchmasterError('ABORTED', 'the command has been rejected')
-
-/** In place of a reply: the command was executed, and the reply is lost. */
-export const GONE: unique symbol = Symbol('gone')
 
 /** The entries of the transaction that `first` belongs to, from `first` on. */
 export const membersFrom = (first: Entry): Entry[] => {
@@ -312,16 +305,22 @@ export class Sender {
 
   // Results
 
-  /** A consumer must not get an entry that a failover can remove, so the reply to a stream read needs a ticket of its own. */
+  /** Whether a read waits for the replicas. A consumer must not get a stream entry that a failover can remove. */
+  isDurableRead(command: Sendable): boolean {
+    const { durable, recorder } = this.#parts
+    if (!durable || command.isOwn) return false
+    return specOf(command).readsStream || recorder.scriptOf(command)?.readsStream === true
+  }
+
   ticketForRead(command: Sendable, reply: unknown): number {
-    const { durable, rounds } = this.#parts
-    return durable && specOf(command).readsStream && !command.isOwn && hasData(reply) ? rounds.issueForRead() : 0
+    return this.isDurableRead(command) && hasData(reply) ? this.#parts.rounds.issueForRead() : 0
   }
 
   /** `ticket` is that of the entry's batch. */
   #setResult(entry: Entry, result: unknown, ticket: number): void {
     const { kind, command } = entry
-    const own = kind === 'blocking' ? this.#parts.rounds.issue() : this.ticketForRead(command, result)
+    const own =
+      kind === 'write' ? 0 : kind === 'blocking' ? this.#parts.rounds.issue() : this.ticketForRead(command, result)
     if (own > 0) stopBlockingTimeout(command)
     entry.setReply(result, kind === 'write' ? ticket : own)
   }
@@ -377,8 +376,8 @@ export class Sender {
     if (link === undefined) return undefined
     const { command, kind } = entry
     const verdict = judge(entry, entry.earlier as Doubt, link.progress, this.server)
-    const ticket = kind === 'message' || (kind === 'read' && !specOf(command).readsStream) ? 0 : link.ticket
-    entry.state = 'queued'
+    const ticket = kind === 'message' || (kind === 'read' && !this.isDurableRead(command)) ? 0 : link.ticket
+    entry.requeue()
     switch (verdict.type) {
       case 'send':
       case 'repeat':
@@ -409,6 +408,7 @@ export class Sender {
       case 'stored':
         if (kind === 'member') this.#setStoredResults(entry, verdict.value as unknown[], ticket)
         else this.#setBatchResult(entry, recorder.decode(command, verdict.value), ticket)
+        entry.keepRecoveredReply()
     }
     if (entry.hasReply) recorder.evaluating(command)
     return verdict.type
@@ -472,7 +472,7 @@ export class Sender {
   resolveWithoutMarker(read: Entry): void {
     const { overwrittenAt, reply } = (read.state === 'in-doubt' && read.earlier) || {}
     if (overwrittenAt === undefined) read.requeue()
-    else if (reply && !specOf(read.command).readsStream) read.setReply(reply.value)
+    else if (reply && !this.isDurableRead(read.command)) read.setReply(reply.value)
     else this.reject(read, readOverwritten(read.command.name))
   }
 
@@ -488,7 +488,11 @@ export class Sender {
       if (!member.command.isSettled) delivery.reject(member.command, error)
       // The server would go on watching the keys of a transaction that it never gets.
       if (transaction?.watch && isExec(member.command)) member.becomeDirect(encode('unwatch'))
-      else member.setReply(REJECTED)
+      else {
+        // The entry may keep its place in the backlog for as long as that is stalled.
+        if (member.isWaiting) member.release()
+        member.setReply(REJECTED)
+      }
     }
   }
 

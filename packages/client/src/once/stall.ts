@@ -2,6 +2,7 @@ import { KeySet } from '../commands/keys.js'
 import { specOf } from '../commands/spec.js'
 import { Query } from '../ioredis/command.js'
 import type { Failover } from '../options/types.js'
+import { transactionOf } from '../session/transactions.js'
 import type { Backlog } from './backlog.js'
 import type { Entry } from './entry.js'
 
@@ -21,7 +22,15 @@ const unitsOf = (entries: readonly Entry[]): Entry[][] => {
   return units
 }
 
-/** The end of a transaction changes the session, so it keeps its place even if it is rejected. */
+/** Whether these entries are a whole transaction without WATCH, which no connection has sent. */
+const isUnsentTransaction = (unit: readonly Entry[]): boolean => {
+  const { command, position } = unit.at(-1) as Entry
+  const transaction = transactionOf(command)
+  if (transaction?.end !== command || transaction.watch || position > 0) return false
+  return transaction.commands.length === unit.length && !unit.some(({ kind }) => kind === 'direct')
+}
+
+/** A part of a transaction, or a direct command, changes the session, so it keeps its place even if it is rejected. */
 const mayLeave = ({ kind, route }: Entry): boolean => !route && kind !== 'member' && kind !== 'direct'
 
 /**
@@ -70,8 +79,11 @@ export class Stall {
     return now - this.#madeAt >= Math.floor(this.#examined / ENTRIES_PER_MS)
   }
 
-  /** Looks at the new entries. It returns those that have been given up, and the `excess` for which there is no room. */
-  examine({ maxHeldCommands, maxHeldBytes }: Failover): { excess: Entry[]; leaving: Entry[] } {
+  /**
+   * Looks at the new entries. It returns those that have been given up, and the `excess` for which there is no room. While
+   * `isWatching`, no transaction leaves, because the session would take its EXEC for the end of that WATCH.
+   */
+  examine({ maxHeldCommands, maxHeldBytes }: Failover, isWatching: boolean): { excess: Entry[]; leaving: Entry[] } {
     const [excess, leaving]: [Entry[], Entry[]] = [[], []]
     const isHeld = ({ isWaiting, since, position, command }: Entry): boolean =>
       isWaiting && since >= this.since && position === 0 && !command.isOwn && !command.isSettled
@@ -86,10 +98,15 @@ export class Stall {
         this.commands += waiting.length
         this.bytes = bytes
       }
+      const isAbandoned = (isRejected || unit.at(-1)?.command.isSettled) && !isWatching && isUnsentTransaction(unit)
       for (const entry of unit) {
         this.#examined++
         if (isRejected) excess.push(entry)
-        if (isRejected || (entry.command.isSettled && !entry.hasReply && entry.kind !== 'read' && mayLeave(entry))) {
+        if (isAbandoned) leaving.push(entry)
+        else if (
+          isRejected ||
+          (entry.command.isSettled && !entry.hasReply && entry.kind !== 'read' && mayLeave(entry))
+        ) {
           if (mayLeave(entry)) leaving.push(entry)
         } else if (this.#isIndependent(entry)) this.#passing.push(entry)
         else this.#note(entry)
@@ -116,19 +133,19 @@ export class Stall {
 
   #isIndependent(entry: Entry): boolean {
     const { kind, command, state } = entry
-    const { isHarmless, runsScript, runsReadOnlyScript } = specOf(command)
+    const { name, isHarmless, runsScript, runsReadOnlyScript } = specOf(command)
     // The client's own INFO and PING are meant to come behind the writes. The cache's PING only has to follow invalidations.
     const isProbe = command.isOwn && isHarmless && !(command instanceof Query)
     if (kind !== 'read' || state === 'in-doubt' || this.#isClosed || isProbe) return false
-    if (!this.#mayPass(entry)) return false
+    if (name === 'script' || !this.#mayPass(entry)) return false
     return !(this.#awaitsScripts && (runsScript || runsReadOnlyScript)) && !this.#written.overlaps(entry.keys)
   }
 
   #note({ kind, command, keys }: Entry): void {
     const { name, control, altersConnection, subscription } = specOf(command)
     if (kind !== 'direct' && kind !== 'read') this.#written.add(keys)
-    if (kind !== 'direct') return
     this.#awaitsScripts ||= name === 'script'
+    if (kind !== 'direct') return
     this.#isClosed ||= altersConnection || control !== undefined || subscription !== undefined
   }
 }

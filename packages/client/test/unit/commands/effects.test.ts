@@ -22,7 +22,7 @@ it.each([
   ['zadd z NX 1 a', 'adds'],
   ['zadd z 1 nx', 'overwrites'],
   ['xadd s * f v', 'adds'],
-  ['xadd s MAXLEN 5 * f v', 'removes'],
+  ['xadd s MAXLEN 5 * f v', 'overwrites'],
   ['sort l ALPHA', 'none'],
   ['sort l STORE to', 'overwrites'],
   ['del k', 'removes'],

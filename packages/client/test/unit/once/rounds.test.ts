@@ -11,6 +11,14 @@ const setUp = () => {
   } as unknown as Wire
   let now = 0
   const events = { onMoved: vi.fn(), onMarkerMissing: vi.fn() }
+  const roundOf = (name: string, earlier: number | undefined) => ({
+    commands: [[name]],
+    read: ([reply]: readonly unknown[]) => {
+      const [master, replica] = reply as [number, number]
+      const at = (offset: number) => ({ required: 1, reached: Number(replica >= offset) })
+      return { ...at(earlier ?? master), offset: earlier ?? master, at }
+    },
+  })
   const rounds = new Rounds(
     wire,
     {
@@ -18,14 +26,8 @@ const setUp = () => {
       marker: { key: 'marker', ttlMs: 500 },
       durable: {
         timeoutMs: 1000,
-        round: (_ms, earlier) => ({
-          commands: [['wait']],
-          read: ([reply]) => {
-            const [master, replica] = reply as [number, number]
-            const at = (offset: number) => ({ required: 1, reached: Number(replica >= offset) })
-            return { ...at(earlier ?? master), offset: earlier ?? master, at }
-          },
-        }),
+        round: (_ms, earlier) => roundOf('wait', earlier),
+        poll: (earlier) => roundOf('info', earlier),
       },
     },
     events,
@@ -64,25 +66,25 @@ it('renews it again for a read that arrives during a round', () => {
 })
 
 it.each([
-  ['a missing marker', 0, { missing: 1, moved: 0, reason: undefined }],
-  ['a missing marker with stringNumbers', '0', { missing: 1, moved: 0, reason: undefined }],
-  ['a refusal', new Error('MISCONF no disk'), { missing: 0, moved: 0, reason: 'MISCONF no disk' }],
-  [
-    'a demotion',
-    new Error("READONLY You can't write against a read only replica."),
-    { missing: 0, moved: 1, reason: undefined },
-  ],
-])('after %s, confirms only the writes before the read', (_, reply, expected) => {
-  const { rounds, round, onMarkerMissing, onMoved } = setUp()
+  ['a missing marker', 0, 1],
+  ['a missing marker with stringNumbers', '0', 1],
+  ['a refusal', new Error('MISCONF no disk'), 0],
+])('after %s, confirms the writes before the read, and polls for the read', (_, reply, missing) => {
+  const { rounds, round, onMarkerMissing } = setUp()
   const [write, read] = [rounds.issue(), rounds.issueForRead()]
   round(reply, [10, 10])
-  expect(rounds.confirmed).toBe(write)
-  const [missing, moved] = [onMarkerMissing.mock.calls.length, onMoved.mock.calls.length]
-  expect({ missing, moved, reason: rounds.shortage?.reason }).toEqual(expected)
-  expect(round(1, [20, 10])).toContain('pexpire')
-  expect(rounds.confirmed).toBe(write)
-  round([20, 20])
-  expect(rounds.confirmed).toBe(read)
+  expect([rounds.confirmed, onMarkerMissing.mock.calls.length]).toEqual([write, missing])
+  expect([round([20, 10]), rounds.confirmed]).toEqual([['info'], write])
+  expect([round([30, 20]), rounds.confirmed]).toEqual([['info'], read])
+  rounds.issue()
+  expect(round([40, 40])).toEqual(['wait'])
+})
+
+it('confirms no read on a demoted master', () => {
+  const { rounds, round, onMoved } = setUp()
+  rounds.issueForRead()
+  round(new Error("READONLY You can't write against a read only replica."), [10, 10])
+  expect([rounds.confirmed, onMoved.mock.calls.length]).toEqual([0, 1])
 })
 
 it('confirms the tickets of earlier rounds while the replica lags behind the newest', () => {

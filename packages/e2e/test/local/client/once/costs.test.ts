@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import type { Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
@@ -16,6 +17,7 @@ const info = async (field: string): Promise<number> =>
   Number(new RegExp(`\\b${field}:(\\d+)`).exec(String(await stage.ask('INFO', 'everything')))?.[1])
 
 const ADD_JOB = "local id = redis.call('INCR', KEYS[1]) redis.call('HSET', 'job:' .. id, 'to', ARGV[1]) return id"
+const ADD_JOB_SHA = createHash('sha1').update(ADD_JOB).digest('hex')
 const GET_OR_LOCK = `local value = redis.call('GET', KEYS[1])
 if value then return value end
 redis.call('DEL', KEYS[2])
@@ -38,6 +40,7 @@ describe('the rounds of a durable client do not grow with the concurrent request
     ['TIME + INCR', (redis) => [redis.time(), redis.incr('n')]],
     ['XADD + XRANGE', (redis) => [redis.xadd('x', '*', 'f', 1), redis.xrevrange('x', '+', '-', 'COUNT', 1)]],
     ['RPUSH + BLPOP', (redis, i) => [redis.rpush('q', i), redis.blpop('q', 1)]],
+    ['SCRIPT LOAD + EVALSHA', (redis, i) => [redis.script('LOAD', ADD_JOB), redis.evalsha(ADD_JOB_SHA, 1, 'id', i)]],
     ['a new script each', (redis, i) => [redis.eval(`return redis.call('INCRBY', KEYS[1], ${i})`, 1, 'n')]],
   ])('%s', async (_, request) => {
     const redis = await stage.client({ durable: true })
@@ -56,6 +59,7 @@ describe('a value of 20 kB that is only read is not replicated', () => {
     ['HGETALL + HSET', (redis, i) => [redis.hgetall('h'), redis.hset('h', 'seen', i)]],
     ['a transaction', (redis, i) => [redis.multi().hgetall('h').hset('h', 'seen', i).expire('h', 30).exec()]],
     ['a script that writes nothing', (redis) => [redis.eval(GET_OR_LOCK, 2, 'k', 'lock')]],
+    ['the same in a transaction', (redis) => [redis.multi().eval(GET_OR_LOCK, 2, 'k', 'lock').exec()]],
     ['a script that renews it', (redis) => [redis.eval(READ_AND_RENEW, 1, 'k')]],
     ['a list that is rotated', (redis) => [redis.lmove('l', 'l', 'LEFT', 'RIGHT')]],
     ['SORT', (redis) => [redis.sort('l', 'ALPHA')]],

@@ -147,6 +147,22 @@ describe('after a failover', () => {
     expect(await lose(redis, issue, keepReplicated)).toEqual([LARGE, LARGE, LARGE, [[LARGE], 1], LARGE])
   })
 
+  it('a large reply does not cost the small ones of its batch their place', async () => {
+    const redis = await stage.client()
+    await redis.mset('large', 'x'.repeat(5000), 'small', 'x'.repeat(100))
+    const read = (key: string) =>
+      redis.eval("redis.call('INCR', KEYS[2]) return redis.call('GET', KEYS[1])", 2, key, 'n')
+    const replies = await lose(redis, () => [read('large'), ...times(9, () => read('small'))], keepReplicated)
+    expect(replies).toEqual([EXECUTED, ...times(9, () => 'x'.repeat(100))])
+  })
+
+  it('a transaction does not run again because its last script wrote nothing', async () => {
+    const redis = await stage.client()
+    await redis.set('k', LARGE)
+    const issue = () => [redis.multi().eval(GET_OR_LOCK, 2, 'k', 'lock').exec()]
+    expect(await lose(redis, issue, keepReplicated)).toEqual([EXECUTED])
+  })
+
   it('a script that wrote nothing runs again, and the writes around it do not', async () => {
     const redis = await stage.client()
     await redis.set('k', LARGE)
@@ -185,6 +201,7 @@ describe('a durable stream read', () => {
     ['XREAD', (redis) => redis.xread('STREAMS', 'x', '0')],
     ['XREAD BLOCK', (redis) => redis.xread('BLOCK', 0, 'STREAMS', 'x', '0')],
     ['XRANGE', (redis) => redis.xrange('x', '-', '+')],
+    ['a script', (redis) => redis.eval("return redis.call('XRANGE', KEYS[1], '-', '+')", 1, 'x')],
     ['a transaction', (redis) => redis.multi().xrevrange('x', '+', '-').exec()],
   ])('by %s returns only entries that the replica has', async (_, read) => {
     const redis = await stage.client({ durable: { timeoutMs: 300 } })
@@ -198,6 +215,23 @@ describe('a durable stream read', () => {
     await stage.until('the replica', () => stage.cluster.command(replica, 'EXISTS', 'x'))
     expect(String(await read(redis))).toContain('1-1')
   })
+})
+
+it.each([
+  ['maxmemory', 1],
+  ['min-replicas-to-write', 5],
+])('a durable stream read is served by a master that refuses writes for its %s', async (name, value) => {
+  await stage.ask('XADD', 'x', '1-1', 'f', 'v')
+  await stage.ask('CONFIG', 'SET', name, value)
+  const redis = await stage.client({ durable: true })
+  expect(await results([redis.xrange('x', '-', '+'), redis.get('k')])).toEqual([[['1-1', ['f', 'v']]], null])
+})
+
+it('a read that a script would put in order is sent as it is', async () => {
+  const redis = await stage.client()
+  await redis.sadd('s', 'z', 'm', 'a')
+  const read = () => result(redis.call('sort_ro', 's', 'BY', 'nosort'))
+  expect(await read()).toEqual((await Promise.all([read(), redis.del('s')]))[0])
 })
 
 it.each([{}, { durable: true }])('nothing is written after QUIT with %j', async (options) => {
@@ -233,20 +267,20 @@ it('reads between the writes of a client with a cache are invalidated', async ()
 })
 
 it.each([
-  ['too many wait', { maxHeldCommands: 20 }],
-  ['their time is up', { fenceTimeoutMs: 50 }],
-])('a client that has fallen behind rejects new commands if %s, and executes the others', async (_, failover) => {
-  const redis = await stage.client({ failover })
+  ['too many wait', { failover: { maxHeldCommands: 20 } }],
+  ['their time is up', { durable: { timeoutMs: 200 } }],
+])('a client that has fallen behind rejects new commands if %s, and executes the others', async (_, options) => {
+  const redis = await stage.client({ ...options, natMap: undefined })
   // Nothing is sent behind WAIT until it has timed out.
-  const old = results(times(16, () => [redis.wait(9, 100), redis.incr('n')]).flat())
+  const old = results(times(20, () => [redis.wait(9, 100), redis.incr('n')]).flat())
   const answers: Array<Promise<unknown>> = []
   let isOver = false
   void old.then(() => {
     isOver = true
   })
   await stage.until('the old commands', () => answers.push(result(redis.incr('n'))) && isOver)
-  expect(await old).toEqual(times(16, (i) => [1, i + 1]).flat())
+  expect(await old).toEqual(times(20, (i) => [1, i + 1]).flat())
   const executed = (await Promise.all(answers)).filter((answer) => answer !== 'HELD_TOO_MUCH not-executed')
   expect(executed.length).toBeLessThan(answers.length)
-  expect([executed, await redis.incr('n')]).toEqual([executed.map((_, i) => 17 + i), 17 + executed.length])
+  expect([executed, await redis.incr('n')]).toEqual([executed.map((_, i) => 21 + i), 21 + executed.length])
 })

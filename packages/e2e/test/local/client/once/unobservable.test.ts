@@ -132,6 +132,18 @@ describe.each([
     expect([await first, await redis.get('piped')]).toEqual([1, null])
   })
 
+  it('transactions beyond the limits are rejected at once, and are not kept', async () => {
+    const { redis, resume } = await stalled()
+    const first = redis.incr('first')
+    await redis.get('k')
+    const held = times(3, () => piped(redis.multi().incr('n')))
+    const rejected = await results(times(50, () => redis.multi().incr('n').exec()))
+    expect(new Set(rejected)).toEqual(new Set(['HELD_TOO_MUCH not-executed']))
+    expect(Reflect.get(redis, 'commandQueue').length).toBeLessThan(20)
+    await resume()
+    expect([await first, await Promise.all(held), await redis.incr('n')]).toEqual([1, [[1], [2], [3]], 4])
+  })
+
   it('a transaction or an administrative command that has timed out is not sent later', async () => {
     const { redis, resume } = await stalled({ commandTimeout: 600 })
     const first = result(redis.incr('first'))
