@@ -44,6 +44,8 @@ export interface Incident {
   readonly detail: string
   /** When the connection that has closed was opened. */
   readonly openedAt?: number
+  /** Whether the application has closed it with `disconnect()`. */
+  readonly isRequested?: boolean
 }
 
 /** What the process holds just after a garbage collection. */

@@ -11,6 +11,7 @@ import type { HistoryLine } from '../../explore/record.js'
 import { monotonicNow } from '../../pod/monotonic.js'
 import { hasDurable } from '../record.js'
 import { openClient } from './clients.js'
+import { watchDisconnects } from './disconnects.js'
 import { DURABLE_WORKERS } from './durable-traffic.js'
 import type { Monitor } from './monitor.js'
 import type { AppSettings } from './protocol.js'
@@ -39,9 +40,11 @@ export class Application {
     // The judge knows the servers by their announced names.
     const server = (): string => answering.server.replace(/^[^:]+/, hostNameOf)
     const redis = this.#adopt(openClient(settings, 'main'))
-    const connection = (purpose: 'producer' | 'worker'): { connection: ConnectionOptions } => ({
-      connection: this.#adopt(openClient(settings, purpose)) as ConnectionOptions,
-    })
+    const connection = (purpose: 'producer' | 'worker'): { connection: ConnectionOptions } => {
+      const client = this.#adopt(openClient(settings, purpose))
+      if (purpose === 'worker') watchDisconnects(client, monitor)
+      return { connection: client as ConnectionOptions }
+    }
     const onError = ({ message }: Error): void => monitor.incident('error', message)
     this.#worker = new Worker('mail', async () => monitor.succeeded('job'), { ...connection('worker'), concurrency: 4 })
     this.#worker.on('error', onError)

@@ -31,6 +31,7 @@ const compiledBytes = (): number =>
 /** Records what a process of the application does and holds. */
 export class Monitor {
   readonly #write: (observation: Observation) => void
+  readonly #disconnected = new WeakSet<Socket>()
   #sockets = 0
   #unsettledBytes = 0
   #lookupSince: number | undefined
@@ -51,6 +52,11 @@ export class Monitor {
 
   incident(what: Incident['what'], detail: string): void {
     this.#write({ kind: 'incident', at: monotonicNow(), what, detail })
+  }
+
+  /** Notes that the application itself is closing this socket. */
+  disconnecting(socket: Socket): void {
+    this.#disconnected.add(socket)
   }
 
   wrongReply(detail: string): void {
@@ -93,7 +99,8 @@ export class Monitor {
     })
     socket.once('close', () => {
       this.#sockets--
-      this.#write({ kind: 'incident', at: monotonicNow(), what: 'close', detail: peer, openedAt })
+      const isRequested = this.#disconnected.has(socket)
+      this.#write({ kind: 'incident', at: monotonicNow(), what: 'close', detail: peer, openedAt, isRequested })
     })
   }
 

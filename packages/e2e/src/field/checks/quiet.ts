@@ -3,17 +3,20 @@ import { type Check, observedIn, quietPartOf, TESTED, tally } from './check.js'
 
 /**
  * A large value keeps the replicas behind for seconds. A durable client then asks the master on a temporary connection
- * whether they are resyncing. A lost data connection is older than the round, so it is not taken for one.
+ * whether they are resyncing, and BullMQ disconnects a blocking pop whose reply is overdue. A lost data connection is
+ * older than the round and was not disconnected, so it is not taken for either.
  */
-const isTemporary = ({ rounds, isDurable }: FieldEvidence, round: Round, { at, openedAt }: Incident): boolean =>
-  isDurable && round !== rounds[0] && openedAt !== undefined && openedAt > round.from && at < round.quietFrom
+const isDueToLag = ({ rounds, isDurable }: FieldEvidence, round: Round, incident: Incident): boolean => {
+  const { at, openedAt = -Infinity, isRequested = false } = incident
+  return isDurable && round !== rounds[0] && at < round.quietFrom && (openedAt > round.from || isRequested)
+}
 
 /** Without a fault, no connection closes, no `error` is emitted and no warning is logged. */
 export const quiet: Check = (evidence, round) =>
   TESTED.flatMap((role) => {
     const period = round.fault === 'none' ? round : quietPartOf(round)
     const texts = observedIn(evidence.observations[role], 'incident', period)
-      .filter((incident) => !isTemporary(evidence, round, incident))
+      .filter((incident) => !isDueToLag(evidence, round, incident))
       .map(({ what, detail }) => `${what} (${detail})`)
     return texts.length === 0 ? [] : [`${role}: without a fault, ${tally(texts)}`]
   })

@@ -4,6 +4,7 @@ import { growth } from '../../../src/field/checks/resources.js'
 import { resyncsIn, shortResyncs } from '../../../src/field/checks/resyncs.js'
 import {
   type FieldEvidence,
+  type Incident,
   type Observation,
   type Resources,
   type Round,
@@ -163,7 +164,7 @@ describe('durable clients', () => {
     const observations = { default: healthy(), caching: plus(more), ioredis: healthy() }
     return checkRound({ rounds, observations, hasDefaultOptions: false, isDurable: true }, round)
   }
-  const closed = (openedAt: number, at: number): Observation => ({
+  const closed = (openedAt: number, at: number): Incident => ({
     kind: 'incident',
     at,
     what: 'close',
@@ -180,6 +181,12 @@ describe('durable clients', () => {
     expect(checkCaching(CRASH, lost)).toEqual([])
     expect(checkCaching(CRASH, { ...lost, at: 55_000 })).toHaveLength(1)
     expect(checkCaching(roundAt(1, 'planned'), lost)).toHaveLength(1)
+  })
+
+  it('may be disconnected by the application only while a large value replicates', () => {
+    const disconnected = (at: number): Observation => ({ ...closed(1000, at), isRequested: true })
+    expect(checkCaching(LARGE_VALUE, disconnected(40_000))).toEqual([])
+    expect(checkCaching(LARGE_VALUE, disconnected(55_000))).toHaveLength(1)
   })
 
   it('may close a temporary connection while a large value replicates, and no other', () => {
