@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { type Action, action, anyGap } from './action.js'
 import { anyWrite, type Call, type CallDraw, everyRead, invoke, showCall, styled } from './calls.js'
-import { chain, issue } from './client-actions.js'
+import { chain, issue, issueExactly } from './client-actions.js'
 import type { Program } from './program.js'
 
 const keyOf = (program: Program, type: string, index: number): string => `${program.namespace}redis:${type}${index}`
@@ -11,13 +11,13 @@ const keyOf = (program: Program, type: string, index: number): string => `${prog
  * with those reads and with each other.
  */
 const readAll = (program: Program, draw: CallDraw): void => {
-  for (const read of everyRead(draw)) issue(program, program.call(read))
+  for (const read of everyRead(draw)) issueExactly(program, program.call(read))
   for (const types of [
     ['num', 'list', 'num'],
     ['str', 'num', 'hash', 'list'],
   ]) {
     const keys = types.map((type, index) => keyOf(program, type, (draw.key + index) % 2))
-    issue(program, styled(draw.style, 'mget', ...keys))
+    issueExactly(program, { ...styled(draw.style, 'mget', ...keys), isRead: true })
   }
 }
 
@@ -60,6 +60,8 @@ const ownWrite = action(
       const write = writeOf(program, draw, script)
       if (form === 'single') issue(program, write)
       else chain(program, form, [write])
+      // While exactly-once writes wait, a read passes a script that does not declare its key.
+      if (script && (program.options.durable || program.options.resend === 'once')) program.barrier()
       readAll(program, draw)
     }
   },

@@ -12,6 +12,10 @@ export interface Call {
   readonly isRead: boolean
   /** The server cannot keep this call's reply. The outcome that the client may report if it loses the connection. */
   readonly loss?: 'executed' | 'uncertain'
+  /** The source of a script that is called by its hash or its name. */
+  readonly source?: string
+  /** The script names a write, but does not reach it with the data that it finds. */
+  readonly writesNothing?: boolean
 }
 
 /** A call as it is drawn, before it is given its keys. */
@@ -233,7 +237,13 @@ export const callOf = (draw: CallDraw, scope: Scope): Call => {
   if (args.includes(lua)) scope.sources.add(lua)
   const isUnknown = name === 'evalsha' && !scope.sources.has(lua)
   const loss = isUnknown ? 'uncertain' : name === 'fcall' || name === 'function' ? 'executed' : undefined
-  return { ...styled(style, name, ...args), isRead: READS.includes(template), ...(loss && { loss }) }
+  const source = (name === 'evalsha' || name in SCRIPTS) && lua
+  return {
+    ...styled(style, name, ...args),
+    isRead: READS.includes(template),
+    ...(loss && { loss }),
+    ...(source && { source }),
+  }
 }
 
 /** Makes a call on a client, a view of a client, or a pipeline. */
@@ -242,4 +252,4 @@ export const invoke = (target: object, { method, args }: Call): unknown =>
 
 /** A call as source text, from the dot on. */
 export const showCall = ({ method, args }: Call): string =>
-  `.${method}(${args.map((arg) => inspect(arg, { breakLength: Number.POSITIVE_INFINITY })).join(', ')})`
+  `.${method}(${args.map((arg) => inspect(arg, { breakLength: Number.POSITIVE_INFINITY, maxStringLength: 500 })).join(', ')})`

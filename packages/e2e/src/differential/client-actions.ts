@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import type { ChainableCommander, Redis } from 'ioredis'
 import { type Action, action, anyGap } from './action.js'
 import { anyCall, anyLoadAndCall, anyWrite, type Call, invoke, showCall, styled } from './calls.js'
-import type { Program, Step } from './program.js'
+import type { Program, Sending, Step } from './program.js'
 import type { Side } from './side.js'
 import { allowing, lossOfTransaction, mayLoseReplies, mayLoseReply } from './unavoidable.js'
 
@@ -31,18 +31,25 @@ export const targetOf = (
     : [name, (side) => side.connection(name)]
 }
 
+const sending = (form: Sending['form'], calls: readonly Call[]): Sending => ({ connection: 'redis', form, calls })
+
+/** A step that makes one call on a connection, or on a view of it. */
+export const stepOf = (
+  call: Call,
+  connection = 'redis',
+  [text, target]: ReturnType<typeof targetOf> = [connection, (side) => side.connection(connection)],
+): Step => ({
+  text: text + showCall(call),
+  run: (side) => invoke(target(side), call),
+  sends: { connection, form: 'single', calls: [call] },
+})
+
 /** Appends one call on the program's client. */
-export const issue = (program: Program, call: Call): Step =>
-  program.add(
-    mayLoseReply(program, { text: `redis${showCall(call)}`, run: (side) => invoke(side.redis, call) }, call.loss),
-  )
+export const issue = (program: Program, call: Call): Step => program.add(mayLoseReply(program, stepOf(call), call.loss))
 
 /** Like {@link issue}, but a read goes to the master. */
 export const issueExactly = (program: Program, call: Call, resend?: Resend): void => {
-  const [text, target] = targetOf(program, 'redis', call.isRead, resend)
-  program.add(
-    mayLoseReply(program, { text: text + showCall(call), run: (side) => invoke(target(side), call) }, call.loss),
-  )
+  program.add(mayLoseReply(program, stepOf(call, 'redis', targetOf(program, 'redis', call.isRead, resend)), call.loss))
 }
 
 /** Sends calls in one pipeline or transaction. */
@@ -61,6 +68,7 @@ export const chain = (program: Program, kind: 'pipeline' | 'multi', calls: reado
   const step: Step = {
     text: `${text}.${kind}()${calls.map(showCall).join('')}.exec()`,
     run: (side) => batch(target(side), kind, calls),
+    sends: sending(kind, calls),
   }
   program.add(
     kind === 'multi'
@@ -144,18 +152,23 @@ const transaction = action(
     if (form === 'chain') {
       pause()
       const text = `redis.multi()${calls.map(showCall).join('')}.exec()`
-      finish({ text, run: (side) => batch(side.redis, 'multi', calls) }, 'unwatch')
+      finish({ text, run: (side) => batch(side.redis, 'multi', calls), sends: sending('multi', calls) }, 'unwatch')
       return
     }
     if (style !== 'method') issue(program, styled(style, 'multi'))
-    else program.add({ text: 'redis.multi({ pipeline: false })', run: (side) => side.redis.multi({ pipeline: false }) })
+    else
+      program.add({
+        text: 'redis.multi({ pipeline: false })',
+        run: (side) => side.redis.multi({ pipeline: false }),
+        sends: sending('single', [styled(style, 'multi')]),
+      })
     for (const [index, call] of calls.entries()) {
       issue(program, queued(call))
       if (index === 0) pause()
     }
     const exec = styled(style, 'exec')
     if (end === 'discard') issue(program, styled(style, 'discard'))
-    else finish({ text: `redis${showCall(exec)}`, run: (side) => invoke(side.redis, exec) }, 'discard')
+    else finish(stepOf(exec), 'discard')
   },
 )
 
@@ -190,6 +203,7 @@ const bulk = action(
         kind === 'commands'
           ? Promise.allSettled(calls.map((call) => invoke(side.redis, call)))
           : batch(side.redis, kind, calls),
+      sends: sending(kind === 'commands' ? 'settled' : kind, calls),
     })
   },
 )
@@ -198,24 +212,26 @@ const bulk = action(
 const steady = action({ times: fc.constantFrom(5, 20, 40) }, (program, { times }) => {
   const key = `${program.namespace}redis:steady`
   const [text, reader] = targetOf(program, 'redis', true)
+  const round = [styled('method', 'incr', key), styled('method', 'get', key)]
   program.bulk += times
   program.add({
     text: `${times} times, 3 ms apart: redis.incr('${key}'); ${text}.get('${key}')`,
     awaits: 'itself',
     run: async (side) => {
-      const replies: Promise<unknown>[] = []
+      const replies: Promise<unknown[]>[] = []
       for (let index = 0; index < times; index++) {
         replies.push(Promise.allSettled([side.redis.incr(key), (reader(side) as Redis).get(key)]))
         await side.sleep(3)
       }
-      return Promise.all(replies)
+      return (await Promise.all(replies)).flat()
     },
+    sends: sending('settled', Array.from({ length: times }, () => round).flat()),
   })
 })
 
 const wait = action({ ms: fc.constantFrom(undefined, 1, 5, 30) }, (program, { ms }) => {
   if (ms === undefined) program.barrier()
-  else program.add({ text: `await sleep(${ms})`, awaits: 'itself', run: (side) => side.sleep(ms) })
+  else program.sleep(ms)
 })
 
 /** Ends the program with `quit()` or `close()`, while earlier commands are still unanswered. */

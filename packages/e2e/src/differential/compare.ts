@@ -1,6 +1,7 @@
 import { inspect, isDeepStrictEqual } from 'node:util'
 import { SwitchmasterError } from '@switchmaster/client'
 import { isReplyTimeout } from '../cluster/link.js'
+import type { Drop } from './drops.js'
 import type { Program, Step, Trace } from './program.js'
 
 /** A reply or an error as plain data, without stack traces. */
@@ -26,11 +27,13 @@ export const plain = (value: unknown): unknown => {
 export interface Result {
   readonly trace: Trace
   readonly errorEvents: readonly string[]
+  /** The closed connections that no fault or failover explains. */
+  readonly drops?: readonly Drop[]
 }
 
 /** The first place where the two sides disagree. */
 export interface Difference {
-  /** Absent where the replies are equal, and the final data or the `error` events differ. */
+  /** Absent where the replies are equal, and the final data or the events differ. */
   readonly step?: Step
   readonly where: string
   readonly actual: string
@@ -62,7 +65,7 @@ const differenceOf = (where: string, actual: unknown, expected: unknown, descend
   return { where, actual: show(actual), expected: show(expected) }
 }
 
-/** Compares every reply and error in program order, then the final data, then the `error` events. */
+/** Compares every reply and error in program order, then the final data, then the `error` and `close` events. */
 export const firstDifference = (program: Program, subject: Result, reference: Result): Difference | undefined => {
   for (const step of program.steps) {
     const [actual, expected] = [subject.trace.outcomes.get(step), reference.trace.outcomes.get(step)]
@@ -75,6 +78,7 @@ export const firstDifference = (program: Program, subject: Result, reference: Re
   }
   return (
     differenceOf('data', subject.trace.data, reference.trace.data, true) ??
-    differenceOf('error events', subject.errorEvents, reference.errorEvents)
+    differenceOf('error events', subject.errorEvents, reference.errorEvents) ??
+    differenceOf('close events', subject.drops ?? [], [])
   )
 }

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { type Action, action, anyGap } from './action.js'
 import { type Argument, anyCall, anyWrite, invoke, showCall, styled } from './calls.js'
-import { issue, targetOf } from './client-actions.js'
+import { issue, stepOf, targetOf } from './client-actions.js'
 import type { Program, Step, Trace, Unavoidable } from './program.js'
 import type { Side } from './side.js'
 import { mayLoseReply } from './unavoidable.js'
@@ -63,10 +63,7 @@ const readStale = action({ nodes: anyNodes }, (program, { nodes }) => {
 const onDuplicate = action({ draw: anyCall }, (program, { draw }) => {
   program.open('second')
   const call = program.call(draw, 'second')
-  const [text, target] = targetOf(program, 'second', call.isRead)
-  program.add(
-    mayLoseReply(program, { text: text + showCall(call), run: (side) => invoke(target(side), call) }, call.loss),
-  )
+  program.add(mayLoseReply(program, stepOf(call, 'second', targetOf(program, 'second', call.isRead)), call.loss))
 })
 
 const pooled = action(

@@ -1,4 +1,4 @@
-import { draw } from './draw.js'
+import { draw, hasFaults } from './draw.js'
 import { type Caught, totalOf } from './faults.js'
 import { FAULT_KINDS, type FaultKind, isFault } from './moments.js'
 import type { DifferentialOptions } from './options.js'
@@ -54,14 +54,15 @@ export const differential = async (options: DifferentialOptions, signal: AbortSi
   print(`\n${all.length - failures.length} of ${all.length} seeds equal on ${rig.server}.\n${describeCoverage(all)}`)
   for (const [kind, caught] of catches) print(describeCaught(kind, caught))
   if (failures.length > 0) print(`Seeds that differ: ${failures.map(([seed]) => seed).join(',')}`)
-  const hasMet = mode === 'faults' ? [...catches].every((each) => isProof(...each)) : all.some(hasMetSwitch)
-  if (!hasMet && mode !== 'faults') print('No command ran during a switch, so this run proves nothing. Run more seeds.')
+  const hasMet = hasFaults(mode) ? [...catches].every((each) => isProof(...each)) : all.some(hasMetSwitch)
+  if (!hasMet && !hasFaults(mode)) print('No command ran during a switch, so this run proves nothing. Run more seeds.')
   const hits = all.reduce((sum, { cacheHits }) => sum + cacheHits, 0)
-  if (mode === 'cache')
+  const hasCache = all.some(({ program }) => program.options.cache)
+  if (hasCache)
     print(
       hits > 0
         ? `${hits} reads were served from the cache.`
         : 'No read was served from the cache, so this run proves nothing.',
     )
-  return failures.length === 0 && hasMet && (mode !== 'cache' || hits > 0)
+  return failures.length === 0 && hasMet && (!hasCache || hits > 0)
 }

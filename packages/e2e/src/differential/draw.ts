@@ -3,17 +3,21 @@ import type { Action } from './action.js'
 import { CACHE_ACTIONS } from './cache-actions.js'
 import { CLIENT_ACTIONS, closing } from './client-actions.js'
 import { CONNECTION_ACTIONS, collectMessages } from './connection-actions.js'
-import { awaitAbandoned, FAULT_ACTIONS, loseScripts } from './fault-actions.js'
+import { awaitAbandoned, BATCH_ACTIONS, FAULT_ACTIONS, loseScripts } from './fault-actions.js'
+import { MIXED_ACTIONS } from './mixed-actions.js'
 import { FAULT_KINDS, isFault, type Kind, MOMENTS } from './moments.js'
 import { Program } from './program.js'
 import type { ProgramOptions } from './side.js'
 
 type Commands = Iterable<fc.Command<Program, undefined>>
 
-/** Optional features of the client that a run can turn on for all its programs. `faults` also replaces the planned failover. */
-export const MODES = ['default', 'durable', 'cache', 'faults'] as const
+/** Optional features of the client that a run turns on for all its programs, or combines at random. */
+export const MODES = ['default', 'durable', 'cache', 'faults', 'combined', 'combined-faults'] as const
 
 export type Mode = (typeof MODES)[number]
+
+/** Whether a mode has faults in place of the planned failover. */
+export const hasFaults = (mode: Mode): boolean => mode === 'faults' || mode === 'combined-faults'
 
 /** What a seed has drawn. fast-check keeps what it needs for shrinking beside each value. */
 export interface Draw {
@@ -45,21 +49,63 @@ const OPTIONS = {
   unaware: fc.constantFrom(false, false, true),
 }
 
+const { resend: _, ...WITHOUT_RESEND } = OPTIONS
+
+const FAULT_OPTIONS = {
+  ...WITHOUT_RESEND,
+  // Without an offline queue, the application asks for an error whenever there is no connection.
+  enableOfflineQueue: fc.constant(true),
+  stringNumbers: fc.constantFrom(false, false, true),
+  replyMapping: fc.constantFrom('legacy', 'resp3'),
+}
+
+/** A cache needs RESP3, and its reads go to the master. */
+const CACHE = {
+  protocol: 3,
+  readFrom: 'master',
+  cache: { maxEntries: 1000, maxBytes: 2 ** 20, ttlMs: 60_000 },
+} as const
+
+type Features = fc.Arbitrary<Partial<ProgramOptions>>
+
+const anyWriteOption: Features = fc.constantFrom(
+  {},
+  { resend: 'once' },
+  { resend: 'once' },
+  { durable: true },
+  { durable: true },
+  { durable: { replicas: 'majority' } },
+  { durable: { replicas: 'all' } },
+)
+const anyCache: Features = fc.constantFrom({}, CACHE)
+const anyTimeout: Features = fc.constantFrom({}, { commandTimeout: 300_000 })
+
+const combining = (base: fc.Arbitrary<ProgramOptions>, ...features: Features[]): fc.Arbitrary<ProgramOptions> =>
+  fc.tuple(base, ...features).map((parts) => Object.assign({}, ...parts))
+
 const anyOptions = (mode: Mode): fc.Arbitrary<ProgramOptions> => {
-  if (mode !== 'faults') return fc.record(OPTIONS)
-  const { resend: _, ...others } = OPTIONS
-  return fc.record({
-    ...others,
-    // Without an offline queue, the application asks for an error whenever there is no connection.
-    enableOfflineQueue: fc.constant(true),
-    stringNumbers: fc.constantFrom(false, false, true),
-    replyMapping: fc.constantFrom('legacy', 'resp3'),
-  })
+  if (mode === 'faults') return fc.record(FAULT_OPTIONS)
+  if (mode === 'combined-faults') return combining(fc.record(FAULT_OPTIONS), anyCache, anyTimeout)
+  if (mode !== 'combined') return fc.record(OPTIONS)
+  return combining(fc.record({ ...FAULT_OPTIONS, ...WITHOUT_RESEND }), anyWriteOption, anyCache, anyTimeout)
 }
 
 const ACTIONS = [...CLIENT_ACTIONS, ...CONNECTION_ACTIONS, { arbitrary: closing, weight: 1 }]
+
+/** Each of these actions has many steps and awaits them, so at their full weight little else would meet the switch. */
+const FEW_CACHE_ACTIONS = CACHE_ACTIONS.map((each) => ({ ...each, weight: 3 }))
+
+const FURTHER_ACTIONS: Readonly<Record<Mode, readonly fc.WeightedArbitrary<Action>[]>> = {
+  default: [],
+  durable: [],
+  cache: CACHE_ACTIONS,
+  faults: FAULT_ACTIONS,
+  combined: [...MIXED_ACTIONS, ...FEW_CACHE_ACTIONS, ...BATCH_ACTIONS],
+  'combined-faults': [...MIXED_ACTIONS, ...FEW_CACHE_ACTIONS, ...FAULT_ACTIONS],
+}
+
 const anyCommands = (mode: Mode): fc.Arbitrary<Commands> =>
-  fc.commands([fc.oneof(...ACTIONS, ...(mode === 'cache' ? CACHE_ACTIONS : mode === 'faults' ? FAULT_ACTIONS : []))], {
+  fc.commands([fc.oneof(...ACTIONS, ...FURTHER_ACTIONS[mode])], {
     maxCommands: 100,
     size: 'max',
     disableReplayLog: true,
@@ -83,7 +129,7 @@ const generate = <T>(arbitrary: fc.Arbitrary<T>, seed: number): fc.Value<T> => {
 
 /** What a seed runs through. Every third planned failover is `SENTINEL FAILOVER`, and the faults take turns. */
 export const kindOf = (seed: number, mode: Mode): Kind => {
-  if (mode === 'faults') return FAULT_KINDS[seed % FAULT_KINDS.length] as Kind
+  if (hasFaults(mode)) return FAULT_KINDS[seed % FAULT_KINDS.length] as Kind
   return seed % 3 === 0 ? 'failover' : 'switchover'
 }
 
@@ -102,10 +148,10 @@ const momentOf = (wrapper: fc.Command<Program, undefined>): number =>
 /** The options of a mode. With `durable`, the drawn retry policy has no use, so it chooses the number of replicas. */
 const optionsOf = (mode: Mode, { resend, protocol }: ProgramOptions): Partial<ProgramOptions> => {
   if (mode === 'default') return {}
-  if (mode === 'faults') return { durable: true, ...(protocol === 2 && { replyMapping: 'legacy' }) }
-  // A cache needs RESP3, and its reads go to the master.
-  if (mode === 'cache')
-    return { protocol: 3, readFrom: 'master', cache: { maxEntries: 1000, maxBytes: 2 ** 20, ttlMs: 60_000 } }
+  const mapping = protocol === 2 ? ({ replyMapping: 'legacy' } as const) : {}
+  if (hasFaults(mode)) return { durable: true, ...mapping }
+  if (mode === 'combined') return mapping
+  if (mode === 'cache') return CACHE
   return { resend: 'once', durable: { replicas: resend === 'safe' ? 1 : resend === 'all' ? 'all' : 'majority' } }
 }
 

@@ -167,10 +167,15 @@ export const awaitAbandoned = (program: Program): void => {
   program.add({ text: 'await a round trip', awaits: 'all', run })
 }
 
-/** What a program also does if it runs through a fault, with the weight of each. */
-export const FAULT_ACTIONS: readonly fc.WeightedArbitrary<Action>[] = [
+/** The actions that test the batches of exactly-once writes, and need no fault for it. */
+export const BATCH_ACTIONS: readonly fc.WeightedArbitrary<Action>[] = [
   { arbitrary: edges, weight: 30 },
   { arbitrary: readThenWrite, weight: 8 },
+]
+
+/** What a program also does if it runs through a fault, with the weight of each. */
+export const FAULT_ACTIONS: readonly fc.WeightedArbitrary<Action>[] = [
+  ...BATCH_ACTIONS,
   { arbitrary: wake, weight: 8 },
   { arbitrary: giveUp, weight: 8 },
   { arbitrary: limit, weight: 3 },

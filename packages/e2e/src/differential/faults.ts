@@ -211,26 +211,45 @@ interface Fault {
   /** Completes "seed 1 differs through ...". */
   readonly title: string
   readonly inflict: Inflict
+  readonly replacesMaster?: boolean
+  /** The fault gives a client no reason to close a connection. */
+  readonly keepsConnections?: boolean
   /** The count without which a run through this fault proves nothing. */
   readonly proof: keyof Caught
 }
 
 /** Every fault, by its kind. */
 export const FAULTS: Readonly<Record<FaultKind, Fault>> = {
-  kill: { title: 'a kill of the master', inflict: kill, proof: 'unanswered' },
-  freeze: { title: 'a freeze of the master', inflict: freezeUntil(), proof: 'unanswered' },
+  kill: { title: 'a kill of the master', inflict: kill, replacesMaster: true, proof: 'unanswered' },
+  freeze: { title: 'a freeze of the master', inflict: freezeUntil(), replacesMaster: true, proof: 'unanswered' },
   stall: {
     title: 'a freeze that ends as the failover begins',
     inflict: freezeUntil('+try-failover'),
+    replacesMaster: true,
     proof: 'unanswered',
   },
-  partition: { title: 'a partition of the master', inflict: partition('majority'), proof: 'unanswered' },
-  minority: { title: 'a partition of the master and its clients', inflict: partition('minority'), proof: 'unanswered' },
-  split: { title: 'a partition between the servers', inflict: partition('both'), proof: 'unanswered' },
+  partition: {
+    title: 'a partition of the master',
+    inflict: partition('majority'),
+    replacesMaster: true,
+    proof: 'unanswered',
+  },
+  minority: {
+    title: 'a partition of the master and its clients',
+    inflict: partition('minority'),
+    replacesMaster: true,
+    proof: 'unanswered',
+  },
+  split: {
+    title: 'a partition between the servers',
+    inflict: partition('both'),
+    replacesMaster: true,
+    proof: 'unanswered',
+  },
   cut: { title: 'cuts that lose replies', inflict: cut, proof: 'unanswered' },
   flush: { title: 'SCRIPT FLUSH and cuts that lose replies', inflict: cut, proof: 'unanswered' },
   delay: { title: 'requests that arrive after their retry', inflict: delay, proof: 'late' },
-  refusal: { title: 'refused writes', inflict: refuse, proof: 'refused' },
+  refusal: { title: 'refused writes', inflict: refuse, keepsConnections: true, proof: 'refused' },
 }
 
 /** The totals of several faults. */

@@ -2,7 +2,7 @@ import { Option } from 'commander'
 import { readRange } from '../explore/options.js'
 import { wholeNumber } from '../terminal/arguments.js'
 import { commandLine } from '../terminal/command-line.js'
-import { MODES, type Mode } from './draw.js'
+import { hasFaults, MODES, type Mode } from './draw.js'
 
 interface Values {
   readonly seeds?: string
@@ -20,7 +20,10 @@ const COMMAND_LINE = commandLine<Values>('npm run differential --', (command) =>
     )
     .option('--seeds <a-b>', 'the programs to run: 17, 1-20 or 3,7,10-12 (default: 60 from a random start)')
     .addOption(
-      new Option('--mode <name>', 'the client option to turn on; faults is durable: true through crashes and cuts')
+      new Option(
+        '--mode <name>',
+        'the client option to turn on, or a random combination; faults is durable: true through crashes and cuts',
+      )
         .choices(MODES)
         .default('default'),
     )
@@ -49,7 +52,7 @@ export const readOptions = (args: readonly string[]): DifferentialOptions | unde
   return {
     seeds: [...new Set((values.seeds ?? `${first}-${first + 59}`).split(',').flatMap(readRange))],
     mode: values.mode,
-    jobs: wholeNumber('jobs', values.jobs ?? (values.mode === 'faults' ? '10' : '20')),
+    jobs: wholeNumber('jobs', values.jobs ?? (hasFaults(values.mode) ? '10' : '20')),
     shrinkSeconds: values.shrink ? wholeNumber('shrink-seconds', values.shrinkSeconds) : 0,
   }
 }

@@ -3,7 +3,7 @@ import { type FaultKind, MOMENTS, type Moment } from './moments.js'
 import type { Mishaps, Opening, ProgramOptions, Side } from './side.js'
 
 /** The differences that Redis makes unavoidable. The page docs/differential.md lists them. */
-export type Signal = 'watch' | 'publish' | 'stale' | 'message' | 'reply' | 'gave up'
+export type Signal = 'watch' | 'publish' | 'stale' | 'message' | 'reply' | 'gave up' | 'addition'
 
 /** The number of databases of each server. Programs share the first three. */
 export const DATABASE_COUNT = 256
@@ -21,6 +21,10 @@ export interface Outcome {
   /** What had happened to the program's connections when the step was issued, and when it was answered. */
   readonly before: Mishaps
   readonly after: Mishaps
+  /** The connection of the step's declared calls was closed before the step was answered. */
+  readonly wasInterrupted: boolean
+  /** The position of the last step that had been issued when this one was answered. */
+  readonly lastIssued: number
 }
 
 /** The run of a program on one side: the outcome of each step that was answered. */
@@ -41,12 +45,22 @@ export interface Unavoidable {
   readonly follow: (side: Side, subject: Trace, step: Step) => unknown
 }
 
+/** The calls that a step makes on one connection. */
+export interface Sending {
+  readonly connection: string
+  /** The step's value is that of one call, of `Promise.allSettled`, of a pipeline or of a transaction. */
+  readonly form: 'single' | 'settled' | 'pipeline' | 'multi'
+  readonly calls: readonly Call[]
+}
+
 /** One line of a program. */
 export interface Step {
   readonly text: string
   /** The program waits for this step before it goes on. `'all'` first waits for every earlier step. */
   readonly awaits?: 'itself' | 'all'
   readonly run: (side: Side) => unknown
+  /** Only declared calls can show the differences of mismatches.ts, or excuse them in an earlier read. */
+  readonly sends?: Sending
   /** The documented differences that this step may show. */
   readonly unavoidable?: readonly Unavoidable[]
 }
@@ -136,6 +150,11 @@ export class Program {
   /** Waits for all replies so far. */
   barrier(): void {
     this.add({ text: 'await all', awaits: 'all', run: () => undefined })
+  }
+
+  /** Lets time pass for the client under test. */
+  sleep(ms: number): void {
+    this.add({ text: `await sleep(${ms})`, awaits: 'itself', run: (side) => side.sleep(ms) })
   }
 
   /** Removes the namespace, which differs from run to run. */

@@ -11,12 +11,15 @@ import { HarnessError } from '../errors.js'
 import { FOREIGN_SCRIPT } from './calls.js'
 import { type Difference, firstDifference, type Result } from './compare.js'
 import { prepareData, readData } from './data.js'
-import { compile, type Draw, type Mode } from './draw.js'
+import { compile, type Draw, hasFaults, type Mode } from './draw.js'
+import { unexplainedDrops } from './drops.js'
 import { CALM_DOWN_AFTER_MS, type Caught, inflict } from './faults.js'
+import { accepting, mismatchesOf, signalOf } from './mismatches.js'
 import { type FaultKind, isFault, type Kind, type Moment, Progress, type SwitchKind } from './moments.js'
 import type { OperatorMessage } from './operator.js'
 import { play } from './play.js'
 import { DATABASE_COUNT, type Program, type Signal, type Trace } from './program.js'
+import { Rereads } from './rereads.js'
 import { type Encounters, PATIENCE_MS, Reference, type Side, Subject } from './side.js'
 
 /** What one program came to. */
@@ -82,13 +85,14 @@ const withData = async (
   played: readonly Omit<Trace, 'data'>[],
 ): Promise<readonly Trace[]> => {
   const stored = await withConnection(master, readData)
+  const hasMarkers = programs.some(({ options }) => options.durable || options.resend === 'once')
   return played.map((trace, index) => {
-    const { namespace, options } = programs[index] as Program
+    const { namespace } = programs[index] as Program
     // A key of no program at all counts for each of them.
     const isOwn = (key: string): boolean => key.includes(namespace) || !/p\d+:/.test(key)
     return {
       ...trace,
-      data: Object.fromEntries(stored.filter(([key]) => isOwn(key) && !(options.durable && MARKER.test(key)))),
+      data: Object.fromEntries(stored.filter(([key]) => isOwn(key) && !(hasMarkers && MARKER.test(key)))),
     }
   })
 }
@@ -126,7 +130,7 @@ export class Rig implements AsyncDisposable {
     const reference = await startLocal({ ...settings, replicas: 0, sentinels: 1 })
     try {
       const info = String(await reference.command(reference.master, 'INFO', 'server'))
-      return new Rig(await startLocal({ ...settings, ...(mode === 'faults' && failing) }), reference, info, signal)
+      return new Rig(await startLocal({ ...settings, ...(hasFaults(mode) && failing) }), reference, info, signal)
     } catch (error) {
       await reference.close()
       throw error
@@ -143,7 +147,7 @@ export class Rig implements AsyncDisposable {
     const cluster = this.#cluster
     const [place, aside] = isFault(kind) ? [await cluster.place('clients'), await cluster.place('bystanders')] : []
     const address = isFault(kind) ? { ...this.#address, timing: PATIENT_TIMING } : this.#address
-    const [progress, calm] = [new Progress(), new Progress()]
+    const progress = new Progress()
     const runs = draws.map((drawn) => {
       const program = this.compile(drawn)
       const subject = new Subject(
@@ -152,12 +156,11 @@ export class Rig implements AsyncDisposable {
         { cluster, progress, aside, isFaulty: isFault(kind) },
         address,
       )
-      const reference = new Reference(program.options, program.namespace, { cluster: this.#reference, progress: calm })
-      return { drawn, program, subject, reference }
+      return { drawn, program, subject }
     })
     const subjects = runs.map(({ subject }) => subject)
     const programs = runs.map(({ program }) => program)
-    await this.#prepare(programs)
+    await this.#prepare(cluster, programs)
     try {
       const deadline = progress.until('healthy').then(() => standstill(subjects))
       const playAll = () => Promise.all(runs.map(({ program, subject }) => play(program, subject, deadline)))
@@ -168,30 +171,34 @@ export class Rig implements AsyncDisposable {
       else await this.#replaceMaster(kind, progress)
       const traces = await withData(cluster, programs, await playing)
 
-      const limit = calm.until('healthy').then(patience)
-      const following = Promise.all(
-        runs.map(({ program, reference }, index) => play(program, reference, limit, traces[index])),
-      )
-      await reachStart(
-        kind,
-        this.#reference,
-        runs.map(({ reference }) => reference),
-      )
-      calm.reach('healthy')
-      const expected = await withData(this.#reference, programs, await following)
+      const drops = subjects.map((subject) => unexplainedDrops(subject.drops, kind, cluster.master.port))
 
-      const verdicts = runs.map(({ drawn, program, subject, reference }, index) => {
-        const trace = traces[index] as Trace
-        const wanted: Result = { trace: expected[index] as Trace, errorEvents: reference.errors }
-        const difference = firstDifference(program, { trace, errorEvents: subject.errors }, wanted)
-        const signals = program.steps.flatMap(
-          (step) => step.unavoidable?.find(({ isSignalled }) => isSignalled(trace, step))?.signal ?? [],
+      const expected = await this.#runReference(kind, programs, traces)
+      const mismatches = programs.map((program, index) =>
+        mismatchesOf(program, traces[index] as Trace, (expected[index] as Result).trace),
+      )
+      const rereads = mismatches.map((each) => new Rereads(each))
+      if (rereads.some(({ isNeeded }) => isNeeded)) await this.#runReference(kind, programs, traces, rereads)
+
+      const verdicts = runs.map(({ drawn, program, subject }, index) => {
+        const [trace, wanted] = [traces[index] as Trace, expected[index] as Result]
+        const { reread } = rereads[index] as Rereads
+        const judged = (mismatches[index] ?? []).map((each) => ({ ...each, signal: signalOf(program, each, reread) }))
+        const accepted = judged.filter(({ signal }) => signal)
+        const difference = firstDifference(
+          program,
+          { trace, errorEvents: subject.errors, drops: drops[index] ?? [] },
+          { ...wanted, trace: accepting(wanted.trace, accepted) },
         )
+        const signals = [
+          ...program.steps.map((step) => step.unavoidable?.find(({ isSignalled }) => isSignalled(trace, step))),
+          ...accepted,
+        ].flatMap((each) => each?.signal ?? [])
         return { drawn, program, difference, encounters: subject.encounters, cacheHits: subject.cacheHits, signals }
       })
       return { verdicts, caught }
     } finally {
-      await Promise.all(runs.flatMap(({ subject, reference }) => [subject.dispose(), reference.dispose()]))
+      await Promise.all(subjects.map((subject) => subject.dispose()))
     }
   }
 
@@ -199,17 +206,40 @@ export class Rig implements AsyncDisposable {
     await Promise.all([this.#operator.terminate(), this.#cluster.close(), this.#reference.close()])
   }
 
-  async #prepare(programs: readonly Program[]): Promise<void> {
-    await withConnection(this.#reference.master, (redis) => prepareData(redis, programs, this.#version))
-    const { master, replicas } = this.#cluster
+  /** Runs programs on the reference, which follows the documented signals in the traces of the client under test. */
+  async #runReference(
+    kind: Kind,
+    programs: readonly Program[],
+    traces: readonly Trace[],
+    rereads: readonly Rereads[] = [],
+  ): Promise<readonly Result[]> {
+    const site = { cluster: this.#reference, progress: new Progress() }
+    const sides = programs.map(({ options, namespace }) => new Reference(options, namespace, site))
+    await this.#prepare(site.cluster, programs)
+    try {
+      const limit = site.progress.until('healthy').then(patience)
+      const following = Promise.all(
+        sides.map((side, index) =>
+          play(programs[index] as Program, side, limit, traces[index], rereads[index]?.perform),
+        ),
+      )
+      await reachStart(kind, site.cluster, sides)
+      site.progress.reach('healthy')
+      const played = await withData(site.cluster, programs, await following)
+      return sides.map(({ errors }, index) => ({ trace: played[index] as Trace, errorEvents: errors }))
+    } finally {
+      await Promise.all(sides.map((side) => side.dispose()))
+    }
+  }
+
+  async #prepare(servers: LocalCluster, programs: readonly Program[]): Promise<void> {
+    const { master, replicas } = servers
     const reached = await withConnection(master, async (redis) => {
       await prepareData(redis, programs, this.#version)
       return redis.wait(replicas.length, PATIENCE_MS)
     })
     if (reached < replicas.length) throw new HarnessError('TIMED_OUT', 'The replicas did not receive the initial data.')
-    for (const servers of [this.#cluster, this.#reference]) {
-      await Promise.all(servers.nodes.map((node) => servers.command(node, 'SCRIPT', 'LOAD', FOREIGN_SCRIPT)))
-    }
+    await Promise.all(servers.nodes.map((node) => servers.command(node, 'SCRIPT', 'LOAD', FOREIGN_SCRIPT)))
   }
 
   async #inflict(

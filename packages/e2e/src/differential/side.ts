@@ -7,6 +7,7 @@ import type { ClientPlace } from '../cluster/network.js'
 import type { LocalCluster } from '../drivers/local/cluster.js'
 import { until } from '../until.js'
 import { definedScripts } from './calls.js'
+import type { Drop } from './drops.js'
 import type { Moment, Progress } from './moments.js'
 
 /** The client options of a program. */
@@ -19,6 +20,8 @@ export interface ProgramOptions {
   readonly enableOfflineQueue: boolean
   readonly readFrom: ReadFrom
   readonly resend?: 'safe' | 'all' | 'none' | 'once'
+  /** It is so long that it never fires. */
+  readonly commandTimeout?: number
   readonly stringNumbers?: boolean
   readonly replyMapping?: 'legacy' | 'resp3'
   readonly durable?: NonNullable<Options['durable']>
@@ -81,6 +84,7 @@ export abstract class Side {
   protected readonly options: ProgramOptions
   protected readonly site: Site
   protected closes = 0
+  readonly #closesByName = new Map<string, number>()
   readonly #namespace: string
   readonly #released = new Set<string>()
 
@@ -95,6 +99,10 @@ export abstract class Side {
     return { closes: this.closes, refusals: 0 }
   }
 
+  closesOf(name: string): number {
+    return this.#closesByName.get(name) ?? 0
+  }
+
   /** The program's client. */
   get redis(): IORedis {
     return this.connection('redis')
@@ -107,7 +115,9 @@ export abstract class Side {
     const redis = name === 'redis' ? this.create() : this.duplicate(opening)
     redis.on('close', () => {
       if (!this.#released.has(name)) this.closes++
+      this.#closesByName.set(name, this.closesOf(name) + 1)
     })
+    this.opened(name, redis)
     redis.on('error', (error: NodeJS.ErrnoException) => {
       // A `commandTimeout` also applies to the handshake of a new connection.
       const isHasty = opening.commandTimeout !== undefined && isReplyTimeout(error)
@@ -127,7 +137,7 @@ export abstract class Side {
   async open(name: string, opening?: Opening): Promise<void> {
     const redis = this.connection(name, opening)
     if (this.options.enableOfflineQueue) return
-    await (this.options.lazyConnect ? redis.connect() : once(redis, 'ready'))
+    await (redis.options.lazyConnect ? redis.connect() : once(redis, 'ready'))
   }
 
   /** Ends a connection that has done its work, so that it does not have to come back after every cut. */
@@ -168,6 +178,8 @@ export abstract class Side {
     // A bystander connects at once, while it is at its own place.
     return new IORedis({ host, port, ...shared, ...own, ...(isBystander && { lazyConnect: false }) })
   }
+
+  protected opened(_name: string, _redis: IORedis): void {}
 
   protected abstract create(): IORedis
   protected abstract duplicate(opening: Opening): IORedis
@@ -231,7 +243,9 @@ export interface Encounters {
 
 /** The client under test, on the cluster whose master is replaced. */
 export class Subject extends Side {
+  readonly drops: Drop[] = []
   readonly #settings: Options
+  readonly #pooled = new Set<IORedis>()
   #pool: Pool | undefined
 
   constructor(options: ProgramOptions, namespace: string, site: Site, address: Options) {
@@ -269,8 +283,23 @@ export class Subject extends Side {
   protected duplicate(opening: Opening): IORedis {
     const { isBystander, ...own } = opening
     const { aside } = this.site
-    if (!(isBystander && aside)) return this.redis.duplicate(own)
-    return aside.run(() => this.plain(opening))
+    if (!isBystander) return this.redis.duplicate(own)
+    return aside ? aside.run(() => this.plain(opening)) : this.plain(opening)
+  }
+
+  /** Records the drops of a connection. One that the program has ended does not reconnect. */
+  protected override opened(connection: string, redis: IORedis): void {
+    if (!(redis instanceof Redis)) return
+    let port = redis.status === 'ready' ? redis.stream.remotePort : undefined
+    redis.on('ready', () => {
+      port = redis.stream.remotePort
+    })
+    redis.on('reconnecting', () => {
+      const { hasBegun, isOver } = this.progress
+      if (port !== undefined)
+        this.drops.push({ connection, port, when: isOver ? 'after' : hasBegun ? 'during' : 'before' })
+      port = undefined
+    })
   }
 
   /**
@@ -319,7 +348,10 @@ export class Subject extends Side {
       cache: false,
       pool: { max: 2, acquireTimeoutMs: PATIENCE_MS },
     })
-    return this.#pool.use(use)
+    return this.#pool.use((redis) => {
+      if (!this.#pooled.has(redis)) this.opened(`pool connection ${this.#pooled.add(redis).size}`, redis)
+      return use(redis)
+    })
   }
 
   close(): Promise<void> {

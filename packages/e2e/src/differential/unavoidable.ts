@@ -3,7 +3,7 @@ import type { Outcome, Program, Step, Trace, Unavoidable } from './program.js'
 import type { Side } from './side.js'
 
 /** The client's own error, as a trace records it. */
-interface Failure {
+export interface Failure {
   readonly error?: string
   readonly code?: string
   readonly outcome?: string
@@ -16,7 +16,7 @@ export const allowing = (step: Step, difference: Unavoidable): Step => ({
 })
 
 /** The error of a rejected step, or of an element of a pipeline's result. */
-const failureIn = (value: unknown): Failure | undefined =>
+export const failureIn = (value: unknown): Failure | undefined =>
   Array.isArray(value) ? value[0] : (value as { reason?: Failure } | null | undefined)?.reason
 
 const isSignal = (failure: Failure | undefined, loss: Call['loss']): boolean =>

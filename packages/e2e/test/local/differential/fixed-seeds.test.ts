@@ -18,3 +18,13 @@ it.for(['durable', 'cache'])('does so with the option %s', async (mode, { signal
   expect(output).toContain('8 of 8 seeds equal')
   expect(code).toBe(0)
 })
+
+// These share one switchover too. Most combine `cache` with exactly-once writes, and have partly cached MGETs or reads between writes.
+it('does so with combined options, and loses no other connection', async ({ signal }) => {
+  const { code, output } = await runDifferential(
+    ['--mode', 'combined', '--seeds', '1,4,8,10,19,26,38,41', '--no-shrink'],
+    signal,
+  )
+  expect(output).toContain('8 of 8 seeds equal')
+  expect(code).toBe(0)
+})

@@ -13,6 +13,8 @@ const outcome = (value: unknown, more: Partial<Outcome> = {}): Outcome => ({
   issuedBeforeEnd: true,
   issuedBeforeMove: true,
   settledAfterBegin: true,
+  wasInterrupted: true,
+  lastIssued: 0,
   before: { closes: 0, refusals: 0 },
   after: { closes: 1, refusals: 0 },
   ...more,

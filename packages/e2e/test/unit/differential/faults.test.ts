@@ -18,6 +18,8 @@ const outcomeOf = (value: unknown, more: Partial<Outcome> = {}): Outcome => ({
   issuedBeforeEnd: true,
   issuedBeforeMove: true,
   settledAfterBegin: true,
+  wasInterrupted: true,
+  lastIssued: 0,
   before: NONE,
   after: { ...NONE, closes: 1 },
   ...more,
