@@ -5,8 +5,6 @@ import { type Check, observedIn, TESTED, tally } from './check.js'
 const UNAVOIDABLE: Readonly<Record<string, string>> = {
   // A blocking pop that had to wait runs outside a batch, so its reply is not stored.
   xreadgroup: 'REPLY_LOST',
-  // GETEX with a short TTL is not run again, and a reply of this size is kept on the master alone.
-  'session-read': 'REPLY_LOST',
   // The subscribers of a lost master may have received the message.
   publish: 'UNCERTAIN_WRITE',
 }

@@ -128,7 +128,7 @@ export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
   {
     name: 'a durable client skips WAIT',
     found: /^durable write lost: /,
-    changes: [{ file: 'once/rounds.js', replace: '= durability ? 0', by: '= false ? 0' }],
+    changes: [{ file: 'once/rounds.js', replace: 'if (!parts.durable)', by: 'if (true)' }],
     plan: { ...DURABLE, ...UNREPLICATED },
   },
 ]
