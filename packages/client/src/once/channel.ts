@@ -90,6 +90,10 @@ export class Channel {
     return this.#sender.chain.found
   }
 
+  get mayBeOvertaken(): boolean {
+    return this.#sender.mayBeOvertaken
+  }
+
   get isResetting(): boolean {
     return this.#sender.chain.isResetting
   }

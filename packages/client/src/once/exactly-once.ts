@@ -175,10 +175,15 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     this.#release()
     this.#firstReset?.resolve()
     const { redis, connector, delivery } = this.#parts
+    const isOvertaken = channel?.mayBeOvertaken && !isRestUnexecuted
     const overwritten = channel?.hazards.overwrittenAt()
     for (const entry of channel?.backlog ?? []) {
       const { kind, route, hasReply, earlier } = entry
       const command: Doubted = entry.command
+      if (isOvertaken && entry.isWaiting && entry.position > 0 && kind !== 'read') {
+        states.set(command, 'untracked')
+        continue
+      }
       const isSent = route !== undefined && (hasReply || !isRestUnexecuted)
       // XREAD from `$` would skip the entries that have been added since.
       const isTracked = entry.unbatched ? hasReply || kind === 'blocking' : latestEntryIds(command).length === 0

@@ -61,6 +61,8 @@ export class Sender {
   /** The batches without a reply, and how many there may be. A failure lowers that, so that little is sent in vain. */
   #batches = 0
   #window = MAX_BATCHES
+  /** The epoch of each batch on the route `multi` that has no reply. */
+  readonly #multiEpochs: number[] = []
   /** The sequence number of the last entry that was counted as refused. */
   #lastRefused = 0
 
@@ -81,6 +83,14 @@ export class Sender {
   /** Whether that command waits for data, which may take any time. */
   get isBlocked(): boolean {
     return this.#exclusive?.state === 'sent' && blocks(this.#exclusive.call)
+  }
+
+  /**
+   * Whether entries that are queued again may have run all the same. A transaction runs behind a failed batch if the server
+   * refuses only its check of the link, and just its reply shows that.
+   */
+  get mayBeOvertaken(): boolean {
+    return (this.#multiEpochs[0] ?? Number.POSITIVE_INFINITY) < this.#parts.backlog.epoch
   }
 
   get hasRoomForBatch(): boolean {
@@ -172,7 +182,11 @@ export class Sender {
     else {
       wire.add(marker.opening(position))
       for (const entry of entries) recorder.addUnscripted(entry)
-      wire.request(EXEC, OPENING_REPLIES + entries.length + 1, (replies) => done(readOutcome(replies), replies))
+      this.#multiEpochs.push(epoch)
+      wire.request(EXEC, OPENING_REPLIES + entries.length + 1, (replies) => {
+        this.#multiEpochs.shift()
+        done(readOutcome(replies), replies)
+      })
     }
   }
 
@@ -500,9 +514,10 @@ export class Sender {
   #rejectOvertaken(position: number, replies: readonly unknown[]): void {
     const error = withOutcome(replies.find(isError) ?? new Error('the server has refused the command'), false)
     for (const entry of this.#parts.backlog) {
-      if (entry.kind === 'member' && !isExec(entry.command)) continue
+      if (entry.hasReply || (entry.kind === 'member' && !isExec(entry.command))) continue
       if (entry.position === 0 || entry.position > position) return
-      if (!entry.hasReply && entry.kind !== 'read') this.reject(entry, error)
+      if (entry.kind !== 'read') this.reject(entry, error)
+      else if (this.#parts.hazards.of(entry) === 'overwritten') this.reject(entry, readOverwritten(entry.command.name))
     }
   }
 }
