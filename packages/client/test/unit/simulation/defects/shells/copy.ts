@@ -6,7 +6,7 @@ import type { simulate } from '../../schedule/simulate.js'
 import type { Defect } from './defects.js'
 
 const CLIENT = fileURLToPath(new URL('../../../../../', import.meta.url))
-const SIMULATION = 'test/unit/simulation'
+const TESTS = 'test/unit'
 
 /** The text of the defect's source file with the defect in it. Throws unless its target occurs exactly once. */
 export const plantedText = async ({ file, replace, by }: Defect): Promise<string> => {
@@ -17,16 +17,25 @@ export const plantedText = async ({ file, replace, by }: Defect): Promise<string
   return pieces.join(by)
 }
 
-/** Copies the client and its simulation, plants a defect there, and hands that simulation to `use`. */
-export const withDefect = async <T>(defect: Defect, use: (play: typeof simulate) => Promise<T>): Promise<T> => {
+/** Copies the client and its unit tests, plants a defect there, and hands the exports of one test module to `use`. */
+export const withPlanted = async <Exports, T>(
+  defect: Defect,
+  module: string,
+  use: (exports: Exports) => Promise<T>,
+): Promise<T> => {
   const copy = await mkdtemp(join(tmpdir(), 'switchmaster-shell-'))
   try {
-    for (const folder of ['src', SIMULATION]) await cp(join(CLIENT, folder), join(copy, folder), { recursive: true })
+    for (const folder of ['src', TESTS]) await cp(join(CLIENT, folder), join(copy, folder), { recursive: true })
     await symlink(join(CLIENT, 'node_modules'), join(copy, 'node_modules'))
     await writeFile(join(copy, 'src', defect.file), await plantedText(defect))
-    const planted: { readonly simulate: typeof simulate } = await import(join(copy, SIMULATION, 'schedule/simulate.ts'))
-    return await use(planted.simulate)
+    return await use(await import(join(copy, TESTS, module)))
   } finally {
     await rm(copy, { recursive: true })
   }
 }
+
+/** The same for the simulation. */
+export const withDefect = <T>(defect: Defect, use: (play: typeof simulate) => Promise<T>): Promise<T> =>
+  withPlanted(defect, 'simulation/schedule/simulate.ts', (planted: { readonly simulate: typeof simulate }) =>
+    use(planted.simulate),
+  )

@@ -1,0 +1,90 @@
+import type { Defect } from '../../simulation/defects/shells/defects.js'
+import type { Check } from './violation.js'
+
+/** Each check has at least one defect that breaks it. */
+export const DEFECTS: ReadonlyArray<Defect & { readonly breaks: readonly Check[] }> = [
+  {
+    name: 'a command whose bytes have fewer words than its call joins a batch',
+    breaks: ['bytes parse'],
+    file: 'once/recorder.ts',
+    replace: ' || !encodesItsCall(entry)',
+    by: '',
+  },
+  {
+    name: 'a plan counts one command too few',
+    breaks: ['bytes parse'],
+    file: 'once/recorder.ts',
+    replace: 'form.args.length, calls.length, STORAGE',
+    by: 'form.args.length, Math.min(calls.length, 2), STORAGE',
+  },
+  {
+    name: 'the channel goes on after QUIT',
+    breaks: ['nothing follows QUIT'],
+    file: 'once/channel.ts',
+    replace: "deleteMarker()\n        this.#phase = 'ending'",
+    by: 'deleteMarker()',
+  },
+  {
+    name: 'a refused write is never tried again',
+    breaks: ['one result'],
+    file: 'once/channel.ts',
+    replace: 'this.#stopPolling = undefined\n      this.advance()',
+    by: 'this.#stopPolling = undefined',
+  },
+  {
+    name: 'the replies of a batch are mixed up',
+    breaks: ['own result'],
+    file: 'once/sender.ts',
+    replace: 'outcome.results[index], ticket',
+    by: 'outcome.results[count - 1 - index], ticket',
+  },
+  {
+    name: 'the last write that the marker shows is sent again',
+    breaks: ['executed once'],
+    file: 'once/doubt.ts',
+    replace: 'progress.done >= doubt.position',
+    by: 'progress.done > doubt.position',
+  },
+  {
+    name: 'a read that has overtaken a failed batch is delivered',
+    breaks: ['executed in order'],
+    file: 'once/sender.ts',
+    replace: "if (backlog.epoch === epoch || entry.kind === 'message') ",
+    by: '',
+  },
+  {
+    name: 'a write that was rejected as not executed is still sent',
+    breaks: ['true outcome'],
+    file: 'once/channel.ts',
+    replace: "if (!command.isSettled || kind === 'read' || membershipOf(command)) return false",
+    by: 'if (kind) return false',
+  },
+  {
+    name: 'a reply does not wait for the replica',
+    breaks: ['durable result'],
+    file: 'once/channel.ts',
+    replace: 'isLate ? 0 : rounds.confirmed',
+    by: 'isLate ? 0 : rounds.issued',
+  },
+  {
+    name: 'a rewind sends a command again that has its result',
+    breaks: ['life cycle'],
+    file: 'once/backlog.ts',
+    replace: 'if (entry.hasReply) continue\n      entry.requeue()',
+    by: "entry.state = 'queued'",
+  },
+  {
+    name: 'a stall leaves its first entry behind',
+    breaks: ['delivered entries are freed'],
+    file: 'once/stall.ts',
+    replace: 'this.#epoch = backlog.epoch',
+    by: 'this.#epoch = Object.assign(backlog, { stalled: backlog.first }).epoch',
+  },
+  {
+    name: 'answered reads stay among the hazards',
+    breaks: ['delivered entries are freed'],
+    file: 'once/hazards.ts',
+    replace: 'this.#awaited.splice(0, answered < 0 ? this.#awaited.length : answered)',
+    by: 'void answered',
+  },
+]

@@ -1,0 +1,96 @@
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
+import type { Sendable } from '../../../../src/ioredis/command.js'
+import { Backlog } from '../../../../src/once/backlog.js'
+import type { Entry, State } from '../../../../src/once/entry.js'
+import { Violation } from './violation.js'
+
+setFlagsFromString('--expose-gc')
+const collectGarbage: () => void = runInNewContext('gc')
+
+/** The life cycle that `once/entry.ts` describes. */
+const NEXT: Readonly<Record<State, readonly State[]>> = {
+  'in-doubt': ['queued', 'replied'],
+  queued: ['sent', 'replied'],
+  sent: ['queued', 'replied'],
+  incomplete: ['replied'],
+  replied: ['incomplete', 'delivered'],
+  delivered: [],
+}
+
+/** ioredis reads the reply to a direct command by itself, so that leaves the backlog when it is sent. */
+const isAllowed = ({ kind }: Entry, from: State, to: State): boolean =>
+  from === to || NEXT[from].includes(to) || (kind === 'direct' && from === 'queued' && to === 'delivered')
+
+/** Watches every entry that joins a backlog, without keeping it alive. */
+export class EntryWatch {
+  readonly #report: (violation: Violation) => void
+  readonly #count: (event: string) => void
+  readonly #add = Backlog.prototype.add
+  readonly #commands = new WeakSet<Sendable>()
+  /** The backlog of the latest connection, and the entries that have joined it. */
+  #current: { readonly backlog: Backlog; readonly entries: WeakRef<Entry>[] } | undefined
+
+  constructor(report: (violation: Violation) => void, count: (event: string) => void) {
+    this.#report = report
+    this.#count = count
+    const watch = this
+    Backlog.prototype.add = function (entry) {
+      watch.#watch(this, entry)
+      watch.#add.call(this, entry)
+    }
+  }
+
+  stop(): void {
+    Backlog.prototype.add = this.#add
+  }
+
+  /** Returns a function that checks that the entries which have been delivered by now are unreachable. */
+  expectFreed(): () => void {
+    const current = this.#current
+    const delivered = current?.entries.filter((entry) => entry.deref()?.state === 'delivered') ?? []
+    return () => {
+      // The test itself keeps the channels of earlier connections alive.
+      if (this.#current !== current) return
+      if (current?.backlog.first) this.#count('leak check')
+      collectGarbage()
+      const kept = delivered.flatMap((entry) => entry.deref() ?? [])
+      const names = kept.slice(0, 5).map(({ call }) => `${call.name} ${call.args.slice(-2)}`)
+      if (kept.length > 0)
+        this.#report(new Violation('delivered entries are freed', `${kept.length} are kept: ${names}`))
+    }
+  }
+
+  #watch(backlog: Backlog, entry: Entry): void {
+    if (this.#current?.backlog !== backlog) this.#current = { backlog, entries: [] }
+    this.#current.entries.push(new WeakRef(entry))
+    this.#watchResults(entry.command)
+    let { state } = entry
+    const set = (next: State): void => {
+      if (!isAllowed(entry, state, next))
+        this.#report(new Violation('life cycle', `${entry.call.name} has gone from ${state} to ${next}`))
+      this.#count(`${state} to ${next}`)
+      if (next === 'delivered') this.#count(`route ${entry.route}`)
+      // Any later change throws. An open transaction still has to send the commands that it has answered with QUEUED.
+      if (next === 'delivered' && entry.kind !== 'member') queueMicrotask(() => Object.freeze(entry))
+      state = next
+    }
+    Object.defineProperty(entry, 'state', { get: () => state, set })
+  }
+
+  /** A promise would hide a second result. As in ioredis, a reply may still follow a timeout. */
+  #watchResults(command: Sendable): void {
+    if (this.#commands.has(command)) return
+    this.#commands.add(command)
+    watchResolve(command, this.#report)
+  }
+}
+
+const watchResolve = (command: Sendable, report: (violation: Violation) => void): void => {
+  const { resolve } = command
+  let replies = 0
+  command.resolve = (reply) => {
+    if (++replies > 1) report(new Violation('one result', `${command.name} has been resolved twice`))
+    resolve.call(command, reply)
+  }
+}
