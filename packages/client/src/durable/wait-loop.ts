@@ -26,7 +26,7 @@ const isReached = ({ reached, required }: Count): boolean => reached >= required
 
 /**
  * Follows which replies of one connection enough replicas can reproduce. Replies are numbered with tickets, and each round
- * of WAIT confirms the tickets that were issued before it. The caller sends the rounds, one at a time.
+ * of WAIT confirms the tickets that were issued before it. The caller sends the rounds, and reads their replies in order.
  */
 export class WaitLoop {
   /** The last ticket that was issued. */

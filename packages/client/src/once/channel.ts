@@ -127,7 +127,7 @@ export class Channel {
   disconnect(endSocket: () => void): void {
     this.finish()
     if (this.#phase !== 'closed') this.#phase = 'ending'
-    this.#parts.rounds.afterEarlyRound(endSocket)
+    this.#parts.rounds.afterBlockedWrites(endSocket)
   }
 
   /** Frees the values of the writes that were given up before they were sent. */

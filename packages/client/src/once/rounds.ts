@@ -7,6 +7,17 @@ import type { Wire } from './wire.js'
 /** A burst gets its first round after this many batches. */
 const EARLY_BATCHES = 2
 
+/** A round is overdue once it has taken this many times as long as the last one. */
+const OVERDUE_FACTOR = 1.5
+
+/** A round that is waiting for the replicas. */
+interface Outstanding {
+  readonly ticket: number
+  readonly sentAt: number
+  /** Whether it was sent in the middle of a burst. */
+  isEarly: boolean
+}
+
 /** What the option `durable` requires of a connection. */
 export interface Durability {
   round(timeoutMs: number, offset: number | undefined): Round
@@ -29,9 +40,12 @@ interface RoundsEvents {
   readonly onMarkerMissing: () => void
 }
 
-/** Runs the {@link WaitLoop} on the connection that writes, and holds further writes during a round. */
+/**
+ * Runs the {@link WaitLoop} on the connection that writes. A round takes a round trip to the master and one to the replica, but
+ * blocks the server's side only for the second, so one more group of writes and its round may follow it. Further writes are held.
+ */
 export class Rounds extends WaitLoop {
-  /** The replies of the round that is waiting for the replicas; 0 if none is. */
+  /** The replies of the rounds that are waiting for the replicas. */
   owed = 0
   readonly #wire: Wire
   readonly #parts: RoundsParts
@@ -40,9 +54,12 @@ export class Rounds extends WaitLoop {
   readonly #cover: Cover
   /** No write is sent before this ticket is confirmed. Writes that stay in the client can be rejected as not executed. */
   #barrier = 0
-  /** Whether the outstanding round was sent in the middle of a burst. */
-  #isEarly = false
-  #afterEarly: (() => void) | undefined
+  /** The last ticket of {@link issueBarrier}, which no write may pass. */
+  #strictBarrier = 0
+  readonly #outstanding: Outstanding[] = []
+  #lastRoundMs = 0
+  /** Called when a round has its reply. */
+  #afterRound: (() => void) | undefined
   /** Whether the marker could not be renewed, as on a full master, so that the replicas' own reports have to be awaited. */
   #isPolling = false
   /** A round that has failed at once is not repeated at once. */
@@ -66,19 +83,29 @@ export class Rounds extends WaitLoop {
   }
 
   get allowsWrites(): boolean {
-    return this.confirmed >= this.#barrier
+    if (this.confirmed >= this.#barrier) return true
+    const round = this.#sharedRound
+    return round !== undefined && this.#parts.clock.now() - round.sentAt < OVERDUE_FACTOR * this.#lastRoundMs
+  }
+
+  /** The only outstanding round, if another may follow it. */
+  get #sharedRound(): Outstanding | undefined {
+    const [round, second] = this.#outstanding
+    const isSteady = !this.shortage && !this.#isPolling && this.confirmed >= this.#strictBarrier
+    return isSteady && !second && !round?.isEarly ? round : undefined
   }
 
   /** Returns the ticket of a write that the replicas must have before another is sent. */
   issueBarrier(): number {
-    this.#barrier = this.issue()
+    this.#strictBarrier = this.#barrier = this.issue()
     return this.#barrier
   }
 
   /** A new write gets its round at once. A round is repeated only while a write waits, because it would hold up reads. */
   isDue(isWriteWaiting: boolean): boolean {
-    if (this.owed > 0 || this.confirmed >= this.issued) return false
-    return isWriteWaiting || this.issued > this.#barrier
+    if (this.confirmed >= this.issued) return false
+    const isNew = this.issued > this.#barrier
+    return this.owed > 0 ? isNew && this.#sharedRound !== undefined : isNew || isWriteWaiting
   }
 
   /**
@@ -86,23 +113,25 @@ export class Rounds extends WaitLoop {
    * one while the servers work on the other.
    */
   sendEarly(): void {
-    if (!this.isDue(false) || this.issued - this.#barrier < EARLY_BATCHES || !this.allowsWrites) return
+    if (this.owed > 0 || !this.isDue(false) || this.issued - this.#barrier < EARLY_BATCHES || !this.allowsWrites) return
     this.send()
-    this.#isEarly = this.owed > 0
+    for (const round of this.#outstanding) round.isEarly = true
   }
 
   /** The connection is about to end, so the rest of a burst does not wait for its first round. */
   finish(): void {
-    if (this.#isEarly) this.#barrier = this.confirmed
+    if (this.#outstanding[0]?.isEarly) this.#barrier = this.confirmed
   }
 
-  /** Calls `then` once no round from the middle of a burst is outstanding. */
-  afterEarlyRound(then: () => void): void {
-    if (this.#isEarly) this.#afterEarly = then
+  /** Calls `then` once no write is waiting on the server behind a WAIT. */
+  afterBlockedWrites(then: () => void): void {
+    const [round] = this.#outstanding
+    this.#afterRound = undefined
+    if (round && round.ticket < this.issued) this.#afterRound = () => this.afterBlockedWrites(then)
     else then()
   }
 
-  /** Sends a WAIT for everything that was sent so far, and holds further writes until the replicas have that. */
+  /** Sends a WAIT for everything that was sent so far. */
   send(): void {
     const { durable, clock } = this.#parts
     const since = clock.now()
@@ -112,14 +141,16 @@ export class Rounds extends WaitLoop {
     const { commands, read } = isPolling
       ? this.next((offset) => durable.poll(offset), undefined)
       : this.next((offset) => durable.round(ms, offset), this.#cover)
-    this.owed = commands.length
+    this.owed += commands.length
+    this.#outstanding.push({ ticket: this.issued, sentAt: since, isEarly: false })
     this.#barrier = this.issued
     this.#wire.request(commands.map((words) => encode(...words)).join(''), commands.length, (replies) => {
       const { shortage } = this
       const error = read(replies)
-      this.owed = 0
-      this.#isEarly = false
-      this.#afterEarly?.()
+      this.owed -= commands.length
+      this.#outstanding.shift()
+      this.#lastRoundMs = this.shortage ? 0 : clock.now() - since
+      this.#afterRound?.()
       if (error && obstacleOf(error) === 'moved') {
         this.shortage = shortage
         this.#onMoved(error)
