@@ -25,11 +25,18 @@ export const DEFECTS: ReadonlyArray<Defect & { readonly breaks: readonly Check[]
     by: 'deleteMarker()',
   },
   {
-    name: 'a refused write is never tried again',
+    name: 'a lost reply is dropped, and not reported',
     breaks: ['one result'],
     file: 'once/channel.ts',
-    replace: 'this.#stopPolling = undefined\n      this.advance()',
-    by: 'this.#stopPolling = undefined',
+    replace: 'redis.conclude(replyGone(command.name))',
+    by: 'redis.queues.inFlight.shift()',
+  },
+  {
+    name: 'a reply is delivered twice',
+    breaks: ['one result'],
+    file: 'once/channel.ts',
+    replace: 'else redis.deliver(reply)',
+    by: 'else void [redis.deliver(reply), command.resolve(reply)]',
   },
   {
     name: 'the replies of a batch are mixed up',

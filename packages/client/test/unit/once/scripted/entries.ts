@@ -6,7 +6,10 @@ import type { Entry, State } from '../../../../src/once/entry.js'
 import { Violation } from './violation.js'
 
 setFlagsFromString('--expose-gc')
-const collectGarbage: () => void = runInNewContext('gc')
+const gc: (options: object) => void = runInNewContext('gc')
+
+/** An ordinary collection spares the objects that the optimizing compiler is looking at in the background. */
+const collectGarbage = (): void => gc({ type: 'major', execution: 'sync', flavor: 'last-resort' })
 
 /** The life cycle that `once/entry.ts` describes. */
 const NEXT: Readonly<Record<State, readonly State[]>> = {
@@ -27,6 +30,9 @@ export class EntryWatch {
   readonly #report: (violation: Violation) => void
   readonly #count: (event: string) => void
   readonly #add = Backlog.prototype.add
+  readonly #states = new WeakMap<Entry, State>()
+  /** All entries share these, because V8's caches could keep a closure alive, and its entry with it. */
+  readonly #accessors: PropertyDescriptor & ThisType<Entry>
   readonly #commands = new WeakSet<Sendable>()
   /** The backlog of the latest connection, and the entries that have joined it. */
   #current: { readonly backlog: Backlog; readonly entries: WeakRef<Entry>[] } | undefined
@@ -35,6 +41,14 @@ export class EntryWatch {
     this.#report = report
     this.#count = count
     const watch = this
+    this.#accessors = {
+      get() {
+        return watch.#states.get(this)
+      },
+      set(next: State) {
+        watch.#change(this, next)
+      },
+    }
     Backlog.prototype.add = function (entry) {
       watch.#watch(this, entry)
       watch.#add.call(this, entry)
@@ -65,17 +79,20 @@ export class EntryWatch {
     if (this.#current?.backlog !== backlog) this.#current = { backlog, entries: [] }
     this.#current.entries.push(new WeakRef(entry))
     this.#watchResults(entry.command)
-    let { state } = entry
-    const set = (next: State): void => {
-      if (!isAllowed(entry, state, next))
-        this.#report(new Violation('life cycle', `${entry.call.name} has gone from ${state} to ${next}`))
-      this.#count(`${state} to ${next}`)
-      if (next === 'delivered') this.#count(`route ${entry.route}`)
-      // Any later change throws. An open transaction still has to send the commands that it has answered with QUEUED.
-      if (next === 'delivered' && entry.kind !== 'member') queueMicrotask(() => Object.freeze(entry))
-      state = next
-    }
-    Object.defineProperty(entry, 'state', { get: () => state, set })
+    this.#states.set(entry, entry.state)
+    Object.defineProperty(entry, 'state', this.#accessors)
+  }
+
+  #change(entry: Entry, next: State): void {
+    const state = entry.state
+    if (!isAllowed(entry, state, next))
+      this.#report(new Violation('life cycle', `${entry.call.name} has gone from ${state} to ${next}`))
+    this.#count(`${state} to ${next}`)
+    this.#states.set(entry, next)
+    if (next !== 'delivered') return
+    this.#count(`route ${entry.route}`)
+    // Any later change throws. An open transaction still has to send the commands that it has answered with QUEUED.
+    if (entry.kind !== 'member') queueMicrotask(() => Object.freeze(entry))
   }
 
   /** A promise would hide a second result. As in ioredis, a reply may still follow a timeout. */
