@@ -69,7 +69,7 @@ export class Channel {
       onMoved: (error) => this.#sender.refused(error),
       onMarkerMissing: () => this.#sender.chain.break(true),
     })
-    const hazards = new Hazards(backlog, connector.watch.facts, (command) => recorder.scriptOf(command))
+    const hazards = new Hazards(backlog, connector.watch.facts, clock, (command) => recorder.scriptOf(command))
     this.wire = wire
     this.hazards = hazards
     this.#parts = { ...client, backlog, wire, recorder, rounds, hazards, obstacles: new Obstacles(clock, rounds) }
@@ -305,7 +305,7 @@ export class Channel {
   #step(entry: Entry): boolean {
     if (!entry.isWaiting) {
       // Only a read that has passed a waiting write is sent ahead of the cursor.
-      if (entry.state === 'sent') this.hazards.await(entry)
+      if (entry.state === 'sent') this.hazards.expose(entry)
       this.backlog.cursor = entry.next
       return true
     }
@@ -360,7 +360,7 @@ export class Channel {
     if (batch.length === 0) {
       sender.sendPlain(read)
       // If a write that is queued already waited for the reply, each such pair would take a round trip of its own.
-      if (!isAtRisk || hazard === 'extended') this.hazards.await(read)
+      if (!isAtRisk || hazard === 'extended') this.hazards.expose(read)
     } else if (sender.hasRoomForBatch) this.#sendBatch(batch, 'script')
   }
 
@@ -425,7 +425,7 @@ export class Channel {
   #sendBatch(entries: readonly Entry[], route: 'script' | 'multi'): void {
     for (const entry of entries) entry.storage = this.#storageOf(entry)
     this.#sender.sendBatch(entries, route)
-    for (const entry of entries) if (entry.storage === 'nowhere') this.hazards.await(entry)
+    for (const entry of entries) if (entry.storage === 'nowhere') this.hazards.expose(entry)
   }
 
   #storageOf(entry: Entry): Storage {

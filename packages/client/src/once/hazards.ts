@@ -1,3 +1,4 @@
+import type { Clock } from '../base/clock.js'
 import { effectOf } from '../commands/effects.js'
 import { KeySet, type Keys } from '../commands/keys.js'
 import { type Effect, specOf } from '../commands/spec.js'
@@ -16,6 +17,9 @@ interface Change {
 
 /** What later writes can do to the data of a read. `overwritten` includes its removal. */
 export type Hazard = 'extended' | 'overwritten'
+
+/** A reply is overdue once it has taken this many times as long as the last one. */
+const OVERDUE_FACTOR = 2
 
 const isDestructive = ({ effect }: Change): boolean => effect === 'overwrites' || effect === 'removes'
 
@@ -47,24 +51,39 @@ interface Lookahead {
   readonly overwritten: KeyIndex
 }
 
+/** A read that has been sent, and whose reply is not stored. */
+interface Exposed {
+  readonly read: Entry
+  readonly sentAt: number
+}
+
 /**
  * A read whose reply is lost has to be sent again, and would then see the client's later writes. This finds the writes that
- * matter to a read, so that each is dealt with at the least cost:
+ * can destroy what a read has seen:
  *
- * - If the write is queued when the read is sent, the server stores the read's reply.
- * - If it is issued later, it waits for that reply. The read was in flight by then, so these waits do not add up.
- * - If the reply can be neither stored nor awaited, and is lost, the read is rejected.
+ * - If such a write is queued when the read is sent, the server stores the read's reply.
+ * - If it is issued later, it waits only for a reply that is overdue. Waiting for each would add a round trip to many writes.
+ * - If a reply is lost that was neither stored nor awaited, and the write has run, the read is rejected.
  */
 export class Hazards {
+  readonly #clock: Clock
   readonly #backlog: Backlog
   readonly #facts: MasterFacts
   readonly #scriptOf: (command: Sendable) => AppScript | undefined
   #lookahead: Lookahead | undefined
-  /** The reads for whose replies a write has to wait, and their keys, which each dispatch collects again. */
-  #awaited: Entry[] = []
-  #awaitedKeys: KeySet | undefined
+  readonly #exposed: Exposed[] = []
+  /** For the keys of those reads, 1 more than the time of the last send. Each dispatch collects them again. */
+  #exposedKeys: KeyIndex | undefined
+  /** How long the last of them has taken. */
+  #usualMs = 0
 
-  constructor(backlog: Backlog, facts: MasterFacts, scriptOf: (command: Sendable) => AppScript | undefined) {
+  constructor(
+    backlog: Backlog,
+    facts: MasterFacts,
+    clock: Clock,
+    scriptOf: (command: Sendable) => AppScript | undefined,
+  ) {
+    this.#clock = clock
     this.#backlog = backlog
     this.#facts = facts
     this.#scriptOf = scriptOf
@@ -91,32 +110,39 @@ export class Hazards {
     return removed
   }
 
-  /** A read has been sent whose reply is not stored. Writes that are issued from now on respect it. */
-  await(read: Entry): void {
+  /** A read has been sent whose reply is not stored, so a write may have to wait for it. */
+  expose(read: Entry): void {
     if (isDisposable(read.command)) return
-    this.#awaitedKeys?.add(this.#keysReadBy(read))
-    this.#awaited.push(read)
+    const sentAt = this.#clock.now()
+    this.#exposedKeys?.add(this.#keysReadBy(read), sentAt + 1)
+    this.#exposed.push({ read, sentAt })
   }
 
   /** Replies have arrived, or may have. */
   refresh(): void {
-    this.#awaitedKeys = undefined
+    this.#exposedKeys = undefined
     if (this.#backlog.cursor === undefined) this.#lookahead = undefined
     // Replies arrive in order, so this usually frees every answered read.
-    const answered = this.#awaited.findIndex(({ state }) => state === 'sent')
-    this.#awaited.splice(0, answered < 0 ? this.#awaited.length : answered)
+    const unanswered = this.#exposed.findIndex(({ read }) => read.state === 'sent')
+    const last = this.#exposed.splice(0, unanswered < 0 ? this.#exposed.length : unanswered).at(-1)
+    if (last) this.#usualMs = this.#clock.now() - last.sentAt
   }
 
-  /** Whether a write has to wait for the reply to an earlier read. */
+  /** Whether a write has to wait for the reply to an earlier read: one that is overdue, or that was sent in the write's tick or later. */
   holds(write: Entry): boolean {
-    if (this.#awaited.length === 0) return false
-    const changes = this.#changesOf(write).filter(isDestructive)
+    const [oldest, newest] = [this.#exposed[0], this.#exposed.at(-1)]
+    if (!oldest || !newest) return false
+    const isOverdue = this.#clock.now() - oldest.sentAt > OVERDUE_FACTOR * this.#usualMs
+    const from = isOverdue ? 0 : write.since
+    const changes = newest.sentAt >= from ? this.#changesOf(write).filter(isDestructive) : []
     if (changes.length === 0) return false
-    if (this.#awaitedKeys === undefined) {
-      this.#awaitedKeys = new KeySet()
-      for (const read of this.#awaited) if (read.state === 'sent') this.#awaitedKeys.add(this.#keysReadBy(read))
+    if (this.#exposedKeys === undefined) {
+      this.#exposedKeys = new KeyIndex()
+      for (const { read, sentAt } of this.#exposed)
+        if (read.state === 'sent') this.#exposedKeys.add(this.#keysReadBy(read), sentAt + 1)
     }
-    return changes.some(({ keys }) => this.#awaitedKeys?.overlaps(keys))
+    const index = this.#exposedKeys
+    return changes.some(({ keys }) => index.highest(keys) >= from + 1)
   }
 
   /** After a lost connection: for each entry, the position of the first sent write behind it that can destroy what it reads. */

@@ -58,11 +58,11 @@ export class Sender {
   #exclusive: Entry | undefined
   /** The checks of commands that have no reply yet. Each opens a MULTI, which may take another command to end. */
   #checks = 0
-  /** The batches without a reply, and how many there may be. A failure lowers that, so that little is sent in vain. */
-  #batches = 0
+  /** The epoch of each batch without a reply, and how many there may be. A failure lowers that, so that little is sent in vain. */
+  readonly #batches: number[] = []
   #window = MAX_BATCHES
-  /** The epoch of each batch on the route `multi` that has no reply. */
-  readonly #multiEpochs: number[] = []
+  /** The epoch of the last batch on the route `multi`. */
+  #multiEpoch = -1
   /** The sequence number of the last entry that was counted as refused. */
   #lastRefused = 0
 
@@ -87,14 +87,15 @@ export class Sender {
 
   /**
    * Whether entries that are queued again may have run all the same. A transaction runs behind a failed batch if the server
-   * refuses only its check of the link, and just its reply shows that.
+   * refuses only its check of the link, and so do the batches behind it. Only their replies show that.
    */
   get mayBeOvertaken(): boolean {
-    return (this.#multiEpochs[0] ?? Number.POSITIVE_INFINITY) < this.#parts.backlog.epoch
+    const [oldest] = this.#batches
+    return oldest !== undefined && oldest < this.#parts.backlog.epoch && oldest <= this.#multiEpoch
   }
 
   get hasRoomForBatch(): boolean {
-    return this.#batches < this.#window
+    return this.#batches.length < this.#window
   }
 
   /** The EXEC of a batch would end the application's WATCH, and an old server would put a message inside its reply. */
@@ -163,7 +164,7 @@ export class Sender {
     const { entries, position } = recording
     const done = (outcome: Outcome, replies: readonly unknown[] = []): void => {
       const isObsolete = backlog.epoch !== epoch
-      this.#batches--
+      this.#batches.shift()
       if (isObsolete && !('results' in outcome)) return
       setReplies(outcome)
       if (isObsolete) this.#rejectOvertaken(position, replies)
@@ -177,16 +178,13 @@ export class Sender {
       }
       if (outcome.type === 'refused') this.refused(outcome.error)
     }
-    this.#batches++
+    this.#batches.push(epoch)
     if (route === 'script') recorder.send(recording, done)
     else {
       wire.add(marker.opening(position))
       for (const entry of entries) recorder.addUnscripted(entry)
-      this.#multiEpochs.push(epoch)
-      wire.request(EXEC, OPENING_REPLIES + entries.length + 1, (replies) => {
-        this.#multiEpochs.shift()
-        done(readOutcome(replies), replies)
-      })
+      this.#multiEpoch = epoch
+      wire.request(EXEC, OPENING_REPLIES + entries.length + 1, (replies) => done(readOutcome(replies), replies))
     }
   }
 

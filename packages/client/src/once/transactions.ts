@@ -160,7 +160,7 @@ export class Transactions {
     const isAtRisk = sender.chain.link !== undefined && hazards.of(exec) === 'overwritten' && sender.isOpen(true)
     if (!isAtRisk || unit.isWatched || !this.#mayStore(unit)) {
       this.#sendUnmarked(unit, 'plain')
-      if (!isAtRisk || unit.isWatched) hazards.await(exec)
+      if (!isAtRisk || unit.isWatched) hazards.expose(exec)
     } else if (sender.hasRoomForBatch) this.#sendMarked(unit, true)
   }
 

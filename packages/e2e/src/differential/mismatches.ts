@@ -96,9 +96,9 @@ const isUnrepeatable = ({ options, version, steps }: Program, mismatch: Mismatch
     return !isRead || threatsTo(mismatch).length > 0
   if (isRead && options.cache && version < 7.2) return threatsTo(mismatch).length > 0
   const [call] = calls
-  if (isTransaction(request) || !call || sourceOf(call) === undefined) return false
   // A script that has failed may have done so before its first write.
-  if (!(showsData(call) || failureIn(expected)?.error)) return false
+  const hasFailed = !isTransaction(request) && call && sourceOf(call) !== undefined && failureIn(expected)?.error
+  if (!(isRead || hasFailed)) return false
   // The steps between two that await something are issued in one tick, and so before any of them is sent.
   return threatsTo(mismatch).some((threat) => steps.slice(line, threat.line).some(({ awaits }) => awaits))
 }

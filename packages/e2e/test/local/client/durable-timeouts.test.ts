@@ -21,7 +21,12 @@ const resume = async (): Promise<void> => {
   for (const node of paused) await stage.cluster.resume(node)
   paused = []
 }
-const executed = (key: string) => stage.until(`the write of ${key}`, () => stage.ask('EXISTS', key))
+
+/** The master has executed the write of this key. A read then returns once the write's first WAIT has fallen short. */
+const overdue = async (redis: Redis, key: string) => {
+  await stage.until(`the write of ${key}`, () => stage.ask('EXISTS', key))
+  await redis.get('other')
+}
 
 beforeAll(async () => {
   stage = await Stage.start(2, { downAfterMs: NEVER_MS })
@@ -133,7 +138,7 @@ describe('with the option durable', () => {
     const incr = (key: string) => [result(redis.abortable(redis.incr(key), controller.signal)), result(redis.incr(key))]
     await pause(2)
     const sent = incr('sent')
-    await executed('sent')
+    await overdue(redis, 'sent')
     const unsent = incr('unsent')
     controller.abort()
     await resume()
@@ -147,7 +152,7 @@ describe('with the option durable', () => {
     const redis = await connect(options)
     await pause(2)
     const sent = result(redis.incr('sent'))
-    await executed('sent')
+    await overdue(redis, 'sent')
     const early = result(redis.incr('n'))
     await sleep(500)
     const late = result(redis.incr('n'))

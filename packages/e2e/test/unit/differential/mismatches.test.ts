@@ -122,13 +122,13 @@ describe('REPLY_LOST for a read that a script cannot run', () => {
   })
 })
 
-describe('REPLY_LOST for a script that wrote nothing', () => {
+describe.each([PEEK, GET])('REPLY_LOST for $method before a removal in a later tick', (read) => {
   onlyAccepts(
-    { lines: [PEEK, 'sleep', DEL], actual: LOST },
+    { lines: [read, 'sleep', DEL], actual: LOST },
     {
-      'if the removal was issued in the same tick': { lines: [PEEK, DEL] },
-      'before an addition': { lines: [PEEK, 'sleep', INCR] },
-      'for a plain read': { lines: [GET, 'sleep', DEL] },
+      'if the removal was issued in the same tick': { lines: [read, DEL] },
+      'before an addition': { lines: [read, 'sleep', INCR] },
+      'if it gets null instead': { actual: null },
       'for a script that wrote': { lines: [script("return redis.call('incr', KEYS[1])"), 'sleep', DEL] },
     },
   )

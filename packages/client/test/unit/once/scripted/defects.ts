@@ -91,7 +91,7 @@ export const DEFECTS: ReadonlyArray<Defect & { readonly breaks: readonly Check[]
     name: 'answered reads stay among the hazards',
     breaks: ['delivered entries are freed'],
     file: 'once/hazards.ts',
-    replace: 'this.#awaited.splice(0, answered < 0 ? this.#awaited.length : answered)',
-    by: 'void answered',
+    replace: 'this.#exposed.splice(0, unanswered < 0 ? this.#exposed.length : unanswered)',
+    by: 'this.#exposed.slice(0, unanswered)',
   },
 ]

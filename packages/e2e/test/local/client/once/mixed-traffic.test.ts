@@ -105,7 +105,7 @@ describe('a read whose reply is lost', () => {
     expect(await stage.delayRequests(() => results([redis.get('k'), redis.del('k')]))).toEqual(['v', 1])
   })
 
-  it('holds back a write that is issued while it is in flight', async () => {
+  it('holds back a write that is issued while it is overdue', async () => {
     const redis = await stage.client()
     await redis.set('k', LARGE)
     const before = await stage.calls('get')
