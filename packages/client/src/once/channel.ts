@@ -404,6 +404,7 @@ export class Channel {
 
   #gather(first: Entry, route: 'script' | 'multi'): Entry[] {
     const { rounds, recorder } = this.#parts
+    if (first.next === undefined) return [first]
     const { allowsWrites } = rounds
     const joins = (entry: Entry, index: number): boolean => {
       if (entry.state === 'in-doubt') this.#sender.resolve(entry)
@@ -419,7 +420,8 @@ export class Channel {
     // The reads at the end need no batch, unless it has to store their replies.
     const isNeeded = (entry: Entry): boolean =>
       entry.kind !== 'read' || (route === 'script' && this.hazards.of(entry) === 'overwritten')
-    return entries.slice(0, entries.findLastIndex(isNeeded) + 1)
+    entries.length = entries.findLastIndex(isNeeded) + 1
+    return entries
   }
 
   #sendBatch(entries: readonly Entry[], route: 'script' | 'multi'): void {
@@ -430,9 +432,10 @@ export class Channel {
 
   #storageOf(entry: Entry): Storage {
     const { kind, call, command } = entry
-    const isRead = kind === 'read' || (specOf(call).returnsData && effectOf(call) === 'none')
+    const { returnsData, runsScript } = specOf(call)
+    const isRead = kind === 'read' || (returnsData && effectOf(call) === 'none')
     if (isRead) return this.hazards.of(entry) ? 'ifSmall' : 'nowhere'
-    return showsData(call) || this.#parts.recorder.removesNothing(command) ? 'ifSmall' : 'replicated'
+    return (runsScript ? this.#parts.recorder.removesNothing(command) : showsData(call)) ? 'ifSmall' : 'replicated'
   }
 
   // Commands whose replies ioredis handles by itself

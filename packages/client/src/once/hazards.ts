@@ -122,6 +122,7 @@ export class Hazards {
   refresh(): void {
     this.#exposedKeys = undefined
     if (this.#backlog.cursor === undefined) this.#lookahead = undefined
+    if (this.#exposed.length === 0) return
     // Replies arrive in order, so this usually frees every answered read.
     const unanswered = this.#exposed.findIndex(({ read }) => read.state === 'sent')
     const last = this.#exposed.splice(0, unanswered < 0 ? this.#exposed.length : unanswered).at(-1)
@@ -130,8 +131,8 @@ export class Hazards {
 
   /** Whether a write has to wait for the reply to an earlier read: one that is overdue, or that was sent in the write's tick or later. */
   holds(write: Entry): boolean {
-    const [oldest, newest] = [this.#exposed[0], this.#exposed.at(-1)]
-    if (!oldest || !newest) return false
+    if (this.#exposed.length === 0) return false
+    const [oldest, newest] = [this.#exposed[0], this.#exposed.at(-1)] as [Exposed, Exposed]
     const isOverdue = this.#clock.now() - oldest.sentAt > OVERDUE_FACTOR * this.#usualMs
     const from = isOverdue ? 0 : write.since
     const changes = newest.sentAt >= from ? this.#changesOf(write).filter(isDestructive) : []

@@ -13,6 +13,9 @@ const luaOf = (source: string): Lua => ({ source, sha: sha1(source) })
 /** A record of replies has this score plus its last position, which keeps it apart from the marker's other members. */
 export const RECORDS: number = 1e15
 
+/** The score of the record that ends at a position. Printing a number of that size would take several times as long. */
+export const scoreOf = (position: number): string => `1${`${position}`.padStart(15, '0')}`
+
 /** A larger reply is not stored. */
 export const MAX_REPLY_BYTES: number = 2 ** 20
 
@@ -57,6 +60,9 @@ export const STORAGE = { replicated: 0, ifSmall: 1, nowhere: 2 } as const
 
 export type Storage = keyof typeof STORAGE
 
+/** Redis 6.2 can be set to replicate a script's source, which rules out INFO and `set_repl()` in it. */
+const REPLICATE_EFFECTS = "if rawget(redis, 'replicate_commands') then redis.replicate_commands() end"
+
 /** The number of arguments that {@link CHECK} takes. */
 export const MARKER_ARGS = 6
 
@@ -72,40 +78,43 @@ export const MARKER_ARGS = 6
  * the check a write, which the server refuses whenever it would refuse the update.
  */
 const CHECK = `
-if rawget(redis, 'replicate_commands') then redis.replicate_commands() end
 local key, link, nextLink, done, score, options = unpack(ARGV, #ARGV - ${MARKER_ARGS - 1})
 local found
 if options:find('probe', 1, true) then found = redis.pcall('zadd', key, 'xx', 'incr', '0', 'link')
 else found = redis.pcall('zscore', key, 'link') end
 if found ~= link and found ~= nextLink then return type(found) == 'table' and found end`
 
+const VARIABLES = `
+local replies, stored, masterOnly, unchanged, bytes, room, isFull = {}, {}, nil, nil, 0, nil, false`
+
 /**
- * Defines `store()`, which sorts a reply into `stored` or `masterOnly`, and returns whether the batch has to stop. With the option
- * `whole` it goes on instead, and stores no more. The size is measured first, because packing a large reply would copy it.
+ * Sorts `value`, the reply at index `i`, into `stored` or `masterOnly` by its `storage`, and sets `isFull` if the batch has to
+ * stop. With the option `whole` it goes on instead, and stores no more. The size is measured first, because packing a large
+ * reply would copy it. This is no function, because every batch would pay for defining one.
  */
 const STORE = `
-local replies, stored, masterOnly, unchanged, bytes, room = {}, {}, nil, nil, 0, nil
-local function sizeOf(value)
-  local kind = type(value)
-  if kind == 'string' then return #value + 2 elseif kind ~= 'table' then return 5 end
-  local size = 1
-  for _, each in next, value do size = size + sizeOf(each) end
-  return size
-end
-local function store(i, reply, storage)
-  local size = sizeOf(reply)
-  bytes = bytes + size
-  local isFull = bytes > ${MAX_BATCH_REPLY_BYTES}
-  if isFull and options:find('whole', 1, true) then return false end
-  if size > ${MAX_REPLY_BYTES} or storage == ${STORAGE.nowhere} then return isFull end
-  if storage == ${STORAGE.replicated} then stored[i] = reply return isFull end
-  room = room or tonumber(options:match('room=(%d+)'))
-  if size <= math.min(room, ${ROOM_PER_WRITE}) then stored[i], room = reply, room - size else
-    masterOnly = masterOnly or {}
-    masterOnly[i] = reply
-  end
-  return isFull
-end`
+    local length = type(value) == 'string' and #value + 2
+    if not length then
+      local function sizeOf(part)
+        local kind = type(part)
+        if kind == 'string' then return #part + 2 elseif kind ~= 'table' then return 5 end
+        local sum = 1
+        for _, each in next, part do sum = sum + sizeOf(each) end
+        return sum
+      end
+      length = sizeOf(value)
+    end
+    bytes = bytes + length
+    local isOver = bytes > ${MAX_BATCH_REPLY_BYTES}
+    isFull = isOver and not options:find('whole', 1, true)
+    if length > ${MAX_REPLY_BYTES} or storage == ${STORAGE.nowhere} or isOver and not isFull then
+    elseif storage == ${STORAGE.replicated} then stored[i] = value else
+      room = room or tonumber(options:match('room=(%d+)') or ${MAX_BATCH_REPLY_BYTES})
+      if length <= room and length <= ${ROOM_PER_WRITE} then stored[i], room = value, room - length else
+        masterOnly = masterOnly or {}
+        masterOnly[i] = value
+      end
+    end`
 
 /**
  * Puts the records into the marker, drops those that the option `drop` names, and returns `replies`. A batch that has stopped
@@ -120,7 +129,7 @@ local drop = options:match('drop=(%d+)')
 if drop then redis.pcall('zremrangebyscore', key, '${RECORDS}', drop) end
 if type(added) == 'table' then bytes = added elseif unchanged then bytes = -bytes end
 if masterOnly and type(added) == 'number' then
-  redis.set_repl(redis.REPL_NONE)
+  pcall(redis.set_repl, redis.REPL_NONE)
   redis.pcall('zadd', key, score, cmsgpack.pack(score, #replies, masterOnly))
 end
 replies[#replies + 1] = bytes
@@ -132,7 +141,7 @@ return replies`
  * follow. With the option `acl` it first checks the user's permissions, as MULTI would, and replies 0 if one is missing. With
  * the option `pop` it stops, without a record, if its command takes nothing.
  */
-export const BATCH: Lua = luaOf(`${CHECK}${STORE}
+export const BATCH: Lua = luaOf(`${REPLICATE_EFFECTS}${CHECK}${VARIABLES}
 local plan, call, words, unpack, type = cjson.decode(ARGV[1]), redis.pcall, ARGV, unpack, type
 if options:find('acl', 1, true) then
   local at = 1
@@ -149,7 +158,7 @@ if options:find('acl', 1, true) then
   end
   if options:find('only', 1, true) then return {0} end
 end
-local at, count, total, isFull, isPop = 1, 0, 0, false, options:find('pop', 1, true)
+local at, i, total, sorted = 1, 0, 0, nil
 for step = 1, #plan, 4 do
   local name, mode, size, times, storage = words[at + 1], unpack(plan, step, step + 3)
   local isResp3 = mode == ${MODES.resp3} or mode == ${MODES.perKeyResp3}
@@ -157,35 +166,41 @@ for step = 1, #plan, 4 do
   if isResp3 then redis.setresp(3) end
   if mode == ${MODES.checked} then at, times = at + size, 0 end
   total = total + times
-  for _ = 1, times do
-    if isFull then break end
+  for _ = 1, isFull and 0 or times do
     local reply
     local before = mode == ${MODES.increment} and call('get', words[at + 1])
     if mode < ${MODES.perKey} then reply = call(name, unpack(words, at + 1, at + size)) else
-      for i = at + 1, at + size do
-        local popped = call(name, words[i])
-        if type(popped) == 'string' then reply = {words[i], popped}
+      for word = at + 1, at + size do
+        local popped = call(name, words[word])
+        if type(popped) == 'string' then reply = {words[word], popped}
         elseif popped and popped.err then reply = popped
-        elseif popped and popped[1] then reply = {words[i], popped[1], popped[2]} end
+        elseif popped and popped[1] then reply = {words[word], popped[1], popped[2]} end
         if reply then break end
       end
     end
     local kind = type(reply)
-    if isPop and (not reply or kind == 'table' and reply.err) then return {0} end
-    if not reply then reply = false
-    elseif mode == ${MODES.increment} and type(reply[1]) == 'number' and math.max(math.abs(reply[1]), math.abs(reply[2])) >= 2^53 then
-      local after = call('get', words[at + 1])
-      if type(after) == 'string' then reply = {{after, before or '0'}} end
-    elseif mode == ${MODES.counter} and kind == 'number' and (reply >= 2^53 or reply <= -2^53) then
-      local exact = size == 3 and call('hget', words[at + 1], words[at + 2]) or call('get', words[at + 1])
-      if type(exact) == 'string' then reply = exact end
+    i = i + 1
+    if storage ~= ${STORAGE.replicated} or not (kind == 'number' and reply < 2^53 and reply > -2^53 or kind == 'table' and reply.ok) then
+      if (not reply or kind == 'table' and reply.err) and options:find('pop', 1, true) then return {0} end
+      if not reply then reply = false
+      elseif mode == ${MODES.increment} and type(reply[1]) == 'number' and math.max(math.abs(reply[1]), math.abs(reply[2])) >= 2^53 then
+        local after = call('get', words[at + 1])
+        if type(after) == 'string' then reply = {{after, before or '0'}} end
+      elseif mode == ${MODES.counter} and kind == 'number' then
+        local exact = size == 3 and call('hget', words[at + 1], words[at + 2]) or call('get', words[at + 1])
+        if type(exact) == 'string' then reply = exact end
+      end
+      sorted = sorted or {}
+      sorted[i] = true
+      local value = reply${STORE}
+      if isFull then replies[i] = reply break end
     end
-    count = count + 1
-    replies[count], at = reply, at + size
-    if storage == ${STORAGE.replicated} and (kind == 'number' or kind == 'table' and reply.ok) then stored[count] = reply
-    else isFull = store(count, reply, storage) end
+    replies[i], at = reply, at + size
   end
   if isResp3 then redis.setresp(2) end
+end
+if not sorted then stored = replies else
+  for index = 1, i do if not sorted[index] then stored[index] = replies[index] end end
 end${MARK}`)
 
 /** Frees the copies that Lua has made of large replies. They are not counted in `maxmemory`, and would stay for long. */
@@ -233,12 +248,10 @@ local function copy(value, depth)
   return result
 end`
 
-/** Defines `countChanges()`. The server's count of changes is the only sign of whether a script has written. */
+/** Sets `changes` to the server's count of changes, which is the only sign of whether a script has written. */
 const COUNT_CHANGES = `
-local function countChanges()
   local info = redis.pcall('info', 'persistence')
-  return type(info) == 'string' and info:match('changes_since_last_save:(%d+)')
-end`
+  changes = type(info) == 'string' and info:match('changes_since_last_save:(%d+)')`
 
 /** Defines `run()` from a source that may not compile. Redis 6.2 compiles a source as the body of a function. */
 const compiling = (body: string): string => {
@@ -267,10 +280,12 @@ export const wrap = (source: string, sha: string, isCompiledLate: boolean): Lua 
   const run = isCompiledLate
     ? compiling(shebang ? `\n${body}` : body)
     : `local KEYS, ARGV = KEYS, ARGV local run = function(...) ${body}\nend`
-  return luaOf(`${shebang}${run}${CHECK}${STORE}${copying(source.includes('setresp'))}${COUNT_CHANGES}
+  return luaOf(`${shebang}${run}${CHECK}${VARIABLES}
 for i = #ARGV, #ARGV - ${MARKER_ARGS - 1}, -1 do ARGV[i] = nil end
 local total, keys, args = tonumber(options:match('calls=(%d+)') or 1), KEYS, ARGV
-local changes = options:find('count', 1, true) and countChanges()
+local changes = options:find('count', 1, true)
+if changes then ${REPLICATE_EFFECTS}${COUNT_CHANGES}
+end
 for i = 1, total do
   if total > 1 then
     KEYS = {unpack(keys, (i - 1) * #keys / total + 1, i * #keys / total)}
@@ -280,9 +295,10 @@ for i = 1, total do
   if not hasRun then${failure(sha)}
   end
   local before, kind = changes, type(reply)
-  changes = changes and countChanges()
+  if changes then${COUNT_CHANGES}
+  end
   if reply == nil then replies[i] = cjson.null else replies[i] = reply end
-  if kind == 'number' then stored[i] = reply else
+  if kind == 'number' or kind == 'string' and #reply < ${ROOM_PER_WRITE - 1} and not changes then stored[i] = reply else
     local storage = options:find('small', 1, true) and ${STORAGE.ifSmall} or ${STORAGE.replicated}
     if changes and changes == before and (kind == 'string' or kind == 'table') then
       storage = options:find('keep', 1, true) and ${STORAGE.ifSmall} or ${STORAGE.nowhere}
@@ -291,8 +307,11 @@ for i = 1, total do
         unchanged[#unchanged + 1] = i
       end
     end
-    local isCopied, result = pcall(copy, reply, 14)
-    if isCopied and store(i, result, storage) then break end
+${copying(source.includes('setresp'))}
+    local isCopied, value = pcall(copy, reply, 14)
+    if isCopied then${STORE}
+    end
+    if isFull then break end
   end
 end
 ${source.includes('set_repl') ? 'redis.set_repl(redis.REPL_ALL)' : ''}

@@ -1,14 +1,14 @@
 import { randomUUID } from 'node:crypto'
 import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
 import { encodeCommand, encodeWord } from '../server/exchange.js'
-import { RECORDS } from './lua.js'
+import { scoreOf } from './lua.js'
 
 export const encode = (...words: ReadonlyArray<string | number>): string => encodeCommand(words.map(String))
 
-export const encodeNumber = (value: number): string => {
-  const text = `${value}`
-  return `$${text.length}\r\n${text}\r\n`
-}
+/** This spares the count of bytes, which is measurable for each batch. */
+export const encodeAscii = (text: string): string => `$${text.length}\r\n${text}\r\n`
+
+export const encodeNumber = (value: number): string => encodeAscii(`${value}`)
 
 const LINK = encodeWord('link')
 const DONE = encodeWord('done')
@@ -79,10 +79,10 @@ export class Marker {
   }
 
   /** The score up to which records can be dropped, unless the server has been told that already. */
-  takeDroppable(): number | undefined {
+  takeDroppable(): string | undefined {
     if (this.#dropped === this.delivered) return undefined
     this.#dropped = this.delivered
-    return RECORDS + this.delivered
+    return scoreOf(this.delivered)
   }
 
   markGap(): void {

@@ -30,8 +30,19 @@ import {
   RECORDS,
   ROOM_PER_WRITE,
   STORAGE,
+  scoreOf,
 } from './lua.js'
-import { EXEC, encode, encodeNumber, isError, isTemporary, type Marker, MULTI, type Outcome } from './marker.js'
+import {
+  EXEC,
+  encode,
+  encodeAscii,
+  encodeNumber,
+  isError,
+  isTemporary,
+  type Marker,
+  MULTI,
+  type Outcome,
+} from './marker.js'
 import { type AppScript, CHECKED_CALLS, callsOnlyReads, MAX_SCRIPTS, publishes, scriptOf, selects } from './scripts.js'
 import type { Wire } from './wire.js'
 
@@ -73,6 +84,8 @@ export interface Recording {
 /** Lua copies what passes through it, outside `maxmemory`, so larger commands and transactions are sent as they are. */
 const MAX_COMMAND_BYTES = 4 * 2 ** 20
 const MAX_TRANSACTION_BYTES = 16 * 2 ** 20
+
+const DIGIT_0 = '0'.charCodeAt(0)
 
 const [EVAL, EVALSHA, NO_KEYS] = ['eval', 'evalsha', '0'].map(encodeWord) as [string, string, string]
 
@@ -117,7 +130,7 @@ const sourceLoadedBy = (command: Sendable): unknown => {
       : undefined
 }
 
-/** The bytes of replies with the storage `ifSmall` that one call of a script may replicate. */
+/** The bytes of replies with the storage `ifSmall` that one batch may replicate. */
 const roomFor = (entries: readonly Entry[]): number => {
   const writes = entries.filter(({ kind, storage }) => kind === 'write' || storage === 'replicated')
   return ROOM_PER_WRITE * Math.max(1, writes.length)
@@ -127,9 +140,12 @@ const roomFor = (entries: readonly Entry[]): number => {
 const depthOf = (name: string): number => (name === 'zmscore' ? 1 : name === 'geopos' ? 2 : 3)
 
 /** Whether the bytes of an entry have as many words as its call. A subclass of ioredis' `Command` can encode anything. */
-const encodesItsCall = ({ call, data }: Entry): boolean =>
-  Number.parseInt(typeof data === 'string' ? data.slice(1, 12) : String.fromCharCode(...data.subarray(1, 12)), 10) ===
-  call.args.length + 1
+const encodesItsCall = ({ call, data }: Entry): boolean => {
+  const codeAt = (index: number): number => (typeof data === 'string' ? data.charCodeAt(index) : (data[index] ?? 0))
+  let words = 0
+  for (let index = 1; codeAt(index) >= DIGIT_0; index++) words = words * 10 + codeAt(index) - DIGIT_0
+  return words === call.args.length + 1
+}
 
 /** The encoded arguments of a command, without `skipped`, which is the encoded first one. */
 const argumentsOf = ({ call: { name, args }, data }: Entry, skipped = ''): Data => {
@@ -193,7 +209,7 @@ export class Recorder {
         const rules = String(Object.values(user ?? {}))
         this.mayStandIn = ['allcommands', 'allkeys', 'allchannels'].every((all) => rules.includes(all))
       })
-    const calls = encode('eval', RECALL.source, 0, key, RECORDS + delivered) + encode('evalsha', RECALL.sha, 0, key)
+    const calls = encode('eval', RECALL.source, 0, key, scoreOf(delivered)) + encode('evalsha', RECALL.sha, 0, key)
     this.#wire.request(calls, 2, (replies) => {
       const error = replies.find(isError)
       if (isNoScript(error) || isTemporary(error)) return done(replies[1], undefined)
@@ -345,10 +361,10 @@ export class Recorder {
         : []
     const checksFirst = parts.length > 1 && checked.length > 0
     const droppable = marker.takeDroppable()
-    const common = droppable ? [`drop=${droppable}`] : []
-    if (checked.length > 0 && !checksFirst) common.push('acl')
-    if (transaction) common.push('whole')
-    else if (first.kind === 'blocking') common.push('pop')
+    let common = droppable ? `drop=${droppable} ` : ''
+    if (checked.length > 0 && !checksFirst) common += 'acl '
+    if (transaction) common += 'whole '
+    else if (first.kind === 'blocking') common += 'pop '
 
     for (const { script, entries } of parts) if (script) for (const { command } of entries) this.#pin(command, script)
     if (isFramed) wire.add(MULTI + marker.probe())
@@ -356,29 +372,29 @@ export class Recorder {
       this.#addCommands(checked, loaded)
       wire.add(`${chain}${encodeNumber(0)}${encodeWord('acl only')}`)
     }
-    let score = RECORDS + position - entries.length
+    let last = position - entries.length
     for (const { script, entries, isAside } of parts) {
       const { command, kind, storage } = entries[0] as Entry
-      score += entries.length
+      last += entries.length
       if (isAside) {
         this.addUnscripted(entries[0] as Entry)
         continue
       }
       const probes = !isFramed && (!script || entries.length > 1 || mayPublish)
-      const options = probes ? [...common, 'probe'] : [...common]
-      const counts = this.#mayCountChanges && kind !== 'read' && (script?.checksLeft ?? 0) > 0
-      // Neither a part of a transaction nor a message, which the server does not count as a change, may be repeated.
-      if (counts && (transaction || mayPublish)) options.push('count keep once')
-      else if (counts) options.push(isAtRisk?.() ? 'count keep' : 'count')
-      if (counts || entries.some(({ storage }) => storage === 'ifSmall')) options.push(`room=${roomFor(entries)}`)
-      if (!script) this.#addCommands(entries, loaded)
-      else {
+      let options = probes ? `${common}probe` : common
+      if (!script) {
+        this.#addCommands(entries, loaded)
+        if (entries.some(({ storage }) => storage === 'ifSmall')) options += ` room=${roomFor(entries)}`
+      } else {
         this.#addScript(entries, needsSources || script.isBroken ? script.compiling() : (script.wrapped as Lua), loaded)
-        if (entries.length > 1) options.push(`calls=${entries.length}`)
-        if (storage !== 'replicated') options.push('small')
-        if (selects(command, script)) options.push(`db=${databaseOf(command) ?? 0}`)
+        if (entries.length > 1) options += ` calls=${entries.length}`
+        if (storage !== 'replicated') options += ' small'
+        if (selects(command, script)) options += ` db=${databaseOf(command) ?? 0}`
+        // Neither a part of a transaction nor a message, which the server does not count as a change, may be repeated.
+        if (this.#mayCountChanges && kind !== 'read' && script.checksLeft > 0)
+          options += transaction || mayPublish ? ' count keep once' : isAtRisk?.() ? ' count keep' : ' count'
       }
-      wire.add(`${chain}${encodeNumber(score)}${encodeWord(options.join(' '))}`)
+      wire.add(`${chain}${encodeAscii(scoreOf(last))}${encodeAscii(options)}`)
     }
     if (!isFramed) wire.request('', 1, (replies) => done(this.#read(parts, replies, link)))
     else {
@@ -454,8 +470,10 @@ export class Recorder {
       words += form.args.length
     }
     this.#addCall(BATCH, words + runs.length, loaded)
-    const plan = runs.map(({ mode, form, calls, storage }) => [mode, form.args.length, calls.length, STORAGE[storage]])
-    wire.add(NO_KEYS + encodeWord(`[${plan}]`))
+    let plan = ''
+    for (const { mode, form, calls, storage } of runs)
+      plan += `${plan ? ',' : '['}${mode},${form.args.length},${calls.length},${STORAGE[storage]}`
+    wire.add(NO_KEYS + encodeAscii(`${plan}]`))
     for (const { form, calls } of runs) {
       wire.add(encodeWord(form.name))
       for (const call of calls) {

@@ -1,7 +1,8 @@
 import type { Clock } from '../base/clock.js'
 import type { Round } from '../durable/replica-counter.js'
 import { type Cover, WAIT_SLICE_MS, WaitLoop } from '../durable/wait-loop.js'
-import { encode, isError, type Marker, obstacleOf } from './marker.js'
+import { encodeCommand } from '../server/exchange.js'
+import { isError, type Marker, obstacleOf } from './marker.js'
 import type { Wire } from './wire.js'
 
 /** A burst gets its first round after this many batches. */
@@ -90,9 +91,9 @@ export class Rounds extends WaitLoop {
 
   /** The only outstanding round, if another may follow it. */
   get #sharedRound(): Outstanding | undefined {
-    const [round, second] = this.#outstanding
+    const round = this.#outstanding.length === 1 ? this.#outstanding[0] : undefined
     const isSteady = !this.shortage && !this.#isPolling && this.confirmed >= this.#strictBarrier
-    return isSteady && !second && !round?.isEarly ? round : undefined
+    return isSteady && !round?.isEarly ? round : undefined
   }
 
   /** Returns the ticket of a write that the replicas must have before another is sent. */
@@ -144,7 +145,7 @@ export class Rounds extends WaitLoop {
     this.owed += commands.length
     this.#outstanding.push({ ticket: this.issued, sentAt: since, isEarly: false })
     this.#barrier = this.issued
-    this.#wire.request(commands.map((words) => encode(...words)).join(''), commands.length, (replies) => {
+    this.#wire.request(commands.map(encodeCommand).join(''), commands.length, (replies) => {
       const { shortage } = this
       const error = read(replies)
       this.owed -= commands.length

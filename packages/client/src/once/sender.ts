@@ -138,7 +138,8 @@ export class Sender {
   /** Sends writes, and the reads between them, as one unit. */
   sendBatch(entries: readonly Entry[], route: 'script' | 'multi'): void {
     const { rounds, recorder, hazards } = this.#parts
-    const [first, last] = [entries[0], entries.at(-1)] as [Entry, Entry]
+    const first = entries[0] as Entry
+    const last = entries.at(-1) as Entry
     this.begin(entries, route)
     const ticket = entries.some(({ kind }) => kind === 'write') ? rounds.issue() : 0
     const isAtRisk = (): boolean => entries.some((entry) => hazards.of(entry) === 'overwritten')
