@@ -143,23 +143,33 @@ export class Sender {
     this.begin(entries, route)
     const ticket = entries.some(({ kind }) => kind === 'write') ? rounds.issue() : 0
     const isAtRisk = (): boolean => entries.some((entry) => hazards.of(entry) === 'overwritten')
-    this.sendMarked({ entries, position: last.position, allowsMulti: this.allowsMulti, isAtRisk }, route, (outcome) => {
-      const count = outcome.type === 'stopped' ? outcome.results.length : entries.length
-      for (let index = 0; index < count; index++) {
-        const entry = entries[index] as Entry
-        if ('results' in outcome) this.#setBatchResult(entry, outcome.results[index], ticket)
-        else if (outcome.type === 'invalid') this.#applyQueueError(entry, outcome.queued[index])
-        else if (outcome.type === 'unscripted' && !outcome.isMissing) entry.restriction = 'no-script'
-      }
-      if (first.kind !== 'blocking') return
-      if (first.restriction === 'no-script') recorder.mayStandIn = false
-      else if (outcome.type === 'stopped') first.restriction = 'must-block'
-    })
+    this.sendMarked(
+      entries,
+      { entries, position: last.position, allowsMulti: this.allowsMulti, isAtRisk },
+      route,
+      (outcome) => {
+        const count = outcome.type === 'stopped' ? outcome.results.length : entries.length
+        for (let index = 0; index < count; index++) {
+          const entry = entries[index] as Entry
+          if ('results' in outcome) this.#setBatchResult(entry, outcome.results[index], ticket)
+          else if (outcome.type === 'invalid') this.#applyQueueError(entry, outcome.queued[index])
+          else if (outcome.type === 'unscripted' && !outcome.isMissing) entry.restriction = 'no-script'
+        }
+        if (first.kind !== 'blocking') return
+        if (first.restriction === 'no-script') recorder.mayStandIn = false
+        else if (outcome.type === 'stopped') first.restriction = 'must-block'
+      },
+    )
     if (changesMarker(first)) this.chain.markerReplaced(true)
   }
 
-  /** Sends commands that run only if the marker has the expected link. */
-  sendMarked(recording: Recording, route: 'script' | 'multi', setReplies: (outcome: Outcome) => void): void {
+  /** Sends commands that run only if the marker has the expected link. `sent` are the entries that get the replies. */
+  sendMarked(
+    sent: readonly Entry[],
+    recording: Recording,
+    route: 'script' | 'multi',
+    setReplies: (outcome: Outcome) => void,
+  ): void {
     const { wire, backlog, recorder, marker, obstacles } = this.#parts
     const { epoch } = backlog
     const { entries, position } = recording
@@ -167,6 +177,8 @@ export class Sender {
       const isObsolete = backlog.epoch !== epoch
       this.#batches.shift()
       if (isObsolete && !('results' in outcome)) return
+      // The batch has run after all, which the next connection must know if this one is lost.
+      if (isObsolete) for (const entry of sent) if (entry.isWaiting) entry.markSent(route)
       setReplies(outcome)
       if (isObsolete) this.#rejectOvertaken(position, replies)
       if (outcome.type === 'unscripted' && outcome.isMissing) recorder.forgetScripts()

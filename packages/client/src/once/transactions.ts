@@ -183,7 +183,7 @@ export class Transactions {
     this.#sender.begin(pending, route)
     const ticket = writes ? rounds.issue() : 0
     const recording = { entries: members, position: exec.position, transaction: { isWatched } }
-    this.#sender.sendMarked(recording, route, (outcome) => {
+    this.#sender.sendMarked(pending, recording, route, (outcome) => {
       if (outcome.type === 'executed')
         this.#answer(pending, outcome.results, ticket || this.#ticketForReads(members, outcome.results))
       else if (outcome.type === 'invalid') this.#answer(pending, outcome.exec, 0, outcome.queued)

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { play } from './play.js'
 
 /** `SEED=123` plays one program and prints what happens in it; `PROGRAMS=5001-9000` plays others than usual. */
-const { SEED, ROUNDS, PROGRAMS = ROUNDS === 'all' ? '1-4000' : '1-160' } = process.env
+const { SEED, ROUNDS, PROGRAMS = ROUNDS === 'all' ? '1-10000' : '1-160' } = process.env
 const [first = 1, last = first] = PROGRAMS.split('-').map(Number)
 
 /** Ten times what one takes on a quiet machine. */
