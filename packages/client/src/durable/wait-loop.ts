@@ -80,8 +80,11 @@ export class WaitLoop {
       read: (replies) => {
         const isCovered = covers[0]?.read(replies[0]) ?? true
         const result = round.read(replies.slice(covers.length))
-        if (isCovered !== true) this.#uncovered = uncovered
-        if (!(result instanceof Error)) this.#record(isCovered === true ? ticket : Number(uncovered) - 1, result)
+        if (isCovered !== true)
+          this.#uncovered = Math.min(Number(uncovered), this.#uncovered ?? Number.POSITIVE_INFINITY)
+        // The cover of an earlier round can have failed since this one was sent.
+        const covered = Math.min(ticket, (this.#uncovered ?? Number.POSITIVE_INFINITY) - 1)
+        if (!(result instanceof Error)) this.#record(covered, result)
         const outcome = isCovered instanceof Error && !(result instanceof Error) ? isCovered : result
         const isFailure = outcome instanceof Error
         const count = isFailure

@@ -40,7 +40,10 @@ const setUp = () => {
     request?.done(replies)
     return request?.words
   }
-  return { rounds, round, requests, ...events }
+  const pass = (ms: number): void => {
+    now += ms
+  }
+  return { rounds, round, requests, pass, ...events }
 }
 
 it('renews the marker only in the first round for a read', () => {
@@ -95,4 +98,31 @@ it('confirms the tickets of earlier rounds while the replica lags behind the new
     return rounds.confirmed
   })
   expect(confirmed).toEqual([0, 0, 1, 2])
+})
+
+it('lets one more group of writes follow a round that is not overdue', () => {
+  const { rounds, requests, pass } = setUp()
+  const send = () => [rounds.issue(), rounds.isDue(false), rounds.send()][1]
+  send()
+  expect(rounds.allowsWrites).toBe(false)
+  pass(4)
+  requests.shift()?.done([[10, 10]])
+  send()
+  pass(5)
+  expect([rounds.allowsWrites, send(), rounds.allowsWrites]).toEqual([true, true, false])
+  requests.shift()?.done([[20, 20]])
+  expect(rounds.allowsWrites).toBe(true)
+  pass(8)
+  expect(rounds.allowsWrites).toBe(false)
+})
+
+it('confirms no read by a round that was sent behind its failed renewal', () => {
+  const { rounds, requests } = setUp()
+  rounds.issueForRead()
+  rounds.send()
+  rounds.issue()
+  rounds.send()
+  requests.shift()?.done([0, [10, 10]])
+  requests.shift()?.done([[10, 10]])
+  expect(rounds.confirmed).toBe(0)
 })
