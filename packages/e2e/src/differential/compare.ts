@@ -1,7 +1,7 @@
 import { inspect, isDeepStrictEqual } from 'node:util'
 import { SwitchmasterError } from '@switchmaster/client'
 import { isReplyTimeout } from '../cluster/link.js'
-import type { Drop } from './drops.js'
+import type { Drop } from './moments.js'
 import type { Program, Step, Trace } from './program.js'
 
 /** A reply or an error as plain data, without stack traces. */

@@ -1,14 +1,5 @@
 import { FAULTS } from './faults.js'
-import { isFault, type Kind } from './moments.js'
-
-/** A connection of the client under test that had been ready, and has closed although the program did not end it. */
-export interface Drop {
-  readonly connection: string
-  /** The port of the server that it led to. */
-  readonly port: number
-  /** When it closed, relative to the switch or fault. */
-  readonly when: 'before' | 'during' | 'after'
-}
+import { type Drop, isFault, type Kind } from './moments.js'
 
 /**
  * The drops that the switch or fault does not explain. A retry hides them from the replies. A planned failover explains

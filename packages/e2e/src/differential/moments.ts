@@ -54,3 +54,12 @@ export class Progress {
     await this.#gates[MOMENTS.indexOf(moment)]?.promise
   }
 }
+
+/** A connection of the client under test that had been ready, and has closed although the program did not end it. */
+export interface Drop {
+  readonly connection: string
+  /** The port of the server that it led to. */
+  readonly port: number
+  /** When it closed, relative to the switch or fault. */
+  readonly when: 'before' | 'during' | 'after'
+}

@@ -7,8 +7,7 @@ import type { ClientPlace } from '../cluster/network.js'
 import type { LocalCluster } from '../drivers/local/cluster.js'
 import { until } from '../until.js'
 import { definedScripts } from './calls.js'
-import type { Drop } from './drops.js'
-import type { Moment, Progress } from './moments.js'
+import type { Drop, Moment, Progress } from './moments.js'
 
 /** The client options of a program. */
 export interface ProgramOptions {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { type Drop, unexplainedDrops } from '../../../src/differential/drops.js'
+import { unexplainedDrops } from '../../../src/differential/drops.js'
+import type { Drop } from '../../../src/differential/moments.js'
 
 const [OLD, NEW] = [6379, 6380]
 const drop = (when: Drop['when'], port = OLD, connection = 'redis'): Drop => ({ connection, port, when })
