@@ -349,7 +349,7 @@ export class Channel {
 
   #stepRead(read: Entry): void {
     const sender = this.#sender
-    if (blocks(read.call)) {
+    if (blocks(read.call) || this.#parts.recorder.loadsTooEarly(read.command)) {
       if (read === this.backlog.first) sender.sendPlain(read)
       return
     }

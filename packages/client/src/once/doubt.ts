@@ -1,3 +1,4 @@
+import { hasInvalidTimeout } from '../commands/blocking.js'
 import { withoutExpiry } from '../commands/effects.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { definedScriptOf, type Sendable } from '../ioredis/command.js'
@@ -29,7 +30,8 @@ const UNKNOWN_SCRIPT: Verdict = { type: 'unknown', because: 'unknown-script' }
 const isSameHistory = (doubt: Doubt, history: string | undefined): boolean =>
   history !== undefined && history === doubt.history
 
-const isRepeatable = ({ kind, route }: Entry): boolean => kind === 'read' || route === 'plain'
+const isRepeatable = ({ kind, route, call }: Entry): boolean =>
+  kind === 'read' || route === 'plain' || (kind === 'blocking' && hasInvalidTimeout(call))
 
 /** A write has a ticket unless it has had no effect. What a read has seen, the next master may lack. */
 const isFinal = (entry: Entry): boolean => entry.ticket === 0 && (entry.kind === 'message' || !isRepeatable(entry))

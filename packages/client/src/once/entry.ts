@@ -1,5 +1,5 @@
 import { SwitchmasterError } from '../base/errors.js'
-import { blocks, hasInvalidTimeout } from '../commands/blocking.js'
+import { blocks } from '../commands/blocking.js'
 import { type Keys, keysOf } from '../commands/keys.js'
 import { isScriptQuery } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
@@ -241,7 +241,7 @@ export const kindOf = (command: Sendable, { commands: table, scripts }: MasterFa
   if (batching === undefined && (mayBlock || !occupiesConnection) && table.fitsArity(command) === false) return 'read'
   if (name === 'script') return isScriptQuery(command) ? 'read' : 'direct'
   const kind = table.kindOf(command.name, command.args[0])
-  if (blocks(command)) return kind === 'write' && !hasInvalidTimeout(command) ? 'blocking' : 'read'
+  if (blocks(command)) return kind === 'write' ? 'blocking' : 'read'
   if (occupiesConnection && !mayBlock) return 'direct'
   if (kind === 'write') return publishes ? 'message' : 'write'
   return kind === 'read' || isHarmless ? 'read' : 'direct'

@@ -183,7 +183,7 @@ export class Recorder {
   /** The scripts that the application has loaded or run by EVAL, which it may call by their hash before it has the reply. */
   readonly #evaluated = new Map<string, AppScript>()
   #pinned = 0
-  /** The sequence number of the last EVALSHA whose source is unknown. */
+  /** The sequence number of the last command whose reply depends on the server's script cache. */
   #lastByHash = 0
 
   constructor({ redis, connector, marker, hasCache }: RecorderParts, wire: Wire, backlog: Backlog) {
@@ -248,9 +248,10 @@ export class Recorder {
     return (this.scriptOf(command)?.effect ?? 'removes') !== 'removes'
   }
 
-  /** Whether sending this command now would load a script that an earlier EVALSHA, if that is sent again, must not find. */
+  /** Whether sending this command now would load a script that an earlier one, if that is sent again, must not find. */
   loadsTooEarly(command: Sendable): boolean {
-    return this.#lastByHash >= (this.#backlog.first?.sequence ?? 1) && this.#wouldLoad(command)
+    if (this.#lastByHash < (this.#backlog.first?.sequence ?? 1)) return false
+    return isEval(command) ? this.#wouldLoad(command) : sourceLoadedBy(command) !== undefined
   }
 
   /** Whether sending this command loads its script, even if its batch fails. */
@@ -281,7 +282,8 @@ export class Recorder {
   addUnscripted(entry: Entry): void {
     const { command, call, data, kind } = entry
     const script = definedScriptOf(command) && this.scriptOf(command)
-    if (isByHash(command) && !this.scriptOf(command)) this.#lastByHash = entry.sequence
+    const asksCache = specOf(call).name === 'script' ? sourceLoadedBy(command) === undefined : isByHash(command)
+    if (asksCache && !this.scriptOf(command)) this.#lastByHash = entry.sequence
     if (!script || (kind === 'read' && this.#loaded.has(script))) this.#wire.add(data)
     else {
       if (kind === 'read') this.#loaded.add(script)
@@ -529,7 +531,7 @@ export class Recorder {
       const reply = replies[index]
       if (script && isError(reply)) reply.message = reply.message.replace(/\b[0-9a-f]{40}\b/, script.sha)
       if (!Array.isArray(reply) || isAside) {
-        results.push(...entries.map(() => reply))
+        for (const _ of entries) results.push(reply)
         continue
       }
       const count = reply.length - 1

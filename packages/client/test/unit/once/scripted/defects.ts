@@ -14,8 +14,8 @@ export const DEFECTS: ReadonlyArray<Defect & { readonly breaks: readonly Check[]
     name: 'a plan counts one command too few',
     breaks: ['bytes parse'],
     file: 'once/recorder.ts',
-    replace: 'form.args.length, calls.length, STORAGE',
-    by: 'form.args.length, Math.min(calls.length, 2), STORAGE',
+    replace: 'calls.length},',
+    by: 'Math.min(calls.length, 2)},',
   },
   {
     name: 'the channel goes on after QUIT',

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import type { Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { LocalNode } from '../../../../src/index.js'
@@ -225,6 +226,28 @@ it.each([
   await stage.ask('CONFIG', 'SET', name, value)
   const redis = await stage.client({ durable: true })
   expect(await results([redis.xrange('x', '-', '+'), redis.get('k')])).toEqual([[['1-1', ['f', 'v']]], null])
+})
+
+it('an EVALSHA that is sent again does not find a script that was loaded behind it', async () => {
+  const redis = await stage.client()
+  const lua = `return ${Date.now()}`
+  const sha = createHash('sha1').update(lua).digest('hex')
+  const answers = results([
+    redis.call('nosuch'),
+    redis.evalsha(sha, 0),
+    redis.script('LOAD', lua),
+    redis.evalsha(sha, 0),
+  ])
+  expect(await answers).toEqual(['ERR', 'NOSCRIPT', sha, Number(lua.slice(7))])
+})
+
+it('a pop with an invalid timeout gets its own error from a master that has refused writes', async () => {
+  const redis = await stage.client({ failover: { fenceTimeoutMs: 30_000 } })
+  await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 5)
+  const answer = result(redis.blpop('q', -1))
+  await redis.get('other')
+  await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
+  expect(await answer).toBe('ERR')
 })
 
 it('a read that a script would put in order is sent as it is', async () => {
