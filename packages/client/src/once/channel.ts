@@ -266,9 +266,9 @@ export class Channel {
     if (isStalled ? this.#isOccupied || redis.isResp2Subscriber : backlog.last.since < since) return
     const now = clock.now()
     const isValid = (): boolean => this.#stall?.since === since && this.#stall.isValid(now)
-    const mayPass = ({ call, command }: Entry): boolean =>
-      isStalled && !blocks(call) && !this.#sender.isDurableRead(command)
-    if (!isValid() && (this.#stall?.isReplaceable(now) ?? true)) this.#stall = new Stall(backlog, since, now, mayPass)
+    const mayPass = ({ call, command }: Entry): boolean => !blocks(call) && !this.#sender.isDurableRead(command)
+    if (!isValid() && (this.#stall?.isReplaceable(now) ?? true))
+      this.#stall = new Stall(backlog, since, now, isStalled ? mayPass : undefined)
     const stall = this.#stall
     if (!stall || !isValid()) return
     const { excess, leaving } = stall.examine(connector.access.settings.failover, session.isWatchedOnServer)

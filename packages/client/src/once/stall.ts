@@ -43,7 +43,8 @@ export class Stall {
   commands = 0
   bytes = 0
   readonly #backlog: Backlog
-  readonly #mayPass: (read: Entry) => boolean
+  /** `undefined` if every read keeps its place. */
+  readonly #mayPass: ((read: Entry) => boolean) | undefined
   /** The sequence numbers of the first entry, and of the last that has been examined. */
   readonly #first: number | undefined
   #last = 0
@@ -59,7 +60,7 @@ export class Stall {
   #sent = 0
   #taken = 0
 
-  constructor(backlog: Backlog, since: number, now: number, mayPass: (read: Entry) => boolean) {
+  constructor(backlog: Backlog, since: number, now: number, mayPass: ((read: Entry) => boolean) | undefined) {
     this.since = since
     this.#backlog = backlog
     this.#mayPass = mayPass
@@ -109,7 +110,7 @@ export class Stall {
         ) {
           if (mayLeave(entry)) leaving.push(entry)
         } else if (this.#isIndependent(entry)) this.#passing.push(entry)
-        else this.#note(entry)
+        else if (this.#mayPass) this.#note(entry)
       }
     }
     return { excess, leaving }
@@ -137,7 +138,7 @@ export class Stall {
     // The client's own INFO and PING are meant to come behind the writes. The cache's PING only has to follow invalidations.
     const isProbe = command.isOwn && isHarmless && !(command instanceof Query)
     if (kind !== 'read' || state === 'in-doubt' || this.#isClosed || isProbe) return false
-    if (name === 'script' || !this.#mayPass(entry)) return false
+    if (name === 'script' || !this.#mayPass?.(entry)) return false
     return !(this.#awaitsScripts && (runsScript || runsReadOnlyScript)) && !this.#written.overlaps(entry.keys)
   }
 
