@@ -1,3 +1,4 @@
+import { hasData } from '../commands/effects.js'
 import { namedKeys } from '../commands/keys.js'
 import { scriptReceives, writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { type CacheRole, specOf } from '../commands/spec.js'
@@ -37,18 +38,15 @@ const mayReceive = (command: Sendable, facts: MasterFacts | undefined): boolean 
   return source === undefined ? receives : scriptReceives(source)
 }
 
-const isServed = (reply: unknown): boolean =>
-  Array.isArray(reply) ? reply.length > 0 : reply !== null && !(reply instanceof Error)
-
 /** Whether a reply brings a popped element or a stream's entries, which can announce a change of any key. */
 export const hasReceived = (command: Sendable, reply: unknown, facts: MasterFacts | undefined): boolean => {
   const transaction = transactionOf(command)
-  if (transaction === undefined) return isServed(reply) && mayReceive(command, facts)
+  if (transaction === undefined) return hasData(reply) && mayReceive(command, facts)
   if (command !== transaction.end || !Array.isArray(reply)) return false
   const members = transaction.commands.slice(1, -1)
   // EXEC has no result for a nested MULTI or WATCH, and the results can then not be matched to their commands.
   const isMatched = members.length === reply.length
-  return members.some((member, index) => (!isMatched || isServed(reply[index])) && mayReceive(member, facts))
+  return members.some((member, index) => (!isMatched || hasData(reply[index])) && mayReceive(member, facts))
 }
 
 /** The keys that a command with one of the two roles can change. */

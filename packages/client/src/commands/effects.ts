@@ -69,3 +69,7 @@ export const withoutExpiry = (call: Call): Call | undefined => {
   if (name !== 'hgetex') return effectOf(call) === 'none' ? call : undefined
   return { name: 'hmget', args: [key, ...rest.slice(rest.findIndex((arg) => /^fields$/i.test(String(arg))) + 2)] }
 }
+
+/** Whether the reply to a pop or a stream read has brought anything. */
+export const hasData = (reply: unknown): boolean =>
+  Array.isArray(reply) ? reply.length > 0 : reply !== null && !(reply instanceof Error)

@@ -1,5 +1,5 @@
 import { blocks } from '../commands/blocking.js'
-import { effectOf } from '../commands/effects.js'
+import { effectOf, hasData } from '../commands/effects.js'
 import { namedKeys } from '../commands/keys.js'
 import { needsWrites } from '../commands/scripts.js'
 import { specOf } from '../commands/spec.js'
@@ -40,9 +40,6 @@ export const changesMarker = ({ command }: Entry): boolean =>
   specOf(command).replacesDatabase || specOf(command).name === 'select'
 
 export const mayHaveBeenExecuted = ({ command, hasReply }: Entry): boolean => hasReply || mayHaveTakenEffect(command)
-
-const hasData = (reply: unknown): boolean =>
-  Array.isArray(reply) ? reply.length > 0 : reply !== null && !isError(reply)
 
 /**
  * Moves the entries of one connection through their life cycle. It sends them on the route that its caller has chosen, and
