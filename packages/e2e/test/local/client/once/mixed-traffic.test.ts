@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { LocalNode } from '../../../../src/index.js'
@@ -109,10 +110,14 @@ describe('a read whose reply is lost', () => {
   it('holds back a write that is issued while it is overdue', async () => {
     const redis = await stage.client()
     await redis.set('k', LARGE)
+    const start = performance.now()
+    await redis.exists('k')
+    const usualMs = performance.now() - start
     const before = await stage.calls('get')
     stage.relay.deafen()
     const read = result(redis.get('k'))
     await stage.until('the read', async () => (await stage.calls('get')) > before)
+    await sleep(3 * usualMs + 5)
     const deleted = redis.del('k')
     expect(await stage.ask('EXISTS', 'k')).toBe(1)
     stage.relay.cut()
