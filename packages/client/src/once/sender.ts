@@ -175,7 +175,8 @@ export class Sender {
       this.#batches.shift()
       if (isObsolete && !('results' in outcome)) return
       // The batch has run after all, which the next connection must know if this one is lost.
-      if (isObsolete) for (const entry of sent) if (entry.isWaiting) entry.markSent(route)
+      const executed = outcome.type === 'stopped' ? sent.slice(0, outcome.results.length) : sent
+      if (isObsolete) for (const entry of executed) if (entry.isWaiting) entry.markSent(route)
       setReplies(outcome)
       if (isObsolete) this.#rejectOvertaken(position, replies)
       if (outcome.type === 'unscripted' && outcome.isMissing) recorder.forgetScripts()
