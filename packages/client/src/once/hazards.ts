@@ -42,7 +42,7 @@ class KeyIndex {
   }
 }
 
-/** The sequence numbers of the writes behind `from`. It is made anew once the cursor has passed `validUntil`. */
+/** The sequence numbers of the writes behind `from`. It is rebuilt once the cursor has passed `validUntil`. */
 interface Lookahead {
   readonly from: number
   readonly validUntil: number

@@ -70,7 +70,7 @@ describe.each(['sentinel', 'plain', 'durable'])('the cache of a %s client', (kin
       ['pmessage', 'psubscribe', 'publish'],
       ['smessage', 'ssubscribe', 'spublish'],
     ] as const)('sees the change that a %s announces', async ([event, subscribe, publish], ctx) => {
-      if (!((await other.command('INFO', publish)) as unknown[])[0]) ctx.skip()
+      if (!((await other.command('INFO', publish)) as unknown[])[0]) ctx.skip(`this server has no ${publish}`)
       await using redis = await open()
       await using subscriber = connect({ protocol, ...(kind === 'durable' && { durable: true }) })
       await subscriber[subscribe]('changed')

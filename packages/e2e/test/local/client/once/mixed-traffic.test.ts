@@ -10,10 +10,7 @@ let stage: Stage
 beforeAll(async () => {
   stage = await Stage.start(1)
 })
-afterEach(async () => {
-  for (const replica of stage.cluster.replicas) if (replica.state === 'paused') await stage.cluster.resume(replica)
-  await stage.reset()
-})
+afterEach(() => stage.reset())
 afterAll(() => stage?.close())
 
 const times = <T>(count: number, issue: (index: number) => T): T[] => Array.from({ length: count }, (_, i) => issue(i))

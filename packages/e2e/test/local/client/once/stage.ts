@@ -117,6 +117,7 @@ export class Stage {
   }
 
   async reset(): Promise<void> {
+    for (const replica of this.cluster.replicas) if (replica.state === 'paused') await this.cluster.resume(replica)
     this.relay.hear()
     await this.ask('CONFIG', 'SET', 'maxmemory', 0)
     await this.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
