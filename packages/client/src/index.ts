@@ -82,6 +82,7 @@ export type { Switchover, SwitchoverProgress, SwitchoverStep } from './switchove
 export type * from './topology/events.js'
 export type { TopologyReplica, TopologySentinel } from './topology/snapshot.js'
 export type { Topology } from './topology/topology.js'
+export type { LeaseStats } from './topology/write-lease.js'
 export {
   AbstractConnector,
   Cluster,

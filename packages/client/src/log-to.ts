@@ -5,6 +5,7 @@ import { listen } from './listen.js'
 import type { WritesLostEvent } from './loss/report.js'
 import { show } from './options/show.js'
 import { describeTilt } from './sentinels/errors.js'
+import { LEASE_WAIVED } from './topology/announcer.js'
 
 /** A logger such as `console`, pino or winston. */
 export interface Logger {
@@ -32,6 +33,9 @@ interface Period {
 
 const SAME_OUTAGE_MS = 500
 
+/** A process that has stalled waits one round trip for its lease, which is not worth a line. */
+const LONG_HOLD_MS = 250
+
 /** Every client of a process reports its outage, and one line is enough unless another client has waited longer. */
 const isSame = (outage: Period, logged: Period | undefined): boolean =>
   logged !== undefined && outage.until - logged.until < SAME_OUTAGE_MS && logged.since - outage.since < SAME_OUTAGE_MS
@@ -57,6 +61,7 @@ export const logTo = (logger: Logger): (() => void) => {
     (event: Event) =>
       logger.warn(`${event.masterName}: ${text(event)}`)
   const lastOutages = new Map<string, Period>()
+  const waived = new Set<string>()
 
   return listen({
     discovered: info(({ master }) => `the master is ${nameOf(master)}`),
@@ -67,6 +72,14 @@ export const logTo = (logger: Logger): (() => void) => {
     ),
     aborted: info(({ cause }) => `failover aborted (${cause})`),
     released: info(({ reason, tookMs }) => `the write pause for the promotion lasted ${tookMs} ms (${reason})`),
+    'lease-waived': ({ masterName, tookMs }) => {
+      waived.add(masterName)
+      logger.warn(`${masterName}: after a pause of ${tookMs} ms, ${LEASE_WAIVED}`)
+    },
+    'lease-renewed': ({ masterName, tookMs }) => {
+      if (waived.delete(masterName)) logger.info(`${masterName}: the write lease was renewed`)
+      else if (tookMs >= LONG_HOLD_MS) logger.warn(`${masterName}: writes waited ${tookMs} ms for the write lease`)
+    },
     reconnected: ({ masterName, outageMs }) => {
       if (outageMs === undefined) return
       const until = systemClock.now()

@@ -14,6 +14,7 @@ import { UNTRACKED } from './delivery/options.js'
 import { Recovery } from './delivery/recovery.js'
 import type { Adapter } from './ioredis/adapter.js'
 import { LossReporter } from './loss/reporter.js'
+import type { TrailingRole } from './loss/trailing-role.js'
 import type { ExactlyOnce } from './once/exactly-once.js'
 import type { ResolvedSentinel } from './options/resolved.js'
 import type { ClientReads, ReadsParts } from './reads/client-reads.js'
@@ -25,6 +26,7 @@ export interface Stages {
   readonly autoPipelining?: AutoPipelineCounter | undefined
   readonly session: Session
   readonly loss?: LossReporter | undefined
+  readonly trailingRole?: TrailingRole | undefined
   readonly cache?: ClientCache | undefined
   readonly processWrites?: ProcessWrites
   readonly silence?: SilenceGuard
@@ -42,8 +44,10 @@ const ORDER: ReadonlyArray<keyof Stages> = [
   'autoPipelining',
   // session/session.ts. issue, reply, status: binds the command to its database and transaction, and confirms changes.
   'session',
-  // loss/reporter.ts, with `failover.reportLoss`. send, input, reply, status: records acknowledged writes.
+  // loss/reporter.ts, with `failover.reportLoss` or a lease. send, input, reply, status: records acknowledged writes.
   'loss',
+  // loss/trailing-role.ts, with the same unless there is `once`. send, receive, status: samples the master behind writes.
+  'trailingRole',
   // cache/client-cache.ts, with `cache`. send, input, reply, push, status: answers hits, fills and invalidates.
   'cache',
   // connection/process-writes.ts. reply, message: tells the caches of this process.
@@ -52,7 +56,7 @@ const ORDER: ReadonlyArray<keyof Stages> = [
   'silence',
   // credentials/authentication.ts. status: keeps the connection's credentials current.
   'authentication',
-  // delivery/delivery.ts. send, input, reply, timeout, status: holds, retries and rejects commands during a failover.
+  // delivery/delivery.ts. issue, send, input, reply, timeout, status: holds, retries and rejects commands during a failover.
   'delivery',
   // delivery/recovery.ts. status, flush: decides when to reconnect, and explains why commands are given up.
   'recovery',
@@ -131,13 +135,18 @@ const failoverStages = (
   const once = options && new (loadOnce().ExactlyOnce)({ ...shared, options, hasCache, delivery: () => delivery })
   const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
   const delivery: Delivery = new Delivery({ ...shared, policy: once ?? UNTRACKED, failover, resend, reading, waitedMs })
+  const recordsWrites = connector.isForMaster && (loss !== undefined || failover.isolation !== 'serve')
+  const reporter = recordsWrites
+    ? new LossReporter(
+        { redis, connector, marker: once, reports: loss !== undefined, ...connector.access },
+        loss?.journal,
+      )
+    : undefined
   return {
     autoPipelining: redis.options.enableAutoPipelining ? new AutoPipelineCounter(redis.options) : undefined,
     session,
-    loss:
-      loss && connector.isForMaster
-        ? new LossReporter({ redis, marker: once, ...connector.access }, loss.journal)
-        : undefined,
+    loss: reporter,
+    trailingRole: reporter?.trailingRole,
     silence,
     authentication: new Authentication(redis, redis.options, {
       secrets: origin.secrets,

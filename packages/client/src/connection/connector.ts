@@ -109,6 +109,11 @@ export class TopologyConnector extends AbstractConnector implements Follower {
     return this.#joined?.unsentWrites ?? 0
   }
 
+  /** What writes to the current connection, unless `resend: 'once'` does. */
+  get joinedWrites(): JoinedWrites | undefined {
+    return this.#joined
+  }
+
   override async connect(emit: Emit = () => {}): Promise<Socket> {
     this.connecting = true
     this.hasGivenUp = false

@@ -26,6 +26,9 @@ const RESOLVED = Promise.resolve()
 
 type Write = (this: Socket, data: Data, callback?: () => void) => boolean
 
+/** Returns the text to send behind the writes so far, if any. Without `hasRoom`, it is not sent. */
+export type Trailer = (hasRoom: boolean) => string | undefined
+
 interface Guard {
   /** Whether the master is being replaced. */
   isReplaced(): boolean
@@ -67,6 +70,9 @@ export class JoinedWrites implements Readings {
   /** Whether what is written waits until the process has read the sentinels' messages. */
   #isReading = false
   #wasReplaced = false
+  #trailer: Trailer | undefined
+  /** Whether a write that would have left at once waits for the trailer. */
+  #awaitsTrailer = false
 
   /** With `'nothing'` it writes one by one, as the socket itself does, and merely knows what has not left. */
   constructor(socket: Socket, joining: Joining = 'tick') {
@@ -134,6 +140,30 @@ export class JoinedWrites implements Readings {
     if (this.#wasReplaced && (this.#isReading || !wasReplaced)) this.#stopReading()
   }
 
+  /** `trailer` is called at the end of the next tick with a write. Its text counts as a part of the last write. */
+  planTrailer(trailer: Trailer): void {
+    this.#trailer = trailer
+  }
+
+  /** Sends what has waited only for the trailer, without waiting for the end of the tick. */
+  releaseUnjoined(): void {
+    if (!this.#awaitsTrailer) return
+    this.#addTrailer()
+    this.#flush()
+  }
+
+  #addTrailer(): void {
+    const trailer = this.#trailer
+    this.#trailer = undefined
+    this.#awaitsTrailer = false
+    // Joining it to a large write would copy that.
+    const hasRoom = !this.#isOver && this.#outbox.size < PORTION
+    const text = trailer?.(hasRoom)
+    if (text === undefined) return
+    if (this.#outbox.writes > 0) this.#outbox.extendLast(text)
+    else this.#write.call(this.#socket, text)
+  }
+
   #mustRead(): boolean {
     if (this.#guard && !this.#isReading && !reading.isRecent) {
       this.#isReading = true
@@ -157,7 +187,10 @@ export class JoinedWrites implements Readings {
     }
     if (this.#writesOfTick++ === 0) this.#awaitEndOfTick()
     const leavesAtOnce = this.#writesOfTick <= this.#unjoined || this.#joining === 'nothing'
-    if (leavesAtOnce && this.#outbox.writes === 0 && this.#mayWrite) return this.#write.call(this.#socket, data)
+    if (leavesAtOnce && this.#outbox.writes === 0 && this.#mayWrite) {
+      if (this.#trailer === undefined) return this.#write.call(this.#socket, data)
+      this.#awaitsTrailer = true
+    }
     if (this.#outbox.size + data.length > PORTION) this.#flush()
     this.#outbox.add(data)
     if (this.#outbox.size >= PORTION || this.#outbox.writes >= mostJoined(this.#expected)) this.#flush()
@@ -177,6 +210,7 @@ export class JoinedWrites implements Readings {
     this.#expected = this.#writesOfTick
     this.#unjoined = this.#expected <= (this.#joining === 'large-tick' ? FEW : 1) ? this.#expected : 0
     this.#writesOfTick = 0
+    if (this.#trailer) this.#addTrailer()
     this.#advance()
   }
 
@@ -242,6 +276,12 @@ class Outbox {
   add(data: Data): void {
     this.#writes.push(data)
     this.size += data.length
+  }
+
+  /** There has to be a write. */
+  extendLast(text: string): void {
+    this.#writes.push(joined([this.#writes.pop() as Data, text]))
+    this.size += text.length
   }
 
   /** Removes what leaves together: the first write, and as many more as fit into a portion. There has to be one. */

@@ -217,13 +217,14 @@ export class Changeover implements Owner {
 
   #input(): GateInput {
     const { connector, redis, unfinished } = this.#parts
-    const { isFenced, isOverdue, isIsolated } = connector.watch
+    const { isFenced, isOverdue, isIsolated, lease } = connector.watch
     // A connection to the right node counts once its handshake is over. Any other is left before that.
     const leadsTo = connector.leadsTo === 'right' && redis.status !== 'ready' ? 'none' : connector.leadsTo
     const isLeaving = this.#reason === 'unwanted' || (this.#reason === 'refused' && leadsTo !== 'wrong')
     return {
       fence: isOverdue ? 'overdue' : isFenced ? 'closed' : 'open',
       quorum: isIsolated ? 'lost' : 'held',
+      lease: lease.isExpired ? 'expired' : 'valid',
       connection: isLeaving ? 'unwanted' : leadsTo,
       unfinished: this.#stopWaiting ? 'subscribers' : unfinished(),
     }

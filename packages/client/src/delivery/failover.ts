@@ -6,6 +6,8 @@ export interface GateInput {
   readonly fence: 'open' | 'closed' | 'overdue'
   /** Whether a majority of them is heard. */
   readonly quorum: 'held' | 'lost'
+  /** Whether this process may still write to the master. */
+  readonly lease: 'valid' | 'expired'
   /** Where the connection leads. One that the program wants replaced is `unwanted`, and merely answers what it was sent. */
   readonly connection: 'none' | 'right' | 'wrong' | 'unwanted'
   /** What writes wait for besides: the end of a lost transaction, refused writes, or the subscribers of this process. */
@@ -25,6 +27,8 @@ export type GateState =
   | { readonly type: 'refused'; readonly movingUntil?: number }
   /** The connection was lost in the middle of a transaction: what belongs to it must not be executed. */
   | { readonly type: 'broken' }
+  /** Waiting for the write lease, which has its own limit. */
+  | { readonly type: 'unleased' }
   /** Cut off from the majority. */
   | { readonly type: 'isolated'; readonly until: number }
   /** Cut off for too long: nothing waits any more. */
@@ -98,9 +102,12 @@ type Reason = Exclude<GateState['type'], 'open' | 'refusing' | 'overdue'>
 const reasonToWait = (input: GateInput, { fence, isolation }: Failover): Reason | undefined => {
   if (input.connection === 'unwanted') return 'leaving'
   if (fence !== 'off' && input.fence !== 'open') return 'fenced'
-  if (isolation === 'fence' && input.quorum === 'lost') return 'isolated'
+  // Without a connection, writes wait in the offline queue, under its limits.
+  const isUnleased = input.lease === 'expired' && input.connection === 'right'
+  if (isolation === 'fence' && (input.quorum === 'lost' || isUnleased)) return 'isolated'
   if (input.unfinished === 'transaction') return 'broken'
   if (input.connection === 'wrong' || input.unfinished === 'subscribers') return 'moving'
+  if (isUnleased) return 'unleased'
   return input.unfinished === 'refused' ? 'refused' : undefined
 }
 

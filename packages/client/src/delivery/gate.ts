@@ -155,7 +155,7 @@ export class Gate {
   }
 
   #admit(item: Item & Partial<HeldItem>, limits: Limits): unknown {
-    const { redis, send, reject, tally } = this.#parts
+    const { redis, send, reject, tally, connector } = this.#parts
     const { command, stream } = item
     if (!this.isClosed) return send(command, stream)
     const kind = this.#kindOf(command)
@@ -171,6 +171,10 @@ export class Gate {
       maxHeldCommands: limits.maxHeldCommands - queued.commands,
       maxHeldBytes: limits.maxHeldBytes - queued.bytes,
     }
+    if (this.#state.type === 'unleased' && !this.#held.fits(command, room)) {
+      connector.watch.lease.waive()
+      if (!connector.watch.lease.isExpired) return this.#admit(item, limits)
+    }
     const overflow = this.#held.add(held, room, this.#keysChangedBy(command, kind))
     const error = overflow.length > 0 ? heldTooMuch(commands + queued.commands, bytes + queued.bytes) : undefined
     if (error) for (const rejected of overflow) reject(rejected, error)
@@ -182,7 +186,15 @@ export class Gate {
       record(command, { wasHeld: true })
     }
     redis.startTimeout(command)
+    this.#tellLease()
     return command.promise
+  }
+
+  /** The lease's time limit runs from the first command that waits for it. */
+  #tellLease(): void {
+    const { type } = this.#state
+    if (this.#held.commands > 0 && (type === 'unleased' || type === 'isolated'))
+      this.#parts.connector.watch.lease.held()
   }
 
   #kindOf({ name, args }: Sendable): CommandKind {
@@ -213,7 +225,8 @@ export class Gate {
     // A read that blocks would keep every held command waiting behind it, so it waits its turn.
     if (kind === 'read' && !blocks(command)) return !this.#held.isAbout(command)
     // A master can lack replicas for minutes, and a health check must not fail for that.
-    if (type === 'refused' && !command.isOwn && HEALTH_CHECKS.has(specOf(command).name)) return true
+    const isLongWait = type === 'refused' || type === 'unleased'
+    if (isLongWait && !command.isOwn && HEALTH_CHECKS.has(specOf(command).name)) return true
     if (kind === 'write' || this.#held.commands > 0 || type === 'refused') return false
     return specOf(command).control !== 'watch'
   }
@@ -222,6 +235,7 @@ export class Gate {
     const { clock, failover, reject, policy } = this.#parts
     const { state, held } = decide(this.#state, event, clock.now(), failover)
     this.#enter(state)
+    if (held === 'wait') this.#tellLease()
     if (held === 'leave') this.#release()
     if (held !== 'reject') return
     const why = state.type === 'overdue' ? promotionPending : quorumLost
@@ -294,18 +308,21 @@ export class Held {
     return this.#items
   }
 
+  fits(command: Sendable, { maxHeldCommands, maxHeldBytes }: Limits): boolean {
+    return this.#items.length < maxHeldCommands && this.#bytes + sizeOf(command) <= maxHeldBytes
+  }
+
   /** Appends a command, and returns the commands for which there is no room. */
   add(item: HeldItem, limits: Limits, changes: Keys): readonly Sendable[] {
     const { command, stream } = item
     if (isObject(stream) && this.#overflowed.has(stream)) return [command]
-    const size = sizeOf(command)
-    if (this.#items.length >= limits.maxHeldCommands || this.#bytes + size > limits.maxHeldBytes) {
+    if (!this.fits(command, limits)) {
       if (!isObject(stream)) return [command]
       this.#overflowed.add(stream)
       return [...this.#removePipeline(stream), command]
     }
     this.#items.push(item)
-    this.#bytes += size
+    this.#bytes += sizeOf(command)
     this.#changing.add(changes)
     return []
   }

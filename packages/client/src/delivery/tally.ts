@@ -1,6 +1,7 @@
 import { type Channel, channel } from 'node:diagnostics_channel'
 import type { Sendable } from '../ioredis/command.js'
 import type { MasterWatch } from '../topology/master-watch.js'
+import type { LeaseStats } from '../topology/write-lease.js'
 
 /** A client's counters since it was created. */
 export interface Stats {
@@ -18,6 +19,8 @@ export interface Stats {
   readonly failovers: number
   /** The total duration of completed write pauses, in milliseconds. */
   readonly fencedMs: number
+  /** The write lease, which the clients of this process share. */
+  readonly lease: LeaseStats
   /** Sentinels that are currently reachable. */
   readonly sentinelsHeard: number
   /** Bounds on the acknowledged writes that were lost: the sums of all `writes-lost` events. */
@@ -50,6 +53,7 @@ export const NO_STATS: Stats = {
   reconnects: 0,
   failovers: 0,
   fencedMs: 0,
+  lease: Object.freeze({ state: 'off', heldMs: 0 }),
   sentinelsHeard: 0,
   lost: Object.freeze({ atLeast: 0, atMost: 0 }),
   cache: Object.freeze({ hits: 0, misses: 0, invalidations: 0, evictions: 0, entries: 0, bytes: 0 }),
@@ -103,11 +107,12 @@ export class Tally {
   }
 
   get stats(): Omit<Stats, 'lost' | 'cache'> {
-    const { past, topology } = this.#watch
+    const { past, topology, lease } = this.#watch
     return {
       ...this.#counts,
       reconnects: Math.max(0, this.#connections - 1),
       ...past,
+      lease: lease.stats,
       sentinelsHeard: topology.sentinels.filter(({ status }) => status === 'up').length,
     }
   }

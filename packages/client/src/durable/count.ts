@@ -1,6 +1,6 @@
 import { formatAddress } from '../base/address.js'
 import type { ReplicaCount } from '../options/once.js'
-import type { Standing } from './standing.js'
+import { isEligible, type Standing } from '../topology/standing.js'
 
 /** A write is durable if `reached` is at least `required`. */
 export interface Count {
@@ -23,10 +23,6 @@ const rankOf = ({ priority, isListed, isDown }: Standing): number => {
 const outranks = (other: Standing, replica: Standing): boolean =>
   rankOf(other) < rankOf(replica) ||
   (rankOf(other) === RANK.unknown && rankOf(replica) === RANK.unknown && other.offset !== undefined)
-
-/** Whether a failover that began now could choose this replica. */
-const isEligible = ({ priority, isDown, isListed, offset }: Standing): boolean =>
-  priority !== 0 && !isDown && (isListed || offset !== undefined)
 
 const describe = ({ address, priority, isListed, isDown }: Standing): string => {
   const name = formatAddress(address)

@@ -3,6 +3,7 @@ import type { Clock } from '../base/clock.js'
 import { warnOnce } from '../base/warn.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { ReplicaCount } from '../options/once.js'
+import { isDenied } from '../server/exchange.js'
 import { parseInfo } from '../server/info.js'
 import {
   type ConnectedReplica,
@@ -12,9 +13,9 @@ import {
   replicationIn,
 } from '../server/replication.js'
 import type { KnownReplica } from '../topology/known-replicas.js'
+import { type Standing, standingsOf } from '../topology/standing.js'
 import { type Count, countReplicas, replicasFor } from './count.js'
 import { selfReportOf, URGENT_AGE_MS, USUAL_AGE_MS } from './self-reports.js'
-import { type Standing, standingsOf } from './standing.js'
 
 export type { Count }
 
@@ -35,9 +36,6 @@ const EXTRA_WAIT_MS = 100
 
 const ROLE = ['role']
 
-/** Whether a command is not available to this user. */
-export const isDenied = ({ message }: Error): boolean => /^(?:NOPERM|ERR unknown command)/.test(message)
-
 /**
  * The lowest offset that is known to cover the writes. WAIT does not say which replicas it has counted, but they are those
  * that have acknowledged the most, unless one of them has lost its link in the meantime.
@@ -49,6 +47,16 @@ export const offsetOfWrites = (before: MasterRole, waited: number, after: Master
   return last && before.replicas.every(isStillLinked) ? Math.min(before.offset, last.offset) : before.offset
 }
 
+interface CounterOptions {
+  /**
+   * Whether a requested failover requires every eligible replica too. The candidate stops acknowledging when it is
+   * promoted, so this suits only a caller that can then prove which writes the next master has.
+   */
+  readonly isStrictOnRequest?: boolean
+  /** Gets the master's state after each round, and the time at which the round was sent. */
+  readonly onSample?: (role: MasterRole, sentAt: number) => void
+}
+
 /** Counts the replicas that have the writes of one connection. Without sentinels, every replica counts. */
 export class ReplicaCounter {
   readonly #connector: TopologyConnector | undefined
@@ -56,17 +64,15 @@ export class ReplicaCounter {
   /** For each count whose last round fell short, how many replicas of any kind had acknowledged. */
   readonly #shortAt = new Map<ReplicaCount, number>()
   readonly #isStrictOnRequest: boolean
+  readonly #onSample: CounterOptions['onSample']
   #mayCallRole = true
 
-  /**
-   * With `isStrictOnRequest`, a requested failover requires every eligible replica too. The candidate stops acknowledging
-   * when it is promoted, so this suits only a caller that can then prove which writes the next master has.
-   */
   constructor(
     connector: TopologyConnector | undefined,
     clock: Clock,
-    { isStrictOnRequest = true }: { readonly isStrictOnRequest?: boolean } = {},
+    { isStrictOnRequest = true, onSample }: CounterOptions = {},
   ) {
+    this.#onSample = onSample
     this.#isStrictOnRequest = isStrictOnRequest
     this.#connector = connector
     this.#clock = clock
@@ -97,6 +103,7 @@ export class ReplicaCounter {
     // The replicas that were too few would satisfy the same WAIT again at once.
     const wanted = Math.max(least, (this.#shortAt.get(count) ?? 0) + 1)
     const ms = wanted > least ? Math.min(timeoutMs, EXTRA_WAIT_MS) : timeoutMs
+    const sentAt = this.#clock.now()
     return {
       commands: [ROLE, ['wait', `${wanted}`, `${ms}`], ROLE],
       read: ([first, waited, second]) => {
@@ -105,6 +112,7 @@ export class ReplicaCounter {
         if (error instanceof Error) return this.#isRoleDenied(error) ? unidentified(waited) : error
         const [before, after] = [parseMasterRole(first), parseMasterRole(second)]
         if (!before || !after) return { required: least, reached: 0, reason: 'the master has become a replica' }
+        this.#onSample?.(after, sentAt)
         const covering = Math.min(offset, offsetOfWrites(before, Number(waited), after))
         const result = this.#count(count, after.replicas, covering)
         if (result.reached >= result.required) this.#shortAt.delete(count)

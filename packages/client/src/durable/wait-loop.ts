@@ -33,6 +33,8 @@ export class WaitLoop {
   issued = 0
   /** The last ticket that enough replicas have. */
   confirmed = 0
+  /** An offset at which the master had every write up to that ticket, if the last round that confirmed any has shown one. */
+  confirmedOffset: number | undefined
   /** Defined while too few replicas acknowledge. */
   shortage: (Count & { readonly since: number }) | undefined
   readonly #clock: Clock
@@ -63,6 +65,7 @@ export class WaitLoop {
   /** The next round goes to another connection, where the earlier rounds mean nothing. */
   restart(): void {
     this.#marks = []
+    this.confirmedOffset = undefined
     this.#uncovered = this.confirmed + 1
   }
 
@@ -103,7 +106,11 @@ export class WaitLoop {
       .slice(0, MAX_MARKS - 1)
       .map((mark) => ({ ...mark, count: mark.offset === undefined ? result : (result.at?.(mark.offset) ?? result) }))
     const marks = [...earlier, { ticket, offset: result.offset, count: result }]
-    this.confirmed = Math.max(this.confirmed, marks.findLast(({ count }) => isReached(count))?.ticket ?? 0)
+    const reached = marks.findLast(({ count }) => isReached(count))
+    if (reached && reached.ticket > this.confirmed) {
+      this.confirmed = reached.ticket
+      this.confirmedOffset = reached.offset
+    }
     this.#marks = marks.filter((mark) => mark.ticket > this.confirmed)
   }
 }

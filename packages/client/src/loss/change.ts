@@ -10,7 +10,16 @@ const hidesChange = (arg: unknown, index: number): boolean => index > 1 && /^(ge
 const ifReturned = (reply: unknown): Change =>
   reply === null || (Array.isArray(reply) && reply.length === 0) ? 'none' : 'certain'
 
-export const changeOf = (command: Call, reply: unknown, facts: { readonly commands: CommandTable }): Change => {
+/** No command takes this for a reply which shows that nothing has changed. */
+export const UNKNOWN_REPLY = 1
+
+type Facts = { readonly commands: CommandTable }
+
+/** Whether a command that is about to be sent can turn out to be a write. */
+export const mayChange = (command: Call, facts: Facts): boolean =>
+  specOf(command).name === 'exec' || changeOf(command, UNKNOWN_REPLY, facts) !== 'none'
+
+export const changeOf = (command: Call, reply: unknown, facts: Facts): Change => {
   const { name, args } = command
   switch (specOf(command).change) {
     case 'never':

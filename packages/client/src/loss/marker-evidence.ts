@@ -2,6 +2,7 @@ import type { Address } from '../base/address.js'
 import type { Access } from '../connection/access.js'
 import { nodeEndpoint } from '../connection/connect-to.js'
 import type { Sendable } from '../ioredis/command.js'
+import type { MasterRole } from '../server/replication.js'
 import { SideConnection } from '../server/side-connection.js'
 
 /** What a client's marker key shows on the master of a new connection. */
@@ -26,11 +27,15 @@ export interface Placement {
   position?: number
   /** Defined if the marker was updated only after the write: a position that the marker had reached before it. */
   markedBefore?: number
+  /** Defined for a durable write: an offset at which the master had it. */
+  offset?: number | undefined
 }
 
 /** The evidence that a client with `resend: 'once'` has about its writes. */
 export interface MarkerEvidence {
   placementOf(command: Sendable): Placement
+  /** Gets the replies to the ROLE commands with which a durable client counts its replicas. */
+  onSample: ((sample: MasterRole, sentAt: number) => void) | undefined
   /** It resolves with `undefined` if the current connection has found no marker, and never if that is lost before it has looked. */
   readonly progress: Promise<MarkerProgress | undefined>
   /** Where the marker can be read after the client has ended; `undefined` if it has used several databases. */

@@ -1,29 +1,39 @@
 import { type Address, sameAddress } from '../base/address.js'
-import { timeOfDay } from '../base/clock.js'
+import { nextTick, timeOfDay } from '../base/clock.js'
 import type { Access } from '../connection/access.js'
 import type { ClientSettings } from '../connection/settings.js'
 import type { Sighting } from '../server/sightings.js'
 import type { MasterWatch } from '../topology/master-watch.js'
+import { confirmedOffset } from '../topology/standing.js'
+import type { LeasedWrites, ReplicaWitness } from '../topology/write-lease.js'
 import type { Comparison, Past } from './evidence.js'
 import type { Floor } from './floor.js'
 import type { Placement } from './marker-evidence.js'
 import { Positions } from './positions.js'
-import { reachedIn, type Sample } from './sample.js'
+import { isMasterOf, reachedIn, type Sample } from './sample.js'
 import type { Milestone, TimedSample } from './sample-log.js'
 import { Sampler, type Subscriber } from './sampler.js'
 import { compact, cover, type Span, spanAt } from './span.js'
 
-/** How many spans beyond the replicas' offset keep their full precision: about 15 seconds of continuous writes. */
+/** How many spans beyond the replicas' offset keep their full precision, and how coarse the others may become. */
 const DETAIL = 1024
+const MERGE_RATIO = 32
 const COMPACT_EVERY = 256
 
-interface RecordParts extends Pick<Access, 'settings' | 'watch'> {
+export interface RecordParts extends Pick<Access, 'settings' | 'watch'> {
   /** Defined for a client with a marker. */
   readonly marker: object | undefined
+  /** Without it, the record only serves the write lease. */
+  readonly reports: boolean
+  /** Whether a sample is on its way on the client's own connection. */
+  readonly awaitsOwnSample: () => boolean
 }
 
-/** A client's acknowledged writes, placed in the history of one master. */
-export class WriteRecord implements Subscriber, Past {
+/**
+ * A client's acknowledged writes, placed in the history of one master. It owns the fact how far the replicas have confirmed
+ * them, on which both the reports of lost writes and the write lease rest.
+ */
+export class WriteRecord implements Subscriber, Past, LeasedWrites, ReplicaWitness {
   readonly settings: ClientSettings
   readonly master: Sighting
   readonly address: Address
@@ -35,25 +45,39 @@ export class WriteRecord implements Subscriber, Past {
   everywhere: Milestone | undefined
   /** Called after each sample. */
   onSample: (sample: TimedSample) => void = () => {}
+  /** The last time at which the server was seen to have this record's replication ID. */
+  historySeenAt: number
   readonly #watch: MasterWatch
-  readonly #hasMarker: boolean
+  readonly #parts: RecordParts
+  readonly #removeWitness: () => void
   /** The last span, while it takes more writes. */
   #open: Span | undefined
   /** The sample that will cover the open span is taken after this time. */
   #due = Infinity
-  #replicated = -1
+  #confirmed = -1
+  /** The serial number of the first write that the lease has not finished with, and the time of the last one. */
+  #leasedFrom = Infinity
+  #lastBy = -Infinity
   #opened = 0
 
-  constructor(master: Sighting, floor: Floor, { settings, watch, marker }: RecordParts) {
+  constructor(master: Sighting, floor: Floor, parts: RecordParts) {
+    const { settings, watch } = parts
     this.floor = floor
-    this.seenAt = floor.time
+    this.seenAt = this.historySeenAt = floor.time
     this.settings = settings
     this.master = master
     this.address = master.address
     this.aofBytes = master.persistence?.aofBytes
     this.#watch = watch
-    this.#hasMarker = marker !== undefined
-    this.sampler = Sampler.join(master.runId, this)
+    this.#parts = parts
+    this.sampler = Sampler.join(master, this)
+    this.#removeWitness = watch.lease.addWitness(this)
+  }
+
+  /** Ends the sampling for this record. */
+  leave(): void {
+    this.sampler.leave(this)
+    this.#removeWitness()
   }
 
   /** Whether every write has a sample behind it. */
@@ -61,14 +85,44 @@ export class WriteRecord implements Subscriber, Past {
     return this.spans.at(-1)?.upTo !== Infinity
   }
 
-  /** Whether the connected replicas have acknowledged every write. */
+  /** Whether the promotable replicas have confirmed every write. */
   get isReplicated(): boolean {
-    return (this.spans.at(-1)?.upTo ?? -1) <= this.#replicated
+    return (this.spans.at(-1)?.upTo ?? -1) <= this.#confirm()
+  }
+
+  get isPermitted(): boolean {
+    return this.sampler.mayWait
+  }
+
+  get confirmedAt(): number {
+    return this.sampler.log.lastUpTo(this.#confirmedNow)?.due ?? -Infinity
+  }
+
+  get areReplicasConnected(): boolean {
+    return this.#confirmedNow >= 0
+  }
+
+  get roundTripMs(): number {
+    return this.sampler.roundTripMs
+  }
+
+  prompt(): void {
+    if (!this.#watch.isFenced) this.sampler.prompt(this)
+  }
+
+  unconfirmedSince(after: number): number | undefined {
+    const confirmed = this.#confirm()
+    const isDone = ({ last, upTo, by }: Span): boolean => last < this.#leasedFrom || upTo <= confirmed || by <= after
+    const first = this.spans[this.spans.findLastIndex(isDone) + 1]
+    this.#leasedFrom = first?.first ?? Infinity
+    // The next write must not count from the time of those before it.
+    if (!first) this.seal()
+    return first && Math.max(first.firstBy, after)
   }
 
   /** WAIT adds to the master's offset, and after a promotion the new master would seem to lack a write. */
   get mayDefer(): boolean {
-    return !this.#hasMarker && !this.#watch.isFenced && sameAddress(this.#watch.master, this.address)
+    return !this.#parts.marker && !this.#watch.isFenced && sameAddress(this.#watch.master, this.address)
   }
 
   /** Returns the span of a write that the master had executed by the time `by`. A late write can precede the floor. */
@@ -81,12 +135,14 @@ export class WriteRecord implements Subscriber, Past {
       open?.after === after &&
       by <= this.#due &&
       markedBefore === undefined &&
+      (placement?.offset === undefined || placement.offset === open.upTo) &&
       (position === undefined ? open.positions === undefined : open.positions?.add(position))
-    const span = fits ? open : this.#begin(serial, by, after, position)
+    const span = fits ? open : this.#begin(serial, by, after, placement)
     if (position !== undefined && markedBefore !== undefined) span.unmarked = { markedBefore, upTo: position }
     span.last = serial
     span.writes++
     if (by > span.by) span.by = by
+    if (by !== this.#lastBy || !fits) this.#acknowledged(serial, by)
     return span
   }
 
@@ -114,6 +170,7 @@ export class WriteRecord implements Subscriber, Past {
     this.seenAt = Math.max(this.seenAt, previous.seenAt)
     this.everywhere = previous.everywhere
     previous.spans = []
+    if (previous.#leasedFrom < Infinity) this.#acknowledged(previous.#leasedFrom, previous.#lastBy)
     if (this.spans.length > 0) this.sampler.request(this)
   }
 
@@ -134,37 +191,67 @@ export class WriteRecord implements Subscriber, Past {
   }
 
   sampled(sample: TimedSample): void {
-    this.coverWith(sample, sample.due)
-    if (sample.role === 'master' && sample.history === this.master.replication.history) {
+    const { position, due } = sample
+    this.coverWith(sample, due)
+    if (isMasterOf(this.master.replication.history, sample)) {
       const { stored } = this.sampler.log
-      this.seenAt = sample.due
-      this.aofBytes = sample.aofBytes
+      this.seenAt = Math.max(this.seenAt, due)
+      if (position) this.historySeenAt = due
+      this.aofBytes = position ? sample.aofBytes : (sample.aofBytes ?? this.aofBytes)
       if (stored && stored.replicas >= Math.max(1, this.#watch.replicas.length)) this.everywhere = stored
-    } else this.#watch.facts.sightings.add({ address: this.address, runId: this.master.runId, replication: sample })
-    this.#replicated = Math.max(this.#replicated, sample.replicated)
+    } else if (position)
+      this.#watch.facts.sightings.add({ address: this.address, runId: this.master.runId, replication: position })
     this.onSample(sample)
+    this.#watch.lease.answered()
   }
 
-  #reachedIn(sample: Sample | TimedSample): number | undefined {
+  /** The offset that every promotable replica had in the latest sample. */
+  get #confirmedNow(): number {
+    const { latest } = this.sampler.log
+    const isCurrent = latest && isMasterOf(this.master.replication.history, latest)
+    return isCurrent ? confirmedOffset(this.#watch.successors, latest.replicas) : -1
+  }
+
+  /** The highest offset that they have confirmed. A replica does not lose it by disconnecting. */
+  #confirm(): number {
+    this.#confirmed = Math.max(this.#confirmed, this.#confirmedNow)
+    return this.#confirmed
+  }
+
+  #acknowledged(serial: number, by: number): void {
+    this.#lastBy = by
+    this.#leasedFrom = Math.min(this.#leasedFrom, serial)
+    if (this.#parts.reports) this.sampler.wrote(this, by)
+    if (sameAddress(this.#watch.master, this.address)) this.#watch.lease.acknowledged(this, by)
+  }
+
+  #reachedIn(sample: Sample): number | undefined {
     const { history, offset } = this.master.replication
     const reached = reachedIn(history, sample)
-    if (reached === undefined || reached < offset) return undefined
-    return 'dataOffset' in sample ? Math.min(reached, sample.dataOffset) : reached
+    return reached === undefined || reached < offset ? undefined : reached
   }
 
-  #begin(first: number, by: number, after: number, position: number | undefined): Span {
+  #begin(first: number, by: number, after: number, placement: Placement | undefined): Span {
     this.seal()
-    if (++this.#opened % COMPACT_EVERY === 0) this.spans = compact(this.spans, this.#replicated, DETAIL)
+    if (++this.#opened % COMPACT_EVERY === 0) this.spans = compact(this.spans, this.#confirm(), DETAIL, MERGE_RATIO)
     const span = spanAt(first, after, after < 0 ? -Infinity : this.floor.time, timeOfDay())
-    if (position !== undefined) span.positions = new Positions(position)
+    if (placement?.position !== undefined) span.positions = new Positions(placement.position)
+    if (placement?.offset !== undefined) cover(this.spans, by, placement.offset)
     // Spans are covered in order. A reply that was withheld can have had its sample in the meantime.
-    span.by = this.isCovered ? by : Math.max(by, this.spans.at(-1)?.by ?? by)
-    const sample = this.isCovered ? this.sampler.log.firstAfter(by) : undefined
-    span.upTo = (sample && this.#reachedIn(sample)) ?? Infinity
+    span.firstBy = span.by = this.isCovered ? by : Math.max(by, this.spans.at(-1)?.by ?? by)
+    const sample = this.isCovered && placement?.offset === undefined ? this.sampler.log.firstAfter(by) : undefined
+    span.upTo = placement?.offset ?? (sample && this.#reachedIn(sample)) ?? Infinity
     this.spans.push(span)
     this.#open = span
-    this.#due = sample && span.upTo !== Infinity ? sample.due : Infinity
-    if (span.upTo === Infinity) this.sampler.request(this, span.by)
+    this.#due = span.upTo === Infinity ? Infinity : (sample?.due ?? by)
+    if (span.upTo !== Infinity) return span
+    // The client's own sample is usually in the same packet as this reply.
+    if (this.#parts.awaitsOwnSample()) nextTick(this.#requestIfUncovered)
+    else this.sampler.request(this, span.by)
     return span
+  }
+
+  readonly #requestIfUncovered = (): void => {
+    if (!this.isCovered) this.sampler.request(this, this.spans.at(-1)?.by)
   }
 }

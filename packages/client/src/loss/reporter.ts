@@ -5,6 +5,7 @@ import { SwitchmasterError } from '../base/errors.js'
 import { warnOnce } from '../base/warn.js'
 import { specOf } from '../commands/spec.js'
 import type { Access } from '../connection/access.js'
+import type { TopologyConnector } from '../connection/connector.js'
 import { selectedBy } from '../delivery/databases.js'
 import { mayHaveRun } from '../delivery/history.js'
 import type { Stats } from '../delivery/tally.js'
@@ -13,23 +14,26 @@ import { type Item, onSettled, type Sendable } from '../ioredis/command.js'
 import type { Deliver, Input, Send, Stage, Status } from '../ioredis/stage.js'
 import type { JournalLimits } from '../options/loss.js'
 import { serverOf } from '../server/description.js'
+import type { MasterRole } from '../server/replication.js'
 import type { Sighting } from '../server/sightings.js'
 import { databaseOf } from '../session/session.js'
 import { type Transaction, transactionOf } from '../session/transactions.js'
 import { SILENCE_MS } from '../topology/phase.js'
 import { boundsOf, type Fate, fateOf } from './bounds.js'
-import { changeOf } from './change.js'
+import { changeOf, UNKNOWN_REPLY } from './change.js'
 import { compare } from './evidence.js'
 import { Floor } from './floor.js'
 import type { LossGroup, Orphan } from './group.js'
 import { Journal } from './journal.js'
 import { hasParent, isExact, lineageOf, sharedBy } from './lineage.js'
 import { type MarkerEvidence, type MarkerProgress, readMarker } from './marker-evidence.js'
-import { WriteRecord } from './record.js'
+import { type RecordParts, WriteRecord } from './record.js'
 import type { WritesLostEvent } from './report.js'
+import { isMasterOf } from './sample.js'
 import { SlowScripts } from './slow-scripts.js'
 import { divide, type Span } from './span.js'
 import { ANSWER_MS, survey } from './survey.js'
+import { TrailingRole } from './trailing-role.js'
 
 /**
  * How long the writes of a closed pool connection are tracked after the replicas have acknowledged them. When a
@@ -38,9 +42,6 @@ import { ANSWER_MS, survey } from './survey.js'
 const ORPHAN_MS = 60_000
 
 const writesLost = channel('switchmaster:writes-lost')
-
-/** No command takes this for a reply which shows that nothing has changed. */
-const UNKNOWN_REPLY = 1
 
 /** WATCH and MULTI are refused inside a transaction without aborting it, and have no element in EXEC's reply. */
 const queuedIn = ({ commands }: Transaction): Sendable[] =>
@@ -55,8 +56,9 @@ const warnWithoutInfo = (): void =>
     'Lost writes are not reported, because this Redis user may not call INFO. Grant +info, or set failover.reportLoss to false.',
   )
 
-interface LossParts extends Access {
+interface LossParts extends Access, Pick<RecordParts, 'reports'> {
   readonly redis: Adapter
+  readonly connector: TopologyConnector
   readonly marker: MarkerEvidence | undefined
 }
 
@@ -69,6 +71,8 @@ export class LossReporter implements Stage, Orphan {
   lost: Stats['lost'] = { atLeast: 0, atMost: 0 }
   /** The other connections of its pool. */
   group: LossGroup | undefined
+  /** A client with a marker writes to its socket itself, and has none. */
+  readonly trailingRole: TrailingRole | undefined
   readonly #parts: LossParts
   readonly #journal: Journal | undefined
   readonly #scripts: SlowScripts
@@ -100,6 +104,9 @@ export class LossReporter implements Stage, Orphan {
       this.#active?.coverWith(sample, Infinity)
       this.#active?.sampler.share(sample, sentAt)
     })
+    const { redis, connector, marker, settings } = parts
+    if (marker) marker.onSample = (sample, sentAt) => this.#active?.sampler.offer(sample, sentAt)
+    else this.trailingRole = new TrailingRole({ redis, connector, clock: settings.clock, sampled: this.#trailed })
   }
 
   status(status: Status): void {
@@ -113,7 +120,12 @@ export class LossReporter implements Stage, Orphan {
   }
 
   send(command: Sendable, stream: unknown, next: Send): unknown {
-    if (specOf(command).runsScript && stream === undefined && transactionOf(command) === undefined) {
+    if (
+      specOf(command).runsScript &&
+      this.#parts.reports &&
+      stream === undefined &&
+      transactionOf(command) === undefined
+    ) {
       const isAtRisk =
         this.#active?.mayDefer && this.#active.sampler.isRequested && this.#parts.redis.status === 'ready'
       if (isAtRisk) this.#scripts.precede(command, next)
@@ -161,6 +173,15 @@ export class LossReporter implements Stage, Orphan {
     this.#parts.redis.emit('writes-lost', event)
   }
 
+  /** A sample on the client's own connection follows every command that has its reply, and precedes all others. */
+  readonly #trailed = (sample: MasterRole, sentAt: number): void => {
+    const active = this.#active
+    if (!active) return
+    active.coverWith(sample, Infinity)
+    active.floor.raise(sample.offset, this.#parts.redis.queues.inFlight.length > 0 ? sentAt : this.#readAt, 0)
+    active.sampler.offer(sample, sentAt)
+  }
+
   /** Counts a write whose caller has been told that it was executed, although its reply is lost. */
   #executedWithoutReply(command: Sendable): void {
     const transaction = transactionOf(command)
@@ -199,7 +220,7 @@ export class LossReporter implements Stage, Orphan {
       if (isSingle) span.single++
       if (isChange) span.changes++
       this.#journal?.add(this.#serial, write, db, isChange, group)
-    } else if (redis.status === 'ready') warnWithoutInfo()
+    } else if (redis.status === 'ready' && this.#parts.reports) warnWithoutInfo()
   }
 
   #connected(): void {
@@ -213,7 +234,7 @@ export class LossReporter implements Stage, Orphan {
 
   #ended(): void {
     const hasWrites = this.#unsettled.length > 0 || Boolean(this.#active?.spans.length)
-    if (!hasWrites || !this.group?.adopt(this)) this.stop()
+    if (!hasWrites || !this.#parts.reports || !this.group?.adopt(this)) this.stop()
   }
 
   #hasExpired(record: WriteRecord): boolean {
@@ -232,7 +253,7 @@ export class LossReporter implements Stage, Orphan {
     this.#stopWaiting()
     this.#settle()
     this.#active?.seal()
-    this.#active?.sampler.leave(this.#active)
+    this.#active?.leave()
     this.#active = undefined
   }
 
@@ -245,14 +266,16 @@ export class LossReporter implements Stage, Orphan {
     const floor = isNewConnection
       ? new Floor(master.replication.offset, settings.clock.now())
       : new Floor(-1, -Infinity)
-    const next = new WriteRecord(master, floor, this.#parts)
+    const awaitsOwnSample = (): boolean => this.trailingRole?.isAwaited ?? false
+    const next = new WriteRecord(master, floor, { ...this.#parts, awaitsOwnSample })
     next.onSample = (sample) => {
-      if (next !== this.#active || sample.role !== 'master') return
+      const { position } = sample
+      if (next !== this.#active || position?.role === 'slave') return
       const { status, queues } = this.#parts.redis
       if (status === 'end' && this.#hasExpired(next)) this.stop()
-      else if (sample.history === master.replication.history)
-        floor.raise(sample.offset, sample.readAt, queues.inFlight.length)
-      else this.#historyChanged(next, { ...master, replication: sample })
+      else if (position && !isMasterOf(master.replication.history, sample))
+        this.#historyChanged(next, { ...master, replication: position })
+      else floor.raise(sample.offset, sample.readAt, queues.inFlight.length)
     }
     this.#record = next
     this.#active = next
@@ -261,12 +284,14 @@ export class LossReporter implements Stage, Orphan {
     const isSameServer = previous.master.runId === master.runId
     const isSameHistory = previous.master.replication.history === master.replication.history
     // The server has changed its replication ID at an unknown moment, so these writes may belong to either history.
-    if (isSameServer && !isSameHistory) for (const span of previous.spans) if (span.upTo === Infinity) span.after = -1
+    if (isSameServer && !isSameHistory)
+      for (const span of previous.spans) if (span.by > previous.historySeenAt) span.after = -1
     // A master takes a new ID, and keeps its data, when it creates or frees its replication backlog.
     if (isSameServer && (isSameHistory || !hasParent(master.replication))) next.continueFrom(previous)
     else this.#progress = undefined
-    if (previous.spans.length > 0) this.#unsettled.push(previous)
-    if (previous.isCovered || isSameServer || !canSample) previous.sampler.leave(previous)
+    const { reports } = this.#parts
+    if (previous.spans.length > 0 && reports) this.#unsettled.push(previous)
+    if (previous.isCovered || isSameServer || !canSample || !reports) previous.leave()
     else this.#takeLastSample(previous)
     if (this.#unsettled.length === 0) return
     if (this.#progress === undefined && this.#parts.marker) this.#awaitMarker(master, isNewConnection)
@@ -314,7 +339,7 @@ export class LossReporter implements Stage, Orphan {
       previous.sampler.request(previous, previous.spans.at(-1)?.by)
       return () => {
         cancel()
-        previous.sampler.leave(previous)
+        previous.leave()
       }
     })
   }

@@ -5,24 +5,29 @@ import type { Address } from '../base/address.js'
 import { boundToHost, keyOnHost } from '../base/simulated-host.js'
 import { nodeEndpoint } from '../connection/connect-to.js'
 import type { ClientSettings } from '../connection/settings.js'
-import { encodeCommand } from '../server/exchange.js'
+import { encodeCommand, isDenied } from '../server/exchange.js'
 import { parseInfo } from '../server/info.js'
 import { persistenceIn } from '../server/persistence.js'
+import { type MasterRole, parseMasterRole } from '../server/replication.js'
 import { authCommand, SideConnection } from '../server/side-connection.js'
+import type { Sighting } from '../server/sightings.js'
 import { parseSample, type Sample } from './sample.js'
-import { FLUSH_MS, SampleLog, type TimedSample } from './sample-log.js'
+import { FLUSH_MS, INTERVAL_MS, SampleLog, type TimedSample } from './sample-log.js'
 
 /** Before Redis 7.0, INFO takes only one section per call. */
-const QUESTIONS = ['persistence', 'replication'].map((section) => encodeCommand(['INFO', section]))
+const INFO = ['persistence', 'replication'].map((section) => encodeCommand(['INFO', section]))
+const ROLE = [encodeCommand(['ROLE'])]
 const MAX_REPLY_BYTES = 1024 * 1024
-/** The time between two samples of one master. */
-const INTERVAL_MS = 30
 /** The average time between two samples of a process that writes to many masters. */
 const SHARED_INTERVAL_MS = 12
 /** These samples after the last write show that the master, and then its replicas, have had the time to store it. */
 const FOLLOW_UPS = 3
 /** A server rounds the end of a WAIT to milliseconds, so it can come this much early. */
 const ROUNDING_MS = 2
+/** Nearby replicas have acknowledged after this time. A later sample shows the others. */
+const PROMPT_MS = 5
+/** The shortest of this many round trips is the network's share, because a busy process only makes them longer. */
+const ROUND_TRIP_SAMPLES = 8
 /** No master has this many replicas, so WAIT lasts until its timeout. */
 const UNREACHABLE_REPLICAS = '1000000'
 /** The next sample is requested when the previous one is due, which can be before it has been read. */
@@ -53,6 +58,7 @@ interface Request {
   readonly sentAt: number
   readonly due: number
   readonly commands: readonly string[]
+  readonly isInfo: boolean
   readonly replies: unknown[]
   readonly served: Set<Subscriber>
 }
@@ -82,13 +88,16 @@ const samplers = new Map<string, Sampler>()
 const active = new Set<Sampler>()
 
 /**
- * Samples one server's replication offset for all clients of the process, on a separate connection, on request.
+ * Collects the samples of one server's replication offsets for all clients of the process. It takes those that the clients
+ * do not get on their own connections on a separate one, on request.
  *
  * A process can stall right after a write, and a sample that it takes afterwards includes what the master has done since a
  * promotion. So a sample that is not due yet is requested at once, behind a WAIT that lasts until then.
  */
 export class Sampler {
-  readonly log: SampleLog = new SampleLog()
+  readonly log: SampleLog
+  /** Whether the user may call WAIT, without which the replicas acknowledge only once a second. */
+  mayWait = true
   readonly #key: string
   readonly #runId: string
   readonly #settings: ClientSettings
@@ -105,17 +114,23 @@ export class Sampler {
   #failures = 0
   #nextAt = -Infinity
   #followUps = 0
-  #canDefer = true
+  #mayCallRole = true
+  #needsInfo = true
+  #lastWriteAt = -Infinity
+  #cancelFollowUp: (() => void) | undefined
+  readonly #roundTrips: number[] = []
 
-  private constructor(key: string, runId: string, settings: ClientSettings) {
+  private constructor(key: string, { runId, replication }: Sighting, settings: ClientSettings) {
+    this.log = new SampleLog(replication.history)
     this.#key = key
     this.#runId = runId
     this.#settings = settings
   }
 
-  static join(runId: string, subscriber: Subscriber): Sampler {
-    const key = keyOnHost(runId)
-    const sampler = samplers.get(key) ?? new Sampler(key, runId, subscriber.settings)
+  static join(master: Sighting, subscriber: Subscriber): Sampler {
+    const key = keyOnHost(master.runId)
+    const sampler = samplers.get(key) ?? new Sampler(key, master, subscriber.settings)
+    sampler.log.enter(master.replication.history)
     samplers.set(key, sampler)
     sampler.#subscribers.add(subscriber)
     return sampler
@@ -129,11 +144,13 @@ export class Sampler {
     samplers.delete(this.#key)
     active.delete(this)
     this.#cancel()
+    this.#cancelFollowUp?.()
     this.#disconnect()
   }
 
   /** Requests a sample that covers what the server has executed by the time `by`. */
   request(subscriber: Subscriber, by: number = this.#settings.clock.now()): void {
+    if (!this.#subscribers.has(subscriber)) return
     const pending = this.#pending.find(({ due }) => due >= by)
     if (pending) {
       pending.served.add(subscriber)
@@ -143,8 +160,35 @@ export class Sampler {
     this.#waiting.add(subscriber)
     const waitMs = Math.floor(this.#nextAt - this.#settings.clock.now())
     const isDue = waitMs <= ROUNDING_MS
-    if (this.#mayAsk && (isDue || (this.#canDefer && subscriber.mayDefer))) this.#ask(isDue ? 0 : waitMs)
+    if (this.#mayAsk && (isDue || (this.mayWait && subscriber.mayDefer))) this.#ask(isDue ? 0 : waitMs)
     else if (!active.has(this)) this.#schedule(0)
+  }
+
+  /** Takes a sample, makes the replicas acknowledge, and takes another one that shows whether they have. */
+  prompt(subscriber: Subscriber): void {
+    if (!this.#isReady) this.request(subscriber)
+    else if (this.#pending.length === 0) this.#ask(0)
+    if (this.#mayAsk && this.mayWait) this.#ask(PROMPT_MS)
+  }
+
+  /** A client that reports losses has written. The reports need the server's history, and signs that it has lived on. */
+  wrote(subscriber: Subscriber, at: number): void {
+    this.#lastWriteAt = at
+    this.#followUps = FOLLOW_UPS
+    this.#cancelFollowUp ??= this.#settings.clock.after(FLUSH_MS, this.#followUp)
+    if (this.#needsInfo && this.#failures <= MAX_RETRIES && !this.isRequested) this.request(subscriber)
+  }
+
+  /** A client has called ROLE on its own connection at the time `sentAt`. */
+  offer(sample: MasterRole, sentAt: number): void {
+    const readAt = this.#settings.clock.now()
+    this.log.latest = sample
+    if (this.log.wants(sentAt)) this.#publish(this.log.add({ ...sample, due: sentAt, readAt }, undefined))
+  }
+
+  /** 0 until there have been enough replies to tell. */
+  get roundTripMs(): number {
+    return this.#roundTrips.length < ROUND_TRIP_SAMPLES ? 0 : Math.min(...this.#roundTrips)
   }
 
   /** Whether some write of this process has no sample yet. */
@@ -183,7 +227,7 @@ export class Sampler {
       if (parseInfo(replies[0]).run_id !== this.#runId) throw new Error('a different server now has this address')
       readReplies(socket, (reply) => this.#received(reply))
       socket.on('close', fail).resume()
-      this.#isReady = true
+      this.#isReady = this.#needsInfo = true
       this.#ask(0)
     }).catch(fail)
   }
@@ -191,25 +235,36 @@ export class Sampler {
   #received(reply: unknown): void {
     const [request] = this.#pending
     if (request && request.replies.push(reply) < request.commands.length) return
-    const sample = parseSample(reply)
-    if (!request || !sample) {
+    const sample = request?.isInfo ? parseSample(reply) : parseMasterRole(reply)
+    if (!request || (!sample && request.isInfo)) {
       this.#connection?.socket.destroy()
       return
     }
     this.#pending.shift()
     this.#ticks = 0
     this.#failures = 0
-    const { sentAt, replies, served } = request
+    const { sentAt, replies, served, isInfo } = request
     const readAt = this.#settings.clock.now()
+    const isDeferred = request.due > sentAt
     // The user may lack the permission for WAIT, and a replica refuses it.
-    const isEarly = request.due > sentAt && (replies[0] instanceof Error || readAt < request.due)
-    if (isEarly) {
-      this.#canDefer &&= !(replies[0] instanceof Error)
-      for (const subscriber of served) this.#waiting.add(subscriber)
+    const isEarly = isDeferred && (replies[0] instanceof Error || readAt < request.due)
+    if (isDeferred && replies[0] instanceof Error && isDenied(replies[0])) this.mayWait = false
+    if (!isDeferred && this.#roundTrips.push(readAt - sentAt) > ROUND_TRIP_SAMPLES) this.#roundTrips.shift()
+    if (isEarly || !sample) for (const subscriber of served) this.#waiting.add(subscriber)
+    if (sample) {
+      const persistence = isInfo ? persistenceIn(parseInfo(replies.at(-2))) : undefined
+      this.#publish(this.log.add({ ...sample, due: isEarly ? sentAt : request.due, readAt }, persistence))
+      return
     }
-    const due = isEarly ? sentAt : request.due
-    const timed = this.log.add({ ...sample, due, readAt }, persistenceIn(parseInfo(replies.at(-2))))
-    for (const subscriber of this.#subscribers) subscriber.sampled(timed)
+    // The server is no longer a master, or the user may not call ROLE.
+    if (reply instanceof Error && isDenied(reply)) this.#mayCallRole = false
+    this.#needsInfo = true
+    if (this.#waiting.size > 0) this.#ask(0)
+  }
+
+  #publish(sample: TimedSample): void {
+    this.#needsInfo = this.log.needsInfo
+    for (const subscriber of this.#subscribers) subscriber.sampled(sample)
   }
 
   /** A missing sample only widens the bounds, and the clients report an unreachable master themselves. */
@@ -246,26 +301,26 @@ export class Sampler {
     else if (first) {
       this.#connect(first)
       this.#schedule(INTERVAL_MS)
-    } else {
-      active.delete(this)
-      if (this.#followUps > 0) this.#cancel = this.#settings.clock.after(FLUSH_MS, this.#followUp)
-    }
+    } else active.delete(this)
   })
 
   readonly #followUp = (): void => {
-    this.#followUps--
-    if (this.#isReady) this.#ask(0)
+    const { clock } = this.#settings
+    const leftMs = Math.floor(this.#lastWriteAt + FLUSH_MS - clock.now())
+    if (leftMs <= 0) this.#followUps--
+    if (leftMs <= 0 && this.#mayAsk) this.#ask(0)
+    this.#cancelFollowUp = this.#followUps > 0 ? clock.after(leftMs > 0 ? leftMs : FLUSH_MS, this.#followUp) : undefined
   }
 
   #ask(waitMs: number): void {
     const sentAt = this.#settings.clock.now()
     const due = waitMs > 0 ? sentAt + waitMs - ROUNDING_MS : sentAt
-    const commands =
-      waitMs > 0 ? [encodeCommand(['WAIT', UNREACHABLE_REPLICAS, String(waitMs)]), ...QUESTIONS] : QUESTIONS
+    const isInfo = !this.#mayCallRole || (this.#needsInfo && !this.#pending.some((request) => request.isInfo))
+    const wait = waitMs > 0 ? [encodeCommand(['WAIT', UNREACHABLE_REPLICAS, String(waitMs)])] : []
+    const commands = [...wait, ...(isInfo ? INFO : ROLE)]
     const served = this.#waiting
     this.#waiting = new Set()
-    this.#pending.push({ sentAt, due, commands, replies: [], served })
-    if (served.size > 0) this.#followUps = FOLLOW_UPS
+    this.#pending.push({ sentAt, due, commands, isInfo, replies: [], served })
     for (const subscriber of served) subscriber.sampling(due)
     this.#connection?.socket.write(commands.join(''))
     const untilNextMs = waitMs + Math.max(INTERVAL_MS, SHARED_INTERVAL_MS * active.size)

@@ -9,6 +9,8 @@ export interface Span {
   /** The master executed none of them before the first time on the client's clock, and had all of them by the second. */
   notBefore: number
   by: number
+  /** When the first of them was acknowledged, on the client's clock. */
+  firstBy: number
   writes: number
   /** How many of the writes were executed only once. */
   single: number
@@ -36,6 +38,7 @@ export const spanAt = (first: number, after: number, notBefore: number, since: n
   upTo: Infinity,
   notBefore,
   by: -Infinity,
+  firstBy: -Infinity,
   writes: 0,
   single: 0,
   changes: 0,
@@ -93,6 +96,7 @@ const merge = (one: Span, next: Span): Span => ({
   upTo: Math.max(one.upTo, next.upTo),
   notBefore: Math.min(one.notBefore, next.notBefore),
   by: Math.max(one.by, next.by),
+  firstBy: one.firstBy,
   writes: one.writes + next.writes,
   single: one.single + next.single,
   changes: one.changes + next.changes,
@@ -106,23 +110,28 @@ const merge = (one: Span, next: Span): Span => ({
   isEverywhere: one.isEverywhere && next.isEverywhere,
 })
 
-const inPairs = (spans: readonly Span[]): Span[] =>
-  spans.flatMap((span, index) => {
-    const next = spans[index + 1]
-    return index % 2 === 1 ? [] : [next ? merge(span, next) : span]
-  })
-
 /**
  * Limits memory by merging neighbors, which can only widen the bounds. Histories usually part just after the offset that
- * the replicas have acknowledged, so the `detail` spans that follow it are never merged.
+ * the replicas have confirmed, so the `detail` spans that follow it are never merged. Any other has at most one write for
+ * every `ratio` writes that have followed it, so the number of spans grows with the logarithm of the writes.
  */
-export const compact = (spans: readonly Span[], replicated: number, detail: number): Span[] => {
-  const found = spans.findIndex(({ upTo }) => upTo > replicated)
+export const compact = (spans: readonly Span[], confirmed: number, detail: number, ratio: number): Span[] => {
+  const found = spans.findIndex(({ upTo }) => upTo > confirmed)
   const start = found < 0 ? spans.length : found
-  const [old, rest] = [spans.slice(0, start), spans.slice(start + detail)]
+  const newest = spans.at(-1)?.last ?? 0
+  const merged = (part: readonly Span[]): Span[] => {
+    const result: Span[] = []
+    for (const span of part) {
+      const last = result.at(-1)
+      if (last && (last.writes + span.writes) * ratio <= newest - span.last)
+        result[result.length - 1] = merge(last, span)
+      else result.push(span)
+    }
+    return result
+  }
   return [
-    ...(old.length > detail / 4 ? inPairs(old) : old),
+    ...merged(spans.slice(0, start)),
     ...spans.slice(start, start + detail),
-    ...(rest.length > detail ? inPairs(rest) : rest),
+    ...merged(spans.slice(start + detail)),
   ]
 }

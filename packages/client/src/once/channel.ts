@@ -225,11 +225,12 @@ export class Channel {
 
   /** Passes the reply of an entry to ioredis, whose first command in flight it must be. */
   #pass(entry: Entry): void {
-    const { redis } = this.#parts
-    const { reply } = entry
+    const { redis, rounds } = this.#parts
+    const { reply, ticket } = entry
     const command: Sendable & Placement = entry.command
     const { unbatched } = entry.route ? entry : (entry.earlier ?? entry)
     command.position = entry.position
+    command.offset = ticket > 0 && ticket <= rounds.confirmed ? rounds.confirmedOffset : undefined
     if (unbatched) command.markedBefore = unbatched.markedBefore
     this.backlog.remove(entry)
     // ioredis empties its queue after a protocol error, before the connection has ended.

@@ -48,6 +48,7 @@ export interface ExactlyOnceParts extends Pick<ClientParts, 'redis' | 'session' 
 export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   readonly hasDoubtfulReplies = false
   readonly resumesTransactions = true
+  onSample: MarkerEvidence['onSample']
   readonly #parts: ExactlyOnceParts
   readonly #marker: Marker
   readonly #replicas: ReplicaCounter
@@ -66,7 +67,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     const { redis, options, clock } = parts
     this.#parts = parts
     this.#marker = new Marker(`${redis.options.keyPrefix ?? ''}${options.marker.prefix}`, options.marker.ttlMs)
-    this.#replicas = new ReplicaCounter(parts.connector, clock)
+    this.#replicas = new ReplicaCounter(parts.connector, clock, { onSample: (role, at) => this.onSample?.(role, at) })
     this.#doubtMs = options.durable?.timeoutMs ?? DURABLE_TIMEOUT_MS
   }
 

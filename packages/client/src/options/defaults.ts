@@ -42,7 +42,10 @@ export const FAILOVER: Group<FailoverOptions> = group<FailoverOptions>('failover
   resyncTimeoutMs: [120_000, orOff(milliseconds, 0)],
   promote: ['early', oneOf('early', 'confirmed')],
   confirmTimeoutMs: [3000, milliseconds],
-  isolation: ['serve', orOff(oneOf('serve', 'fence'), 'serve')],
+  isolation: ['lease', orOff(oneOf('lease', 'serve', 'fence'), 'serve')],
+  // A shorter lease would end before a timer and a round trip on a busy machine could renew it.
+  leaseMs: [250, millisecondsFrom(50, 60_000)],
+  leaseTimeoutMs: [15_000, milliseconds],
   maxHeldCommands: [100_000, positive],
   maxHeldBytes: [64 * 1024 * 1024, positive],
   restartScans: [false, trueOrFalse],

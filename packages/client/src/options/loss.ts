@@ -1,8 +1,8 @@
 /** The options in `failover` that concern the event `writes-lost`. */
 export interface LossReporting {
   /**
-   * Whether the client emits `writes-lost` when a new master lacks acknowledged writes. This needs INFO, and one more
-   * connection for each process and master.
+   * Whether the client emits `writes-lost` when a new master lacks acknowledged writes. This needs INFO, and shares
+   * one more connection for each process and master with the write lease.
    * @default true
    */
   readonly reportLoss: boolean

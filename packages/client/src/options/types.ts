@@ -121,13 +121,24 @@ export interface Failover {
    */
   readonly confirmTimeoutMs: number
   /**
-   * The policy in a network partition, when the client reaches fewer than a majority of the sentinels. `'serve'` keeps
-   * using the current master. `'fence'` pauses writes, and rejects them with `QUORUM_LOST` after `fenceTimeoutMs`.
-   * Detecting the partition takes up to three quarters of `down-after`; writes acknowledged in that time are lost if
-   * the majority fails over. {@link Redis.durable} does not acknowledge such writes.
-   * @default 'serve'
+   * The policy in a network partition. The write lease ends when neither the replicas have confirmed this process's writes
+   * nor a majority of the sentinels has named the master for `leaseMs`. `'lease'` then holds writes for up to
+   * `leaseTimeoutMs`. `'serve'` keeps using the master. `'fence'` holds writes, also whenever fewer than a majority of the
+   * sentinels are reachable, and rejects them with `QUORUM_LOST` after `fenceTimeoutMs`.
+   * @default 'lease'
    */
-  readonly isolation: 'serve' | 'fence'
+  readonly isolation: 'lease' | 'serve' | 'fence'
+  /**
+   * How long writes continue after the first unconfirmed one, in milliseconds. Three measured round trips are added.
+   * A partition can lose the writes of this time.
+   * @default 250
+   */
+  readonly leaseMs: number
+  /**
+   * How long `isolation: 'lease'` holds writes, in milliseconds, before it sends them without a lease.
+   * @default 15000
+   */
+  readonly leaseTimeoutMs: number
   /**
    * The maximum number of paused commands per client. Further commands reject with `HELD_TOO_MUCH`.
    * @default 100000

@@ -82,11 +82,23 @@ export type MasterAnswer = Extract<Answer, { type: 'master' }>
 /** Maps an address that Sentinel tells to one that can be reached from here (ioredis' `natMap`). */
 export type Translate = (address: Address) => Address
 
+export const masterQuestion = (name: string): readonly [command: string, ...args: string[]] => [
+  'SENTINEL',
+  'GET-MASTER-ADDR-BY-NAME',
+  name,
+]
+
+/** Reads the reply to {@link masterQuestion}. Throws unless it is an address. */
+export const readMaster = (reply: Reply | undefined, translate: Translate): Address => {
+  const [host, port] = asStrings(reply?.[1])
+  return translate(toAddress(host, port))
+}
+
 /** One request to a sentinel, all in one round trip. */
 export const questions = (name: string): ReadonlyArray<readonly [command: string, ...args: string[]]> => [
   // The leader of a failover answers these two differently until the failover has ended: the first has the promoted
   // replica's address at once, the second has the new epoch (and still the old address). Together they are right.
-  ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name],
+  masterQuestion(name),
   ['SENTINEL', 'MASTER', name],
   ['SENTINEL', 'SENTINELS', name],
   ['SENTINEL', 'REPLICAS', name],
@@ -107,7 +119,7 @@ export const readAnswer = (replies: readonly Reply[], translate: Translate): Ans
     throw new PutAside('floods')
   const [host, port] = asStrings(address?.[1])
   const record = asRecord(master?.[1])
-  const claim = { address: translate(toAddress(host, port)), epoch: toNumber(record['config-epoch']) }
+  const claim = { address: readMaster(address, translate), epoch: toNumber(record['config-epoch']) }
   const listed = asRecords(replicas?.[1]).map((replica) => readReplica(replica, translate))
   // The leader of a failover still has the old master's record here, and another address than in its first answer.
   const isOfClaim = record.ip === host && record.port === port

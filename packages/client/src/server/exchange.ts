@@ -50,3 +50,6 @@ export const exchange = (socket: Socket, commands: Commands, signal: AbortSignal
     socket.resume()
     socket.write(commands.map(encodeCommand).join(''))
   })
+
+/** Whether a command is not available to this user. */
+export const isDenied = ({ message }: Error): boolean => /^(?:NOPERM|ERR unknown command)/.test(message)

@@ -6,8 +6,6 @@ export interface Persistence {
   readonly aofBytes: number | undefined
   /** Whether it started with data, or has received a copy with data since; `undefined` if its answer does not show that. */
   readonly hasLoadedKeys: boolean | undefined
-  /** Two equal values show that the server's data has not changed in between. */
-  readonly version?: string | undefined
 }
 
 const hasLoadedKeysIn = (info: Fields, aofBytes: number | undefined): boolean | undefined => {
@@ -25,8 +23,5 @@ const hasLoadedKeysIn = (info: Fields, aofBytes: number | undefined): boolean | 
 export const persistenceIn = (info: Fields): Persistence | undefined => {
   if (info.loading !== '0') return undefined
   const aofBytes = info.aof_enabled === '1' ? numberIn(info, 'aof_current_size') : undefined
-  // A snapshot resets the count of changes, and Redis 6.2 shows no difference between two snapshots of one second.
-  const changes = numberIn(info, 'rdb_changes_since_last_save')
-  const version = changes ? `${changes} ${info.rdb_last_save_time} ${info.rdb_saves}` : undefined
-  return { aofBytes, hasLoadedKeys: hasLoadedKeysIn(info, aofBytes), version }
+  return { aofBytes, hasLoadedKeys: hasLoadedKeysIn(info, aofBytes) }
 }

@@ -68,10 +68,6 @@ export const connectedReplicas = (info: Fields): ConnectedReplica[] =>
     return host ? [{ address: { host, port: Number(port) }, isOnline: Boolean(online), offset: Number(offset) }] : []
   })
 
-/** The offsets that a master's online replicas have acknowledged. */
-export const acknowledgedOffsets = (info: Fields): number[] =>
-  connectedReplicas(info).flatMap(({ isOnline, offset }) => (isOnline ? [offset] : []))
-
 /** A master's reply to ROLE. It lists only the replicas that are online. */
 export interface MasterRole {
   readonly offset: number

@@ -2,11 +2,17 @@ import { channel } from 'node:diagnostics_channel'
 import type { Address } from '../base/address.js'
 import { type Clock, timeOfDay } from '../base/clock.js'
 import { tellListeners } from '../base/tell-listeners.js'
+import { warnOnce } from '../base/warn.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import type { TopologyEventBase, TopologyEvents } from './events.js'
 import type { TopologyReplica, TopologySentinel, TopologySnapshot } from './snapshot.js'
 import type { Consequence } from './state.js'
 import type { Topology } from './topology.js'
+import type { LeaseChange } from './write-lease.js'
+
+export const LEASE_WAIVED: string =
+  'writes continue without a lease, and a failover can lose them: the master has a replica that does not confirm ' +
+  'them, and no majority of the sentinels vouches for the master'
 
 /** Turns what has happened into the events of `redis.topology`, and into messages on `switchmaster:*` of diagnostics_channel. */
 export class Announcer {
@@ -86,6 +92,14 @@ export class Announcer {
 
   putAside(sentinel: Address, reason: AsideReason, { epoch }: TopologySnapshot): void {
     this.#emit('sentinel-put-aside', { ...this.#base(epoch, 'what the sentinel says'), sentinel, reason })
+  }
+
+  lease(change: LeaseChange, { master, epoch }: TopologySnapshot): void {
+    const event = { ...this.#base(epoch, 'the write lease'), master }
+    if (change.type === 'lease-expired') this.#emit(change.type, event)
+    else this.#emit(change.type, { ...event, tookMs: change.tookMs })
+    if (change.type === 'lease-waived')
+      warnOnce('SWITCHMASTER_LEASE_WAIVED', `${event.masterName}: ${LEASE_WAIVED}.`, `lease ${event.masterName}`)
   }
 
   tilt(sentinel: Address, { epoch }: TopologySnapshot): void {

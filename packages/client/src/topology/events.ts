@@ -61,6 +61,15 @@ export interface ReleasedEvent extends TopologyEventBase {
   readonly tookMs: number
 }
 
+export interface LeaseExpiredEvent extends TopologyEventBase {
+  readonly master: Address | undefined
+}
+
+export interface LeaseResumedEvent extends LeaseExpiredEvent {
+  /** How long writes were held, in milliseconds. It is 0 when a lease that was waived is renewed. */
+  readonly tookMs: number
+}
+
 export interface ReplicasChangedEvent extends TopologyEventBase {
   readonly replicas: readonly TopologyReplica[]
 }
@@ -112,6 +121,12 @@ export interface TopologyEvents {
   fenced: (event: FencedEvent) => void
   /** Writes have resumed. */
   released: (event: ReleasedEvent) => void
+  /** Writes are held, because neither the replicas nor the sentinels have renewed the write lease. */
+  'lease-expired': (event: LeaseExpiredEvent) => void
+  /** Writes have resumed without a lease, after `failover.leaseTimeoutMs`. A failover can lose them. */
+  'lease-waived': (event: LeaseResumedEvent) => void
+  /** Writes are protected by a lease again, on the same master or on a new one. */
+  'lease-renewed': (event: LeaseResumedEvent) => void
   /** The failover was aborted, and the master is unchanged. */
   aborted: (event: TopologyEventBase) => void
   /** A replica was added or removed, or its state changed. Offset changes do not emit this event. */

@@ -11,6 +11,7 @@ interface MasterStatus {
   readonly isOverdue: boolean
   readonly isIsolated: boolean
   readonly oldMasterAnswers: boolean
+  readonly lease: { readonly isExpired: boolean }
 }
 
 /** A client of this process, as its master's watch knows it. */
@@ -34,9 +35,10 @@ export class Followers {
   }
 
   /** Tells them if anything has changed since they were told last. */
-  tell({ master, replicas, isFenced, isOverdue, isIsolated, oldMasterAnswers }: MasterStatus): void {
+  tell({ master, replicas, isFenced, isOverdue, isIsolated, oldMasterAnswers, lease }: MasterStatus): void {
     const health = replicas.map((replica) => `${formatAddress(replica)} ${replica.status} ${healthOf(replica)}`)
-    const summary = [master && formatAddress(master), isFenced, isOverdue, isIsolated, oldMasterAnswers, health].join()
+    const flags = [isFenced, isOverdue, isIsolated, oldMasterAnswers, lease.isExpired]
+    const summary = [master && formatAddress(master), flags, health].join()
     if (summary === this.#told) return
     this.#told = summary
     for (const follower of [...this.#all]) follower.topologyChanged()

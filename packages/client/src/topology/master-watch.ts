@@ -13,18 +13,20 @@ import { Inspector } from '../server/inspector.js'
 import { Announcer } from './announcer.js'
 import { isDeciding, witnessOf } from './believe.js'
 import { Followers } from './followers.js'
-import { KnownReplicas } from './known-replicas.js'
+import { type KnownReplica, KnownReplicas } from './known-replicas.js'
 import { MasterFacts } from './master-facts.js'
 import { observationOf } from './observe.js'
 import { candidatesToAsk } from './pending.js'
 import { mayComeUnannounced } from './phase.js'
 import { ReplicaLists } from './replica-lists.js'
+import { SentinelVotes } from './sentinel-votes.js'
 import type { TopologySnapshot } from './snapshot.js'
 import { initialState, type Observation, type TopologyState } from './state.js'
 import type { Sentinels, World } from './surroundings.js'
 import { Suspicions } from './suspicions.js'
 import { Topology } from './topology.js'
-import { agreedIn } from './views.js'
+import { agreedIn, isMajority } from './views.js'
+import { WriteLease } from './write-lease.js'
 
 /** The polling interval while there is no master or no quorum, no majority names the master, or a failover is under way. */
 const UNSETTLED_POLL_MS = 500
@@ -64,6 +66,7 @@ export class MasterWatch {
   readonly facts: MasterFacts
   readonly name: string
   readonly inspector: Inspector
+  readonly lease: WriteLease
   readonly followers: Followers = new Followers()
   readonly knownReplicas: KnownReplicas = new KnownReplicas()
   /** Whether a master that is being replaced is expected to reply: the failover was requested, and it is not down. */
@@ -87,6 +90,9 @@ export class MasterWatch {
   #state: TopologyState
   readonly #replicas = new ReplicaLists()
   readonly #suspicions = new Suspicions()
+  readonly #votes: SentinelVotes
+  /** Whether a majority of the sentinels has named the master since it last changed. */
+  #wasAgreed = false
   /** Answers that arrived before the first master was found. Their details apply once it is. */
   readonly #earlyAnswers = new Map<string, MasterAnswer>()
   /** The sentinels whose last answer showed TILT mode, and those whose last answer showed a coordinated failover. */
@@ -107,6 +113,24 @@ export class MasterWatch {
     this.#state = initialState(world.clock.now(), timing.askBudgetMs)
     this.topology = new Topology(name, () => this.#snapshot())
     this.#announcer = new Announcer(this.topology, world.clock)
+    this.#votes = new SentinelVotes({
+      name,
+      clock: world.clock,
+      sentinels,
+      state: () => this.#state,
+      suspects: (sentinel, master) => this.#suspicions.isHeldBy(sentinel, master, world.clock.now()),
+      answered: () => this.lease.answered(),
+    })
+    this.lease = new WriteLease({
+      clock: world.clock,
+      policy,
+      sentinels: this.#votes,
+      master: () => this.master,
+      hasSuccessor: () => this.successors.some(({ priority, isDown }) => priority !== 0 && !isDown),
+      isMasterNew: () => this.#isMasterNew,
+      changed: () => this.followers.tell(this),
+      announce: (change) => this.#announcer.lease(change, this.#snapshot()),
+    })
     const prober = () => this.followers.first
     const pace = { clock: world.clock, random: world.random, withLatency: this.withLatency }
     this.inspector = new Inspector(pace)
@@ -139,6 +163,23 @@ export class MasterWatch {
 
   get replicas(): readonly Replica[] {
     return this.#replicas.agreed
+  }
+
+  /**
+   * The known replicas, of which only those are down that a majority of all sentinels holds down. The sentinels on the
+   * minority side of a partition hold down the very replica that the others promote.
+   */
+  get successors(): readonly KnownReplica[] {
+    const isDown = ({ announced }: KnownReplica): boolean =>
+      isMajority(this.#replicas.countDown(announced), this.#state.views)
+    const known = this.knownReplicas.at(this.#world.clock.now())
+    return known.map((replica) => (replica.isDown && !isDown(replica) ? { ...replica, isDown: false } : replica))
+  }
+
+  /** After a switch, the other sentinels and the replicas take a few seconds to follow. */
+  get #isMasterNew(): boolean {
+    const isRecent = this.#world.clock.now() < this.switchedAt + this.#policy.confirmTimeoutMs
+    return this.facts.isProvisional || (isRecent && !this.#wasAgreed)
   }
 
   /** Whether writes have to wait for the end of a failover. */
@@ -225,6 +266,8 @@ export class MasterWatch {
     this.#earlyAnswers.clear()
     this.#replicas.clear()
     this.knownReplicas.clear()
+    this.#votes.clear()
+    this.lease.reset()
   }
 
   /** Asks every sentinel now, for example because a data node has contradicted the known topology. */
@@ -326,6 +369,7 @@ export class MasterWatch {
 
   lost(sentinel: string): void {
     this.#replicas.lost(sentinel)
+    this.#votes.lost(sentinel)
     this.#tilted.delete(sentinel)
     this.#coordinating.delete(sentinel)
     this.#observe({ type: 'lost', sentinel }, `lost ${sentinel}`)
@@ -398,6 +442,8 @@ export class MasterWatch {
     this.#suspicions.keepOnly((sentinel) => state.views.get(sentinel)?.status === 'live', clock.now())
     if (observation.type === 'candidate-seen') this.isChoiceFresh = observation.by === undefined
     this.facts.isProvisional = state.belief?.type === 'provisional'
+    const hasMoved = !sameAddress(master, this.master)
+    this.#wasAgreed = (this.#wasAgreed && !hasMoved) || sameAddress(agreedIn(state.views)?.claim.address, this.master)
     if (phase.type === 'failing-over') this.oldMasterAnswers = phase.reason === 'requested'
     this.#stopLooking()
     if (lookAgainAt !== undefined) {
@@ -412,6 +458,10 @@ export class MasterWatch {
     this.#probe.ask(witnessOf(this.#state, this.#policy), this.replicas, this.facts.historyOf(this.master))
     this.#roles.watch(candidatesToAsk(this.#state))
     if (state.phase !== phase) this.#askReplicas()
+    if (hasMoved) {
+      this.#votes.clear()
+      this.lease.reset()
+    }
     this.#changed()
     for (const consequence of consequences) this.#announcer.tell(consequence, this.#snapshot(), cause)
     if (master === undefined && this.master !== undefined) this.#applyEarlyAnswers()

@@ -1,4 +1,4 @@
-import { formatAddress } from '../base/address.js'
+import { type Address, formatAddress } from '../base/address.js'
 import type { Replica } from '../sentinels/answer.js'
 import { mayBeUp } from '../sentinels/replica-health.js'
 
@@ -34,6 +34,13 @@ export class ReplicaLists {
         const heldDown = down.filter((word) => !mayBeUp(word))
         return (isMajority(heldDown) ? heldDown : down.filter(mayBeUp)).at(-1) as Replica
       })
+  }
+
+  /** How many sentinels hold a replica down. `announced` is its address before `natMap`. */
+  countDown(announced: Address): number {
+    const isIt = ({ record }: Replica): boolean =>
+      record.ip === announced.host && Number(record.port) === announced.port
+    return [...this.#lists.values()].filter((list) => list.some((replica) => isIt(replica) && !mayBeUp(replica))).length
   }
 
   /** What it said stands until another one has answered. */

@@ -2,6 +2,7 @@ import type { Clock } from '../base/clock.js'
 import type { SwitchmasterError } from '../base/errors.js'
 import type { Random } from '../base/random.js'
 import type { Reading } from '../base/reading.js'
+import type { Reply, Translate } from '../sentinels/answer.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import type { createSentinelClient } from '../sentinels/client.js'
 import type { Resolver } from '../sentinels/seeds.js'
@@ -25,8 +26,11 @@ export interface Sentinels {
   /** The seeds whose first look-up has not ended. */
   readonly unresolvedSeeds: readonly string[]
   readonly roundTripMs: number
+  readonly translate: Translate
   /** Asks one sentinel about a master, or all of them at once. */
   ask(masterName: string, sentinel?: string): void
+  /** Sends commands to one sentinel, if it is connected, or to all that are. */
+  request(commands: ReadonlyArray<readonly string[]>, only?: string): ReadonlyMap<string, Promise<Reply[]>>
   /** Tries to reach those that are not heard, now instead of after their back-off. */
   hurry(): void
   /** Listens to one no longer, for a while. */

@@ -41,8 +41,13 @@ export class Suspicions {
 
   /** Whether a sentinel holds this master down, or is replacing it for another reason than a request. */
   concern(master: Address | undefined, now: number): boolean {
-    for (const { master: suspected, isRequested, until } of this.#bySentinel.values())
-      if (!isRequested && now < until && sameAddress(suspected, master)) return true
+    for (const sentinel of this.#bySentinel.keys()) if (this.isHeldBy(sentinel, master, now)) return true
     return false
+  }
+
+  /** The same for one sentinel. */
+  isHeldBy(sentinel: string, master: Address | undefined, now: number): boolean {
+    const suspicion = this.#bySentinel.get(sentinel)
+    return suspicion?.isRequested === false && now < suspicion.until && sameAddress(suspicion.master, master)
   }
 }

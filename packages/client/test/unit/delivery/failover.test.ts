@@ -5,7 +5,13 @@ import type { Failover } from '../../../src/options/types.js'
 import { CALM } from './place.js'
 
 const POLICY: Partial<Failover> = { isolation: 'fence', fenceTimeoutMs: 2000 }
-const WORST: GateInput = { fence: 'closed', quorum: 'lost', connection: 'unwanted', unfinished: 'transaction' }
+const WORST: GateInput = {
+  fence: 'closed',
+  quorum: 'lost',
+  lease: 'expired',
+  connection: 'unwanted',
+  unfinished: 'transaction',
+}
 
 const after = (before: GateState, input: GateInput, policy = POLICY) =>
   decide(before, { type: 'changed', input }, 100, FAILOVER.resolve(policy))

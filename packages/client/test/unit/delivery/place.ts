@@ -11,7 +11,13 @@ import type { Failover } from '../../../src/options/types.js'
 import { command, FakeRedis, lineOf, pipelineStream, table } from './fake.js'
 import { ManualClock } from './manual-clock.js'
 
-export const CALM: GateInput = { fence: 'open', quorum: 'held', connection: 'right', unfinished: 'nothing' }
+export const CALM: GateInput = {
+  fence: 'open',
+  quorum: 'held',
+  lease: 'valid',
+  connection: 'right',
+  unfinished: 'nothing',
+}
 export const FENCED: GateInput = { ...CALM, fence: 'closed' }
 export const NOT_READY: GateInput = { ...CALM, connection: 'none' }
 
@@ -34,7 +40,7 @@ export class Place {
     const gate = new Gate({
       queued: () => ({ commands: 0, bytes: 0 }),
       redis: adapter,
-      connector: { watch: { facts: { commands: table } } } as TopologyConnector,
+      connector: { watch: { facts: { commands: table }, lease: { held: () => {} } } } as TopologyConnector,
       policy: UNTRACKED,
       send: (sendable, stream) => {
         this.sent.push(lineOf(sendable))

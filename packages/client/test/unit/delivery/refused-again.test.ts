@@ -16,7 +16,7 @@ const refusing = () => {
   const gate = new Gate({
     queued: () => ({ commands: 0, bytes: 0 }),
     redis: new FakeRedis().adapter,
-    connector: { watch: { facts: { commands: table } } } as TopologyConnector,
+    connector: { watch: { facts: { commands: table }, lease: { held: () => {} } } } as TopologyConnector,
     policy: UNTRACKED,
     send: () => {},
     isCollecting: () => false,

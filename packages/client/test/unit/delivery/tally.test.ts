@@ -7,6 +7,7 @@ import { command } from './fake.js'
 const watch = {
   name: 'mymaster',
   past: { failovers: 2, fencedMs: 210 },
+  lease: { stats: { state: 'valid', heldMs: 7 } },
   topology: { sentinels: [{ status: 'up' }, { status: 'down' }] },
 } as unknown as MasterWatch
 
@@ -25,6 +26,7 @@ it('counts what becomes of commands, and the first connection is no reconnect', 
     reconnects: 1,
     failovers: 2,
     fencedMs: 210,
+    lease: { state: 'valid', heldMs: 7 },
     sentinelsHeard: 1,
   })
 })

@@ -48,7 +48,7 @@ const play = (seed: number, bounds = boundsOf) => {
       spans.push({ ...spanAt(serial, after, 0, 0), by: serial, writes: 1, single: changes, changes })
       if (random.chance(0.3)) cover(spans, serial - below(2), offsetOf(master))
       if (random.chance(0.3)) after = offsetOf(master)
-      if (random.chance(0.05)) spans = compact(spans, below(offsetOf(master)), 8)
+      if (random.chance(0.05)) spans = compact(spans, below(offsetOf(master)), 8, random.pick([0, 1, 4]))
     }
     const previous = master
     const source = random.chance(0.6) ? master : random.pick(histories)
@@ -110,7 +110,7 @@ it('a marker gives the exact number, with gaps, transactions and merged spans', 
     const next = () => (position += random.chance(0.8) ? 1 : random.pick([0, 2, 300]))
     const groups = Array.from({ length: 12 }, () => Array.from({ length: random.pick([1, 2, 9]) }, next))
     const [all, done] = [groups.flat(), random.pick(groups.flat()) - random.pick([0, 1])]
-    const spans = divide(random.chance(0.5) ? compact(spansWith(...groups), 1, 4) : spansWith(...groups), done)
+    const spans = divide(random.chance(0.5) ? compact(spansWith(...groups), 1, 0, 0) : spansWith(...groups), done)
     const { doubtful, ...bounds } = boundsOf(spans, { shared: UNRELATED, progress: { done, exactFrom: -1 } })
     const lost = all.filter((one) => one > done).length
     expect(bounds).toMatchObject({ atLeast: lost, atMost: lost, unreplicated: lost })
@@ -137,14 +137,14 @@ it.each([
   other.unmarked = { markedBefore: 5, upTo: 6 }
   const evidence = { shared: UNRELATED, progress: { done, exactFrom: 0 } }
   expect(boundsOf(divide([batch, pop, other], done), evidence)).toMatchObject(bounds)
-  const merged = boundsOf(divide(compact([batch, pop, other], 1, 4), done), evidence)
+  const merged = boundsOf(divide(compact([batch, pop, other], 1, 0, 0), done), evidence)
   expect(merged.atLeast).toBeLessThanOrEqual(bounds.atLeast)
   expect(merged.atMost).toBe(bounds.atMost)
 })
 
 it('a large merged span drops its positions, and only widens the bounds', () => {
   const odd = (from: number) => Array.from({ length: 3000 }, (_, index) => from + 2 * index)
-  const spans = divide(compact(spansWith(odd(1), odd(6001)), 1, 4), 7000)
+  const spans = divide(compact(spansWith(odd(1), odd(6001)), 1, 0, 0), 7000)
   const evidence = { shared: UNRELATED, progress: { done: 7000, exactFrom: 0 } }
   expect(boundsOf(spans, evidence)).toMatchObject({ atLeast: 0, atMost: 6000 })
 })

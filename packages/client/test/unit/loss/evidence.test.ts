@@ -77,12 +77,14 @@ it('a server that is loading tells nothing about its data', () => {
   expect(persistenceIn({ ...info, loading: '1' })).toBeUndefined()
 })
 
+const replicasAt = (...offsets: number[]) =>
+  offsets.map((offset, port) => ({ address: { host: 'replica', port }, isOnline: true, offset }))
+
 it('replicas have stored an offset only if they have acknowledged more two seconds later', () => {
-  const log = new SampleLog()
+  const log = new SampleLog('a')
   const storedAfter = (second: number, replicated: number) => {
-    const { replication } = master(1, 'a')
     const at = 1000 * second
-    log.add({ ...replication, offset: 100 * second, replicated, replicas: 2, due: at, readAt: at }, undefined)
+    log.add({ offset: 100 * second, replicas: replicasAt(replicated, replicated), due: at, readAt: at }, undefined)
     return log.stored?.offset
   }
   // The replicas fall silent after the fourth second, and the master still lists them.
@@ -90,13 +92,29 @@ it('replicas have stored an offset only if they have acknowledged more two secon
   expect(stored).toEqual([undefined, undefined, undefined, 100, 100, 100, 100])
 })
 
-it('a sample without changes since the one before has the data of that one', () => {
-  const log = new SampleLog()
-  const dataOffsets = ['5 1', '5 1', '6 1', '6 2', '0 3', '0 3'].map((state, offset) => {
-    const [changes = '', savedAt = ''] = state.split(' ')
-    const info = { loading: '0', rdb_changes_since_last_save: changes, rdb_last_save_time: savedAt }
-    const sample = { ...master(1, 'a').replication, offset, replicated: -1, replicas: 0, due: 0, readAt: 0 }
-    return log.add(sample, persistenceIn(info)).dataOffset
-  })
-  expect(dataOffsets).toEqual([0, 0, 2, 3, 4, 5])
+it.each([
+  ['nothing has changed', { aofBytes: 1000, replicas: 1 }, { offset: 400, replicas: 1, due: 29_000 }, false],
+  ['half a minute has passed', { replicas: 1 }, { offset: 400, replicas: 1, due: 30_000 }, true],
+  ['the file may have grown by half', { aofBytes: 1000, replicas: 1 }, { offset: 600, replicas: 1, due: 1000 }, true],
+  ['it has, within a second', { aofBytes: 1000, replicas: 1 }, { offset: 600, replicas: 1, due: 999 }, false],
+  ['there is no file', { replicas: 1 }, { offset: 1e9, replicas: 1, due: 1000 }, false],
+  ['the offset does not show the growth', { aofBytes: 1000, replicas: 0 }, { offset: 0, replicas: 0, due: 1000 }, true],
+  ['the first replica has connected', { replicas: 0 }, { offset: 0, replicas: 1, due: 30 }, true],
+])('whether INFO is needed beside ROLE if %s', (_, info, role, isNeeded) => {
+  const log = new SampleLog('a')
+  const replicas = (count: number) => replicasAt(...Array(count).fill(0))
+  expect(log.needsInfo).toBe(true)
+  const position = master(1, 'a').replication
+  const persistence = { aofBytes: 'aofBytes' in info ? info.aofBytes : undefined, hasLoadedKeys: true }
+  log.add({ position, offset: 0, replicas: replicas(info.replicas), due: 0, readAt: 0 }, persistence)
+  log.add({ ...role, replicas: replicas(role.replicas), readAt: role.due }, undefined)
+  expect(log.needsInfo).toBe(isNeeded)
+})
+
+it('the samples of another history cover no write', () => {
+  const log = new SampleLog('a')
+  log.add({ offset: 5, replicas: [], due: 10, readAt: 10 }, undefined)
+  expect(log.firstAfter(0)?.offset).toBe(5)
+  log.enter('b')
+  expect([log.firstAfter(0), log.lastUpTo(5), log.latest]).toEqual([undefined, undefined, undefined])
 })

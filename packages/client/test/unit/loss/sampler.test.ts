@@ -8,6 +8,7 @@ import type { Sample } from '../../../src/loss/sample.js'
 import { Sampler, type Subscriber } from '../../../src/loss/sampler.js'
 import { dial } from '../../../src/server/dial.js'
 import { encodeWord } from '../../../src/server/exchange.js'
+import type { Sighting } from '../../../src/server/sightings.js'
 
 const REPLY = encodeWord('role:master\r\nslave0:ip=a,port=1,state=online,offset=5,lag=0\r\nmaster_repl_offset:9\r\n')
 
@@ -37,7 +38,7 @@ const sampleFrom = async (chunks: readonly string[], runId = 'abc'): Promise<Sam
     sampled: resolve,
     seal: () => resolve('failed'),
   }
-  const sampler = Sampler.join('abc', subscriber)
+  const sampler = Sampler.join({ runId: 'abc', replication: { history: '' } } as Sighting, subscriber)
   sampler.request(subscriber)
   const result = await promise.finally(() => sampler.leave(subscriber))
   await closed
@@ -46,7 +47,7 @@ const sampleFrom = async (chunks: readonly string[], runId = 'abc'): Promise<Sam
 
 it('reads a sample that arrives in pieces', async () => {
   const sample = await sampleFrom([REPLY.slice(0, 2), REPLY.slice(2, 30), REPLY.slice(30)])
-  expect(sample).toMatchObject({ role: 'master', offset: 9, replicated: 5 })
+  expect(sample).toMatchObject({ position: { role: 'master' }, offset: 9, replicas: [{ offset: 5 }] })
 })
 
 it('takes no sample from another server at the same address', async () => {

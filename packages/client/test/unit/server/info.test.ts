@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { infoEntries, numberIn, parseInfo } from '../../../src/server/info.js'
-import { acknowledgedOffsets, connectedReplicas } from '../../../src/server/replication.js'
+import { connectedReplicas } from '../../../src/server/replication.js'
 
 it.each(['\r\n', '\n'])('reads the fields and skips headings and blank lines: %j', (end) => {
   const text = ['# Server: one', 'run_id:abc', '', 'master_host:::1', 'config_file:', 'no colon', 'last:1'].join(end)
@@ -33,5 +33,4 @@ it('lists all connected replicas, and the offsets of those that are online', () 
     { address: { host: '::1', port: 1 }, isOnline: true, offset: 120 },
     { address: { host: 'b', port: 2 }, isOnline: false, offset: 0 },
   ])
-  expect(acknowledgedOffsets(info)).toEqual([120])
 })

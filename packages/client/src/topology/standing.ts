@@ -1,7 +1,7 @@
 import { isIP } from 'node:net'
 import { type Address, sameAddress } from '../base/address.js'
 import type { ConnectedReplica } from '../server/replication.js'
-import type { KnownReplica } from '../topology/known-replicas.js'
+import type { KnownReplica } from './known-replicas.js'
 
 /** What a replica has said of itself. Both fields are `undefined` if it could not be asked. */
 export interface SelfReport {
@@ -18,6 +18,10 @@ export interface Standing {
   /** The offset that it has acknowledged; `undefined` if it is not connected to the master. */
   readonly offset: number | undefined
 }
+
+/** Whether a failover that began now could choose this replica. */
+export const isEligible = ({ priority, isDown, isListed, offset }: Standing): boolean =>
+  priority !== 0 && !isDown && (isListed || offset !== undefined)
 
 type Connected = Pick<ConnectedReplica, 'address' | 'offset'>
 
@@ -76,4 +80,12 @@ export const standingsOf = (
 
   for (let twin = unpaired[0]; twin; twin = unpaired[0]) add(twin.announced, undefined, twin.priority, twin)
   return standings
+}
+
+const NOT_ASKED: SelfReport = { runId: undefined, priority: undefined }
+
+/** The offset that every promotable replica has acknowledged; -1 if one of them is not connected, or there is none. */
+export const confirmedOffset = (known: readonly KnownReplica[], connected: readonly Connected[]): number => {
+  const promotable = standingsOf(known, connected, () => NOT_ASKED).filter(isEligible)
+  return promotable.length > 0 ? Math.min(...promotable.map(({ offset }) => offset ?? -1)) : -1
 }

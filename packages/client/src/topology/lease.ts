@@ -1,0 +1,112 @@
+import type { Failover } from '../options/types.js'
+
+/** Whether a process may go on writing to its master, although a failover could lose what it has written. */
+export type Lease =
+  /** No acknowledged write is in doubt. */
+  | { readonly type: 'idle' }
+  | { readonly type: 'running'; readonly endsAt: number; readonly reviewedAt: number }
+  /** Writes are held. `heldSince` is defined from the first one on. */
+  | { readonly type: 'expired'; readonly askedAt: number; readonly heldSince: number | undefined }
+  /** Writes are sent without a lease, because it could not be renewed in time. */
+  | { readonly type: 'waived'; readonly askedAt: number }
+
+export const IDLE: Lease = { type: 'idle' }
+
+/** Either witness can rule out a failover that loses writes: the replicas have them, or the sentinels keep the master. */
+export type Witness = 'replicas' | 'sentinels'
+
+export interface LeaseFacts {
+  readonly now: number
+  /** When the oldest write was acknowledged for which neither witness has vouched. */
+  readonly doubtSince: number | undefined
+  readonly lastWriteAt: number
+  /** When the latest question was sent that either witness has answered in favor of the master. */
+  readonly vouchedAt: number
+  readonly roundTripMs: number
+  /** Whether every promotable replica was connected to the master in the last sample. */
+  readonly areReplicasConnected: boolean
+  readonly areSentinelsHeard: boolean
+  /** Whether a client has just held a command. */
+  readonly isHolding: boolean
+}
+
+export interface LeaseDecision {
+  readonly lease: Lease
+  readonly ask: readonly Witness[]
+  readonly reviewAt: number | undefined
+}
+
+export type LeasePolicy = Pick<Failover, 'isolation' | 'leaseMs' | 'leaseTimeoutMs'>
+
+/** The time between two questions while writes wait for the answer, and while none does. */
+const URGENT_RETRY_MS = 100
+const RETRY_MS = 1000
+
+/** Writes that are further apart than this belong to more than one request. */
+const BURST_MS = 20
+
+interface Step {
+  readonly witness: Witness
+  /** The share of `leaseMs` that has passed. Each step also leaves one round trip to the one before it. */
+  readonly share: number
+  readonly isUseful: (facts: LeaseFacts, since: number) => boolean
+}
+
+/**
+ * A process that keeps writing asks the replicas first: its next writes bring the answer, and so do those of all other
+ * processes. For a single burst, the sentinels are the cheaper witness.
+ */
+const STEPS: readonly Step[] = [
+  {
+    witness: 'replicas',
+    share: 0.45,
+    isUseful: (facts, since) =>
+      !facts.areSentinelsHeard || (facts.areReplicasConnected && facts.lastWriteAt - since > BURST_MS),
+  },
+  { witness: 'sentinels', share: 0.7, isUseful: () => true },
+  { witness: 'replicas', share: 0.85, isUseful: () => true },
+]
+
+const BOTH: readonly Witness[] = ['replicas', 'sentinels']
+
+/** The only place that decides on the lease, and on the questions that renew it. */
+export const reviewLease = (before: Lease, facts: LeaseFacts, policy: LeasePolicy): LeaseDecision => {
+  const { now, doubtSince, vouchedAt, roundTripMs } = facts
+  const leaseMs = policy.leaseMs + STEPS.length * roundTripMs
+  const hasEnded = before.type === 'expired' || before.type === 'waived'
+  // An answer that has spent a partition on its way says nothing about the master of today.
+  if (hasEnded && vouchedAt + leaseMs <= now) return withoutLease(before, facts, policy)
+  if (doubtSince === undefined) return { lease: IDLE, ask: [], reviewAt: undefined }
+  const endsAt = doubtSince + leaseMs
+  if (now >= endsAt) return withoutLease({ type: 'expired', askedAt: -Infinity, heldSince: undefined }, facts, policy)
+  const reviewedAt = before.type === 'running' ? before.reviewedAt : -Infinity
+  const steps = STEPS.map((step, index) => ({
+    ...step,
+    at: doubtSince + step.share * policy.leaseMs + index * roundTripMs,
+  }))
+  const due = steps.filter(({ at, isUseful }) => at > reviewedAt && at <= now && isUseful(facts, doubtSince))
+  return {
+    lease: { type: 'running', endsAt, reviewedAt: now },
+    ask: BOTH.filter((witness) => due.some((step) => step.witness === witness)),
+    reviewAt: steps.find(({ at }) => at > now)?.at ?? endsAt,
+  }
+}
+
+const withoutLease = (
+  before: Extract<Lease, { type: 'expired' | 'waived' }>,
+  { now, isHolding }: LeaseFacts,
+  { isolation, leaseTimeoutMs }: LeasePolicy,
+): LeaseDecision => {
+  const isFirstHold = before.type === 'expired' && before.heldSince === undefined && isHolding
+  const heldSince = isFirstHold ? now : before.type === 'expired' ? before.heldSince : undefined
+  const limit = heldSince === undefined ? -Infinity : heldSince + leaseTimeoutMs
+  const retryMs = now < limit ? URGENT_RETRY_MS : RETRY_MS
+  const isDue = isFirstHold || now >= before.askedAt + retryMs
+  const askedAt = isDue ? now : before.askedAt
+  const isWaived = before.type === 'waived' || (isolation === 'lease' && heldSince !== undefined && now >= limit)
+  return {
+    lease: isWaived ? { type: 'waived', askedAt } : { type: 'expired', askedAt, heldSince },
+    ask: isDue ? BOTH : [],
+    reviewAt: Math.min(askedAt + retryMs, now < limit ? limit : Infinity),
+  }
+}
