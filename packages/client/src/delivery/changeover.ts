@@ -224,7 +224,7 @@ export class Changeover implements Owner {
     return {
       fence: isOverdue ? 'overdue' : isFenced ? 'closed' : 'open',
       quorum: isIsolated ? 'lost' : 'held',
-      lease: lease.isExpired ? 'expired' : 'valid',
+      lease: lease.status,
       connection: isLeaving ? 'unwanted' : leadsTo,
       unfinished: this.#stopWaiting ? 'subscribers' : unfinished(),
     }

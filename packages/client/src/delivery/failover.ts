@@ -1,4 +1,5 @@
 import type { Failover } from '../options/types.js'
+import type { LeaseStatus } from '../topology/write-lease.js'
 
 /** What one client sees of a failover. */
 export interface GateInput {
@@ -7,7 +8,7 @@ export interface GateInput {
   /** Whether a majority of them is heard. */
   readonly quorum: 'held' | 'lost'
   /** Whether this process may still write to the master. */
-  readonly lease: 'valid' | 'expired'
+  readonly lease: LeaseStatus
   /** Where the connection leads. One that the program wants replaced is `unwanted`, and merely answers what it was sent. */
   readonly connection: 'none' | 'right' | 'wrong' | 'unwanted'
   /** What writes wait for besides: the end of a lost transaction, refused writes, or the subscribers of this process. */
@@ -103,11 +104,11 @@ const reasonToWait = (input: GateInput, { fence, isolation }: Failover): Reason 
   if (input.connection === 'unwanted') return 'leaving'
   if (fence !== 'off' && input.fence !== 'open') return 'fenced'
   // Without a connection, writes wait in the offline queue, under its limits.
-  const isUnleased = input.lease === 'expired' && input.connection === 'right'
-  if (isolation === 'fence' && (input.quorum === 'lost' || isUnleased)) return 'isolated'
+  const lease = input.connection === 'right' ? input.lease : 'valid'
+  if (isolation === 'fence' && (input.quorum === 'lost' || lease === 'expired')) return 'isolated'
   if (input.unfinished === 'transaction') return 'broken'
   if (input.connection === 'wrong' || input.unfinished === 'subscribers') return 'moving'
-  if (isUnleased) return 'unleased'
+  if (lease !== 'valid') return 'unleased'
   return input.unfinished === 'refused' ? 'refused' : undefined
 }
 

@@ -171,11 +171,12 @@ export class Gate {
       maxHeldCommands: limits.maxHeldCommands - queued.commands,
       maxHeldBytes: limits.maxHeldBytes - queued.bytes,
     }
-    if (this.#state.type === 'unleased' && !this.#held.fits(command, room)) {
-      connector.watch.lease.waive()
-      if (!connector.watch.lease.isExpired) return this.#admit(item, limits)
-    }
-    const overflow = this.#held.add(held, room, this.#keysChangedBy(command, kind))
+    const { lease } = connector.watch
+    // The lease rejects nothing. A burst after a stall waits whole, as it would have waited in the socket.
+    const isOverLease = this.#state.type === 'unleased' && !this.#held.fits(command, room)
+    if (isOverLease && lease.status === 'expired') lease.waive()
+    if (!this.isClosed) return send(command, stream)
+    const overflow = this.#held.add(held, isOverLease ? NO_LIMITS : room, this.#keysChangedBy(command, kind))
     const error = overflow.length > 0 ? heldTooMuch(commands + queued.commands, bytes + queued.bytes) : undefined
     if (error) for (const rejected of overflow) reject(rejected, error)
     if (command.isSettled) return command.promise

@@ -105,8 +105,16 @@ export class LossReporter implements Stage, Orphan {
       this.#active?.sampler.share(sample, sentAt)
     })
     const { redis, connector, marker, settings } = parts
+    const isNeeded = (): boolean => this.#active !== undefined
     if (marker) marker.onSample = (sample, sentAt) => this.#active?.sampler.offer(sample, sentAt)
-    else this.trailingRole = new TrailingRole({ redis, connector, clock: settings.clock, sampled: this.#trailed })
+    else
+      this.trailingRole = new TrailingRole({
+        redis,
+        connector,
+        clock: settings.clock,
+        isNeeded,
+        sampled: this.#trailed,
+      })
   }
 
   status(status: Status): void {

@@ -12,7 +12,7 @@ import { mayChange } from './change.js'
 const ROLE = encodeCommand(['ROLE'])
 
 /** A client that needs more than this many within a window would feel their cost, so it sends none for a while. */
-const MAX_PER_WINDOW = 150
+const MAX_PER_WINDOW = 300
 const WINDOW_MS = 100
 const PAUSE_MS = 2000
 
@@ -23,6 +23,8 @@ export interface TrailingRoleParts {
   readonly redis: Adapter
   readonly connector: TopologyConnector
   readonly clock: Clock
+  /** Whether anybody would use a sample. */
+  readonly isNeeded: () => boolean
   /** Gets the master's state after every command that has its reply so far. */
   readonly sampled: (role: MasterRole, sentAt: number) => void
 }
@@ -90,8 +92,8 @@ export class TrailingRole implements Stage {
   }
 
   #isWanted(command: Sendable): boolean {
-    const { redis, connector, clock } = this.#parts
-    if (this.#isDenied || command.isOwn || clock.now() < this.#pausedUntil) return false
+    const { redis, connector, clock, isNeeded } = this.#parts
+    if (this.#isDenied || command.isOwn || !isNeeded() || clock.now() < this.#pausedUntil) return false
     return redis.status === 'ready' && mayChange(command, connector.watch.facts)
   }
 

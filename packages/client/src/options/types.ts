@@ -129,7 +129,7 @@ export interface Failover {
    */
   readonly isolation: 'lease' | 'serve' | 'fence'
   /**
-   * How long writes continue after the first unconfirmed one, in milliseconds. Three measured round trips are added.
+   * How long writes continue after the first unconfirmed one, in milliseconds. It grows with round trips above 10 ms.
    * A partition can lose the writes of this time.
    * @default 250
    */

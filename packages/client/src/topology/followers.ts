@@ -2,6 +2,7 @@ import { type Address, formatAddress } from '../base/address.js'
 import type { Prober } from '../promotion/probe.js'
 import type { Replica } from '../sentinels/answer.js'
 import { healthOf } from '../sentinels/replica-health.js'
+import type { WriteLease } from './write-lease.js'
 
 /** What clients act on, of all that is known of their master. */
 interface MasterStatus {
@@ -11,7 +12,7 @@ interface MasterStatus {
   readonly isOverdue: boolean
   readonly isIsolated: boolean
   readonly oldMasterAnswers: boolean
-  readonly lease: { readonly isExpired: boolean }
+  readonly lease: Pick<WriteLease, 'status'>
 }
 
 /** A client of this process, as its master's watch knows it. */
@@ -37,7 +38,7 @@ export class Followers {
   /** Tells them if anything has changed since they were told last. */
   tell({ master, replicas, isFenced, isOverdue, isIsolated, oldMasterAnswers, lease }: MasterStatus): void {
     const health = replicas.map((replica) => `${formatAddress(replica)} ${replica.status} ${healthOf(replica)}`)
-    const flags = [isFenced, isOverdue, isIsolated, oldMasterAnswers, lease.isExpired]
+    const flags = [isFenced, isOverdue, isIsolated, oldMasterAnswers, lease.status]
     const summary = [master && formatAddress(master), flags, health].join()
     if (summary === this.#told) return
     this.#told = summary

@@ -5,10 +5,22 @@ export type Lease =
   /** No acknowledged write is in doubt. */
   | { readonly type: 'idle' }
   | { readonly type: 'running'; readonly endsAt: number; readonly reviewedAt: number }
-  /** Writes are held. `heldSince` is defined from the first one on. */
-  | { readonly type: 'expired'; readonly askedAt: number; readonly heldSince: number | undefined }
+  /** Writes are held. `hold` is defined from the first one on. */
+  | { readonly type: 'expired'; readonly askedAt: number; readonly hold: Hold | undefined }
   /** Writes are sent without a lease, because it could not be renewed in time. */
   | { readonly type: 'waived'; readonly askedAt: number }
+
+export interface Hold {
+  readonly since: number
+  /** How often the witnesses have been asked since then. */
+  readonly questions: number
+}
+
+/**
+ * Whether the witnesses have had their chance to answer. A lease also expires because its own process has stalled, and
+ * time alone does not show that the process has read its sockets since.
+ */
+export const isUnanswered = (hold: Hold | undefined): boolean => hold !== undefined && hold.questions > 2
 
 export const IDLE: Lease = { type: 'idle' }
 
@@ -42,6 +54,9 @@ export type LeasePolicy = Pick<Failover, 'isolation' | 'leaseMs' | 'leaseTimeout
 const URGENT_RETRY_MS = 100
 const RETRY_MS = 1000
 
+/** `leaseMs` has room for round trips up to this time. */
+const NEARBY_MS = 10
+
 /** Writes that are further apart than this belong to more than one request. */
 const BURST_MS = 20
 
@@ -71,18 +86,19 @@ const BOTH: readonly Witness[] = ['replicas', 'sentinels']
 
 /** The only place that decides on the lease, and on the questions that renew it. */
 export const reviewLease = (before: Lease, facts: LeaseFacts, policy: LeasePolicy): LeaseDecision => {
-  const { now, doubtSince, vouchedAt, roundTripMs } = facts
-  const leaseMs = policy.leaseMs + STEPS.length * roundTripMs
+  const { now, doubtSince, vouchedAt } = facts
+  const latencyMs = Math.max(0, facts.roundTripMs - NEARBY_MS)
+  const leaseMs = policy.leaseMs + STEPS.length * latencyMs
   const hasEnded = before.type === 'expired' || before.type === 'waived'
   // An answer that has spent a partition on its way says nothing about the master of today.
   if (hasEnded && vouchedAt + leaseMs <= now) return withoutLease(before, facts, policy)
   if (doubtSince === undefined) return { lease: IDLE, ask: [], reviewAt: undefined }
   const endsAt = doubtSince + leaseMs
-  if (now >= endsAt) return withoutLease({ type: 'expired', askedAt: -Infinity, heldSince: undefined }, facts, policy)
+  if (now >= endsAt) return withoutLease({ type: 'expired', askedAt: -Infinity, hold: undefined }, facts, policy)
   const reviewedAt = before.type === 'running' ? before.reviewedAt : -Infinity
   const steps = STEPS.map((step, index) => ({
     ...step,
-    at: doubtSince + step.share * policy.leaseMs + index * roundTripMs,
+    at: doubtSince + step.share * policy.leaseMs + index * latencyMs,
   }))
   const due = steps.filter(({ at, isUseful }) => at > reviewedAt && at <= now && isUseful(facts, doubtSince))
   return {
@@ -97,15 +113,17 @@ const withoutLease = (
   { now, isHolding }: LeaseFacts,
   { isolation, leaseTimeoutMs }: LeasePolicy,
 ): LeaseDecision => {
-  const isFirstHold = before.type === 'expired' && before.heldSince === undefined && isHolding
-  const heldSince = isFirstHold ? now : before.type === 'expired' ? before.heldSince : undefined
-  const limit = heldSince === undefined ? -Infinity : heldSince + leaseTimeoutMs
-  const retryMs = now < limit ? URGENT_RETRY_MS : RETRY_MS
+  const earlier = before.type === 'expired' ? before.hold : undefined
+  const isFirstHold = before.type === 'expired' && earlier === undefined && isHolding
+  const since = isFirstHold ? now : earlier?.since
+  const limit = since === undefined ? -Infinity : since + leaseTimeoutMs
+  const retryMs = now < limit || (earlier && !isUnanswered(earlier)) ? URGENT_RETRY_MS : RETRY_MS
   const isDue = isFirstHold || now >= before.askedAt + retryMs
   const askedAt = isDue ? now : before.askedAt
-  const isWaived = before.type === 'waived' || (isolation === 'lease' && heldSince !== undefined && now >= limit)
+  const hold = since === undefined ? undefined : { since, questions: (earlier?.questions ?? 0) + Number(isDue) }
+  const isWaived = before.type === 'waived' || (isolation === 'lease' && now >= limit && isUnanswered(hold))
   return {
-    lease: isWaived ? { type: 'waived', askedAt } : { type: 'expired', askedAt, heldSince },
+    lease: isWaived ? { type: 'waived', askedAt } : { type: 'expired', askedAt, hold },
     ask: isDue ? BOTH : [],
     reviewAt: Math.min(askedAt + retryMs, now < limit ? limit : Infinity),
   }

@@ -1,6 +1,6 @@
 import { type Address, sameAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
-import { IDLE, type Lease, type LeaseFacts, type LeasePolicy, reviewLease } from './lease.js'
+import { type Hold, IDLE, isUnanswered, type Lease, type LeaseFacts, type LeasePolicy, reviewLease } from './lease.js'
 
 /** The acknowledged writes of one connection to the master. */
 export interface LeasedWrites {
@@ -54,13 +54,15 @@ export interface LeaseParts {
   readonly hasSuccessor: () => boolean
   /** Whether the master is so new that neither witness can vouch for it yet. */
   readonly isMasterNew: () => boolean
-  /** Called when {@link WriteLease.isExpired} has changed. */
+  /** Called when {@link WriteLease.status} has changed. */
   readonly changed: () => void
   readonly announce: (change: LeaseChange) => void
 }
 
-const isHolding = (lease: Lease): lease is Extract<Lease, { type: 'expired' }> & { readonly heldSince: number } =>
-  lease.type === 'expired' && lease.heldSince !== undefined
+/** `checking` means that writes are held for an answer which may be on its way, as after a stall of this process. */
+export type LeaseStatus = 'valid' | 'checking' | 'expired'
+
+const holdOf = (lease: Lease): Hold | undefined => (lease.type === 'expired' ? lease.hold : undefined)
 
 /**
  * Limits for how long the clients of this process write to a master that may have been replaced. It gathers the facts for
@@ -82,13 +84,16 @@ export class WriteLease {
     this.#parts = parts
   }
 
-  get isExpired(): boolean {
-    return this.#lease.type === 'expired'
+  /** A lease that was waived counts as valid. */
+  get status(): LeaseStatus {
+    if (this.#lease.type !== 'expired') return 'valid'
+    return isUnanswered(this.#lease.hold) ? 'expired' : 'checking'
   }
 
   get stats(): LeaseStats {
     const lease = this.#lease
-    const heldMs = Math.round(this.#heldMs + (isHolding(lease) ? this.#parts.clock.now() - lease.heldSince : 0))
+    const hold = holdOf(lease)
+    const heldMs = Math.round(this.#heldMs + (hold ? this.#parts.clock.now() - hold.since : 0))
     if (lease.type === 'expired' || lease.type === 'waived') return { state: lease.type, heldMs }
     return { state: this.#isOn && this.#replicas?.isPermitted ? 'valid' : 'off', heldMs }
   }
@@ -120,7 +125,7 @@ export class WriteLease {
 
   /** A client is holding a command, perhaps because of the lease. */
   held(): void {
-    if (this.#lease.type === 'expired' && !isHolding(this.#lease))
+    if (this.#lease.type === 'expired' && !this.#lease.hold)
       this.#decide({ doubtSince: this.#doubtSince(), isHolding: true })
   }
 
@@ -189,16 +194,15 @@ export class WriteLease {
 
   #enter(lease: Lease): void {
     const { clock, changed, announce } = this.#parts
-    const before = this.#lease
+    const [before, status] = [this.#lease, this.status]
     this.#lease = lease
-    const hasStopped = isHolding(before) && !isHolding(lease)
-    const heldMs = hasStopped ? clock.now() - before.heldSince : 0
+    const ended = holdOf(lease) ? undefined : holdOf(before)
+    const heldMs = ended ? clock.now() - ended.since : 0
     this.#heldMs += heldMs
-    if ((before.type === 'expired') !== (lease.type === 'expired')) changed()
+    if (status !== this.status) changed()
     const tookMs = Math.round(heldMs)
-    if (isHolding(lease) && !isHolding(before)) announce({ type: 'lease-expired' })
+    if (holdOf(lease) && !holdOf(before)) announce({ type: 'lease-expired' })
     else if (lease.type === 'waived' && before.type !== 'waived') announce({ type: 'lease-waived', tookMs })
-    else if (lease.type !== 'waived' && (hasStopped || before.type === 'waived'))
-      announce({ type: 'lease-renewed', tookMs })
+    else if (lease.type !== 'waived' && (ended || before.type === 'waived')) announce({ type: 'lease-renewed', tookMs })
   }
 }

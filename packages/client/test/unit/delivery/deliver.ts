@@ -22,7 +22,7 @@ const watchOf = () => ({
   oldMasterAnswers: true,
   facts: { commands: table },
   isOverdue: false,
-  lease: { isExpired: false, check: () => {}, held: () => {}, waive: () => {} },
+  lease: { status: 'valid', check: () => {}, held: () => {}, waive: () => {} },
   isChoiceFresh: true,
   listeners: new Set<() => void>(),
   refresh: () => {},

@@ -52,7 +52,7 @@ const start = (policy: Partial<Failover> = {}, roundTripMs = 0) => {
   const writes = { unconfirmedSince: (after: number) => acknowledged.find((at) => at > after) }
   const write = () => {
     lease.check()
-    if (lease.isExpired) return lease.held()
+    if (lease.status !== 'valid') return lease.held()
     acknowledged.push(clock.now())
     lease.acknowledged(writes, clock.now())
   }
@@ -66,7 +66,7 @@ const start = (policy: Partial<Failover> = {}, roundTripMs = 0) => {
   return { clock, world, asked, events, acknowledged, lease, sentinels, replicas, write, writeFor, cutOff }
 }
 
-describe.each([0, 160])('with a round trip of %d ms', (roundTripMs) => {
+describe.each([0, 10, 160])('with a round trip of %d ms', (roundTripMs) => {
   it.each([
     [true, true],
     [true, false],
@@ -87,7 +87,7 @@ describe.each([0, 160])('with a round trip of %d ms', (roundTripMs) => {
     cutOff()
     const before = acknowledged.length
     writeFor(10_000)
-    expect(Number(acknowledged.at(-1)) - Number(acknowledged[before])).toBe(240 + 3 * roundTripMs)
+    expect(Number(acknowledged.at(-1)) - Number(acknowledged[before])).toBe(240 + 3 * Math.max(0, roundTripMs - 10))
   })
 })
 
@@ -159,10 +159,10 @@ describe('an expired lease', () => {
     clock.advance(8000)
     sentinels.namedAt = 175
     lease.answered()
-    expect(lease.isExpired).toBe(true)
+    expect(lease.stats.state).toBe('expired')
     sentinels.namedAt = 7900
     lease.answered()
-    expect(lease.isExpired).toBe(false)
+    expect(lease.stats.state).toBe('valid')
   })
 
   it('ends with the master', () => {
@@ -180,7 +180,20 @@ it('a process that has stalled finds the lease expired before its timer runs', (
   write()
   clock.now = () => 600
   lease.check()
-  expect(lease.isExpired).toBe(true)
+  expect(lease.stats.state).toBe('expired')
+})
+
+it('a stall that outlasts leaseTimeoutMs waives nothing before the witnesses could answer', () => {
+  const { clock, events, lease, write } = start({}, 5)
+  const now = clock.now.bind(clock)
+  write()
+  clock.now = () => now() + 600
+  write()
+  clock.now = () => now() + 60_000
+  lease.answered()
+  expect(lease.status).toBe('checking')
+  clock.advance(20)
+  expect(events.map((event) => event.split(' ')[0])).toEqual(['lease-expired', 'lease-renewed'])
 })
 
 it.each<[string, Partial<Failover>, (parts: ReturnType<typeof start>) => unknown, string]>([

@@ -110,6 +110,8 @@ it('writes are held only without both witnesses, and the lease rejects none', as
   expect(warn.mock.calls).toEqual([
     [expect.any(String), expect.objectContaining({ code: 'SWITCHMASTER_LEASE_WAIVED' })],
   ])
+  // The limit does not apply until the witnesses have had their chance to answer.
+  await until(() => small.stats().lease.heldMs > 1000 || undefined, { timeoutMs: 5000, what: 'a long hold' })
   const pipeline = small.pipeline(Array.from({ length: 9 }, (_, index) => ['rpush', 'list', index]))
   expect(await pipeline.exec()).toEqual(Array.from({ length: 9 }, (_, index) => [null, index + 1]))
   expect([small.stats().lease.state, redis.stats().lease.state]).toEqual(['waived', 'expired'])
@@ -135,3 +137,18 @@ it.each([
   expect(redis.stats().lease.state).toBe('off')
   await resume()
 })
+
+it.each(['lease', 'fence'] as const)(
+  'a burst after a stall is neither rejected nor a reason to waive: %s',
+  async (isolation) => {
+    await using cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 20_000 })
+    await using redis = open(optionsFor(cluster, { failover: { isolation, maxHeldCommands: 5 } }))
+    const waived = vi.fn()
+    redis.topology.on('lease-waived', waived)
+    await redis.incr('n')
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500)
+    expect((await Promise.all(Array.from({ length: 50 }, () => redis.incr('n')))).at(-1)).toBe(51)
+    expect(redis.stats().held).toBe(50)
+    expect(waived).not.toHaveBeenCalled()
+  },
+)
