@@ -14,7 +14,15 @@ export interface Hold {
   readonly since: number
   /** How often the witnesses have been asked since then. */
   readonly questions: number
+  /** Whether the process has been cut off for long enough that a failover may be under way. */
+  readonly isLong: boolean
+  /** Since when a witness has been answering again. */
+  readonly answeredSince: number | undefined
 }
+
+type Ended = Extract<Lease, { type: 'expired' | 'waived' }>
+
+export const hasEnded = (lease: Lease): lease is Ended => lease.type === 'expired' || lease.type === 'waived'
 
 /**
  * Whether the witnesses have had their chance to answer. A lease also expires because its own process has stalled, and
@@ -27,13 +35,19 @@ export const IDLE: Lease = { type: 'idle' }
 /** Either witness can rule out a failover that loses writes: the replicas have them, or the sentinels keep the master. */
 export type Witness = 'replicas' | 'sentinels'
 
+/** When the latest questions were sent that these have answered in favor of the master. */
+export interface Answers {
+  readonly replicas: number
+  readonly majority: number
+  readonly allSentinels: number
+}
+
 export interface LeaseFacts {
   readonly now: number
   /** When the oldest write was acknowledged for which neither witness has vouched. */
   readonly doubtSince: number | undefined
   readonly lastWriteAt: number
-  /** When the latest question was sent that either witness has answered in favor of the master. */
-  readonly vouchedAt: number
+  readonly answers: Answers
   readonly roundTripMs: number
   /** Whether every promotable replica was connected to the master in the last sample. */
   readonly areReplicasConnected: boolean
@@ -53,6 +67,15 @@ export type LeasePolicy = Pick<Failover, 'isolation' | 'leaseMs' | 'leaseTimeout
 /** The time between two questions while writes wait for the answer, and while none does. */
 const URGENT_RETRY_MS = 100
 const RETRY_MS = 1000
+
+/** No failover begins sooner after a fault. */
+const LONG_HOLD_MS = 1000
+
+/**
+ * A partition can heal in the middle of a failover of which only its leader knows. By these times the chosen replica has
+ * stopped confirming, and the other sentinels name it.
+ */
+const SETTLE_MS = { replicas: 500, majority: 1500 }
 
 /** `leaseMs` has room for round trips up to this time. */
 const NEARBY_MS = 10
@@ -84,17 +107,18 @@ const STEPS: readonly Step[] = [
 
 const BOTH: readonly Witness[] = ['replicas', 'sentinels']
 
-/** The only place that decides on the lease, and on the questions that renew it. */
+/** Decides on the lease, and on the questions that renew it. */
 export const reviewLease = (before: Lease, facts: LeaseFacts, policy: LeasePolicy): LeaseDecision => {
-  const { now, doubtSince, vouchedAt } = facts
+  const { now, doubtSince, answers } = facts
   const latencyMs = Math.max(0, facts.roundTripMs - NEARBY_MS)
   const leaseMs = policy.leaseMs + STEPS.length * latencyMs
-  const hasEnded = before.type === 'expired' || before.type === 'waived'
   // An answer that has spent a partition on its way says nothing about the master of today.
-  if (hasEnded && vouchedAt + leaseMs <= now) return withoutLease(before, facts, policy)
+  const isAnswered = Math.max(answers.replicas, answers.majority) + leaseMs > now
+  if (hasEnded(before) && !(isAnswered && isSettled(before, answers)))
+    return withoutLease(before, isAnswered, facts, policy)
   if (doubtSince === undefined) return { lease: IDLE, ask: [], reviewAt: undefined }
   const endsAt = doubtSince + leaseMs
-  if (now >= endsAt) return withoutLease({ type: 'expired', askedAt: -Infinity, hold: undefined }, facts, policy)
+  if (now >= endsAt) return withoutLease({ type: 'expired', askedAt: -Infinity, hold: undefined }, false, facts, policy)
   const reviewedAt = before.type === 'running' ? before.reviewedAt : -Infinity
   const steps = STEPS.map((step, index) => ({
     ...step,
@@ -108,19 +132,39 @@ export const reviewLease = (before: Lease, facts: LeaseFacts, policy: LeasePolic
   }
 }
 
+/** Whether the answers rule out a failover that has begun during the hold. */
+const isSettled = (lease: Ended, { replicas, majority, allSentinels }: Answers): boolean => {
+  if (lease.type === 'waived' || !lease.hold?.isLong) return true
+  const { answeredSince = Infinity } = lease.hold
+  return (
+    allSentinels >= Math.min(answeredSince, Math.max(replicas, majority)) ||
+    replicas >= answeredSince + SETTLE_MS.replicas ||
+    majority >= answeredSince + SETTLE_MS.majority
+  )
+}
+
 const withoutLease = (
-  before: Extract<Lease, { type: 'expired' | 'waived' }>,
-  { now, isHolding }: LeaseFacts,
+  before: Ended,
+  isAnswered: boolean,
+  { now, isHolding, areSentinelsHeard }: LeaseFacts,
   { isolation, leaseTimeoutMs }: LeasePolicy,
 ): LeaseDecision => {
   const earlier = before.type === 'expired' ? before.hold : undefined
   const isFirstHold = before.type === 'expired' && earlier === undefined && isHolding
   const since = isFirstHold ? now : earlier?.since
   const limit = since === undefined ? -Infinity : since + leaseTimeoutMs
-  const retryMs = now < limit || (earlier && !isUnanswered(earlier)) ? URGENT_RETRY_MS : RETRY_MS
+  const retryMs = now < limit || (earlier && (isAnswered || !isUnanswered(earlier))) ? URGENT_RETRY_MS : RETRY_MS
   const isDue = isFirstHold || now >= before.askedAt + retryMs
   const askedAt = isDue ? now : before.askedAt
-  const hold = since === undefined ? undefined : { since, questions: (earlier?.questions ?? 0) + Number(isDue) }
+  const hold: Hold | undefined =
+    since === undefined
+      ? undefined
+      : {
+          since,
+          questions: (earlier?.questions ?? 0) + Number(isDue),
+          isLong: earlier?.isLong || (isUnanswered(earlier) && (now >= since + LONG_HOLD_MS || !areSentinelsHeard)),
+          answeredSince: isAnswered ? (earlier?.answeredSince ?? now) : undefined,
+        }
   const isWaived = before.type === 'waived' || (isolation === 'lease' && now >= limit && isUnanswered(hold))
   return {
     lease: isWaived ? { type: 'waived', askedAt } : { type: 'expired', askedAt, hold },

@@ -266,7 +266,6 @@ export class MasterWatch {
     this.#earlyAnswers.clear()
     this.#replicas.clear()
     this.knownReplicas.clear()
-    this.#votes.clear()
     this.lease.reset()
   }
 
@@ -458,10 +457,7 @@ export class MasterWatch {
     this.#probe.ask(witnessOf(this.#state, this.#policy), this.replicas, this.facts.historyOf(this.master))
     this.#roles.watch(candidatesToAsk(this.#state))
     if (state.phase !== phase) this.#askReplicas()
-    if (hasMoved) {
-      this.#votes.clear()
-      this.lease.reset()
-    }
+    if (hasMoved) this.lease.reset()
     this.#changed()
     for (const consequence of consequences) this.#announcer.tell(consequence, this.#snapshot(), cause)
     if (master === undefined && this.master !== undefined) this.#applyEarlyAnswers()

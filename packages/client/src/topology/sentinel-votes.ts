@@ -3,13 +3,8 @@ import type { Clock } from '../base/clock.js'
 import { masterQuestion, readMaster } from '../sentinels/answer.js'
 import type { TopologyState } from './state.js'
 import type { Sentinels } from './surroundings.js'
+import { isMajority } from './views.js'
 import type { SentinelWitness } from './write-lease.js'
-
-/** Sentinels that have been out of reach for this long may have begun a failover. */
-const ABSENCE_MS = 1000
-
-/** Only its leader knows of such a failover at first. The others name the new master within this time. */
-const SPREAD_MS = 1500
 
 export interface VotesParts {
   readonly name: string
@@ -27,19 +22,17 @@ export class SentinelVotes implements SentinelWitness {
   /** For each sentinel, when the last question was sent that it answered with the current master. */
   readonly #namedAt = new Map<string, number>()
   readonly #asked = new Set<string>()
-  /** When the first question was sent that no majority has answered yet. */
-  #unansweredSince: number | undefined
-  /** Until then, every sentinel has to name the master. */
-  #unanimousUntil = -Infinity
   #roundTripMs = 0
 
   constructor(parts: VotesParts) {
     this.#parts = parts
   }
 
-  get namedAt(): number {
-    const { byMajority, byAll } = this.#count()
-    return byMajority >= this.#unanimousUntil ? byMajority : byAll
+  get namedAt(): { readonly byMajority: number; readonly byAll: number } {
+    const { views } = this.#parts.state()
+    const times = Array.from(views.keys(), (sentinel) => this.#namedAt.get(sentinel) ?? -Infinity).sort((a, b) => b - a)
+    const byMajority = times.find((_, index) => isMajority(index + 1, views))
+    return { byMajority: byMajority ?? -Infinity, byAll: times.at(-1) ?? -Infinity }
   }
 
   get isHeard(): boolean {
@@ -54,7 +47,6 @@ export class SentinelVotes implements SentinelWitness {
 
   ask(): void {
     const { views } = this.#parts.state()
-    this.#unansweredSince = this.isHeard ? (this.#unansweredSince ?? this.#parts.clock.now()) : -Infinity
     for (const sentinel of this.#namedAt.keys()) if (!views.has(sentinel)) this.#namedAt.delete(sentinel)
     // A sentinel's first answer on a new connection shows whether it suspects the master.
     for (const [sentinel, { status }] of views)
@@ -66,18 +58,9 @@ export class SentinelVotes implements SentinelWitness {
     this.#asked.delete(sentinel)
   }
 
-  /** The master has changed, or is no longer watched. */
   clear(): void {
     this.#namedAt.clear()
     this.#asked.clear()
-    this.#unansweredSince = undefined
-    this.#unanimousUntil = -Infinity
-  }
-
-  #count(): { readonly byMajority: number; readonly byAll: number } {
-    const { views } = this.#parts.state()
-    const times = Array.from(views.keys(), (sentinel) => this.#namedAt.get(sentinel) ?? -Infinity).sort((a, b) => b - a)
-    return { byMajority: times[views.size >> 1] ?? -Infinity, byAll: times.at(-1) ?? -Infinity }
   }
 
   async #ask(sentinel: string): Promise<void> {
@@ -90,12 +73,7 @@ export class SentinelVotes implements SentinelWitness {
     const named = await replies.then(([reply]) => readMaster(reply, sentinels.translate)).catch(() => undefined)
     this.#asked.delete(sentinel)
     if (!named || !sameAddress(named, state().belief?.claim.address) || suspects(sentinel, named)) return
-    const { byMajority } = this.#count()
     this.#namedAt.set(sentinel, sentAt)
-    if (this.#unansweredSince !== undefined && this.#count().byMajority > byMajority) {
-      if (clock.now() - this.#unansweredSince >= ABSENCE_MS) this.#unanimousUntil = clock.now() + SPREAD_MS
-      this.#unansweredSince = undefined
-    }
     answered()
   }
 }

@@ -1,6 +1,16 @@
 import { type Address, sameAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
-import { type Hold, IDLE, isUnanswered, type Lease, type LeaseFacts, type LeasePolicy, reviewLease } from './lease.js'
+import {
+  type Answers,
+  type Hold,
+  hasEnded,
+  IDLE,
+  isUnanswered,
+  type Lease,
+  type LeaseFacts,
+  type LeasePolicy,
+  reviewLease,
+} from './lease.js'
 
 /** The acknowledged writes of one connection to the master. */
 export interface LeasedWrites {
@@ -23,11 +33,13 @@ export interface ReplicaWitness {
 
 /** The sentinels' word on the master. */
 export interface SentinelWitness {
-  /** A majority has named the master in answer to questions that were sent at this time or later. */
-  readonly namedAt: number
+  /** They have named the master in answer to questions that were sent at these times or later. */
+  readonly namedAt: { readonly byMajority: number; readonly byAll: number }
   readonly isHeard: boolean
   readonly roundTripMs: number
   ask(): void
+  /** Forgets the questions and answers so far. */
+  clear(): void
 }
 
 /** The write lease of this process, as `stats()` shows it. */
@@ -76,6 +88,8 @@ export class WriteLease {
   /** One for each connection to the master. */
   readonly #replicaWitnesses = new Set<ReplicaWitness>()
   #lastWriteAt = -Infinity
+  #answers: Answers = { replicas: -Infinity, majority: -Infinity, allSentinels: -Infinity }
+  /** No write that was acknowledged by this time is in doubt. */
   #vouchedAt = -Infinity
   #heldMs = 0
   #cancelReview: () => void = () => {}
@@ -94,7 +108,7 @@ export class WriteLease {
     const lease = this.#lease
     const hold = holdOf(lease)
     const heldMs = Math.round(this.#heldMs + (hold ? this.#parts.clock.now() - hold.since : 0))
-    if (lease.type === 'expired' || lease.type === 'waived') return { state: lease.type, heldMs }
+    if (hasEnded(lease)) return { state: lease.type, heldMs }
     return { state: this.#isOn && this.#replicas?.isPermitted ? 'valid' : 'off', heldMs }
   }
 
@@ -107,7 +121,9 @@ export class WriteLease {
   /** The master has acknowledged a write. */
   acknowledged(writes: LeasedWrites, at: number): void {
     if (this.#parts.policy.isolation === 'serve') return
-    this.#writes.add(writes)
+    // A waiver can last for days, and must not keep every client that has closed since.
+    if (hasEnded(this.#lease)) this.#writes.clear()
+    this.#writes.add(hasEnded(this.#lease) ? { unconfirmedSince: (after) => (at > after ? after : undefined) } : writes)
     this.#lastWriteAt = at
     // Most writes are confirmed before the first review, so their samples are not read yet.
     if (this.#lease.type === 'idle') this.#decide({ doubtSince: at })
@@ -120,7 +136,7 @@ export class WriteLease {
 
   /** A witness has answered. A running lease reads the answer at its next review. */
   answered(): void {
-    if (this.#lease.type === 'expired' || this.#lease.type === 'waived') this.#review()
+    if (hasEnded(this.#lease)) this.#review()
   }
 
   /** A client is holding a command, perhaps because of the lease. */
@@ -138,6 +154,7 @@ export class WriteLease {
   reset(): void {
     this.#cancelReview()
     this.#writes.clear()
+    this.#parts.sentinels.clear()
     this.#enter(IDLE)
   }
 
@@ -159,8 +176,10 @@ export class WriteLease {
     const { clock, sentinels, isMasterNew } = this.#parts
     const replicas = this.#replicas
     const isExempt = replicas?.isPermitted === false || !this.#isOn || isMasterNew()
-    const answeredAt = isExempt ? clock.now() : Math.max(sentinels.namedAt, replicas?.confirmedAt ?? -Infinity)
-    this.#vouchedAt = Math.max(this.#vouchedAt, answeredAt)
+    const now = clock.now()
+    const { byMajority, byAll } = isExempt ? { byMajority: now, byAll: now } : sentinels.namedAt
+    this.#answers = { replicas: replicas?.confirmedAt ?? -Infinity, majority: byMajority, allSentinels: byAll }
+    this.#vouchedAt = Math.max(this.#vouchedAt, this.#answers.replicas, byMajority)
     let first = Infinity
     for (const writes of this.#writes) {
       const since = writes.unconfirmedSince(this.#vouchedAt)
@@ -177,7 +196,7 @@ export class WriteLease {
     const facts: LeaseFacts = {
       now,
       lastWriteAt: this.#lastWriteAt,
-      vouchedAt: this.#vouchedAt,
+      answers: this.#answers,
       roundTripMs: Math.max(sentinels.roundTripMs, replicas?.roundTripMs ?? 0),
       areReplicasConnected: replicas?.areReplicasConnected ?? false,
       areSentinelsHeard: sentinels.isHeard,

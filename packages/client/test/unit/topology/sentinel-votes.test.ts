@@ -31,7 +31,7 @@ const start = () => {
   const answer = async (sentinels: string, reply: Reply = [null, ['master', '1']]) => {
     for (const sentinel of sentinels) pending.get(sentinel)?.([reply])
     await new Promise(setImmediate)
-    return votes.namedAt
+    return votes.namedAt.byMajority
   }
   const askAfter = (ms: number) => {
     clock.advance(ms)
@@ -41,12 +41,15 @@ const start = () => {
 }
 
 it('a majority vouches for the time of the question, and a silent sentinel is asked once', async () => {
-  const { clock, asked, answer, askAfter } = start()
+  const { clock, votes, asked, answer, askAfter } = start()
   askAfter(10)
   clock.advance(50)
   expect([await answer('a'), await answer('b')]).toEqual([-Infinity, 10])
   askAfter(100)
   expect(asked.join('')).toBe('abcab')
+  expect(votes.namedAt.byAll).toBe(-Infinity)
+  await answer('abc')
+  expect(votes.namedAt).toEqual({ byMajority: 160, byAll: 10 })
 })
 
 it.each<[string, Reply]>([
@@ -66,30 +69,4 @@ it('a sentinel that suspects the master has no vote, nor has one that has not de
   state.views.set('c', { status: 'lost' })
   askAfter(10)
   expect(await answer('abc')).toBe(-Infinity)
-})
-
-it.each([
-  ['a question has been unanswered for long', 'held', 3000],
-  ['the majority was lost before the first question', 'lost', 100],
-])('a bare majority has to wait for news of a failover if %s', async (_, quorum, silentMs) => {
-  const { state, answer, askAfter } = start()
-  state.quorum = quorum
-  askAfter(0)
-  await answer('a')
-  askAfter(silentMs)
-  state.quorum = 'held'
-  await answer('ab')
-  askAfter(100)
-  expect(await answer('ab')).toBe(-Infinity)
-  askAfter(1400)
-  expect(await answer('ab')).toBe(silentMs + 1500)
-})
-
-it('all sentinels together need not wait', async () => {
-  const { clock, answer, askAfter } = start()
-  askAfter(0)
-  clock.advance(3000)
-  await answer('abc')
-  askAfter(10)
-  expect(await answer('abc')).toBe(3010)
 })

@@ -11,7 +11,7 @@ const MASTER = { host: 'master', port: 6379 }
 /** A lease whose witnesses answer after one round trip while they are up, and a client that writes if it may. */
 const start = (policy: Partial<Failover> = {}, roundTripMs = 0) => {
   const clock = new ManualClock()
-  const world = { replicas: true, sentinels: true, hasSuccessor: true, isMasterNew: false }
+  const world = { replicas: true, sentinels: true, allSentinels: false, hasSuccessor: true, isMasterNew: false }
   const asked = { replicas: 0, sentinels: 0 }
   const events: string[] = []
   const acknowledged: number[] = []
@@ -25,10 +25,14 @@ const start = (policy: Partial<Failover> = {}, roundTripMs = 0) => {
     })
   }
   const sentinels = {
-    namedAt: -Infinity,
+    namedAt: { byMajority: -Infinity, byAll: -Infinity },
+    clear: () => {},
     isHeard: true,
     roundTripMs,
-    ask: () => ask('sentinels', (at) => Object.assign(sentinels, { namedAt: at })),
+    ask: () =>
+      ask('sentinels', (at) =>
+        Object.assign(sentinels.namedAt, { byMajority: at }, world.allSentinels && { byAll: at }),
+      ),
   }
   const replicas = {
     address: MASTER,
@@ -157,12 +161,28 @@ describe('an expired lease', () => {
     cutOff()
     write()
     clock.advance(8000)
-    sentinels.namedAt = 175
+    sentinels.namedAt.byMajority = 175
     lease.answered()
     expect(lease.stats.state).toBe('expired')
-    sentinels.namedAt = 7900
+    sentinels.namedAt.byMajority = 7900
     lease.answered()
     expect(lease.stats.state).toBe('valid')
+  })
+
+  it.each([
+    ['all sentinels', 3000, { sentinels: true, allSentinels: true }, 0],
+    ['the replicas', 3000, { replicas: true }, 500],
+    ['a bare majority', 3000, { sentinels: true }, 1500],
+    ['a bare majority', 800, { sentinels: true }, 0],
+  ])('is renewed by %s after a partition of %d ms once no failover can be under way', (_, ms, healed, settleMs) => {
+    const { clock, world, lease, writeFor, cutOff } = start()
+    cutOff()
+    writeFor(ms)
+    Object.assign(world, healed)
+    clock.advance(settleMs)
+    expect(lease.status).toBe('expired')
+    clock.advance(210)
+    expect(lease.status).toBe('valid')
   })
 
   it('ends with the master', () => {
