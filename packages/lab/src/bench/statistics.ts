@@ -21,7 +21,9 @@ export const summarize = (values: readonly (number | null)[]): Summary => {
 /** The median of numbers that are all there. */
 export const medianOf = (values: readonly number[]): number => summarize(values).median ?? Number.NaN
 
-/** A median, and half the width of its 95 % confidence interval. */
+export const meanOf = (values: readonly number[]): number => values.reduce((sum, one) => sum + one, 0) / values.length
+
+/** A median or another central value, and half the width of its 95 % confidence interval. */
 export interface Estimate {
   readonly median: number
   readonly margin: number
@@ -33,6 +35,17 @@ export const estimateOf = (values: readonly number[]): Estimate => {
   const outside = Math.max(0, Math.floor((sorted.length - 1.96 * Math.sqrt(sorted.length)) / 2) - 1)
   const [low = Number.NaN, high = Number.NaN] = [sorted[outside], sorted.at(-1 - outside)]
   return { median: medianOf(values), margin: (high - low) / 2 }
+}
+
+/** The 97.5th percentile of Student's t distribution, to within 2 % from three degrees of freedom. */
+const studentT = (degrees: number): number => 1.96 + 2.4 / degrees + 3.5 / degrees ** 2
+
+/** The ratio of two means, where values with the same index are a pair. What changes both alike widens no margin. */
+export const ratioOfMeans = (own: readonly number[], reference: readonly number[]): Estimate => {
+  const ratio = meanOf(own) / meanOf(reference)
+  const squares = own.map((value, index) => (value - ratio * (reference[index] ?? Number.NaN)) ** 2)
+  const degrees = own.length - 1
+  return { median: ratio, margin: (studentT(degrees) * Math.sqrt(meanOf(squares) / degrees)) / meanOf(reference) }
 }
 
 /** A value, and where along the way it was measured. */

@@ -16,6 +16,7 @@ const OTHER_KINDS = [
   'few-in-flight',
   'auto-pipelining',
   'loss-cost',
+  'fleet',
   'exactly-once',
   'mixed',
   'cache',

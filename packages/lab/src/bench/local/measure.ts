@@ -6,6 +6,7 @@ import { measureConnections } from './connections.js'
 import { measureExactlyOnce } from './exactly-once.js'
 import { measureFault } from './faults/measure-fault.js'
 import { isFaultKind } from './faults/scenarios.js'
+import { measureFleet } from './fleet/measure-fleet.js'
 import { measureFrozenSentinel } from './frozen-sentinel.js'
 import { measureHeldWrites } from './held-writes.js'
 import { measureImports } from './import-cost.js'
@@ -48,6 +49,8 @@ const perform = async ({ kind, clients, run, failovers = 0, rounds = 20 }: Job):
       return { samples: await measureMemory() }
     case 'loss-cost':
       return { samples: [], table: await measureLossCost(rounds) }
+    case 'fleet':
+      return { samples: [], table: await measureFleet(rounds) }
     case 'exactly-once':
       return { samples: [], table: await measureExactlyOnce(rounds) }
     case 'mixed':

@@ -22,6 +22,7 @@ const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
   'few-in-flight': 2,
   'auto-pipelining': 2,
   'loss-cost': 4,
+  fleet: 4,
   'exactly-once': 3,
   mixed: 1,
   cache: 5,
@@ -40,6 +41,7 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
     case 'few-in-flight':
     case 'auto-pipelining':
     case 'loss-cost':
+    case 'fleet':
     case 'exactly-once':
     case 'mixed':
     case 'cache':
@@ -99,6 +101,8 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
       return (2 + 2.1 * DEPTHS[kind].length) * rounds
     case 'loss-cost':
       return 3 + 1.5 * rounds
+    case 'fleet':
+      return 15 + 6 * rounds
     case 'exactly-once':
       return 5 + 3.2 * rounds
     case 'mixed':

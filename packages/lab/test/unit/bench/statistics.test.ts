@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { driftOf, slopeOf, summarize } from '../../../src/bench/statistics.js'
+import { driftOf, ratioOfMeans, slopeOf, summarize } from '../../../src/bench/statistics.js'
 
 describe('the summary of several values', () => {
   it('has the middle one, or what lies between the two middle ones, and the worst', () => {
@@ -40,5 +40,17 @@ describe('growth', () => {
   it('of a count is what the last quarter has more than the first', () => {
     expect(driftOf([3, 3, 9, 3, 3, 3, 4, 4])).toBe(1)
     expect(driftOf([3])).toBe(0)
+  })
+})
+
+describe('the ratio of two means', () => {
+  it('has no margin if both sides change alike', () => {
+    expect(ratioOfMeans([2, 20, 6], [1, 10, 3])).toEqual({ median: 2, margin: 0 })
+  })
+
+  it("has the margin of Student's t interval", () => {
+    const { median, margin } = ratioOfMeans([10, 20, 30, 40, 50], [10, 10, 10, 10, 10])
+    expect(median).toBe(3)
+    expect(margin).toBeCloseTo(1.96, 1)
   })
 })

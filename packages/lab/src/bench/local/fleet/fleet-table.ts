@@ -1,0 +1,75 @@
+import { count } from '../../../harness.js'
+import { type Estimate, meanOf, ratioOfMeans } from '../../statistics.js'
+import { type ResultTable, showRatio, type Target } from '../result-table.js'
+import type { Usage } from './usage.js'
+
+const LABELS = { ioredis: 'ioredis', plain: 'Switchmaster', durable: '`durable: true`' } as const
+
+export type Contestant = keyof typeof LABELS
+
+export const CONTESTANTS = Object.keys(LABELS) as readonly Contestant[]
+
+export interface FleetSample {
+  readonly master: Usage
+  readonly sentinel: Usage
+}
+
+/** The fleets at one rate. Samples with the same index belong to the same round. */
+export interface FleetCase {
+  readonly perSecond: number
+  readonly samples: Readonly<Record<Contestant, readonly FleetSample[]>>
+}
+
+const MAX_CPU_RATIO = 1.25
+const MAX_BYTES_RATIO = 5
+
+const againstIoredis = ({ samples }: FleetCase, name: Contestant, field: keyof Usage): Estimate =>
+  ratioOfMeans(
+    samples[name].map(({ master }) => master[field]),
+    samples.ioredis.map(({ master }) => master[field]),
+  )
+
+/** The cells are means, because a median would hide what a client sends only every few seconds. */
+const rowsOf = (one: FleetCase): readonly (readonly string[])[] =>
+  CONTESTANTS.map((name, index) => {
+    const mean = (server: keyof FleetSample, field: keyof Usage): number =>
+      meanOf(one.samples[name].map((sample) => sample[server][field]))
+    const ratio = (field: keyof Usage): string =>
+      name === 'ioredis' ? '' : showRatio(againstIoredis(one, name, field))
+    return [
+      index === 0 ? String(one.perSecond) : '',
+      LABELS[name],
+      mean('master', 'cpuMs').toFixed(2),
+      ratio('cpuMs'),
+      count(mean('master', 'bytesSent')),
+      ratio('bytesSent'),
+      mean('master', 'commands').toFixed(1),
+      mean('sentinel', 'cpuMs').toFixed(2),
+      mean('sentinel', 'commands').toFixed(1),
+    ]
+  })
+
+const targetsOf = (one: FleetCase): readonly Target[] => {
+  const title = (what: string): string => `Default, ${one.perSecond}/s, the master's ${what} relative to ioredis`
+  return [
+    { title: title('CPU time'), ratio: againstIoredis(one, 'plain', 'cpuMs'), atMost: MAX_CPU_RATIO },
+    { title: title('bytes sent'), ratio: againstIoredis(one, 'plain', 'bytesSent'), atMost: MAX_BYTES_RATIO },
+  ]
+}
+
+export const fleetTable = (title: string, cases: readonly FleetCase[]): ResultTable => ({
+  title,
+  headings: [
+    'Writes a second',
+    'Client',
+    'Master CPU (ms)',
+    'Against ioredis',
+    'Bytes sent',
+    'Against ioredis',
+    'Commands',
+    'Sentinel CPU (ms)',
+    'Sentinel commands',
+  ],
+  rows: cases.flatMap(rowsOf),
+  targets: cases.flatMap(targetsOf),
+})
