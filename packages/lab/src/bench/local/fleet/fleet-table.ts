@@ -10,6 +10,8 @@ export type Contestant = keyof typeof LABELS
 export const CONTESTANTS = Object.keys(LABELS) as readonly Contestant[]
 
 export interface FleetSample {
+  /** The acknowledged writes per service and second. */
+  readonly writes: number
   readonly master: Usage
   readonly sentinel: Usage
 }
@@ -20,6 +22,7 @@ export interface FleetCase {
   readonly samples: Readonly<Record<Contestant, readonly FleetSample[]>>
 }
 
+const MIN_SERVED_SHARE = 0.95
 const MAX_CPU_RATIO = 1.25
 const MAX_BYTES_RATIO = 5
 
@@ -31,14 +34,14 @@ const againstIoredis = ({ samples }: FleetCase, name: Contestant, field: keyof U
 
 /** The cells are means, because a median would hide what a client sends only every few seconds. */
 const rowsOf = (one: FleetCase): readonly (readonly string[])[] =>
-  CONTESTANTS.map((name, index) => {
-    const mean = (server: keyof FleetSample, field: keyof Usage): number =>
+  CONTESTANTS.map((name) => {
+    const mean = (server: 'master' | 'sentinel', field: keyof Usage): number =>
       meanOf(one.samples[name].map((sample) => sample[server][field]))
     const ratio = (field: keyof Usage): string =>
       name === 'ioredis' ? '' : showRatio(againstIoredis(one, name, field))
     return [
-      index === 0 ? String(one.perSecond) : '',
-      LABELS[name],
+      `${LABELS[name]}, ${one.perSecond}/s`,
+      meanOf(one.samples[name].map(({ writes }) => writes)).toFixed(1),
       mean('master', 'cpuMs').toFixed(2),
       ratio('cpuMs'),
       count(mean('master', 'bytesSent')),
@@ -50,6 +53,20 @@ const rowsOf = (one: FleetCase): readonly (readonly string[])[] =>
   })
 
 const targetsOf = (one: FleetCase): readonly Target[] => {
+  const offered = one.samples.plain.map(() => one.perSecond)
+  const served = ratioOfMeans(
+    one.samples.plain.map(({ writes }) => writes),
+    offered,
+  )
+  // A fleet that falls behind costs the master less, which must not count as meeting the goals.
+  if (served.median < MIN_SERVED_SHARE)
+    return [
+      {
+        title: `Default, ${one.perSecond}/s, served share of the offered rate`,
+        ratio: served,
+        atLeast: MIN_SERVED_SHARE,
+      },
+    ]
   const title = (what: string): string => `Default, ${one.perSecond}/s, the master's ${what} relative to ioredis`
   return [
     { title: title('CPU time'), ratio: againstIoredis(one, 'plain', 'cpuMs'), atMost: MAX_CPU_RATIO },
@@ -60,8 +77,8 @@ const targetsOf = (one: FleetCase): readonly Target[] => {
 export const fleetTable = (title: string, cases: readonly FleetCase[]): ResultTable => ({
   title,
   headings: [
-    'Writes a second',
-    'Client',
+    'Client, offered',
+    'Writes',
     'Master CPU (ms)',
     'Against ioredis',
     'Bytes sent',

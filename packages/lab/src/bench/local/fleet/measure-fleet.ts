@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis as IORedis } from 'ioredis'
+import { meanOf } from '../../statistics.js'
 import type { Address } from '../delay-relay.js'
 import { interleave } from '../interleave.js'
 import type { ResultTable } from '../result-table.js'
@@ -49,8 +50,12 @@ const startFleet = async (contestant: Contestant, stack: AsyncDisposableStack): 
   return {
     setRate: (perSecond) => Promise.all(children.map((child) => child.call('setRate', perSecond))),
     async measure(durationMs) {
-      const [master, sentinel] = await Promise.all([measureMaster(durationMs), measureSentinel(durationMs)])
-      return { master, sentinel }
+      const [master, sentinel, rates] = await Promise.all([
+        measureMaster(durationMs),
+        measureSentinel(durationMs),
+        Promise.all(children.map((child) => child.call('measureRate', durationMs))),
+      ])
+      return { writes: meanOf(rates), master, sentinel }
     },
   }
 }

@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module'
 import { dirname } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis as IORedis } from 'ioredis'
 import { serve } from '../subprocess.js'
 import type { sentinelOptions } from '../target.js'
@@ -9,8 +10,10 @@ type Target = ReturnType<typeof sentinelOptions>
 
 export type ServicesApi = {
   connect(contestant: Contestant, target: Target, services: number): Promise<void>
-  /** Each service writes at this rate until the next call. The call fails if a write has been rejected. */
+  /** Each service writes at this rate until the next call. */
   setRate(perSecond: number): Promise<void>
+  /** Returns the acknowledged writes per service and second. It fails if a write has been rejected. */
+  measureRate(durationMs: number): Promise<number>
 }
 
 const require = createRequire(import.meta.url)
@@ -29,12 +32,17 @@ const open = (contestant: Contestant, target: Target): IORedis =>
 
 const clients: IORedis[] = []
 let timers: NodeJS.Timeout[] = []
+let acknowledged = 0
 let failure: unknown
 
 /** Every second has the same number of writes, at random moments, so that two measurements differ only in the client. */
 const scheduleSecond = (perSecond: number): void => {
   timers = clients.flatMap((redis, index) => {
-    const write = (): void => void redis.set(`k${index}`, 'v').catch((error) => (failure ??= error))
+    const write = (): void =>
+      void redis.set(`k${index}`, 'v').then(
+        () => acknowledged++,
+        (error) => (failure ??= error),
+      )
     return Array.from({ length: perSecond }, () => setTimeout(write, Math.random() * 1000))
   })
   timers.push(setTimeout(scheduleSecond, 1000, perSecond))
@@ -49,8 +57,13 @@ serve({
     }
   },
   async setRate(perSecond) {
-    if (failure) throw failure
     for (const timer of timers) clearTimeout(timer)
     scheduleSecond(perSecond)
+  },
+  async measureRate(durationMs) {
+    const [before, since] = [acknowledged, performance.now()]
+    await sleep(durationMs)
+    if (failure) throw failure
+    return ((acknowledged - before) * 1000) / (performance.now() - since) / clients.length
   },
 } satisfies ServicesApi)

@@ -17,21 +17,43 @@ it('gives the usage per service and second, without that of the measurement itse
   expect(usageBetween(before, after, 10)).toEqual({ cpuMs: 50, bytesSent: 200, commands: 3 })
 })
 
+const rounds = (bytes: number[], writes = 30): FleetSample[] =>
+  bytes.map((bytesSent) => ({
+    writes,
+    master: { cpuMs: 2, bytesSent, commands: 3 },
+    sentinel: { cpuMs: 0.5, bytesSent: 0, commands: 4 },
+  }))
+
+const tableWith = (plain: FleetSample[]) =>
+  fleetTable('', [
+    { perSecond: 30, samples: { ioredis: rounds([100, 100, 100]), plain, durable: rounds([200, 200, 200]) } },
+  ])
+
 it('counts what a client sends in only one round', () => {
-  const rounds = (...bytes: number[]): FleetSample[] =>
-    bytes.map((bytesSent) => ({
-      master: { cpuMs: 2, bytesSent, commands: 3 },
-      sentinel: { cpuMs: 0.5, bytesSent: 0, commands: 4 },
-    }))
-  const samples = { ioredis: rounds(100, 100, 100), plain: rounds(100, 100, 1_600), durable: rounds(200, 200, 200) }
-  const { rows, targets } = fleetTable('', [{ perSecond: 30, samples }])
+  const { rows, targets } = tableWith(rounds([100, 100, 1_600]))
   expect(rows).toEqual([
-    ['30', 'ioredis', '2.00', '', '100', '', '3.0', '0.50', '4.0'],
-    ['', 'Switchmaster', '2.00', '1.00× ± 0.00', '600', expect.stringMatching(/^6\.00×/), '3.0', '0.50', '4.0'],
-    ['', '`durable: true`', '2.00', '1.00× ± 0.00', '200', '2.00× ± 0.00', '3.0', '0.50', '4.0'],
+    ['ioredis, 30/s', '30.0', '2.00', '', '100', '', '3.0', '0.50', '4.0'],
+    [
+      'Switchmaster, 30/s',
+      '30.0',
+      '2.00',
+      '1.00× ± 0.00',
+      '600',
+      expect.stringMatching(/^6\.00×/),
+      '3.0',
+      '0.50',
+      '4.0',
+    ],
+    ['`durable: true`, 30/s', '30.0', '2.00', '1.00× ± 0.00', '200', '2.00× ± 0.00', '3.0', '0.50', '4.0'],
   ])
   expect(targets.map(verdictOn)).toEqual([
     expect.stringMatching(/CPU.*: met/),
     expect.stringMatching(/bytes.*: missed/),
+  ])
+})
+
+it('meets no goal with a fleet that falls behind', () => {
+  expect(tableWith(rounds([50, 50, 50], 15)).targets.map(verdictOn)).toEqual([
+    'Default, 30/s, served share of the offered rate: 0.500, goal 0.95: missed',
   ])
 })
