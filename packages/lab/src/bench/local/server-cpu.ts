@@ -1,4 +1,3 @@
-import type { Redis as IORedis } from 'ioredis'
 import { medianOf } from '../statistics.js'
 import type { Sample } from './closed-loop.js'
 
@@ -6,18 +5,19 @@ export interface ServerSample extends Sample {
   readonly serverCpuPerOpUs: number
 }
 
+interface Server {
+  info(section: 'cpu'): Promise<string>
+}
+
 /** The CPU time that a server has used since it started. */
-export const usedUs = async (server: Pick<IORedis, 'info'>): Promise<number> => {
+export const usedUs = async (server: Server): Promise<number> => {
   const info = await server.info('cpu')
   const seconds = (field: string): number => Number(new RegExp(`^${field}:(\\S+)`, 'm').exec(info)?.[1])
   return (seconds('used_cpu_sys') + seconds('used_cpu_user')) * 1e6
 }
 
 /** Adds the CPU time that the server has used during a measurement. */
-export const withServerCpu = async (
-  server: Pick<IORedis, 'info'>,
-  measure: () => Promise<Sample>,
-): Promise<ServerSample> => {
+export const withServerCpu = async (server: Server, measure: () => Promise<Sample>): Promise<ServerSample> => {
   const before = await usedUs(server)
   const sample = await measure()
   return { ...sample, serverCpuPerOpUs: ((await usedUs(server)) - before) / sample.operations }

@@ -9,6 +9,8 @@ interface Target {
   readonly port: number
   readonly sentinels: { host: string; port: number }[]
   readonly name: string
+  /** Further options for our client. */
+  readonly options?: object
 }
 
 export type ThroughputApi = {
@@ -22,10 +24,10 @@ const PUBLISHED = '../../../../client/lib/import.mjs'
 
 /** Each library is imported on demand, so that the process holds no other. */
 const connect = async (contestant: Exclude<Contestant, 'limit'>, target: Target): Promise<unknown> => {
-  const { host, port, sentinels, name } = target
+  const { host, port, sentinels, name, options } = target
   switch (contestant) {
     case 'ours':
-      return new (await import(PUBLISHED)).Redis({ sentinels, name })
+      return new (await import(PUBLISHED)).Redis({ sentinels, name, ...options })
     case 'bare':
     case 'second':
     case 'pipelined':
