@@ -1,6 +1,6 @@
 import type { Sample } from '../benchmark.js'
 import type { Timeline } from './faults/impact.js'
-import { FAULT_KINDS, type FaultKind } from './faults/scenarios.js'
+import { FAULT_KINDS, type FaultKind, scenarioOf } from './faults/scenarios.js'
 import type { ResultTable } from './result-table.js'
 import type { ThroughputCase } from './throughput.js'
 
@@ -30,20 +30,31 @@ export type Kind = FaultKind | (typeof OTHER_KINDS)[number]
 /** What can be measured. */
 export const KINDS: readonly Kind[] = [...FAULT_KINDS, ...OTHER_KINDS]
 
-/** The section on durable writes in docs/benchmarks.md has its own result file, so that it can be measured alone. */
-export const DURABLE_KINDS: readonly Kind[] = ['exactly-once', 'mixed']
+const LOSS_KINDS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => {
+  const { fault, lagMs } = scenarioOf(kind)
+  return fault === 'partition' || lagMs !== undefined
+})
 
-/** What the rest of docs/benchmarks.md shows. */
-export const PUBLISHED_KINDS: readonly Kind[] = [
-  ...FAULT_KINDS,
-  'throughput',
-  'loss-cost',
-  'cache',
-  'cached-service',
-  'replica-kill',
-  'import',
-  'memory',
-]
+/** The scenarios of docs/benchmarks.md. Each set has its own result file, so that it can be measured alone. */
+export const SETS: Readonly<Record<SetName, { readonly file: string; readonly kinds: readonly Kind[] }>> = {
+  published: {
+    file: 'docs/benchmarks/local.json',
+    kinds: [
+      ...FAULT_KINDS.filter((kind) => !LOSS_KINDS.includes(kind)),
+      'throughput',
+      'cache',
+      'cached-service',
+      'replica-kill',
+      'import',
+      'memory',
+    ],
+  },
+  losses: { file: 'docs/benchmarks/losses.json', kinds: LOSS_KINDS },
+  overhead: { file: 'docs/benchmarks/overhead.json', kinds: ['loss-cost', 'fleet'] },
+  durable: { file: 'docs/benchmarks/durable.json', kinds: ['exactly-once', 'mixed'] },
+}
+
+export type SetName = 'published' | 'losses' | 'overhead' | 'durable'
 
 /** The numbers of commands in flight. The last two scenarios are shorter parts of the same comparison. */
 export const DEPTHS = {

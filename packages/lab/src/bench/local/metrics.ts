@@ -35,11 +35,13 @@ export const SCALING_PATHS = {
 } as const
 
 const NONE: Goal = { worst: 0 }
+const WITHIN_LEASE: Goal = { worst: 300 }
 const AFTER_PROMOTION: Goal = { median: 10, worst: 50 }
 
 /** What `impactOf` reports. A scenario has only those that apply to its fault. */
 const IMPACTS: readonly Metric[] = [
   { name: 'lost', title: 'acknowledged writes lost', unit: 'count' },
+  { name: 'span', title: 'time from the first to the last acknowledgement of a lost write', unit: 'ms' },
   { name: 'repeated', title: 'writes executed twice', unit: 'count' },
   { name: 'errors', title: 'rejected writes', unit: 'count' },
   { name: 'downtime', title: 'longest time without an acknowledged write that was kept', unit: 'ms' },
@@ -50,7 +52,6 @@ const IMPACTS: readonly Metric[] = [
   { name: 'uncertain-each', title: 'most uncertain writes of one writer', unit: 'count' },
   { name: 'stale', title: 'writes acknowledged by the old master after it resumes', unit: 'count' },
   { name: 'lost-after', title: 'lost writes acknowledged more than down-after after its start', unit: 'count' },
-  { name: 'window', title: 'length of the data loss window', unit: 'ms' },
 ]
 
 const FAULT_GOALS: Readonly<Record<string, Goal>> = {
@@ -62,8 +63,12 @@ const FAULT_GOALS: Readonly<Record<string, Goal>> = {
   'kill-uncertain-each': { worst: 1 },
   'pause-first-ack': AFTER_PROMOTION,
   'pause-stale': NONE,
-  'partition-lost': NONE,
+  'kill-lagging-lost': NONE,
+  'partition-span': WITHIN_LEASE,
   'partition-lost-after': NONE,
+  'partition-long-span': WITHIN_LEASE,
+  'partition-min-replicas-span': WITHIN_LEASE,
+  'partition-long-min-replicas-span': WITHIN_LEASE,
 }
 
 const METRICS: readonly Metric[] = [
@@ -176,8 +181,10 @@ const METRICS: readonly Metric[] = [
   { name: 'soak-listeners', title: 'soak test: leaked listeners', unit: 'count', goal: NONE },
 ]
 
-/** To lose nothing to a partition is promised with one setting only. */
-const goalIsFor = ({ name }: Metric): string => (name.startsWith('partition') ? FENCED : OURS)
+/** The default options do not promise to meet these goals. */
+const GOAL_CLIENTS: Readonly<Record<string, string>> = { 'kill-lagging-lost': DURABLE, 'partition-long-span': FENCED }
+
+const goalIsFor = ({ name }: Metric): string => GOAL_CLIENTS[name] ?? OURS
 
 /** The clients beside each other, ours first. */
 export const CLIENTS_COMPARED: Benchmark = { metrics: METRICS, first: [FENCED, DURABLE, OURS], goalIsFor }

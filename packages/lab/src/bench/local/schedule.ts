@@ -31,7 +31,8 @@ const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
 
 /** Those of the clients that a kind is about. */
 const participants = (kind: Kind, clients: readonly string[]): readonly string[] => {
-  if (kind === 'partition' && clients.includes(OURS)) return [...new Set([FENCED, ...clients])]
+  // Fencing loses less than the default only in a partition that outlasts the lease's timeout.
+  if (kind === 'partition-long' && clients.includes(OURS)) return [...new Set([FENCED, ...clients])]
   if (isFaultKind(kind)) return clients
   switch (kind) {
     case 'memory':
@@ -100,7 +101,7 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
     case 'auto-pipelining':
       return (2 + 2.1 * DEPTHS[kind].length) * rounds
     case 'loss-cost':
-      return 3 + 1.5 * rounds
+      return 5 + 11.5 * rounds
     case 'fleet':
       return 15 + 6 * rounds
     case 'exactly-once':

@@ -3,7 +3,7 @@ import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/client
 import { TIMELINE } from '../local/faults/impact.js'
 import { scenarioOf } from '../local/faults/scenarios.js'
 import { compare } from '../local/throughput-report.js'
-import { figureOf, type LocalResults, labelOf, show } from './results.js'
+import { type Figures, figureOf, type LocalResults, labelOf, show } from './results.js'
 import { CONTESTANT_LABELS, throughputCases } from './tables.js'
 
 /** A narrow picture keeps its text readable on a phone. */
@@ -70,7 +70,7 @@ const barChart = (title: string, columns: readonly string[], groups: readonly Gr
   return picture(title, y + MARGIN, parts)
 }
 
-export const failoverChart = (results: LocalResults): string =>
+export const failoverChart = (results: Figures): string =>
   barChart(
     'Median lost writes and downtime of each client',
     ['Acknowledged and lost', 'Downtime'],

@@ -3,19 +3,31 @@ import type { Metric } from '../benchmark.js'
 import type { Figure } from '../figures.js'
 import type { Run } from '../local/bench.js'
 import { DURABLE, FENCED, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
+import type { SetName } from '../local/job.js'
 import type { Surroundings } from '../local/surroundings.js'
 import type { Machine } from '../machine.js'
 import { showValue } from '../show-value.js'
 
-/** What `--json` writes for every benchmark. */
-export interface Results {
-  readonly runs: number
+export interface Figures {
   readonly figures: readonly Figure[]
+}
+
+/** What `--json` writes for every benchmark. */
+export interface Results extends Figures {
+  readonly runs: number
 }
 
 export interface LocalResults extends Results, Surroundings {
   readonly all: readonly Run[]
 }
+
+/** The result file of each set of scenarios. */
+export type ResultSets = Readonly<Record<SetName, LocalResults>>
+
+/** The figures of all faults, from both files that have some. */
+export const faultsOf = ({ published, losses }: ResultSets): Figures => ({
+  figures: [...published.figures, ...losses.figures],
+})
 
 export interface KindResults extends Results, Machine {
   readonly kubernetes: string
@@ -25,7 +37,7 @@ export interface KindResults extends Results, Machine {
 export const LABELS: Readonly<Record<string, string>> = {
   [OURS]: 'Switchmaster',
   [DURABLE]: 'Switchmaster, durable',
-  [FENCED]: 'Switchmaster, isolation',
+  [FENCED]: 'Switchmaster, fence',
   [PLAIN]: 'ioredis',
   [TUNED]: 'ioredis, tuned',
   [WITH_WAIT]: 'ioredis, tuned + WAIT',
@@ -37,16 +49,16 @@ export const LABELS: Readonly<Record<string, string>> = {
 export const labelOf = (client: string): string => LABELS[client] ?? client
 
 /** Every client that has this metric, so that a page cannot leave one out. */
-export const clientsOf = ({ figures }: Results, metric: string): readonly string[] => {
+export const clientsOf = ({ figures }: Figures, metric: string): readonly string[] => {
   const order = Object.keys(LABELS)
   const clients = figures.flatMap((figure) => (figure.metric === metric && figure.client ? [figure.client] : []))
   return clients.sort((a, b) => order.indexOf(a) - order.indexOf(b))
 }
 
-export const figureOf = ({ figures }: Results, metric: string, client?: string): Figure => {
+export const figureOf = ({ figures }: Figures, metric: string, client?: string): Figure => {
   const figure = figures.find((one) => one.metric === metric && one.client === client)
   if (figure) return figure
-  throw new Error(`The result file has no ${metric}${client ? ` for ${client}` : ''}. Run the whole benchmark.`)
+  throw new Error(`The result file has no ${metric}${client ? ` for ${client}` : ''}. Run its whole set of scenarios.`)
 }
 
 /** A value with no-break spaces, so that a narrow table keeps it on one line. */

@@ -1,14 +1,16 @@
 import { wrap } from '../../harness.js'
 import { remarksOf, unhandledRejectionsOf } from '../local/bench.js'
-import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
+import { CLIENTS, DURABLE, FENCED, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
 import { FAULT_KINDS, type FaultKind, isFaultKind } from '../local/faults/scenarios.js'
 import { ratioOf } from '../local/interleave.js'
+import { SETS, type SetName } from '../local/job.js'
 import { markdownTable } from '../local/result-table.js'
+import { estimate, schedule } from '../local/schedule.js'
 import type { ThroughputCase } from '../local/throughput.js'
 import { againstFastestPeer, compare } from '../local/throughput-report.js'
 import type { Machine } from '../machine.js'
 import { type Estimate, medianOf } from '../statistics.js'
-import { figureOf, type KindResults, type LocalResults, show } from './results.js'
+import { faultsOf, figureOf, type KindResults, type LocalResults, type ResultSets, show } from './results.js'
 import {
   faultTable,
   headlineTable,
@@ -43,19 +45,25 @@ const speed = (results: LocalResults, depths: readonly number[], ratio: Ratio): 
 const losslessRuns = (results: LocalResults, kind: FaultKind, client: string): string =>
   `${figureOf(results, `${kind}-lost`, client).values.filter((lost) => lost === 0).length} of ${results.runs} runs`
 
-const headline = (results: LocalResults): string =>
-  `${headlineTable(results)}\n\n${paragraph(
+/** The number of runs of each fault. */
+const faultRuns = ({ published, losses }: ResultSets): string =>
+  [...new Set([published.runs, losses.runs])].sort((a, b) => a - b).join(' or ')
+
+const headline = (sets: ResultSets, results = sets.published): string =>
+  `${headlineTable(faultsOf(sets), faultRuns(sets))}\n\n${paragraph(
     `Tuned node-redis lost nothing in the planned failover in ${losslessRuns(results, 'planned', POLLING)}. On a master
     without replicas, throughput is ${speed(results, [1, 4], againstPlain)} times that of ioredis with up to 4 commands in flight, and
     ${speed(results, [64, 512], againstPipelining)} times that of ioredis with auto-pipelining at 64 to 512. node-redis is faster.`,
   )}`
 
 /** The sentences describe the committed run, so read them again after a new one. */
-const findings = (results: LocalResults): string => {
-  const lost = (kind: string, client: string): string => show(figureOf(results, `${kind}-lost`, client).median, 'count')
-  const time = (metric: string, client: string): string => show(figureOf(results, metric, client).median, 'ms')
+const findings = (sets: ResultSets): string => {
+  const [results, faults] = [sets.published, faultsOf(sets)]
+  const lost = (kind: FaultKind, client: string): string =>
+    show(figureOf(faults, `${kind}-lost`, client).median, 'count')
+  const time = (metric: string, client: string): string => show(figureOf(faults, metric, client).median, 'ms')
   const losses = (client: string): readonly (number | null)[] =>
-    FAULT_KINDS.flatMap((kind) => figureOf(results, `${kind}-lost`, client).values)
+    FAULT_KINDS.flatMap((kind) => figureOf(faults, `${kind}-lost`, client).values)
   return [
     `**A planned failover loses no writes.** Switchmaster lost ${figureOf(results, 'planned-lost', OURS).worst} in its worst run. Tuned
     ioredis lost ${lost('planned', TUNED)}, tuned node-redis ${lost('planned', POLLING)} (but nothing in
@@ -66,10 +74,14 @@ const findings = (results: LocalResults): string => {
     `**After a crash, writes resume sooner, but most of the downtime is Sentinel's.** It was ${time('kill-downtime', OURS)}, against
     ${time('kill-downtime', TUNED)} for tuned ioredis. With \`min-replicas-to-write\`, which we recommend, little of that lead remains:
     ${time('kill-min-replicas-downtime', OURS)} against ${time('kill-min-replicas-downtime', TUNED)}.`,
-    `**In a partition, Switchmaster's default loses writes too:** ${lost('partition', OURS)}, against ${lost('partition', TUNED)} for
-    tuned ioredis and ${lost('partition', POLLING)} for tuned node-redis.`,
+    `**In a partition, the write lease limits the loss.** In 8\u00a0s, Switchmaster lost ${lost('partition', OURS)} writes, acknowledged within
+    ${time('partition-span', OURS)} (${show(figureOf(faults, 'partition-span', OURS).worst, 'ms')} in its worst run). Tuned ioredis lost
+    ${lost('partition', TUNED)}, and tuned node-redis ${lost('partition', POLLING)}. A partition of 30\u00a0s outlasts the lease's timeout:
+    Switchmaster lost ${lost('partition-long', OURS)} and tuned node-redis ${lost('partition-long', POLLING)}. Switchmaster lost
+    ${lost('partition-long-min-replicas', OURS)} with \`min-replicas-to-write\`, and ${lost('partition-long', FENCED)} with \`isolation: 'fence'\`.`,
     `**\`durable: true\` lost writes in ${losses(DURABLE).filter(Boolean).length} of ${losses(DURABLE).length} runs,** and the default in
-    ${losses(OURS).filter(Boolean).length}, all of them partitions. The crashes here cost no client a write, so they do not test it. It has a
+    ${losses(OURS).filter(Boolean).length}. In a crash with lagging replicas, \`durable\` lost ${lost('kill-lagging', DURABLE)}, the default
+    ${lost('kill-lagging', OURS)}, and tuned ioredis ${lost('kill-lagging', TUNED)}. It has a
     [cost in throughput](#durable-writes). ioredis with \`WAIT 1\` after every write lost ${lost('partition', WITH_WAIT)} in a
     partition, but ${lost('planned', WITH_WAIT)} in a planned failover.`,
     `**Throughput exceeds that of ioredis only with many commands in flight, and node-redis is faster.** With 1 and 4 in flight, it is
@@ -84,50 +96,69 @@ const findings = (results: LocalResults): string => {
 const machine = ({ date, commit, processors, cpu }: Machine): string =>
   `Measured on ${date} at commit \`${commit}\`, on a shared virtual machine with ${processors} cores (${cpu}).`
 
-const localMethod = (results: LocalResults): string => {
+const bullets = (items: readonly string[]): string => items.map((item) => `- ${paragraph(item, '  ')}`).join('\n')
+
+/** The method of a result file that has faults. */
+const faultMethod = (results: LocalResults): readonly string[] => {
   const { redis, node, clients, runs, all, figures } = results
   const versions = Object.entries(clients).map((entry) => entry.join(' '))
-  const rates = figures.filter(({ metric }) => metric.endsWith('-rate')).map(({ median }) => median ?? 0)
+  const rates = figures.filter(({ metric }) => /(?<!lagging)-rate$/.test(metric)).map(({ median }) => median ?? 0)
   const failed = all.reduce((sum, run) => sum + (run.failedAttempts ?? 0), 0)
   const load = medianOf(all.filter(({ kind }) => isFaultKind(kind)).map((run) => run.load))
-  const noise = throughputCases(results).map((one) => compare(one, 'second').ratio)
   return [
     `${machine(results)} Redis ${redis}, Node.js ${node}, ${versions.join(', ')}.`,
-    `Each fault ran ${runs} times. Before it, the clients made ${range(rates, 0)} writes a second each (medians).
-    Nothing else ran on the machine, but the benchmark's own processes brought its load average to ${load.toFixed(1)} (median).`,
+    `Runs of each fault: ${runs}. Without replication lag, the clients made ${range(rates, 0)} writes a second each before it (medians).
+    The load average was ${results.load.toFixed(1)} before the benchmark, and ${load.toFixed(1)} during the faults (median).`,
     `No finished run is left out. Runs in which Sentinel promoted two replicas: ${remarksOf(all).length}. Attempts repeated because they gave no result:
     ${failed}. ${unhandledRejectionsOf(all).join('. ') || 'No client caused an unhandled rejection'}.`,
-    `A second, identical ioredis process reached ${range(noise, 2)} times the throughput of the first. Smaller differences mean nothing.`,
   ]
-    .map((item) => `- ${paragraph(item, '  ')}`)
-    .join('\n')
 }
 
-const durableMethod = (results: LocalResults): string =>
+const throughputNoise = (results: LocalResults): string => {
+  const noise = throughputCases(results).map((one) => compare(one, 'second').ratio)
+  return `A second, identical ioredis process reached ${range(noise, 2)} times the throughput of the first. Smaller differences mean nothing.`
+}
+
+/** The method of a result file that has only tables. */
+const tableMethod = (results: LocalResults): string =>
   paragraph(
     `${machine(results)} Redis ${results.redis}, Node.js ${results.node}, \`--runs\u00a0${results.runs}\`. The load average before the run was
     ${results.load.toFixed(1)}.`,
   )
 
+/** The commands that have written the result files. */
+const commands = (sets: ResultSets, onKind: KindResults): string => {
+  const lines = Object.entries(SETS).map(([name, { file, kinds }]) => {
+    const { runs } = sets[name as SetName]
+    const jobs = schedule({ kinds, runs, clients: CLIENTS.map((client) => client.name), failovers: 0 })
+    return `npm run bench -- --only ${name} --runs ${runs} --json ${file}  # about ${Math.ceil(estimate(jobs) / 60)} min`
+  })
+  return [
+    '```sh',
+    ...lines,
+    `npm run bench:kind -- --runs ${onKind.runs} --json docs/benchmarks/kind.json`,
+    '```',
+  ].join('\n')
+}
+
 /** The generated sections of the pages, by name. */
-export const sectionsOf = (
-  local: LocalResults,
-  durable: LocalResults,
-  onKind: KindResults,
-): Readonly<Record<string, string>> => ({
-  ...Object.fromEntries(FAULT_KINDS.map((kind) => [kind, faultTable(local, kind)])),
+export const sectionsOf = (sets: ResultSets, onKind: KindResults): Readonly<Record<string, string>> => ({
+  ...Object.fromEntries(FAULT_KINDS.map((kind) => [kind, faultTable(faultsOf(sets), kind)])),
   ...Object.fromEntries(
-    [...local.all, ...durable.all].flatMap(({ kind, table }) =>
-      table ? [[kind, markdownTable(table.headings, table.rows)]] : [],
-    ),
+    Object.values(sets)
+      .flatMap(({ all }) => all)
+      .flatMap(({ kind, table }) => (table ? [[kind, markdownTable(table.headings, table.rows)]] : [])),
   ),
-  findings: `These are medians of ${local.runs} runs of each fault.\n\n${findings(local)}`,
-  headline: headline(local),
-  throughput: throughputTable(local),
-  'replica-kill': replicaKillTable(local),
-  memory: memoryTable(local),
-  method: localMethod(local),
-  'durable-method': durableMethod(durable),
+  findings: `These are medians of ${faultRuns(sets)} runs of each fault.\n\n${findings(sets)}`,
+  headline: headline(sets),
+  throughput: throughputTable(sets.published),
+  'replica-kill': replicaKillTable(sets.published),
+  memory: memoryTable(sets.published),
+  commands: commands(sets, onKind),
+  method: bullets([...faultMethod(sets.published), throughputNoise(sets.published)]),
+  'losses-method': bullets(faultMethod(sets.losses)),
+  'overhead-method': tableMethod(sets.overhead),
+  'durable-method': tableMethod(sets.durable),
   kubernetes: kubernetesTables(onKind),
   'kubernetes-method': paragraph(
     `${machine(onKind)} Kubernetes ${onKind.kubernetes}; ${onKind.runs} runs of each row.`,

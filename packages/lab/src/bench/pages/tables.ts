@@ -2,14 +2,24 @@ import { count } from '../../harness.js'
 import type { Metric } from '../benchmark.js'
 import { DURABLE, OURS, PACKAGES, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
 import { type FaultKind, scenarioOf } from '../local/faults/scenarios.js'
+import { SETS } from '../local/job.js'
 import { markdownTable, showRatio } from '../local/result-table.js'
 import type { Contestant, ThroughputCase } from '../local/throughput.js'
 import { againstFastestPeer, compare } from '../local/throughput-report.js'
-import { clientsOf, figureOf, type LocalResults, labelOf, medianAndWorst, type Results, show } from './results.js'
+import {
+  clientsOf,
+  type Figures,
+  figureOf,
+  type LocalResults,
+  labelOf,
+  medianAndWorst,
+  type Results,
+  show,
+} from './results.js'
 
 type Column = readonly [heading: string, metric: string, unit: Metric['unit']]
 
-const byClient = (results: Results, columns: readonly [Column, ...Column[]], label = labelOf): string =>
+const byClient = (results: Figures, columns: readonly [Column, ...Column[]], label = labelOf): string =>
   markdownTable(
     ['Client', ...columns.map(([heading]) => heading)],
     clientsOf(results, columns[0][1]).map((client) => [
@@ -18,9 +28,10 @@ const byClient = (results: Results, columns: readonly [Column, ...Column[]], lab
     ]),
   )
 
-export const faultTable = (results: Results, kind: FaultKind): string =>
+export const faultTable = (results: Figures, kind: FaultKind): string =>
   byClient(results, [
     ['Lost', `${kind}-lost`, 'count'],
+    ...(SETS.losses.kinds.includes(kind) ? [['Span', `${kind}-span`, 'ms'] as const] : []),
     ['Errors', `${kind}-errors`, 'count'],
     ['Downtime', `${kind}-downtime`, 'ms'],
     ['Pause', `${kind}-gap`, 'ms'],
@@ -45,7 +56,7 @@ export const memoryTable = (results: Results): string =>
     (client) => `\`${PACKAGES[client]}\``,
   )
 
-export const headlineTable = (results: Results): string => {
+export const headlineTable = (results: Figures, runs: string): string => {
   const clients = [OURS, DURABLE, PLAIN, TUNED, WITH_WAIT, POLLING]
   const row = (kind: FaultKind, metric: 'lost' | 'downtime'): readonly string[] => [
     `${scenarioOf(kind).title}: ${metric === 'lost' ? 'writes lost' : metric}`,
@@ -54,8 +65,15 @@ export const headlineTable = (results: Results): string => {
     ),
   ]
   return markdownTable(
-    [`Median of ${results.runs} runs`, ...clients.map(labelOf)],
-    [row('planned', 'lost'), row('planned', 'downtime'), row('kill', 'downtime'), row('partition', 'lost')],
+    [`Median of ${runs} runs`, ...clients.map(labelOf)],
+    [
+      row('planned', 'lost'),
+      row('planned', 'downtime'),
+      row('kill', 'downtime'),
+      row('partition', 'lost'),
+      row('partition-long', 'lost'),
+      row('partition-long-min-replicas', 'lost'),
+    ],
   )
 }
 

@@ -1,18 +1,20 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { DURABLE_KINDS, PUBLISHED_KINDS } from '../../../src/bench/local/job.js'
+import { SETS } from '../../../src/bench/local/job.js'
 import { DOWN_AFTER_MS } from '../../../src/bench/local/target.js'
 import { failoverChart, plannedFailoverPicture, throughputChart } from '../../../src/bench/pages/charts.js'
+import { faultsOf, type ResultSets } from '../../../src/bench/pages/results.js'
 import { fillPage, sectionsOf } from '../../../src/bench/pages/sections.js'
 
 const pathOf = (file: string) => fileURLToPath(new URL(`../../../../../${file}`, import.meta.url))
 const read = (file: string) => readFileSync(pathOf(file), 'utf8')
 
-const local = JSON.parse(read('docs/benchmarks/local.json'))
-const durable = JSON.parse(read('docs/benchmarks/durable.json'))
+const readSets = () =>
+  Object.fromEntries(Object.entries(SETS).map(([name, { file }]) => [name, JSON.parse(read(file))]))
+const sets = readSets() as ResultSets
 const onKind = JSON.parse(read('docs/benchmarks/kind.json'))
-const sections = sectionsOf(local, durable, onKind)
+const sections = sectionsOf(sets, onKind)
 const PAGES = ['README.md', 'docs/index.md', 'docs/benchmarks.md']
 
 it.for(PAGES)('%s agrees with the result files; vitest --update writes it', async (page) => {
@@ -20,17 +22,19 @@ it.for(PAGES)('%s agrees with the result files; vitest --update writes it', asyn
 })
 
 it.for([
-  ['docs/images/planned-failover.svg', plannedFailoverPicture],
-  ['docs/benchmarks/failovers.svg', failoverChart],
-  ['docs/benchmarks/throughput.svg', throughputChart],
+  ['docs/images/planned-failover.svg', () => plannedFailoverPicture(sets.published)],
+  ['docs/benchmarks/failovers.svg', () => failoverChart(faultsOf(sets))],
+  ['docs/benchmarks/throughput.svg', () => throughputChart(sets.published)],
 ] as const)('%s agrees with the result file; vitest --update writes it', async ([file, draw]) => {
-  await expect(draw(local)).toMatchFileSnapshot(pathOf(file))
+  await expect(draw()).toMatchFileSnapshot(pathOf(file))
 })
 
 it.for(PAGES)('%s disagrees with a result file in which one figure differs', (page) => {
-  const changed = structuredClone(local)
-  changed.figures.find(({ metric, client }) => metric === 'partition-lost' && client === 'switchmaster').median += 1
-  expect(fillPage(read(page), sectionsOf(changed, durable, onKind))).not.toBe(fillPage(read(page), sections))
+  const changed = readSets()
+  changed.losses.figures.find(
+    ({ metric, client }) => metric === 'partition-lost' && client === 'switchmaster',
+  ).median += 1
+  expect(fillPage(read(page), sectionsOf(changed as ResultSets, onKind))).not.toBe(fillPage(read(page), sections))
 })
 
 it('shows every section, and refuses an unknown one', () => {
@@ -39,10 +43,7 @@ it('shows every section, and refuses an unknown one', () => {
   expect(() => fillPage('<!-- bench:typo --><!-- /bench -->', sections)).toThrow('no section typo')
 })
 
-it('gives the commands of the published runs, which use the down-after of the manifests', () => {
-  expect(local.kinds).toEqual(PUBLISHED_KINDS)
-  expect(durable.kinds).toEqual(DURABLE_KINDS)
-  expect(read('docs/benchmarks.md')).toContain(`--only published --runs ${local.runs} `)
-  expect(read('docs/benchmarks.md')).toContain(`bench:kind -- --runs ${onKind.runs} `)
+it('has whole sets of scenarios, which use the down-after of the manifests', () => {
+  for (const { file, kinds } of Object.values(SETS)) expect(JSON.parse(read(file)).kinds).toEqual(kinds)
   expect(read('packages/manifests/kustomize/base/kustomization.yaml')).toContain(`down-after-ms=${DOWN_AFTER_MS}`)
 })

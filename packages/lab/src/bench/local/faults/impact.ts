@@ -21,6 +21,12 @@ const keptIn = ({ history, account }: Observation): readonly Op[] => {
   return history.ops.filter((op) => op.outcome === 'ok' && !lost.has(op))
 }
 
+/** The time from the first of these acknowledgements to the last. */
+const spanOf = (ops: readonly Op[]): number => {
+  const times = ops.map(({ tDone }) => tDone).sort((a, b) => a - b)
+  return (times.at(-1) ?? 0) - (times[0] ?? 0)
+}
+
 /** What a fault cost a client, by the last part of each metric's name. */
 export const impactOf = (fault: Fault, observation: Observation): Readonly<Record<string, number | null>> => {
   const { history, account, faultAt, promotedAt } = observation
@@ -31,6 +37,7 @@ export const impactOf = (fault: Fault, observation: Observation): Readonly<Recor
   const hasRecovered = kept.some(({ tDone }) => tDone > history.stoppedAt - IN_TRANSIT_MS)
   return {
     lost: lost.length,
+    span: spanOf(lost),
     repeated: account.repeated.length,
     errors: account.attempted - account.acknowledged,
     // A master whose writes will be discarded does not count as available.
@@ -46,7 +53,6 @@ export const impactOf = (fault: Fault, observation: Observation): Readonly<Recor
     ...(fault === 'pause' && { stale: lost.filter(({ tDone }) => tDone >= faultAt + IN_TRANSIT_MS).length }),
     ...(fault === 'partition' && {
       'lost-after': lost.filter(({ tDone }) => tDone > faultAt + DOWN_AFTER_MS).length,
-      window: Math.max(0, ...lost.map(({ tDone }) => tDone - faultAt)),
     }),
   }
 }

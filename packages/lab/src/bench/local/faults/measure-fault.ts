@@ -9,7 +9,7 @@ import { endAll, startSubprocess } from '../subprocess.js'
 import { sentinelOptions, startCluster, targetOf } from '../target.js'
 import { describeTwice, promotedSince } from '../twice-promoted.js'
 import { impactOf, TIMELINE, timelineOf } from './impact.js'
-import { FAULT_MS, type Fault, type FaultKind, scenarioOf } from './scenarios.js'
+import { FAULT_MS, type FaultKind, type Scenario, scenarioOf } from './scenarios.js'
 import type { WriterApi } from './writer-process.js'
 
 const WRITER = new URL('./writer-process.js', import.meta.url)
@@ -27,15 +27,16 @@ const MIN_REPLICAS: LocalOptions = {
 
 /** Causes the fault and ends it. Returns its start and, if that was polled, the time of the promotion. */
 const inflict = async (
-  fault: Fault,
+  { fault, durationMs = FAULT_MS, lagMs }: Scenario,
   cluster: LocalCluster,
   run: number,
   signal: AbortSignal,
 ): Promise<{ readonly since: number; readonly promotedAt: number | undefined }> => {
   const { master, sentinels, replicas } = cluster
   const leadMs = TIMELINE.leadMs + Math.random() * PING_PERIOD_MS
-  await using prober =
-    fault === 'kill' || fault === 'pause' ? watchForPromotion(replicas, leadMs + FAULT_MS) : undefined
+  const isProbed = (fault === 'kill' || fault === 'pause') && !lagMs
+  await using prober = isProbed ? watchForPromotion(replicas, leadMs + FAULT_MS) : undefined
+  if (lagMs) await cluster.delay(master, replicas, lagMs)
   await sleep(leadMs, undefined, { signal })
   const since = performance.now()
   if (fault === 'planned') {
@@ -47,12 +48,17 @@ const inflict = async (
     await admin.switchover({ signal })
   } else if (fault === 'partition') await cluster.isolate([master, await cluster.place(PLACE)])
   else await cluster[fault](master)
+  if (lagMs) {
+    // The proxy would still deliver the backlog, which a real master takes with it.
+    await cluster.reset(master, replicas)
+    await cluster.heal()
+  }
 
   const promotion = await prober?.promoted(signal)
   await cluster.events.waitFor(isPromotion, { since, timeoutMs: FAULT_MS, signal })
   await prober?.[Symbol.asyncDispose]()
   if (fault === 'pause' || fault === 'partition') {
-    await sleep(Math.max(0, since + FAULT_MS - performance.now()), undefined, { signal })
+    await sleep(Math.max(0, since + durationMs - performance.now()), undefined, { signal })
     await (fault === 'pause' ? cluster.resume(master) : cluster.heal())
   }
   return { since, promotedAt: promotion?.at }
@@ -82,15 +88,16 @@ export const measureFault = async (
   run: number,
   signal: AbortSignal,
 ): Promise<Findings> => {
-  const { fault, minReplicas } = scenarioOf(kind)
-  const network = fault === 'partition' ? 'proxied' : 'direct'
+  const scenario = scenarioOf(kind)
+  const { fault, minReplicas, lagMs } = scenario
+  const network = fault === 'partition' || lagMs ? 'proxied' : 'direct'
   await using cluster = await startCluster({ network, ...(minReplicas && MIN_REPLICAS) })
-  const place = fault === 'partition' ? await cluster.place(PLACE) : undefined
+  const place = network === 'proxied' ? await cluster.place(PLACE) : undefined
   const writers = clients.map((client) => ({ client, child: startSubprocess<WriterApi>(WRITER, place?.childEnv) }))
   using children = endAll(writers.map(({ child }) => child))
   await Promise.all(writers.map(({ client, child }) => child.call('start', client, targetOf(cluster, client))))
 
-  const { since, promotedAt } = await inflict(fault, cluster, run, signal)
+  const { since, promotedAt } = await inflict(scenario, cluster, run, signal)
   await untilRecovered(cluster, clients, since, signal)
   const stopped = await Promise.all(
     writers.map(async ({ client, child }) => ({ client, ...(await child.call('stop')) })),

@@ -5,6 +5,10 @@ export interface Scenario {
   readonly title: string
   /** Whether the servers refuse writes without a replica, as those of the manifests do. */
   readonly minReplicas?: boolean
+  /** The duration of a freeze or a partition, if it is not {@link FAULT_MS}. */
+  readonly durationMs?: number
+  /** How late the master's writes reach the replicas before the fault. */
+  readonly lagMs?: number
   /** The usual duration of a run. */
   readonly seconds: number
 }
@@ -13,11 +17,25 @@ const SCENARIOS = {
   planned: { fault: 'planned', title: 'Planned failover', seconds: 18 },
   switchover: { fault: 'switchover', title: 'Switchover', seconds: 10 },
   kill: { fault: 'kill', title: 'Master killed', seconds: 14 },
+  'kill-lagging': { fault: 'kill', title: 'Master killed, replicas 500 ms behind', lagMs: 500, seconds: 14 },
   pause: { fault: 'pause', title: 'Master frozen', seconds: 25 },
-  partition: { fault: 'partition', title: 'Partition', seconds: 25 },
+  partition: { fault: 'partition', title: 'Partition of 8 s', seconds: 25 },
+  'partition-long': { fault: 'partition', title: 'Partition of 30 s', durationMs: 30_000, seconds: 47 },
   'planned-min-replicas': { fault: 'planned', title: 'Planned failover, min-replicas', minReplicas: true, seconds: 18 },
   'kill-min-replicas': { fault: 'kill', title: 'Master killed, min-replicas', minReplicas: true, seconds: 14 },
-  'partition-min-replicas': { fault: 'partition', title: 'Partition, min-replicas', minReplicas: true, seconds: 25 },
+  'partition-min-replicas': {
+    fault: 'partition',
+    title: 'Partition of 8 s, min-replicas',
+    minReplicas: true,
+    seconds: 25,
+  },
+  'partition-long-min-replicas': {
+    fault: 'partition',
+    title: 'Partition of 30 s, min-replicas',
+    minReplicas: true,
+    durationMs: 30_000,
+    seconds: 47,
+  },
 } as const
 
 export type FaultKind = keyof typeof SCENARIOS
@@ -28,7 +46,7 @@ export const isFaultKind = (kind: string): kind is FaultKind => Object.hasOwn(SC
 
 export const scenarioOf = (kind: FaultKind): Scenario => SCENARIOS[kind]
 
-/** The duration of a freeze or a partition. It leaves the sentinels time to finish the failover. */
+/** The default duration of a freeze or a partition. It leaves the sentinels time to finish the failover. */
 export const FAULT_MS = 8_000
 
 /** Each writer's pause after a reply. Without it, the clients would compete for the two cores. */

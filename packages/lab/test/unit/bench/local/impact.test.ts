@@ -18,7 +18,15 @@ const BEFORE = 'k'.repeat(10)
 
 it('counts the time in which writes are acknowledged and lost as downtime, but not as a pause', () => {
   const impact = impactOf('planned', observe(`${BEFORE}kllllr.tkk`))
-  expect(impact).toEqual({ lost: 4, repeated: 1, errors: 1, downtime: 700, gap: 300, rate: 10 })
+  expect(impact).toEqual({ lost: 4, span: 300, repeated: 1, errors: 1, downtime: 700, gap: 300, rate: 10 })
+})
+
+it.for([
+  ['kkk', 0],
+  ['klk', 0],
+  ['ll....lk', 600],
+] as const)('spans the acknowledgements of the lost writes in %s', ([writes, span]) => {
+  expect(impactOf('partition', observe(`${BEFORE}${writes}`))).toMatchObject({ span })
 })
 
 it('gives no downtime for a client that has not recovered', () => {

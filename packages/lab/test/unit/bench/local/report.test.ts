@@ -33,14 +33,12 @@ describe('figures', () => {
     expect(figuresOf([run('ioredis', { 'kill-first-ack': 1 })])[0]?.met).toBeUndefined()
   })
 
-  it('have the goal of the partition for the client that is told to fence', () => {
-    const figures = figuresOf([
-      run('switchmaster', { 'partition-lost': 9 }),
-      run('switchmaster-isolation-fence', { 'partition-lost': 0 }),
-    ])
-    expect(figures.map(({ client, met }) => [client, met])).toEqual([
-      ['switchmaster-isolation-fence', true],
-      ['switchmaster', undefined],
+  it('have the goal of a partition for the default, unless it outlasts the lease', () => {
+    const spans = { 'partition-span': 290, 'partition-long-span': 310 }
+    const figures = figuresOf([run('switchmaster', spans), run('switchmaster-isolation-fence', spans)])
+    expect(figures.flatMap(({ metric, client, met }) => (met === undefined ? [] : [[metric, client, met]]))).toEqual([
+      ['partition-span', 'switchmaster', true],
+      ['partition-long-span', 'switchmaster-isolation-fence', false],
     ])
   })
 

@@ -43,8 +43,9 @@ describe('the schedule', () => {
     expect(names('held', ['ioredis'])).toEqual([])
     expect(names('reads')).toEqual(['switchmaster', 'node-redis'])
     expect(names('staleness', ['ioredis'])).toEqual([])
-    expect(names('partition')).toEqual(['switchmaster-isolation-fence', ...CLIENTS])
-    expect(names('partition', ['ioredis'])).toEqual(['ioredis'])
+    expect(names('partition')).toEqual(CLIENTS)
+    expect(names('partition-long')).toEqual(['switchmaster-isolation-fence', ...CLIENTS])
+    expect(names('partition-long', ['ioredis'])).toEqual(['ioredis'])
   })
 
   it('does once what repeats itself', () => {
