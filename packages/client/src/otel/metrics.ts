@@ -3,6 +3,9 @@ import type { CacheMessage, CommandMessage, Fate } from '../delivery/tally.js'
 import { listen } from '../listen.js'
 import { LOSS_REASONS } from '../loss/report.js'
 import { attributesOf } from './attributes.js'
+import { LeaseCounter } from './lease-counter.js'
+
+const LEASE_STATES = ['expired', 'waived'] as const
 
 /**
  * Records OpenTelemetry metrics for all clients in this process. Call it once, after starting the SDK. Returns a
@@ -12,6 +15,8 @@ import { attributesOf } from './attributes.js'
  * |---|---|---|
  * | `switchmaster.failovers` | counter, with `switchmaster.standing` | `{failover}` |
  * | `switchmaster.fence.duration` | histogram, with `switchmaster.reason` | `s` |
+ * | `switchmaster.lease.state` | up-down counter, with `switchmaster.state` | `{lease}` |
+ * | `switchmaster.lease.hold.duration` | histogram, with `switchmaster.reason` | `s` |
  * | `switchmaster.sentinels.heard` | gauge | `{sentinel}` |
  * | `switchmaster.commands` | counter, with `switchmaster.fate` | `{command}` |
  * | `switchmaster.reconnects` | counter | `{connection}` |
@@ -42,6 +47,15 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     description: 'Time for which writes were paused during a failover.',
     // Without this an SDK takes steps that are made for milliseconds.
     advice: { explicitBucketBoundaries: [0.05, 0.1, 0.15, 0.2, 0.3, 0.5, 1, 2, 5] },
+  })
+  const leaseStates = meter.createUpDownCounter('switchmaster.lease.state', {
+    unit: '{lease}',
+    description: 'Write leases that are holding writes (expired), or that no longer protect them (waived).',
+  })
+  const leaseHolds = meter.createHistogram('switchmaster.lease.hold.duration', {
+    unit: 's',
+    description: 'Time for which writes were held because the write lease had expired.',
+    advice: { explicitBucketBoundaries: [0.01, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 16, 30, 60] },
   })
   const sentinels = meter.createGauge('switchmaster.sentinels.heard', {
     unit: '{sentinel}',
@@ -113,13 +127,21 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
   }
   const countAs = (fate: Fate) => (event: CommandMessage) =>
     commands.add(1, { ...attributesOf(event), 'switchmaster.fate': fate })
-  return listen({
+  const leases = new LeaseCounter((transition) => {
+    const { before, after, hold } = transition
+    for (const state of LEASE_STATES)
+      leaseStates.add(after[state] - before[state], { ...attributesOf(transition), 'switchmaster.state': state })
+    if (hold) leaseHolds.record(hold.tookMs / 1000, { ...attributesOf(transition), 'switchmaster.reason': hold.reason })
+  })
+  const stop = listen({
+    ...leases.listeners,
     // Prometheus sees no increase in a counter that begins with 1.
     discovered(event) {
       for (const standing of ['confirmed', 'provisional'])
         failovers.add(0, { ...attributesOf(event), 'switchmaster.standing': standing })
       for (const fate of ['held', 'resent', 'uncertain', 'refused'])
         commands.add(0, { ...attributesOf(event), 'switchmaster.fate': fate })
+      for (const state of LEASE_STATES) leaseStates.add(0, { ...attributesOf(event), 'switchmaster.state': state })
       reconnects.add(0, attributesOf(event))
       countLost(event, 0, 0)
       unreplicated.add(0, attributesOf(event))
@@ -146,4 +168,8 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     },
     reconnected: (event) => reconnects.add(1, attributesOf(event)),
   })
+  return () => {
+    stop()
+    leases.reset()
+  }
 }

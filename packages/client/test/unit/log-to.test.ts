@@ -66,6 +66,32 @@ it.each([
   expect(lines).toEqual([`m: ${line}`])
 })
 
+it('a long hold for the write lease, a waiver and its end are logged, and a short hold is not', () => {
+  const lines: string[] = []
+  const stop = logTo({
+    info: (message) => void lines.push(`info ${message}`),
+    warn: (message) => void lines.push(`warn ${message}`),
+  })
+  for (const [name, masterName, tookMs] of [
+    ['expired', 'a', undefined],
+    ['renewed', 'a', 249],
+    ['renewed', 'a', 250],
+    ['waived', 'a', 15_000],
+    ['renewed', 'b', 3],
+    ['renewed', 'a', 0],
+    ['renewed', 'a', 0],
+  ])
+    channel(`switchmaster:lease-${name}`).publish({ masterName, tookMs })
+  stop()
+  expect(lines).toEqual([
+    'warn a: writes waited 250 ms for the write lease',
+    expect.stringMatching(
+      /^warn a: after a pause of 15000 ms, writes continue without a lease, and a failover can lose/,
+    ),
+    'info a: the write lease was renewed',
+  ])
+})
+
 it('refuses a missing logger at once', () => {
   expect(() => logTo(undefined as never)).toThrow('Expected the argument of logTo() to be a logger')
 })

@@ -15,6 +15,7 @@ const namesOfMetrics = (): string[] => {
     createCounter: instrument('_total'),
     createHistogram: instrument('(_seconds)?_bucket'),
     createGauge: instrument(''),
+    createUpDownCounter: instrument(''),
   }
   recordMetrics(meter as unknown as Parameters<typeof recordMetrics>[0])()
   return names

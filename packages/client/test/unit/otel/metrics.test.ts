@@ -9,7 +9,12 @@ it('a failover is counted, and how long writes were held, until nobody wants to 
     const record = (value: number, attributes?: Attributes) => void recorded.push([name, value, attributes])
     return { add: record, record }
   }
-  const meter = { createCounter: instrument, createHistogram: instrument, createGauge: instrument }
+  const meter = {
+    createCounter: instrument,
+    createHistogram: instrument,
+    createGauge: instrument,
+    createUpDownCounter: instrument,
+  }
   const tell = () => {
     const base = { masterName: 'mymaster', epoch: 2, at: 0, cause: '+switch-master' }
     channel('switchmaster:switched').publish({ ...base, standing: 'provisional' })
@@ -54,7 +59,12 @@ it('every counter is there from the beginning, with each of its attributes', () 
       counted.push([name, ...Object.values(rest), value].join(' ')),
   })
   const createHistogram = () => ({})
-  const stop = recordMetrics({ createCounter, createHistogram, createGauge: createHistogram } as unknown as Meter)
+  const stop = recordMetrics({
+    createCounter,
+    createUpDownCounter: createCounter,
+    createHistogram,
+    createGauge: createHistogram,
+  } as unknown as Meter)
   channel('switchmaster:discovered').publish({ masterName: 'mymaster' })
   stop()
   expect(counted).toEqual([
@@ -64,6 +74,8 @@ it('every counter is there from the beginning, with each of its attributes', () 
     'switchmaster.commands resent 0',
     'switchmaster.commands uncertain 0',
     'switchmaster.commands refused 0',
+    'switchmaster.lease.state expired 0',
+    'switchmaster.lease.state waived 0',
     'switchmaster.reconnects 0',
     'switchmaster.writes.lost at_least 0',
     'switchmaster.writes.lost at_most 0',
@@ -86,7 +98,12 @@ it("the size of a master's caches is the sum of their last messages", () => {
   const ignoring = () => ({ add: () => {}, record: () => {} })
   const createGauge = (name: string) =>
     name.endsWith('entries') ? { record: (size: number) => sizes.push(size) } : ignoring()
-  const stop = recordMetrics({ createCounter: ignoring, createHistogram: ignoring, createGauge } as unknown as Meter)
+  const stop = recordMetrics({
+    createCounter: ignoring,
+    createUpDownCounter: ignoring,
+    createHistogram: ignoring,
+    createGauge,
+  } as unknown as Meter)
   for (const [masterName, cacheId, entries] of [
     ['a', 1, 5],
     ['a', 2, 7],
@@ -97,4 +114,70 @@ it("the size of a master's caches is the sum of their last messages", () => {
     channel('switchmaster:cache').publish({ masterName, cacheId, entries, bytes: 0 })
   stop()
   expect(sizes).toEqual([5, 12, 1, 13, 6])
+})
+
+/** Records the lease's metrics. `publish` returns the state after an event, as `expired/waived`. */
+const recordLease = () => {
+  const states: Record<string, number> = { expired: 0, waived: 0 }
+  const holds: string[] = []
+  const add = (change: number, { 'switchmaster.state': state }: Attributes) => {
+    states[String(state)] = (states[String(state)] ?? 0) + change
+  }
+  const record = (seconds: number, attributes: Attributes) =>
+    holds.push(`${attributes['switchmaster.reason']} ${seconds}`)
+  const ignoring = () => ({})
+  const meter = {
+    createCounter: ignoring,
+    createGauge: ignoring,
+    createUpDownCounter: () => ({ add }),
+    createHistogram: () => ({ record }),
+  }
+  const stop = recordMetrics(meter as unknown as Meter)
+  const publish = (event: string): string => {
+    const [name, at, tookMs] = event.split(' ')
+    channel(`switchmaster:lease-${name}`).publish({ masterName: 'mymaster', at: Number(at), tookMs: Number(tookMs) })
+    return `${states.expired}/${states.waived}`
+  }
+  return { states, holds, publish, stop }
+}
+
+// An event is its name, `at` and `tookMs`.
+it.each([
+  ['a hold', ['expired 0', 'renewed 400 400'], '1/0 0/0', ['renewed 0.4']],
+  ['a hold of less than a millisecond', ['expired 0', 'renewed 9 0'], '1/0 0/0', ['renewed 0']],
+  ['a waiver', ['expired 0', 'waived 500 500', 'renewed 900 0'], '1/0 0/1 0/0', ['waived 0.5']],
+  ['a waiver without a hold', ['waived 0 0', 'renewed 900 0'], '0/1 0/0', []],
+  [
+    'two holds that overlap',
+    ['expired 0', 'expired 100', 'renewed 300 300', 'renewed 900 800'],
+    '1/0 2/0 1/0 0/0',
+    ['renewed 0.3', 'renewed 0.8'],
+  ],
+  [
+    'a waiver that ends during the hold of another lease',
+    ['waived 0 0', 'expired 100', 'renewed 300 0', 'renewed 900 800'],
+    '0/1 1/1 1/0 0/0',
+    ['renewed 0.8'],
+  ],
+  [
+    'holds that end during the waiver of another lease',
+    ['waived 0 0', 'expired 100', 'renewed 300 200', 'expired 500', 'renewed 501 0', 'renewed 900 0'],
+    '0/1 1/1 0/1 1/1 0/1 0/0',
+    ['renewed 0.2', 'renewed 0'],
+  ],
+  ['a hold that began before the recording', ['renewed 400 400'], '0/0', ['renewed 0.4']],
+  ['a waiver that began before the recording', ['renewed 400 0'], '0/0', []],
+])('the state of the lease and the held time follow %s', (_, events, states, holds) => {
+  const lease = recordLease()
+  const seen = events.map(lease.publish)
+  lease.stop()
+  expect(seen.join(' ')).toBe(states)
+  expect(lease.holds).toEqual(holds)
+})
+
+it('the state of the lease does not outlast the recording', () => {
+  const lease = recordLease()
+  expect(['waived 0 0', 'expired 100'].map(lease.publish)).toEqual(['0/1', '1/1'])
+  lease.stop()
+  expect(lease.states).toEqual({ expired: 0, waived: 0 })
 })

@@ -58,3 +58,37 @@ it('a fence is a span of its own, and the requests that have to wait for it are 
     },
   ])
 })
+
+it('overlapping holds for the lease are one span, to which only requests with a held command are linked', () => {
+  const [first, second, bystander] = [span('first'), span('second'), span('bystander')]
+  let request = first
+  const active = () => trace.setSpan(ROOT_CONTEXT, request as unknown as Span)
+  context.setGlobalContextManager({ active, disable: () => {} } as never)
+  const holds: Array<ReturnType<typeof span>> = []
+  const startSpan = (name: string) => holds[holds.push(span(name)) - 1]
+  const publish = (name: string, tookMs?: number) =>
+    channel(`switchmaster:${name}`).publish({ masterName: 'mymaster', at: 0, tookMs })
+
+  const stop = recordSpans({ startSpan } as unknown as Tracer)
+  publish('command-held')
+  publish('lease-expired')
+  request = second
+  publish('command-held')
+  publish('lease-expired')
+  publish('command-held')
+  publish('lease-renewed', 300)
+  const afterFirstHold = { ...holds[0]?.told }
+  publish('lease-waived', 15_000)
+  publish('lease-renewed', 0)
+  request = bystander
+  publish('lease-expired')
+  publish('lease-renewed', 300)
+  stop()
+
+  expect(afterFirstHold).toEqual({})
+  expect([first.told, second.told, bystander.told]).toEqual([{ links: ['lease'] }, { links: ['lease'] }, {}])
+  expect(holds.map(({ told }) => told)).toEqual([
+    { 'switchmaster.reason': 'waived', ended: true },
+    { 'switchmaster.reason': 'renewed', ended: true },
+  ])
+})

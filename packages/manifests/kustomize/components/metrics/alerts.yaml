@@ -87,6 +87,11 @@ groups:
           )
         labels: { severity: warning }
         annotations: { summary: A new master may lack the last writes that were acknowledged to an application. }
+      - alert: RedisWriteLeaseWaived
+        expr: |
+          sum by (namespace, switchmaster_master_name) (switchmaster_lease_state{switchmaster_state="waived"}) > 0
+        labels: { severity: warning }
+        annotations: { summary: An application writes without a lease. A failover can lose these writes. }
       # By the figures of kube-state-metrics, where that is; without the overlay backup there is no such CronJob.
       # One that has never succeeded has no time of its last success: its own age counts then.
       - alert: RedisBackupTooOld

@@ -28,6 +28,7 @@ const UNREPLICATED = 'switchmaster_writes_unreplicated_total{namespace="shop"}'
 const reports = (reason: string): string =>
   `switchmaster_loss_reports_total{namespace="shop",switchmaster_reason="${reason}"}`
 const REPORTED: Figures = { [AT_LEAST]: 0, [AT_MOST]: 'rising', [UNREPLICATED]: 0, [reports('unknown-history')]: 0 }
+const lease = (state: string): string => `switchmaster_lease_state{namespace="shop",switchmaster_state="${state}"}`
 const LAST_GOOD = job('status_last_successful_time')
 
 /** Prometheus' clock begins at 0, so what was before is negative. */
@@ -85,6 +86,7 @@ const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, af
     STEP_S,
     { ...REPORTED, [reports('unknown-history')]: 'rising' },
   ],
+  ['RedisWriteLeaseWaived warning', 'a lease is waived', STEP_S, { [lease('waived')]: 'rising' }],
   ['RedisBackupTooOld warning', 'the last good one is 27 hours old', 300, { [LAST_GOOD]: -27 * HOUR_S }],
   [
     'RedisBackupTooOld warning',
@@ -97,6 +99,7 @@ const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, af
 const NO_FAULTS: ReadonlyArray<readonly [when: string, figures: Figures]> = [
   ['all is well', {}],
   ['writes were lost long ago', { [AT_LEAST]: 7, [AT_MOST]: 7, [UNREPLICATED]: 7, [reports('unknown-history')]: 1 }],
+  ['a lease holds writes', { [lease('expired')]: 1, [lease('waived')]: 0 }],
   ['there is no maxmemory', { [of('redis-0', 'memory_max_bytes')]: 0 }],
   ['there are no backups', without('kube_cronjob')],
   ['the first backup is still to come', { [LAST_GOOD]: undefined, [job('created')]: -23 * HOUR_S }],

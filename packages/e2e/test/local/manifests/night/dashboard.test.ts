@@ -115,8 +115,8 @@ test('every panel of the dashboard shows figures of a failover, and a healthy cl
   await cluster.failover()
   await cluster.events.waitFor(isPromotion)
   await cluster.waitHealthy({ hurry: true })
-  const isOfLoss = ({ query }: { query: string }) => /switchmaster_(writes|loss)_/.test(query)
-  for (const { title, query } of queries().filter((one) => !isOfLoss(one)))
+  const isOfPartition = ({ query }: { query: string }) => /switchmaster_(writes|loss|lease)_/.test(query)
+  for (const { title, query } of queries().filter((one) => !isOfPartition(one)))
     await until(() => shown(query), { ...wait, what: `figures for "${title}": ${query}` })
   for (const { title, query, legend } of queries()) {
     const names = (await graph(query)).map(({ metric }) => nameIn(legend, metric))
@@ -133,9 +133,11 @@ test('every panel of the dashboard shows figures of a failover, and a healthy cl
   }
   await until(areQuiet, { ...wait, what: 'every alert to be quiet on a healthy cluster' })
 
-  // A planned failover loses nothing, so the test publishes a report itself.
+  // A planned failover loses nothing and needs no lease, so the test publishes these events itself.
   const report = { atLeast: 1, atMost: 3, unreplicated: 2, reason: 'replication-offset' }
   channel('switchmaster:writes-lost').publish({ masterName: cluster.masterName, ...report })
-  for (const { title, query } of queries().filter(isOfLoss))
+  channel('switchmaster:lease-expired').publish({ masterName: cluster.masterName })
+  channel('switchmaster:lease-waived').publish({ masterName: cluster.masterName, tookMs: 15_000 })
+  for (const { title, query } of queries().filter(isOfPartition))
     await until(() => shown(query), { ...wait, what: `figures for "${title}": ${query}` })
 })
