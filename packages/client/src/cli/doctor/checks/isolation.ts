@@ -14,7 +14,9 @@ export const minReplicas: Check = {
   code: 'min-replicas-missing',
   trigger: "The master's `min-replicas-to-write` or `min-replicas-max-lag` is 0, and it has at least two replicas.",
   severity: 'warning',
-  means: 'In a network partition, an isolated master keeps acknowledging writes, which a failover discards.',
+  means:
+    'In a network partition, an isolated master keeps acknowledging writes, which a failover discards. ' +
+    "The client's write lease holds its writes back, but by default only for 15 s.",
   cure: 'Reject writes while no replica is connected, on every node and in redis.conf:',
   command:
     'redis-cli -h {host} -p {port} CONFIG SET min-replicas-max-lag 3 && redis-cli -h {host} -p {port} CONFIG SET min-replicas-to-write 1',

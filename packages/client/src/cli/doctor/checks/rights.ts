@@ -49,7 +49,8 @@ export const sentinelRights: Check = {
 
 export const clientRights: Check = {
   code: 'client-lacks-rights',
-  trigger: 'The user of `doctor` is denied a command that the client sends.',
+  trigger:
+    'The user of `doctor` is denied a command that the client sends. `WAIT`, which the write lease needs, is not checked.',
   severity: 'warning',
   means: 'Some client features do not work with this user; see docs/acl.md.',
   cure: 'Grant the permissions:',
