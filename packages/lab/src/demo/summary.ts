@@ -22,7 +22,9 @@ const EXPLANATION =
   'time without an acknowledged write ("over" means that the client had not recovered when the round ended). ' +
   '"lost" counts the acknowledged writes that were missing when the data was read back. ' +
   '"reported" is the range that Switchmaster gave the application in its writes-lost event; ioredis has no such event. ' +
-  'In a planned failover or a partition, the old master keeps acknowledging writes that the new master never receives.'
+  'In a planned failover or a partition, the old master keeps acknowledging writes that the new master never receives. ' +
+  'Switchmaster holds its writes instead: before a planned promotion, and in a partition once its write lease has ' +
+  'expired, after about a quarter of a second.'
 
 const DURABLE_EXPLANATION =
   `"once + durable" is Switchmaster with resend: 'once' and durable: { replicas: 1 }: it acknowledges a write only when a ` +

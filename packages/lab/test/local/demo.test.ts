@@ -76,6 +76,8 @@ it('the demo shows both clients through four faults, ends with a table, and leav
   expect(atLeast, output()).toBeGreaterThan(0)
   expect(lost).toBeGreaterThanOrEqual(atLeast)
   expect(lost).toBeLessThanOrEqual(atMost)
+  expect(rowsOf(output())[0]?.slice(-2), 'lost and reported in the planned failover').toEqual(['0', '0'])
+  expect(output()).toMatch(/Network partition.*lease-expired.*the network is restored.*lease-renewed/s)
   expect(output()).not.toContain('\x1b')
   expect(output()).not.toContain('SWITCHMASTER_PLAIN_IOREDIS')
   expect(await whatIsLeft()).toEqual([])
