@@ -59,18 +59,18 @@ const startPrometheus = async (folder: string, program: string, exporters: reado
   return serve(PROMETHEUS ?? '', port, [`--config.file=${file}`, `--storage.tsdb.path=${join(folder, 'figures')}`])
 }
 
-/** A program that writes, and shows the metrics of its client. */
+/** A program that writes, reads more keys than its cache can keep, and shows the metrics of its client. */
 const startProgram = async (sentinels: readonly ClusterNode[]) => {
   const [port = 0] = await freePorts('127.0.0.1', 1)
   const provider = new MeterProvider({ readers: [new PrometheusExporter({ host: '127.0.0.1', port })] })
   const stop = recordMetrics(provider.getMeter('@switchmaster/client'))
-  const redis = new Redis({ sentinels: sentinels.map(({ host, port }) => ({ host, port })), cache: true })
+  const redis = new Redis({ sentinels: sentinels.map(({ host, port }) => ({ host, port })), cache: { maxEntries: 2 } })
   redis.on('error', () => {})
   const writes = setInterval(
     () =>
       void redis
         .incr('visits')
-        .then(() => redis.get('visits'))
+        .then((visits) => Promise.all([redis.get('visits'), redis.get(`page:${visits}`)]))
         .catch(() => {}),
     10,
   )
