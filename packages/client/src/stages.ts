@@ -46,7 +46,7 @@ const ORDER: ReadonlyArray<keyof Stages> = [
   'session',
   // loss/reporter.ts, with `failover.reportLoss` or a lease. send, input, reply, status: records acknowledged writes.
   'loss',
-  // loss/trailing-role.ts, with the same unless there is `once`. send, receive, status: samples the master behind writes.
+  // loss/trailing-role.ts, with the same unless there is `once`. receive, status: takes the reply to a ROLE behind writes.
   'trailingRole',
   // cache/client-cache.ts, with `cache`. send, input, reply, push, status: answers hits, fills and invalidates.
   'cache',
@@ -56,7 +56,7 @@ const ORDER: ReadonlyArray<keyof Stages> = [
   'silence',
   // credentials/authentication.ts. status: keeps the connection's credentials current.
   'authentication',
-  // delivery/delivery.ts. issue, send, input, reply, timeout, status: holds, retries and rejects commands during a failover.
+  // delivery/delivery.ts. send, input, reply, timeout, status: holds, retries and rejects commands during a failover.
   'delivery',
   // delivery/recovery.ts. status, flush: decides when to reconnect, and explains why commands are given up.
   'recovery',

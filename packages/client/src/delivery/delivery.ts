@@ -108,12 +108,6 @@ export class Delivery implements Stage {
     this.#outage = new Outage(options.clock)
   }
 
-  issue(command: Sendable, stream: unknown, next: Send): unknown {
-    // The gate must not close in the middle of a pipeline.
-    if (stream === undefined || command.pipelineIndex === 0) this.#options.connector.watch.lease.check()
-    return next(command, stream)
-  }
-
   send(command: Sendable, stream: unknown, next: Send): unknown {
     if (this.#options.redis.queues.inFlight.length === 0) this.#outage.active()
     if (this.#isOrdinary(command)) return next(command, stream)

@@ -82,6 +82,7 @@ export class LossReporter implements Stage, Orphan {
   /** When the last bytes arrived. The master had executed every command that has a reply by then. */
   #readAt = 0
   #serial = 0
+  #isRestored = false
   /** For a closed pool connection: since when all its writes are known to be replicated. */
   #replicatedSince: number | undefined
   /** The records of earlier masters that have not been compared with the current one, oldest first. */
@@ -105,19 +106,12 @@ export class LossReporter implements Stage, Orphan {
       this.#active?.sampler.share(sample, sentAt)
     })
     const { redis, connector, marker, settings } = parts
-    const isNeeded = (): boolean => this.#active !== undefined
     if (marker) marker.onSample = (sample, sentAt) => this.#active?.sampler.offer(sample, sentAt)
-    else
-      this.trailingRole = new TrailingRole({
-        redis,
-        connector,
-        clock: settings.clock,
-        isNeeded,
-        sampled: this.#trailed,
-      })
+    else this.trailingRole = new TrailingRole({ redis, connector, clock: settings.clock, sampled: this.#trailed })
   }
 
   status(status: Status): void {
+    this.#isRestored = status === 'restored'
     if (status === 'ready') this.#connected()
     else if (status === 'restored') void this.#parts.marker?.progress.then(this.#onProgress)
     else if (status === 'end') this.#ended()
@@ -128,23 +122,24 @@ export class LossReporter implements Stage, Orphan {
   }
 
   send(command: Sendable, stream: unknown, next: Send): unknown {
-    if (
-      specOf(command).runsScript &&
-      this.#parts.reports &&
-      stream === undefined &&
-      transactionOf(command) === undefined
-    ) {
-      const isAtRisk =
-        this.#active?.mayDefer && this.#active.sampler.isRequested && this.#parts.redis.status === 'ready'
+    const active = this.#active
+    // The gate must not close in the middle of a pipeline, or of what ioredis sends on a new connection.
+    const isBoundary = (stream === undefined || command.pipelineIndex === 0) && !command.isOwn && this.#isRestored
+    if (isBoundary) this.#parts.watch.lease.check()
+    if (active === undefined) return next(command, stream)
+    if (specOf(command).runsScript && stream === undefined && transactionOf(command) === undefined) {
+      const { reports, redis } = this.#parts
+      const isAtRisk = reports && active.mayDefer && active.sampler.isRequested && redis.status === 'ready'
       if (isAtRisk) this.#scripts.precede(command, next)
     }
-    return next(command, stream)
+    return this.trailingRole ? this.trailingRole.forward(command, stream, next) : next(command, stream)
   }
 
   input(_socket: unknown, next: Input): Input {
     const { clock } = this.#parts.settings
     return (chunk) => {
       this.#readAt = clock.now()
+      this.trailingRole?.count(this.#serial, this.#readAt)
       return next(chunk)
     }
   }

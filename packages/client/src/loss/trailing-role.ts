@@ -11,10 +11,9 @@ import { mayChange } from './change.js'
 
 const ROLE = encodeCommand(['ROLE'])
 
-/** A client that needs more than this many within a window would feel their cost, so it sends none for a while. */
-const MAX_PER_WINDOW = 300
+/** A client with more writes than this in a window, or more packets of their replies, would feel the cost of ROLE. */
+const MAX_PER_WINDOW = { writes: 1000, packets: 200 }
 const WINDOW_MS = 100
-const PAUSE_MS = 2000
 
 /** A command that has a ROLE behind it on the wire has the time at which both were written. */
 type Trailed = Item & { roleSentAt?: number }
@@ -23,8 +22,6 @@ export interface TrailingRoleParts {
   readonly redis: Adapter
   readonly connector: TopologyConnector
   readonly clock: Clock
-  /** Whether anybody would use a sample. */
-  readonly isNeeded: () => boolean
   /** Gets the master's state after every command that has its reply so far. */
   readonly sampled: (role: MasterRole, sentAt: number) => void
 }
@@ -39,9 +36,9 @@ export interface TrailingRoleParts {
 export class TrailingRole implements Stage {
   readonly #parts: TrailingRoleParts
   #isPlanned = false
-  #windowEndsAt = -Infinity
-  #sentInWindow = 0
-  #pausedUntil = -Infinity
+  #window = { since: -Infinity, writesBefore: 0, packets: 0 }
+  #writes = 0
+  #isBusy = false
   #isDenied = false
   #hasSubscribed = false
   /** The last command with a ROLE behind it, until that has its reply. */
@@ -58,9 +55,23 @@ export class TrailingRole implements Stage {
     return this.#last !== undefined
   }
 
-  send(command: Sendable, stream: unknown, next: Send): unknown {
+  /** A packet has arrived. The client had this many writes acknowledged before it. */
+  count(writes: number, now: number): void {
+    const window = this.#window
+    if (writes > this.#writes) window.packets++
+    this.#writes = writes
+    const windows = (now - window.since) / WINDOW_MS
+    if (windows < 1) return
+    this.#isBusy =
+      writes - window.writesBefore > windows * MAX_PER_WINDOW.writes || window.packets > windows * MAX_PER_WINDOW.packets
+    this.#window = { since: now, writesBefore: writes, packets: 0 }
+  }
+
+  /** This is no `send` of a stage, because each of those costs a busy client about one percent of its throughput. */
+  forward(command: Sendable, stream: unknown, next: Send): unknown {
     if (specOf(command).subscription) this.#hasSubscribed = true
-    const writes = this.#isPlanned || !this.#isWanted(command) ? undefined : this.#parts.connector.joinedWrites
+    const isWanted = !this.#isBusy && !this.#isPlanned && this.#isWanted(command)
+    const writes = isWanted ? this.#parts.connector.joinedWrites : undefined
     if (writes === undefined) return next(command, stream)
     this.#isPlanned = true
     writes.planTrailer(this.#trailer)
@@ -92,9 +103,8 @@ export class TrailingRole implements Stage {
   }
 
   #isWanted(command: Sendable): boolean {
-    const { redis, connector, clock, isNeeded } = this.#parts
-    if (this.#isDenied || command.isOwn || !isNeeded() || clock.now() < this.#pausedUntil) return false
-    return redis.status === 'ready' && mayChange(command, connector.watch.facts)
+    const { redis, connector } = this.#parts
+    return !this.#isDenied && !command.isOwn && redis.status === 'ready' && mayChange(command, connector.watch.facts)
   }
 
   /** Inside a transaction, the server would queue the ROLE. Some other commands, such as CLIENT, concern the next one. */
@@ -113,13 +123,7 @@ export class TrailingRole implements Stage {
     const item: Trailed | undefined = redis.queues.inFlight.peekBack()
     this.#isPlanned = false
     if (!hasRoom || item === undefined || item.roleSentAt !== undefined || !this.#mayFollow(item.command)) return
-    const now = clock.now()
-    if (now >= this.#windowEndsAt) {
-      this.#windowEndsAt = now + WINDOW_MS
-      this.#sentInWindow = 0
-    }
-    if (++this.#sentInWindow >= MAX_PER_WINDOW) this.#pausedUntil = now + PAUSE_MS
-    item.roleSentAt = now
+    item.roleSentAt = clock.now()
     this.#last = item
     return ROLE
   }
