@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { closeSync, mkdirSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as elapse } from 'node:timers/promises'
 import type { ClusterNode, NodeKind, NodeState } from '../../../src/cluster/cluster.js'
@@ -20,6 +20,16 @@ export interface PodSpec {
 
 /** The key of the Secret that a server of this kind asks for. */
 const SECRET_OF = { redis: 'password', sentinel: 'sentinel-password' } as const satisfies Record<NodeKind, string>
+
+/** A pod that waits removes and copies its credentials every second, so a file can vanish between a check and the read. */
+const readIfPresent = (file: string): string => {
+  try {
+    return readFileSync(file, 'utf8')
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return ''
+    throw error
+  }
+}
 
 /** One pod, as far as a process group on this machine can be one: a start script that becomes a server. */
 export class ScriptedPod implements ClusterNode {
@@ -60,7 +70,7 @@ export class ScriptedPod implements ClusterNode {
     return readFileSync(join(this.#spec.folder, 'output.log'), 'utf8').slice(from)
   }
 
-  ask(command: string, ...args: (string | number)[]): Promise<unknown> {
+  async ask(command: string, ...args: (string | number)[]): Promise<unknown> {
     return this.#reach().ask(command, ...args)
   }
 
@@ -183,10 +193,9 @@ export class ScriptedPod implements ClusterNode {
 
   /** With the password and the authority that the pod uses now, which its scripts keep in its run folder. */
   #reach(): Link {
-    const [password, ca] = [`auth/${SECRET_OF[this.kind]}`, 'tls/ca.crt'].map((name) => {
-      const file = join(this.#spec.folder, 'run', name)
-      return existsSync(file) ? readFileSync(file, 'utf8') : ''
-    })
+    const [password, ca] = [`auth/${SECRET_OF[this.kind]}`, 'tls/ca.crt'].map((name) =>
+      readIfPresent(join(this.#spec.folder, 'run', name)),
+    )
     if (`${password}${ca}` !== this.#credentials) {
       this.#credentials = `${password}${ca}`
       this.#link.drop()
