@@ -1,6 +1,10 @@
 import { randomInt } from 'node:crypto'
 import { createServer } from 'node:net'
 
+/** Each of vitest's workers has a range of its own, because the port of a pod that is not running looks free to the others. */
+const RANGE_SIZE = 2_000
+const FIRST_PORT = 12_000 + (Number(process.env.VITEST_POOL_ID ?? 0) % 7) * RANGE_SIZE
+
 const isFree = (port: number): Promise<boolean> =>
   new Promise((resolve) => {
     const server = createServer().once('error', () => resolve(false))
@@ -14,7 +18,7 @@ const isFree = (port: number): Promise<boolean> =>
 export const unassignedPorts = async (count: number): Promise<number[]> => {
   const ports = new Set<number>()
   for (let attempt = 0; attempt < 1000 && ports.size < count; attempt++) {
-    const port = randomInt(12_000, 26_000)
+    const port = FIRST_PORT + randomInt(RANGE_SIZE)
     if (await isFree(port)) ports.add(port)
   }
   if (ports.size < count) throw new Error(`Found only ${ports.size} of ${count} free ports.`)
