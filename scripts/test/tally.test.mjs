@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { tally } from '../vitest/tally.mjs'
+import { describeUnhandled, tally } from '../vitest/tally.mjs'
 
 test('a run with passes and explained skips is good', () => {
   const { lines, good } = tally([
@@ -32,4 +32,18 @@ test('a test that failed or never ended is named', () => {
 test('a run in which nothing ran is not good', () => {
   expect(tally([]).good).toBe(false)
   expect(tally([{ name: 'b', state: 'skipped', reason: 'needs TLS' }]).good).toBe(false)
+})
+
+test('an unhandled error is described in one line, with its file, its test and its first frames', () => {
+  const frames = [1, 2, 3, 4, 5].map((line) => `\n    at ask (/repo/link.ts:${line}:1)`).join('')
+  const error = {
+    message: 'refused\nagain',
+    stack: `Error: refused\nagain${frames}`,
+    VITEST_TEST_PATH: '/repo/test/a.test.ts',
+    VITEST_TEST_NAME: 'it connects',
+  }
+  expect(describeUnhandled(error, '/repo')).toBe(
+    'test/a.test.ts > it connects: unhandled error: refused again | at ask (link.ts:1:1) | at ask (link.ts:2:1) | at ask (link.ts:3:1) | at ask (link.ts:4:1)',
+  )
+  expect(describeUnhandled({ message: 'no stack' }, '/repo')).toBe('unhandled error: no stack')
 })

@@ -1,7 +1,7 @@
 import { relative } from 'node:path'
 import { DefaultReporter } from 'vitest/node'
 import { durations } from './durations.mjs'
-import { tally } from './tally.mjs'
+import { describeUnhandled, tally } from './tally.mjs'
 
 /** vitest's own reporter, with the tests' output as they wrote it and a last line that sums up all the projects. */
 export default class Reporter extends DefaultReporter {
@@ -17,7 +17,8 @@ export default class Reporter extends DefaultReporter {
     // Watch mode has its own status line, and one exit handler for each of its runs would pile up.
     if (this.ctx.config.watch) return
     if (process.env.CI) this.ctx.logger.log(durations(modules.map((module) => this.#timing(module))).join('\n'))
-    const unhandled = unhandledErrors.map(({ message }) => ({ name: message, state: 'failed' }))
+    const { root } = this.ctx.config
+    const unhandled = unhandledErrors.map((error) => ({ name: describeUnhandled(error, root), state: 'failed' }))
     const { lines, good } = tally([...modules.flatMap((module) => this.#outcomes(module)), ...unhandled])
     if (!good || reason !== 'passed') process.exitCode = 1
     process.once('exit', () => console.log(`\n${lines.join('\n')}`))

@@ -1,3 +1,18 @@
+import { relative } from 'node:path'
+
+const MAX_FRAMES = 4
+
+/**
+ * Describes an unhandled rejection or an uncaught exception in one line, because the summary of CI keeps no more. The test is
+ * the one that was running at the time, which need not be the one that caused the error.
+ */
+export function describeUnhandled({ message, stack, VITEST_TEST_PATH: path, VITEST_TEST_NAME: test }, root) {
+  const place = [path && relative(root, path), test].filter(Boolean).join(' > ')
+  const frames = (String(stack).match(/^\s+at .*/gm) ?? []).slice(0, MAX_FRAMES)
+  const parts = [`${place && `${place}: `}unhandled error: ${message}`, ...frames]
+  return parts.map((part) => part.replaceAll(`${root}/`, '').replace(/\s+/g, ' ').trim()).join(' | ')
+}
+
 /**
  * The end of a test run in plain lines.
  *
