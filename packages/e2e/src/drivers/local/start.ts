@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { NodeKind } from '../../cluster/cluster.js'
 import { EventLog } from '../../cluster/events.js'
-import type { LinkOptions } from '../../cluster/link.js'
+import { type LinkOptions, openLink } from '../../cluster/link.js'
 import { HarnessError } from '../../errors.js'
 import { asTheyLie, type Certificates, makeCertificates, TLS_FOLDER } from '../certificates.js'
 import { LocalCluster } from './cluster.js'
@@ -127,16 +127,27 @@ const assemble = async (site: Site): Promise<LocalCluster> => {
     recorder,
     dispose: () => site.dispose(),
   })
-  await waitUntilFormed(cluster, settings)
+  await waitUntilFormed(cluster, replicas, settings)
   return cluster
 }
 
-const waitUntilFormed = async (cluster: LocalCluster, { fastStart, startTimeoutMs }: LocalSettings): Promise<void> => {
+/** Makes a replica acknowledge its offset now. REPLCONF GETACK has no reply, so it needs a connection of its own and takes PING's. */
+const requestAck = async ({ linkOptions }: ServerProcess): Promise<void> => {
+  const link = await openLink(linkOptions)
+  await Promise.race([link.call('REPLCONF', 'GETACK', '*'), link.ping()]).finally(() => link.disconnect())
+}
+
+const waitUntilFormed = async (
+  cluster: LocalCluster,
+  replicas: readonly ServerProcess[],
+  { fastStart, startTimeoutMs }: LocalSettings,
+): Promise<void> => {
   await cluster.waitHealthy({ timeoutMs: startTimeoutMs, hurry: fastStart })
-  const { master, replicas } = cluster
+  const { master } = cluster
   if (replicas.length === 0) return
   // A replica is fed once it has said that it has got its copy, up to a second later. What the master accepts until then would
   // die with it, or with a failover. WAIT looks at what has been sent, so there has to be something.
+  if (fastStart) await Promise.allSettled(replicas.map(requestAck))
   await cluster.command(master, 'PUBLISH', 'switchmaster:formed', '')
   await cluster.command(master, 'WAIT', replicas.length, startTimeoutMs)
 }
