@@ -5,8 +5,11 @@ import { type Options, Redis } from '@switchmaster/client'
 import { messageOf } from '../errors.js'
 import type { Moment } from './moments.js'
 
-/** What the operator reports while it works. */
-export type OperatorMessage = { readonly moment: Moment } | { readonly done: true } | { readonly error: string }
+/** What the operator reports while it works. At `stopping`, it goes on once `resume` is set to 1. */
+export type OperatorMessage =
+  | { readonly moment: Moment; readonly resume: Int32Array }
+  | { readonly done: true }
+  | { readonly error: string }
 
 const STEPS: Readonly<Record<string, Moment>> = {
   planned: 'requested',
@@ -17,6 +20,19 @@ const STEPS: Readonly<Record<string, Moment>> = {
 
 const report = (message: OperatorMessage): void => parentPort?.postMessage(message)
 
+/** This is well below the time after which the master's pause ends by itself. */
+const MAX_WAIT_MS = 1500
+
+/**
+ * Only what is sent between the pause and the sentinels' choice gets refused. That takes about 100 ms, so programs on a
+ * busy machine would miss it if the operator did not wait for them.
+ */
+const reach = (moment: Moment): void => {
+  const resume = new Int32Array(new SharedArrayBuffer(4))
+  report({ moment, resume })
+  if (moment === 'stopping') Atomics.wait(resume, 0, 0, MAX_WAIT_MS)
+}
+
 const switchOver = async (): Promise<void> => {
   await using redis = new Redis(workerData as Options)
   redis.on('error', () => {})
@@ -24,7 +40,7 @@ const switchOver = async (): Promise<void> => {
     timeoutMs: 40_000,
     onProgress: ({ type }) => {
       const moment = STEPS[type]
-      if (moment) report({ moment })
+      if (moment) reach(moment)
     },
   })
 }

@@ -1,5 +1,5 @@
 import { on } from 'node:events'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import type { Options } from '@switchmaster/client'
 import { Redis } from 'ioredis'
@@ -54,6 +54,9 @@ const MARKER = /^db\d+ (app:)?switchmaster:once:/
  * after the default second would dial faster than it accepts.
  */
 const PATIENT_TIMING = { roleTimeoutMs: 10_000, discoveryTimeoutMs: 30_000 }
+
+/** A client that has stalled reads its sockets for a few turns of the event loop before it sends. */
+const TURNS_TO_SEND = 6
 
 const patience = (): Promise<void> => sleep(PATIENCE_MS, undefined, { ref: false })
 
@@ -282,6 +285,10 @@ export class Rig implements AsyncDisposable {
       if ('error' in message) throw new HarnessError('FAILOVER_REFUSED', `switchover() failed: ${message.error}`)
       if ('done' in message) return
       progress.reach(message.moment)
+      if (message.moment !== 'stopping') continue
+      for (let turn = 0; turn < TURNS_TO_SEND; turn++) await nextTurn()
+      Atomics.store(message.resume, 0, 1)
+      Atomics.notify(message.resume, 0)
     }
   }
 
