@@ -1,7 +1,8 @@
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { LocalNode } from '../../../../src/index.js'
 import { holdFailover, ready, valueOn } from '../delivery/staged.js'
 import { failOver, next } from '../support.js'
+import { reading } from './reading.js'
 import { result, results, Stage } from './stage.js'
 
 let stage: Stage
@@ -42,7 +43,10 @@ it('counts replicas, and tells an executed write from one that it has kept back'
 })
 
 it('confirms a burst in two groups, and sends both at disconnect()', async () => {
-  const redis = await stage.client({ durable: true })
+  // A process that has stalled for 25 ms sends nothing in the middle of a burst.
+  using _neverStalls = vi.spyOn(reading, 'isRecent', 'get').mockReturnValue(true)
+  // The loss sampler's WAIT would count as a round.
+  const redis = await stage.client({ durable: true, failover: { reportLoss: false } })
   const burst = () => Array.from({ length: 600 }, () => redis.incr('n'))
   await redis.incr('n')
   const before = await stage.calls('wait')

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import type { Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { LocalNode } from '../../../../src/index.js'
 import { errorsOf, next } from '../support.js'
+import { reading } from './reading.js'
 import { EXECUTED, piped, result, results, Stage } from './stage.js'
 
 let stage: Stage
@@ -107,15 +108,19 @@ describe('a read whose reply is lost', () => {
   it('holds back a write that is issued while it is overdue', async () => {
     const redis = await stage.client()
     await redis.set('k', LARGE)
+    const before = await stage.calls('get')
+    // The client compares with the time of its last read, which lies within this measurement.
     const start = performance.now()
     await redis.exists('k')
     const usualMs = performance.now() - start
-    const before = await stage.calls('get')
     stage.relay.deafen()
     const read = result(redis.get('k'))
     await stage.until('the read', async () => (await stage.calls('get')) > before)
     await sleep(3 * usualMs + 5)
     const deleted = redis.del('k')
+    // A process that has stalled decides on the write only after it has read its sockets.
+    await nextTurn()
+    await new Promise<void>((resolve) => reading.whenRecent(resolve))
     expect(await stage.ask('EXISTS', 'k')).toBe(1)
     stage.relay.cut()
     stage.relay.hear()
@@ -291,21 +296,41 @@ it('reads between the writes of a client with a cache are invalidated', async ()
   await stage.until('the new values', async () => String(await redis.mget('a', 'b')) === 'new,new')
 })
 
+const MAX_HELD = 20
+
 it.each([
-  ['too many wait', { failover: { maxHeldCommands: 20 } }],
-  ['their time is up', { durable: { timeoutMs: 200 } }],
-])('a client that has fallen behind rejects new commands if %s, and executes the others', async (_, options) => {
-  const redis = await stage.client({ ...options, natMap: undefined })
-  // Nothing is sent behind WAIT until it has timed out.
-  const old = results(times(20, () => [redis.wait(9, 100), redis.incr('n')]).flat())
-  const answers: Array<Promise<unknown>> = []
-  let isOver = false
-  void old.then(() => {
-    isOver = true
-  })
-  await stage.until('the old commands', () => answers.push(result(redis.incr('n'))) && isOver)
-  expect(await old).toEqual(times(20, (i) => [1, i + 1]).flat())
-  const executed = (await Promise.all(answers)).filter((answer) => answer !== 'HELD_TOO_MUCH not-executed')
-  expect(executed.length).toBeLessThan(answers.length)
-  expect([executed, await redis.incr('n')]).toEqual([executed.map((_, i) => 21 + i), 21 + executed.length])
-})
+  ['too many wait', {}, 0, 0],
+  ['their time is up', { durable: { timeoutMs: 1000 } }, 1000, MAX_HELD],
+])(
+  'a client that has fallen behind rejects new commands if %s, and executes the others',
+  async (_, options, holdMs, expired) => {
+    const redis = await stage.client({ ...options, failover: { maxHeldCommands: MAX_HELD }, natMap: undefined })
+    const id = await redis.client('ID')
+    // ZINCRBY ends a batch, so the client decides on each one separately.
+    const increment = () => result(redis.zincrby('z', 1, 'n').then(Number))
+    // Nothing is sent behind WAIT until it is unblocked.
+    const old = results([redis.wait(9, 60_000), ...times(30, () => redis.incr('n')), increment()])
+    await stage.until('WAIT to block', async () =>
+      / flags=b /.test(String(await stage.ask('CLIENT', 'LIST', 'ID', id))),
+    )
+    // A client is behind after a second.
+    await sleep(1000)
+    const answers: Array<Promise<unknown>> = []
+    let accepted: number | undefined
+    await stage.until('a rejection', () => {
+      if (accepted !== undefined) return true
+      const index = answers.push(increment()) - 1
+      void answers[index]?.then(() => (accepted ??= index), String)
+      return false
+    })
+    await sleep(holdMs + 5)
+    await stage.ask('CLIENT', 'UNBLOCK', id)
+    expect(await old).toEqual([1, ...times(30, (i) => i + 1), 1])
+    const executed = Number(accepted) - expired
+    expect(accepted).toBeGreaterThanOrEqual(MAX_HELD)
+    expect(await Promise.all(answers)).toEqual(
+      answers.map((_, i) => (i < executed ? i + 2 : 'HELD_TOO_MUCH not-executed')),
+    )
+    expect(await increment()).toBe(executed + 2)
+  },
+)
