@@ -36,13 +36,28 @@ const toValue = (document: Document.Parsed, where: string): Json => {
   }
 }
 
-/** Parses the documents of a YAML text as `kubectl kustomize` does, and drops the empty ones. */
-export const parseDocuments = (text: string, where: string, as: 'objects' | 'JSON patch' = 'objects'): Json[] => {
+type Dialect = 'objects' | 'JSON patch'
+
+/** This is more than the manifests have files. */
+const MAX_CACHED_TEXTS = 256
+
+/** Parsing takes three quarters of a render, which reads most files more than once. Each caller gets values of its own. */
+const cache = new Map<string, readonly Document.Parsed[]>()
+
+const parse = (text: string, as: Dialect): readonly Document.Parsed[] => {
+  const key = `${as}\n${text}`
+  const cached = cache.get(key)
+  if (cached) return cached
   const own = as === 'JSON patch' ? [goNumber, oldBoolean] : [goNumber]
   const documents = parseAllDocuments(text, { merge: true, customTags: (tags) => [...own, ...tags] })
-  if (!Array.isArray(documents)) return []
-  return documents.flatMap((document) => {
+  if (cache.size >= MAX_CACHED_TEXTS) cache.clear()
+  cache.set(key, documents)
+  return documents
+}
+
+/** Parses the documents of a YAML text as `kubectl kustomize` does, and drops the empty ones. */
+export const parseDocuments = (text: string, where: string, as: Dialect = 'objects'): Json[] =>
+  parse(text, as).flatMap((document) => {
     const value = toValue(document, where)
     return value === null ? [] : [value]
   })
-}
