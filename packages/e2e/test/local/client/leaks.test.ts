@@ -101,7 +101,8 @@ describe.each([1, 50])('closing %i clients', (count) => {
     await next(silent, 'listening')
     const sentinels = [{ host: '127.0.0.1', port: (silent.address() as { port: number }).port }]
     await leave('a moment later', count, { sentinels, name: 'mymaster' })
-    await leave('sentinels down', count, { sentinels, name: 'mymaster' })
+    // The first attempt lasts until connectTimeout.
+    await leave('sentinels down', count, { sentinels, name: 'mymaster', connectTimeout: 1000 })
     silent.close()
   })
 

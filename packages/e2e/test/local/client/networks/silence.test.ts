@@ -115,10 +115,12 @@ describe.each(Object.keys(USERS))('a connection that works is kept, %s', (user) 
     expect(await stage.redis.multi().rpush(stage.key, Buffer.alloc(10e6, 97)).exec()).toEqual([[null, 1]])
     expect(stage.seen).toEqual([])
   })
+})
 
-  it.each(['WRITE', 'ALL'])('during CLIENT PAUSE %s', async (mode) => {
-    await using stage = await behindProxy(options)
-    await cluster.command(cluster.master, 'CLIENT', 'PAUSE', 2000, mode)
-    expect(await Promise.race([stage.redis.incr(stage.key), once(stage.redis, 'close')])).toBe(1)
-  })
+it.each(['WRITE', 'ALL'])('a connection that works is kept during CLIENT PAUSE %s, for each user', async (mode) => {
+  await using withList = await behindProxy(USERS['with CLIENT LIST'] as Options)
+  await using withoutList = await behindProxy(USERS['without CLIENT LIST'] as Options)
+  await cluster.command(cluster.master, 'CLIENT', 'PAUSE', 2000, mode)
+  const replies = [withList, withoutList].map(({ redis, key }) => Promise.race([redis.incr(key), once(redis, 'close')]))
+  expect(await Promise.all(replies)).toEqual([1, 1])
 })
