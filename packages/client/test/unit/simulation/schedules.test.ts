@@ -5,8 +5,9 @@ import { play, simulate, type Verdict } from './schedule/simulate.js'
 
 /**
  * `SEED=123` plays one schedule and prints what happens in it; `SEEDS=10001-50000` plays others than usual.
+ * The usual 1000 find every planted defect, and the nightly run plays 50,000.
  */
-const { SEED, SEEDS = '1-5000' } = process.env
+const { SEED, SEEDS = '1-1000' } = process.env
 const [first = 1, last = first] = SEEDS.split('-').map(Number)
 
 /** Ten times what one takes on a quiet machine. */

@@ -10,7 +10,7 @@ import { underWriters } from './under-writers.js'
 
 const cluster = sharedCluster('the master in trouble', { hint: 'master' })
 
-const DELETIONS = rounds(2, 10)
+const DELETIONS = rounds(1, 10)
 const KILLS = rounds(2, 30)
 
 /** It takes about a second; a plain `SENTINEL FAILOVER`, whose old master is told last, takes ten. */

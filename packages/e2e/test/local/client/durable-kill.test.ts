@@ -6,7 +6,7 @@ import { isPromotion, type LocalNode, readFinalState, startLocal, startWriters }
 import { until } from '../../../src/until.js'
 import { errorsOf, optionsFor, told } from './support.js'
 
-const ROUNDS = 2
+const ROUNDS = process.env.ROUNDS === 'all' ? 2 : 1
 
 /**
  * All replicas, and not fewer: the sentinels compare offsets as the last INFO told them, which may be seconds old, so that

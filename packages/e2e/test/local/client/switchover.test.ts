@@ -12,7 +12,7 @@ import {
 } from '../../../src/index.js'
 import { errorsOf, optionsFor } from './support.js'
 
-const ROUNDS = 5
+const ROUNDS = process.env.ROUNDS === 'all' ? 5 : 2
 
 /** The longest time without an acknowledgement around each switchover, in milliseconds. */
 const gapsOf = (history: History, rounds: ReadonlyArray<readonly [from: number, to: number]>): number[] =>

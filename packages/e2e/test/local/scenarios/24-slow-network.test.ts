@@ -15,7 +15,7 @@ const JITTER_MS = 50
 /** The slowest that a question and its answer can be. */
 const ROUND_TRIP_MS = 2 * (LATENCY_MS + JITTER_MS)
 
-const RESETS = 5
+const RESETS = process.env.ROUNDS === 'all' ? 5 : 2
 
 /** A connection comes back in so many round trips: ROLE, what ioredis itself asks before it is ready, a write. */
 const TRIPS_TO_COME_BACK = 4

@@ -51,11 +51,14 @@ const goTogether = (names: readonly string[]): boolean =>
 const SWITCH_NAMES = [...Object.keys(SWITCHES), 'valkey']
 const allBut = (...left: string[]): string[] => SWITCH_NAMES.filter((name) => !left.includes(name))
 
-/** Every pair of switches that the chart accepts, and the two largest sets. */
+const LARGEST_SETS = [allBut('tls', 'external'), allBut('haproxy', 'role-labels')]
+const PAIRS = SWITCH_NAMES.flatMap((one, at) => SWITCH_NAMES.slice(at + 1).map((other) => [one, other]))
+const isInLargestSet = (pair: string[]): boolean => LARGEST_SETS.some((set) => pair.every((name) => set.includes(name)))
+
+/** The two largest sets, and the accepted pairs of switches that neither contains. With ROUNDS=all, every accepted pair. */
 const COMBINATIONS = [
-  ...SWITCH_NAMES.flatMap((one, at) => SWITCH_NAMES.slice(at + 1).map((other) => [one, other])).filter(goTogether),
-  allBut('tls', 'external'),
-  allBut('haproxy', 'role-labels'),
+  ...PAIRS.filter((pair) => goTogether(pair) && (process.env.ROUNDS === 'all' || !isInLargestSet(pair))),
+  ...LARGEST_SETS,
 ]
 
 /** No password, unless the values have one. */
