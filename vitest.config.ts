@@ -24,7 +24,13 @@ const alone = (groupOrder: number) => ({ ...onProcesses(groupOrder), fileParalle
 
 const projects: NonNullable<TestProjectInlineConfiguration['test']>[] = [
   { name: 'unit', include: files.unit, exclude: files.slow, ...withoutServers },
-  { name: 'slow', include: files.slow, sequence: { groupOrder: 1 }, ...withoutServers },
+  {
+    name: 'slow',
+    include: files.slow,
+    exclude: isNight ? [] : files.slowAtNight,
+    sequence: { groupOrder: 1 },
+    ...withoutServers,
+  },
   { name: 'failover', include: files.failover, exclude: localLeftOut, ...alone(2) },
   { name: 'paired', include: files.paired, exclude: localLeftOut, maxWorkers: 2, ...onProcesses(3) },
   {

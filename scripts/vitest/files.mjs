@@ -19,6 +19,9 @@ export const slow = [
   'scripts/test/surface.test.mjs',
 ]
 
+/** This tests the simulation, with a copy of the client for each defect. It runs only with ROUNDS=all. */
+export const slowAtNight = ['packages/client/test/unit/simulation/defects/shells/*.test.ts']
+
 export const local = ['packages/*/test/local/**/*.test.ts', 'packages/e2e/examples/**/*.test.mjs']
 
 /** The main failover scenarios on real processes. `npm test` runs them, and has to stay under ten minutes. */
@@ -35,8 +38,12 @@ export const failover = [
 export const paired = [
   `${LOCAL}/client/{certificates,connection-options,credentials,drop-in,nat,quarantine,readonly,rights}.test.ts`,
   `${LOCAL}/client/{rotation,sentinel-auth,sentinel-credentials,subscriptions,tls,unused}.test.ts`,
+  `${LOCAL}/client/{application-user,lying-sentinel,retries,session-answers,unheard-sentinel}.test.ts`,
+  `${LOCAL}/client/switchover-{safety,wake}.test.ts`,
   `${LOCAL}/client/networks/*.test.ts`,
-  `${LOCAL}/client/delivery/{command-table,corners,refused-transactions}.test.ts`,
+  `${LOCAL}/client/cache/{connection,replies}.test.ts`,
+  `${LOCAL}/client/delivery/{command-table,corners,ordered-retry,refused-transactions,resend}.test.ts`,
+  `${LOCAL}/client/once/{batches,lost-connection,mixed-traffic,replies,unobservable}.test.ts`,
   `${LOCAL}/manifests/{crash,external,handover,operator,restore,slow-peers,straggler,strangers,wake}.test.ts`,
   `${LOCAL}/cli/watch.test.ts`,
   `${LOCAL}/{secure,teardown}.test.ts`,
@@ -75,6 +82,6 @@ export const kindAtNight = [
   'packages/e2e/test/kind/overlays/**',
   'packages/e2e/test/kind/helm/**',
   'packages/e2e/test/kind/classic/{images,same-seat,stories}.test.ts',
-  'packages/e2e/test/kind/hold/{dns,images,memory,neighbours,scale-down,sentinels,size}.test.ts',
+  'packages/e2e/test/kind/hold/{cold-start,dns,images,memory,neighbours,scale-down,sentinels,size}.test.ts',
   'packages/e2e/test/kind/{driver,faults,foreign,loader}.test.ts',
 ]

@@ -1,6 +1,7 @@
 import { expect } from 'vitest'
 import { outage } from '../../../src/drivers/kind/outage.js'
 import { sharedCluster, test } from '../kind.js'
+import { expectFormed } from './formed.js'
 import { rounds } from './rounds.js'
 import { fill, kept, mastersOf, nobodySpins } from './state.js'
 
@@ -9,6 +10,8 @@ const KEYS = 1_000
 
 const KEPT = rounds(1, 10)
 const BLANK = rounds(1, 5)
+
+test('pods that have all started at once are a cluster with exactly one master', () => expectFormed(cluster()))
 
 test('all pods are deleted at once: the same master, and all data', { timeout: KEPT * 180_000 }, async () => {
   await fill(cluster(), KEYS)

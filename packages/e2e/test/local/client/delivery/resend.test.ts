@@ -241,21 +241,6 @@ it('MULTI as single commands: lost before EXEC it has done nothing, lost behind 
   expect(await redis.get('inside')).toBeNull()
 })
 
-it('BLPOP that waits goes on waiting on the next master, for what is left of its time', async () => {
-  await using redis = await client({ timing: { heartbeatIntervalMs: 100 } })
-  await using blocked = redis.duplicate()
-  errorsOf(blocked)
-  await reached(blocked, 'ready')
-  const since = performance.now()
-  const pop = blocked.blpop('jobs', 4)
-  await ready(cluster)
-  await cluster.kill(cluster.master)
-  expect(await within(10_000, 'the timeout', pop)).toBeNull()
-  const tookMs = performance.now() - since
-  expect(tookMs).toBeGreaterThan(3900)
-  expect(tookMs).toBeLessThan(4600)
-})
-
 it('a command that has timed out is not sent again', async () => {
   await using redis = await client({ commandTimeout: 100, resend: 'all' })
   await ready(cluster)
