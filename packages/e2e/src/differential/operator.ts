@@ -27,26 +27,26 @@ const MAX_WAIT_MS = 1500
  * Only what is sent between the pause and the sentinels' choice gets refused. That takes about 100 ms, so programs on a
  * busy machine would miss it if the operator did not wait for them.
  */
-const reach = (moment: Moment): void => {
+const reach = (moment: Moment, awaitsPrograms: boolean): void => {
   const resume = new Int32Array(new SharedArrayBuffer(4))
   report({ moment, resume })
-  if (moment === 'stopping') Atomics.wait(resume, 0, 0, MAX_WAIT_MS)
+  if (awaitsPrograms && moment === 'stopping') Atomics.wait(resume, 0, 0, MAX_WAIT_MS)
 }
 
-const switchOver = async (): Promise<void> => {
+const switchOver = async (awaitsPrograms: boolean): Promise<void> => {
   await using redis = new Redis(workerData as Options)
   redis.on('error', () => {})
   await redis.switchover({
     timeoutMs: 40_000,
     onProgress: ({ type }) => {
       const moment = STEPS[type]
-      if (moment) reach(moment)
+      if (moment) reach(moment, awaitsPrograms)
     },
   })
 }
 
-parentPort?.on('message', () =>
-  switchOver().then(
+parentPort?.on('message', ({ awaitsPrograms }: { awaitsPrograms: boolean }) =>
+  switchOver(awaitsPrograms).then(
     () => report({ done: true }),
     (error: unknown) => report({ error: messageOf(error) }),
   ),

@@ -109,16 +109,18 @@ export class Rig implements AsyncDisposable {
   readonly #version: number
   readonly #address: Options
   readonly #operator: Worker
+  readonly #mode: Mode
   readonly #signal: AbortSignal
   #programs = 0
 
-  private constructor(cluster: LocalCluster, reference: LocalCluster, info: string, signal: AbortSignal) {
+  private constructor(cluster: LocalCluster, reference: LocalCluster, info: string, mode: Mode, signal: AbortSignal) {
     const field = (name: string): string | undefined => new RegExp(`^${name}:(\\S+)`, 'm').exec(info)?.[1]
     const valkey = field('valkey_version')
     this.server = valkey ? `Valkey ${valkey}` : `Redis ${field('redis_version')}`
     this.#version = Number.parseFloat(field('redis_version') ?? '')
     this.#cluster = cluster
     this.#reference = reference
+    this.#mode = mode
     this.#signal = signal
     this.#address = { name: cluster.masterName, sentinels: cluster.sentinels.map(({ host, port }) => ({ host, port })) }
     this.#operator = new Worker(new URL('./operator.js', import.meta.url), { workerData: this.#address })
@@ -133,7 +135,7 @@ export class Rig implements AsyncDisposable {
     const reference = await startLocal({ ...settings, replicas: 0, sentinels: 1 })
     try {
       const info = String(await reference.command(reference.master, 'INFO', 'server'))
-      return new Rig(await startLocal({ ...settings, ...(hasFaults(mode) && failing) }), reference, info, signal)
+      return new Rig(await startLocal({ ...settings, ...(hasFaults(mode) && failing) }), reference, info, mode, signal)
     } catch (error) {
       await reference.close()
       throw error
@@ -280,7 +282,8 @@ export class Rig implements AsyncDisposable {
 
   async #switchOver(progress: Progress): Promise<void> {
     const messages = on(this.#operator, 'message') as AsyncIterable<[OperatorMessage]>
-    this.#operator.postMessage('switch over')
+    // Only this mode has to show refusals. On a busy machine, a paused command can outlast the client's wait for the old master.
+    this.#operator.postMessage({ awaitsPrograms: this.#mode === 'default' })
     for await (const [message] of messages) {
       if ('error' in message) throw new HarnessError('FAILOVER_REFUSED', `switchover() failed: ${message.error}`)
       if ('done' in message) return
