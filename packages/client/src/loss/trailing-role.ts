@@ -63,7 +63,8 @@ export class TrailingRole implements Stage {
     const windows = (now - window.since) / WINDOW_MS
     if (windows < 1) return
     this.#isBusy =
-      writes - window.writesBefore > windows * MAX_PER_WINDOW.writes || window.packets > windows * MAX_PER_WINDOW.packets
+      writes - window.writesBefore > windows * MAX_PER_WINDOW.writes ||
+      window.packets > windows * MAX_PER_WINDOW.packets
     this.#window = { since: now, writesBefore: writes, packets: 0 }
   }
 
