@@ -16,6 +16,9 @@ const FAILOVER_STATES = [
   'released',
   'quorum-lost',
   'quorum-restored',
+  'lease-expired',
+  'lease-waived',
+  'lease-renewed',
 ] as const
 
 /** An open Switchmaster client, which also exposes its view of the cluster. */

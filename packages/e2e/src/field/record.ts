@@ -40,7 +40,7 @@ export interface Operation {
 export interface Incident {
   readonly kind: 'incident'
   readonly at: number
-  readonly what: 'close' | 'error' | 'warning'
+  readonly what: 'close' | 'error' | 'warning' | 'lease-expired'
   readonly detail: string
   /** When the connection that has closed was opened. */
   readonly openedAt?: number

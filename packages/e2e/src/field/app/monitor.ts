@@ -39,6 +39,7 @@ export class Monitor {
   constructor(write: (observation: Observation) => void) {
     this.#write = write
     subscribe('net.client.socket', (message) => this.#watchSocket((message as { socket: Socket }).socket))
+    subscribe('switchmaster:lease-expired', () => this.incident('lease-expired', 'a write was held'))
     process.on('warning', ({ message }) => this.incident('warning', message))
     logTo({ info: () => {}, warn: (message) => this.incident('warning', message) })
   }

@@ -11,7 +11,7 @@ const isDueToLag = ({ rounds, isDurable }: FieldEvidence, round: Round, incident
   return isDurable && round !== rounds[0] && at < round.quietFrom && (openedAt > round.from || isRequested)
 }
 
-/** Without a fault, no connection closes, no `error` is emitted and no warning is logged. */
+/** Without a fault, no connection closes, no `error` is emitted, no warning is logged and the lease holds no write. */
 export const quiet: Check = (evidence, round) =>
   TESTED.flatMap((role) => {
     const period = round.fault === 'none' ? round : quietPartOf(round)

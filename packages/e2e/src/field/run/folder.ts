@@ -23,7 +23,7 @@ export const judgedOptions = (given: FieldOptions['clientOptions']): ClientOptio
     failover: {
       promote: failover?.promote || 'early',
       fence: (failover?.fence ?? 'writes') || 'off',
-      isolation: failover?.isolation || 'serve',
+      isolation: (failover?.isolation ?? 'lease') || 'serve',
     },
     resend: (resend ?? (durable ? 'once' : 'safe')) || 'none',
     ...(durable && { durable: durable === true || { ...DEFAULT_DURABILITY, ...durable } }),

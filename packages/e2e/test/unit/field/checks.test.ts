@@ -56,7 +56,7 @@ it('a healthy process passes, and one that recorded nothing does not', () => {
   expect(failed).toEqual(expect.arrayContaining(['resources', 'responsive', 'baseline', 'served']))
 })
 
-describe.each(['close', 'error', 'warning'] as const)('an incident of the kind %s', (what) => {
+describe.each(['close', 'error', 'warning', 'lease-expired'] as const)('an incident of the kind %s', (what) => {
   const at = (time: number): Observation[] => plus({ kind: 'incident', at: time, what, detail: 'x' })
   const violation = [`quiet: default: without a fault, 1 × ${what} (x)`]
 
