@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { openScreen } from '../terminal/screen.js'
 import type { Verdict } from './judge/verdict.js'
 import type { ExploreOptions } from './options.js'
+import { DEFAULT_CLIENT } from './plan/default-client.js'
 import { drawPlan } from './plan/draw.js'
 import { withDurability } from './plan/durable.js'
 import type { Plan } from './plan/plan.js'
@@ -14,12 +15,12 @@ import { shrink } from './shrink.js'
 /** What is to be played: each plan with the name of its folder. */
 const plansOf = async ({ choice }: ExploreOptions): Promise<readonly (readonly [string, Plan])[]> => {
   if (choice.from === 'seeds') {
-    const { seeds, durable } = choice
-    return seeds.map((seed) =>
-      durable
-        ? [`seed-${seed}-durable-${durable}`, withDurability(drawPlan(seed), durable)]
-        : [`seed-${seed}`, drawPlan(seed)],
-    )
+    const { seeds, hasDefaultOptions, durable } = choice
+    return seeds.map((seed) => {
+      const plan = { ...drawPlan(seed), ...(hasDefaultOptions && { client: DEFAULT_CLIENT }) }
+      const name = hasDefaultOptions ? `seed-${seed}-default` : `seed-${seed}`
+      return durable ? [`${name}-durable-${durable}`, withDurability(plan, durable)] : [name, plan]
+    })
   }
   const plan = await readPlan(choice.file)
   return Array.from({ length: choice.times }, (_, index) => [`seed-${plan.seed}-${index + 1}`, plan])

@@ -8,6 +8,7 @@ import type { ScheduleClass } from './record.js'
 
 interface Values extends Partial<Readonly<Record<'times' | 'seeds' | 'plan' | 'durable', string>>> {
   readonly class?: readonly string[]
+  readonly defaultOptions?: boolean
   readonly jobs: string
   readonly report: string
   readonly shrink: boolean
@@ -23,6 +24,7 @@ const COMMAND_LINE = commandLine<Values>('switchmaster-e2e explore', (command) =
     .option('--times <n>', 'number of schedules to run (default: 20)')
     .option('--seeds <a-b>', 'run only these seeds: 17, 1-20 or 3,7,10-12')
     .addOption(repeatable('--class <name>', `run only this class: ${CLASSES.join(', ')}`))
+    .option('--default-options', 'give the client its default options instead of random ones')
     .option('--durable <replicas>', 'give the clients durable with all replicas or 1; true runs one fault at a time')
     .option('--plan <file>', 'run a saved plan.json, once or as often as --times specifies')
     .option('--jobs <n>', 'number of schedules to run in parallel', '1')
@@ -35,7 +37,12 @@ export const USAGE: string = COMMAND_LINE.usage
 
 /** What to play. */
 type Choice =
-  | { readonly from: 'seeds'; readonly seeds: readonly number[]; readonly durable?: DurableChoice }
+  | {
+      readonly from: 'seeds'
+      readonly seeds: readonly number[]
+      readonly hasDefaultOptions: boolean
+      readonly durable?: DurableChoice
+    }
   | { readonly from: 'file'; readonly file: string; readonly times: number }
 
 export interface ExploreOptions {
@@ -87,8 +94,8 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
   if (plan !== undefined && (values.seeds ?? values.class) !== undefined) {
     throw new Error('--plan already specifies the schedule: leave out --seeds and --class.')
   }
-  if (plan !== undefined && values.durable !== undefined) {
-    throw new Error("--plan already specifies the client's options: leave out --durable.")
+  if (plan !== undefined && (values.durable ?? values.defaultOptions) !== undefined) {
+    throw new Error("--plan already specifies the client's options: leave out --durable and --default-options.")
   }
   if (plan !== undefined) return { ...shared, choice: { from: 'file', file: plan, times: times ?? 1 } }
   const classes = values.class?.map(readClass) ?? CLASSES
@@ -101,5 +108,5 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
     throw new Error(`None of the seeds ${values.seeds} is of the class ${classes.join(' or ')}.${hint}`)
   }
   const durable = values.durable === undefined ? {} : { durable: readDurable(values.durable) }
-  return { ...shared, choice: { from: 'seeds', seeds, ...durable } }
+  return { ...shared, choice: { from: 'seeds', seeds, hasDefaultOptions: values.defaultOptions === true, ...durable } }
 }

@@ -2,7 +2,7 @@ import { printable, printableLine } from '../terminal/escape.js'
 import { duration } from '../terminal/numbers.js'
 import type { Screen } from '../terminal/screen.js'
 import { paint } from '../terminal/style.js'
-import { describeDurableTotals, describeFigures, describeNotes } from './judge/describe.js'
+import { describeDurableTotals, describeFigures, describeLeaseTotals, describeNotes } from './judge/describe.js'
 import { describePrecision } from './judge/precision.js'
 import { describePlan } from './plan/describe.js'
 import { describeFault } from './plan/fault.js'
@@ -83,9 +83,14 @@ export class Progress {
     ]
     const verdicts = this.#results.flatMap(({ result }) => ('verdict' in result ? [result.verdict] : []))
     const judged = this.#results.flatMap(({ plan, result }) =>
-      'verdict' in result ? [{ class: plan.class, figures: result.verdict.figures }] : [],
+      'verdict' in result ? [{ seed: plan.seed, class: plan.class, figures: result.verdict.figures }] : [],
     )
-    this.#screen.print(...describeDurableTotals(verdicts), ...describePrecision(judged), parts.join(', '))
+    this.#screen.print(
+      ...describeDurableTotals(verdicts),
+      describeLeaseTotals(verdicts),
+      ...describePrecision(judged),
+      parts.join(', '),
+    )
   }
 
   #live(): void {

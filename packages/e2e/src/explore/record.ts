@@ -25,10 +25,12 @@ export interface Run {
   readonly sentinels: readonly NamedAddress[]
   /** The faults between two settled states count as one, as when a host with a master and a sentinel dies. */
   readonly hasOneFaultPerRound?: boolean
+  /** Whether the client has a write lease. Absent in the folders of earlier versions, whose `fence` had none. */
+  readonly hasLease?: boolean
 }
 
 /** Which faults a schedule draws from. */
-export type ScheduleClass = 'planned' | 'replicas' | 'crash' | 'network' | 'hostile' | 'healthy' | 'lossy'
+export type ScheduleClass = 'planned' | 'replicas' | 'crash' | 'network' | 'hostile' | 'healthy' | 'lossy' | 'isolated'
 
 /** What the cluster is made of. */
 export interface ClusterSettings {
@@ -51,7 +53,7 @@ export interface ClientOptions {
   readonly failover: {
     readonly promote: 'early' | 'confirmed'
     readonly fence: 'writes' | 'all' | 'off'
-    readonly isolation: 'serve' | 'fence'
+    readonly isolation: 'lease' | 'serve' | 'fence'
   }
   readonly resend: 'safe' | 'all' | 'none' | 'once'
   readonly durable?: Durability | true

@@ -2,7 +2,8 @@ import { atMost, type Check, type Evidence } from '../checks/evidence.js'
 import { lostWrites } from '../checks/whereabouts.js'
 import type { Explanation } from '../explore/judge/explainer.js'
 import { lossesOf } from '../explore/judge/loss.js'
-import type { Call, ClientOptions } from '../explore/record.js'
+import { DEFAULT_CLIENT } from '../explore/plan/default-client.js'
+import type { Call } from '../explore/record.js'
 import { LIST } from '../program/protocol.js'
 import type { Recorded } from './record.js'
 
@@ -10,14 +11,6 @@ import type { Recorded } from './record.js'
 export interface ExplainedLoss {
   readonly id: string
   readonly why: Explanation
-}
-
-/** The explorer's runs name them. What is lost is explained without. */
-const ANY_OPTIONS: ClientOptions = {
-  failover: { promote: 'early', fence: 'writes', isolation: 'serve' },
-  resend: 'safe',
-  joinWrites: true,
-  enableAutoPipelining: false,
 }
 
 /** The acknowledged writes as the explorer's judge knows them. */
@@ -41,7 +34,7 @@ export const explainLosses = (recorded: Recorded, evidence: Evidence): readonly 
   const { run, final } = recorded
   return lossesOf({
     // What a crash may cost. Whether anything may be lost at all is for another check.
-    run: { ...run, class: 'crash', seed: 0, client: ANY_OPTIONS },
+    run: { ...run, class: 'crash', seed: 0, client: DEFAULT_CLIENT },
     calls: callsOf(recorded, evidence),
     reports: [],
     evidence: recorded.evidence,

@@ -17,6 +17,9 @@ const EVENTS: readonly (keyof TopologyEvents)[] = [
   'sentinels-changed',
   'quorum-lost',
   'quorum-restored',
+  'lease-expired',
+  'lease-waived',
+  'lease-renewed',
 ]
 
 type Write = (line: HistoryLine) => void

@@ -25,15 +25,23 @@ export const describeDurableTotals = (verdicts: readonly Verdict[]): readonly st
     return [`${all.length} ${mayLose ? 'with overlapping faults' : 'that may lose nothing'}: ${parts.join(', ')}`]
   })
 
+/** In how many schedules the lease's bound was checked, and the longest loss in them. */
+export const describeLeaseTotals = (verdicts: readonly Verdict[]): string => {
+  const lostMs = verdicts.flatMap(({ figures }) => figures.leaseLostMs ?? [])
+  const longest = lostMs.length === 0 ? '' : `, which lost at most ${count(Math.max(...lostMs))} ms of writes under it`
+  return `the lease's bound applied in ${lostMs.length} of ${verdicts.length} schedules${longest}`
+}
+
 /** The counts of a schedule in one line. */
 export const describeFigures = ({
-  figures: { acknowledged, lost, reported, reportReasons = [], durable },
+  figures: { acknowledged, lost, reported, reportReasons = [], leaseLostMs, durable },
 }: Verdict): string =>
   [
     `${count(acknowledged)} acknowledged`,
     `${count(lost)} lost`,
     ...(reported.atMost > 0 ? [`${count(reported.atLeast)} to ${count(reported.atMost)} reported`] : []),
     ...reportReasons,
+    ...(leaseLostMs === undefined ? [] : [`${count(leaseLostMs)} ms lost under the lease`]),
     ...(durable ? describeDurable([durable]).filter((part) => !part.startsWith('0 ')) : []),
   ].join(', ')
 

@@ -4,6 +4,7 @@ import { judgeDurable } from './durable/durable.js'
 import { ending } from './ending.js'
 import { healthy, unhealed } from './healthy.js'
 import { falseSuccesses } from './loss-rules/false-success.js'
+import { isolationsIn, lostMsIn } from './loss-rules/lease.js'
 import { droppedElements, missingWrites } from './loss-rules/missing.js'
 import { inexact, lossReportsIn, overstated, unreported } from './loss-rules/reported.js'
 import { lossWindows } from './loss-rules/windows.js'
@@ -13,6 +14,7 @@ import { misled } from './misled.js'
 import { order } from './order.js'
 import { ownWrites } from './own-writes.js'
 import { isAcknowledged, type Played } from './played.js'
+import { clusterFaultsIn, writesPerSecondIn } from './precision.js'
 import { repeated } from './repeated.js'
 import { settled } from './settled.js'
 import { unhandled } from './unhandled.js'
@@ -63,6 +65,7 @@ export const judge = (played: Played): Verdict => {
   const reports = lossReportsIn(played)
   const reportReasons = [...new Set(reports.flatMap(({ reason }) => reason ?? []))]
   const reasons = diagnose(played, missing)
+  const lostMs = isolationsIn(played).map((isolation) => lostMsIn(played, missing, isolation))
   return {
     passed: broken.length > 0 ? false : canJudge || null,
     ...(canJudge ? {} : { unjudged: NO_REPORTS }),
@@ -78,6 +81,9 @@ export const judge = (played: Played): Verdict => {
       ...(reportReasons.length > 0 && { reportReasons }),
       explained: sum(Object.values(reasons)),
       reasons,
+      faults: clusterFaultsIn(played),
+      writesPerSecond: writesPerSecondIn(played),
+      ...(lostMs.length > 0 && { leaseLostMs: Math.max(...lostMs) }),
       ...(durable && { durable: durable.figures }),
     },
   }

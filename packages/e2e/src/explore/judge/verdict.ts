@@ -67,6 +67,12 @@ export interface Verdict {
     /** The lost writes that have a diagnosis, and their number for each diagnosis. Neither affects `passed`. */
     readonly explained: number
     readonly reasons: Readonly<Record<string, number>>
+    /** The faults that hit the cluster, in their order. A partition counts once. */
+    readonly faults: readonly string[]
+    /** The client's usual rate of acknowledged writes. */
+    readonly writesPerSecond: number
+    /** Present if the lease's bound applied: the time from the first to the last write that was lost under it. */
+    readonly leaseLostMs?: number
     readonly durable?: DurableFigures
   }
 }

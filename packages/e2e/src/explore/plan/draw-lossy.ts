@@ -7,10 +7,10 @@ import type { Random } from './random.js'
 type Loss = (random: Random, cluster: ClusterSettings) => { readonly steps: Step[]; readonly replacedAtMs: number }
 
 /** The sentinels usually take this long to agree on a leader and to promote a replica. */
-const ELECTION_MS = 1000
+export const ELECTION_MS = 1000
 
 /** The master stays cut off for this long after its client can hear the sentinels again. */
-const NEWS_MS = 3000
+export const NEWS_MS = 3000
 
 const cut = (random: Random, one: End, other: FaultOf<'cut'>['other'], forMs: number): Step => ({
   atMs: 0,

@@ -1,5 +1,6 @@
 import type { ClientOptions, ClusterSettings, ScheduleClass } from '../record.js'
 import { drawHealthySteps } from './draw-healthy.js'
+import { drawIsolatedSteps } from './draw-isolated.js'
 import { drawLossySteps } from './draw-lossy.js'
 import { awaitsChoice, durationOf } from './fault.js'
 import { drawFault, type FaultyClass, MOVES, TROUBLES } from './faults-of-class.js'
@@ -9,19 +10,31 @@ import { Random } from './random.js'
 /** When the last fault may begin. */
 const LATEST_MS = 9_000
 
+/** Smaller seeds keep the client options that they had before the lease existed. */
+const FIRST_SEED_WITH_LEASE = 30_000_000
+
 /** Smaller seeds keep the plans that they had before these classes existed. */
-export const FIRST_SEEDS: Readonly<Partial<Record<ScheduleClass, number>>> = { healthy: 10_000_000, lossy: 20_000_000 }
+export const FIRST_SEEDS: Readonly<Partial<Record<ScheduleClass, number>>> = {
+  healthy: 10_000_000,
+  lossy: 20_000_000,
+  isolated: FIRST_SEED_WITH_LEASE,
+}
 
 export const FIRST_SEED_OF_ALL_CLASSES: number = Math.max(...Object.values(FIRST_SEEDS))
 
 /** A master that runs a slow script or a large batch must not be taken for down. */
 const HEALTHY_TIMEOUTS = { downAfterMs: 10_000, failoverTimeoutMs: 10_000 }
 
-const drawClient = (random: Random): ClientOptions => ({
+const drawIsolation = (random: Random, seed: number): ClientOptions['failover']['isolation'] => {
+  if (seed < FIRST_SEED_WITH_LEASE) return random.chance(0.75) ? 'serve' : 'fence'
+  return random.chance(0.7) ? 'lease' : random.pick(['serve', 'fence'])
+}
+
+const drawClient = (random: Random, seed: number): ClientOptions => ({
   failover: {
     promote: random.chance(0.75) ? 'early' : 'confirmed',
     fence: random.chance(0.75) ? 'writes' : 'all',
-    isolation: random.chance(0.75) ? 'serve' : 'fence',
+    isolation: drawIsolation(random, seed),
   },
   resend: random.pick(['safe', 'safe', 'all', 'none']),
   joinWrites: random.chance(0.75),
@@ -72,6 +85,12 @@ const drawSteps = (random: Random, kind: FaultyClass, cluster: ClusterSettings):
   return steps.sort((a, b) => a.atMs - b.atMs)
 }
 
+const drawStepsOfClass = (random: Random, kind: ScheduleClass, cluster: ClusterSettings): readonly Step[] => {
+  if (kind === 'healthy') return drawHealthySteps(random, cluster)
+  if (kind === 'lossy') return drawLossySteps(random, cluster)
+  return kind === 'isolated' ? drawIsolatedSteps(random, cluster) : drawSteps(random, kind, cluster)
+}
+
 /** The class of a seed: they take turns, so that any run of seeds has all of them. */
 export const classOf = (seed: number): ScheduleClass => {
   const classes = CLASSES.filter((kind) => seed >= (FIRST_SEEDS[kind] ?? 0))
@@ -82,17 +101,12 @@ export const classOf = (seed: number): ScheduleClass => {
 export const drawPlan = (seed: number): Plan => {
   const random = new Random(seed)
   const kind = classOf(seed)
-  const client = drawClient(random)
+  const client = drawClient(random, seed)
   const finds = random.chance(0.75) ? 'sentinels' : 'service'
   const cluster = drawCluster(random, kind)
-  const steps =
-    kind === 'healthy'
-      ? drawHealthySteps(random, cluster)
-      : kind === 'lossy'
-        ? drawLossySteps(random, cluster)
-        : drawSteps(random, kind, cluster)
+  const steps = drawStepsOfClass(random, kind, cluster)
   // A partition has to last until the master is replaced.
-  const ends = kind === 'lossy' ? steps.map(({ atMs, fault }) => atMs + durationOf(fault)) : []
+  const ends = kind === 'lossy' || kind === 'isolated' ? steps.map(({ atMs, fault }) => atMs + durationOf(fault)) : []
   const lastsMs = Math.max((steps.at(-1)?.atMs ?? 0) + random.between(1500, 3000), ...ends)
   return { seed, class: kind, client, finds, cluster, steps, lastsMs }
 }

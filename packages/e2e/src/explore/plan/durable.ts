@@ -59,5 +59,6 @@ export const withDurability = (plan: Plan, choice: DurableChoice): Plan => {
   // No write survives a restart without data.
   const cluster = plan.class === 'lossy' ? { ...plan.cluster, persists: true } : plan.cluster
   const isOneAtATime = choice === true || (choice !== 'all' && new Random(-plan.seed).chance(0.5))
-  return { ...(isOneAtATime && plan.class !== 'healthy' ? oneAtATime(plan) : plan), client, cluster }
+  const hasOneFaultAtATime = plan.class === 'healthy' || plan.class === 'isolated'
+  return { ...(isOneAtATime && !hasOneFaultAtATime ? oneAtATime(plan) : plan), client, cluster }
 }

@@ -10,6 +10,7 @@ export const CLASSES: readonly ScheduleClass[] = [
   'hostile',
   'healthy',
   'lossy',
+  'isolated',
 ]
 
 /** One fault, and when it is inflicted: milliseconds after the traffic has begun, not counting `settle` steps. */

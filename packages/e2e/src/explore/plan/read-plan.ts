@@ -54,7 +54,7 @@ export const CLIENT: Schema = exactly<ClientOptions>({
   failover: exactly<ClientOptions['failover']>({
     promote: oneOf('early', 'confirmed'),
     fence: oneOf('writes', 'all', 'off'),
-    isolation: oneOf('serve', 'fence'),
+    isolation: oneOf('lease', 'serve', 'fence'),
   }),
   resend: oneOf('safe', 'all', 'none', 'once'),
   durable: optional((value, ...rest) => (value === true ? [] : DURABILITY(value, ...rest))),

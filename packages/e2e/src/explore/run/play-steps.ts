@@ -7,7 +7,7 @@ export interface Schedule<Fault> {
 }
 
 /** Plays every step at its time, whatever has become of those before it, and aborts `over` once the schedule is over. */
-export const playSteps = async <Fault>(
+export const playSteps = async <Fault extends { readonly kind: string }>(
   { steps, lastsMs }: Schedule<Fault>,
   play: (fault: Fault) => Promise<void>,
   over: AbortController,
@@ -18,8 +18,9 @@ export const playSteps = async <Fault>(
   const waitUntil = (atMs: number): Promise<void> =>
     sleep(Math.max(0, begun + atMs - performance.now()), undefined, { signal })
   try {
-    for (const { atMs, fault } of steps) {
-      await waitUntil(atMs)
+    for (const [index, { atMs, fault }] of steps.entries()) {
+      // The cuts of one partition are made in one turn of the event loop, so that no traffic passes between them.
+      if (fault.kind !== 'cut' || atMs !== steps[index - 1]?.atMs) await waitUntil(atMs)
       playing.push(play(fault))
     }
     await waitUntil(lastsMs)

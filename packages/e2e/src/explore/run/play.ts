@@ -41,6 +41,7 @@ const runOf = ({ seed, class: kind, client, cluster }: Plan, { nodes, sentinels 
   class: kind,
   client,
   cluster,
+  hasLease: client.failover.isolation !== 'serve',
   nodes: addressesOf(nodes),
   sentinels: addressesOf(sentinels),
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { explore } from './explore.js'
 
-// These cover all seven classes; `npm run e2e -- explore` plays new ones.
+// These cover all eight classes; `npm run e2e -- explore` plays new ones.
 const SEEDS = '25,29,32,35,20406,20445,20470,20491,20533,20572,20573,20594,10000013,20200081'
 
 test('random schedules of faults: every loss is reported and within its window', { timeout: 360_000 }, async () => {

@@ -18,6 +18,11 @@ it('plays the seeds that are named', () => {
   expect(seedsOf('--seeds', '3,7-8')).toEqual([3, 7, 8])
 })
 
+it('the client gets its default options only on request', () => {
+  expect(readOptions(['--default-options'])?.choice).toMatchObject({ hasDefaultOptions: true })
+  expect(readOptions([])?.choice).toMatchObject({ hasDefaultOptions: false })
+})
+
 it('a class picks the seeds that have it', () => {
   const seeds = seedsOf('--class', 'crash', '--times', '4')
   expect(seeds.map(classOf)).toEqual(['crash', 'crash', 'crash', 'crash'])
@@ -36,6 +41,7 @@ it.each([
   [['--seeds', '9-7'], /--seeds.*9-7/],
   [['--durable', 'most'], /--durable.*true, all or 1.*most/],
   [['--durable', 'all', '--plan', 'plan.json'], /leave out --durable/],
+  [['--default-options', '--plan', 'plan.json'], /leave out .*--default-options/],
   [['--jobs', '0'], /--jobs.*0/],
   [['--seeds', '1-2', '--class', 'crash', '--class', 'planned'], undefined],
   [['--seeds', '1', '--class', 'crash'], /None of the seeds 1/],

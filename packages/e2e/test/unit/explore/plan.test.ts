@@ -89,3 +89,15 @@ it('lossy schedules are valid, with and without an append-only file, and smaller
   expect(new Set(lossy.map(({ cluster }) => cluster.persists)).size).toBe(2)
   expect([10_000_000, 10_000_001, 19_999_999].map(classOf)).toEqual(['hostile', 'healthy', 'replicas'])
 })
+
+it('isolated schedules are valid, and most new seeds have the lease', () => {
+  const newer = plans.map(({ seed }) => drawPlan(FIRST_SEED_OF_ALL_CLASSES + seed))
+  const isolated = newer.filter((plan) => plan.class === 'isolated')
+  for (const plan of isolated) expect(checkPlan(plan, 'The plan')).toEqual(plan)
+  const sides = isolated.map(({ steps }) => new Set(steps.flatMap(({ fault }) => ('one' in fault ? fault.one : []))))
+  expect(sides).toContainEqual(new Set(['master', 'client']))
+  expect(sides).toContainEqual(new Set(['master', 'client', 'replica-0', 'sentinel-0']))
+  const byIsolation = Map.groupBy(newer, ({ client }) => client.failover.isolation)
+  expect(byIsolation.size).toBe(3)
+  expect(byIsolation.get('lease')?.length).toBeGreaterThan(600)
+})

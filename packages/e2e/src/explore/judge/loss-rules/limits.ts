@@ -24,6 +24,12 @@ export const ABANDONED_MS = 10_000
 /** Outside a failover, Sentinel reads the role of a node every 10 s. */
 export const INFO_PERIOD_MS = 10_000
 
+/** The default of `failover.leaseMs`, plus 50 ms for the three round trips that the client adds to it. */
+export const LEASE_MS = 300
+
+/** The default of `failover.leaseTimeoutMs`. */
+export const LEASE_TIMEOUT_MS = 15_000
+
 const seconds = (ms: number): string => `${ms / 1000} s`
 
 /** The loss window of each fault, as the table in docs/guarantees.md states it. A test compares the two. */
@@ -31,6 +37,7 @@ export const STATED_WINDOWS: Readonly<Record<Cause, string>> = {
   'master crash': `The last ${seconds(REPLICATION_LAG_MS)} before the crash`,
   'master restart without persistence': 'All data',
   'master freeze or partition': `From ${seconds(REPLICATION_LAG_MS)} before the fault until it ends`,
+  'client isolated with the master': `From ${seconds(REPLICATION_LAG_MS)} before the fault until ${LEASE_MS} ms after the first write in it`,
   'stale replica promoted': `From the replica's last sync until ${TICK_MS} ms after Sentinel selects it`,
   'leader not heard': `Up to ${seconds(ANNOUNCEMENT_MS)} after the promotion`,
   'promotion interrupted': `The first ${seconds(CONFIRM_MS)} on the new master, or ${seconds(RECORDED_MS)} if the leader had recorded the promotion`,
@@ -42,6 +49,7 @@ export type Cause =
   | 'master crash'
   | 'master restart without persistence'
   | 'master freeze or partition'
+  | 'client isolated with the master'
   | 'stale replica promoted'
   | 'leader not heard'
   | 'promotion interrupted'
@@ -54,4 +62,6 @@ export interface LossWindow {
   readonly node: string
   readonly from: number
   readonly until: number
+  /** A write that was acknowledged later is outside the window, even if it was issued in it. */
+  readonly lastReplyAt?: number
 }

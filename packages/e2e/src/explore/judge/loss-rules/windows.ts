@@ -4,6 +4,7 @@ import { switchoversIn } from '../choices.js'
 import { nodeAt } from '../hearing.js'
 import { isAcknowledged, type Played } from '../played.js'
 import { type Failover, failoversIn, samplesOf } from './failovers.js'
+import { type Isolation, isolationsIn } from './lease.js'
 import {
   ABANDONED_MS,
   ANNOUNCEMENT_MS,
@@ -146,12 +147,27 @@ const overlapping = ({ cluster, failovers }: Facts, second: Failover): readonly 
     )
 }
 
+/** Removes the time in which the lease has to hold the client's writes from a window. */
+const underLease = (
+  window: LossWindow,
+  { node, leaseEndsAt, lastReplyAt, until }: Isolation,
+): readonly LossWindow[] => {
+  if (window.node !== node || window.until <= leaseEndsAt || window.from >= until) return [window]
+  const cause = window.cause === 'master freeze or partition' ? 'client isolated with the master' : window.cause
+  const parts: readonly LossWindow[] = [
+    { ...window, cause, until: leaseEndsAt, lastReplyAt },
+    { ...window, from: until },
+  ]
+  return parts.filter((part) => part.from < part.until)
+}
+
 /** The loss windows that the faults of a schedule open. Only the servers' logs and the injected faults open one. */
 export const lossWindows = (played: Played, cluster: ClusterSettings): readonly LossWindow[] => {
   const facts = { played, cluster, outages: outagesIn(played), failovers: failoversIn(played) }
   const ofFailovers = [staleReplica, unheardLeader, interrupted, abandoned, overlapping]
-  return [
+  const windows = [
     ...[crashes, isolations, falselyAnnounced].flatMap((windowsOf) => windowsOf(facts)),
     ...facts.failovers.flatMap((failover) => ofFailovers.flatMap((windowsOf) => windowsOf(facts, failover))),
   ]
+  return isolationsIn(played).reduce((all, one) => all.flatMap((window) => underLease(window, one)), windows)
 }

@@ -5,8 +5,12 @@ import type { LossWindow } from './limits.js'
 import { describeWrite, overlaps } from './missing.js'
 import { isDuring, outagesIn } from './outages.js'
 
-export const isWithin = (played: Played, call: Acknowledged, { node, from, until }: LossWindow): boolean =>
-  overlaps(call, from, until) && nodeAt(played, call.settled.server) === node
+export const isWithin = (
+  played: Played,
+  call: Acknowledged,
+  { node, from, until, lastReplyAt = Infinity }: LossWindow,
+): boolean =>
+  overlaps(call, from, until) && call.settled.at <= lastReplyAt && nodeAt(played, call.settled.server) === node
 
 /** Rules 3 and 4: each missing write lies in a loss window of the node that acknowledged it. A healthy cluster has none. */
 export const outsideWindows = (

@@ -24,7 +24,15 @@ test('A schedule in which all is well passes', () => {
     excused: [],
     unmet: [],
     windows: [],
-    figures: { acknowledged: 2, lost: 0, reported: { atLeast: 0, atMost: 0 }, explained: 0, reasons: {} },
+    figures: {
+      acknowledged: 2,
+      lost: 0,
+      reported: { atLeast: 0, atMost: 0 },
+      explained: 0,
+      reasons: {},
+      faults: [],
+      writesPerSecond: 1,
+    },
   })
 })
 
