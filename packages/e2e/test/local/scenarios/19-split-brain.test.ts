@@ -1,5 +1,4 @@
 import { setTimeout as elapse } from 'node:timers/promises'
-import type { Options } from '@switchmaster/client'
 import { expect, test } from 'vitest'
 import { type Account, accountFor } from '../../../src/checks/lost-writes.js'
 import { type History, isPromotion, judge, published, readFinalState, startLocal } from '../../../src/index.js'
@@ -14,7 +13,7 @@ import {
   PING_PERIOD_MS,
   TICK_MS,
 } from './budgets.js'
-import { HELD_WHEN_CUT_OFF_MS, lossWhileCutOff, outside, type Span } from './promises.js'
+import { HELD_WHEN_CUT_OFF_MS, lossUnderLease, lossWhileCutOff, outside, type Span } from './promises.js'
 import { openSide, together } from './side.js'
 import { addressOf, KEY, PLENTY, USUAL } from './stage.js'
 
@@ -25,12 +24,12 @@ const WATCH_MS = 2_000
 
 type Ops = Account['lost']
 
-const isFenced = (client: Options | undefined): boolean => client?.failover?.isolation === 'fence'
-
 interface Variant {
   readonly name: string
   readonly config?: Readonly<Record<string, string>>
-  readonly client?: Options
+  readonly isolation?: 'serve' | 'fence'
+  /** Whether a replica and a sentinel are on the old master's side too. */
+  readonly hasCompanions?: boolean
   /** When a side that is cut off with the old master may be acknowledged writes that are lost. */
   readonly loss: (cutAt: number, healedAt: number) => Span
   /** Whether there are two masters that acknowledge until the network heals. */
@@ -40,9 +39,24 @@ interface Variant {
 }
 
 const VARIANTS: readonly Variant[] = [
-  { name: 'as it comes', loss: lossWhileCutOff, splits: true, firstAckMs: FIRST_ACK_MS },
+  { name: 'with the default options', loss: lossWhileCutOff, splits: false, firstAckMs: FIRST_ACK_MS },
   {
-    name: 'with min-replicas-to-write 1 and min-replicas-max-lag 1',
+    name: 'with the default options, and a replica and a sentinel on their side',
+    hasCompanions: true,
+    loss: lossWhileCutOff,
+    splits: false,
+    firstAckMs: FIRST_ACK_MS,
+  },
+  {
+    name: "with isolation: 'serve'",
+    isolation: 'serve',
+    loss: lossWhileCutOff,
+    splits: true,
+    firstAckMs: FIRST_ACK_MS,
+  },
+  {
+    name: "with isolation: 'serve', min-replicas-to-write 1 and min-replicas-max-lag 1",
+    isolation: 'serve',
     config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' },
     loss: (cutAt) => ({ from: lossWhileCutOff(cutAt, cutAt).from, to: cutAt + FENCED_BY_REPLICAS_MS }),
     splits: false,
@@ -50,7 +64,7 @@ const VARIANTS: readonly Variant[] = [
   },
   {
     name: "with isolation: 'fence'",
-    client: { failover: { isolation: 'fence' } },
+    isolation: 'fence',
     loss: (cutAt) => ({ from: lossWhileCutOff(cutAt, cutAt).from, to: cutAt + HELD_WHEN_CUT_OFF_MS }),
     splits: false,
     firstAckMs: FIRST_ACK_MS,
@@ -59,15 +73,17 @@ const VARIANTS: readonly Variant[] = [
 
 test.each(VARIANTS)(
   '19: the master and a client are cut off from all others, $name',
-  async ({ name, config = {}, client, loss, splits, firstAckMs }) => {
+  async ({ name, config = {}, isolation, hasCompanions, loss, splits, firstAckMs }) => {
+    const client = isolation && { failover: { isolation } }
     await using cluster = await startLocal({ ...USUAL, config, network: 'proxied' })
     await using a = await openSide(cluster, 'A', WRITERS_PER_SIDE, PLENTY, client)
     await using b = await openSide(cluster, 'B', WRITERS_PER_SIDE, PLENTY, client)
     await elapse(PING_PERIOD_MS)
 
     const old = cluster.master
+    const companions = hasCompanions ? [...cluster.replicas.slice(-1), ...cluster.sentinels.slice(-1)] : []
     const cutAt = performance.now()
-    await cluster.isolate([old, a.place])
+    await cluster.isolate([old, a.place, ...companions])
     const promoting = await cluster.events.waitFor(published('+failover-state-send-slaveof-noone'), { since: cutAt })
     const announced = await cluster.events.waitFor(isPromotion, { since: cutAt, timeoutMs: AFTER_FREEZE_MS })
     const promoted = cluster.master
@@ -109,7 +125,15 @@ test.each(VARIANTS)(
 
     if (splits) expect(splitMs).toBeGreaterThan(WATCH_MS * 0.9)
     else expect(outside(lastOfA ? [lastOfA] : [], loss(cutAt, healedAt))).toEqual([])
-    if (isFenced(client)) {
+    if (isolation !== 'serve') {
+      const firstOfA = histories[0].ops.filter(({ outcome, tInvoke }) => outcome === 'ok' && tInvoke > cutAt)
+      const { from, to } = lossUnderLease(cutAt, Math.min(...firstOfA.map(({ tDone }) => tDone)))
+      expect(lostByA.length).toBeGreaterThan(0)
+      expect(lostByA.filter(({ tInvoke, tDone }) => tDone < from || tInvoke > to || tDone > promoting.at)).toEqual([])
+    }
+    // The lease holds writes, and rejects none.
+    if (isolation === undefined) expect(histories[0].ops.filter(({ outcome }) => outcome !== 'ok')).toEqual([])
+    if (isolation === 'fence') {
       expect(lastOfA?.tDone).toBeLessThan(promoting.at)
       const refused = histories[0].ops.filter(({ outcome, tDone }) => outcome !== 'ok' && tDone > promoting.at)
       expect(refused.length).toBeGreaterThan(0)

@@ -1,3 +1,4 @@
+import { LEASE_MS } from '../../../src/explore/judge/loss-rules/limits.js'
 import type { Op } from '../../../src/index.js'
 import { DOWN_AFTER_MS, LINK_BACK_MS, NOISE_MS, TICK_MS } from './budgets.js'
 
@@ -26,6 +27,15 @@ export const outside = (ops: readonly Op[], { from, to }: Span): readonly Op[] =
 export const lossWhileCutOff = (cutAt: number, healedAt: number): Span => ({
   from: cutAt - TICK_MS,
   to: healedAt + LINK_BACK_MS,
+})
+
+/**
+ * With the default options: when the writes may have been issued that a client loses while it is cut off with its
+ * master. The lease starts when the master acknowledges the first write after the cut.
+ */
+export const lossUnderLease = (cutAt: number, firstAckAt: number): Span => ({
+  from: cutAt - TICK_MS,
+  to: firstAckAt + LEASE_MS,
 })
 
 /** What may become of so many writes that were in flight on a connection that is lost: they are not sent again. */
