@@ -1,3 +1,4 @@
+import { DEFAULT_CLIENT } from '../../../../src/explore/plan/default-client.js'
 import type { Fault } from '../../../../src/explore/plan/fault.js'
 import type { Plan, Step } from '../../../../src/explore/plan/plan.js'
 import type { Defect } from './defects.js'
@@ -13,12 +14,7 @@ const HEALTHY: Omit<Plan, 'steps' | 'lastsMs'> = {
   seed: 0,
   class: 'healthy',
   finds: 'sentinels',
-  client: {
-    failover: { promote: 'early', fence: 'writes', isolation: 'serve' },
-    resend: 'safe',
-    joinWrites: true,
-    enableAutoPipelining: false,
-  },
+  client: DEFAULT_CLIENT,
   cluster: { replicas: 2, sentinels: 3, downAfterMs: 10_000, failoverTimeoutMs: 10_000, persists: false },
 }
 
@@ -64,6 +60,19 @@ const UNREPLICATED: Pick<Plan, 'steps' | 'lastsMs'> = {
   lastsMs: 7700,
 }
 
+/** The client and the master are cut off together with a replica and a sentinel. */
+const ISOLATED: Plan = {
+  ...HEALTHY,
+  class: 'isolated',
+  cluster: { ...HEALTHY.cluster, downAfterMs: 1000, failoverTimeoutMs: 4000, persists: true },
+  steps: (['master', 'client', 'replica-0', 'sentinel-0'] as const).flatMap((one) =>
+    (['replica-1', 'sentinel-1', 'sentinel-2'] as const).map(
+      (other): Step => ({ atMs: 1000, fault: { kind: 'cut', one, other, how: 'drop', forMs: 5000 } }),
+    ),
+  ),
+  lastsMs: 6000,
+}
+
 export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
   {
     name: 'after a stall, the client writes before it reads the sentinel events',
@@ -101,6 +110,18 @@ export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
       ],
       lastsMs: 5500,
     },
+  },
+  {
+    name: 'the lease lasts twice as long',
+    found: /^lost: /,
+    changes: [{ file: 'topology/lease.js', replace: 'doubtSince + leaseMs;', by: 'doubtSince + 2 * leaseMs;' }],
+    plan: ISOLATED,
+  },
+  {
+    name: 'a single sentinel renews the lease',
+    found: /^lost: /,
+    changes: [{ file: 'topology/sentinel-votes.js', replace: '[views.size >> 1]', by: '[0]' }],
+    plan: ISOLATED,
   },
   {
     name: 'a report understates the loss',
