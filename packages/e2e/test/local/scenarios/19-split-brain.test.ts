@@ -4,6 +4,7 @@ import { type Account, accountFor } from '../../../src/checks/lost-writes.js'
 import { type History, isPromotion, judge, published, readFinalState, startLocal } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
 import { figuresLine } from '../../figures.js'
+import { wantsAll } from '../../kind/hold/rounds.js'
 import {
   ACCEPTED_BY_REPLICAS_MS,
   AFTER_FREEZE_MS,
@@ -30,6 +31,8 @@ interface Variant {
   readonly isolation?: 'serve' | 'fence'
   /** Whether a replica and a sentinel are on the old master's side too. */
   readonly hasCompanions?: boolean
+  /** Whether it runs only with `ROUNDS=all`. */
+  readonly isNightly?: boolean
   /** When a side that is cut off with the old master may be acknowledged writes that are lost. */
   readonly loss: (cutAt: number, healedAt: number) => Span
   /** Whether there are two masters that acknowledge until the network heals. */
@@ -43,6 +46,7 @@ const VARIANTS: readonly Variant[] = [
   {
     name: 'with the default options, and a replica and a sentinel on their side',
     hasCompanions: true,
+    isNightly: true,
     loss: lossWhileCutOff,
     splits: false,
     firstAckMs: FIRST_ACK_MS,
@@ -57,6 +61,7 @@ const VARIANTS: readonly Variant[] = [
   {
     name: "with isolation: 'serve', min-replicas-to-write 1 and min-replicas-max-lag 1",
     isolation: 'serve',
+    isNightly: true,
     config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' },
     loss: (cutAt) => ({ from: lossWhileCutOff(cutAt, cutAt).from, to: cutAt + FENCED_BY_REPLICAS_MS }),
     splits: false,
@@ -71,7 +76,7 @@ const VARIANTS: readonly Variant[] = [
   },
 ]
 
-test.each(VARIANTS)(
+test.each(VARIANTS.filter(({ isNightly }) => !isNightly || wantsAll(process.env)))(
   '19: the master and a client are cut off from all others, $name',
   async ({ name, config = {}, isolation, hasCompanions, loss, splits, firstAckMs }) => {
     const client = isolation && { failover: { isolation } }

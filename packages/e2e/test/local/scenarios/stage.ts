@@ -118,12 +118,13 @@ export const openStage = async ({
 
   const end: Stage['end'] = async ({ scenario, expected, heal, extra = [] }) => {
     const history = await writers.stop()
+    const { heldMs } = redis.stats().lease
     await client.close()
     await heal?.()
     await cluster.waitHealthy({ hurry: true })
     const evidence = { history, final: await readFinalState(cluster, KEY), events: cluster.events.all }
     const verdict = judge({ scenario, driver: 'local', client: 'switchmaster' }, evidence, expected)
-    console.log(figuresLine(verdict, extra))
+    console.log(figuresLine(verdict, [...extra, `held by the lease for ${heldMs} ms`]))
     expect(verdict.checks.filter((check) => !check.passed)).toEqual([])
     return { evidence, verdict }
   }
