@@ -71,7 +71,7 @@ export interface Verdict {
     readonly faults: readonly string[]
     /** The client's usual rate of acknowledged writes. */
     readonly writesPerSecond: number
-    /** Present if the lease's bound applied: the time from the first to the last write that was lost under it. */
+    /** Present if the lease's bound applied: the time in which the writes were issued that were lost under it. */
     readonly leaseLostMs?: number
     readonly durable?: DurableFigures
   }

@@ -87,11 +87,11 @@ export const isolationsIn = (played: Played): readonly Isolation[] =>
       )
     : []
 
-/** How long the master went on acknowledging writes that were issued in an isolation and then lost. */
+/** For how long the client issued writes in an isolation that were lost. A stall delays their replies, but adds no write. */
 export const lostMsIn = (played: Played, missing: readonly Acknowledged[], { node, at, until }: Isolation): number => {
   const times = missing
     .filter(({ issuedAt, settled }) => issuedAt >= at && settled.at < until && nodeAt(played, settled.server) === node)
-    .map(({ settled }) => settled.at)
+    .map(({ issuedAt }) => issuedAt)
     .sort((one, other) => one - other)
   return Math.round((times.at(-1) ?? 0) - (times[0] ?? 0))
 }
