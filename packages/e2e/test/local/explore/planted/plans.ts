@@ -120,7 +120,7 @@ export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
   {
     name: 'a single sentinel renews the lease',
     found: /^lost: /,
-    changes: [{ file: 'topology/sentinel-votes.js', replace: '[views.size >> 1]', by: '[0]' }],
+    changes: [{ file: 'topology/sentinel-votes.js', replace: 'byMajority ?? -Infinity', by: 'times[0]' }],
     plan: ISOLATED,
   },
   {
