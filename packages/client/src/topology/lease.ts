@@ -52,6 +52,8 @@ export interface LeaseFacts {
   /** Whether every promotable replica was connected to the master in the last sample. */
   readonly areReplicasConnected: boolean
   readonly areSentinelsHeard: boolean
+  /** A random number from 0 to 1 that is constant for the process. */
+  readonly eagerness: number
   /** Whether a client has just held a command. */
   readonly isHolding: boolean
 }
@@ -86,7 +88,7 @@ const BURST_MS = 20
 interface Step {
   readonly witness: Witness
   /** The share of `leaseMs` that has passed. Each step also leaves one round trip to the one before it. */
-  readonly share: number
+  readonly share: (facts: LeaseFacts) => number
   readonly isUseful: (facts: LeaseFacts, since: number) => boolean
 }
 
@@ -97,12 +99,13 @@ interface Step {
 const STEPS: readonly Step[] = [
   {
     witness: 'replicas',
-    share: 0.45,
+    // One confirmation restarts the leases of all processes together. The few that ask early spare the others.
+    share: ({ eagerness }) => 0.5 - 0.25 * eagerness ** 4,
     isUseful: (facts, since) =>
       !facts.areSentinelsHeard || (facts.areReplicasConnected && facts.lastWriteAt - since > BURST_MS),
   },
-  { witness: 'sentinels', share: 0.7, isUseful: () => true },
-  { witness: 'replicas', share: 0.85, isUseful: () => true },
+  { witness: 'sentinels', share: () => 0.62, isUseful: () => true },
+  { witness: 'replicas', share: () => 0.8, isUseful: () => true },
 ]
 
 const BOTH: readonly Witness[] = ['replicas', 'sentinels']
@@ -122,7 +125,7 @@ export const reviewLease = (before: Lease, facts: LeaseFacts, policy: LeasePolic
   const reviewedAt = before.type === 'running' ? before.reviewedAt : -Infinity
   const steps = STEPS.map((step, index) => ({
     ...step,
-    at: doubtSince + step.share * policy.leaseMs + index * latencyMs,
+    at: doubtSince + step.share(facts) * policy.leaseMs + index * latencyMs,
   }))
   const due = steps.filter(({ at, isUseful }) => at > reviewedAt && at <= now && isUseful(facts, doubtSince))
   return {

@@ -124,6 +124,7 @@ export class MasterWatch {
     this.lease = new WriteLease({
       clock: world.clock,
       policy,
+      eagerness: world.random(),
       sentinels: this.#votes,
       master: () => this.master,
       hasSuccessor: () => this.successors.some(({ priority, isDown }) => priority !== 0 && !isDown),

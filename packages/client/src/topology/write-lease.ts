@@ -57,7 +57,7 @@ export type LeaseChange =
   | { readonly type: 'lease-expired' }
   | { readonly type: 'lease-waived' | 'lease-renewed'; readonly tookMs: number }
 
-export interface LeaseParts {
+export interface LeaseParts extends Pick<LeaseFacts, 'eagerness'> {
   readonly clock: Clock
   readonly policy: LeasePolicy
   readonly sentinels: SentinelWitness
@@ -190,7 +190,7 @@ export class WriteLease {
   }
 
   #decide(news: Pick<LeaseFacts, 'doubtSince'> & { readonly isHolding?: true }): void {
-    const { clock, policy, sentinels } = this.#parts
+    const { clock, policy, sentinels, eagerness } = this.#parts
     const replicas = this.#replicas
     const now = clock.now()
     const facts: LeaseFacts = {
@@ -200,6 +200,7 @@ export class WriteLease {
       roundTripMs: Math.max(sentinels.roundTripMs, replicas?.roundTripMs ?? 0),
       areReplicasConnected: replicas?.areReplicasConnected ?? false,
       areSentinelsHeard: sentinels.isHeard,
+      eagerness,
       isHolding: false,
       ...news,
     }

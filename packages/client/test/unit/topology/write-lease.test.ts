@@ -45,6 +45,7 @@ const start = (policy: Partial<Failover> = {}, roundTripMs = 0) => {
   const lease: WriteLease = new WriteLease({
     clock,
     policy: FAILOVER.resolve(policy),
+    eagerness: 0.5,
     sentinels,
     master: () => MASTER,
     hasSuccessor: () => world.hasSuccessor,
@@ -111,11 +112,11 @@ describe('questions', () => {
     expect(asked).toEqual({ replicas: 0, sentinels: 10 })
   })
 
-  it('are at most six a second while a replica is missing, and spare the master', () => {
+  it('are at most seven a second while a replica is missing, and spare the master', () => {
     const { world, replicas, asked, writeFor } = start()
     world.replicas = replicas.areReplicasConnected = false
     writeFor(10_000, 1)
-    expect(asked.sentinels).toBeLessThanOrEqual(60)
+    expect(asked.sentinels).toBeLessThanOrEqual(70)
     expect(asked.replicas).toBe(0)
   })
 
