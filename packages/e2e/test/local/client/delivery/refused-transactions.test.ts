@@ -70,7 +70,8 @@ describe('MULTI/EXEC that is refused', () => {
 
   it('at its EXEC, its commands having been queued, is done whole as well', async () => {
     await start()
-    await using redis = await client()
+    // A ROLE would be written behind the part that the test lets through.
+    await using redis = await client({ failover: { reportLoss: false, isolation: 'serve' } })
     const { stream } = redis
     const { write } = stream
     const { master } = cluster
