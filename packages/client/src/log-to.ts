@@ -61,7 +61,6 @@ export const logTo = (logger: Logger): (() => void) => {
     (event: Event) =>
       logger.warn(`${event.masterName}: ${text(event)}`)
   const lastOutages = new Map<string, Period>()
-  const waived = new Set<string>()
 
   return listen({
     discovered: info(({ master }) => `the master is ${nameOf(master)}`),
@@ -72,12 +71,9 @@ export const logTo = (logger: Logger): (() => void) => {
     ),
     aborted: info(({ cause }) => `failover aborted (${cause})`),
     released: info(({ reason, tookMs }) => `the write pause for the promotion lasted ${tookMs} ms (${reason})`),
-    'lease-waived': ({ masterName, tookMs }) => {
-      waived.add(masterName)
-      logger.warn(`${masterName}: after a pause of ${tookMs} ms, ${LEASE_WAIVED}`)
-    },
-    'lease-renewed': ({ masterName, tookMs }) => {
-      if (waived.delete(masterName)) logger.info(`${masterName}: the write lease was renewed`)
+    'lease-waived': warn(({ tookMs }) => `after a pause of ${tookMs} ms, ${LEASE_WAIVED}`),
+    'lease-renewed': ({ masterName, tookMs, wasWaived }) => {
+      if (wasWaived) logger.info(`${masterName}: the write lease is no longer waived`)
       else if (tookMs >= LONG_HOLD_MS) logger.warn(`${masterName}: writes waited ${tookMs} ms for the write lease`)
     },
     reconnected: ({ masterName, outageMs }) => {

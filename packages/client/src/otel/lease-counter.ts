@@ -1,5 +1,4 @@
 import type { Listeners } from '../listen.js'
-import type { TopologyEventBase } from '../topology/events.js'
 
 /** How many write leases of one master name are in each state. Each cluster and set of `failover` options has its own. */
 export interface LeaseCounts {
@@ -17,16 +16,12 @@ export interface LeaseTransition {
 
 const NONE: LeaseCounts = { expired: 0, waived: 0 }
 
-/** A hold that is reported as 0 ms long began at most this long before its end, by the times of the events. */
-const MAX_INSTANT_HOLD_MS = 2
-
 /**
  * Counts the leases by state. An event does not name its lease, but each `lease-renewed` ends one hold or one waiver, so
  * the counts always return to 0. The last client to close also emits that event.
  */
 export class LeaseCounter {
   readonly #masters = new Map<string, LeaseCounts>()
-  readonly #expiredAt = new Map<string, number>()
   readonly #onTransition: (transition: LeaseTransition) => void
 
   constructor(onTransition: (transition: LeaseTransition) => void) {
@@ -34,23 +29,18 @@ export class LeaseCounter {
   }
 
   readonly listeners: Listeners = {
-    'lease-expired': ({ masterName, at }) => {
+    'lease-expired': ({ masterName }) => {
       const { expired, waived } = this.#countsOf(masterName)
-      this.#expiredAt.set(masterName, at)
       this.#enter(masterName, { expired: expired + 1, waived })
     },
     'lease-waived': ({ masterName, tookMs }) => {
       const { expired, waived } = this.#countsOf(masterName)
-      // A client that has no room for the first write waives the lease without a hold.
-      const hold = expired > 0 || tookMs > 0 ? ({ tookMs, reason: 'waived' } as const) : undefined
-      this.#enter(masterName, { expired: Math.max(0, expired - 1), waived: waived + 1 }, hold)
+      this.#enter(masterName, { expired: Math.max(0, expired - 1), waived: waived + 1 }, { tookMs, reason: 'waived' })
     },
-    'lease-renewed': (event) => {
-      const { masterName, tookMs } = event
+    'lease-renewed': ({ masterName, tookMs, wasWaived }) => {
       const { expired, waived } = this.#countsOf(masterName)
-      if (tookMs > 0 || (expired > 0 && (waived === 0 || this.#hasJustExpired(event))))
-        this.#enter(masterName, { expired: Math.max(0, expired - 1), waived }, { tookMs, reason: 'renewed' })
-      else this.#enter(masterName, { expired, waived: Math.max(0, waived - 1) })
+      if (wasWaived) this.#enter(masterName, { expired, waived: Math.max(0, waived - 1) })
+      else this.#enter(masterName, { expired: Math.max(0, expired - 1), waived }, { tookMs, reason: 'renewed' })
     },
   }
 
@@ -61,10 +51,6 @@ export class LeaseCounter {
 
   #countsOf(masterName: string): LeaseCounts {
     return this.#masters.get(masterName) ?? NONE
-  }
-
-  #hasJustExpired({ masterName, at }: TopologyEventBase): boolean {
-    return at - (this.#expiredAt.get(masterName) ?? -Infinity) <= MAX_INSTANT_HOLD_MS
   }
 
   #enter(masterName: string, after: LeaseCounts, hold?: LeaseTransition['hold']): void {

@@ -94,11 +94,10 @@ export class Announcer {
     this.#emit('sentinel-put-aside', { ...this.#base(epoch, 'what the sentinel says'), sentinel, reason })
   }
 
-  lease(change: LeaseChange, { master, epoch }: TopologySnapshot): void {
-    const event = { ...this.#base(epoch, 'the write lease'), master }
-    if (change.type === 'lease-expired') this.#emit(change.type, event)
-    else this.#emit(change.type, { ...event, tookMs: change.tookMs })
-    if (change.type === 'lease-waived')
+  lease({ type, ...details }: LeaseChange, { master, epoch }: TopologySnapshot): void {
+    const event = { ...this.#base(epoch, 'the write lease'), master, ...details }
+    this.#emit(type, event)
+    if (type === 'lease-waived')
       warnOnce('SWITCHMASTER_LEASE_WAIVED', `${event.masterName}: ${LEASE_WAIVED}.`, `lease ${event.masterName}`)
   }
 

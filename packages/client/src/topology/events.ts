@@ -65,9 +65,14 @@ export interface LeaseExpiredEvent extends TopologyEventBase {
   readonly master: Address | undefined
 }
 
-export interface LeaseResumedEvent extends LeaseExpiredEvent {
-  /** How long writes were held, in milliseconds. It is 0 when a lease that was waived is renewed. */
+export interface LeaseWaivedEvent extends LeaseExpiredEvent {
+  /** How long writes were held, in milliseconds. */
   readonly tookMs: number
+}
+
+export interface LeaseRenewedEvent extends LeaseWaivedEvent {
+  /** Whether this ends a waiver instead of a hold. `tookMs` is then 0. */
+  readonly wasWaived: boolean
 }
 
 export interface ReplicasChangedEvent extends TopologyEventBase {
@@ -124,9 +129,9 @@ export interface TopologyEvents {
   /** Writes are held, because neither the replicas nor the sentinels have renewed the write lease. */
   'lease-expired': (event: LeaseExpiredEvent) => void
   /** Writes have resumed without a lease, after `failover.leaseTimeoutMs`. A failover can lose them. */
-  'lease-waived': (event: LeaseResumedEvent) => void
-  /** Writes are protected by a lease again, on the same master or on a new one. */
-  'lease-renewed': (event: LeaseResumedEvent) => void
+  'lease-waived': (event: LeaseWaivedEvent) => void
+  /** A hold or a waiver is over: the lease was renewed, there is a new master, or the last client has closed. */
+  'lease-renewed': (event: LeaseRenewedEvent) => void
   /** The failover was aborted, and the master is unchanged. */
   aborted: (event: TopologyEventBase) => void
   /** A replica was added or removed, or its state changed. Offset changes do not emit this event. */

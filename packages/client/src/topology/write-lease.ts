@@ -55,7 +55,8 @@ export interface LeaseStats {
 
 export type LeaseChange =
   | { readonly type: 'lease-expired' }
-  | { readonly type: 'lease-waived' | 'lease-renewed'; readonly tookMs: number }
+  | { readonly type: 'lease-waived'; readonly tookMs: number }
+  | { readonly type: 'lease-renewed'; readonly tookMs: number; readonly wasWaived: boolean }
 
 export interface LeaseParts extends Pick<LeaseFacts, 'eagerness'> {
   readonly clock: Clock
@@ -223,6 +224,7 @@ export class WriteLease {
     const tookMs = Math.round(heldMs)
     if (holdOf(lease) && !holdOf(before)) announce({ type: 'lease-expired' })
     else if (lease.type === 'waived' && before.type !== 'waived') announce({ type: 'lease-waived', tookMs })
-    else if (lease.type !== 'waived' && (ended || before.type === 'waived')) announce({ type: 'lease-renewed', tookMs })
+    else if (lease.type !== 'waived' && (ended || before.type === 'waived'))
+      announce({ type: 'lease-renewed', tookMs, wasWaived: !ended })
   }
 }

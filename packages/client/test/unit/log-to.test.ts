@@ -79,16 +79,15 @@ it('a long hold for the write lease, a waiver and its end are logged, and a shor
     ['waived', 'a', 15_000],
     ['renewed', 'b', 3],
     ['renewed', 'a', 0],
-    ['renewed', 'a', 0],
   ])
-    channel(`switchmaster:lease-${name}`).publish({ masterName, tookMs })
+    channel(`switchmaster:lease-${name}`).publish({ masterName, tookMs, wasWaived: tookMs === 0 })
   stop()
   expect(lines).toEqual([
     'warn a: writes waited 250 ms for the write lease',
     expect.stringMatching(
       /^warn a: after a pause of 15000 ms, writes continue without a lease, and a failover can lose/,
     ),
-    'info a: the write lease was renewed',
+    'info a: the write lease is no longer waived',
   ])
 })
 

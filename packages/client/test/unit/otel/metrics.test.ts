@@ -134,39 +134,32 @@ const recordLease = () => {
   }
   const stop = recordMetrics(meter as unknown as Meter)
   const publish = (event: string): string => {
-    const [name, at, tookMs] = event.split(' ')
-    channel(`switchmaster:lease-${name}`).publish({ masterName: 'mymaster', at: Number(at), tookMs: Number(tookMs) })
+    const [name, tookMs] = event.split(' ')
+    const details = { tookMs: Number(tookMs ?? 0), wasWaived: tookMs === undefined }
+    channel(`switchmaster:lease-${name}`).publish({ masterName: 'mymaster', ...details })
     return `${states.expired}/${states.waived}`
   }
   return { states, holds, publish, stop }
 }
 
-// An event is its name, `at` and `tookMs`.
+// An event is its name and `tookMs`. A renewal without that ends a waiver.
 it.each([
-  ['a hold', ['expired 0', 'renewed 400 400'], '1/0 0/0', ['renewed 0.4']],
-  ['a hold of less than a millisecond', ['expired 0', 'renewed 9 0'], '1/0 0/0', ['renewed 0']],
-  ['a waiver', ['expired 0', 'waived 500 500', 'renewed 900 0'], '1/0 0/1 0/0', ['waived 0.5']],
-  ['a waiver without a hold', ['waived 0 0', 'renewed 900 0'], '0/1 0/0', []],
+  ['a hold', ['expired', 'renewed 400'], '1/0 0/0', ['renewed 0.4']],
+  ['a waiver', ['expired', 'waived 500', 'renewed'], '1/0 0/1 0/0', ['waived 0.5']],
   [
     'two holds that overlap',
-    ['expired 0', 'expired 100', 'renewed 300 300', 'renewed 900 800'],
+    ['expired', 'expired', 'renewed 300', 'renewed 800'],
     '1/0 2/0 1/0 0/0',
     ['renewed 0.3', 'renewed 0.8'],
   ],
   [
-    'a waiver that ends during the hold of another lease',
-    ['waived 0 0', 'expired 100', 'renewed 300 0', 'renewed 900 800'],
-    '0/1 1/1 1/0 0/0',
-    ['renewed 0.8'],
+    'holds during the waiver of another lease',
+    ['expired', 'waived 500', 'expired', 'renewed 0', 'expired', 'renewed', 'renewed 800'],
+    '1/0 0/1 1/1 0/1 1/1 1/0 0/0',
+    ['waived 0.5', 'renewed 0', 'renewed 0.8'],
   ],
-  [
-    'holds that end during the waiver of another lease',
-    ['waived 0 0', 'expired 100', 'renewed 300 200', 'expired 500', 'renewed 501 0', 'renewed 900 0'],
-    '0/1 1/1 0/1 1/1 0/1 0/0',
-    ['renewed 0.2', 'renewed 0'],
-  ],
-  ['a hold that began before the recording', ['renewed 400 400'], '0/0', ['renewed 0.4']],
-  ['a waiver that began before the recording', ['renewed 400 0'], '0/0', []],
+  ['a hold that began before the recording', ['renewed 400'], '0/0', ['renewed 0.4']],
+  ['a waiver that began before the recording', ['renewed'], '0/0', []],
 ])('the state of the lease and the held time follow %s', (_, events, states, holds) => {
   const lease = recordLease()
   const seen = events.map(lease.publish)
@@ -177,7 +170,7 @@ it.each([
 
 it('the state of the lease does not outlast the recording', () => {
   const lease = recordLease()
-  expect(['waived 0 0', 'expired 100'].map(lease.publish)).toEqual(['0/1', '1/1'])
+  expect(['waived 500', 'expired'].map(lease.publish)).toEqual(['0/1', '1/1'])
   lease.stop()
   expect(lease.states).toEqual({ expired: 0, waived: 0 })
 })

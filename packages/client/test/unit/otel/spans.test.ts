@@ -67,7 +67,7 @@ it('overlapping holds for the lease are one span, to which only requests with a 
   const holds: Array<ReturnType<typeof span>> = []
   const startSpan = (name: string) => holds[holds.push(span(name)) - 1]
   const publish = (name: string, tookMs?: number) =>
-    channel(`switchmaster:${name}`).publish({ masterName: 'mymaster', at: 0, tookMs })
+    channel(`switchmaster:${name}`).publish({ masterName: 'mymaster', at: 0, tookMs, wasWaived: tookMs === 0 })
 
   const stop = recordSpans({ startSpan } as unknown as Tracer)
   publish('command-held')

@@ -51,7 +51,10 @@ const start = (policy: Partial<Failover> = {}, roundTripMs = 0) => {
     hasSuccessor: () => world.hasSuccessor,
     isMasterNew: () => world.isMasterNew,
     changed: () => {},
-    announce: ({ type }) => events.push(`${type} at ${clock.now()}`),
+    announce: (change) =>
+      events.push(
+        `${change.type}${'wasWaived' in change && change.wasWaived ? ' after a waiver' : ''} at ${clock.now()}`,
+      ),
   })
   lease.addWitness(replicas)
   const writes = { unconfirmedSince: (after: number) => acknowledged.find((at) => at > after) }
@@ -146,7 +149,7 @@ describe('an expired lease', () => {
     expect(events).toEqual([
       'lease-expired at 20000',
       'lease-waived at 25000',
-      expect.stringContaining('lease-renewed'),
+      expect.stringContaining('lease-renewed after a waiver'),
     ])
   })
 

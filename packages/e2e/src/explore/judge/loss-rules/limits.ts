@@ -24,7 +24,7 @@ export const ABANDONED_MS = 10_000
 /** Outside a failover, Sentinel reads the role of a node every 10 s. */
 export const INFO_PERIOD_MS = 10_000
 
-/** The default of `failover.leaseMs`, plus 50 ms for the three round trips that the client adds to it. */
+/** The default of `failover.leaseMs`, plus 50 ms for the round trip of the last write and for late timers. */
 export const LEASE_MS = 300
 
 /** The default of `failover.leaseTimeoutMs`. */
