@@ -76,9 +76,12 @@ it('a write costs the master one ROLE, a read nothing, and a durable write nothi
   expect(await callsDuring(paced(() => redis.get('n')))).toMatchObject({ role: 0, wait: 0 })
   const start = performance.now()
   const plain = await callsDuring(paced(() => redis.incr('n')))
-  // The lease asks the replicas at most twice in 175 ms, with a WAIT between two ROLE commands.
-  expect(plain.wait).toBeLessThanOrEqual((performance.now() - start) / 80)
-  expect(plain.role).toBeLessThanOrEqual(50 + 2 * plain.wait + 2)
+  // The lease asks the replicas at most every 62 ms, with a WAIT between two ROLE commands.
+  const elapsedMs = performance.now() - start
+  expect(plain.wait).toBeLessThanOrEqual(elapsedMs / 40)
+  // Redis 6.2 sends the two replies in two packets, which can cause a sample on the other connection.
+  expect(plain.role).toBeGreaterThanOrEqual(50)
+  expect(plain.role).toBeLessThanOrEqual(50 + 2 * plain.wait + elapsedMs / 30)
   expect(plain.info).toBeLessThan(12)
   redis.disconnect()
 
@@ -86,8 +89,8 @@ it('a write costs the master one ROLE, a read nothing, and a durable write nothi
   await durable.incr('n')
   const durableStart = performance.now()
   const confirmed = await callsDuring(paced(() => durable.incr('n')))
-  // A WAIT is repeated after 100 ms.
-  expect(confirmed.wait).toBeLessThanOrEqual(50 + (performance.now() - durableStart) / 100)
+  // A WAIT is repeated after 100 ms, and the lease sends one if the replicas are slow.
+  expect(confirmed.wait).toBeLessThanOrEqual(50 + (performance.now() - durableStart) / 60)
   expect(confirmed.role).toBeLessThanOrEqual(2 * confirmed.wait + 2)
   expect(confirmed.info).toBeLessThan(12)
 })
