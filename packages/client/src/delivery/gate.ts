@@ -173,7 +173,7 @@ export class Gate {
     }
     const { lease } = connector.watch
     // The lease rejects nothing. A burst after a stall waits whole, as it would have waited in the socket.
-    const isOverLease = this.#state.type === 'unleased' && !this.#held.fits(command, room)
+    const isOverLease = this.#state.type === 'unleased' && !this.#held.fits(sizeOf(command), room)
     if (isOverLease && lease.status === 'expired') lease.waive()
     if (!this.isClosed) return send(command, stream)
     const overflow = this.#held.add(held, isOverLease ? NO_LIMITS : room, this.#keysChangedBy(command, kind))
@@ -309,21 +309,22 @@ export class Held {
     return this.#items
   }
 
-  fits(command: Sendable, { maxHeldCommands, maxHeldBytes }: Limits): boolean {
-    return this.#items.length < maxHeldCommands && this.#bytes + sizeOf(command) <= maxHeldBytes
+  fits(size: number, { maxHeldCommands, maxHeldBytes }: Limits): boolean {
+    return this.#items.length < maxHeldCommands && this.#bytes + size <= maxHeldBytes
   }
 
   /** Appends a command, and returns the commands for which there is no room. */
   add(item: HeldItem, limits: Limits, changes: Keys): readonly Sendable[] {
     const { command, stream } = item
     if (isObject(stream) && this.#overflowed.has(stream)) return [command]
-    if (!this.fits(command, limits)) {
+    const size = sizeOf(command)
+    if (!this.fits(size, limits)) {
       if (!isObject(stream)) return [command]
       this.#overflowed.add(stream)
       return [...this.#removePipeline(stream), command]
     }
     this.#items.push(item)
-    this.#bytes += sizeOf(command)
+    this.#bytes += size
     this.#changing.add(changes)
     return []
   }

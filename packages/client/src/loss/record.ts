@@ -45,7 +45,7 @@ export class WriteRecord implements Subscriber, Past, LeasedWrites, ReplicaWitne
   everywhere: Milestone | undefined
   /** Called after each sample. */
   onSample: (sample: TimedSample) => void = () => {}
-  /** The last time at which the server was seen to have this record's replication ID. */
+  /** The time of the latest sample that shows this record's replication ID. */
   historySeenAt: number
   readonly #watch: MasterWatch
   readonly #parts: RecordParts

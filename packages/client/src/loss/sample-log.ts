@@ -66,7 +66,7 @@ export class SampleLog {
     this.stored = this.latest = this.#lastInfo = undefined
   }
 
-  /** Whether a sample that nobody has requested adds enough to be kept. */
+  /** Whether an unrequested sample is far enough from the last one to be kept. */
   wants(due: number): boolean {
     return due >= (this.#samples.at(-1)?.due ?? -Infinity) + INTERVAL_MS
   }

@@ -68,7 +68,7 @@ export class TrailingRole implements Stage {
     this.#window = { since: now, writesBefore: writes, packets: 0 }
   }
 
-  /** This is no `send` of a stage, because each of those costs a busy client about one percent of its throughput. */
+  /** Passes a command on, with a ROLE behind it if one is due. The reporter calls this only while it records writes. */
   forward(command: Sendable, stream: unknown, next: Send): unknown {
     if (specOf(command).subscription) this.#hasSubscribed = true
     const isWanted = !this.#isBusy && !this.#isPlanned && this.#isWanted(command)

@@ -1,6 +1,6 @@
 import { excerpt } from '../base/excerpt.js'
 import { describeServer, helloField, INFO_SECTIONS, type ServerDescription } from './description.js'
-import type { Commands } from './exchange.js'
+import { type Commands, isDenied } from './exchange.js'
 import type { SideConnection } from './side-connection.js'
 import type { Sightings } from './sightings.js'
 
@@ -36,7 +36,7 @@ const askRoleWith = async (
   if (Array.isArray(reply)) return [{ type: 'role', role: toRole(reply[0]) }, replies]
   if (!(reply instanceof Error)) throw new Error(`unexpected reply to ROLE: ${excerpt(JSON.stringify(reply))}`)
   if (reply.message.startsWith('NOAUTH')) return [{ type: 'refused', reason: reply }, replies]
-  if (!/^(NOPERM|ERR unknown command)/.test(reply.message)) throw reply
+  if (!isDenied(reply)) throw reply
   // ROLE is in the ACL category @dangerous and can be renamed, but every user may call HELLO.
   const [hello] = (await connection.send([['HELLO', '2']], signal)).replies
   if (hello instanceof Error) throw hello

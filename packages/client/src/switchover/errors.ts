@@ -1,5 +1,6 @@
 import { type Address, formatAddress } from '../base/address.js'
 import { type ErrorDetails, SwitchmasterError } from '../base/errors.js'
+import { isDenied } from '../server/exchange.js'
 
 /** Why a switchover was refused. */
 export type RefusalReason =
@@ -83,8 +84,7 @@ export const timedOut = (message: string, cause?: unknown): SwitchmasterError =>
   new SwitchmasterError('SWITCHOVER_TIMEOUT', message, { cause })
 
 /** Whether a reply says that the command does not exist or is forbidden, whatever its arguments. */
-export const isUnavailable = (reply: unknown): reply is Error =>
-  reply instanceof Error && /^(?:NOPERM|ERR unknown command)/.test(reply.message)
+export const isUnavailable = (reply: unknown): reply is Error => reply instanceof Error && isDenied(reply)
 
 /** The refusal that follows from a server's error reply to an administrative command. */
 export const commandRefused = (what: string, cause: Error): SwitchmasterError => {

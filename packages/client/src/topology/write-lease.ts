@@ -122,9 +122,11 @@ export class WriteLease {
   /** The master has acknowledged a write. */
   acknowledged(writes: LeasedWrites, at: number): void {
     if (this.#parts.policy.isolation === 'serve') return
-    // A waiver can last for days, and must not keep every client that has closed since.
-    if (hasEnded(this.#lease)) this.#writes.clear()
-    this.#writes.add(hasEnded(this.#lease) ? { unconfirmedSince: (after) => (at > after ? after : undefined) } : writes)
+    if (hasEnded(this.#lease)) {
+      // A waiver can last for days, and must not keep every client that has closed since.
+      this.#writes.clear()
+      this.#writes.add({ unconfirmedSince: (after) => (at > after ? after : undefined) })
+    } else this.#writes.add(writes)
     this.#lastWriteAt = at
     // Most writes are confirmed before the first review, so their samples are not read yet.
     if (this.#lease.type === 'idle') this.#decide({ doubtSince: at })
