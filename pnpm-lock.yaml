@@ -27,9 +27,6 @@ catalogs:
     '@opentelemetry/sdk-metrics':
       specifier: 3.1.2
       version: 3.1.2
-    '@types/redis-parser':
-      specifier: 3.0.3
-      version: 3.0.3
     '@valkey/valkey-glide':
       specifier: 2.5.3
       version: 2.5.3
@@ -66,9 +63,9 @@ catalogs:
     redis:
       specifier: 6.3.1
       version: 6.3.1
-    redis-parser:
-      specifier: 3.0.0
-      version: 3.0.0
+    standard-as-callback:
+      specifier: 2.1.0
+      version: 2.1.0
     vitest:
       specifier: 5.1.1
       version: 5.1.1
@@ -98,9 +95,9 @@ importers:
       lru.min:
         specifier: 1.1.5
         version: 1.1.5
-      redis-parser:
-        specifier: 3.0.0
-        version: 3.0.0
+      standard-as-callback:
+        specifier: 2.1.0
+        version: 2.1.0
     devDependencies:
       '@types/node':
         specifier: 24.19.2
@@ -126,16 +123,13 @@ importers:
       lru.min:
         specifier: 'catalog:'
         version: 1.1.5
-      redis-parser:
+      standard-as-callback:
         specifier: 'catalog:'
-        version: 3.0.0
+        version: 2.1.0
     devDependencies:
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.10.0
-      '@types/redis-parser':
-        specifier: 'catalog:'
-        version: 3.0.3
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -731,12 +725,6 @@ packages:
 
   '@types/node@26.6.6':
     resolution: {integrity: sha512-MzQj+8Kx3XI40OmUAE6Qoh58ZMNstNNMwn2nfd3qWsfe7nDNSqJNzes4njhz6AHwrSHOffSLwXU6yb474Q4aog==}
-
-  '@types/redis-errors@1.2.3':
-    resolution: {integrity: sha512-ybB72cxcXNRExWZzQsQNmhmkRc4YG++1/Jcgbx46JitiLf0fNEHGN3VQ4kfjPtgFTxGXzBlH3EIclTEjLTswGw==}
-
-  '@types/redis-parser@3.0.3':
-    resolution: {integrity: sha512-s535FnYymHzvhvYgWmyJLzfWFK0gwISeMlPchRykyP+NGRnw+4YKlmGDAzG2dcBZSvUlBa+QuKqt+jk4Y+q3KA==}
 
   '@types/stream-buffers@3.0.8':
     resolution: {integrity: sha512-J+7VaHKNvlNPJPEJXX/fKa9DZtR/xPMwuIbe+yNOwp1YB+ApUOBv2aUpEoBJEi8nJgbgs1x8e73ttg0r1rSUdw==}
@@ -2248,13 +2236,6 @@ snapshots:
   '@types/node@26.6.6':
     dependencies:
       undici-types: 8.9.0
-
-  '@types/redis-errors@1.2.3': {}
-
-  '@types/redis-parser@3.0.3':
-    dependencies:
-      '@types/node': 26.6.6
-      '@types/redis-errors': 1.2.3
 
   '@types/stream-buffers@3.0.8':
     dependencies:

@@ -20,7 +20,6 @@ catalog:
   "@opentelemetry/api": 1.10.0
   "@opentelemetry/exporter-prometheus": 0.302.0
   "@opentelemetry/sdk-metrics": 3.1.2
-  "@types/redis-parser": 3.0.3
   "@valkey/valkey-glide": 2.5.3
   "@xterm/headless": 6.0.0
   bullmq: 6.7.12
@@ -34,7 +33,7 @@ catalog:
   lru.min: 1.1.5
   publint: 0.3.25
   redis: 6.3.1
-  redis-parser: 3.0.0
+  standard-as-callback: 2.1.0
   vitest: 5.1.1
   yaml: 2.9.1
   yarn: 1.22.22

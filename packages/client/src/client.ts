@@ -12,6 +12,8 @@ import { Adapter } from './ioredis/adapter.js'
 import type { Sendable } from './ioredis/command.js'
 import { shortcutGet } from './ioredis/get-shortcut.js'
 import { checkIoredis } from './ioredis/internals.js'
+import { CLIENT_METHODS, useScriptMethods } from './ioredis/methods.js'
+import { createPipeline, type PipelineClient } from './ioredis/pipeline.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
 import { wrapPageReader } from './ioredis/scan.js'
 import { warnOfUnappliedVariables } from './options/variables.js'
@@ -59,7 +61,12 @@ function override(
 ): void {
   for (const name of names) {
     const value = function (this: object, ...args: unknown[]): unknown {
-      return around(this, () => Reflect.apply(baseOf(this)[name] as () => unknown, this, args))
+      const base = baseOf(this)[name] as () => unknown
+      return around(this, () =>
+        name === 'pipeline' || name === 'multi'
+          ? createPipeline(this as PipelineClient, name, base, args)
+          : Reflect.apply(base, this, args),
+      )
     }
     Object.defineProperty(Class.prototype, name, { value, configurable: true, writable: true })
   }
@@ -118,6 +125,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       return `${this.constructor.name} { ${this.status}${masterName && `, ${masterName}${at}`} }`
     }
     Object.defineProperty(Client.prototype, inspect.custom, { value, configurable: true, writable: true })
+    Object.assign(Client.prototype, CLIENT_METHODS)
     override(Client, ['exec'], (client, exec) => insidesOf(client).session.transactions.trackResult(exec))
     override(Client, ['multi'], (client, multi) => {
       const pipeline = multi() as Promise<unknown> | { exec(...args: unknown[]): unknown }
@@ -195,6 +203,11 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
   /** The number of commands that `enableAutoPipelining` has queued for the end of this event loop iteration. */
   override get autoPipelineQueueSize(): number {
     return insidesOf(this).autoPipelining?.size ?? super.autoPipelineQueueSize
+  }
+
+  override defineCommand(name: string, definition: Parameters<IORedis['defineCommand']>[1]): void {
+    super.defineCommand(name, definition)
+    useScriptMethods(this, name)
   }
 
   /** @ignore */

@@ -48,7 +48,7 @@ const ORDER: ReadonlyArray<keyof Stages> = [
   'loss',
   // loss/trailing-role.ts, with the same unless there is `once`. receive, status: takes the reply to a ROLE behind writes.
   'trailingRole',
-  // cache/client-cache.ts, with `cache`. send, input, reply, push, status: answers hits, fills and invalidates.
+  // cache/client-cache.ts, with `cache`. send, reply, push, status: answers hits, fills and invalidates.
   'cache',
   // connection/process-writes.ts. reply, message: tells the caches of this process.
   'processWrites',

@@ -2,14 +2,22 @@ import { performance } from 'node:perf_hooks'
 import timers from 'node:timers'
 import { outside } from './outside.js'
 
+/** A fake has another name (node:test) or a `clock` (Jest, Vitest, Sinon). */
+const isFake = (timerFunction: { readonly name: string }, name: string): boolean =>
+  timerFunction.name !== name || 'clock' in timerFunction
+
 /**
  * An application's tests may install fake timers. The servers keep real time, so the client keeps the real function once
- * it has seen it. It never keeps a fake, which has another name (node:test) or a `clock` (Jest, Vitest, Sinon).
+ * it has seen it. It never keeps a fake.
  */
 const real = <Args extends unknown[], Result>(name: string, lookUp: () => (...args: Args) => Result) => {
   let kept = lookUp()
+  let isReal = !isFake(kept, name)
   return (...args: Args): Result => {
-    if (kept.name !== name || 'clock' in kept) kept = lookUp()
+    if (!isReal) {
+      kept = lookUp()
+      isReal = !isFake(kept, name)
+    }
     return kept(...args)
   }
 }
@@ -22,12 +30,31 @@ export const setImmediate: (task: () => void) => void = real('setImmediate', () 
 export const nextTick: (task: () => void) => void = real('nextTick', () => process.nextTick)
 export const queueMicrotask: (task: () => void) => void = real('queueMicrotask', () => globalThis.queueMicrotask)
 
+let realSetTimeout: unknown
+
+/** Whether the application's tests have installed fake timers. */
+export const hasFakeTimers = (): boolean => {
+  const current = globalThis.setTimeout
+  if (current !== realSetTimeout && !isFake(current, 'setTimeout')) realSetTimeout = current
+  return current !== realSetTimeout
+}
+
 /** The only source of time in this package: tests put their own in its place. */
 export interface Clock {
   /** Milliseconds since an arbitrary start; never goes back, whatever happens to the wall clock. */
   now(): number
   /** Calls `task` once after `ms` milliseconds. The returned function cancels it, and may be called at any time. */
   after(ms: number, task: () => void): () => void
+}
+
+/** A timer that keeps the process alive only between `ref()` and `unref()`. It starts as after `ref()`. */
+export interface Timer {
+  ref(): void
+  unref(): void
+}
+
+export interface TimerClock extends Pick<Clock, 'now'> {
+  timer(ms: number, task: () => void): Timer
 }
 
 /** A clock for time limits on servers that may be far away. */
@@ -73,10 +100,13 @@ export const afterSteps = (clock: Clock, ms: number, task: () => void): (() => v
 /** The time of day, in milliseconds since 1970: to be told, never to be reckoned with. */
 export const timeOfDay = (): number => Date.now()
 
-export const systemClock: Clock = {
+const startTimer = (ms: number, task: () => void): NodeJS.Timeout => outside(() => setTimeout(task, ms))
+
+export const systemClock: Clock & TimerClock = {
   now,
+  timer: startTimer,
   after: (ms, task) => {
-    const timer = outside(() => setTimeout(task, ms))
+    const timer = startTimer(ms, task)
     return () => clearTimeout(timer)
   },
 }

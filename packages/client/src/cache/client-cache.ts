@@ -1,11 +1,10 @@
-import type { Readable } from 'node:stream'
 import { blocks } from '../commands/blocking.js'
 import { type CacheRole, specOf } from '../commands/spec.js'
 import type { Sender } from '../connection/process-writes.js'
 import type { CacheStats } from '../delivery/tally.js'
 import { connectionClosed } from '../ioredis/adapter.js'
-import { type Item, Query, type Sendable } from '../ioredis/command.js'
-import type { Deliver, Input, Send, Stage, Status } from '../ioredis/stage.js'
+import type { Item, Sendable } from '../ioredis/command.js'
+import type { Deliver, Send, Stage, Status } from '../ioredis/stage.js'
 import type { ResolvedCache } from '../options/cache.js'
 import { serverOf } from '../server/description.js'
 import { transactionOf } from '../session/transactions.js'
@@ -77,7 +76,7 @@ export class ClientCache implements Stage {
 
   send(command: Read, stream: unknown, next: Send): unknown {
     this.#next = next
-    if (command instanceof Query) return next(command, stream)
+    if (command.isQuery) return next(command, stream)
     const role = roleOf(command, this.#parts.connector?.watch.facts)
     if (role === 'reads-key' || role === 'reads-keys') {
       const isNew = command.fill === undefined
@@ -88,10 +87,6 @@ export class ClientCache implements Stage {
     this.reader.sendWaiting()
     this.#observe(command, role, stream)
     return next(command, stream)
-  }
-
-  input(_socket: Readable, next: Input): Input {
-    return this.#connection.input(next)
   }
 
   reply(item: Item, reply: unknown, next: Deliver): void {
@@ -194,7 +189,7 @@ export class ClientCache implements Stage {
   #dropQueries(): void {
     const { queues } = this.#parts.redis
     const items = queues.take('in-flight')
-    const isQuery = ({ command }: Item): boolean => command instanceof Query
+    const isQuery = ({ command }: Item): boolean => command.isQuery === true
     const staying = items.filter((item) => !isQuery(item))
     queues.put('in-flight', staying)
     for (const { command } of items.filter(isQuery)) command.reject(connectionClosed())

@@ -7,12 +7,11 @@ import { type ProcessListener, processListeners } from '../connection/process-wr
 import type { Gate } from '../delivery/gate.js'
 import { record } from '../delivery/history.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import { isReplyError, onSettled, Query, type Sendable } from '../ioredis/command.js'
-import type { Input } from '../ioredis/stage.js'
+import { query, type Sendable } from '../ioredis/command.js'
+import { isReplyError, onSettled } from '../ioredis/results.js'
 import { abilitiesOf, versionInHello } from '../server/description.js'
 import type { Session } from '../session/session.js'
 import { Barriers } from './barriers.js'
-import { PushHoister } from './nested-pushes.js'
 
 export type Answered = (error: Error | undefined, reply?: unknown) => void
 
@@ -85,7 +84,6 @@ export class CacheConnection {
   readonly barriers: Barriers = new Barriers()
   readonly #parts: ConnectionParts
   #abilities = abilitiesOf(undefined)
-  #stopHoisting: () => void = () => {}
   #tracking: Tracking | undefined
   #unwatch: (() => void) | undefined
   #cancelHeartbeat: () => void = () => {}
@@ -160,29 +158,10 @@ export class CacheConnection {
     return barriers <= this.barriers.passed
   }
 
-  /**
-   * Moves invalidations out of replies until the handshake shows that the server needs none of that. The start of a
-   * connection is the only point that is known to lie between two replies.
-   */
-  input(next: Input): Input {
-    const hoister = new PushHoister()
-    let state: 'on' | 'ending' | 'off' = 'on'
-    this.#stopHoisting = () => {
-      if (state === 'on') state = 'ending'
-    }
-    return (chunk) => {
-      if (state === 'off' || chunk === null) return next(chunk)
-      if (state === 'on') return next(hoister.take(chunk))
-      state = 'off'
-      return next(Buffer.concat([hoister.rest, chunk]))
-    }
-  }
-
   /** Takes the HELLO of a handshake, whose reply has the server's version. */
   greeting(hello: Sendable): void {
     onSettled(hello, (_error, reply) => {
       this.#abilities = abilitiesOf(versionInHello(reply))
-      if (this.#abilities.keepsPushesOutOfReplies) this.#stopHoisting()
     })
   }
 
@@ -292,7 +271,7 @@ export class CacheConnection {
   }
 
   readonly ask: Ask = (name, args, done) => {
-    void this.#parts.redis.send(record(new Query(name, args, done), { isInternal: true }))
+    void this.#parts.redis.send(record(query(name, args, done), { isInternal: true }))
   }
 
   /** Tracking starts with the first cacheable read, so a connection without one costs the server nothing. */

@@ -1,6 +1,7 @@
 import { isCommandTimeout } from '../base/errors.js'
 import { specOf } from '../commands/spec.js'
-import { aroundResult, encodingOf, type Sendable } from '../ioredis/command.js'
+import { encodingOf, type Sendable } from '../ioredis/command.js'
+import { aroundResult } from '../ioredis/results.js'
 import type { Answered, CacheConnection, Stamp, Tracking } from './connection.js'
 import type { Entry, Store } from './store.js'
 import { isByKey, pack, unpack } from './values.js'

@@ -1,4 +1,5 @@
-import { aroundResult, onSettled, type Sendable } from '../ioredis/command.js'
+import type { Sendable } from '../ioredis/command.js'
+import { aroundResult, onSettled } from '../ioredis/results.js'
 import type { Stamp } from './connection.js'
 import { type Fill, OTHER_TYPE } from './fill.js'
 import type { Entry } from './store.js'

@@ -1,4 +1,5 @@
-import { definedScriptOf, type Sendable, writeScriptFor } from '../ioredis/command.js'
+import { prepareWrite, type Sendable } from '../ioredis/command.js'
+import { definedScriptOf } from '../ioredis/scripts.js'
 import type { Transaction } from '../session/transactions.js'
 
 /**
@@ -26,7 +27,7 @@ export class ScriptCache {
     const script = definedScriptOf(command)
     if (script === undefined || this.#reloaded.has(script)) return
     this.#reloaded.add(script)
-    writeScriptFor(command, {})
+    prepareWrite(command).scriptCache = {}
   }
 
   /** A command of a transaction is written. */
@@ -36,7 +37,7 @@ export class ScriptCache {
     if (script === undefined) return
     const key = this.#confirmed.get(script) ?? this.#attempt
     this.#pending.set(transaction, (this.#pending.get(transaction) ?? new Map()).set(script, key))
-    writeScriptFor(command, key)
+    prepareWrite(command).scriptCache = key
   }
 
   /** EXEC has replied with these results. */

@@ -1,6 +1,7 @@
 import type { CommandTable } from '../commands/command-table.js'
 import { specOf } from '../commands/spec.js'
-import { definedScriptOf, type Item, releaseValues, type Sendable, sizeOf } from '../ioredis/command.js'
+import { type Item, releaseValues, type Sendable, sizeOf } from '../ioredis/command.js'
+import { definedScriptOf } from '../ioredis/scripts.js'
 import { transactionOf } from '../session/transactions.js'
 import { heldTooMuch } from './errors.js'
 import { bytesOf, changesMeaning, type Gate, type Size } from './gate.js'

@@ -5,10 +5,12 @@ import DataHandler from 'ioredis/built/DataHandler.js'
 import { nextTick, queueMicrotask } from '../base/clock.js'
 import { commandTimedOut } from '../base/errors.js'
 import { specOf } from '../commands/spec.js'
-import { type CommandInternals, type Item, isReplyError, onResult, type Sendable } from './command.js'
+import { type Item, inside, prepareWrite, type Sendable } from './command.js'
+import { Decoder } from './decoder.js'
 import { hasLoadedData, isCompletePush, readDirectly } from './input.js'
 import type { Auth, Internals, ReplyHandler } from './internals.js'
 import { Queues } from './queues.js'
+import { isReplyError, onResult } from './results.js'
 import type { Data, Deliver, Input, Send, Stage, Status } from './stage.js'
 
 type Patched =
@@ -136,19 +138,12 @@ export class Adapter {
   /** The end of the path, at which a command is written, queued for the next connection, or rejected. */
   readonly transmit: Send = (command, stream) => {
     const send = command.isOwn ? this.#sendUntraced : this.#sendCommand
-    const writer = this.#writer
     this.startTimeout(command)
-    if (writer === undefined) return send(command, stream)
-    const encoded = command as CommandInternals
-    const { toWritable } = encoded
-    const divert = (socket: object): string => {
-      encoded.toWritable = toWritable
-      writer.write(command, toWritable.call(command, socket))
-      return ''
-    }
-    encoded.toWritable = divert
+    if (this.#writer === undefined) return send(command, stream)
+    const next = prepareWrite(command)
+    next.writer = this.#writer
     const result = send(command, stream)
-    if (encoded.toWritable === divert) encoded.toWritable = toWritable
+    next.writer = undefined
     return result
   }
 
@@ -174,7 +169,7 @@ export class Adapter {
     if (error) command.reject(error)
     else if (!isWritable) client.offlineQueue.push({ command, stream, select })
     else {
-      ;((stream as Socket | undefined) ?? socket).write((command as CommandInternals).toWritable(socket))
+      ;((stream as Socket | undefined) ?? socket).write(inside(command).toWritable(socket))
       client.commandQueue.push({ command, stream, select })
       if (options.socketTimeout !== undefined && client.socketTimeoutTimer === undefined) client.setSocketTimeout()
     }
@@ -456,6 +451,7 @@ export class Adapter {
     nextTick(() => {
       this.#handshake = this.queues.in('in-flight')
       this.#patchHandler()
+      this.#replaceDecoder()
     })
     if (!(socket instanceof Readable)) return
     const push = socket.push.bind(socket)
@@ -468,12 +464,42 @@ export class Adapter {
     if (handler === undefined) return
     const [receiver] = this.#with('receive')
     const listeners = this.#with('push')
+    handler.wantsText = this.#wantsText
     handler.returnReply = handler.returnError = (reply) => receiver?.receive(reply) || this.deliver(reply)
     handler.returnPush = (push) => {
       if (!isCompletePush(push) || listeners.some((stage) => stage.push(push))) return
       this.#message(push)
       ioredisHandler.returnPush.call(handler, push)
     }
+  }
+
+  /** The decoder refers only to the handler, because a maintenance handoff gives that to another client. */
+  #replaceDecoder(): void {
+    const { dataHandler: handler, stream: socket, condition } = this.#client
+    if (handler === undefined || socket === undefined) return
+    const decoder = new Decoder({
+      replyMapping: condition?.replyMapping,
+      stringNumbers: this.options.stringNumbers,
+      wantsText: () => handler.wantsText(),
+      onReply: (reply) => handler.dispatch(() => handler.returnReply(reply)),
+      onPush: (push) => handler.dispatch(() => handler.returnPush(push)),
+    })
+    socket.off('data', handler.onData)
+    handler.onData = (data) => {
+      try {
+        decoder.write(data)
+      } catch (error) {
+        handler.returnFatalError(error as Error)
+      }
+    }
+    socket.prependListener('data', handler.onData)
+  }
+
+  /** A stage that writes to the socket matches the replies itself, and ioredis expects Buffers in a subscription. */
+  readonly #wantsText = (): boolean => {
+    const command = this.#client.commandQueue.peekFront()?.command
+    if (command === undefined || this.#writer || this.#isMonitor || this.isResp2Subscriber) return false
+    return inside(command).wantsText === true && !specOf(command).subscription
   }
 
   #message(data: unknown): void {

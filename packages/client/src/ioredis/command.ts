@@ -1,33 +1,48 @@
-import { Command } from 'ioredis'
+import { Buffer } from 'node:buffer'
+import { sep } from 'node:path'
+import { Command as IORedisCommand } from 'ioredis'
+import { optimizeErrorStack, toArg } from 'ioredis/built/utils/index.js'
+import asCallback from 'standard-as-callback'
+import { hasFakeTimers, systemClock } from '../base/clock.js'
 import { namedKeys } from '../commands/keys.js'
 import { type Call, specOf } from '../commands/spec.js'
 import type { Resend } from '../options/types.js'
+import { type Timeout, Timeouts } from './timeouts.js'
 
-/** The public part of ioredis' `Command`, and the marks that this package adds. */
-export interface Sendable extends Call {
+/** A command as it is written to a socket. */
+export type Data = string | Uint8Array
+
+export type Listener = (error: Error | undefined, reply?: unknown) => void
+
+export type Callback = (error?: Error | null, value?: unknown) => void
+
+/** A client, a view of one, or a pipeline. */
+export interface Sender {
+  sendCommand(command: Sendable, stream?: unknown): unknown
+}
+
+/** Takes the bytes of a command in place of the socket. */
+export interface CommandWriter {
+  write(command: Sendable, data: Data): void
+}
+
+/** The class that ioredis makes for a script of `defineCommand`. It chooses between EVAL and EVALSHA for each socket. */
+export interface ScriptClass {
+  readonly prototype: { toWritable(this: Call, socket: object): Data }
+}
+
+type Marks = 'isIssued' | 'isOwn' | 'isQuery' | 'isRouted' | 'hasOvertaken' | 'isShared' | 'resend' | 'pipelineIndex'
+
+/** What the stages use of a {@link Command}. One that ioredis or the application has built gains the marks when it is sent. */
+export interface Sendable extends Call, Partial<Pick<Command, Marks | 'setReplyContext'>> {
   readonly promise: Promise<unknown>
-  pipelineIndex?: number | undefined
   readonly isSettled?: boolean
-  /** Whether it was settled with a successful reply. */
   readonly isResolved?: boolean
   getKeys(): Array<string | Buffer>
   setTimeout?(ms: number, createError: () => Error): void
-  setReplyContext?(context: unknown): void
-  /** Takes a reply as the server sends it. */
+  /** Takes a reply as the server sends it, with its strings as Buffers or as text. */
   resolve(reply: unknown): void
   reject(error: Error): void
-  /** The stages have seen its issue, so ioredis is resending it if it passes `sendCommand()` again. */
-  isIssued?: boolean
-  /** The client sends it for its own purposes. Tracers do not see it, and `commandTimeout` does not apply. */
-  isOwn?: boolean
-  /** Its node has been chosen, whatever `readFrom` says. */
-  isRouted?: boolean
-  /** Its reply is delivered ahead of those of earlier commands. */
-  hasOvertaken?: boolean
-  /** Other commands wait for its reply, so it is sent even if its own caller gives up. */
-  isShared?: boolean
-  /** The rule that `with()` has given it. */
-  readonly resend?: Resend
 }
 
 /** A command in one of ioredis' queues. */
@@ -39,38 +54,335 @@ export interface Item {
   readonly select?: number
 }
 
-type Listener = (error: Error | undefined, reply?: unknown) => void
-
-/** The rest of what is used of a `Command`. */
-export interface CommandInternals extends Sendable {
-  readonly isReadOnly?: boolean
-  readonly replyEncoding?: string | null
-  readonly bufferMode?: boolean
-  readonly _blockingTimeoutTimer?: NodeJS.Timeout
-  toWritable(socket: object): string | Buffer
+/** The members of ioredis' `Command` that ours inherits, or calls. */
+interface InheritedCommand {
+  getKeys(): Array<string | Buffer>
+  setReplyContext(context: unknown): void
+  toWritable(socket: object): Data
   transformReply(reply: unknown): unknown
-  initPromise(): void
-  listeners?: Listener[]
+  setTimeout(ms: number, createError?: () => Error): void
+  extendTimeout(ms: number, createError?: () => Error): void
+  _iterateKeys(transform: (key: string | Buffer) => string | Buffer): void
+  _clearTimers(): void
+  _commandTimeoutTimer?: NodeJS.Timeout
+  _blockingTimeoutTimer?: NodeJS.Timeout
 }
 
-const inside = (command: Sendable): CommandInternals => command as CommandInternals
+interface Transformers {
+  readonly argument: Record<string, ((args: unknown[]) => unknown[]) | undefined>
+  readonly reply: Record<string, ((reply: unknown, context: object) => unknown) | undefined>
+}
+
+const inherited = IORedisCommand.prototype as unknown as InheritedCommand
+
+/** The functions of `setArgumentTransformer()` and `setReplyTransformer()`, by command name. */
+export const transformers = (): Transformers =>
+  (IORedisCommand as unknown as { _transformer: Transformers })._transformer
+
+const timeouts = new Timeouts(systemClock)
+
+const IOREDIS_FOLDER = `${sep}ioredis${sep}built${sep}`
+
+const ignore = (): void => {}
+
+const timedOut = (): Error => new Error('Command timed out')
+
+// One executor serves all promises, because a closure for each command is measurable.
+let lastResolve: (value: unknown) => void = ignore
+let lastReject: (error: Error) => void = ignore
+const captureResolvers = (resolve: typeof lastResolve, reject: typeof lastReject): void => {
+  lastResolve = resolve
+  lastReject = reject
+}
+
+/**
+ * The command object of this package. It is an instance of ioredis' `Command`, whose constructor it does not call: that
+ * costs as much as the rest of a command's path. Every property that a stage sets is declared here, so that all commands
+ * have one shape. A property whose type belongs to a higher layer is `unknown`, and its comment names the owner.
+ */
+export class Command implements Sendable {
+  declare getKeys: InheritedCommand['getKeys']
+  declare setReplyContext: InheritedCommand['setReplyContext']
+  declare _iterateKeys: InheritedCommand['_iterateKeys']
+  declare _clearTimers: InheritedCommand['_clearTimers']
+  declare _commandTimeoutTimer?: NodeJS.Timeout
+  declare _blockingTimeoutTimer?: NodeJS.Timeout
+
+  // These are ioredis' own.
+  name: string
+  /** Strings and Buffers. */
+  args: unknown[]
+  replyEncoding: string | null | undefined
+  callback: Callback | undefined
+  promise!: Promise<unknown>
+  isSettled = false
+  /** Whether it was settled with a successful reply. */
+  isResolved = false
+  bufferMode = false
+  isReadOnly = false
+  inTransaction = false
+  isTraced = false
+  protocol = 2
+  replyMapping = 'legacy'
+  errorStack: { readonly stack?: string } | undefined
+  pipelineIndex: number | undefined
+  keys: unknown
+
+  // These lead to its result.
+  private resolvePromise: (value: unknown) => void = ignore
+  private rejectPromise: (error: Error) => void = ignore
+  private patchedResolve: ((reply: unknown) => void) | undefined
+  private patchedReject: ((error: Error) => void) | undefined
+  private timeout: Timeout | undefined
+  /** Gets the result that the promise gets, but at once. With a collector, a rejection never counts as unhandled. */
+  collector: Listener | undefined
+  /** See `onResult()`. */
+  listeners: Listener[] | undefined
+  /** Defined for a script of `defineCommand`. */
+  script: ScriptClass | undefined
+  /** Sends that script once more after NOSCRIPT. */
+  scriptSender: Sender | undefined
+
+  // These apply to its next write only. See `prepareWrite()`.
+  writer: CommandWriter | undefined
+  /** It is written with this name and these arguments. It keeps its own, which another connection may write too. */
+  form: Call | undefined
+  /** A script is written as EVAL unless it was written with this object before. ioredis uses the socket for that. */
+  scriptCache: object | undefined
+
+  // These belong to the stages.
+  /** The stages have seen its issue, so ioredis is resending it if it passes `sendCommand()` again. */
+  isIssued = false
+  /** The client sends it for its own purposes. Tracers do not see it, and `commandTimeout` does not apply. */
+  isOwn = false
+  /** It is an own command of the cache. */
+  isQuery = false
+  /** Its node has been chosen, whatever `readFrom` says. */
+  isRouted = false
+  /** Its reply is delivered ahead of those of earlier commands. */
+  hasOvertaken = false
+  /** Other commands wait for its reply, so it is sent even if its own caller gives up. */
+  isShared = false
+  /** The rule that `with()` has given it. */
+  resend: Resend | undefined
+  /** session/session.ts */
+  database: unknown
+  /** session/transactions.ts */
+  membership: unknown
+  watch: unknown
+  /** delivery/history.ts */
+  history: unknown
+  /** loss/reporter.ts */
+  repliedBy: unknown
+  /** loss/marker-evidence.ts */
+  position: unknown
+  markedBefore: unknown
+  offset: unknown
+  /** once/exactly-once.ts */
+  doubt: unknown
+  /** reads/read.ts */
+  route: unknown
+  /** cache/reader.ts */
+  fill: unknown
+  leader: unknown
+  stamp: unknown
+
+  /** Takes over `args`, and converts those that are neither strings nor Buffers. */
+  constructor(name: string, args: unknown[], replyEncoding?: string | null, callback?: Callback) {
+    this.name = name
+    this.args = args
+    this.replyEncoding = replyEncoding
+    this.callback = callback
+    for (let index = 0; index < args.length; index++) {
+      const arg = args[index]
+      if (typeof arg === 'string') continue
+      if (arg instanceof Buffer) this.bufferMode = true
+      else args[index] = toArg(arg)
+    }
+    this.initPromise()
+  }
+
+  initPromise(): void {
+    this.isSettled = this.isResolved = false
+    this.patchedResolve = this.patchedReject = this.timeout = undefined
+    this.promise = new Promise(captureResolvers)
+    this.resolvePromise = lastResolve
+    this.rejectPromise = lastReject
+    // They would keep the last reply of the process alive.
+    lastResolve = lastReject = ignore
+    if (this.callback) void asCallback(this.promise, this.callback)
+  }
+
+  /** Tracers replace `resolve` and `reject`, and call the originals without `this`. */
+  get resolve(): (reply: unknown) => void {
+    return this.patchedResolve ?? ((reply) => this.takeReply(reply))
+  }
+
+  set resolve(resolve: (reply: unknown) => void) {
+    this.patchedResolve = resolve
+  }
+
+  get reject(): (error: Error) => void {
+    return this.patchedReject ?? ((error) => this.takeError(error))
+  }
+
+  set reject(reject: (error: Error) => void) {
+    this.patchedReject = reject
+  }
+
+  /** Whether its reply may be decoded as text. Whoever has replaced one of these methods expects Buffers, as from ioredis. */
+  get wantsText(): boolean {
+    return this.replyEncoding === 'utf8' && !this.patchedResolve && this.transformReply === transformReply
+  }
+
+  transformReply(reply: unknown): unknown {
+    const { name, replyEncoding, protocol, replyMapping } = this
+    // ioredis converts Buffers, and knows which transformers apply to a name in upper case.
+    if ((replyEncoding && hasBuffer(reply)) || specOf(this).name !== name)
+      return inherited.transformReply.call(this, reply)
+    const transform = transformers().reply[name]
+    return transform ? transform(reply, { commandName: name, protocol, replyMapping }) : reply
+  }
+
+  toWritable(socket: object): Data {
+    return write(this, socket, this.script?.prototype.toWritable ?? inherited.toWritable)
+  }
+
+  /** Starts `commandTimeout`, unless it is running. */
+  setTimeout(ms: number, createError: () => Error = timedOut): void {
+    if (this.timeout || this._commandTimeoutTimer || this.isSettled) return
+    // An application's test expects its fake timers to end the command.
+    if (hasFakeTimers()) inherited.setTimeout.call(this, ms, createError)
+    else this.timeout = timeouts.start(this, ms, createError)
+  }
+
+  /** ioredis calls this during a maintenance. */
+  extendTimeout(ms: number, createError: () => Error = timedOut): void {
+    const { timeout } = this
+    if (timeout?.list) {
+      timeouts.cancel(timeout)
+      this.timeout = timeouts.start(this, Math.max(ms, Math.ceil(timeouts.remainingMs(timeout))), createError)
+    } else inherited.extendTimeout.call(this, ms, createError)
+  }
+
+  private takeReply(reply: unknown): Promise<unknown> {
+    let value: unknown
+    try {
+      value = this.transformReply(reply)
+    } catch (error) {
+      this.reject(error as Error)
+      return this.promise
+    }
+    this.isResolved = true
+    if (this.markSettled()) this.succeed(value)
+    return this.promise
+  }
+
+  private takeError(error: Error): void {
+    if (!this.markSettled()) return
+    if (this.errorStack?.stack) optimizeErrorStack(error, this.errorStack.stack, IOREDIS_FOLDER)
+    if (this.scriptSender && error.message.includes('NOSCRIPT')) this.resendScript(this.scriptSender)
+    else this.fail(error)
+  }
+
+  /** Returns whether this is its first result. A reply still arrives after a timeout. */
+  private markSettled(): boolean {
+    if (this.isSettled) return false
+    this.isSettled = true
+    if (this.timeout) timeouts.cancel(this.timeout)
+    this._clearTimers()
+    return true
+  }
+
+  private succeed(value: unknown): void {
+    this.resolvePromise(value)
+    this.collector?.(undefined, value)
+  }
+
+  private fail(error: Error): void {
+    if (this.collector) this.promise.catch(ignore)
+    this.rejectPromise(error)
+    this.collector?.(error)
+  }
+
+  /** The server has lost the script, so ioredis writes the new command as EVAL. */
+  private resendScript(sender: Sender): void {
+    const again = new Command(this.name, [...this.args], this.replyEncoding)
+    Object.assign(again, { script: this.script, isReadOnly: this.isReadOnly, errorStack: this.errorStack })
+    Promise.resolve()
+      .then(() => sender.sendCommand(again))
+      .then(
+        (value) => this.succeed(value),
+        (error) => this.fail(error),
+      )
+  }
+}
+
+Object.setPrototypeOf(Command.prototype, inherited)
+Object.defineProperty(Command.prototype, 'constructor', { value: IORedisCommand })
+
+const { transformReply, toWritable } = Command.prototype
+
+const hasBuffer = (reply: unknown): boolean => {
+  if (typeof reply !== 'object' || reply === null) return false
+  if (reply instanceof Buffer) return true
+  const elements: unknown[] = Array.isArray(reply) ? reply : Object.values(reply)
+  for (let index = 0; index < elements.length; index++) if (hasBuffer(elements[index])) return true
+  return false
+}
+
+/** A command that ioredis has built has the members of ours that ioredis declares, and can take the others. */
+export const inside = (command: Sendable): Command => command as Command
+
+/** Encodes a command, and uses up what was set for this write. */
+const write = (command: Command, socket: object, encode: (this: Command, socket: object) => Data): Data => {
+  const { writer, form, scriptCache } = command
+  command.writer = command.form = command.scriptCache = undefined
+  const data = form
+    ? inherited.toWritable.call({ ...form, bufferMode: command.bufferMode }, socket)
+    : encode.call(command, scriptCache ?? socket)
+  if (writer === undefined) return data
+  writer.write(command, data)
+  return ''
+}
+
+const wrappers = new WeakSet<object>()
+
+/** Returns the properties that apply to a command's next write. A `toWritable()` that is not ours is taught to use them. */
+export const prepareWrite = (sendable: Sendable): Pick<Command, 'writer' | 'form' | 'scriptCache'> => {
+  const command = inside(sendable)
+  const encode = command.toWritable
+  if (encode !== toWritable && !wrappers.has(encode)) {
+    command.toWritable = (socket) => write(command, socket, encode)
+    wrappers.add(command.toWritable)
+  }
+  return command
+}
 
 /** A command that the client sends for its own purposes. Its rejection is never reported as unhandled. */
 export const ownCommand = (name: string, args: readonly unknown[] = []): Sendable => {
-  const command = new Command(name, [...args] as string[]) as unknown as Sendable
-  command.promise.catch(() => {})
+  const command = new Command(name, [...args])
+  command.collector = ignore
   command.isOwn = command.isIssued = true
+  return command
+}
+
+/** An own command of the cache. `done` gets its result in the order of the replies. */
+export const query = (name: string, args: readonly unknown[], done: Listener): Sendable => {
+  const command = inside(ownCommand(name, args))
+  command.isQuery = true
+  command.collector = done
   return command
 }
 
 /** An unsettled copy of a command, which the client sends as its own. It has no callback and no caller. */
 export const copyOf = (command: Sendable): Sendable => {
   const { toWritable: _, ...fields } = inside(command)
-  const ownState = { callback: undefined, history: undefined, listeners: undefined, isOwn: true }
-  const copy: CommandInternals = Object.create(Object.getPrototypeOf(command))
-  Object.assign(copy, fields, ownState, { args: [...command.args] })
+  const caller = { callback: undefined, collector: undefined, scriptSender: undefined, listeners: undefined }
+  const copy: Command = Object.create(Object.getPrototypeOf(command))
+  Object.assign(copy, fields, caller, { history: undefined, isOwn: true, args: [...command.args] })
   copy.initPromise()
-  copy.promise.catch(() => {})
+  copy.promise.catch(ignore)
   return copy
 }
 
@@ -78,71 +390,13 @@ export const copyOf = (command: Sendable): Sendable => {
  * A command that does a part of another's work, with some of its arguments. It is traced, timed and retried like a command of
  * the application, but has no caller, so its reply is not transformed.
  */
-export const partOf = (command: Sendable & { readonly database?: object }, args: readonly unknown[]): Sendable => {
-  const { name, database, resend } = command
-  const { replyEncoding, bufferMode } = inside(command)
-  const part = new Command(name) as unknown as Sendable
-  part.promise.catch(() => {})
-  // The arguments have been prefixed and transformed already, which the constructor would repeat.
-  return Object.assign(part, {
-    args,
-    replyEncoding,
-    bufferMode,
-    database,
-    resend,
-    isIssued: true,
-    transformReply: unchanged,
-  })
+export const partOf = (command: Sendable, args: readonly unknown[]): Sendable => {
+  const { name, replyEncoding, database, resend } = inside(command)
+  const part = new Command(name, [...args], replyEncoding)
+  return Object.assign(part, { database, resend, isIssued: true, collector: ignore, transformReply: unchanged })
 }
 
 const unchanged = (reply: unknown): unknown => reply
-
-const SETTLED: Promise<unknown> = Promise.resolve()
-
-/** An own command with a callback in place of a promise, which costs a fraction of a `Command`. */
-export class Query implements Sendable {
-  readonly name: string
-  /** Strings and Buffers. */
-  readonly args: readonly unknown[]
-  readonly promise: Promise<unknown> = SETTLED
-  readonly bufferMode: boolean
-  readonly isOwn = true
-  readonly isIssued = true
-  isSettled = false
-  isResolved = false
-  readonly #done: Listener
-
-  constructor(name: string, args: readonly unknown[], done: Listener) {
-    this.name = name
-    this.args = args
-    this.bufferMode = args.some(Buffer.isBuffer)
-    this.#done = done
-  }
-
-  resolve(reply: unknown): void {
-    this.#settle(undefined, reply)
-  }
-
-  reject(error: Error): void {
-    this.#settle(error, undefined)
-  }
-
-  toWritable(socket: object): string | Buffer {
-    return Command.prototype.toWritable.call(this, socket)
-  }
-
-  getKeys(): Array<string | Buffer> {
-    const count = this.name.endsWith('ttl') ? 1 : this.name === 'client' ? 0 : undefined
-    return this.args.slice(0, count) as Array<string | Buffer>
-  }
-
-  #settle(error: Error | undefined, reply: unknown): void {
-    if (this.isSettled) return
-    this.isSettled = true
-    this.isResolved = error === undefined
-    this.#done(error, reply)
-  }
-}
 
 /** The size of a command's arguments, with one byte for each character. */
 export const sizeOf = ({ args }: Call): number =>
@@ -161,118 +415,17 @@ export const releaseValues = (command: Sendable): void => {
   Object.assign(command, { args, toWritable: () => 'PING\r\n' })
 }
 
-/** Whether an error is the server's reply, and not a timeout or a lost connection. */
-export const isReplyError = (error: unknown): boolean => error instanceof Error && error.name === 'ReplyError'
-
-/**
- * Calls `listener` just before a command is resolved or rejected, with the reply as the server sent it. Unlike `then()`,
- * this keeps the order of the replies and leaves an unhandled rejection unhandled. The listener is called again, with
- * `isSettled` set, if the reply arrives after a timeout.
- */
-export const onResult = (command: Sendable, listener: Listener): void => {
-  if (inside(command).listeners?.push(listener)) return
-  const { resolve, reject } = command
-  const listeners = [listener]
-  inside(command).listeners = listeners
-  command.resolve = (reply) => {
-    for (const each of listeners) each(undefined, reply)
-    return resolve.call(command, reply)
-  }
-  command.reject = (error) => {
-    for (const each of listeners) each(error)
-    reject.call(command, error)
-  }
-}
-
-/** The same for the first result only. */
-export const onSettled = (command: Sendable, listener: Listener): void =>
-  onResult(command, (error, reply) => command.isSettled || listener(error, reply))
-
-/** Calls `around` with each reply or error that a command gets. It has to call `settle`, which passes that on. */
-export const aroundResult = (command: Sendable, around: (result: unknown, settle: () => void) => void): void => {
-  const { resolve, reject } = command
-  command.resolve = (reply) => around(reply, () => resolve.call(command, reply))
-  command.reject = (error) => around(error, () => reject.call(command, error))
-}
-
-/** Passes a command's successful reply to its caller only when the promise that `until` returns, if any, has resolved. */
-export const delayReply = (command: Sendable, until: () => Promise<void> | undefined): void => {
-  const { resolve } = command
-  command.resolve = (reply) => {
-    const waiting = until()
-    if (waiting) void waiting.then(() => resolve.call(command, reply))
-    else resolve.call(command, reply)
-  }
-}
-
 /** Takes a command out of its pipeline. ioredis writes a pipeline only when it has all of its commands. */
 export const detach = ({ command, select }: Item): Item => {
   command.pipelineIndex = undefined
   return select === undefined ? { command } : { command, select }
 }
 
-/** The commands that a pipeline has collected, including its MULTI and EXEC once `exec()` has been called. */
-export const commandsOf = (pipeline: object): readonly Sendable[] => (pipeline as { _queue: Sendable[] })._queue
-
 /** How ioredis decodes the strings of a command's reply; nothing if it returns Buffers. */
 export const encodingOf = (command: Sendable): string | null | undefined => inside(command).replyEncoding
-
-/** What the caller of a command would get for a reply as the server sent it. */
-export const transformed = (command: Sendable, reply: unknown): unknown =>
-  inside(command).transformReply?.(reply) ?? reply
 
 /** Keeps `blockingTimeout` from resolving a command with `null` after the server has served it. */
 export const stopBlockingTimeout = (command: Sendable): void => {
   clearTimeout(inside(command)._blockingTimeoutTimer)
   Object.assign(command, { setBlockingTimeout: () => {} })
 }
-
-/** The class of a script of `defineCommand`, which identifies that script; `undefined` for every other command. */
-export const definedScriptOf = (command: Sendable): object | undefined =>
-  specOf(command).runsScript && command.constructor !== Command && command.name !== 'fcall'
-    ? command.constructor
-    : undefined
-
-/**
- * ioredis writes a defined script as EVAL the first time that it sees a socket, and as EVALSHA from then on. With `cache`
- * in place of the socket, the next write of this command is an EVAL unless the script was written with `cache` before.
- */
-export const writeScriptFor = (command: Sendable, cache: object): void => {
-  const { toWritable }: CommandInternals = Object.getPrototypeOf(command)
-  inside(command).toWritable = () => {
-    inside(command).toWritable = toWritable
-    return toWritable.call(command, cache)
-  }
-}
-
-/** Has `send` write a command in another form. The command keeps its own, which another connection may write too. */
-export const sendAs = (command: Sendable, { name, args }: Call, send: (command: Sendable) => unknown): void => {
-  const { toWritable } = inside(command)
-  const form = Object.create(command, { name: { value: name }, args: { value: args } })
-  inside(command).toWritable = (socket) => Command.prototype.toWritable.call(form, socket)
-  send(command)
-  inside(command).toWritable = toWritable
-}
-
-export interface ScriptSource {
-  readonly lua: string
-  readonly sha: string
-}
-
-const scriptsByClass = new WeakMap<object, ScriptSource>()
-
-/** The script of a command of `defineCommand`; `undefined` for every other command. */
-export const definedSourceOf = (command: Sendable): ScriptSource | undefined => {
-  const script = definedScriptOf(command)
-  if (script === undefined || scriptsByClass.has(script)) return script && scriptsByClass.get(script)
-  // A command puts the source into its first argument when it is first written to a socket, and the hash after that.
-  const { toWritable }: CommandInternals = Object.getPrototypeOf(command)
-  const [form, socket] = [Object.assign(Object.create(command), { args: [] }), {}]
-  const written = (): string => toWritable.call(form, socket) && form.args[0]
-  scriptsByClass.set(script, { lua: written(), sha: written() })
-  return scriptsByClass.get(script)
-}
-
-/** The same, but only if `defineCommand` has declared the script `readOnly`. */
-export const readOnlyScriptOf = (command: Sendable): ScriptSource | undefined =>
-  inside(command).isReadOnly ? definedSourceOf(command) : undefined

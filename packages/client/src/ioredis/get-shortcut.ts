@@ -1,4 +1,4 @@
-import { Command } from 'ioredis'
+import { transformers } from './command.js'
 
 type Method = (this: unknown, ...args: unknown[]) => unknown
 
@@ -9,7 +9,7 @@ interface Client {
 }
 
 /**
- * Lets `get(key)` ask the cache before ioredis builds a Command, which costs several times as much as the lookup. Any call
+ * Lets `get(key)` ask the cache before a Command is built, which costs several times as much as the lookup. Any call
  * that the application has customized takes the usual way, on which the cache answers too.
  *
  * @param usual The client's original methods, before any subclass or patch.
@@ -20,8 +20,7 @@ export const shortcutGet = (
   lookUp: (key: string) => Promise<unknown> | undefined,
 ): void => {
   const { get, sendCommand } = usual
-  const transformers = (Command as unknown as { _transformer: Record<'argument' | 'reply', { get?: unknown }> })
-    ._transformer
+  const { reply, argument } = transformers()
   const prototype: { get: Method } = Object.getPrototypeOf(client)
   const value: Method = function (...args) {
     const [key] = args
@@ -29,7 +28,7 @@ export const shortcutGet = (
     // The views of from(), with() and durable() inherit this method, and have a `sendCommand` of their own.
     const isUsual = this === client && prototype.get === get && client.sendCommand === sendCommand
     const isPlain = args.length === 1 && typeof key === 'string' && typeof keyPrefix === 'string'
-    const hit = isUsual && isPlain && !transformers.reply.get && !transformers.argument.get && lookUp(keyPrefix + key)
+    const hit = isUsual && isPlain && !reply.get && !argument.get && lookUp(keyPrefix + key)
     return hit || prototype.get.apply(this, args)
   }
   Object.defineProperty(client, 'get', { value, configurable: true, writable: true })

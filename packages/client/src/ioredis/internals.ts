@@ -1,17 +1,21 @@
 import type { EventEmitter } from 'node:events'
 import type { Socket } from 'node:net'
 import { Command, Redis as IORedis, Pipeline, type RedisOptions, ScanStream } from 'ioredis'
-import { notAllowedAutoPipelineCommands } from 'ioredis/built/autoPipelining.js'
+import * as autoPipelining from 'ioredis/built/autoPipelining.js'
 import DataHandler from 'ioredis/built/DataHandler.js'
 import * as eventHandlers from 'ioredis/built/redis/event_handler.js'
+import * as errors from 'ioredis/built/resp/errors.js'
 import Script from 'ioredis/built/Script.js'
+import * as tracing from 'ioredis/built/tracing.js'
+import * as transaction from 'ioredis/built/transaction.js'
+import * as utils from 'ioredis/built/utils/index.js'
 import { SwitchmasterError } from '../base/errors.js'
 import type { Item, Sendable } from './command.js'
 
 /** The versions of ioredis that have every member in {@link MEMBERS}. It is the range in package.json. */
 export const SUPPORTED_VERSIONS = '~6.2.0'
 
-export const NEVER_AUTO_PIPELINED: readonly string[] = notAllowedAutoPipelineCommands
+export const NEVER_AUTO_PIPELINED: readonly string[] = autoPipelining.notAllowedAutoPipelineCommands
 
 export interface Queue {
   readonly length: number
@@ -35,11 +39,20 @@ export interface Condition {
   /** Whether the handshake or the ready check is still under way. */
   readonly handshake: boolean
   readonly protocol?: number
+  readonly replyMapping?: 'legacy' | 'resp3'
   subscriber?: unknown
 }
 
 /** Matches the replies of one connection to their commands. */
 export interface ReplyHandler {
+  /** The socket's `data` listener. */
+  onData(data: Buffer): void
+  /** The adapter adds this method for its decoder. */
+  wantsText(): boolean
+  /** Runs `work`, and rethrows its exception outside the decoder. */
+  dispatch(work: () => void): void
+  /** Rejects the commands in flight, and reconnects. */
+  returnFatalError(error: Error): void
   returnReply(reply: unknown): void
   returnError(error: Error): void
   returnPush(push: unknown): void
@@ -87,20 +100,28 @@ export interface Internals extends Pick<EventEmitter, 'emit'> {
 export const MEMBERS: Readonly<Record<string, { readonly methods?: string; readonly fields?: string }>> = {
   Redis: {
     methods: `sendCommand setStatus handleReconnection flushQueue flushOfflineQueue commitHandoff setSocketTimeout
-      armSocketTimeout silentEmit _connect _readyCheck`,
+      armSocketTimeout silentEmit _connect _readyCheck _buildBatchContext`,
     fields: `connector stream dataHandler commandQueue offlineQueue condition select auth handshake protocol subscriber
       maintenanceManager isWritePaused reconnectTimeout retryAttempts manuallyClosing socketTimeoutTimer firstError`,
   },
   Commander: { fields: 'scriptsSet addedBuiltinSet' },
   Command: {
-    methods: 'toWritable transformReply initPromise setReplyContext setTimeout setBlockingTimeout getKeys',
-    fields: `isSettled isResolved isReadOnly replyEncoding bufferMode callback checkFlag HANDSHAKE_COMMANDS
-      VALID_IN_SUBSCRIBER_MODE _transformer _blockingTimeoutTimer`,
+    methods: `toWritable transformReply initPromise setReplyContext setTimeout extendTimeout setBlockingTimeout getKeys
+      _iterateKeys _clearTimers`,
+    fields: `isSettled isResolved isReadOnly inTransaction replyEncoding replyMapping errorStack bufferMode callback checkFlag
+      HANDSHAKE_COMMANDS VALID_IN_SUBSCRIBER_MODE _transformer _commandTimeoutTimer _blockingTimeoutTimer`,
   },
-  DataHandler: { methods: 'returnReply returnError returnPush shiftCommand' },
-  Pipeline: { fields: 'redis pipelineIndex _queue' },
+  DataHandler: {
+    methods: 'returnReply returnError returnPush returnFatalError shiftCommand dispatch',
+    fields: 'onData',
+  },
+  Pipeline: {
+    methods: 'fillResult addBatch',
+    fields: 'redis isPipeline isCluster pipelineIndex replyPending _queue _result _transactions',
+  },
   ScanStream: { fields: 'opt' },
-  Script: { fields: 'lua sha Command' },
+  Script: { fields: 'lua sha numberOfKeys Command' },
+  addTransactionSupport: { fields: 'nodeifiedPromise' },
   closeHandler: { fields: 'prevCondition prevCommandQueue' },
 }
 
@@ -112,8 +133,18 @@ const owners = (): Record<string, unknown> => ({
   Pipeline,
   ScanStream,
   Script,
+  addTransactionSupport: transaction.addTransactionSupport,
   closeHandler: eventHandlers.closeHandler,
 })
+
+/** The other exports of ioredis' inner modules that this package uses. */
+export const EXPORTS = `notAllowedAutoPipelineCommands shouldUseAutoPipelining executeWithAutoPipelining SimpleError BlobError
+  traceBatch toArg optimizeErrorStack wrapMultiResult`
+
+const missingExports = (): string[] => {
+  const modules: readonly object[] = [autoPipelining, errors, tracing, utils]
+  return namesIn(EXPORTS).filter((name) => !modules.some((module) => name in module))
+}
 
 export const namesIn = (list = ''): string[] => list.match(/\w+/g) ?? []
 
@@ -147,7 +178,7 @@ let missing: readonly string[] | undefined
 
 /** Throws `IOREDIS_INCOMPATIBLE` if the loaded ioredis lacks a member, without which the client would fail silently. */
 export const checkIoredis = (): void => {
-  missing ??= [...missingMembers(), ...(NEVER_AUTO_PIPELINED ? [] : ['notAllowedAutoPipelineCommands'])]
+  missing ??= [...missingMembers(), ...missingExports()]
   if (missing.length === 0) return
   throw new SwitchmasterError(
     'IOREDIS_INCOMPATIBLE',

@@ -1,4 +1,4 @@
-import type { CommandInternals, Sendable } from './command.js'
+import { inside, type Sendable } from './command.js'
 
 export interface PageObserver {
   /**
@@ -14,7 +14,7 @@ export interface PageObserver {
 
 /** Observes a SCAN, HSCAN, SSCAN or ZSCAN, also where its page arrives inside the reply to a pipeline's EXEC. */
 export const observePage = (scan: Sendable, observer: PageObserver): void => {
-  const command = scan as CommandInternals
+  const command = inside(scan)
   const { setReplyContext, transformReply } = command
   command.setReplyContext = function (context) {
     observer.sending(this.args as unknown[])

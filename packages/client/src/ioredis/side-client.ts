@@ -1,9 +1,14 @@
 import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { Adapter } from './adapter.js'
 import { checkIoredis, type Internals } from './internals.js'
+import { CLIENT_METHODS } from './methods.js'
 
 /** A connection that the client opens for its own purposes, to a sentinel or a replica. Tracers do not see it. */
 export class SideClient extends IORedis {
+  static {
+    Object.assign(SideClient.prototype, CLIENT_METHODS)
+  }
+
   readonly adapter: Adapter = new Adapter(this)
 
   /** It connects when `connect()` is called, which must follow `adapter.use()`. */

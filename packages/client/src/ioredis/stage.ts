@@ -1,17 +1,16 @@
 import type { Readable } from 'node:stream'
-import type { Item, Sendable } from './command.js'
+import type { Data, Item, Sendable } from './command.js'
 
 /** Passes a command on, and returns what `sendCommand()` returns. `stream` identifies the command's pipeline. */
 export type Send = (command: Sendable, stream?: unknown) => unknown
 
-/** Passes on the reply to a command, as the server sent it. An error reply is an `Error`. */
+/** Passes on the reply to a command, before its transformer. Its strings are text or Buffers. An error reply is an `Error`. */
 export type Deliver = (item: Item, reply: unknown) => void
 
 /** Passes on bytes from the server, or `null` at their end. */
 export type Input = (chunk: Buffer | null) => boolean
 
-/** A command as ioredis has encoded it. */
-export type Data = string | Uint8Array
+export type { Data }
 
 /**
  * A status that ioredis has just entered, or one of two moments between them:

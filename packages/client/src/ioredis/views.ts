@@ -1,6 +1,7 @@
 import { type Redis as IORedis, Pipeline } from 'ioredis'
 import { specOf } from '../commands/spec.js'
-import { commandsOf, type Sendable } from './command.js'
+import type { Sendable } from './command.js'
+import { commandsOf } from './pipeline.js'
 
 export type Method = (...args: unknown[]) => unknown
 

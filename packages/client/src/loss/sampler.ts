@@ -1,11 +1,10 @@
 import type { Socket } from 'node:net'
 import { isDeepStrictEqual } from 'node:util'
-import RedisParser from 'redis-parser'
 import type { Address } from '../base/address.js'
 import { boundToHost, keyOnHost } from '../base/simulated-host.js'
 import { nodeEndpoint } from '../connection/connect-to.js'
 import type { ClientSettings } from '../connection/settings.js'
-import { encodeCommand, isDenied } from '../server/exchange.js'
+import { encodeCommand, isDenied, replyReader } from '../server/exchange.js'
 import { parseInfo } from '../server/info.js'
 import { persistenceIn } from '../server/persistence.js'
 import { type MasterRole, parseMasterRole } from '../server/replication.js'
@@ -63,20 +62,15 @@ interface Request {
   readonly served: Set<Subscriber>
 }
 
-/** One parser reads all samples, because a promise and an abort signal for each cost several percent of throughput. */
+/** One decoder reads all samples, because a promise and an abort signal for each cost several percent of throughput. */
 const readReplies = (socket: Socket, onReply: (reply: unknown) => void): void => {
   const replies: unknown[] = []
   const collect = (reply: unknown): number => replies.push(reply)
-  const parser = new RedisParser({ returnReply: collect, returnError: collect })
+  const read = replyReader(collect, () => socket.destroy())
   let pendingBytes = 0
   socket.on('data', (data: Buffer) => {
     pendingBytes += data.length
-    try {
-      parser.execute(data)
-    } catch (error) {
-      // The parser throws on an impossible array length.
-      collect(error)
-    }
+    read(data)
     if (pendingBytes > MAX_REPLY_BYTES) socket.destroy()
     if (replies.length > 0) pendingBytes = 0
     for (const reply of replies.splice(0)) if (!socket.destroyed) onReply(reply)

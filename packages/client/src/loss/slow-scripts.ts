@@ -1,5 +1,6 @@
 import type { Clock } from '../base/clock.js'
-import { definedScriptOf, ownCommand, type Sendable } from '../ioredis/command.js'
+import { ownCommand, type Sendable } from '../ioredis/command.js'
+import { definedScriptOf } from '../ioredis/scripts.js'
 import type { Send } from '../ioredis/stage.js'
 import { parseSample, type Sample } from './sample.js'
 

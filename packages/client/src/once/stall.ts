@@ -1,6 +1,5 @@
 import { KeySet } from '../commands/keys.js'
 import { specOf } from '../commands/spec.js'
-import { Query } from '../ioredis/command.js'
 import type { Failover } from '../options/types.js'
 import { transactionOf } from '../session/transactions.js'
 import type { Backlog } from './backlog.js'
@@ -136,7 +135,7 @@ export class Stall {
     const { kind, command, state } = entry
     const { name, isHarmless, runsScript, runsReadOnlyScript } = specOf(command)
     // The client's own INFO and PING are meant to come behind the writes. The cache's PING only has to follow invalidations.
-    const isProbe = command.isOwn && isHarmless && !(command instanceof Query)
+    const isProbe = command.isOwn && isHarmless && !command.isQuery
     if (kind !== 'read' || state === 'in-doubt' || this.#isClosed || isProbe) return false
     if (name === 'script' || !this.#mayPass?.(entry)) return false
     return !(this.#awaitsScripts && (runsScript || runsReadOnlyScript)) && !this.#written.overlaps(entry.keys)

@@ -12,11 +12,11 @@ import { processWrites } from '../connection/process-writes.js'
 import { Authentication } from '../credentials/authentication.js'
 import { refusalOf } from '../delivery/retry/refusal.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import { type Item, type Sendable, sendAs } from '../ioredis/command.js'
+import { type Item, prepareWrite, type Sendable } from '../ioredis/command.js'
 import { SideClient } from '../ioredis/side-client.js'
 import type { Deliver, Status } from '../ioredis/stage.js'
 import { parseReplication, type ReplicationInfo } from '../server/replication.js'
-import type { Read } from './read.js'
+import { isRead, type Read } from './read.js'
 import { bySha, bySource, isScriptRead, needsMaster } from './scripts.js'
 
 /** What a connection tells whoever has opened it. */
@@ -98,7 +98,7 @@ export class NodeConnection {
   /** The reads that were sent here and that no node has answered. */
   get unanswered(): readonly Read[] {
     const sent = this.#client.adapter.queues.in('in-flight').map(({ command }) => command)
-    return [...this.#left, ...sent].filter((command): command is Read => 'route' in command && !command.isSettled)
+    return [...this.#left, ...sent].filter(isRead).filter(({ isSettled }) => !isSettled)
   }
 
   /** The same as a question, without a pass over a long queue. */
@@ -106,7 +106,7 @@ export class NodeConnection {
     const { inFlight } = this.#client.adapter.queues
     for (let i = 0; i < inFlight.length; i++) {
       const command = inFlight.peekAt(i)?.command
-      if (command && 'route' in command && !command.isSettled) return true
+      if (command && isRead(command) && !command.isSettled) return true
     }
     return this.#left.some(({ isSettled }) => !isSettled)
   }
@@ -121,8 +121,10 @@ export class NodeConnection {
     }
     this.#parts.parent.startTimeout(command)
     const { adapter } = this.#client
-    if (form) sendAs(command, form, () => adapter.issue(command))
-    else adapter.issue(command)
+    if (form) prepareWrite(command).form = form
+    adapter.issue(command)
+    // The main connection may be the next to write it.
+    if (form) prepareWrite(command).form = undefined
   }
 
   /** Asks the node how far it is, unless it owes that answer already. */

@@ -1,4 +1,5 @@
-import type { ScriptSource, Sendable } from '../ioredis/command.js'
+import type { Sendable } from '../ioredis/command.js'
+import type { ScriptSource } from '../ioredis/scripts.js'
 import type { Database } from '../session/database.js'
 import type { Demand } from './choose.js'
 
@@ -26,3 +27,5 @@ export interface Route {
 export interface Read extends Sendable {
   readonly route: Route
 }
+
+export const isRead = (command: Sendable & { readonly route?: unknown }): command is Read => command.route !== undefined

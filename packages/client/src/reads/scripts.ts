@@ -1,7 +1,8 @@
 import type { CommandTable } from '../commands/command-table.js'
 import { needsWrites } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
-import { readOnlyScriptOf, type Sendable } from '../ioredis/command.js'
+import type { Sendable } from '../ioredis/command.js'
+import { readOnlyScriptOf } from '../ioredis/scripts.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { DefinedScript, Read } from './read.js'
 

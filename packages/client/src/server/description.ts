@@ -7,8 +7,6 @@ import { parseReplication, type ReplicationInfo } from './replication.js'
 export interface Abilities {
   /** CLIENT PAUSE WRITE exists, from 6.2. */
   readonly pausesWrites: boolean
-  /** Invalidations never arrive inside a reply. 7.0.15 is the oldest Redis in which that was seen to hold. */
-  readonly keepsPushesOutOfReplies: boolean
   /** HPTTL may exist. It came with Redis 7.4, but Valkey can call itself Redis 7.2. */
   readonly mayHaveFieldExpiry: boolean
   /** WAIT covers the writes of all connections up to the caller's last command, before 7.2. */
@@ -50,7 +48,6 @@ export const abilitiesOf = (version: string | undefined): Abilities => {
   const isAtLeast = (other: string): boolean => compare(version, other) >= 0
   return {
     pausesWrites: !isBefore('6.2'),
-    keepsPushesOutOfReplies: !isBefore('7.0.15'),
     mayHaveFieldExpiry: !isBefore('7.2'),
     waitCoversAllWrites: isBefore('7.2'),
     splitsReplies: !isAtLeast('7.2'),

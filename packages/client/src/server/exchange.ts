@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import RedisParser from 'redis-parser'
+import { Decoder } from '../ioredis/decoder.js'
 
 /** Commands that are sent in one write. */
 export type Commands = ReadonlyArray<readonly string[]>
@@ -8,6 +8,21 @@ export const encodeWord = (word: string): string => `$${Buffer.byteLength(word)}
 
 export const encodeCommand = (command: readonly string[]): string =>
   `*${command.length}\r\n${command.map(encodeWord).join('')}`
+
+/** Returns a `data` listener for a socket that ioredis does not own. It decodes strings as text. */
+export const replyReader = (
+  onReply: (reply: unknown) => void,
+  onFatal: (error: Error) => void,
+): ((data: Buffer) => void) => {
+  const decoder = new Decoder({ wantsText: () => true, onReply, onPush: onReply })
+  return (data) => {
+    try {
+      decoder.write(data)
+    } catch (error) {
+      onFatal(error as Error)
+    }
+  }
+}
 
 /**
  * Sends commands in one write on a socket that nobody else uses yet, and resolves with as many replies, error replies
@@ -29,8 +44,7 @@ export const exchange = (socket: Socket, commands: Commands, signal: AbortSignal
       socket.destroy()
       reject(error)
     }
-    const parser = new RedisParser({ returnReply: collect, returnError: collect, returnFatalError: fail })
-    const onData = (data: Buffer) => parser.execute(data)
+    const onData = replyReader(collect, fail)
     // A server that turns a connection away (`-DENIED`, `-ERR max number of clients reached`) says so, and hangs up.
     const lost = (error: Error) => fail(replies.length === 1 && replies[0] instanceof Error ? replies[0] : error)
     const onClose = () => lost(new Error('the connection was closed'))

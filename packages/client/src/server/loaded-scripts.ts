@@ -1,7 +1,8 @@
 import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { specOf } from '../commands/spec.js'
-import { definedSourceOf, type Sendable } from '../ioredis/command.js'
+import type { Sendable } from '../ioredis/command.js'
+import { definedSourceOf } from '../ioredis/scripts.js'
 
 /** A program that builds a new script for each call must not fill the heap, or make every connection slow to open. */
 const MAX_LOADED = 1000

@@ -1,6 +1,7 @@
 import { type Clock, queueMicrotask } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
-import { delayReply, onResult, type Sendable } from '../ioredis/command.js'
+import type { Sendable } from '../ioredis/command.js'
+import { delayReply, onResult } from '../ioredis/results.js'
 
 /** Connections that a client opens beside its main one: for replica reads, or for durable writes. */
 export interface SideConnections {

@@ -11,14 +11,15 @@ const members = Object.values(MEMBERS).flatMap(({ methods, fields }) => [...name
 
 /** `Sendable` and `Item` offer these, or they are ordinary words that this package uses for things of its own. */
 const OFFERED = namesIn(`sendCommand setTimeout getKeys isSettled isResolved pipelineIndex firstError scriptsSet
-  stream select auth handshake protocol connector redis lua sha Command callback`)
+  stream select auth handshake protocol connector redis lua sha Command callback replyMapping numberOfKeys`)
 
 const usesOfInternals = (text: string): string[] => {
   const code = codeOf(text)
   const accessed = new Set(namesIn(code.match(/(?<=[\w)\]?]\.)\w+|(?<=const \{)[^}]*/g)?.join()))
   return [
     ...members.filter((name) => accessed.has(name) && !OFFERED.includes(name)),
-    ...(code.match(/ioredis\/built|\b(?:Command)?Internals\b|\b(?:client|redis)\.(?:stream|condition)\b/g) ?? []),
+    ...(code.match(/ioredis\/built|\bInternals\b|\binside\(command\)|\b(?:client|redis)\.(?:stream|condition)\b/g) ??
+      []),
   ]
 }
 
@@ -38,14 +39,16 @@ it.each([
 })
 
 it('checks every member that the types of the adapter declare', () => {
-  const declared = ['Condition', 'ReplyHandler', 'Internals', 'CommandInternals'].flatMap((name) => {
-    const text = codeOf(read('ioredis/internals.ts') + read('ioredis/command.ts'))
-    const [, body = ''] = new RegExp(`interface ${name} .*?\\{\\n(.*?)^\\}`, 'ms').exec(text) ?? []
-    return [...body.matchAll(/^ {2}(?:readonly )?(\w+)/gm)].map(([, member]) => member)
-  })
+  const declared = ['Condition', 'ReplyHandler', 'Internals', 'InheritedCommand', 'InheritedPipeline'].flatMap(
+    (name) => {
+      const text = codeOf(['internals', 'command', 'pipeline'].map((file) => read(`ioredis/${file}.ts`)).join(''))
+      const [, body = ''] = new RegExp(`interface ${name} .*?\\{\\n(.*?)^\\}`, 'ms').exec(text) ?? []
+      return [...body.matchAll(/^ {2}(?:readonly )?(\w+)/gm)].map(([, member]) => member)
+    },
+  )
   expect(declared.length).toBeGreaterThan(35)
   const documented = ['status', 'options', 'connect', 'disconnect']
-  expect(declared.filter((name) => !members.includes(name as string))).toEqual([...documented, 'listeners'])
+  expect(declared.filter((name) => !members.includes(name as string))).toEqual(['wantsText', ...documented, 'exec'])
 })
 
 it('names the versions that the package depends on', () => {

@@ -1,14 +1,10 @@
 import { Redis as IORedis } from 'ioredis'
 import { expect, it } from 'vitest'
 import type { Sendable } from '../../../src/ioredis/command.js'
-import {
-  commandsOf,
-  copyOf,
-  definedScriptOf,
-  onResult,
-  onSettled,
-  writeScriptFor,
-} from '../../../src/ioredis/command.js'
+import { copyOf, prepareWrite } from '../../../src/ioredis/command.js'
+import { commandsOf } from '../../../src/ioredis/pipeline.js'
+import { onResult, onSettled } from '../../../src/ioredis/results.js'
+import { definedScriptOf } from '../../../src/ioredis/scripts.js'
 
 const LUA = 'return 1'
 
@@ -43,7 +39,7 @@ it('a defined script can be made to send its source once to a socket that has se
   const socket = {}
   expect(written(first, socket)).toContain(LUA)
   expect(written(second, socket)).toContain('evalsha')
-  writeScriptFor(second, {})
+  prepareWrite(second).scriptCache = {}
   expect(written(second, socket)).toContain(LUA)
   expect(written(second, socket)).toContain('evalsha')
 })

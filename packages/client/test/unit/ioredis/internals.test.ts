@@ -1,7 +1,7 @@
 import { Redis as IORedis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
 import { Adapter } from '../../../src/ioredis/adapter.js'
-import { commandsOf } from '../../../src/ioredis/command.js'
+import { commandsOf } from '../../../src/ioredis/pipeline.js'
 
 /** What is used of ioredis beyond its public types must be there in the version that is installed. */
 describe('the internals of the installed ioredis', () => {

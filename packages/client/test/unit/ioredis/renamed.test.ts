@@ -2,14 +2,14 @@ import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
-import { MEMBERS, namesIn, SUPPORTED_VERSIONS } from '../../../src/ioredis/internals.js'
+import { EXPORTS, MEMBERS, namesIn, SUPPORTED_VERSIONS } from '../../../src/ioredis/internals.js'
 
 const PROGRAM = fileURLToPath(new URL('renamed.cjs', import.meta.url))
 
 const members = Object.values(MEMBERS).flatMap(({ methods, fields }) => [...namesIn(methods), ...namesIn(fields)])
 
 it('refuses an ioredis in which any one member is renamed, and names it', { timeout: 120_000 }, async () => {
-  const names = [...members, 'closeHandler', 'notAllowedAutoPipelineCommands']
+  const names = [...members, 'closeHandler', 'addTransactionSupport', ...namesIn(EXPORTS)]
   const { stdout } = await promisify(execFile)(process.execPath, [PROGRAM, 'nothing', ...names])
   const { nothing, ...results } = JSON.parse(stdout)
   expect(nothing).toBe('accepted')

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
-import RedisParser from 'redis-parser'
+import { replyReader } from '../../../src/server/exchange.js'
 
 /** Says OK to everything, or nothing at all, and notes down what it is sent. */
 export class SilentServer implements AsyncDisposable {
@@ -34,16 +34,17 @@ export class SilentServer implements AsyncDisposable {
   #accept(socket: Socket): void {
     this.#sockets.add(socket)
     socket.on('error', () => {})
-    const parser = new RedisParser({
-      returnReply: (command: readonly string[]) => {
-        this.received.push(command.join(' '))
-        if (this.isSilent) return
-        const [name, channel = ''] = command
-        const subscribed = `*3\r\n$9\r\nsubscribe\r\n$${channel.length}\r\n${channel}\r\n:1\r\n`
-        socket.write(name === 'subscribe' ? subscribed : '+OK\r\n')
-      },
-      returnError: () => {},
-    })
-    socket.on('data', (data) => parser.execute(data))
+    const answer = (received: unknown): void => {
+      const command = received as readonly string[]
+      this.received.push(command.join(' '))
+      if (this.isSilent) return
+      const [name, channel = ''] = command
+      const subscribed = `*3\r\n$9\r\nsubscribe\r\n$${channel.length}\r\n${channel}\r\n:1\r\n`
+      socket.write(name === 'subscribe' ? subscribed : '+OK\r\n')
+    }
+    socket.on(
+      'data',
+      replyReader(answer, (error) => socket.destroy(error)),
+    )
   }
 }

@@ -2,14 +2,13 @@ import { expect, it } from 'vitest'
 import { abilitiesOf, describeServer, versionInHello } from '../../../src/server/description.js'
 
 const address = { host: 'redis', port: 6379 }
-const RECENT = ['pausesWrites', 'keepsPushesOutOfReplies', 'mayHaveFieldExpiry']
+const RECENT = ['pausesWrites', 'mayHaveFieldExpiry']
 const BEFORE_7_2 = ['waitCoversAllWrites', 'splitsReplies']
 
 it.each([
   ['6.0.20', BEFORE_7_2],
   ['6.2.0', ['pausesWrites', ...BEFORE_7_2]],
   ['7.0.9', ['pausesWrites', ...BEFORE_7_2, 'hasStrictScripts']],
-  ['7.0.15', ['pausesWrites', 'keepsPushesOutOfReplies', ...BEFORE_7_2, 'hasStrictScripts']],
   ['7.2', [...RECENT, 'hasStrictScripts', 'tracksReadsOfScripts']],
   ['7.2.4', [...RECENT, 'hasStrictScripts', 'tracksReadsOfScripts']],
   ['7.10.0', [...RECENT, 'hasStrictScripts', 'tracksReadsOfScripts']],

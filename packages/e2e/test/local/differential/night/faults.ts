@@ -21,8 +21,8 @@ export const FAULTS: readonly Fault[] = [
     changes: [
       {
         file: 'delivery/script-cache.js',
-        replace: '(command, key);',
-        by: '(command, this);',
+        replace: 'scriptCache = key;',
+        by: 'scriptCache = this;',
       },
     ],
   },

@@ -1,0 +1,137 @@
+import { Buffer } from 'node:buffer'
+import { Redis as IORedis, type RedisOptions } from 'ioredis'
+import { executeWithAutoPipelining, shouldUseAutoPipelining } from 'ioredis/built/autoPipelining.js'
+import { type Callback, Command, type ScriptClass, type Sender, transformers } from './command.js'
+
+/** A client, a view of one, or a pipeline. */
+interface Commander extends Sender {
+  readonly options: RedisOptions
+  /** A pipeline has the client that it is sent through. */
+  readonly redis?: Sender
+  readonly isPipeline?: boolean
+}
+
+export type Method = (this: Commander, ...args: unknown[]) => unknown
+
+type Methods = Record<string, Method>
+
+/** What `defineCommand` has recorded about a script. */
+interface Script {
+  readonly sha: string
+  readonly numberOfKeys: number | null
+  readonly keyPrefix: string | Buffer
+  readonly readOnly: boolean
+  readonly Command: ScriptClass
+}
+
+/** Whether two functions have the same source, so that one is not a patch of the other. */
+export const isSameCode = (one: unknown, other: unknown): boolean =>
+  typeof one === 'function' && Function.prototype.toString.call(one) === Function.prototype.toString.call(other)
+
+const takeCallback = (args: unknown[]): Callback | undefined =>
+  args.length > 0 && typeof args[args.length - 1] === 'function' ? (args.pop() as Callback) : undefined
+
+/** `Array.prototype.flat()` is slow even if there is nothing to flatten. */
+const flattened = (args: unknown[]): unknown[] => {
+  for (let index = 0; index < args.length; index++) if (Array.isArray(args[index])) return args.flat()
+  return args
+}
+
+const addPrefix = (command: Command, prefix: string | Buffer): void => {
+  command.bufferMode ||= prefix instanceof Buffer
+  command._iterateKeys((key) =>
+    prefix instanceof Buffer || key instanceof Buffer
+      ? Buffer.concat([Buffer.from(prefix), key instanceof Buffer ? key : Buffer.from(String(key))])
+      : `${prefix}${key}`,
+  )
+}
+
+/** The stack of the caller of `method`, for `showFriendlyErrorStack`. */
+const stackOf = (method: Method): object => {
+  const holder = {}
+  Error.captureStackTrace(holder, method)
+  return holder
+}
+
+const createCommand = (
+  name: string,
+  given: unknown[],
+  encoding: string | null,
+  callback: Callback | undefined,
+  prefix: string | Buffer | undefined,
+): Command => {
+  const args = flattened(given)
+  const transform = transformers().argument[name]
+  const command = new Command(name, transform ? transform(args) : args, encoding, callback)
+  if (prefix) addPrefix(command, prefix)
+  return command
+}
+
+/** Makes the method `methodName`. Without a `commandName`, it takes that as its first argument, as `call()` does. */
+export const commandMethod = (methodName: string, commandName: string | undefined, base?: Methods): Method => {
+  const encoding = methodName.endsWith('Buffer') ? null : 'utf8'
+  const original = base?.[methodName]
+  return function method(...args) {
+    // The application may patch ioredis' own method at any time, which this one would hide.
+    const current = base?.[methodName]
+    if (current !== original) return (current as Method).apply(this, args)
+    const { options } = this
+    const name = commandName ?? (args.shift() as string)
+    const callback = takeCallback(args)
+    if (shouldUseAutoPipelining(this, methodName, name))
+      return executeWithAutoPipelining(this, methodName, name, args as string[], callback)
+    const command = createCommand(name, args, encoding, callback, options.keyPrefix)
+    if (options.showFriendlyErrorStack) command.errorStack = stackOf(method)
+    return this.sendCommand(command)
+  }
+}
+
+/** Makes the method `methodName` for the script that `defineCommand` has defined as `name`. */
+const scriptMethod = (methodName: string, name: string, script: Script): Method => {
+  const encoding = methodName === name ? 'utf8' : null
+  const head = typeof script.numberOfKeys === 'number' ? [script.sha, String(script.numberOfKeys)] : [script.sha]
+  return function method(...args) {
+    const callback = takeCallback(args)
+    if (shouldUseAutoPipelining(this, methodName, name))
+      return executeWithAutoPipelining(this, methodName, name, args as string[], callback)
+    const command = createCommand('evalsha', [...head, ...args], encoding, callback, script.keyPrefix)
+    command.script = script.Command
+    command.scriptSender = this.isPipeline ? this.redis : this
+    command.isReadOnly = script.readOnly
+    if (this.options.showFriendlyErrorStack) command.errorStack = stackOf(method)
+    return this.sendCommand(command)
+  }
+}
+
+/** Whether ioredis has made this method. If a patch of `defineCommand()` has wrapped it, the wrapper stays. */
+const isScriptMethod = (method: unknown): boolean => String(method).includes('executeWithAutoPipelining')
+
+/** Replaces the two methods that ioredis' `defineCommand()` has just made. */
+export const useScriptMethods = (client: Pick<IORedis, 'scriptsSet'>, name: string): void => {
+  const methods = client as unknown as Methods
+  const script: Script | undefined = Reflect.get(client.scriptsSet, name)
+  for (const methodName of [name, `${name}Buffer`])
+    if (script && isScriptMethod(methods[methodName])) methods[methodName] = scriptMethod(methodName, name, script)
+}
+
+/**
+ * For each command method that a prototype of ioredis has inherited, one that builds our `Command`. A method that the
+ * prototype or the application has defined differently is left out.
+ */
+export const commandMethodsFor = (prototype: object): Methods => {
+  const [base, methods] = [prototype as Methods, {} as Methods]
+  const generated = IORedis.prototype.createBuiltinCommand('get').string
+  const add = (methodName: string, commandName: string | undefined): void => {
+    if (!Object.hasOwn(base, methodName) && isSameCode(base[methodName], generated))
+      methods[methodName] = commandMethod(methodName, commandName, base)
+  }
+  for (const name of IORedis.prototype.getBuiltinCommands()) {
+    add(name, name)
+    add(`${name}Buffer`, name)
+  }
+  add('call', undefined)
+  add('callBuffer', undefined)
+  return methods
+}
+
+export const CLIENT_METHODS: Methods = commandMethodsFor(IORedis.prototype)
