@@ -43,7 +43,9 @@ export const measureAll = async (
     signal.throwIfAborted()
     const result = await attempt(job, say, signal)
     runs.push({ ...job, ...result, load: loadavg()[0] ?? 0 })
-    const shown = result.samples.filter(({ metric }) => !isFaultKind(job.kind) || metric.endsWith('-lost'))
+    const shown = result.samples.filter(({ metric }) =>
+      isFaultKind(job.kind) ? metric.endsWith('-lost') : !job.rounds,
+    )
     const found = inWords(shown, CLIENTS_COMPARED.metrics) || 'measured'
     say(`${index + 1}/${jobs.length}  ${job.kind}: ${found}${result.remark ? ` (${result.remark})` : ''}`)
   }

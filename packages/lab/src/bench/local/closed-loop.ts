@@ -1,9 +1,4 @@
-import type { Redis as IORedis } from 'ioredis'
-
-/** What the clients are, as far as it is measured here. */
-export type Client = Pick<IORedis, 'set' | 'get'>
-
-export type CommandName = 'SET' | 'GET'
+import type { WorkloadName } from './workloads.js'
 
 /** One measurement. */
 export interface Sample {
@@ -16,18 +11,13 @@ export interface Sample {
 }
 
 export interface Load {
-  readonly command: CommandName
+  readonly workload: WorkloadName
   /** As many callers, each of which waits for its reply before it issues the next command. */
   readonly inFlight: number
   readonly durationMs: number
-  readonly value: string
 }
 
 const quantile = (sorted: Float64Array, part: number): number => sorted[Math.floor(sorted.length * part)] ?? 0
-
-/** Runs one client for a while, with nothing else in the process. */
-export const closedLoop = (client: Client, { command, inFlight, durationMs, value }: Load): Promise<Sample> =>
-  callInLoop((key) => (command === 'SET' ? client.set(key, value) : client.get(key)), inFlight, durationMs)
 
 /** Runs `inFlight` callers for a while. Each has its own key, and awaits one call before it makes the next. */
 export const callInLoop = async (

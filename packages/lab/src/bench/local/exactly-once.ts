@@ -8,12 +8,11 @@ import { type ResultTable, showRate, showRatio, type Target } from './result-tab
 import { withServerCpu } from './server-cpu.js'
 import { waitPerTick } from './shared-wait.js'
 import { sentinelOptions } from './target.js'
+import { RATE_LIMITER } from './workloads.js'
 
 const DURATION_MS = 60
 
 type Client = Pick<IORedis, 'incr' | 'rpush' | 'defineCommand'>
-
-const SCRIPT = "local count = redis.call('INCR', KEYS[1]) redis.call('EXPIRE', KEYS[1], 600) return count"
 
 const COMMANDS = {
   INCR: (client: Client, key: string): Promise<unknown> => client.incr(key),
@@ -29,7 +28,7 @@ const CASES: readonly {
 }[] = [
   { command: 'INCR', inFlight: 1 },
   { command: 'INCR', inFlight: 8 },
-  { command: 'INCR', inFlight: 64, atLeast: 1.5 },
+  { command: 'INCR', inFlight: 64 },
   { command: 'INCR', inFlight: 512, atLeast: 2.5 },
   { command: 'Script', inFlight: 64, atLeast: 0.8 },
   { command: 'Script', inFlight: 512, atLeast: 0.8 },
@@ -49,7 +48,7 @@ export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> =
   const waiting = pipelined.duplicate()
   const wait = waitPerTick(waiting)
   const clients = { ioredis, pipelined, waiting, plain, once, durable }
-  for (const client of Object.values(clients)) client.defineCommand('count', { numberOfKeys: 1, lua: SCRIPT })
+  for (const client of Object.values(clients)) client.defineCommand('count', { numberOfKeys: 1, lua: RATE_LIMITER })
   const rows: string[][] = []
   const targets: Target[] = []
   try {

@@ -3,8 +3,12 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import type { ClientAdapter } from '@switchmaster/e2e'
 import type { Sample } from '../benchmark.js'
-import { OURS, PACKAGES } from './clients.js'
+import { medianOf } from '../statistics.js'
+import { OURS, PACKAGES, PLAIN } from './clients.js'
+import { interleave, ratioOf } from './interleave.js'
+import type { Findings } from './job.js'
 import { ENTRIES } from './metrics.js'
+import { type ResultTable, showRatio } from './result-table.js'
 
 /** From where all of them are found. */
 const HERE = fileURLToPath(new URL('../../..', import.meta.url))
@@ -12,21 +16,31 @@ const HERE = fileURLToPath(new URL('../../..', import.meta.url))
 /** Ours as it is published: here it is three hundred modules, there few. */
 const PUBLISHED = '../client/lib/import.mjs'
 
-/** Milliseconds of processor time, in a process of its own. */
-const costOf = async (modules: readonly string[], cwd: string): Promise<number> => {
+const MAX_RATIO = 1.5
+/** The other packages have no published figure, so they are measured less often. */
+const ROUNDS_PER_ENTRY = 4
+
+interface Cost {
+  readonly elapsedMs: number
+  readonly cpuMs: number
+}
+
+/** Imports the modules in a new process. */
+const costOf = async (modules: readonly string[], cwd: string): Promise<Cost> => {
   const program = `
-    const before = process.cpuUsage()
+    const [started, before] = [performance.now(), process.cpuUsage()]
     for (const module of ${JSON.stringify(modules)}) await import(module)
     const { user, system } = process.cpuUsage(before)
-    console.log((user + system) / 1000)`
+    const elapsedMs = performance.now() - started
+    console.log(JSON.stringify({ elapsedMs, cpuMs: (user + system) / 1000 }))`
   const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '-e', program], { cwd })
-  return Number(stdout)
+  return JSON.parse(stdout)
 }
 
 const measureEntry = async ({ name, from, needs }: (typeof ENTRIES)[number]): Promise<readonly Sample[]> => {
   // Its dependencies are found from its own folder only.
   const home = fileURLToPath(new URL('.', import.meta.resolve(`${from}/package.json`)))
-  const [whole, needed] = [await costOf([from], home), await costOf(needs, home)]
+  const [whole, needed] = [(await costOf([from], home)).cpuMs, (await costOf(needs, home)).cpuMs]
   return [
     { metric: `import-${name}`, client: OURS, value: whole },
     { metric: `import-${name}`, client: needs.join(' + '), value: needed },
@@ -34,13 +48,36 @@ const measureEntry = async ({ name, from, needs }: (typeof ENTRIES)[number]): Pr
   ]
 }
 
-/** What a program pays for the import of each client; with ours, for that of our other packages too. */
-export const measureImports = async (clients: readonly ClientAdapter[]): Promise<readonly Sample[]> => {
-  const samples: Sample[] = []
-  for (const { name: client } of clients) {
-    const module = client === OURS ? PUBLISHED : (PACKAGES[client] ?? client)
-    samples.push({ metric: 'import', client, value: await costOf([module], HERE) })
-    if (client === OURS) for (const entry of ENTRIES) samples.push(...(await measureEntry(entry)))
+const importTable = (ours: readonly Cost[], ioredis: readonly Cost[]): ResultTable => {
+  const fields = [
+    ['Elapsed time', 'elapsedMs'],
+    ['CPU time', 'cpuMs'],
+  ] as const
+  return {
+    title: `import: the packed client, ${ours.length} rounds`,
+    headings: ['Import', 'Switchmaster (ms)', 'ioredis (ms)', 'Against ioredis'],
+    rows: fields.map(([title, field]) => [
+      title,
+      ...[ours, ioredis].map((costs) => medianOf(costs.map((cost) => cost[field])).toFixed(0)),
+      showRatio(ratioOf(ours, ioredis, field)),
+    ]),
+    targets: fields.map(([title, field]) => ({
+      title: `${title} of the import relative to ioredis`,
+      ratio: ratioOf(ours, ioredis, field),
+      atMost: MAX_RATIO,
+    })),
   }
-  return samples
+}
+
+/** What a program pays for the import of each client; with ours, for that of our other packages too. */
+export const measureImports = async (clients: readonly ClientAdapter[], rounds: number): Promise<Findings> => {
+  const modules = clients.map(({ name }) => [name, name === OURS ? PUBLISHED : (PACKAGES[name] ?? name)] as const)
+  const costs = await interleave(Object.fromEntries(modules), rounds, (module: string) => costOf([module], HERE))
+  const samples = Object.entries(costs).flatMap(([client, own]) =>
+    own.map(({ cpuMs }): Sample => ({ metric: 'import', client, value: cpuMs })),
+  )
+  const { [OURS]: ours, [PLAIN]: ioredis } = costs
+  for (let round = 0; ours && round < rounds; round += ROUNDS_PER_ENTRY)
+    for (const entry of ENTRIES) samples.push(...(await measureEntry(entry)))
+  return { samples, ...(ours && ioredis && { table: importTable(ours, ioredis) }) }
 }

@@ -1,5 +1,4 @@
 import { type Estimate, estimateOf } from '../statistics.js'
-import type { Sample } from './closed-loop.js'
 
 /** The order of one round. It rotates and reverses, so that no contestant always has the same place or predecessor. */
 export const orderOf = <T>(names: readonly T[], round: number): T[] => {
@@ -31,8 +30,8 @@ export const interleave = async <Name extends string, Contestant, Result>(
 }
 
 /** Divides round by round, so that a slow phase of the machine affects both sides of each ratio. */
-export const ratioOf = (
-  own: readonly Sample[],
-  reference: readonly Sample[],
-  field: keyof Sample = 'opsPerSecond',
+export const ratioOf = <Field extends string = 'opsPerSecond'>(
+  own: readonly Readonly<Record<NoInfer<Field>, number>>[],
+  reference: readonly Readonly<Record<NoInfer<Field>, number>>[],
+  field: Field = 'opsPerSecond' as Field,
 ): Estimate => estimateOf(own.map((sample, round) => sample[field] / (reference[round]?.[field] ?? Number.NaN)))

@@ -3,6 +3,7 @@ import type { Timeline } from './faults/impact.js'
 import { FAULT_KINDS, type FaultKind, scenarioOf } from './faults/scenarios.js'
 import type { ResultTable } from './result-table.js'
 import type { ThroughputCase } from './throughput.js'
+import type { Selection } from './throughput-rows.js'
 
 const OTHER_KINDS = [
   'held',
@@ -13,8 +14,8 @@ const OTHER_KINDS = [
   'staleness',
   'replica-kill',
   'throughput',
-  'few-in-flight',
-  'auto-pipelining',
+  'latency',
+  'pending-memory',
   'loss-cost',
   'fleet',
   'exactly-once',
@@ -39,32 +40,18 @@ const LOSS_KINDS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => {
 export const SETS: Readonly<Record<SetName, { readonly file: string; readonly kinds: readonly Kind[] }>> = {
   published: {
     file: 'docs/benchmarks/local.json',
-    kinds: [
-      ...FAULT_KINDS.filter((kind) => !LOSS_KINDS.includes(kind)),
-      'throughput',
-      'cache',
-      'cached-service',
-      'replica-kill',
-      'import',
-      'memory',
-    ],
+    kinds: [...FAULT_KINDS.filter((kind) => !LOSS_KINDS.includes(kind)), 'cache', 'cached-service', 'replica-kill'],
   },
+  speed: { file: 'docs/benchmarks/speed.json', kinds: ['throughput', 'latency', 'pending-memory', 'import', 'memory'] },
   losses: { file: 'docs/benchmarks/losses.json', kinds: LOSS_KINDS },
   overhead: { file: 'docs/benchmarks/overhead.json', kinds: ['loss-cost', 'fleet'] },
   durable: { file: 'docs/benchmarks/durable.json', kinds: ['exactly-once', 'mixed'] },
 }
 
-export type SetName = 'published' | 'losses' | 'overhead' | 'durable'
-
-/** The numbers of commands in flight. The last two scenarios are shorter parts of the same comparison. */
-export const DEPTHS = {
-  throughput: [1, 4, 16, 64, 512],
-  'few-in-flight': [1, 2, 3, 4],
-  'auto-pipelining': [8, 64, 512],
-} as const
+export type SetName = 'published' | 'speed' | 'losses' | 'overhead' | 'durable'
 
 /** One piece of work for a process of its own. */
-export interface Job {
+export interface Job extends Selection {
   readonly kind: Kind
   /** The clients to measure: one after the other, or at the same time where they do not disturb each other. */
   readonly clients: readonly string[]

@@ -39,14 +39,14 @@ const measureTogether = async (sides: readonly Side[]): Promise<ServerSample[][]
   await Promise.all(
     clients.map(({ child, cluster, options }) => {
       const { host, port } = cluster.master
-      return child.call('connect', 'ours', { host, port, ...sentinelOptions(cluster), options })
+      return child.call('connect', 'switchmaster', { host, port, ...sentinelOptions(cluster), options })
     }),
   )
   const run = (inFlight: number, durationMs: number): Promise<ServerSample[]> =>
     Promise.all(
       clients.map(({ child, cluster }) => {
         const master = { info: async () => String(await cluster.command(cluster.master, 'INFO', 'cpu')) }
-        const load = { command: 'SET', inFlight, durationMs, value: 'x'.repeat(64) } as const
+        const load = { workload: 'set', inFlight, durationMs } as const
         return withServerCpu(master, () => child.call('run', load))
       }),
     )

@@ -8,7 +8,7 @@ import { showTable } from './result-table.js'
 import { estimate, schedule } from './schedule.js'
 import { surroundings } from './surroundings.js'
 import { DOWN_AFTER_MS } from './target.js'
-import { throughputReport } from './throughput-report.js'
+import { comparisonTable, ratesTable, throughputCases } from './throughput-report.js'
 
 const measure = async (plan: BenchOptions, say: (line: string) => void, signal: AbortSignal): Promise<Results> => {
   const jobs = schedule(plan)
@@ -16,7 +16,7 @@ const measure = async (plan: BenchOptions, say: (line: string) => void, signal: 
   say(`Measurements: ${jobs.length}. Estimated time: ${minutes} ${minutes === 1 ? 'minute' : 'minutes'}.`)
   const where = await surroundings()
   const all = await measureAll(jobs, say, signal)
-  const throughput = all.flatMap((run) => run.throughput ?? [])
+  const throughput = throughputCases(all)
   const names = Object.entries(where.clients).map(([name, version]) => `${name} ${version}`)
   const load = all.reduce((sum, run) => sum + run.load, 0) / all.length
   return {
@@ -27,7 +27,7 @@ const measure = async (plan: BenchOptions, say: (line: string) => void, signal: 
     ],
     samples: samplesOf(all),
     below: [
-      throughput.length > 0 ? throughputReport(throughput) : [],
+      ...(throughput.length > 0 ? [ratesTable(throughput), comparisonTable(throughput)].map(showTable) : []),
       ...all.flatMap(({ table }) => (table ? [showTable(table)] : [])),
       [...remarksOf(all), ...unhandledRejectionsOf(all)],
     ],

@@ -10,20 +10,22 @@ import { measureFleet } from './fleet/measure-fleet.js'
 import { measureFrozenSentinel } from './frozen-sentinel.js'
 import { measureHeldWrites } from './held-writes.js'
 import { measureImports } from './import-cost.js'
-import { DEPTHS, type Findings, type Job, type JobResult } from './job.js'
+import type { Findings, Job, JobResult } from './job.js'
+import { measureLatency } from './latency.js'
 import { measureLossCost } from './loss-cost.js'
+import { measureMemory, measurePendingMemory } from './memory.js'
 import { measureMixed } from './mixed.js'
 import { measureReads } from './read-throughput.js'
 import { measureReplicaKill } from './replica-kill.js'
 import { measureScaling } from './scaling.js'
 import { measureSoak } from './soak.js'
 import { measureStaleness } from './staleness.js'
-import { measureMemory, measureThroughput } from './throughput.js'
+import { measureThroughput } from './throughput.js'
 
 const interrupt = listenForInterrupt()
 const { signal } = interrupt
 
-const perform = async ({ kind, clients, run, failovers = 0, rounds = 20 }: Job): Promise<Findings> => {
+const perform = async ({ kind, clients, run, failovers = 0, rounds = 20, ...selection }: Job): Promise<Findings> => {
   if (isFaultKind(kind)) return measureFault(kind, clients, run, signal)
   const adapters = clients.map(clientCalled)
   switch (kind) {
@@ -42,9 +44,11 @@ const perform = async ({ kind, clients, run, failovers = 0, rounds = 20 }: Job):
     case 'replica-kill':
       return { samples: await measureReplicaKill(adapters) }
     case 'throughput':
-    case 'few-in-flight':
-    case 'auto-pipelining':
-      return { samples: [], throughput: await measureThroughput(rounds, DEPTHS[kind]) }
+      return { samples: [], throughput: await measureThroughput(rounds, run, selection) }
+    case 'latency':
+      return { samples: [], table: await measureLatency(rounds) }
+    case 'pending-memory':
+      return { samples: [], table: await measurePendingMemory(rounds) }
     case 'memory':
       return { samples: await measureMemory() }
     case 'loss-cost':
@@ -60,7 +64,7 @@ const perform = async ({ kind, clients, run, failovers = 0, rounds = 20 }: Job):
     case 'cached-service':
       return { samples: [], table: await measureCachedService(rounds) }
     case 'import':
-      return { samples: await measureImports(adapters) }
+      return measureImports(adapters, rounds)
     case 'soak':
       return measureSoak(adapters, failovers, signal)
     default:

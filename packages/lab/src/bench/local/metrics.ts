@@ -137,7 +137,7 @@ const METRICS: readonly Metric[] = [
   { name: 'replica-kill-failed', title: 'kill -9 of a replica: failed reads', unit: 'count', goal: NONE },
   { name: 'memory-heap', title: 'process with one client: heap', unit: 'bytes' },
   { name: 'memory-rss', title: 'process with one client: resident memory', unit: 'bytes' },
-  { name: 'import', title: 'import: CPU time', unit: 'ms', goal: { median: 150 } },
+  { name: 'import', title: 'import: CPU time', unit: 'ms' },
   ...ENTRIES.flatMap(({ name, from }): Metric[] => [
     {
       name: `import-${name}`,

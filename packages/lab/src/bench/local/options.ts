@@ -2,17 +2,22 @@ import { parseArgs } from 'node:util'
 import { wholeNumber } from '../../harness.js'
 import { MEASURING, type Orders, ordersOf } from '../orders.js'
 import { CLIENTS, clientCalled, KNOWN } from './clients.js'
+import { PEERS, peerCalled } from './contestants.js'
 import { KINDS, type Kind, SETS } from './job.js'
 import type { Plan } from './schedule.js'
+import { ROWS, rowCalled } from './throughput-rows.js'
 
 export const USAGE: string = `Usage: npm run bench [-- OPTIONS]
 
 Compares Redis clients on a local Redis Sentinel cluster.
 
   --runs N        runs per scenario; where clients take turns, it multiplies the rounds (default: 10)
+  --rounds N      rounds per run, where clients take turns (default: depends on the scenario)
   --client NAME   measure only this client; repeatable: ${KNOWN.map(({ name }) => name).join(', ')}
   --only NAME     run only this scenario; repeatable: ${KINDS.join(', ')}
                   or one of the sets of scenarios in docs/benchmarks.md: ${Object.keys(SETS).join(', ')}
+  --row NAME      measure only this row of the throughput scenario; repeatable: ${ROWS.map(({ name }) => name).join(', ')}
+  --peer NAME     compare throughput with this peer only; repeatable: ${PEERS.join(', ')}
   --failovers N   number of failovers in the soak scenario (default: 200)
   --json FILE     also write the results of every run to this file
 `
@@ -29,13 +34,20 @@ export const readOptions = (args: readonly string[]): BenchOptions | undefined =
     options: {
       ...MEASURING,
       client: { type: 'string', multiple: true },
+      rounds: { type: 'string' },
+      row: { type: 'string', multiple: true },
+      peer: { type: 'string', multiple: true },
       failovers: { type: 'string', default: '200' },
     },
   })
   if (values.help) return undefined
-  const only = values.only?.flatMap((name) => KINDS_BY_SET.get(name) ?? name)
+  const named = values.only ?? (values.row || values.peer ? ['throughput'] : undefined)
+  const only = named?.flatMap((name) => KINDS_BY_SET.get(name) ?? name)
   return {
     ...ordersOf({ ...values, ...(only && { only }) }, KINDS),
+    ...(values.rounds !== undefined && { rounds: wholeNumber('rounds', values.rounds) }),
+    ...(values.row && { rows: values.row.map((name) => rowCalled(name).name) }),
+    ...(values.peer && { peers: values.peer.map(peerCalled) }),
     failovers: wholeNumber('failovers', values.failovers),
     clients: values.client ? values.client.map((name) => clientCalled(name).name) : CLIENTS.map(({ name }) => name),
   }

@@ -15,5 +15,8 @@ export const TUNED_IOREDIS = {
 /** By default, node-redis starts a timer for every command, which costs throughput. */
 export const FAST_NODE_REDIS = { commandOptions: { timeout: 0 } } as const
 
+/** node-redis postpones the remaining commands when its socket has buffered this much. The default is 64 KiB. */
+export const LARGE_WRITE_BUFFER = { writableHighWaterMark: 16_777_216 } as const
+
 /** node-redis does not subscribe to `+switch-master`, so it loses fewer writes if it polls. */
 export const TUNED_NODE_REDIS = { reserveClient: true, scanInterval: 250 } as const

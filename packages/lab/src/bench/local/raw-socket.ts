@@ -1,9 +1,13 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { type Load, type Sample, sampleOf } from './closed-loop.js'
+import { bulk, WORKLOADS } from './workloads.js'
 
-/** All replies of a load have the same length, so they can be counted without being parsed. */
-const replyBytes = ({ command, value }: Load): number => ({ SET: '+OK\r\n', GET: bulk(value) })[command].length
+export const encode = (args: readonly string[]): string => {
+  let text = `*${args.length}\r\n`
+  for (const arg of args) text += bulk(arg)
+  return text
+}
 
 /**
  * What a client can reach at most in this process: it encodes its commands and counts the answers, and knows no promises,
@@ -24,9 +28,11 @@ export class RawSocket {
 
   /** As many commands in flight as the load says, until its time is over. */
   async run(load: Load): Promise<Sample> {
-    const { command, inFlight, durationMs, value } = load
-    const each = replyBytes(load)
-    const head = `*${command === 'SET' ? 3 : 2}\r\n${bulk(command)}`
+    const { workload, inFlight, durationMs } = load
+    const { raw } = WORKLOADS[workload]
+    if (!raw) throw new Error(`The raw socket cannot run the workload ${workload}.`)
+    // All replies of a load have the same length, so they can be counted without being parsed.
+    const each = raw.reply.length
     const issuedAt: number[] = []
     const latencies: number[] = []
     const cpu = process.cpuUsage()
@@ -37,8 +43,7 @@ export class RawSocket {
       let text = ''
       const at = performance.now()
       for (let n = 0; n < commands; n++) {
-        const key = `throughput:${issued++ % inFlight}`
-        text += head + bulk(key) + (command === 'SET' ? bulk(value) : '')
+        text += encode(raw.args(issued++))
         issuedAt.push(at)
       }
       this.#socket.write(text)
@@ -66,5 +71,3 @@ export class RawSocket {
     this.#socket.destroy()
   }
 }
-
-const bulk = (text: string): string => `$${text.length}\r\n${text}\r\n`

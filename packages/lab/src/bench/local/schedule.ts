@@ -1,12 +1,15 @@
 import { FENCED, OURS, PACKAGES, READS_FROM_REPLICAS } from './clients.js'
 import { isFaultKind, scenarioOf } from './faults/scenarios.js'
-import { DEPTHS, type Job, type Kind } from './job.js'
+import type { Job, Kind } from './job.js'
+import { type Selection, selectedRows } from './throughput-rows.js'
 
 /** What is to be done. */
-export interface Plan {
+export interface Plan extends Selection {
   readonly kinds: readonly Kind[]
   readonly clients: readonly string[]
   readonly runs: number
+  /** Replaces the number of rounds that each run adds, where the clients take turns. */
+  readonly rounds?: number
   /** How many failovers a cluster goes through where it is about many. */
   readonly failovers: number
 }
@@ -16,11 +19,12 @@ const rotate = <T>(list: readonly T[], by: number): readonly T[] => {
   return [...list.slice(at), ...list.slice(0, at)]
 }
 
-/** Kinds in which the clients take turns within one job, with the number of rounds that each run adds. */
+/** Kinds in which the clients take turns, with the number of rounds that each run adds. */
 const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
-  throughput: 4,
-  'few-in-flight': 2,
-  'auto-pipelining': 2,
+  throughput: 5,
+  latency: 3,
+  'pending-memory': 1,
+  import: 4,
   'loss-cost': 4,
   fleet: 4,
   'exactly-once': 3,
@@ -39,8 +43,8 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
     case 'held':
     case 'scaling':
     case 'throughput':
-    case 'few-in-flight':
-    case 'auto-pipelining':
+    case 'latency':
+    case 'pending-memory':
     case 'loss-cost':
     case 'fleet':
     case 'exactly-once':
@@ -64,24 +68,31 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
 }
 
 /** All jobs: run by run, and each time another client goes first, so that noise hits all alike. */
-export const schedule = ({ kinds, clients, runs, failovers }: Plan): readonly Job[] =>
+export const schedule = ({ kinds, clients, runs, rounds: ownRounds, failovers, rows, peers }: Plan): readonly Job[] =>
   Array.from({ length: runs }, (_, run) => run).flatMap((run) =>
     kinds.flatMap((kind): readonly Job[] => {
       const order = rotate(participants(kind, clients), run)
-      const rounds = ROUNDS_PER_RUN[kind]
-      const repeatsItself = rounds !== undefined || kind === 'soak'
+      const rounds = ROUNDS_PER_RUN[kind] && (ownRounds ?? ROUNDS_PER_RUN[kind])
+      const repeatsItself = (rounds !== undefined && kind !== 'throughput') || kind === 'soak'
       if (order.length === 0 || (repeatsItself && run > 0)) return []
       if (kind === 'soak') return [{ kind, clients: order, run, failovers }]
-      if (rounds !== undefined) return [{ kind, clients: order, run, rounds: rounds * runs }]
-      return [{ kind, clients: order, run }]
+      if (rounds === undefined) return [{ kind, clients: order, run }]
+      if (repeatsItself) return [{ kind, clients: order, run, rounds: rounds * runs }]
+      return [{ kind, clients: order, run, rounds, ...(rows && { rows }), ...(peers && { peers }) }]
     }),
   )
 
+/** The turns of our client and its peers in one round of all selected rows. */
+const throughputTurns = (only: Selection): number =>
+  selectedRows(only).reduce((sum, { setup }) => sum + 1 + (only.peers ?? setup.peers).length, 0)
+
 /** The usual duration of a job. */
-const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number => {
+const secondsFor = (job: Job): number => {
+  const { kind, clients, failovers = 0, rounds = 0 } = job
   if (isFaultKind(kind)) return scenarioOf(kind).seconds
   switch (kind) {
     case 'memory':
+      return 6
     case 'held':
       return 4
     case 'scaling':
@@ -97,9 +108,11 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
     case 'replica-kill':
       return 5 * clients.length
     case 'throughput':
-    case 'few-in-flight':
-    case 'auto-pipelining':
-      return (2 + 2.1 * DEPTHS[kind].length) * rounds
+      return 3 + throughputTurns(job) * (0.2 + 0.082 * (rounds + 1))
+    case 'latency':
+      return 8 + 3.7 * rounds
+    case 'pending-memory':
+      return 5 + 0.6 * rounds
     case 'loss-cost':
       return 5 + 11.5 * rounds
     case 'fleet':
@@ -113,7 +126,7 @@ const secondsFor = ({ kind, clients, failovers = 0, rounds = 0 }: Job): number =
     case 'cached-service':
       return 25 + 1.7 * rounds
     case 'import':
-      return 2
+      return 1 + rounds
     case 'soak':
       return 10 + 3 * failovers
     default:

@@ -1,59 +1,65 @@
-import { type Client, closedLoop, type Load, type Sample } from './closed-loop.js'
-import { FAST_NODE_REDIS } from './peer-options.js'
+import type { Alarm } from './alarm.js'
+import { callInLoop, type Load, type Sample } from './closed-loop.js'
+import type { Contestant } from './contestants.js'
+import { type Driver, openDriver, type Target } from './drivers.js'
+import type { OpenLoad, OpenSample } from './open-loop.js'
 import { RawSocket } from './raw-socket.js'
 import { serve } from './subprocess.js'
-import type { Contestant } from './throughput.js'
-
-interface Target {
-  readonly host: string
-  readonly port: number
-  readonly sentinels: { host: string; port: number }[]
-  readonly name: string
-  /** Further options for our client. */
-  readonly options?: object
-}
+import { verify, WORKLOADS, type WorkloadName } from './workloads.js'
 
 export type ThroughputApi = {
   connect(contestant: Contestant, target: Target): Promise<void>
+  verify(workload: WorkloadName, inFlight: number): Promise<void>
   run(load: Load): Promise<Sample>
+  /** Each request consists of `burst` calls in one tick, and ends with the last reply. */
+  runAtRate(workload: WorkloadName, burst: number, load: OpenLoad): Promise<OpenSample>
+  /** Makes this many calls behind one `SET`, without waiting for the replies. */
+  issue(workload: WorkloadName, calls: number): Promise<void>
+  /** Waits for the replies to `issue()`. */
+  drain(): Promise<void>
   memory(): Promise<NodeJS.MemoryUsage>
 }
 
-/** The client as it is published, because the repository's build has hundreds of modules and takes more memory. */
-const PUBLISHED = '../../../../client/lib/import.mjs'
-
-/** Each library is imported on demand, so that the process holds no other. */
-const connect = async (contestant: Exclude<Contestant, 'limit'>, target: Target): Promise<unknown> => {
-  const { host, port, sentinels, name, options } = target
-  switch (contestant) {
-    case 'ours':
-      return new (await import(PUBLISHED)).Redis({ sentinels, name, ...options })
-    case 'bare':
-    case 'second':
-    case 'pipelined':
-      return new (await import('ioredis')).Redis({ host, port, enableAutoPipelining: contestant === 'pipelined' })
-    case 'iovalkey':
-      return new (await import('iovalkey')).Redis({ host, port, enableAutoPipelining: true })
-    case 'nodeRedis':
-      return (await import('redis')).createClient({ socket: { host, port }, ...FAST_NODE_REDIS }).connect()
-    case 'glide':
-      return (await import('@valkey/valkey-glide')).GlideClient.createClient({ addresses: [{ host, port }] })
-    default:
-      return contestant satisfies never
-  }
-}
-
-let client: Client | RawSocket
+let driver: Driver
+let rawSocket: RawSocket | undefined
+let prefix: string | undefined
+let alarm: Alarm | undefined
+let pending: Promise<unknown>[] = []
 
 serve({
   async connect(contestant, target) {
-    client =
-      contestant === 'limit'
-        ? await RawSocket.connect(target.host, target.port)
-        : ((await connect(contestant, target)) as Client)
+    prefix = target.options?.keyPrefix
+    if (contestant === 'raw-socket') rawSocket = await RawSocket.connect(target.host, target.port)
+    else driver = await openDriver(contestant, target)
   },
-  run: (load) => (client instanceof RawSocket ? client.run(load) : closedLoop(client, load)),
+  verify: (workload, inFlight) => verify(driver, workload, inFlight, prefix),
+  run(load) {
+    if (rawSocket) return rawSocket.run(load)
+    const { call } = WORKLOADS[load.workload]
+    let calls = 0
+    return callInLoop(() => call(driver, calls++), load.inFlight, load.durationMs)
+  },
+  async runAtRate(workload, burst, load) {
+    // These modules load the harness, which a process whose memory is measured must not hold.
+    const [{ startAlarm }, { callAtRate }] = await Promise.all([import('./alarm.js'), import('./open-loop.js')])
+    alarm ??= await startAlarm()
+    const { call } = WORKLOADS[workload]
+    const request = (index: number): Promise<unknown> =>
+      Promise.all(Array.from({ length: burst }, (_, n) => call(driver, index * burst + n)))
+    return callAtRate(request, load, alarm)
+  },
+  async issue(workload, calls) {
+    const first = WORKLOADS.set.call(driver, 0)
+    pending = Array.from({ length: calls }, (_, n) => WORKLOADS[workload].call(driver, n))
+    pending.push(first)
+  },
+  async drain() {
+    await Promise.all(pending)
+    pending = []
+  },
   async memory() {
+    // The second collection waits for the buffers that the first one frees in the background.
+    globalThis.gc?.()
     globalThis.gc?.()
     return process.memoryUsage()
   },

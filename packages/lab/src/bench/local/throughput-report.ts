@@ -1,114 +1,112 @@
-import { type Column, paint, table } from '../../harness.js'
-import { medianOf } from '../statistics.js'
-import type { Sample } from './closed-loop.js'
+import { count } from '../../harness.js'
+import { type Estimate, meanOf, medianOf } from '../statistics.js'
+import { CONTESTANT_LABELS, CONTESTANTS, type Contestant, PEERS } from './contestants.js'
 import { ratioOf } from './interleave.js'
-import { type Target, verdictOn } from './result-table.js'
-import { CONTESTANTS, type Contestant, type ThroughputCase } from './throughput.js'
+import { type ResultTable, showRatio, type Target } from './result-table.js'
+import type { ThroughputCase, Turn } from './throughput.js'
+import { type Row, rowCalled } from './throughput-rows.js'
 
-/** A contestant beside bare ioredis: medians over the rounds, ratios being those of the rounds. */
+/** What kept our client from being faster. With `Round trip`, it and the master mostly waited for each other. */
+export type Limit = 'Machine' | 'Master' | 'Client' | 'Round trip'
+
+/** Our client beside the fastest peer of one row. In both ratios, more is better for our client. */
 export interface Comparison {
-  readonly opsPerSecond: number
-  readonly ratio: number
-  readonly worstRatio: number
-  /** The share of what a socket without a client reaches. */
-  readonly share: number
-  readonly cpuPerOpUs: number
-  readonly cpuRatio: number
-  readonly p50Ms: number
-  readonly p99Ms: number
-  readonly worstP99Ms: number
+  readonly row: Row
+  readonly peer: Contestant
+  readonly throughput: Estimate
+  /** The peer's CPU time per command, divided by ours. */
+  readonly cpu: Estimate
+  /** How busy each part was during our client's turns. */
+  readonly busy: { readonly client: number; readonly master: number; readonly machine: number }
+  readonly limit: Limit
 }
 
-export const compare = ({ samples }: ThroughputCase, contestant: Contestant): Comparison => {
-  const own = samples[contestant]
-  const of = (name: keyof Sample): number[] => own.map((sample) => sample[name])
-  const to = (other: Contestant, name: keyof Sample): number[] =>
-    own.map((sample, round) => sample[name] / (samples[other][round]?.[name] ?? Number.NaN))
-  const toBare = (name: keyof Sample): number[] => to('bare', name)
+/** A part that is busy for this share of the time counts as the limit. */
+const SATURATED = 0.9
+
+/** Joins the rounds of all runs, row by row. */
+export const throughputCases = (
+  runs: readonly { readonly throughput?: readonly ThroughputCase[] }[],
+): readonly ThroughputCase[] => {
+  const cases = runs.flatMap(({ throughput = [] }) => throughput)
+  return [...Map.groupBy(cases, ({ row }) => row)].map(([row, own]) => {
+    const entries = CONTESTANTS.map((name) => [name, own.flatMap(({ turns }) => turns[name] ?? [])] as const)
+    return { row, turns: Object.fromEntries(entries.filter(([, turns]) => turns.length > 0)) }
+  })
+}
+
+export const medianTurn = (turns: readonly Turn[] = [], field: keyof Turn = 'opsPerSecond'): number =>
+  medianOf(turns.map((turn) => turn[field]))
+
+const limitOf = ({ client, master, machine }: Comparison['busy']): Limit => {
+  if (machine >= SATURATED) return 'Machine'
+  if (master >= SATURATED) return 'Master'
+  return client >= SATURATED ? 'Client' : 'Round trip'
+}
+
+/** The fastest peer is the one that our client compares worst with. */
+export const compare = ({ row, turns }: ThroughputCase): Comparison => {
+  const ours = turns.switchmaster ?? []
+  const { peer, throughput } = PEERS.filter((name) => turns[name])
+    .map((name) => ({ peer: name, throughput: ratioOf(ours, turns[name] ?? []) }))
+    .reduce((a, b) => (b.throughput.median < a.throughput.median ? b : a))
+  // These are means, because the kernel counts idle time in steps of 10 ms.
+  const busy = {
+    client: meanOf(ours.map(({ opsPerSecond, cpuPerOpUs }) => (opsPerSecond * cpuPerOpUs) / 1e6)),
+    master: meanOf(ours.map(({ masterShare }) => masterShare)),
+    machine: meanOf(ours.map(({ machineShare }) => machineShare)),
+  }
+  const cpu = ratioOf(turns[peer] ?? [], ours, 'cpuPerOpUs')
+  return { row: rowCalled(row), peer, throughput, cpu, busy, limit: limitOf(busy) }
+}
+
+const targetsOf = ({ row: { title, atLeast }, peer, throughput, cpu, limit }: Comparison): Target[] => [
+  { title: `${title}, throughput relative to ${peer}`, ratio: throughput, atLeast },
+  ...(limit === 'Machine' || limit === 'Master'
+    ? [{ title: `  the ${limit.toLowerCase()} is the limit; commands per CPU second`, ratio: cpu, atLeast }]
+    : []),
+]
+
+const percent = (share: number): string => `${Math.round(share * 100)}\u00a0%`
+
+/** Our client against the fastest peer of each row. */
+export const comparisonTable = (cases: readonly ThroughputCase[]): ResultTable => {
+  const comparisons = cases.map(compare)
   return {
-    opsPerSecond: medianOf(of('opsPerSecond')),
-    ratio: medianOf(toBare('opsPerSecond')),
-    worstRatio: Math.min(...toBare('opsPerSecond')),
-    share: medianOf(to('limit', 'opsPerSecond')),
-    cpuPerOpUs: medianOf(of('cpuPerOpUs')),
-    cpuRatio: medianOf(toBare('cpuPerOpUs')),
-    p50Ms: medianOf(of('p50Ms')),
-    p99Ms: medianOf(of('p99Ms')),
-    worstP99Ms: Math.max(...of('p99Ms')),
+    title: 'throughput: against the fastest peer, on a master with two replicas',
+    headings: [
+      'Workload, in flight',
+      'Fastest peer',
+      'Throughput',
+      'Per CPU second',
+      'Client busy',
+      'Master busy',
+      'Machine busy',
+      'Limit',
+    ],
+    rows: comparisons.map(({ row, peer, throughput, cpu, busy, limit }) => [
+      row.title,
+      CONTESTANT_LABELS[peer],
+      ...[throughput, cpu].map(showRatio),
+      ...[busy.client, busy.master, busy.machine].map(percent),
+      limit,
+    ]),
+    targets: comparisons.flatMap(targetsOf),
   }
 }
 
-/** The share of bare ioredis' throughput that is asked for. */
-export const throughputGoal = ({ inFlight }: Omit<ThroughputCase, 'samples'>): number => {
-  if (inFlight >= 512) return 2.5
-  return inFlight >= 64 ? 2 : 0.98
+const showFigure = (value: number): string =>
+  value < 99.95 ? value.toFixed(value < 0.995 ? 2 : 1) : count(Math.round(value))
+
+/** The medians of every client. */
+export const ratesTable = (cases: readonly ThroughputCase[]): ResultTable => {
+  const names = CONTESTANTS.filter((name) => cases.some(({ turns }) => turns[name]))
+  const cell = (turns: readonly Turn[] | undefined): string =>
+    turns ? `${showFigure(medianTurn(turns) / 1000)} (${showFigure(medianTurn(turns, 'cpuPerOpUs'))})` : ''
+  return {
+    title: 'throughput: thousands of commands a second (client CPU in µs per command)',
+    headings: ['Workload, in flight', ...names.map((name) => CONTESTANT_LABELS[name])],
+    rows: cases.map(({ row, turns }) => [rowCalled(row).title, ...names.map((name) => cell(turns[name]))]),
+    targets: [],
+  }
 }
-
-const COLUMNS: readonly Column[] = [
-  { heading: 'command, in flight', align: 'left' },
-  { heading: 'client', align: 'left' },
-  { heading: 'ops/s', align: 'right' },
-  { heading: 'vs. ioredis', align: 'right' },
-  { heading: 'worst', align: 'right' },
-  { heading: 'goal', align: 'left' },
-  { heading: 'vs. raw socket', align: 'right' },
-  { heading: 'CPU us/op', align: 'right' },
-  { heading: 'vs. ioredis', align: 'right' },
-  { heading: 'p50 ms', align: 'right' },
-  { heading: 'p99 ms', align: 'right' },
-  { heading: 'worst', align: 'right' },
-]
-
-const LABELS: Readonly<Record<Contestant, string>> = {
-  bare: 'ioredis',
-  ours: 'switchmaster',
-  pipelined: 'ioredis, auto-pipelining',
-  second: 'ioredis, second instance (noise)',
-  iovalkey: 'iovalkey, auto-pipelining',
-  nodeRedis: 'node-redis',
-  glide: 'valkey-glide',
-  limit: 'raw socket (upper limit)',
-}
-
-/** To the hundredth: what is less is noise. */
-const goalOf = (result: ThroughputCase, ratio: number): string => {
-  const goal = throughputGoal(result)
-  const met = Math.round(ratio * 100) >= Math.round(goal * 100)
-  return `${goal.toFixed(2)}: ${met ? paint('green', 'met') : paint('red', 'missed')}`
-}
-
-const rowsOf = (result: ThroughputCase): string[][] =>
-  CONTESTANTS.map((contestant) => {
-    const found = compare(result, contestant)
-    const toBare = (value: number): string => (contestant === 'bare' ? '' : value.toFixed(2))
-    return [
-      `${result.command}, ${result.inFlight}`,
-      LABELS[contestant],
-      found.opsPerSecond.toFixed(0),
-      toBare(found.ratio),
-      toBare(found.worstRatio),
-      contestant === 'ours' ? goalOf(result, found.ratio) : '',
-      found.share.toFixed(2),
-      found.cpuPerOpUs.toFixed(2),
-      toBare(found.cpuRatio),
-      found.p50Ms.toFixed(3),
-      found.p99Ms.toFixed(3),
-      found.worstP99Ms.toFixed(3),
-    ]
-  })
-
-const PEERS = ['bare', 'pipelined', 'iovalkey', 'nodeRedis', 'glide'] as const
-
-/** This client relative to the peer that it compares worst with. */
-export const againstFastestPeer = ({ command, inFlight, samples }: ThroughputCase): Target => ({
-  title: `${command}, ${inFlight}, relative to the fastest peer`,
-  ratio: PEERS.map((peer) => ratioOf(samples.ours, samples[peer])).reduce((a, b) => (b.median < a.median ? b : a)),
-  atLeast: inFlight >= 64 ? 1.5 : 0.98,
-})
-
-/** The lines of the table, and the comparison with the fastest peer. */
-export const throughputReport = (cases: readonly ThroughputCase[]): readonly string[] => [
-  ...table(COLUMNS, cases.flatMap(rowsOf)),
-  '',
-  ...cases.map(againstFastestPeer).map(verdictOn),
-]

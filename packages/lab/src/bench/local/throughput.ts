@@ -1,91 +1,96 @@
-import { type LocalCluster, startLocal } from '@switchmaster/e2e'
-import type { Sample as Measurement } from '../benchmark.js'
-import type { CommandName, Sample } from './closed-loop.js'
+import { cpus } from 'node:os'
+import type { Load } from './closed-loop.js'
+import type { Contestant } from './contestants.js'
+import { type Reading, usageBetween } from './fleet/usage.js'
 import { interleave } from './interleave.js'
-import { endAll, type Subprocess, startSubprocess } from './subprocess.js'
-import { sentinelOptions } from './target.js'
-import type { ThroughputApi } from './throughput-process.js'
+import { type ClientProcess, startTestbed, type Testbed } from './testbed.js'
+import { type Row, type Selection, type Setup, selectedRows } from './throughput-rows.js'
+import { WORKLOADS } from './workloads.js'
 
-/** `second` is configured like `bare`, so their difference is noise. `limit` is a socket without a client. */
-export const CONTESTANTS = ['bare', 'ours', 'pipelined', 'second', 'iovalkey', 'nodeRedis', 'glide', 'limit'] as const
-export type Contestant = (typeof CONTESTANTS)[number]
+/** One turn of one client. An operation is a command, also in a pipeline or a transaction. */
+export interface Turn {
+  readonly opsPerSecond: number
+  readonly cpuPerOpUs: number
+  /** The master's CPU time, as a share of one core. */
+  readonly masterShare: number
+  /** The share of all cores that was not idle. */
+  readonly machineShare: number
+}
 
-/** One command at one number of callers. Samples with the same index belong to the same round. */
+/** The turns of one row. Turns with the same index belong to the same round. */
 export interface ThroughputCase {
-  readonly command: CommandName
-  readonly inFlight: number
-  readonly samples: Readonly<Record<Contestant, readonly Sample[]>>
+  readonly row: string
+  readonly turns: Readonly<Partial<Record<Contestant, readonly Turn[]>>>
 }
 
-const PROCESS = new URL('./throughput-process.js', import.meta.url)
-const DURATION_MS = 100
-/** V8 optimizes the same code differently from one process to the next, so no process decides a result alone. */
-const ROUNDS_PER_PROCESS = 4
-const VALUE = 'x'.repeat(64)
+const TURN_MS = 75
 
-/** Connects a client, and runs it until V8 has optimized its code. */
-const warmUp = async (child: Subprocess<ThroughputApi>, name: Contestant, cluster: LocalCluster): Promise<void> => {
-  await child.call('connect', name, {
-    host: cluster.master.host,
-    port: cluster.master.port,
-    ...sentinelOptions(cluster),
+const idleMsPerCore = (): number => cpus().reduce((sum, { times }, _, { length }) => sum + times.idle / length, 0)
+
+const takeTurn = async ({ master, replicated }: Testbed, child: ClientProcess, load: Load): Promise<Turn> => {
+  const read = async (): Promise<Reading & { idleMs: number }> => ({
+    replies: await Promise.all([master.info('stats'), master.info('cpu')]),
+    at: performance.now(),
+    idleMs: idleMsPerCore(),
   })
-  for (const command of ['SET', 'GET'] as const)
-    await child.call('run', { command, inFlight: 64, durationMs: 250, value: VALUE })
+  await replicated()
+  const before = await read()
+  const { operations, opsPerSecond, cpuPerOpUs } = await child.call('run', load)
+  const after = await read()
+  const [perSecond, elapsedMs] = [usageBetween(before, after, 1), after.at - before.at]
+  const { commands } = WORKLOADS[load.workload]
+  const executed = Math.round((perSecond.commands * elapsedMs) / 1000)
+  if (executed < operations * commands)
+    throw new Error(`The master executed only ${executed} of ${operations * commands} commands of ${load.workload}.`)
+  return {
+    opsPerSecond: Math.round(opsPerSecond * commands),
+    cpuPerOpUs: cpuPerOpUs / commands,
+    masterShare: perSecond.cpuMs / 1000,
+    machineShare: 1 - (after.idleMs - before.idleMs) / elapsedMs,
+  }
 }
 
-/** The clients take turns on one master, each in its own process. */
-const measureInNewProcesses = async (
+const hasRawSocket = ({ workload }: Row): boolean => WORKLOADS[workload].raw !== undefined
+
+/** Measures rows that have the same setup, in new processes. */
+const measureSetup = async (
+  testbed: Testbed,
+  setup: Setup,
+  rows: readonly Row[],
   rounds: number,
-  depths: readonly number[],
   earlierRounds: number,
 ): Promise<ThroughputCase[]> => {
-  await using cluster = await startLocal({ replicas: 0, sentinels: 1 })
-  const entries = CONTESTANTS.map((name) => [name, startSubprocess<ThroughputApi>(PROCESS)])
-  const children: Record<Contestant, Subprocess<ThroughputApi>> = Object.fromEntries(entries)
-  using _children = endAll(Object.values(children))
-  for (const name of CONTESTANTS) await warmUp(children[name], name, cluster)
+  using stack = new DisposableStack()
+  const start = async (name: Contestant, own: readonly Row[]): Promise<ClientProcess> => {
+    const workloads = [...new Set(own.map(({ workload }) => workload))]
+    return stack.use(await testbed.startClient(name, workloads, name === 'switchmaster' ? setup.ours : setup.theirs))
+  }
+  const clients: Record<string, ClientProcess> = {}
+  for (const name of ['switchmaster', ...setup.peers] as const) clients[name] = await start(name, rows)
+  const raw = rows.some(hasRawSocket) && { 'raw-socket': await start('raw-socket', rows.filter(hasRawSocket)) }
   const cases: ThroughputCase[] = []
-  for (const inFlight of depths) {
-    for (const command of ['SET', 'GET'] as const) {
-      const load = { command, inFlight, durationMs: DURATION_MS, value: VALUE }
-      const samples = await interleave(children, rounds, (child) => child.call('run', load), earlierRounds)
-      cases.push({ command, inFlight, samples })
-    }
+  for (const row of rows) {
+    const { workload, inFlight } = row
+    const turn = (child: ClientProcess): Promise<Turn> =>
+      takeTurn(testbed, child, { workload, inFlight, durationMs: TURN_MS })
+    const entrants: Record<string, ClientProcess> = { ...clients, ...(hasRawSocket(row) && raw) }
+    const turns = await interleave(entrants, rounds, turn, earlierRounds)
+    for (const [name, child] of Object.entries(clients))
+      await child.call('verify', workload, inFlight).catch((cause: Error) => {
+        throw new Error(`${name}: ${cause.message}`, { cause })
+      })
+    cases.push({ row: row.name, turns })
   }
   return cases
 }
 
-const joined = (later: ThroughputCase, earlier: ThroughputCase | undefined): ThroughputCase => {
-  const entries = CONTESTANTS.map((name) => [name, [...(earlier?.samples[name] ?? []), ...later.samples[name]]])
-  return { ...later, samples: Object.fromEntries(entries) }
-}
-
-/** Measures `SET` and `GET` at each of these numbers of callers. */
-export const measureThroughput = async (rounds: number, depths: readonly number[]): Promise<ThroughputCase[]> => {
-  let cases: ThroughputCase[] = []
-  for (let done = 0; done < rounds; done += ROUNDS_PER_PROCESS) {
-    const more = await measureInNewProcesses(Math.min(ROUNDS_PER_PROCESS, rounds - done), depths, done)
-    cases = more.map((one, index) => joined(one, cases[index]))
+/** One run. V8 optimizes the same code differently from one process to the next, so each run has its own processes. */
+export const measureThroughput = async (rounds: number, run: number, only: Selection): Promise<ThroughputCase[]> => {
+  await using testbed = await startTestbed()
+  const cases: ThroughputCase[] = []
+  for (const [setup, rows] of Map.groupBy(selectedRows(only), (row) => row.setup)) {
+    const peers = only.peers ?? setup.peers
+    cases.push(...(await measureSetup(testbed, { ...setup, peers }, rows, rounds, run * rounds)))
   }
   return cases
-}
-
-/** Measures the memory of a process with one client, after its warm-up and a garbage collection. */
-export const measureMemory = async (): Promise<readonly Measurement[]> => {
-  await using cluster = await startLocal({ replicas: 0, sentinels: 1 })
-  const samples: Measurement[] = []
-  const clients = {
-    switchmaster: 'ours',
-    ioredis: 'bare',
-    'iovalkey-tuned': 'iovalkey',
-    'node-redis': 'nodeRedis',
-  } as const
-  for (const [client, contestant] of Object.entries(clients)) {
-    using child = startSubprocess<ThroughputApi>(PROCESS)
-    await warmUp(child, contestant, cluster)
-    const { heapUsed, rss } = await child.call('memory')
-    samples.push({ metric: 'memory-heap', client, value: heapUsed }, { metric: 'memory-rss', client, value: rss })
-  }
-  return samples
 }

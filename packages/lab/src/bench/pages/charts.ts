@@ -1,10 +1,11 @@
 import { count, element, escaped } from '../../harness.js'
 import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
+import { CONTESTANT_LABELS, CONTESTANTS } from '../local/contestants.js'
 import { TIMELINE } from '../local/faults/impact.js'
 import { scenarioOf } from '../local/faults/scenarios.js'
-import { compare } from '../local/throughput-report.js'
+import { medianTurn, throughputCases } from '../local/throughput-report.js'
+import { rowCalled } from '../local/throughput-rows.js'
 import { type Figures, figureOf, type LocalResults, labelOf, show } from './results.js'
-import { CONTESTANT_LABELS, throughputCases } from './tables.js'
 
 /** A narrow picture keeps its text readable on a phone. */
 const WIDTH = 480
@@ -87,17 +88,20 @@ export const failoverChart = (results: Figures): string =>
     })),
   )
 
-export const throughputChart = (results: LocalResults): string =>
+const CHARTED_ROWS = ['get-64', 'set-64', 'pipeline-64', 'get-1']
+
+export const throughputChart = ({ all }: LocalResults): string =>
   barChart(
     'Median throughput of each client',
-    ['SET commands a second'],
-    throughputCases(results)
-      .filter(({ command, inFlight }) => command === 'SET' && [1, 64, 512].includes(inFlight))
-      .map((one) => ({
-        title: `${one.inFlight} in flight`,
-        rows: (['ours', 'bare', 'pipelined', 'iovalkey', 'nodeRedis', 'limit'] as const).map((name) => {
-          const value = compare(one, name).opsPerSecond
-          return { label: CONTESTANT_LABELS[name], isOurs: name === 'ours', bars: [{ value, text: count(value) }] }
+    ['Commands a second'],
+    throughputCases(all)
+      .filter(({ row }) => CHARTED_ROWS.includes(row))
+      .map(({ row, turns }) => ({
+        title: `${rowCalled(row).title} in flight`,
+        rows: CONTESTANTS.filter((name) => turns[name]).map((name) => {
+          const value = medianTurn(turns[name])
+          const bars = [{ value, text: count(value) }]
+          return { label: CONTESTANT_LABELS[name], isOurs: name === 'switchmaster', bars }
         }),
       })),
   )

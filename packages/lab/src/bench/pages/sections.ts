@@ -2,41 +2,35 @@ import { wrap } from '../../harness.js'
 import { remarksOf, unhandledRejectionsOf } from '../local/bench.js'
 import { CLIENTS, DURABLE, FENCED, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
 import { FAULT_KINDS, type FaultKind, isFaultKind } from '../local/faults/scenarios.js'
-import { ratioOf } from '../local/interleave.js'
 import { SETS, type SetName } from '../local/job.js'
-import { markdownTable } from '../local/result-table.js'
+import { markdownTable, type ResultTable } from '../local/result-table.js'
 import { estimate, schedule } from '../local/schedule.js'
-import type { ThroughputCase } from '../local/throughput.js'
-import { againstFastestPeer, compare } from '../local/throughput-report.js'
+import { compare, comparisonTable, ratesTable, throughputCases } from '../local/throughput-report.js'
+import { DEFAULTS, type Row } from '../local/throughput-rows.js'
 import type { Machine } from '../machine.js'
-import { type Estimate, medianOf } from '../statistics.js'
+import { medianOf } from '../statistics.js'
 import { faultsOf, figureOf, type KindResults, type LocalResults, type ResultSets, show } from './results.js'
-import {
-  faultTable,
-  headlineTable,
-  kubernetesTables,
-  memoryTable,
-  replicaKillTable,
-  throughputCases,
-  throughputTable,
-} from './tables.js'
+import { faultTable, headlineTable, kubernetesTables, memoryTable, replicaKillTable } from './tables.js'
 
 const paragraph = (text: string, indent = ''): string => wrap(text.replace(/\n\s*/g, ' '), 136).join(`\n${indent}`)
 
 const range = (values: readonly number[], digits: number): string =>
   `${Math.min(...values).toFixed(digits)} to ${Math.max(...values).toFixed(digits)}`
 
-type Ratio = (one: ThroughputCase) => Estimate
+/** The groups of throughput rows that the findings summarize. */
+const GROUPS = {
+  many: ({ setup, workload, inFlight }) =>
+    setup === DEFAULTS && inFlight >= 64 && ['get', 'set', 'incr', 'hgetall', 'script'].includes(workload),
+  batches: ({ workload }) => workload === 'pipeline' || workload === 'multi',
+  large: ({ workload }) => /-(16kb|1mb)$/.test(workload),
+  few: ({ workload, inFlight }) => inFlight <= 8 && (workload === 'get' || workload === 'set'),
+} as const satisfies Record<string, (row: Row) => boolean>
 
-const againstFastest: Ratio = (one) => againstFastestPeer(one).ratio
-const againstPipelining: Ratio = ({ samples }) => ratioOf(samples.ours, samples.pipelined)
-const againstPlain: Ratio = ({ samples }) => ratioOf(samples.ours, samples.bare)
-
-/** The range of a throughput ratio over the cases with these numbers of commands in flight, and its widest margin. */
-const speed = (results: LocalResults, depths: readonly number[], ratio: Ratio): string => {
-  const estimates = throughputCases(results)
-    .filter(({ inFlight }) => depths.includes(inFlight))
-    .map(ratio)
+/** The range of a ratio to the fastest peer over a group of rows, and its widest margin. */
+const speed = (sets: ResultSets, group: keyof typeof GROUPS, ratio: 'throughput' | 'cpu' = 'throughput'): string => {
+  const estimates = throughputCases(sets.speed.all)
+    .map(compare)
+    .flatMap((one) => (GROUPS[group](one.row) ? [one[ratio]] : []))
   const medians = estimates.map(({ median }) => median)
   return `${range(medians, 2)}\u00a0(±\u00a0${Math.max(...estimates.map(({ margin }) => margin)).toFixed(2)})`
 }
@@ -52,8 +46,8 @@ const faultRuns = ({ published, losses }: ResultSets): string =>
 const headline = (sets: ResultSets, results = sets.published): string =>
   `${headlineTable(faultsOf(sets), faultRuns(sets))}\n\n${paragraph(
     `Tuned node-redis lost nothing in the planned failover in ${losslessRuns(results, 'planned', POLLING)}. On a master
-    without replicas, throughput is ${speed(results, [1, 4], againstPlain)} times that of ioredis with up to 4 commands in flight, and
-    ${speed(results, [64, 512], againstPipelining)} times that of ioredis with auto-pipelining at 64 to 512. node-redis is faster.`,
+    with two replicas, throughput is ${speed(sets, 'many')} times that of the fastest other client with 64 to 512 commands in
+    flight, and ${speed(sets, 'few')} times with 1 to 8.`,
   )}`
 
 /** The sentences describe the committed run, so read them again after a new one. */
@@ -84,10 +78,10 @@ const findings = (sets: ResultSets): string => {
     ${lost('kill-lagging', OURS)}, and tuned ioredis ${lost('kill-lagging', TUNED)}. It has a
     [cost in throughput](#durable-writes). ioredis with \`WAIT 1\` after every write lost ${lost('partition', WITH_WAIT)} in a
     partition, but ${lost('planned', WITH_WAIT)} in a planned failover.`,
-    `**Throughput exceeds that of ioredis only with many commands in flight, and node-redis is faster.** With 1 and 4 in flight, it is
-    ${speed(results, [1, 4], againstPlain)} times that of default ioredis. With 64 and 512, it is
-    ${speed(results, [64, 512], againstPipelining)} times that of ioredis with auto-pipelining, and
-    ${speed(results, [64, 512], againstFastest)} times that of the fastest peer. The master has no replicas here, and the ± is the widest [margin](#method) of those rows.`,
+    `**With 64 to 512 commands in flight, throughput is ${speed(sets, 'many')} times that of the fastest peer,** and a second of the
+    client's CPU time serves ${speed(sets, 'many', 'cpu')} times as many commands. Throughput is ${speed(sets, 'batches')} times the
+    fastest peer's for pipelines and transactions, ${speed(sets, 'large')} times for values of 16\u00a0kB and 1\u00a0MB, and
+    ${speed(sets, 'few')} times with 1 to 8 in flight. The master has two replicas, and the ± is the widest [margin](#method) of those rows.`,
   ]
     .map((finding, index) => `${index + 1}. ${paragraph(finding, '   ')}`)
     .join('\n')
@@ -98,25 +92,31 @@ const machine = ({ date, commit, processors, cpu }: Machine): string =>
 
 const bullets = (items: readonly string[]): string => items.map((item) => `- ${paragraph(item, '  ')}`).join('\n')
 
+const machineAndVersions = (results: LocalResults): string => {
+  const versions = Object.entries(results.clients).map((entry) => entry.join(' '))
+  return `${machine(results)} Redis ${results.redis}, Node.js ${results.node}, ${versions.join(', ')}.`
+}
+
+const failedAttempts = ({ all }: LocalResults): number => all.reduce((sum, run) => sum + (run.failedAttempts ?? 0), 0)
+
+const speedMethod = (results: LocalResults): string =>
+  paragraph(
+    `${machineAndVersions(results)} Rounds of each throughput row: ${throughputCases(results.all)[0]?.turns.switchmaster?.length}. The load
+    average before the run was ${results.load.toFixed(1)}. Attempts repeated because they gave no result: ${failedAttempts(results)}.`,
+  )
+
 /** The method of a result file that has faults. */
 const faultMethod = (results: LocalResults): readonly string[] => {
-  const { redis, node, clients, runs, all, figures } = results
-  const versions = Object.entries(clients).map((entry) => entry.join(' '))
+  const { runs, all, figures } = results
   const rates = figures.filter(({ metric }) => /(?<!lagging)-rate$/.test(metric)).map(({ median }) => median ?? 0)
-  const failed = all.reduce((sum, run) => sum + (run.failedAttempts ?? 0), 0)
   const load = medianOf(all.filter(({ kind }) => isFaultKind(kind)).map((run) => run.load))
   return [
-    `${machine(results)} Redis ${redis}, Node.js ${node}, ${versions.join(', ')}.`,
+    machineAndVersions(results),
     `Runs of each fault: ${runs}. Without replication lag, the clients made ${range(rates, 0)} writes a second each before it (medians).
     The load average was ${results.load.toFixed(1)} before the benchmark, and ${load.toFixed(1)} during the faults (median).`,
     `No finished run is left out. Runs in which Sentinel promoted two replicas: ${remarksOf(all).length}. Attempts repeated because they gave no result:
-    ${failed}. ${unhandledRejectionsOf(all).join('. ') || 'No client caused an unhandled rejection'}.`,
+    ${failedAttempts(results)}. ${unhandledRejectionsOf(all).join('. ') || 'No client caused an unhandled rejection'}.`,
   ]
-}
-
-const throughputNoise = (results: LocalResults): string => {
-  const noise = throughputCases(results).map((one) => compare(one, 'second').ratio)
-  return `A second, identical ioredis process reached ${range(noise, 2)} times the throughput of the first. Smaller differences mean nothing.`
 }
 
 /** The method of a result file that has only tables. */
@@ -141,21 +141,25 @@ const commands = (sets: ResultSets, onKind: KindResults): string => {
   ].join('\n')
 }
 
+const markdownOf = ({ headings, rows }: ResultTable): string => markdownTable(headings, rows)
+
 /** The generated sections of the pages, by name. */
 export const sectionsOf = (sets: ResultSets, onKind: KindResults): Readonly<Record<string, string>> => ({
   ...Object.fromEntries(FAULT_KINDS.map((kind) => [kind, faultTable(faultsOf(sets), kind)])),
   ...Object.fromEntries(
     Object.values(sets)
       .flatMap(({ all }) => all)
-      .flatMap(({ kind, table }) => (table ? [[kind, markdownTable(table.headings, table.rows)]] : [])),
+      .flatMap(({ kind, table }) => (table ? [[kind, markdownOf(table)]] : [])),
   ),
   findings: `These are medians of ${faultRuns(sets)} runs of each fault.\n\n${findings(sets)}`,
   headline: headline(sets),
-  throughput: throughputTable(sets.published),
+  throughput: markdownOf(comparisonTable(throughputCases(sets.speed.all))),
+  'throughput-rates': markdownOf(ratesTable(throughputCases(sets.speed.all))),
   'replica-kill': replicaKillTable(sets.published),
-  memory: memoryTable(sets.published),
+  memory: memoryTable(sets.speed),
   commands: commands(sets, onKind),
-  method: bullets([...faultMethod(sets.published), throughputNoise(sets.published)]),
+  method: bullets(faultMethod(sets.published)),
+  'speed-method': speedMethod(sets.speed),
   'losses-method': bullets(faultMethod(sets.losses)),
   'overhead-method': tableMethod(sets.overhead),
   'durable-method': tableMethod(sets.durable),

@@ -1,21 +1,9 @@
-import { count } from '../../harness.js'
 import type { Metric } from '../benchmark.js'
 import { DURABLE, OURS, PACKAGES, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
 import { type FaultKind, scenarioOf } from '../local/faults/scenarios.js'
 import { SETS } from '../local/job.js'
-import { markdownTable, showRatio } from '../local/result-table.js'
-import type { Contestant, ThroughputCase } from '../local/throughput.js'
-import { againstFastestPeer, compare } from '../local/throughput-report.js'
-import {
-  clientsOf,
-  type Figures,
-  figureOf,
-  type LocalResults,
-  labelOf,
-  medianAndWorst,
-  type Results,
-  show,
-} from './results.js'
+import { markdownTable } from '../local/result-table.js'
+import { clientsOf, type Figures, figureOf, labelOf, medianAndWorst, type Results, show } from './results.js'
 
 type Column = readonly [heading: string, metric: string, unit: Metric['unit']]
 
@@ -76,29 +64,6 @@ export const headlineTable = (results: Figures, runs: string): string => {
     ],
   )
 }
-
-export const CONTESTANT_LABELS: Readonly<Record<Exclude<Contestant, 'second'>, string>> = {
-  ours: 'Switchmaster',
-  bare: 'ioredis',
-  pipelined: 'ioredis, pipelining',
-  iovalkey: 'iovalkey, pipelining',
-  nodeRedis: 'node-redis',
-  glide: 'GLIDE',
-  limit: 'Raw socket',
-}
-
-export const throughputCases = ({ all }: LocalResults): readonly ThroughputCase[] =>
-  all.find(({ kind }) => kind === 'throughput')?.throughput ?? []
-
-export const throughputTable = (results: LocalResults): string =>
-  markdownTable(
-    ['In flight', 'Against the fastest peer', ...Object.values(CONTESTANT_LABELS)],
-    throughputCases(results).map((one) => [
-      `${one.command},\u00a0${one.inFlight}`,
-      showRatio(againstFastestPeer(one).ratio),
-      ...Object.keys(CONTESTANT_LABELS).map((name) => count(compare(one, name as Contestant).opsPerSecond / 1000)),
-    ]),
-  )
 
 const KUBERNETES_FAULTS = {
   deleted: 'Master pod deleted',

@@ -3,6 +3,8 @@ import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { SETS } from '../../../src/bench/local/job.js'
 import { DOWN_AFTER_MS } from '../../../src/bench/local/target.js'
+import { throughputCases } from '../../../src/bench/local/throughput-report.js'
+import { ROWS } from '../../../src/bench/local/throughput-rows.js'
 import { failoverChart, plannedFailoverPicture, throughputChart } from '../../../src/bench/pages/charts.js'
 import { faultsOf, type ResultSets } from '../../../src/bench/pages/results.js'
 import { fillPage, sectionsOf } from '../../../src/bench/pages/sections.js'
@@ -24,7 +26,7 @@ it.for(PAGES)('%s agrees with the result files; vitest --update writes it', asyn
 it.for([
   ['docs/images/planned-failover.svg', () => plannedFailoverPicture(sets.published)],
   ['docs/benchmarks/failovers.svg', () => failoverChart(faultsOf(sets))],
-  ['docs/benchmarks/throughput.svg', () => throughputChart(sets.published)],
+  ['docs/benchmarks/throughput.svg', () => throughputChart(sets.speed)],
 ] as const)('%s agrees with the result file; vitest --update writes it', async ([file, draw]) => {
   await expect(draw()).toMatchFileSnapshot(pathOf(file))
 })
@@ -41,6 +43,11 @@ it('shows every section, and refuses an unknown one', () => {
   const text = PAGES.map(read).join()
   expect(Object.keys(sections).filter((name) => !text.includes(`<!-- bench:${name} -->`))).toEqual([])
   expect(() => fillPage('<!-- bench:typo --><!-- /bench -->', sections)).toThrow('no section typo')
+})
+
+it('has every throughput row, with all of its peers', () => {
+  const measured = throughputCases(sets.speed.all).map(({ row, turns }) => [row, Object.keys(turns)])
+  expect(measured).toEqual(ROWS.map(({ name, setup }) => [name, expect.arrayContaining([...setup.peers])]))
 })
 
 it('has whole sets of scenarios, which use the down-after of the manifests', () => {

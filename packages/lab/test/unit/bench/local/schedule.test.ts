@@ -50,7 +50,12 @@ describe('the schedule', () => {
 
   it('does once what repeats itself', () => {
     expect(schedule(plan('soak', { runs: 3 }))).toEqual([{ kind: 'soak', clients: CLIENTS, run: 0, failovers: 7 }])
-    expect(schedule(plan('throughput', { runs: 3 }))).toMatchObject([{ rounds: 12 }])
+    expect(schedule(plan('latency', { runs: 3 }))).toMatchObject([{ rounds: 9 }])
+  })
+
+  it('gives each run of the throughput its own job, with the chosen rows, peers and rounds', () => {
+    const only = { rows: ['get-64'], peers: ['node-redis'], rounds: 7 } as const
+    expect(schedule(plan('throughput', { runs: 2, ...only }))).toMatchObject([0, 1].map((run) => ({ run, ...only })))
   })
 
   it('is estimated with the patience that it takes', () => {

@@ -1,63 +1,65 @@
 import { describe, expect, it } from 'vitest'
-import type { Sample } from '../../../../src/bench/local/closed-loop.js'
-import type { ThroughputCase } from '../../../../src/bench/local/throughput.js'
-import {
-  againstFastestPeer,
-  compare,
-  throughputGoal,
-  throughputReport,
-} from '../../../../src/bench/local/throughput-report.js'
+import { verdictOn } from '../../../../src/bench/local/result-table.js'
+import type { ThroughputCase, Turn } from '../../../../src/bench/local/throughput.js'
+import { compare, comparisonTable, ratesTable, throughputCases } from '../../../../src/bench/local/throughput-report.js'
 
-const sample = (opsPerSecond: number, cpuPerOpUs: number, p99Ms: number): Sample => ({
-  operations: opsPerSecond,
-  opsPerSecond,
-  cpuPerOpUs,
-  p50Ms: 1,
-  p99Ms,
-})
-const measured: ThroughputCase = {
-  command: 'SET',
-  inFlight: 64,
-  samples: {
-    bare: [sample(100, 10, 3), sample(10, 10, 30), sample(200, 10, 3)],
-    ours: [sample(300, 5, 1), sample(20, 2, 9), sample(200, 4, 2)],
-    pipelined: [sample(250, 5, 1), sample(16, 2, 9), sample(200, 4, 2)],
-    second: [sample(100, 10, 3), sample(10, 11, 30), sample(200, 9, 3)],
-    iovalkey: [sample(90, 11, 3), sample(10, 11, 30), sample(200, 9, 3)],
-    nodeRedis: [sample(110, 9, 3), sample(10, 11, 30), sample(200, 9, 3)],
-    glide: [sample(50, 9, 3), sample(10, 11, 30), sample(100, 9, 3)],
-    limit: [sample(600, 1, 1), sample(100, 1, 1), sample(400, 1, 1)],
+const turns = (rates: readonly number[], cpuPerOpUs: number, shares: Partial<Turn> = {}): Turn[] =>
+  rates.map((thousands) => ({
+    opsPerSecond: thousands * 1000,
+    cpuPerOpUs,
+    masterShare: 0.3,
+    machineShare: 0.6,
+    ...shares,
+  }))
+
+const measured = (ours: readonly Turn[] = turns([300, 20, 200], 2)): ThroughputCase => ({
+  row: 'set-64',
+  turns: {
+    switchmaster: ours,
+    'node-redis': turns([250, 16, 200], 4),
+    ioredis: turns([100, 10, 210], 3),
+    'raw-socket': turns([600, 100, 400], 1),
   },
-}
+})
 
 describe('throughput', () => {
-  it('is compared round by round, so that a slow round counts as one round', () => {
-    expect(compare(measured, 'ours')).toEqual({
-      opsPerSecond: 200,
-      ratio: 2,
-      worstRatio: 1,
-      share: 0.5,
-      cpuPerOpUs: 4,
-      cpuRatio: 0.4,
-      p50Ms: 1,
-      p99Ms: 2,
-      worstP99Ms: 9,
+  it('is compared round by round with the fastest peer, which the raw socket is not', () => {
+    expect(compare(measured())).toMatchObject({ peer: 'node-redis', throughput: { median: 1.2 }, cpu: { median: 2 } })
+  })
+
+  it.for([
+    ['Machine', 9, { machineShare: 0.95, masterShare: 0.95 }],
+    ['Master', 9, { masterShare: 0.95 }],
+    ['Client', 9.5, {}],
+    ['Round trip', 8, {}],
+  ] as const)('names the limit %s', ([limit, cpuPerOpUs, shares]) => {
+    expect(compare(measured(turns([100, 100, 100], cpuPerOpUs, shares))).limit).toBe(limit)
+  })
+
+  it('is also judged by CPU time only where the master or the machine is the limit', () => {
+    const verdicts = (shares: Partial<Turn>) =>
+      comparisonTable([measured(turns([300, 20, 200], 2, shares))]).targets.map(verdictOn)
+    const missed = 'SET, 64, throughput relative to node-redis: 1.200, goal 1.50: missed'
+    expect(verdicts({})).toEqual([missed])
+    expect(verdicts({ masterShare: 1 })).toEqual([
+      missed,
+      '  the master is the limit; commands per CPU second: 2.000, goal 1.50: met',
+    ])
+  })
+
+  it('keeps the rounds of several runs paired', () => {
+    const run = (ours: number, peer: number) => ({
+      throughput: [{ row: 'get-1', turns: { switchmaster: turns([ours], 1), ioredis: turns([peer], 1) } }],
     })
-    expect(compare(measured, 'second')).toMatchObject({ ratio: 1, cpuRatio: 1 })
+    expect(throughputCases([run(1, 2), {}, run(3, 4)])).toEqual([
+      { row: 'get-1', turns: { switchmaster: turns([1, 3], 1), ioredis: turns([2, 4], 1) } },
+    ])
   })
 
-  it('is reported beside the goal', () => {
-    const [, , bare, ours] = throughputReport([measured]).map((line) => line.split(/ {2,}/))
-    expect(bare?.slice(0, 3)).toEqual(['SET, 64', 'ioredis', '100'])
-    expect(ours?.slice(0, 6)).toEqual(['SET, 64', 'switchmaster', '200', '2.00', '1.00', '2.00: met'])
-  })
-
-  it('is to be as much as that of ioredis at least, and a multiple where much is in flight', () => {
-    const goal = (inFlight: number) => throughputGoal({ command: 'GET', inFlight })
-    expect([1, 64, 512].map((inFlight) => goal(inFlight))).toEqual([0.98, 2, 2.5])
-  })
-
-  it('is compared with the fastest peer, which the raw socket is not', () => {
-    expect(againstFastestPeer(measured)).toMatchObject({ ratio: { median: 1.2 }, atLeast: 1.5 })
+  it('is listed for the clients that took part', () => {
+    expect(ratesTable([measured()])).toMatchObject({
+      headings: ['Workload, in flight', 'Switchmaster', 'node-redis', 'ioredis', 'Raw socket'],
+      rows: [['SET, 64', '200 (2.0)', '200 (4.0)', '100 (3.0)', '400 (1.0)']],
+    })
   })
 })
