@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer'
 import { sep } from 'node:path'
-import { Command as IORedisCommand } from 'ioredis'
+import IORedisCommand from 'ioredis/built/Command.js'
 import { optimizeErrorStack, toArg } from 'ioredis/built/utils/index.js'
 import asCallback from 'standard-as-callback'
 import { hasFakeTimers, systemClock } from '../base/clock.js'

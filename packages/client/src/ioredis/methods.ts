@@ -1,17 +1,18 @@
 import { Buffer } from 'node:buffer'
 import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { executeWithAutoPipelining, shouldUseAutoPipelining } from 'ioredis/built/autoPipelining.js'
+import Commander from 'ioredis/built/utils/Commander.js'
 import { type Callback, Command, type ScriptClass, type Sender, transformers } from './command.js'
 
 /** A client, a view of one, or a pipeline. */
-interface Commander extends Sender {
+interface Receiver extends Sender {
   readonly options: RedisOptions
   /** A pipeline has the client that it is sent through. */
   readonly redis?: Sender
   readonly isPipeline?: boolean
 }
 
-export type Method = (this: Commander, ...args: unknown[]) => unknown
+export type Method = (this: Receiver, ...args: unknown[]) => unknown
 
 type Methods = Record<string, Method>
 
@@ -120,12 +121,12 @@ export const useScriptMethods = (client: Pick<IORedis, 'scriptsSet'>, name: stri
  */
 export const commandMethodsFor = (prototype: object): Methods => {
   const [base, methods] = [prototype as Methods, {} as Methods]
-  const generated = IORedis.prototype.createBuiltinCommand('get').string
+  const generated = Commander.prototype.createBuiltinCommand('get').string
   const add = (methodName: string, commandName: string | undefined): void => {
     if (!Object.hasOwn(base, methodName) && isSameCode(base[methodName], generated))
       methods[methodName] = commandMethod(methodName, commandName, base)
   }
-  for (const name of IORedis.prototype.getBuiltinCommands()) {
+  for (const name of Commander.prototype.getBuiltinCommands()) {
     add(name, name)
     add(`${name}Buffer`, name)
   }

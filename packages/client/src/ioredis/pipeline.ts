@@ -1,4 +1,5 @@
-import { Pipeline as IORedisPipeline, type RedisOptions } from 'ioredis'
+import type { RedisOptions } from 'ioredis'
+import IORedisPipeline from 'ioredis/built/Pipeline.js'
 import { type BatchOperationContext, traceBatch } from 'ioredis/built/tracing.js'
 import { addTransactionSupport } from 'ioredis/built/transaction.js'
 import { wrapMultiResult } from 'ioredis/built/utils/index.js'

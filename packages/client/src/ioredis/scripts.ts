@@ -1,4 +1,4 @@
-import { Command as IORedisCommand } from 'ioredis'
+import IORedisCommand from 'ioredis/built/Command.js'
 import { specOf } from '../commands/spec.js'
 import { inside, type ScriptClass, type Sendable } from './command.js'
 
