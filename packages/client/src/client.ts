@@ -126,6 +126,11 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     }
     Object.defineProperty(Client.prototype, inspect.custom, { value, configurable: true, writable: true })
     Object.assign(Client.prototype, CLIENT_METHODS)
+    // ioredis leaves its options as a hash table, in which each command would look up several of them.
+    override(Client, ['parseOptions' as keyof IORedis], (client, parse) => {
+      parse()
+      Object.assign(client, { options: { ...(client as IORedis).options } })
+    })
     override(Client, ['exec'], (client, exec) => insidesOf(client).session.transactions.trackResult(exec))
     override(Client, ['multi'], (client, multi) => {
       const pipeline = multi() as Promise<unknown> | { exec(...args: unknown[]): unknown }

@@ -26,6 +26,8 @@ export type ConnectionCommand = Words<
 export interface Spec {
   /** The name in lower case. */
   readonly name: string
+  /** The name in the case in which it was looked up. */
+  readonly givenName: string
   /** Its effect on a transaction. `end` is EXEC or DISCARD; `reset` is RESET or QUIT, which a server never queues. */
   readonly control: 'watch' | 'unwatch' | 'multi' | 'end' | 'reset' | undefined
   /** It can change what the session records. */
@@ -186,8 +188,8 @@ const CHANGED_KEYS: Column<'two' | 'all' | 'other'> = {
 }
 
 const CHANGE: Column<ChangeRule> = {
-  // These change no data, but count as writes in a failover, or if the server's table is not available.
-  never: `${MESSAGES} ${TRANSACTION} ${ALTERING} ${SUBSCRIBE} wait waitaof script get`,
+  // These change no data, but count as writes in a failover, or if the server's table is not available. Nor does a cacheable read.
+  never: `${MESSAGES} ${TRANSACTION} ${ALTERING} ${SUBSCRIBE} wait waitaof script`,
   maybe: SCRIPTS,
   always: `setex psetex mset getset append incr decr incrby decrby incrbyfloat hset hmset hincrby hincrbyfloat lpush rpush
     lset`,
@@ -249,7 +251,8 @@ const SERVER_LOCAL = `${SCANS} clusterscan memory object pfcount touch bf.scandu
 const EXPENSIVE = `${SCRIPTS} ${READ_ONLY_SCRIPTS} keys sort_ro lcs stralgo bitcount bitpos geosearch sinter sintercard
   sunion sdiff zinter zintercard zunion zdiff`
 
-const describe = (name: string): Spec => {
+const describe = (givenName: string): Spec => {
+  const name = givenName.toLowerCase()
   const isIn = (...lists: string[]): boolean => lists.some((list) => list.split(/\s+/).includes(name))
   const valueIn = <Value extends string>(column: Column<Value>): Value | undefined =>
     (Object.keys(column) as Value[]).find((value) => isIn(column[value] as string))
@@ -260,6 +263,7 @@ const describe = (name: string): Spec => {
   ]
   return {
     name,
+    givenName,
     control: valueIn(CONTROL),
     changesSession: isIn(TRANSACTION, ALTERING, SCANS, 'client script eval eval_ro'),
     mayBlock: isIn(BLOCKING),
@@ -282,7 +286,7 @@ const describe = (name: string): Spec => {
     isModule,
     cache,
     changedKeys: cache === 'none' || cache?.startsWith('reads') ? 0 : changedKeys,
-    change: valueIn(CHANGE),
+    change: cache?.startsWith('reads') ? 'never' : valueIn(CHANGE),
     batching: valueIn(BATCHING),
     scriptReply: valueIn(SCRIPT_REPLY) ?? (valueIn(BATCHING) && 'plain'),
     effect: valueIn(EFFECT) ?? 'removes',
@@ -296,20 +300,19 @@ const MAX_SPECS = 2000
 
 const specs = new Map<string, Spec>()
 
-// Every stage asks about the same command in turn, and even a lookup in a map is measurable there.
-let lastName: string | undefined
-let lastSpec: Spec
-
-/** The specification of a command, whose name may be in any case. */
-export const specOf = ({ name }: Pick<Call, 'name'>): Spec => {
-  if (name === lastName) return lastSpec
+const lookUp = (name: string): Spec => {
   let spec = specs.get(name)
   if (spec === undefined) {
     if (specs.size >= MAX_SPECS) specs.clear()
-    spec = describe(name.toLowerCase())
+    spec = describe(name)
     specs.set(name, spec)
   }
-  lastName = name
-  lastSpec = spec
   return spec
 }
+
+/**
+ * The specification of a command, whose name may be in any case. A command can carry it, because every stage asks, and
+ * even a lookup in a map is measurable there.
+ */
+export const specOf = ({ name, spec }: { readonly name: string; readonly spec?: Spec | undefined }): Spec =>
+  spec !== undefined && spec.givenName === name ? spec : lookUp(name)

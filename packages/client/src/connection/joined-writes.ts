@@ -22,6 +22,9 @@ const PORTION = 65_536
  */
 const mostJoined = (expected: number): number => (expected >= 32 && expected < 256 ? Math.ceil(expected / 2) : 128)
 
+/** Node.js reads this much at once. After a read of this size, it reads again in the same turn of the event loop. */
+const FULL_READ = 65_536
+
 const RESOLVED = Promise.resolve()
 
 type Write = (this: Socket, data: Data, callback?: () => void) => boolean
@@ -65,6 +68,8 @@ export class JoinedWrites implements Readings {
   #expected = 1
   /** How many writes of this tick leave at once. */
   #unjoined = 1
+  /** Whether more replies are about to be read, whose callers will write too. */
+  #hasMoreToRead = false
   #owesDrain = false
   #guard: Guard | undefined
   /** Whether what is written waits until the process has read the sentinels' messages. */
@@ -92,6 +97,8 @@ export class JoinedWrites implements Readings {
     // The socket has just put another one there, by which nobody would know that what is written now never leaves.
     socket.once('end', () => Object.assign(socket, { write: this.#accept }))
     showReadings(socket, this)
+    // Unlike `on()`, this does not make the socket flow.
+    if (joining !== 'nothing') socket.prependListener('data', this.#noteRead)
     // One that was reset while it was being opened will not say again that it is closed.
     if (!socket.closed)
       socket.once(
@@ -199,8 +206,14 @@ export class JoinedWrites implements Readings {
     return false
   }
 
+  readonly #noteRead = ({ length }: Buffer): void => {
+    // Waiting for the reply after a very large one would leave the server idle.
+    this.#hasMoreToRead = length >= FULL_READ && this.#expected > 1
+    if (this.#hasMoreToRead) this.#unjoined = 0
+  }
+
   #awaitEndOfTick(): void {
-    if (this.#joining === 'turn') setImmediate(this.#endTick)
+    if (this.#joining === 'turn' || this.#hasMoreToRead) setImmediate(this.#endTick)
     else if (this.#unjoined === 0) nextTick(this.#endTick)
     // Where there is probably nothing to join, a microtask ends the tick: it costs less.
     else void RESOLVED.then(this.#endTick)
@@ -210,6 +223,7 @@ export class JoinedWrites implements Readings {
     this.#expected = this.#writesOfTick
     this.#unjoined = this.#expected <= (this.#joining === 'large-tick' ? FEW : 1) ? this.#expected : 0
     this.#writesOfTick = 0
+    this.#hasMoreToRead = false
     if (this.#trailer) this.#addTrailer()
     this.#advance()
   }

@@ -1,14 +1,15 @@
 import { Socket } from 'node:net'
 import { Readable } from 'node:stream'
-import { Command, Redis as IORedis, type RedisOptions } from 'ioredis'
+import { Command, type RedisOptions } from 'ioredis'
 import DataHandler from 'ioredis/built/DataHandler.js'
 import { nextTick, queueMicrotask } from '../base/clock.js'
 import { commandTimedOut } from '../base/errors.js'
 import { specOf } from '../commands/spec.js'
-import { type Item, inside, prepareWrite, type Sendable } from './command.js'
+import { type Item, inside, prepareWrite, type Sendable, WrittenItem } from './command.js'
 import { Decoder } from './decoder.js'
 import { hasLoadedData, isCompletePush, readDirectly } from './input.js'
 import type { Auth, Internals, ReplyHandler } from './internals.js'
+import { isLogged, isObserved, sendThroughIORedis } from './observers.js'
 import { Queues } from './queues.js'
 import { isReplyError, onResult } from './results.js'
 import type { Data, Deliver, Input, Send, Stage, Status } from './stage.js'
@@ -58,15 +59,15 @@ export class Adapter {
   /** The stage that writes to the current socket in place of ioredis. */
   #writer: With<'write'> | undefined
 
+  /** Whether ioredis' `sendCommand()` has work to do for every command on the current connection. */
+  #needsIORedis = true
+
   /** `sendCommand` replaces that of ioredis, for a client that is simulated. */
   constructor(client: object, sendCommand?: Send) {
     this.#client = client as Internals
     this.queues = new Queues(this.#client)
     this.#isMonitor = Boolean(this.options.monitor)
-    // The method is looked up for each command, because a tracer may wrap it at any time.
-    this.#sendCommand =
-      sendCommand ??
-      ((command, stream) => IORedis.prototype.sendCommand.call(client, command as never, stream as never))
+    this.#sendCommand = sendCommand ?? this.#sendTraced
     this.#handleError = this.#patch('handleReconnection', (_, error, item) => this.#reply(item, error))
     this.#patch('setStatus', (base, status, argument) => this.#setStatus(status, () => base(status, argument)))
     this.#patch('flushOfflineQueue', (base) => this.#restore(base))
@@ -158,6 +159,26 @@ export class Adapter {
     )
   }
 
+  /** Calls ioredis' `sendCommand()` if somebody observes it, or if it has more to do than to write the command. */
+  readonly #sendTraced: Send = (command, stream) => {
+    const client = this.#client
+    const { mayBlock, name } = specOf(command)
+    const isSpecial = mayBlock || name === 'select' || name === 'quit'
+    if (isSpecial || this.#needsIORedis || !this.isWritable || this.isResp2Subscriber || isObserved())
+      return sendThroughIORedis(client, command, stream)
+    command.setReplyContext?.(client.condition)
+    this.#write(command, stream)
+    return command.promise
+  }
+
+  #write(command: Sendable, stream: unknown): void {
+    const client = this.#client
+    const socket = client.stream as Socket
+    ;((stream as Socket | undefined) ?? socket).write(inside(command).toWritable(socket))
+    client.commandQueue.push(new WrittenItem(command, stream, this.database))
+    if (client.options.socketTimeout !== undefined && client.socketTimeoutTimer === undefined) client.setSocketTimeout()
+  }
+
   /** Does what ioredis' `sendCommand()` does. Tracers wrap that method, and no wrapper can be told to skip a command. */
   readonly #sendUntraced: Send = (command, stream) => {
     const client = this.#client
@@ -168,11 +189,7 @@ export class Adapter {
     command.setReplyContext?.(client.condition ?? options)
     if (error) command.reject(error)
     else if (!isWritable) client.offlineQueue.push({ command, stream, select })
-    else {
-      ;((stream as Socket | undefined) ?? socket).write(inside(command).toWritable(socket))
-      client.commandQueue.push({ command, stream, select })
-      if (options.socketTimeout !== undefined && client.socketTimeoutTimer === undefined) client.setSocketTimeout()
-    }
+    else this.#write(command, stream)
     if (!error && command.name === 'select') this.#selecting(command, select)
     return command.promise
   }
@@ -447,6 +464,7 @@ export class Adapter {
   #opened(): void {
     const { socket } = this
     this.#handshake = this.#firstSelect = undefined
+    this.#needsIORedis = Boolean(this.#client.maintenanceManager || this.options.himportFieldsets) || isLogged()
     // ioredis creates the handler and writes the handshake right after it has set the status.
     nextTick(() => {
       this.#handshake = this.queues.in('in-flight')

@@ -5,8 +5,9 @@ import { optimizeErrorStack, toArg } from 'ioredis/built/utils/index.js'
 import asCallback from 'standard-as-callback'
 import { hasFakeTimers, systemClock } from '../base/clock.js'
 import { namedKeys } from '../commands/keys.js'
-import { type Call, specOf } from '../commands/spec.js'
+import { type Call, type Spec, specOf } from '../commands/spec.js'
 import type { Resend } from '../options/types.js'
+import { encodeText } from './encoder.js'
 import { type Timeout, Timeouts } from './timeouts.js'
 
 /** A command as it is written to a socket. */
@@ -26,9 +27,12 @@ export interface CommandWriter {
   write(command: Sendable, data: Data): void
 }
 
-/** The class that ioredis makes for a script of `defineCommand`. It chooses between EVAL and EVALSHA for each socket. */
-export interface ScriptClass {
-  readonly prototype: { toWritable(this: Call, socket: object): Data }
+/** A script of `defineCommand`. */
+export interface DefinedScript {
+  readonly lua: string
+  readonly sha: string
+  /** The sockets to which it has been written as EVAL. */
+  readonly loadedOn: WeakSet<object>
 }
 
 type Marks = 'isIssued' | 'isOwn' | 'isQuery' | 'isRouted' | 'hasOvertaken' | 'isShared' | 'resend' | 'pipelineIndex'
@@ -54,6 +58,21 @@ export interface Item {
   readonly select?: number
 }
 
+/** An {@link Item} that this package has written. It is a class for the reason that `base/array-of.ts` gives. */
+export class WrittenItem implements Item {
+  readonly command: Sendable
+  readonly stream: unknown
+  readonly select: number
+  /** loss/trailing-role.ts */
+  roleSentAt: unknown
+
+  constructor(command: Sendable, stream: unknown, select: number) {
+    this.command = command
+    this.stream = stream
+    this.select = select
+  }
+}
+
 /** The members of ioredis' `Command` that ours inherits, or calls. */
 interface InheritedCommand {
   getKeys(): Array<string | Buffer>
@@ -75,6 +94,9 @@ interface Transformers {
 
 const inherited = IORedisCommand.prototype as unknown as InheritedCommand
 
+/** An application that patches these two in ioredis expects them to be called. */
+const original = { toWritable: inherited.toWritable, transformReply: inherited.transformReply }
+
 /** The functions of `setArgumentTransformer()` and `setReplyTransformer()`, by command name. */
 export const transformers = (): Transformers =>
   (IORedisCommand as unknown as { _transformer: Transformers })._transformer
@@ -86,14 +108,6 @@ const IOREDIS_FOLDER = `${sep}ioredis${sep}built${sep}`
 const ignore = (): void => {}
 
 const timedOut = (): Error => new Error('Command timed out')
-
-// One executor serves all promises, because a closure for each command is measurable.
-let lastResolve: (value: unknown) => void = ignore
-let lastReject: (error: Error) => void = ignore
-const captureResolvers = (resolve: typeof lastResolve, reject: typeof lastReject): void => {
-  lastResolve = resolve
-  lastReject = reject
-}
 
 /**
  * The command object of this package. It is an instance of ioredis' `Command`, whose constructor it does not call: that
@@ -128,6 +142,9 @@ export class Command implements Sendable {
   pipelineIndex: number | undefined
   keys: unknown
 
+  /** See `specOf()`. */
+  spec: Spec | undefined
+
   // These lead to its result.
   private resolvePromise: (value: unknown) => void = ignore
   private rejectPromise: (error: Error) => void = ignore
@@ -136,12 +153,14 @@ export class Command implements Sendable {
   private timeout: Timeout | undefined
   /** Gets the result that the promise gets, but at once. With a collector, a rejection never counts as unhandled. */
   collector: Listener | undefined
-  /** See `onResult()`. */
+  /** They get each reply or error before it takes effect. See `onResult()`. */
   listeners: Listener[] | undefined
   /** Defined for a script of `defineCommand`. */
-  script: ScriptClass | undefined
+  script: DefinedScript | undefined
   /** Sends that script once more after NOSCRIPT. */
   scriptSender: Sender | undefined
+  /** The socket, or the `scriptCache`, for which that script was last written. */
+  private scriptSocket: object | undefined
 
   // These apply to its next write only. See `prepareWrite()`.
   writer: CommandWriter | undefined
@@ -190,6 +209,7 @@ export class Command implements Sendable {
   /** Takes over `args`, and converts those that are neither strings nor Buffers. */
   constructor(name: string, args: unknown[], replyEncoding?: string | null, callback?: Callback) {
     this.name = name
+    this.spec = specOf(this)
     this.args = args
     this.replyEncoding = replyEncoding
     this.callback = callback
@@ -205,11 +225,10 @@ export class Command implements Sendable {
   initPromise(): void {
     this.isSettled = this.isResolved = false
     this.patchedResolve = this.patchedReject = this.timeout = undefined
-    this.promise = new Promise(captureResolvers)
-    this.resolvePromise = lastResolve
-    this.rejectPromise = lastReject
-    // They would keep the last reply of the process alive.
-    lastResolve = lastReject = ignore
+    this.promise = new Promise((resolve, reject) => {
+      this.resolvePromise = resolve
+      this.rejectPromise = reject
+    })
     if (this.callback) void asCallback(this.promise, this.callback)
   }
 
@@ -232,20 +251,37 @@ export class Command implements Sendable {
 
   /** Whether its reply may be decoded as text. Whoever has replaced one of these methods expects Buffers, as from ioredis. */
   get wantsText(): boolean {
-    return this.replyEncoding === 'utf8' && !this.patchedResolve && this.transformReply === transformReply
+    const isUsual = this.transformReply === transformReply && inherited.transformReply === original.transformReply
+    return this.replyEncoding === 'utf8' && this.patchedResolve === undefined && isUsual
   }
 
   transformReply(reply: unknown): unknown {
     const { name, replyEncoding, protocol, replyMapping } = this
     // ioredis converts Buffers, and knows which transformers apply to a name in upper case.
-    if ((replyEncoding && hasBuffer(reply)) || specOf(this).name !== name)
+    const isDecoded = !(replyEncoding && hasBuffer(reply)) && specOf(this).name === name
+    if (!isDecoded || inherited.transformReply !== original.transformReply)
       return inherited.transformReply.call(this, reply)
     const transform = transformers().reply[name]
     return transform ? transform(reply, { commandName: name, protocol, replyMapping }) : reply
   }
 
   toWritable(socket: object): Data {
-    return write(this, socket, this.script?.prototype.toWritable ?? inherited.toWritable)
+    return write(this, socket, Command.prototype.encode)
+  }
+
+  private encode(socket: object): Data {
+    if (this.script) this.chooseEval(this.script, socket)
+    if (this.bufferMode || inherited.toWritable !== original.toWritable) return inherited.toWritable.call(this, socket)
+    return encodeText(this.name, this.args as string[])
+  }
+
+  /** As in ioredis, a script is written as EVAL the first time on a socket, and as EVALSHA from then on. */
+  private chooseEval({ lua, sha, loadedOn }: DefinedScript, socket: object): void {
+    const isLoaded = loadedOn.has(socket)
+    if (!isLoaded) loadedOn.add(socket)
+    this.scriptSocket = socket
+    this.name = isLoaded ? 'evalsha' : 'eval'
+    this.args[0] = isLoaded ? sha : lua
   }
 
   /** Starts `commandTimeout`, unless it is running. */
@@ -266,6 +302,7 @@ export class Command implements Sendable {
   }
 
   private takeReply(reply: unknown): Promise<unknown> {
+    if (this.listeners) for (const listener of this.listeners) listener(undefined, reply)
     let value: unknown
     try {
       value = this.transformReply(reply)
@@ -279,9 +316,12 @@ export class Command implements Sendable {
   }
 
   private takeError(error: Error): void {
+    if (this.listeners) for (const listener of this.listeners) listener(error)
+    const isScriptMissing = this.script !== undefined && error.message.includes('NOSCRIPT')
+    if (isScriptMissing && this.scriptSocket) this.script?.loadedOn.delete(this.scriptSocket)
     if (!this.markSettled()) return
     if (this.errorStack?.stack) optimizeErrorStack(error, this.errorStack.stack, IOREDIS_FOLDER)
-    if (this.scriptSender && error.message.includes('NOSCRIPT')) this.resendScript(this.scriptSender)
+    if (isScriptMissing && this.scriptSender) this.resendScript(this.scriptSender)
     else this.fail(error)
   }
 
@@ -305,7 +345,7 @@ export class Command implements Sendable {
     this.collector?.(error)
   }
 
-  /** The server has lost the script, so ioredis writes the new command as EVAL. */
+  /** The server has lost the script, so the new command is written as EVAL. */
   private resendScript(sender: Sender): void {
     const again = new Command(this.name, [...this.args], this.replyEncoding)
     Object.assign(again, { script: this.script, isReadOnly: this.isReadOnly, errorStack: this.errorStack })

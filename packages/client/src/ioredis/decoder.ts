@@ -87,12 +87,64 @@ const lengthIn = (data: Buffer, start: number, end: number): number => {
   return length
 }
 
-const stringIn = (data: Buffer, start: number, end: number, asText: boolean): string | Buffer => {
-  if (!asText) return data.subarray(start, end)
-  // The most frequent reply is not worth a call into Node.js.
-  if (end - start === 2 && data[start] === 79 && data[start + 1] === 75) return 'OK'
-  return data.toString(undefined, start, end)
+/** Up to this length, ASCII is decoded faster here than by a call into Node.js. */
+const MAX_SHORT_TEXT = 16
+
+/** By length: a reusable list of character codes. */
+const codeLists: number[][] = Array.from({ length: MAX_SHORT_TEXT + 1 }, (_, length) => Array.from({ length }, () => 0))
+
+const textIn = (data: Buffer, start: number, end: number): string => {
+  if (end - start > MAX_SHORT_TEXT) return data.toString(undefined, start, end)
+  const codes = codeLists[end - start] as number[]
+  for (let at = start; at < end; at++) {
+    const code = data[at] as number
+    if (code > 127) return data.toString('utf8', start, end)
+    codes[at - start] = code
+  }
+  return String.fromCharCode(...codes)
 }
+
+const NAME_SLOTS = 1024
+const MAX_NAME = 32
+
+/** The field names that have been seen lately, by a hash of their bytes. */
+const names: string[] = Array.from({ length: NAME_SLOTS }, () => '')
+
+/** Returns the same string for a name that recurs. V8 then need not look it up each time that it becomes a property. */
+const nameIn = (data: Buffer, start: number, end: number): string => {
+  const length = end - start
+  if (length > MAX_NAME) return textIn(data, start, end)
+  let hash = 0
+  for (let at = start; at < end; at++) hash = (hash * 31 + (data[at] as number)) | 0
+  const slot = hash & (NAME_SLOTS - 1)
+  const known = names[slot] as string
+  let same = 0
+  if (known.length === length) while (same < length && known.charCodeAt(same) === data[start + same]) same++
+  if (same === length && known.length === length) return known
+  const name = textIn(data, start, end)
+  // Only in ASCII does a character equal its byte.
+  if (Buffer.byteLength(name) === name.length) names[slot] = name
+  return name
+}
+
+const stringIn = (data: Buffer, start: number, end: number, asText: boolean): string | Buffer =>
+  asText ? textIn(data, start, end) : data.subarray(start, end)
+
+const MAX_SCRATCH_BYTES = 128 * 1024
+
+let scratch: Buffer | undefined
+
+/** Text is copied out at once, so its bytes can share one buffer. A new one for each value makes V8 collect more often. */
+const joined = (parts: readonly Buffer[], asText: boolean): Buffer => {
+  const size = parts.reduce((sum, part) => sum + part.length, 0)
+  if (!asText || size > MAX_SCRATCH_BYTES) return Buffer.concat(parts, size)
+  scratch ??= Buffer.allocUnsafeSlow(MAX_SCRATCH_BYTES)
+  let at = 0
+  for (const part of parts) at += part.copy(scratch, at)
+  return scratch.subarray(0, size)
+}
+
+const isAtName = (open: Aggregate | undefined): boolean => open?.type === MAP && open.asText && open.filled % 2 === 0
 
 const objectOf = (elements: readonly unknown[]): object => {
   const object: Record<string, unknown> = {}
@@ -151,7 +203,7 @@ export class Decoder {
         if (end > 0) this.#missing = end - chunk.length
         return chunk.length
       }
-      this.#decode(Buffer.concat(this.#parts.splice(0)), 0)
+      this.#decode(joined(this.#parts.splice(0), this.#wantsText(this.#open)), 0)
       at = end
     }
     return at
@@ -184,6 +236,7 @@ export class Decoder {
           }
           if (data[last] !== CR || data[last + 1] !== LF) throw malformed('a bulk string without CRLF')
           if (type === BULK_ERROR) value = new BlobError(data.toString('utf8', next, last))
+          else if (type === BULK_STRING && isAtName(open)) value = nameIn(data, next, last)
           else if (type === BULK_STRING) value = stringIn(data, next, last, this.#wantsText(open))
           else if (length < FORMAT_BYTES) throw malformed('a verbatim string without a format')
           else value = stringIn(data, next + FORMAT_BYTES, last, this.#wantsText(open))

@@ -2,7 +2,8 @@ import { Buffer } from 'node:buffer'
 import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { executeWithAutoPipelining, shouldUseAutoPipelining } from 'ioredis/built/autoPipelining.js'
 import Commander from 'ioredis/built/utils/Commander.js'
-import { type Callback, Command, type ScriptClass, type Sender, transformers } from './command.js'
+import { arrayOf } from '../base/array-of.js'
+import { type Callback, Command, type DefinedScript, type Sender, transformers } from './command.js'
 
 /** A client, a view of one, or a pipeline. */
 interface Receiver extends Sender {
@@ -18,11 +19,11 @@ type Methods = Record<string, Method>
 
 /** What `defineCommand` has recorded about a script. */
 interface Script {
+  readonly lua: string
   readonly sha: string
   readonly numberOfKeys: number | null
   readonly keyPrefix: string | Buffer
   readonly readOnly: boolean
-  readonly Command: ScriptClass
 }
 
 /** Whether two functions have the same source, so that one is not a patch of the other. */
@@ -88,15 +89,15 @@ export const commandMethod = (methodName: string, commandName: string | undefine
 }
 
 /** Makes the method `methodName` for the script that `defineCommand` has defined as `name`. */
-const scriptMethod = (methodName: string, name: string, script: Script): Method => {
+const scriptMethod = (methodName: string, name: string, script: Script, defined: DefinedScript): Method => {
   const encoding = methodName === name ? 'utf8' : null
   const head = typeof script.numberOfKeys === 'number' ? [script.sha, String(script.numberOfKeys)] : [script.sha]
   return function method(...args) {
     const callback = takeCallback(args)
     if (shouldUseAutoPipelining(this, methodName, name))
       return executeWithAutoPipelining(this, methodName, name, args as string[], callback)
-    const command = createCommand('evalsha', [...head, ...args], encoding, callback, script.keyPrefix)
-    command.script = script.Command
+    const command = createCommand('evalsha', arrayOf(...head, ...args), encoding, callback, script.keyPrefix)
+    command.script = defined
     command.scriptSender = this.isPipeline ? this.redis : this
     command.isReadOnly = script.readOnly
     if (this.options.showFriendlyErrorStack) command.errorStack = stackOf(method)
@@ -111,8 +112,10 @@ const isScriptMethod = (method: unknown): boolean => String(method).includes('ex
 export const useScriptMethods = (client: Pick<IORedis, 'scriptsSet'>, name: string): void => {
   const methods = client as unknown as Methods
   const script: Script | undefined = Reflect.get(client.scriptsSet, name)
+  if (script === undefined) return
+  const defined = { lua: script.lua, sha: script.sha, loadedOn: new WeakSet<object>() }
   for (const methodName of [name, `${name}Buffer`])
-    if (script && isScriptMethod(methods[methodName])) methods[methodName] = scriptMethod(methodName, name, script)
+    if (isScriptMethod(methods[methodName])) methods[methodName] = scriptMethod(methodName, name, script, defined)
 }
 
 /**

@@ -1,10 +1,12 @@
+import { Buffer, constants } from 'node:buffer'
 import type { RedisOptions } from 'ioredis'
 import IORedisPipeline from 'ioredis/built/Pipeline.js'
 import { type BatchOperationContext, traceBatch } from 'ioredis/built/tracing.js'
 import { addTransactionSupport } from 'ioredis/built/transaction.js'
 import { wrapMultiResult } from 'ioredis/built/utils/index.js'
 import asCallback from 'standard-as-callback'
-import { type Callback, Command, type Sendable, type Sender } from './command.js'
+import { arrayOf } from '../base/array-of.js'
+import { type Callback, Command, type Data, inside, type Sendable, type Sender } from './command.js'
 import { commandMethod, commandMethodsFor, isSameCode } from './methods.js'
 
 type Result = [error: Error | null, value?: unknown]
@@ -12,6 +14,7 @@ type Result = [error: Error | null, value?: unknown]
 /** What a pipeline uses of its client. */
 export interface PipelineClient extends Sender {
   readonly options: RedisOptions
+  readonly stream: { write(data: Data): unknown }
   readonly scriptsSet: object
   readonly addedBuiltinSet: ReadonlySet<string>
   _buildBatchContext(size: number): BatchOperationContext
@@ -20,16 +23,75 @@ export interface PipelineClient extends Sender {
 /** The methods of ioredis' `Pipeline` that ours inherits, or calls. */
 interface InheritedPipeline {
   addBatch(commands: unknown[]): void
-  fillResult(result: Result, position: number): void
   sendCommand(command: Sendable): unknown
   exec(callback?: Callback): Promise<Result[]>
 }
 
 const inherited = IORedisPipeline.prototype as unknown as InheritedPipeline
 
+const originalExec = inherited.exec
+
 const queueMulti = commandMethod('multi', 'multi')
 const queueExec = commandMethod('exec', 'exec')
 const queueExecBuffer = commandMethod('execBuffer', 'exec')
+
+/** An element of EXEC's reply as the caller of its command gets it. */
+const transformedBy = (command: Sendable | undefined, reply: unknown): unknown => {
+  try {
+    return reply instanceof Error ? reply : inside(command as Sendable).transformReply(reply)
+  } catch (error) {
+    return error
+  }
+}
+
+/** The `stream` of a pipeline's commands. ioredis writes each of them here, and they reach the socket in one piece. */
+class PipelineStream {
+  readonly isPipeline = true
+  readonly containsMulti: boolean
+  readonly destination: Pipeline
+  readonly #count: number
+  #written = 0
+  /** What precedes `#text`, if there is binary data. */
+  #buffers: Uint8Array[] | undefined
+  #text = ''
+
+  constructor(pipeline: Pipeline, containsMulti: boolean) {
+    this.destination = pipeline
+    this.containsMulti = containsMulti
+    this.#count = pipeline.length
+  }
+
+  write(data: Data): void {
+    const isText = typeof data === 'string'
+    if (!isText || this.#text.length + data.length >= constants.MAX_STRING_LENGTH) this.#endText()
+    if (isText) this.#text += data
+    else this.#buffers?.push(data)
+    if (++this.#written < this.#count) return
+    if (this.#buffers) this.#endText()
+    const whole = this.#buffers ? Buffer.concat(this.#buffers) : this.#text
+    // The pipeline may be written again.
+    this.#written = 0
+    this.#buffers = undefined
+    this.#text = ''
+    this.destination.redis.stream.write(whole)
+  }
+
+  #endText(): void {
+    this.#buffers ??= []
+    if (this.#text !== '') this.#buffers.push(Buffer.from(this.#text))
+    this.#text = ''
+  }
+}
+
+/** By the name of a method: that of its Buffer variant. A name that is joined anew is slow as a property key. */
+const bufferNames = new Map<string, string>()
+const MAX_BUFFER_NAMES = 2000
+
+const bufferNameOf = (name: string): string => {
+  if (bufferNames.size > MAX_BUFFER_NAMES) bufferNames.clear()
+  if (!bufferNames.has(name)) bufferNames.set(name, `${name}Buffer`)
+  return bufferNames.get(name) as string
+}
 
 /**
  * An instance of ioredis' `Pipeline` that builds our commands, and collects their results without a chain of promises for
@@ -37,7 +99,6 @@ const queueExecBuffer = commandMethod('execBuffer', 'exec')
  */
 export class Pipeline {
   declare addBatch: InheritedPipeline['addBatch']
-  declare fillResult: InheritedPipeline['fillResult']
 
   readonly redis: PipelineClient
   readonly options: RedisOptions
@@ -45,8 +106,8 @@ export class Pipeline {
   readonly addedBuiltinSet: Set<string> = new Set()
   readonly isPipeline = true
   readonly isCluster = false
-  readonly _queue: Sendable[] = []
-  readonly _result: Result[] = []
+  readonly _queue: Sendable[] = arrayOf()
+  readonly _result: Result[] = arrayOf()
   /** How many MULTI commands have no EXEC yet. */
   _transactions = 0
   replyPending = 0
@@ -54,6 +115,7 @@ export class Pipeline {
   nodeifiedPromise = false
   /** Whether all its commands want text, so that the reply to EXEC can be decoded as text too. */
   private wantsText = true
+  private containsMulti = false
   resolve!: (results: Result[]) => void
   reject!: (error: Error) => void
   readonly promise: Promise<Result[]> = new Promise((resolve, reject) => {
@@ -73,6 +135,7 @@ export class Pipeline {
   }
 
   sendCommand(command: Sendable): this {
+    this.containsMulti ||= command.name === 'multi'
     if (!(command instanceof Command) || command.isSettled || command.collector) {
       this.wantsText = false
       inherited.sendCommand.call(this, command)
@@ -82,12 +145,16 @@ export class Pipeline {
     this.wantsText &&= command.wantsText
     command.inTransaction = this._transactions > 0
     command.pipelineIndex = position
-    command.collector = (error, value) => {
-      // ioredis transforms the elements of EXEC's reply in place, and the stages have yet to look at them.
-      const own = command.name === 'exec' && Array.isArray(value) ? [...value] : value
-      this.fillResult(error ? [error] : [null, own], position)
-    }
+    command.collector = (error, value) => this.fillResult(error ? arrayOf(error) : arrayOf(null, value), position)
     return this
+  }
+
+  fillResult(result: Result, position: number): void {
+    const replies = result[1]
+    if (Array.isArray(replies) && this._queue[position]?.name === 'exec')
+      result[1] = replies.map((reply, index) => transformedBy(this._queue[position - replies.length + index], reply))
+    this._result[position] = result
+    if (--this.replyPending === 0) this.resolve(this._result)
   }
 
   multi(...args: unknown[]): unknown {
@@ -97,14 +164,30 @@ export class Pipeline {
 
   /** Queues EXEC if a transaction is open, and otherwise sends the pipeline. */
   exec(...args: unknown[]): unknown {
-    if (this._transactions === 0) return inherited.exec.call(this, args[0] as Callback)
+    if (this._transactions === 0) return this.send(args[0] as Callback)
     this._transactions--
     // A callback of EXEC gets Buffers in ioredis.
     return (this.wantsText && args.length === 0 ? queueExec : queueExecBuffer).apply(this, args)
   }
 
+  private send(callback: Callback): Promise<Result[]> {
+    // ioredis prepares the fieldsets of HIMPORT first, and a patch of its method has to be called.
+    if (this.options.himportFieldsets || inherited.exec !== originalExec) return inherited.exec.call(this, callback)
+    const { redis, _queue: commands } = this
+    if (!this.nodeifiedPromise) void asCallback(this.promise, callback)
+    this.nodeifiedPromise = true
+    this.replyPending = commands.length
+    if (commands.length === 0) this.resolve([])
+    const stream = new PipelineStream(this, this.containsMulti)
+    for (let index = 0; index < commands.length; index++) redis.sendCommand(commands[index] as Sendable, stream)
+    return this.promise
+  }
+
   private borrow(name: string): void {
-    for (const method of [name, `${name}Buffer`]) Reflect.set(this, method, Reflect.get(this.redis, method))
+    const [own, theirs] = [this, this.redis] as unknown as [Record<string, unknown>, Record<string, unknown>]
+    const bufferName = bufferNameOf(name)
+    own[name] = theirs[name]
+    own[bufferName] = theirs[bufferName]
   }
 }
 

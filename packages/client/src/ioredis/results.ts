@@ -1,4 +1,5 @@
-import { inside, type Listener, type Sendable } from './command.js'
+import { arrayOf } from '../base/array-of.js'
+import { Command, inside, type Listener, type Sendable } from './command.js'
 
 /** Whether an error is the server's reply, and not a timeout or a lost connection. */
 export const isReplyError = (error: unknown): boolean => error instanceof Error && error.name === 'ReplyError'
@@ -10,9 +11,11 @@ export const isReplyError = (error: unknown): boolean => error instanceof Error 
  */
 export const onResult = (command: Sendable, listener: Listener): void => {
   if (inside(command).listeners?.push(listener)) return
-  const { resolve, reject } = command
-  const listeners = [listener]
+  const listeners = arrayOf<Listener[]>(listener)
   inside(command).listeners = listeners
+  // Our own command calls them itself.
+  if (command instanceof Command) return
+  const { resolve, reject } = command
   command.resolve = (reply) => {
     for (const each of listeners) each(undefined, reply)
     return resolve.call(command, reply)

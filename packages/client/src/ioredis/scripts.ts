@@ -1,12 +1,12 @@
 import IORedisCommand from 'ioredis/built/Command.js'
 import { specOf } from '../commands/spec.js'
-import { inside, type ScriptClass, type Sendable } from './command.js'
+import { inside, type Sendable } from './command.js'
 
-/** The class of a script of `defineCommand`, which identifies that script; `undefined` for every other command. */
-export const definedScriptOf = (command: Sendable): ScriptClass | undefined => {
+/** An object that identifies a script of `defineCommand`; `undefined` for every other command. */
+export const definedScriptOf = (command: Sendable): object | undefined => {
   const { script, constructor: Class, name } = inside(command)
-  const isOfIORedis = Class !== IORedisCommand && specOf(command).runsScript && name !== 'fcall'
-  return script ?? (isOfIORedis ? (Class as unknown as ScriptClass) : undefined)
+  // ioredis makes a class for each script.
+  return script ?? (Class !== IORedisCommand && specOf(command).runsScript && name !== 'fcall' ? Class : undefined)
 }
 
 export interface ScriptSource {
@@ -18,16 +18,16 @@ const scriptsByClass = new WeakMap<object, ScriptSource>()
 
 /** The script of a command of `defineCommand`; `undefined` for every other command. */
 export const definedSourceOf = (command: Sendable): ScriptSource | undefined => {
-  const script = definedScriptOf(command)
-  if (script === undefined || scriptsByClass.has(script)) return script && scriptsByClass.get(script)
-  // A command puts the source into its first argument when it is first written to a socket, and the hash after that.
-  const [form, socket] = [{ name: command.name, args: [] as string[] }, {}]
-  const written = (): string => {
-    script.prototype.toWritable.call(form, socket)
-    return form.args[0] as string
-  }
-  scriptsByClass.set(script, { lua: written(), sha: written() })
-  return scriptsByClass.get(script)
+  const Class = definedScriptOf(command)
+  if (Class === undefined) return undefined
+  const known = inside(command).script ?? scriptsByClass.get(Class)
+  if (known) return known
+  // ioredis puts the source into the first argument when it first writes the script to a socket, and the hash after that.
+  const { toWritable } = Object.getPrototypeOf(command)
+  const [form, socket] = [Object.assign(Object.create(command), { args: [] }), {}]
+  const written = (): string => toWritable.call(form, socket) && form.args[0]
+  scriptsByClass.set(Class, { lua: written(), sha: written() })
+  return scriptsByClass.get(Class)
 }
 
 /** The same, but only if `defineCommand` has declared the script `readOnly`. */

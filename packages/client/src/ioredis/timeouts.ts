@@ -6,7 +6,7 @@ export interface Expiring {
 }
 
 /** One running time limit, linked to its neighbours so that it can be cancelled in any order. */
-export interface Timeout {
+export class Timeout {
   readonly target: Expiring
   readonly deadline: number
   readonly createError: () => Error
@@ -14,6 +14,14 @@ export interface Timeout {
   list: List | undefined
   previous: Timeout | undefined
   next: Timeout | undefined
+
+  constructor(target: Expiring, deadline: number, createError: () => Error, list: List) {
+    this.target = target
+    this.deadline = deadline
+    this.createError = createError
+    this.list = list
+    this.previous = list.last
+  }
 }
 
 /** The timeouts with one duration. They expire in the order of their start, so one timer serves them all. */
@@ -35,8 +43,8 @@ export class Timeouts {
 
   start(target: Expiring, ms: number, createError: () => Error): Timeout {
     const list = this.#lists.get(ms) ?? this.#addList(ms)
-    const previous = list.last
-    const timeout = { target, deadline: this.#clock.now() + ms, createError, list, previous, next: undefined }
+    const timeout = new Timeout(target, this.#clock.now() + ms, createError, list)
+    const { previous } = timeout
     list.last = timeout
     if (previous) previous.next = timeout
     else {

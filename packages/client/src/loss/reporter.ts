@@ -46,7 +46,7 @@ const writesLost = channel('switchmaster:writes-lost')
 
 /** WATCH and MULTI are refused inside a transaction without aborting it, and have no element in EXEC's reply. */
 const queuedIn = ({ commands }: Transaction): Sendable[] =>
-  commands.filter((command) => [undefined, 'unwatch'].includes(specOf(command).control))
+  commands.filter((command) => (specOf(command).control ?? 'unwatch') === 'unwatch')
 
 /** A command whose reply was withheld has the time by which its last reply had arrived. */
 type Withheld = Sendable & { repliedBy?: number }

@@ -1,13 +1,13 @@
 import type { Socket } from 'node:net'
 import { Decoder } from '../ioredis/decoder.js'
+import { encodeText } from '../ioredis/encoder.js'
 
 /** Commands that are sent in one write. */
 export type Commands = ReadonlyArray<readonly string[]>
 
 export const encodeWord = (word: string): string => `$${Buffer.byteLength(word)}\r\n${word}\r\n`
 
-export const encodeCommand = (command: readonly string[]): string =>
-  `*${command.length}\r\n${command.map(encodeWord).join('')}`
+export const encodeCommand = ([name = '', ...args]: readonly string[]): string => encodeText(name, args)
 
 /** Returns a `data` listener for a socket that ioredis does not own. It decodes strings as text. */
 export const replyReader = (

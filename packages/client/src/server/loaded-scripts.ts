@@ -76,10 +76,13 @@ class RecentScripts {
 export class LoadedScripts {
   readonly #loaded = new RecentScripts(MAX_LOADED)
   readonly #evaluated = new RecentScripts(MAX_EVALUATED)
+  /** The script that is the most recent one already, in whichever list has it. */
+  #lastUsed: unknown
 
   /** SCRIPT has succeeded with these arguments. */
   called([subcommand, source]: readonly unknown[]): void {
     const name = String(subcommand).toLowerCase()
+    this.#lastUsed = undefined
     if (name === 'load') this.#loaded.add(String(source))
     if (name !== 'flush') return
     this.#loaded.clear()
@@ -88,12 +91,14 @@ export class LoadedScripts {
 
   /** EVAL has run this script. */
   evaluated(source: string): void {
+    this.#lastUsed = undefined
     if (source.length <= MAX_EVALUATED_LENGTH) this.#evaluated.add(source)
   }
 
   /** A command with this first argument runs a script. If the argument is a SHA-1, its script is forgotten last. */
   used(script: unknown): void {
-    if (typeof script !== 'string' || script.length !== SHA_LENGTH) return
+    if (typeof script !== 'string' || script.length !== SHA_LENGTH || script === this.#lastUsed) return
+    this.#lastUsed = script
     const sha = script.toLowerCase()
     this.#loaded.use(sha)
     this.#evaluated.use(sha)

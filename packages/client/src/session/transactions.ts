@@ -1,3 +1,4 @@
+import { arrayOf } from '../base/array-of.js'
 import { type Clock, queueMicrotask } from '../base/clock.js'
 import { type Spec, specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
@@ -11,30 +12,39 @@ export interface Watch {
   connection?: object | undefined
 }
 
-/** The commands from MULTI to EXEC or DISCARD, however they were issued. */
-export interface Transaction {
-  readonly commands: Sendable[]
+/** The commands from MULTI to EXEC or DISCARD, however they were issued. `base/array-of.ts` says why it is a class. */
+export class Transaction {
+  readonly commands: Sendable[] = arrayOf()
   readonly watch: Watch | undefined
   /** EXEC or DISCARD, once it has been issued. */
-  end?: Sendable
+  end: Sendable | undefined
   /** The promise that the application holds in place of that of EXEC. */
-  result?: Promise<unknown>
+  result: Promise<unknown> | undefined
   /** The database that was selected when MULTI was written. */
-  select?: number | undefined
+  select: number | undefined
   /** The databases that its SELECT commands name. */
-  selects?: number[]
+  selects: number[] | undefined
   /** The database that the server has selected for it outside of EXEC. */
-  selected?: number | undefined
+  selected: number | undefined
   /** What changes in the session if the server executes it. Each function gets the reply to EXEC, unless that is lost. */
-  onExecuted?: Array<(replies: unknown) => void>
+  onExecuted: Array<(replies: unknown) => void> | undefined
   /** One of its commands is missing, so that nothing of it may be executed. */
-  isBroken?: true
+  isBroken: true | undefined
+
+  constructor(watch: Watch | undefined) {
+    this.watch = watch
+  }
 }
 
 /** A command's place in its transaction; MULTI has position 0. */
-export interface Membership {
+export class Membership {
   readonly transaction: Transaction
   readonly position: number
+
+  constructor(transaction: Transaction, position: number) {
+    this.transaction = transaction
+    this.position = position
+  }
 }
 
 /** These are properties of the command, because a WeakMap entry for each command would slow `multi()` down. */
@@ -140,13 +150,13 @@ export class Transactions {
     // The server rejects a MULTI with arguments. Only the state `reported` treats reads and writes differently.
     const event = control === 'multi' && command.args.length > 0 ? undefined : control
     const role = this.#advance(event ?? (isUndecided && this.#isWrite(command) ? 'write' : 'read'))
-    if (role === 'begin') this.#open = { commands: [], watch: this.#watch }
+    if (role === 'begin') this.#open = new Transaction(this.#watch)
     if (role === 'watch') {
       command.watch = this.#watch ??= { first: command, count: 0 }
       command.watch.count++
     } else if (role !== 'none') {
       const transaction = (role === 'begin' ? this.#open : open) as Transaction
-      command.membership = { transaction, position: transaction.commands.push(command) - 1 }
+      command.membership = new Membership(transaction, transaction.commands.push(command) - 1)
       if (role === 'end') {
         transaction.end = command
         this.#ended?.push(transaction)
@@ -219,10 +229,11 @@ export class Transactions {
   }
 
   #advance(event: Issued | Incident): Role {
-    const [next = this.#state, role = 'none'] = TRANSITIONS[this.#state][event] ?? []
+    const transition = TRANSITIONS[this.#state][event]
+    const next = transition?.[0] ?? this.#state
     this.#state = next
     if (next === 'idle' || next === 'watching') this.#open = undefined
-    return role
+    return transition?.[1] ?? 'none'
   }
 
   #endWait(): void {
