@@ -92,14 +92,16 @@ interface Transformers {
   readonly reply: Record<string, ((reply: unknown, context: object) => unknown) | undefined>
 }
 
-const inherited = IORedisCommand.prototype as unknown as InheritedCommand
+// The packed client reaches a default import through a slow accessor, so the path of a command uses this constant.
+export const BaseCommand: typeof IORedisCommand = IORedisCommand
+
+const inherited = BaseCommand.prototype as unknown as InheritedCommand
 
 /** An application that patches these two in ioredis expects them to be called. */
 const original = { toWritable: inherited.toWritable, transformReply: inherited.transformReply }
 
 /** The functions of `setArgumentTransformer()` and `setReplyTransformer()`, by command name. */
-export const transformers = (): Transformers =>
-  (IORedisCommand as unknown as { _transformer: Transformers })._transformer
+export const transformers = (): Transformers => (BaseCommand as unknown as { _transformer: Transformers })._transformer
 
 const timeouts = new Timeouts(systemClock)
 

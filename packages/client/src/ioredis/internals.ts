@@ -1,21 +1,25 @@
 import type { EventEmitter } from 'node:events'
 import type { Socket } from 'node:net'
 import { Command, Redis as IORedis, Pipeline, type RedisOptions, ScanStream } from 'ioredis'
-import * as autoPipelining from 'ioredis/built/autoPipelining.js'
+import {
+  executeWithAutoPipelining,
+  notAllowedAutoPipelineCommands,
+  shouldUseAutoPipelining,
+} from 'ioredis/built/autoPipelining.js'
 import DataHandler from 'ioredis/built/DataHandler.js'
 import * as eventHandlers from 'ioredis/built/redis/event_handler.js'
-import * as errors from 'ioredis/built/resp/errors.js'
+import { BlobError, SimpleError } from 'ioredis/built/resp/errors.js'
 import Script from 'ioredis/built/Script.js'
-import * as tracing from 'ioredis/built/tracing.js'
-import * as transaction from 'ioredis/built/transaction.js'
-import * as utils from 'ioredis/built/utils/index.js'
+import { traceBatch } from 'ioredis/built/tracing.js'
+import { addTransactionSupport } from 'ioredis/built/transaction.js'
+import { optimizeErrorStack, toArg, wrapMultiResult } from 'ioredis/built/utils/index.js'
 import { SwitchmasterError } from '../base/errors.js'
 import type { Item, Sendable } from './command.js'
 
 /** The versions of ioredis that have every member in {@link MEMBERS}. It is the range in package.json. */
 export const SUPPORTED_VERSIONS = '~6.2.0'
 
-export const NEVER_AUTO_PIPELINED: readonly string[] = autoPipelining.notAllowedAutoPipelineCommands
+export const NEVER_AUTO_PIPELINED: readonly string[] = notAllowedAutoPipelineCommands
 
 export interface Queue {
   readonly length: number
@@ -133,17 +137,21 @@ const owners = (): Record<string, unknown> => ({
   Pipeline,
   ScanStream,
   Script,
-  addTransactionSupport: transaction.addTransactionSupport,
+  addTransactionSupport,
   closeHandler: eventHandlers.closeHandler,
 })
 
 /** The other exports of ioredis' inner modules that this package uses. */
-export const EXPORTS = `notAllowedAutoPipelineCommands shouldUseAutoPipelining executeWithAutoPipelining SimpleError BlobError
-  traceBatch toArg optimizeErrorStack wrapMultiResult`
-
-const missingExports = (): string[] => {
-  const modules: readonly object[] = [autoPipelining, errors, tracing, utils]
-  return namesIn(EXPORTS).filter((name) => !modules.some((module) => name in module))
+export const EXPORTS: Readonly<Record<string, unknown>> = {
+  notAllowedAutoPipelineCommands,
+  shouldUseAutoPipelining,
+  executeWithAutoPipelining,
+  SimpleError,
+  BlobError,
+  traceBatch,
+  toArg,
+  optimizeErrorStack,
+  wrapMultiResult,
 }
 
 export const namesIn = (list = ''): string[] => list.match(/\w+/g) ?? []
@@ -178,7 +186,7 @@ let missing: readonly string[] | undefined
 
 /** Throws `IOREDIS_INCOMPATIBLE` if the loaded ioredis lacks a member, without which the client would fail silently. */
 export const checkIoredis = (): void => {
-  missing ??= [...missingMembers(), ...missingExports()]
+  missing ??= [...missingMembers(), ...Object.keys(EXPORTS).filter((name) => EXPORTS[name] === undefined)]
   if (missing.length === 0) return
   throw new SwitchmasterError(
     'IOREDIS_INCOMPATIBLE',

@@ -1,12 +1,11 @@
-import IORedisCommand from 'ioredis/built/Command.js'
 import { specOf } from '../commands/spec.js'
-import { inside, type Sendable } from './command.js'
+import { BaseCommand, inside, type Sendable } from './command.js'
 
 /** An object that identifies a script of `defineCommand`; `undefined` for every other command. */
 export const definedScriptOf = (command: Sendable): object | undefined => {
   const { script, constructor: Class, name } = inside(command)
   // ioredis makes a class for each script.
-  return script ?? (Class !== IORedisCommand && specOf(command).runsScript && name !== 'fcall' ? Class : undefined)
+  return script ?? (Class !== BaseCommand && specOf(command).runsScript && name !== 'fcall' ? Class : undefined)
 }
 
 export interface ScriptSource {

@@ -9,7 +9,7 @@ const PROGRAM = fileURLToPath(new URL('renamed.cjs', import.meta.url))
 const members = Object.values(MEMBERS).flatMap(({ methods, fields }) => [...namesIn(methods), ...namesIn(fields)])
 
 it('refuses an ioredis in which any one member is renamed, and names it', { timeout: 120_000 }, async () => {
-  const names = [...members, 'closeHandler', 'addTransactionSupport', ...namesIn(EXPORTS)]
+  const names = [...members, 'closeHandler', 'addTransactionSupport', ...Object.keys(EXPORTS)]
   const { stdout } = await promisify(execFile)(process.execPath, [PROGRAM, 'nothing', ...names])
   const { nothing, ...results } = JSON.parse(stdout)
   expect(nothing).toBe('accepted')

@@ -23,7 +23,10 @@ export interface ThroughputCase {
   readonly turns: Readonly<Partial<Record<Contestant, readonly Turn[]>>>
 }
 
-const TURN_MS = 75
+const TURN_MS = 100
+
+/** V8 compiles a client's path again for each new workload, on threads whose time counts as the client's. */
+const WARM_UP_MS = 500
 
 const idleMsPerCore = (): number => cpus().reduce((sum, { times }, _, { length }) => sum + times.idle / length, 0)
 
@@ -74,6 +77,7 @@ const measureSetup = async (
     const turn = (child: ClientProcess): Promise<Turn> =>
       takeTurn(testbed, child, { workload, inFlight, durationMs: TURN_MS })
     const entrants: Record<string, ClientProcess> = { ...clients, ...(hasRawSocket(row) && raw) }
+    for (const child of Object.values(entrants)) await child.call('run', { workload, inFlight, durationMs: WARM_UP_MS })
     const turns = await interleave(entrants, rounds, turn, earlierRounds)
     for (const [name, child] of Object.entries(clients))
       await child.call('verify', workload, inFlight).catch((cause: Error) => {
