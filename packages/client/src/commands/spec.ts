@@ -252,7 +252,9 @@ const EXPENSIVE = `${SCRIPTS} ${READ_ONLY_SCRIPTS} keys sort_ro lcs stralgo bitc
   sunion sdiff zinter zintercard zunion zdiff`
 
 const describe = (givenName: string): Spec => {
-  const name = givenName.toLowerCase()
+  const lower = givenName.toLowerCase()
+  // V8 compares the name that a method was given by its address, and a new string character by character.
+  const name = lower === givenName ? givenName : lower
   const isIn = (...lists: string[]): boolean => lists.some((list) => list.split(/\s+/).includes(name))
   const valueIn = <Value extends string>(column: Column<Value>): Value | undefined =>
     (Object.keys(column) as Value[]).find((value) => isIn(column[value] as string))

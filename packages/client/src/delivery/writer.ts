@@ -16,6 +16,8 @@ import { historyOf, internalCommand, markUnsent, markWritten, mayHaveRun, record
 import type { DeliveryOptions } from './options.js'
 import { ScriptCache } from './script-cache.js'
 
+const runsScript = (command: Sendable): boolean => specOf(command).runsScript
+
 /**
  * Hands the commands that have passed the gate to ioredis, adapted to the connection that they are written to. A
  * transaction runs whole or not at all: EXEC is written only if every command since MULTI was written to this connection
@@ -129,8 +131,7 @@ export class Writer {
     const isLast = transaction.end === transaction.commands[position]
     this.scripts.beforeQueueing(command, transaction, position)
     // A replica queues a script, and refuses it only inside EXEC's reply.
-    if (command === transaction.end && transaction.commands.some((each) => specOf(each).runsScript))
-      record(command, { isExamined: true })
+    if (command === transaction.end && transaction.commands.some(runsScript)) record(command, { isExamined: true })
     const continues = transaction === this.#expected?.transaction && position === this.#expected.position
     if (!continues) this.#leaveTransaction(command)
     if (transaction.isBroken || (!continues && position > 0)) return this.#skip(command, stream, transaction)

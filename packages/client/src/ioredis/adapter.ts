@@ -33,6 +33,22 @@ export const connectionClosed = (): Error => new Error('Connection is closed.')
 const isHandshakeCommand = ({ name }: Sendable): boolean =>
   Command.checkFlag('HANDSHAKE_COMMANDS', name) || name === 'himport'
 
+const throwLater = (error: unknown): void =>
+  nextTick(() => {
+    throw error
+  })
+
+/** As in ioredis, an exception of the application's listener becomes an uncaught one, and does not stop the decoder. */
+const isolated =
+  (handle: (value: unknown) => void) =>
+  (value: unknown): void => {
+    try {
+      handle(value)
+    } catch (error) {
+      throwLater(error)
+    }
+  }
+
 /**
  * The only way into one ioredis client. It installs each patch once, passes commands and replies through a list of stages,
  * and offers what they need of ioredis' state. Its methods use the client itself, also if that is called through a Proxy.
@@ -151,10 +167,13 @@ export class Adapter {
   /** Starts the timer of `commandTimeout` unless it is running. ioredis would start one whose error has no outcome. */
   startTimeout(command: Sendable): void {
     const { commandTimeout } = this.#client.options
-    if (typeof commandTimeout !== 'number' || command.isOwn) return
+    if (typeof commandTimeout === 'number' && !command.isOwn) this.#limitTime(command, commandTimeout)
+  }
+
+  #limitTime(command: Sendable, ms: number): void {
     const isOpening = this.status === 'connect' && this.#handshake === undefined && isHandshakeCommand(command)
     if (isOpening && this.hasHandshakeLimit) command.setTimeout = () => {}
-    command.setTimeout?.(commandTimeout, () =>
+    command.setTimeout?.(ms, () =>
       commandTimedOut(this.#stages.some((stage) => stage.timeout?.(command)) ? 'not-executed' : 'unknown'),
     )
   }
@@ -499,8 +518,8 @@ export class Adapter {
       replyMapping: condition?.replyMapping,
       stringNumbers: this.options.stringNumbers,
       wantsText: () => handler.wantsText(),
-      onReply: (reply) => handler.dispatch(() => handler.returnReply(reply)),
-      onPush: (push) => handler.dispatch(() => handler.returnPush(push)),
+      onReply: isolated((reply) => handler.returnReply(reply)),
+      onPush: isolated((push) => handler.returnPush(push)),
     })
     socket.off('data', handler.onData)
     handler.onData = (data) => {

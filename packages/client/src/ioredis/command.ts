@@ -268,7 +268,7 @@ export class Command implements Sendable {
   }
 
   toWritable(socket: object): Data {
-    return write(this, socket, Command.prototype.encode)
+    return write(this, socket, this.encode)
   }
 
   private encode(socket: object): Data {

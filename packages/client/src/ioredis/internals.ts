@@ -53,8 +53,6 @@ export interface ReplyHandler {
   onData(data: Buffer): void
   /** The adapter adds this method for its decoder. */
   wantsText(): boolean
-  /** Runs `work`, and rethrows its exception outside the decoder. */
-  dispatch(work: () => void): void
   /** Rejects the commands in flight, and reconnects. */
   returnFatalError(error: Error): void
   returnReply(reply: unknown): void
@@ -116,7 +114,7 @@ export const MEMBERS: Readonly<Record<string, { readonly methods?: string; reado
       HANDSHAKE_COMMANDS VALID_IN_SUBSCRIBER_MODE _transformer _commandTimeoutTimer _blockingTimeoutTimer`,
   },
   DataHandler: {
-    methods: 'returnReply returnError returnPush returnFatalError shiftCommand dispatch',
+    methods: 'returnReply returnError returnPush returnFatalError shiftCommand',
     fields: 'onData',
   },
   Pipeline: {

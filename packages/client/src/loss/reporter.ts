@@ -158,13 +158,7 @@ export class LossReporter implements Stage, Orphan {
       return
     }
     if (wasAwaited && command.isResolved) this.#acknowledged(command, reply, false)
-    else if (wasAwaited && !command.isSettled) {
-      // The command is acknowledged if its reply is delivered later, or if it is retried.
-      command.repliedBy = this.#readAt
-      if (this.#active?.spans.length || changeOf(command, reply, this.#parts.watch.facts) !== 'none')
-        this.#active?.sampler.request(this.#active, this.#readAt)
-      onSettled(command, (error, late) => error || this.#acknowledged(command, late, true))
-    }
+    else if (wasAwaited && !command.isSettled) this.#withheld(command, reply)
     // The sampler's connection must not outlast a rotation of the credentials.
     if (command.name === 'auth' && this.#parts.redis.status === 'ready')
       this.#active?.sampler.authenticated(this.#active)
@@ -175,6 +169,14 @@ export class LossReporter implements Stage, Orphan {
   forward(event: WritesLostEvent): void {
     this.#count(event)
     this.#parts.redis.emit('writes-lost', event)
+  }
+
+  /** The command is acknowledged if its reply is delivered later, or if it is retried. */
+  #withheld(command: Withheld, reply: unknown): void {
+    command.repliedBy = this.#readAt
+    if (this.#active?.spans.length || changeOf(command, reply, this.#parts.watch.facts) !== 'none')
+      this.#active?.sampler.request(this.#active, this.#readAt)
+    onSettled(command, (error, late) => error || this.#acknowledged(command, late, true))
   }
 
   /** A sample on the client's own connection follows every command that has its reply, and precedes all others. */
@@ -194,11 +196,14 @@ export class LossReporter implements Stage, Orphan {
 
   #acknowledged(command: Sendable, reply: unknown, isLate: boolean): void {
     const transaction = transactionOf(command)
-    let db = databaseOf(command) ?? 0
-    if (transaction === undefined) this.#executed(command, reply, command, isLate, db)
-    else if (command === transaction.end && Array.isArray(reply)) {
+    if (transaction === undefined) {
+      if (specOf(command).change !== 'never') this.#executed(command, reply, command, isLate, databaseOf(command) ?? 0)
+    } else if (command === transaction.end && Array.isArray(reply)) {
+      let db = databaseOf(command) ?? 0
       const number = this.#serial + 1
-      for (const [index, member] of queuedIn(transaction).entries()) {
+      const members = queuedIn(transaction)
+      for (let index = 0; index < members.length; index++) {
+        const member = members[index] as Sendable
         if (reply[index] instanceof Error) continue
         db = selectedBy(member) ?? db
         this.#executed(member, reply[index], command, isLate, db, number)

@@ -61,10 +61,12 @@ export class TrailingRole implements Stage {
     if (writes > this.#writes) window.packets++
     this.#writes = writes
     const windows = (now - window.since) / WINDOW_MS
+    const isOver =
+      writes - window.writesBefore > Math.max(1, windows) * MAX_PER_WINDOW.writes ||
+      window.packets > Math.max(1, windows) * MAX_PER_WINDOW.packets
+    // A burst counts as soon as it is over the limit, but only a whole window shows that it has ended.
+    this.#isBusy = isOver || (this.#isBusy && windows < 1)
     if (windows < 1) return
-    this.#isBusy =
-      writes - window.writesBefore > windows * MAX_PER_WINDOW.writes ||
-      window.packets > windows * MAX_PER_WINDOW.packets
     this.#window = { since: now, writesBefore: writes, packets: 0 }
   }
 
