@@ -1,4 +1,5 @@
 import { cpSync, rmSync, statSync } from 'node:fs'
+import { basename, dirname, relative, sep } from 'node:path'
 import { build } from 'rolldown'
 
 // Runs in the client's folder before it is packed. Three hundred small files take longer to open than to read: `lib`, which is
@@ -17,15 +18,40 @@ const apart = {
   'register/install': ['../index.js'],
 }
 
+/** The features that a client loads with `require()` on first use. The bundler would put them into the file that it always loads. */
+const ON_FIRST_USE = [
+  'cache/client-cache',
+  'durable/durable',
+  'durable/durable-writes',
+  'once/exactly-once',
+  'reads/client-reads',
+  'switchover/switchover',
+]
+
+/** What every client loads is one file. The features' error classes belong to it, because the package exports them. */
+const isCore = (path) => {
+  const [first, name] = relative('src', path).split(sep)
+  const isFeature = ON_FIRST_USE.some((feature) => dirname(feature) === first) && name !== 'errors.ts'
+  return first !== 'index.ts' && !isFeature
+}
+const codeSplitting = { groups: [{ name: 'core', test: isCore }] }
+
 rmSync('lib', { recursive: true, force: true })
 cpSync('dist', 'lib', { recursive: true, filter: (path) => statSync(path).isDirectory() || asTscWroteIt.test(path) })
 for (const entry of ['index', 'otel/index', 'register/index', 'register/install', 'cli/main']) {
+  const features = entry === 'index' ? ON_FIRST_USE : []
+  const inputs = [[basename(entry), entry], ...features.map((feature) => [feature, feature])]
   await build({
-    input: `src/${entry}.ts`,
+    input: Object.fromEntries(inputs.map(([name, source]) => [name, `src/${source}.ts`])),
     platform: 'node',
-    external: [packages, ...(apart[entry] ?? [])],
+    external: [packages, ...(apart[entry] ?? []), ...features.map((feature) => `./${feature}.js`)],
     makeAbsoluteExternalsRelative: false,
     transform: { target: 'node22' },
-    output: { dir: `lib/${entry}/..`, format: 'cjs', chunkFileNames: '[name].js' },
+    output: {
+      dir: `lib/${entry}/..`,
+      format: 'cjs',
+      chunkFileNames: '[name].js',
+      ...(entry === 'index' && { codeSplitting }),
+    },
   })
 }

@@ -125,7 +125,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       return `${this.constructor.name} { ${this.status}${masterName && `, ${masterName}${at}`} }`
     }
     Object.defineProperty(Client.prototype, inspect.custom, { value, configurable: true, writable: true })
-    Object.assign(Client.prototype, CLIENT_METHODS)
+    Object.setPrototypeOf(Client.prototype, CLIENT_METHODS)
     // ioredis leaves its options as a hash table, in which each command would look up several of them.
     override(Client, ['parseOptions' as keyof IORedis], (client, parse) => {
       parse()

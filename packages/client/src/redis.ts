@@ -6,8 +6,7 @@ import { type CloseOptions, closeClient } from './connection/goodbye.js'
 import { abortable } from './delivery/abortable.js'
 import { type CallOptions, type Commands, commandsWith } from './delivery/with.js'
 import { duplicateOf } from './duplicate.js'
-import { type Durable, type DurableOptions, durableCommands } from './durable/durable.js'
-import { DurableWrites } from './durable/durable-writes.js'
+import type { Durable, DurableOptions } from './durable/durable.js'
 import type { MappingOf, ReplyMapping } from './ioredis/reply-mapping.js'
 import type { FromOptions, ReadFrom } from './options/reads.js'
 import type { Options } from './options/types.js'
@@ -103,6 +102,8 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    */
   durable(options: DurableOptions): Durable {
     const insides = insidesOf(this)
+    const { durableCommands } = require('./durable/durable.js') as typeof import('./durable/durable.js')
+    const { DurableWrites } = require('./durable/durable-writes.js') as typeof import('./durable/durable-writes.js')
     insides.durable ??= new DurableWrites({
       parent: insides,
       duplicate: (override) => insidesOf(duplicate(this, override, Redis)),

@@ -302,13 +302,17 @@ const MAX_SPECS = 2000
 
 const specs = new Map<string, Spec>()
 
+let last: Spec | undefined
+
 const lookUp = (name: string): Spec => {
+  if (last !== undefined && last.givenName === name) return last
   let spec = specs.get(name)
   if (spec === undefined) {
     if (specs.size >= MAX_SPECS) specs.clear()
     spec = describe(name)
     specs.set(name, spec)
   }
+  last = spec
   return spec
 }
 

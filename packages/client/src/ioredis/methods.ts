@@ -26,9 +26,9 @@ interface Script {
   readonly readOnly: boolean
 }
 
-/** Whether two functions have the same source, so that one is not a patch of the other. */
-export const isSameCode = (one: unknown, other: unknown): boolean =>
-  typeof one === 'function' && Function.prototype.toString.call(one) === Function.prototype.toString.call(other)
+/** A patch of a function has another source than the function. */
+export const sourceOf = (value: unknown): string | undefined =>
+  typeof value === 'function' ? Function.prototype.toString.call(value) : undefined
 
 const takeCallback = (args: unknown[]): Callback | undefined =>
   args.length > 0 && typeof args[args.length - 1] === 'function' ? (args.pop() as Callback) : undefined
@@ -119,15 +119,17 @@ export const useScriptMethods = (client: Pick<IORedis, 'scriptsSet'>, name: stri
 }
 
 /**
- * For each command method that a prototype of ioredis has inherited, one that builds our `Command`. A method that the
- * prototype or the application has defined differently is left out.
+ * Returns a prototype to put in front of `base`, one of ioredis. For each command method that `base` has inherited, it has
+ * one that builds our `Command`. A method that ioredis or the application has defined differently is left alone.
+ *
+ * Adding a thousand methods to the prototype of a class instead would take V8 quadratic time.
  */
-export const commandMethodsFor = (prototype: object): Methods => {
-  const [base, methods] = [prototype as Methods, {} as Methods]
-  const generated = Commander.prototype.createBuiltinCommand('get').string
+export const withCommandMethods = (base: object): object => {
+  const [methods, inherited]: [Methods, Methods] = [Object.create(base), base as Methods]
+  const generated = sourceOf(Commander.prototype.createBuiltinCommand('get').string)
   const add = (methodName: string, commandName: string | undefined): void => {
-    if (!Object.hasOwn(base, methodName) && isSameCode(base[methodName], generated))
-      methods[methodName] = commandMethod(methodName, commandName, base)
+    if (!Object.hasOwn(base, methodName) && sourceOf(inherited[methodName]) === generated)
+      methods[methodName] = commandMethod(methodName, commandName, inherited)
   }
   for (const name of Commander.prototype.getBuiltinCommands()) {
     add(name, name)
@@ -138,4 +140,5 @@ export const commandMethodsFor = (prototype: object): Methods => {
   return methods
 }
 
-export const CLIENT_METHODS: Methods = commandMethodsFor(IORedis.prototype)
+/** The prototype between that of ioredis and those of our clients. */
+export const CLIENT_METHODS: object = withCommandMethods(IORedis.prototype)

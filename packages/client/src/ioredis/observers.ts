@@ -1,6 +1,7 @@
 import { tracingChannel } from 'node:diagnostics_channel'
 import { Redis as IORedis } from 'ioredis'
 import createDebug from 'ioredis/built/utils/debug.js'
+import { sourceOf } from './methods.js'
 
 type SendCommand = (this: object, command: unknown, stream: unknown) => unknown
 
@@ -24,7 +25,7 @@ export const isObserved = (): boolean => {
   const { sendCommand } = prototype
   if (sendCommand !== lastSeen) {
     lastSeen = sendCommand
-    isPatched = !BEGINNING.test(Function.prototype.toString.call(sendCommand))
+    isPatched = !BEGINNING.test(sourceOf(sendCommand) ?? '')
   }
   return isPatched || commandChannel.hasSubscribers !== false
 }

@@ -7,7 +7,7 @@ import { wrapMultiResult } from 'ioredis/built/utils/index.js'
 import asCallback from 'standard-as-callback'
 import { arrayOf } from '../base/array-of.js'
 import { type Callback, Command, type Data, inside, type Sendable, type Sender } from './command.js'
-import { commandMethod, commandMethodsFor, isSameCode } from './methods.js'
+import { commandMethod, sourceOf, withCommandMethods } from './methods.js'
 
 type Result = [error: Error | null, value?: unknown]
 
@@ -191,9 +191,8 @@ export class Pipeline {
   }
 }
 
-Object.setPrototypeOf(Pipeline.prototype, inherited)
+Object.setPrototypeOf(Pipeline.prototype, withCommandMethods(inherited))
 Object.defineProperty(Pipeline.prototype, 'constructor', { value: IORedisPipeline })
-Object.assign(Pipeline.prototype, commandMethodsFor(inherited))
 
 /** Returns the results inside the reply to the last EXEC, or throws its error with those of the commands before it. */
 const resultsOfTransaction = (results: Result[]): unknown => {
@@ -234,7 +233,7 @@ const isOriginal = (method: Factory, name: string): boolean => {
   if (originals.has(method)) return true
   const fresh: Record<string, unknown> = {}
   addTransactionSupport(fresh)
-  if (isSameCode(method, fresh[name])) originals.add(method)
+  if (sourceOf(method) === sourceOf(fresh[name])) originals.add(method)
   return originals.has(method)
 }
 

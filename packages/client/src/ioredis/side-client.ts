@@ -6,7 +6,7 @@ import { CLIENT_METHODS } from './methods.js'
 /** A connection that the client opens for its own purposes, to a sentinel or a replica. Tracers do not see it. */
 export class SideClient extends IORedis {
   static {
-    Object.assign(SideClient.prototype, CLIENT_METHODS)
+    Object.setPrototypeOf(SideClient.prototype, CLIENT_METHODS)
   }
 
   readonly adapter: Adapter = new Adapter(this)

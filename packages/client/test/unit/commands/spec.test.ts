@@ -11,8 +11,8 @@ it('describes a command once, whatever the case of its name', () => {
 })
 
 it.each(['', ' ', 'constructor', 'get set', 'e'])('knows nothing about a command named %j', (name) => {
-  const { name: _, effect, ...facts } = specOf({ name })
-  expect([effect, Object.values(facts).filter(Boolean)]).toEqual(['removes', []])
+  const { name: _, givenName, effect, ...facts } = specOf({ name })
+  expect([givenName, effect, Object.values(facts).filter(Boolean)]).toEqual([name, 'removes', []])
 })
 
 it('knows the same blocking commands and subscriptions as ioredis', () => {

@@ -1,5 +1,6 @@
 import { expect, expectTypeOf, it } from 'vitest'
-import { Redis } from '../../../src/index.js'
+// The source cannot load a feature on first use, because that takes `require()`.
+import { Redis } from '../../../dist/index.js'
 
 const client = (more: object = {}): Redis =>
   new Redis({ sentinels: [{ host: '127.0.0.1', port: 1 }], lazyConnect: true, ...more })

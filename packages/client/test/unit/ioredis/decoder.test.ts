@@ -144,11 +144,10 @@ it.each([
   ['a line', line('+')('x\n'.repeat(100_000))],
   ['an array', aggregate('*', Array(20_000).fill(bulk('$')('element')))],
 ])('copies each byte of %s at most a few times, in packets of 10 bytes', (_, wire) => {
-  const concat = vi.spyOn(Buffer, 'concat')
-  onTestFinished(() => concat.mockRestore())
-  const packets = split(wire, [10])
-  const seen = decode(packets)
-  const copied = concat.mock.results.reduce((sum, { value }) => sum + value.length, 0)
+  const spies = [vi.spyOn(Buffer, 'concat'), vi.spyOn(Buffer.prototype, 'copy')]
+  onTestFinished(() => void vi.restoreAllMocks())
+  const seen = decode(split(wire, [10]))
+  const copied = spies.flatMap(({ mock }) => mock.results).reduce((sum, { value }) => sum + (value.length ?? value), 0)
   expect(copied).toBeGreaterThan(0)
   expect(copied).toBeLessThan(3 * wire.length)
   expect(seen).toEqual(decode([Buffer.from(wire, 'latin1')]))
@@ -181,6 +180,26 @@ it.each([
     decoder.write(Buffer.from('+after\r\n'))
     expect(onReply.mock.calls).toEqual([['before']])
   }
+})
+
+it('does not let a later value overwrite a Buffer that arrived in parts', () => {
+  const wire = ['first', 'other', 'third'].map(bulk('$')).join('')
+  const wishes = [false, true, false]
+  const seen = []
+  const decoder = new Decoder({
+    wantsText: () => wishes[seen.length],
+    onReply: (reply) => seen.push(reply),
+    onPush() {},
+  })
+  for (const packet of split(wire, [3])) decoder.write(packet)
+  expect(seen).toEqual([Buffer.from('first'), 'other', Buffer.from('third')])
+})
+
+it('tells apart field names with the same hash or the same Latin-1 bytes', () => {
+  const names = ['Aa', 'BB', utf8('é'), '\xe9', utf8('Ã©'), 'Aa', '']
+  const wire = names.map((name) => aggregate('%', [bulk('$')(name), ':1\r\n'], 2)).join('')
+  const decoded = decode(split(wire, [1000])).map(([, [name]]) => name)
+  expect(decoded).toEqual(['Aa', 'BB', 'é', '\ufffd', 'Ã©', 'Aa', ''])
 })
 
 it('decodes the deepest reply that it allows', () => {
