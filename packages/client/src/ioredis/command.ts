@@ -109,6 +109,9 @@ const IOREDIS_FOLDER = `${sep}ioredis${sep}built${sep}`
 
 const ignore = (): void => {}
 
+/** This is ioredis' test for a script that has to be sent again. */
+export const mentionsNoScript = ({ message }: Error): boolean => message.includes('NOSCRIPT')
+
 const timedOut = (): Error => new Error('Command timed out')
 
 /**
@@ -159,8 +162,6 @@ export class Command implements Sendable {
   listeners: Listener[] | undefined
   /** Defined for a script of `defineCommand`. */
   script: DefinedScript | undefined
-  /** Sends that script once more after NOSCRIPT. */
-  scriptSender: Sender | undefined
   /** The socket, or the `scriptCache`, for which that script was last written. */
   private scriptSocket: object | undefined
 
@@ -313,18 +314,21 @@ export class Command implements Sendable {
       return this.promise
     }
     this.isResolved = true
-    if (this.markSettled()) this.succeed(value)
+    if (this.markSettled()) {
+      this.resolvePromise(value)
+      this.collector?.(undefined, value)
+    }
     return this.promise
   }
 
   private takeError(error: Error): void {
     if (this.listeners) for (const listener of this.listeners) listener(error)
-    const isScriptMissing = this.script !== undefined && error.message.includes('NOSCRIPT')
-    if (isScriptMissing && this.scriptSocket) this.script?.loadedOn.delete(this.scriptSocket)
+    if (this.scriptSocket && mentionsNoScript(error)) this.script?.loadedOn.delete(this.scriptSocket)
     if (!this.markSettled()) return
     if (this.errorStack?.stack) optimizeErrorStack(error, this.errorStack.stack, IOREDIS_FOLDER)
-    if (isScriptMissing && this.scriptSender) this.resendScript(this.scriptSender)
-    else this.fail(error)
+    if (this.collector) this.promise.catch(ignore)
+    this.rejectPromise(error)
+    this.collector?.(error)
   }
 
   /** Returns whether this is its first result. A reply still arrives after a timeout. */
@@ -334,29 +338,6 @@ export class Command implements Sendable {
     if (this.timeout) timeouts.cancel(this.timeout)
     this._clearTimers()
     return true
-  }
-
-  private succeed(value: unknown): void {
-    this.resolvePromise(value)
-    this.collector?.(undefined, value)
-  }
-
-  private fail(error: Error): void {
-    if (this.collector) this.promise.catch(ignore)
-    this.rejectPromise(error)
-    this.collector?.(error)
-  }
-
-  /** The server has lost the script, so the new command is written as EVAL. */
-  private resendScript(sender: Sender): void {
-    const again = new Command(this.name, [...this.args], this.replyEncoding)
-    Object.assign(again, { script: this.script, isReadOnly: this.isReadOnly, errorStack: this.errorStack })
-    Promise.resolve()
-      .then(() => sender.sendCommand(again))
-      .then(
-        (value) => this.succeed(value),
-        (error) => this.fail(error),
-      )
   }
 }
 
@@ -420,7 +401,7 @@ export const query = (name: string, args: readonly unknown[], done: Listener): S
 /** An unsettled copy of a command, which the client sends as its own. It has no callback and no caller. */
 export const copyOf = (command: Sendable): Sendable => {
   const { toWritable: _, ...fields } = inside(command)
-  const caller = { callback: undefined, collector: undefined, scriptSender: undefined, listeners: undefined }
+  const caller = { callback: undefined, collector: undefined, listeners: undefined }
   const copy: Command = Object.create(Object.getPrototypeOf(command))
   Object.assign(copy, fields, caller, { history: undefined, isOwn: true, args: [...command.args] })
   copy.initPromise()

@@ -2,8 +2,9 @@ import { Buffer } from 'node:buffer'
 import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { executeWithAutoPipelining, shouldUseAutoPipelining } from 'ioredis/built/autoPipelining.js'
 import Commander from 'ioredis/built/utils/Commander.js'
+import asCallback from 'standard-as-callback'
 import { arrayOf } from '../base/array-of.js'
-import { type Callback, Command, type DefinedScript, type Sender, transformers } from './command.js'
+import { type Callback, Command, type DefinedScript, mentionsNoScript, type Sender, transformers } from './command.js'
 
 /** A client, a view of one, or a pipeline. */
 interface Receiver extends Sender {
@@ -92,15 +93,25 @@ export const commandMethod = (methodName: string, commandName: string | undefine
 const scriptMethod = (methodName: string, name: string, script: Script, defined: DefinedScript): Method => {
   const encoding = methodName === name ? 'utf8' : null
   const head = typeof script.numberOfKeys === 'number' ? [script.sha, String(script.numberOfKeys)] : [script.sha]
+  const create = (args: readonly unknown[], errorStack: object | undefined): Command => {
+    const command = createCommand('evalsha', arrayOf(...head, ...args), encoding, undefined, script.keyPrefix)
+    command.script = defined
+    command.isReadOnly = script.readOnly
+    command.errorStack = errorStack
+    return command
+  }
   return function method(...args) {
     const callback = takeCallback(args)
     if (shouldUseAutoPipelining(this, methodName, name))
       return executeWithAutoPipelining(this, methodName, name, args as string[], callback)
-    const command = createCommand('evalsha', arrayOf(...head, ...args), encoding, callback, script.keyPrefix)
-    command.script = defined
-    command.scriptSender = this.isPipeline ? this.redis : this
-    command.isReadOnly = script.readOnly
-    if (this.options.showFriendlyErrorStack) command.errorStack = stackOf(method)
+    const errorStack = this.options.showFriendlyErrorStack ? stackOf(method) : undefined
+    const command = create(args, errorStack)
+    // The command is written as EVAL the next time. This handler runs in the caller's async context, which tracers need.
+    command.promise = command.promise.catch((error) => {
+      if (!mentionsNoScript(error)) throw error
+      return (this.isPipeline ? (this.redis as Sender) : this).sendCommand(create(args, errorStack))
+    })
+    if (callback) void asCallback(command.promise, callback)
     return this.sendCommand(command)
   }
 }

@@ -136,13 +136,13 @@ export class Pipeline {
 
   sendCommand(command: Sendable): this {
     this.containsMulti ||= command.name === 'multi'
-    if (!(command instanceof Command) || command.isSettled || command.collector) {
-      this.wantsText = false
+    this.wantsText &&= inside(command).wantsText === true
+    // A script has its result only after a possible retry, so ioredis' method waits for its promise.
+    if (!(command instanceof Command) || command.script || command.isSettled || command.collector) {
       inherited.sendCommand.call(this, command)
       return this
     }
     const position = this._queue.push(command) - 1
-    this.wantsText &&= command.wantsText
     command.inTransaction = this._transactions > 0
     command.pipelineIndex = position
     command.collector = (error, value) => this.fillResult(error ? arrayOf(error) : arrayOf(null, value), position)

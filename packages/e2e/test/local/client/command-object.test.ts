@@ -1,4 +1,4 @@
-import { createHook } from 'node:async_hooks'
+import { AsyncLocalStorage, createHook } from 'node:async_hooks'
 import { tracingChannel } from 'node:diagnostics_channel'
 import { Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -145,8 +145,7 @@ it('the diagnostics channels show what they show for ioredis', async () => {
     for (const channel of channels) channel.subscribe(handlers)
     await workload(redis)
     for (const channel of channels) channel.unsubscribe(handlers)
-    // ioredis settles a script one microtask later than the commands around it.
-    return seen.map((event) => JSON.stringify(event)).sort()
+    return seen
   }
   const expected = await seenIn(await connectPlain())
   expect(expected.length).toBeGreaterThan(30)
@@ -234,6 +233,17 @@ it('sends a script again after NOSCRIPT, alone and in a pipeline', async () => {
     [null, ['app:key', '2']],
     [null, 'PONG'],
   ])
+})
+
+it("sends that script in its caller's async context", async () => {
+  const redis = await connect()
+  const storage = new AsyncLocalStorage()
+  const contexts = []
+  await redis.echoes('key', 0)
+  await redis.script('FLUSH')
+  trace(() => contexts.push(storage.getStore()))
+  await storage.run('request', () => redis.echoes('key', 1))
+  expect(contexts).toEqual(['request', 'request'])
 })
 
 it("starts an error's stack at the caller with showFriendlyErrorStack", async () => {
