@@ -32,6 +32,28 @@ describe.each(TRANSPORTS)('writes on a %s socket', (transport) => {
     expect(String(await pair.received())).toBe('1 2 3 4')
   })
 
+  it.each([
+    { size: 65_536, perRead: 2, handed: ['c c c c '] },
+    { size: 65_535, perRead: 2, handed: ['c c ', 'c c '] },
+    { size: 65_536, perRead: 1, handed: ['c ', 'c '] },
+  ])('that follow reads of $size bytes, $perRead each, leave as $handed', async ({ size, perRead, handed }) => {
+    await using pair = await openPair(transport)
+    const read = async () => {
+      pair.socket.emit('data', Buffer.alloc(size))
+      for (let count = 0; count < perRead; count++) pair.socket.write('c ')
+      await nextTick()
+      await nextTick()
+    }
+    await read()
+    await nextTurn()
+    await nextTurn()
+    pair.handed.length = 0
+    await read()
+    await read()
+    pair.socket.end()
+    expect(pair.handed.filter((text) => text !== '')).toEqual(handed)
+  })
+
   it('arrive as from a socket of its own, whatever their kind and the breaks between them', async () => {
     const text = fc.string({ unit: 'grapheme', maxLength: 30 }).map((data) => ({ data, bytes: Buffer.from(data) }))
     const binary = fc.uint8Array({ maxLength: 30 }).map((data) => ({ data, bytes: Buffer.from(data) }))
