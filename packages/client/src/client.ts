@@ -13,7 +13,7 @@ import type { Sendable } from './ioredis/command.js'
 import { shortcutGet } from './ioredis/get-shortcut.js'
 import { checkIoredis } from './ioredis/internals.js'
 import { CLIENT_METHODS, useScriptMethods } from './ioredis/methods.js'
-import { createPipeline, type PipelineClient } from './ioredis/pipeline.js'
+import { createPipeline } from './ioredis/pipeline.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
 import { wrapPageReader } from './ioredis/scan.js'
 import { warnOfUnappliedVariables } from './options/variables.js'
@@ -21,6 +21,7 @@ import type { ClientReads } from './reads/client-reads.js'
 import { installStages, type Setting, type Stages } from './stages.js'
 import { Topology } from './topology/topology.js'
 
+type Method = (...args: unknown[]) => unknown
 type Command = Parameters<IORedis['sendCommand']>[0]
 type Stream = Parameters<IORedis['sendCommand']>[1]
 
@@ -57,16 +58,11 @@ const baseOf = (client: object): IORedis => (client as { [BASE_METHODS]?: IORedi
 function override(
   Class: { readonly prototype: object },
   names: ReadonlyArray<keyof IORedis>,
-  around: (client: object, call: () => unknown) => unknown,
+  around: (client: object, base: Method, args: unknown[]) => unknown,
 ): void {
   for (const name of names) {
     const value = function (this: object, ...args: unknown[]): unknown {
-      const base = baseOf(this)[name] as () => unknown
-      return around(this, () =>
-        name === 'pipeline' || name === 'multi'
-          ? createPipeline(this as PipelineClient, name, base, args)
-          : Reflect.apply(base, this, args),
-      )
+      return around(this, baseOf(this)[name] as Method, args)
     }
     Object.defineProperty(Class.prototype, name, { value, configurable: true, writable: true })
   }
@@ -127,24 +123,31 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     Object.defineProperty(Client.prototype, inspect.custom, { value, configurable: true, writable: true })
     Object.setPrototypeOf(Client.prototype, CLIENT_METHODS)
     // ioredis leaves its options as a hash table, in which each command would look up several of them.
-    override(Client, ['parseOptions' as keyof IORedis], (client, parse) => {
-      parse()
+    override(Client, ['parseOptions' as keyof IORedis], (client, parse, args) => {
+      parse.apply(client, args)
       Object.assign(client, { options: { ...(client as IORedis).options } })
     })
-    override(Client, ['exec'], (client, exec) => insidesOf(client).session.transactions.trackResult(exec))
-    override(Client, ['multi'], (client, multi) => {
-      const pipeline = multi() as Promise<unknown> | { exec(...args: unknown[]): unknown }
+    override(Client, ['exec'], (client, exec, args) =>
+      insidesOf(client).session.transactions.trackResult(() => exec.apply(client, args)),
+    )
+    override(Client, ['multi'], (client, multi, given) => {
+      const pipeline = createPipeline(client, 'multi', multi, given) as
+        | Promise<unknown>
+        | { exec(...args: unknown[]): unknown }
       if (pipeline instanceof Promise) return pipeline
       const { exec } = pipeline
       const { transactions } = insidesOf(client).session
       pipeline.exec = (...args) => transactions.trackResult(() => exec.apply(pipeline, args))
       return pipeline
     })
-    override(Client, ['pipeline'], (client, create) => insidesOf(client).reads?.route(create() as object) ?? create())
+    override(Client, ['pipeline'], (client, create, args) => {
+      const pipeline = createPipeline(client, 'pipeline', create, args) as object
+      return insidesOf(client).reads?.route(pipeline) ?? pipeline
+    })
     const scans = ['scan', 'hscan', 'sscan', 'zscan'] as const
     const streams = scans.flatMap((name) => [`${name}Stream`, `${name}BufferStream`] as const)
-    override(Client, streams, (client, create) => {
-      const stream = create()
+    override(Client, streams, (client, create, args) => {
+      const stream = create.apply(client, args)
       const { session, connector } = insidesOf(client)
       if (connector) wrapPageReader(stream, (read, name) => session.cursors.restarting(read, name))
       return stream

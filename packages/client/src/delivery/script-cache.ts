@@ -3,12 +3,12 @@ import { definedScriptOf } from '../ioredis/scripts.js'
 import type { Transaction } from '../session/transactions.js'
 
 /**
- * Chooses between EVAL and EVALSHA for the scripts of `defineCommand`. ioredis takes a script for loaded as soon as it has
- * written it once. That is wrong if the command was refused, discarded or taken back, and NOSCRIPT inside EXEC would leave
+ * Chooses between EVAL and EVALSHA for the scripts of `defineCommand`. A script counts as loaded as soon as it has been
+ * written once. That is wrong if the command was refused, discarded or taken back, and NOSCRIPT inside EXEC would leave
  * a transaction half applied.
  */
 export class ScriptCache {
-  /** For each script that a transaction has executed on this connection, the key under which ioredis knows it as loaded. */
+  /** For each script that a transaction has executed on this connection, the key under which it counts as loaded. */
   #confirmed = new Map<object, object>()
   /** The scripts that were written as EVAL since the last retry began. */
   #reloaded = new Set<object>()

@@ -1,7 +1,8 @@
 import { Socket } from 'node:net'
 import { Readable } from 'node:stream'
-import { Command, type RedisOptions } from 'ioredis'
+import { Command, Redis as IORedis, type RedisOptions } from 'ioredis'
 import DataHandler from 'ioredis/built/DataHandler.js'
+import createDebug from 'ioredis/built/utils/debug.js'
 import { nextTick, queueMicrotask } from '../base/clock.js'
 import { commandTimedOut } from '../base/errors.js'
 import { specOf } from '../commands/spec.js'
@@ -9,7 +10,7 @@ import { type Item, inside, prepareWrite, type Sendable, WrittenItem } from './c
 import { Decoder } from './decoder.js'
 import { hasLoadedData, isCompletePush, readDirectly } from './input.js'
 import type { Auth, Internals, ReplyHandler } from './internals.js'
-import { isLogged, isObserved, sendThroughIORedis } from './observers.js'
+import { isTraced } from './patches.js'
 import { Queues } from './queues.js'
 import { isReplyError, onResult } from './results.js'
 import type { Data, Deliver, Input, Send, Stage, Status } from './stage.js'
@@ -26,6 +27,10 @@ type Patched =
 
 type With<Method extends keyof Stage> = Stage & Required<Pick<Stage, Method>>
 
+/** ioredis logs each command that it writes if this is enabled, as by `DEBUG=ioredis:*`. */
+const debug = createDebug('redis') as unknown as { readonly enabled: boolean }
+
+const ioredisClient = IORedis.prototype as unknown as Internals
 const ioredisHandler = DataHandler.prototype as unknown as ReplyHandler
 
 export const connectionClosed = (): Error => new Error('Connection is closed.')
@@ -183,8 +188,8 @@ export class Adapter {
     const client = this.#client
     const { mayBlock, name } = specOf(command)
     const isSpecial = mayBlock || name === 'select' || name === 'quit'
-    if (isSpecial || this.#needsIORedis || !this.isWritable || this.isResp2Subscriber || isObserved())
-      return sendThroughIORedis(client, command, stream)
+    if (isSpecial || this.#needsIORedis || !this.isWritable || this.isResp2Subscriber || isTraced())
+      return ioredisClient.sendCommand.call(client, command, stream)
     command.setReplyContext?.(client.condition)
     this.#write(command, stream)
     return command.promise
@@ -483,7 +488,7 @@ export class Adapter {
   #opened(): void {
     const { socket } = this
     this.#handshake = this.#firstSelect = undefined
-    this.#needsIORedis = Boolean(this.#client.maintenanceManager || this.options.himportFieldsets) || isLogged()
+    this.#needsIORedis = Boolean(this.#client.maintenanceManager || this.options.himportFieldsets) || debug.enabled
     // ioredis creates the handler and writes the handshake right after it has set the status.
     nextTick(() => {
       this.#handshake = this.queues.in('in-flight')

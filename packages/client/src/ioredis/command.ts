@@ -18,7 +18,7 @@ export type Listener = (error: Error | undefined, reply?: unknown) => void
 export type Callback = (error?: Error | null, value?: unknown) => void
 
 /** A client, a view of one, or a pipeline. */
-export interface Sender {
+export interface CommandSender {
   sendCommand(command: Sendable, stream?: unknown): unknown
 }
 
@@ -28,7 +28,7 @@ export interface CommandWriter {
 }
 
 /** A script of `defineCommand`. */
-export interface DefinedScript {
+export interface CommandScript {
   readonly lua: string
   readonly sha: string
   /** The sockets to which it has been written as EVAL. */
@@ -97,9 +97,6 @@ export const BaseCommand: typeof IORedisCommand = IORedisCommand
 
 const inherited = BaseCommand.prototype as unknown as InheritedCommand
 
-/** An application that patches these two in ioredis expects them to be called. */
-const original = { toWritable: inherited.toWritable, transformReply: inherited.transformReply }
-
 /** The functions of `setArgumentTransformer()` and `setReplyTransformer()`, by command name. */
 export const transformers = (): Transformers => (BaseCommand as unknown as { _transformer: Transformers })._transformer
 
@@ -161,7 +158,7 @@ export class Command implements Sendable {
   /** They get each reply or error before it takes effect. See `onResult()`. */
   listeners: Listener[] | undefined
   /** Defined for a script of `defineCommand`. */
-  script: DefinedScript | undefined
+  script: CommandScript | undefined
   /** The socket, or the `scriptCache`, for which that script was last written. */
   private scriptSocket: object | undefined
 
@@ -169,7 +166,7 @@ export class Command implements Sendable {
   writer: CommandWriter | undefined
   /** It is written with this name and these arguments. It keeps its own, which another connection may write too. */
   form: Call | undefined
-  /** A script is written as EVAL unless it was written with this object before. ioredis uses the socket for that. */
+  /** A script is written as EVAL unless it was written with this object before. It is otherwise the socket. */
   scriptCache: object | undefined
 
   // These belong to the stages.
@@ -254,16 +251,14 @@ export class Command implements Sendable {
 
   /** Whether its reply may be decoded as text. Whoever has replaced one of these methods expects Buffers, as from ioredis. */
   get wantsText(): boolean {
-    const isUsual = this.transformReply === transformReply && inherited.transformReply === original.transformReply
-    return this.replyEncoding === 'utf8' && this.patchedResolve === undefined && isUsual
+    return this.replyEncoding === 'utf8' && this.patchedResolve === undefined && this.transformReply === transformReply
   }
 
   transformReply(reply: unknown): unknown {
     const { name, replyEncoding, protocol, replyMapping } = this
     // ioredis converts Buffers, and knows which transformers apply to a name in upper case.
     const isDecoded = !(replyEncoding && hasBuffer(reply)) && specOf(this).name === name
-    if (!isDecoded || inherited.transformReply !== original.transformReply)
-      return inherited.transformReply.call(this, reply)
+    if (!isDecoded) return inherited.transformReply.call(this, reply)
     const transform = transformers().reply[name]
     return transform ? transform(reply, { commandName: name, protocol, replyMapping }) : reply
   }
@@ -274,17 +269,21 @@ export class Command implements Sendable {
 
   private encode(socket: object): Data {
     if (this.script) this.chooseEval(this.script, socket)
-    if (this.bufferMode || inherited.toWritable !== original.toWritable) return inherited.toWritable.call(this, socket)
+    if (this.bufferMode) return inherited.toWritable.call(this, socket)
     return encodeText(this.name, this.args as string[])
   }
 
   /** As in ioredis, a script is written as EVAL the first time on a socket, and as EVALSHA from then on. */
-  private chooseEval({ lua, sha, loadedOn }: DefinedScript, socket: object): void {
-    const isLoaded = loadedOn.has(socket)
-    if (!isLoaded) loadedOn.add(socket)
+  private chooseEval({ lua, sha, loadedOn }: CommandScript, socket: object): void {
     this.scriptSocket = socket
-    this.name = isLoaded ? 'evalsha' : 'eval'
-    this.args[0] = isLoaded ? sha : lua
+    if (!loadedOn.has(socket)) {
+      loadedOn.add(socket)
+      this.name = 'eval'
+      this.args[0] = lua
+    } else if (this.name === 'eval') {
+      this.name = 'evalsha'
+      this.args[0] = sha
+    }
   }
 
   /** Starts `commandTimeout`, unless it is running. */

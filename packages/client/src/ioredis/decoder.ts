@@ -36,6 +36,9 @@ export const MAX_DEPTH = 4096
 /** A header can claim any length, so a longer array grows with the elements that arrive. */
 const MAX_PREALLOCATED = 16_384
 
+/** These pushes answer no command, so inside a reply they are not one of its elements. */
+const UNSOLICITED = /^(?:invalidate|[ps]?message)$/
+
 const MAX_LENGTH = 2 ** 32 - 1
 
 export interface DecoderOptions {
@@ -134,7 +137,10 @@ const MAX_SCRATCH_BYTES = 128 * 1024
 
 let scratch: Buffer | undefined
 
-/** Text is copied out at once, so its bytes can share one buffer. A new one for each value makes V8 collect more often. */
+/**
+ * The text of a complete value is copied out at once, so the bytes of all such values can share one buffer. A new one for
+ * each makes V8 collect more often.
+ */
 const joined = (parts: readonly Buffer[], asText: boolean): Buffer => {
   const size = parts.reduce((sum, part) => sum + part.length, 0)
   if (!asText || size > MAX_SCRATCH_BYTES) return Buffer.concat(parts, size)
@@ -172,6 +178,8 @@ export class Decoder {
   #parts: Buffer[] = []
   /** How many bytes it lacks, or 0 while its first line has no end. */
   #missing = 0
+  /** Whether these bytes end it. A header that is complete may still lack its bulk string. */
+  #isInBulk = false
   /** Redis 6.2 writes a push between the elements of a reply. It follows that reply, as it does on later servers. */
   #pushes: unknown[][] = []
   #hasFailed = false
@@ -203,7 +211,7 @@ export class Decoder {
         if (end > 0) this.#missing = end - chunk.length
         return chunk.length
       }
-      this.#decode(joined(this.#parts.splice(0), this.#wantsText(this.#open)), 0)
+      this.#decode(joined(this.#parts.splice(0), this.#isInBulk && this.#wantsText(this.#open)), 0)
       at = end
     }
     return at
@@ -218,7 +226,7 @@ export class Decoder {
       let end = start
       while (end < size && data[end] !== CR) end++
       if (end + 1 >= size) {
-        this.#keep(data, at, end < size ? 1 : 0)
+        this.#keep(data, at, end < size ? 1 : 0, false)
         return
       }
       if (data[end + 1] !== LF) throw TYPES.has(type) ? malformed('a line without CRLF') : unknownType(type)
@@ -231,7 +239,7 @@ export class Decoder {
         else {
           const last = next + length
           if (last + 2 > size) {
-            this.#keep(data, at, last + 2 - size)
+            this.#keep(data, at, last + 2 - size, true)
             return
           }
           if (data[last] !== CR || data[last + 1] !== LF) throw malformed('a bulk string without CRLF')
@@ -254,12 +262,13 @@ export class Decoder {
     }
   }
 
-  #keep(data: Buffer, at: number, missing: number): void {
+  #keep(data: Buffer, at: number, missing: number, isInBulk: boolean): void {
     const type = data[at] as number
     // A server that does not speak RESP may never end its line.
     if (!TYPES.has(type)) throw unknownType(type)
     this.#parts.push(data.subarray(at))
     this.#missing = missing
+    this.#isInBulk = isInBulk
   }
 
   #wantsText(open: Aggregate | undefined): boolean {
@@ -323,6 +332,8 @@ export class Decoder {
       this.#open = parent
       // An attribute describes the value after it, and ioredis passes none on.
       if (type === ATTRIBUTE) continue
+      if (type === PUSH && parent && !UNSOLICITED.test(String(elements[0])))
+        throw malformed('a push in the place of an element, as it does for SUBSCRIBE inside MULTI')
       if (type === PUSH) this.#pushes.push(elements)
       else if (parent) parent.elements[parent.filled++] = value
       else this.#options.onReply(value)

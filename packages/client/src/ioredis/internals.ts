@@ -122,7 +122,7 @@ export const MEMBERS: Readonly<Record<string, { readonly methods?: string; reado
     fields: 'redis isPipeline isCluster pipelineIndex replyPending _queue _result _transactions',
   },
   ScanStream: { fields: 'opt' },
-  Script: { fields: 'lua sha numberOfKeys Command' },
+  Script: { fields: 'lua sha numberOfKeys keyPrefix readOnly Command' },
   addTransactionSupport: { fields: 'nodeifiedPromise' },
   closeHandler: { fields: 'prevCondition prevCommandQueue' },
 }

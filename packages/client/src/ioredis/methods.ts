@@ -4,17 +4,25 @@ import { executeWithAutoPipelining, shouldUseAutoPipelining } from 'ioredis/buil
 import Commander from 'ioredis/built/utils/Commander.js'
 import asCallback from 'standard-as-callback'
 import { arrayOf } from '../base/array-of.js'
-import { type Callback, Command, type DefinedScript, mentionsNoScript, type Sender, transformers } from './command.js'
+import {
+  type Callback,
+  Command,
+  type CommandScript,
+  type CommandSender,
+  mentionsNoScript,
+  transformers,
+} from './command.js'
+import { areClassesPatched, isOriginal } from './patches.js'
 
 /** A client, a view of one, or a pipeline. */
-interface Receiver extends Sender {
+interface Receiver extends CommandSender {
   readonly options: RedisOptions
   /** A pipeline has the client that it is sent through. */
-  readonly redis?: Sender
+  readonly redis?: CommandSender
   readonly isPipeline?: boolean
 }
 
-export type Method = (this: Receiver, ...args: unknown[]) => unknown
+type Method = (this: Receiver, ...args: unknown[]) => unknown
 
 type Methods = Record<string, Method>
 
@@ -26,10 +34,6 @@ interface Script {
   readonly keyPrefix: string | Buffer
   readonly readOnly: boolean
 }
-
-/** A patch of a function has another source than the function. */
-export const sourceOf = (value: unknown): string | undefined =>
-  typeof value === 'function' ? Function.prototype.toString.call(value) : undefined
 
 const takeCallback = (args: unknown[]): Callback | undefined =>
   args.length > 0 && typeof args[args.length - 1] === 'function' ? (args.pop() as Callback) : undefined
@@ -71,13 +75,13 @@ const createCommand = (
 }
 
 /** Makes the method `methodName`. Without a `commandName`, it takes that as its first argument, as `call()` does. */
-export const commandMethod = (methodName: string, commandName: string | undefined, base?: Methods): Method => {
+export const commandMethod = (methodName: string, commandName: string | undefined, base: Methods): Method => {
   const encoding = methodName.endsWith('Buffer') ? null : 'utf8'
-  const original = base?.[methodName]
+  const original = base[methodName]
   return function method(...args) {
     // The application may patch ioredis' own method at any time, which this one would hide.
-    const current = base?.[methodName]
-    if (current !== original) return (current as Method).apply(this, args)
+    const current = base[methodName]
+    if (current !== original || areClassesPatched()) return (current as Method).apply(this, args)
     const { options } = this
     const name = commandName ?? (args.shift() as string)
     const callback = takeCallback(args)
@@ -90,7 +94,13 @@ export const commandMethod = (methodName: string, commandName: string | undefine
 }
 
 /** Makes the method `methodName` for the script that `defineCommand` has defined as `name`. */
-const scriptMethod = (methodName: string, name: string, script: Script, defined: DefinedScript): Method => {
+const scriptMethod = (
+  methodName: string,
+  name: string,
+  script: Script,
+  defined: CommandScript,
+  original: Method,
+): Method => {
   const encoding = methodName === name ? 'utf8' : null
   const head = typeof script.numberOfKeys === 'number' ? [script.sha, String(script.numberOfKeys)] : [script.sha]
   const create = (args: readonly unknown[], errorStack: object | undefined): Command => {
@@ -101,6 +111,7 @@ const scriptMethod = (methodName: string, name: string, script: Script, defined:
     return command
   }
   return function method(...args) {
+    if (areClassesPatched() || Object.hasOwn(script, 'execute')) return original.apply(this, args)
     const callback = takeCallback(args)
     if (shouldUseAutoPipelining(this, methodName, name))
       return executeWithAutoPipelining(this, methodName, name, args as string[], callback)
@@ -109,24 +120,24 @@ const scriptMethod = (methodName: string, name: string, script: Script, defined:
     // The command is written as EVAL the next time. This handler runs in the caller's async context, which tracers need.
     command.promise = command.promise.catch((error) => {
       if (!mentionsNoScript(error)) throw error
-      return (this.isPipeline ? (this.redis as Sender) : this).sendCommand(create(args, errorStack))
+      return (this.isPipeline ? (this.redis as CommandSender) : this).sendCommand(create(args, errorStack))
     })
     if (callback) void asCallback(command.promise, callback)
     return this.sendCommand(command)
   }
 }
 
-/** Whether ioredis has made this method. If a patch of `defineCommand()` has wrapped it, the wrapper stays. */
-const isScriptMethod = (method: unknown): boolean => String(method).includes('executeWithAutoPipelining')
-
-/** Replaces the two methods that ioredis' `defineCommand()` has just made. */
+/** Replaces the two methods that ioredis' `defineCommand()` has just made, unless a patch of it has wrapped them. */
 export const useScriptMethods = (client: Pick<IORedis, 'scriptsSet'>, name: string): void => {
   const methods = client as unknown as Methods
   const script: Script | undefined = Reflect.get(client.scriptsSet, name)
   if (script === undefined) return
   const defined = { lua: script.lua, sha: script.sha, loadedOn: new WeakSet<object>() }
-  for (const methodName of [name, `${name}Buffer`])
-    if (isScriptMethod(methods[methodName])) methods[methodName] = scriptMethod(methodName, name, script, defined)
+  for (const methodName of [name, `${name}Buffer`]) {
+    const original = methods[methodName] as Method
+    if (isOriginal(original, 'commandMethod'))
+      methods[methodName] = scriptMethod(methodName, name, script, defined, original)
+  }
 }
 
 /**
@@ -137,9 +148,8 @@ export const useScriptMethods = (client: Pick<IORedis, 'scriptsSet'>, name: stri
  */
 export const withCommandMethods = (base: object): object => {
   const [methods, inherited]: [Methods, Methods] = [Object.create(base), base as Methods]
-  const generated = sourceOf(Commander.prototype.createBuiltinCommand('get').string)
   const add = (methodName: string, commandName: string | undefined): void => {
-    if (!Object.hasOwn(base, methodName) && sourceOf(inherited[methodName]) === generated)
+    if (!Object.hasOwn(base, methodName) && isOriginal(inherited[methodName], 'commandMethod'))
       methods[methodName] = commandMethod(methodName, commandName, inherited)
   }
   for (const name of Commander.prototype.getBuiltinCommands()) {

@@ -2,17 +2,17 @@ import { Buffer, constants } from 'node:buffer'
 import type { RedisOptions } from 'ioredis'
 import IORedisPipeline from 'ioredis/built/Pipeline.js'
 import { type BatchOperationContext, traceBatch } from 'ioredis/built/tracing.js'
-import { addTransactionSupport } from 'ioredis/built/transaction.js'
 import { wrapMultiResult } from 'ioredis/built/utils/index.js'
 import asCallback from 'standard-as-callback'
 import { arrayOf } from '../base/array-of.js'
-import { type Callback, Command, type Data, inside, type Sendable, type Sender } from './command.js'
-import { commandMethod, sourceOf, withCommandMethods } from './methods.js'
+import { type Callback, Command, type CommandSender, type Data, inside, type Sendable } from './command.js'
+import { commandMethod, withCommandMethods } from './methods.js'
+import { isOriginal, isPipelinePatched } from './patches.js'
 
 type Result = [error: Error | null, value?: unknown]
 
 /** What a pipeline uses of its client. */
-export interface PipelineClient extends Sender {
+interface PipelineClient extends CommandSender {
   readonly options: RedisOptions
   readonly stream: { write(data: Data): unknown }
   readonly scriptsSet: object
@@ -29,11 +29,14 @@ interface InheritedPipeline {
 
 const inherited = IORedisPipeline.prototype as unknown as InheritedPipeline
 
-const originalExec = inherited.exec
+// ioredis' `Pipeline` overrides these two, and calls those that it has inherited.
+const commander = Object.getPrototypeOf(inherited)
+const queueMulti = commandMethod('multi', 'multi', commander)
+const queueExec = commandMethod('execBuffer', 'exec', commander)
 
-const queueMulti = commandMethod('multi', 'multi')
-const queueExec = commandMethod('exec', 'exec')
-const queueExecBuffer = commandMethod('execBuffer', 'exec')
+/** A reply transformer may be asynchronous. */
+const isThenable = (value: unknown): boolean =>
+  typeof value === 'object' && typeof (value as PromiseLike<unknown> | null)?.then === 'function'
 
 /** An element of EXEC's reply as the caller of its command gets it. */
 const transformedBy = (command: Sendable | undefined, reply: unknown): unknown => {
@@ -47,7 +50,6 @@ const transformedBy = (command: Sendable | undefined, reply: unknown): unknown =
 /** The `stream` of a pipeline's commands. ioredis writes each of them here, and they reach the socket in one piece. */
 class PipelineStream {
   readonly isPipeline = true
-  readonly containsMulti: boolean
   readonly destination: Pipeline
   readonly #count: number
   #written = 0
@@ -55,10 +57,13 @@ class PipelineStream {
   #buffers: Uint8Array[] | undefined
   #text = ''
 
-  constructor(pipeline: Pipeline, containsMulti: boolean) {
+  constructor(pipeline: Pipeline) {
     this.destination = pipeline
-    this.containsMulti = containsMulti
-    this.#count = pipeline.length
+    this.#count = pipeline._queue.length
+  }
+
+  get containsMulti(): boolean {
+    return this.destination._queue.some(({ name }) => name === 'multi')
   }
 
   write(data: Data): void {
@@ -113,9 +118,6 @@ export class Pipeline {
   replyPending = 0
   /** Whether it has been sent. */
   nodeifiedPromise = false
-  /** Whether all its commands want text, so that the reply to EXEC can be decoded as text too. */
-  private wantsText = true
-  private containsMulti = false
   resolve!: (results: Result[]) => void
   reject!: (error: Error) => void
   readonly promise: Promise<Result[]> = new Promise((resolve, reject) => {
@@ -126,8 +128,8 @@ export class Pipeline {
   constructor(redis: PipelineClient) {
     this.redis = redis
     this.options = redis.options
-    for (const name of Object.keys(redis.scriptsSet)) this.borrow(name)
-    if (redis.addedBuiltinSet.size > 0) for (const name of redis.addedBuiltinSet) this.borrow(name)
+    for (const name of Object.keys(redis.scriptsSet)) borrow(this, name)
+    if (redis.addedBuiltinSet.size > 0) for (const name of redis.addedBuiltinSet) borrow(this, name)
   }
 
   get length(): number {
@@ -135,8 +137,6 @@ export class Pipeline {
   }
 
   sendCommand(command: Sendable): this {
-    this.containsMulti ||= command.name === 'multi'
-    this.wantsText &&= inside(command).wantsText === true
     // A script has its result only after a possible retry, so ioredis' method waits for its promise.
     if (!(command instanceof Command) || command.script || command.isSettled || command.collector) {
       inherited.sendCommand.call(this, command)
@@ -145,7 +145,15 @@ export class Pipeline {
     const position = this._queue.push(command) - 1
     command.inTransaction = this._transactions > 0
     command.pipelineIndex = position
-    command.collector = (error, value) => this.fillResult(error ? arrayOf(error) : arrayOf(null, value), position)
+    command.collector = (error, value) => {
+      if (error) this.fillResult(arrayOf(error), position)
+      else if (!isThenable(value)) this.fillResult(arrayOf(null, value), position)
+      else
+        command.promise.then(
+          (awaited) => this.fillResult([null, awaited], position),
+          (cause) => this.fillResult([cause], position),
+        )
+    }
     return this
   }
 
@@ -154,7 +162,7 @@ export class Pipeline {
     if (Array.isArray(replies) && this._queue[position]?.name === 'exec')
       result[1] = replies.map((reply, index) => transformedBy(this._queue[position - replies.length + index], reply))
     this._result[position] = result
-    if (--this.replyPending === 0) this.resolve(this._result)
+    if (--this.replyPending === 0) this.resolve(this._result.slice())
   }
 
   multi(...args: unknown[]): unknown {
@@ -164,31 +172,40 @@ export class Pipeline {
 
   /** Queues EXEC if a transaction is open, and otherwise sends the pipeline. */
   exec(...args: unknown[]): unknown {
-    if (this._transactions === 0) return this.send(args[0] as Callback)
+    if (this._transactions === 0) return send(this, args[0] as Callback)
     this._transactions--
-    // A callback of EXEC gets Buffers in ioredis.
-    return (this.wantsText && args.length === 0 ? queueExec : queueExecBuffer).apply(this, args)
+    return queueExec.apply(this, args)
   }
+}
 
-  private send(callback: Callback): Promise<Result[]> {
-    // ioredis prepares the fieldsets of HIMPORT first, and a patch of its method has to be called.
-    if (this.options.himportFieldsets || inherited.exec !== originalExec) return inherited.exec.call(this, callback)
-    const { redis, _queue: commands } = this
-    if (!this.nodeifiedPromise) void asCallback(this.promise, callback)
-    this.nodeifiedPromise = true
-    this.replyPending = commands.length
-    if (commands.length === 0) this.resolve([])
-    const stream = new PipelineStream(this, this.containsMulti)
-    for (let index = 0; index < commands.length; index++) redis.sendCommand(commands[index] as Sendable, stream)
-    return this.promise
-  }
+// These are no methods, because a script of the application with the same name would hide them.
 
-  private borrow(name: string): void {
-    const [own, theirs] = [this, this.redis] as unknown as [Record<string, unknown>, Record<string, unknown>]
-    const bufferName = bufferNameOf(name)
-    own[name] = theirs[name]
-    own[bufferName] = theirs[bufferName]
+const send = (pipeline: Pipeline, callback: Callback): Promise<Result[]> => {
+  // ioredis prepares the fieldsets of HIMPORT first.
+  if (pipeline.options.himportFieldsets) return inherited.exec.call(pipeline, callback)
+  const { redis, promise, _queue: commands } = pipeline
+  if (!pipeline.nodeifiedPromise) void asCallback(promise, callback)
+  pipeline.nodeifiedPromise = true
+  pipeline.replyPending = commands.length
+  if (commands.length === 0) pipeline.resolve([])
+  const stream = new PipelineStream(pipeline)
+  let wantsText = true
+  for (let index = 0; index < commands.length; index++) {
+    const command = inside(commands[index] as Sendable)
+    // The reply to EXEC holds those of the commands before it. A callback of its own gets Buffers, as in ioredis.
+    if (wantsText && command.name === 'exec' && command instanceof Command && !command.callback)
+      command.replyEncoding = 'utf8'
+    redis.sendCommand(command, stream)
+    wantsText &&= command.wantsText === true
   }
+  return promise
+}
+
+const borrow = (pipeline: Pipeline, name: string): void => {
+  const [own, theirs] = [pipeline, pipeline.redis] as unknown as [Record<string, unknown>, Record<string, unknown>]
+  const bufferName = bufferNameOf(name)
+  own[name] = theirs[name]
+  own[bufferName] = theirs[bufferName]
 }
 
 Object.setPrototypeOf(Pipeline.prototype, withCommandMethods(inherited))
@@ -204,7 +221,7 @@ const resultsOfTransaction = (results: Result[]): unknown => {
 }
 
 /** What `multi()` returns: a pipeline that begins with MULTI, and whose `exec()` returns the results inside EXEC's reply. */
-export class Transaction extends Pipeline {
+export class TransactionPipeline extends Pipeline {
   override exec(callback?: Callback): unknown {
     if (this._transactions > 0) super.exec()
     if (this.nodeifiedPromise) return super.exec()
@@ -222,32 +239,20 @@ export class Transaction extends Pipeline {
   }
 }
 
-Object.defineProperty(Transaction.prototype, 'constructor', { value: IORedisPipeline })
+Object.defineProperty(TransactionPipeline.prototype, 'constructor', { value: IORedisPipeline })
 
-type Factory = (this: PipelineClient, ...args: unknown[]) => unknown
+type Factory = (...args: unknown[]) => unknown
 
+/** The functions that are known to be ioredis' own. */
 const originals = new WeakSet<object>()
 
-/** Tells ioredis' own `pipeline()` or `multi()` from a patch, which may be older than this module, by a fresh copy of it. */
-const isOriginal = (method: Factory, name: string): boolean => {
-  if (originals.has(method)) return true
-  const fresh: Record<string, unknown> = {}
-  addTransactionSupport(fresh)
-  if (sourceOf(method) === sourceOf(fresh[name])) originals.add(method)
-  return originals.has(method)
-}
-
-/** Calls ioredis' `pipeline()` or `multi()` if the application has patched it. Otherwise it makes the same from our classes. */
-export const createPipeline = (
-  client: PipelineClient,
-  name: 'pipeline' | 'multi',
-  base: Factory,
-  args: unknown[],
-): unknown => {
+/** Calls ioredis' `pipeline()` or `multi()` if the application has patched it or its classes. Otherwise it makes the same from our classes. */
+export const createPipeline = (client: object, name: 'pipeline' | 'multi', base: Factory, args: unknown[]): unknown => {
   const [commands, options = commands] = args
   const isUnpipelined = name === 'multi' && (options as { pipeline?: unknown } | null | undefined)?.pipeline === false
-  if (!isOriginal(base, name) || isUnpipelined) return base.apply(client, args)
-  const pipeline = name === 'multi' ? new Transaction(client) : new Pipeline(client)
+  if (!originals.has(base) && isOriginal(base, name)) originals.add(base)
+  if (!originals.has(base) || isPipelinePatched() || isUnpipelined) return base.apply(client, args)
+  const pipeline = new (name === 'multi' ? TransactionPipeline : Pipeline)(client as PipelineClient)
   if (name === 'multi') pipeline.multi()
   if (Array.isArray(commands)) pipeline.addBatch(commands)
   return pipeline

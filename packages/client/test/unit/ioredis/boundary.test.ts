@@ -11,7 +11,7 @@ const members = Object.values(MEMBERS).flatMap(({ methods, fields }) => [...name
 
 /** `Sendable` and `Item` offer these, or they are ordinary words that this package uses for things of its own. */
 const OFFERED = namesIn(`sendCommand setTimeout getKeys isSettled isResolved pipelineIndex firstError scriptsSet
-  stream select auth handshake protocol connector redis lua sha Command callback replyMapping numberOfKeys`)
+  stream select auth handshake protocol connector redis lua sha Command callback replyMapping numberOfKeys keyPrefix readOnly`)
 
 const usesOfInternals = (text: string): string[] => {
   const code = codeOf(text)

@@ -115,7 +115,11 @@ describe.each([2, 3])('in RESP%i', (protocol) => {
           onReply: (reply) => seen.push(['reply', reply]),
           onPush: (push) => seen.push(['push', push]),
         })
-        for (const packet of split(frames.join(''), packetSizes)) decoder.write(packet)
+        for (const packet of split(frames.join(''), packetSizes)) {
+          decoder.write(packet)
+          // The decoders of a process must not share what they keep between packets.
+          decode(split(bulk('$')('another connection'), [7]))
+        }
         const expected = decodeAsIORedis(frames.join(''), mapping, (index) => isText[index])
         expect(seen).toHaveLength(frames.length)
         expect(shapeOf(seen)).toEqual(shapeOf(expected))
@@ -166,6 +170,7 @@ it.each([
   ['*99999999999\r\n', 'the invalid length 99999999999'],
   ['$1\r\nab\r\n', 'a bulk string without CRLF'],
   ['=2\r\nab\r\n', 'a verbatim string without a format'],
+  ['*1\r\n>3\r\n+subscribe\r\n+channel\r\n:1\r\n', 'a push in the place of an element'],
   ['#x\r\n', 'an invalid boolean'],
   ['_x\r\n', 'an invalid null'],
   ['*1\r\n'.repeat(MAX_DEPTH + 1), `a reply that is nested more than ${MAX_DEPTH} levels deep`],

@@ -210,6 +210,47 @@ it.each(['get', 'pipeline', 'multi'])("calls a patch of ioredis' %s()", async (n
   expect(patched.mock.contexts).toContain(redis)
 })
 
+it.each(['initPromise', 'toWritable', 'transformReply'])("calls a patch of ioredis' Command#%s()", async (name) => {
+  const redis = await connect()
+  const patched = vi.fn()
+  patch(Command.prototype, name, (original) => patched.mockImplementation(original))
+  await Promise.all([redis.get('text'), redis.echoes('key', 1), redis.pipeline().ping().exec()])
+  const names = patched.mock.contexts.map((command) => command.name)
+  expect(names).toEqual(expect.arrayContaining(['get', 'eval', 'ping']))
+})
+
+it('no script hides a part of a pipeline that ioredis does not have', async () => {
+  const [ours, theirs] = [await connect(), await connectPlain()].map((redis) => redis.multi())
+  const names = []
+  for (let link = ours; link !== null; link = Object.getPrototypeOf(link))
+    names.push(...Object.getOwnPropertyNames(link))
+  expect(names.filter((name) => !(name in theirs) && name !== 'nodeifiedPromise')).toEqual([])
+})
+
+it('a subclass can change a command in sendCommand(), also inside multi() and after NOSCRIPT', async () => {
+  class Tenant extends Redis {
+    sendCommand(command, stream) {
+      if (command.name === 'evalsha') command.args[2] = `tenant:${command.args[2]}`
+      if (command.name === 'get') command.replyEncoding = null
+      return super.sendCommand(command, stream)
+    }
+  }
+  const redis = await ready(new Tenant(optionsFor(cluster)))
+  await redis.set('binary', Buffer.from([255]))
+  expect(await redis.multi().get('binary').exec()).toEqual([[null, Buffer.from([255])]])
+  await redis.echoes('key', 0)
+  await redis.script('FLUSH')
+  expect(await redis.echoes('key', 1)).toEqual(['tenant:key', '1'])
+})
+
+it('SUBSCRIBE inside multi() fails, and gives no other command a wrong reply', async () => {
+  const redis = await connect({ resend: 'none' })
+  redis.on('error', () => {})
+  await redis.mset('k', 'K', 'j', 'J')
+  const results = await Promise.allSettled([redis.multi().ping().subscribe('c').exec(), redis.get('k'), redis.get('j')])
+  expect(results.map(({ status }) => status)).toEqual(['rejected', 'rejected', 'rejected'])
+})
+
 it('applies transformers, and rejects a command whose reply transformer throws', async () => {
   const redis = await connect()
   onTestFinished(() => {
@@ -221,6 +262,8 @@ it('applies transformers, and rejects a command whose reply transformer throws',
   expect(await redis.echo(1, [2])).toEqual(['1.0', '2.0'])
   expect(await redis.multi().echo(3).exec()).toEqual([[null, ['3.0']]])
   await expect(redis.echo('text')).rejects.toThrow(TypeError)
+  Command.setReplyTransformer('echo', async (reply) => JSON.parse(reply)[0].toFixed(1))
+  expect(await redis.pipeline().echo(4).echo('text').exec()).toEqual([[null, '4.0'], [expect.any(TypeError)]])
 })
 
 it('sends a script again after NOSCRIPT, alone and in a pipeline', async () => {
