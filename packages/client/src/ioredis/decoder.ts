@@ -65,8 +65,10 @@ interface Aggregate {
 
 const malformed = (problem: string): Error => new Error(`Protocol error: the server sent ${problem}`)
 
+/** Applications may match ioredis' words for these two. */
 const unknownType = (type: number): Error =>
-  malformed(`the unknown RESP type ${type} ${JSON.stringify(String.fromCharCode(type))}`)
+  new Error(`Protocol error: Unknown RESP type ${type} ${JSON.stringify(String.fromCharCode(type))}`)
+const unterminated = (): Error => new Error('Protocol error: Expected CRLF after length-prefixed string')
 
 const TYPES: ReadonlySet<number> = new Set(Buffer.from('+-:$*_#,(!=%|~>'))
 
@@ -242,7 +244,7 @@ export class Decoder {
             this.#keep(data, at, last + 2 - size, true)
             return
           }
-          if (data[last] !== CR || data[last + 1] !== LF) throw malformed('a bulk string without CRLF')
+          if (data[last] !== CR || data[last + 1] !== LF) throw unterminated()
           if (type === BULK_ERROR) value = new BlobError(data.toString('utf8', next, last))
           else if (type === BULK_STRING && isAtName(open)) value = nameIn(data, next, last)
           else if (type === BULK_STRING) value = stringIn(data, next, last, this.#wantsText(open))

@@ -158,9 +158,9 @@ it.each([
 })
 
 it.each([
-  ['HTTP/1.1 400 Bad Request\r\n', 'the unknown RESP type 72 "H"'],
-  ['\x15\x03\x01', 'the unknown RESP type 21'],
-  ['*1\r\n?\r\n', 'the unknown RESP type 63'],
+  ['HTTP/1.1 400 Bad Request\r\n', 'Unknown RESP type 72 "H"'],
+  ['\x15\x03\x01', 'Unknown RESP type 21'],
+  ['*1\r\n?\r\n', 'Unknown RESP type 63'],
   ['+OK\rX', 'a line without CRLF'],
   [':12a\r\n', 'an invalid number'],
   [':\r\n', 'an invalid number'],
@@ -168,7 +168,7 @@ it.each([
   ['$?\r\n', 'an invalid number'],
   ['$-2\r\n', 'the invalid length -2'],
   ['*99999999999\r\n', 'the invalid length 99999999999'],
-  ['$1\r\nab\r\n', 'a bulk string without CRLF'],
+  ['$1\r\nab\r\n', 'Expected CRLF after length-prefixed string'],
   ['=2\r\nab\r\n', 'a verbatim string without a format'],
   ['*1\r\n>3\r\n+subscribe\r\n+channel\r\n:1\r\n', 'a push in the place of an element'],
   ['#x\r\n', 'an invalid boolean'],
@@ -181,7 +181,7 @@ it.each([
     const writeAll = () => {
       for (const packet of split(`+before\r\n${wire}`, [size])) decoder.write(packet)
     }
-    expect(writeAll).toThrow(`Protocol error: the server sent ${problem}`)
+    expect(writeAll).toThrow(new RegExp(`^Protocol error: (the server sent )?${problem}`))
     decoder.write(Buffer.from('+after\r\n'))
     expect(onReply.mock.calls).toEqual([['before']])
   }
