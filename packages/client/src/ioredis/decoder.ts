@@ -1,8 +1,14 @@
 import { Buffer } from 'node:buffer'
-import * as errors from 'ioredis/built/resp/errors.js'
 
-// ioredis declares no types for their base class.
-const { BlobError, SimpleError } = errors as unknown as Record<keyof typeof errors, new (message: string) => Error>
+type ErrorClasses = Record<'SimpleError' | 'BlobError', new (message: string) => Error>
+
+let loaded: ErrorClasses | undefined
+
+/** They are loaded on first use, because the command line uses this decoder and otherwise needs no ioredis. */
+const errors = (): ErrorClasses => {
+  loaded ??= require('ioredis/built/resp/errors.js') as ErrorClasses
+  return loaded
+}
 
 const CR = 13
 const LF = 10
@@ -245,7 +251,7 @@ export class Decoder {
             return
           }
           if (data[last] !== CR || data[last + 1] !== LF) throw unterminated()
-          if (type === BULK_ERROR) value = new BlobError(data.toString('utf8', next, last))
+          if (type === BULK_ERROR) value = new (errors().BlobError)(data.toString('utf8', next, last))
           else if (type === BULK_STRING && isAtName(open)) value = nameIn(data, next, last)
           else if (type === BULK_STRING) value = stringIn(data, next, last, this.#wantsText(open))
           else if (length < FORMAT_BYTES) throw malformed('a verbatim string without a format')
@@ -290,7 +296,7 @@ export class Decoder {
         if (end > start) throw malformed('an invalid null')
         return null
       case SIMPLE_ERROR:
-        return new SimpleError(data.toString('utf8', start, end))
+        return new (errors().SimpleError)(data.toString('utf8', start, end))
       case DOUBLE:
         if (this.#hasResp3Types && !this.#stringNumbers)
           return Number(data.toString('latin1', start, end).replace('inf', 'Infinity'))

@@ -68,7 +68,14 @@ it.each([
 it.each([
   [
     'require.js',
-    ['generic-pool', 'lru.min', 'client/dist/cache', 'client/dist/reads', 'client/dist/switchover/switchover.js'],
+    [
+      'generic-pool',
+      'lru.min',
+      'client/dist/cache',
+      'client/dist/reads',
+      'client/dist/durable/durable',
+      'client/dist/switchover/switchover.js',
+    ],
   ],
   ['cli/status/status.js', ['ioredis/built']],
   ['cli/doctor/doctor.js', ['ioredis/built']],
