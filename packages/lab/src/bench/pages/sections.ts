@@ -19,20 +19,23 @@ const range = (values: readonly number[], digits: number): string =>
 
 /** The groups of throughput rows that the findings summarize. */
 const GROUPS = {
-  many: ({ setup, workload, inFlight }) =>
-    setup === DEFAULTS && inFlight >= 64 && ['get', 'set', 'incr', 'hgetall', 'script'].includes(workload),
-  batches: ({ workload }) => workload === 'pipeline' || workload === 'multi',
+  reads: ({ setup, workload, inFlight }) =>
+    setup === DEFAULTS && inFlight >= 64 && ['get', 'hgetall'].includes(workload),
+  writes: ({ setup, workload, inFlight }) =>
+    setup === DEFAULTS && inFlight >= 64 && ['set', 'incr', 'script'].includes(workload),
+  pipelines: ({ workload }) => workload === 'pipeline',
+  transactions: ({ workload }) => workload === 'multi',
   large: ({ workload }) => /-(16kb|1mb)$/.test(workload),
   few: ({ workload, inFlight }) => inFlight <= 8 && (workload === 'get' || workload === 'set'),
 } as const satisfies Record<string, (row: Row) => boolean>
 
 /** The range of a ratio to the fastest peer over a group of rows, and its widest margin. */
-const speed = (sets: ResultSets, group: keyof typeof GROUPS, ratio: 'throughput' | 'cpu' = 'throughput'): string => {
+const speed = (sets: ResultSets, group: keyof typeof GROUPS): string => {
   const estimates = throughputCases(sets.speed.all)
     .map(compare)
-    .flatMap((one) => (GROUPS[group](one.row) ? [one[ratio]] : []))
+    .flatMap((one) => (GROUPS[group](one.row) ? [one.throughput] : []))
   const medians = estimates.map(({ median }) => median)
-  return `${range(medians, 2)}\u00a0(±\u00a0${Math.max(...estimates.map(({ margin }) => margin)).toFixed(2)})`
+  return `${medians.length > 1 ? range(medians, 2) : medians[0]?.toFixed(2)}\u00a0(±\u00a0${Math.max(...estimates.map(({ margin }) => margin)).toFixed(2)})`
 }
 
 /** A median hides a client that loses nothing in some runs and much in the others. */
@@ -46,8 +49,8 @@ const faultRuns = ({ published, losses }: ResultSets): string =>
 const headline = (sets: ResultSets, results = sets.published): string =>
   `${headlineTable(faultsOf(sets), faultRuns(sets))}\n\n${paragraph(
     `Tuned node-redis lost nothing in the planned failover in ${losslessRuns(results, 'planned', POLLING)}. On a master
-    with two replicas, throughput is ${speed(sets, 'many')} times that of the fastest other client with 64 to 512 commands in
-    flight, and ${speed(sets, 'few')} times with 1 to 8.`,
+    with two replicas and 64 to 512 commands in flight, throughput is ${speed(sets, 'reads')} times that of the
+    fastest other client for reads, ${speed(sets, 'writes')} times for writes, and ${speed(sets, 'transactions')} times for transactions.`,
   )}`
 
 /** The sentences describe the committed run, so read them again after a new one. */
@@ -78,10 +81,11 @@ const findings = (sets: ResultSets): string => {
     ${lost('kill-lagging', OURS)}, and tuned ioredis ${lost('kill-lagging', TUNED)}. It has a
     [cost in throughput](#durable-writes). ioredis with \`WAIT 1\` after every write lost ${lost('partition', WITH_WAIT)} in a
     partition, but ${lost('planned', WITH_WAIT)} in a planned failover.`,
-    `**With 64 to 512 commands in flight, throughput is ${speed(sets, 'many')} times that of the fastest peer,** and a second of the
-    client's CPU time serves ${speed(sets, 'many', 'cpu')} times as many commands. Throughput is ${speed(sets, 'batches')} times the
-    fastest peer's for pipelines and transactions, ${speed(sets, 'large')} times for values of 16\u00a0kB and 1\u00a0MB, and
-    ${speed(sets, 'few')} times with 1 to 8 in flight. The master has two replicas, and the ± is the widest [margin](#method) of those rows.`,
+    `**Reads and pipelines are faster than with any peer, writes about level, and transactions slower than with node-redis.** With 64 to
+    512 commands in flight, throughput is ${speed(sets, 'reads')} times the fastest peer's for reads, ${speed(sets, 'pipelines')} times
+    for pipelines, ${speed(sets, 'writes')} times for writes and scripts, and ${speed(sets, 'transactions')} times for transactions. It is
+    ${speed(sets, 'large')} times for values of 16\u00a0kB and 1\u00a0MB, and ${speed(sets, 'few')} times with 1 to 8 in flight. The
+    master has two replicas, and the ± is the widest [margin](#method) of those rows.`,
   ]
     .map((finding, index) => `${index + 1}. ${paragraph(finding, '   ')}`)
     .join('\n')
