@@ -16,12 +16,12 @@ import { CLIENT_METHODS, useScriptMethods } from './ioredis/methods.js'
 import { createPipeline } from './ioredis/pipeline.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
 import { wrapPageReader } from './ioredis/scan.js'
+import type { Method } from './ioredis/views.js'
 import { warnOfUnappliedVariables } from './options/variables.js'
 import type { ClientReads } from './reads/client-reads.js'
 import { installStages, type Setting, type Stages } from './stages.js'
 import { Topology } from './topology/topology.js'
 
-type Method = (...args: unknown[]) => unknown
 type Command = Parameters<IORedis['sendCommand']>[0]
 type Stream = Parameters<IORedis['sendCommand']>[1]
 

@@ -188,7 +188,8 @@ const CHANGED_KEYS: Column<'two' | 'all' | 'other'> = {
 }
 
 const CHANGE: Column<ChangeRule> = {
-  // These change no data, but count as writes in a failover, or if the server's table is not available. Nor does a cacheable read.
+  // These change no data, but count as writes in a failover, or if the server's table is not available.
+  // `describe()` adds the cacheable reads.
   never: `${MESSAGES} ${TRANSACTION} ${ALTERING} ${SUBSCRIBE} wait waitaof script`,
   maybe: SCRIPTS,
   always: `setex psetex mset getset append incr decr incrby decrby incrbyfloat hset hmset hincrby hincrbyfloat lpush rpush

@@ -7,7 +7,7 @@ import { nextTick, queueMicrotask } from '../base/clock.js'
 import { commandTimedOut } from '../base/errors.js'
 import { specOf } from '../commands/spec.js'
 import { type Item, inside, prepareWrite, type Sendable, WrittenItem } from './command.js'
-import { Decoder } from './decoder.js'
+import { type DecoderOptions, decodingListener } from './decoder.js'
 import { hasLoadedData, isCompletePush, readDirectly } from './input.js'
 import type { Auth, Internals, ReplyHandler } from './internals.js'
 import { isTraced } from './patches.js'
@@ -183,7 +183,7 @@ export class Adapter {
     )
   }
 
-  /** Calls ioredis' `sendCommand()` if somebody observes it, or if it has more to do than to write the command. */
+  /** Calls ioredis' `sendCommand()` if a tracer observes it, or if it has more to do than to write the command. */
   readonly #sendTraced: Send = (command, stream) => {
     const client = this.#client
     const { mayBlock, name } = specOf(command)
@@ -519,21 +519,15 @@ export class Adapter {
   #replaceDecoder(): void {
     const { dataHandler: handler, stream: socket, condition } = this.#client
     if (handler === undefined || socket === undefined) return
-    const decoder = new Decoder({
+    const options: DecoderOptions = {
       replyMapping: condition?.replyMapping,
       stringNumbers: this.options.stringNumbers,
       wantsText: () => handler.wantsText(),
       onReply: isolated((reply) => handler.returnReply(reply)),
       onPush: isolated((push) => handler.returnPush(push)),
-    })
-    socket.off('data', handler.onData)
-    handler.onData = (data) => {
-      try {
-        decoder.write(data)
-      } catch (error) {
-        handler.returnFatalError(error as Error)
-      }
     }
+    socket.off('data', handler.onData)
+    handler.onData = decodingListener(options, (error) => handler.returnFatalError(error))
     socket.prependListener('data', handler.onData)
   }
 

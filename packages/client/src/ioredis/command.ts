@@ -249,7 +249,7 @@ export class Command implements Sendable {
     this.patchedReject = reject
   }
 
-  /** Whether its reply may be decoded as text. Whoever has replaced one of these methods expects Buffers, as from ioredis. */
+  /** Whether its reply may be decoded as text. A patch of `resolve` or `transformReply` expects Buffers, as in ioredis. */
   get wantsText(): boolean {
     return this.replyEncoding === 'utf8' && this.patchedResolve === undefined && this.transformReply === transformReply
   }

@@ -350,3 +350,18 @@ export class Decoder {
       for (const push of this.#pushes.splice(0)) this.#options.onPush(push)
   }
 }
+
+/** Returns a `data` listener that decodes what a socket receives. `onFatal` gets the error for malformed input. */
+export const decodingListener = (
+  options: DecoderOptions,
+  onFatal: (error: Error) => void,
+): ((data: Buffer) => void) => {
+  const decoder = new Decoder(options)
+  return (data) => {
+    try {
+      decoder.write(data)
+    } catch (error) {
+      onFatal(error as Error)
+    }
+  }
+}

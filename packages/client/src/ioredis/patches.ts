@@ -32,7 +32,7 @@ const command = IORedisCommand.prototype as unknown as Members
 const pipeline = IORedisPipeline.prototype as unknown as Members
 const script = Script.prototype as unknown as Members
 
-/** Returns nothing for a method that is patched already, which then counts as patched for good. */
+/** Returns `false` for a method that is already patched, so that it always counts as patched. */
 const original = (method: unknown, kind: Kind): unknown => isOriginal(method, kind) && method
 
 /** The same for the methods that a class declares. */

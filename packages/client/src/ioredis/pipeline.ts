@@ -88,7 +88,7 @@ class PipelineStream {
   }
 }
 
-/** By the name of a method: that of its Buffer variant. A name that is joined anew is slow as a property key. */
+/** Caches the name of each method's Buffer variant, because a concatenated string is slow as a property key. */
 const bufferNames = new Map<string, string>()
 const MAX_BUFFER_NAMES = 2000
 

@@ -16,10 +16,8 @@ export const UNKNOWN_REPLY = 1
 type Facts = { readonly commands: CommandTable }
 
 /** Whether a command that is about to be sent can turn out to be a write. */
-export const mayChange = (command: Call, facts: Facts): boolean => {
-  const { name, change } = specOf(command)
-  return name === 'exec' || (change !== 'never' && changeOf(command, UNKNOWN_REPLY, facts) !== 'none')
-}
+export const mayChange = (command: Call, facts: Facts): boolean =>
+  specOf(command).name === 'exec' || changeOf(command, UNKNOWN_REPLY, facts) !== 'none'
 
 export const changeOf = (command: Call, reply: unknown, facts: Facts): Change => {
   const { name, args } = command

@@ -196,10 +196,9 @@ export class LossReporter implements Stage, Orphan {
 
   #acknowledged(command: Sendable, reply: unknown, isLate: boolean): void {
     const transaction = transactionOf(command)
-    if (transaction === undefined) {
-      if (specOf(command).change !== 'never') this.#executed(command, reply, command, isLate, databaseOf(command) ?? 0)
-    } else if (command === transaction.end && Array.isArray(reply)) {
-      let db = databaseOf(command) ?? 0
+    let db = databaseOf(command) ?? 0
+    if (transaction === undefined) this.#executed(command, reply, command, isLate, db)
+    else if (command === transaction.end && Array.isArray(reply)) {
       const number = this.#serial + 1
       const members = queuedIn(transaction)
       for (let index = 0; index < members.length; index++) {

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import { Decoder } from '../ioredis/decoder.js'
+import { decodingListener } from '../ioredis/decoder.js'
 import { encodeText } from '../ioredis/encoder.js'
 
 /** Commands that are sent in one write. */
@@ -13,16 +13,7 @@ export const encodeCommand = ([name = '', ...args]: readonly string[]): string =
 export const replyReader = (
   onReply: (reply: unknown) => void,
   onFatal: (error: Error) => void,
-): ((data: Buffer) => void) => {
-  const decoder = new Decoder({ wantsText: () => true, onReply, onPush: onReply })
-  return (data) => {
-    try {
-      decoder.write(data)
-    } catch (error) {
-      onFatal(error as Error)
-    }
-  }
-}
+): ((data: Buffer) => void) => decodingListener({ wantsText: () => true, onReply, onPush: onReply }, onFatal)
 
 /**
  * Sends commands in one write on a socket that nobody else uses yet, and resolves with as many replies, error replies
