@@ -5,6 +5,7 @@ import { setTimeout as elapse } from 'node:timers/promises'
 import type { ClusterNode, NodeKind, NodeState } from '../../../src/cluster/cluster.js'
 import { Link } from '../../../src/cluster/link.js'
 import type { Reaper } from '../../../src/drivers/local/reaper.js'
+import { until } from '../../../src/until.js'
 import { type Outcome, runScript } from './run-script.js'
 
 /** What a pod is made from: the start script of its kind, an environment, and folders of its own. */
@@ -82,6 +83,17 @@ export class ScriptedPod implements ClusterNode {
   /** Seconds since the server started. */
   async uptime(): Promise<number> {
     return Number(await this.info('uptime_in_seconds'))
+  }
+
+  /** Resolves when the script beside a redis server has checked it once more. Each check rewrites the probe's file. */
+  async checked(): Promise<void> {
+    const writtenAt = (): number | undefined =>
+      statSync(join(this.#spec.folder, 'run', 'state'), { throwIfNoEntry: false })?.mtimeMs
+    // The first write may belong to a check that had already begun.
+    for (let writes = 0; writes < 2; writes++) {
+      const before = writtenAt()
+      await until(() => writtenAt() !== before || undefined, { timeoutMs: 10_000, what: `${this.name} to be checked` })
+    }
   }
 
   /**

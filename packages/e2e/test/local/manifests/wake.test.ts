@@ -38,6 +38,8 @@ describe('in the wake of a plain failover', () => {
     })
 
   test('the former master follows before the sentinels would make it', async () => {
+    // A master follows only a replica that its script has seen in sync. After any other promotion, it rejects writes.
+    await (await cluster.healthy()).checked()
     const [former, promoted] = await failedOver()
     await write(promoted, 'since')
     await until(async () => (await roleOf(former)) === 'slave' || undefined, {
