@@ -141,9 +141,16 @@ const nameIn = (data: Buffer, start: number, end: number): string => {
 const stringIn = (data: Buffer, start: number, end: number, asText: boolean): string | Buffer =>
   asText ? textIn(data, start, end) : data.subarray(start, end)
 
-const MAX_SCRATCH_BYTES = 128 * 1024
+/** The reference is weak, so that one large value does not occupy its memory for good. */
+let lastScratch: WeakRef<Buffer> | undefined
 
-let scratch: Buffer | undefined
+const scratchFor = (size: number): Buffer => {
+  const last = lastScratch?.deref()
+  if (last !== undefined && last.length >= size) return last
+  const scratch = Buffer.allocUnsafeSlow(size)
+  lastScratch = new WeakRef(scratch)
+  return scratch
+}
 
 /**
  * The text of a complete value is copied out at once, so the bytes of all such values can share one buffer. A new one for
@@ -151,8 +158,8 @@ let scratch: Buffer | undefined
  */
 const joined = (parts: readonly Buffer[], asText: boolean): Buffer => {
   const size = parts.reduce((sum, part) => sum + part.length, 0)
-  if (!asText || size > MAX_SCRATCH_BYTES) return Buffer.concat(parts, size)
-  scratch ??= Buffer.allocUnsafeSlow(MAX_SCRATCH_BYTES)
+  if (!asText) return Buffer.concat(parts, size)
+  const scratch = scratchFor(size)
   let at = 0
   for (const part of parts) at += part.copy(scratch, at)
   return scratch.subarray(0, size)
