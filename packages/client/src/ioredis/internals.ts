@@ -12,7 +12,7 @@ import { BlobError, SimpleError } from 'ioredis/built/resp/errors.js'
 import Script from 'ioredis/built/Script.js'
 import { traceBatch } from 'ioredis/built/tracing.js'
 import { addTransactionSupport } from 'ioredis/built/transaction.js'
-import { optimizeErrorStack, toArg, wrapMultiResult } from 'ioredis/built/utils/index.js'
+import { optimizeErrorStack, toArg } from 'ioredis/built/utils/index.js'
 import { SwitchmasterError } from '../base/errors.js'
 import type { Item, Sendable } from './command.js'
 
@@ -149,7 +149,6 @@ export const EXPORTS: Readonly<Record<string, unknown>> = {
   traceBatch,
   toArg,
   optimizeErrorStack,
-  wrapMultiResult,
 }
 
 export const namesIn = (list = ''): string[] => list.match(/\w+/g) ?? []

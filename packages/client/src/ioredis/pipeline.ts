@@ -2,7 +2,6 @@ import { Buffer, constants } from 'node:buffer'
 import type { RedisOptions } from 'ioredis'
 import IORedisPipeline from 'ioredis/built/Pipeline.js'
 import { type BatchOperationContext, traceBatch } from 'ioredis/built/tracing.js'
-import { wrapMultiResult } from 'ioredis/built/utils/index.js'
 import asCallback from 'standard-as-callback'
 import { arrayOf } from '../base/array-of.js'
 import { type Callback, Command, type CommandSender, type Data, inside, type Sendable } from './command.js'
@@ -211,10 +210,12 @@ const borrow = (pipeline: Pipeline, name: string): void => {
 Object.setPrototypeOf(Pipeline.prototype, withCommandMethods(inherited))
 Object.defineProperty(Pipeline.prototype, 'constructor', { value: IORedisPipeline })
 
+const resultOf = (reply: unknown): Result => (reply instanceof Error ? arrayOf(reply) : arrayOf(null, reply))
+
 /** Returns the results inside the reply to the last EXEC, or throws its error with those of the commands before it. */
 const resultsOfTransaction = (results: Result[]): unknown => {
   const [error, replies] = results.at(-1) as Result
-  if (!error) return wrapMultiResult(replies as unknown[] | null)
+  if (!error) return (replies as unknown[] | null)?.map(resultOf) ?? null
   // A lost connection rejects all commands with the same error.
   const previousErrors = results.flatMap(([each]) => (each && each !== error ? [each] : []))
   throw Object.assign(error, { previousErrors })
