@@ -50,6 +50,8 @@ for (const entry of ['index', 'otel/index', 'register/index', 'register/install'
     output: {
       dir: `lib/${entry}/..`,
       format: 'cjs',
+      // The declarations have these comments, and scanning them here would take an eighth of the import's own time.
+      comments: { jsdoc: false },
       chunkFileNames: '[name].js',
       ...(entry === 'index' && { codeSplitting }),
     },

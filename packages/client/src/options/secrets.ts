@@ -15,7 +15,7 @@ const readPem = ({ source, read }: Source<string>): string => {
   // concatenated may each have brought a byte order mark.
   const text = read()
     .replace(/(\\r)?\\n/g, '\n')
-    .replaceAll('\uFEFF', '')
+    .replace(/\uFEFF/g, '')
   if (text.includes('-----BEGIN ')) return text
   const hint = source.endsWith('_FILE') ? '' : ` For the path of a file, set ${source}_FILE.`
   throw configError(`Expected PEM text (-----BEGIN ...) in ${source}, got something else.${hint}`)

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import type { Environment, ReadFile } from './types.js'
 
-// The outer quotes of `"a","b"` are not a pair.
-const QUOTED = /^(?:"([^"]*)"|'([^']*)'|“(.*)”|‘(.*)’)$/s
+// The outer quotes of `"a","b"` are not a pair. The escapes keep the packed file in ASCII, which loads faster.
+const QUOTED = /^(?:"([^"]*)"|'([^']*)'|\u201C(.*)\u201D|\u2018(.*)\u2019)$/s
 
 export const isQuoted = (text: string): boolean => QUOTED.test(text)
 
