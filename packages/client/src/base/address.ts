@@ -10,3 +10,5 @@ export const formatAddress = ({ host, port }: Address): string =>
 
 export const sameAddress = (a: Address | undefined, b: Address | undefined): boolean =>
   a === b || (a !== undefined && b !== undefined && a.port === b.port && a.host === b.host)
+
+export const isLoopback = (host: string): boolean => host === 'localhost' || host === '::1' || host.startsWith('127.')

@@ -2,6 +2,7 @@
 export interface Option {
   readonly type: 'string' | 'boolean'
   readonly short?: string
+  readonly multiple?: boolean
   /** What stands for its value in the help. */
   readonly value?: string
   readonly summary: string
@@ -22,6 +23,12 @@ export const OPTIONS = {
   check: {
     type: 'boolean',
     summary: 'exit with 1 without a sentinel majority, the quorum, the master or a promotable replica',
+  },
+  accept: {
+    type: 'string',
+    multiple: true,
+    value: 'CODE,...',
+    summary: 'do not fail for the warnings with these codes; can be repeated',
   },
   to: { type: 'string', value: 'HOST:PORT', summary: 'the replica to promote (default: the one Sentinel prefers)' },
   'dry-run': { type: 'boolean', summary: 'check the preconditions and change nothing' },
@@ -71,11 +78,11 @@ export const COMMANDS: Readonly<Record<CommandName, CommandHelp>> = {
     options: ['json', 'check'],
   },
   doctor: {
-    summary: 'diagnose problems and print the commands that fix them',
+    summary: 'predict the next failure, find problems, and print the commands that fix them',
     details:
       'Queries every sentinel and data node, and changes nothing. Exits with 1 if there is a critical finding or ' +
-      'a warning. See docs/doctor.md for all checks.',
-    options: ['json'],
+      'a warning that is not accepted. See docs/doctor.md for all checks.',
+    options: ['json', 'accept'],
   },
   watch: {
     summary: 'show a live status view with events and latency to the master',

@@ -22,6 +22,8 @@ export interface Flags {
   readonly check: boolean
   readonly to?: string
   readonly dryRun: boolean
+  /** The codes of the warnings that `doctor` accepts. */
+  readonly accept: readonly string[]
   /** What stands behind the command. */
   readonly operands: readonly string[]
 }
@@ -110,6 +112,27 @@ const unknown = (what: string, given: string, known: readonly string[]): string 
   return `Unknown ${what} ${show(given)}${meant ? `: did you mean '${meant}'?` : '.'}`
 }
 
+/** A misspelled code would accept nothing, and a critical finding must always fail. */
+const readAccepted = (lists: readonly string[] = []): string[] => {
+  if (lists.length === 0) return []
+  // The other commands start faster without the checks.
+  const { CHECKS } = require('./doctor/checks.js') as typeof import('./doctor/checks.js')
+  const codes = lists.flatMap((list) => unquote(list).split(/[\s,]+/)).filter((code) => code !== '')
+  for (const code of codes) {
+    const severity = CHECKS.find((check) => check.code === code)?.severity
+    if (severity === undefined)
+      throw new Misuse(
+        unknown(
+          'warning',
+          code,
+          CHECKS.map((check) => check.code),
+        ),
+      )
+    if (severity === 'critical') throw new Misuse(`Expected a warning after --accept, but '${code}' is critical.`)
+  }
+  return codes
+}
+
 const read = (args: readonly string[]): Request => {
   const { values, positionals } = parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true })
   const [command, ...more] = positionals
@@ -130,7 +153,17 @@ const read = (args: readonly string[]): Request => {
   const to = values.to && unquote(values.to)
   const timeoutMs = parseTimeout(command, timeout)
   if (command === 'switchover') checkSwitchover(to, timeoutMs)
-  const flags = { ...address, ...(to === undefined ? {} : { to }), timeoutMs, json, check, dryRun, operands: more }
+  const accept = readAccepted(values.accept)
+  const flags = {
+    ...address,
+    ...(to === undefined ? {} : { to }),
+    timeoutMs,
+    json,
+    check,
+    dryRun,
+    accept,
+    operands: more,
+  }
   return { type: 'run', command, flags, ...unitWarning(timeout) }
 }
 

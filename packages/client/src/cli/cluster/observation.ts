@@ -1,5 +1,5 @@
 import { type Address, sameAddress } from '../../base/address.js'
-import type { Fields } from '../../server/info.js'
+import { type Fields, numberIn } from '../../server/info.js'
 import type { Unreached } from './visit.js'
 
 /** All that was seen of one master name at one moment: plain data, from which everything else is concluded. */
@@ -79,6 +79,29 @@ export interface Examined {
   readonly sentinelUser?: string | undefined
   /** The other nodes that would reject this one as a replica; `undefined` if its credentials could not be read. */
   readonly rejectedBy?: ReadonlyArray<Address & { readonly reason: string }> | undefined
+  readonly probe?: Probe | undefined
+  /** Its ACL users by name; `undefined` if this user may not list them. */
+  readonly users?: ReadonlyMap<string, User> | undefined
+  /** The commands of a failover that the node does not know by their usual names. */
+  readonly renamed?: readonly string[] | undefined
+}
+
+/** What a node would do with this user's commands. `denied` is the ACL's verdict, and `refused` is due to the node's state. */
+export interface Probe {
+  readonly mayRead: boolean
+  readonly mayWait: boolean
+  readonly write:
+    | { readonly type: 'accepted' | 'denied' | 'key-denied' }
+    | { readonly type: 'refused'; readonly reason: string }
+}
+
+/** An ACL user of one data node. No finding may quote its `passwords`. */
+export interface User {
+  readonly isEnabled: boolean
+  /** The hashes of its passwords, or `undefined` if any password is accepted. */
+  readonly passwords: readonly string[] | undefined
+  /** Its rules for keys, channels and commands, as the server prints them. */
+  readonly rules: readonly string[]
 }
 
 /** Commands that are refused to a user, by what needs them. */
@@ -115,3 +138,16 @@ export const recordsOf = (observation: Observation, address: Address): Fields[] 
 /** Whether a sentinel has lost it, too: then it is not the way from here that is at fault. */
 export const isHeldDown = (observation: Observation, address: Address): boolean =>
   recordsOf(observation, address).some(({ flags = '' }) => /s_down|o_down|disconnected/.test(flags))
+
+/** Whether a sentinel's record shows a server as down. A link that is being reopened does not count. */
+export const isDown = ({ flags = '' }: Fields): boolean => flags.includes('s_down')
+
+/** A sentinel pings once a second, so an error reply is at least this much later than the last valid one. */
+const MIN_GAP_MS = 400
+const RECENT_MS = 5000
+
+/** Sentinel records the time of any reply to PING, and separately the time of the last valid one. */
+export const repliesWithErrors = (peer: Fields): boolean => {
+  const anyMs = numberIn(peer, 'last-ping-reply') ?? Number.POSITIVE_INFINITY
+  return anyMs < RECENT_MS && (numberIn(peer, 'last-ok-ping-reply') ?? 0) - anyMs > MIN_GAP_MS
+}

@@ -76,6 +76,10 @@ export const isPromotable = ({ role, info }: Pick<NodeWord, 'role' | 'info'>): b
 export const replicasOf = (observation: Observation): ReturnType<typeof answering> =>
   answering(observation).filter(({ word }) => word.role === 'slave')
 
+/** The master, and the nodes that can take its place. */
+export const possibleMasters = (observation: Observation): ReturnType<typeof answering> =>
+  answering(observation).filter(({ word }) => word.info.slave_priority !== '0')
+
 /** What the sentinels take a server for. */
 export type Kind = 'master' | 'replica' | 'sentinel'
 

@@ -25,6 +25,8 @@ export interface Check {
   /** The command for servers of another kind, where that one does not help them. */
   readonly commandFor?: Readonly<Partial<Record<Kind, string>>>
   readonly scope?: Scope
+  /** It is reported only if no other check has a critical finding. */
+  readonly isFallback?: true
   /** Other advice for particular situations, which a case selects by key. */
   readonly variants?: Readonly<Record<string, Variant>>
   readonly find: (observation: Observation) => readonly Case[]

@@ -8,18 +8,21 @@ import { downAfterLong, downAfterShort } from './checks/down-after.js'
 import { electionDenied, peerAuthFails } from './checks/election.js'
 import { chainedReplica, replicaUnlinked, secondMaster, strayReplica, wrongRole } from './checks/following.js'
 import { failoverTimeoutShort, replicaBufferSmall } from './checks/full-copy.js'
-import { masterDown, replicaGone, sentinelGone } from './checks/gone.js'
+import { masterDown, replicaGone, sentinelCannotReach, sentinelGone } from './checks/gone.js'
 import { oneIdTwice, oneNodeTwice } from './checks/identity.js'
 import { minReplicas } from './checks/isolation.js'
 import { clientsNearLimit, evictionDiffers, memoryNearLimit } from './checks/limits.js'
 import { majorityMissing, quorumTooHigh } from './checks/majority.js'
 import { masterauthMissing, masterauthRejected } from './checks/masterauth.js'
+import { failureStopsWrites, noSpareSentinel, singleHost } from './checks/next-failure.js'
 import { notificationsDiffer } from './checks/notifications.js'
 import { diskFails, noPersistence, rewriteFails } from './checks/persistence.js'
 import { noPromotableReplica, noReplica } from './checks/replicas.js'
 import { clientRights, sentinelRights, switchoverRights } from './checks/rights.js'
+import { commandsRenamed, limitsDiffer, persistenceDiffers, replicaWritable, usersDiffer } from './checks/successors.js'
 import { unreachable } from './checks/unreachable.js'
 import { versionsDiffer } from './checks/versions.js'
+import { userCannotWrite, writesRefused } from './checks/writes.js'
 
 /** All that `doctor` looks for, in the order in which one would look. */
 export const CHECKS: readonly Check[] = [
@@ -27,6 +30,11 @@ export const CHECKS: readonly Check[] = [
   masterDown,
   wrongRole,
   secondMaster,
+  writesRefused,
+  userCannotWrite,
+  failureStopsWrites,
+  noSpareSentinel,
+  singleHost,
   failoverUnderWay,
   majorityMissing,
   electionDenied,
@@ -35,6 +43,7 @@ export const CHECKS: readonly Check[] = [
   sentinelsDisagree,
   nameUnknown,
   sentinelGone,
+  sentinelCannotReach,
   tilt,
   oneIdTwice,
   downAfterShort,
@@ -56,12 +65,17 @@ export const CHECKS: readonly Check[] = [
   sentinelRights,
   clientRights,
   switchoverRights,
+  usersDiffer,
+  commandsRenamed,
   minReplicas,
+  replicaWritable,
   noPersistence,
+  persistenceDiffers,
   diskFails,
   rewriteFails,
   memoryNearLimit,
   evictionDiffers,
+  limitsDiffer,
   notificationsDiffer,
   clientsNearLimit,
   replicaBufferSmall,

@@ -87,6 +87,8 @@ export const commandOf = (template: string, scope: Scope | undefined, about: Omi
       .map(({ host, port }) => filled(template, { ...context, server: { host, port } }))
       .join('\n')
   if (scope === 'every sentinel' && template.includes('{sentinel_host}'))
-    return sentinels.map((sentinel) => filled(template, { ...context, sentinel })).join(PAUSE)
+    return sentinels
+      .map((sentinel) => filled(template, { ...context, sentinel }))
+      .join(template.includes('RESET') ? PAUSE : '\n')
   return filled(template, context)
 }

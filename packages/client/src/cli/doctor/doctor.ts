@@ -4,12 +4,11 @@ import type { Flags } from '../flags.js'
 import { sentinelsOf } from '../settings.js'
 import { limitFor } from '../status/status.js'
 import type { ExitCode, Surroundings } from '../surroundings.js'
-import { apply } from './check.js'
-import { CHECKS } from './checks.js'
+import { diagnose, problemsIn } from './diagnosis.js'
 import { examineNode, examinePeers } from './examine.js'
 import { invocationOf, loginHint } from './invocation.js'
 import { OF_SENTINELS } from './permissions.js'
-import { findingsAsJson, findingsAsText } from './text.js'
+import { diagnosisAsJson, diagnosisAsText } from './text.js'
 
 /** `switchmaster doctor` */
 export const doctor = async (flags: Flags, surroundings: Surroundings): Promise<ExitCode> => {
@@ -17,17 +16,22 @@ export const doctor = async (flags: Flags, surroundings: Surroundings): Promise<
   const secrets = resolved.readSecrets()
   const limitMs = limitFor(flags)
   const translate = translator(resolved.ioredis.natMap)
+  const keyPrefix = String(resolved.ioredis.keyPrefix ?? '')
   const observation = await examinePeers(
-    await gather({ resolved, limitMs, ask: examineNode, tries: OF_SENTINELS }),
+    await gather({ resolved, limitMs, ask: (node, entry) => examineNode(node, entry, keyPrefix), tries: OF_SENTINELS }),
     entries(secrets, { translate, limitMs }),
   )
   const invocation = invocationOf(
     { flags, secrets, provenance: resolved.provenance, observation, translate },
     surroundings,
   )
-  const findings = CHECKS.flatMap((check) => apply(check, observation, invocation))
+  const diagnosis = diagnose(observation, invocation, flags.accept)
   const { columns = Number.POSITIVE_INFINITY } = surroundings
-  const hint = loginHint(findings, invocation)
-  surroundings.stdout(flags.json ? findingsAsJson(findings) : findingsAsText(findings, observation, columns, hint))
-  return findings.some(({ severity }) => severity !== 'note') ? 1 : 0
+  const problems = problemsIn(diagnosis)
+  const hint = loginHint(
+    diagnosis.findings.filter(({ accepted }) => !accepted),
+    invocation,
+  )
+  surroundings.stdout(flags.json ? diagnosisAsJson(diagnosis) : diagnosisAsText(diagnosis, columns, hint))
+  return problems.length > 0 ? 1 : 0
 }

@@ -9,7 +9,10 @@ import { replicationLogin } from '../../switchover/preflight.js'
 import { askNode, clockAhead, isForbidden, refusedOf } from '../cluster/ask.js'
 import { answering, type Examined, type NodeSeen, type Observation, type SentinelSeen } from '../cluster/observation.js'
 import { type Entry, visit } from '../cluster/visit.js'
+import { LIMITS } from './checks/successors.js'
 import { CLIENT, deniedTo, ELECTION, SENTINEL, SWITCHOVER, sentinelUsersIn } from './permissions.js'
+import { probe } from './probe.js'
+import { parseUsers } from './users.js'
 
 /** The settings that the checks need. No finding may quote `masterauth`. */
 const SETTINGS = [
@@ -23,7 +26,13 @@ const SETTINGS = [
   'notify-keyspace-events',
   'masteruser',
   'masterauth',
+  'replica-read-only',
+  'stop-writes-on-bgsave-error',
+  ...LIMITS,
 ] as const
+
+/** A sentinel changes a node's role with these commands. */
+const RENAMEABLE = ['SLAVEOF', 'CONFIG', 'CLIENT']
 
 /** Between two looks at how far the replication stream has come. */
 const BETWEEN_MS = 500
@@ -31,19 +40,26 @@ const BETWEEN_MS = 500
 const offsetIn = (info: Fields): number => numberIn(info, 'master_repl_offset') ?? 0
 
 /** Asks a data node for all that a check wants to know. Takes half a second more than {@link askNode}. */
-export const examineNode = async (address: Address, entry: Entry): Promise<NodeSeen> => {
+export const examineNode = async (address: Address, entry: Entry, keyPrefix: string): Promise<NodeSeen> => {
   const node = await askNode(address, entry)
   if (node.seen.type === 'unreached') return node
   const { info, roundTripMs } = node.seen
   const clockAheadMs = clockAhead(info, roundTripMs)
   const seenAt = clock.now()
   const settings = SETTINGS.map((name) => ['CONFIG', 'GET', name])
-  const first = await visit(address, entry, [['ACL', 'WHOAMI'], ['CLIENT', 'LIST'], ...CLIENT, ...settings])
+  const questions = [
+    ['ACL', 'WHOAMI'],
+    ['CLIENT', 'LIST'],
+    ['ACL', 'LIST'],
+    ['COMMAND', 'INFO', ...RENAMEABLE],
+  ]
+  const first = await visit(address, entry, [...questions, ...CLIENT, ...settings])
   if (first.type === 'unreached') return node
-  const [user, clients, ...more] = first.replies
+  const [user, clients, users, commands, ...more] = first.replies
   const values = more.slice(CLIENT.length)
   const [sentinelUser] = sentinelUsersIn(String(clients))
 
+  const probing = probe(address, entry, keyPrefix)
   await sleep(clock, Math.max(0, BETWEEN_MS - (clock.now() - seenAt)))
   const [second, switchover, sentinel] = await Promise.all([
     visit(address, entry, [['INFO', 'replication']]),
@@ -53,14 +69,16 @@ export const examineNode = async (address: Address, entry: Entry): Promise<NodeS
   const isSeenTwice = second.type === 'answered'
   const grown = isSeenTwice ? offsetIn(parseInfo(second.replies[0])) - offsetIn(info) : 0
   const client = refusedOf(CLIENT, more)
-  const examined: Examined = {
+  const examined: Omit<Examined, 'probe'> = {
     config: Object.assign({}, ...values.filter(Array.isArray).map(asRecord)),
     sentinelUser,
     clockAheadMs,
     bytesPerSecond: isSeenTwice ? Math.max(0, Math.round((grown * 1000) / (clock.now() - seenAt))) : undefined,
     forbidden: isSeenTwice ? { client, switchover, sentinel } : { client, switchover: [], sentinel: [] },
+    users: parseUsers(users),
+    renamed: Array.isArray(commands) ? RENAMEABLE.filter((_, index) => commands[index] === null) : undefined,
   }
-  return { ...node, seen: { ...node.seen, examined } }
+  return { ...node, seen: { ...node.seen, examined: { ...examined, probe: await probing } } }
 }
 
 const ask = async (address: Address, entry: Entry, ...command: string[]): Promise<unknown> => {

@@ -1,7 +1,10 @@
-import type { Observation } from '../cluster/observation.js'
+import { formatAddress } from '../../base/address.js'
 import { printable } from '../printable.js'
+import { duration } from '../quantities.js'
 import { wrapped } from '../wrap.js'
 import type { Finding, Severity } from './check.js'
+import { type Diagnosis, problemsIn } from './diagnosis.js'
+import type { Prediction } from './prediction/predict.js'
 
 const ORDER: readonly Severity[] = ['critical', 'warning', 'note']
 
@@ -24,19 +27,71 @@ const byCode = (findings: readonly Finding[]): Array<readonly [Finding, ...Findi
 
 const count = (number: number, what: string): string => `${number} ${what}${number === 1 ? '' : 's'}`
 
-/** The worst first. `hint` goes for all the commands, and is said once. */
-export const findingsAsText = (
-  findings: readonly Finding[],
-  observation: Observation,
-  columns: number,
-  hint?: string,
-): string => {
-  const causes = byCode(ORDER.flatMap((severity) => findings.filter((finding) => finding.severity === severity)))
-  const wrong = causes.filter(([{ severity }]) => severity !== 'note').length
-  const checked = `${count(observation.sentinels.length, 'sentinel')} and ${count(observation.nodes.length, 'data node')}`
-  const verdict = `${wrong === 0 ? 'No problems' : count(wrong, 'problem')} found: checked ${checked}.\n`
-  const last = hint === undefined ? [] : [`${wrapped(hint, columns)}\n`]
-  return [...causes.map((group) => asText(group, columns)), verdict, ...last].join('\n')
+const failoverOf = ({ candidates, downtimeMs = 0, retryMs = 0, loss }: Prediction): string =>
+  `${candidates.join(' or ')} is promoted. Writes pause for about ${duration(downtimeMs)}, and for ` +
+  `${duration(retryMs)} more if the first election fails. Possible loss: ${loss}.`
+
+const resultOf = (prediction: Prediction): string => {
+  const { outcome, obstacles, loss } = prediction
+  if (outcome === 'unaffected') return 'Writes continue, and none is lost.'
+  if (outcome === 'failover') return failoverOf(prediction)
+  const verdict = { down: 'WRITES STOP.', 'at-risk': 'WRITES MAY STOP.', unknown: 'Unknown.' }[outcome]
+  return [verdict, ...obstacles.map(({ reason }) => reason), `Possible loss: ${loss}.`].join(' ')
 }
 
-export const findingsAsJson = (findings: readonly Finding[]): string => `${JSON.stringify({ findings }, null, 2)}\n`
+/** Failures with the same result share a paragraph. An assumed host is left out if it is no worse than the master alone. */
+const outlook = (predictions: readonly Prediction[], columns: number): string[] => {
+  const [master] = predictions
+  if (master === undefined) return []
+  const shown = predictions.filter((one) => !one.isAssumed || resultOf(one) !== resultOf(master))
+  const groups = [...Map.groupBy(shown, resultOf)].map(([result, group]) => {
+    const isRest = group[0]?.outcome === 'unaffected'
+    const names = isRest ? 'any other server or host' : group.map(({ name }) => name).join(', or ')
+    const lines = [
+      `${INDENT}${wrapped(printable(`Loss of ${names}:`), columns, INDENT)}`,
+      `${INDENT}${INDENT}${wrapped(printable(result), columns, INDENT + INDENT)}`,
+    ]
+    return { isRest, lines }
+  })
+  const ordered = groups.sort((a, b) => Number(a.isRest) - Number(b.isRest))
+  return [`${['At the next failure:', ...ordered.flatMap(({ lines }) => lines)].join('\n')}\n`]
+}
+
+const listOf = (heading: string, items: readonly string[], columns: number): string[] => {
+  const lines = items.map((item) => `${INDENT}${wrapped(printable(item), columns, INDENT + INDENT)}`)
+  return lines.length === 0 ? [] : [`${[heading, ...lines].join('\n')}\n`]
+}
+
+const verdictOf = (diagnosis: Diagnosis): string => {
+  const { observation, predictions } = diagnosis
+  const problems = problemsIn(diagnosis).length
+  const checked = `${count(observation.sentinels.length, 'sentinel')} and ${count(observation.nodes.length, 'data node')}`
+  const isUnknown = problems === 0 && predictions.some(({ outcome }) => outcome === 'unknown')
+  const caveat = isUnknown ? ' It is unknown whether the cluster survives every failure.' : ''
+  return `${problems === 0 ? 'No problems' : count(problems, 'problem')} found: checked ${checked}.${caveat}`
+}
+
+/** The worst finding comes first. `hint` applies to all the commands. */
+export const diagnosisAsText = (diagnosis: Diagnosis, columns: number, hint?: string): string => {
+  const { findings, predictions, unchecked } = diagnosis
+  const open = findings.filter(({ accepted }) => !accepted)
+  const causes = byCode(ORDER.flatMap((severity) => open.filter((finding) => finding.severity === severity)))
+  const accepted = findings.filter(({ accepted }) => accepted).map(({ code, at, found }) => `${code}: ${at}: ${found}`)
+  const gaps = unchecked.map(({ check, reason }) => `${check}: ${reason}`)
+  return [
+    ...causes.map((group) => asText(group, columns)),
+    ...listOf('Accepted warnings:', accepted, columns),
+    ...outlook(predictions, columns),
+    ...listOf('Not checked:', gaps, columns),
+    ...[verdictOf(diagnosis), ...(hint === undefined ? [] : [hint])].map((text) => `${wrapped(text, columns)}\n`),
+  ].join('\n')
+}
+
+export const diagnosisAsJson = ({ findings, predictions, unchecked }: Diagnosis): string => {
+  const failures = predictions.map(({ obstacles, ...prediction }) => ({
+    ...prediction,
+    servers: prediction.servers.map(formatAddress),
+    reasons: obstacles.map(({ reason }) => reason),
+  }))
+  return `${JSON.stringify({ findings, failures, unchecked }, null, 2)}\n`
+}

@@ -2,13 +2,12 @@ import { execFileSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import type { Observation } from '../../../src/cli/cluster/observation.js'
 import { apply } from '../../../src/cli/doctor/check.js'
-import { CHECKS } from '../../../src/cli/doctor/checks.js'
 import { invocationOf, loginHint, shellWord } from '../../../src/cli/doctor/invocation.js'
 import { rulesAllow } from '../../../src/cli/doctor/permissions.js'
 import { printable } from '../../../src/cli/printable.js'
 import type { Secrets } from '../../../src/options/resolved.js'
 import { translator } from '../../../src/sentinels/nat.js'
-import { HOST, masterAt, observed, recorded, replicaAt, sentinelAt, unreached } from './observations.js'
+import { CHECKS, HOST, masterAt, observed, recorded, replicaAt, sentinelAt, unreached } from './observations.js'
 
 interface Call {
   readonly flags?: Record<string, string>

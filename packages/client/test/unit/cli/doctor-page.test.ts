@@ -6,11 +6,70 @@ import { wrapped } from '../../../src/cli/wrap.js'
 
 const COLUMNS = 120
 
-const INTRODUCTION = `# Doctor checks
+const INTRODUCTION = `# Doctor
 
-\`switchmaster doctor\` queries every sentinel and data node, and changes nothing. It exits with 1 if there is a critical
-finding or a warning. Run it as an administrator, or it skips checks. To test replication, it authenticates to the other
-data nodes with each node's \`masteruser\` and \`masterauth\`; rejected attempts appear in their \`ACL LOG\`.
+\`switchmaster doctor\` tells you what happens at your next failure, and prints a fix for each problem that it finds. It
+exits with 1 if there is a critical finding or a warning. It changes nothing, and writes no data.
+
+\`\`\`console
+$ switchmaster doctor
+At the next failure:
+  Loss of master 10.0.0.1:6379, or host 10.0.0.1:
+    10.0.0.2:6379 or 10.0.0.3:6379 is promoted. Writes pause for about 4.5 s, and for 20 s more if the
+    first election fails. Possible loss: the writes that were not replicated yet, usually milliseconds of them.
+  Loss of any other server or host:
+    Writes continue, and none is lost.
+
+No problems found: checked 3 sentinels and 3 data nodes.
+\`\`\`
+
+Run it from your application's network, as an administrator. It then compares the settings and ACL users of all nodes.
+With your application's user, it checks that this user can connect and write on every node, and lists the checks that
+it lacks the [permissions](acl.md#status-and-doctor) for under "Not checked". The exit code does not cover those.
+
+## The prediction
+
+\`doctor\` works out what remains after the loss of each data node, each sentinel and each host:
+
+1. Whether a sentinel still gets its quorum and a majority of the votes.
+2. Which replica it promotes. If several have the best \`replica-priority\`, each of them is checked.
+3. Whether that replica accepts writes: with enough replicas for its \`min-replicas-to-write\`, with the master's users,
+   and with enough memory and a working disk.
+
+The downtime is \`down-after\` plus a second for the election, and another second with \`min-replicas-to-write\`. An election
+that fails is repeated after twice the \`failover-timeout\`.
+
+Servers with the same address count as one host. In Kubernetes, in containers and on loopback, the addresses do not show
+the machines. \`doctor\` then assumes that the master can fail together with any one sentinel, and it is up to you to keep
+the data nodes apart, and the sentinels too.
+
+## In CI
+
+Accept a warning that you have decided to live with by its code, so that the job fails only for new ones. Critical
+findings cannot be accepted.
+
+\`\`\`sh
+switchmaster doctor --accept no-persistence,min-replicas-missing
+\`\`\`
+
+\`--json\` prints one object with three lists:
+
+| List | Fields |
+|---|---|
+| \`findings\` | \`code\`, \`severity\`, \`at\`, \`found\`, \`means\`, \`cure\`, \`command\`, and \`accepted\` if you have accepted it |
+| \`failures\` | \`kind\` (\`node\`, \`sentinel\` or \`host\`), \`name\`, \`servers\`, \`isAssumed\` for an assumed host, \`outcome\`, \`reasons\`, \`candidates\`, \`loss\`, and \`downtimeMs\` and \`retryMs\` where they apply |
+| \`unchecked\` | \`check\`, \`reason\` |
+
+An \`outcome\` is \`unaffected\`, \`failover\`, \`down\`, \`at-risk\` if it depends on which sentinel leads or which replica wins,
+or \`unknown\` if it depends on something that \`doctor\` cannot see.
+
+## What it sends
+
+To test writes, \`doctor\` queues a \`SET\` inside \`MULTI\` and discards it. The key begins with the URL's \`keyPrefix\` and
+\`switchmaster:doctor:\`. To test replication, it authenticates to the other data nodes with each node's \`masteruser\` and
+\`masterauth\`. Attempts that are denied appear in the nodes' \`ACL LOG\`.
+
+## The fixes
 
 The printed commands work in a POSIX shell, on Redis 6.2 or later and on Valkey. \`doctor\` fills in the \`{braces}\` and adds
 its own user, TLS files and address translation. You replace placeholders such as \`ITS-REAL-HOST\`, and add anything that

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
-import { apply } from '../../../src/cli/doctor/check.js'
-import { CHECKS } from '../../../src/cli/doctor/checks.js'
-import { findingsAsText } from '../../../src/cli/doctor/text.js'
+import { diagnose, problemsIn } from '../../../src/cli/doctor/diagnosis.js'
+import { diagnosisAsText } from '../../../src/cli/doctor/text.js'
 import { observed, replicaAt, sentinelAt } from './observations.js'
+
+const diagnosed = (observation: Parameters<typeof diagnose>[0]) => diagnose(observation, undefined, ['single-host'])
 
 it('the worst comes first, and what is found at several servers is explained once', () => {
   const slow = [26379, 26380].map((port) => sentinelAt(port, { record: { 'down-after-milliseconds': '90000' } }))
   const observation = observed(...slow, replicaAt(6380, { info: { master_link_status: 'down' } }))
-  const findings = CHECKS.flatMap((check) => apply(check, observation))
-  expect(findingsAsText(findings, observation, 80)).toBe(`critical: replica-unlinked
+  expect(diagnosisAsText({ ...diagnosed(observation), unchecked: [] }, 80)).toBe(`critical: replica-unlinked
   10.0.0.1:6380: The replica has no replication link to 10.0.0.1:6379.
   The replica receives no writes, so promoting it would cause data loss.
   Check its log for authentication, network or resync errors. Show its state:
@@ -23,6 +23,18 @@ warning: down-after-long
     redis-cli -h 10.0.0.1 -p 26379 SENTINEL SET main down-after-milliseconds 2500
     redis-cli -h 10.0.0.1 -p 26380 SENTINEL SET main down-after-milliseconds 2500
 
+Accepted warnings:
+  single-host: 10.0.0.1:6379: Every data node and sentinel has the address
+    10.0.0.1.
+
+At the next failure:
+  Loss of master 10.0.0.1:6379:
+    10.0.0.1:6381 is promoted. Writes pause for about 1.5 min, and for 6 min
+    more if the first election fails. Possible loss: the writes that were not
+    replicated yet, usually milliseconds of them.
+  Loss of any other server or host:
+    Writes continue, and none is lost.
+
 2 problems found: checked 3 sentinels and 3 data nodes.
 `)
 })
@@ -30,17 +42,15 @@ warning: down-after-long
 it('does not say that nothing is wrong while a failover hides what is', () => {
   const leads = sentinelAt(26379, { record: { flags: 'master,failover_in_progress' } })
   const observation = observed(leads, replicaAt(6380, { info: { master_link_status: 'down' } }))
-  const findings = CHECKS.flatMap((check) => apply(check, observation))
-  expect(findings.map(({ code }) => code)).toEqual(['failover-under-way'])
-  expect(findingsAsText(findings, observation, 80)).toMatch(/^warning: failover-under-way\n(.*\n)*1 problem found: /)
+  const diagnosis = diagnosed(observation)
+  expect(problemsIn(diagnosis)).toEqual(['failover-under-way'])
+  expect(diagnosisAsText(diagnosis, 80)).toMatch(
+    /^warning: failover-under-way\n(.*\n)*Not checked:\n {2}failures: (.*\n)*1 problem found: /,
+  )
 })
 
 it('prints what a server reports as text on one line', () => {
   const observation = observed(replicaAt(6380, { info: { redis_version: '1\x1b[2J\ncritical: forged' } }))
-  const text = findingsAsText(
-    CHECKS.flatMap((check) => apply(check, observation)),
-    observation,
-    200,
-  )
+  const text = diagnosisAsText(diagnosed(observation), 200)
   expect(text).toContain('The node runs Redis 1\\u001b[2J\\u000acritical: forged,')
 })

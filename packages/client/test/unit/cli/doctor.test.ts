@@ -3,9 +3,11 @@ import type { Observation } from '../../../src/cli/cluster/observation.js'
 import type { Layer } from '../../../src/cli/cluster/visit.js'
 import { apply } from '../../../src/cli/doctor/check.js'
 import { minReplicas } from '../../../src/cli/doctor/checks/isolation.js'
-import { CHECKS } from '../../../src/cli/doctor/checks.js'
-import { HOST, masterAt, observed, recorded, replicaAt, sentinelAt, unreached } from './observations.js'
+import { parseUsers } from '../../../src/cli/doctor/users.js'
+import { CHECKS, HOST, masterAt, observed, recorded, replicaAt, sentinelAt, unreached } from './observations.js'
 
+const probed = (write: object, mayWait = true) => ({ examined: { probe: { mayRead: true, mayWait, write } } }) as object
+const withUsers = (...lines: string[]) => ({ examined: { users: parseUsers(lines) } })
 const lost = (port: number, layer: Layer) => ({ host: HOST, port, seen: unreached(layer) })
 const all = (change: (port: number) => ReturnType<typeof sentinelAt>) => [26379, 26380, 26381].map(change)
 const forbidden = (whose: string, commands: string[]) => ({
@@ -91,6 +93,17 @@ const SPOILED: Readonly<Record<string, Observation>> = {
     masterAt(6379, { info: { used_memory: '5000000000' } }),
     sentinelAt(26379, { record: { 'failover-timeout': '60000' } }),
   ),
+  'writes-refused': observed(masterAt(6379, probed({ type: 'refused', reason: 'NOREPLICAS Not enough' }))),
+  'user-cannot-write': observed(masterAt(6379, probed({ type: 'denied' }, false))),
+  'sentinel-cannot-reach': observed(...recorded(6380, down).slice(0, 1)),
+  'users-differ': observed(masterAt(6379, withUsers('user app on #1 ~* +@read')), replicaAt(6380, withUsers())),
+  'commands-renamed': observed(replicaAt(6380, { examined: { renamed: ['CONFIG'] } })),
+  'replica-writable': observed(masterAt(6379, { config: { 'replica-read-only': 'no' } })),
+  'persistence-differs': observed(replicaAt(6380, { info: { aof_enabled: '0' } })),
+  'limits-differ': observed(
+    masterAt(6379, { config: { maxclients: '10000' } }),
+    replicaAt(6380, { config: { maxclients: '500' } }),
+  ),
   'versions-differ': observed(replicaAt(6380, { info: { redis_version: '6.2.14' } })),
   'clocks-apart': observed(replicaAt(6380, { examined: { clockAheadMs: -5000 } })),
 }
@@ -114,6 +127,28 @@ const ALIKE: ReadonlyArray<readonly [string, string, Observation]> = [
     'switchover-lacks-rights',
     'a sentinel may not be asked for a failover',
     observed(sentinelAt(26379, { refused: ['SENTINEL FAILOVER'] })),
+  ],
+  [
+    'client-lacks-rights',
+    'a user who writes may not wait',
+    observed(masterAt(6379, probed({ type: 'accepted' }, false))),
+  ],
+  ['no-persistence', 'a replica has none', observed(replicaAt(6380, { config: { save: '', appendonly: 'no' } }))],
+  [
+    'min-replicas-missing',
+    'a replica lacks it',
+    observed(replicaAt(6380, { config: { 'min-replicas-to-write': '0' } })),
+  ],
+  [
+    'min-replicas-missing',
+    'the lag outlasts the lease',
+    observed(masterAt(6379, { config: { 'min-replicas-max-lag': '20' } })),
+  ],
+  ['down-after-short', 'it is 1.9 s', observed(sentinelAt(26380, { record: { 'down-after-milliseconds': '1900' } }))],
+  [
+    'down-after-long',
+    "it is Redis' default",
+    observed(sentinelAt(26380, { record: { 'down-after-milliseconds': '30000' } })),
   ],
   ['password-refused', 'the sentinels are refused as well', observed(lost(6379, 'password'), ...recorded(6379, down))],
   [

@@ -8,9 +8,15 @@ import type {
   Watched,
 } from '../../../src/cli/cluster/observation.js'
 import type { Layer, Unreached } from '../../../src/cli/cluster/visit.js'
+import { CHECKS as ALL_CHECKS } from '../../../src/cli/doctor/checks.js'
 import type { Fields } from '../../../src/server/info.js'
 
 export const HOST = '10.0.0.1'
+
+/** These servers share one host, so the checks that need several are left to doctor-prediction.test.ts. */
+export const CHECKS = ALL_CHECKS.filter(
+  ({ code }) => !/^(failure-stops-writes|no-spare-sentinel|single-host)$/.test(code),
+)
 
 export const unreached = (layer: Layer, reason = 'for a reason'): Unreached => ({ type: 'unreached', layer, reason })
 
@@ -27,6 +33,7 @@ const MASTER_INFO: Fields = {
   connected_clients: '20',
   rdb_last_bgsave_status: 'ok',
   aof_last_write_status: 'ok',
+  aof_enabled: '1',
 }
 
 const CONFIG: Fields = {

@@ -1,10 +1,8 @@
 import { isIP } from 'node:net'
-import { type Address, formatAddress, sameAddress } from '../../../base/address.js'
+import { type Address, formatAddress, isLoopback, sameAddress } from '../../../base/address.js'
 import { addressOf, answering, type Observation, watching } from '../../cluster/observation.js'
 import type { Check } from '../check.js'
 import { announce, announceSentinel, watchMaster, watchSettings } from './telling.js'
-
-const isLoopback = (host: string): boolean => host === 'localhost' || host === '::1' || host.startsWith('127.')
 
 /**
  * The addresses that the sentinels give to clients and to each other, each once. The master's is last: from it they learn

@@ -1,6 +1,5 @@
 import { formatAddress, sameAddress } from '../../../base/address.js'
-import { type Fields, numberIn } from '../../../server/info.js'
-import { addressOf, type Observation, watching } from '../../cluster/observation.js'
+import { addressOf, type Observation, repliesWithErrors, watching } from '../../cluster/observation.js'
 import type { Case, Check } from '../check.js'
 
 const denials = ({ sentinels }: Observation): Case[] =>
@@ -24,16 +23,6 @@ export const electionDenied: Check = {
   command:
     'redis-cli -h {host} -p {port} ACL SETUSER {peer_user} "&*" +ping +publish "+client|setname" "+sentinel|is-master-down-by-addr"',
   find: denials,
-}
-
-/** A sentinel pings once a second, so an error reply is at least this much later than the last valid one. */
-const LEAST_GAP_MS = 400
-const RECENT_MS = 5000
-
-/** Sentinel records the time of any reply to PING, and separately the time of the last valid one. */
-const repliesWithErrors = (peer: Fields): boolean => {
-  const anyMs = numberIn(peer, 'last-ping-reply') ?? Number.POSITIVE_INFINITY
-  return anyMs < RECENT_MS && (numberIn(peer, 'last-ok-ping-reply') ?? 0) - anyMs > LEAST_GAP_MS
 }
 
 export const peerAuthFails: Check = {

@@ -1,10 +1,20 @@
-import { sameAddress } from '../../../base/address.js'
+import { formatAddress, sameAddress } from '../../../base/address.js'
 import { numberIn } from '../../../server/info.js'
-import { isHeldDown, type NodeSeen, type Observation, recordsOf, type SentinelSeen } from '../../cluster/observation.js'
+import {
+  addressOf,
+  answering,
+  isDown,
+  isHeldDown,
+  type NodeSeen,
+  type Observation,
+  recordsOf,
+  type SentinelSeen,
+  watching,
+} from '../../cluster/observation.js'
 import { standingOf } from '../../cluster/standing.js'
 import { hasSpoken } from '../../cluster/visit.js'
 import { duration } from '../../quantities.js'
-import type { Case, Check } from '../check.js'
+import { type Case, type Check, outsideFailover } from '../check.js'
 import { isMisnamed } from './announced.js'
 import { reasonFor } from './unreachable.js'
 
@@ -54,4 +64,23 @@ export const masterDown: Check = {
   cure: "If no failover follows down-after, start one and check the sentinel's log:",
   command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL FAILOVER {name}',
   find: (observation) => lostNodes(observation, true),
+}
+
+export const sentinelCannotReach: Check = {
+  code: 'sentinel-cannot-reach',
+  trigger: 'A sentinel reports a data node as down, although the node replies to `doctor`.',
+  severity: 'warning',
+  means: 'This sentinel cannot promote or reconfigure the node. Its auth-pass may be wrong, or a firewall blocks it.',
+  cure: "Check the sentinel's credentials and its route to the node. Show what it sees:",
+  command: 'redis-cli -h {host} -p {port} SENTINEL REPLICAS {name}',
+  find: outsideFailover((observation) => {
+    // A sentinel also reports a master as down that has become a replica, which is the check `wrong-role`.
+    const { master } = standingOf(observation)
+    const up = answering(observation).filter((node) => !sameAddress(node, master) || node.word.role === 'master')
+    return watching(observation).flatMap(({ host, port, says }) => {
+      const down = [says.record, ...says.replicas].filter(isDown).map(addressOf)
+      const missed = up.filter((node) => down.some((one) => sameAddress(one, node))).map(formatAddress)
+      return missed.length > 0 ? [{ host, port, found: `This sentinel reports ${missed.join(', ')} as down.` }] : []
+    })
+  }),
 }

@@ -1,6 +1,7 @@
-import { numberIn } from '../../../server/info.js'
+import { resolveFailover } from '../../../options/defaults.js'
+import { type Fields, numberIn } from '../../../server/info.js'
 import { watching } from '../../cluster/observation.js'
-import { masterNode } from '../../cluster/standing.js'
+import { masterNode, possibleMasters } from '../../cluster/standing.js'
 import { bytes, exactDuration } from '../../quantities.js'
 import type { Check } from '../check.js'
 
@@ -10,21 +11,32 @@ const ENOUGH_REPLICAS = 2
 /** A value of 0 for either setting disables the protection. */
 const SETTINGS = ['min-replicas-to-write', 'min-replicas-max-lag']
 
+/** The write lease gives way after this time, so the master has to refuse writes before it. */
+const LEASE_TIMEOUT_S = resolveFailover(undefined).failover.leaseTimeoutMs / 1000
+
+const flawIn = (config: Fields): string | undefined => {
+  const disabled = SETTINGS.find((name) => config[name] === '0')
+  if (disabled !== undefined) return `${disabled} is 0`
+  const lagS = numberIn(config, 'min-replicas-max-lag') ?? 0
+  return lagS >= LEASE_TIMEOUT_S ? `min-replicas-max-lag is ${lagS}` : undefined
+}
+
 export const minReplicas: Check = {
   code: 'min-replicas-missing',
-  trigger: "The master's `min-replicas-to-write` or `min-replicas-max-lag` is 0, and it has at least two replicas.",
+  trigger:
+    'There are at least two replicas, and the master or a promotable replica has `min-replicas-to-write 0`, or a ' +
+    `\`min-replicas-max-lag\` of 0 or at least ${LEASE_TIMEOUT_S}.`,
   severity: 'warning',
   means:
     'In a network partition, an isolated master keeps acknowledging writes, which a failover discards. ' +
-    "The client's write lease holds its writes back, but by default only for 15 s.",
+    `The client's write lease holds its writes back, but by default only for ${LEASE_TIMEOUT_S} s.`,
   cure: 'Reject writes while no replica is connected, on every node and in redis.conf:',
   command:
     'redis-cli -h {host} -p {port} CONFIG SET min-replicas-max-lag 3 && redis-cli -h {host} -p {port} CONFIG SET min-replicas-to-write 1',
   scope: 'every node',
   find: (observation) => {
     const master = masterNode(observation)
-    const disabled = SETTINGS.find((name) => master?.examined.config[name] === '0')
-    if (master === undefined || disabled === undefined) return []
+    if (master === undefined) return []
     const [sentinel] = watching(observation)
     if (sentinel === undefined || sentinel.says.replicas.length < ENOUGH_REPLICAS) return []
     const downAfterMs = numberIn(sentinel.says.record, 'down-after-milliseconds') ?? 0
@@ -34,7 +46,10 @@ export const minReplicas: Check = {
         ? `: at the current ${bytes(rate)}/s, ${bytes((rate * downAfterMs) / 1000)} would be written before a ` +
           'failover starts'
         : ''
-    const { host, port } = master
-    return [{ host, port, found: `${disabled} is 0, and down-after is ${exactDuration(downAfterMs)}${loss}.` }]
+    return possibleMasters(observation).flatMap(({ host, port, word }) => {
+      const flaw = flawIn(word.examined?.config ?? {})
+      const context = word === master.word ? `, and down-after is ${exactDuration(downAfterMs)}${loss}` : ''
+      return flaw ? [{ host, port, found: `${flaw}${context}.` }] : []
+    })
   },
 }

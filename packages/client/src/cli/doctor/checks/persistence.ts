@@ -1,22 +1,23 @@
 import { answering } from '../../cluster/observation.js'
-import { masterNode } from '../../cluster/standing.js'
+import { possibleMasters } from '../../cluster/standing.js'
 import type { Check } from '../check.js'
 
 export const noPersistence: Check = {
   code: 'no-persistence',
-  trigger: 'The master has an empty `save` and `appendonly no`.',
+  trigger: 'The master or a promotable replica has an empty `save` and `appendonly no`.',
   severity: 'warning',
-  means: 'If the master restarts before a failover, it and its replicas lose all data.',
+  means: 'If this node is the master and restarts before a failover, it and its replicas lose all data.',
   cure: 'Enable persistence on every node and in redis.conf:',
   command: 'redis-cli -h {host} -p {port} CONFIG SET appendonly yes',
   scope: 'every node',
-  find: (observation) => {
-    const master = masterNode(observation)
-    const { save, appendonly } = master?.examined.config ?? {}
-    if (master === undefined || save !== '' || appendonly !== 'no') return []
-    const { host, port } = master
-    return [{ host, port, found: 'The master writes neither snapshots (save) nor an append-only file (appendonly).' }]
-  },
+  find: (observation) =>
+    possibleMasters(observation)
+      .filter(({ word: { examined } }) => examined?.config.save === '' && examined.config.appendonly === 'no')
+      .map(({ host, port }) => ({
+        host,
+        port,
+        found: 'The node writes neither snapshots (save) nor an append-only file (appendonly).',
+      })),
 }
 
 export const diskFails: Check = {

@@ -17,6 +17,13 @@ const forbidden = (observation: Observation, whose: keyof Forbidden): Case[] =>
     refusing(node, word.examined?.forbidden[whose] ?? [], 'The user may not call'),
   )
 
+/** The write lease needs WAIT, and only a user who writes has a lease. */
+const withoutWait = (observation: Observation): Case[] =>
+  answering(observation).flatMap(({ word: { examined }, ...node }) => {
+    const lacksWait = examined?.probe?.mayWait === false && examined.probe.write.type !== 'denied'
+    return refusing(node, lacksWait ? ['WAIT'] : [], 'The user may not call')
+  })
+
 /** The same at the sentinels, of the commands that count. */
 const refused = ({ sentinels }: Observation, counts: (command: string) => boolean): Case[] =>
   sentinels.flatMap(({ seen, ...sentinel }) =>
@@ -49,14 +56,14 @@ export const sentinelRights: Check = {
 
 export const clientRights: Check = {
   code: 'client-lacks-rights',
-  trigger:
-    'The user of `doctor` is denied a command that the client sends. `WAIT`, which the write lease needs, is not checked.',
+  trigger: 'The user of `doctor` is denied a command that the client sends.',
   severity: 'warning',
   means: 'Some client features do not work with this user; see docs/acl.md.',
   cure: 'Grant the permissions:',
   command: 'redis-cli -h {host} -p {port} ACL SETUSER {user} {rights}',
   find: (observation) => [
     ...forbidden(observation, 'client'),
+    ...withoutWait(observation),
     ...refused(observation, (command) => !ADMINISTRATIVE.has(command)),
   ],
 }

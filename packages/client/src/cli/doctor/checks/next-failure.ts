@@ -1,0 +1,108 @@
+import type { Observation } from '../../cluster/observation.js'
+import { majorityOf, standingOf } from '../../cluster/standing.js'
+import type { Case, Check } from '../check.js'
+import { onlyHostOf } from '../prediction/failures.js'
+import { type Prediction, predict } from '../prediction/predict.js'
+
+const stopsWrites = ({ outcome }: Prediction): boolean => outcome === 'down' || outcome === 'at-risk'
+
+const reasonsOf = ({ obstacles }: Prediction): string => obstacles.map(({ reason }) => reason).join(' ')
+
+/** Failures that stop the writes for the same reason make one case, which names the first of them. */
+const casesOf = (observation: Observation, predictions: readonly Prediction[], when: string): Case[] =>
+  [...Map.groupBy(predictions, reasonsOf)].flatMap(([reasons, [first]]) => {
+    const [server] = first?.servers ?? []
+    if (first === undefined || server === undefined) return []
+    const { known, quorum } = standingOf(observation)
+    const cause = first.obstacles[0]?.cause ?? ''
+    const majority = majorityOf(known)
+    const variant = cause === 'election' && quorum > majority ? 'quorum' : cause
+    const found = `Writes ${first.outcome === 'down' ? 'stop' : 'may stop'} ${when.replace('%', first.name)}. ${reasons}`
+    return [{ host: server.host, port: server.port, found, variant, values: { majority } }]
+  })
+
+const MORE_SENTINELS = {
+  cure: 'Run at least three sentinels, each on its own machine. Add one with:',
+  command: 'redis-sentinel sentinel.conf',
+} as const
+
+const quorumAdvice = (means: string): Check['variants'] => ({
+  quorum: {
+    when: 'If the quorum is above a majority',
+    means,
+    cure: 'Set the quorum to a majority on every sentinel:',
+    command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL SET {name} quorum {majority}',
+  },
+})
+
+const MEANS = 'The cluster does not recover from this one failure by itself.'
+
+export const failureStopsWrites: Check = {
+  code: 'failure-stops-writes',
+  trigger:
+    'Writes would not resume after the loss of one node, sentinel or host. It is reported only if there is no other ' +
+    'critical finding, which is usually its cause.',
+  severity: 'critical',
+  isFallback: true,
+  means: MEANS,
+  cure: "Give the replica the master's users and limits (see the other findings), then check again:",
+  command: 'switchmaster doctor',
+  scope: 'every sentinel',
+  variants: {
+    election: { when: 'If too few sentinels would remain', means: MEANS, ...MORE_SENTINELS },
+    ...quorumAdvice(MEANS),
+    'no-candidate': {
+      when: 'If no replica could be promoted',
+      means: MEANS,
+      cure: 'Run a replica with a nonzero priority on another machine:',
+      command: 'redis-cli -h NEW-NODE -p 6379 REPLICAOF {master_host} {master_port}',
+    },
+    'min-replicas': {
+      when: 'If too few replicas would remain',
+      means: MEANS,
+      cure: 'Keep min-replicas-to-write below the number of replicas on every node, or add a replica on another machine:',
+      command: 'redis-cli -h NEW-NODE -p 6379 REPLICAOF {master_host} {master_port}',
+    },
+  },
+  find: (observation) => {
+    const { master } = standingOf(observation)
+    const certain = predict(observation).filter((one) => stopsWrites(one) && !one.isAssumed)
+    return casesOf(observation, certain, 'after the loss of %').map((one) => ({
+      ...one,
+      values: { ...one.values, master_host: master?.host ?? '', master_port: master?.port ?? 0 },
+    }))
+  },
+}
+
+const NO_SPARE = "No failover happens if one sentinel is down, or fails together with the master's machine."
+
+export const noSpareSentinel: Check = {
+  code: 'no-spare-sentinel',
+  trigger:
+    'The addresses do not show which servers share a machine, and no leader could be elected after the loss of the ' +
+    'master together with one sentinel.',
+  severity: 'warning',
+  means: NO_SPARE,
+  ...MORE_SENTINELS,
+  scope: 'every sentinel',
+  variants: { ...quorumAdvice(NO_SPARE) },
+  find: (observation) => {
+    const [masterAlone, ...others] = predict(observation)
+    if (masterAlone?.obstacles.some(({ cause }) => cause === 'election')) return []
+    const worse = others.filter((one) => one.isAssumed && stopsWrites(one) && one.obstacles[0]?.cause === 'election')
+    return casesOf(observation, worse, 'if the % share a machine, and it fails')
+  },
+}
+
+export const singleHost: Check = {
+  code: 'single-host',
+  trigger: 'All servers have the same address, and it is not a loopback address.',
+  severity: 'warning',
+  means: 'If this address is one machine, its failure stops the whole cluster.',
+  cure: 'Spread the servers over three machines. If the address is that of a load balancer, accept this warning:',
+  command: 'switchmaster doctor --accept single-host',
+  find: (observation) => {
+    const [host, { master }] = [onlyHostOf(observation), standingOf(observation)]
+    return host && master ? [{ ...master, found: `Every data node and sentinel has the address ${host}.` }] : []
+  },
+}

@@ -1,0 +1,34 @@
+import { masterNode } from '../../cluster/standing.js'
+import type { Check } from '../check.js'
+
+export const writesRefused: Check = {
+  code: 'writes-refused',
+  trigger: 'The master refuses to queue a write, for example with `NOREPLICAS` or `OOM`, or does not reply to one.',
+  severity: 'critical',
+  means: 'Writes fail now.',
+  cure: 'Reconnect the replicas, free memory, or end the pause. Show the state:',
+  command: 'redis-cli -h {host} -p {port} INFO',
+  find: (observation) => {
+    const master = masterNode(observation)
+    const write = master?.examined.probe?.write
+    // `disk-fails` explains MISCONF.
+    if (master === undefined || write?.type !== 'refused' || write.reason.startsWith('MISCONF')) return []
+    return [{ host: master.host, port: master.port, found: `The master refuses writes: ${write.reason}` }]
+  },
+}
+
+export const userCannotWrite: Check = {
+  code: 'user-cannot-write',
+  trigger: 'The user of `doctor` may call `GET` on the master, but not `SET`.',
+  severity: 'warning',
+  means: 'An application with this user cannot write.',
+  cure: 'Grant the permission, or accept this warning for a read-only user:',
+  command: 'redis-cli -h {host} -p {port} ACL SETUSER {user} +@write',
+  scope: 'every node',
+  find: (observation) => {
+    const master = masterNode(observation)
+    const probe = master?.examined.probe
+    if (master === undefined || !probe?.mayRead || probe.write.type !== 'denied') return []
+    return [{ host: master.host, port: master.port, found: 'The user may read, but may not call SET.' }]
+  },
+}

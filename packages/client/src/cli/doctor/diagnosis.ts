@@ -1,0 +1,42 @@
+import type { Observation } from '../cluster/observation.js'
+import { apply, type Finding } from './check.js'
+import { CHECKS } from './checks.js'
+import type { Invocation } from './invocation.js'
+import { type Prediction, predict } from './prediction/predict.js'
+import { type Unchecked, uncheckedIn } from './unchecked.js'
+
+/** All that `doctor` reports. */
+export interface Diagnosis {
+  readonly observation: Observation
+  readonly findings: ReadonlyArray<Finding & { readonly accepted?: true }>
+  readonly predictions: readonly Prediction[]
+  readonly unchecked: readonly Unchecked[]
+}
+
+/** `accepted` has the codes of the warnings that do not count as problems. */
+export const diagnose = (
+  observation: Observation,
+  invocation?: Invocation,
+  accepted: readonly string[] = [],
+): Diagnosis => {
+  const findingsOf = (isFallback: boolean): Finding[] =>
+    CHECKS.filter((check) => (check.isFallback ?? false) === isFallback).flatMap((check) =>
+      apply(check, observation, invocation),
+    )
+  const specific = findingsOf(false)
+  const findings = specific.some(({ severity }) => severity === 'critical')
+    ? specific
+    : [...findingsOf(true), ...specific]
+  const predictions = predict(observation)
+  return {
+    observation,
+    findings: findings.map((finding) => (accepted.includes(finding.code) ? { ...finding, accepted: true } : finding)),
+    predictions,
+    unchecked: uncheckedIn(observation, predictions),
+  }
+}
+
+/** The codes of the findings that make `doctor` fail. */
+export const problemsIn = ({ findings }: Diagnosis): string[] => [
+  ...new Set(findings.filter(({ severity, accepted }) => severity !== 'note' && !accepted).map(({ code }) => code)),
+]

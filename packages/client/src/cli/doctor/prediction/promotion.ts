@@ -1,0 +1,160 @@
+import { type Address, formatAddress, sameAddress } from '../../../base/address.js'
+import { type Fields, numberIn } from '../../../server/info.js'
+import { connectedReplicas } from '../../../server/replication.js'
+import { addressOf, isDown, type NodeWord, type Observation, type Watched } from '../../cluster/observation.js'
+import type { Unreached } from '../../cluster/visit.js'
+import { bytes } from '../../quantities.js'
+import { lockoutOf } from '../users.js'
+import type { IsLost } from './election.js'
+
+/** What would stop the writes. With the cause `unknown`, it is something that `doctor` could not rule out. */
+export interface Obstacle {
+  readonly cause: 'election' | 'no-candidate' | 'min-replicas' | 'new-master' | 'unknown'
+  readonly reason: string
+}
+
+/** A replica that the leader of a failover considers to be up. */
+export interface Replica extends Address {
+  readonly record: Fields
+  readonly seen: NodeWord | Unreached | undefined
+}
+
+const wordOf = ({ seen }: Replica): NodeWord | undefined => (seen?.type === 'answered' ? seen : undefined)
+
+export const remainingReplicas = ({ nodes }: Observation, leader: Watched, isLost: IsLost): Replica[] =>
+  leader.replicas
+    .filter((record) => !isDown(record) && !isLost(addressOf(record)))
+    .map((record) => ({
+      ...addressOf(record),
+      record,
+      seen: nodes.find((node) => sameAddress(node, addressOf(record)))?.seen,
+    }))
+
+/** The replicas that a sentinel knows and does not list, because they have `replica-announced no`. */
+export const hiddenReplicas = ({ record, replicas }: Watched): number =>
+  Math.max(0, (numberIn(record, 'num-slaves') ?? 0) - replicas.length)
+
+/** A sentinel's record can be ten seconds old, and is renewed before a promotion. */
+const priorityOf = (replica: Replica): number =>
+  numberIn(wordOf(replica)?.info ?? {}, 'slave_priority') ?? numberIn(replica.record, 'slave-priority') ?? 100
+
+export const isLinked = (replica: Replica): boolean =>
+  wordOf(replica)?.info.master_link_status !== 'down' || wordOf(replica)?.role !== 'slave'
+
+/** Sentinel passes over a replica whose link has been down for this many times down-after. */
+const MAX_LINK_DOWN = 10
+
+/** The replicas that Sentinel prefers. Among equal priorities, the offsets at the time of the failure decide. */
+export const candidatesAmong = (replicas: readonly Replica[], leader: Watched): Replica[] => {
+  const maxDownMs = MAX_LINK_DOWN * (numberIn(leader.record, 'down-after-milliseconds') ?? Number.POSITIVE_INFINITY)
+  const downMs = (replica: Replica): number =>
+    1000 * (numberIn(wordOf(replica)?.info ?? {}, 'master_link_down_since_seconds') ?? 0)
+  const eligible = replicas.filter((replica) => priorityOf(replica) > 0 && downMs(replica) <= maxDownMs)
+  const best = Math.min(...eligible.map(priorityOf))
+  const preferred = eligible.filter((replica) => priorityOf(replica) === best)
+  return preferred.some(isLinked) ? preferred.filter(isLinked) : preferred
+}
+
+/** How many replicas a node needs to accept writes. INFO shows only whether it needs any. */
+export const minReplicasOf = ({
+  info,
+  examined,
+}: NodeWord): { readonly atLeast: number; readonly isExact: boolean } => {
+  const config = examined?.config ?? {}
+  const required = numberIn(config, 'min-replicas-to-write')
+  if (required !== undefined) return { atLeast: config['min-replicas-max-lag'] === '0' ? 0 : required, isExact: true }
+  const needsAny = info.min_slaves_good_slaves !== undefined
+  return { atLeast: Number(needsAny), isExact: !needsAny && info.role !== undefined }
+}
+
+export const lackOfReplicas = (node: Address, word: NodeWord, followers: number): Obstacle[] => {
+  const { atLeast, isExact } = minReplicasOf(word)
+  const at = formatAddress(node)
+  if (followers >= atLeast)
+    return isExact ? [] : [{ cause: 'unknown', reason: `This user cannot read min-replicas-to-write on ${at}.` }]
+  const left = followers === 0 ? 'no replica' : `only ${followers}`
+  const setting = isExact ? atLeast : 'set'
+  return [{ cause: 'min-replicas', reason: `${at} has min-replicas-to-write ${setting}, and would have ${left}.` }]
+}
+
+/** Sentinel changes a node's role in one transaction, which any denied command in it aborts. */
+const obeysSentinels = (word: NodeWord | undefined): boolean => {
+  const denied = word?.examined?.forbidden.sentinel ?? []
+  const needed = denied.includes('MULTI') ? ['SLAVEOF'] : ['SLAVEOF', 'CONFIG REWRITE', 'CLIENT KILL', 'EXEC']
+  return !needed.some((command) => denied.includes(command))
+}
+
+/** The replicas that would follow a new master. One that already replicates from it needs no sentinel for that. */
+const followersOf = (candidate: Replica, word: NodeWord, others: readonly Replica[], isLost: IsLost): number => {
+  const isAccepted = (replica: Replica): boolean =>
+    !wordOf(replica)?.examined?.rejectedBy?.some((node) => sameAddress(node, candidate))
+  const chained = connectedReplicas(word.info).filter(
+    ({ address }) => !isLost(address) && !others.some((other) => sameAddress(other, address)),
+  )
+  return others.filter((replica) => obeysSentinels(wordOf(replica)) && isAccepted(replica)).length + chained.length
+}
+
+/** A replica ignores maxmemory. A master that is above it and cannot evict rejects writes. */
+const lackOfMemory = ({ info }: NodeWord): string[] => {
+  const limit = numberIn(info, 'maxmemory') ?? 0
+  const used = (numberIn(info, 'used_memory') ?? 0) - (numberIn(info, 'mem_not_counted_for_evict') ?? 0)
+  const policy = info.maxmemory_policy ?? ''
+  const hasExpiringKeys = Object.entries(info).some(([name, text]) => /^db\d/.test(name) && /expires=[1-9]/.test(text))
+  const canEvict = policy.startsWith('allkeys') || (policy.startsWith('volatile') && hasExpiringKeys)
+  if (limit === 0 || used <= limit || canEvict) return []
+  return [`holds ${bytes(used)}, but has maxmemory ${bytes(limit)} and cannot evict`]
+}
+
+const hasDiskError = ({ info, examined }: NodeWord): boolean => {
+  const { save, 'stop-writes-on-bgsave-error': stops } = examined?.config ?? {}
+  return (
+    info.aof_last_write_status === 'err' || (info.rdb_last_bgsave_status === 'err' && save !== '' && stops !== 'no')
+  )
+}
+
+const isDenied = ({ examined }: NodeWord): boolean => examined?.probe?.write.type.endsWith('denied') ?? false
+
+/** An administrator sees every user of the master. Any other user finds out only about itself. */
+const lockouts = (master: NodeWord, word: NodeWord): string[] => {
+  const [own, there] = [master.examined?.users, word.examined?.users]
+  const locked = [...(own && there ? own : [])].flatMap(([name, user]) => {
+    const lockout = lockoutOf(user, there?.get(name))
+    return lockout === undefined ? [] : [`would reject the user '${name}', which ${lockout} there`]
+  })
+  const [write, writeThere] = [master.examined?.probe?.write.type, word.examined?.probe?.write.type]
+  const losesAccess = write === 'key-denied' ? writeThere === 'denied' : !isDenied(master) && isDenied(word)
+  return locked.length === 0 && losesAccess ? ['does not let this user write'] : locked
+}
+
+export interface Promotion {
+  readonly master: NodeWord
+  readonly leader: Watched
+  /** The replicas that remain, with the candidate among them. */
+  readonly replicas: readonly Replica[]
+  readonly isLost: IsLost
+}
+
+/** What would keep a candidate from becoming a master that accepts the present master's writes. */
+export const obstaclesFor = (candidate: Replica, { master, leader, replicas, isLost }: Promotion): Obstacle[] => {
+  const at = formatAddress(candidate)
+  const word = wordOf(candidate)
+  if (word === undefined) {
+    const problem = candidate.seen?.type === 'unreached' ? `: ${candidate.seen.reason}` : ''
+    return [{ cause: 'new-master', reason: `${at} does not accept connections from this client${problem}.` }]
+  }
+  const problems = [
+    ...(obeysSentinels(word) ? [] : ['denies the commands with which the sentinels would promote it']),
+    ...lockouts(master, word),
+    ...lackOfMemory(word),
+    ...(hasDiskError(word) ? ['cannot write to its disk'] : []),
+  ]
+  const renamed = word.examined?.renamed ?? []
+  const others = replicas.filter((replica) => replica !== candidate)
+  return [
+    ...problems.map((problem): Obstacle => ({ cause: 'new-master', reason: `${at} ${problem}.` })),
+    ...lackOfReplicas(candidate, word, followersOf(candidate, word, others, isLost) + hiddenReplicas(leader)),
+    ...renamed.map(
+      (name): Obstacle => ({ cause: 'unknown', reason: `${at} has renamed ${name}, and the sentinels may not know.` }),
+    ),
+  ]
+}

@@ -1,0 +1,60 @@
+import type { User } from '../cluster/observation.js'
+import { rulesAllow } from './permissions.js'
+
+const isPermission = (word: string): boolean => /^[~%&+(-]|^(?:alldbs|db=)/.test(word)
+
+/** Reads the reply to ACL LIST, which has lines such as `user app on #5e88 ~app:* -@all +@read`. */
+export const parseUsers = (reply: unknown): ReadonlyMap<string, User> | undefined => {
+  if (!Array.isArray(reply)) return undefined
+  const users = reply.map((line): [string, User] => {
+    const [, name = '', ...words] = String(line).split(' ')
+    const passwords = words.includes('nopass') ? undefined : words.filter((word) => word.startsWith('#'))
+    return [name, { isEnabled: words.includes('on'), passwords, rules: words.filter(isPermission) }]
+  })
+  return new Map(users)
+}
+
+const writablePatterns = ({ rules }: User): string[] =>
+  rules.flatMap((rule) => /^(?:%R?WR?)?~(.*)/.exec(rule)?.[1] ?? [])
+
+/** A selector, in parentheses, can allow what the user's own rules deny. */
+const hasSelector = ({ rules }: User): boolean => rules.some((rule) => rule.startsWith('('))
+
+const maySet = (user: User): boolean => rulesAllow(user.rules.join(' '), ['SET']) && writablePatterns(user).length > 0
+
+/** Two patterns can match the same key only if the text before their first wildcard agrees. */
+const mayOverlap = (one: string, other: string): boolean => {
+  const [a = '', b = ''] = [one, other].map((pattern) => pattern.split(/[*?[\\]/, 1)[0])
+  return a.startsWith(b) || b.startsWith(a)
+}
+
+/** Why a user who can write on the master certainly could not write on another node. */
+export const lockoutOf = (onMaster: User, there: User | undefined): string | undefined => {
+  if (!onMaster.isEnabled || onMaster.passwords?.length === 0 || !maySet(onMaster)) return undefined
+  if (there === undefined) return 'does not exist'
+  if (!there.isEnabled) return 'is disabled'
+  const { passwords } = there
+  if (passwords && onMaster.passwords && !onMaster.passwords.some((hash) => passwords.includes(hash)))
+    return 'has another password'
+  if (hasSelector(there)) return undefined
+  if (!maySet(there)) return 'may not write'
+  const patterns = writablePatterns(there)
+  const sharesKeys = writablePatterns(onMaster).some((own) => patterns.some((pattern) => mayOverlap(own, pattern)))
+  return sharesKeys ? undefined : 'may write only other keys'
+}
+
+const isCommandRule = (rule: string): boolean => /^[+-]/.test(rule)
+
+/** Only the order of the command rules has a meaning. */
+const permissionsOf = ({ rules }: User): string =>
+  [...rules.filter((rule) => !isCommandRule(rule)).sort(), ...rules.filter(isCommandRule)].join(' ')
+
+/** How a user of the master differs on another node. Versions print the same permissions differently. */
+export const differenceOf = (onMaster: User, there: User | undefined, isSameVersion: boolean): string | undefined => {
+  if (!onMaster.isEnabled) return undefined
+  if (there === undefined) return 'does not exist'
+  if (!there.isEnabled) return 'is disabled'
+  const { passwords } = there
+  if (passwords && !onMaster.passwords?.every((hash) => passwords.includes(hash))) return 'has other passwords'
+  return isSameVersion && permissionsOf(onMaster) !== permissionsOf(there) ? 'has other permissions' : undefined
+}
