@@ -45,7 +45,7 @@ export const paired = [
   `${LOCAL}/client/delivery/{command-table,corners,ordered-retry,refused-transactions,resend}.test.ts`,
   `${LOCAL}/client/once/{batches,lost-connection,mixed-traffic,replies,unobservable}.test.ts`,
   `${LOCAL}/manifests/{crash,external,handover,operator,restore,slow-peers,straggler,strangers,wake}.test.ts`,
-  `${LOCAL}/cli/watch.test.ts`,
+  `${LOCAL}/cli/{diagnosis,watch}.test.ts`,
   `${LOCAL}/{secure,teardown}.test.ts`,
 ]
 

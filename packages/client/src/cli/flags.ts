@@ -41,7 +41,7 @@ const LONGEST_TIMEOUT_MS = 3_600_000
 
 const isCommand = (name: string): name is CommandName => Object.hasOwn(COMMANDS, name)
 
-class Misuse extends Error {}
+export class Misuse extends Error {}
 
 const parseTimeout = (command: CommandName, text: string | undefined): number => {
   if (text === undefined) return command === 'switchover' ? SWITCHOVER_TIMEOUT_MS : DEFAULT_TIMEOUT_MS
@@ -107,30 +107,9 @@ const checkOperands = (command: CommandName, operands: readonly string[]): void 
   }
 }
 
-const unknown = (what: string, given: string, known: readonly string[]): string => {
+export const unknown = (what: string, given: string, known: readonly string[]): string => {
   const meant = suggest(given, known)
   return `Unknown ${what} ${show(given)}${meant ? `: did you mean '${meant}'?` : '.'}`
-}
-
-/** A misspelled code would accept nothing, and a critical finding must always fail. */
-const readAccepted = (lists: readonly string[] = []): string[] => {
-  if (lists.length === 0) return []
-  // The other commands start faster without the checks.
-  const { CHECKS } = require('./doctor/checks.js') as typeof import('./doctor/checks.js')
-  const codes = lists.flatMap((list) => unquote(list).split(/[\s,]+/)).filter((code) => code !== '')
-  for (const code of codes) {
-    const severity = CHECKS.find((check) => check.code === code)?.severity
-    if (severity === undefined)
-      throw new Misuse(
-        unknown(
-          'warning',
-          code,
-          CHECKS.map((check) => check.code),
-        ),
-      )
-    if (severity === 'critical') throw new Misuse(`Expected a warning after --accept, but '${code}' is critical.`)
-  }
-  return codes
 }
 
 const read = (args: readonly string[]): Request => {
@@ -153,7 +132,7 @@ const read = (args: readonly string[]): Request => {
   const to = values.to && unquote(values.to)
   const timeoutMs = parseTimeout(command, timeout)
   if (command === 'switchover') checkSwitchover(to, timeoutMs)
-  const accept = readAccepted(values.accept)
+  const accept = (values.accept ?? []).flatMap((list) => unquote(list).split(/[\s,]+/)).filter(Boolean)
   const flags = {
     ...address,
     ...(to === undefined ? {} : { to }),

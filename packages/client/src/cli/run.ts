@@ -1,7 +1,7 @@
 import { SwitchmasterError } from '../base/errors.js'
 import type { CommandName } from './commands.js'
 import { completion, type Shell } from './completion.js'
-import { type Flags, readFlags } from './flags.js'
+import { type Flags, Misuse, readFlags } from './flags.js'
 import { help } from './help.js'
 import { printable, withPrintableOutput } from './printable.js'
 import type { ExitCode, Surroundings } from './surroundings.js'
@@ -45,6 +45,10 @@ const sentence = (message: string): string => `switchmaster: ${printable(message
 /** Does what the command line asks for. Rejects only where the program itself is at fault. */
 export const run = async (args: readonly string[], surroundings: Surroundings): Promise<ExitCode> => {
   const { stdout, stderr, columns = COLUMNS } = surroundings
+  const misuse = (reason: string): ExitCode => {
+    stderr(sentence(`${reason} See switchmaster --help.`))
+    return 2
+  }
   const request = readFlags(args)
   switch (request.type) {
     case 'help':
@@ -54,8 +58,7 @@ export const run = async (args: readonly string[], surroundings: Surroundings): 
       stdout(`${version()}\n`)
       return 0
     case 'misuse':
-      stderr(sentence(`${request.reason} See switchmaster --help.`))
-      return 2
+      return misuse(request.reason)
     case 'run':
       if (request.warning) stderr(sentence(`warning: ${request.warning}`))
       break
@@ -67,6 +70,7 @@ export const run = async (args: readonly string[], surroundings: Surroundings): 
     const safe = request.command === 'watch' ? surroundings : withPrintableOutput(surroundings)
     return await perform(request.command, request.flags, safe)
   } catch (error) {
+    if (error instanceof Misuse) return misuse(error.message)
     if (!(error instanceof SwitchmasterError)) throw error
     stderr(sentence(`${error.message} (${error.code})`))
     return 1

@@ -32,7 +32,7 @@ export interface Check {
   readonly find: (observation: Observation) => readonly Case[]
 }
 
-export interface Variant extends Pick<Check, 'means' | 'cure' | 'command'> {
+export interface Variant extends Pick<Check, 'means' | 'cure' | 'command' | 'scope'> {
   /** The situation, for the documentation. */
   readonly when: string
 }
@@ -55,11 +55,11 @@ export interface Finding extends Pick<Check, 'code' | 'severity' | 'means' | 'cu
 /** Runs one check. */
 export const apply = (check: Check, observation: Observation, invocation: Invocation = PLAIN): Finding[] =>
   check.find(observation).map(({ host, port, found, values = {}, variant }) => {
-    const { code, severity, scope } = check
+    const { code, severity } = check
     const server = { host, port }
     const advice = (variant === undefined ? undefined : check.variants?.[variant]) ?? check
     const template = check.commandFor?.[kindOf(observation, server)] ?? advice.command
-    const command = commandOf(template, scope, { server, values, observation, invocation })
+    const command = commandOf(template, advice.scope, { server, values, observation, invocation })
     return { code, severity, at: formatAddress(server), found, means: advice.means, cure: advice.cure, command }
   })
 

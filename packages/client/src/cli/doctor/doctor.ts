@@ -1,17 +1,33 @@
 import { translator } from '../../sentinels/nat.js'
 import { entries, gather } from '../cluster/gather.js'
-import type { Flags } from '../flags.js'
+import { type Flags, Misuse, unknown } from '../flags.js'
 import { sentinelsOf } from '../settings.js'
 import { limitFor } from '../status/status.js'
 import type { ExitCode, Surroundings } from '../surroundings.js'
+import { CHECKS } from './checks.js'
 import { diagnose, problemsIn } from './diagnosis.js'
 import { examineNode, examinePeers } from './examine.js'
 import { invocationOf, loginHint } from './invocation.js'
 import { OF_SENTINELS } from './permissions.js'
 import { diagnosisAsJson, diagnosisAsText } from './text.js'
 
+/** A misspelled code would accept nothing, and a critical finding must always fail. */
+const checkAccepted = (code: string): void => {
+  const severity = CHECKS.find((check) => check.code === code)?.severity
+  if (severity === undefined)
+    throw new Misuse(
+      unknown(
+        'warning',
+        code,
+        CHECKS.map((check) => check.code),
+      ),
+    )
+  if (severity === 'critical') throw new Misuse(`Expected a warning after --accept, but '${code}' is critical.`)
+}
+
 /** `switchmaster doctor` */
 export const doctor = async (flags: Flags, surroundings: Surroundings): Promise<ExitCode> => {
+  for (const code of flags.accept) checkAccepted(code)
   const resolved = sentinelsOf(flags, surroundings)
   const secrets = resolved.readSecrets()
   const limitMs = limitFor(flags)

@@ -11,8 +11,8 @@ import { answering, type Examined, type NodeSeen, type Observation, type Sentine
 import { type Entry, visit } from '../cluster/visit.js'
 import { LIMITS } from './checks/successors.js'
 import { CLIENT, deniedTo, ELECTION, SENTINEL, SWITCHOVER, sentinelUsersIn } from './permissions.js'
-import { probe } from './probe.js'
-import { parseUsers } from './users.js'
+import { NO_ACCESS, probe } from './probe.js'
+import { lacksDataAccess, parseUsers } from './users.js'
 
 /** The settings that the checks need. No finding may quote `masterauth`. */
 const SETTINGS = [
@@ -55,11 +55,13 @@ export const examineNode = async (address: Address, entry: Entry, keyPrefix: str
   ]
   const first = await visit(address, entry, [...questions, ...CLIENT, ...settings])
   if (first.type === 'unreached') return node
-  const [user, clients, users, commands, ...more] = first.replies
+  const [user, clients, userList, commands, ...more] = first.replies
   const values = more.slice(CLIENT.length)
   const [sentinelUser] = sentinelUsersIn(String(clients))
 
-  const probing = probe(address, entry, keyPrefix)
+  const users = parseUsers(userList)
+  // A probe that is certain to be denied would only fill the ACL LOG.
+  const probing = lacksDataAccess(users?.get(String(user))) ? NO_ACCESS : probe(address, entry, keyPrefix)
   await sleep(clock, Math.max(0, BETWEEN_MS - (clock.now() - seenAt)))
   const [second, switchover, sentinel] = await Promise.all([
     visit(address, entry, [['INFO', 'replication']]),
@@ -75,7 +77,7 @@ export const examineNode = async (address: Address, entry: Entry, keyPrefix: str
     clockAheadMs,
     bytesPerSecond: isSeenTwice ? Math.max(0, Math.round((grown * 1000) / (clock.now() - seenAt))) : undefined,
     forbidden: isSeenTwice ? { client, switchover, sentinel } : { client, switchover: [], sentinel: [] },
-    users: parseUsers(users),
+    users,
     renamed: Array.isArray(commands) ? RENAMEABLE.filter((_, index) => commands[index] === null) : undefined,
   }
   return { ...node, seen: { ...node.seen, examined: { ...examined, probe: await probing } } }

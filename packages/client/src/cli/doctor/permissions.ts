@@ -54,6 +54,7 @@ const CATEGORIES_IN_REDIS_6: Readonly<Record<string, readonly string[]>> = {
   multi: ['fast', 'transaction'],
   exec: ['slow', 'transaction'],
   script: ['slow', 'scripting'],
+  get: ['read', 'string', 'fast'],
   set: ['write', 'string', 'slow'],
   client: [...ADMIN, 'connection'],
   config: ADMIN,

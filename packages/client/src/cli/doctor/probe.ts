@@ -5,6 +5,8 @@ import { isForbidden } from '../cluster/ask.js'
 import type { Probe } from '../cluster/observation.js'
 import { type Entry, visit } from '../cluster/visit.js'
 
+export const NO_ACCESS: Probe = { mayRead: false, mayWait: false, write: { type: 'denied' } }
+
 const isAboutKey = ({ message }: Error): boolean => /access .*\bkeys?\b/.test(message)
 
 const writeOf = (reply: unknown): Probe['write'] => {

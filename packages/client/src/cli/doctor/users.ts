@@ -22,6 +22,10 @@ const hasSelector = ({ rules }: User): boolean => rules.some((rule) => rule.star
 
 const maySet = (user: User): boolean => rulesAllow(user.rules.join(' '), ['SET']) && writablePatterns(user).length > 0
 
+/** Whether a user is known to have no access to data, as one that is made for `doctor`. */
+export const lacksDataAccess = (user: User | undefined): boolean =>
+  user !== undefined && !hasSelector(user) && !maySet(user) && !rulesAllow(user.rules.join(' '), ['GET'])
+
 /** Two patterns can match the same key only if the text before their first wildcard agrees. */
 const mayOverlap = (one: string, other: string): boolean => {
   const [a = '', b = ''] = [one, other].map((pattern) => pattern.split(/[*?[\\]/, 1)[0])

@@ -63,7 +63,7 @@ export const cure = async (
   )
   for (const command of new Set(commands)) {
     if (command.includes(PAUSE)) await atEachSentinel(redis, command, sentinels.length)
-    else await inShell(command)
+    else if (!command.includes('--accept')) await inShell(command)
   }
   return [...new Set(findings.map(({ code }) => code))].sort()
 }

@@ -18,7 +18,13 @@ describe.concurrent('switchmaster doctor, on addresses that lead nowhere', () =>
   it('leads from loopback to an address that other machines reach, and out of protected mode', async () => {
     const host = outside()
     const sentinelConfig = { bind: `127.0.0.1 ${host}` }
-    await using redis = await startLocal({ replicas: 1, sentinels: 3, config: HEALTHY, sentinelConfig })
+    await using redis = await startLocal({
+      replicas: 1,
+      sentinels: 3,
+      config: { appendonly: 'yes' },
+      downAfterMs: 2500,
+      sentinelConfig,
+    })
     const [first] = redis.sentinels as readonly [LocalNode]
     const [replica] = redis.replicas as readonly [LocalNode]
     await redis.command(first, 'SENTINEL', 'CONFIG', 'SET', 'announce-ip', host)
@@ -28,17 +34,17 @@ describe.concurrent('switchmaster doctor, on addresses that lead nowhere', () =>
     })
     await finds(redis, ['bound-to-loopback', 'loopback-announced'])
     await cure(redis, { known })
-    await finds(redis, [])
+    await finds(redis, ['single-host'])
 
     await redis.command(replica, 'CONFIG', 'SET', 'protected-mode', 'yes')
-    await finds(redis, ['protected-mode'])
+    await finds(redis, ['protected-mode', 'single-host'])
     await cure(redis, { known: () => ({ 'NEW-PASSWORD': 'secret' }) })
     // The server now asks for the password, which this environment lacks.
-    await finds(redis, ['password-refused'])
+    await finds(redis, ['password-refused', 'single-host'])
   })
 
   it('leads a replica and a sentinel back to their own addresses', async () => {
-    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY, downAfterMs: 2500 })
     const [replica] = redis.replicas as readonly [LocalNode]
     const [, , sentinel] = redis.sentinels as readonly [LocalNode, LocalNode, LocalNode]
     for (const one of redis.sentinels) await redis.command(one, 'SENTINEL', 'DEBUG', 'INFO-PERIOD', 100)
@@ -66,7 +72,13 @@ describe.concurrent('switchmaster doctor, on addresses that lead nowhere', () =>
 
   it('leads a replica that has a name back to an address, as the others have', async () => {
     const sentinelConfig = { 'sentinel resolve-hostnames': 'yes', 'sentinel announce-hostnames': 'yes' }
-    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY, sentinelConfig })
+    await using redis = await startLocal({
+      replicas: 2,
+      sentinels: 3,
+      config: HEALTHY,
+      downAfterMs: 2500,
+      sentinelConfig,
+    })
     const [replica] = redis.replicas as readonly [LocalNode]
     for (const one of redis.sentinels) await redis.command(one, 'SENTINEL', 'DEBUG', 'INFO-PERIOD', 100)
     await redis.command(replica, 'CONFIG', 'SET', 'replica-announce-ip', 'localhost')
@@ -77,7 +89,7 @@ describe.concurrent('switchmaster doctor, on addresses that lead nowhere', () =>
   })
 
   it('names a replica that is refused by its master', async () => {
-    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY, downAfterMs: 2500 })
     const [replica] = redis.replicas as readonly [LocalNode]
     await redis.command(replica, 'CONFIG', 'SET', 'masterauth', 'wrong')
     await redis.command(replica, 'CLIENT', 'KILL', 'TYPE', 'master')

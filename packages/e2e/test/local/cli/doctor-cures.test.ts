@@ -32,7 +32,7 @@ const says = (redis: LocalCluster, node: LocalNode, line: string): Promise<unkno
 
 describe.concurrent('the commands that doctor prints', () => {
   it('put settings right', async () => {
-    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY, downAfterMs: 2500 })
     const { master, masterName } = redis
     const [one, other] = redis.replicas as readonly [LocalNode, LocalNode]
     const [first, second, third] = redis.sentinels as readonly [LocalNode, LocalNode, LocalNode]
@@ -78,7 +78,7 @@ describe.concurrent('the commands that doctor prints', () => {
 
   it('bring nodes back to the master', async () => {
     await using stranger = await loneMaster()
-    await using redis = await startLocal({ replicas: 4, sentinels: 3, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 4, sentinels: 3, config: HEALTHY, downAfterMs: 2500 })
     const [first, chained, stray, second] = redis.replicas as readonly [LocalNode, LocalNode, LocalNode, LocalNode]
     // Else they put it right after four of these.
     for (const sentinel of redis.sentinels) await redis.command(sentinel, 'SENTINEL', 'DEBUG', 'PUBLISH-PERIOD', 60_000)
@@ -91,7 +91,7 @@ describe.concurrent('the commands that doctor prints', () => {
   })
 
   it('let the sentinels forget what is gone, and agree on the master', async () => {
-    await using redis = await startLocal({ replicas: 2, sentinels: 4, quorum: 2, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 3, sentinels: 4, quorum: 2, config: HEALTHY, downAfterMs: 2500 })
     const [astray, gone, ...others] = redis.sentinels as readonly [LocalNode, LocalNode, ...LocalNode[]]
     const [replica, lost] = redis.replicas as readonly [LocalNode, LocalNode]
     const since = performance.now()
@@ -104,13 +104,18 @@ describe.concurrent('the commands that doctor prints', () => {
     await redis.command(astray, 'SENTINEL', 'REMOVE', redis.masterName)
     await redis.command(astray, 'SENTINEL', 'MONITOR', redis.masterName, replica.host, replica.port, 2)
     const living = [astray, ...others]
-    expect(await cure(redis, { sentinels: living })).toEqual(['replica-gone', 'sentinel-gone', 'sentinels-disagree'])
+    expect(await cure(redis, { sentinels: living })).toEqual([
+      'down-after-long',
+      'replica-gone',
+      'sentinel-gone',
+      'sentinels-disagree',
+    ])
     await finds(redis, [], living)
   })
 
   it('replace a master that follows somebody', async () => {
     await using stranger = await loneMaster()
-    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY, downAfterMs: 2500 })
     const { master } = redis
     await redis.command(master, 'REPLICAOF', stranger.master.host, stranger.master.port)
     for (const node of redis.nodes) await says(redis, node, 'master_link_status:up')
@@ -126,13 +131,18 @@ describe.concurrent('the commands that doctor prints', () => {
   })
 
   it('give a master its first replica; that one is of another version', async () => {
-    await using redis = await startLocal({ replicas: 0, sentinels: 3, config: HEALTHY })
+    await using redis = await startLocal({
+      replicas: 0,
+      sentinels: 3,
+      config: { appendonly: 'yes' },
+      downAfterMs: 2500,
+    })
     await using spare = await loneMaster({ redisServer: otherVersion(redis.folder) })
     for (const sentinel of redis.sentinels) await redis.command(sentinel, 'SENTINEL', 'DEBUG', 'INFO-PERIOD', 100)
     const { host, port } = spare.master
     const place = `-h ${host} -p ${port}`
     expect(await cure(redis, { known: () => ({ '-h NEW-NODE -p 6379': place }) })).toEqual(['no-replica'])
     await says(spare, spare.master, 'master_link_status:up')
-    await finds(redis, ['versions-differ'])
+    await finds(redis, ['no-persistence', 'versions-differ'])
   })
 })

@@ -46,7 +46,12 @@ const withAnotherClock = async ({ host, port }: LocalNode, aheadS: number) => {
 
 describe.concurrent('switchmaster doctor, on what only time shows', () => {
   it('names limits that are too small for the data and for the writes, and leads to larger ones', async () => {
-    await using redis = await startLocal({ replicas: 1, sentinels: 3, config: HEALTHY })
+    await using redis = await startLocal({
+      replicas: 1,
+      sentinels: 3,
+      config: { appendonly: 'yes' },
+      downAfterMs: 2500,
+    })
     // A copy of all this takes four seconds, by what doctor reckons with.
     for (const key of ['a', 'b', 'c', 'd']) await redis.command(redis.master, 'SETBIT', key, 8 * 50 * MB, 1)
     await redis.command(redis.master, 'CONFIG', 'SET', 'client-output-buffer-limit', `replica ${2 * MB} 0 0`)
@@ -58,7 +63,7 @@ describe.concurrent('switchmaster doctor, on what only time shows', () => {
   })
 
   it('names a clock that is ahead', async () => {
-    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY, downAfterMs: 2500 })
     const [replica] = redis.replicas as readonly [LocalNode]
     await using server = await withAnotherClock(replica, 5)
     const { port } = server.address() as { port: number }
@@ -72,6 +77,6 @@ describe.concurrent('switchmaster doctor, on what only time shows', () => {
     // Whether it is to be promoted or to follow, the failover is not over without this one.
     await redis.pause(frozen)
     await redis.failover()
-    expect(await diagnosis(redis.env)).toEqual(['failover-under-way', 'no-answer'])
+    expect(await diagnosis(redis.env)).toEqual(['down-after-long', 'failover-under-way', 'no-answer'])
   })
 })

@@ -23,7 +23,7 @@ const infoOf = async (redis: LocalCluster, node: LocalNode, name: string): Promi
 
 describe.concurrent('switchmaster doctor, where servers refuse', () => {
   it('names a quorum that the living sentinels cannot reach, and status --check misses them', async () => {
-    await using redis = await startLocal({ replicas: 1, sentinels: 5, quorum: 4, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 2, sentinels: 5, quorum: 4, config: HEALTHY, downAfterMs: 2500 })
     expect(await diagnosis(redis.env)).toEqual([])
     const [first, , , ...dead] = redis.sentinels as readonly [LocalNode, ...LocalNode[]]
     for (const sentinel of dead) await redis.kill(sentinel)
@@ -42,7 +42,7 @@ describe.concurrent('switchmaster doctor, where servers refuse', () => {
   })
 
   it('names a master that has too many clients, and an append-only file that is not made shorter', async () => {
-    await using redis = await startLocal({ replicas: 1, sentinels: 3, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 1, sentinels: 3, config: HEALTHY, downAfterMs: 2500 })
     const { master } = redis
     const [replica] = redis.replicas as readonly [LocalNode]
     // The new file cannot take the place of a folder.
@@ -62,7 +62,7 @@ describe.concurrent('switchmaster doctor, where servers refuse', () => {
   })
 
   it('names what a user may not do at the sentinels', async () => {
-    await using redis = await startLocal({ replicas: 1, sentinels: 3, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY, downAfterMs: 2500 })
     for (const user of ['listener', 'asker'])
       for (const sentinel of redis.sentinels) await redis.command(sentinel, 'ACL', 'SETUSER', user, ...rulesOf(user))
     const as = (user: string) =>

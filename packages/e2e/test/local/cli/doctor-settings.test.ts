@@ -28,7 +28,7 @@ describe('switchmaster doctor, on settings that are wrong', () => {
     })
 
   beforeAll(async () => {
-    redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY })
+    redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY, downAfterMs: 2500 })
   })
   afterAll(() => redis?.close())
 
@@ -36,7 +36,7 @@ describe('switchmaster doctor, on settings that are wrong', () => {
     const { exitCode, stdout } = await switchmaster(redis.env, 'doctor')
     expect({ exitCode, stdout }).toEqual({
       exitCode: 0,
-      stdout: 'No problems found: checked 3 sentinels and 3 data nodes.\n',
+      stdout: expect.stringMatching(/ is promoted\. .*\nNo problems found: checked 3 sentinels and 3 data nodes\.\n$/s),
     })
   })
 

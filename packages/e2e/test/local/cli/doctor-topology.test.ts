@@ -20,7 +20,7 @@ const linked = (redis: LocalCluster, node: LocalNode): Promise<unknown> =>
 // Each on a cluster of its own, and most of the time is spent waiting for the sentinels.
 describe.concurrent('switchmaster doctor, on servers that do not fit together', () => {
   it('names sentinels that are gone, know another master or none, or share an id', async () => {
-    await using redis = await startLocal({ replicas: 2, sentinels: 6, quorum: 2, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 2, sentinels: 6, quorum: 2, config: HEALTHY, downAfterMs: 2500 })
     const [, gone, astray, ignorant, twin] = redis.sentinels as readonly LocalNode[]
     if (!gone || !astray || !ignorant || !twin) throw new Error('there are six')
     const { masterName, master } = redis
@@ -41,6 +41,7 @@ describe.concurrent('switchmaster doctor, on servers that do not fit together', 
     )
     expect(master.port).toBe(redis.master.port)
     expect(await diagnosis({ REDIS_SENTINELS: redis.sentinelList })).toEqual([
+      'down-after-long',
       'name-unknown',
       'one-id-twice',
       'sentinel-gone',
@@ -50,7 +51,7 @@ describe.concurrent('switchmaster doctor, on servers that do not fit together', 
 
   it('names nodes that follow the wrong one, take writes of their own, or are gone', async () => {
     await using stranger = await loneMaster()
-    await using redis = await startLocal({ replicas: 5, sentinels: 3, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 5, sentinels: 3, config: HEALTHY, downAfterMs: 2500 })
     const [first, chained, stray, second, gone] = redis.replicas as readonly LocalNode[]
     if (!first || !chained || !stray || !second || !gone) throw new Error('there are five')
     const since = performance.now()
@@ -69,7 +70,7 @@ describe.concurrent('switchmaster doctor, on servers that do not fit together', 
   })
 
   it('names a majority that is missing, and a master that is down with it', async () => {
-    await using redis = await startLocal({ replicas: 1, sentinels: 3, config: HEALTHY })
+    await using redis = await startLocal({ replicas: 1, sentinels: 3, config: HEALTHY, downAfterMs: 2500 })
     const [left, ...others] = redis.sentinels as readonly [LocalNode, ...LocalNode[]]
     const since = performance.now()
     await Promise.all([...others, redis.master].map((node) => redis.kill(node)))
@@ -88,7 +89,13 @@ describe.concurrent('switchmaster doctor, on servers that do not fit together', 
 
   it('names addresses that lead nowhere, differ in kind, or are two of one node', async () => {
     const names = { 'sentinel resolve-hostnames': 'yes', 'sentinel announce-hostnames': 'yes' }
-    await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY, sentinelConfig: names })
+    await using redis = await startLocal({
+      replicas: 2,
+      sentinels: 3,
+      config: HEALTHY,
+      downAfterMs: 2500,
+      sentinelConfig: names,
+    })
     const [wrong, named] = redis.replicas as readonly [LocalNode, LocalNode]
     for (const sentinel of redis.sentinels) await redis.command(sentinel, 'SENTINEL', 'DEBUG', 'INFO-PERIOD', 100)
     const since = performance.now()
@@ -104,7 +111,14 @@ describe.concurrent('switchmaster doctor, on servers that do not fit together', 
   })
 
   it('tells a wrong password, and TLS that is missing', async () => {
-    await using redis = await startLocal({ replicas: 1, sentinels: 3, password: 'secret', tls: true, config: HEALTHY })
+    await using redis = await startLocal({
+      replicas: 1,
+      sentinels: 3,
+      password: 'secret',
+      tls: true,
+      config: HEALTHY,
+      downAfterMs: 2500,
+    })
     expect(await diagnosis({ ...redis.env, REDIS_PASSWORD: 'wrong' })).toEqual(['password-refused'])
     const { REDIS_TLS_CA: _, ...plain } = redis.env
     expect(await diagnosis(plain)).toEqual(['tls-fails'])

@@ -1,6 +1,6 @@
 import type { Observation } from '../../cluster/observation.js'
 import { majorityOf, standingOf } from '../../cluster/standing.js'
-import type { Case, Check } from '../check.js'
+import type { Case, Check, Variant } from '../check.js'
 import { onlyHostOf } from '../prediction/failures.js'
 import { type Prediction, predict } from '../prediction/predict.js'
 
@@ -9,30 +9,36 @@ const stopsWrites = ({ outcome }: Prediction): boolean => outcome === 'down' || 
 const reasonsOf = ({ obstacles }: Prediction): string => obstacles.map(({ reason }) => reason).join(' ')
 
 /** Failures that stop the writes for the same reason make one case, which names the first of them. */
-const casesOf = (observation: Observation, predictions: readonly Prediction[], when: string): Case[] =>
-  [...Map.groupBy(predictions, reasonsOf)].flatMap(([reasons, [first]]) => {
-    const [server] = first?.servers ?? []
-    if (first === undefined || server === undefined) return []
-    const { known, quorum } = standingOf(observation)
-    const cause = first.obstacles[0]?.cause ?? ''
-    const majority = majorityOf(known)
-    const variant = cause === 'election' && quorum > majority ? 'quorum' : cause
-    const found = `Writes ${first.outcome === 'down' ? 'stop' : 'may stop'} ${when.replace('%', first.name)}. ${reasons}`
-    return [{ host: server.host, port: server.port, found, variant, values: { majority } }]
+const casesOf = (
+  observation: Observation,
+  predictions: readonly Prediction[],
+  when: (name: string) => string,
+): Case[] => {
+  const { known, quorum, master } = standingOf(observation)
+  if (master === undefined) return []
+  const majority = majorityOf(known)
+  const followers = Math.min(...predictions.flatMap(({ obstacles }) => obstacles.flatMap((one) => one.followers ?? [])))
+  const values = { majority, followers, master_host: master.host, master_port: master.port }
+  return [...Map.groupBy(predictions, reasonsOf)].map(([reasons, group]) => {
+    const [{ name, outcome, obstacles, servers }] = group as [Prediction]
+    const { host, port } = servers[0] ?? master
+    const cause = obstacles[0]?.cause ?? ''
+    const found = `Writes ${outcome === 'down' ? 'stop' : 'may stop'} ${when(name)}. ${reasons}`
+    return { host, port, found, values, variant: cause === 'election' && quorum > majority ? 'quorum' : cause }
   })
+}
 
 const MORE_SENTINELS = {
-  cure: 'Run at least three sentinels, each on its own machine. Add one with:',
-  command: 'redis-sentinel sentinel.conf',
+  cure: 'Run at least three sentinels, each on its own machine. Check the votes:',
+  command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL CKQUORUM {name}',
 } as const
 
-const quorumAdvice = (means: string): Check['variants'] => ({
-  quorum: {
-    when: 'If the quorum is above a majority',
-    means,
-    cure: 'Set the quorum to a majority on every sentinel:',
-    command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL SET {name} quorum {majority}',
-  },
+const quorumAdvice = (means: string): Variant => ({
+  when: 'If the quorum is above a majority',
+  means,
+  cure: 'Set the quorum to a majority on every sentinel:',
+  command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL SET {name} quorum {majority}',
+  scope: 'every sentinel',
 })
 
 const MEANS = 'The cluster does not recover from this one failure by itself.'
@@ -47,10 +53,9 @@ export const failureStopsWrites: Check = {
   means: MEANS,
   cure: "Give the replica the master's users and limits (see the other findings), then check again:",
   command: 'switchmaster doctor',
-  scope: 'every sentinel',
   variants: {
     election: { when: 'If too few sentinels would remain', means: MEANS, ...MORE_SENTINELS },
-    ...quorumAdvice(MEANS),
+    quorum: quorumAdvice(MEANS),
     'no-candidate': {
       when: 'If no replica could be promoted',
       means: MEANS,
@@ -60,17 +65,14 @@ export const failureStopsWrites: Check = {
     'min-replicas': {
       when: 'If too few replicas would remain',
       means: MEANS,
-      cure: 'Keep min-replicas-to-write below the number of replicas on every node, or add a replica on another machine:',
-      command: 'redis-cli -h NEW-NODE -p 6379 REPLICAOF {master_host} {master_port}',
+      cure: 'Add a replica on another machine, or require fewer, on every node and in redis.conf:',
+      command: 'redis-cli -h {host} -p {port} CONFIG SET min-replicas-to-write {followers}',
+      scope: 'every node',
     },
   },
   find: (observation) => {
-    const { master } = standingOf(observation)
     const certain = predict(observation).filter((one) => stopsWrites(one) && !one.isAssumed)
-    return casesOf(observation, certain, 'after the loss of %').map((one) => ({
-      ...one,
-      values: { ...one.values, master_host: master?.host ?? '', master_port: master?.port ?? 0 },
-    }))
+    return casesOf(observation, certain, (name) => `after the loss of ${name}`)
   },
 }
 
@@ -82,15 +84,15 @@ export const noSpareSentinel: Check = {
     'The addresses do not show which servers share a machine, and no leader could be elected after the loss of the ' +
     'master together with one sentinel.',
   severity: 'warning',
+  isFallback: true,
   means: NO_SPARE,
   ...MORE_SENTINELS,
-  scope: 'every sentinel',
-  variants: { ...quorumAdvice(NO_SPARE) },
+  variants: { quorum: quorumAdvice(NO_SPARE) },
   find: (observation) => {
     const [masterAlone, ...others] = predict(observation)
     if (masterAlone?.obstacles.some(({ cause }) => cause === 'election')) return []
     const worse = others.filter((one) => one.isAssumed && stopsWrites(one) && one.obstacles[0]?.cause === 'election')
-    return casesOf(observation, worse, 'if the % share a machine, and it fails')
+    return casesOf(observation, worse, (name) => `if the ${name} share a machine, and it fails`)
   },
 }
 

@@ -1,5 +1,5 @@
 import { masterNode } from '../../cluster/standing.js'
-import type { Check } from '../check.js'
+import { type Check, outsideFailover } from '../check.js'
 
 export const writesRefused: Check = {
   code: 'writes-refused',
@@ -8,13 +8,13 @@ export const writesRefused: Check = {
   means: 'Writes fail now.',
   cure: 'Reconnect the replicas, free memory, or end the pause. Show the state:',
   command: 'redis-cli -h {host} -p {port} INFO',
-  find: (observation) => {
+  find: outsideFailover((observation) => {
     const master = masterNode(observation)
     const write = master?.examined.probe?.write
     // `disk-fails` explains MISCONF.
     if (master === undefined || write?.type !== 'refused' || write.reason.startsWith('MISCONF')) return []
     return [{ host: master.host, port: master.port, found: `The master refuses writes: ${write.reason}` }]
-  },
+  }),
 }
 
 export const userCannotWrite: Check = {

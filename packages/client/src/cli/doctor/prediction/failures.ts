@@ -23,13 +23,16 @@ export const onlyHostOf = (observation: Observation): string | undefined => {
   return host !== undefined && others.length === 0 && !isLoopback(host) ? host : undefined
 }
 
+const machineOf = ({ host }: Address): string => (host === 'localhost' || host === '::1' ? '127.0.0.1' : host)
+
 const hostsOf = (observation: Observation, master: Address): Failure[] => {
   const sentinels = membersOf(observation)
-  const all = [...Map.groupBy([...observation.nodes, ...sentinels], ({ host }) => host)]
+  const all = [...Map.groupBy([...observation.nodes, ...sentinels], machineOf)]
   const hosts = all
     .filter(([, servers]) => servers.length > 1 && all.length > 1)
     .map(([host, servers]): Failure => ({ kind: 'host', name: `host ${host}`, servers }))
-  const isShared = ({ host }: Address): boolean => observation.nodes.some((node) => node.host === host)
+  const isShared = (sentinel: Address): boolean =>
+    observation.nodes.some((node) => machineOf(node) === machineOf(sentinel))
   if (all.length > 1 && sentinels.some(isShared)) return hosts
   // Each pod or container has an address of its own, and a machine usually runs one node and one sentinel.
   const assumed = sentinels.map(

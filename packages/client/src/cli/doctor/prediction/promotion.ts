@@ -11,6 +11,8 @@ import type { IsLost } from './election.js'
 export interface Obstacle {
   readonly cause: 'election' | 'no-candidate' | 'min-replicas' | 'new-master' | 'unknown'
   readonly reason: string
+  /** With `min-replicas`, how many replicas would be left. */
+  readonly followers?: number
 }
 
 /** A replica that the leader of a failover considers to be up. */
@@ -74,7 +76,9 @@ export const lackOfReplicas = (node: Address, word: NodeWord, followers: number)
     return isExact ? [] : [{ cause: 'unknown', reason: `This user cannot read min-replicas-to-write on ${at}.` }]
   const left = followers === 0 ? 'no replica' : `only ${followers}`
   const setting = isExact ? atLeast : 'set'
-  return [{ cause: 'min-replicas', reason: `${at} has min-replicas-to-write ${setting}, and would have ${left}.` }]
+  return [
+    { cause: 'min-replicas', reason: `${at} has min-replicas-to-write ${setting}, and would have ${left}.`, followers },
+  ]
 }
 
 /** Sentinel changes a node's role in one transaction, which any denied command in it aborts. */
