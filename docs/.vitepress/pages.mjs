@@ -51,7 +51,7 @@ export const SECTIONS = [
     pages: [
       guide('troubleshooting', 'Troubleshooting'),
       client('command-line', 'Command line'),
-      client('doctor', 'Doctor checks'),
+      client('doctor', 'Doctor'),
       client('errors', 'Errors'),
     ],
   },
