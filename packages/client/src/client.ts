@@ -4,6 +4,7 @@ import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { readOrigin } from './arguments.js'
 import { formatAddress } from './base/address.js'
 import { BASE_METHODS, hasCopiedConnector, MAKE_DUPLICATE } from './base/own-connector.js'
+import { shortLived } from './base/short-lived.js'
 import { TopologyConnector } from './connection/connector.js'
 import { NO_STATS, type Stats } from './delivery/tally.js'
 import { attemptFor } from './duplicate.js'
@@ -137,7 +138,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
       if (pipeline instanceof Promise) return pipeline
       const { exec } = pipeline
       const { transactions } = insidesOf(client).session
-      pipeline.exec = (...args) => transactions.trackResult(() => exec.apply(pipeline, args))
+      pipeline.exec = shortLived((...args: unknown[]) => transactions.trackResult(() => exec.apply(pipeline, args)))
       return pipeline
     })
     override(Client, ['pipeline'], (client, create, args) => {

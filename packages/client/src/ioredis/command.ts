@@ -4,6 +4,7 @@ import IORedisCommand from 'ioredis/built/Command.js'
 import { optimizeErrorStack, toArg } from 'ioredis/built/utils/index.js'
 import asCallback from 'standard-as-callback'
 import { hasFakeTimers, systemClock } from '../base/clock.js'
+import { shortLived } from '../base/short-lived.js'
 import { namedKeys } from '../commands/keys.js'
 import { type Call, type Spec, specOf } from '../commands/spec.js'
 import type { Resend } from '../options/types.js'
@@ -58,7 +59,7 @@ export interface Item {
   readonly select?: number
 }
 
-/** An {@link Item} that this package has written. It is a class for the reason that `base/array-of.ts` gives. */
+/** An {@link Item} that this package has written. It is a class for the reason that `base/short-lived.ts` gives. */
 export class WrittenItem implements Item {
   readonly command: Sendable
   readonly stream: unknown
@@ -375,7 +376,7 @@ export const prepareWrite = (sendable: Sendable): Pick<Command, 'writer' | 'form
   const command = inside(sendable)
   const encode = command.toWritable
   if (encode !== toWritable && !wrappers.has(encode)) {
-    command.toWritable = (socket) => write(command, socket, encode)
+    command.toWritable = shortLived((socket: object) => write(command, socket, encode))
     wrappers.add(command.toWritable)
   }
   return command

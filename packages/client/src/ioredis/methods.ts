@@ -3,7 +3,7 @@ import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { executeWithAutoPipelining, shouldUseAutoPipelining } from 'ioredis/built/autoPipelining.js'
 import Commander from 'ioredis/built/utils/Commander.js'
 import asCallback from 'standard-as-callback'
-import { arrayOf } from '../base/array-of.js'
+import { arrayOf } from '../base/short-lived.js'
 import {
   type Callback,
   Command,

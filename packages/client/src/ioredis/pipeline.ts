@@ -3,8 +3,16 @@ import type { RedisOptions } from 'ioredis'
 import IORedisPipeline from 'ioredis/built/Pipeline.js'
 import { type BatchOperationContext, traceBatch } from 'ioredis/built/tracing.js'
 import asCallback from 'standard-as-callback'
-import { arrayOf } from '../base/array-of.js'
-import { type Callback, Command, type CommandSender, type Data, inside, type Sendable } from './command.js'
+import { arrayOf, shortLived } from '../base/short-lived.js'
+import {
+  type Callback,
+  Command,
+  type CommandSender,
+  type Data,
+  inside,
+  type Listener,
+  type Sendable,
+} from './command.js'
 import { commandMethod, withCommandMethods } from './methods.js'
 import { isOriginal, isPipelinePatched } from './patches.js'
 
@@ -144,7 +152,7 @@ export class Pipeline {
     const position = this._queue.push(command) - 1
     command.inTransaction = this._transactions > 0
     command.pipelineIndex = position
-    command.collector = (error, value) => {
+    command.collector = shortLived<Listener>((error, value) => {
       if (error) this.fillResult(arrayOf(error), position)
       else if (!isThenable(value)) this.fillResult(arrayOf(null, value), position)
       else
@@ -152,7 +160,7 @@ export class Pipeline {
           (awaited) => this.fillResult([null, awaited], position),
           (cause) => this.fillResult([cause], position),
         )
-    }
+    })
     return this
   }
 

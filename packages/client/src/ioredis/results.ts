@@ -1,4 +1,4 @@
-import { arrayOf } from '../base/array-of.js'
+import { arrayOf, shortLived } from '../base/short-lived.js'
 import { Command, inside, type Listener, type Sendable } from './command.js'
 
 /** Whether an error is the server's reply, and not a timeout or a lost connection. */
@@ -16,14 +16,14 @@ export const onResult = (command: Sendable, listener: Listener): void => {
   // Our own command calls them itself.
   if (command instanceof Command) return
   const { resolve, reject } = command
-  command.resolve = (reply) => {
+  command.resolve = shortLived((reply: unknown) => {
     for (const each of listeners) each(undefined, reply)
     return resolve.call(command, reply)
-  }
-  command.reject = (error) => {
+  })
+  command.reject = shortLived((error: Error) => {
     for (const each of listeners) each(error)
     reject.call(command, error)
-  }
+  })
 }
 
 /** The same for the first result only. */
@@ -33,18 +33,18 @@ export const onSettled = (command: Sendable, listener: Listener): void =>
 /** Calls `around` with each reply or error that a command gets. It has to call `settle`, which passes that on. */
 export const aroundResult = (command: Sendable, around: (result: unknown, settle: () => void) => void): void => {
   const { resolve, reject } = command
-  command.resolve = (reply) => around(reply, () => resolve.call(command, reply))
-  command.reject = (error) => around(error, () => reject.call(command, error))
+  command.resolve = shortLived((reply: unknown) => around(reply, () => resolve.call(command, reply)))
+  command.reject = shortLived((error: Error) => around(error, () => reject.call(command, error)))
 }
 
 /** Passes a command's successful reply to its caller only when the promise that `until` returns, if any, has resolved. */
 export const delayReply = (command: Sendable, until: () => Promise<void> | undefined): void => {
   const { resolve } = command
-  command.resolve = (reply) => {
+  command.resolve = shortLived((reply: unknown) => {
     const waiting = until()
     if (waiting) void waiting.then(() => resolve.call(command, reply))
     else resolve.call(command, reply)
-  }
+  })
 }
 
 /** What the caller of a command would get for a reply as the server sent it. */

@@ -1,5 +1,5 @@
-import { arrayOf } from '../base/array-of.js'
 import { type Clock, queueMicrotask } from '../base/clock.js'
+import { arrayOf } from '../base/short-lived.js'
 import { type Spec, specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
 
@@ -12,7 +12,7 @@ export interface Watch {
   connection?: object | undefined
 }
 
-/** The commands from MULTI to EXEC or DISCARD, however they were issued. `base/array-of.ts` says why it is a class. */
+/** The commands from MULTI to EXEC or DISCARD, however they were issued. `base/short-lived.ts` says why it is a class. */
 export class Transaction {
   readonly commands: Sendable[] = arrayOf()
   readonly watch: Watch | undefined

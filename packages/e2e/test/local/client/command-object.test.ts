@@ -1,5 +1,6 @@
 import { AsyncLocalStorage, createHook } from 'node:async_hooks'
 import { tracingChannel } from 'node:diagnostics_channel'
+import { getHeapSpaceStatistics } from 'node:v8'
 import { Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../src/index.js'
@@ -322,4 +323,18 @@ describe('commandTimeout', () => {
     vi.advanceTimersByTime(60_000)
     await expect(reply).rejects.toThrow('Command timed out')
   })
+})
+
+it('leaves next to nothing of a transaction in the old generation', async () => {
+  const redis = await ready(new Redis(optionsFor(cluster)))
+  const oldBytes = () =>
+    getHeapSpaceStatistics().find(({ space_name }) => space_name === 'old_space')?.space_used_size ?? 0
+  const growths = []
+  for (let round = 0; round < 21; round++) {
+    const before = oldBytes()
+    for (let n = 0; n < 50; n++) await redis.multi().incr('young').expire('young', 60).get('young').exec()
+    growths.push((oldBytes() - before) / 50)
+  }
+  // The lower quartile leaves out the rounds in which V8 compiles or collects.
+  expect(growths.sort((a, b) => a - b)[5]).toBeLessThan(40)
 })
