@@ -49,9 +49,15 @@ export const lockoutOf = (onMaster: User, there: User | undefined): string | und
 
 const isCommandRule = (rule: string): boolean => /^[+-]/.test(rule)
 
-/** Only the order of the command rules has a meaning. */
-const permissionsOf = ({ rules }: User): string =>
-  [...rules.filter((rule) => !isCommandRule(rule)).sort(), ...rules.filter(isCommandRule)].join(' ')
+/** Redis 7.0 lists single commands in an order that differs between processes, so only their place among the categories counts. */
+const permissionsOf = ({ rules }: User): string => {
+  const runs = rules
+    .filter(isCommandRule)
+    .join(' ')
+    .split(/([+-]@\S+)/)
+  const sorted = runs.flatMap((run) => run.split(' ').filter(Boolean).sort())
+  return [...rules.filter((rule) => !isCommandRule(rule)).sort(), ...sorted].join(' ')
+}
 
 /** How a user of the master differs on another node. Versions print the same permissions differently. */
 export const differenceOf = (onMaster: User, there: User | undefined, isSameVersion: boolean): string | undefined => {

@@ -75,6 +75,10 @@ describe('a layout that survives every failure', () => {
     ['one replica, without min-replicas-to-write', { nodes: [1, 2], every: needs(0) }],
     ['three replicas, of which two are needed', { nodes: [1, 2, 3, 4], every: needs(2) }],
     ['an address for each server', { sentinels: [4, 5, 6] }],
+    [
+      'users whose commands Redis 7.0 lists in another order',
+      { every: users(`${APP} +info -keys`), node: { 1: users(`${APP} -keys +info`) } },
+    ],
     ['loopback', { nodes: [0, 0, 0], sentinels: [0, 0, 0] }],
     [
       'a replica that is never promoted and has no users',
