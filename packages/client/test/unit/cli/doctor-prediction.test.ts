@@ -127,6 +127,11 @@ describe('a layout that does not', () => {
     ['one of two equal replicas needs two', { node: { 1: needs(2) } }, both('at-risk')],
     ['the preferred replica needs two', { node: { 1: { ...needs(2), info: { slave_priority: '1' } } } }, both('down')],
     ['replicas above their maxmemory', { node: { 1: full, 2: full } }, both('down')],
+    [
+      'replicas whose maxmemory is below what they cannot evict',
+      { every: { info: { ...full.info, maxmemory_policy: 'allkeys-lru', used_memory_startup: '900000' } } },
+      both('down'),
+    ],
     ['a user on the master only', { every: users(), node: { 0: users(APP) } }, both('down')],
     [
       'another password on a replica',

@@ -105,8 +105,9 @@ const lackOfMemory = ({ info }: NodeWord): string[] => {
   const policy = info.maxmemory_policy ?? ''
   const hasExpiringKeys = Object.entries(info).some(([name, text]) => /^db\d/.test(name) && /expires=[1-9]/.test(text))
   const canEvict = policy.startsWith('allkeys') || (policy.startsWith('volatile') && hasExpiringKeys)
-  if (limit === 0 || used <= limit || canEvict) return []
-  return [`holds ${bytes(used)}, but has maxmemory ${bytes(limit)} and cannot evict`]
+  const withoutKeys = (numberIn(info, 'used_memory_startup') ?? 0) + (numberIn(info, 'mem_replication_backlog') ?? 0)
+  if (limit === 0 || used <= limit || (canEvict && withoutKeys <= limit)) return []
+  return [`holds ${bytes(used)}, but has maxmemory ${bytes(limit)} and cannot evict enough`]
 }
 
 const hasDiskError = ({ info, examined }: NodeWord): boolean => {
