@@ -32,9 +32,11 @@ const mayOverlap = (one: string, other: string): boolean => {
   return a.startsWith(b) || b.startsWith(a)
 }
 
+const isWriter = (user: User): boolean => user.isEnabled && user.passwords?.length !== 0 && maySet(user)
+
 /** Why a user who can write on the master certainly could not write on another node. */
 export const lockoutOf = (onMaster: User, there: User | undefined): string | undefined => {
-  if (!onMaster.isEnabled || onMaster.passwords?.length === 0 || !maySet(onMaster)) return undefined
+  if (!isWriter(onMaster)) return undefined
   if (there === undefined) return 'does not exist'
   if (!there.isEnabled) return 'is disabled'
   const { passwords } = there
@@ -46,6 +48,16 @@ export const lockoutOf = (onMaster: User, there: User | undefined): string | und
   const sharesKeys = writablePatterns(onMaster).some((own) => patterns.some((pattern) => mayOverlap(own, pattern)))
   return sharesKeys ? undefined : 'may write only other keys'
 }
+
+/** Whether a pattern certainly matches every key that another one matches. */
+const covers = (wide: string, narrow: string): boolean =>
+  wide === narrow || (/^[^*?[\\]*\*$/.test(wide) && narrow.startsWith(wide.slice(0, -1)))
+
+/** Whether a user who can write on the master may lose some of its keys on another node. */
+export const mayLoseKeys = (onMaster: User, there: User | undefined): boolean =>
+  there !== undefined &&
+  isWriter(onMaster) &&
+  !writablePatterns(onMaster).every((own) => writablePatterns(there).some((pattern) => covers(pattern, own)))
 
 const isCommandRule = (rule: string): boolean => /^[+-]/.test(rule)
 

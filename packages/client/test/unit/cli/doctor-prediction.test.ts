@@ -149,6 +149,12 @@ describe('a layout that does not', () => {
     expect(problemsIn(diagnose(cluster(layout)))).toContain('failure-stops-writes')
   })
 
+  it('promises nothing to a user who would keep only some of its keys', () => {
+    const observation = cluster({ every: users(APP), node: { 1: users(APP.replace('~app:', '~app:cart:')) } })
+    expect(risks(observation)).toEqual(both('unknown'))
+    expect(risks(cluster({ every: users(APP), node: { 1: users(APP.replace('~app:', '~a')) } }))).toEqual({})
+  })
+
   it('counts no replica as a follower whose credentials the new master rejects, and reports only that cause', () => {
     const rejectedBy = [{ host: '10.0.0.2', port: 6380, reason: 'WRONGPASS' }]
     const observation = cluster({ node: { 2: { config: { masterauth: 'old' }, examined: { rejectedBy } } } })

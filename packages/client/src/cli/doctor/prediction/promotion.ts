@@ -4,7 +4,7 @@ import { connectedReplicas } from '../../../server/replication.js'
 import { addressOf, isDown, type NodeWord, type Observation, type Watched } from '../../cluster/observation.js'
 import type { Unreached } from '../../cluster/visit.js'
 import { bytes } from '../../quantities.js'
-import { lockoutOf } from '../users.js'
+import { lockoutOf, mayLoseKeys } from '../users.js'
 import type { IsLost } from './election.js'
 
 /** What would stop the writes. With the cause `unknown`, it is something that `doctor` could not rule out. */
@@ -131,6 +131,12 @@ const lockouts = (master: NodeWord, word: NodeWord): string[] => {
   return locked.length === 0 && losesAccess ? ['does not let this user write'] : locked
 }
 
+/** Only the application knows which keys it uses. */
+const narrowedUsers = (master: NodeWord, word: NodeWord): string[] =>
+  [...(master.examined?.users ?? [])]
+    .filter(([name, user]) => mayLoseKeys(user, word.examined?.users?.get(name)))
+    .map(([name]) => `lets the user '${name}' write only some of its keys`)
+
 export interface Promotion {
   readonly master: NodeWord
   readonly leader: Watched
@@ -153,13 +159,14 @@ export const obstaclesFor = (candidate: Replica, { master, leader, replicas, isL
     ...lackOfMemory(word),
     ...(hasDiskError(word) ? ['cannot write to its disk'] : []),
   ]
-  const renamed = word.examined?.renamed ?? []
+  const doubts = [
+    ...narrowedUsers(master, word),
+    ...(word.examined?.renamed ?? []).map((name) => `has renamed ${name}, and the sentinels may not know`),
+  ]
   const others = replicas.filter((replica) => replica !== candidate)
   return [
     ...problems.map((problem): Obstacle => ({ cause: 'new-master', reason: `${at} ${problem}.` })),
     ...lackOfReplicas(candidate, word, followersOf(candidate, word, others, isLost) + hiddenReplicas(leader)),
-    ...renamed.map(
-      (name): Obstacle => ({ cause: 'unknown', reason: `${at} has renamed ${name}, and the sentinels may not know.` }),
-    ),
+    ...doubts.map((doubt): Obstacle => ({ cause: 'unknown', reason: `${at} ${doubt}.` })),
   ]
 }
