@@ -155,6 +155,13 @@ describe('a layout that does not', () => {
     expect(risks(cluster({ every: users(APP), node: { 1: users(APP.replace('~app:', '~a')) } }))).toEqual({})
   })
 
+  it('names no winner if the sentinels know a replica that they do not list', () => {
+    const observation = cluster()
+    for (const { seen } of observation.sentinels)
+      if (seen.type === 'answered') Object.assign(seen.watches?.record ?? {}, { 'num-slaves': '3' })
+    expect(risks(observation)).toEqual(both('unknown'))
+  })
+
   it('counts no replica as a follower whose credentials the new master rejects, and reports only that cause', () => {
     const rejectedBy = [{ host: '10.0.0.2', port: 6380, reason: 'WRONGPASS' }]
     const observation = cluster({ node: { 2: { config: { masterauth: 'old' }, examined: { rejectedBy } } } })

@@ -86,10 +86,15 @@ const noElection = (contenders: readonly Contender[]): Obstacle => {
   return { cause: 'election', reason: `A leader needs ${needed} votes, and would get only ${votes}.` }
 }
 
-const noCandidate = (leader: Contender): Obstacle =>
-  hiddenReplicas(leader.says) > 0
-    ? { cause: 'unknown', reason: 'Only a replica with replica-announced no would remain, and it cannot be inspected.' }
-    : { cause: 'no-candidate', reason: `Sentinel ${formatAddress(leader)} would have no replica to promote.` }
+const noCandidate = (leader: Contender): Obstacle => ({
+  cause: 'no-candidate',
+  reason: `Sentinel ${formatAddress(leader)} would have no replica to promote.`,
+})
+
+const HIDDEN_CANDIDATE: Obstacle = {
+  cause: 'unknown',
+  reason: 'A replica with replica-announced no may be promoted, and it cannot be inspected.',
+}
 
 const waitsForReplica = ({ seen }: Replica): boolean => seen?.type === 'answered' && minReplicasOf(seen).atLeast > 0
 
@@ -103,6 +108,7 @@ const withoutMaster = (observation: Observation, master: Master, isLost: IsLost)
     const candidates = candidatesAmong(replicas, leader.says)
     const promotion = { master: master.word, leader: leader.says, replicas, isLost }
     const ways = candidates.map((candidate) => obstaclesFor(candidate, promotion))
+    if (hiddenReplicas(leader.says) > 0) ways.push([HIDDEN_CANDIDATE])
     return { candidates, ways: ways.length > 0 ? ways : [[noCandidate(leader)]] }
   })
   const candidates = attempts.flatMap((attempt) => attempt.candidates)
