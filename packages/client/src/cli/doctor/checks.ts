@@ -14,7 +14,7 @@ import { minReplicas } from './checks/isolation.js'
 import { clientsNearLimit, evictionDiffers, memoryNearLimit } from './checks/limits.js'
 import { majorityMissing, quorumTooHigh } from './checks/majority.js'
 import { masterauthMissing, masterauthRejected } from './checks/masterauth.js'
-import { failureStopsWrites, noSpareSentinel, singleHost } from './checks/next-failure.js'
+import { failureStopsWrites, noSpareSentinel, outcomeUnknown, singleHost } from './checks/next-failure.js'
 import { notificationsDiffer } from './checks/notifications.js'
 import { diskFails, noPersistence, rewriteFails } from './checks/persistence.js'
 import { noPromotableReplica, noReplica } from './checks/replicas.js'
@@ -34,6 +34,7 @@ export const CHECKS: readonly Check[] = [
   userCannotWrite,
   failureStopsWrites,
   noSpareSentinel,
+  outcomeUnknown,
   singleHost,
   failoverUnderWay,
   majorityMissing,

@@ -25,7 +25,8 @@ No problems found: checked 3 sentinels and 3 data nodes.
 
 Run it from your application's network, as an administrator. It then compares the settings and ACL users of all nodes.
 With your application's user, it checks that this user can connect and write on every node, and lists the checks that
-it lacks the [permissions](acl.md#status-and-doctor) for under "Not checked". The exit code does not cover those.
+it lacks the [permissions](acl.md#status-and-doctor) for under "Not checked". If that leaves the outcome of a failure
+open, it warns of [outcome-unknown](#outcome-unknown).
 
 ## The prediction
 

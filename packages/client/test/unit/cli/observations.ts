@@ -15,7 +15,7 @@ export const HOST = '10.0.0.1'
 
 /** These servers share one host, so the checks that need several are left to doctor-prediction.test.ts. */
 export const CHECKS = ALL_CHECKS.filter(
-  ({ code }) => !/^(failure-stops-writes|no-spare-sentinel|single-host)$/.test(code),
+  ({ code }) => !/^(failure-stops-writes|no-spare-sentinel|outcome-unknown|single-host)$/.test(code),
 )
 
 export const unreached = (layer: Layer, reason = 'for a reason'): Unreached => ({ type: 'unreached', layer, reason })

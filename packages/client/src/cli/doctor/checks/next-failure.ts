@@ -3,6 +3,7 @@ import { majorityOf, standingOf } from '../../cluster/standing.js'
 import type { Case, Check, Variant } from '../check.js'
 import { onlyHostOf } from '../prediction/failures.js'
 import { type Prediction, predict } from '../prediction/predict.js'
+import { commandsRenamed } from './successors.js'
 
 const stopsWrites = ({ outcome }: Prediction): boolean => outcome === 'down' || outcome === 'at-risk'
 
@@ -93,6 +94,26 @@ export const noSpareSentinel: Check = {
     if (masterAlone?.obstacles.some(({ cause }) => cause === 'election')) return []
     const worse = others.filter((one) => one.isAssumed && stopsWrites(one) && one.obstacles[0]?.cause === 'election')
     return casesOf(observation, worse, (name) => `if the ${name} share a machine, and it fails`)
+  },
+}
+
+export const outcomeUnknown: Check = {
+  code: 'outcome-unknown',
+  trigger:
+    'The outcome of a failure depends on something that `doctor` cannot see, such as a setting that its user may not ' +
+    'read. It is reported only if there is no critical finding.',
+  severity: 'warning',
+  isFallback: true,
+  means: 'The cluster may or may not recover from this failure.',
+  cure: 'Run doctor as an administrator. If you have checked the cause in another way, accept this warning:',
+  command: 'switchmaster doctor --accept outcome-unknown',
+  find: (observation) => {
+    const unknown = predict(observation).find(({ outcome }) => outcome === 'unknown')
+    const [server] = unknown?.servers ?? []
+    // Renamed commands make every failover unknown, and have their own warning.
+    if (unknown === undefined || server === undefined || commandsRenamed.find(observation).length > 0) return []
+    const found = `It is unknown whether writes resume after the loss of ${unknown.name}. ${reasonsOf(unknown)}`
+    return [{ host: server.host, port: server.port, found }]
   },
 }
 
