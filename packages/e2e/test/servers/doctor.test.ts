@@ -140,7 +140,8 @@ describe.concurrent('doctor', () => {
       const sentinel = command === failover.command ? first : last
       const { host, port } = isForSentinel ? sentinel : replica
       const text = command
-        .replace('-h NEW-NODE -p 6379 REPLICAOF {host} {port}', '-h {host} -p {port} REPLICAOF MASTER-HOST MASTER-PORT')
+
+        .replace(/-h NEW-NODE -p 6379 REPLICAOF .*/, '-h {host} -p {port} REPLICAOF MASTER-HOST MASTER-PORT')
         .replace('MONITOR {name} ITS-REAL-HOST {port}', 'MONITOR {name} MASTER-HOST MASTER-PORT')
         .replace('"127.0.0.1 ITS-REAL-HOST"', '"127.0.0.1"')
       const values: Record<string, string | number> = {
@@ -155,6 +156,7 @@ describe.concurrent('doctor', () => {
         ...{ user: 'default', peer_user: 'default', sentinel_user: 'default', rights: `'&*' '+client|list'` },
         ...{ replication_user: `''`, password: `''`, sentinel_password: `''`, events: 'KEA' },
         ...{ room: 300_000_000, enough: 2_000_000, maxmemory: 0, policy: 'noeviction' },
+        ...{ followers: 1, setting: 'maxclients', limit: 1000, command: 'CONFIG', 'ITS-NEW-NAME': 'CONFIG' },
       }
       const line = text.replaceAll(/\{(\w+)\}|[A-Z]+(?:-[A-Z]+)+/g, (word, key) => String(values[key ?? word] ?? word))
       expect(line).not.toContain('{')

@@ -52,7 +52,7 @@ export const failureStopsWrites: Check = {
   severity: 'critical',
   isFallback: true,
   means: MEANS,
-  cure: "Give the replica the master's users and limits (see the other findings), then check again:",
+  cure: 'Fix the cause, for which the other findings have the commands, and check again:',
   command: 'switchmaster doctor',
   variants: {
     election: { when: 'If too few sentinels would remain', means: MEANS, ...MORE_SENTINELS },

@@ -4,9 +4,12 @@ import { majorityOf, standingOf } from '../../cluster/standing.js'
 import type { Values } from '../command.js'
 import { isUsual, USUAL_MS } from './down-after.js'
 
-/** Lets a sentinel watch a master, with the settings that it cannot do without: MONITOR begins with Redis' own. */
+/**
+ * Lets a sentinel watch a master, with the settings that it cannot do without: MONITOR begins with Redis' own. Redis 6.2
+ * authenticates only when RESET has made it reconnect.
+ */
 export const watchMaster = (sentinel: string, master: string): string =>
-  `redis-cli ${sentinel} SENTINEL MONITOR {name} ${master} {quorum} && redis-cli ${sentinel} SENTINEL SET {name} down-after-milliseconds {down_after} {auth}`
+  `redis-cli ${sentinel} SENTINEL MONITOR {name} ${master} {quorum} && redis-cli ${sentinel} SENTINEL SET {name} down-after-milliseconds {down_after} {auth} && redis-cli ${sentinel} SENTINEL RESET {pattern}`
 
 /** The credentials for the data nodes, which MONITOR does not keep; none if the nodes need none. */
 const authSettings = (observation: Observation): Values[string] => {

@@ -87,7 +87,7 @@ const noElection = (contenders: readonly Contender[]): Obstacle => {
 }
 
 const noCandidate = (leader: Contender): Obstacle => ({
-  cause: 'no-candidate',
+  cause: 'leader',
   reason: `Sentinel ${formatAddress(leader)} would have no replica to promote.`,
 })
 
