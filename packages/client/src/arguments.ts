@@ -4,6 +4,7 @@ import { ignoringEveryCommand } from './connection/auto-pipelining.js'
 import { TopologyConnector } from './connection/connector.js'
 import { clientSettings } from './connection/settings.js'
 import { SecretsKeeper } from './credentials/secrets-keeper.js'
+import { isCopy } from './duplicate.js'
 import { warnOfSecondCopy } from './ioredis/second-copy.js'
 import { resolve } from './options/resolve.js'
 import type { Resolved, ResolvedSentinel } from './options/resolved.js'
@@ -25,7 +26,7 @@ export interface Origin {
 /** Reads the arguments of `new Redis(...)`; `ioredis` is what its constructor gets. */
 export const readOrigin = (args: readonly unknown[]): Origin & { readonly ioredis: RedisOptions } => {
   const given = args.map(withoutCopiedConnector)
-  const resolved = resolve(given, process.env, readTextFile)
+  const resolved = resolve(given, process.env, readTextFile, args.some(isCopy))
   emitWarnings(resolved.warnings)
   const secrets = new SecretsKeeper(
     resolved.readSecrets,

@@ -5,9 +5,10 @@ import { readOrigin } from './arguments.js'
 import { formatAddress } from './base/address.js'
 import { BASE_METHODS, hasCopiedConnector, MAKE_DUPLICATE } from './base/own-connector.js'
 import { shortLived } from './base/short-lived.js'
+import { BASE_METHODS, MAKE_DUPLICATE } from './base/own-connector.js'
 import { TopologyConnector } from './connection/connector.js'
 import { NO_STATS, type Stats } from './delivery/tally.js'
-import { attemptFor } from './duplicate.js'
+import { attemptFor, isCopy } from './duplicate.js'
 import type { DurableWrites } from './durable/durable-writes.js'
 import { Adapter } from './ioredis/adapter.js'
 import type { Sendable } from './ioredis/command.js'
@@ -98,8 +99,8 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     super(ioredis as RedisOptions & { replyMapping?: M })
     if (duplicate) duplicate.client = this
     // `register` applies the variables itself, and a duplicate has the options of a client that has been checked.
-    const isChecked = Reflect.get(this, MAKE_DUPLICATE) || duplicate || args.some(hasCopiedConnector)
-    if (!isChecked) warnOfUnappliedVariables({ ...origin.resolved.ioredis }, 'client')
+    const isChecked = Reflect.get(this, MAKE_DUPLICATE) || duplicate || args.some(isCopy)
+    if (!isChecked) warnOfUnappliedVariables({ ...origin.resolved.ioredis }, 'client', origin.resolved.provenance)
     const redis = new Adapter(this)
     const connector = redis.connector instanceof TopologyConnector ? redis.connector : undefined
     const setting = { client: this as Client<ReplyMapping>, redis, origin, connector }

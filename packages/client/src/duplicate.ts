@@ -1,3 +1,5 @@
+import { hasCopiedConnector } from './base/own-connector.js'
+
 export interface Attempt {
   readonly Class: object
   readonly options: object
@@ -9,6 +11,11 @@ export interface Attempt {
 /** JavaScript offers no other way to reach a base constructor past that of its subclass. */
 let current: Attempt | undefined
 
+const ofDuplicates = new WeakSet<object>()
+
+/** Whether an argument of the constructor holds the options of another client. */
+export const isCopy = (arg: unknown): boolean => ofDuplicates.has(arg as object) || hasCopiedConnector(arg)
+
 /**
  * Makes a duplicate of a subclass's client. ioredis would make a plain client, because a subclass's constructor may take any
  * arguments. Here that constructor runs, and whatever it passes on is replaced by `options`. If it throws, the duplicate
@@ -19,6 +26,7 @@ export const duplicateOf = <Client>(
   Base: new (options: object) => Client,
   options: object,
 ): Client => {
+  ofDuplicates.add(options)
   if (Class === Base) return new Base(options)
   const outer = current
   const isNested = outer?.Class === Class

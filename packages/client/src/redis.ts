@@ -127,10 +127,10 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * const { to, pausedMs } = await redis.switchover({ to: 'redis-1:6379', timeoutMs: 15_000 })
    * ```
    */
-  switchover(options: SwitchoverOptions = {}): Promise<Switchover> {
+  switchover(options?: SwitchoverOptions): Promise<Switchover> {
     // It is loaded only by the clients that use it, which keeps the import fast.
     const loaded = require('./switchover/switchover.js') as typeof import('./switchover/switchover.js')
-    return loaded.switchover(insidesOf(this).connector?.access, options)
+    return loaded.switchover(insidesOf(this).connector?.access, options ?? {})
   }
 
   /**
@@ -143,7 +143,8 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * process.once('SIGTERM', () => redis.close({ drainMs: 5000 }))
    * ```
    */
-  close({ drainMs = 1000 }: CloseOptions = {}): Promise<void> {
+  close(options?: CloseOptions): Promise<void> {
+    const drainMs = options?.drainMs ?? 1000
     const insides = insidesOf(this)
     insides.closing ??= Promise.all([
       insides.session.shutdown.close(drainMs),

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { SwitchmasterError } from '../base/errors.js'
 import { parseAddressList } from '../options/address.js'
-import { checkMasterName, checkService } from '../options/checks.js'
+import { checkOption } from '../options/known-options.js'
 import { show } from '../options/show.js'
 import { unquote } from '../options/text.js'
 import { suggest } from '../options/typos.js'
@@ -80,12 +80,8 @@ const checkAddress = ({ sentinels, url, service, name }: Address): void => {
   if (sentinels !== undefined) parseAddressList(sentinels, '--sentinels')
   if (url === '') throw new Misuse("Expected --url to be a URL, got ''.")
   if (url !== undefined) parseUrl(url, '--url')
-  const sources = new Map([
-    ['service', '--service'],
-    ['name', '--name'],
-  ])
-  checkService({ values: { service }, sources })
-  checkMasterName({ values: { name }, sources })
+  checkOption('service', service, '--service')
+  checkOption('name', name, '--name')
 }
 
 const addressOf = ({ sentinels, url, service, name }: { [K in keyof Address]: string | undefined }): Address => ({

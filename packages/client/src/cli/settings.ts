@@ -33,7 +33,9 @@ const relabel = (rows: readonly Provenance[], labels: ReadonlyMap<string, string
   rows.map((row) => ({ ...row, source: labels.get(row.source) ?? row.source }))
 
 const relabelText = (text: string, flags: Flags): string =>
-  text.replace(/\bREDIS_(SENTINELS|URL)\b/g, (name) => labelsOf(flags).get(name) ?? name)
+  text
+    .replace(/\bREDIS_(SENTINELS|URL)\b/g, (name) => labelsOf(flags).get(name) ?? name)
+    .replace(/\bthe option (name|service)\b/gi, '--$1')
 
 /** A program is told which options it can pass; whoever types a command has flags. */
 const inFlags = (error: unknown, flags: Flags): unknown => {
@@ -58,7 +60,8 @@ export const settle = (flags: Flags, { env, readFile }: Pick<Surroundings, 'env'
   } catch (error) {
     throw inFlags(error, flags)
   }
-  return { ...resolved, provenance: relabel(resolved.provenance, labelsOf(flags)) }
+  const warnings = (resolved.warnings ?? []).map((warning) => relabelText(warning, flags))
+  return { ...resolved, provenance: relabel(resolved.provenance, labelsOf(flags)), warnings }
 }
 
 /** The same settings, for a command that is about sentinels. */

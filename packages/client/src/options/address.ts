@@ -1,6 +1,7 @@
 import { isIP, isIPv6 } from 'node:net'
 import { formatAddress } from '../base/address.js'
 import { configError } from '../base/errors.js'
+import { parseList } from './list.js'
 import type { Seed } from './resolved.js'
 import { show } from './show.js'
 import { unquote } from './text.js'
@@ -41,20 +42,6 @@ export const parseAddress = (text: string, from: string, defaultPort: number = S
   return { host, port: port === undefined ? defaultPort : parsePort(port, `the port of '${host}' in ${from}`) }
 }
 
-const splitList = (text: string): string[] =>
-  text
-    .split(/[,;\s]+/)
-    .map(unquote)
-    .filter((part) => part !== '')
-
-const parseJson = (text: string): unknown => {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
-}
-
 /** An entry of a JSON list is `"host:port"`, `{ "host", "port" }` or, as in redis-py, `["host", port]`. */
 const fromJson = (entry: unknown, index: number, from: string): Seed => {
   if (typeof entry === 'string') return parseAddress(entry.trim(), from)
@@ -66,20 +53,15 @@ const fromJson = (entry: unknown, index: number, from: string): Seed => {
   throw configError(`Unknown field ${show(stray)} in ${where('')}: expected ${SEED_FIELDS.join(', ')}.`)
 }
 
-const seedsIn = (text: string, from: string): Seed[] => {
-  const list = unquote(text)
-  // Splitting a URL would show the pieces of its password.
-  if (list.includes('@') || list.includes('=')) throw notAnAddress(list, from)
-  const json = parseJson(list)
-  if (Array.isArray(json)) return json.map((entry, index) => fromJson(entry, index, from))
-  const isBracketed = /^\[.*\]$/s.test(list) && !isIPv6(withoutZone(list.slice(1, list.indexOf(']'))))
-  const entries = isBracketed ? list.slice(1, -1) : list.replace(/^[ \t]*-[ \t]+/gm, '')
-  return splitList(entries).map((part) => parseAddress(part, from))
-}
-
-/** Addresses separated by commas, semicolons or white space, or a JSON or YAML list. No address at all is an error. */
+/** A list of addresses, in any form that {@link parseList} reads. No address at all is an error. */
 export const parseAddressList = (text: string, from: string): Seed[] => {
-  const seeds = seedsIn(text, from)
+  // Splitting a URL would show the pieces of its password.
+  if (/[@=]/.test(text)) throw notAnAddress(unquote(text), from)
+  const seeds = parseList(
+    text,
+    (item) => parseAddress(item, from),
+    (entry, index) => fromJson(entry, index, from),
+  )
   if (seeds.length > 0) return seeds
   throw configError(`Expected at least one sentinel, as host:port, in ${from}, got none.`)
 }
@@ -145,14 +127,13 @@ const PLACE = /^[^=]*:\d+$/
  * errors.
  */
 export const parseNatMap = (text: string, from: string): Record<string, Seed> => {
-  const pairs = splitList(text.replace(/\s*=\s*/g, '='))
-  const entries = pairs.map((pair): [string, Seed] => {
-    const [announced = '', reachable = '', ...others] = pair.split('=')
+  const read = (pair: unknown): [string, Seed] => {
+    const [announced = '', reachable = '', ...others] = typeof pair === 'string' ? pair.split('=') : []
     if (others.length > 0 || !PLACE.test(announced) || !PLACE.test(reachable))
       throw configError(
         `Expected announced=reachable in ${from}, like 10.0.0.1:6379=127.0.0.1:7000, got ${show(pair)}.`,
       )
     return [formatAddress(parseAddress(announced, from)), parseAddress(reachable, from)]
-  })
-  return Object.fromEntries(entries)
+  }
+  return Object.fromEntries(parseList(text.replace(/\s*=\s*/g, '='), read, read))
 }

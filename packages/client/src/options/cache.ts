@@ -1,7 +1,9 @@
 import { configError } from '../base/errors.js'
 import { type Check, type Group, group, milliseconds, wholeNumber } from './group.js'
+import { parseList } from './list.js'
 import type { ReadFrom } from './reads.js'
 import { show } from './show.js'
+import { isOff, parseBoolean } from './text.js'
 
 /**
  * The limits of a client's cache. Beyond a size limit, it evicts the least recently used keys.
@@ -64,9 +66,24 @@ export interface ResolvedCache extends CacheLimits, CacheKeys {
 /** A `Map` holds fewer than 2^24 keys. */
 const MOST_ENTRIES = 10_000_000
 
+/** These remain of a list in another form, a comment or an unexpanded variable, and would match no key. */
+const NOT_A_PREFIX = /["'`\u2018-\u201D]|\\[nrt]|:\||^#|^\$[({A-Z]|^\[[^\]]*$|^[^[]*\]$/
+
+const parsePrefixes = (text: string, what: string): unknown[] => {
+  const readPrefix = (item: string): string => {
+    if (!NOT_A_PREFIX.test(item) && parseBoolean(text) === undefined) return item
+    throw configError(
+      `Expected ${what} to be a list of key prefixes, such as user:,config:, got ${show(text)}. ` +
+        'For a prefix with unusual characters, write a JSON array.',
+    )
+  }
+  return parseList<unknown>(text, readPrefix, (entry) => entry)
+}
+
 /** A final `*` is almost certainly meant as a pattern, and would match no key. */
 const prefixes: Check = {
   expected: "an array of key prefixes without a final *, such as ['user:']",
+  parse: parsePrefixes,
   allows: (value) =>
     Array.isArray(value) && value.every((prefix) => typeof prefix === 'string' && !prefix.endsWith('*')),
 }
@@ -82,7 +99,8 @@ export const CACHE: Group<CacheSettings> = group<CacheSettings>('cache', {
   maxBytes: [32 * 1024 * 1024, wholeNumber(1)],
   ttlMs: [60_000, milliseconds],
   include: [undefined, prefixes],
-  exclude: [[], prefixes],
+  // Only this list can be off, because `include` of `none` could mean no key as well as every key.
+  exclude: [[], { ...prefixes, parse: (text, what) => (isOff(text) ? undefined : parsePrefixes(text, what)) }],
 })
 
 /** The option `cache`, checked against the options that it depends on; `undefined` if it is off. */

@@ -1,6 +1,5 @@
 import { configError } from '../base/errors.js'
 import {
-  type Check,
   type Group,
   group,
   milliseconds,
@@ -8,6 +7,7 @@ import {
   oneOf,
   orOff,
   positive,
+  trueOrFalse,
   unlessFalse,
   wholeNumber,
 } from './group.js'
@@ -32,8 +32,6 @@ export const TIMING: Group<Timing> = group<Timing>('timing', {
 })
 
 type FailoverOptions = Failover & LossReporting & ScanRestart
-
-const trueOrFalse: Check = { expected: 'true or false', allows: (value) => typeof value === 'boolean' }
 
 /** What is done while the master is being replaced: {@link Failover} says it of each. */
 export const FAILOVER: Group<FailoverOptions> = group<FailoverOptions>('failover', {

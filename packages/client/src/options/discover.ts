@@ -30,6 +30,10 @@ export interface DiscoverOptions {
  * console.table(found.provenance)                       // secrets are '******'
  * ```
  */
-export const discover = ({ service, env = process.env, readFile = readTextFile }: DiscoverOptions = {}): Discovered =>
+export const discover = (options?: DiscoverOptions): Discovered => {
+  const { service, env, readFile } = options ?? {}
   // Whoever prints what was found is not to print the passwords in it.
-  Object.defineProperty(resolve([{ service }], env, readFile), 'ioredis', { enumerable: false })
+  return Object.defineProperty(resolve([{ service }], env ?? process.env, readFile ?? readTextFile), 'ioredis', {
+    enumerable: false,
+  })
+}

@@ -2,8 +2,9 @@ import { isIP } from 'node:net'
 import { configError, SwitchmasterError } from '../base/errors.js'
 import { isHost, parseAddress, parseAddressList, parsePort, SENTINEL_PORT } from './address.js'
 import type { Layer } from './layers.js'
+import { nearNameHints } from './near-names.js'
 import type { Seed } from './resolved.js'
-import { isQuoted, lookUp, unquote } from './text.js'
+import { isOff, isQuoted, lookUp, unquote } from './text.js'
 import type { Environment, ReadFile } from './types.js'
 import { parseUrl } from './url.js'
 
@@ -98,6 +99,12 @@ export const variable = (name: string, { env, readFile }: OptionSources): Source
   return { source: `${name}_FILE`, identity: `file:${path}`, read }
 }
 
+/** A word for off in place of an address or a list counts as unset. The result keeps the text that it has now. */
+export const unlessOff = (found: Source<string> | undefined): Source<string> | undefined => {
+  const text = found?.read()
+  return found && text !== undefined && !isOff(text) ? constant(text, found.source, found.identity) : undefined
+}
+
 /** The address that the environment names. The layer includes `sentinels` unless it is that of a data node. */
 interface Located {
   readonly layer: Layer
@@ -114,7 +121,7 @@ const bySentinels = (seeds: readonly Seed[], source: string): Located => ({
 })
 
 const sentinelList = (surroundings: OptionSources): Located | undefined => {
-  const list = variable(VARIABLES.sentinels, surroundings)
+  const list = unlessOff(variable(VARIABLES.sentinels, surroundings))
   return list && bySentinels(parseAddressList(list.read(), list.source), list.source)
 }
 
@@ -130,7 +137,7 @@ const service = (name: string, { env }: OptionSources): Located | undefined => {
   const hostVariable = hostVariableOf(name)
   const portVariable = `${prefixOf(name)}_SERVICE_PORT`
   const address = unquote(lookUp(env, hostVariable) ?? '')
-  if (!address) return undefined
+  if (!address || isOff(address)) return undefined
   const text = unquote(lookUp(env, portVariable) ?? '')
   const named = !text || isLinkOfAnotherService(text) ? undefined : parsePort(text, portVariable)
   const { host, port } = isHost(address)
@@ -146,7 +153,7 @@ const service = (name: string, { env }: OptionSources): Located | undefined => {
 }
 
 const url = (surroundings: OptionSources): Located | undefined => {
-  const found = variable(VARIABLES.url, surroundings)
+  const found = unlessOff(variable(VARIABLES.url, surroundings))
   if (!found) return undefined
   const { source } = found
   const text = found.read()
@@ -154,18 +161,26 @@ const url = (surroundings: OptionSources): Located | undefined => {
   const { values, tls, warnings } = parseUrl(text, source)
   // `redis://user@host` leaves the password to REDIS_PASSWORD.
   if (values.password === '') delete values.password
-  return { layer: { source, values }, tls, warnings }
+  return { layer: { source, values: tls === false ? { ...values, tls } : values }, tls: tls === true, warnings }
 }
 
 const pod = (name: string, { env }: OptionSources): Located | undefined =>
   lookUp(env, VARIABLES.pod) ? bySentinels([{ host: name, port: SENTINEL_PORT }], VARIABLES.pod) : undefined
 
-const notConfigured = (looked: readonly string[]): never => {
+const notConfigured = (named: string | undefined, { env }: OptionSources): never => {
+  const reason =
+    named === undefined
+      ? `the options have no sentinels, host, port or path, and none of ${VARIABLES.sentinels}, ` +
+        `${hostVariableOf(DEFAULT_SERVICE)} and ${VARIABLES.url} is set, nor is ${VARIABLES.pod} (as in a pod). Set ${VARIABLES.sentinels}`
+      : `the option service works only in a pod or with ${hostVariableOf(named)}, and rules out ${VARIABLES.sentinels} and ` +
+        `${VARIABLES.url}. Set ${hostVariableOf(named)}, remove the option`
+  const hints = named === undefined ? nearNameHints(env, (setting) => setting === 'sentinels') : []
   throw new SwitchmasterError(
     'SENTINELS_NOT_CONFIGURED',
-    `No sentinels are configured: the options have no sentinels, host, port or path, and ${looked.join(', ')} ` +
-      `${looked.length === 1 ? 'is' : 'are'} not set, nor is ${VARIABLES.pod} (which is set in a Kubernetes ` +
-      'pod). Set one of these variables, or pass { sentinels: [{ host, port }] } or a redis+sentinel:// URL.',
+    [
+      `No sentinels are configured: ${reason}, or pass { sentinels: [{ host, port }] } or a redis+sentinel:// URL.`,
+      ...hints,
+    ].join(' '),
   )
 }
 
@@ -174,7 +189,7 @@ const notConfigured = (looked: readonly string[]): never => {
  * `REDIS_URL` taken instead, the program would write to another cluster than the one it asked for.
  */
 export const locate = (named: string | undefined, from: OptionSources): Located => {
-  if (named !== undefined) return service(named, from) ?? pod(named, from) ?? notConfigured([hostVariableOf(named)])
+  if (named !== undefined) return service(named, from) ?? pod(named, from) ?? notConfigured(named, from)
   const located = sentinelList(from) ?? service(DEFAULT_SERVICE, from) ?? url(from) ?? pod(DEFAULT_SERVICE, from)
-  return located ?? notConfigured([VARIABLES.sentinels, hostVariableOf(DEFAULT_SERVICE), VARIABLES.url])
+  return located ?? notConfigured(named, from)
 }

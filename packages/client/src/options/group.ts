@@ -1,6 +1,7 @@
 import { LONGEST_TIMER_MS } from '../base/clock.js'
 import { configError } from '../base/errors.js'
 import { show } from './show.js'
+import { isOff, parseBoolean, parseNumber } from './text.js'
 import { suggest } from './typos.js'
 
 /** What a value may be: in words, for the error, and as a test. */
@@ -11,6 +12,8 @@ export interface Check {
   readonly example?: number | string
   /** Defined if `false` turns the option off. It then has this value. */
   readonly off?: { readonly value: unknown }
+  /** Converts the text of a variable or URL parameter, which `what` names. Default: to a number, if it is one. */
+  readonly parse?: (text: string, what: string) => unknown
 }
 
 const isNumber = (value: unknown, least: number, most: number): value is number =>
@@ -19,9 +22,11 @@ const isNumber = (value: unknown, least: number, most: number): value is number 
 /** Looked at elsewhere. */
 export const anything: Check = { expected: 'anything', allows: () => true }
 
-export const oneOf = (...choices: readonly string[]): Check => ({
-  expected: choices.map((choice) => `'${choice}'`).join(' or '),
-  allows: (value) => choices.some((choice) => choice === value),
+export const trueOrFalse: Check = { expected: 'true or false', allows: (value) => typeof value === 'boolean' }
+
+export const oneOf = (...choices: readonly unknown[]): Check => ({
+  expected: choices.map((choice) => (typeof choice === 'string' ? `'${choice}'` : choice)).join(' or '),
+  allows: (value) => choices.includes(value),
 })
 
 /** Also accepts `false`, which stands for `value`. */
@@ -57,8 +62,20 @@ export const millisecondsFrom = (least: number, most: number): Check => ({
   allows: (value) => isNumber(value, least, most),
 })
 
+/** Turns a word for on or off into the boolean, if the option takes that. A valid value, such as a limit of 0, stays. */
+export const meaningOf = (check: Check, value: unknown): unknown => {
+  const meant = parseBoolean(value)
+  if (meant === undefined || check.allows(value)) return value
+  return check.allows(meant) || (!meant && check.off) ? meant : value
+}
+
+/** The one conversion for variables and URL parameters. It leaves a text that it cannot convert for the check to refuse. */
+export const fromText = (what: string, check: Check, text: string): unknown =>
+  meaningOf(check, check.parse ? check.parse(text, what) : (parseNumber(text) ?? text))
+
 /** Returns the value, or what `false` stands for. Throws `CONFIG_INVALID` if the check does not allow it. */
-export const checked = (what: string, check: Check, value: unknown, example: unknown = check.example): unknown => {
+export const checked = (what: string, check: Check, given: unknown, example: unknown = check.example): unknown => {
+  const value = meaningOf(check, given)
   if (value === false && check.off) return check.off.value
   if (check.allows(value)) return value
   const suchAs = example === undefined ? '' : `, such as ${show(example)}`
@@ -71,6 +88,7 @@ export interface Group<Options> {
   readonly title: string
   /** In the order in which they are documented. */
   readonly names: readonly (keyof Options & string)[]
+  readonly declared: Readonly<Record<string, readonly [byDefault: unknown, check: Check]>>
   /** What was given, with defaults filled in. Throws `CONFIG_INVALID` where that makes no sense. */
   readonly resolve: (given: unknown) => Options
 }
@@ -107,8 +125,8 @@ export const group = <Options extends object>(
     const said = Object.entries(given).map(([name, value]) => [name, read(name, value)])
     return Object.freeze({ ...defaults, ...Object.fromEntries(said) })
   }
-  return { title, names, resolve }
+  return { title, names, declared, resolve }
 }
 
 /** `condition && value` gives `false`, which leaves an option unset if it has no other way to be off. */
-export const unlessFalse = (given: unknown): unknown => (given === false ? undefined : given)
+export const unlessFalse = (given: unknown): unknown => (isOff(given) ? undefined : given)

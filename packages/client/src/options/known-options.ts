@@ -1,90 +1,175 @@
-/** What an option holds, as far as a URL can say it: one that stands here is a parameter there, too; `other` stands for objects and functions. */
-type OptionKind = 'string' | 'number' | 'boolean' | 'other'
+import { LONGEST_TIMER_MS } from '../base/clock.js'
+import {
+  anything,
+  type Check,
+  checked,
+  milliseconds,
+  millisecondsFrom,
+  oneOf,
+  orOff,
+  trueOrFalse,
+  wholeNumber,
+} from './group.js'
+import { isOff, parseNumber } from './text.js'
 
-const SENTINEL: Readonly<Record<string, OptionKind>> = {
-  sentinels: 'other',
-  name: 'string',
-  role: 'string',
-  sentinelUsername: 'string',
-  sentinelPassword: 'string',
-  sentinelRetryStrategy: 'other',
-  sentinelReconnectStrategy: 'other',
-  sentinelCommandTimeout: 'number',
-  sentinelMaxConnections: 'number',
-  sentinelTLS: 'other',
-  enableTLSForSentinelMode: 'boolean',
-  preferredSlaves: 'other',
-  natMap: 'other',
-  updateSentinels: 'boolean',
-  failoverDetector: 'boolean',
+/** A top-level option. */
+export interface KnownOption extends Check {
+  /** What a URL or a variable can say about it. `other` stands for objects and functions, which neither can hold. */
+  readonly kind: 'string' | 'number' | 'boolean' | 'other'
+  readonly byDefault?: unknown
+  readonly hasVariable?: false
 }
 
-const OURS: Readonly<Record<string, OptionKind>> = {
-  service: 'string',
-  timing: 'other',
-  failover: 'other',
-  resend: 'string',
-  durable: 'boolean',
-  marker: 'other',
-  joinWrites: 'boolean',
-  readFrom: 'string',
-  reads: 'other',
-  cache: 'other',
-  credentials: 'other',
-  sentinelCredentials: 'other',
+const text = (check: Check): KnownOption => ({ ...check, kind: 'string', parse: String })
+const number = (check: Check): KnownOption => ({ ...check, kind: 'number' })
+const withoutVariable = (option: KnownOption): KnownOption => ({ ...option, hasVariable: false })
+
+const TEXT = text(anything)
+const BOOLEAN: KnownOption = { ...trueOrFalse, kind: 'boolean' }
+const OTHER: KnownOption = { ...anything, kind: 'other' }
+const TIME = number({ ...millisecondsFrom(0, LONGEST_TIMER_MS), example: 5000 })
+
+/** A timeout that ioredis has only if it is set. With 0, every command would time out. */
+const TIMEOUT = number(orOff({ ...milliseconds, example: 5000 }, undefined))
+
+/** Besides a boolean, ioredis takes an object or the name of a profile. */
+const TLS: KnownOption = { ...trueOrFalse, kind: 'other' }
+
+/** An option that can be off, and whose other values have their own function to check them. */
+const OPTIONAL: KnownOption = { ...orOff(oneOf(), false), kind: 'other' }
+
+/** The address and the credentials belong together, and have the `REDIS_*` variables. */
+const ACCESS = withoutVariable(TEXT)
+
+const SENTINEL: Readonly<Record<string, KnownOption>> = {
+  sentinels: OTHER,
+  name: {
+    ...ACCESS,
+    byDefault: 'mymaster',
+    expected: "the name of a master, such as 'mymaster'",
+    allows: (value) => typeof value === 'string' && value.trim() !== '',
+  },
+  role: {
+    ...text(oneOf('master', 'slave', 'slave-master')),
+    byDefault: 'master',
+    expected: "'master', 'slave' or 'slave-master'",
+  },
+  sentinelUsername: ACCESS,
+  sentinelPassword: ACCESS,
+  sentinelRetryStrategy: OTHER,
+  sentinelReconnectStrategy: OTHER,
+  sentinelTLS: TLS,
+  enableTLSForSentinelMode: BOOLEAN,
+  preferredSlaves: OTHER,
+  natMap: OTHER,
+  updateSentinels: BOOLEAN,
+  // These have no effect in this client.
+  sentinelCommandTimeout: withoutVariable(TIMEOUT),
+  sentinelMaxConnections: withoutVariable(number(anything)),
+  failoverDetector: withoutVariable(BOOLEAN),
 }
 
-const OTHERS: Readonly<Record<string, OptionKind>> = {
-  host: 'string',
-  port: 'number',
-  path: 'string',
-  family: 'number',
-  tls: 'other',
-  username: 'string',
-  password: 'string',
-  db: 'number',
-  connectionName: 'string',
-  clientInfoTag: 'string',
-  disableClientInfo: 'boolean',
-  keyPrefix: 'string',
-  connectTimeout: 'number',
-  disconnectTimeout: 'number',
-  commandTimeout: 'number',
-  socketTimeout: 'number',
-  blockingTimeout: 'number',
-  blockingTimeoutGrace: 'number',
-  keepAlive: 'number',
-  noDelay: 'boolean',
-  protocol: 'number',
-  replyMapping: 'string',
-  maxRetriesPerRequest: 'number',
-  maxLoadingRetryTime: 'number',
-  lazyConnect: 'boolean',
-  maintNotifications: 'string',
-  maintEndpointType: 'string',
-  maintRelaxedCommandTimeout: 'number',
-  maintRelaxedSocketTimeout: 'number',
-  monitor: 'boolean',
-  readOnly: 'boolean',
-  stringNumbers: 'boolean',
-  showFriendlyErrorStack: 'boolean',
-  autoResubscribe: 'boolean',
-  autoResendUnfulfilledCommands: 'boolean',
-  enableOfflineQueue: 'boolean',
-  enableReadyCheck: 'boolean',
-  enableAutoPipelining: 'boolean',
-  autoPipeliningIgnoredCommands: 'other',
-  retryStrategy: 'other',
-  reconnectOnError: 'other',
-  scripts: 'other',
-  himportFieldsets: 'other',
-  offlineQueue: 'boolean',
-  commandQueue: 'boolean',
-  Connector: 'other',
+const OURS: Readonly<Record<string, KnownOption>> = {
+  // A Service's name becomes the first part of variables' names, so it has to be one.
+  service: {
+    ...ACCESS,
+    expected: 'the name of a Kubernetes Service (a-z, 0-9 and -, starting with a letter)',
+    example: 'redis-sentinel',
+    allows: (value) => typeof value === 'string' && /^[a-z]([-a-z0-9]*[a-z0-9])?$/.test(value) && !isOff(value),
+    off: { value: undefined },
+  },
+  timing: OPTIONAL,
+  failover: OPTIONAL,
+  resend: text(orOff(oneOf('none'), false)),
+  durable: BOOLEAN,
+  marker: OPTIONAL,
+  joinWrites: { ...BOOLEAN, byDefault: true },
+  readFrom: text(OPTIONAL),
+  reads: OPTIONAL,
+  cache: BOOLEAN,
+  credentials: OPTIONAL,
+  sentinelCredentials: OPTIONAL,
 }
 
-/** Every option there is, ours and ioredis'. */
-export const KIND_OF_OPTION: Readonly<Record<string, OptionKind>> = { ...SENTINEL, ...OURS, ...OTHERS }
+const OTHERS: Readonly<Record<string, KnownOption>> = {
+  host: ACCESS,
+  port: withoutVariable(number(anything)),
+  path: ACCESS,
+  family: number({ ...oneOf(0, 4, 6), parse: (word) => parseNumber(word.replace(/^ipv(?=[46]$)/i, '')) ?? word }),
+  tls: TLS,
+  username: ACCESS,
+  password: ACCESS,
+  db: number({
+    ...wholeNumber(0),
+    example: 1,
+    allows: (value) => wholeNumber(0).allows(typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : value),
+  }),
+  connectionName: TEXT,
+  clientInfoTag: TEXT,
+  disableClientInfo: BOOLEAN,
+  keyPrefix: TEXT,
+  connectTimeout: number(orOff(TIME, 0)),
+  disconnectTimeout: TIME,
+  commandTimeout: TIMEOUT,
+  socketTimeout: TIMEOUT,
+  blockingTimeout: TIMEOUT,
+  blockingTimeoutGrace: TIME,
+  keepAlive: number(orOff(TIME, false)),
+  noDelay: BOOLEAN,
+  protocol: number(oneOf(2, 3)),
+  replyMapping: text(oneOf('legacy', 'resp3')),
+  maxRetriesPerRequest: number({
+    expected: 'null or a whole number, 0 or more',
+    example: 20,
+    allows: (value) => value === null || wholeNumber(0).allows(value),
+    parse: (word) => (/^null$/i.test(word) ? null : (parseNumber(word) ?? word)),
+  }),
+  maxLoadingRetryTime: TIME,
+  readOnly: BOOLEAN,
+  stringNumbers: BOOLEAN,
+  showFriendlyErrorStack: BOOLEAN,
+  autoResubscribe: BOOLEAN,
+  autoResendUnfulfilledCommands: BOOLEAN,
+  enableOfflineQueue: BOOLEAN,
+  enableReadyCheck: BOOLEAN,
+  enableAutoPipelining: BOOLEAN,
+  autoPipeliningIgnoredCommands: OTHER,
+  retryStrategy: OTHER,
+  reconnectOnError: OTHER,
+  scripts: OTHER,
+  himportFieldsets: OTHER,
+  Connector: OTHER,
+  // These decide how a program has to use its client.
+  lazyConnect: withoutVariable(BOOLEAN),
+  monitor: withoutVariable(BOOLEAN),
+  // These have no effect with sentinels.
+  maintNotifications: withoutVariable(text(orOff(oneOf('disabled'), 'disabled'))),
+  maintEndpointType: withoutVariable(TEXT),
+  maintRelaxedCommandTimeout: withoutVariable(TIME),
+  maintRelaxedSocketTimeout: withoutVariable(TIME),
+  offlineQueue: withoutVariable(BOOLEAN),
+  commandQueue: withoutVariable(BOOLEAN),
+}
+
+/** Every top-level option, ours and ioredis'. */
+export const KIND_OF_OPTION: Readonly<Record<string, KnownOption>> = { ...SENTINEL, ...OURS, ...OTHERS }
+
+/** The row of an option. An unknown option may hold anything. */
+export const optionNamed = (name: string): KnownOption =>
+  Object.hasOwn(KIND_OF_OPTION, name) ? (KIND_OF_OPTION[name] as KnownOption) : OTHER
+
+/** Returns the value of an option, or its default. Throws `CONFIG_INVALID` with the `source` of an invalid value. */
+export const checkOption = (name: string, value: unknown, source = 'default'): unknown => {
+  const option = optionNamed(name)
+  return value === undefined || value === null ? option.byDefault : checked(`${name} (from ${source})`, option, value)
+}
+
+/** The name that the variable of an option has, or would have. */
+export const variableOf = (option: string): string =>
+  `SWITCHMASTER_${option
+    .replace(/[A-Z]+(?![a-z])|[A-Z]/g, '_$&')
+    .replaceAll('.', '_')
+    .toUpperCase()}`
 
 /** The options that this package adds. Each comes after those that it depends on. */
 export const OWN_NAMES: readonly string[] = Object.keys(OURS)

@@ -7,10 +7,28 @@ export interface Layer {
   readonly values: Values
 }
 
+/** A value that has given way to another. */
+export interface Loser {
+  readonly name: string
+  readonly value: unknown
+  readonly source: string
+}
+
 /** Options with, for each, the place that named it. */
 export interface Merged {
   readonly values: Values
   readonly sources: ReadonlyMap<string, string>
+  readonly losers: readonly Loser[]
+}
+
+/** Whether a source is an argument of the constructor, and not a variable or a flag. */
+export const isFromProgram = (source = 'default'): boolean => /^(options|arguments|URL|default)$/.test(source)
+
+/** Names a setting in a message, by the source that has set it. */
+export const placeOf = (name: string, source: string): string => {
+  if (source === 'options') return `the option ${name}`
+  if (isFromProgram(source)) return `${name} in the ${source}`
+  return /url/i.test(source) ? `${name} in ${source}` : source
 }
 
 const isSet = (values: Values, name: string): boolean => Object.hasOwn(values, name) && values[name] !== undefined
@@ -19,26 +37,33 @@ const isSet = (values: Values, name: string): boolean => Object.hasOwn(values, n
 export const merge = (layers: readonly Layer[]): Merged => {
   const values: Values = {}
   const sources = new Map<string, string>()
+  const losers: Loser[] = []
   for (const layer of layers) {
     // Inherited properties count as well, as they do for ioredis.
     for (const name in layer.values) {
       const value = layer.values[name]
-      if (name === '__proto__' || value === undefined || isSet(values, name)) continue
-      values[name] = value
-      sources.set(name, layer.source)
+      if (name === '__proto__' || value === undefined) continue
+      if (isSet(values, name)) losers.push({ name, value, source: layer.source })
+      else {
+        values[name] = value
+        sources.set(name, layer.source)
+      }
     }
   }
-  return { values, sources }
+  return { values, sources, losers }
 }
 
 /** Adds a layer below. A `null` stands for "not said", as in ioredis' own defaults, and gives way to it. */
 export const fillIn = (merged: Merged, layer: Layer): Merged => {
   const values = { ...merged.values }
   const sources = new Map(merged.sources)
+  const losers = [...merged.losers]
   for (const [name, value] of Object.entries(layer.values)) {
-    if (values[name] !== undefined && values[name] !== null) continue
-    values[name] = value
-    sources.set(name, layer.source)
+    if (values[name] !== undefined && values[name] !== null) losers.push({ name, value, source: layer.source })
+    else {
+      values[name] = value
+      sources.set(name, layer.source)
+    }
   }
-  return { values, sources }
+  return { values, sources, losers }
 }

@@ -1,14 +1,15 @@
 import { configError } from '../base/errors.js'
 import { CACHE } from './cache.js'
 import { FAILOVER, JOURNAL, TIMING } from './defaults.js'
-import { ALIASES, KIND_OF_OPTION, ORIGINAL_NAMES } from './known-options.js'
+import type { Check, Group } from './group.js'
+import { ALIASES, KIND_OF_OPTION, ORIGINAL_NAMES, optionNamed } from './known-options.js'
 import type { Values } from './layers.js'
 import { DURABLE, MARKER } from './once.js'
 import { POOL } from './pool.js'
 import { READS } from './reads.js'
 import { suggest } from './typos.js'
 
-const GROUPS: ReadonlyArray<{ readonly title: string; readonly names: readonly string[] }> = [
+const GROUPS: ReadonlyArray<Omit<Group<Values>, 'resolve'>> = [
   DURABLE,
   MARKER,
   READS,
@@ -33,6 +34,10 @@ const SHORT: readonly string[] = ['timeoutMs', 'ttlMs', 'zone']
 const lettersOf = (name: string): string => name.toLowerCase().replace(/[._-]/g, '')
 
 const leafOf = (path: string): string => path.slice(path.lastIndexOf('.') + 1)
+
+/** The check of an option at any level, by its path. */
+export const checkOf = (path: string): Check =>
+  GROUPS.find(({ title }) => `${title}.${leafOf(path)}` === path)?.declared[leafOf(path)]?.[1] ?? optionNamed(path)
 
 export const isValues = (value: unknown): value is Values =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -72,6 +72,7 @@ export const MARKER: Group<Complete<MarkerOptions>> = group<Complete<MarkerOptio
     {
       expected: 'a string that is not empty',
       example: 'app:once:',
+      parse: String,
       allows: (value) => typeof value === 'string' && value !== '',
     },
   ],

@@ -11,7 +11,7 @@ import type { Timing } from './types.js'
 
 type Row = readonly [setting: string, value: string, source: string]
 
-const NONE = '(none)'
+export const NONE = '(none)'
 
 const describeTls = (tls: Secrets['tls']): string => {
   if (!tls) return 'off'

@@ -1,6 +1,7 @@
 import { configError } from '../base/errors.js'
 import { anything, atLeast, type Check, type Group, group, orOff, unlessFalse } from './group.js'
 import { show } from './show.js'
+import { isOff } from './text.js'
 
 /**
  * Which nodes serve reads.
@@ -80,7 +81,8 @@ export const checkReadFrom = (given: unknown, what = 'readFrom'): ReadFrom => {
 const ZONE: Check = {
   expected: 'the name of a zone',
   example: 'eu-west-1a',
-  allows: (value) => typeof value === 'string' && value !== '',
+  parse: String,
+  allows: (value) => typeof value === 'string' && value !== '' && !isOff(value),
 }
 
 const NEEDS = {
@@ -107,5 +109,5 @@ export const resolveReads = (
       `readFrom requires a connection to the master, but this client connects to a replica (role: '${role}').`,
     )
   }
-  return Object.freeze(overrideReads({ from, zone: zone || undefined }, checked))
+  return Object.freeze(overrideReads({ from, zone: zone && !isOff(zone) ? zone : undefined }, checked))
 }

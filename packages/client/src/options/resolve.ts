@@ -1,28 +1,22 @@
 import type { RedisOptions } from 'ioredis'
 import { configError } from '../base/errors.js'
-import { checkSeeds, parseNatMap } from './address.js'
+import { checkSeeds, parseNatMap, parsePort } from './address.js'
 import { resolveCache } from './cache.js'
-import {
-  checkCredentials,
-  checkDatabase,
-  checkJoinWrites,
-  checkMasterName,
-  checkPlainUrl,
-  checkPort,
-  checkRole,
-  checkService,
-} from './checks.js'
 import { resolveFailover, TIMING } from './defaults.js'
-import { constant, locate, type OptionSources, VARIABLES, variable } from './environment.js'
-import { unlessFalse } from './group.js'
+import { constant, locate, type OptionSources, unlessOff, VARIABLES, variable } from './environment.js'
+import { meaningOf, unlessFalse } from './group.js'
+import { CHECKED_NAMES, checkOption, type KnownOption, optionNamed } from './known-options.js'
 import { fillIn, type Layer, type Merged, merge, type Values } from './layers.js'
 import { checkNames } from './names.js'
+import { isUnset, nearNameHints } from './near-names.js'
 import { resolveOnce } from './once.js'
+import { overrideWarnings } from './overrides.js'
 import { plainProvenance, sentinelProvenance } from './provenance.js'
 import { resolveReads } from './reads.js'
 import { resolveResend } from './resend.js'
 import type { Resolved, ResolvedPlain, ResolvedSentinel, Secrets } from './resolved.js'
 import {
+  providerIn,
   readSecrets,
   type SecretSources,
   secretsKey,
@@ -48,11 +42,20 @@ interface Given extends Merged {
   readonly warnings: readonly string[]
 }
 
+/** Converts the value of each known option. */
+const mapValues = <T extends Merged>(merged: T, convert: (option: KnownOption, value: unknown) => unknown): T => ({
+  ...merged,
+  values: Object.fromEntries(
+    Object.entries(merged.values).map(([name, value]) => [name, convert(optionNamed(name), value)]),
+  ),
+})
+
 /** Reads arguments in the order, and with the precedence, of ioredis: `(port, host, options)`, `(url, options)` ... */
 const readArguments = (passed: readonly unknown[]): Given => {
   const args = passed.slice(0, 3)
   const layers: Layer[] = []
   const warnings: string[] = []
+  const tlsOff: Layer[] = []
   let tlsScheme = false
   let plainTls = false
   let fromUrl = false
@@ -66,8 +69,9 @@ const readArguments = (passed: readonly unknown[]): Given => {
       warnings.push(...more)
       layers.push({ source: isUrl ? 'URL' : 'arguments', values })
       fromUrl ||= isUrl
-      if (values.sentinels) tlsScheme ||= tls
-      else plainTls ||= tls
+      if (values.sentinels) tlsScheme ||= tls === true
+      else plainTls ||= tls === true
+      if (tls === false) tlsOff.push({ source: 'URL', values: { tls } })
     } else if (typeof arg === 'number') {
       // A number replaces a port that an argument before it has named.
       layers.unshift({ source: 'arguments', values: { port: arg } })
@@ -77,8 +81,11 @@ const readArguments = (passed: readonly unknown[]): Given => {
   }
   // Last, so that options which say more of TLS win, whichever side of the URL they stand on.
   if (plainTls) layers.push({ source: 'URL', values: { tls: true } })
-  return { ...merge(layers), tlsScheme, plainTls, fromUrl, warnings }
+  return { ...mapValues(merge([...layers, ...tlsOff]), meaningOf), tlsScheme, plainTls, fromUrl, warnings }
 }
+
+const optionIn = <T>({ values, sources }: Merged, name: string): T =>
+  checkOption(name, values[name], sources.get(name)) as T
 
 const isNamed = ({ values }: Merged, name: string): boolean => values[name] !== undefined && values[name] !== null
 
@@ -95,7 +102,7 @@ interface Settings {
 }
 
 const gather = (given: Given, environment: OptionSources): Settings => {
-  const service = checkService(given)
+  const service = optionIn<string | undefined>(given, 'service')
   if (given.values.Connector || isNamed(given, 'sentinels') || namesAddress(given)) {
     return { merged: given, tlsScheme: given.tlsScheme }
   }
@@ -156,7 +163,7 @@ const withMasterName = (merged: Merged, environment: OptionSources | undefined):
 
 /** `REDIS_NAT_MAP` applies only to sentinels that the environment has named, because it describes their network. */
 const withNatMap = (merged: Merged, environment: OptionSources | undefined): Merged => {
-  const map = environment && variable(VARIABLES.natMap, environment)
+  const map = environment && unlessOff(variable(VARIABLES.natMap, environment))
   return map ? fillIn(merged, { source: map.source, values: { natMap: parseNatMap(map.read(), map.source) } }) : merged
 }
 
@@ -166,8 +173,13 @@ const resolveSentinel = (
 ): ResolvedSentinel => {
   const seeds = checkSeeds(given.values.sentinels, given.sources.get('sentinels') ?? 'options')
   const merged = withNatMap(withMasterName(given, environment), environment)
-  checkDatabase(merged)
-  const facts = { seeds, ...behaviour, masterName: checkMasterName(merged), role: checkRole(merged) }
+  optionIn(merged, 'db')
+  const facts = {
+    seeds,
+    ...behaviour,
+    masterName: optionIn<string>(merged, 'name'),
+    role: optionIn<ResolvedSentinel['role']>(merged, 'role'),
+  }
   const sources = {
     username: textSource('username', merged, environment),
     password: textSource('password', merged, environment),
@@ -176,12 +188,12 @@ const resolveSentinel = (
     ...tlsSources(merged, tlsScheme, environment),
   } as SecretSources
   const secrets = readSecrets(sources)
-  const sentinelCredentials = checkCredentials(merged, 'sentinelCredentials')
+  const sentinelCredentials = providerIn(merged, 'sentinelCredentials')
   return {
     kind: 'sentinel',
     ...facts,
-    joinWrites: checkJoinWrites(merged),
-    credentials: checkCredentials(merged, 'credentials'),
+    joinWrites: optionIn(merged, 'joinWrites'),
+    credentials: providerIn(merged, 'credentials'),
     sentinelCredentials,
     ioredis: {
       ...merged.values,
@@ -196,13 +208,25 @@ const resolveSentinel = (
   }
 }
 
+/** A client of one data node ignores the options for sentinels, so its URL must not turn them on. */
+const checkPlainUrl = ({ values, sources }: Merged): void => {
+  const isInUrl = (name: string): boolean => (sources.get(name) ?? 'options') !== 'options'
+  const name = CHECKED_NAMES.find((option) => option !== 'cache' && isInUrl(option) && values[option] !== false)
+  if (name === undefined) return
+  throw configError(
+    `The parameter ${name} (from ${sources.get(name)}) has no effect without sentinels: remove it, or use a redis+sentinel:// URL.`,
+  )
+}
+
 const interpret = (settings: Settings, env: Environment): Resolved => {
   const { merged, tlsScheme, environment } = settings
   const { values } = merged
   const hasSentinels = !values.Connector && isNamed(merged, 'sentinels')
   // With sentinels the port has no effect, and Kubernetes sets REDIS_PORT to a URL beside any Service named `redis`.
-  if (!hasSentinels) checkPort(merged)
-  checkJoinWrites(merged)
+  if (!hasSentinels && isNamed(merged, 'port') && !values.path) {
+    parsePort(values.port, `port (from ${merged.sources.get('port')})`, 6379)
+  }
+  optionIn(merged, 'joinWrites')
   const behaviour = {
     timing: TIMING.resolve(unlessFalse(values.timing)),
     hasRoleTimeout: Object(values.timing).roleTimeoutMs !== undefined,
@@ -238,20 +262,26 @@ const withCache = (resolved: Resolved, { values }: Merged): Resolved => {
  * An address in the arguments stands alone: passwords and certificates of the environment belong to the address that
  * the environment names, and are shown to no other. Where the environment does name it, options win one by one.
  *
+ * `isCopy` is for the options of another client, which has had its warnings. What the copy changes is deliberate.
+ *
  * Throws `CONFIG_INVALID` for anything that cannot be meant, and `SENTINELS_NOT_CONFIGURED` where nothing says where
  * to go.
  */
-export const resolve = (args: readonly unknown[], env: Environment, readFile: ReadFile): Resolved => {
+export const resolve = (args: readonly unknown[], env: Environment, readFile: ReadFile, isCopy = false): Resolved => {
   const given = readArguments(args)
   const misplaced = checkNames(given.values)
   const settings = gather(given, { env, readFile })
-  const { merged, environment } = settings
-  const resolved = withCache(interpret(settings, env), merged)
+  const { environment } = settings
+  // `false` has had to stay until now, to win over a value in another place.
+  const merged = mapValues(settings.merged, ({ off }, value) => (value === false && off ? off.value : value))
+  const resolved = withCache(interpret({ ...settings, merged }, env), merged)
   const warnings = [
     ...misplaced,
     ...given.warnings,
     ...(settings.warnings ?? []),
-    ...warningsFor(resolved, { merged, urlAsksForTls: given.plainTls, env: environment?.env }),
+    ...warningsFor(resolved, { merged, urlAsksForTls: given.plainTls }),
+    ...(isCopy ? [] : overrideWarnings(resolved, merged, { env, readFile })),
+    ...(isCopy || !environment ? [] : nearNameHints(env, (setting) => isUnset(resolved, setting, env))),
   ]
   return warnings.length === 0 ? resolved : { ...resolved, warnings }
 }

@@ -1,6 +1,7 @@
 import type { ConnectionOptions } from 'node:tls'
 import { configError } from '../base/errors.js'
 import { constant, type OptionSources, type Source, VARIABLES, variable } from './environment.js'
+import { unlessFalse } from './group.js'
 import type { Merged } from './layers.js'
 import type { Secrets } from './resolved.js'
 import { identify, keyedHash, show } from './show.js'
@@ -66,6 +67,18 @@ const textFromOption = (name: TextName, { values, sources }: Merged): Source<str
 /** The environment's part is given only where the environment has named the address as well. */
 export const textSource = (name: TextName, merged: Merged, environment?: OptionSources): Source<string> | undefined =>
   textFromOption(name, merged) ?? (environment && variable(VARIABLES[name], environment))
+
+export const providerIn = (
+  { values }: Merged,
+  name: 'credentials' | 'sentinelCredentials',
+): CredentialsProvider | undefined => {
+  const given = unlessFalse(values[name]) ?? undefined
+  if (given === undefined || typeof given === 'function') return given as CredentialsProvider | undefined
+  // The message shows only its type, because there may be a password in it.
+  throw configError(
+    `Expected ${name} to be a function that returns { username, password }, got ${show(Object(given))}.`,
+  )
+}
 
 type TlsSources = { readonly [K in 'tls' | 'sentinelTLS']?: Source<ConnectionOptions> | undefined }
 

@@ -1,5 +1,10 @@
 import { readFileSync } from 'node:fs'
-import type { Environment, ReadFile } from './types.js'
+
+/** Environment variables, as in `process.env`. An empty variable counts as unset. */
+export type Environment = Readonly<Record<string, string | undefined>>
+
+/** Returns the contents of a file, or throws. */
+export type ReadFile = (path: string) => string
 
 // The outer quotes of `"a","b"` are not a pair. The escapes keep the packed file in ASCII, which loads faster.
 const QUOTED = /^(?:"([^"]*)"|'([^']*)'|\u201C(.*)\u201D|\u2018(.*)\u2019)$/s
@@ -15,6 +20,15 @@ export const unquote = (text: string): string => text.trim().replace(QUOTED, '$1
 /** The first name in an env file that was saved with a byte order mark starts with that mark. */
 export const lookUp = (env: Environment, name: string): string | undefined => env[name] ?? env[`\uFEFF${name}`]
 
+/** Reads the usual words for on and off, in any case and with or without quotes; `undefined` for any other value. */
+export const parseBoolean = (value: unknown): boolean | undefined => {
+  const word = typeof value === 'string' ? unquote(value) : Object(value) === value ? '' : String(value)
+  if (/^(true|1|yes|on|enabled?)$/i.test(word)) return true
+  return /^(false|0|no|off|disabled?|none)$/i.test(word) ? false : undefined
+}
+
+export const isOff = (value: unknown): boolean => parseBoolean(value) === false
+
 /** Many countries write thirty thousand as `30.000`, and no setting needs three decimals. */
 const THOUSANDS = /^[1-9]\d{0,2}(\.\d{3})+$/
 
@@ -27,6 +41,10 @@ export const parseNumber = (text: string): number | undefined => {
 /** The warning, if any, that {@link parseNumber} has had to guess. `what` names the setting. */
 export const numberWarnings = (text: string, what: string): string[] =>
   THOUSANDS.test(text) ? [`${what} is ${text}, which is read as ${parseNumber(text)}. Write it without dots.`] : []
+
+/** `docker run --env-file` passes on a comment after a value, and any text is a valid name or prefix. */
+export const commentWarnings = (text: string, what: string): string[] =>
+  /\s#/.test(text) ? [`${what} contains a #, which is read as part of it. Put a comment on a line of its own.`] : []
 
 const encodingOf = ([first, second]: Uint8Array): string => {
   if (first === 0xff && second === 0xfe) return 'utf-16le'

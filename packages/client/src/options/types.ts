@@ -277,8 +277,4 @@ export interface SwitchmasterOptions {
 /** All ioredis options, plus {@link SwitchmasterOptions}. */
 export type Options = RedisOptions & SwitchmasterOptions
 
-/** Environment variables, as in `process.env`. An empty variable counts as unset. */
-export type Environment = Readonly<Record<string, string | undefined>>
-
-/** Returns the contents of a file, or throws. */
-export type ReadFile = (path: string) => string
+export type { Environment, ReadFile } from './text.js'

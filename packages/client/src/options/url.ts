@@ -1,18 +1,19 @@
 import { configError } from '../base/errors.js'
 import { parseAddressList } from './address.js'
-import { ALIASES, CHECKED_NAMES, KIND_OF_OPTION } from './known-options.js'
+import { fromText } from './group.js'
+import { ALIASES, CHECKED_NAMES, KIND_OF_OPTION, optionNamed } from './known-options.js'
 import type { Values } from './layers.js'
 import type { Seed } from './resolved.js'
 import { show } from './show.js'
-import { numberWarnings, parseNumber, unquote } from './text.js'
+import { numberWarnings, unquote } from './text.js'
 import { suggest } from './typos.js'
 
 /** A URL of any kind, as options. */
 interface ParsedUrl {
   /** Includes `sentinels` if the URL names sentinels. */
   readonly values: Values
-  /** The scheme or a parameter asks for TLS: with sentinels, on both sides. */
-  readonly tls: boolean
+  /** The scheme or a parameter asks for TLS: with sentinels, on both sides. `false` if a parameter turns it off. */
+  readonly tls: boolean | undefined
 }
 
 /** Splits a text at the first `mark`. The second part is `undefined` if there is none. */
@@ -32,11 +33,11 @@ const percentDecode = (text: string, what: string, from: string): string => {
 const strayHash = (from: string): Error => configError(`A # in the URL in ${from} must be percent-encoded, as %23.`)
 
 /** Whether a URL asks for TLS, by its scheme or by the value of `ssl=` or `tls=`. */
-const asksForTls = (byScheme: boolean, parameter: unknown, from: string): boolean => {
+const asksForTls = (byScheme: boolean, parameter: unknown, from: string): boolean | undefined => {
   if (byScheme && parameter === false) {
     throw configError(`The scheme of the URL in ${from} turns TLS on and a parameter turns it off: remove one of them.`)
   }
-  return byScheme || Boolean(parameter)
+  return byScheme || (parameter === undefined ? undefined : Boolean(parameter))
 }
 
 // The query, which all kinds of URL share.
@@ -73,7 +74,7 @@ const OPTION_NAMES: readonly string[] = Object.keys(KIND_OF_OPTION)
 const optionOf = ({ key, name }: Parameter): string | undefined => {
   const option = FOREIGN.get(key) ?? OPTION_NAMES.find((known) => known.toLowerCase() === key)
   // redis-py's `socket_timeout` is in seconds and `socketTimeout` in milliseconds: they are not the same option.
-  return option !== undefined && KIND_OF_OPTION[option] === 'number' && /[-_]/.test(name) ? undefined : option
+  return option !== undefined && optionNamed(option).kind === 'number' && /[-_]/.test(name) ? undefined : option
 }
 
 /** Whether the value may be a password, also under a misspelt name. */
@@ -92,40 +93,33 @@ const splitQuery = (query: string): Parameter[] =>
       return { key: keyOf(name), name, encoded: rest.length === 0 ? undefined : rest.join('=') }
     })
 
-const booleanOf = (text: string): boolean | undefined => {
-  if (/^(true|1|yes|on|)$/i.test(text)) return true
-  return /^(false|0|no|off)$/i.test(text) ? false : undefined
-}
-
 const convert = (option: string, { name, encoded = '' }: Parameter, from: string): unknown => {
   // Generated passwords are often base64, so a + in credentials is a plus and not a space.
   const text = decodeParameter(/(password|username)$/i.test(option) ? encoded.replaceAll('+', '%2B') : encoded)
-  const word = text.trim()
   const fail = (expected: string): never => {
     throw configError(`Expected ${name} to be ${expected}, got ${show(text)} from the query of the URL in ${from}.`)
   }
-  // ioredis takes any other text in `tls=` for the name of a TLS profile, and turns TLS on.
-  if (name === 'tls') return booleanOf(word) ?? word
-  switch (option === 'tls' ? 'boolean' : KIND_OF_OPTION[option]) {
-    case 'number':
-      if (option === 'maxRetriesPerRequest' && word.toLowerCase() === 'null') return null
-      if (option === 'family' && /^ipv[46]$/i.test(word)) return Number(word.at(-1))
-      return parseNumber(word) ?? fail(/time/i.test(option) ? 'a number of milliseconds, such as 5000' : 'a number')
-    case 'boolean':
-      return booleanOf(word) ?? fail("'true' or 'false'")
-    case 'other':
-      if (option === 'sentinelTLS') return fail('omitted (use the rediss+sentinel:// scheme)')
-      throw configError(`The option ${option} cannot be set in a URL (${from}): pass it in the options instead.`)
-    default:
-      return text
+  const kind = option === 'tls' ? 'boolean' : optionNamed(option).kind
+  if (option === 'sentinelTLS') return fail('omitted (use the rediss+sentinel:// scheme)')
+  if (kind === 'other') {
+    throw configError(`The option ${option} cannot be set in a URL (${from}): pass it in the options instead.`)
   }
+  // A name without a value, as in `?ssl`, turns its option on.
+  const word = kind === 'string' ? text : unquote(text) || (kind === 'boolean' ? 'true' : '')
+  const value = fromText(name, optionNamed(option), word)
+  if (kind === 'number' && typeof value === 'string') {
+    return fail(/time/i.test(option) ? 'a number of milliseconds, such as 5000' : 'a number')
+  }
+  if (kind !== 'boolean' || typeof value === 'boolean') return value
+  // ioredis takes any other text in `tls=` for the name of a TLS profile, and turns TLS on.
+  return name === 'tls' ? word : fail("'true' or 'false'")
 }
 
-const hintFor = ({ key }: Parameter): string => {
+const hintFor = ({ key }: Parameter, from: string): string => {
   const meant = ALIASES.get(key) ?? suggest(key, OPTION_NAMES)
   if (meant) return `did you mean '${meant}'${/time/i.test(meant) ? ', in milliseconds' : ''}?`
   return /^(ssl|tls)|verify/.test(key)
-    ? 'TLS is turned on by ssl=true, and configured by the tls option or REDIS_TLS_CA.'
+    ? `TLS is turned on by ssl=true, and configured by ${from.includes('new Redis') ? 'the tls option' : 'REDIS_TLS_CA'}.`
     : 'parameters have the names of options, such as connectTimeout.'
 }
 
@@ -139,7 +133,7 @@ const unknownParameter = (parameter: Parameter, all: readonly Parameter[], from:
     followsSecret || precedesHost || isBareWord
       ? `Unknown parameter at position ${index + 1} in the query of the URL in ${from}. ` +
           'If it is part of a password, write & as %26, ? as %3F and @ as %40.'
-      : `Unknown parameter ${show(parameter.name)} in the URL in ${from}: ${hintFor(parameter)}`,
+      : `Unknown parameter ${show(parameter.name)} in the URL in ${from}: ${hintFor(parameter, from)}`,
   )
 }
 
@@ -164,12 +158,15 @@ const holdsParameter = (encoded: string): boolean =>
   )
 
 // A template such as `?ssl=$SSL` leaves this behind where its variable is unset.
-const isEmptyTls = (parameter: Parameter): boolean => parameter.encoded === '' && optionOf(parameter) === 'tls'
+const isEmptyBoolean = (parameter: Parameter): boolean =>
+  parameter.encoded !== undefined &&
+  unquote(decodeParameter(parameter.encoded)) === '' &&
+  (optionOf(parameter) === 'tls' || optionNamed(optionOf(parameter) ?? '').kind === 'boolean')
 
 /** Converts the parameters of any kind of URL to options, and refuses those that are unknown. */
 const parseQuery = (parameters: readonly Parameter[], from: string): Query => {
   const options = parameters
-    .filter((parameter) => parameter.key !== 'addr' && !isEmptyTls(parameter))
+    .filter((parameter) => parameter.key !== 'addr' && !isEmptyBoolean(parameter))
     .map((parameter) => {
       const option = optionOf(parameter)
       if (option === undefined) throw unknownParameter(parameter, parameters, from)
@@ -200,7 +197,7 @@ const severalHosts = (from: string): Error =>
 const isUnset = ({ name, encoded }: Parameter): boolean =>
   encoded === '' &&
   Object.hasOwn(KIND_OF_OPTION, name) &&
-  (KIND_OF_OPTION[name] !== 'string' || CHECKED_NAMES.includes(name))
+  (optionNamed(name).kind !== 'string' || CHECKED_NAMES.includes(name))
 
 // ioredis ignores a fragment, such as a comment from an env file. One with these characters may hold settings.
 const FRAGMENT = /\s*#[^@=]*$/
@@ -247,7 +244,7 @@ const parsePlainAddress = (text: string, from: string): Values => {
 
 /** Reads what ioredis accepts as a string: a URL, a host, a port or the path of a Unix socket. */
 const parsePlainUrl = (text: string, from: string): ParsedUrl => {
-  if (isPort(text)) return { values: { port: text }, tls: false }
+  if (isPort(text)) return { values: { port: text }, tls: undefined }
   const [address, query = ''] = splitAt(text, '?')
   const isSocket = address.startsWith('/') && !address.startsWith('//')
   const { tls, ...values } = combine(
@@ -356,10 +353,10 @@ const parseSentinelUrl = (rest: string, { dialect, tls: byScheme }: SentinelSche
 
 /** Joins Celery's `sentinel://a;sentinel://b`: one URL for each sentinel, with the same settings. */
 const joinSentinelUrls = (urls: readonly ParsedUrl[], from: string): ParsedUrl => {
-  const settings = urls.map(({ values: { sentinels: _, ...others }, tls }) => ({ ...others, tls }))
+  const settings = urls.map(({ values: { sentinels: _, ...others }, tls }) => ({ ...others, tls: tls === true }))
   const { tls, ...values } = combine(settings, from)
   const sentinels = urls.flatMap((url) => url.values.sentinels as Seed[])
-  return { values: { ...values, sentinels }, tls: tls === true }
+  return { values: { ...values, sentinels }, tls: tls === true || undefined }
 }
 
 // The scheme decides which of the two parsers applies.
@@ -413,7 +410,7 @@ const parseUrls = (text: string, from: string): ParsedUrl => {
 
 const warningsFor = (text: string, from: string): string[] =>
   splitQuery(splitAt(unquote(text), '?')[1] ?? '')
-    .filter((parameter) => KIND_OF_OPTION[optionOf(parameter) ?? ''] === 'number')
+    .filter((parameter) => optionNamed(optionOf(parameter) ?? '').kind === 'number')
     .flatMap(({ name, encoded = '' }) =>
       numberWarnings(decodeParameter(encoded).trim(), `${name} in the URL in ${from}`),
     )

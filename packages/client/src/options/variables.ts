@@ -1,15 +1,16 @@
 import { isDeepStrictEqual } from 'node:util'
-import { LONGEST_TIMER_MS } from '../base/clock.js'
 import { configError } from '../base/errors.js'
 import { warnOnce } from '../base/warn.js'
-import { type Check, checked, milliseconds, millisecondsFrom, orOff, wholeNumber } from './group.js'
-import { KIND_OF_OPTION, OWN_NAMES } from './known-options.js'
-import type { Values } from './layers.js'
-import { isValues, NESTED, valueAt } from './names.js'
+import { checked, fromText } from './group.js'
+import { KIND_OF_OPTION, OWN_NAMES, optionNamed, variableOf } from './known-options.js'
+import { placeOf, type Values } from './layers.js'
+import { checkOf, isValues, NESTED, valueAt } from './names.js'
+import { overridden } from './overrides.js'
 import { type PoolSettings, resolvePool } from './pool.js'
 import { resolve } from './resolve.js'
+import type { Provenance } from './resolved.js'
 import { show } from './show.js'
-import { lookUp, numberWarnings, parseNumber, readTextFile, unquote } from './text.js'
+import { commentWarnings, isOff, lookUp, numberWarnings, parseBoolean, readTextFile, unquote } from './text.js'
 import type { Environment, Options } from './types.js'
 import { suggest } from './typos.js'
 import { emitWarnings } from './warnings.js'
@@ -34,24 +35,8 @@ export interface Variables {
 
 const LOG = 'SWITCHMASTER_LOG'
 
-const WITHOUT_VARIABLE: readonly string[] = [
-  // The address and the credentials belong together, and have the `REDIS_*` variables.
-  ...['host', 'port', 'path', 'name', 'service', 'username', 'password', 'sentinelUsername', 'sentinelPassword'],
-  // These decide how a program has to use its client.
-  ...['lazyConnect', 'monitor'],
-  // These have no effect with sentinels.
-  ...['failoverDetector', 'sentinelMaxConnections', 'sentinelCommandTimeout', 'offlineQueue', 'commandQueue'],
-  ...['maintNotifications', 'maintEndpointType', 'maintRelaxedCommandTimeout', 'maintRelaxedSocketTimeout'],
-]
-
-const variableOf = (option: string): string =>
-  `SWITCHMASTER_${option
-    .replace(/[A-Z]+(?![a-z])|[A-Z]/g, '_$&')
-    .replaceAll('.', '_')
-    .toUpperCase()}`
-
 const hasVariable = (option: string): boolean =>
-  option === 'cache' || (KIND_OF_OPTION[option] !== 'other' && !WITHOUT_VARIABLE.includes(option))
+  option.includes('.') || (optionNamed(option).kind !== 'other' && optionNamed(option).hasVariable !== false)
 
 /** The options that a variable can set, by the variable's name. A group comes before its options. */
 export const OPTIONS: ReadonlyMap<string, string> = new Map(
@@ -82,44 +67,23 @@ const unknownVariable = (name: string): Error => {
   return configError(`Unknown environment variable ${name}: ${hint}`)
 }
 
-const TIME: Check = { ...millisecondsFrom(0, LONGEST_TIMER_MS), example: 5000 }
-
-/** A timeout that ioredis has only if it is set. With 0, every command would time out. */
-const TIMEOUT: Check = orOff({ ...milliseconds, example: 5000 }, undefined)
-
-const among = (...choices: readonly unknown[]): Check => ({
-  expected: choices.map(show).join(' or '),
-  allows: (value) => choices.includes(value),
-})
-
-/** The client checks only its own options, and ioredis checks none. */
-const OF_IOREDIS: Readonly<Record<string, Check>> = {
-  commandTimeout: TIMEOUT,
-  socketTimeout: TIMEOUT,
-  blockingTimeout: TIMEOUT,
-  connectTimeout: orOff(TIME, 0),
-  db: { ...wholeNumber(0), example: 1 },
-  maxRetriesPerRequest: {
-    expected: 'null or a whole number, 0 or more',
-    example: 20,
-    allows: (value) => value === null || wholeNumber(0).allows(value),
-  },
-  family: among(0, 4, 6),
-  protocol: among(2, 3),
-  replyMapping: among('legacy', 'resp3'),
+const parseValue = (name: string, option: string, text: string): unknown => {
+  const value = fromText(name, checkOf(option), text)
+  // The client checks only its own options, and ioredis checks none.
+  return option.includes('.') || OWN_NAMES.includes(option) ? value : checked(name, checkOf(option), value)
 }
 
-const BY_KIND: Readonly<Record<string, Check>> = { number: TIME, boolean: among(true, false) }
+/** A name or a prefix can be any text, and to drop a key prefix would move the application's data. */
+const textWarnings = ({ name, option, value }: Variable): string[] =>
+  isOff(value) && typeof value === 'string' && !checkOf(option).off
+    ? [`${name} is ${show(value)}, which is used as text. To turn it off, unset the variable.`]
+    : commentWarnings(typeof value === 'string' ? value : '', name)
 
-const parseValue = (name: string, option: string, text: string): unknown => {
-  const kind = OWN_NAMES.includes(option) ? undefined : KIND_OF_OPTION[option]
-  const boolean = /^(true|false)$/i.test(text) ? text.toLowerCase() === 'true' : undefined
-  if (option === 'reads.zone') return boolean ?? text
-  if (/^cache\.(in|ex)clude$/.test(option)) return text.split(',').flatMap((prefix) => prefix.trim() || [])
-  const isText = kind === 'string' || option === 'marker.prefix'
-  const value = isText ? text : text === 'null' && kind ? null : (boolean ?? parseNumber(text) ?? text)
-  const check = OF_IOREDIS[option] ?? BY_KIND[kind ?? '']
-  return check ? checked(name, check, value) : value
+const parseLog = (text: string): LogLevel => {
+  const isOn = text === '' || parseBoolean(text)
+  const log = isOn === undefined ? LOG_LEVELS.find((level) => level === text.toLowerCase()) : isOn ? 'info' : 'off'
+  if (log === undefined) throw configError(`Expected ${LOG} to be 'info', 'warn' or 'off', got ${show(text)}.`)
+  return log
 }
 
 /** Sets an option such as `failover.journal.maxBytes`. A limit replaces `journal: true`, which it implies. */
@@ -130,7 +94,8 @@ const assign = (options: Values, [name = '', ...rest]: readonly string[], variab
   }
   if (options[name] === undefined || options[name] === true) options[name] = {}
   const group = options[name]
-  if (!isValues(group)) throw configError(`${variable.name} has no effect with ${name} set to ${show(group)}.`)
+  if (!isValues(group))
+    throw configError(`${variable.name} has no effect with ${name} set to ${show(group)}: remove one of them.`)
   assign(group, rest, variable)
 }
 
@@ -156,15 +121,15 @@ export const readVariables = (env: Environment): Variables => {
   const set = [...OPTIONS]
     .filter(([name]) => textOf(name) !== '')
     .map(([name, option]) => ({ name, option, value: parseValue(name, option, textOf(name)) }))
+    // A setting that is off must not turn its group on.
+    .filter(({ option, value }) => value !== undefined || !option.includes('.'))
   const options: Values = {}
   for (const variable of set) assign(options, variable.option.split('.'), variable)
   if (set.length > 0) check(options, set)
-  const log = LOG_LEVELS.find((level) => level === (textOf(LOG).toLowerCase() || 'info'))
-  if (log === undefined) throw configError(`Expected ${LOG} to be 'info', 'warn' or 'off', got ${show(textOf(LOG))}.`)
-  const warnings = set.flatMap(({ name, value }) =>
-    typeof value === 'number' ? numberWarnings(textOf(name), name) : [],
+  const warnings = set.flatMap((variable) =>
+    typeof variable.value === 'number' ? numberWarnings(textOf(variable.name), variable.name) : textWarnings(variable),
   )
-  return { set, options, log, warnings }
+  return { set, options, log: parseLog(textOf(LOG)), warnings }
 }
 
 /**
@@ -177,9 +142,9 @@ export const readVariables = (env: Environment): Variables => {
  * ```
  */
 export const optionsFromEnv = (
-  env: Environment = process.env,
+  env?: Environment,
 ): Omit<Options, 'replyMapping'> & { readonly pool?: Partial<PoolSettings> } => {
-  const { options, warnings } = readVariables(env)
+  const { options, warnings } = readVariables(env ?? process.env)
   emitWarnings(warnings)
   return options
 }
@@ -192,23 +157,37 @@ export const isApplied = ({ option, value }: Variable, options: Values): boolean
 
 export const isForPool = ({ option }: Variable): boolean => option.startsWith('pool.')
 
-const unappliedIn = (env: Environment, options: Values, maker: 'client' | 'pool'): string | undefined => {
-  try {
-    const names = readVariables(env)
-      .set.filter((variable) => isForPool(variable) === (maker === 'pool') && !isApplied(variable, options))
-      .map(({ name }) => name)
-    return names.length > 0 ? `This ${maker} does not apply ${names.join(', ')}.` : undefined
-  } catch (error) {
-    return (error as Error).message
-  }
-}
-
 export const WHERE_THEY_APPLY =
   'The SWITCHMASTER_* variables apply to the clients that register replaces, and where the application passes optionsFromEnv().'
 
+type Maker = 'client' | 'pool'
+
+const unappliedIn = (env: Environment, options: Values, maker: Maker, provenance: readonly Provenance[]): string => {
+  try {
+    const unapplied = readVariables(env).set.filter(
+      (variable) => isForPool(variable) === (maker === 'pool') && !isApplied(variable, options),
+    )
+    if (unapplied.length === 0) return ''
+    const reasons = unapplied.flatMap(({ name, option }) => {
+      const source = provenance.find(({ setting }) => setting === option)?.source ?? 'options'
+      return valueAt(options, option) === undefined ? [] : overridden(name, placeOf(option, source))
+    })
+    return [
+      `This ${maker} does not apply ${unapplied.map(({ name }) => name).join(', ')}.`,
+      ...reasons,
+      WHERE_THEY_APPLY,
+    ].join(' ')
+  } catch (error) {
+    return `${(error as Error).message} ${WHERE_THEY_APPLY}`
+  }
+}
+
 /** An operator who sets a variable expects it to apply, but only `register` applies it without being asked. */
-export const warnOfUnappliedVariables = (options: Values, maker: 'client' | 'pool'): void => {
-  const problem = namesIn(process.env).length > 0 ? unappliedIn(process.env, options, maker) : undefined
-  if (problem === undefined) return
-  warnOnce('SWITCHMASTER_UNAPPLIED_VARIABLE', `${problem} ${WHERE_THEY_APPLY}`, problem)
+export const warnOfUnappliedVariables = (
+  options: Values,
+  maker: Maker,
+  provenance: readonly Provenance[] = [],
+): void => {
+  const problem = namesIn(process.env).length > 0 && unappliedIn(process.env, options, maker, provenance)
+  if (problem) warnOnce('SWITCHMASTER_UNAPPLIED_VARIABLE', problem, problem)
 }

@@ -1,21 +1,17 @@
 import { warnOnce } from '../base/warn.js'
 import { VARIABLES } from './environment.js'
-import type { Merged } from './layers.js'
+import { isFromProgram, type Merged } from './layers.js'
 import type { Resolved } from './resolved.js'
 import { MASK } from './show.js'
-import { isQuoted, lookUp, unquote } from './text.js'
-import type { Environment } from './types.js'
+import { commentWarnings, isQuoted } from './text.js'
 
-/** Where the settings came from. `env` is given only if the environment has named the address. */
+/** Where the settings came from. */
 interface Origin {
   readonly merged: Merged
   readonly urlAsksForTls: boolean
-  readonly env: Environment | undefined
 }
 
-const TLS_URL = /^(rediss\b|sentinels:)|[?&](ssl|tls)=(true|1|yes|on)\b/i
-
-const unusedTls = (resolved: Resolved, { merged: { values }, urlAsksForTls, env }: Origin): string[] => {
+const unusedTls = (resolved: Resolved, { merged: { values }, urlAsksForTls }: Origin): string[] => {
   const isOn = resolved.provenance.some(({ setting, value }) => setting === 'tls' && value !== 'off')
   if (isOn || values.enableTLSForSentinelMode === false) return []
   if (resolved.kind === 'sentinel' && (values.tls || values.enableTLSForSentinelMode)) {
@@ -24,10 +20,7 @@ const unusedTls = (resolved: Resolved, { merged: { values }, urlAsksForTls, env 
         'enableTLSForSentinelMode: true. Set both, or use a rediss+sentinel:// URL.',
     ]
   }
-  if (urlAsksForTls) return ['The URL asks for TLS, but the tls option turns it off.']
-  const source = resolved.provenance[0]?.source
-  if (!TLS_URL.test(unquote(lookUp(env ?? {}, VARIABLES.url) ?? '')) || source === VARIABLES.url) return []
-  return [`${VARIABLES.url} asks for TLS, but the address comes from ${source}, and connections do not use TLS.`]
+  return urlAsksForTls ? ['The URL asks for TLS, but the tls option turns it off. Remove one of them.'] : []
 }
 
 const suspectPasswords = ({ provenance, readSecrets }: Resolved): string[] =>
@@ -49,6 +42,7 @@ const userWithoutPassword = ({ provenance }: Resolved): string[] => {
 export const warningsFor = (resolved: Resolved, origin: Origin): readonly string[] => [
   ...unusedTls(resolved, origin),
   ...suspectPasswords(resolved),
+  ...resolved.provenance.flatMap(({ value, source }) => (isFromProgram(source) ? [] : commentWarnings(value, source))),
   ...(resolved.kind === 'sentinel' && resolved.credentials ? [] : userWithoutPassword(resolved)),
 ]
 

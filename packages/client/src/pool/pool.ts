@@ -109,7 +109,8 @@ export class Pool extends EventEmitter<PoolEvents> {
    * })
    * ```
    */
-  async use<T>(callback: (redis: Redis) => T | Promise<T>, { signal }: UseOptions = {}): Promise<T> {
+  async use<T>(callback: (redis: Redis) => T | Promise<T>, options?: UseOptions): Promise<T> {
+    const signal = options?.signal
     const borrowedAt = new Error('borrowed here')
     const client = await this.#borrow(signal)
     const lease = this.#lend(client, borrowedAt)
@@ -125,7 +126,8 @@ export class Pool extends EventEmitter<PoolEvents> {
    * Closes the pool permanently. It rejects waiting callers, gives borrowers `drainMs` (default: 1000) to finish, and
    * then closes every connection. It never rejects, and repeated calls return the same promise.
    */
-  close({ drainMs = 1000 }: CloseOptions = {}): Promise<void> {
+  close(options?: CloseOptions): Promise<void> {
+    const drainMs = options?.drainMs ?? 1000
     this.#closed ??= this.#close(drainMs)
     return this.#closed
   }

@@ -112,7 +112,7 @@ export class ClientReads implements Stage, SideConnections {
   view(nodes: ReadFrom, options?: FromOptions): object {
     const from = checkReadFrom(nodes, 'the first argument of from()')
     const viewFor = (demand: Demand): object => commandsThrough(this.#parts.client, this.#sendTo(demand))
-    if (options !== undefined) return viewFor(this.#demand(from, options))
+    if (options !== undefined && options !== null) return viewFor(this.#demand(from, options))
     const view = this.#views.get(from) ?? viewFor({ ...this.#reads, from })
     this.#views.set(from, view)
     return view

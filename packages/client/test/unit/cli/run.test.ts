@@ -41,6 +41,16 @@ describe('switchmaster', () => {
     }
   })
 
+  it.each([
+    [{ REDIS_SENTINEL_SERVICE_HOST: 's1', REDIS_URL: 'sentinel://s2' }, [], 'REDIS_URL is ignored'],
+    [{ REDIS_URL: 'sentinel://s1/3', SWITCHMASTER_DB: '2' }, [], 'SWITCHMASTER_DB overrides db in REDIS_URL'],
+    [{}, ['--url', 'sentinel://s1/a', '--name', 'b'], '--name overrides name in --url'],
+  ])('shows a setting that loses: %j %j', async (env, flags, warning) => {
+    const { stdout, stderr } = await runIn(env, 'env', '--json', ...flags)
+    expect(JSON.parse(stdout).warnings).toEqual([expect.stringContaining(warning)])
+    expect(stderr).toContain(`warning: ${warning}`)
+  })
+
   it('says in which unit it reads a --timeout that looks like seconds', async () => {
     const said = async (time: string) => (await runIn({ REDIS_SENTINELS: 's1' }, 'env', '--timeout', time)).stderr
     expect(await said('5')).toContain('5 milliseconds')

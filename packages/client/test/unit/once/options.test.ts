@@ -30,7 +30,7 @@ describe('the options', () => {
   })
 
   it.each([
-    [{ durable: 1 }, 'Expected durable to be true, false or an object, such as { replicas: 1 }, got 1'],
+    [{ durable: 2 }, 'Expected durable to be true, false or an object, such as { replicas: 1 }, got 2'],
     [{ durable: '' }, 'Expected durable to be true, false or an object'],
     [{ durable: { replicas: 0 } }, "'majority' or 'all', such as 1, got 0"],
     [{ durable: { replicas: '1' } }, "'majority' or 'all', such as 1, got '1'"],

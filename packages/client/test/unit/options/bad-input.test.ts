@@ -49,8 +49,8 @@ describe('bad input is refused with what was expected, what was got and from whe
       [{ sentinels, timing: { roleTimeoutMs: '1000' } }],
       "Expected timing.roleTimeoutMs to be a number above 0 and up to 2147483647 (milliseconds), such as 1000, got '1000'.",
     ],
-    [[{ sentinels, joinWrites: 'yes' }], "Expected joinWrites (from options) to be true or false, got 'yes'."],
-    [[{ port: 6379, joinWrites: 1 }], 'Expected joinWrites (from options) to be true or false, got 1.'],
+    [[{ sentinels, joinWrites: 'tick' }], "Expected joinWrites (from options) to be true or false, got 'tick'."],
+    [[{ port: 6379, joinWrites: 2 }], 'Expected joinWrites (from options) to be true or false, got 2.'],
     [
       [{ sentinels, resend: 'sometimes' }],
       "Expected resend to be 'safe', 'once', 'all', 'none', { also, not } or a function, got 'sometimes'.",

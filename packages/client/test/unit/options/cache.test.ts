@@ -15,7 +15,7 @@ it('fills in the limits, and takes the lease from the heartbeat interval', () =>
 })
 
 it.each([
-  [{ cache: 'true' }, 'Expected cache to be true, false or'],
+  [{ cache: 'lru' }, 'Expected cache to be true, false or'],
   [{ cache: [] }, 'Expected cache to be an object'],
   [{ cache: { ttl: 5 } }, "'cache.ttl'"],
   [{ cache: { ttlMs: 0 } }, 'cache.ttlMs'],

@@ -68,7 +68,7 @@ describe('a URL', () => {
   it.each([
     ['redis://a?colour=red', "Unknown parameter 'colour'"],
     ['redis+sentinel://a?socket_timeout=5', "did you mean 'socketTimeout', in milliseconds?"],
-    ['rediss://a?ssl_cert_reqs=none', 'REDIS_TLS_CA'],
+    ['rediss://a?ssl_cert_reqs=none', 'TLS is turned on by ssl=true'],
     ['redis://a?connectTimeout=5s', 'a number of milliseconds'],
     ['redis://a?readFrom=replica', 'no effect without sentinels'],
     ['redis+sentinel://a?port=1', 'no effect'],

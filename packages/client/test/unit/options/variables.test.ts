@@ -29,7 +29,7 @@ it.each([
   [{ SWITCHMASTER_MARKER_PREFIX: 'a:', SWITCHMASTER_RESEND: 'safe' }, /^Invalid SWITCHMASTER_.*marker has no effect/],
   [{ SWITCHMASTER_LOG: 'debug' }, /SWITCHMASTER_LOG to be 'info', 'warn' or 'off'/],
   [{ SWITCHMASTER_FAILOVER_FENCETIMEOUTMS: '1' }, /did you mean SWITCHMASTER_FAILOVER_FENCE_TIMEOUT_MS\?/],
-  [{ SWITCHMASTER_DURABLE: '1' }, /^Invalid SWITCHMASTER_DURABLE: .*true, false or an object/],
+  [{ SWITCHMASTER_DURABLE: '2' }, /^Invalid SWITCHMASTER_DURABLE: .*true, false or an object/],
   [{ switchmaster_resend: 'all' }, /did you mean SWITCHMASTER_RESEND\?/],
   [{ SWITCHMASTER_ISOLATION: 'fence' }, /did you mean SWITCHMASTER_FAILOVER_ISOLATION\?/],
   [{ SWITCHMASTER_COMMAND_TIMEOUT: '5s' }, /SWITCHMASTER_COMMAND_TIMEOUT to be false or a number above 0/],

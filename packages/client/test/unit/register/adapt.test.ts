@@ -90,11 +90,11 @@ it("lets the application's options win over the variables, one by one", () => {
 
 it("keeps the variables where the application's option of that name means something else", () => {
   expect(
-    adapted([{ sentinels, failover: { retries: 3 }, durable: 'yes' }], { failover: { fence: 'all' }, durable: true }),
+    adapted([{ sentinels, failover: { retries: 3 }, durable: 'disk' }], { failover: { fence: 'all' }, durable: true }),
   ).toMatchObject({
     failover: { fence: 'all' },
     once: { durable: { replicas: 1 } },
-    foreign: { failover: { retries: 3 }, durable: 'yes' },
+    foreign: { failover: { retries: 3 }, durable: 'disk' },
   })
 })
 
@@ -134,7 +134,7 @@ it.each([
 })
 
 it('reports a value of restartScans that is not a boolean', () => {
-  expect(adapted([{ sentinels, failover: { restartScans: 'no' } }]).problems).toEqual([
+  expect(adapted([{ sentinels, failover: { restartScans: 'later' } }]).problems).toEqual([
     expect.stringContaining('failover.restartScans to be true or false'),
   ])
 })

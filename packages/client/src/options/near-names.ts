@@ -1,0 +1,76 @@
+import { variableOf } from './known-options.js'
+import type { Resolved } from './resolved.js'
+import { isOff, lookUp, unquote } from './text.js'
+import type { Environment } from './types.js'
+import { suggest } from './typos.js'
+
+interface NearName {
+  /** The setting that these variables seem to be for. */
+  readonly setting: string
+  /** What follows `REDIS_` in the variables that are read. */
+  readonly known: readonly string[]
+  /** The same for the names that other clients and charts use. */
+  readonly others: RegExp
+  readonly cure?: string
+}
+
+const NEAR_NAMES: readonly NearName[] = [
+  { setting: 'sentinels', known: ['SENTINELS'], others: /^SENTINEL_(HOSTS?|NODES|ADDR(S|ESS(ES)?)?)$/ },
+  { setting: 'sentinels', known: ['URL'], others: /^(HOST(NAME)?|DSN|CONNECTION_STRING|SENTINEL_UR[IL]S?)$/ },
+  {
+    setting: 'name',
+    known: ['SENTINEL_MASTER_NAME'],
+    others: /^(SENTINEL_(MASTER|NAME)|(SENTINEL_)?MASTER_(NAME|SET))$/,
+  },
+  { setting: 'username', known: ['USERNAME'], others: /^USER$/ },
+  { setting: 'password', known: ['PASSWORD'], others: /^(PASS|PWD|AUTH|AUTH_TOKEN)$/ },
+  { setting: 'sentinelUsername', known: ['SENTINEL_USERNAME'], others: /^SENTINEL_USER$/ },
+  { setting: 'sentinelPassword', known: ['SENTINEL_PASSWORD'], others: /^SENTINEL_(PASS|PWD|AUTH)$/ },
+  { setting: 'tls', known: ['TLS_CA', 'TLS_CERT', 'TLS_KEY'], others: /^((SSL_)?CA(_CERTS?)?|TLS_CA_CERT)(_PATH)?$/ },
+  {
+    setting: 'tls',
+    known: [],
+    others: /^(USE_|ENABLE_)?(TLS|SSL)(_ENABLED?)?$/,
+    cure: 'set REDIS_TLS_CA, or put a rediss+sentinel:// URL in REDIS_URL',
+  },
+  {
+    setting: 'db',
+    known: [],
+    others: /^(DB|DATABASE)(_INDEX|_NUMBER)?$/,
+    cure: 'pass the option db, or put the database in REDIS_URL',
+  },
+  { setting: 'keyPrefix', known: [], others: /^(KEY_)?PREFIX$/, cure: 'pass the option keyPrefix' },
+  { setting: 'durable', known: [], others: /^DURABLE$/, cure: 'pass the option durable' },
+]
+
+const isDefault = (text = ''): boolean => isOff(text) || ['', 'mymaster', 'default'].includes(unquote(text))
+
+const hintFor = (name: string, isOpen: (setting: string) => boolean): string[] => {
+  const [, rest = '', file = ''] = /^REDIS_(.*?)(_FILE)?$/.exec(name.toUpperCase()) ?? []
+  if (name === name.toUpperCase() && NEAR_NAMES.some(({ known }) => known.includes(rest))) return []
+  const near =
+    NEAR_NAMES.find(({ others }) => others.test(rest)) ?? NEAR_NAMES.find(({ known }) => suggest(rest, known))
+  if (!near || !isOpen(near.setting)) return []
+  const meant = near.others.test(rest) ? near.known[0] : suggest(rest, near.known)
+  return [`${name} is not read by this client: ${near.cure ?? `set REDIS_${meant}${file} instead`}.`]
+}
+
+/** Hints for the variables that look like ours. `isOpen` tells whether a setting still lacks a value. */
+export const nearNameHints = (env: Environment, isOpen: (setting: string) => boolean): string[] =>
+  Object.keys(env)
+    .filter((name) => /^\uFEFF?REDIS_/i.test(name) && !isDefault(env[name]))
+    .flatMap((name) => hintFor(name.replace(/^\uFEFF/, ''), isOpen))
+
+/** A setting that has a value needs no hint: the program has probably read the variable itself. */
+export const isUnset = (resolved: Resolved, setting: string, env: Environment): boolean => {
+  const options: Readonly<Record<string, unknown>> = { ...resolved.ioredis }
+  const source = resolved.provenance.find((row) => row.setting === setting)?.source
+  // Nobody has chosen an address that comes from Kubernetes.
+  if (setting === 'sentinels') return source?.endsWith('_SERVICE_HOST') === true && !options.service
+  if (resolved.kind === 'plain' && /^(name|sentinel)/.test(setting)) return false
+  const provider = /^sentinel/.test(setting) ? options.sentinelCredentials : options.credentials
+  if (provider && /name$|password$/i.test(setting) && setting !== 'name') return false
+  // Such a variable has its own warning if it does not apply.
+  if (lookUp(env, variableOf(setting))) return false
+  return source === 'default' || (source === undefined && options[setting] === undefined)
+}
