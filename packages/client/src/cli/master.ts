@@ -1,5 +1,6 @@
 import { type Address, formatAddress } from '../base/address.js'
 import type { SwitchmasterError } from '../base/errors.js'
+import { adviceFor } from '../options/advice.js'
 import type { ResolvedSentinel } from '../options/resolved.js'
 import { watcherOf } from '../topology/registry.js'
 import type { Flags } from './flags.js'
@@ -30,7 +31,7 @@ export const findMaster = async (flags: Flags, surroundings: Surroundings): Prom
     for (;;) {
       await watch.settled(signal).catch(() => {})
       if (watch.master) return { resolved, master: watch.master, epoch: watch.topology.epoch }
-      const problem = watch.problem()
+      const problem = watch.problem(adviceFor(resolved, surroundings.env))
       if (signal.aborted || !mayPass(problem)) throw problem
     }
   } finally {

@@ -50,7 +50,7 @@ const verify = async (connection: SideConnection, access: NodeAccess, signal: Ab
   if (answer.type === 'refused') {
     if (role === 'master') provided?.refused()
     else provided?.refusedByReplica()
-    throw refusedError(target, answer.reason)
+    throw refusedError(target, answer.reason, settings.advice)
   }
   watch.facts.reached(target)
   watch.facts.sightings.add(answer)
@@ -120,7 +120,7 @@ const attempt = async (target: Address, access: NodeAccess, cancel: AbortControl
 
 /** A replica client also tries doubtful replicas. If one is unreachable and none is up, the error is that it has none. */
 const explain = (cause: unknown, target: Address, { settings, watch }: NodeAccess): SwitchmasterError => {
-  const error = dataError(target, cause, diagnose(target, watch))
+  const error = dataError(target, cause, diagnose(target, watch, cause, settings.advice), settings.advice)
   if (error.code !== 'MASTER_UNREACHABLE' || settings.role !== 'slave' || settings.probesReplicas) return error
   return watch.replicas.some((replica) => healthOf(replica) === 'up')
     ? error

@@ -93,7 +93,9 @@ export class TopologyConnector extends AbstractConnector implements Follower {
   }
 
   #whyNoTarget(): SwitchmasterError {
-    return this.watch.master ? notTheRole.noReplica(this.#settings.masterName) : this.watch.problem()
+    return this.watch.master
+      ? notTheRole.noReplica(this.#settings.masterName)
+      : this.watch.problem(this.#settings.advice)
   }
 
   /** Whether the last attempt knew where to go. */

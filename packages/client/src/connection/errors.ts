@@ -1,37 +1,65 @@
-import { type Address, formatAddress } from '../base/address.js'
+import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { reasonOf } from '../base/excerpt.js'
-import { AT_MAXCLIENTS, describeTilt, isFull, isTlsError } from '../sentinels/errors.js'
+import { type Advice, GENERAL_ADVICE } from '../options/advice.js'
+import {
+  AT_MAXCLIENTS,
+  describeTilt,
+  isFull,
+  isReset,
+  isTlsError,
+  MAY_REQUIRE_TLS,
+  tlsAdvice,
+} from '../sentinels/errors.js'
+import { mayBeUp } from '../sentinels/replica-health.js'
 import type { Role } from '../server/role.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 
-const CHECK_ADDRESS = 'retrying; if this persists, check that the address is reachable from here'
+const AWAIT_FAILOVER = 'retrying until it returns or the sentinels replace it'
 
-/** Says what happens next for a node that cannot be used. Only one that this process has never reached may be cut off from it. */
-export const diagnose = (address: Address, watch: MasterWatch): string => {
+/**
+ * Says what happens next for a node that cannot be used. One that this process has never reached may be cut off from it,
+ * but may as well have crashed before the sentinels have noticed.
+ */
+export const diagnose = (
+  address: Address,
+  watch: MasterWatch,
+  cause?: unknown,
+  advice: Advice = GENERAL_ADVICE,
+): string => {
   if (watch.tilted.length > 0) return `retrying; ${describeTilt(watch.tilted)}`
-  const isDown = watch.facts.hasReached(address) || watch.isMasterSuspected || watch.isFailingOver
-  return isDown ? 'retrying until it returns or the sentinels replace it' : CHECK_ADDRESS
+  const isDown =
+    watch.facts.hasReached(address) ||
+    watch.isMasterSuspected ||
+    watch.isFailingOver ||
+    watch.replicas.some((replica) => sameAddress(replica, address) && !mayBeUp(replica))
+  if (isDown) return AWAIT_FAILOVER
+  const cure = isReset(cause) ? `${MAY_REQUIRE_TLS}: ${advice('tls')}` : 'this process needs a route to it, or natMap'
+  return `${AWAIT_FAILOVER}; if they still report it as up after down-after-milliseconds, ${cure}`
 }
 
-/** Why a data node could not be used. */
-export const dataError = (address: Address, cause: unknown, advice: string = CHECK_ADDRESS): SwitchmasterError => {
+/** Why a data node could not be used. `next` says what happens now, if the node has not refused a setting. */
+export const dataError = (
+  address: Address,
+  cause: unknown,
+  next = 'check that it is running',
+  advice: Advice = GENERAL_ADVICE,
+): SwitchmasterError => {
   if (cause instanceof SwitchmasterError) return cause
   const text = reasonOf(cause)
   const at = formatAddress(address)
   if (isTlsError(cause)) {
-    const message = `the TLS connection to ${at} failed (${text}): check tls, or REDIS_TLS_CA`
+    const message = `the TLS connection to ${at} failed (${text}): ${tlsAdvice(cause, advice('tls'))}`
     return new SwitchmasterError('TLS_FAILED', message, { cause })
   }
-  const message = `cannot use ${at}, the node that the sentinels report (${text}): ${isFull(cause) ? AT_MAXCLIENTS : advice}`
+  const message = `cannot use ${at}, the node that the sentinels report (${text}): ${isFull(cause) ? AT_MAXCLIENTS : next}`
   return new SwitchmasterError('MASTER_UNREACHABLE', message, { cause })
 }
 
-export const refusedError = (address: Address, cause: Error): SwitchmasterError =>
+export const refusedError = (address: Address, cause: Error, advice: Advice = GENERAL_ADVICE): SwitchmasterError =>
   new SwitchmasterError(
     'MASTER_AUTH_FAILED',
-    `authentication to ${formatAddress(address)} failed (${reasonOf(cause)}): set password (and username), or ` +
-      'REDIS_PASSWORD',
+    `authentication to ${formatAddress(address)} failed (${reasonOf(cause)}): ${advice('password')}`,
     { cause },
   )
 

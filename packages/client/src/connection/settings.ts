@@ -4,6 +4,7 @@ import { type Clock, LONGEST_TIMER_MS, systemClock } from '../base/clock.js'
 import type { Random } from '../base/random.js'
 import type { ProvidedCredentials } from '../credentials/provided.js'
 import type { SecretsKeeper } from '../credentials/secrets-keeper.js'
+import { type Advice, adviceFor } from '../options/advice.js'
 import { CONNECT_TIMEOUT_MS } from '../options/defaults.js'
 import type { DataSecrets, ResolvedSentinel } from '../options/resolved.js'
 import type { Failover } from '../options/types.js'
@@ -36,6 +37,7 @@ export interface ClientSettings {
   readonly secrets: () => DataSecrets
   /** Where a function of the program gives the user name and password. */
   readonly provided?: ProvidedCredentials | undefined
+  readonly advice?: Advice
   readonly clock: Clock
   readonly random: Random
   readonly dial: typeof dial
@@ -73,6 +75,10 @@ export const clientSettings = (
     }
   },
   provided: keeper.provided,
+  advice: (setting) =>
+    setting === 'password' && keeper.overridden
+      ? 'check the credentials that were passed to auth()'
+      : adviceFor(resolved, process.env)(setting),
   clock: systemClock,
   random: Math.random,
   dial,

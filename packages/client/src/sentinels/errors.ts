@@ -2,6 +2,7 @@ import type { Address } from '../base/address.js'
 import { formatAddress } from '../base/address.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { reasonOf } from '../base/excerpt.js'
+import type { Advice } from '../options/advice.js'
 import { PutAside } from './aside.js'
 
 /** Why a sentinel could not be used, told apart by what it or the network said. */
@@ -24,12 +25,9 @@ export const sentinelError = (address: Address, cause: unknown): SwitchmasterErr
     )
   }
   if (isLogOnRefusal(cause)) {
-    return new SwitchmasterError(
-      'SENTINEL_AUTH_FAILED',
-      `authentication to the sentinel ${at} failed (${text}): set sentinelPassword (and sentinelUsername), or ` +
-        'REDIS_SENTINEL_PASSWORD',
-      { cause },
-    )
+    return new SwitchmasterError('SENTINEL_AUTH_FAILED', `authentication to the sentinel ${at} failed (${text})`, {
+      cause,
+    })
   }
   if (/unknown command|unknown RESP type|protocol error/i.test(text)) {
     return new SwitchmasterError(
@@ -40,14 +38,18 @@ export const sentinelError = (address: Address, cause: unknown): SwitchmasterErr
     )
   }
   if (isTlsError(cause)) {
-    return new SwitchmasterError(
-      'TLS_FAILED',
-      `the TLS connection to the sentinel ${at} failed (${text}): check sentinelTLS, or REDIS_TLS_CA`,
-      { cause },
-    )
+    return new SwitchmasterError('TLS_FAILED', `the TLS connection to the sentinel ${at} failed (${text})`, { cause })
   }
   const problem = isFull(cause) ? `refuses connections (${text}): ${AT_MAXCLIENTS}` : `cannot be reached (${text})`
   return new SwitchmasterError('SENTINEL_UNREACHABLE', `the sentinel ${at} ${problem}`, { cause })
+}
+
+/** Clients share their sentinel connections, so each adds its own advice to an error of one. */
+export const withAdvice = ({ code, message, cause }: SwitchmasterError, advice: Advice): string => {
+  if (code === 'SENTINEL_AUTH_FAILED') return `${message}: ${advice('sentinelPassword')}`
+  if (code === 'SENTINEL_UNREACHABLE' && isReset(cause))
+    return `${message}: ${MAY_REQUIRE_TLS}: ${advice('sentinelTLS')}`
+  return code === 'TLS_FAILED' ? `${message}: ${tlsAdvice(cause, advice('sentinelTLS'))}` : message
 }
 
 export const isFull = (error: unknown): boolean => /max number of clients/.test(reasonOf(error))
@@ -60,8 +62,25 @@ export const describeTilt = (sentinels: readonly Address[]): string =>
 
 export const isLogOnRefusal = (error: unknown): boolean => /WRONGPASS|NOAUTH|invalid password/i.test(reasonOf(error))
 
+const codeOf = (error: unknown): string => (error instanceof Error && 'code' in error ? String(error.code) : '')
+
+/** A server with TLS resets a connection without it. */
+export const isReset = (error: unknown): boolean => codeOf(error) === 'ECONNRESET'
+
+export const MAY_REQUIRE_TLS = 'it may require TLS or a client certificate'
+
 /** Certificate and handshake errors of Node's TLS and of OpenSSL beneath it. */
-export const isTlsError = (error: unknown): boolean => {
-  const code = error instanceof Error && 'code' in error ? String(error.code) : ''
-  return /^ERR_(SSL|TLS)_|CERT|SELF_SIGNED|UNABLE_TO_(GET|VERIFY)|^EPROTO$/.test(code)
+export const isTlsError = (error: unknown): boolean =>
+  /^ERR_(SSL|TLS)_|CERT|SELF_SIGNED|UNABLE_TO_(GET|VERIFY)|^EPROTO$/.test(codeOf(error))
+
+/** No certificate in the client's settings cures these failures. For any other, it returns `ofSettings`. */
+export const tlsAdvice = (error: unknown, ofSettings: string): string => {
+  const code = codeOf(error)
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
+    return "add this name or address to the server's certificate, or use one that it has"
+  if (/^CERT_(HAS_EXPIRED|NOT_YET_VALID)$/.test(code))
+    return "check the dates of the server's certificates, and this machine's clock"
+  if (/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/.test(code))
+    return 'this port does not use TLS, so use another or turn TLS off'
+  return ofSettings
 }

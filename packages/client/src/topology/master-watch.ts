@@ -2,11 +2,13 @@ import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import { afterSteps } from '../base/clock.js'
 import { type ErrorCode, SwitchmasterError } from '../base/errors.js'
 import { unlessAborted } from '../base/unless-aborted.js'
+import { type Advice, GENERAL_ADVICE } from '../options/advice.js'
 import type { Failover, Timing } from '../options/types.js'
 import { Probe } from '../promotion/probe.js'
 import { type NodeTasks, watchPromotions, watchRoles } from '../promotion/role-watch.js'
 import type { Answer, MasterAnswer, Replica, Translate } from '../sentinels/answer.js'
 import type { AsideReason } from '../sentinels/aside.js'
+import { withAdvice } from '../sentinels/errors.js'
 import type { SentinelEvent } from '../sentinels/events.js'
 import type { Members, UnheardSentinel } from '../sentinels/members.js'
 import { Inspector } from '../server/inspector.js'
@@ -329,15 +331,14 @@ export class MasterWatch {
   }
 
   /** Explains why no master is known, and distinguishes an unknown master name from sentinels that do not reply. */
-  problem(): SwitchmasterError {
+  problem(advice: Advice = GENERAL_ADVICE): SwitchmasterError {
     const views = [...this.#state.views]
     const errors = this.#sentinels.errors()
     const unaware = views.filter(([, { statement }]) => statement.type === 'unknown-name').map(([sentinel]) => sentinel)
     if (unaware.length > 0) {
       return new SwitchmasterError(
         'MASTER_NAME_UNKNOWN',
-        `no master named '${this.name}' is monitored by ${unaware.join(', ')}: set the name option or ` +
-          'REDIS_SENTINEL_MASTER_NAME to a name listed by SENTINEL MASTERS',
+        `no master named '${this.name}' is monitored by ${unaware.join(', ')}: SENTINEL MASTERS lists the names; ${advice('name')}`,
       )
     }
     const code = BY_URGENCY.find((candidate) => errors.some((error) => error.code === candidate))
@@ -352,7 +353,7 @@ export class MasterWatch {
     }
     const others = errors.length - 1
     const more = others > 0 ? `; ${others} more ${others === 1 ? 'sentinel is' : 'sentinels are'} also unavailable` : ''
-    return new SwitchmasterError(first.code, `${first.message}${more}`, { cause: first })
+    return new SwitchmasterError(first.code, `${withAdvice(first, advice)}${more}`, { cause: first })
   }
 
   members({ voters, unheard }: Members): void {

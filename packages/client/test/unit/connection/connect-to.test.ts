@@ -33,6 +33,7 @@ const withoutRole = async (hello: string) => {
     denied: () => {},
     willDisconnect: () => false,
     tilted: [],
+    replicas: [],
     withLatency: (ms: number) => ms,
     facts: {
       reached: () => {},

@@ -41,6 +41,7 @@ it.each([
   expect(codeOf(error)).toBe('SENTINEL_AUTH_FAILED')
   expect(error).toMatchObject({ retryable: false, outcome: 'not-executed' })
   expect(String(error)).not.toContain('guess')
+  expect(String(error)).toMatch(/(set|check) the option sentinelPassword/)
   expect(errors.map(codeOf)).toContain('SENTINEL_AUTH_FAILED')
 })
 
@@ -53,6 +54,7 @@ it.each([
   errorsOf(redis)
   const error = await rejection(redis.get('key'), 1000)
   expect(codeOf(error)).toBe('MASTER_AUTH_FAILED')
+  expect(String(error)).toMatch(/(set|check) the option password/)
   expect(String(error)).not.toContain('guess')
 })
 

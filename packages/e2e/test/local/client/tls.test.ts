@@ -45,10 +45,13 @@ it('sentinelTLS is for the sentinels, tls with enableTLSForSentinelMode for the 
 })
 
 it('tls alone, as in ioredis, does not encrypt the connection to the data nodes', async () => {
-  await using redis = new Redis(options({ sentinelTLS: { ca }, tls: { ca } }))
+  // With its own failover options, it does not share the knowledge that the previous client has reached the master.
+  await using redis = new Redis(options({ sentinelTLS: { ca }, tls: { ca }, failover: { promote: 'confirmed' } }))
   errorsOf(redis)
   // The sentinels have answered, the master takes nothing but TLS.
-  expect(codeOf(await rejection(redis.connect()))).toBe('MASTER_UNREACHABLE')
+  const error = await rejection(redis.connect())
+  expect(codeOf(error)).toBe('MASTER_UNREACHABLE')
+  expect(String(error)).toContain('set the options tls and enableTLSForSentinelMode')
   expect(redis.topology.master).toEqual(placeOf(cluster.master))
 })
 
