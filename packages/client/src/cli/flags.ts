@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util'
 import { SwitchmasterError } from '../base/errors.js'
 import { parseAddressList } from '../options/address.js'
 import { checkOption } from '../options/known-options.js'
+import { parseList } from '../options/list.js'
 import { show } from '../options/show.js'
 import { unquote } from '../options/text.js'
 import { suggest } from '../options/typos.js'
@@ -128,7 +129,7 @@ const read = (args: readonly string[]): Request => {
   const to = values.to && unquote(values.to)
   const timeoutMs = parseTimeout(command, timeout)
   if (command === 'switchover') checkSwitchover(to, timeoutMs)
-  const accept = (values.accept ?? []).flatMap((list) => unquote(list).split(/[\s,]+/)).filter(Boolean)
+  const accept = (values.accept ?? []).flatMap((list) => parseList(list, String, String))
   const flags = {
     ...address,
     ...(to === undefined ? {} : { to }),
