@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { setTimeout as delay } from 'node:timers/promises'
 import { isMainThread } from 'node:worker_threads'
 import { warnOnce } from '../base/warn.js'
@@ -6,6 +6,8 @@ import type { Logger } from '../log-to.js'
 import { isForPool, type Variable, type Variables } from '../options/variables.js'
 import { emitWarnings } from '../options/warnings.js'
 import type { Copy } from './copy.js'
+import { type Unreplaceable, unreplaceableIn } from './libraries.js'
+import { describeUnreplaceable, whyNothingReplaced } from './nothing-replaced.js'
 
 /** Long enough for most applications to have made their clients. */
 const PATIENCE_MS = 30_000
@@ -14,34 +16,59 @@ const NOT_REPLACED = 'SWITCHMASTER_NOT_REPLACED'
 
 const notReplaced = (message: string): void => warnOnce(NOT_REPLACED, message, message)
 
-/** ioredis has this text in its code for sentinels, and a minifier keeps it. */
-const TEXT_OF_IOREDIS = 'All sentinels are unreachable'
-
-const bundlesIoredis = (program: string | undefined): boolean => {
+const resolved = (request: string | undefined, from: string | undefined): string | undefined => {
   try {
-    return program !== undefined && readFileSync(require.resolve(program)).includes(TEXT_OF_IOREDIS)
+    return request && from && createRequire(from).resolve(request)
   } catch {
-    return false
+    return undefined
   }
 }
+
+/** Tools are installed as packages, and a launcher such as Yarn or a cluster's primary waits for its children. */
+const isTool = (main = ''): boolean =>
+  /[\\/]node_modules[\\/]/.test(main) || process.getActiveResourcesInfo().includes('ProcessWrap')
 
 const print = (message: string): void => void process.stderr.write(`switchmaster: ${message}\n`)
 const discard = (): void => {}
 
-/** Tells the operator, once each, what was replaced and what could not be. It is silent in a process without ioredis. */
+/** Tells the operator, once each, what was replaced and what could not be. */
 export class Notices {
   readonly #variables: Variables
   readonly #logger: Logger
   readonly #loaded = new Set<string>()
   readonly #replaced = new Set<string>()
   #isLogging = false
+  #expectsClient: boolean
+  #hasPlainClient = false
+  #nodeRedis: Unreplaceable | undefined
 
   constructor(variables: Variables) {
     const { log } = variables
     this.#variables = variables
     this.#logger = { info: log === 'info' ? print : discard, warn: log === 'off' ? discard : print }
     // Most worker threads, such as those of loggers and loaders, have no use for Redis.
-    if (isMainThread && log !== 'off') this.#expectClient()
+    this.#expectsClient = isMainThread && log !== 'off'
+    if (!this.#expectsClient) return
+    this.#checkLater()
+    process.on('exit', () => this.#check(true))
+  }
+
+  loadedNodeRedis(file: string): void {
+    this.#nodeRedis ??= { library: 'node-redis', file }
+  }
+
+  /** A script opens a connection. Its client is in use, so the warning does not depend on what else was replaced. */
+  connecting(script: string): void {
+    for (const found of unreplaceableIn(script)) {
+      this.#expectsClient = false
+      warnOnce(NOT_REPLACED, this.#withVariables(describeUnreplaceable(found)), `${NOT_REPLACED} ${found.library}`)
+    }
+  }
+
+  /** A client without sentinels was made. One with sentinels may still follow it. */
+  plainClient(): void {
+    if (this.#expectsClient && !this.#hasPlainClient) this.#checkLater()
+    this.#hasPlainClient = true
   }
 
   loaded({ title }: Copy): void {
@@ -96,21 +123,38 @@ export class Notices {
     warnOnce('SWITCHMASTER_UNAPPLIED_VARIABLE', message, message)
   }
 
-  /** Warns if no client has been replaced after a while, or when the process exits. */
-  #expectClient(): void {
-    const check = (): void => {
-      process.off('exit', check)
-      const [, program] = process.argv
-      if (this.#replaced.size > 0 || (this.#loaded.size === 0 && !bundlesIoredis(program))) return
-      const reason =
-        this.#loaded.size === 0
-          ? 'its ioredis is inside a bundle, where it cannot be replaced. Mark ioredis as external.'
-          : `it has loaded ${[...this.#loaded].join(' and ')}, but has made no client that uses the sentinels option.`
-      const message = `no Redis client has been replaced so far in the main thread of ${program ?? 'this process'}: ${reason}`
-      // `process.emitWarning()` waits for the next tick, which an exiting process does not have.
-      process.emit('warning', Object.assign(new Error(message), { name: 'SwitchmasterWarning', code: NOT_REPLACED }))
-    }
-    void delay(PATIENCE_MS, undefined, { ref: false }).then(check)
-    process.on('exit', check)
+  /** Adds the variables that the operator believes to apply. */
+  #withVariables(message: string): string {
+    const names = this.#variables.set.map(({ name }) => name)
+    return names.length > 0 ? `${message} Only replaced clients apply ${names.join(', ')}.` : message
+  }
+
+  #checkLater(): void {
+    void delay(PATIENCE_MS, undefined, { ref: false }).then(() => this.#check(false))
+  }
+
+  /** Warns if no client has been replaced, and no other warning has said why. */
+  #check(isExiting: boolean): void {
+    if (!this.#expectsClient || this.#replaced.size > 0) return
+    // npm's commands are links, so only the resolved path shows where a program is installed.
+    const main = resolved(process.argv[1], __filename)
+    const looksLikeTool = isTool(main)
+    const [inMain] = main && !looksLikeTool ? unreplaceableIn(main) : []
+    const reason = whyNothingReplaced({
+      isExiting,
+      isTool: looksLikeTool,
+      copies: [...this.#loaded],
+      hasIoredisInstalled: ['ioredis', 'iovalkey'].some((name) => resolved(name, main)),
+      hasPlainClient: this.#hasPlainClient,
+      unreplaceable: inMain ?? this.#nodeRedis,
+      hasOptions: this.#variables.set.length > 0,
+    })
+    if (reason === undefined) return
+    this.#expectsClient = false
+    const message = this.#withVariables(
+      `no Redis client has been replaced so far in the main thread of ${main ?? 'this process'}: ${reason}`,
+    )
+    // `process.emitWarning()` waits for the next tick, which an exiting process does not have.
+    process.emit('warning', Object.assign(new Error(message), { name: 'SwitchmasterWarning', code: NOT_REPLACED }))
   }
 }

@@ -73,6 +73,7 @@ export class Replacement {
     const replaced = usesSentinels(args) ? this.#replace(args, Subclass, given.some(hasCopiedConnector)) : undefined
     // This package's own connections have both options too, and all of them are made by subclasses.
     if (!Subclass && overridesSentinels(args)) this.#notices.ownConnector(this.#copy)
+    if (!replaced) this.#notices.plainClient()
     return replaced ?? Reflect.construct(Original, args, Subclass ?? Original)
   }
 

@@ -15,6 +15,7 @@ const PACKAGES = {
   'ioredis-5': 'neighbours/node_modules/ioredis-5',
   'ioredis-6': 'neighbours/node_modules/ioredis',
   iovalkey: 'packages/e2e/node_modules/iovalkey',
+  redis: 'packages/e2e/node_modules/redis',
   bullmq: 'neighbours/node_modules/bullmq-5',
 }
 

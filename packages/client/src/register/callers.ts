@@ -1,0 +1,26 @@
+import { Socket } from 'node:net'
+import { getCallSites } from 'node:util'
+
+/** Enough to reach the caller through `tls.connect()` and the wrappers of tracers. */
+const MAX_FRAMES = 16
+
+/** A socket that Node.js opens for HTTP says nothing about Redis, whichever file has made the request. */
+const HTTP = /^node:.*(http|undici)/
+
+/**
+ * Reports the path or URL of each script that opens a connection. The stack names a chunk however it was loaded, and a
+ * tool that only reads or loads the chunk is not on it. The `net.client.socket` channel misses TLS on Node.js 22.12.
+ */
+export const watchCallers = (report: (script: string) => void): void => {
+  const seen = new Set([__filename])
+  const { connect } = Socket.prototype
+  Socket.prototype.connect = function (this: Socket, ...args: unknown[]): Socket {
+    const scripts = getCallSites(MAX_FRAMES, { sourceMap: false }).map(({ scriptName }) => scriptName)
+    for (const script of scripts.some((name) => HTTP.test(name)) ? [] : scripts) {
+      if (seen.has(script) || script.startsWith('node:')) continue
+      seen.add(script)
+      report(script)
+    }
+    return Reflect.apply(connect, this, args)
+  }
+}
