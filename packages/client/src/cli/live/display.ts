@@ -1,6 +1,6 @@
 import { printable } from '../printable.js'
 import type { Screen, Surroundings } from '../surroundings.js'
-import { type Happening, timeOfDay } from './happening.js'
+import { type LogLine, timeOfDay } from './happening.js'
 import { type Line, picture, type Scene, summary } from './picture.js'
 
 /** Where `watch` shows what it sees. */
@@ -46,7 +46,7 @@ const onScreen = (screen: Screen, stdout: Surroundings['stdout']): Display => {
 /** A line for each change. */
 const asLines = (stdout: Surroundings['stdout']): Display => {
   let said: string | undefined
-  let told: Happening | undefined
+  let told: LogLine | undefined
   return {
     show: ({ at, seen, happenings }) => {
       for (const happening of happenings.slice(told ? happenings.indexOf(told) + 1 : 0))

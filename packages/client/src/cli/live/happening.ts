@@ -1,16 +1,23 @@
 import { type Address, formatAddress } from '../../base/address.js'
 import { type Clock, systemClock } from '../../base/clock.js'
+import { mayBeUp } from '../../sentinels/replica-health.js'
 import type { TopologyEvents } from '../../topology/events.js'
+import type { TopologyReplica } from '../../topology/snapshot.js'
 import type { Topology } from '../../topology/topology.js'
 
 type Payload<E extends keyof TopologyEvents> = Parameters<TopologyEvents[E]>[0]
 
-/** Something that the sentinels told, as a person reads it. */
-export interface Happening {
-  readonly event: keyof TopologyEvents
+/** A line of the log that `watch` shows. */
+export interface LogLine {
+  readonly event?: keyof TopologyEvents
   /** Milliseconds since 1970. */
   readonly at: number
   readonly text: string
+}
+
+/** Something that the sentinels told, as a person reads it. */
+export interface Happening extends LogLine {
+  readonly event: keyof TopologyEvents
   /** The event as a program gets it. */
   readonly payload: Payload<keyof TopologyEvents>
 }
@@ -22,23 +29,35 @@ const list = (addresses: readonly Address[]): string => addresses.map(formatAddr
 const withState = (servers: ReadonlyArray<Address & { readonly status: string }>): string =>
   servers.map((server) => `${formatAddress(server)} ${server.status}`).join(', ') || 'none'
 
+/** After a failover the sentinels connect to every replica anew, and list it as disconnected until they have. */
+const isUnchecked = (replica: TopologyReplica): boolean => replica.status === 'down' && mayBeUp(replica)
+
+const asSentinelsSee = (replica: TopologyReplica): Address & { readonly status: string } =>
+  isUnchecked(replica) ? { ...replica, status: 'not yet checked' } : replica
+
+/** Such a list adds nothing to `watch`, which queries the replicas itself. */
+export const hasUncheckedReplica = ({ payload }: Happening): boolean =>
+  'replicas' in payload && payload.replicas.some(isUnchecked)
+
 const WORDS: { readonly [E in keyof TopologyEvents]: (event: Payload<E>) => string } = {
   discovered: ({ master }) => `the master is ${at(master)}`,
   'failover-detected': ({ master }) => `failover of ${at(master)} started`,
   'candidate-selected': ({ candidate }) => `${at(candidate)} was selected for promotion`,
   switched: ({ from, to, standing, tookMs }) =>
     `master changed from ${at(from)} to ${at(to)}` +
-    (standing === 'provisional' ? ', not yet confirmed' : '') +
-    (tookMs === undefined ? '' : `, after ${tookMs} ms`),
+    (tookMs === undefined ? '' : `, after ${tookMs} ms`) +
+    (standing === 'provisional' ? ', not yet confirmed' : ''),
   confirmed: ({ master }) => `the sentinels confirmed ${at(master)}`,
   'rolled-back': ({ from, to }) => `promotion of ${at(from)} was not confirmed: rolled back to ${at(to)}`,
-  fenced: () => 'clients paused writes',
-  released: ({ reason, tookMs }) => `clients resumed writes after ${tookMs} ms (${reason})`,
+  fenced: () => 'a promotion is pending, so clients hold writes',
+  // This process sends no writes, so its `tookMs` is not the pause that an application sees.
+  released: ({ reason }) => `the promotion is no longer pending (${reason})`,
   'lease-expired': () => 'clients paused writes: the write lease has expired',
   'lease-waived': ({ tookMs }) => `clients resumed writes without a lease after ${tookMs} ms`,
   'lease-renewed': () => 'the write lease was renewed',
   aborted: () => 'failover aborted: the master is unchanged',
-  'replicas-changed': ({ replicas }) => `replicas: ${withState(replicas)}`,
+  'replicas-changed': ({ replicas }) =>
+    `replicas, according to the sentinels: ${withState(replicas.map(asSentinelsSee))}`,
   'sentinels-changed': ({ sentinels }) => `sentinels: ${withState(sentinels)}`,
   'sentinel-put-aside': ({ sentinel, reason }) => `temporarily ignoring sentinel ${at(sentinel)} (${reason})`,
   'sentinel-tilt': ({ sentinel }) => `sentinel ${at(sentinel)} is in TILT mode and starts no failover`,

@@ -3,7 +3,7 @@ import { printable } from '../printable.js'
 import { bytes, duration } from '../quantities.js'
 import type { NodeReport, Report, SentinelReport } from '../status/report.js'
 import { table } from '../table.js'
-import { type Happening, timeOfDay } from './happening.js'
+import { type LogLine, timeOfDay } from './happening.js'
 
 const BARS = '▁▂▃▄▅▆▇█'
 
@@ -31,7 +31,7 @@ export interface Scene {
   /** To the master, in milliseconds, oldest first; `undefined` where it did not answer. */
   readonly roundTrips: ReadonlyArray<number | undefined>
   /** Oldest first. */
-  readonly happenings: readonly Happening[]
+  readonly happenings: readonly LogLine[]
 }
 
 /** A line, and whether it is good news. */
@@ -75,7 +75,7 @@ const roundTripLine = (samples: Scene['roundTrips'], columns: number): Line => {
 const cut = (text: string, columns: number): string => (text.length > columns ? `${text.slice(0, columns - 1)}…` : text)
 
 /** Whether the next event says the same anew: in a failover one sentinel after the other finds out which replicas are up. */
-const isOutdated = ({ event }: Happening, index: number, happenings: readonly Happening[]): boolean =>
+const isOutdated = ({ event }: LogLine, index: number, happenings: readonly LogLine[]): boolean =>
   (event === 'replicas-changed' || event === 'sentinels-changed') && happenings[index + 1]?.event === event
 
 /** What fits on the screen: the state first, then as many of the latest events as there is room for. */

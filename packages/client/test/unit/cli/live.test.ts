@@ -2,11 +2,12 @@ import { EventEmitter } from 'node:events'
 import { describe, expect, it } from 'vitest'
 import { openDisplay } from '../../../src/cli/live/display.js'
 import { type Happening, onHappening } from '../../../src/cli/live/happening.js'
+import { nodeChanges } from '../../../src/cli/live/node-changes.js'
 import { picture, type Scene, sparkline } from '../../../src/cli/live/picture.js'
 import { report } from '../../../src/cli/status/report.js'
 import type { Topology } from '../../../src/topology/topology.js'
 import { ManualClock } from '../delivery/manual-clock.js'
-import { HOST, observed, recorded, unreached } from './observations.js'
+import { HOST, masterAt, observed, recorded, replicaAt, unreached } from './observations.js'
 
 const at = new Date(2026, 0, 1, 3, 4, 5).getTime()
 
@@ -117,6 +118,39 @@ describe('what watch prints', () => {
 })
 
 describe('what happens', () => {
+  const textOf = (event: string, payload: object): string | undefined => {
+    const topology = new EventEmitter()
+    const told: string[] = []
+    onHappening(topology as unknown as Topology, ({ text }) => told.push(text), new ManualClock())
+    topology.emit(event, { at, ...payload })
+    return told[0]
+  }
+
+  it('calls a replica down only if the sentinels hold it down', () => {
+    const replicas = ['slave,disconnected', 's_down,slave,disconnected'].map((flags, index) => ({
+      host: HOST,
+      port: 6380 + index,
+      status: 'down',
+      record: { flags },
+    }))
+    expect(textOf('replicas-changed', { replicas })).toMatch(/:6380 not yet checked, \S+:6381 down$/)
+  })
+
+  it("does not pass its own wait off as the clients' pause", () => {
+    expect(textOf('released', { reason: 'switched', tookMs: 897 })).not.toContain('897')
+  })
+
+  it('includes what the nodes themselves show', () => {
+    const master = { host: HOST, port: 6379 }
+    const healthy = report(observed(), master)
+    const crashed = report(observed({ ...master, seen: unreached('route', 'refused') }), master)
+    const switched = report(observed(replicaAt(6379), masterAt(6380)), { host: HOST, port: 6380 })
+    expect(nodeChanges(healthy, healthy)).toEqual([])
+    expect(nodeChanges(healthy, crashed)).toEqual(['master 10.0.0.1:6379 is unreachable (refused)'])
+    expect(nodeChanges(healthy, switched)).toEqual(['10.0.0.1:6380 is now a master', '10.0.0.1:6379 is now a replica'])
+    expect(nodeChanges(crashed, switched)).toContain('10.0.0.1:6379 is reachable again, as a replica')
+  })
+
   it('is told as it comes, but for the sentinels that are only just being found', () => {
     const clock = new ManualClock()
     const topology = new EventEmitter()

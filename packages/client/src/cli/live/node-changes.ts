@@ -1,0 +1,20 @@
+import { formatAddress, sameAddress } from '../../base/address.js'
+import type { NodeReport, Report } from '../status/report.js'
+
+const nodesOf = ({ master, replicas }: Report): NodeReport[] => [master, ...replicas]
+
+const roleOf = ({ role }: NodeReport): string => (role === 'slave' ? 'replica' : String(role))
+
+const changeOf = (before: NodeReport, now: NodeReport): string | undefined => {
+  const at = formatAddress(now)
+  if (before.role === now.role) return undefined
+  if (now.role === null) return `${roleOf(before)} ${at} is unreachable (${now.problem})`
+  return before.role === null ? `${at} is reachable again, as a ${roleOf(now)}` : `${at} is now a ${roleOf(now)}`
+}
+
+/** What has changed between two reports, by the nodes' own replies. The sentinels report a crash only after `down-after`. */
+export const nodeChanges = (before: Report, now: Report): string[] =>
+  nodesOf(now).flatMap((node) => {
+    const earlier = nodesOf(before).find((one) => sameAddress(one, node))
+    return (earlier && changeOf(earlier, node)) ?? []
+  })
