@@ -36,7 +36,7 @@ export const failover = [
  * bound on a duration, runs no writers at full speed, and writes nothing into the checkout.
  */
 export const paired = [
-  `${LOCAL}/client/{certificates,connection-options,credentials,drop-in,nat,quarantine,readonly,rights}.test.ts`,
+  `${LOCAL}/client/{certificates,connection-options,credentials,drop-in,nat,quarantine,readiness,readonly,rights}.test.ts`,
   `${LOCAL}/client/{rotation,sentinel-auth,sentinel-credentials,subscriptions,tls,unused}.test.ts`,
   `${LOCAL}/client/{application-user,lying-sentinel,retries,session-answers,unheard-sentinel}.test.ts`,
   `${LOCAL}/client/switchover-{safety,wake}.test.ts`,
@@ -45,7 +45,7 @@ export const paired = [
   `${LOCAL}/client/delivery/{command-table,corners,ordered-retry,refused-transactions,resend}.test.ts`,
   `${LOCAL}/client/once/{batches,lost-connection,mixed-traffic,replies,unobservable}.test.ts`,
   `${LOCAL}/manifests/{crash,external,handover,operator,restore,slow-peers,straggler,strangers,wake}.test.ts`,
-  `${LOCAL}/cli/{diagnosis,watch}.test.ts`,
+  `${LOCAL}/cli/{diagnosis,switchover,watch}.test.ts`,
   `${LOCAL}/{secure,teardown}.test.ts`,
 ]
 

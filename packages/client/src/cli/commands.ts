@@ -99,7 +99,7 @@ export const COMMANDS: Readonly<Record<CommandName, CommandHelp>> = {
     details:
       'The master pauses writes until the replica has caught up. Requires the ACL permissions for a switchover ' +
       '(see docs/acl.md). If a precondition fails, prints the reason and changes nothing.',
-    options: ['to', 'dry-run'],
+    options: ['to', 'dry-run', 'json'],
   },
   exec: {
     summary: 'run a program, replacing {host}, {port} or {address} with the address of the master',

@@ -66,8 +66,7 @@ export class SwitchoverRefusedError extends SwitchmasterError {
 export const inProgress = (who: string, cause?: unknown): SwitchmasterError =>
   new SwitchmasterError(
     'FAILOVER_IN_PROGRESS',
-    `${who} is already replacing the master: wait for 'switched' on redis.topology, then check whether a ` +
-      'switchover is still needed',
+    `${who} is already replacing the master: wait until it has finished, then check whether a switchover is still needed`,
     { cause },
   )
 
@@ -92,7 +91,7 @@ export const commandRefused = (what: string, cause: Error): SwitchmasterError =>
   const isForbidden = cause.message.startsWith('NOPERM')
   if (!isUnavailable(cause)) return new SwitchoverRefusedError('server-error', refused, { cause })
   const [reason, advice] = isForbidden
-    ? (['not-permitted', 'call switchover() on a client whose user may run that command'] as const)
-    : (['unsupported', 'switchover() needs that command under its original name; remove its rename-command'] as const)
+    ? (['not-permitted', 'run the switchover as a user that may run that command'] as const)
+    : (['unsupported', 'a switchover needs that command under its original name; remove its rename-command'] as const)
   return new SwitchoverRefusedError(reason, `${refused}: ${advice}`, { cause })
 }

@@ -47,6 +47,6 @@ export const reserveOf = (timeoutMs: number): number => Math.min(1500, timeoutMs
 export const tooLittleTime = (timeoutMs: number): SwitchoverRefusedError =>
   new SwitchoverRefusedError(
     'too-little-time',
-    `the preparation left less than ${Math.round(reserveOf(timeoutMs))} ms of timeoutMs (${timeoutMs} ms), so ` +
-      'no failover was started: retry with a longer timeoutMs',
+    `the preparation left less than ${Math.round(reserveOf(timeoutMs))} ms of the timeout (${timeoutMs} ms), so ` +
+      'no failover was started: retry with a longer timeout',
   )

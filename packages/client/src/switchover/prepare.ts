@@ -14,6 +14,7 @@ import { askReplication, inspectHidden, inspectReplicas, type ReplicaReport } fr
 import { chooseLeader, type SentinelReport } from './leader.js'
 import { planSwitchover, type SwitchoverPlan } from './plan.js'
 import { type Config, checkHiddenReplicas, checkReadOnly, lacksMasterauth, replicationLogin } from './preflight.js'
+import type { OnWait } from './progress.js'
 import type { SwitchoverSentinels } from './sentinels.js'
 import { unawareOf, wakeOf } from './wake.js'
 
@@ -37,6 +38,7 @@ interface Preparation {
   readonly master: AdminConnection
   /** The time, on the injected clock, until which an earlier failover may take to finish. */
   readonly waitUntil: number
+  readonly onWait: OnWait
 }
 
 /** How long a switchover waits for the connections to the remaining sentinels. */
@@ -179,7 +181,7 @@ const askConfig = async (master: AdminConnection): Promise<Config> => {
 
 /** Inspects the nodes until an earlier failover has finished, and then chooses the candidates. */
 const plan = async (
-  { access, sentinels, to, master, waitUntil }: Preparation,
+  { access, sentinels, to, master, waitUntil, onWait }: Preparation,
   signal: AbortSignal,
 ): Promise<Omit<Prepared, 'config'>> => {
   const { settings, watcher } = access
@@ -211,9 +213,10 @@ const plan = async (
       throw new SwitchoverRefusedError(
         'unsettled',
         `an earlier failover has not finished: ${wake}; the sentinels normally complete it in about ten seconds: ` +
-          'retry then, or use a longer timeoutMs',
+          'retry then, or use a longer timeout',
       )
     }
+    onWait(`an earlier failover to finish: ${wake ?? 'its replicas are not ready yet'}`)
     await sentinels.hurried(unaware, () => sleep(settings.clock, INSPECT_EVERY_MS, signal))
   }
 }

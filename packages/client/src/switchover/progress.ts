@@ -23,6 +23,9 @@ export type SwitchoverStep =
   /** It was given up; what had been changed is as it was before, except for `left`. */
   | { readonly type: 'undone'; readonly left: readonly string[] }
 
+/** Receives, in words, what a switchover waits for. The wait lasts until the next step or another text. */
+export type OnWait = (what: string) => void
+
 /** The result of a switchover. */
 export interface Switchover {
   readonly from: Address

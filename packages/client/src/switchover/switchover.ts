@@ -15,7 +15,7 @@ import { readSwitchoverOptions, type SwitchoverOptions, type SwitchoverRequest }
 import { reserveOf, tooLittleTime } from './preflight.js'
 import { connectToMaster, type Prepared, prepare } from './prepare.js'
 import { ChangedPriorities, raiseOthers } from './priorities.js'
-import type { Switchover, SwitchoverStep } from './progress.js'
+import type { OnWait, Switchover, SwitchoverStep } from './progress.js'
 import { SwitchoverSentinels } from './sentinels.js'
 import { nextStep } from './stalled.js'
 import { WritePause } from './write-pause.js'
@@ -50,17 +50,26 @@ interface Promotion {
 /** Why a promotion is no longer waited for. `unknown`: the sentinels never said, or there is no pause left to keep. */
 type NoPromotion = 'aborted' | 'replaced' | 'unknown'
 
+const ignore: OnWait = () => {}
+
 /** A planned failover that loses nothing. `access` is `undefined` for a client without sentinels. */
-export const switchover = (access: Access | undefined, options: SwitchoverOptions = {}): Promise<Switchover> =>
-  running(access, options, (run) => run.run())
+export const switchover = (
+  access: Access | undefined,
+  options: SwitchoverOptions = {},
+  onWait: OnWait = ignore,
+): Promise<Switchover> => running(access, options, onWait, (run) => run.run())
 
 /** Runs every step before the first change, and rejects if a switchover would be refused. */
-export const rehearse = (access: Access | undefined, options: SwitchoverOptions = {}): Promise<void> =>
-  running(access, options, (run) => run.rehearse())
+export const rehearse = (
+  access: Access | undefined,
+  options: SwitchoverOptions = {},
+  onWait: OnWait = ignore,
+): Promise<void> => running(access, options, onWait, (run) => run.rehearse())
 
 const running = async <T>(
   access: Access | undefined,
   options: SwitchoverOptions,
+  onWait: OnWait,
   action: (run: Run) => Promise<T>,
 ): Promise<T> => {
   const request = readSwitchoverOptions(options)
@@ -72,7 +81,7 @@ const running = async <T>(
   }
   request.signal?.throwIfAborted()
   const release = access.watcher.retain(access.watch)
-  const run = new Run(access, request)
+  const run = new Run(access, request, onWait)
   const work = action(run).finally(() => {
     run.end()
     release()
@@ -87,6 +96,7 @@ class Run {
   readonly #access: Access
   readonly #clock: Clock
   readonly #request: SwitchoverRequest
+  readonly #onWait: OnWait
   readonly #sentinels: SwitchoverSentinels
   readonly #priorities: ChangedPriorities
   readonly #startedAt: number
@@ -99,12 +109,13 @@ class Run {
   readonly #listenerErrors: unknown[] = []
   #stopTimer: () => void
 
-  constructor(access: Access, request: SwitchoverRequest) {
+  constructor(access: Access, request: SwitchoverRequest, onWait: OnWait) {
     const { clock } = access.settings
     const { timeoutMs, signal } = request
     this.#access = access
     this.#clock = clock
     this.#request = request
+    this.#onWait = onWait
     this.#sentinels = new SwitchoverSentinels(access)
     this.#priorities = new ChangedPriorities(access)
     this.#startedAt = clock.now()
@@ -116,13 +127,13 @@ class Run {
   }
 
   async rehearse(): Promise<void> {
-    using old = await connectToMaster(this.#access, this.#cancelled)
+    using old = await this.#connect()
     await this.#prepare(old)
     this.#checkMayBegin()
   }
 
   async run(): Promise<Switchover> {
-    using old = await connectToMaster(this.#access, this.#cancelled)
+    using old = await this.#connect()
     const prepared = await this.#prepare(old)
     const { leader } = prepared
     using candidates = await Candidates.open(prepared.candidates, this.#access)
@@ -190,17 +201,29 @@ class Run {
     const message =
       `the switchover did not finish within ${this.#request.timeoutMs} ms, and the failover has already been ` +
       'requested: it continues in the background and keeps the old master paused until it is demoted or the ' +
-      'failover is aborted; keep this process running and watch redis.topology'
+      'failover is aborted; keep this process running, and follow it with switchmaster watch'
     this.#stopTimer()
     this.#stopTimer = this.#clock.after(Math.max(0, this.#deadline - this.#clock.now()), () =>
       this.overdue.abort(timedOut(message)),
     )
   }
 
+  #connect(): Promise<AdminConnection> {
+    this.#onWait('the sentinels and the master to reply')
+    return connectToMaster(this.#access, this.#cancelled)
+  }
+
   async #prepare(master: AdminConnection): Promise<Prepared> {
     const { to } = this.#request
     const waitUntil = this.#beginBy - SWITCH_MS
-    const preparation = { access: this.#access, sentinels: this.#sentinels, to, master, waitUntil }
+    const preparation = {
+      access: this.#access,
+      sentinels: this.#sentinels,
+      to,
+      master,
+      waitUntil,
+      onWait: this.#onWait,
+    }
     const prepared = await prepare(preparation, this.#cancelled)
     const candidates = prepared.candidates.map(({ address }) => address)
     this.#report({ type: 'planned', from: prepared.master, candidates })
@@ -210,6 +233,7 @@ class Run {
   async #steer({ changes, candidates, leader }: Prepared): Promise<void> {
     const [target] = candidates
     if (changes.length === 0 || target === undefined) return
+    this.#onWait('the sentinels to notice the new replica priorities')
     await this.#priorities.apply(changes)
     await this.#sentinels.hear(leader.sentinel, changes, this.#cancelled)
     this.#report({ type: 'steered', to: target.address })
@@ -220,6 +244,7 @@ class Run {
     pause: WritePause,
     pausedAt: HistoryPoint,
   ): Promise<Promotion | NoPromotion> {
+    this.#onWait('the promotion')
     const over = new AbortController()
     try {
       const replicas = [...prepared.replicas, ...prepared.hidden]
@@ -303,7 +328,7 @@ class Run {
       await dismissClients(pause)
       await this.#priorities.restore({ rewrite: true })
       return timedOut(
-        `the sentinels have replaced ${formatAddress(master)} with a node that could not be verified from here: its clients were disconnected, and the sentinels will demote it; check redis.topology`,
+        `the sentinels have replaced ${formatAddress(master)} with a node that could not be verified from here: its clients were disconnected, and the sentinels will demote it; check switchmaster status`,
       )
     }
     await pause.end()
@@ -313,7 +338,7 @@ class Run {
         ? 'the sentinels aborted the failover before a replica was promoted: the master accepts writes again and no ' +
             'data was lost'
         : 'no replica was promoted, and the sentinels have not confirmed that the failover is over: the master is no ' +
-            'longer paused, and its writes will be lost if they still promote a replica; check redis.topology',
+            'longer paused, and its writes will be lost if they still promote a replica; check switchmaster status',
     )
   }
 
@@ -331,6 +356,7 @@ class Run {
     const releasedMs = released && pause.elapsedMs
     if (releasedMs !== undefined) this.#report({ type: 'released', pausedMs: releasedMs })
 
+    this.#onWait('a majority of the sentinels to confirm the new master')
     const named = await this.#awaitConfirmation(promoted, prepared.master)
     const left = [...(released?.left ?? []), ...(await this.#priorities.restore({ rewrite: true }))]
     if (named instanceof Error) throw named

@@ -21,7 +21,7 @@ describe('the completion', () => {
     if (spawnSync('bash', ['-c', ':']).status !== 0) context.skip('bash is not installed')
     expect(offered('switchmaster', 's')).toEqual(['status', 'switchover'])
     expect(offered('switchmaster', 'switchover', '--d')).toEqual(['--dry-run'])
-    expect(offered('switchmaster', 'switchover', '--j')).toEqual([''])
+    expect(offered('switchmaster', 'watch', '--j')).toEqual([''])
     expect(offered('switchmaster', 'completion', 'f')).toEqual(['fish'])
   })
 })
