@@ -1,8 +1,10 @@
 import { checkSeeds } from '../options/address.js'
-import { KIND_OF_OPTION, OWN_NAMES } from '../options/known-options.js'
+import { meaningOf } from '../options/group.js'
+import { KIND_OF_OPTION, OWN_NAMES, optionNamed } from '../options/known-options.js'
 import { isValues } from '../options/names.js'
 import { resolve } from '../options/resolve.js'
-import { readTextFile } from '../options/text.js'
+import { show } from '../options/show.js'
+import { isOff, readTextFile } from '../options/text.js'
 import { parseUrl } from '../options/url.js'
 import type { Copy, Members } from './copy.js'
 import { isSentinelUrl, optionsIn } from './routing.js'
@@ -77,6 +79,11 @@ const readOptions = (args: readonly unknown[], context: Context, problems: strin
   if (typeof given.name === 'number') given.name = String(given.name)
   if (Array.isArray(given.sentinels)) given.sentinels = usableSeeds(given.sentinels, problems)
   for (const name of UNSET_IF_FALSY) if (!given[name] && !(name === 'db' && given.db === 0)) delete given[name]
+  // ioredis takes any text, even 'false', for true.
+  for (const [name, value] of Object.entries(given)) {
+    const isSwitch = optionNamed(name).allows(true) && !optionNamed(name).allows('') && !OWN_NAMES.includes(name)
+    if (isSwitch && typeof value === 'string' && isOff(value)) given[name] = true
+  }
   return given
 }
 
@@ -92,7 +99,9 @@ const overlay = (name: string, below: unknown, above: unknown): unknown => {
 
 /** An application that was written for ioredis expects every command to be retried. `durable` has its own rule. */
 const withResend = (options: Members, ofUrl: Members): Members =>
-  options.resend === undefined && !(ofUrl.durable ?? options.durable) ? { ...options, resend: 'all' } : options
+  (ofUrl.resend ?? options.resend) === undefined && !(ofUrl.durable ?? options.durable)
+    ? { ...options, resend: 'all' }
+    : options
 
 /**
  * Turns the arguments of a copy's client into those of ours. It leaves out the options that ioredis would ignore and our
@@ -115,14 +124,22 @@ export const adapt = (args: readonly unknown[], context: Context): Adapted | str
     // An application that was written for ioredis does not expect its scan loops to reject.
     failover: overlay('failover', { restartScans: true }, rest.failover),
   }
-  // A URL comes first, so that it wins over the defaults.
+  // A default that the URL replaces is no conflict to warn of.
+  for (const name of Object.keys(ofUrl)) delete defaults[name]
   const argsWith = (options: Members): unknown[] => [...urls, withResend(options, ofUrl)]
   const problemWith = (options: Members) => problemOf(() => resolve(argsWith(options), {}, readTextFile))
+  // A word in an option that ioredis does not have may be meant for somebody else, so it turns nothing on or off.
+  const words = OWN_NAMES.filter((name) => !Object.is(meaningOf(optionNamed(name), given[name]), given[name]))
+  const ofWords = Object.fromEntries(words.map((name) => [name, given[name]]))
+  for (const name of words) {
+    problems.push(`Expected ${name} to be a boolean, got ${show(given[name])}.`)
+    delete given[name]
+  }
   const wanted = { ...defaults, ...given }
   for (const name of OWN_NAMES) if (name in wanted) wanted[name] = overlay(name, defaults[name], given[name])
   // ioredis 5 speaks RESP2 whatever its options say, and its reply transformers expect that.
   if (context.major === 5) wanted.protocol = 2
-  const foreign: Members = { failover: overlay('failover', rest.failover, given.failover) }
+  const foreign: Members = { failover: overlay('failover', rest.failover, given.failover), ...ofWords }
   if (problemWith(wanted) === undefined) return { args: argsWith(wanted), problems, foreign }
 
   const unknown = Object.keys(wanted).filter((name) => !Object.hasOwn(KIND_OF_OPTION, name))

@@ -43,12 +43,12 @@ export class AdminConnection implements Disposable {
         { clock, ms, late },
         async (connection, signal) => {
           const answer = await askRole(connection, signal)
-          if (answer.type === 'refused') throw refusedError(address, answer.reason)
+          if (answer.type === 'refused') throw refusedError(address, answer.reason, settings.advice)
           return new AdminConnection(connection, access)
         },
       )
     } catch (error) {
-      throw dataError(address, error)
+      throw dataError(address, error, undefined, settings.advice)
     }
   }
 

@@ -61,7 +61,7 @@ const TRANSIENT: ReadonlySet<RefusalReason> = new Set(['down', 'not-linked', 'la
 export const connectToMaster = async (access: Access, signal: AbortSignal): Promise<AdminConnection> => {
   const { watch, settings } = access
   if (watch.master === undefined) await watch.settled(signal, settings.connectTimeoutMs)
-  if (watch.master === undefined) throw watch.problem()
+  if (watch.master === undefined) throw watch.problem(settings.advice)
   // A connection to a sentinel may be coming back, and the leader must be chosen among all of them.
   const deadline = settings.clock.now() + watch.withLatency(ALL_SENTINELS_MS)
   while (settings.clock.now() < deadline) {

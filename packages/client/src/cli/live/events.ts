@@ -15,13 +15,14 @@ const asJson = ({ event, payload }: Happening): string => `${JSON.stringify({ ev
 
 /** `switchmaster events`: goes on until it is ended. */
 export const events = async (flags: Flags, surroundings: Surroundings): Promise<ExitCode> => {
-  const { watcher, watch } = accessTo(sentinelsOf(flags, surroundings))
+  const { watcher, watch, settings } = accessTo(sentinelsOf(flags, surroundings))
   const { stdout, stderr, ending } = surroundings
   const silence = onHappening(watch.topology, (happening) => stdout((flags.json ? asJson : asText)(happening)))
   const release = watcher.retain(watch)
   // It goes on trying; whoever waits for events should know why there are none.
   const cancel = systemClock.after(flags.timeoutMs, () => {
-    if (watch.master === undefined) stderr(`switchmaster: ${printable(watch.problem().message)}; still retrying\n`)
+    if (watch.master === undefined)
+      stderr(`switchmaster: ${printable(watch.problem(settings.advice).message)}; still retrying\n`)
   })
   const ended = ending()
   if (!ended.aborted) await once(ended, 'abort')

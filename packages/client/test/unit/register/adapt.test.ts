@@ -138,3 +138,11 @@ it('reports a value of restartScans that is not a boolean', () => {
     expect.stringContaining('failover.restartScans to be true or false'),
   ])
 })
+
+it("reads ioredis' own switches as ioredis does, and adds no default that conflicts with a URL", () => {
+  expect(adapted([{ sentinels, lazyConnect: 'false', durable: 'false' }])).toMatchObject({
+    ioredis: { lazyConnect: true },
+    resend: 'all',
+  })
+  expect(adapted(['redis+sentinel://s1/main/3?resend=safe'], { db: 2 }).warnings).toBeUndefined()
+})
