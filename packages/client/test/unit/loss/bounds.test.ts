@@ -180,7 +180,7 @@ it.each([
 })
 
 it.each([
-  [{ reportLoss: 'no' }, 'failover.reportLoss'],
+  [{ reportLoss: 'maybe' }, 'failover.reportLoss'],
   [{ journal: 5 }, 'failover.journal'],
   [{ journal: { maxByte: 5 } }, 'failover.journal.maxBytes'],
   [{ journal: true, reportLoss: false }, 'no effect'],
