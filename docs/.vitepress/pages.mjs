@@ -49,6 +49,7 @@ export const SECTIONS = [
   {
     title: 'Operations',
     pages: [
+      guide('without-kubernetes', 'Without Kubernetes'),
       guide('troubleshooting', 'Troubleshooting'),
       client('command-line', 'Command line'),
       client('doctor', 'Doctor'),

@@ -46,6 +46,7 @@ export const paired = [
   `${LOCAL}/client/once/{batches,lost-connection,mixed-traffic,replies,unobservable}.test.ts`,
   `${LOCAL}/manifests/{crash,external,handover,operator,restore,slow-peers,straggler,strangers,wake}.test.ts`,
   `${LOCAL}/cli/{diagnosis,switchover,watch}.test.ts`,
+  `${LOCAL}/cli/conf-files.test.ts`,
   `${LOCAL}/{secure,teardown}.test.ts`,
 ]
 

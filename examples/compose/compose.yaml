@@ -1,0 +1,84 @@
+# A master, two replicas and three sentinels on one machine. docs/without-kubernetes.md explains how to use them.
+name: redis
+
+x-server: &server
+  image: ${REDIS_IMAGE:-redis:8.0}
+  # This is the user of the Redis and Valkey images, which owns /data.
+  user: "999"
+  restart: unless-stopped
+  # A master waits up to 10 s for its replicas, and then saves its data.
+  stop_grace_period: 60s
+  configs:
+    - { source: redis.conf, target: /etc/redis/redis.conf }
+    - { source: sentinel.conf, target: /etc/redis/sentinel.conf }
+    - { source: configure.sh, target: /etc/redis/configure.sh }
+
+x-passwords: &passwords
+  REDIS_PASSWORD: ${REDIS_PASSWORD:?set it to the password of the data nodes}
+  REDIS_SENTINEL_PASSWORD: ${REDIS_SENTINEL_PASSWORD:?set it to the password of the sentinels}
+
+x-node: &node
+  <<: *server
+  command:
+    - sh
+    - -c
+    - sh /etc/redis/configure.sh redis /data/redis.conf && exec docker-entrypoint.sh redis-server /data/redis.conf
+  environment: &environment
+    <<: *passwords
+    MASTER: 172.28.79.10 6379
+
+x-sentinel: &sentinel
+  <<: *server
+  command:
+    - sh
+    - -c
+    - sh /etc/redis/configure.sh sentinel /data/sentinel.conf && exec redis-server /data/sentinel.conf --sentinel
+  environment: *environment
+
+# The addresses are fixed because the sentinels remember them. Host names would not do: Docker stops resolving the name
+# of a stopped container, and a slow lookup stalls a sentinel.
+services:
+  redis-0:
+    <<: *node
+    environment: *passwords
+    networks: { default: { ipv4_address: 172.28.79.10 } }
+    volumes: [redis-0:/data]
+  redis-1:
+    <<: *node
+    networks: { default: { ipv4_address: 172.28.79.11 } }
+    volumes: [redis-1:/data]
+  redis-2:
+    <<: *node
+    networks: { default: { ipv4_address: 172.28.79.12 } }
+    volumes: [redis-2:/data]
+  sentinel-0:
+    <<: *sentinel
+    networks: { default: { ipv4_address: 172.28.79.20 } }
+    volumes: [sentinel-0:/data]
+  sentinel-1:
+    <<: *sentinel
+    networks: { default: { ipv4_address: 172.28.79.21 } }
+    volumes: [sentinel-1:/data]
+  sentinel-2:
+    <<: *sentinel
+    networks: { default: { ipv4_address: 172.28.79.22 } }
+    volumes: [sentinel-2:/data]
+
+networks:
+  default:
+    ipam:
+      # Other containers get addresses from ip_range, so they cannot take that of a stopped server.
+      config: [{ subnet: 172.28.79.0/24, ip_range: 172.28.79.128/25, gateway: 172.28.79.1 }]
+
+configs:
+  redis.conf: { file: ./redis.conf }
+  sentinel.conf: { file: ./sentinel.conf }
+  configure.sh: { file: ./configure.sh }
+
+volumes:
+  redis-0:
+  redis-1:
+  redis-2:
+  sentinel-0:
+  sentinel-1:
+  sentinel-2:
