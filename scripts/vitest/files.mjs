@@ -47,6 +47,7 @@ export const paired = [
   `${LOCAL}/manifests/{crash,external,handover,operator,restore,slow-peers,straggler,strangers,wake}.test.ts`,
   `${LOCAL}/cli/{diagnosis,switchover,watch}.test.ts`,
   `${LOCAL}/cli/conf-files.test.ts`,
+  `${LOCAL}/cli/layouts/*.test.ts`,
   `${LOCAL}/{secure,teardown}.test.ts`,
 ]
 
