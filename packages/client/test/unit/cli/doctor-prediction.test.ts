@@ -155,6 +155,13 @@ describe('a layout that does not', () => {
     expect(risks(cluster({ every: users(APP), node: { 1: users(APP.replace('~app:', '~a')) } }))).toEqual({})
   })
 
+  it('does not say that writes continue on a master that refuses them now', () => {
+    const probe = { mayRead: true, mayWait: true, write: { type: 'refused', reason: 'OOM' } } as const
+    const observation = cluster({ node: { 0: { examined: { probe } } } })
+    expect(risks(observation)).toMatchObject({ 'sentinel 10.0.0.2:26380': 'down' })
+    expect(problemsIn(diagnose(observation))).toEqual(['writes-refused'])
+  })
+
   it('names no winner if the sentinels know a replica that they do not list', () => {
     const observation = cluster()
     for (const { seen } of observation.sentinels)

@@ -59,6 +59,7 @@ const judge = (ways: ReadonlyArray<readonly Obstacle[]>, ifClear: Outcome): Pick
   return { outcome: blocked === ways.length ? 'down' : 'at-risk', obstacles: obstacles.filter(isCertain) }
 }
 
+const REFUSING: Obstacle = { cause: 'refusing', reason: 'The master already refuses writes.' }
 const NO_SENTINEL: Obstacle = { cause: 'election', reason: 'No sentinel would remain to tell clients the master.' }
 
 /** The known replicas that the master counts. It can list one under a host name that the sentinels have resolved. */
@@ -72,6 +73,7 @@ const withMaster = (observation: Observation, master: Master, isLost: IsLost): R
   const online = connectedReplicas(master.word.info).flatMap(({ address, isOnline }) => (isOnline ? [address] : []))
   const lost = followersOf(observation, online).filter(isLost).length
   const obstacles = [
+    ...(master.word.examined?.probe?.write.type === 'refused' ? [REFUSING] : []),
     ...(watching(observation).every(isLost) ? [NO_SENTINEL] : []),
     ...(lost > 0 ? lackOfReplicas(master, master.word, Math.max(0, online.length - lost)) : []),
   ]

@@ -9,7 +9,7 @@ import type { IsLost } from './election.js'
 
 /** What would stop the writes. With the cause `unknown`, it is something that `doctor` could not rule out. */
 export interface Obstacle {
-  readonly cause: 'election' | 'leader' | 'no-candidate' | 'min-replicas' | 'new-master' | 'unknown'
+  readonly cause: 'election' | 'leader' | 'no-candidate' | 'min-replicas' | 'new-master' | 'refusing' | 'unknown'
   readonly reason: string
   /** With `min-replicas`, how many replicas would be left. */
   readonly followers?: number
