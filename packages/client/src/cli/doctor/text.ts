@@ -27,9 +27,17 @@ const byCode = (findings: readonly Finding[]): Array<readonly [Finding, ...Findi
 
 const count = (number: number, what: string): string => `${number} ${what}${number === 1 ? '' : 's'}`
 
-const failoverOf = ({ candidates, downtimeMs = 0, retryMs = 0, loss }: Prediction): string =>
-  `${candidates.join(' or ')} is promoted. Writes pause for about ${duration(downtimeMs)}, and for ` +
-  `${duration(retryMs)} more if the first election fails. Possible loss: ${loss}.`
+/** Redis' default is three times this. A long timeout is no finding, because a large data set needs one. */
+const MAX_USUAL_RETRY_MS = 120_000
+
+const failoverOf = ({ candidates, downtimeMs = 0, retryMs = 0, loss }: Prediction): string => {
+  const advice =
+    retryMs > MAX_USUAL_RETRY_MS ? ' Lower failover-timeout to 10 s unless a full resync takes longer.' : ''
+  return (
+    `${candidates.join(' or ')} is promoted. Writes pause for about ${duration(downtimeMs)}, and for ` +
+    `${duration(retryMs)} more if the first election fails.${advice} Possible loss: ${loss}.`
+  )
+}
 
 const resultOf = (prediction: Prediction): string => {
   const { outcome, obstacles, loss } = prediction

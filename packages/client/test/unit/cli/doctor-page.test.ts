@@ -38,7 +38,8 @@ open, it warns of [outcome-unknown](#outcome-unknown).
    and with enough memory and a working disk.
 
 The downtime is \`down-after\` plus a second for the election, and another second with \`min-replicas-to-write\`. An election
-that fails is repeated after twice the \`failover-timeout\`.
+that fails is repeated after twice the \`failover-timeout\`. The tests compare the prediction with real failures in 100
+generated layouts.
 
 Servers with the same address count as one host. In Kubernetes, in containers and on loopback, the addresses do not show
 the machines. \`doctor\` then assumes that the master can fail together with any one sentinel, and it is up to you to keep

@@ -30,8 +30,9 @@ Accepted warnings:
 At the next failure:
   Loss of master 10.0.0.1:6379:
     10.0.0.1:6381 is promoted. Writes pause for about 1.5 min, and for 6 min
-    more if the first election fails. Possible loss: the writes that were not
-    replicated yet, usually milliseconds of them.
+    more if the first election fails. Lower failover-timeout to 10 s unless a
+    full resync takes longer. Possible loss: the writes that were not replicated
+    yet, usually milliseconds of them.
   Loss of any other server or host:
     Writes continue, and none is lost.
 
