@@ -93,6 +93,8 @@ export interface Probe {
   readonly write:
     | { readonly type: 'accepted' | 'denied' | 'key-denied' }
     | { readonly type: 'refused'; readonly reason: string }
+  /** The database of the settings, if the node refuses to select it. */
+  readonly database?: { readonly index: number; readonly reason: string }
 }
 
 /** An ACL user of one data node. No finding may quote its `passwords`. */

@@ -22,7 +22,7 @@ import { clientRights, sentinelRights, switchoverRights } from './checks/rights.
 import { commandsRenamed, limitsDiffer, persistenceDiffers, replicaWritable, usersDiffer } from './checks/successors.js'
 import { unreachable } from './checks/unreachable.js'
 import { versionsDiffer } from './checks/versions.js'
-import { userCannotWrite, writesRefused } from './checks/writes.js'
+import { databaseRefused, userCannotWrite, writesRefused } from './checks/writes.js'
 
 /** All that `doctor` looks for, in the order in which one would look. */
 export const CHECKS: readonly Check[] = [
@@ -31,6 +31,7 @@ export const CHECKS: readonly Check[] = [
   wrongRole,
   secondMaster,
   writesRefused,
+  databaseRefused,
   userCannotWrite,
   failureStopsWrites,
   noSpareSentinel,

@@ -32,9 +32,9 @@ export const doctor = async (flags: Flags, surroundings: Surroundings): Promise<
   const secrets = resolved.readSecrets()
   const limitMs = limitFor(flags)
   const translate = translator(resolved.ioredis.natMap)
-  const keyPrefix = String(resolved.ioredis.keyPrefix ?? '')
+  const keyspace = { db: Number(resolved.ioredis.db ?? 0), keyPrefix: String(resolved.ioredis.keyPrefix ?? '') }
   const observation = await examinePeers(
-    await gather({ resolved, limitMs, ask: (node, entry) => examineNode(node, entry, keyPrefix), tries: OF_SENTINELS }),
+    await gather({ resolved, limitMs, ask: (node, entry) => examineNode(node, entry, keyspace), tries: OF_SENTINELS }),
     entries(secrets, { translate, limitMs }),
   )
   const invocation = invocationOf(

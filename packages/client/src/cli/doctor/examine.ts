@@ -11,7 +11,7 @@ import { answering, type Examined, type NodeSeen, type Observation, type Sentine
 import { type Entry, visit } from '../cluster/visit.js'
 import { LIMITS } from './checks/successors.js'
 import { CLIENT, deniedTo, ELECTION, SENTINEL, SWITCHOVER, sentinelUsersIn } from './permissions.js'
-import { NO_ACCESS, probe } from './probe.js'
+import { type Keyspace, NO_ACCESS, probe } from './probe.js'
 import { lacksDataAccess, parseUsers } from './users.js'
 
 /** The settings that the checks need. No finding may quote `masterauth`. */
@@ -40,7 +40,7 @@ const BETWEEN_MS = 500
 const offsetIn = (info: Fields): number => numberIn(info, 'master_repl_offset') ?? 0
 
 /** Asks a data node for all that a check wants to know. Takes half a second more than {@link askNode}. */
-export const examineNode = async (address: Address, entry: Entry, keyPrefix: string): Promise<NodeSeen> => {
+export const examineNode = async (address: Address, entry: Entry, keyspace: Keyspace): Promise<NodeSeen> => {
   const node = await askNode(address, entry)
   if (node.seen.type === 'unreached') return node
   const { info, roundTripMs } = node.seen
@@ -61,7 +61,7 @@ export const examineNode = async (address: Address, entry: Entry, keyPrefix: str
 
   const users = parseUsers(userList)
   // A probe that is certain to be denied would only fill the ACL LOG.
-  const probing = lacksDataAccess(users?.get(String(user))) ? NO_ACCESS : probe(address, entry, keyPrefix)
+  const probing = lacksDataAccess(users?.get(String(user))) ? NO_ACCESS : probe(address, entry, keyspace)
   await sleep(clock, Math.max(0, BETWEEN_MS - (clock.now() - seenAt)))
   const [second, switchover, sentinel] = await Promise.all([
     visit(address, entry, [['INFO', 'replication']]),

@@ -5,6 +5,12 @@ import { isForbidden } from '../cluster/ask.js'
 import type { Probe } from '../cluster/observation.js'
 import { type Entry, visit } from '../cluster/visit.js'
 
+/** Where the application keeps its keys. */
+export interface Keyspace {
+  readonly db: number
+  readonly keyPrefix: string
+}
+
 export const NO_ACCESS: Probe = { mayRead: false, mayWait: false, write: { type: 'denied' } }
 
 const isAboutKey = ({ message }: Error): boolean => /access .*\bkeys?\b/.test(message)
@@ -19,15 +25,24 @@ const writeOf = (reply: unknown): Probe['write'] => {
  * Finds out whether a node would accept a write from this user. A server checks a command when it queues it, and DISCARD
  * then drops it. For a user who may not call MULTI, XX keeps SET from creating the key.
  */
-export const probe = async (address: Address, entry: Entry, keyPrefix: string): Promise<Probe | undefined> => {
+export const probe = async (
+  address: Address,
+  entry: Entry,
+  { db, keyPrefix }: Keyspace,
+): Promise<Probe | undefined> => {
   const key = `${keyPrefix}switchmaster:doctor:${randomUUID()}`
   const commands = [['MULTI'], ['GET', key], ['SET', key, '', 'XX'], ['WAIT', '0', '1'], ['DISCARD']]
-  const answer = await visit(address, entry, commands)
+  const answer = await visit(address, entry, db === 0 ? commands : [['SELECT', String(db)], ...commands])
   if (answer.type === 'unreached') {
     // The node has just replied to INFO, so it is holding writes back, as after CLIENT PAUSE WRITE.
     const write = { type: 'refused', reason: answer.reason } as const
     return answer.layer === 'answer' ? { mayRead: true, mayWait: true, write } : undefined
   }
-  const [, get, set, wait] = answer.replies
-  return { mayRead: !isForbidden(get) || isAboutKey(get), mayWait: !isForbidden(wait), write: writeOf(set) }
+  const [select, , get, set, wait] = db === 0 ? ['OK', ...answer.replies] : answer.replies
+  const mayRead = !isForbidden(get) || isAboutKey(get)
+  // A user without access to data needs no database. Valkey can also deny a user some of the databases.
+  const lacksDatabase =
+    select instanceof Error && (/database|DB index/.test(select.message) || (mayRead && isForbidden(select)))
+  const database = lacksDatabase && { database: { index: db, reason: reasonOf(select) } }
+  return { mayRead, mayWait: !isForbidden(wait), write: writeOf(set), ...database }
 }

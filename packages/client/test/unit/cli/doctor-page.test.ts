@@ -67,9 +67,9 @@ or \`unknown\` if it depends on something that \`doctor\` cannot see.
 
 ## What it sends
 
-To test writes, \`doctor\` queues a \`SET\` inside \`MULTI\` and discards it. The key begins with the URL's \`keyPrefix\` and
-\`switchmaster:doctor:\`. To test replication, it authenticates to the other data nodes with each node's \`masteruser\` and
-\`masterauth\`. Attempts that are denied appear in the nodes' \`ACL LOG\`.
+To test writes, \`doctor\` queues a \`SET\` inside \`MULTI\` and discards it. The key is in the URL's database, and begins
+with its \`keyPrefix\` and \`switchmaster:doctor:\`. To test replication, it authenticates to the other data nodes with each
+node's \`masteruser\` and \`masterauth\`. Attempts that are denied appear in the nodes' \`ACL LOG\`.
 
 ## The fixes
 

@@ -94,6 +94,13 @@ const SPOILED: Readonly<Record<string, Observation>> = {
     sentinelAt(26379, { record: { 'failover-timeout': '60000' } }),
   ),
   'writes-refused': observed(masterAt(6379, probed({ type: 'refused', reason: 'NOREPLICAS Not enough' }))),
+  'database-refused': observed(
+    replicaAt(6380, {
+      examined: {
+        probe: { mayRead: true, mayWait: true, write: { type: 'accepted' }, database: { index: 20, reason: 'ERR' } },
+      },
+    }),
+  ),
   'user-cannot-write': observed(masterAt(6379, probed({ type: 'denied' }, false))),
   'sentinel-cannot-reach': observed(...recorded(6380, down).slice(0, 1)),
   'users-differ': observed(masterAt(6379, withUsers('user app on #1 ~* +@read')), replicaAt(6380, withUsers())),

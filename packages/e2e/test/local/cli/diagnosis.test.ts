@@ -38,6 +38,14 @@ it('sees a user who cannot write on the replicas, as that user and as an adminis
   expect(await diagnosis(as('shop'))).toContain('user-cannot-write')
 })
 
+it('sees a database that does not exist, or that the user may not select on a replica', async () => {
+  await setUser(redis.nodes, 'third', ...APPLICATION, '~*')
+  await setUser(redis.replicas, 'third', '-select')
+  const found = await Promise.all(['/0', '/3', '/99'].map((db) => diagnosis(as('third', db))))
+  expect(found.map((codes) => codes.includes('database-refused'))).toEqual([false, true, true])
+  await Promise.all(redis.nodes.map((node) => redis.command(node, 'ACL', 'DELUSER', 'third')))
+})
+
 it('sees that the master refuses writes now', async () => {
   await redis.command(redis.master, 'CONFIG', 'SET', 'min-replicas-to-write', 3)
   try {

@@ -1,4 +1,4 @@
-import { masterNode } from '../../cluster/standing.js'
+import { masterNode, possibleMasters } from '../../cluster/standing.js'
 import { type Check, outsideFailover } from '../check.js'
 
 export const writesRefused: Check = {
@@ -15,6 +15,20 @@ export const writesRefused: Check = {
     if (master === undefined || write?.type !== 'refused' || write.reason.startsWith('MISCONF')) return []
     return [{ host: master.host, port: master.port, found: `The master refuses writes: ${write.reason}` }]
   }),
+}
+
+export const databaseRefused: Check = {
+  code: 'database-refused',
+  trigger: 'The master or a promotable replica refuses to select the database in the URL.',
+  severity: 'critical',
+  means: 'While this node is the master, commands fail or go to database 0.',
+  cure: 'Correct the URL, let the user select the database, or raise databases in redis.conf. Show their number:',
+  command: 'redis-cli -h {host} -p {port} CONFIG GET databases',
+  find: (observation) =>
+    possibleMasters(observation).flatMap(({ host, port, word }) => {
+      const database = word.examined?.probe?.database
+      return database ? [{ host, port, found: `The node refuses SELECT ${database.index}: ${database.reason}` }] : []
+    }),
 }
 
 export const userCannotWrite: Check = {
