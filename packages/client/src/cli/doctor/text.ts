@@ -3,6 +3,7 @@ import { printable } from '../printable.js'
 import { duration } from '../quantities.js'
 import { wrapped } from '../wrap.js'
 import type { Finding, Severity } from './check.js'
+import { reasonsOf } from './checks/next-failure.js'
 import { type Diagnosis, problemsIn } from './diagnosis.js'
 import type { Prediction } from './prediction/predict.js'
 
@@ -40,11 +41,11 @@ const failoverOf = ({ candidates, downtimeMs = 0, retryMs = 0, loss }: Predictio
 }
 
 const resultOf = (prediction: Prediction): string => {
-  const { outcome, obstacles, loss } = prediction
+  const { outcome, loss } = prediction
   if (outcome === 'unaffected') return 'Writes continue, and none is lost.'
   if (outcome === 'failover') return failoverOf(prediction)
   const verdict = { down: 'WRITES STOP.', 'at-risk': 'WRITES MAY STOP.', unknown: 'Unknown.' }[outcome]
-  return [verdict, ...obstacles.map(({ reason }) => reason), `Possible loss: ${loss}.`].join(' ')
+  return `${verdict} ${reasonsOf(prediction)} Possible loss: ${loss}.`
 }
 
 /** Failures with the same result share a paragraph. An assumed host is left out if it is no worse than the master alone. */

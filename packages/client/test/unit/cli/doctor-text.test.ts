@@ -50,6 +50,18 @@ it('does not say that nothing is wrong while a failover hides what is', () => {
   )
 })
 
+it('gives one paragraph to failures whose reasons differ only in their order', () => {
+  const diagnosis = diagnosed(observed())
+  const obstacles = ['One.', 'Two.'].map((reason) => ({ cause: 'unknown', reason }) as const)
+  const predictions = diagnosis.predictions.slice(0, 2).map((one, index) => ({
+    ...one,
+    loss: 'none',
+    outcome: 'unknown' as const,
+    obstacles: index ? obstacles.toReversed() : obstacles,
+  }))
+  expect(diagnosisAsText({ ...diagnosis, predictions }, 200).match(/Unknown\./g)).toHaveLength(1)
+})
+
 it('prints what a server reports as text on one line', () => {
   const observation = observed(replicaAt(6380, { info: { redis_version: '1\x1b[2J\ncritical: forged' } }))
   const text = diagnosisAsText(diagnosed(observation), 200)

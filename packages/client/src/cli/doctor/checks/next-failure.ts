@@ -7,7 +7,12 @@ import { commandsRenamed } from './successors.js'
 
 const stopsWrites = ({ outcome }: Prediction): boolean => outcome === 'down' || outcome === 'at-risk'
 
-const reasonsOf = ({ obstacles }: Prediction): string => obstacles.map(({ reason }) => reason).join(' ')
+/** Each sentinel lists the replicas in its own order, which must not make equal results look different. */
+export const reasonsOf = ({ obstacles }: Prediction): string =>
+  obstacles
+    .map(({ reason }) => reason)
+    .sort()
+    .join(' ')
 
 /** Failures that stop the writes for the same reason make one case, which names the first of them. */
 const casesOf = (
