@@ -4,6 +4,7 @@ import { resolve } from '../options/resolve.js'
 import type { Provenance, Resolved, ResolvedSentinel } from '../options/resolved.js'
 import type { Environment } from '../options/types.js'
 import type { Flags } from './flags.js'
+import { printable } from './printable.js'
 import type { Surroundings } from './surroundings.js'
 
 const ADDRESSES = ['REDIS_SENTINELS', 'REDIS_URL', 'REDIS_SENTINEL_SERVICE_HOST']
@@ -64,9 +65,12 @@ export const settle = (flags: Flags, { env, readFile }: Pick<Surroundings, 'env'
   return { ...resolved, provenance: relabel(resolved.provenance, labelsOf(flags)), warnings }
 }
 
-/** The same settings, for a command that is about sentinels. */
+/** The same settings, for a command that is about sentinels. An ignored setting can mean that it acts on another cluster. */
 export const sentinelsOf = (flags: Flags, surroundings: Surroundings): ResolvedSentinel => {
   const resolved = settle(flags, surroundings)
+  // A flag is there to replace a variable.
+  const warnings = (resolved.warnings ?? []).filter((warning) => !warning.startsWith('--name overrides'))
+  for (const warning of warnings) surroundings.stderr(`switchmaster: warning: ${printable(warning)}\n`)
   if (resolved.kind === 'sentinel') return resolved
   const [address] = resolved.provenance
   throw new SwitchmasterError(

@@ -51,6 +51,12 @@ describe('switchmaster', () => {
     expect(stderr).toContain(`warning: ${warning}`)
   })
 
+  it('warns of an ignored setting in every command that connects, but not of what --name replaces', async () => {
+    const env = { REDIS_SENTINELS: '127.0.0.1:1', REDIS_URL: 'sentinel://s2', REDIS_SENTINEL_MASTER_NAME: 'a' }
+    const { stderr } = await runIn(env, 'switchover', '--name', 'b')
+    expect(stderr.match(/warning: .*/g)).toEqual([expect.stringContaining('REDIS_URL is ignored')])
+  })
+
   it('says in which unit it reads a --timeout that looks like seconds', async () => {
     const said = async (time: string) => (await runIn({ REDIS_SENTINELS: 's1' }, 'env', '--timeout', time)).stderr
     expect(await said('5')).toContain('5 milliseconds')
