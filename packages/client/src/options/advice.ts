@@ -14,7 +14,7 @@ export type Advice = (setting: Refused) => string
 /** For a caller that does not know where the settings come from. */
 export const GENERAL_ADVICE: Advice = (setting) => `check the setting ${setting}`
 
-type Settings = Pick<ResolvedSentinel, 'provenance' | 'credentials' | 'sentinelCredentials'>
+type Settings = Pick<ResolvedSentinel, 'provenance' | 'ioredis' | 'credentials' | 'sentinelCredentials'>
 
 const USER_OF: Readonly<Partial<Record<Refused, 'username' | 'sentinelUsername'>>> = {
   password: 'username',
@@ -23,7 +23,7 @@ const USER_OF: Readonly<Partial<Record<Refused, 'username' | 'sentinelUsername'>
 
 /** Names only the places that this client reads, and says why it does not read a variable that is set. */
 export const adviceFor =
-  ({ provenance, credentials, sentinelCredentials }: Settings, env: Environment): Advice =>
+  ({ provenance, ioredis, credentials, sentinelCredentials }: Settings, env: Environment): Advice =>
   (setting) => {
     if (setting === 'password' && credentials) return 'check what the function credentials returns'
     if (setting === 'sentinelPassword' && sentinelCredentials)
@@ -43,6 +43,11 @@ export const adviceFor =
       : `${row && row.value !== NONE ? 'check' : 'set'} ${place ?? home}`
     const ofUser = user && user.value !== NONE ? `, and check ${placeOf(user.setting, user.source)}` : ''
     const unused = isFromProgram(address) && nameInUse(name, env)
-    const note = unused ? ` (${unused} is set, but applies only if the address also comes from the environment)` : ''
-    return action + ofUser + note
+    if (!unused) return action + ofUser
+    // A program that passes the variable on as an option does use it.
+    const note =
+      row && env[unused] === ioredis[setting]
+        ? `it has the same value as ${unused}`
+        : `${unused} is set, but applies only if the address also comes from the environment`
+    return `${action} (${note})${ofUser}`
   }

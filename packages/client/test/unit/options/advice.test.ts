@@ -10,6 +10,12 @@ const UNUSED = 'is set, but applies only if the address also comes from the envi
 it.each<[Refused, Record<string, string>, unknown, string]>([
   ['password', {}, { sentinels }, 'set the option password'],
   ['password', { REDIS_PASSWORD: 'a' }, { sentinels }, `set the option password (REDIS_PASSWORD ${UNUSED})`],
+  [
+    'password',
+    { REDIS_PASSWORD: 'a' },
+    { sentinels, password: 'a' },
+    'check the option password (it has the same value as REDIS_PASSWORD)',
+  ],
   ['password', list, {}, 'set REDIS_PASSWORD'],
   [
     'password',
