@@ -113,7 +113,7 @@ interface Located {
   readonly warnings?: readonly string[]
 }
 
-const DEFAULT_SERVICE = 'redis-sentinel'
+export const DEFAULT_SERVICE = 'redis-sentinel'
 
 const bySentinels = (seeds: readonly Seed[], source: string): Located => ({
   layer: { source, values: { sentinels: seeds } },

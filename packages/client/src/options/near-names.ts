@@ -1,6 +1,6 @@
 import { variableOf } from './known-options.js'
 import type { Resolved } from './resolved.js'
-import { isOff, lookUp, unquote } from './text.js'
+import { isOff, lookUp, parseBoolean, unquote } from './text.js'
 import type { Environment } from './types.js'
 import { suggest } from './typos.js'
 
@@ -39,27 +39,34 @@ const NEAR_NAMES: readonly NearName[] = [
     others: /^(DB|DATABASE)(_INDEX|_NUMBER)?$/,
     cure: 'pass the option db, or put the database in REDIS_URL',
   },
-  { setting: 'keyPrefix', known: [], others: /^(KEY_)?PREFIX$/, cure: 'pass the option keyPrefix' },
+  // A plain REDIS_PREFIX is usually for a library such as BullMQ, which refuses `keyPrefix`.
+  { setting: 'keyPrefix', known: [], others: /^KEY_PREFIX$/, cure: 'pass the option keyPrefix' },
   { setting: 'durable', known: [], others: /^DURABLE$/, cure: 'pass the option durable' },
 ]
 
 const isDefault = (text = ''): boolean => isOff(text) || ['', 'mymaster', 'default'].includes(unquote(text))
 
-const hintFor = (name: string, isOpen: (setting: string) => boolean): string[] => {
+const hintFor = (name: string, text: unknown, isOpen: (setting: string) => boolean, toUseUrl: string): string[] => {
   const [, rest = '', file = ''] = /^REDIS_(.*?)(_FILE)?$/.exec(name.toUpperCase()) ?? []
   if (name === name.toUpperCase() && NEAR_NAMES.some(({ known }) => known.includes(rest))) return []
   const near =
     NEAR_NAMES.find(({ others }) => others.test(rest)) ?? NEAR_NAMES.find(({ known }) => suggest(rest, known))
-  if (!near || !isOpen(near.setting)) return []
+  // A switch such as REDIS_SENTINEL=true is the application's own, and holds no address.
+  if (!near || !isOpen(near.setting) || (near.setting === 'sentinels' && parseBoolean(text))) return []
   const meant = near.others.test(rest) ? near.known[0] : suggest(rest, near.known)
-  return [`${name} is not read by this client: ${near.cure ?? `set REDIS_${meant}${file} instead`}.`]
+  const cure = near.cure ?? `set REDIS_${meant}${file} instead`
+  const more = toUseUrl && cure.includes('REDIS_URL') ? ` To use that URL, ${toUseUrl}.` : ''
+  return [`${name} is not read by this client: ${cure}.${more}`]
 }
 
-/** Hints for the variables that look like ours. `isOpen` tells whether a setting still lacks a value. */
-export const nearNameHints = (env: Environment, isOpen: (setting: string) => boolean): string[] =>
+/**
+ * Hints for the variables that look like ours. `isOpen` tells whether a setting still lacks a value, and `toUseUrl` has the
+ * steps without which `REDIS_URL` would be ignored. No variable of ours is for a port, and Kubernetes sets one for each Service.
+ */
+export const nearNameHints = (env: Environment, isOpen: (setting: string) => boolean, toUseUrl = ''): string[] =>
   Object.keys(env)
-    .filter((name) => /^\uFEFF?REDIS_/i.test(name) && !isDefault(env[name]))
-    .flatMap((name) => hintFor(name.replace(/^\uFEFF/, ''), isOpen))
+    .filter((name) => /^\uFEFF?REDIS_(?!.*PORT$)/i.test(name) && !isDefault(env[name]))
+    .flatMap((name) => hintFor(name.replace(/^\uFEFF/, ''), env[name], isOpen, toUseUrl))
 
 /** A setting that has a value needs no hint: the program has probably read the variable itself. */
 export const isUnset = (resolved: Resolved, setting: string, env: Environment): boolean => {

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { parseNatMap } from './address.js'
-import { type OptionSources, unlessOff, VARIABLES, variable } from './environment.js'
+import { DEFAULT_SERVICE, hostVariableOf, type OptionSources, unlessOff, VARIABLES, variable } from './environment.js'
 import { meaningOf } from './group.js'
 import { optionNamed, variableOf } from './known-options.js'
 import { isFromProgram, type Merged, placeOf } from './layers.js'
@@ -10,9 +10,11 @@ import { tlsFromEnvironment } from './secrets.js'
 import { isOff, lookUp, unquote } from './text.js'
 import type { Environment } from './types.js'
 
+const capitalized = (place: string): string => place.replace(/^the /, 'The ')
+
 /** The warning for a setting that loses to another. It shows no value, because either may be a secret. */
 export const overridden = (loser: string, winner: string): string =>
-  `${winner.replace(/^the /, 'The ')} overrides ${loser}, which has another value. Remove one of them.`
+  `${capitalized(winner)} overrides ${loser}, which has another value. Remove one of them.`
 
 /** An object of settings stands for `true`, and a URL has its numbers as text. */
 const isSame = (winner: unknown, loser: unknown): boolean =>
@@ -33,11 +35,24 @@ const orUnknown = <T>(read: () => T): T | 'unknown' => {
 export const nameInUse = (name: string, env: Environment): string | undefined =>
   [name, `${name}_FILE`].find((candidate) => unquote(lookUp(env, candidate) ?? '') !== '')
 
+/** A URL such as `redis://:secret@host` shows no user name, and yet chooses the user `default`. */
+const unusedUsername = (loser: string, value: unknown, source: string): string[] =>
+  value === 'default'
+    ? []
+    : [
+        `${capitalized(loser)} is ignored, because a password without a user name in ${source === 'URL' ? 'the URL' : source} ` +
+          'chooses the user default. Put the user name into the URL.',
+      ]
+
+const isEmptyUsername = ({ values, sources }: Merged, name: string): boolean =>
+  name === 'username' && values.username === '' && sources.get(name) !== 'options'
+
 /** Libraries such as BullMQ pass these beside the application's URL. */
 const DEFAULT_ADDRESS: readonly unknown[] = ['localhost', '127.0.0.1', 6379]
 
-const betweenLayers = ({ values, sources, losers }: Merged, env: Environment): string[] =>
-  losers.flatMap(({ name, value, source }) => {
+const betweenLayers = (merged: Merged, env: Environment): string[] =>
+  merged.losers.flatMap(({ name, value, source }) => {
+    const { values, sources } = merged
     const winner = sources.get(name) ?? 'options'
     const isDefault = value === null || value === '' || (/^(host|port)$/.test(name) && DEFAULT_ADDRESS.includes(value))
     const { off } = optionNamed(name)
@@ -45,6 +60,7 @@ const betweenLayers = ({ values, sources, losers }: Merged, env: Environment): s
     // The scheme of a URL against the option `tls` has its own warning.
     if (name === 'tls' && value === true && source === 'URL') return []
     if (winner === source || isDefault || isSame(values[name], meant === false && off ? off.value : meant)) return []
+    if (isEmptyUsername(merged, name)) return unusedUsername(placeOf(name, source), value, winner)
     const ofVariable = lookUp(env, variableOf(name)) ? variableOf(name) : undefined
     // A variable that does not apply has its own warning.
     if (source === 'options' && ofVariable) return []
@@ -54,20 +70,29 @@ const betweenLayers = ({ values, sources, losers }: Merged, env: Environment): s
 
 const TLS_URL = /^(rediss\b|sentinels:)|[?&](ssl|tls)=(true|1|yes|on)\b/i
 
-const unusedUrl = (resolved: Resolved, { values, sources }: Merged, environment: OptionSources): string[] => {
+/** The steps that remove every source of an address that takes precedence over `REDIS_URL`, or '' if there is none. */
+export const stepsToUseUrl = ({ values }: Merged, env: Environment): string => {
+  const [list, host] = [VARIABLES.sentinels, hostVariableOf(DEFAULT_SERVICE)].map((name) =>
+    isOff(lookUp(env, name)) ? undefined : nameInUse(name, env),
+  )
+  const steps = [
+    values.service && 'remove the option service',
+    list && `unset ${list}`,
+    host && `set ${host} to an empty string (Kubernetes sets it for the Service ${DEFAULT_SERVICE})`,
+  ]
+  return steps.filter(Boolean).join(' and ')
+}
+
+const unusedUrl = (resolved: Resolved, merged: Merged, environment: OptionSources): string[] => {
   const name = nameInUse(VARIABLES.url, environment.env)
-  const winner = sources.get('sentinels')
+  const winner = merged.sources.get('sentinels')
   if (resolved.kind === 'plain' || !name || !winner || winner === name) return []
   const url = orUnknown(() => unlessOff(variable(VARIABLES.url, environment))?.read())
   if (url === undefined) return []
-  const { service } = values
+  const { service } = merged.values
   // A program that names a Service may well use REDIS_URL for another cluster.
   if (service && !new RegExp(`[/@,;]${service}\\b(?!-)`).test(url)) return []
-  const cure = service
-    ? 'remove the option service'
-    : winner.startsWith(VARIABLES.sentinels)
-      ? `unset ${winner}`
-      : `set ${winner} to an empty string (Kubernetes sets it for the Service redis-sentinel)`
+  const cure = stepsToUseUrl(merged, environment.env)
   const lostTls =
     TLS_URL.test(url) && !resolved.ioredis.tls ? ` ${name} asks for TLS, but connections do not use TLS.` : ''
   return [
@@ -91,6 +116,7 @@ const unusedVariables = (resolved: Resolved, merged: Merged, environment: Option
       return setting === 'natMap' && text ? !isOff(text) && parseNatMap(text, name) : text
     })
     if (!value || isSame(merged.values[option], value)) return []
+    if (winner && isEmptyUsername(merged, option)) return unusedUsername(name, value, winner)
     if (winner) return [overridden(name, placeOf(option, winner))]
     const address = resolved.provenance[0]?.source
     return [

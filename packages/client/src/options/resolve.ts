@@ -10,7 +10,7 @@ import { fillIn, type Layer, type Merged, merge, type Values } from './layers.js
 import { checkNames } from './names.js'
 import { isUnset, nearNameHints } from './near-names.js'
 import { resolveOnce } from './once.js'
-import { overrideWarnings } from './overrides.js'
+import { overrideWarnings, stepsToUseUrl } from './overrides.js'
 import { plainProvenance, sentinelProvenance } from './provenance.js'
 import { resolveReads } from './reads.js'
 import { resolveResend } from './resend.js'
@@ -281,7 +281,9 @@ export const resolve = (args: readonly unknown[], env: Environment, readFile: Re
     ...(settings.warnings ?? []),
     ...warningsFor(resolved, { merged, urlAsksForTls: given.plainTls }),
     ...(isCopy ? [] : overrideWarnings(resolved, merged, { env, readFile })),
-    ...(isCopy || !environment ? [] : nearNameHints(env, (setting) => isUnset(resolved, setting, env))),
+    ...(isCopy || !environment
+      ? []
+      : nearNameHints(env, (setting) => isUnset(resolved, setting, env), stepsToUseUrl(merged, env))),
   ]
   return warnings.length === 0 ? resolved : { ...resolved, warnings }
 }
