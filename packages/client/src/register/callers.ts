@@ -4,8 +4,8 @@ import { getCallSites } from 'node:util'
 /** Enough to reach the caller through `tls.connect()` and the wrappers of tracers. */
 const MAX_FRAMES = 16
 
-/** A socket that Node.js opens for HTTP says nothing about Redis, whichever file has made the request. */
-const HTTP = /^node:.*(http|undici)/
+/** A socket for an HTTP request says nothing about Redis. An HTTP server is not listed, because its handlers use Redis. */
+const HTTP_CLIENT = /^node:(https|_http_(agent|client)|.*(http2|undici))/
 
 /**
  * Reports the path or URL of each script that opens a connection. The stack names a chunk however it was loaded, and a
@@ -16,7 +16,7 @@ export const watchCallers = (report: (script: string) => void): void => {
   const { connect } = Socket.prototype
   Socket.prototype.connect = function (this: Socket, ...args: unknown[]): Socket {
     const scripts = getCallSites(MAX_FRAMES, { sourceMap: false }).map(({ scriptName }) => scriptName)
-    for (const script of scripts.some((name) => HTTP.test(name)) ? [] : scripts) {
+    for (const script of scripts.some((name) => HTTP_CLIENT.test(name)) ? [] : scripts) {
       if (seen.has(script) || script.startsWith('node:')) continue
       seen.add(script)
       report(script)

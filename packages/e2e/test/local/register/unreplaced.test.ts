@@ -57,6 +57,13 @@ const warningsOf = async (file: string, code: string, env: Record<string, string
 
 const BUNDLED = /inside a bundle \(.*chunk\.[cm]js\).*serverExternalPackages.*SWITCHMASTER_COMMAND_TIMEOUT/
 
+const IN_HANDLER = `require('./route.cjs')
+const { createClient } = require('redis')
+const server = require('node:http').createServer((_, response) => {
+  createClient({ url: process.env.MASTER_URL }).connect().then((client) => client.close()).then(() => response.end())
+})
+server.listen(0, '127.0.0.1', () => fetch('http://127.0.0.1:' + server.address().port).then(() => server.close()))`
+
 it.each([
   ['ioredis in a CommonJS chunk', "require('./chunk.cjs')", BUNDLED],
   ['ioredis in an ES module chunk', "import('./chunk.mjs')", BUNDLED],
@@ -64,9 +71,11 @@ it.each([
   ['a chunk beside a replaced client', "require('./route.cjs'); require('./chunk.cjs')", BUNDLED],
   ['node-redis beside a replaced client', "require('./route.cjs'); require('./node-redis.cjs')", /node-redis/],
   ['node-redis in a chunk', "require('./other-chunk.cjs')", /node-redis \(.*other-chunk/],
+  ['node-redis in the handler of an HTTP request', IN_HANDLER, /node-redis/],
   ['node-redis that has not connected', "require('redis')", /node-redis/],
 ])('warns once of %s', async (_, code, warning) => {
-  expect(await warningsOf('main.cjs', code)).toEqual([expect.stringMatching(warning)])
+  const MASTER_URL = `redis://${cluster.master.host}:${cluster.master.port}`
+  expect(await warningsOf('main.cjs', code, { MASTER_URL })).toEqual([expect.stringMatching(warning)])
 })
 
 it("warns of a chunk that a framework's own server loads, unless the log is off", async () => {
