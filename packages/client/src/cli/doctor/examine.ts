@@ -117,7 +117,7 @@ const examineSentinel = async (sentinel: SentinelSeen, entry: Entry): Promise<Se
 }
 
 /** Why a node would reject a replica that has these credentials. */
-const rejectionBy = async (peer: Address, asReplica: Entry): Promise<string | undefined> => {
+const rejectionBy = async (peer: Address, asReplica: Entry, entry: Entry): Promise<string | undefined> => {
   // AUTH is sent by itself, because `visit` tolerates the error of a server without a password and a replica does not.
   const auth = authCommand(asReplica)
   const verdict = auth && (await ask(peer, { ...asReplica, username: undefined, password: undefined }, ...auth))
@@ -125,7 +125,11 @@ const rejectionBy = async (peer: Address, asReplica: Entry): Promise<string | un
   // Without arguments REPLCONF changes nothing, and it needs a permission that every replica must have.
   const answer = await visit(peer, asReplica, [['REPLCONF']])
   if (answer.type === 'unreached') return answer.layer === 'password' ? answer.reason : undefined
-  return answer.replies.filter(isForbidden).map(reasonOf)[0]
+  const [refusal] = answer.replies.filter(isForbidden)
+  if (refusal) return reasonOf(refusal)
+  // A real PSYNC would start a full copy. The present links outlast the loss of this permission.
+  const denied = await deniedTo(asReplica.username ?? 'default', [['PSYNC', '?', '-1']], peer, entry)
+  return denied.length > 0 ? 'NOPERM this user may not call PSYNC' : undefined
 }
 
 /** Any node can become the master, so a node's replication credentials are tried on the others; on this many at most. */
@@ -138,7 +142,7 @@ const examineReplication = async (node: NodeSeen, observation: Observation, entr
   const asReplica = { ...entry, username: login?.username, password: login?.password }
   const peers = answering(observation).filter(({ word }) => word.info.run_id !== seen.info.run_id)
   const rejections = peers.slice(0, MOST_PEERS).map(async ({ host, port }) => {
-    const reason = await rejectionBy({ host, port }, asReplica)
+    const reason = await rejectionBy({ host, port }, asReplica, entry)
     return reason === undefined ? [] : [{ host, port, reason }]
   })
   const rejectedBy = (await Promise.all(rejections)).flat()

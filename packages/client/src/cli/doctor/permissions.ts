@@ -58,6 +58,7 @@ const CATEGORIES_IN_REDIS_6: Readonly<Record<string, readonly string[]>> = {
   set: ['write', 'string', 'slow'],
   client: [...ADMIN, 'connection'],
   config: ADMIN,
+  psync: ADMIN,
   replicaof: ADMIN,
   sentinel: ADMIN,
   slaveof: ADMIN,

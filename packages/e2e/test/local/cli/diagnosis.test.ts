@@ -46,6 +46,19 @@ it('sees a database that does not exist, or that the user may not select on a re
   await Promise.all(redis.nodes.map((node) => redis.command(node, 'ACL', 'DELUSER', 'third')))
 })
 
+it('sees that no replica could follow a new master, although the present links last', async () => {
+  await setUser(redis.nodes, 'default', '-psync')
+  try {
+    const { findings, failures } = JSON.parse(
+      (await switchmaster(redis.env, 'doctor', '--json', '--timeout', '9s')).stdout,
+    )
+    expect(failures[0].outcome).toBe('down')
+    expect(findings[0].command).toContain('ACL SETUSER default +psync')
+  } finally {
+    await setUser(redis.nodes, 'default', '+@all')
+  }
+})
+
 it('sees that the master refuses writes now', async () => {
   await redis.command(redis.master, 'CONFIG', 'SET', 'min-replicas-to-write', 3)
   try {
