@@ -32,7 +32,7 @@ const SETTINGS = [
 ] as const
 
 /** A sentinel changes a node's role with these commands. */
-const RENAMEABLE = ['SLAVEOF', 'CONFIG', 'CLIENT']
+const RENAMEABLE = ['SLAVEOF', 'CONFIG', 'CLIENT', 'EXEC']
 
 /** Between two looks at how far the replication stream has come. */
 const BETWEEN_MS = 500

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../src/index.js'
 import { diagnosis, switchmaster } from './switchmaster.js'
 
@@ -78,4 +78,10 @@ it('fails only for the warnings that are not accepted', async () => {
     ['--accept', 'master-down'],
   ]
   expect(await Promise.all([...calls, ...misuses].map((args) => exitCodeWith(...args)))).toEqual([1, 1, 0, 2, 2])
+})
+
+it('sees a renamed EXEC, without which a sentinel promotes no replica', async () => {
+  const renamed = await startLocal({ replicas: 0, sentinels: 1, config: { 'rename-command': 'EXEC RUN' } })
+  onTestFinished(() => renamed.close())
+  expect(await diagnosis(renamed.env)).toContain('commands-renamed')
 })

@@ -89,7 +89,7 @@ export const replicaWritable: Check = {
 
 export const commandsRenamed: Check = {
   code: 'commands-renamed',
-  trigger: 'A data node has renamed or disabled `SLAVEOF`, `CONFIG` or `CLIENT`.',
+  trigger: 'A data node has renamed or disabled `SLAVEOF`, `CONFIG`, `CLIENT` or `EXEC`.',
   severity: 'warning',
   means: 'The sentinels need these commands for a failover, and do not show whether they know the new names.',
   cure: 'Use ACLs instead of rename-command. Otherwise, give every sentinel the new name, and accept this warning:',
