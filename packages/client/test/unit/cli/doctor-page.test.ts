@@ -45,6 +45,9 @@ Servers with the same address count as one host. In Kubernetes, in containers an
 the machines. \`doctor\` then assumes that the master can fail together with any one sentinel, and it is up to you to keep
 the data nodes apart, and the sentinels too.
 
+No server shows a sentinel's own \`rename-command\`, or a \`CLIENT PAUSE\` on a replica. Either can stop a failover that
+\`doctor\` has predicted, so rehearse one as well.
+
 ## In CI
 
 Accept a warning that you have decided to live with by its code, so that the job fails only for new ones. Critical

@@ -176,6 +176,11 @@ describe('a layout that does not', () => {
     expect(problemsIn(diagnose(observation))).toEqual(['masterauth-rejected'])
   })
 
+  it('promises no failover while the sentinels may not use their channel', () => {
+    const forbidden = { client: [], switchover: [], sentinel: ['PUBLISH', 'SUBSCRIBE'] }
+    expect(risks(cluster({ every: { examined: { forbidden } } }))).toEqual(both('unknown'))
+  })
+
   it('does not count on a replica that rejects this client', () => {
     const { nodes, ...rest } = cluster()
     const locked = nodes.map((node, index) => (index === 1 ? { ...node, seen: unreached('password') } : node))

@@ -88,6 +88,9 @@ const obeysSentinels = (word: NodeWord | undefined): boolean => {
   return !needed.some((command) => denied.includes(command))
 }
 
+const deniesChannel = ({ examined }: NodeWord): boolean =>
+  examined?.forbidden.sentinel.some((command) => command === 'SUBSCRIBE' || command === 'PUBLISH') ?? false
+
 /** The replicas that would follow a new master. One that already replicates from it needs no sentinel for that. */
 const followersOf = (candidate: Replica, word: NodeWord, others: readonly Replica[], isLost: IsLost): number => {
   const isAccepted = (replica: Replica): boolean =>
@@ -161,6 +164,7 @@ export const obstaclesFor = (candidate: Replica, { master, leader, replicas, isL
   ]
   const doubts = [
     ...narrowedUsers(master, word),
+    ...(deniesChannel(word) ? ['denies the sentinels the channel on which they exchange their state'] : []),
     ...(word.examined?.renamed ?? []).map((name) => `has renamed ${name}, and the sentinels may not know`),
   ]
   const others = replicas.filter((replica) => replica !== candidate)
