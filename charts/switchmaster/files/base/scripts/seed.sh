@@ -23,6 +23,7 @@ seed() {
       heard($2)
       claim = $5 == "master" ? $3 : $9
       votes[claim]++
+      if ($5 == "master" && running == "") running = $3
       if ($6 > 0) { data++; claims[claim]++ }
     }
     $1 == "board" && ($4 == "data" || $4 == "blank") {
@@ -41,7 +42,9 @@ seed() {
       for (claim in votes) if (votes[claim] >= majority) { print "watch", claim, "reported by", votes[claim], "of", pods, "redis pods"; exit }
       complete = seen >= pods
       if (!data) {
-        if (complete) print "watch", first, "the first of", pods, "empty pods"
+        # The first pod would be a second master beside one that runs.
+        if (running != "" && (complete || (seen >= majority && waited >= await_empty))) print "choose", running, "which runs as master; all pods that replied are empty"
+        else if (complete) print "watch", first, "the first of", pods, "empty pods"
         else if (seen >= majority && waited >= await_empty) print "watch", first, "the first;", seen, "of", pods, "pods replied, all empty"
         else print "wait", seen + 0, "of", pods, "redis pods have reported their state"
         exit

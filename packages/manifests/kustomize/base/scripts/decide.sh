@@ -42,8 +42,9 @@ decide() {
       if (link != "never") { witness = name; if (keys > 0) richer = name }
       heard(name)
       if (keys > 0) rich = rich " " name
-      if (keys > 0 && link == "down" && uptime > away + 1) outlived = outlived " " name
-      if (keys > 0 && role == "master" && uptime > away + 1) promoted = promoted " " name
+      # The sentinels promote an empty replica like any other. A pod without data does not know how long it was away.
+      if (link == "down" && (blank || uptime > away + 1)) outlived = outlived " " name
+      if (role == "master") promoted = promoted " " name
       if (link == "up" && its_master == address) linked = linked " " name
     }
     # The facts of the sentinels come first, so it is known here whether one of them reaches the peer.
@@ -96,19 +97,19 @@ decide() {
 
       present = seen + counts(me)
       majority = int(pods / 2) + 1
-      if (blank) {
-        lack = damaged ? "the data files of this pod cannot be loaded" : "this pod is empty"
-        if (rich != "") print "yield", lack ", and there is data in" rich
-        else if (damaged) print "wait", lack ", and no reachable pod has data"
-        else if (present >= pods) print "serve elected by the sentinels, and all", pods, "pods are empty"
-        else if (present >= majority && waited >= await_for) print "serve elected by the sentinels, and all", present, "reachable pods are empty"
-        else print "wait this pod is empty, and only", present, "of", pods, "pods have reported their state"
-        exit
-      }
+      lack = damaged ? "the data files of this pod cannot be loaded" : "this pod is empty"
+      if (blank && rich != "") { print "yield", lack ", and there is data in" rich; exit }
+      if (damaged) { print "wait", lack ", and no reachable pod has data"; exit }
       # Somebody still talks to a process under this address: the one before this has not ended.
       if (linked != "" && waited < yield_for) { print "wait replicas are still connected to the previous process of this pod:" linked; exit }
       # They go on with a newer history than the one on this disk as soon as one of them is promoted.
       if (outlived != "" && waited < yield_for) { print "yield newer data may exist on" outlived; exit }
+      if (blank) {
+        if (present >= pods) print "serve elected by the sentinels, and all", pods, "pods are empty"
+        else if (present >= majority && waited >= await_for) print "serve elected by the sentinels, and all", present, "reachable pods are empty"
+        else print "wait this pod is empty, and only", present, "of", pods, "pods have reported their state"
+        exit
+      }
       # A connection that leads nowhere, or a machine that is overloaded: three looks, each over new connections. A peer that a
       # sentinel still reaches is slow and not gone, and gets as long as one that is known to have newer data.
       if (silent != "" && waited < (slow ? yield_for : 3)) { print "wait no reply yet from" silent ", which may have newer data"; exit }

@@ -116,9 +116,31 @@ const CASES: readonly Case[] = [
     'serve elected by the sentinels, and no reachable pod has newer data',
   ],
   [
-    'does not yield to a peer without data',
+    'yields to an empty peer that lived on, because the sentinels would promote it too',
     [self('data', 2, 0), ...MINE, ASKED, peer(1, 0, 300, 'down'), absent(2)],
-    'serve elected by the sentinels, and no reachable pod has newer data',
+    'yield newer data may exist on redis-1',
+  ],
+  ...(['data', 'blank'] as const).flatMap((has): Case[] => [
+    [
+      `waits for an empty peer that is master already, with a volume that is ${has}`,
+      [self(has, 10, 0), ...MINE, ASKED, promoted(1, 0, 5), peer(2, 0, 5, 'never')],
+      'wait the sentinels still report this pod as master, but redis-1 has already been promoted',
+    ],
+    [
+      `waits for its previous process in an empty cluster, with a volume that is ${has}`,
+      [self(has, 10, 0), ...MINE, ASKED, peer(1, 0, 5, 'up'), peer(2, 0, 5, 'never')],
+      'wait replicas are still connected to the previous process of this pod: redis-1',
+    ],
+  ]),
+  [
+    'yields without a volume to empty peers that have followed it, however young they are',
+    [self('blank', 10, 0), ...MINE, ASKED, peer(1, 0, 5, 'down'), peer(2, 0, 5, 'never')],
+    'yield newer data may exist on redis-1',
+  ],
+  [
+    'starts empty when none of those is promoted',
+    [self('blank', 25, 15), ...MINE, ASKED, peer(1, 0, 20, 'down'), peer(2, 0, 20, 'down')],
+    'serve elected by the sentinels, and all 3 pods are empty',
   ],
   [
     'ends its patience when nobody is promoted for long enough',
@@ -132,37 +154,37 @@ const CASES: readonly Case[] = [
   ],
   [
     'is no source of emptiness: yields as long as anybody has data, however long that takes',
-    [self('blank', 10, 9999), ...MINE, ASKED, peer(1, 0, 3, 'down'), peer(2, 1, 3, 'down')],
+    [self('blank', 10, 9999), ...MINE, ASKED, peer(1, 0, 3, 'never'), peer(2, 1, 3, 'down')],
     'yield this pod is empty, and there is data in redis-2',
   ],
   [
     'starts the first history when all pods say that they are empty',
-    [self('blank', 10, 0), ...named(ME, [0, 0, 0]), ASKED, peer(1, 0, 3, 'down'), peer(2, 0, 3, 'down')],
+    [self('blank', 10, 0), ...named(ME, [0, 0, 0]), ASKED, peer(1, 0, 3, 'never'), peer(2, 0, 3, 'never')],
     'serve elected by the sentinels, and all 3 pods are empty',
   ],
   [
     'takes the word of the boards of others that wait as well, and not its own for another one',
-    [self('blank', 10, 0), ...MINE, ASKED, board(0, 'blank'), board(1, 'blank'), peer(2, 0, 3, 'down'), silent(1)],
+    [self('blank', 10, 0), ...MINE, ASKED, board(0, 'blank'), board(1, 'blank'), peer(2, 0, 3, 'never'), silent(1)],
     'serve elected by the sentinels, and all 3 pods are empty',
   ],
   [
     'counts a pod once that is seen on its board and then at work',
-    [self('blank', 10, 0), ...MINE, ASKED, board(0, 'blank'), board(1, 'blank'), peer(1, 0, 3, 'down'), silent(2)],
+    [self('blank', 10, 0), ...MINE, ASKED, board(0, 'blank'), board(1, 'blank'), peer(1, 0, 3, 'never'), silent(2)],
     'wait this pod is empty, and only 2 of 3 pods have reported their state',
   ],
   [
     'yields to data that is on a board only',
-    [self('blank', 10, 0), ...MINE, ASKED, board(1, 'data'), silent(1), peer(2, 0, 3, 'down')],
+    [self('blank', 10, 0), ...MINE, ASKED, board(1, 'data'), silent(1), peer(2, 0, 3, 'never')],
     'yield this pod is empty, and there is data in redis-1',
   ],
   [
     'takes no silence for emptiness',
-    [self('blank', 10, 59), ...MINE, ASKED, peer(1, 0, 3, 'down'), silent(2)],
+    [self('blank', 10, 59), ...MINE, ASKED, peer(1, 0, 3, 'never'), silent(2)],
     'wait this pod is empty, and only 2 of 3 pods have reported their state',
   ],
   [
     'goes on with a majority of empty pods after a minute',
-    [self('blank', 10, 60), ...MINE, ASKED, peer(1, 0, 3, 'down'), silent(2)],
+    [self('blank', 10, 60), ...MINE, ASKED, peer(1, 0, 3, 'never'), silent(2)],
     'serve elected by the sentinels, and all 2 reachable pods are empty',
   ],
   [

@@ -40,6 +40,11 @@ const CASES: readonly Case[] = [
     `watch ${address(2)} reported by 2 of 3 redis pods`,
   ],
   [
+    'takes the running master of an empty cluster, beside which the first pod would be a second one',
+    [limits(0), blank(0), serves(1, 'master', 0), blank(2)],
+    `choose ${address(1)} which runs as master; all pods that replied are empty`,
+  ],
+  [
     'takes a dead master that two replicas follow, to fail over from it',
     [limits(0), serves(0, 'slave', 9, address(1)), serves(2, 'slave', 9, address(1)), silent(1)],
     `watch ${address(1)} reported by 2 of 3 redis pods`,
