@@ -129,7 +129,7 @@ spec:
             exec: { command: [ sh, /scripts/probe.sh, alive ] }
             initialDelaySeconds: 10
             periodSeconds: 20
-            timeoutSeconds: 5
+            timeoutSeconds: 18
             failureThreshold: 3
           readinessProbe:
             exec: { command: [ sh, /scripts/probe.sh, ready ] }

@@ -135,7 +135,7 @@ spec:
             exec: { command: [ sh, /scripts/probe.sh, alive ] }
             initialDelaySeconds: 10
             periodSeconds: 20
-            timeoutSeconds: 5
+            timeoutSeconds: 18
             failureThreshold: 3
           readinessProbe:
             {{- if not .Values.tls.enabled }}

@@ -65,7 +65,8 @@ spec:
             exec: { command: [sh, /scripts/probe.sh, alive] }
             initialDelaySeconds: 10
             periodSeconds: 20
-            timeoutSeconds: 5
+            # On a node that is short of CPU, the probe's own processes take seconds, and a restart would add to the load.
+            timeoutSeconds: 18
             failureThreshold: 3
           readinessProbe:
             exec: { command: [sh, /scripts/probe.sh, ready] }

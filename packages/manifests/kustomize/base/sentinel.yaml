@@ -71,7 +71,8 @@ spec:
             exec: { command: [sh, /scripts/probe.sh, alive] }
             initialDelaySeconds: 10
             periodSeconds: 20
-            timeoutSeconds: 5
+            # On a node that is short of CPU, the probe's own processes take seconds, and a restart would add to the load.
+            timeoutSeconds: 18
             failureThreshold: 3
           # A sentinel listens once it knows a master. Not CKQUORUM: all of them would leave the Service at once, just
           # when clients need them.

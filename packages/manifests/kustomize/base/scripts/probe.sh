@@ -12,7 +12,7 @@ near() { "near_${SELF%-*}" "$@"; }
 
 alive() {
   fresh "$RUN_DIR/waiting" && exit 0
-  answer=$(ASK_TIMEOUT=4 ASK_ERRORS=told near PING)
+  answer=$(ASK_TIMEOUT=10 ASK_ERRORS=told near PING)
   # Whatever a server answers, it lives, and to restart it would help nobody: a full disk (MISCONF), another password, no room
   # for one more client, a certificate that it dislikes. With a password or TLS it may close the connection without a word.
   case $answer in
