@@ -44,7 +44,7 @@ export const paired = [
   `${LOCAL}/client/cache/{connection,replies}.test.ts`,
   `${LOCAL}/client/delivery/{command-table,corners,ordered-retry,refused-transactions,resend}.test.ts`,
   `${LOCAL}/client/once/{batches,lost-connection,mixed-traffic,replies,unobservable}.test.ts`,
-  `${LOCAL}/manifests/{crash,external,handover,operator,restore,slow-peers,straggler,strangers,wake}.test.ts`,
+  `${LOCAL}/manifests/{crash,external,fallback,handover,operator,restore,slow-peers,straggler,strangers,wake}.test.ts`,
   `${LOCAL}/cli/{diagnosis,switchover,watch}.test.ts`,
   `${LOCAL}/cli/conf-files.test.ts`,
   `${LOCAL}/cli/layouts/*.test.ts`,

@@ -38,6 +38,7 @@ decide.sh: {{ .Files.Get "files/base/scripts/decide.sh" | toJson }}
 doze.sh: {{ .Files.Get "files/base/scripts/doze.sh" | toJson }}
 exporter-password.sh: {{ .Files.Get "files/base/scripts/exporter-password.sh" | toJson }}
 external.sh: {{ .Files.Get "files/base/scripts/external.sh" | toJson }}
+fallback.sh: {{ .Files.Get "files/base/scripts/fallback.sh" | toJson }}
 forget.sh: {{ .Files.Get "files/base/scripts/forget.sh" | toJson }}
 gather.sh: {{ .Files.Get "files/base/scripts/gather.sh" | toJson }}
 join.sh: {{ .Files.Get "files/base/scripts/join.sh" | toJson }}
@@ -45,6 +46,7 @@ lib.sh: {{ .Files.Get "files/base/scripts/lib.sh" | toJson }}
 links.sh: {{ .Files.Get "files/base/scripts/links.sh" | toJson }}
 look.sh: {{ .Files.Get "files/base/scripts/look.sh" | toJson }}
 memory.sh: {{ .Files.Get "files/base/scripts/memory.sh" | toJson }}
+moved-services.sh: {{ .Files.Get "files/base/scripts/moved-services.sh" | toJson }}
 named-master.sh: {{ .Files.Get "files/base/scripts/named-master.sh" | toJson }}
 outvoted.sh: {{ .Files.Get "files/base/scripts/outvoted.sh" | toJson }}
 own-settings.sh: {{ .Files.Get "files/base/scripts/own-settings.sh" | toJson }}

@@ -36,6 +36,7 @@ metadata:
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:
+  publishNotReadyAddresses: true
   selector:
     {{- include "switchmaster.selectorLabels" (list . "redis") | nindent 4 }}
     switchmaster.dev/role: master

@@ -36,6 +36,7 @@ configMapGenerator:
       - scripts/doze.sh
       - scripts/exporter-password.sh
       - scripts/external.sh
+      - scripts/fallback.sh
       - scripts/forget.sh
       - scripts/gather.sh
       - scripts/join.sh
@@ -43,6 +44,7 @@ configMapGenerator:
       - scripts/links.sh
       - scripts/look.sh
       - scripts/memory.sh
+      - scripts/moved-services.sh
       - scripts/named-master.sh
       - scripts/outvoted.sh
       - scripts/own-settings.sh

@@ -1,16 +1,30 @@
+import { request } from '../cluster/connection.js'
 import { diagnose } from '../cluster/diagnose.js'
 import { ManifestsError, messageOf } from '../errors.js'
 import { type LiveCluster, runInPod, runningPods } from './live-cluster.js'
 import { factsIn, masterIn, problemsIn, problemsOfAll, type Report, withFullNames } from './status-report.js'
 
-const TIMEOUT_MS = 30_000
+const TIMEOUT_MS = 45_000
 
-/** Passes the number of pods, because after scaling the pods see the new number up to a minute later. */
-const statusCommand = ({ configured }: LiveCluster): string =>
-  `EXPECTED_REDIS_PODS=${configured.redis} sh /scripts/switchmaster.sh status`
+/** The live ClusterIP of each pod's Service, as `redis-0=10.96.0.7 ...`. Empty if the user may not list Services. */
+const serviceAddresses = async ({ connection, namespace, prefix, signal }: LiveCluster): Promise<string> => {
+  const list = () => connection.core.listNamespacedService({ namespace })
+  const services = await request(connection, `the list of Services in ${namespace}`, list, signal).catch(
+    () => undefined,
+  )
+  const pairs = (services?.items ?? []).flatMap(({ metadata, spec }) => {
+    const name = metadata?.name?.startsWith(prefix) ? metadata.name.slice(prefix.length) : ''
+    return /^(redis|sentinel)-\d+$/.test(name) ? [`${name}=${spec?.clusterIP}`] : []
+  })
+  return pairs.join(' ')
+}
 
-const reportOf = (cluster: LiveCluster, pod: string): Promise<Report> =>
-  runInPod(cluster, pod, statusCommand(cluster), TIMEOUT_MS).then(
+/** Passes what the pods see late or never: their number after scaling, and the address of a recreated Service. */
+const statusCommand = ({ configured }: LiveCluster, addresses: string): string =>
+  `EXPECTED_REDIS_PODS=${configured.redis} SERVICE_ADDRESSES='${addresses}' sh /scripts/switchmaster.sh status`
+
+const reportOf = (cluster: LiveCluster, pod: string, addresses = ''): Promise<Report> =>
+  runInPod(cluster, pod, statusCommand(cluster, addresses), TIMEOUT_MS).then(
     ({ text, succeeded }) => ({ pod, text: withFullNames(text, cluster.prefix), succeeded }),
     (error: unknown) => ({ pod, failure: messageOf(error) }),
   )
@@ -38,12 +52,13 @@ const notReady = async (cluster: LiveCluster, lines: readonly string[]): Promise
  */
 export const statusOf = async (cluster: LiveCluster): Promise<string> => {
   const running = await podsToAsk(cluster)
+  const addresses = await serviceAddresses(cluster)
   const reports: Report[] = []
   const confirmed = async (pod: string): Promise<Report> => {
-    const report = await reportOf(cluster, pod)
+    const report = await reportOf(cluster, pod, addresses)
     // A busy pod can miss the scripts' timeout once. That cannot change the verdict after another pod has confirmed a problem.
     const isFirstProblem = problemsIn(report, running).length > 0 && problemsOfAll(reports, running).length === 0
-    return 'text' in report && isFirstProblem ? reportOf(cluster, pod) : report
+    return 'text' in report && isFirstProblem ? reportOf(cluster, pod, addresses) : report
   }
   // Each script queries all pods. Running them together overloads a busy node, and healthy peers then miss their timeouts.
   for (const pod of running) {

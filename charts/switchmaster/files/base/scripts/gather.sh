@@ -3,7 +3,7 @@
 # the decisions are made from:
 #   sentinel NAME silent | absent | unknowing | refuses TEXT | names ADDRESS CONFIG-EPOCH
 #   replica ADDRESS up|down, for each that such a sentinel knows, and whether that sentinel reaches it
-#   redis NAME ADDRESS silent [proxy] | absent | refuses TEXT | serves master|slave KEYS UPTIME up|down|never|- MASTER-ADDRESS|-
+#   redis NAME ADDRESS silent [proxy] | absent | refuses TEXT | serves master|slave KEYS UPTIME up|down|never|- MASTER-ADDRESS|- [fallback]
 #   board NAME ADDRESS silent | data|blank EPOCH ROLE TIME MASTER-ADDRESS
 # Absent is who certainly does not listen; who is silent may be alive; who refuses is alive, and the two do not understand
 # each other. At once, because a pod that is being replaced may be silent for the whole time limit, and three of them would
@@ -97,7 +97,8 @@ redis_fact() {
       master = value["role"] == "slave" ? value["master_host"] ":" value["master_port"] : "-"
       link = value["role"] == "slave" ? value["master_link_status"] : "-"
       if (link == "down" && value["master_link_down_since_seconds"] == -1) link = "never"
-      print "redis", name, address, "serves", value["role"], keys + 0, value["uptime_in_seconds"] + 0, link, master
+      fallback = value["config_file"] ~ /redis-fallback\.conf$/ ? " fallback" : ""
+      print "redis", name, address, "serves", value["role"], keys + 0, value["uptime_in_seconds"] + 0, link, master fallback
     }'
 }
 

@@ -4,6 +4,7 @@
 #   alive    touched every second while the server is the master or follows it: how old the data is
 #   outlived MASTER-ADDRESS, whose end it has seen, until it follows one again
 #   last     EPOCH ROLE MASTER-ADDRESS, written when one of them changes
+#   redis.conf  the user's settings with which a server last ran (fallback.sh)
 #   loading  a server was started with the data, and has not loaded all of it yet (damage.sh)
 
 has_data() { [ -f "$STATE_DIR/synced" ] && has_files; }

@@ -7,7 +7,7 @@
 #   kubectl exec redis-1 -- sh /scripts/switchmaster.sh adopt                  (the dump.rdb in its volume, while fenced)
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib gather pick-sentinel switchover preflight named-master promote memory own-settings alone adopt write-probe status; do
+for part in lib gather pick-sentinel switchover preflight named-master promote memory own-settings alone adopt write-probe moved-services status; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done

@@ -11,17 +11,28 @@ PARSE_SETTING='
     first = (word[2] == "") ? "\"\"" : word[2]
   }'
 
+# This file exists while the pod uses an earlier redis.conf instead of the mounted one (fallback.sh).
+FALLBACK_CONF=$RUN_DIR/fallback.conf
+
+# own_conf: prints the path of the user's settings.
+own_conf() {
+  for own in "$FALLBACK_CONF" "$CONFIG_DIR/redis.conf" /dev/null; do [ ! -e "$own" ] || break; done
+  echo "$own"
+}
+
 # settings: prints the defaults that the user does not override, the user's lines, and the location of the data. An overridden
 # default is left out because some settings, such as save, accumulate.
 settings() {
-  yours=$CONFIG_DIR/redis.conf
-  [ -f "$yours" ] || yours=/dev/null
+  yours=$(own_conf)
   awk "$PARSE_SETTING"'
     { parse($0) }
     FILENAME == ARGV[1] { yours[setting]; next }
     !(setting in yours)' "$yours" "$CONFIG_DIR/defaults.conf" | supported
-  # Other scripts search these lines for "NAME ", so each name is printed unquoted and followed by a space.
-  awk '{ name = $1; gsub(/["\047]/, "", name); if (sub(/^[ \t]*[^ \t]+[ \t]+/, "")) print name, $0; else print }' "$yours"
+  # Other scripts search these lines for "NAME ", so each name is printed unquoted and followed by a space. The user's dir is left
+  # out, because the server exits at a missing directory even if a later line replaces it.
+  awk '
+    { name = $1; gsub(/["\047]/, "", name) }
+    tolower(name) != "dir" { if (sub(/^[ \t]*[^ \t]+[ \t]+/, "")) print name, $0; else print }' "$yours"
   printf '\n%s\n' "dir $DATA_DIR" 'dbfilename dump.rdb' 'appenddirname appendonlydir' 'appendfilename appendonly.aof' | supported
 }
 
@@ -61,8 +72,7 @@ objections() {
 # check_own_settings: logs a warning for each objection, and ends the script at one that is refused.
 check_own_settings() {
   [ -f "$CONFIG_DIR/defaults.conf" ] || refuse 'the ConfigMap redis-config has no defaults.conf: set "behavior: merge" in your configMapGenerator.'
-  [ -f "$CONFIG_DIR/redis.conf" ] || return 0
-  objections "$CONFIG_DIR/redis.conf" >"$RUN_DIR/objections"
+  objections "$(own_conf)" >"$RUN_DIR/objections"
   while read -r how setting reason; do
     text="redis.conf sets $setting, which is $how: $reason"
     if [ "$how" = refused ]; then refuse "$text"; else log "WARNING: $text"; fi

@@ -4,15 +4,16 @@
 # shellcheck disable=SC2154,SC2034 # verdict and times are those of look.sh
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib surroundings links gather consent decide memory look own-settings redis-conf board pick-sentinel yield alone damage; do
+for part in lib surroundings links gather consent decide memory look own-settings redis-conf board pick-sentinel yield alone damage fallback; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done
 
 trap 'stop_board; stop_alone; log "terminated before the server started"; exit 0' TERM INT
 check_surroundings
-check_own_settings
 rm -f "$RUN_DIR/state"
+choose_settings
+check_own_settings
 count_from_now
 
 # waits_for REASON: in the log, and in what the readiness probe says.
@@ -40,7 +41,10 @@ become() {
   fi
   umask 077
   remember_credentials
-  redis_conf "$1" "$priority" >"$RUN_DIR/redis.conf"
+  server_conf=$RUN_DIR/redis.conf
+  # INFO shows this name, which tells the other pods of the fallback (gather.sh).
+  [ ! -f "$FALLBACK_CONF" ] || server_conf=$RUN_DIR/redis-fallback.conf
+  redis_conf "$1" "$priority" >"$server_conf"
   rm -f "$RUN_DIR/waiting"
   ! has_files || : >"$STATE_DIR/loading"
   run_server
@@ -52,7 +56,7 @@ run_server() {
   server_pid='' ending=''
   trap 'ending=yes; kill $server_pid 2>/dev/null' TERM INT
   # shellcheck disable=SC2086 # one word or none
-  $ENTRYPOINT "$SERVER" "$RUN_DIR/redis.conf" &
+  $ENTRYPOINT "$SERVER" "$server_conf" &
   server_pid=$!
   [ -z "$ending" ] || kill "$server_pid"
   # Again, should it ever die before the server does.

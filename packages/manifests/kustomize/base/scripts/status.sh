@@ -6,13 +6,14 @@ status() {
   # The plugin passes the number that the API server has, because a pod sees a changed switch up to a minute later.
   expected_pods=${EXPECTED_REDIS_PODS:-$REPLICAS}
   reports=$(pod_reports)
-  # A busy pod can miss the time limit once.
-  case $reports in *' silent'*) reports=$(pod_reports) ;; esac
+  # A busy node can need more than a second, above all for a TLS handshake.
+  case $reports in *' silent'*) reports=$(ASK_TIMEOUT=3 pod_reports) ;; esac
   echo "$reports"
   named=$(named_master)
   master=$(name_of "$named")
   [ -z "$named" ] || echo "master: $master $named"
   problems=$(
+    service_problems "$reports"
     master_problems
     echo "$reports" | pod_problems
     [ -n "$(pick_sentinel)" ] || echo 'no sentinel can run a failover (no quorum, or TILT mode)'
@@ -60,6 +61,9 @@ pod_problems() {
     state == "unknowing" { print $2, "does not know the master name" }
     state == "names" && is_other($4) { print $2, "reports another master,", $4 }
     state == "serves" && $5 == "master" && is_other($3) { print $2, "acts as a master, but the sentinels report", named }
+    state == "serves" && $10 == "fallback" {
+      print $2, "runs with the previous redis.conf, because the new one is unusable: read the ERROR in its log, and correct or revert the change"
+    }
     state == "serves" && $5 == "slave" {
       if ($8 != "up") print $2, "does not replicate: its link to", $9, "is down"
       else if ($3 != named && is_other($9)) print $2, "replicates from", $9, "instead of the master"

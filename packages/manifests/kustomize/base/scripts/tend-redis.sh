@@ -5,7 +5,7 @@
 # shellcheck disable=SC2154 # of its parts
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib gather consent memory links pick-sentinel switchover preflight writes retire named-master settle step-down repair redis-conf rotate certificates own-settings scale doze; do
+for part in lib gather consent memory links pick-sentinel switchover preflight writes retire named-master settle step-down repair redis-conf rotate certificates own-settings fallback scale doze; do
   # shellcheck source=/dev/null
   . "$SCRIPTS/$part.sh"
 done
@@ -16,6 +16,7 @@ looks=0
 known=''
 was=''
 kept=''
+recorded=''
 role=''
 link=''
 ask_epoch_at=0
@@ -75,6 +76,7 @@ tell_probe() {
   case $role/$link/$loading in
     master//0 | slave/up/0)
       if introduced; then state="ready $role"; else state='not ready: no majority of the sentinels has connected yet'; fi
+      [ ! -f "$FALLBACK_CONF" ] || state='not ready: redis.conf is unusable, and the server runs with the previous one. The log has the reason'
       ;;
     *) state="not ready: ${role:-no reply} ${link:+with replication link $link}" ;;
   esac
@@ -140,6 +142,7 @@ while lives; do
   tell_probe
   if [ -z "$role" ] || [ "$loading" != 0 ]; then continue; fi
   [ ! -f "$STATE_DIR/loading" ] || rm -f "$STATE_DIR/loading"
+  [ -n "$recorded" ] || { remember_settings; recorded=yes; }
   apply_scale
   unsettle
   [ -n "$settled" ] || settle

@@ -16,7 +16,11 @@ const HEALTHY = [
 ].join('\n')
 
 /** The cluster `orders`. Each pod prints the next of its `outputs`, then keeps printing the last one. */
-const clusterWith = (outputs: Record<string, (string | Error)[]>, running = PODS): LiveCluster => {
+const clusterWith = (
+  outputs: Record<string, (string | Error)[]>,
+  running = PODS,
+  commands: string[] = [],
+): LiveCluster => {
   const items = running.map((pod) => {
     const name = pod.replace(/-\d$/, '')
     return {
@@ -27,7 +31,8 @@ const clusterWith = (outputs: Record<string, (string | Error)[]>, running = PODS
       },
     }
   })
-  const exec = async (_: string, pod: string, __: string, ___: string[], sink: Writable, ...rest: unknown[]) => {
+  const exec = async (_: string, pod: string, __: string, command: string[], sink: Writable, ...rest: unknown[]) => {
+    commands.push(command.join(' '))
     const queue = outputs[pod.replace('orders-', '')] ?? [HEALTHY]
     const output = queue.length > 1 ? queue.shift() : queue[0]
     if (output instanceof Error) throw output
@@ -36,6 +41,12 @@ const clusterWith = (outputs: Record<string, (string | Error)[]>, running = PODS
   }
   const core = {
     listNamespacedPod: async () => ({ items }),
+    listNamespacedService: async () => ({
+      items: ['orders-redis-0', 'orders-redis-sentinel', 'basket-redis-0', 'orders-sentinel-1'].map((name, index) => ({
+        metadata: { name },
+        spec: { clusterIP: `10.0.1.${index}` },
+      })),
+    }),
     listNamespacedPersistentVolumeClaim: async () => ({ items: [] }),
   }
   return {
@@ -79,6 +90,12 @@ describe('status', () => {
     const full = 'master: redis-1 10.0.0.2:6379\nPROBLEM: the master redis-1 does not accept writes: OOM\nexit code 1'
     const message = await statusOf(clusterWith(Object.fromEntries(PODS.map((pod) => [pod, [full]])))).catch(String)
     expect(message.match(/^PROBLEM.*/gm)).toEqual(['PROBLEM: the master orders-redis-1 does not accept writes: OOM'])
+  })
+
+  it("passes the live addresses of the pods' Services to the script", async () => {
+    const commands: string[] = []
+    await statusOf(clusterWith({}, PODS, commands))
+    expect(commands[0]).toContain("SERVICE_ADDRESSES='redis-0=10.0.1.0 sentinel-1=10.0.1.3'")
   })
 
   it('fails if a pod is not running', async () => {
