@@ -82,7 +82,7 @@ tls:
 # Lines for redis.conf. They override the chart's defaults; settings that would break failover are refused. (tpl)
 commonConfiguration: ""
 
-# Only warns of memory settings and modules with which Redis would be OOMKilled or fail to start. For a release that already runs with them under Argo CD.
+# Only warns of sizes and lines of redis.conf with which Redis would be OOMKilled or fail to start. For a release that already runs with them under Argo CD, or a server that is newer than the chart.
 allowUnsafeSettings: false
 
 persistence:

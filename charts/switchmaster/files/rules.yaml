@@ -1995,6 +1995,392 @@ refusedSettings:
       - default
     reason: its password comes from the Secret redis-auth. Define another user instead
 escapedSetting: a line with backslash escapes in this position cannot be checked. Write it without escapes
+directives:
+  forms:
+    - count: 1
+      pattern: yes|no
+      expected: yes or no
+    - count: 1
+      pattern: -?[0-9]+
+      expected: a whole number, without a unit
+    - count: 1
+      pattern: "[0-9]+[kmg]?b?"
+      expected: a whole number of bytes, or one with k, kb, m, mb, g or gb, like 256mb
+    - count: 1
+      expected: one value, in quotes if it has spaces or is empty
+    - count: 1
+      pattern: allchannels|resetchannels
+      expected: one of allchannels, resetchannels
+    - count: 1
+      pattern: everysec|always|no
+      expected: one of everysec, always, no
+    - count: 1
+      pattern: sync|best-effort
+      expected: one of sync, best-effort
+    - count: 1
+      pattern: ip|hostname|unknown-endpoint
+      expected: one of ip, hostname, unknown-endpoint
+    - count: 1
+      pattern: no|yes|cpu|net|mem
+      expected: one of no, yes, cpu, net, mem
+    - count: 1
+      pattern: no|yes|local
+      expected: one of no, yes, local
+    - count: 1
+      pattern: legacy|logfmt|json
+      expected: one of legacy, logfmt, json
+    - count: 1
+      pattern: legacy|iso8601|milliseconds
+      expected: one of legacy, iso8601, milliseconds
+    - count: 1
+      pattern: debug|verbose|notice|warning|nothing
+      expected: one of debug, verbose, notice, warning, nothing
+    - count: 1
+      pattern: volatile-lru|volatile-lfu|volatile-random|volatile-ttl|allkeys-lru|allkeys-lfu|allkeys-random|noeviction|volatile-lrm|allkeys-lrm
+      expected: one of volatile-lru, volatile-lfu, volatile-random, volatile-ttl, allkeys-lru, allkeys-lfu, allkeys-random, noeviction, volatile-lrm, allkeys-lrm
+    - count: 1
+      pattern: no|yes|relative|absolute
+      expected: one of no, yes, relative, absolute
+    - count: 1
+      pattern: ignore|panic|panic-on-replicas
+      expected: one of ignore, panic, panic-on-replicas
+    - count: 1
+      pattern: strict|relaxed
+      expected: one of strict, relaxed
+    - count: 1
+      pattern: disabled|on-empty-db|swapdb|flushdb|flush-before-load
+      expected: one of disabled, on-empty-db, swapdb, flushdb, flush-before-load
+    - count: 1
+      pattern: no|yes|clients
+      expected: one of no, yes, clients
+    - count: 1
+      pattern: upstart|systemd|auto|no
+      expected: one of upstart, systemd, auto, no
+    - count: 1
+      pattern: user|local0|local1|local2|local3|local4|local5|local6|local7
+      expected: one of user, local0, local1, local2, local3, local4, local5, local6, local7
+    - count: 1
+      pattern: no|yes|optional
+      expected: one of no, yes, optional
+    - count: 1
+      pattern: cn|off|uri
+      expected: one of cn, off, uri
+    - count: 1
+      pattern: "[0-9]+[kmg]?b?|[0-9]+%"
+      expected: a percentage, a whole number of bytes, or one with k, kb, m, mb, g or gb, like 256mb
+    - count: 1
+      pattern: "[a-z$]*"
+      expected: the event classes as one word, like Ex, or ""
+    - pattern: "|[0-9]+ +[0-9]+( +[0-9]+ +[0-9]+)*"
+      expected: pairs of seconds and changes, like 3600 1, or ""
+    - pattern: (normal|replica|slave|pubsub) +[0-9]+[kmg]?b? +[0-9]+[kmg]?b? +[0-9]+( +(normal|replica|slave|pubsub) +[0-9]+[kmg]?b? +[0-9]+[kmg]?b? +[0-9]+)*
+      expected: a class, two sizes and seconds, like replica 256mb 64mb 60
+    - pattern: "[-+]?[0-9]+( +[-+]?[0-9]+){2}"
+      expected: three whole numbers
+    - pattern: "[0-9. ]*"
+      expected: percentiles, like 50 99 99.9, or ""
+    - pattern: (default|save|nosave|now|force|safe|failover)( +(default|save|nosave|now|force|safe|failover))*
+      expected: flags, like nosave now
+    - count: 2
+      expected: a command and its new name, or "" to disable it
+    - isKeywords: true
+      expected: one or more addresses
+    - isKeywords: true
+      expected: a user name and its rules
+    - expected: the module's path
+    - expected: no such line
+  formOf:
+    activedefrag: 0
+    activerehashing: 0
+    always-show-logo: 0
+    aof-disable-auto-gc: 0
+    aof-load-truncated: 0
+    aof-rewrite-incremental-fsync: 0
+    aof-timestamp-enabled: 0
+    aof-use-rdb-preamble: 0
+    appendonly: 0
+    cluster-allow-pubsubshard-when-down: 0
+    cluster-allow-reads-when-down: 0
+    cluster-allow-replica-migration: 0
+    cluster-enabled: 0
+    cluster-replica-no-failover: 0
+    cluster-require-full-coverage: 0
+    cluster-slave-no-failover: 0
+    crash-log-enabled: 0
+    crash-memcheck-enabled: 0
+    daemonize: 0
+    disable-thp: 0
+    dual-channel-replication-enabled: 0
+    enable-debug-assert: 0
+    extended-redis-compatibility: 0
+    gopher-enabled: 0
+    hide-user-data-from-log: 0
+    import-mode: 0
+    io-threads-always-active: 0
+    jemalloc-bg-thread: 0
+    key-memory-histograms: 0
+    latency-tracking: 0
+    lazyexpire-nested-arbitrary-keys: 0
+    lazyfree-lazy-eviction: 0
+    lazyfree-lazy-expire: 0
+    lazyfree-lazy-server-del: 0
+    lazyfree-lazy-user-del: 0
+    lazyfree-lazy-user-flush: 0
+    lua-enable-deprecated-api: 0
+    lua-enable-insecure-api: 0
+    mptcp: 0
+    no-appendfsync-on-rewrite: 0
+    protected-mode: 0
+    rdb-del-sync-files: 0
+    rdb-save-incremental-fsync: 0
+    rdbchecksum: 0
+    rdbcompression: 0
+    repl-disable-tcp-nodelay: 0
+    repl-diskless-sync: 0
+    repl-mptcp: 0
+    repl-rdb-channel: 0
+    replica-announced: 0
+    replica-ignore-disk-write-errors: 0
+    replica-ignore-maxmemory: 0
+    replica-lazy-flush: 0
+    replica-read-only: 0
+    replica-serve-stale-data: 0
+    set-proc-title: 0
+    slave-ignore-maxmemory: 0
+    slave-lazy-flush: 0
+    slave-read-only: 0
+    slave-serve-stale-data: 0
+    stop-writes-on-bgsave-error: 0
+    syslog-enabled: 0
+    tls-cluster: 0
+    tls-prefer-server-ciphers: 0
+    tls-replication: 0
+    tls-session-caching: 0
+    use-exit-on-panic: 0
+    acllog-max-len: 1
+    active-defrag-cycle-max: 1
+    active-defrag-cycle-min: 1
+    active-defrag-cycle-us: 1
+    active-defrag-max-scan-fields: 1
+    active-defrag-threshold-lower: 1
+    active-defrag-threshold-upper: 1
+    active-expire-effort: 1
+    aof-load-corrupt-tail-max-size: 1
+    array-slice-size: 1
+    array-sparse-kmax: 1
+    array-sparse-kmin: 1
+    auto-aof-rewrite-percentage: 1
+    busy-reply-threshold: 1
+    cluster-announce-bus-port: 1
+    cluster-announce-client-port: 1
+    cluster-announce-client-tls-port: 1
+    cluster-announce-port: 1
+    cluster-announce-tls-port: 1
+    cluster-blacklist-ttl: 1
+    cluster-compatibility-sample-ratio: 1
+    cluster-databases: 1
+    cluster-manual-failover-timeout: 1
+    cluster-message-gossip-perc: 1
+    cluster-migration-barrier: 1
+    cluster-node-timeout: 1
+    cluster-ping-interval: 1
+    cluster-port: 1
+    cluster-replica-validity-factor: 1
+    cluster-slave-validity-factor: 1
+    cluster-slot-migration-log-max-len: 1
+    cluster-slot-migration-max-archived-tasks: 1
+    cluster-slot-migration-sync-buffer-drain-timeout: 1
+    cluster-slot-migration-write-pause-timeout: 1
+    commandlog-execution-slower-than: 1
+    commandlog-large-reply-max-len: 1
+    commandlog-large-request-max-len: 1
+    commandlog-reply-larger-than: 1
+    commandlog-request-larger-than: 1
+    commandlog-slow-execution-max-len: 1
+    databases: 1
+    hash-max-listpack-entries: 1
+    hash-max-ziplist-entries: 1
+    hz: 1
+    io-threads: 1
+    key-load-delay: 1
+    latency-monitor-threshold: 1
+    lfu-decay-time: 1
+    lfu-log-factor: 1
+    list-compress-depth: 1
+    list-max-listpack-size: 1
+    list-max-ziplist-size: 1
+    loading-process-events-interval-bytes: 1
+    lookahead: 1
+    lua-time-limit: 1
+    max-new-connections-per-cycle: 1
+    max-new-tls-connections-per-cycle: 1
+    maxclients: 1
+    maxmemory-eviction-tenacity: 1
+    maxmemory-samples: 1
+    min-io-threads-avoid-copy-reply: 1
+    min-replicas-max-lag: 1
+    min-replicas-to-write: 1
+    min-slaves-max-lag: 1
+    min-slaves-to-write: 1
+    min-string-size-avoid-copy-reply: 1
+    min-string-size-avoid-copy-reply-threaded: 1
+    port: 1
+    prefetch-batch-max-size: 1
+    rdb-key-save-delay: 1
+    rdma-completion-vector: 1
+    rdma-port: 1
+    rdma-rx-size: 1
+    repl-backlog-ttl: 1
+    repl-diskless-sync-delay: 1
+    repl-diskless-sync-max-replicas: 1
+    repl-ping-replica-period: 1
+    repl-ping-slave-period: 1
+    repl-timeout: 1
+    replica-announce-port: 1
+    replica-priority: 1
+    set-max-intset-entries: 1
+    set-max-listpack-entries: 1
+    set-max-listpack-value: 1
+    shutdown-timeout: 1
+    slave-announce-port: 1
+    slave-priority: 1
+    slowlog-entry-max-argc: 1
+    slowlog-entry-max-string-len: 1
+    slowlog-log-slower-than: 1
+    slowlog-max-len: 1
+    socket-mark-id: 1
+    stream-idmp-duration: 1
+    stream-idmp-maxsize: 1
+    stream-node-max-entries: 1
+    tcp-backlog: 1
+    tcp-keepalive: 1
+    timeout: 1
+    tls-auto-reload-interval: 1
+    tls-port: 1
+    tls-session-cache-size: 1
+    tls-session-cache-timeout: 1
+    tracking-table-max-keys: 1
+    watchdog-period: 1
+    zset-max-listpack-entries: 1
+    zset-max-ziplist-entries: 1
+    active-defrag-ignore-bytes: 2
+    auto-aof-rewrite-min-size: 2
+    client-query-buffer-limit: 2
+    cluster-link-sendbuf-limit: 2
+    cluster-slot-migration-handoff-max-lag-bytes: 2
+    hash-max-listpack-value: 2
+    hash-max-ziplist-value: 2
+    hll-sparse-max-bytes: 2
+    maxmemory: 2
+    proto-max-bulk-len: 2
+    repl-backlog-size: 2
+    replica-full-sync-buffer-limit: 2
+    slot-migration-max-failover-repl-bytes: 2
+    stream-node-max-bytes: 2
+    zset-max-listpack-value: 2
+    zset-max-ziplist-value: 2
+    aclfile: 3
+    aof-rewrite-cpulist: 3
+    aof_rewrite_cpulist: 3
+    appenddirname: 3
+    appendfilename: 3
+    availability-zone: 3
+    bgsave-cpulist: 3
+    bgsave_cpulist: 3
+    bind-source-addr: 3
+    bio-cpulist: 3
+    bio_cpulist: 3
+    cluster-announce-client-ipv4: 3
+    cluster-announce-client-ipv6: 3
+    cluster-announce-hostname: 3
+    cluster-announce-human-nodename: 3
+    cluster-announce-ip: 3
+    cluster-config-file: 3
+    dbfilename: 3
+    debug-context: 3
+    dir: 3
+    dynamic-hz: 3
+    events-per-io-thread: 3
+    hash-seed: 3
+    ignore-warnings: 3
+    io-threads-do-reads: 3
+    list-max-ziplist-entries: 3
+    list-max-ziplist-value: 3
+    locale-collate: 3
+    logfile: 3
+    lua-replicate-commands: 3
+    masterauth: 3
+    masteruser: 3
+    pidfile: 3
+    primaryauth: 3
+    primaryuser: 3
+    proc-title-template: 3
+    replica-announce-ip: 3
+    requirepass: 3
+    server-cpulist: 3
+    server_cpulist: 3
+    slave-announce-ip: 3
+    syslog-ident: 3
+    tls-ca-cert-dir: 3
+    tls-ca-cert-file: 3
+    tls-cert-file: 3
+    tls-ciphers: 3
+    tls-ciphersuites: 3
+    tls-client-cert-file: 3
+    tls-client-key-file: 3
+    tls-client-key-file-pass: 3
+    tls-dh-params-file: 3
+    tls-key-file: 3
+    tls-key-file-pass: 3
+    tls-protocols: 3
+    unixsocket: 3
+    unixsocketgroup: 3
+    unixsocketperm: 3
+    include: 3
+    acl-pubsub-default: 4
+    appendfsync: 5
+    cluster-config-save-behavior: 6
+    cluster-preferred-endpoint-type: 7
+    cluster-slot-stats-enabled: 8
+    enable-debug-command: 9
+    enable-module-command: 9
+    enable-protected-configs: 9
+    log-format: 10
+    log-timestamp-format: 11
+    loglevel: 12
+    maxmemory-policy: 13
+    oom-score-adj: 14
+    propagation-error-behavior: 15
+    rdb-version-check: 16
+    repl-diskless-load: 17
+    sanitize-dump-payload: 18
+    supervised: 19
+    syslog-facility: 20
+    tls-auth-clients: 21
+    tls-auth-clients-user: 22
+    maxmemory-clients: 23
+    notify-keyspace-events: 24
+    save: 25
+    client-output-buffer-limit: 26
+    oom-score-adj-values: 27
+    latency-tracking-info-percentiles: 28
+    shutdown-on-sigint: 29
+    shutdown-on-sigterm: 29
+    rename-command: 30
+    bind: 31
+    rdma-bind: 31
+    user: 32
+    loadmodule: 33
+    replicaof: 34
+    slaveof: 34
+  ofModules: \.|^(search|ts|bf|cf|json|vset)-
+hashedConfigMaps:
+  - redis-config
+  - redis-scripts
+  - redis-haproxy
+  - redis-role-labels
+  - redis-backup
+  - redis-backup-s3
 ownLabels:
   - app.kubernetes.io/name
   - app.kubernetes.io/component

@@ -6,6 +6,7 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
 {{- $mounts := list }}
 {{- range .Values.replica.extraVolumeMounts }}{{ $mounts = append $mounts .mountPath }}{{ end }}
 {{- $wanted := dict
+  "root" .
   "limit" (.Values.replica.resources.limits | default dict).memory
   "conf" (include "switchmaster.redisConf" .)
   "image" (include "switchmaster.image" (list . .Values.image))
@@ -18,18 +19,12 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
       {{- $mounts = list }}
       {{- range .volumeMounts }}{{ $mounts = append $mounts .mountPath }}{{ end }}
       {{- $conf := get (include "switchmaster.liveConfig" $ | fromJson) "redis.conf" }}
-      {{- $live := dict "limit" (dig "resources" "limits" "memory" 0 .) "conf" $conf "image" .image "mounts" $mounts }}
+      {{- $live := dict "root" $ "limit" (dig "resources" "limits" "memory" 0 .) "conf" $conf "image" .image "mounts" $mounts }}
       {{- $known = (include "switchmaster.judgeServer" $live | fromJson).problems }}
     {{- end }}
   {{- end }}
 {{- end }}
-{{- range $found.problems }}
-  {{- if or $.Values.allowUnsafeSettings (has . $known) }}
-    {{- include "switchmaster.warn" (list $ (print . ".")) }}
-  {{- else }}
-- {{ . }}. To keep the setting in a release that already runs with it, set allowUnsafeSettings to true
-  {{- end }}
-{{- end }}
+{{- range $found.problems }}{{ include "switchmaster.refuseUnlessLive" (list $ . (has . $known)) }}{{ end }}
 {{- range $found.warnings }}{{ include "switchmaster.warn" (list $ .) }}{{ end }}
 {{- $hasBackups := or .Values.backup.enabled .Values.backup.s3.enabled }}
 {{- if and $hasBackups $found.mountedModules }}
@@ -48,8 +43,8 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
 {{- range $path, $resources := $running }}
   {{- $limit := ($resources.limits | default dict).memory | default 0 }}
   {{- $bytes := include "switchmaster.amount" $limit | float64 }}
-  {{- /* No container starts with less than 6Mi. Such a limit usually has the wrong unit, as in 128m. */}}
-  {{- if and $bytes (lt $bytes 6291456.0) }}
+  {{- /* No container starts with less than 6Mi. check.quantities reports a wrong unit. */}}
+  {{- if and $bytes (lt $bytes 6291456.0) (not (include "switchmaster.isMisread" $limit)) }}
 - {{ $path }}.limits.memory is {{ $limit }}, with which the container cannot start: write a larger limit with its unit, like 64Mi
   {{- end }}
 {{- end }}
@@ -60,29 +55,19 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
 {{- end }}
 {{- end }}
 
-{{/* Takes the limit, conf, image and mounts of a Redis container. Prints its problems, warnings, maxmemory and mounted modules as JSON. */}}
+{{/* Takes the root context and the limit, conf, image and mounts of a Redis container. Prints its problems, warnings, maxmemory and mounted modules as JSON. */}}
 {{- define "switchmaster.judgeServer" }}
-{{- $problems := list }}
-{{- $warnings := list }}
+{{- $judged := include "switchmaster.judgeLines" (list .root .conf) | fromJson }}
+{{- $problems := $judged.problems }}
+{{- $warnings := $judged.warnings }}
 {{- $mountedModules := list }}
 {{- $lines := dict }}
 {{- range splitList "\n" .conf }}
   {{- $words := regexSplit `[\s\v]+` (regexReplaceAll `["']` . "" | trim) -1 }}
   {{- $setting := first $words | lower }}
   {{- $argument := rest $words | join " " }}
-  {{- $sizes := list }}
-  {{- if has $setting (list "maxmemory" "repl-backlog-size" "proto-max-bulk-len" "client-query-buffer-limit" "auto-aof-rewrite-min-size") }}
+  {{- if has $setting (list "maxmemory" "repl-backlog-size") }}
     {{- $_ := set $lines $setting $argument }}
-    {{- $sizes = list $argument }}
-  {{- else if eq $setting "client-output-buffer-limit" }}
-    {{- /* Each group of four words has a class, two sizes and a time. */}}
-    {{- range $at, $word := rest $words }}{{ if has (mod $at 4 | int) (list 1 2) }}{{ $sizes = append $sizes $word }}{{ end }}{{ end }}
-  {{- end }}
-  {{- /* The last line wins, but the server refuses to start with any that it cannot read. */}}
-  {{- $isReadable := true }}
-  {{- range $sizes }}{{ if not (include "switchmaster.redisBytes" .) }}{{ $isReadable = false }}{{ end }}{{ end }}
-  {{- if not $isReadable }}
-    {{- $problems = append $problems (printf "%s %s in redis.conf would stop Redis from starting: write a whole number of bytes, or one with k, kb, m, mb, g or gb, like 256mb" $setting $argument) }}
   {{- else if and (eq $setting "loadmodule") $argument }}
     {{- $module := index $words 1 }}
     {{- $isMounted := false }}
@@ -101,6 +86,8 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
 {{- $mi := 1048576 }}
 {{- /* 0 means no limit, to Kubernetes as well. */}}
 {{- $limit := include "switchmaster.amount" (.limit | default 0) | ceil | int64 }}
+{{- /* check.quantities reports a wrong unit. */}}
+{{- if include "switchmaster.isMisread" (.limit | default 0) }}{{ $limit = 0 }}{{ end }}
 {{- $limitText := printf "the memory limit of %s" (include "switchmaster.mebibytes" $limit) }}
 {{- $raise := "raise replica.resources.limits.memory" }}
 {{- $given := include "switchmaster.redisBytes" (get $lines "maxmemory") }}

@@ -258,13 +258,9 @@ template if it uses Helm's context or escapes braces. Prints the value as the on
 {{- $requests := (index . 1).requests | default dict }}
 {{- $limits := (index . 1).limits | default dict }}
 {{- $defaults := index . 2 }}
-{{- range $side, $amounts := dict "requests" $requests "limits" $limits }}
+{{- range $amounts := list $requests $limits }}
   {{- range $resource, $amount := $amounts }}
-    {{- if kindIs "invalid" $amount }}
-      {{- $_ := unset $amounts $resource }}
-    {{- else if not (regexMatch `^\+?([0-9]+\.?[0-9]*|\.[0-9]+)([eE][-+]?[0-9]+|[numkMGTPE]|[KMGTPE]i)?$` (toString $amount)) }}
-- {{ $path }}.{{ $side }}.{{ $resource }} is {{ quote $amount }}: write a Kubernetes quantity, like 256Mi or 100m
-    {{- end }}
+    {{- if kindIs "invalid" $amount }}{{ $_ := unset $amounts $resource }}{{ end }}
   {{- end }}
 {{- end }}
 {{- range $resource, $limit := $limits }}
@@ -278,6 +274,15 @@ template if it uses Helm's context or escapes braces. Prints the value as the on
 - {{ $path }} requests more {{ $resource }} ({{ $request }}) than its limit ({{ $limit }}): lower the request or raise the limit
     {{- end }}
   {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Takes the context, a problem, and whether the live release already has it. Such a release must still be able to upgrade. */}}
+{{- define "switchmaster.refuseUnlessLive" }}
+{{- if or (index . 0).Values.allowUnsafeSettings (index . 2) }}
+  {{- include "switchmaster.warn" (list (index . 0) (print (index . 1) ".")) }}
+{{- else }}
+- {{ index . 1 }}. To keep the setting in a release that already runs with it, set allowUnsafeSettings to true
 {{- end }}
 {{- end }}
 

@@ -13,8 +13,8 @@ metadata:
     {{- with .Values.commonLabels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
-  {{- with .Values.commonAnnotations }}
-  annotations: {{- toYaml . | nindent 4 }}
+  {{- with include "switchmaster.hashedAnnotations" . }}
+  annotations: {{- . | nindent 4 }}
   {{- end }}
 data: {{- include "switchmaster.data.redis-backup-s3" . | fromYaml | toYaml | nindent 2 }}
 {{- end }}

@@ -12,8 +12,8 @@ metadata:
     {{- with .Values.commonLabels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
-  {{- with .Values.commonAnnotations }}
-  annotations: {{- toYaml . | nindent 4 }}
+  {{- with include "switchmaster.hashedAnnotations" . }}
+  annotations: {{- . | nindent 4 }}
   {{- end }}
 data: {{- include "switchmaster.data.redis-config" . | fromYaml | toYaml | nindent 2 }}
 ---
@@ -27,8 +27,8 @@ metadata:
     {{- with .Values.commonLabels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
-  {{- with .Values.commonAnnotations }}
-  annotations: {{- toYaml . | nindent 4 }}
+  {{- with include "switchmaster.hashedAnnotations" . }}
+  annotations: {{- . | nindent 4 }}
   {{- end }}
 data: {{- include "switchmaster.data.redis-scripts" . | fromYaml | toYaml | nindent 2 }}
 ---
@@ -49,3 +49,6 @@ data:
   hibernate: "false"
   fenced: ""
   redis-pods: {{ include "switchmaster.podCountSwitch" . | quote }}
+  {{- with include "switchmaster.previousRedisConf" . }}
+  previous-redis.conf: {{ quote . }}
+  {{- end }}

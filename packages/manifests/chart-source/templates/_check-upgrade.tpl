@@ -6,8 +6,10 @@ Argo CD, so they refuse nothing there.
 {{/* Looks up the live StatefulSets once. */}}
 {{- define "switchmaster.findLive" }}
 {{- $name := include "switchmaster.name" . }}
-{{- $sets := (lookup "apps/v1" "StatefulSet" (include "switchmaster.namespace" .) "").items | default list }}
-{{- $live := dict "all" $sets "redis" (dict) "sentinel" (dict) }}
+{{- /* An API server returns a list even if it has no items. */}}
+{{- $reply := lookup "apps/v1" "StatefulSet" (include "switchmaster.namespace" .) "" }}
+{{- $sets := $reply.items | default list }}
+{{- $live := dict "isVisible" (not (empty $reply)) "all" $sets "redis" (dict) "sentinel" (dict) }}
 {{- range $set := $sets }}
   {{- range $component := list "redis" "sentinel" }}
     {{- if eq $set.metadata.name (print $name "-" $component) }}{{ $_ := set $live $component $set }}{{ end }}

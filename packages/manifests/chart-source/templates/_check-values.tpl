@@ -1,6 +1,6 @@
 {{/* Checks that need only the values, and therefore also run under `helm template` and Argo CD. */}}
 {{- define "switchmaster.checkValues" }}
-{{- range $check := list "names" "auth" "image" "features" "redisConf" "server" "externalAccess" }}
+{{- range $check := list "names" "auth" "image" "features" "redisConf" "quantities" "server" "externalAccess" }}
   {{- include (print "switchmaster.check." $check) $ }}
 {{- end }}
 {{- range $group := list "replica" "sentinel" }}{{ include "switchmaster.check.pods" (list $ $group) }}{{ end }}

@@ -103,7 +103,7 @@ items:
 {{- end }}
 
 {{- define "switchmaster.redisConf" }}
-{{- list .Values.commonConfiguration .Values.replica.configuration | compact | join "\n" | replace "\r\n" "\n" | trimPrefix "\ufeff" | trim }}
+{{- list .Values.commonConfiguration .Values.replica.configuration | compact | join "\n" | replace "\r\n" "\n" | replace "\r" "\n" | trimPrefix "\ufeff" | trim }}
 {{- end }}
 
 {{/* The settings that make pods announce their external addresses. */}}

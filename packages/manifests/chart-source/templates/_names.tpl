@@ -75,3 +75,18 @@ names contain it anyway. Earlier versions of the chart appended nothing, and a c
 {{- define "switchmaster.namespaceRecord" }}
 {{- .Release.Name }}-{{ include "switchmaster.alias" . }}-namespace
 {{- end }}
+
+{{/* The hosts that a client connects to, and that the certificate must therefore cover, with spaces between them. */}}
+{{- define "switchmaster.tlsHosts" }}
+{{- $name := include "switchmaster.name" . }}
+{{- $hosts := list (print $name "-redis-sentinel") }}
+{{- range $kind, $count := dict "redis" .Values.replica.replicaCount "sentinel" .Values.sentinel.replicaCount }}
+  {{- range $index := until (int $count) }}
+    {{- $external := get $.Values.externalAccess.addresses (printf "%s-%d" $kind $index) }}
+    {{- $host := regexReplaceAll ":[0-9]+$" $external "" | default (printf "%s-%s-%d.%s.svc.cluster.local" $name $kind $index (include "switchmaster.namespace" $)) }}
+    {{- /* The test cannot compare IPv6 addresses. */}}
+    {{- if not (contains ":" $host) }}{{ $hosts = append $hosts $host }}{{ end }}
+  {{- end }}
+{{- end }}
+{{- uniq $hosts | join " " }}
+{{- end }}

@@ -52,6 +52,8 @@ export const chart = (version: string): Files => {
   )
   const server = splitImage(imageOf(objects, 'redis'))
   const values = settle(valuesOf(server, splitImage(imageOf(objects, 'exporter'))), objects)
+  const variants = variantsOf(source, values)
+  const hashed = variants.flatMap(({ key }) => (key.startsWith('data/') ? [key.slice('data/'.length)] : []))
   return new Map([
     ...copiedFiles(),
     ['Chart.yaml', chartFile(version, server.tag)],
@@ -59,8 +61,8 @@ export const chart = (version: string): Files => {
     ['BITNAMI.md', bitnamiPage(values)],
     ['values.yaml', valuesFile(values)],
     ['values.schema.json', schemaFile(values, new Map([...RENAMED].map(([path, [to = '']]) => [path, to])))],
-    ['files/rules.yaml', rulesFile(values, objects, source)],
+    ['files/rules.yaml', rulesFile(values, objects, source, hashed)],
     ['templates/_messages.tpl', messagesFile()],
-    ...templatesFor(variantsOf(source, values), source),
+    ...templatesFor(variants, source),
   ])
 }

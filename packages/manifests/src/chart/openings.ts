@@ -23,6 +23,7 @@ const COMPUTED: Readonly<Record<string, string>> = {
     '{{ .Values.auth.sentinelPassword | default .Values.auth.password | b64enc | quote }}',
   ),
   'ConfigMap/redis-switches/data/redis-pods': template('{{ include "switchmaster.podCountSwitch" . | quote }}'),
+  'ConfigMap/redis-switches/data/previous-redis.conf': optionalText('include "switchmaster.previousRedisConf" .'),
   'ConfigMap/redis-config/data/redis.conf': optional('include "switchmaster.redisConf" .'),
   [`ConfigMap/redis-config/data/${inline('external')}`]: spread(
     'include "switchmaster.externalAddresses" . | fromYaml',
@@ -169,6 +170,7 @@ export const open = (
       if (!isHashed(object)) return [[key, ordered]]
       const data = objectAt(copy, 'data') ?? {}
       if (key === 'ConfigMap/redis-config') openReplicas(data, services)
+      putAt(copy, ['metadata', 'annotations'], optionalYaml('include "switchmaster.hashedAnnotations" .'))
       const name = nameIn(key)
       return [
         [key, { ...ordered, data: block(`include "switchmaster.data.${name}" . | fromYaml | toYaml`) }],

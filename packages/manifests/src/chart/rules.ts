@@ -8,6 +8,7 @@ import { INSTANCE } from '../options/own-labels.js'
 import { ESCAPED, refusedSettings } from '../render/own-settings.js'
 import { toYaml } from '../yaml.js'
 import { RENAMED, refusedByPath } from './bitnami-values.js'
+import { DIRECTIVES } from './directives.js'
 import { objectAt, valueAt } from './places.js'
 import { POD_GROUPS } from './pod-openings.js'
 import type { SettledValue } from './settled-values.js'
@@ -56,7 +57,12 @@ const reservedIn = (objects: readonly JsonObject[], set: string): JsonObject => 
 }
 
 /** Returns files/rules.yaml, the tables that the chart's helpers read. `objects` has every volume, container and scheduling rule. */
-export const rulesFile = (values: readonly SettledValue[], objects: readonly JsonObject[], source: Files): string => {
+export const rulesFile = (
+  values: readonly SettledValue[],
+  objects: readonly JsonObject[],
+  source: Files,
+  hashedConfigMaps: readonly string[],
+): string => {
   const refused = refusedByPath()
   const paths = [...values.map(({ path }) => path), ...RENAMED.keys(), ...Object.keys(refused)]
   const groupsOf = (path: string): string[] => [...path.matchAll(/\./g)].map(({ index }) => path.slice(0, index))
@@ -74,6 +80,8 @@ export const rulesFile = (values: readonly SettledValue[], objects: readonly Jso
     exclusions: EXCLUDE_EACH_OTHER.map(({ names, why }) => ({ values: names.map(pathOf), why })),
     refusedSettings: refusedSettings(source),
     escapedSetting: ESCAPED,
+    directives: DIRECTIVES,
+    hashedConfigMaps,
     ownLabels: [...OWN_LABELS, INSTANCE],
     reserved: byGroup(reservedIn),
     spreading: byGroup(spreadingOf),

@@ -128,7 +128,7 @@ const SERVERS: readonly ChartValue[] = [
   {
     path: 'allowUnsafeSettings',
     description:
-      'Only warns of memory settings and modules with which Redis would be OOMKilled or fail to start. For a release that already runs with them under Argo CD.',
+      'Only warns of sizes and lines of redis.conf with which Redis would be OOMKilled or fail to start. For a release that already runs with them under Argo CD, or a server that is newer than the chart.',
     initially: false,
   },
   {

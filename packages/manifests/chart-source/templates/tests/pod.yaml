@@ -1,4 +1,5 @@
-{{- /* `helm test`: asks a sentinel for the master and checks that it accepts writes. Helm prints the log, then deletes the pod. */}}
+{{- /* `helm test`: asks a sentinel for the master and checks that it accepts writes, and that the certificate has the right names.
+Helm prints the log, then deletes the pod. */}}
 {{- include "switchmaster.init" . }}
 {{- $name := include "switchmaster.name" . }}
 {{- $hook := dict
@@ -16,11 +17,14 @@ spec:
   containers:
     - name: test
       {{- include "switchmaster.taskContainer" . | nindent 6 }}
-      command: [sh, -c, {{ print (.Files.Get "files/base/scripts/write-probe.sh") (.Files.Get "files/test.sh") | toJson }}]
+      command: [sh, -c, {{ print (.Files.Get "files/base/scripts/write-probe.sh") (.Files.Get "files/certificate-names.sh") (.Files.Get "files/test.sh") | toJson }}]
       env:
         - { name: SENTINEL_HOST, value: {{ $name }}-redis-sentinel }
         - { name: MASTER_NAME, value: {{ quote .Values.sentinel.masterSet }} }
         - { name: WAIT_SECONDS, value: "180" }
+        {{- if .Values.tls.enabled }}
+        - { name: TLS_HOSTS, value: {{ include "switchmaster.tlsHosts" . | quote }} }
+        {{- end }}
       volumeMounts:
         - { name: auth, mountPath: /auth, readOnly: true }
         {{- if .Values.tls.enabled }}

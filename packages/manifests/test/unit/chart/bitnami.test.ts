@@ -32,9 +32,8 @@ const SAMPLES: Readonly<Record<string, (word: string) => unknown>> = {
   'tolerations|Constraints|hostAliases|extraEnvVars|extraVolumes|[iI]nitContainers|sidecars|[pP]ullSecrets|gress|elabelings|rules':
     (word) => [{ name: word }],
   SourceRanges: (word) => [word],
-  'Secret|CM|Key|Filename|Name|name|Override|Class|namespace|repository|registry|masterSet|[cC]onfiguration|tag': (
-    word,
-  ) => word,
+  '[cC]onfiguration': (word) => `syslog-ident ${word}`,
+  'Secret|CM|Key|Filename|Name|name|Override|Class|namespace|repository|registry|masterSet|tag': (word) => word,
 }
 const sampleFor = (path: string, word: string): unknown =>
   Object.entries(SAMPLES).find(([names]) => new RegExp(`(${names})$`).test(path))?.[1](word)

@@ -64,15 +64,17 @@ const COMBINATIONS = [
 /** No password, unless the values have one. */
 const OPEN = { enabled: false }
 
-/** The release's objects without what only Helm needs: the test pod, the Job that binds the backup claim, and two annotations. */
+/** The release's objects without what only Helm needs: the test pod, the Job that binds the backup claim, and some annotations. */
 const withoutHelmParts = (objects: readonly JsonObject[]): JsonObject[] =>
   objects
     .filter(({ kind }) => kind !== 'Pod' && kind !== 'Job')
     .map((object) => {
       const { annotations, ...metadata } = object.metadata as JsonObject
-      const isHelms = ['{"switchmaster.dev/chart":"root"}', '{"helm.sh/resource-policy":"keep"}'].includes(
-        JSON.stringify(annotations),
-      )
+      const isHelms = [
+        '{"switchmaster.dev/chart":"root"}',
+        '{"helm.sh/resource-policy":"keep"}',
+        '{"argocd.argoproj.io/sync-options":"PruneLast=true","helm.sh/resource-policy":"keep"}',
+      ].includes(JSON.stringify(annotations))
       return isHelms ? { ...object, metadata } : object
     })
 

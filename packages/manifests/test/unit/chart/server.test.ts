@@ -15,7 +15,7 @@ describe.skipIf(helmMissing)('the settings of Redis', { timeout: 60_000 }, () =>
   it.for<[Json, string, RegExp]>([
     ['63Mi', '', /^the memory limit of 63Mi is too small .* at least 64Mi/],
     ['64M', '', /^the memory limit of 61Mi is too small/],
-    ['512m', '', /is too small/],
+    ['512m', '', /^replica\.resources\.limits\.memory is 512m, which Kubernetes reads as 0\.512 bytes/],
     ['512Mi', 'maxmemory 4gb', /^maxmemory \(4096Mi\) .* limit of 512Mi.* to get 332\.8Mi, .* to 6302Mi/],
     ['100Mi', 'maxmemory 88080385', /^maxmemory \(84Mi\) must stay at least 16Mi below .* to get 54\.4Mi, .* to 138Mi/],
     ['0.5Gi', 'maxmemory 1mb\n "MaxMemory"\t\'497MB\'\r', /^maxmemory \(497Mi\) .* limit of 512Mi/],
@@ -98,6 +98,34 @@ describe.skipIf(helmMissing)('the settings of Redis', { timeout: 60_000 }, () =>
     }
     expect(await check(true)).toEqual(matching([/^backup\S+ is 128m/, /^metrics\S+ is 128m/, /^sentinel\S+ is 128m/]))
     expect(await check(false)).toEqual(matching([/^sentinel/]))
+  })
+
+  it('are refused wherever Kubernetes would misread a size, with a hint that fits the resource', async () => {
+    const container = (name: string, resources: JsonObject) => [{ name, resources }]
+    const values = {
+      auth: { password: 'x' },
+      replica: {
+        resources: { requests: { memory: '512m', cpu: '1 core', 'ephemeral-storage': 2 } },
+        sidecars: container('a', { requests: { cpu: '10m', memory: 0 }, limits: { memory: '64MB' } }),
+        extraVolumes: [
+          { name: 'a', emptyDir: { sizeLimit: '500m' } },
+          { name: 'b', emptyDir: { sizeLimit: '100Ki' } },
+          { name: 'c', ephemeral: { volumeClaimTemplate: { spec: { resources: { requests: { storage: 10 } } } } } },
+        ],
+      },
+      sentinel: { initContainers: container('b', { limits: { memory: 64 } }) },
+    }
+    expect(await problemsOf(values)).toEqual(
+      matching([
+        /^replica\.extraVolumes\[0\]\.emptyDir\.sizeLimit is 500m, which Kubernetes reads as 0\.5 bytes/,
+        /^replica\.extraVolumes\[2\]\S+storage is 10, which/,
+        /^replica\.resources\.requests\.cpu is "1 core": .* like 100m or 2$/,
+        /^replica\.resources\.requests\.ephemeral-storage is 2, which/,
+        /^replica\.resources\.requests\.memory is 512m, which/,
+        /^replica\.sidecars\[0\]\.resources\.limits\.memory is "64MB": .* like 256Mi or 2Gi$/,
+        /^sentinel\.initContainers\[0\]\.resources\.limits\.memory is 64, which/,
+      ]),
+    )
   })
 
   it.for<[Json, ...RegExp[]]>([['512Mi', /^A restore .* of 512Mi, but maxmemory is 5324\.8Mi/], ['8Gi'], [null]])(

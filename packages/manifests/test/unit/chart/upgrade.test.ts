@@ -14,6 +14,8 @@ const running = ({
   replicas = 3,
   memory = '512Mi',
   redisConf = '',
+  request = '64Mi',
+  updateRevision = 'a',
 } = {}) => {
   const set = (component: string, storage: string) => ({
     apiVersion: 'apps/v1',
@@ -37,7 +39,7 @@ const running = ({
               name: component,
               image: 'valkey/valkey:9.0',
               env: [{ name: 'ANNOUNCE', value: 'clusterip' }],
-              resources: { limits: { memory } },
+              resources: { requests: { memory: request }, limits: { memory } },
             },
           ],
           volumes: [
@@ -50,9 +52,9 @@ const running = ({
         { spec: { ...(storageClassName && { storageClassName }), resources: { requests: { storage } } } },
       ],
     },
-    status: { replicas, readyReplicas: replicas, currentRevision: 'a', updateRevision: 'a' },
+    status: { replicas, readyReplicas: replicas, updatedReplicas: replicas, currentRevision: 'a', updateRevision },
   })
-  const object = (kind: string, data: JsonObject) => ({ apiVersion: 'v1', kind, data })
+  const object = (kind: string, data: JsonObject) => ({ apiVersion: 'v1', kind, metadata: { name: 'any' }, data })
   const [x, y] = [btoa('x'), btoa('y')]
   return fakeKubernetes({
     '/apis/apps/v1/namespaces/shop/statefulsets/orders-redis': set('redis', '8Gi'),
@@ -171,6 +173,51 @@ describe.skipIf(helmMissing)('an upgrade of a running release', { timeout: 60_00
       expect.stringMatching(/^repl-backlog-size/),
     ])
     expect(await problemsOf(values('512Mi', 'maxmemory 4gb'), options)).toEqual([expect.stringMatching(/^maxmemory/)])
+  })
+
+  it('gets a warning for a misread request or a refused line that it already has', async () => {
+    await using kubernetes = await running({ request: '512m', redisConf: 'hz2 1' })
+    const values = { ...SAME, replica: { resources: { requests: { memory: '512m' } } }, commonConfiguration: 'hz2 1' }
+    expect((await releaseOf(values, { cluster: kubernetes.kubeConfig })).warnings).toEqual([
+      expect.stringContaining('requests.memory is 512m'),
+      expect.stringContaining('hz2 in redis.conf'),
+    ])
+  })
+
+  it.for([
+    { rollout: 'a finished', updateRevision: 'a', kept: ['scripts-bbbbbbbbbb'], previous: /\nhz 30$/ },
+    {
+      rollout: 'a stuck',
+      updateRevision: 'b',
+      kept: ['config-aaaaaaaaaa', 'scripts-bbbbbbbbbb'],
+      previous: /^hz 20$/,
+    },
+  ])('keeps what pods may still need after $rollout rollout', async ({ updateRevision, kept, previous }) => {
+    await using kubernetes = await running({ updateRevision, redisConf: 'hz 30' })
+    const configMaps = async () =>
+      (await objectsOf(SAME, { cluster: kubernetes.kubeConfig })).filter(({ kind }) => kind === 'ConfigMap')
+    const nameOf = (object: JsonObject) => String(valueAt(object, ['metadata', 'name']))
+    const store = (name: string, annotations: JsonObject, data: JsonObject = { key: name }) =>
+      kubernetes.objects.set(`/api/v1/namespaces/shop/configmaps/${name}`, {
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        metadata: { name, namespace: 'shop', labels: { 'app.kubernetes.io/instance': 'orders' }, annotations },
+        data,
+      })
+    const own = (await configMaps()).map(nameOf)
+    for (const name of own) store(name, OWNER, { 'previous-redis.conf': 'hz 20' })
+    store('orders-redis-config-aaaaaaaaaa', { ...OWNER, 'switchmaster.dev/superseded': 'true' })
+    store('orders-redis-scripts-bbbbbbbbbb', OWNER)
+    store('orders-redis-scripts-cccccccccc', {})
+    store('orders-extra-dddddddddd', OWNER)
+
+    const objects = await configMaps()
+    const names = kept.map((name) => `orders-redis-${name}`)
+    expect(objects.map(nameOf).sort()).toEqual([...own, ...names].sort())
+    for (const name of names) expect(find(objects, 'ConfigMap', name)?.data).toEqual({ key: name })
+    expect(JSON.stringify(objects.map(({ metadata }) => metadata))).not.toContain('resource-policy')
+    const switches = find(objects, 'ConfigMap', 'orders-redis-switches')
+    expect(valueAt(switches, ['data', 'previous-redis.conf'])).toMatch(previous)
   })
 
   it('keeps the names and claim templates of an alias that an earlier version installed', async () => {
