@@ -7,6 +7,16 @@ import { judgeHopeless, type Verdict, whatToDo } from './superseded.js'
 import { versionsOf } from './versions.js'
 
 const LOG_LINES = 5
+const MAX_SEARCHED_LINES = 200
+
+/** The last lines of a log, or those from a script's ERROR on. A pod with an unusable redis.conf goes on logging after it. */
+export const excerptOf = (log: string): string[] => {
+  const lines = log.split('\n').filter((line) => line.trim() !== '')
+  const error = lines.findLastIndex((line) => / switchmaster \S+: ERROR: /.test(line))
+  const last = Math.max(lines.length - LOG_LINES, 0)
+  const start = error < 0 ? last : Math.min(error, last)
+  return lines.slice(start, start + LOG_LINES)
+}
 
 const logOf = async (
   connection: Connection,
@@ -16,21 +26,16 @@ const logOf = async (
   signal: AbortSignal,
 ): Promise<string[]> => {
   const read = (previous: boolean) => {
-    const options = { namespace, name, container, tailLines: LOG_LINES, previous }
+    const options = { namespace, name, container, tailLines: MAX_SEARCHED_LINES, previous }
     return request(connection, `the log of ${name}`, () => connection.core.readNamespacedPodLog(options), signal)
   }
   // A container that has just been started again has said nothing yet; the one before it has.
   const log = await read(false).catch(() => '')
   const text = log.trim() || (await read(true).catch(() => ''))
-  return text.trim()
-    ? text
-        .trim()
-        .split('\n')
-        .map((line) => `    ${line}`)
-    : []
+  return excerptOf(text).map((line) => `    ${line}`)
 }
 
-/** Which pods are not ready and why, with the last lines of their logs. */
+/** Which pods are not ready and why, with an excerpt of their logs. */
 export const diagnose = async (connection: Connection, subject: Subject, signal: AbortSignal): Promise<string[]> => {
   const { namespace, workloads } = subject
   const pods = (await podsOf(connection, subject, signal)).filter((pod) => !isReady(pod))
