@@ -181,6 +181,14 @@ describe('a layout that does not', () => {
     expect(risks(cluster({ every: { examined: { forbidden } } }))).toEqual(both('unknown'))
   })
 
+  it('counts a replica that cannot save as a follower, but not as a candidate', () => {
+    const observation = cluster({ node: { 2: { info: { rdb_last_bgsave_status: 'err' } } } })
+    const { seen } = observation.sentinels[0] as SentinelSeen
+    // The sentinels of this cluster share their records.
+    if (seen.type === 'answered') Object.assign(seen.watches?.replicas[1] ?? {}, { flags: 's_down,slave' })
+    expect(diagnose(observation).predictions[0]).toMatchObject({ outcome: 'failover', candidates: ['10.0.0.2:6380'] })
+  })
+
   it('does not count on a replica that rejects this client', () => {
     const { nodes, ...rest } = cluster()
     const locked = nodes.map((node, index) => (index === 1 ? { ...node, seen: unreached('password') } : node))

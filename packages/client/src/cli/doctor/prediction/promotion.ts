@@ -15,7 +15,7 @@ export interface Obstacle {
   readonly followers?: number
 }
 
-/** A replica that the leader of a failover considers to be up. */
+/** A replica that the leader of a failover can send commands to. */
 export interface Replica extends Address {
   readonly record: Fields
   readonly seen: NodeWord | Unreached | undefined
@@ -23,14 +23,18 @@ export interface Replica extends Address {
 
 const wordOf = ({ seen }: Replica): NodeWord | undefined => (seen?.type === 'answered' ? seen : undefined)
 
+/** A replica that cannot save rejects PING and counts as down, but still follows a new master. */
+const takesCommands = ({ record, seen }: Replica): boolean =>
+  !isDown(record) || (seen?.type === 'answered' && hasDiskError(seen))
+
 export const remainingReplicas = ({ nodes }: Observation, leader: Watched, isLost: IsLost): Replica[] =>
   leader.replicas
-    .filter((record) => !isDown(record) && !isLost(addressOf(record)))
     .map((record) => ({
       ...addressOf(record),
       record,
       seen: nodes.find((node) => sameAddress(node, addressOf(record)))?.seen,
     }))
+    .filter((replica) => !isLost(replica) && takesCommands(replica))
 
 /** The replicas that a sentinel knows and does not list, because they have `replica-announced no`. */
 export const hiddenReplicas = ({ record, replicas }: Watched): number =>
@@ -51,7 +55,9 @@ export const candidatesAmong = (replicas: readonly Replica[], leader: Watched): 
   const maxDownMs = MAX_LINK_DOWN * (numberIn(leader.record, 'down-after-milliseconds') ?? Number.POSITIVE_INFINITY)
   const downMs = (replica: Replica): number =>
     1000 * (numberIn(wordOf(replica)?.info ?? {}, 'master_link_down_since_seconds') ?? 0)
-  const eligible = replicas.filter((replica) => priorityOf(replica) > 0 && downMs(replica) <= maxDownMs)
+  const eligible = replicas.filter(
+    (replica) => !isDown(replica.record) && priorityOf(replica) > 0 && downMs(replica) <= maxDownMs,
+  )
   const best = Math.min(...eligible.map(priorityOf))
   const preferred = eligible.filter((replica) => priorityOf(replica) === best)
   return preferred.some(isLinked) ? preferred.filter(isLinked) : preferred
