@@ -69,7 +69,7 @@ it('an address that was never reached gets advice about the network', async () =
   const natMap = { [`${cluster.master.host}:${cluster.master.port}`]: { host: '127.0.0.1', port: await deadPort() } }
   await using redis = new Redis(optionsFor(cluster, { natMap }))
   errorsOf(redis)
-  expect(await messageOf(redis)).toContain('check that the address is reachable')
+  expect(await messageOf(redis)).toContain('this process needs a route to it, or natMap')
 })
 
 it('a master at maxclients is named as such', async () => {
