@@ -72,7 +72,7 @@ export const nearNameHints = (env: Environment, isOpen: (setting: string) => boo
 export const isUnset = (resolved: Resolved, setting: string, env: Environment): boolean => {
   const options: Readonly<Record<string, unknown>> = { ...resolved.ioredis }
   const source = resolved.provenance.find((row) => row.setting === setting)?.source
-  // Nobody has chosen an address that comes from Kubernetes.
+  // Kubernetes sets this address by itself, so the user may have meant another variable.
   if (setting === 'sentinels') return source?.endsWith('_SERVICE_HOST') === true && !options.service
   if (resolved.kind === 'plain' && /^(name|sentinel)/.test(setting)) return false
   const provider = /^sentinel/.test(setting) ? options.sentinelCredentials : options.credentials

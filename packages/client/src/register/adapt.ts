@@ -128,7 +128,7 @@ export const adapt = (args: readonly unknown[], context: Context): Adapted | str
   for (const name of Object.keys(ofUrl)) delete defaults[name]
   const argsWith = (options: Members): unknown[] => [...urls, withResend(options, ofUrl)]
   const problemWith = (options: Members) => problemOf(() => resolve(argsWith(options), {}, readTextFile))
-  // A word in an option that ioredis does not have may be meant for somebody else, so it turns nothing on or off.
+  // The application may use the same option name for its own purpose, so a string there turns no feature on or off.
   const words = OWN_NAMES.filter((name) => !Object.is(meaningOf(optionNamed(name), given[name]), given[name]))
   const ofWords = Object.fromEntries(words.map((name) => [name, given[name]]))
   for (const name of words) {

@@ -29,7 +29,7 @@ const list = (addresses: readonly Address[]): string => addresses.map(formatAddr
 const withState = (servers: ReadonlyArray<Address & { readonly status: string }>): string =>
   servers.map((server) => `${formatAddress(server)} ${server.status}`).join(', ') || 'none'
 
-/** After a failover the sentinels connect to every replica anew, and list it as disconnected until they have. */
+/** After a failover, the sentinels list each replica as disconnected until they have reconnected to it. */
 const isUnchecked = (replica: TopologyReplica): boolean => replica.status === 'down' && mayBeUp(replica)
 
 const asSentinelsSee = (replica: TopologyReplica): Address & { readonly status: string } =>
