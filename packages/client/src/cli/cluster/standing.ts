@@ -62,14 +62,16 @@ export const canFailOver = (standing: Standing): boolean => hasMajority(standing
 export const apart = ({ reachable, voting }: Standing): string =>
   voting < reachable ? `, and none reaches more than ${voting - 1} of the others` : ''
 
-/** Sentinel promotes a replica whose link was lost with the master: ten times down-after is its limit, 5 s are usual. */
-const LINK_LOST_S = 50
+/** Sentinel passes over a replica whose link was lost more than ten times down-after before the master went down. */
+export const maxLinkDownMs = ({ record }: Watched): number =>
+  10 * (numberIn(record, 'down-after-milliseconds') ?? Number.POSITIVE_INFINITY) +
+  (numberIn(record, 's-down-time') ?? 0)
 
-/** Whether a sentinel could promote this node, by the node's own word. */
-export const isPromotable = ({ role, info }: Pick<NodeWord, 'role' | 'info'>): boolean => {
-  const lostS = numberIn(info, 'master_link_down_since_seconds') ?? -1
-  const isLinked = info.master_link_status === 'up' || (lostS >= 0 && lostS < LINK_LOST_S)
-  return role === 'slave' && isLinked && info.slave_priority !== '0'
+/** Whether this sentinel could promote the node, by the node's own INFO. */
+export const isPromotable = ({ role, info }: Pick<NodeWord, 'role' | 'info'>, sentinel: Watched): boolean => {
+  const downMs = 1000 * (numberIn(info, 'master_link_down_since_seconds') ?? -1)
+  const isRecent = info.master_link_status === 'up' || (downMs >= 0 && downMs <= maxLinkDownMs(sentinel))
+  return role === 'slave' && isRecent && info.slave_priority !== '0'
 }
 
 /** The replicas, as they call themselves. */

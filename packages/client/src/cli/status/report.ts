@@ -131,13 +131,16 @@ const sentinelReport = ({ host, port, seen }: SentinelSeen): SentinelReport => {
 const missingFrom = (observation: Observation, master: NodeReport): string[] => {
   const standing = standingOf(observation)
   const answer = `${standing.reachable} of ${standing.known} reachable${apart(standing)}`
+  const hasCandidate = watching(observation).some(({ says }) =>
+    answering(observation).some(({ word }) => isPromotable(word, says)),
+  )
   return [
     ...(hasMajority(standing) ? [] : [`a majority of the sentinels (${answer})`]),
     ...(hasMajority(standing) && !canFailOver(standing)
       ? [`sentinels for the quorum of ${standing.quorum} (${answer})`]
       : []),
     ...(master.state === 'up' ? [] : ['the master']),
-    ...(answering(observation).some(({ word }) => isPromotable(word)) ? [] : ['a replica that can be promoted']),
+    ...(hasCandidate ? [] : ['a replica that can be promoted']),
   ]
 }
 

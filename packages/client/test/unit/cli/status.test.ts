@@ -60,6 +60,17 @@ describe('the status of a cluster', () => {
     expect(reported(observed(replicaAt(6380, { info: { slave_repl_offset: '5100' } }))).replicas[0]?.lag).toBe(0)
   })
 
+  it('allows a link to be down for ten times down-after, plus the time that the master has been down', () => {
+    const info = { master_link_status: 'down', master_link_down_since_seconds: '30' }
+    const missingWith = (record: Record<string, string>) => {
+      const sentinels = [26379, 26380, 26381].map((port) => sentinelAt(port, { record }))
+      return reported(observed(replicaAt(6380, { info }), replicaAt(6381, { info }), ...sentinels)).missing
+    }
+    expect(missingWith({ 'down-after-milliseconds': '5000' })).toEqual([])
+    expect(missingWith({ 'down-after-milliseconds': '2500' })).toEqual(['a replica that can be promoted'])
+    expect(missingWith({ 'down-after-milliseconds': '2500', 's-down-time': '27000' })).toEqual([])
+  })
+
   it('misses a majority, the master, and the last replica that can be promoted', () => {
     const gone = (port: number) => ({ host: HOST, port, seen: unreached('route') })
     const idle = (port: number) => replicaAt(port, { info: { slave_priority: '0' } })

@@ -2,6 +2,7 @@ import { type Address, formatAddress, sameAddress } from '../../../base/address.
 import { type Fields, numberIn } from '../../../server/info.js'
 import { connectedReplicas } from '../../../server/replication.js'
 import { addressOf, isDown, type NodeWord, type Observation, type Watched } from '../../cluster/observation.js'
+import { maxLinkDownMs } from '../../cluster/standing.js'
 import type { Unreached } from '../../cluster/visit.js'
 import { bytes } from '../../quantities.js'
 import { lockoutOf, mayLoseKeys } from '../users.js'
@@ -47,16 +48,12 @@ const priorityOf = (replica: Replica): number =>
 export const isLinked = (replica: Replica): boolean =>
   wordOf(replica)?.info.master_link_status !== 'down' || wordOf(replica)?.role !== 'slave'
 
-/** Sentinel passes over a replica whose link has been down for this many times down-after. */
-const MAX_LINK_DOWN = 10
-
 /** The replicas that Sentinel prefers. Among equal priorities, the offsets at the time of the failure decide. */
 export const candidatesAmong = (replicas: readonly Replica[], leader: Watched): Replica[] => {
-  const maxDownMs = MAX_LINK_DOWN * (numberIn(leader.record, 'down-after-milliseconds') ?? Number.POSITIVE_INFINITY)
   const downMs = (replica: Replica): number =>
     1000 * (numberIn(wordOf(replica)?.info ?? {}, 'master_link_down_since_seconds') ?? 0)
   const eligible = replicas.filter(
-    (replica) => !isDown(replica.record) && priorityOf(replica) > 0 && downMs(replica) <= maxDownMs,
+    (replica) => !isDown(replica.record) && priorityOf(replica) > 0 && downMs(replica) <= maxLinkDownMs(leader),
   )
   const best = Math.min(...eligible.map(priorityOf))
   const preferred = eligible.filter((replica) => priorityOf(replica) === best)
@@ -98,7 +95,7 @@ const deniesChannel = ({ examined }: NodeWord): boolean =>
   examined?.forbidden.sentinel.some((command) => command === 'SUBSCRIBE' || command === 'PUBLISH') ?? false
 
 /** The replicas that would follow a new master. One that already replicates from it needs no sentinel for that. */
-const followersOf = (candidate: Replica, word: NodeWord, others: readonly Replica[], isLost: IsLost): number => {
+const countFollowers = (candidate: Replica, word: NodeWord, others: readonly Replica[], isLost: IsLost): number => {
   const isAccepted = (replica: Replica): boolean =>
     !wordOf(replica)?.examined?.rejectedBy?.some((node) => sameAddress(node, candidate))
   const chained = connectedReplicas(word.info).filter(
@@ -176,7 +173,7 @@ export const obstaclesFor = (candidate: Replica, { master, leader, replicas, isL
   const others = replicas.filter((replica) => replica !== candidate)
   return [
     ...problems.map((problem): Obstacle => ({ cause: 'new-master', reason: `${at} ${problem}.` })),
-    ...lackOfReplicas(candidate, word, followersOf(candidate, word, others, isLost) + hiddenReplicas(leader)),
+    ...lackOfReplicas(candidate, word, countFollowers(candidate, word, others, isLost) + hiddenReplicas(leader)),
     ...doubts.map((doubt): Obstacle => ({ cause: 'unknown', reason: `${at} ${doubt}.` })),
   ]
 }
