@@ -25,7 +25,7 @@ const captures = (text, pattern) => [...text.matchAll(pattern)].map(([, captured
 /** Maps each subpath to the module that `import` loads. */
 const entryPoints = (folder, { exports }) =>
   Object.entries(exports)
-    .filter(([subpath]) => subpath !== './package.json')
+    .filter(([subpath]) => subpath !== './package.json' && !subpath.startsWith('./internal'))
     .map(([subpath, target]) => [subpath, join(folder, target.import ?? target.default ?? target)])
 
 /** Some loaders add these names to a CommonJS module. */

@@ -1,4 +1,4 @@
-import { wholeNumber } from '../harness.js'
+import { wholeNumber } from '@switchmaster/e2e/internal'
 
 /** What every benchmark can be told, for `parseArgs`. */
 export const MEASURING = {

@@ -1,4 +1,4 @@
-import { type Column, count, duration, paint, table } from '../harness.js'
+import { type Column, count, duration, paint, table } from '@switchmaster/e2e/internal'
 import type { Goal, Metric } from './benchmark.js'
 import type { Figure } from './figures.js'
 import { showValue } from './show-value.js'

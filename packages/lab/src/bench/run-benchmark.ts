@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises'
-import { runProgram } from '../harness.js'
+import { runProgram } from '@switchmaster/e2e/internal'
 import type { Benchmark, Sample } from './benchmark.js'
 import { figuresOf } from './figures.js'
 import type { Orders } from './orders.js'

@@ -1,4 +1,4 @@
-import { count, duration } from '../harness.js'
+import { count, duration } from '@switchmaster/e2e/internal'
 import { BOUND_MS, type Metric, type Sample } from './benchmark.js'
 
 const MEBIBYTE = 2 ** 20

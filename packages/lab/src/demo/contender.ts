@@ -1,5 +1,5 @@
 import { type History, type Op, startWriters, type TrafficClient, type Writers } from '@switchmaster/e2e'
-import { abortable } from '../harness.js'
+import { abortable } from '@switchmaster/e2e/internal'
 
 /** Acknowledgements before the fault: enough to be sure of traffic. */
 const WARM_UP = 500

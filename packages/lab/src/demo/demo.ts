@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module'
 import { type LocalCluster, startLocal } from '@switchmaster/e2e'
-import { duration, paint, type Screen, WRITERS } from '../harness.js'
+import { duration, paint, type Screen, WRITERS } from '@switchmaster/e2e/internal'
 import { FAULTS, type Fault } from './faults.js'
 import { type RoundResult, runRound } from './round.js'
 import { legend } from './strip.js'

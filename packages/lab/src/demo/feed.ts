@@ -1,4 +1,4 @@
-import { paint, type Screen } from '../harness.js'
+import { paint, type Screen } from '@switchmaster/e2e/internal'
 
 const COLOURS = {
   fault: 'red',

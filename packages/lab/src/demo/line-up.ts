@@ -1,6 +1,6 @@
 import type { Topology } from '@switchmaster/client'
 import { type ClientPlace, type Cluster, ioredis, switchmaster } from '@switchmaster/e2e'
-import { switchmasterWith } from '../harness.js'
+import { switchmasterWith } from '@switchmaster/e2e/internal'
 import { Contender, type Label } from './contender.js'
 import type { Bounds } from './reports.js'
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { parseArgs } from 'node:util'
-import { listenForInterrupt, messageOf, openScreen } from '../harness.js'
+import { listenForInterrupt, messageOf, openScreen } from '@switchmaster/e2e/internal'
 import { demo } from './demo.js'
 
 const USAGE = `Usage: npm run demo [-- --quick]

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isPromotion, type Op } from '@switchmaster/e2e'
-import { duration } from '../harness.js'
+import { duration } from '@switchmaster/e2e/internal'
 import type { Contender } from './contender.js'
 import type { Fault } from './faults.js'
 import type { Feed } from './feed.js'

@@ -1,5 +1,5 @@
 import type { FinalState, History } from '@switchmaster/e2e'
-import { accountFor, longestGap } from '../harness.js'
+import { accountFor, longestGap } from '@switchmaster/e2e/internal'
 
 /** What a fault meant to one client. */
 export interface Outcome {

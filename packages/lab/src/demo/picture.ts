@@ -1,5 +1,5 @@
 import type { Op } from '@switchmaster/e2e'
-import { count } from '../harness.js'
+import { count } from '@switchmaster/e2e/internal'
 import { axis, cellsOf, type Scale, scaleFor, strip } from './strip.js'
 
 /** One client in the picture. */

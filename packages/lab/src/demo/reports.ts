@@ -1,5 +1,5 @@
 import type { WritesLostEvent } from '@switchmaster/client'
-import { count } from '../harness.js'
+import { count } from '@switchmaster/e2e/internal'
 
 export type Bounds = Pick<WritesLostEvent, 'atLeast' | 'atMost'>
 

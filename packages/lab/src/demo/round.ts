@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { readFinalState } from '@switchmaster/e2e'
-import { WRITERS } from '../harness.js'
+import { WRITERS } from '@switchmaster/e2e/internal'
 import { type Fault, PLACE } from './faults.js'
 import { Feed } from './feed.js'
 import { lineUp } from './line-up.js'

@@ -1,5 +1,5 @@
 import type { LocalCluster } from '@switchmaster/e2e'
-import type { Screen } from '../harness.js'
+import type { Screen } from '@switchmaster/e2e/internal'
 
 /** Where the demo plays. */
 export interface Stage {

@@ -1,5 +1,5 @@
 import type { Op } from '@switchmaster/e2e'
-import { paint } from '../harness.js'
+import { paint } from '@switchmaster/e2e/internal'
 
 /** A stretch of time, cut into pieces of equal length: one character each. */
 export interface Scale {

@@ -1,4 +1,4 @@
-import { type Column, count, duration, paint, table, WRITERS, wrap } from '../harness.js'
+import { type Column, count, duration, paint, table, WRITERS, wrap } from '@switchmaster/e2e/internal'
 import type { Outcome } from './outcome.js'
 import { showBounds, sumOf } from './reports.js'
 import type { RoundResult } from './round.js'

@@ -1,4 +1,4 @@
-import { paint } from '../harness.js'
+import { paint } from '@switchmaster/e2e/internal'
 import type { Contender } from './contender.js'
 import type { Outcome } from './outcome.js'
 import { type Frame, frameFor, picture } from './picture.js'

@@ -1,6 +1,6 @@
+import { until } from '@switchmaster/e2e/internal'
+import type { KindSettings } from '@switchmaster/e2e/internal/kind'
 import { type KindCluster, startKind } from '@switchmaster/e2e/kind'
-import { until } from '../../harness.js'
-import type { KindSettings } from '../../harness-on-kind.js'
 import type { Sample } from '../benchmark.js'
 import { inWords } from '../show-value.js'
 import { measure } from './measure.js'

@@ -1,6 +1,6 @@
 import { setTimeout as elapse } from 'node:timers/promises'
+import { machineOf } from '@switchmaster/e2e/internal/kind'
 import type { KindCluster } from '@switchmaster/e2e/kind'
-import { machineOf } from '../../harness-on-kind.js'
 import type { Sample } from '../benchmark.js'
 
 /** What the kubelet tells of a container: `stats/summary`. Times are those of its own look. */

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { WRITERS } from '../../harness.js'
+import { WRITERS } from '@switchmaster/e2e/internal'
 import {
   closeKind,
   controlPlane,
@@ -9,7 +9,7 @@ import {
   provideAgentImage,
   resolveKindSettings,
   withProgress,
-} from '../../harness-on-kind.js'
+} from '@switchmaster/e2e/internal/kind'
 import { thisMachine } from '../machine.js'
 import type { Orders } from '../orders.js'
 import { type Results, runBenchmark } from '../run-benchmark.js'

@@ -1,5 +1,4 @@
-import type { KindCluster } from '@switchmaster/e2e/kind'
-import { figuresOf } from '../../harness.js'
+import { figuresOf } from '@switchmaster/e2e/internal'
 import {
   type Deed,
   evidenceUnderWriters,
@@ -11,7 +10,8 @@ import {
   replacePod,
   scaleTo,
   untilForgotten,
-} from '../../harness-on-kind.js'
+} from '@switchmaster/e2e/internal/kind'
+import type { KindCluster } from '@switchmaster/e2e/kind'
 import type { Sample } from '../benchmark.js'
 import { measureIdle } from './idle.js'
 import type { Kind } from './metrics.js'

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
-import { monotonicNow } from '../../harness.js'
+import { monotonicNow } from '@switchmaster/e2e/internal'
 
 /**
  * A timer that is accurate to about 0.1 ms, where `setTimeout` can be a whole millisecond late. Another thread does the

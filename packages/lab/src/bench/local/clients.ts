@@ -10,7 +10,7 @@ import {
   switchmasterDurable,
   switchmasterIsolationFence,
 } from '@switchmaster/e2e'
-import { nodeRedisWith, switchmasterWith } from '../../harness.js'
+import { nodeRedisWith, switchmasterWith } from '@switchmaster/e2e/internal'
 import { TUNED_NODE_REDIS } from './peer-options.js'
 import { tuned } from './tuned-ioredis.js'
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClientAdapter, LocalCluster } from '@switchmaster/e2e'
-import { until } from '../../harness.js'
+import { until } from '@switchmaster/e2e/internal'
 import type { Sample } from '../benchmark.js'
 import { CROWD } from './metrics.js'
 import { startCluster, targetOf } from './target.js'

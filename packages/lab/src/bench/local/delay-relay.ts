@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
-import { monotonicNow } from '../../harness.js'
+import { monotonicNow } from '@switchmaster/e2e/internal'
 import { startAlarm } from './alarm.js'
 
 export interface Address {

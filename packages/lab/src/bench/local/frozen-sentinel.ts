@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type ClientAdapter, type LocalCluster, startWriters } from '@switchmaster/e2e'
-import { abortable } from '../../harness.js'
+import { abortable } from '@switchmaster/e2e/internal'
 import { BOUND_MS, type Sample } from '../benchmark.js'
 import { startCluster, targetOf } from './target.js'
 

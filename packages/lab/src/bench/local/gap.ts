@@ -1,5 +1,5 @@
 import type { History } from '@switchmaster/e2e'
-import { type Gap, longestGap } from '../../harness.js'
+import { type Gap, longestGap } from '@switchmaster/e2e/internal'
 
 /** The longest time without an acknowledgement between two moments. */
 export const longestGapBetween = ({ ops }: History, startedAt: number, stoppedAt: number): number => {

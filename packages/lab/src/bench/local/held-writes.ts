@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { switchmaster } from '@switchmaster/e2e'
-import { abortable, until } from '../../harness.js'
+import { abortable, until } from '@switchmaster/e2e/internal'
 import type { Findings } from './job.js'
 import { HELD } from './metrics.js'
 import { watchForPromotion } from './promotion-prober.js'

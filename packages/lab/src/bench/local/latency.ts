@@ -1,4 +1,4 @@
-import { count } from '../../harness.js'
+import { count } from '@switchmaster/e2e/internal'
 import { medianOf } from '../statistics.js'
 import { interleave, ratioOf } from './interleave.js'
 import type { OpenSample } from './open-loop.js'

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { WRITERS } from '../../harness.js'
+import { WRITERS } from '@switchmaster/e2e/internal'
 import { type Results, runBenchmark } from '../run-benchmark.js'
 import { measureAll, remarksOf, samplesOf, unhandledRejectionsOf } from './bench.js'
 import { CLIENTS_COMPARED } from './metrics.js'

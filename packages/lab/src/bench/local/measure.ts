@@ -1,4 +1,4 @@
-import { listenForInterrupt, messageOf } from '../../harness.js'
+import { listenForInterrupt, messageOf } from '@switchmaster/e2e/internal'
 import { measureCache } from './cache.js'
 import { measureCachedService } from './cached-service.js'
 import { clientCalled } from './clients.js'

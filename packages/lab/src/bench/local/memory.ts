@@ -1,4 +1,4 @@
-import { count, until } from '../../harness.js'
+import { count, until } from '@switchmaster/e2e/internal'
 import type { Sample } from '../benchmark.js'
 import { medianOf } from '../statistics.js'
 import { interleave, ratioOf } from './interleave.js'

@@ -1,6 +1,6 @@
 import { type LocalCluster, startLocal } from '@switchmaster/e2e'
+import { count, until } from '@switchmaster/e2e/internal'
 import { Redis as IORedis } from 'ioredis'
-import { count, until } from '../../harness.js'
 import { estimateOf, medianOf } from '../statistics.js'
 import { callInLoop } from './closed-loop.js'
 import { type Address, startDelayRelay } from './delay-relay.js'

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { monotonicNow } from '../../harness.js'
+import { monotonicNow } from '@switchmaster/e2e/internal'
 import type { Alarm } from './alarm.js'
 import { type Sample, sampleOf } from './closed-loop.js'
 

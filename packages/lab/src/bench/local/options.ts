@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { wholeNumber } from '../../harness.js'
+import { wholeNumber } from '@switchmaster/e2e/internal'
 import { MEASURING, type Orders, ordersOf } from '../orders.js'
 import { CLIENTS, clientCalled, KNOWN } from './clients.js'
 import { PEERS, peerCalled } from './contestants.js'

@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import type { ClusterNode } from '@switchmaster/e2e'
-import { abortable } from '../../harness.js'
+import { abortable } from '@switchmaster/e2e/internal'
 
 /** A replica has said that it is master: when its answer was read, in nanoseconds on the clock of the machine. */
 export interface Promoted {

@@ -1,4 +1,4 @@
-import { count } from '../../harness.js'
+import { count } from '@switchmaster/e2e/internal'
 import { type Estimate, medianOf } from '../statistics.js'
 import type { Sample } from './closed-loop.js'
 

@@ -1,6 +1,6 @@
 import { type Options, Redis } from '@switchmaster/client'
 import type { LocalCluster } from '@switchmaster/e2e'
-import { until } from '../../harness.js'
+import { until } from '@switchmaster/e2e/internal'
 import type { Sample } from '../benchmark.js'
 import { OURS } from './clients.js'
 import { type SCALING_PATHS, SCALING_SIZES } from './metrics.js'

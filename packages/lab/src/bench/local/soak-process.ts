@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { TrafficClient } from '@switchmaster/e2e'
-import type { Emitter } from '../../harness.js'
+import type { Emitter } from '@switchmaster/e2e/internal'
 import { clientCalled } from './clients.js'
 import type { Footprint, Order } from './footprint.js'
 

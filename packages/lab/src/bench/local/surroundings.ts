@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { findRedisServer } from '../../harness.js'
+import { findRedisServer } from '@switchmaster/e2e/internal'
 import { type Machine, thisMachine } from '../machine.js'
 import { versions } from './clients.js'
 

@@ -1,4 +1,4 @@
-import { count } from '../../harness.js'
+import { count } from '@switchmaster/e2e/internal'
 import { type Estimate, meanOf, medianOf } from '../statistics.js'
 import { CONTESTANT_LABELS, CONTESTANTS, type Contestant, PEERS } from './contestants.js'
 import { ratioOf } from './interleave.js'

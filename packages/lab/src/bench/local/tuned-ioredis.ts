@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module'
 import type { ClientAdapter } from '@switchmaster/e2e'
-import { sentinelOptions, settingsFrom, trafficOf } from '../../harness.js'
+import { sentinelOptions, settingsFrom, trafficOf } from '@switchmaster/e2e/internal'
 import { TUNED_IOREDIS } from './peer-options.js'
 
 const require = createRequire(import.meta.url)

@@ -1,5 +1,5 @@
 import type { ClusterEvent, Op } from '@switchmaster/e2e'
-import { switchesOf } from '../../harness.js'
+import { switchesOf } from '@switchmaster/e2e/internal'
 
 /** The replicas that were promoted since a moment, one after the other. */
 export const promotedSince = (events: readonly ClusterEvent[], since: number): readonly string[] =>

@@ -1,4 +1,4 @@
-import { count, element, escaped } from '../../harness.js'
+import { count, element, escaped } from '@switchmaster/e2e/internal'
 import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
 import { CONTESTANT_LABELS, CONTESTANTS } from '../local/contestants.js'
 import { TIMELINE } from '../local/faults/impact.js'

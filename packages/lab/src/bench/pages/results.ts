@@ -1,4 +1,4 @@
-import { duration } from '../../harness.js'
+import { duration } from '@switchmaster/e2e/internal'
 import type { Metric } from '../benchmark.js'
 import type { Figure } from '../figures.js'
 import type { Run } from '../local/bench.js'

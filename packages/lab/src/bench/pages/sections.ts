@@ -1,4 +1,4 @@
-import { wrap } from '../../harness.js'
+import { wrap } from '@switchmaster/e2e/internal'
 import { remarksOf, unhandledRejectionsOf } from '../local/bench.js'
 import { CLIENTS, DURABLE, FENCED, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
 import { FAULT_KINDS, type FaultKind, isFaultKind } from '../local/faults/scenarios.js'

@@ -1,5 +1,5 @@
 import type { History, Op } from '@switchmaster/e2e'
-import type { Account } from '../../../harness.js'
+import type { Account } from '@switchmaster/e2e/internal'
 import { longestGapBetween } from '../gap.js'
 import { DOWN_AFTER_MS } from '../target.js'
 import type { Fault } from './scenarios.js'

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
 import { isPromotion, type LocalCluster, type LocalOptions, readFinalState } from '@switchmaster/e2e'
-import { accountFor, monotonicNow } from '../../../harness.js'
+import { accountFor, monotonicNow } from '@switchmaster/e2e/internal'
 import { BOUND_MS } from '../../benchmark.js'
 import type { Findings } from '../job.js'
 import { watchForPromotion } from '../promotion-prober.js'

@@ -1,5 +1,5 @@
 import { type ClientTarget, type History, startWriters, type Writers } from '@switchmaster/e2e'
-import { inSharedTime } from '../../../harness.js'
+import { inSharedTime } from '@switchmaster/e2e/internal'
 import { clientCalled } from '../clients.js'
 import { serve } from '../subprocess.js'
 import { REST_MS } from './scenarios.js'

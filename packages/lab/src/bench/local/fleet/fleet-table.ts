@@ -1,4 +1,4 @@
-import { count } from '../../../harness.js'
+import { count } from '@switchmaster/e2e/internal'
 import { type Estimate, meanOf, ratioOfMeans } from '../../statistics.js'
 import { type ResultTable, showRatio, type Target } from '../result-table.js'
 import type { Usage } from './usage.js'

@@ -1,7 +1,7 @@
 import type { Op } from '@switchmaster/e2e'
+import { accountFor } from '@switchmaster/e2e/internal'
 import { expect, it } from 'vitest'
 import { impactOf, timelineOf } from '../../../../src/bench/local/faults/impact.js'
-import { accountFor } from '../../../../src/harness.js'
 
 /** One write every 100 ms, and a fault at 1 s. Each letter is a write: kept, lost, rejected, twice executed, or none. */
 const observe = (writes: string) => {
