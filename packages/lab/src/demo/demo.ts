@@ -1,12 +1,17 @@
 import { createRequire } from 'node:module'
 import { type LocalCluster, startLocal } from '@switchmaster/e2e'
-import { duration, paint, type Screen, WRITERS } from '@switchmaster/e2e/internal'
+import { duration, paint, type Screen, WRITERS, wrap } from '@switchmaster/e2e/internal'
+import { DOWN_AFTER_MS, MIN_REPLICAS } from '../recommended.js'
 import { FAULTS, type Fault } from './faults.js'
 import { type RoundResult, runRound } from './round.js'
 import { legend } from './strip.js'
-import { type Round, summary } from './summary.js'
+import { conclusion, type Round, summary } from './summary.js'
 
 const IOREDIS: string = createRequire(import.meta.url)('ioredis/package.json').version
+
+const SETTINGS = Object.entries({ 'down-after-milliseconds': DOWN_AFTER_MS, ...MIN_REPLICAS.config }).map((setting) =>
+  setting.join(' '),
+)
 
 /** How to show it. */
 export interface DemoOptions {
@@ -19,7 +24,7 @@ export interface DemoOptions {
 const start = async ({ screen, signal }: DemoOptions, network: 'direct' | 'proxied'): Promise<LocalCluster> => {
   screen.live(paint('dim', 'starting 1 master, 2 replicas and 3 sentinels ...'))
   const since = performance.now()
-  const cluster = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 1000, network })
+  const cluster = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: DOWN_AFTER_MS, network, ...MIN_REPLICAS })
   if (signal.aborted) await cluster.close()
   signal.throwIfAborted()
   screen.live()
@@ -40,7 +45,10 @@ export const demo = async (options: DemoOptions): Promise<void> => {
   const since = performance.now()
   const faults = FAULTS.filter(({ partitionMs }) => partitionMs === undefined || process.platform === 'linux')
   await using cluster = await start(options, 'direct')
-  screen.print(`Switchmaster and ioredis ${IOREDIS} each run ${WRITERS} writers through ${faults.length} faults.`)
+  const introduction =
+    `The servers have the recommended settings: ${SETTINGS.join(', ')}. Three clients each run ${WRITERS} writers through ` +
+    `${faults.length} faults: Switchmaster with its defaults, Switchmaster with durable: true, and ioredis ${IOREDIS} with its defaults.`
+  screen.print(...wrap(introduction, screen.width))
   if (faults.length < FAULTS.length) screen.print('The network partition is skipped, because it needs Linux.')
   const rounds: Round[] = []
   for (const [index, fault] of faults.entries()) {
@@ -51,4 +59,5 @@ export const demo = async (options: DemoOptions): Promise<void> => {
   screen.print('', paint('dim', legend(unicode)), '', ...summary(rounds, screen.width), '')
   await cluster.close()
   screen.print(paint('dim', `Finished in ${duration(performance.now() - since)}. All servers have been stopped.`))
+  screen.print('', ...wrap(conclusion(rounds), screen.width).map((line) => paint('bold', line)))
 }

@@ -53,7 +53,7 @@ export const FAULTS: readonly Fault[] = [
     title: 'Network partition',
     deed: 'master and clients are cut off',
     observeMs: 4_000,
-    partitionMs: 3_000,
+    partitionMs: 5_000,
     inflict: async (cluster, master, signal) => {
       const since = performance.now()
       await cluster.isolate([master, await cluster.place(PLACE)])

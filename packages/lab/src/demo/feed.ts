@@ -5,8 +5,8 @@ const COLOURS = {
   sentinels: 'yellow',
   topology: 'cyan',
   switchmaster: 'green',
-  'once + durable': 'green',
-  'plain ioredis': 'magenta',
+  'durable: true': 'green',
+  ioredis: 'magenta',
 } as const
 
 /** Who has something to say. */

@@ -4,7 +4,7 @@ import { switchmasterWith } from '@switchmaster/e2e/internal'
 import { Contender, type Label } from './contender.js'
 import type { Bounds } from './reports.js'
 
-const durable = switchmasterWith('switchmaster-once-durable', { resend: 'once', durable: { replicas: 1 } })
+const durable = switchmasterWith('switchmaster-durable', { durable: true })
 
 /** The clients that go through a fault together, each writing to a list of its own. */
 export interface LineUp {
@@ -13,7 +13,7 @@ export interface LineUp {
   readonly topology: Topology
 }
 
-/** Makes the clients from the same environment and starts their writers. A partition, which has a place, gets a durable one too. */
+/** Makes the clients from the same environment, and starts their writers. */
 export const lineUp = (
   cluster: Cluster,
   occasion: string,
@@ -34,8 +34,8 @@ export const lineUp = (
     return {
       contenders: [
         contender,
-        ...(place ? [openOurs('once + durable', durable).contender] : []),
-        new Contender('plain ioredis', key, ioredis.open({ env, key }), home),
+        openOurs('durable: true', durable).contender,
+        new Contender('ioredis', key, ioredis.open({ env, key }), home),
       ],
       topology,
     }

@@ -8,10 +8,10 @@ const USAGE = `Usage: npm run demo [-- --quick]
 Starts a local Redis Sentinel cluster and compares the downtime and data loss of Switchmaster and ioredis in
 a planned failover, a crash, a frozen master and a network partition.
 
-  --quick   observe each fault for at most 3 s
+  --quick   observe each fault for at most 6 s
 `
 
-const QUICK_MS = 3_000
+const QUICK_MS = 6_000
 
 /** Whether the terminal can be expected to show more than ASCII. */
 const isUnicode = (env: NodeJS.ProcessEnv) => /utf-?8/i.test(env.LC_ALL || env.LC_CTYPE || env.LANG || '')

@@ -50,7 +50,7 @@ export const observe = async (
   // Switchmaster can only report the loss once it has reached the new master, and a durable write only resumes there, so --quick does not cut that short.
   if (fault.partitionMs) {
     const limit = AbortSignal.any([signal, AbortSignal.timeout(REPORT_TIMEOUT_MS)])
-    const ours = contenders.filter(({ label }) => label !== 'plain ioredis')
+    const ours = contenders.filter(({ label }) => label !== 'ioredis')
     await Promise.all(ours.map((contender) => contender.settled(limit))).catch(() => signal.throwIfAborted())
   }
   const now = performance.now()

@@ -1,4 +1,5 @@
-import { type Column, count, duration, paint, table, WRITERS, wrap } from '@switchmaster/e2e/internal'
+import { type Column, count, duration, paint, table, wrap } from '@switchmaster/e2e/internal'
+import type { Label } from './contender.js'
 import type { Outcome } from './outcome.js'
 import { showBounds, sumOf } from './reports.js'
 import type { RoundResult } from './round.js'
@@ -17,18 +18,11 @@ const COLUMNS: readonly Column[] = [
   { heading: 'reported', align: 'right' },
 ]
 
-const EXPLANATION =
-  `The clients ran through the same faults at the same time, with ${WRITERS} writers each. "downtime" is the longest ` +
-  'time without an acknowledged write ("over" means that the client had not recovered when the round ended). ' +
-  '"lost" counts the acknowledged writes that were missing when the data was read back. ' +
-  '"reported" is the range that Switchmaster gave the application in its writes-lost event; ioredis has no such event. ' +
-  'In a planned failover or a partition, the old master keeps acknowledging writes that the new master never receives. ' +
-  'Switchmaster holds its writes instead: before a planned promotion, and in a partition once its write lease has ' +
-  'expired, after about a quarter of a second.'
-
-const DURABLE_EXPLANATION =
-  `"once + durable" is Switchmaster with resend: 'once' and durable: { replicas: 1 }: it acknowledges a write only when a ` +
-  'replica has it, and sends the others to the new master.'
+const LEGEND = [
+  'downtime: the longest time without an acknowledged write; "over" if the client had not recovered by the end.',
+  'lost: acknowledged writes that were missing when the data was read back.',
+  "reported: the loss that the client's writes-lost event told the application. ioredis has no such event.",
+]
 
 const gap = ({ gapMs, ended }: Outcome): string => (ended ? duration(gapMs) : paint('red', `over ${duration(gapMs)}`))
 
@@ -41,15 +35,26 @@ const rowsOf = ({ fault, outcomes, reports }: Round): readonly (readonly string[
     gap(outcome),
     count(outcome.acknowledged),
     lost(outcome),
-    outcome.client === 'plain ioredis'
-      ? '-'
-      : showBounds(sumOf(reports.filter(({ client }) => client === outcome.client))),
+    outcome.client === 'ioredis' ? '-' : showBounds(sumOf(reports.filter(({ client }) => client === outcome.client))),
   ])
 
 /** The table at the end, and what it says. */
 export const summary = (rounds: readonly Round[], width: number): readonly string[] => {
   const [headings = '', rule = '', ...rows] = table(COLUMNS, rounds.flatMap(rowsOf))
-  const hasDurable = rounds.some(({ outcomes }) => outcomes.some(({ client }) => client === 'once + durable'))
-  const explanation = hasDurable ? `${EXPLANATION} ${DURABLE_EXPLANATION}` : EXPLANATION
-  return [paint('bold', headings), paint('dim', rule), ...rows, '', ...wrap(explanation, width)]
+  return [paint('bold', headings), paint('dim', rule), ...rows, '', ...LEGEND.flatMap((line) => wrap(line, width))]
+}
+
+/** The last sentence of the demo, with what each client lost in all rounds. */
+export const conclusion = (rounds: readonly Round[]): string => {
+  const lostBy = (label: Label): number =>
+    rounds.flatMap(({ outcomes }) => outcomes).reduce((sum, one) => sum + (one.client === label ? one.lost.size : 0), 0)
+  const told = (label: Label): string => {
+    if (lostBy(label) === 0) return 'none'
+    const reports = rounds.flatMap(({ reports }) => reports).filter(({ client }) => client === label)
+    return `${count(lostBy(label))} (it reported ${showBounds(sumOf(reports))})`
+  }
+  return (
+    `In these ${rounds.length} faults, ioredis lost ${count(lostBy('ioredis'))} acknowledged writes, Switchmaster lost ` +
+    `${told('switchmaster')}, and with durable: true it lost ${told('durable: true')}.`
+  )
 }

@@ -51,26 +51,29 @@ const whatIsLeft = async (): Promise<readonly string[]> => [
 const rowsOf = (output: string): readonly (readonly string[])[] => {
   const lines = output.split('\n')
   const rule = lines.findIndex((line) => line.startsWith('-----'))
-  return lines.slice(rule + 1, rule + 10).map((line) => line.trim().split(/ {2,}/))
+  return lines.slice(rule + 1, rule + 13).map((line) => line.trim().split(/ {2,}/))
 }
 
-it('the demo shows both clients through four faults, ends with a table, and leaves nothing', async () => {
+it('the demo shows three clients through four faults, ends with a table and a sentence, and leaves nothing', async () => {
   const { child, output } = startDemo('--quick')
   const [code] = await once(child, 'close')
   expect(code, output()).toBe(0)
-  const figures = [expect.stringMatching(/^(\d.* m?s|over 3\.\d\d s)$/), ...Array(3).fill(expect.any(String))]
-  expect(rowsOf(output())).toEqual([
-    ['planned failover', 'switchmaster', ...figures],
-    ['plain ioredis', ...figures],
-    ['kill -9', 'switchmaster', ...figures],
-    ['plain ioredis', ...figures],
-    ['frozen master', 'switchmaster', ...figures],
-    ['plain ioredis', ...figures],
-    ['partition', 'switchmaster', ...figures],
-    ['once + durable', expect.stringMatching(/^\d.* m?s$/), expect.any(String), '0', expect.stringMatching(/^0/)],
-    ['plain ioredis', ...figures],
-  ])
-  const [lost = 0, atLeast = 0, atMost = atLeast] = (rowsOf(output())[6] ?? [])
+  const figures = [expect.stringMatching(/^(\d.* m?s|over \d\.\d\d s)$/), ...Array(3).fill(expect.any(String))]
+  const durable = [
+    'durable: true',
+    expect.stringMatching(/^\d.* m?s$/),
+    expect.any(String),
+    '0',
+    expect.stringMatching(/^0/),
+  ]
+  expect(rowsOf(output())).toEqual(
+    ['planned failover', 'kill -9', 'frozen master', 'partition'].flatMap((fault) => [
+      [fault, 'switchmaster', ...figures],
+      durable,
+      ['ioredis', ...figures],
+    ]),
+  )
+  const [lost = 0, atLeast = 0, atMost = atLeast] = (rowsOf(output())[9] ?? [])
     .slice(-2)
     .flatMap((cell) => cell.replaceAll(',', '').split('-').map(Number))
   expect(atLeast, output()).toBeGreaterThan(0)
@@ -78,6 +81,7 @@ it('the demo shows both clients through four faults, ends with a table, and leav
   expect(lost).toBeLessThanOrEqual(atMost)
   expect(rowsOf(output())[0]?.slice(-2), 'lost and reported in the planned failover').toEqual(['0', '0'])
   expect(output()).toMatch(/Network partition.*lease-expired.*the network is restored.*lease-renewed/s)
+  expect(output().replace(/\s+/g, ' ')).toMatch(/min-replicas-to-write 1.* with durable: true it lost none\. $/)
   expect(output()).not.toContain('\x1b')
   expect(output()).not.toContain('SWITCHMASTER_PLAIN_IOREDIS')
   expect(await whatIsLeft()).toEqual([])

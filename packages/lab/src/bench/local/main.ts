@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 import { WRITERS } from '@switchmaster/e2e/internal'
+import { DOWN_AFTER_MS } from '../../recommended.js'
 import { type Results, runBenchmark } from '../run-benchmark.js'
 import { measureAll, remarksOf, samplesOf, unhandledRejectionsOf } from './bench.js'
 import { CLIENTS_COMPARED } from './metrics.js'
@@ -7,7 +8,6 @@ import { type BenchOptions, readOptions, USAGE } from './options.js'
 import { showTable } from './result-table.js'
 import { estimate, schedule } from './schedule.js'
 import { surroundings } from './surroundings.js'
-import { DOWN_AFTER_MS } from './target.js'
 import { comparisonTable, ratesTable, throughputCases } from './throughput-report.js'
 
 const measure = async (plan: BenchOptions, say: (line: string) => void, signal: AbortSignal): Promise<Results> => {

@@ -59,11 +59,13 @@ const FAULT_GOALS: Readonly<Record<string, Goal>> = {
   'planned-gap': { worst: 150 },
   'planned-min-replicas-lost': NONE,
   'switchover-lost': NONE,
+  'switchover-min-replicas-lost': NONE,
   'kill-first-ack': AFTER_PROMOTION,
   'kill-uncertain-each': { worst: 1 },
   'pause-first-ack': AFTER_PROMOTION,
   'pause-stale': NONE,
   'kill-lagging-lost': NONE,
+  'kill-lagging-min-replicas-lost': NONE,
   'partition-span': WITHIN_LEASE,
   'partition-lost-after': NONE,
   'partition-long-span': WITHIN_LEASE,
@@ -182,7 +184,11 @@ const METRICS: readonly Metric[] = [
 ]
 
 /** The default options do not promise to meet these goals. */
-const GOAL_CLIENTS: Readonly<Record<string, string>> = { 'kill-lagging-lost': DURABLE, 'partition-long-span': FENCED }
+const GOAL_CLIENTS: Readonly<Record<string, string>> = {
+  'kill-lagging-lost': DURABLE,
+  'kill-lagging-min-replicas-lost': DURABLE,
+  'partition-long-span': FENCED,
+}
 
 const goalIsFor = ({ name }: Metric): string => GOAL_CLIENTS[name] ?? OURS
 

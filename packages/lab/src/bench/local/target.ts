@@ -1,8 +1,6 @@
 import { type ClientTarget, type LocalCluster, type LocalOptions, startLocal } from '@switchmaster/e2e'
+import { DOWN_AFTER_MS } from '../../recommended.js'
 import { SENTINELS } from './metrics.js'
-
-/** Sentinel's `down-after-milliseconds`, as the manual recommends it. */
-export const DOWN_AFTER_MS = 2_500
 
 /** The cluster that everything is measured on. */
 export const startCluster = (different: LocalOptions = {}): Promise<LocalCluster> =>

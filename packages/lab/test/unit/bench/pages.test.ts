@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { SETS } from '../../../src/bench/local/job.js'
-import { DOWN_AFTER_MS } from '../../../src/bench/local/target.js'
 import { throughputCases } from '../../../src/bench/local/throughput-report.js'
 import { ROWS } from '../../../src/bench/local/throughput-rows.js'
 import { failoverChart, plannedFailoverPicture, throughputChart } from '../../../src/bench/pages/charts.js'
 import { faultsOf, type ResultSets } from '../../../src/bench/pages/results.js'
 import { fillPage, sectionsOf } from '../../../src/bench/pages/sections.js'
+import { DOWN_AFTER_MS } from '../../../src/recommended.js'
 
 const pathOf = (file: string) => fileURLToPath(new URL(`../../../../../${file}`, import.meta.url))
 const read = (file: string) => readFileSync(pathOf(file), 'utf8')

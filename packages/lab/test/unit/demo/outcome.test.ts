@@ -3,7 +3,7 @@ import type { FinalState, Op } from '@switchmaster/e2e'
 import { expect, it } from 'vitest'
 import { whereItIs } from '../../../src/demo/observe.js'
 import { outcomeOf } from '../../../src/demo/outcome.js'
-import { summary } from '../../../src/demo/summary.js'
+import { conclusion, summary } from '../../../src/demo/summary.js'
 
 const FAULT_AT = 1000
 const STOPPED_AT = 11_000
@@ -49,4 +49,20 @@ it('the demo calls a master replaced only after the announcement', () => {
   expect(whereItIs([op(990)], 'redis-0', true, 1000)).toBe('still writes to redis-0, which has been replaced')
   expect(whereItIs([op(990)], 'redis-0', false, 1000)).toBe('still writes to redis-0, which has not been replaced yet')
   expect(whereItIs([op(10)], 'redis-0', true, 1000)).toBe('no writes are acknowledged')
+})
+
+it('the demo concludes with what each client lost and reported in all rounds', () => {
+  const round = (losses: Record<string, number>, reports: object[] = []) => ({
+    outcomes: Object.entries(losses).map(([client, size]) => ({ client, lost: { size } })),
+    reports,
+  })
+  const rounds = [
+    round({ switchmaster: 0, 'durable: true': 0, ioredis: 900 }),
+    round({ switchmaster: 240, 'durable: true': 0, ioredis: 4000 }, [
+      { client: 'switchmaster', atLeast: 238, atMost: 240 },
+    ]),
+  ]
+  expect(conclusion(rounds as never)).toBe(
+    'In these 2 faults, ioredis lost 4,900 acknowledged writes, Switchmaster lost 240 (it reported 238-240), and with durable: true it lost none.',
+  )
 })

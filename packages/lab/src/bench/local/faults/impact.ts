@@ -1,7 +1,7 @@
 import type { History, Op } from '@switchmaster/e2e'
 import type { Account } from '@switchmaster/e2e/internal'
+import { DOWN_AFTER_MS } from '../../../recommended.js'
 import { longestGapBetween } from '../gap.js'
-import { DOWN_AFTER_MS } from '../target.js'
 import type { Fault } from './scenarios.js'
 
 /** One client's writes through one fault. */

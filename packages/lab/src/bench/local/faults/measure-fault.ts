@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
-import { isPromotion, type LocalCluster, type LocalOptions, readFinalState } from '@switchmaster/e2e'
+import { isPromotion, type LocalCluster, readFinalState } from '@switchmaster/e2e'
 import { accountFor, monotonicNow } from '@switchmaster/e2e/internal'
+import { MIN_REPLICAS } from '../../../recommended.js'
 import { BOUND_MS } from '../../benchmark.js'
 import type { Findings } from '../job.js'
 import { watchForPromotion } from '../promotion-prober.js'
@@ -18,12 +19,6 @@ const PLACE = 'bench'
 const RECOVERED_WRITES = 800
 /** Sentinel pings once a second, so the moment of a fault within that second decides how soon it is detected. */
 const PING_PERIOD_MS = 1_000
-
-/** The settings of the manifests that decide when a master accepts writes. */
-const MIN_REPLICAS: LocalOptions = {
-  config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '3' },
-  sentinelConfig: { 'sentinel parallel-syncs': 'mymaster 10' },
-}
 
 /** Causes the fault and ends it. Returns its start and, if that was polled, the time of the promotion. */
 const inflict = async (

@@ -22,7 +22,15 @@ const SCENARIOS = {
   partition: { fault: 'partition', title: 'Partition of 8 s', seconds: 25 },
   'partition-long': { fault: 'partition', title: 'Partition of 30 s', durationMs: 30_000, seconds: 47 },
   'planned-min-replicas': { fault: 'planned', title: 'Planned failover, min-replicas', minReplicas: true, seconds: 18 },
+  'switchover-min-replicas': { fault: 'switchover', title: 'Switchover, min-replicas', minReplicas: true, seconds: 10 },
   'kill-min-replicas': { fault: 'kill', title: 'Master killed, min-replicas', minReplicas: true, seconds: 14 },
+  'kill-lagging-min-replicas': {
+    fault: 'kill',
+    title: 'Master killed, replicas 500 ms behind, min-replicas',
+    minReplicas: true,
+    lagMs: 500,
+    seconds: 14,
+  },
   'partition-min-replicas': {
     fault: 'partition',
     title: 'Partition of 8 s, min-replicas',
