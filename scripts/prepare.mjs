@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs'
+import { renameSync, rmSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { setUp } from './setup/index.mjs'
 import { root } from './setup/paths.mjs'
@@ -18,6 +18,10 @@ function buildClient(env) {
   // CI checks the types. Here the dependencies are not locked, and a change in their types must not fail an install.
   runQuietly('tsc', ['--project', '.', '--noCheck'], options)
   runQuietly(process.execPath, [join(root, 'scripts/packages/join.mjs')], options)
+  // The placeholders in this folder explain an install that has skipped this script.
+  const target = join(options.cwd, 'from-git')
+  rmSync(target, { recursive: true })
+  renameSync(join(options.cwd, 'lib'), target)
   return env
 }
 

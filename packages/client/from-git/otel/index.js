@@ -1,0 +1,1 @@
+exports.recordMetrics = exports.recordSpans = require('../require.js')
