@@ -22,7 +22,6 @@ export const SECTIONS = [
       guide('guarantees', 'Guarantees and data loss'),
       guide('production-checklist', 'Production checklist'),
       guide('benchmarks', 'Benchmarks'),
-      guide('faq', 'FAQ'),
     ],
   },
   {
@@ -95,17 +94,20 @@ export const SECTIONS = [
   {
     title: 'Design',
     pages: [
-      client('master-selection', 'Master selection'),
       client('architecture', 'Client architecture'),
       kubernetes('architecture', 'Manifests architecture'),
       harness('architecture', 'Harness architecture'),
+      { file: 'packages/lab/README.md', route: 'lab', title: 'Demo and benchmarks' },
     ],
   },
   {
     title: 'Reference',
     pages: [
+      client('edge-cases', 'Edge cases'),
+      guide('benchmark-details', 'Benchmark method'),
       guide('compatibility', 'Compatibility and stability'),
       guide('upgrading', 'Upgrading'),
+      guide('upgrading-from-0.0.0', 'Upgrading from 0.0.0'),
       guide('glossary', 'Glossary'),
     ],
   },

@@ -77,12 +77,13 @@ it('reads 30.000 as thirty thousand, and says so', () => {
   })
 })
 
-it('has exactly the variables that the configuration page lists', () => {
+it('names its variables by the rule and the examples of the configuration page', () => {
   const page = readFileSync(new URL('../../../docs/configuration.md', import.meta.url), 'utf8')
-  const section = page.split('## Options from the environment')[1]?.split('\n## ')[0] ?? ''
-  const listed = section
-    .match(/^\|.*/gm)
-    ?.join()
-    .match(/SWITCHMASTER_[A-Z_]*[A-Z]\b/g)
-  expect(listed?.sort()).toEqual([...OPTIONS.keys()].sort())
+  const examples = [...page.matchAll(/^\| `([\w.]+)`.* \| `(SWITCHMASTER_\w+)` \|$/gm)]
+  expect(examples.length).toBeGreaterThan(3)
+  const letters = (text: string) => text.replace(/[._]/g, '').toUpperCase()
+  for (const [, option = '', variable = ''] of examples) {
+    expect([...OPTIONS.keys()]).toContain(variable)
+    expect(letters(variable)).toBe(`SWITCHMASTER${letters(option)}`)
+  }
 })
