@@ -36,7 +36,7 @@ const LOSS_KINDS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => {
   return fault === 'partition' || lagMs !== undefined
 })
 
-/** The scenarios of docs/benchmarks.md. Each set has its own result file, so that it can be measured alone. */
+/** The scenarios of docs/benchmark-details.md. Each set has its own result file, so that it can be measured alone. */
 export const SETS: Readonly<Record<SetName, { readonly file: string; readonly kinds: readonly Kind[] }>> = {
   published: {
     file: 'docs/benchmarks/local.json',

@@ -15,7 +15,7 @@ Compares Redis clients on a local Redis Sentinel cluster.
   --rounds N      rounds per run, where clients take turns (default: depends on the scenario)
   --client NAME   measure only this client; repeatable: ${KNOWN.map(({ name }) => name).join(', ')}
   --only NAME     run only this scenario; repeatable: ${KINDS.join(', ')}
-                  or one of the sets of scenarios in docs/benchmarks.md: ${Object.keys(SETS).join(', ')}
+                  or one of the sets of scenarios in docs/benchmark-details.md: ${Object.keys(SETS).join(', ')}
   --row NAME      measure only this row of the throughput scenario; repeatable: ${ROWS.map(({ name }) => name).join(', ')}
   --peer NAME     compare throughput with this peer only; repeatable: ${PEERS.join(', ')}
   --failovers N   number of failovers in the soak scenario (default: 200)

@@ -1,4 +1,4 @@
-/** The options with which ioredis and iovalkey follow a failover soonest. docs/benchmarks.md lists them. */
+/** The options with which ioredis and iovalkey follow a failover soonest. docs/benchmark-details.md lists them. */
 export const TUNED_IOREDIS = {
   failoverDetector: true,
   enableAutoPipelining: true,

@@ -1,6 +1,6 @@
 import { count, element, escaped } from '@switchmaster/e2e/internal'
 import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
-import { CONTESTANT_LABELS, CONTESTANTS } from '../local/contestants.js'
+import { CONTESTANT_LABELS, PEERS } from '../local/contestants.js'
 import { TIMELINE } from '../local/faults/impact.js'
 import { scenarioOf } from '../local/faults/scenarios.js'
 import { medianTurn, throughputCases } from '../local/throughput-report.js'
@@ -75,11 +75,11 @@ export const failoverChart = (results: Figures): string =>
   barChart(
     'Median lost writes and downtime of each client',
     ['Acknowledged and lost', 'Downtime'],
-    (['planned', 'kill', 'partition'] as const).map((kind) => ({
+    (['planned', 'kill-lagging', 'partition'] as const).map((kind) => ({
       title: scenarioOf(kind).title,
       rows: [OURS, DURABLE, PLAIN, TUNED, WITH_WAIT, POLLING].map((client) => {
         const bar = (metric: string, unit: 'count' | 'ms') => {
-          const value = figureOf(results, `${kind}-${metric}`, client).median
+          const value = figureOf(results, `${kind}-min-replicas-${metric}`, client).median
           return { value, text: show(value, unit) }
         }
         const bars = [bar('lost', 'count'), bar('downtime', 'ms')]
@@ -98,11 +98,13 @@ export const throughputChart = ({ all }: LocalResults): string =>
       .filter(({ row }) => CHARTED_ROWS.includes(row))
       .map(({ row, turns }) => ({
         title: `${rowCalled(row).title} in flight`,
-        rows: CONTESTANTS.filter((name) => turns[name]).map((name) => {
-          const value = medianTurn(turns[name])
-          const bars = [{ value, text: count(value) }]
-          return { label: CONTESTANT_LABELS[name], isOurs: name === 'switchmaster', bars }
-        }),
+        rows: (['switchmaster', ...PEERS] as const)
+          .filter((name) => turns[name])
+          .map((name) => {
+            const value = medianTurn(turns[name])
+            const bars = [{ value, text: count(value) }]
+            return { label: CONTESTANT_LABELS[name], isOurs: name === 'switchmaster', bars }
+          }),
       })),
   )
 

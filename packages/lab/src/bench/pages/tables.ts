@@ -1,6 +1,6 @@
 import type { Metric } from '../benchmark.js'
-import { DURABLE, OURS, PACKAGES, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
-import { type FaultKind, scenarioOf } from '../local/faults/scenarios.js'
+import { DURABLE, OURS, PACKAGES, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
+import type { FaultKind } from '../local/faults/scenarios.js'
 import { SETS } from '../local/job.js'
 import { markdownTable } from '../local/result-table.js'
 import { clientsOf, type Figures, figureOf, labelOf, medianAndWorst, type Results, show } from './results.js'
@@ -22,7 +22,6 @@ export const faultTable = (results: Figures, kind: FaultKind): string =>
     ...(SETS.losses.kinds.includes(kind) ? [['Span', `${kind}-span`, 'ms'] as const] : []),
     ['Errors', `${kind}-errors`, 'count'],
     ['Downtime', `${kind}-downtime`, 'ms'],
-    ['Pause', `${kind}-gap`, 'ms'],
     ['Ran twice', `${kind}-repeated`, 'count'],
   ])
 
@@ -44,24 +43,20 @@ export const memoryTable = (results: Results): string =>
     (client) => `\`${PACKAGES[client]}\``,
   )
 
+/** Each peer appears only in its best configurations, and the servers have the recommended settings. */
 export const headlineTable = (results: Figures, runs: string): string => {
-  const clients = [OURS, DURABLE, PLAIN, TUNED, WITH_WAIT, POLLING]
-  const row = (kind: FaultKind, metric: 'lost' | 'downtime'): readonly string[] => [
-    `${scenarioOf(kind).title}: ${metric === 'lost' ? 'writes lost' : metric}`,
-    ...clients.map((client) =>
-      show(figureOf(results, `${kind}-${metric}`, client).median, metric === 'lost' ? 'count' : 'ms'),
-    ),
+  const columns: readonly Column[] = [
+    ['Lost in a planned failover', 'planned-min-replicas-lost', 'count'],
+    ['Lost in a crash', 'kill-lagging-min-replicas-lost', 'count'],
+    ['Lost in a partition of 8\u00a0s', 'partition-min-replicas-lost', 'count'],
+    ['Downtime in a crash', 'kill-lagging-min-replicas-downtime', 'ms'],
   ]
   return markdownTable(
-    [`Median of ${runs} runs`, ...clients.map(labelOf)],
-    [
-      row('planned', 'lost'),
-      row('planned', 'downtime'),
-      row('kill', 'downtime'),
-      row('partition', 'lost'),
-      row('partition-long', 'lost'),
-      row('partition-long-min-replicas', 'lost'),
-    ],
+    [`Acknowledged writes, median of ${runs} runs`, ...columns.map(([heading]) => heading)],
+    [OURS, DURABLE, TUNED, WITH_WAIT, POLLING].map((client) => [
+      labelOf(client),
+      ...columns.map(([, metric, unit]) => show(figureOf(results, metric, client).median, unit)),
+    ]),
   )
 }
 

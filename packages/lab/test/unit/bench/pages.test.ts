@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
+import { DURABLE, OURS } from '../../../src/bench/local/clients.js'
+import { FAULT_KINDS } from '../../../src/bench/local/faults/scenarios.js'
 import { SETS } from '../../../src/bench/local/job.js'
 import { throughputCases } from '../../../src/bench/local/throughput-report.js'
 import { ROWS } from '../../../src/bench/local/throughput-rows.js'
@@ -17,7 +19,7 @@ const readSets = () =>
 const sets = readSets() as ResultSets
 const onKind = JSON.parse(read('docs/benchmarks/kind.json'))
 const sections = sectionsOf(sets, onKind)
-const PAGES = ['README.md', 'docs/index.md', 'docs/benchmarks.md']
+const PAGES = ['README.md', 'docs/index.md', 'docs/benchmarks.md', 'docs/benchmark-details.md']
 
 it.for(PAGES)('%s agrees with the result files; vitest --update writes it', async (page) => {
   await expect(fillPage(read(page), sections)).toMatchFileSnapshot(pathOf(page))
@@ -33,10 +35,19 @@ it.for([
 
 it.for(PAGES)('%s disagrees with a result file in which one figure differs', (page) => {
   const changed = readSets()
-  changed.losses.figures.find(
-    ({ metric, client }) => metric === 'partition-lost' && client === 'switchmaster',
-  ).median += 1
+  const metric = page.includes('details') ? 'partition-lost' : 'partition-min-replicas-lost'
+  changed.losses.figures.find((one) => one.metric === metric && one.client === 'switchmaster').median += 1
   expect(fillPage(read(page), sectionsOf(changed as ResultSets, onKind))).not.toBe(fillPage(read(page), sections))
+})
+
+it('supports the claims that only Switchmaster is lossless in planned failovers, and that durable always is', () => {
+  const { figures } = faultsOf(sets)
+  for (const metric of ['planned-lost', 'planned-min-replicas-lost']) {
+    const lossless = figures.filter((one) => one.metric === metric && one.worst === 0).map(({ client }) => client)
+    expect(lossless.sort()).toEqual([OURS, DURABLE])
+  }
+  const durable = figures.filter(({ metric, client }) => /-(lost|repeated)$/.test(metric) && client === DURABLE)
+  expect(durable.map(({ worst }) => worst)).toEqual(Array(2 * FAULT_KINDS.length).fill(0))
 })
 
 it('shows every section, and refuses an unknown one', () => {

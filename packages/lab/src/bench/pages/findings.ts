@@ -1,0 +1,90 @@
+// The sentences in this file describe the committed run, so read them again after a new one.
+import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
+import { FAULT_KINDS, type FaultKind } from '../local/faults/scenarios.js'
+import { ratioOf } from '../local/interleave.js'
+import type { ThroughputCase } from '../local/throughput.js'
+import { compare, throughputCases } from '../local/throughput-report.js'
+import { DEFAULTS, type Row, rowCalled } from '../local/throughput-rows.js'
+import { paragraph, range } from './prose.js'
+import { faultsOf, figureOf, type ResultSets, show } from './results.js'
+import { headlineTable } from './tables.js'
+
+/** The groups of throughput rows that the findings summarize. */
+const GROUPS = {
+  reads: ({ setup, workload, inFlight }) =>
+    setup === DEFAULTS && inFlight >= 64 && ['get', 'hgetall'].includes(workload),
+  writes: ({ setup, workload, inFlight }) =>
+    setup === DEFAULTS && inFlight >= 64 && ['set', 'incr', 'script'].includes(workload),
+  pipelines: ({ workload }) => workload === 'pipeline',
+  transactions: ({ workload }) => workload === 'multi',
+  large: ({ workload }) => /-(16kb|1mb)$/.test(workload),
+  few: ({ workload, inFlight }) => inFlight <= 8 && (workload === 'get' || workload === 'set'),
+} as const satisfies Record<string, (row: Row) => boolean>
+
+type Group = keyof typeof GROUPS
+
+const casesIn = (sets: ResultSets, groups: readonly Group[]): readonly ThroughputCase[] =>
+  throughputCases(sets.speed.all).filter(({ row }) => groups.some((group) => GROUPS[group](rowCalled(row))))
+
+const againstFastest = (sets: ResultSets, ...groups: Group[]): string =>
+  range(
+    casesIn(sets, groups).map((one) => compare(one).throughput.median),
+    1,
+  )
+
+const againstIoredis = (sets: ResultSets, ...groups: Group[]): string =>
+  range(
+    casesIn(sets, groups).map(
+      ({ turns }) => ratioOf(turns.switchmaster ?? [], turns['ioredis-pipelining'] ?? []).median,
+    ),
+    1,
+  )
+
+/** The number of runs of each fault. */
+const faultRuns = ({ published, losses }: ResultSets): string =>
+  [...new Set([published.runs, losses.runs])].sort((a, b) => a - b).join(' or ')
+
+const UNDER_LOAD: readonly Group[] = ['reads', 'writes', 'pipelines', 'transactions']
+
+/** The table and the sentence on speed of the front pages. */
+export const headline = (sets: ResultSets): string =>
+  `${headlineTable(faultsOf(sets), faultRuns(sets))}\n\n${paragraph(
+    `With 64 or more commands in flight, it is ${againstIoredis(sets, ...UNDER_LOAD)} times as fast as ioredis with auto-pipelining, and
+    ${againstFastest(sets, ...UNDER_LOAD)} times as fast as the fastest other client, node-redis.`,
+  )}`
+
+export const findings = (sets: ResultSets): string => {
+  const faults = faultsOf(sets)
+  const lost = (kind: FaultKind, client: string): string =>
+    show(figureOf(faults, `${kind}-lost`, client).median, 'count')
+  const time = (metric: string, client: string): string => show(figureOf(faults, metric, client).median, 'ms')
+  const runsOf = (kinds: readonly FaultKind[], client: string): readonly (number | null)[] =>
+    kinds.flatMap((kind) => figureOf(faults, `${kind}-lost`, client).values)
+  // A median hides a client that loses nothing in some runs and much in the others.
+  const lossless = (kinds: readonly FaultKind[], client: string): string =>
+    `${runsOf(kinds, client).filter((writes) => writes === 0).length} of ${runsOf(kinds, client).length} runs`
+  const [planned, lagging, partition] = [
+    'planned-min-replicas',
+    'kill-lagging-min-replicas',
+    'partition-min-replicas',
+  ] as const
+  const items = [
+    `**Only Switchmaster loses nothing in every planned failover.** It kept every write in ${lossless([planned], OURS)}, tuned node-redis
+    in ${lossless([planned], POLLING)}, and tuned ioredis in ${lossless([planned], TUNED)}. A [switchover](#switchover) protects every client.`,
+    `**With \`durable: true\`, no fault lost a write.** It kept every write in ${lossless(FAULT_KINDS, DURABLE)}, including those with Redis'
+    default settings. In a crash with lagging replicas, the default lost ${lost(lagging, OURS)} writes, and tuned ioredis
+    ${lost(lagging, TUNED)}. ioredis with \`WAIT\` lost ${lost(lagging, WITH_WAIT)} there, but ${lost(planned, WITH_WAIT)} in a planned failover.`,
+    `**By default, a partition loses about a quarter of a second of writes.** In 8\u00a0s, Switchmaster lost ${lost(partition, OURS)} writes and
+    tuned ioredis ${lost(partition, TUNED)}. Tuned node-redis lost the fewest of the three, ${lost(partition, POLLING)}.`,
+    `**After a crash, the downtime is Sentinel's.** Writes resumed after ${time('kill-min-replicas-downtime', OURS)}, against
+    ${time('kill-min-replicas-downtime', TUNED)} with tuned ioredis, ${time('kill-min-replicas-downtime', PLAIN)} with its defaults, and
+    ${time('kill-min-replicas-downtime', POLLING)} with tuned node-redis.`,
+    `**Reads are faster than with any other client, and writes about level with the fastest.** With 64 to 512 commands in flight, throughput
+    is ${againstFastest(sets, 'reads', 'pipelines')} times the fastest peer's for reads and pipelines, and
+    ${againstFastest(sets, 'writes', 'transactions')} times for writes, scripts and transactions. It is ${againstFastest(sets, 'large', 'few')} times
+    with large values, or with 1 to 8 commands in flight. The machine is noisy, so see the
+    [margins](benchmark-details.md#throughput) before you rely on a small difference.`,
+  ]
+  const list = items.map((finding, index) => `${index + 1}. ${paragraph(finding, '   ')}`).join('\n')
+  return `Counts and times are medians of ${faultRuns(sets)} runs of each fault.\n\n${list}`
+}
