@@ -16,6 +16,7 @@ const running = ({
   redisConf = '',
   request = '64Mi',
   updateRevision = 'a',
+  scripts = 'orders-redis-scripts-abc',
 } = {}) => {
   const set = (component: string, storage: string) => ({
     apiVersion: 'apps/v1',
@@ -44,6 +45,7 @@ const running = ({
           ],
           volumes: [
             { name: 'auth', secret: { secretName: 'mine' } },
+            { name: 'scripts', configMap: { name: scripts } },
             { name: 'config', projected: { sources: [{ configMap: { name: 'orders-redis-config-abc' } }] } },
           ],
         },
@@ -187,13 +189,20 @@ describe.skipIf(helmMissing)('an upgrade of a running release', { timeout: 60_00
   it.for([
     { rollout: 'a finished', updateRevision: 'a', kept: ['scripts-bbbbbbbbbb'], previous: /\nhz 30$/ },
     {
+      rollout: 'a reverted',
+      updateRevision: 'a',
+      scripts: 'orders-redis-scripts-eeeeeeeeee',
+      kept: ['scripts-bbbbbbbbbb', 'scripts-eeeeeeeeee'],
+      previous: /\nhz 30$/,
+    },
+    {
       rollout: 'a stuck',
       updateRevision: 'b',
-      kept: ['config-aaaaaaaaaa', 'scripts-bbbbbbbbbb'],
+      kept: ['config-aaaaaaaaaa', 'scripts-bbbbbbbbbb', 'scripts-eeeeeeeeee'],
       previous: /^hz 20$/,
     },
-  ])('keeps what pods may still need after $rollout rollout', async ({ updateRevision, kept, previous }) => {
-    await using kubernetes = await running({ updateRevision, redisConf: 'hz 30' })
+  ])('keeps what pods may still need after $rollout rollout', async ({ kept, previous, rollout: _, ...live }) => {
+    await using kubernetes = await running({ ...live, redisConf: 'hz 30' })
     const configMaps = async () =>
       (await objectsOf(SAME, { cluster: kubernetes.kubeConfig })).filter(({ kind }) => kind === 'ConfigMap')
     const nameOf = (object: JsonObject) => String(valueAt(object, ['metadata', 'name']))
@@ -207,6 +216,7 @@ describe.skipIf(helmMissing)('an upgrade of a running release', { timeout: 60_00
     const own = (await configMaps()).map(nameOf)
     for (const name of own) store(name, OWNER, { 'previous-redis.conf': 'hz 20' })
     store('orders-redis-config-aaaaaaaaaa', { ...OWNER, 'switchmaster.dev/superseded': 'true' })
+    store('orders-redis-scripts-eeeeeeeeee', { ...OWNER, 'switchmaster.dev/superseded': 'true' })
     store('orders-redis-scripts-bbbbbbbbbb', OWNER)
     store('orders-redis-scripts-cccccccccc', {})
     store('orders-extra-dddddddddd', OWNER)
