@@ -2021,9 +2021,6 @@ directives:
       pattern: ip|hostname|unknown-endpoint
       expected: one of ip, hostname, unknown-endpoint
     - count: 1
-      pattern: no|yes|cpu|net|mem
-      expected: one of no, yes, cpu, net, mem
-    - count: 1
       pattern: no|yes|local
       expected: one of no, yes, local
     - count: 1
@@ -2068,6 +2065,11 @@ directives:
     - count: 1
       pattern: "[0-9]+[kmg]?b?|[0-9]+%"
       expected: a percentage, a whole number of bytes, or one with k, kb, m, mb, g or gb, like 256mb
+    - count: 1
+      pattern: -1|[0-9]+[kmg]?b?
+      expected: -1, a whole number of bytes, or one with k, kb, m, mb, g or gb, like 256mb
+    - pattern: (no|yes|cpu|net|mem)( +(no|yes|cpu|net|mem))*
+      expected: yes, no, or some of cpu, net and mem
     - count: 1
       pattern: "[a-z$]*"
       expected: the event classes as one word, like Ex, or ""
@@ -2275,7 +2277,6 @@ directives:
     proto-max-bulk-len: 2
     repl-backlog-size: 2
     replica-full-sync-buffer-limit: 2
-    slot-migration-max-failover-repl-bytes: 2
     stream-node-max-bytes: 2
     zset-max-listpack-value: 2
     zset-max-ziplist-value: 2
@@ -2341,38 +2342,39 @@ directives:
     appendfsync: 5
     cluster-config-save-behavior: 6
     cluster-preferred-endpoint-type: 7
-    cluster-slot-stats-enabled: 8
-    enable-debug-command: 9
-    enable-module-command: 9
-    enable-protected-configs: 9
-    log-format: 10
-    log-timestamp-format: 11
-    loglevel: 12
-    maxmemory-policy: 13
-    oom-score-adj: 14
-    propagation-error-behavior: 15
-    rdb-version-check: 16
-    repl-diskless-load: 17
-    sanitize-dump-payload: 18
-    supervised: 19
-    syslog-facility: 20
-    tls-auth-clients: 21
-    tls-auth-clients-user: 22
-    maxmemory-clients: 23
-    notify-keyspace-events: 24
-    save: 25
-    client-output-buffer-limit: 26
-    oom-score-adj-values: 27
-    latency-tracking-info-percentiles: 28
-    shutdown-on-sigint: 29
-    shutdown-on-sigterm: 29
-    rename-command: 30
-    bind: 31
-    rdma-bind: 31
-    user: 32
-    loadmodule: 33
-    replicaof: 34
-    slaveof: 34
+    enable-debug-command: 8
+    enable-module-command: 8
+    enable-protected-configs: 8
+    log-format: 9
+    log-timestamp-format: 10
+    loglevel: 11
+    maxmemory-policy: 12
+    oom-score-adj: 13
+    propagation-error-behavior: 14
+    rdb-version-check: 15
+    repl-diskless-load: 16
+    sanitize-dump-payload: 17
+    supervised: 18
+    syslog-facility: 19
+    tls-auth-clients: 20
+    tls-auth-clients-user: 21
+    maxmemory-clients: 22
+    slot-migration-max-failover-repl-bytes: 23
+    cluster-slot-stats-enabled: 24
+    notify-keyspace-events: 25
+    save: 26
+    client-output-buffer-limit: 27
+    oom-score-adj-values: 28
+    latency-tracking-info-percentiles: 29
+    shutdown-on-sigint: 30
+    shutdown-on-sigterm: 30
+    rename-command: 31
+    bind: 32
+    rdma-bind: 32
+    user: 33
+    loadmodule: 34
+    replicaof: 35
+    slaveof: 35
   ofModules: \.|^(search|ts|bf|cf|json|vset)-
 hashedConfigMaps:
   - redis-config

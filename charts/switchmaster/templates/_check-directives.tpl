@@ -14,7 +14,8 @@ the chart cannot judge. A message shows no argument that could be a password.
     {{- $words := list }}
     {{- range regexFindAll $word $line -1 }}{{ $words = append $words (regexReplaceAll `"((?:\\.|[^"\\])*)"|'((?:\\'|[^'])*)'` . "${1}${2}") }}{{ end }}
     {{- $name := first $words | default "" | lower }}
-    {{- $shown := regexFind "[a-z][-a-z0-9_.]*" (lower $line) | default "a line" }}
+    {{- /* The rest of a wrapped ACL rule may start with >password. */}}
+    {{- $shown := regexReplaceAll "[<>].*" (lower $line) "" | regexFind "[a-z][-a-z0-9_.]*" | default "a line" }}
     {{- $arguments := rest $words | default list }}
     {{- $remedy := "" }}
     {{- if not (regexMatch (printf `^[\s\v]*(%s[\s\v]*)*$` $word) $line) }}
@@ -71,7 +72,7 @@ the chart cannot judge. A message shows no argument that could be a password.
   {{- if and $at (hasPrefix "#" $argument) (not (regexMatch "^#[0-9a-f]{64}$" $argument)) }}{{ $hasComment = true }}{{ end }}
   {{- if and $at (hasKey (index $ 0).formOf (lower $argument)) }}{{ $hasDirective = true }}{{ end }}
 {{- end }}
-{{- $fits := and $arguments (or (not $form.count) (eq (len $arguments) (int $form.count))) }}
+{{- $fits := and (or $arguments $form.pattern) (or (not $form.count) (eq (len $arguments) (int $form.count))) }}
 {{- if and $fits $form.pattern (not (contains `\` $text)) }}{{ $fits = regexMatch (printf `(?i)^(%s)$` $form.pattern) $text }}{{ end }}
 {{- if and $fits (not (and $form.isKeywords (or $hasComment $hasDirective))) }}
 {{- else if $hasComment }}put the comment on a line of its own

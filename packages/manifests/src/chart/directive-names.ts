@@ -49,7 +49,7 @@ export const INTEGERS: string = `
 export const SIZES: string = `
   active-defrag-ignore-bytes auto-aof-rewrite-min-size client-query-buffer-limit cluster-link-sendbuf-limit
   cluster-slot-migration-handoff-max-lag-bytes hash-max-listpack-value hash-max-ziplist-value hll-sparse-max-bytes
-  maxmemory proto-max-bulk-len repl-backlog-size replica-full-sync-buffer-limit slot-migration-max-failover-repl-bytes
+  maxmemory proto-max-bulk-len repl-backlog-size replica-full-sync-buffer-limit
   stream-node-max-bytes zset-max-listpack-value zset-max-ziplist-value`
 
 /** The directives that take any one argument. */
@@ -70,7 +70,6 @@ export const CHOICES: Readonly<Record<string, string>> = {
   appendfsync: 'everysec always no',
   'cluster-config-save-behavior': 'sync best-effort',
   'cluster-preferred-endpoint-type': 'ip hostname unknown-endpoint',
-  'cluster-slot-stats-enabled': 'no yes cpu net mem',
   'enable-debug-command enable-module-command enable-protected-configs': 'no yes local',
   'log-format': 'legacy logfmt json',
   'log-timestamp-format': 'legacy iso8601 milliseconds',

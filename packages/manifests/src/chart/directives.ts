@@ -4,7 +4,7 @@ import { BOOLEANS, CHOICES, INTEGERS, SIZES, TEXTS } from './directive-names.js'
 interface Form {
   /** Completes the advice "write ...". */
   readonly expected: string
-  /** The number of arguments. Without it, there must be at least one. */
+  /** The number of arguments. Without it, the pattern decides, or there must be at least one. */
   readonly count?: number
   /** Matches the unquoted arguments, joined by spaces, ignoring case. A message may show the arguments of such a form. */
   readonly pattern?: string
@@ -32,6 +32,11 @@ const FORMS: readonly (readonly [names: string, form: Form])[] = [
   [`${TEXTS} include`, { count: 1, expected: 'one value, in quotes if it has spaces or is empty' }],
   ...Object.entries(CHOICES).map(([names, text]) => [names, choice(text)] as const),
   ['maxmemory-clients', { count: 1, pattern: `${SIZE}|[0-9]+%`, expected: `a percentage, ${SIZE_TEXT}` }],
+  ['slot-migration-max-failover-repl-bytes', { count: 1, pattern: `-1|${SIZE}`, expected: `-1, ${SIZE_TEXT}` }],
+  [
+    'cluster-slot-stats-enabled',
+    { pattern: repeated('(no|yes|cpu|net|mem)'), expected: 'yes, no, or some of cpu, net and mem' },
+  ],
   [
     'notify-keyspace-events',
     { count: 1, pattern: '[a-z$]*', expected: 'the event classes as one word, like Ex, or ""' },
