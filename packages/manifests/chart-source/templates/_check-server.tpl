@@ -66,13 +66,11 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
   {{- $words := regexSplit `[\s\v]+` (regexReplaceAll `["']` . "" | trim) -1 }}
   {{- $setting := first $words | lower }}
   {{- $argument := rest $words | join " " }}
-  {{- if has $setting (list "maxmemory" "repl-backlog-size") }}
+  {{- if has $setting (list "maxmemory" "repl-backlog-size" "logfile" "unixsocket") }}
     {{- $_ := set $lines $setting $argument }}
   {{- else if and (eq $setting "loadmodule") $argument }}
     {{- $module := index $words 1 }}
-    {{- $isMounted := false }}
-    {{- range $.mounts }}{{ if hasPrefix (print (trimSuffix "/" .) "/") (print $module "/") }}{{ $isMounted = true }}{{ end }}{{ end }}
-    {{- if $isMounted }}
+    {{- if include "switchmaster.isWithin" (list $module $.mounts) }}
       {{- $mountedModules = append $mountedModules $module }}
     {{- else if or (not (hasPrefix "/opt/bitnami/" $module)) (include "switchmaster.isBitnamis" $.image) }}
     {{- else if regexMatch `(^|^docker\.io/|(^|/)library/)redis[:@]|(^|/)valkey/valkey[:@]` $.image }}
@@ -80,6 +78,12 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
     {{- else }}
       {{- $warnings = append $warnings (printf "redis.conf loads %s, a path of bitnami's image. Redis will not start unless %s has that file." $module $.image) }}
     {{- end }}
+  {{- end }}
+{{- end }}
+{{- $writable := concat (list "/data" "/tmp" "/run/switchmaster" "/dev" "/proc") .mounts }}
+{{- range $setting, $path := pick $lines "logfile" "unixsocket" }}
+  {{- if and (hasPrefix "/" $path) (not (include "switchmaster.isWithin" (list $path $writable))) }}
+    {{- $problems = append $problems (printf "%s %s in redis.conf would stop Redis from starting, because the container's file system is read-only: remove the line, or use a path in /data, /tmp or replica.extraVolumeMounts" $setting $path) }}
   {{- end }}
 {{- end }}
 
@@ -127,6 +131,11 @@ warning, so that the release can still upgrade. Without `lookup`, allowUnsafeSet
   {{- $warnings = append $warnings (printf "%s takes more than half of %s, and only the rest holds data. Remove the line, or lower it to %dkb." $backlogText $maxText (div $max 5120)) }}
 {{- end }}
 {{- dict "problems" $problems "warnings" $warnings "maxmemory" $max "mountedModules" $mountedModules | toJson }}
+{{- end }}
+
+{{/* Takes a path and a list of mount paths. Prints something if the path is one of them, or inside one. */}}
+{{- define "switchmaster.isWithin" }}
+{{- range index . 1 }}{{ if hasPrefix (print (trimSuffix "/" .) "/") (print (index $ 0) "/") }}yes{{ end }}{{ end }}
 {{- end }}
 
 {{/* A size of redis.conf in bytes, or nothing if Redis cannot read it. Unlike in Kubernetes, m means a million. */}}

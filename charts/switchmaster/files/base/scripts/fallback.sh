@@ -27,7 +27,17 @@ choose_settings() {
 # why_unusable: prints why the pod or the server refuses the user's settings, if one of them does.
 why_unusable() {
   refused=$(objections "$(own_conf)" | sed -n 's/^refused \([^ ]*\) */it sets \1, which is refused: /p')
-  if [ -n "$refused" ]; then printf '%s\n' "$refused"; else try_settings; fi
+  if [ -n "$refused" ]; then printf '%s\n' "$refused"; elif check_logfile; then try_settings; fi
+}
+
+# check_logfile: fails, and prints why, if the server could not open the user's logfile. The trial server logs to its output instead,
+# and since Redis 7.0 only the last logfile line is checked.
+check_logfile() {
+  logfile=$(settings | awk 'tolower($1) == "logfile" { gsub(/^[^ ]* ["\047]?|["\047]?[ \t\r]*$/, ""); path = $0 } END { print path }')
+  [ -n "$logfile" ] || return 0
+  (cd "$DATA_DIR" && : >>"$logfile") 2>/dev/null && return 0
+  echo "the server cannot write to its logfile $logfile"
+  return 1
 }
 
 # try_settings: starts a server without data, and prints the end of its output if it exits before it listens. The server uses the

@@ -16,6 +16,12 @@ describe.skipIf(helmMissing)('the settings of Redis', { timeout: 60_000 }, () =>
     ['63Mi', '', /^the memory limit of 63Mi is too small .* at least 64Mi/],
     ['64M', '', /^the memory limit of 61Mi is too small/],
     ['512m', '', /^replica\.resources\.limits\.memory is 512m, which Kubernetes reads as 0\.512 bytes/],
+    [
+      '512Mi',
+      'logfile "/var/log/redis/redis.log"',
+      /^logfile \/var\/log\/redis\/redis\.log in redis\.conf .* read-only/,
+    ],
+    ['512Mi', 'unixsocket /database/redis.sock', /^unixsocket \/database\/redis\.sock in redis\.conf .* read-only/],
     ['512Mi', 'maxmemory 4gb', /^maxmemory \(4096Mi\) .* limit of 512Mi.* to get 332\.8Mi, .* to 6302Mi/],
     ['100Mi', 'maxmemory 88080385', /^maxmemory \(84Mi\) must stay at least 16Mi below .* to get 54\.4Mi, .* to 138Mi/],
     ['0.5Gi', 'maxmemory 1mb\n "MaxMemory"\t\'497MB\'\r', /^maxmemory \(497Mi\) .* limit of 512Mi/],
@@ -49,6 +55,8 @@ describe.skipIf(helmMissing)('the settings of Redis', { timeout: 60_000 }, () =>
     [null, 'maxmemory 64gb\nrepl-backlog-size 1gb'],
     [null, 'repl-backlog-size 1gb'],
     [0, 'maxmemory 64gb'],
+    ['512Mi', 'logfile /dev/stdout\nunixsocket /tmp/redis.sock'],
+    ['512Mi', 'logfile ""\nunixsocket redis.sock'],
   ])('are accepted with a limit of %s and %j', async ([memory, lines, ...warnings]) => {
     expect((await releaseOf(valuesWith(memory, lines))).warnings).toEqual(matching(warnings))
   })
@@ -64,6 +72,14 @@ describe.skipIf(helmMissing)('the settings of Redis', { timeout: 60_000 }, () =>
     [
       'a mounted module',
       { extraVolumes: [{ name: 'm' }], extraVolumeMounts: [{ name: 'm', mountPath: '/opt/bitnami/modules/' }] },
+    ],
+    [
+      'a log file on a mounted volume',
+      {
+        extraVolumes: [{ name: 'm' }],
+        extraVolumeMounts: [{ name: 'm', mountPath: '/var/log' }],
+        commonConfiguration: 'logfile /var/log/redis.log\nunixsocket /data/redis.sock',
+      },
     ],
     [
       'a mounted module and backups',

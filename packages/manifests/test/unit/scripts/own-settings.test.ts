@@ -28,6 +28,16 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     expect(found.filter((line) => line.startsWith('save'))).toEqual(['save 900 1'])
   })
 
+  test.for([
+    ['logfile /missing/redis.log', 'the server cannot write to its logfile /missing/redis.log\n'],
+    ['logfile /missing/redis.log\nlogfile ""', ''],
+    ['LOGFILE  "run/a b.log" \r', ''],
+    ['logfile /dev/null', ''],
+  ] as const)('%j is judged although the trial server logs elsewhere', ([lines, expected]) => {
+    const text = `. "$SCRIPTS/fallback.sh"; DATA_DIR=$CONFIG_DIR; try_settings() { :; }; why_unusable`
+    expect(run(text, lines)).toBe(expected)
+  })
+
   test('a setting that stands several times is replaced as a whole', () => {
     expect(settings('Save 900 1', 'save 60 10000').filter((line) => /^save/i.test(line))).toEqual([
       'Save 900 1',
