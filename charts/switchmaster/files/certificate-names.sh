@@ -44,7 +44,7 @@ uncovered() {
   shift
   for wanted; do
     wildcard=$wanted
-    case $wanted in *.*.*[!0-9]) wildcard="*.${wanted#*.}" ;; esac
+    case $wanted in *.*.*) wildcard="*.${wanted#*.}" ;; esac
     printf '%s\n' "$covered" | grep -qixF -e "$wanted" -e "$wildcard" || echo "$wanted"
   done | paste -s -d ' ' -
 }

@@ -11,6 +11,7 @@ const HOSTS = [
   'pay-redis-sentinel',
   'redis-sentinel',
   'pay-redis-0.t.svc.cluster.local',
+  'pay-redis-0.t.svc.cluster1',
   'a.b.t.svc.cluster.local',
   'redis.example',
   '203.0.113.10',
@@ -18,7 +19,7 @@ const HOSTS = [
 const MANY = Array.from({ length: 30 }, (_, index) => `DNS:name-${index}.example.com`).join(',')
 
 test.for([
-  ['redis', 'DNS:*.t.svc.cluster.local,DNS:redis-sentinel,IP:203.0.113.10'],
+  ['redis', 'DNS:*.t.svc.cluster.local,DNS:*.t.svc.cluster1,DNS:redis-sentinel,IP:203.0.113.10'],
   ['redis-sentinel', `critical,${MANY},DNS:PAY-redis-sentinel,DNS:*.example,IP:::1`],
   ['pay-redis-sentinel', 'IP:203.0.113.1'],
   ['pay-redis-sentinel', ''],
