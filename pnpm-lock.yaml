@@ -127,9 +127,18 @@ importers:
         specifier: 'catalog:'
         version: 2.1.0
     devDependencies:
+      '@kubernetes/client-node':
+        specifier: 'catalog:'
+        version: 2.0.1(bare-buffer@3.7.3)(supports-color@7.2.0)
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.10.0
+      '@opentelemetry/sdk-metrics':
+        specifier: 'catalog:'
+        version: 3.1.2(@opentelemetry/api@1.10.0)
+      '@xterm/headless':
+        specifier: 'catalog:'
+        version: 6.0.0
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -152,21 +161,12 @@ importers:
       '@kubernetes/client-node':
         specifier: 'catalog:'
         version: 2.0.1(bare-buffer@3.7.3)(supports-color@7.2.0)
-      '@opentelemetry/exporter-prometheus':
-        specifier: 'catalog:'
-        version: 0.302.0(@opentelemetry/api@1.10.0)
-      '@opentelemetry/sdk-metrics':
-        specifier: 'catalog:'
-        version: 3.1.2(@opentelemetry/api@1.10.0)
       '@switchmaster/client':
         specifier: workspace:*
         version: link:../client
       '@switchmaster/manifests':
         specifier: workspace:*
         version: link:../manifests
-      '@xterm/headless':
-        specifier: 'catalog:'
-        version: 6.0.0
       bullmq:
         specifier: 'catalog:'
         version: 6.7.12(ioredis@6.2.0(supports-color@7.2.0))(redis@6.3.1(@opentelemetry/api@1.10.0))
@@ -218,6 +218,13 @@ importers:
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
+    devDependencies:
+      '@opentelemetry/exporter-prometheus':
+        specifier: 'catalog:'
+        version: 0.302.0(@opentelemetry/api@1.10.0)
+      '@opentelemetry/sdk-metrics':
+        specifier: 'catalog:'
+        version: 3.1.2(@opentelemetry/api@1.10.0)
 
   scripts:
     devDependencies:

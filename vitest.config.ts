@@ -36,7 +36,7 @@ const projects: NonNullable<TestProjectInlineConfiguration['test']>[] = [
   {
     name: 'local',
     include: files.local,
-    exclude: [...files.failover, ...files.paired, ...files.register, ...localLeftOut],
+    exclude: [...files.failover, ...files.paired, ...files.register, ...files.versions, ...localLeftOut],
     ...alone(4),
   },
   {

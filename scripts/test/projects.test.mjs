@@ -26,7 +26,7 @@ it('every test file belongs to exactly one project', async () => {
     })
   const onDisk = find(['{packages/*,scripts}/test/**/*.test.{ts,mjs}', 'packages/e2e/examples/**/*.test.mjs'])
     // `npm run test:servers` has its own configuration, and the fixtures are run by other tests.
-    .filter((file) => !/\/(test\/servers|fixtures)\//.test(file))
+    .filter((file) => !/\/(test\/servers\/versions|fixtures)\//.test(file))
   expect(inProjects.sort()).toEqual(onDisk.sort())
 })
 

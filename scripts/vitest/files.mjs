@@ -1,6 +1,8 @@
 // Which test file runs in which project. A new file needs no entry: it joins `unit`, `local` or `kind` by its folder.
 
-const LOCAL = 'packages/e2e/test/local'
+const CLIENT = 'packages/client/test/servers'
+const MANIFESTS = 'packages/manifests/test/servers'
+const HARNESS = 'packages/e2e/test/local'
 
 export const unit = ['packages/*/test/unit/**/*.test.ts', 'scripts/test/**/*.test.mjs']
 
@@ -22,13 +24,17 @@ export const slow = [
 /** This tests the simulation, with a copy of the client for each defect. It runs only with ROUNDS=all. */
 export const slowAtNight = ['packages/client/test/unit/simulation/defects/shells/*.test.ts']
 
-export const local = ['packages/*/test/local/**/*.test.ts', 'packages/e2e/examples/**/*.test.mjs']
+export const local = ['packages/*/test/{local,servers}/**/*.test.ts', 'packages/e2e/examples/**/*.test.mjs']
+
+/** `npm run test:servers` runs these once on each server version. They belong to no other project. */
+export const versions = ['packages/*/test/servers/versions/*.test.ts']
 
 /** The main failover scenarios on real processes. `npm test` runs them, and has to stay under ten minutes. */
 export const failover = [
-  `${LOCAL}/scenarios/{01,02,04,05,07,09,13,16,19,31}-*.test.ts`,
-  `${LOCAL}/client/{failover,switchover}.test.ts`,
-  `${LOCAL}/differential/*.test.ts`,
+  `${HARNESS}/scenarios/{01,02,04,05,07,09,13,16,19,31}-*.test.ts`,
+  `${HARNESS}/differential/*.test.ts`,
+  `${CLIENT}/delivery/failover.test.ts`,
+  `${CLIENT}/switchover/switchover.test.ts`,
 ]
 
 /**
@@ -36,54 +42,61 @@ export const failover = [
  * bound on a duration, runs no writers at full speed, and writes nothing into the checkout.
  */
 export const paired = [
-  `${LOCAL}/client/{certificates,connection-options,credentials,drop-in,nat,quarantine,readiness,readonly,rights}.test.ts`,
-  `${LOCAL}/client/{rotation,sentinel-auth,sentinel-credentials,subscriptions,tls,unused}.test.ts`,
-  `${LOCAL}/client/{application-user,lying-sentinel,retries,session-answers,unheard-sentinel}.test.ts`,
-  `${LOCAL}/client/switchover-{safety,wake}.test.ts`,
-  `${LOCAL}/client/networks/*.test.ts`,
-  `${LOCAL}/client/cache/{connection,replies}.test.ts`,
-  `${LOCAL}/client/delivery/{command-table,corners,ordered-retry,refused-transactions,resend}.test.ts`,
-  `${LOCAL}/client/once/{batches,lost-connection,mixed-traffic,replies,unobservable}.test.ts`,
-  `${LOCAL}/manifests/{crash,external,fallback,handover,operator,restore,slow-peers,straggler,strangers,wake}.test.ts`,
-  `${LOCAL}/cli/{diagnosis,switchover,watch}.test.ts`,
-  `${LOCAL}/cli/conf-files.test.ts`,
-  `${LOCAL}/cli/layouts/*.test.ts`,
-  `${LOCAL}/{secure,teardown}.test.ts`,
+  `${CLIENT}/{drop-in,readiness}.test.ts`,
+  `${CLIENT}/cache/{connection,replies}.test.ts`,
+  `${CLIENT}/cli/{conf-files,diagnosis,switchover,watch}.test.ts`,
+  `${CLIENT}/cli/layouts/*.test.ts`,
+  `${CLIENT}/commands/command-table.test.ts`,
+  `${CLIENT}/connection/{retries,tls}.test.ts`,
+  `${CLIENT}/connection/networks/*.test.ts`,
+  `${CLIENT}/credentials/{application-user,certificates,credentials,rights,rotation}.test.ts`,
+  `${CLIENT}/credentials/sentinel-{auth,credentials}.test.ts`,
+  `${CLIENT}/delivery/{corners,ordered-retry,readonly,refused-transactions,resend}.test.ts`,
+  `${CLIENT}/once/{batches,lost-connection,mixed-traffic,replies,unobservable}.test.ts`,
+  `${CLIENT}/options/connection-options.test.ts`,
+  `${CLIENT}/promotion/unheard-sentinel.test.ts`,
+  `${CLIENT}/sentinels/{lying-sentinel,nat}.test.ts`,
+  `${CLIENT}/session/{session-answers,subscriptions}.test.ts`,
+  `${CLIENT}/switchover/switchover-{safety,wake}.test.ts`,
+  `${CLIENT}/topology/{quarantine,unused}.test.ts`,
+  `${MANIFESTS}/{crash,external,fallback,handover,operator,restore,slow-peers,straggler,strangers,wake}.test.ts`,
+  `${HARNESS}/{secure,teardown}.test.ts`,
 ]
 
 /** Long rounds on real processes, which run only with ROUNDS=all. */
 export const localAtNight = [
-  `${LOCAL}/explore/planted/**`,
-  `${LOCAL}/**/night/**`,
-  `${LOCAL}/cli/{doctor-*,failing,on-call,operator,pages}.test.ts`,
-  `${LOCAL}/{npm,readme,start-page}.test.ts`,
+  `${HARNESS}/explore/planted/**`,
+  'packages/*/test/{local,servers}/**/night/**',
+  `${CLIENT}/cli/{doctor-*,failing,on-call,operator,pages}.test.ts`,
+  `${HARNESS}/{npm,readme,start-page}.test.ts`,
   // These test the harness and the demo. The other tests use the same drivers and checkers.
-  `${LOCAL}/{driver,planted-fault,run/run,explore/explore,network/split-brain}.test.ts`,
+  `${HARNESS}/{driver,planted-fault,run/run,explore/explore,network/split-brain}.test.ts`,
   'packages/lab/test/local/demo.test.ts',
   // The pods' scripts also run in the unit tests and on kind.
-  `${LOCAL}/manifests/{join,restore-functions,scale-down,scripts}.test.ts`,
+  `${MANIFESTS}/{join,restore-functions,scale-down,scripts}.test.ts`,
 ]
 
 /** Tests that run only with the client as it is published, because `register` is bundled apart from it there. */
-export const register = [`${LOCAL}/register/**/*.test.ts`]
+export const register = [`${CLIENT}/register/**/*.test.ts`]
 
 /** Tests that run a second time, with the client as it is published: its modules joined into a few. */
-export const published = [`${LOCAL}/scenarios/07-*.test.ts`]
+export const published = [`${HARNESS}/scenarios/07-*.test.ts`]
 
 export const publishedAtNight = [
   // Not those with clients at several places: each of these loads a copy of its own.
-  `${LOCAL}/scenarios/!(12|19|22|23|24)-*.test.ts`,
+  `${HARNESS}/scenarios/!(12|19|22|23|24)-*.test.ts`,
   // These use the chunks that are loaded on demand.
-  `${LOCAL}/client/{durable,failover,pool,switchover}.test.ts`,
-  `${LOCAL}/client/reads/**/*.test.ts`,
+  `${CLIENT}/{delivery/failover,durable/durable,pool/pool,switchover/switchover}.test.ts`,
+  `${CLIENT}/reads/**/*.test.ts`,
 ]
 
-export const kind = ['packages/e2e/test/kind/**/*.test.ts']
+export const kind = ['packages/*/test/kind/**/*.test.ts']
 
 export const kindAtNight = [
-  'packages/e2e/test/kind/overlays/**',
-  'packages/e2e/test/kind/helm/**',
-  'packages/e2e/test/kind/classic/{images,same-seat,stories}.test.ts',
-  'packages/e2e/test/kind/hold/{cold-start,dns,images,memory,neighbours,scale-down,sentinels,size}.test.ts',
-  'packages/e2e/test/kind/{driver,faults,foreign,loader}.test.ts',
+  'packages/manifests/test/kind/overlays/**',
+  'packages/manifests/test/kind/helm/**',
+  'packages/manifests/test/kind/classic/{images,same-seat,stories}.test.ts',
+  'packages/manifests/test/kind/hold/{cold-start,dns,images,memory,neighbours,scale-down,sentinels,size}.test.ts',
+  'packages/manifests/test/kind/loader.test.ts',
+  'packages/e2e/test/kind/{driver,faults,foreign}.test.ts',
 ]

@@ -1,13 +1,14 @@
 import { delimiter } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { root } from '../setup/paths.mjs'
+import { versions } from './files.mjs'
 
 /** One project for each server that `npm run test:servers` has set up. */
 const projects = JSON.parse(process.env.SWITCHMASTER_SERVERS ?? '[]').map(({ name, bin, folder }) => ({
   test: {
     name,
     root,
-    include: ['packages/e2e/test/servers/*.test.ts'],
+    include: versions,
     env: { REDIS_SERVER_BIN: bin, PATH: [folder, process.env.PATH].join(delimiter) },
     pool: 'forks',
     retry: 0,

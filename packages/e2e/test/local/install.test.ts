@@ -10,9 +10,9 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { deadLinks } from '../../../../scripts/test/dead-links.mjs'
 import { isPromotion, startLocal } from '../../src/index.js'
-import { going } from './cli/going.js'
-import { blockWith } from './cli/typed.js'
+import { going } from './going.js'
 import { CLONE, pack, ROOT } from './installed.js'
+import { blockWith } from './typed.js'
 
 const TARBALL_WAYS = ['npm', 'pnpm', 'yarn']
 const WAYS = ['git', ...TARBALL_WAYS]

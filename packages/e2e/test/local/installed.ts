@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, symlink } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { typed } from './cli/typed.js'
+import { typed } from './typed.js'
 
 const MODULES = fileURLToPath(new URL('../../node_modules/', import.meta.url))
 

@@ -3,8 +3,8 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
-import { typed } from './cli/typed.js'
 import { CLONE, install, pack, ROOT } from './installed.js'
+import { typed } from './typed.js'
 
 const pages = globSync('{.,docs,packages/*,packages/*/docs}/*.md', { cwd: ROOT }).sort()
 

@@ -1,5 +1,6 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { expect, test } from 'vitest'
+import { replicated } from '../../../client/test/servers/delivery/staged.js'
 import {
   type ClientAdapter,
   isPromotion,
@@ -10,7 +11,6 @@ import {
   startWriters,
   type Verdict,
 } from '../../src/index.js'
-import { replicated } from './client/delivery/staged.js'
 
 /** How long the client is watched after the promotion, in milliseconds: less than the old master's remaining 10 s. */
 const WATCH_MS = 2_000

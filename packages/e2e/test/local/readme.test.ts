@@ -1,8 +1,8 @@
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { blockWith, typed } from './cli/typed.js'
 import { installed } from './installed.js'
+import { blockWith, typed } from './typed.js'
 
 /** The service that the reader would test. */
 const SHOP = `import { Redis } from '@switchmaster/client'

@@ -2,9 +2,9 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { going } from './cli/going.js'
-import { blockWith, typed } from './cli/typed.js'
+import { going } from './going.js'
 import { install, installed, pack } from './installed.js'
+import { blockWith, typed } from './typed.js'
 
 const PAGE = new URL('../../../../docs/start.md', import.meta.url)
 

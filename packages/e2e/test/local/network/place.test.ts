@@ -1,8 +1,8 @@
 import { createPool, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { codeOf, errorsOf, failOver, optionsFor, told } from '../../../../client/test/servers/support.js'
 import { type ClientPlace, type LocalCluster, startLocal } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
-import { codeOf, errorsOf, failOver, optionsFor, told } from '../client/support.js'
 
 const ELSEWHERE = { name: 'elsewhere' } as ClientPlace
 

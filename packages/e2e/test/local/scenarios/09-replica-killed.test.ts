@@ -1,8 +1,8 @@
 import { Redis } from '@switchmaster/client'
 import { expect, test } from 'vitest'
+import { nodeOf, optionsFor } from '../../../../client/test/servers/support.js'
 import type { LocalNode } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
-import { nodeOf, optionsFor } from '../client/support.js'
 import { AFTER_DEATH_MS, FIRST_RETRY_MS, NOISE_MS } from './budgets.js'
 import { openStage, PLENTY, timed } from './stage.js'
 

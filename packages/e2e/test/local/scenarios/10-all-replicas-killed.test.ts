@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { expect, test } from 'vitest'
+import { codeOf, optionsFor, rejection } from '../../../../client/test/servers/support.js'
 import { until } from '../../../src/until.js'
-import { codeOf, optionsFor, rejection } from '../client/support.js'
 import { ACCEPTED_BY_REPLICAS_MS, AFTER_DEATH_MS, NOISE_MS } from './budgets.js'
 import { FENCE_TIMEOUT_MS } from './promises.js'
 import { openStage, PLENTY, timed } from './stage.js'

@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { expect, test } from 'vitest'
+import { codeOf, optionsFor, rejection } from '../../../../client/test/servers/support.js'
 import { isPromotion, published } from '../../../src/index.js'
-import { codeOf, optionsFor, rejection } from '../client/support.js'
 import { AFTER_DEATH_MS, LONGEST_BACK_OFF_MS, NOISE_MS } from './budgets.js'
 import { openStage, PLENTY, timed, WRITERS } from './stage.js'
 

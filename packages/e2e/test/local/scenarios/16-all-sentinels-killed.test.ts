@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { expect, test } from 'vitest'
+import { codeOf, cutOff, optionsFor, reached, rejection } from '../../../../client/test/servers/support.js'
 import { until } from '../../../src/until.js'
-import { codeOf, cutOff, optionsFor, reached, rejection } from '../client/support.js'
 import { FIRST_RETRY_MS, LINK_BACK_MS, NOISE_MS } from './budgets.js'
 import { openStage, PLENTY, timed } from './stage.js'
 

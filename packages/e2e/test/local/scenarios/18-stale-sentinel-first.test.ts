@@ -1,9 +1,9 @@
 import { Redis } from '@switchmaster/client'
 import { Redis as IORedis } from 'ioredis'
 import { expect, test } from 'vitest'
+import { nodeOf, optionsFor, placeOf } from '../../../../client/test/servers/support.js'
 import type { ClusterNode, LocalCluster, LocalNode } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
-import { nodeOf, optionsFor, placeOf } from '../client/support.js'
 import { FIRST_ACK_MS, INFO_PERIOD_MS, LINK_BACK_MS, NOISE_MS, PING_PERIOD_MS, TICK_MS } from './budgets.js'
 import { addressOf, openStage, PLENTY, roleOf } from './stage.js'
 

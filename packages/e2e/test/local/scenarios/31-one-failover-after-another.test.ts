@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nodeOf } from '../client/support.js'
+import { nodeOf } from '../../../../client/test/servers/support.js'
 import { AFTER_REQUEST_MS, FIRST_ACK_MS } from './budgets.js'
 import { openStage, PLENTY } from './stage.js'
 

@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { expect, test } from 'vitest'
+import { optionsFor, within } from '../../../../client/test/servers/support.js'
 import { type LocalNode, startLocal } from '../../../src/index.js'
-import { optionsFor, within } from '../client/support.js'
 import { DOWN_AFTER_MS, NOISE_MS } from './budgets.js'
 
 /** What is promised: the budget for asking the sentinels (400 ms by default), ROLE and the handshake. */

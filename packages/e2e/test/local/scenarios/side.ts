@@ -1,4 +1,5 @@
 import type { Options, Redis } from '@switchmaster/client'
+import { optionsFor } from '../../../../client/test/servers/support.js'
 import { clientHere } from '../../../src/clients/client-here.js'
 import { trafficOf } from '../../../src/clients/ioredis.js'
 import { settingsFrom } from '../../../src/clients/settings.js'
@@ -10,7 +11,6 @@ import {
   startWriters,
   type Writers,
 } from '../../../src/index.js'
-import { optionsFor } from '../client/support.js'
 import { KEY } from './stage.js'
 
 /** A client of ours at a place, with writers at work on it. */

@@ -1,6 +1,8 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { type Options, Redis } from '@switchmaster/client'
 import { expect } from 'vitest'
+import { replicated } from '../../../../client/test/servers/delivery/staged.js'
+import { optionsFor, placeOf } from '../../../../client/test/servers/support.js'
 import { trafficOf } from '../../../src/clients/ioredis.js'
 import {
   type ClusterEvent,
@@ -21,8 +23,6 @@ import {
 } from '../../../src/index.js'
 import { WRITERS } from '../../../src/traffic/writers.js'
 import { figuresLine } from '../../figures.js'
-import { replicated } from '../client/delivery/staged.js'
-import { optionsFor, placeOf } from '../client/support.js'
 import { AFTER_SPLIT_VOTE_MS, DOWN_AFTER_MS, FAILOVER_TIMEOUT_MS, PING_PERIOD_MS } from './budgets.js'
 import { listenTo } from './tale.js'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { wantsAll } from '../../kind/hold/rounds.js'
+import { wantsAll } from '../../kind/rounds.js'
 
 test('all rounds are done where they are asked for by that word', () => {
   expect(wantsAll({ ROUNDS: 'all' })).toBe(true)

@@ -1,0 +1,150 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import type { LocalNode } from '../../../../e2e/src/index.js'
+import { holdFailover, ready, valueOn } from '../delivery/staged.js'
+import { failOver, next } from '../support.js'
+import { reading } from './reading.js'
+import { result, results, Stage } from './stage.js'
+
+let stage: Stage
+beforeEach(async () => {
+  stage = await Stage.start(2)
+  await ready(stage.cluster)
+})
+afterEach(() => stage?.close())
+
+const executed = (key: string, value: string) =>
+  stage.until('the master to execute the write', async () => (await stage.ask('GET', key)) === value)
+
+it('counts replicas, and tells an executed write from one that it has kept back', async () => {
+  const { cluster } = stage
+  const all = await stage.client({ durable: { replicas: 'all', timeoutMs: 400 } })
+  const majority = await stage.client({ durable: { replicas: 'majority' } })
+  expect(await all.incr('n')).toBe(1)
+  for (const node of cluster.replicas) expect(await valueOn(cluster, node, 'n')).toBe('1')
+
+  const frozen = cluster.replicas[0] as LocalNode
+  await cluster.pause(frozen)
+  const first = result(all.incr('n'))
+  await executed('n', '2')
+  // This read returns once the first WAIT has fallen short.
+  await all.get('other')
+  expect(await results([first, all.incr('n'), all.get('n')])).toEqual([
+    'DURABILITY_NOT_REACHED unknown',
+    'NOT_ENOUGH_REPLICAS not-executed',
+    '2',
+  ])
+  expect(await majority.incr('n')).toBe(3)
+  const perCall = (replicas: 'majority' | 'all') => result(majority.durable({ replicas, timeoutMs: 200 }).set('k', 1))
+  expect(await perCall('majority')).toBe('OK')
+  expect(await perCall('all')).toMatch(/^(DURABILITY_NOT_REACHED unknown|NOT_ENOUGH_REPLICAS not-executed)$/)
+  await cluster.resume(frozen)
+  await ready(cluster)
+  expect(await all.incr('n')).toBe(4)
+})
+
+it('confirms a burst in two groups, and sends both at disconnect()', async () => {
+  // A process that has stalled for 25 ms sends nothing in the middle of a burst.
+  using _neverStalls = vi.spyOn(reading, 'isRecent', 'get').mockReturnValue(true)
+  // The loss sampler's WAIT would count as a round.
+  const redis = await stage.client({ durable: true, failover: { reportLoss: false } })
+  const burst = () => Array.from({ length: 600 }, () => redis.incr('n'))
+  await redis.incr('n')
+  const before = await stage.calls('wait')
+  expect(await Promise.all(burst())).toEqual(Array.from({ length: 600 }, (_, index) => index + 2))
+  expect(await stage.calls('wait')).toBeGreaterThanOrEqual(before + 2)
+  // The first group's WAIT then blocks, with the second group behind it.
+  for (const node of stage.cluster.replicas) await stage.cluster.pause(node)
+  expect(await redis.get('n')).toBe('601')
+  const unawaited = results(burst())
+  redis.disconnect()
+  await executed('n', '1201')
+  await unawaited
+})
+
+it('delivers the real reply of a write that the next master has inherited', async () => {
+  const { cluster } = stage
+  const redis = await stage.client({ durable: { replicas: 2 } })
+  await redis.set('n', 41)
+  const [old, frozen, healthy] = [cluster.master, ...cluster.replicas] as [LocalNode, LocalNode, LocalNode]
+  await cluster.pause(frozen)
+  const answers = results([redis.get('n'), redis.incr('n'), redis.get('n'), redis.incr('n')])
+  await stage.until('a replica to have it', async () => (await valueOn(cluster, healthy, 'n')) === '43')
+  await cluster.kill(old)
+  await cluster.resume(frozen)
+  await stage.until('a new master', () => redis.topology.master?.port !== stage.relays.of(old).place.port)
+  await cluster.start(old)
+  await cluster.waitHealthy({ hurry: true })
+  expect([await answers, await redis.get('n')]).toEqual([['41', 42, '42', 43], '43'])
+})
+
+it('executes a write again that no replica had, and acknowledges it only then', async () => {
+  const { cluster } = stage
+  const redis = await stage.client({ durable: { replicas: 1 } })
+  await redis.set('n', 41)
+  await ready(cluster)
+  await stage.ask('ACL', 'SETUSER', 'default', '-psync', '-sync')
+  await stage.ask('CLIENT', 'KILL', 'TYPE', 'replica')
+  const answer = result(redis.incr('n'))
+  await executed('n', '42')
+  await cluster.kill(cluster.master)
+  expect([await answer, await redis.get('n'), redis.stats().lost.atMost]).toEqual([42, '42', 0])
+})
+
+it.each([{}, { durable: { replicas: 1 } }])('a failover and a switchover are invisible with %j', async (options) => {
+  const { cluster } = stage
+  const redis = await stage.client({ ...options, natMap: undefined })
+  let isRunning = true
+  const writers = Array.from({ length: 8 }, async (_, writer) => {
+    for (let expected = 1; isRunning; expected++) {
+      const replies = await Promise.all([redis.get(`n${writer}`), redis.incr(`n${writer}`)])
+      expect([Number(replies[0]), replies[1]]).toEqual([expected - 1, expected])
+    }
+  })
+  const changes = (async () => {
+    await failOver(cluster, redis)
+    await cluster.waitHealthy({ hurry: true })
+    await redis.switchover()
+    await redis.incr('after')
+  })().finally(() => {
+    isRunning = false
+  })
+  await Promise.all([...writers, changes])
+})
+
+it("'all' asks for no more replicas than there are after a switchover", async () => {
+  const redis = await stage.client({ durable: { replicas: 'all', timeoutMs: 5000 }, natMap: undefined })
+  await redis.switchover()
+  await stage.cluster.waitHealthy({ hurry: true })
+  expect(await result(redis.incr('n'))).toBe(1)
+})
+
+it('delivers the element of a pop that was served just before the writes were paused', async () => {
+  const redis = await stage.client({ durable: { replicas: 1 }, natMap: undefined })
+  const operator = await stage.client({ resend: 'safe', natMap: undefined })
+  const popped = result(redis.blpop('list', 0))
+  await stage.until('the pop to block', async () =>
+    /blocked_clients:1/.test(String(await stage.ask('INFO', 'clients'))),
+  )
+  await operator.pipeline().rpush('list', 'a').call('client', 'pause', 10_000, 'write').exec()
+  await ready(stage.cluster)
+  await stage.cluster.failover()
+  expect(await popped).toEqual(['list', 'a'])
+})
+
+it('keeps a write that is in doubt through a failover that outlasts fenceTimeoutMs', async () => {
+  const { cluster } = stage
+  const redis = await stage.client({ failover: { fenceTimeoutMs: 100 }, db: 1 })
+  await redis.set('n', 1)
+  const delay = stage.relay.delay()
+  const answer = result(redis.incr('n'))
+  await stage.until('the write to be sent', () => delay.held().includes('eval'))
+  const nodeAt = (port: number) => cluster.nodes.find((node) => stage.relays.of(node).place.port === port)
+  const meanwhile = async () => {
+    const reconnected = next(redis, 'ready')
+    delay.abandon()
+    await reconnected
+    expect(await result(redis.incr('later'))).toBe('FENCE_TIMEOUT not-executed')
+  }
+  await holdFailover(cluster, redis, meanwhile, nodeAt)
+  expect(await answer).toBe(2)
+})

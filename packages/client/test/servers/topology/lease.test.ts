@@ -1,0 +1,155 @@
+import { setTimeout as elapse } from 'node:timers/promises'
+import { type Options, Redis } from '@switchmaster/client'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { clientHere } from '../../../../e2e/src/clients/client-here.js'
+import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
+import { until } from '../../../../e2e/src/until.js'
+import { codeOf, errorsOf, optionsFor, told } from '../support.js'
+
+const open = (options: Options, Client = Redis) => {
+  const redis = new Client(options)
+  errorsOf(redis)
+  return redis
+}
+
+const freeze = async (cluster: LocalCluster, nodes: readonly LocalNode[]) => {
+  for (const node of nodes) await cluster.pause(node)
+  return async () => {
+    for (const node of nodes) await cluster.resume(node)
+  }
+}
+
+/** Writes until the lease has expired, and leaves the write that is held. */
+const writeUntilHeld = async (redis: Redis) => {
+  let isHeld = false
+  const expired = told(redis, 'lease-expired').then(() => {
+    isHeld = true
+  })
+  for (;;) {
+    const write = redis.incr('n').catch(codeOf)
+    await Promise.race([write, expired])
+    if (isHeld) return { write }
+    await elapse(5)
+  }
+}
+
+it.each([
+  ['a replica and a sentinel', { sentinels: 3 }, 1],
+  ['a replica and two of five sentinels', { sentinels: 5 }, 2],
+])('a client that is cut off with the master, %s loses one lease of writes', async (_, layout, minority) => {
+  await using cluster = await startLocal({ ...layout, downAfterMs: 1000, failoverTimeoutMs: 2000, network: 'proxied' })
+  const place = await cluster.place('A')
+  // The election needs every sentinel of the majority, so a split vote can take several attempts.
+  const options = optionsFor(cluster, { failover: { leaseTimeoutMs: 120_000 } })
+  await using redis = place.run(() => open(options, clientHere().Redis))
+  const acknowledged = new Map<string, number>()
+  let isRunning = true
+  const writing = place.run(async () => {
+    for (let id = 0; isRunning; id++, await elapse(5)) {
+      await redis.sadd('ids', id)
+      acknowledged.set(String(id), performance.now())
+    }
+  })
+  await until(() => (acknowledged.size > 20 && redis.stats().sentinelsHeard === layout.sentinels) || undefined, {
+    timeoutMs: 10_000,
+    what: 'writes',
+  })
+  const [old, far] = [cluster.master, cluster.sentinels.at(-1) as LocalNode]
+  const majorityLost = told(redis, 'quorum-lost')
+  await cluster.isolate([old, place, ...cluster.replicas.slice(0, 1), ...cluster.sentinels.slice(0, minority)])
+  const cutAt = performance.now()
+  // By then the client hears only sentinels that hold the other replica down.
+  await majorityLost
+  await until(
+    async () => {
+      const [, port] = (await cluster.command(
+        far,
+        'SENTINEL',
+        'GET-MASTER-ADDR-BY-NAME',
+        cluster.masterName,
+      )) as string[]
+      return Number(port) !== old.port || undefined
+    },
+    { timeoutMs: 45_000, what: 'a promotion' },
+  )
+  expect(redis.stats().lease.state).toBe('expired')
+  await cluster.heal()
+  isRunning = false
+  await writing
+
+  const present = new Set(await redis.smembers('ids'))
+  const lost = [...acknowledged].filter(([id]) => !present.has(id))
+  // A write takes at least 5 ms, so a count bounds the time without depending on the machine's speed.
+  expect(lost.filter(([, at]) => at > cutAt).length).toBeLessThanOrEqual(300 / 5)
+  expect(present).toContain(String(acknowledged.size - 1))
+})
+
+it('writes are held only without both witnesses, and the lease rejects none', async () => {
+  await using cluster = await startLocal({ downAfterMs: 20_000 })
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
+  await using redis = open(optionsFor(cluster))
+  await using small = open(optionsFor(cluster, { failover: { maxHeldCommands: 5 } }))
+  await using brief = open(optionsFor(cluster, { failover: { leaseTimeoutMs: 300, reportLoss: false } }))
+  await using fenced = open(optionsFor(cluster, { failover: { isolation: 'fence', fenceTimeoutMs: 300 } }))
+  await Promise.all([redis, small, brief, fenced].map((client) => client.incr('n')))
+
+  // A lease that needed the frozen side would hold these writes until it is waived.
+  for (const frozen of [cluster.sentinels, cluster.replicas]) {
+    const resume = await freeze(cluster, frozen)
+    for (const end = performance.now() + 700; performance.now() < end; await elapse(5)) await redis.incr('n')
+    expect(warn).not.toHaveBeenCalled()
+    await resume()
+  }
+
+  const resume = await freeze(cluster, [...cluster.sentinels.slice(1), ...cluster.replicas.slice(1)])
+  const [held, , limited, refused] = await Promise.all([redis, small, brief, fenced].map(writeUntilHeld))
+  expect([await redis.ping(), await redis.get('other')]).toEqual(['PONG', null])
+  expect(await refused?.write).toBe('QUORUM_LOST')
+  expect(await limited?.write).toBeTypeOf('number')
+  expect(brief.stats().lease).toEqual({ state: 'waived', heldMs: expect.toSatisfy((ms) => ms >= 300) })
+  expect(warn.mock.calls).toEqual([
+    [expect.any(String), expect.objectContaining({ code: 'SWITCHMASTER_LEASE_WAIVED' })],
+  ])
+  // The limit does not apply until the witnesses have had their chance to answer.
+  await until(() => small.stats().lease.heldMs > 1000 || undefined, { timeoutMs: 5000, what: 'a long hold' })
+  const pipeline = small.pipeline(Array.from({ length: 9 }, (_, index) => ['rpush', 'list', index]))
+  expect(await pipeline.exec()).toEqual(Array.from({ length: 9 }, (_, index) => [null, index + 1]))
+  expect([small.stats().lease.state, redis.stats().lease.state]).toEqual(['waived', 'expired'])
+
+  const renewed = Promise.all([redis, brief].map((client) => told(client, 'lease-renewed')))
+  await resume()
+  await renewed
+  expect(await held?.write).toBeTypeOf('number')
+})
+
+it.each([
+  ['without a replica', 0, []],
+  ['without WAIT', 1, ['-wait']],
+  ['without INFO', 1, ['-info']],
+])('a client is served as before %s', async (_, replicas, rules) => {
+  await using cluster = await startLocal({ replicas, sentinels: 1, downAfterMs: 20_000 })
+  await cluster.command(cluster.master, 'ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '+@all', ...rules)
+  const user = { username: 'app', password: 'secret', enableReadyCheck: false }
+  await using redis = open(optionsFor(cluster, { ...user, failover: { reportLoss: false } }))
+  await redis.incr('n')
+  const resume = await freeze(cluster, [...cluster.sentinels, ...cluster.replicas])
+  for (const end = performance.now() + 700; performance.now() < end; await elapse(5)) await redis.incr('n')
+  expect(redis.stats().lease.state).toBe('off')
+  await resume()
+})
+
+it.each(['lease', 'fence'] as const)(
+  'a burst after a stall is neither rejected nor a reason to waive: %s',
+  async (isolation) => {
+    await using cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 20_000 })
+    await using redis = open(optionsFor(cluster, { failover: { isolation, maxHeldCommands: 5 } }))
+    const waived = vi.fn()
+    redis.topology.on('lease-waived', waived)
+    await redis.incr('n')
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500)
+    expect((await Promise.all(Array.from({ length: 50 }, () => redis.incr('n')))).at(-1)).toBe(51)
+    expect(redis.stats().held).toBe(50)
+    expect(waived).not.toHaveBeenCalled()
+  },
+)

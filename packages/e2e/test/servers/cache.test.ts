@@ -1,2 +1,0 @@
-// Servers differ in where they put an invalidation, and in whether hash fields can expire.
-import '../local/client/cache/replies.test.js'

@@ -1,2 +1,0 @@
-// The servers differ in what WAIT covers, in how scripts are replicated, and in which reads they track.
-import '../local/client/once/mixed-traffic.test.js'

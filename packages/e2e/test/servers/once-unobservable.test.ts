@@ -1,2 +1,0 @@
-// Newer servers stop their clock during a batch, and Redis 6.2 lets a script write without replicas.
-import '../local/client/once/unobservable.test.js'

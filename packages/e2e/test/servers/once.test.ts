@@ -1,2 +1,0 @@
-// Servers differ in how WATCH, WAIT and the replies of a transaction behave.
-import '../local/client/once/lost-connection.test.js'

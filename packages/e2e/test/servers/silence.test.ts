@@ -1,2 +1,0 @@
-// Servers differ in CLIENT LIST, in what they pause, and in the permissions that the checks need.
-import '../local/client/networks/silence.test.js'

@@ -1,0 +1,143 @@
+import { channel } from 'node:diagnostics_channel'
+import { readFileSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { PrometheusExporter } from '@opentelemetry/exporter-prometheus'
+import { MeterProvider } from '@opentelemetry/sdk-metrics'
+import { expect, test } from 'vitest'
+import { Redis } from '../../../../client/dist/import.mjs'
+import { recordMetrics } from '../../../../client/dist/otel/index.js'
+import type { ClusterNode } from '../../../../e2e/src/cluster/cluster.js'
+import { isPromotion } from '../../../../e2e/src/cluster/events.js'
+import { freePorts } from '../../../../e2e/src/drivers/local/ports.js'
+import { startLocal } from '../../../../e2e/src/drivers/local/start.js'
+import { until } from '../../../../e2e/src/until.js'
+import { EXPORTER, findProgram, type Served, serve, startExporters } from './served.js'
+
+const PROMETHEUS = findProgram('prometheus')
+const COMPONENT = new URL('../../../kustomize/components/metrics/', import.meta.url)
+const PAGE = new URL('../../../../client/docs/observability.md', import.meta.url)
+
+/** What the panels ask Prometheus for, with what Grafana puts in where a target is read each second. */
+const queries = (): readonly { readonly title: string; readonly query: string; readonly legend: string }[] => {
+  const { panels } = JSON.parse(readFileSync(new URL('dashboard.json', COMPONENT), 'utf8')) as {
+    panels: readonly { title: string; targets?: readonly { expr: string; legendFormat: string }[] }[]
+  }
+  return panels.flatMap(({ title, targets = [] }) =>
+    targets.map(({ expr, legendFormat }) => ({
+      title,
+      legend: legendFormat,
+      query: expr.replaceAll('$namespace', 'shop').replaceAll('$__rate_interval', '4s'),
+    })),
+  )
+}
+
+type Labels = Readonly<Record<string, string>>
+
+/** What Grafana's legend calls a series. Without a format that is its labels: a name where there is one, else too long to read. */
+const nameIn = (legend: string, labels: Labels): string => {
+  if (legend !== '__auto') return legend.replace(/{{(\w+)}}/g, (_, label) => labels[label] ?? '')
+  expect(Object.keys(labels).length, `labels in a legend: ${JSON.stringify(labels)}`).toBeLessThan(2)
+  return Object.values(labels).join()
+}
+
+/** The configuration on the page about observability with these targets, and with the alerts. */
+const configuration = (program: string, exporters: readonly Served[]): string => {
+  const [, text = ''] = /```yaml\n(scrape_configs:[^`]*)```/.exec(readFileSync(PAGE, 'utf8')) ?? []
+  const targets = [[program], exporters.map(({ address }) => address)]
+  return `
+global: { scrape_interval: 1s, evaluation_interval: 1s }
+rule_files: [${fileURLToPath(new URL('alerts.yaml', COMPONENT))}]
+${text.replace(/targets: \[.*?\]/g, () => `targets: ${JSON.stringify(targets.shift())}, labels: { namespace: shop }`)}`
+}
+
+const startPrometheus = async (folder: string, program: string, exporters: readonly Served[]): Promise<Served> => {
+  const file = join(folder, 'prometheus.yaml')
+  await writeFile(file, configuration(program, exporters))
+  const [port = 0] = await freePorts('127.0.0.1', 1)
+  return serve(PROMETHEUS ?? '', port, [`--config.file=${file}`, `--storage.tsdb.path=${join(folder, 'figures')}`])
+}
+
+/** A program that writes, reads more keys than its cache can keep, and shows the metrics of its client. */
+const startProgram = async (sentinels: readonly ClusterNode[]) => {
+  const [port = 0] = await freePorts('127.0.0.1', 1)
+  const provider = new MeterProvider({ readers: [new PrometheusExporter({ host: '127.0.0.1', port })] })
+  const stop = recordMetrics(provider.getMeter('@switchmaster/client'))
+  const redis = new Redis({ sentinels: sentinels.map(({ host, port }) => ({ host, port })), cache: { maxEntries: 2 } })
+  redis.on('error', () => {})
+  const writes = setInterval(
+    () =>
+      void redis
+        .incr('visits')
+        .then((visits) => Promise.all([redis.get('visits'), redis.get(`page:${visits}`)]))
+        .catch(() => {}),
+    10,
+  )
+  return {
+    address: `127.0.0.1:${port}`,
+    async [Symbol.asyncDispose]() {
+      clearInterval(writes)
+      await redis.close()
+      stop()
+      await provider.shutdown()
+    },
+  }
+}
+
+const ask = async <T>(prometheus: Served, path: string, query: Readonly<Record<string, string>> = {}): Promise<T> =>
+  (JSON.parse(await prometheus.text(`/api/v1/${path}?${new URLSearchParams(query)}`)) as { data: T }).data
+
+test('every panel of the dashboard shows figures of a failover, and a healthy cluster raises no alert', async (context) => {
+  if (!PROMETHEUS || !EXPORTER) return context.skip('prometheus or redis_exporter is not installed')
+  await using cluster = await startLocal({ replicas: 2, sentinels: 3 })
+  await using program = await startProgram(cluster.sentinels)
+  await using exporters = await startExporters(EXPORTER, [...cluster.nodes, ...cluster.sentinels])
+  const start = String(Date.now() / 1000)
+  await using prometheus = await startPrometheus(cluster.folder, program.address, exporters.served)
+
+  /** The series of a graph since the start. */
+  const graph = async (query: string) => {
+    const range = { query, start, end: String(Date.now() / 1000), step: '1' }
+    type Graph = { result: { metric: Labels; values: [number, string][] }[] }
+    return (await ask<Graph>(prometheus, 'query_range', range)).result
+  }
+  /** Whether a graph would show anything but zeros. */
+  const shown = async (query: string): Promise<true | undefined> => {
+    const result = await graph(query)
+    return result.some(({ values }) => values.some(([, value]) => Number(value) > 0)) || undefined
+  }
+  const wait = { timeoutMs: 30_000, everyMs: 500 }
+  // An increase is one to those who saw what was there before.
+  for (const query of ['switchmaster_sentinels_heard', 'count(redis_up) == 6'])
+    await until(() => shown(query), { ...wait, what: `Prometheus to know ${query}` })
+
+  await cluster.failover()
+  await cluster.events.waitFor(isPromotion)
+  await cluster.waitHealthy({ hurry: true })
+  const isOfPartition = ({ query }: { query: string }) => /switchmaster_(writes|loss|lease)_/.test(query)
+  for (const { title, query } of queries().filter((one) => !isOfPartition(one)))
+    await until(() => shown(query), { ...wait, what: `figures for "${title}": ${query}` })
+  for (const { title, query, legend } of queries()) {
+    const names = (await graph(query)).map(({ metric }) => nameIn(legend, metric))
+    expect(names, `the legend of "${title}" tells the series apart`).toEqual([...new Set(names)])
+  }
+  // What is offered above the panels.
+  expect(await ask(prometheus, 'label/namespace/values', { 'match[]': 'redis_up' })).toEqual(['shop'])
+
+  const areQuiet = async () => {
+    const { groups } = await ask<{ groups: { rules: { health: string; state: string }[] }[] }>(prometheus, 'rules')
+    const rules = groups.flatMap((group) => group.rules)
+    expect(rules.length).toBeGreaterThan(5)
+    return rules.every(({ health, state }) => health === 'ok' && state === 'inactive') || undefined
+  }
+  await until(areQuiet, { ...wait, what: 'every alert to be quiet on a healthy cluster' })
+
+  // A planned failover loses nothing and needs no lease, so the test publishes these events itself.
+  const report = { atLeast: 1, atMost: 3, unreplicated: 2, reason: 'replication-offset' }
+  channel('switchmaster:writes-lost').publish({ masterName: cluster.masterName, ...report })
+  channel('switchmaster:lease-expired').publish({ masterName: cluster.masterName })
+  channel('switchmaster:lease-waived').publish({ masterName: cluster.masterName, tookMs: 15_000 })
+  for (const { title, query } of queries().filter(isOfPartition))
+    await until(() => shown(query), { ...wait, what: `figures for "${title}": ${query}` })
+})
