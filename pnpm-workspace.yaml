@@ -8,6 +8,7 @@ publicHoistPattern:
   - "@arethetypeswrong/cli"
   - "@biomejs/biome"
   - "@changesets/cli"
+  - "@vitest/coverage-v8"
   - publint
   - vitest
 
@@ -21,6 +22,7 @@ catalog:
   "@opentelemetry/exporter-prometheus": 0.302.0
   "@opentelemetry/sdk-metrics": 3.1.2
   "@valkey/valkey-glide": 2.5.3
+  "@vitest/coverage-v8": 5.1.1
   "@xterm/headless": 6.0.0
   bullmq: 6.7.12
   commander: 15.1.0

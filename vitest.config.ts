@@ -62,6 +62,13 @@ const projects: NonNullable<TestProjectInlineConfiguration['test']>[] = [
 export default defineConfig({
   test: {
     allowOnly: false,
+    coverage: {
+      provider: 'custom',
+      customProviderModule: './scripts/coverage/module.mjs',
+      include: ['packages/*/src/**/*.ts'],
+      reporter: ['html'],
+      reportOnFailure: true,
+    },
     // Where `npm run test:all` finds no kind, it leaves those tests out and says so.
     projects: projects
       .filter(({ name }) => name !== 'kind' || process.env.SWITCHMASTER_KIND !== 'off')

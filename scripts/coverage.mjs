@@ -1,0 +1,2 @@
+process.argv.push('--coverage')
+await import('./test.mjs')
