@@ -50,6 +50,19 @@ jobs:
           path: ${{ env.KIND_REPORT }}
           if-no-files-found: ignore
 
+  servers:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - uses: mamba-org/setup-micromamba@v2
+      - run: npm run test:servers
+        env:
+          ROUNDS: all
+
   explore:
     runs-on: ubuntu-latest
     timeout-minutes: 240

@@ -29,6 +29,9 @@ export const local = ['packages/*/test/{local,servers}/**/*.test.ts', 'packages/
 /** `npm run test:servers` runs these once on each server version. They belong to no other project. */
 export const versions = ['packages/*/test/servers/versions/*.test.ts']
 
+/** These repeat files of `paired` on the other versions, and run only with ROUNDS=all. */
+export const versionsAtNight = [`${CLIENT}/versions/{once-mixed-traffic,silence}.test.ts`]
+
 /** The main failover scenarios on real processes. `npm test` runs them, and has to stay under ten minutes. */
 export const failover = [
   `${HARNESS}/scenarios/{01,02,04,05,07,09,13,16,19,31}-*.test.ts`,
@@ -72,6 +75,8 @@ export const localAtNight = [
   // These test the harness and the demo. The other tests use the same drivers and checkers.
   `${HARNESS}/{driver,planted-fault,run/run,explore/explore,network/split-brain}.test.ts`,
   'packages/lab/test/local/demo.test.ts',
+  // These show mostly how Redis and Sentinel behave. The other scenarios and the fault fuzzer check the client in such faults.
+  `${HARNESS}/scenarios/{01,08,10,11,12,14,15,20,23}-*.test.ts`,
   // The pods' scripts also run in the unit tests and on kind.
   `${MANIFESTS}/{join,restore-functions,scale-down,scripts}.test.ts`,
 ]

@@ -1,7 +1,7 @@
 import { delimiter } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { root } from '../setup/paths.mjs'
-import { versions } from './files.mjs'
+import { versions, versionsAtNight } from './files.mjs'
 
 /** One project for each server that `npm run test:servers` has set up. */
 const projects = JSON.parse(process.env.SWITCHMASTER_SERVERS ?? '[]').map(({ name, bin, folder }) => ({
@@ -9,6 +9,7 @@ const projects = JSON.parse(process.env.SWITCHMASTER_SERVERS ?? '[]').map(({ nam
     name,
     root,
     include: versions,
+    exclude: process.env.ROUNDS === 'all' ? [] : versionsAtNight,
     env: { REDIS_SERVER_BIN: bin, PATH: [folder, process.env.PATH].join(delimiter) },
     pool: 'forks',
     retry: 0,

@@ -5,7 +5,7 @@ import { printed, withProgress } from '../../src/drivers/kind/progress.js'
 import { ClusterReaper } from '../../src/drivers/kind/reaper.js'
 import { output } from '../../src/drivers/kind/run.js'
 import { resolveKindSettings } from '../../src/drivers/kind/settings.js'
-import { wantsAll } from './rounds.js'
+import { wantsAll } from '../rounds.js'
 
 declare module 'vitest' {
   interface ProvidedContext {

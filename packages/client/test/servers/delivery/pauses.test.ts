@@ -4,6 +4,7 @@ import { Worker } from 'node:worker_threads'
 import { Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import { isPromotion, type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
+import { atNight } from '../../../../e2e/test/rounds.js'
 import { next, optionsFor } from '../support.js'
 import { ready, replicated } from './staged.js'
 
@@ -38,9 +39,9 @@ const lost = async (key: string, acknowledged: readonly number[]): Promise<numbe
 
 it.each([
   ['single commands', {}],
-  ['single commands, written one by one', { joinWrites: false }],
-  ['autopipelining', { enableAutoPipelining: true }],
-])('a program that computed while its master was replaced loses nothing: %s', async (name, options) => {
+  ...atNight(['single commands, written one by one', { joinWrites: false }]),
+  ...atNight(['autopipelining', { enableAutoPipelining: true }]),
+] as const)('a program that computed while its master was replaced loses nothing: %s', async (name, options) => {
   await using redis = new Redis(optionsFor(cluster, options))
   await redis.set('the replicas', 'are fed')
   await replicated(cluster)

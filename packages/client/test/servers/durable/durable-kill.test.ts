@@ -4,6 +4,7 @@ import { accountFor } from '../../../../e2e/src/checks/lost-writes.js'
 import { longestGap } from '../../../../e2e/src/checks/unavailability.js'
 import { isPromotion, type LocalNode, readFinalState, startLocal, startWriters } from '../../../../e2e/src/index.js'
 import { until } from '../../../../e2e/src/until.js'
+import { atNight } from '../../../../e2e/test/rounds.js'
 import { errorsOf, optionsFor, told } from '../support.js'
 
 const ROUNDS = process.env.ROUNDS === 'all' ? 2 : 1
@@ -12,7 +13,7 @@ const ROUNDS = process.env.ROUNDS === 'all' ? 2 : 1
  * All replicas, and not fewer: the sentinels compare offsets as the last INFO told them, which may be seconds old, so that
  * the replica that holds a write need not be the one they promote.
  */
-it.each([{ replicas: 1 }, { replicas: 2 }])(
+it.each([...atNight({ replicas: 1 }), { replicas: 2 }])(
   'kill -9 of the master loses none of the writes that were acknowledged by each of $replicas replicas',
   async (given) => {
     await using cluster = await startLocal({ replicas: given.replicas, sentinels: 3, downAfterMs: 1500 })

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { LocalNode } from '../../../../e2e/src/index.js'
+import { atNight } from '../../../../e2e/test/rounds.js'
 import { holdFailover, ready, valueOn } from '../delivery/staged.js'
 import { failOver, next } from '../support.js'
 import { reading } from './reading.js'
@@ -90,26 +91,29 @@ it('executes a write again that no replica had, and acknowledges it only then', 
   expect([await answer, await redis.get('n'), redis.stats().lost.atMost]).toEqual([42, '42', 0])
 })
 
-it.each([{}, { durable: { replicas: 1 } }])('a failover and a switchover are invisible with %j', async (options) => {
-  const { cluster } = stage
-  const redis = await stage.client({ ...options, natMap: undefined })
-  let isRunning = true
-  const writers = Array.from({ length: 8 }, async (_, writer) => {
-    for (let expected = 1; isRunning; expected++) {
-      const replies = await Promise.all([redis.get(`n${writer}`), redis.incr(`n${writer}`)])
-      expect([Number(replies[0]), replies[1]]).toEqual([expected - 1, expected])
-    }
-  })
-  const changes = (async () => {
-    await failOver(cluster, redis)
-    await cluster.waitHealthy({ hurry: true })
-    await redis.switchover()
-    await redis.incr('after')
-  })().finally(() => {
-    isRunning = false
-  })
-  await Promise.all([...writers, changes])
-})
+it.each([{}, ...atNight({ durable: { replicas: 1 } })])(
+  'a failover and a switchover are invisible with %j',
+  async (options) => {
+    const { cluster } = stage
+    const redis = await stage.client({ ...options, natMap: undefined })
+    let isRunning = true
+    const writers = Array.from({ length: 8 }, async (_, writer) => {
+      for (let expected = 1; isRunning; expected++) {
+        const replies = await Promise.all([redis.get(`n${writer}`), redis.incr(`n${writer}`)])
+        expect([Number(replies[0]), replies[1]]).toEqual([expected - 1, expected])
+      }
+    })
+    const changes = (async () => {
+      await failOver(cluster, redis)
+      await cluster.waitHealthy({ hurry: true })
+      await redis.switchover()
+      await redis.incr('after')
+    })().finally(() => {
+      isRunning = false
+    })
+    await Promise.all([...writers, changes])
+  },
+)
 
 it("'all' asks for no more replicas than there are after a switchover", async () => {
   const redis = await stage.client({ durable: { replicas: 'all', timeoutMs: 5000 }, natMap: undefined })

@@ -4,6 +4,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { clientHere } from '../../../../e2e/src/clients/client-here.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
 import { until } from '../../../../e2e/src/until.js'
+import { atNight } from '../../../../e2e/test/rounds.js'
 import { codeOf, errorsOf, optionsFor, told } from '../support.js'
 
 const open = (options: Options, Client = Redis) => {
@@ -35,8 +36,8 @@ const writeUntilHeld = async (redis: Redis) => {
 
 it.each([
   ['a replica and a sentinel', { sentinels: 3 }, 1],
-  ['a replica and two of five sentinels', { sentinels: 5 }, 2],
-])('a client that is cut off with the master, %s loses one lease of writes', async (_, layout, minority) => {
+  ...atNight(['a replica and two of five sentinels', { sentinels: 5 }, 2]),
+] as const)('a client that is cut off with the master, %s loses one lease of writes', async (_, layout, minority) => {
   await using cluster = await startLocal({ ...layout, downAfterMs: 1000, failoverTimeoutMs: 2000, network: 'proxied' })
   const place = await cluster.place('A')
   // The election needs every sentinel of the majority, so a split vote can take several attempts.

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { accountFor } from '../../../src/checks/lost-writes.js'
 import { isPromotion, type LocalCluster, type LocalNode, type Op, published } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
+import { atNight } from '../../rounds.js'
 import { AFTER_DEATH_MS, AFTER_REQUEST_MS, LINK_BACK_MS, LONGEST_BACK_OFF_MS, NOISE_MS, TICK_MS } from './budgets.js'
 import { CONFIRM_TIMEOUT_MS, FENCE_TIMEOUT_MS } from './promises.js'
 import { addressOf, openStage, PLENTY, roleOf, type Stage, WRITERS } from './stage.js'
@@ -25,7 +26,7 @@ const chosen = async (cluster: LocalCluster, since: number): Promise<{ at: numbe
   return { at: selected.at, candidate: cluster.nodes.find(isChosen) as LocalNode }
 }
 
-test.each(['crash-after-election', 'crash-after-promotion'])(
+test.each([...atNight('crash-after-election'), 'crash-after-promotion'])(
   '17: the master dies, and the leader of the failover, %s: another sentinel ends it',
   async (failure) => {
     await using stage = await openWith()
@@ -103,11 +104,7 @@ test('17: the leader of a planned failover is killed before it has promoted anyb
   expect(stage.tale).not.toContain('switched')
 })
 
-test.each([
-  ['killed', 'early'],
-  ['killed', 'confirmed'],
-  ['made to forget', 'early'],
-] as const)(
+test.each([['killed', 'early'], ...atNight(['killed', 'confirmed']), ['made to forget', 'early']] as const)(
   "17: the leader of a planned failover is %s before it knows that it has promoted somebody, promote: '%s'",
   async (fate, promote) => {
     await using stage = await openWith({ failover: { promote } })

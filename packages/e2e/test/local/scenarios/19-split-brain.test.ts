@@ -4,7 +4,7 @@ import { type Account, accountFor } from '../../../src/checks/lost-writes.js'
 import { type History, isPromotion, judge, published, readFinalState, startLocal } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
 import { figuresLine } from '../../figures.js'
-import { wantsAll } from '../../kind/rounds.js'
+import { wantsAll } from '../../rounds.js'
 import {
   ACCEPTED_BY_REPLICAS_MS,
   AFTER_FREEZE_MS,

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { longestGap } from '../../../../e2e/src/checks/unavailability.js'
-import { wantsAll } from '../../../../e2e/test/kind/rounds.js'
+import { wantsAll } from '../../../../e2e/test/rounds.js'
 import { type Classic, startClassic } from './classic.js'
 
 // The failure stories of the walkthrough, one after another on the same cluster: what the original's sentinels never

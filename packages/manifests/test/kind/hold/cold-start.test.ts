@@ -1,5 +1,5 @@
 import { test } from '../../../../e2e/test/kind/kind.js'
-import { rounds } from '../../../../e2e/test/kind/rounds.js'
+import { rounds } from '../../../../e2e/test/rounds.js'
 import { expectFormed } from './formed.js'
 
 const ROUNDS = rounds(1, 20)

@@ -2,7 +2,7 @@ import { setTimeout as elapse } from 'node:timers/promises'
 import { expect } from 'vitest'
 import { isPromotion, type KindCluster } from '../../../../e2e/src/kind.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
-import { rounds } from '../../../../e2e/test/kind/rounds.js'
+import { rounds } from '../../../../e2e/test/rounds.js'
 import { tilted } from './state.js'
 import { underWriters } from './under-writers.js'
 

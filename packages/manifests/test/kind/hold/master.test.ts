@@ -4,7 +4,7 @@ import { masterDeleted, masterKilled, replacePod } from '../../../../e2e/src/dri
 import { isPromotion, type KindCluster, published } from '../../../../e2e/src/kind.js'
 import { until } from '../../../../e2e/src/until.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
-import { eachRound, rounds } from '../../../../e2e/test/kind/rounds.js'
+import { eachRound, rounds } from '../../../../e2e/test/rounds.js'
 import { fill, kept, mastersOf, nobodySpins } from './state.js'
 import { underWriters } from './under-writers.js'
 
@@ -121,10 +121,13 @@ test.for(eachRound(1, 5))('pod and volume of the master are deleted: the data st
   expect(await mastersOf(cluster())).toEqual([cluster().master.name])
 })
 
-test('pod and volume of a replica are deleted: it copies, and is promotable only then', async () => {
-  const [replica = cluster().master] = cluster().replicas
-  await cluster().faults.deletePods(replica, { volumes: true })
-  await cluster().start(replica)
-  await cluster().waitHealthy()
-  expect(await cluster().command(replica, 'DBSIZE')).toBe(await cluster().command(cluster().master, 'DBSIZE'))
-})
+test.for(eachRound(0, 1))(
+  'pod and volume of a replica are deleted: it copies, and is promotable only then',
+  async () => {
+    const [replica = cluster().master] = cluster().replicas
+    await cluster().faults.deletePods(replica, { volumes: true })
+    await cluster().start(replica)
+    await cluster().waitHealthy()
+    expect(await cluster().command(replica, 'DBSIZE')).toBe(await cluster().command(cluster().master, 'DBSIZE'))
+  },
+)

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { masterOnWorker } from '../../../../e2e/src/drivers/kind/machines.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
-import { eachRound } from '../../../../e2e/test/kind/rounds.js'
+import { atNight, eachRound } from '../../../../e2e/test/rounds.js'
 import { mastersOf } from './state.js'
 import { underWriters } from './under-writers.js'
 
@@ -19,7 +19,7 @@ test.for(eachRound(1, 5))('the node of the master is drained: nothing is lost (%
 
 test.for([
   ['stands still', 'pauseNode', 'resumeNode'],
-  ['is taken off the network', 'disconnectNode', 'connectNode'],
+  ...atNight(['is taken off the network', 'disconnectNode', 'connectNode']),
 ] as const)(
   'the node of the master %s: another master, and one only when it is back',
   {

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { outage } from '../../../../e2e/src/drivers/kind/outage.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
-import { rounds } from '../../../../e2e/test/kind/rounds.js'
+import { eachRound, rounds } from '../../../../e2e/test/rounds.js'
 import { expectFormed } from './formed.js'
 import { fill, kept, mastersOf, nobodySpins } from './state.js'
 
@@ -9,7 +9,7 @@ const cluster = sharedCluster('all pods at once', { hint: 'outage' })
 const KEYS = 1_000
 
 const KEPT = rounds(1, 10)
-const BLANK = rounds(1, 5)
+const BLANK = 5
 
 test('pods that have all started at once are a cluster with exactly one master', () => expectFormed(cluster()))
 
@@ -26,17 +26,21 @@ test('all pods are deleted at once: the same master, and all data', { timeout: K
   await nobodySpins(cluster())
 })
 
-test('all pods and all volumes are deleted: an empty cluster with one master, which takes writes', {
-  timeout: BLANK * 240_000,
-}, async () => {
-  const times: number[] = []
-  for (let round = 1; round <= BLANK; round++) {
-    await fill(cluster(), KEYS)
-    times.push(await outage(cluster(), { volumes: true }))
-    expect(await mastersOf(cluster())).toEqual([cluster().master.name])
-    expect(await cluster().command(cluster().master, 'DBSIZE')).toBe(0)
-    expect(await cluster().command(cluster().master, 'SET', 'after', round)).toBe('OK')
-    expect(await cluster().command(cluster().master, 'GET', 'after')).toBe(String(round))
-  }
-  console.log(`all pods and volumes deleted, healthy again after ms: ${times.join(', ')}`)
-})
+test.for(eachRound(0, 1))(
+  'all pods and all volumes are deleted: an empty cluster with one master, which takes writes',
+  {
+    timeout: BLANK * 240_000,
+  },
+  async () => {
+    const times: number[] = []
+    for (let round = 1; round <= BLANK; round++) {
+      await fill(cluster(), KEYS)
+      times.push(await outage(cluster(), { volumes: true }))
+      expect(await mastersOf(cluster())).toEqual([cluster().master.name])
+      expect(await cluster().command(cluster().master, 'DBSIZE')).toBe(0)
+      expect(await cluster().command(cluster().master, 'SET', 'after', round)).toBe('OK')
+      expect(await cluster().command(cluster().master, 'GET', 'after')).toBe(String(round))
+    }
+    console.log(`all pods and volumes deleted, healthy again after ms: ${times.join(', ')}`)
+  },
+)

@@ -2,6 +2,7 @@ import { expect } from 'vitest'
 import { amidWrites } from '../../../../e2e/src/drivers/kind/under-writers.js'
 import { isPromotion } from '../../../../e2e/src/kind.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
+import { eachRound } from '../../../../e2e/test/rounds.js'
 import { mastersOf } from './state.js'
 import { underWriters } from './under-writers.js'
 
@@ -41,16 +42,20 @@ test('the master and a client are cut off from all others: what it accepts and l
   expect(await mastersOf(it)).toEqual([it.master.name])
 })
 
-test('the same with writes that wait for a replica: none is lost', { timeout: 400_000 }, async () => {
-  await underWriters(cluster(), {
-    scenario: 'master cut off, durable writes',
-    client: 'switchmaster-durable',
-    expected: { maxLost: 0 },
-    doing: async (it) => {
-      const since = performance.now()
-      await it.faults.isolate([it.master, await it.client()])
-      await it.events.waitFor(isPromotion, { since, timeoutMs: 60_000 })
-      await it.faults.heal()
-    },
-  })
-})
+test.for(eachRound(0, 1))(
+  'the same with writes that wait for a replica: none is lost',
+  { timeout: 400_000 },
+  async () => {
+    await underWriters(cluster(), {
+      scenario: 'master cut off, durable writes',
+      client: 'switchmaster-durable',
+      expected: { maxLost: 0 },
+      doing: async (it) => {
+        const since = performance.now()
+        await it.faults.isolate([it.master, await it.client()])
+        await it.events.waitFor(isPromotion, { since, timeoutMs: 60_000 })
+        await it.faults.heal()
+      },
+    })
+  },
+)

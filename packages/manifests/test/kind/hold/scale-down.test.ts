@@ -5,7 +5,7 @@ import { amidWrites, masterKilled, replacePod } from '../../../../e2e/src/driver
 import type { KindCluster } from '../../../../e2e/src/kind.js'
 import { readFinalState } from '../../../../e2e/src/traffic/final-state.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
-import { rounds } from '../../../../e2e/test/kind/rounds.js'
+import { rounds } from '../../../../e2e/test/rounds.js'
 
 const [SCALE_DOWNS, PLAIN_KILLS] = [rounds(1, 10), rounds(1, 5)]
 

@@ -5,7 +5,7 @@ import { watchedBy } from '../../../../e2e/src/drivers/kind/watched-by.js'
 import { isPromotion, type KindCluster, type KindNode } from '../../../../e2e/src/kind.js'
 import { until } from '../../../../e2e/src/until.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
-import { eachRound, rounds } from '../../../../e2e/test/kind/rounds.js'
+import { eachRound, rounds } from '../../../../e2e/test/rounds.js'
 import { fill, kept, nobodySpins, switchesSince } from './state.js'
 
 const cluster = sharedCluster('the sentinels in trouble', { hint: 'sentinels' })

@@ -1,6 +1,6 @@
 import type { EventMatch, KindCluster } from '../../../../e2e/src/kind.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
-import { eachRound } from '../../../../e2e/test/kind/rounds.js'
+import { eachRound } from '../../../../e2e/test/rounds.js'
 import { underWriters } from '../hold/under-writers.js'
 
 const cluster = sharedCluster('two plain failovers in a row', { hint: 'twice' })

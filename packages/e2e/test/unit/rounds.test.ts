@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { wantsAll } from '../../kind/rounds.js'
+import { wantsAll } from '../rounds.js'
 
 test('all rounds are done where they are asked for by that word', () => {
   expect(wantsAll({ ROUNDS: 'all' })).toBe(true)

@@ -1,4 +1,4 @@
-import { HarnessError } from '../../src/kind.js'
+import { HarnessError } from '../src/errors.js'
 
 /** Whether `ROUNDS=all` is set. Whatever else is set is refused: few rounds would be taken for all of them. */
 export const wantsAll = ({ ROUNDS }: NodeJS.ProcessEnv): boolean => {
@@ -14,3 +14,6 @@ export const rounds = (usual: number, all: number): number => (wantsAll(process.
 /** The numbers of the rounds: for `test.for`, where each round is a test of its own. */
 export const eachRound = (usual: number, all: number): readonly number[] =>
   Array.from({ length: rounds(usual, all) }, (_, index) => index + 1)
+
+/** The variants of a `test.each` that run only with `ROUNDS=all`. */
+export const atNight = <const Variant>(...variants: Variant[]): Variant[] => (wantsAll(process.env) ? variants : [])
