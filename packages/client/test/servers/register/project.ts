@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { cp, mkdir, mkdtemp, realpath, rm, symlink } from 'node:fs/promises'
+import { cp, mkdtemp, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ROOT } from '../../../../e2e/test/local/installed.js'
@@ -9,8 +9,6 @@ export const IMPORT = '--import @switchmaster/client/register'
 
 /** `ioredis` is the copy that the client builds on. The others bring their own dependencies, as in a separate install. */
 const PACKAGES = {
-  // The root package is the client as it is published.
-  '@switchmaster/client': '.',
   ioredis: 'packages/client/node_modules/ioredis',
   'ioredis-5': 'neighbours/node_modules/ioredis-5',
   'ioredis-6': 'neighbours/node_modules/ioredis',
@@ -33,10 +31,19 @@ export interface Project {
   remove(): Promise<void>
 }
 
+/** Installs the client as it is published, with the workspace's copies of its dependencies. */
+const installClient = async (folder: string): Promise<void> => {
+  const client = join(ROOT, 'packages/client')
+  const { publishConfig, ...manifest } = JSON.parse(await readFile(join(client, 'package.json'), 'utf8'))
+  await cp(join(client, 'lib'), join(folder, 'lib'), { recursive: true, filter: (path) => !/\.d\.m?ts$/.test(path) })
+  await writeFile(join(folder, 'package.json'), JSON.stringify({ ...manifest, ...publishConfig }))
+  await symlink(join(client, 'node_modules'), join(folder, 'node_modules'))
+}
+
 export const createProject = async (): Promise<Project> => {
   const folder = await realpath(await mkdtemp(join(tmpdir(), 'register-')))
   await cp(new URL('programs', import.meta.url), folder, { recursive: true })
-  await mkdir(join(folder, 'node_modules/@switchmaster'), { recursive: true })
+  await installClient(join(folder, 'node_modules/@switchmaster/client'))
   for (const [name, path] of Object.entries(PACKAGES))
     await symlink(join(ROOT, path), join(folder, 'node_modules', name))
   const run: Project['run'] = (args, env) =>
