@@ -66,8 +66,8 @@ const installInEmptyProject = async (way: string, line: string): Promise<void> =
   await sh(line, cwd)
 }
 
-const lineOfReadme = (part: string): string =>
-  blockWith('README.md', part)
+const lineWith = (page: string, part: string): string =>
+  blockWith(page, part)
     .split('\n')
     .find((line) => line.includes(part)) ?? ''
 
@@ -78,8 +78,9 @@ beforeAll(async () => {
   // Yarn has a default registry of its own, and its cache would serve an earlier tarball of the same version.
   const yarnOptions = `--registry ${await sh('npm config get registry', base)} --cache-folder ${join(base, 'cache')}`
   const lines = {
-    git: lineOfReadme('@git+').replace(CLONE, await snapshot()),
-    npm: lineOfReadme('/tarballs/').replace(CLONE, ROOT),
+    git: lineWith('packages/client/README.md', '@git+').replace(CLONE, await snapshot()),
+    // The README installs only the client, and the printed line adds the other packages.
+    npm: ['set -e', lineWith('README.md', '/tarballs/').replace(CLONE, ROOT), printed].join('\n'),
     pnpm: printed.replace('npm install', 'pnpm add'),
     yarn: printed.replace('npm install', `${join(ROOT, 'scripts/node_modules/.bin/yarn')} add ${yarnOptions}`),
   }
