@@ -1,5 +1,5 @@
 import { renameSync, rmSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { delimiter, join, relative } from 'node:path'
 import { setUp } from './setup/index.mjs'
 import { root } from './setup/paths.mjs'
 import { runQuietly, SetupError } from './setup/shell.mjs'
@@ -27,8 +27,11 @@ function buildClient(env) {
 
 // pnpm runs `prepare` too, whenever it installs the workspace. The root commands build on demand instead.
 const isPnpm = /pnpm[^/\\]*$/.test(process.env.npm_execpath ?? '')
+// A checkout keeps its placeholders. npm also runs `npm install` in its own clone of a git URL, and sets this variable there.
+const { INIT_CWD = '', npm_command: command, _PACOTE_NO_PREPARE_: isNpmsClone } = process.env
+const isInCheckout = ['install', 'ci'].includes(command) && !isNpmsClone && !relative(root, INIT_CWD).startsWith('..')
 if (!isPnpm) {
   // `npm install` in a checkout replaces what pnpm has installed, so the next root command has to install again.
   rmSync(join(root, 'node_modules/.switchmaster-installed'), { force: true })
-  setUp(buildClient)
+  if (!isInCheckout) setUp(buildClient)
 }

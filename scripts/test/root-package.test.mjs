@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
@@ -32,6 +33,18 @@ it("the root has the client's dependencies, in the versions of the catalog", () 
 it('an install from git fetches only the tools that build the client; others belong in scripts/package.json', () => {
   expect(Object.keys(manifest.devDependencies)).toEqual(['@types/node', 'rolldown', 'typescript'])
   for (const version of Object.values(manifest.devDependencies)) expect(version).toMatch(/^\d+\.\d+\.\d+$/)
+})
+
+it.each([
+  [['-e', "require('switchmaster')"]],
+  [['--input-type=module', '-e', "import { createPool } from 'switchmaster'"]],
+  [['--input-type=module', '-e', "import { recordMetrics } from 'switchmaster/otel'"]],
+  [['--require', 'switchmaster/register', '-e', '0']],
+  [[manifest.bin.switchmaster]],
+])('without its build step, node %j fails and names the cause', (args) => {
+  const { status, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' })
+  expect(status).toBe(1)
+  expect(stderr).toMatch(/^Error.*skipped (its|the) build step/m)
 })
 
 it('no root command has a hook, which npm would run before the set-up has installed anything', () => {

@@ -8,6 +8,8 @@ import { placeOf } from './support.js'
 
 const PAGES = [
   'README.md',
+  '../../README.md',
+  '../../docs/index.md',
   '../../docs/guarantees.md',
   '../../docs/failover.md',
   ...[
