@@ -49,7 +49,7 @@ const UNDER_LOAD: readonly Group[] = ['reads', 'writes', 'pipelines', 'transacti
 /** The table and the sentence on speed of the front pages. */
 export const headline = (sets: ResultSets): string =>
   `${headlineTable(faultsOf(sets), faultRuns(sets))}\n\n${paragraph(
-    `With 64 or more commands in flight, it is ${againstIoredis(sets, ...UNDER_LOAD)} times as fast as ioredis with auto-pipelining, and
+    `Without \`durable\`, and with 64 or more small commands in flight, Switchmaster is ${againstIoredis(sets, ...UNDER_LOAD)} times as fast as ioredis with auto-pipelining, and
     ${againstFastest(sets, ...UNDER_LOAD)} times as fast as the fastest other client, node-redis.`,
   )}`
 
