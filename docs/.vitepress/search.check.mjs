@@ -12,7 +12,7 @@ const FIRST_RESULTS = {
   timeout: 'client/configuration',
   'data loss': 'guarantees',
   downtime: 'guarantees',
-  latency: 'benchmarks',
+  latency: 'benchmark-details',
   'network partition': 'guarantees',
   'certificate rotation': 'kubernetes/credential-rotation',
   READONLY: 'troubleshooting',

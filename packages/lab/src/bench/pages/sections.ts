@@ -33,7 +33,9 @@ const speedMethod = (results: LocalResults): string =>
 /** The method of a result file that has faults. */
 const faultMethod = (results: LocalResults): readonly string[] => {
   const { runs, all, figures } = results
-  const rates = figures.filter(({ metric }) => /(?<!lagging)-rate$/.test(metric)).map(({ median }) => median ?? 0)
+  const rates = figures
+    .filter(({ metric }) => metric.endsWith('-rate') && !metric.includes('lagging'))
+    .map(({ median }) => median ?? 0)
   const load = medianOf(all.filter(({ kind }) => isFaultKind(kind)).map((run) => run.load))
   return [
     machineAndVersions(results),

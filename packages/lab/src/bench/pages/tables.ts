@@ -46,13 +46,13 @@ export const memoryTable = (results: Results): string =>
 /** Each peer appears only in its best configurations, and the servers have the recommended settings. */
 export const headlineTable = (results: Figures, runs: string): string => {
   const columns: readonly Column[] = [
-    ['Lost in a planned failover', 'planned-min-replicas-lost', 'count'],
+    ['Writes lost in a planned failover', 'planned-min-replicas-lost', 'count'],
     ['Lost in a crash', 'kill-lagging-min-replicas-lost', 'count'],
     ['Lost in a partition of 8\u00a0s', 'partition-min-replicas-lost', 'count'],
     ['Downtime in a crash', 'kill-lagging-min-replicas-downtime', 'ms'],
   ]
   return markdownTable(
-    [`Acknowledged writes, median of ${runs} runs`, ...columns.map(([heading]) => heading)],
+    [`Median of ${runs} runs`, ...columns.map(([heading]) => heading)],
     [OURS, DURABLE, TUNED, WITH_WAIT, POLLING].map((client) => [
       labelOf(client),
       ...columns.map(([, metric, unit]) => show(figureOf(results, metric, client).median, unit)),
