@@ -5,6 +5,9 @@ const PHONE = 48
 const NARROWEST_PROSE = 20
 const PADDING = 2
 
+/** Figures are compared down a column, so a table of up to this many columns gets a smaller font instead of being stacked. */
+const MAX_FIGURE_COLUMNS = 6
+
 const textOf = ({ children }) => children.map(({ content }) => content).join('')
 const longest = (texts) => Math.max(...texts.map(({ length }) => length))
 
@@ -24,7 +27,12 @@ function prepare(tokens) {
     column.push(text)
   }
   const width = columns.reduce((sum, column) => sum + widthOf(column), 0)
-  if (width > PHONE) tokens[0].attrSet('class', 'wide')
+  const isFigures =
+    columns.length <= MAX_FIGURE_COLUMNS &&
+    columns
+      .slice(1)
+      .every(([, ...texts]) => texts.every((text) => /^\d\S*( \(\S+\))?$/.test(text.replaceAll('\u00a0', ''))))
+  if (width > PHONE) tokens[0].attrSet('class', isFigures ? 'figures' : 'wide')
 }
 
 /** Marks the tables that do not fit a phone and labels their cells, so that prose.css can stack each row. */
