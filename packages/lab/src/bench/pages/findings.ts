@@ -79,7 +79,7 @@ export const findings = (sets: ResultSets): string => {
     `**After a crash, the downtime is Sentinel's.** Writes resumed after ${time('kill-min-replicas-downtime', OURS)}, against
     ${time('kill-min-replicas-downtime', TUNED)} with tuned ioredis, ${time('kill-min-replicas-downtime', PLAIN)} with its defaults, and
     ${time('kill-min-replicas-downtime', POLLING)} with tuned node-redis.`,
-    `**Reads are faster than with any other client, and writes about level with the fastest.** With 64 to 512 commands in flight, throughput
+    `**Throughput is about level with the fastest other client, and higher for hashes and pipelines.** With 64 to 512 commands in flight, throughput
     is ${againstFastest(sets, 'reads', 'pipelines')} times the fastest peer's for reads and pipelines, and
     ${againstFastest(sets, 'writes', 'transactions')} times for writes, scripts and transactions. It is ${againstFastest(sets, 'large', 'few')} times
     with large values, or with 1 to 8 commands in flight. The machine is noisy, so see the
