@@ -9,16 +9,13 @@ import { paragraph, range } from './prose.js'
 import { faultsOf, figureOf, type ResultSets, show } from './results.js'
 import { headlineTable } from './tables.js'
 
+const isUnderLoad = ({ setup, inFlight }: Row): boolean => setup === DEFAULTS && inFlight >= 64
+
 /** The groups of throughput rows that the findings summarize. */
 const GROUPS = {
-  reads: ({ setup, workload, inFlight }) =>
-    setup === DEFAULTS && inFlight >= 64 && ['get', 'hgetall'].includes(workload),
-  writes: ({ setup, workload, inFlight }) =>
-    setup === DEFAULTS && inFlight >= 64 && ['set', 'incr', 'script'].includes(workload),
-  pipelines: ({ workload }) => workload === 'pipeline',
-  transactions: ({ workload }) => workload === 'multi',
-  large: ({ workload }) => /-(16kb|1mb)$/.test(workload),
-  few: ({ workload, inFlight }) => inFlight <= 8 && (workload === 'get' || workload === 'set'),
+  reads: (row) => isUnderLoad(row) && ['get', 'hgetall', 'pipeline'].includes(row.workload),
+  writes: (row) => isUnderLoad(row) && ['set', 'incr', 'script', 'multi'].includes(row.workload),
+  largeOrFew: ({ workload, inFlight }) => /-(16kb|1mb)$/.test(workload) || inFlight <= 8,
 } as const satisfies Record<string, (row: Row) => boolean>
 
 type Group = keyof typeof GROUPS
@@ -44,13 +41,11 @@ const againstIoredis = (sets: ResultSets, ...groups: Group[]): string =>
 const faultRuns = ({ published, losses }: ResultSets): string =>
   [...new Set([published.runs, losses.runs])].sort((a, b) => a - b).join(' or ')
 
-const UNDER_LOAD: readonly Group[] = ['reads', 'writes', 'pipelines', 'transactions']
-
 /** The table and the sentence on speed of the front pages. */
 export const headline = (sets: ResultSets): string =>
   `${headlineTable(faultsOf(sets), faultRuns(sets))}\n\n${paragraph(
-    `Without \`durable\`, and with 64 or more small commands in flight, Switchmaster is ${againstIoredis(sets, ...UNDER_LOAD)} times as fast as ioredis with auto-pipelining, and
-    ${againstFastest(sets, ...UNDER_LOAD)} times as fast as the fastest other client, node-redis.`,
+    `Without \`durable\`, and with 64 or more small commands in flight, Switchmaster is ${againstIoredis(sets, 'reads', 'writes')} times as fast as ioredis with auto-pipelining, and
+    ${againstFastest(sets, 'reads', 'writes')} times as fast as the fastest other client, node-redis.`,
   )}`
 
 export const findings = (sets: ResultSets): string => {
@@ -80,8 +75,8 @@ export const findings = (sets: ResultSets): string => {
     ${time('kill-min-replicas-downtime', TUNED)} with tuned ioredis, ${time('kill-min-replicas-downtime', PLAIN)} with its defaults, and
     ${time('kill-min-replicas-downtime', POLLING)} with tuned node-redis.`,
     `**Throughput is about level with the fastest other client, and higher for hashes and pipelines.** With 64 to 512 commands in flight, throughput
-    is ${againstFastest(sets, 'reads', 'pipelines')} times the fastest peer's for reads and pipelines, and
-    ${againstFastest(sets, 'writes', 'transactions')} times for writes, scripts and transactions. It is ${againstFastest(sets, 'large', 'few')} times
+    is ${againstFastest(sets, 'reads')} times the fastest peer's for reads and pipelines, and
+    ${againstFastest(sets, 'writes')} times for writes, scripts and transactions. It is ${againstFastest(sets, 'largeOrFew')} times
     with large values, or with 1 to 8 commands in flight. The machine is noisy, so see the
     [margins](benchmark-details.md#throughput) before you rely on a small difference.`,
   ]
