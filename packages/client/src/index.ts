@@ -51,6 +51,7 @@ export type { CacheStats, Stats } from './delivery/tally.js'
 export type { CallOptions, Commands } from './delivery/with.js'
 export type { Durable, DurableOptions } from './durable/durable.js'
 export { DurabilityError } from './durable/errors.js'
+export type { LeaseStats } from './lease/write-lease.js'
 export { type Logger, logTo } from './log-to.js'
 export type { LossReason, LostCommand, WritesLostEvent } from './loss/report.js'
 export type { CacheKeys, CacheLimits } from './options/cache.js'
@@ -82,7 +83,6 @@ export type { Switchover, SwitchoverProgress, SwitchoverStep } from './switchove
 export type * from './topology/events.js'
 export type { TopologyReplica, TopologySentinel } from './topology/snapshot.js'
 export type { Topology } from './topology/topology.js'
-export type { LeaseStats } from './topology/write-lease.js'
 export {
   AbstractConnector,
   Cluster,

@@ -14,11 +14,11 @@ import { UNTRACKED } from './delivery/options.js'
 import { Recovery } from './delivery/recovery.js'
 import type { Adapter } from './ioredis/adapter.js'
 import { LossReporter } from './loss/reporter.js'
-import type { TrailingRole } from './loss/trailing-role.js'
 import type { ExactlyOnce } from './once/exactly-once.js'
 import type { ResolvedSentinel } from './options/resolved.js'
 import type { ClientReads, ReadsParts } from './reads/client-reads.js'
 import { Session } from './session/session.js'
+import type { TrailingRole } from './writes/trailing-role.js'
 
 /** The stages of one client. A feature that is off has none. */
 export interface Stages {

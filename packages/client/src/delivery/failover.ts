@@ -1,5 +1,5 @@
+import type { LeaseStatus } from '../lease/write-lease.js'
 import type { Failover } from '../options/types.js'
-import type { LeaseStatus } from '../topology/write-lease.js'
 
 /** What one client sees of a failover. */
 export interface GateInput {

@@ -1,7 +1,7 @@
 import { type Channel, channel } from 'node:diagnostics_channel'
 import type { Sendable } from '../ioredis/command.js'
+import type { LeaseStats } from '../lease/write-lease.js'
 import type { MasterWatch } from '../topology/master-watch.js'
-import type { LeaseStats } from '../topology/write-lease.js'
 
 /** A client's counters since it was created. */
 export interface Stats {

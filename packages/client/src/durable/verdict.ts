@@ -1,7 +1,7 @@
 import { sameAddress } from '../base/address.js'
+import type { Count } from '../replication/count.js'
 import type { ServerDescription } from '../server/description.js'
 import { type HistoryPoint, hasAll, isSuccessor } from '../server/replication.js'
-import type { Count } from './count.js'
 
 /** What is known of a write that has been answered. */
 export interface ExecutedWrite {

@@ -8,11 +8,11 @@ import type { Adapter } from '../ioredis/adapter.js'
 import { ownCommand } from '../ioredis/command.js'
 import { isReplyError } from '../ioredis/results.js'
 import type { ReplicaCount } from '../options/once.js'
+import type { Count, ReplicaCounter } from '../replication/replica-counter.js'
+import { type Cover, WAIT_SLICE_MS, WaitLoop } from '../replication/wait-loop.js'
 import { abilitiesOf, serverOf, versionInHello } from '../server/description.js'
 import { isDenied } from '../server/exchange.js'
-import type { Count, ReplicaCounter } from './replica-counter.js'
 import type { WaitResult } from './verdict.js'
-import { type Cover, WAIT_SLICE_MS, WaitLoop } from './wait-loop.js'
 
 const CHANNEL = '__switchmaster__:durable'
 const MORE_THAN_ANY_CLUSTER = 1_000_000

@@ -1,6 +1,6 @@
+import type { MarkerProgress } from '../writes/marker-evidence.js'
+import { reachOf, type Span } from '../writes/span.js'
 import type { Shared } from './lineage.js'
-import type { MarkerProgress } from './marker-evidence.js'
-import { reachOf, type Span } from './span.js'
 
 /** What is known about a new master's copy of the writes that an earlier master acknowledged. */
 export interface Evidence {

@@ -1,8 +1,8 @@
 import type { Sendable } from '../ioredis/command.js'
 import type { JournalLimits } from '../options/loss.js'
+import type { Span } from '../writes/span.js'
 import type { Fate } from './bounds.js'
 import type { LostCommand } from './report.js'
-import type { Span } from './span.js'
 
 /** Entries are packed into buffers, because the garbage collector would have to move each retained object. */
 interface Chunk {

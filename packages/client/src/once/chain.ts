@@ -1,4 +1,4 @@
-import { type MarkerProgress, progressOf } from '../loss/marker-evidence.js'
+import { type MarkerProgress, progressOf } from '../writes/marker-evidence.js'
 import { warnOfUnkeptReplies } from './errors.js'
 import { encode, isError, type Progress, readProgress } from './marker.js'
 import type { ConnectionParts } from './parts.js'

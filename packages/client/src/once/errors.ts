@@ -1,7 +1,7 @@
 import { SwitchmasterError, UncertainWriteError } from '../base/errors.js'
 import { warnOnce } from '../base/warn.js'
-import type { Count } from '../durable/count.js'
 import { DurabilityError } from '../durable/errors.js'
+import type { Count } from '../replication/count.js'
 import type { Verdict } from './doubt.js'
 
 export const replyGone = (name: string): SwitchmasterError =>

@@ -1,6 +1,6 @@
 import type { Clock } from '../base/clock.js'
-import type { Round } from '../durable/replica-counter.js'
-import { type Cover, WAIT_SLICE_MS, WaitLoop } from '../durable/wait-loop.js'
+import type { Round } from '../replication/replica-counter.js'
+import { type Cover, WAIT_SLICE_MS, WaitLoop } from '../replication/wait-loop.js'
 import { encodeCommand } from '../server/exchange.js'
 import { isError, type Marker, obstacleOf } from './marker.js'
 import type { Wire } from './wire.js'

@@ -3,12 +3,12 @@ import type { Address } from '../base/address.js'
 import { type Clock, timeOfDay } from '../base/clock.js'
 import { tellListeners } from '../base/tell-listeners.js'
 import { warnOnce } from '../base/warn.js'
+import type { LeaseChange } from '../lease/write-lease.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import type { TopologyEventBase, TopologyEvents } from './events.js'
 import type { TopologyReplica, TopologySentinel, TopologySnapshot } from './snapshot.js'
 import type { Consequence } from './state.js'
 import type { Topology } from './topology.js'
-import type { LeaseChange } from './write-lease.js'
 
 export const LEASE_WAIVED: string =
   'writes continue without a lease, and a failover can lose them: the master has a replica that does not confirm ' +

@@ -1,8 +1,8 @@
 import { type Address, formatAddress } from '../base/address.js'
+import type { WriteLease } from '../lease/write-lease.js'
 import type { Prober } from '../promotion/probe.js'
 import type { Replica } from '../sentinels/answer.js'
 import { healthOf } from '../sentinels/replica-health.js'
-import type { WriteLease } from './write-lease.js'
 
 /** What clients act on, of all that is known of their master. */
 interface MasterStatus {

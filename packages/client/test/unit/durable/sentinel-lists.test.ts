@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { KnownReplicas } from '../../../src/replication/known-replicas.js'
 import type { Doubt, Replica } from '../../../src/sentinels/answer.js'
-import { KnownReplicas } from '../../../src/topology/known-replicas.js'
 import { Suspicions } from '../../../src/topology/suspicions.js'
 
 const node = (port: number) => ({ host: 'redis', port })

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { boundsOf } from '../../../src/loss/bounds.js'
 import { compare, type Past } from '../../../src/loss/evidence.js'
-import { SampleLog } from '../../../src/loss/sample-log.js'
-import { spanAt } from '../../../src/loss/span.js'
+import { SampleLog } from '../../../src/replication/sample-log.js'
 import { type Persistence, persistenceIn } from '../../../src/server/persistence.js'
 import type { Sighting } from '../../../src/server/sightings.js'
+import { spanAt } from '../../../src/writes/span.js'
 
 const LOADED: Persistence = { aofBytes: 900, hasLoadedKeys: undefined }
 

@@ -114,13 +114,13 @@ export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
   {
     name: 'the lease lasts twice as long',
     found: /^lost: /,
-    changes: [{ file: 'topology/lease.js', replace: 'doubtSince + leaseMs;', by: 'doubtSince + 2 * leaseMs;' }],
+    changes: [{ file: 'lease/rules.js', replace: 'doubtSince + leaseMs;', by: 'doubtSince + 2 * leaseMs;' }],
     plan: ISOLATED,
   },
   {
     name: 'a single sentinel renews the lease',
     found: /^lost: /,
-    changes: [{ file: 'topology/sentinel-votes.js', replace: 'byMajority ?? -Infinity', by: 'times[0]' }],
+    changes: [{ file: 'lease/sentinel-votes.js', replace: 'byMajority ?? -Infinity', by: 'times[0]' }],
     plan: ISOLATED,
   },
   {

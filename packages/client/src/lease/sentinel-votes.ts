@@ -1,9 +1,9 @@
 import { type Address, sameAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { masterQuestion, readMaster } from '../sentinels/answer.js'
-import type { TopologyState } from './state.js'
-import type { Sentinels } from './surroundings.js'
-import { isMajority } from './views.js'
+import type { TopologyState } from '../topology/state.js'
+import type { Sentinels } from '../topology/surroundings.js'
+import { isMajority } from '../topology/views.js'
 import type { SentinelWitness } from './write-lease.js'
 
 export interface VotesParts {

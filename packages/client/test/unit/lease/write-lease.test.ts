@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
+import { WriteLease } from '../../../src/lease/write-lease.js'
 import { FAILOVER } from '../../../src/options/defaults.js'
 import type { Failover } from '../../../src/options/types.js'
-import type { KnownReplica } from '../../../src/topology/known-replicas.js'
-import { confirmedOffset } from '../../../src/topology/standing.js'
-import { WriteLease } from '../../../src/topology/write-lease.js'
+import type { KnownReplica } from '../../../src/replication/known-replicas.js'
+import { confirmedOffset } from '../../../src/replication/replicas.js'
 import { ManualClock } from '../delivery/manual-clock.js'
 
 const MASTER = { host: 'master', port: 6379 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isResyncing } from '../../../src/connection/resync.js'
+import { isResyncing } from '../../../src/replication/resync.js'
 
 const address = { host: 'replica', port: 6379 }
 const known = (isDown: boolean) => [

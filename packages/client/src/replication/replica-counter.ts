@@ -12,9 +12,9 @@ import {
   parseMasterRole,
   replicationIn,
 } from '../server/replication.js'
-import type { KnownReplica } from '../topology/known-replicas.js'
-import { type Standing, standingsOf } from '../topology/standing.js'
 import { type Count, countReplicas, replicasFor } from './count.js'
+import type { KnownReplica } from './known-replicas.js'
+import { type Standing, standingsOf } from './replicas.js'
 import { selfReportOf, URGENT_AGE_MS, USUAL_AGE_MS } from './self-reports.js'
 
 export type { Count }

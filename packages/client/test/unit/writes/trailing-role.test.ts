@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { TrailingRole } from '../../../src/loss/trailing-role.js'
+import { TrailingRole } from '../../../src/writes/trailing-role.js'
 
 it('stops within the first window of a burst, and resumes after a quiet one', () => {
   const planTrailer = vi.fn()

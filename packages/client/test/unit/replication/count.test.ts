@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { countReplicas, replicasFor } from '../../../src/durable/count.js'
-import { offsetOfWrites } from '../../../src/durable/replica-counter.js'
 import type { ReplicaCount } from '../../../src/options/once.js'
+import { countReplicas, replicasFor } from '../../../src/replication/count.js'
+import type { KnownReplica } from '../../../src/replication/known-replicas.js'
+import { offsetOfWrites } from '../../../src/replication/replica-counter.js'
+import { type SelfReport, type Standing, standingsOf } from '../../../src/replication/replicas.js'
 import { parseMasterRole } from '../../../src/server/replication.js'
-import type { KnownReplica } from '../../../src/topology/known-replicas.js'
-import { type SelfReport, type Standing, standingsOf } from '../../../src/topology/standing.js'
 
 const at = (host: string, port = 6379) => ({ host, port })
 

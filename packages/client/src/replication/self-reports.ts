@@ -2,7 +2,7 @@ import { type Address, formatAddress } from '../base/address.js'
 import { within } from '../base/within.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { MasterWatch } from '../topology/master-watch.js'
-import type { SelfReport } from '../topology/standing.js'
+import type { SelfReport } from './replicas.js'
 
 /** Sentinel reads a replica's priority this often too. */
 export const USUAL_AGE_MS = 10_000

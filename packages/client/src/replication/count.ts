@@ -1,6 +1,6 @@
 import { formatAddress } from '../base/address.js'
 import type { ReplicaCount } from '../options/once.js'
-import { isEligible, type Standing } from '../topology/standing.js'
+import { isEligible, type Standing } from './replicas.js'
 
 /** A write is durable if `reached` is at least `required`. */
 export interface Count {

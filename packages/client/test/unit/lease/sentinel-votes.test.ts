@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { SentinelVotes } from '../../../src/lease/sentinel-votes.js'
 import type { Reply } from '../../../src/sentinels/answer.js'
-import { SentinelVotes } from '../../../src/topology/sentinel-votes.js'
 import type { TopologyState } from '../../../src/topology/state.js'
 import type { Sentinels } from '../../../src/topology/surroundings.js'
 import { ManualClock } from '../delivery/manual-clock.js'

@@ -1,10 +1,10 @@
 import { sameAddress } from '../base/address.js'
+import type { Access } from '../connection/access.js'
+import { nodeEndpoint } from '../connection/connect-to.js'
 import { parseInfo } from '../server/info.js'
 import { type ConnectedReplica, connectedReplicas } from '../server/replication.js'
-import type { KnownReplica } from '../topology/known-replicas.js'
 import type { MasterWatch } from '../topology/master-watch.js'
-import type { Access } from './access.js'
-import { nodeEndpoint } from './connect-to.js'
+import type { KnownReplica } from './known-replicas.js'
 
 /** The master is asked at this interval, and only while a write waits for replicas. */
 const POLL_MS = 500

@@ -2,7 +2,7 @@ import type { Clock } from '../base/clock.js'
 import { ownCommand, type Sendable } from '../ioredis/command.js'
 import { definedScriptOf } from '../ioredis/scripts.js'
 import type { Send } from '../ioredis/stage.js'
-import { parseSample, type Sample } from './sample.js'
+import { parseSample, type Sample } from '../replication/sample.js'
 
 /** A script that takes less ends before Sentinel can promote a replica. */
 const FAST_MS = 30

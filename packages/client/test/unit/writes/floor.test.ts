@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { ownCommand } from '../../../src/ioredis/command.js'
-import { Floor } from '../../../src/loss/floor.js'
 import { Journal } from '../../../src/loss/journal.js'
-import { spanAt } from '../../../src/loss/span.js'
+import { Floor } from '../../../src/writes/floor.js'
+import { spanAt } from '../../../src/writes/span.js'
 
 const offsetsOf = (floor: Floor, replies: number) =>
   Array.from({ length: replies }, () => {

@@ -10,7 +10,7 @@ import {
   type LeaseFacts,
   type LeasePolicy,
   reviewLease,
-} from './lease.js'
+} from './rules.js'
 
 /** The acknowledged writes of one connection to the master. */
 export interface LeasedWrites {
