@@ -1,3 +1,4 @@
+import type { UserPermissions } from '../server/permissions.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 import type { Watcher } from '../topology/watcher.js'
 import type { ClientSettings } from './settings.js'
@@ -8,3 +9,7 @@ export interface Access {
   readonly watch: MasterWatch
   readonly settings: ClientSettings
 }
+
+/** What the client's current user may call on the master. */
+export const permissionsOf = ({ watch, settings }: Pick<Access, 'watch' | 'settings'>): UserPermissions =>
+  watch.facts.permissions.of(settings.username?.())

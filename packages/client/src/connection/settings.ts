@@ -35,6 +35,8 @@ export interface ClientSettings {
   readonly joining: Joining | undefined
   /** As they are now. */
   readonly secrets: () => DataSecrets
+  /** The user name as it was last read. Unlike `secrets`, it reads no file. */
+  readonly username?: () => string | undefined
   /** Where a function of the program gives the user name and password. */
   readonly provided?: ProvidedCredentials | undefined
   readonly advice?: Advice
@@ -74,6 +76,7 @@ export const clientSettings = (
       ...(options.tls && options.enableTLSForSentinelMode ? { tls: options.tls as ConnectionOptions } : {}),
     }
   },
+  username: () => options.username,
   provided: keeper.provided,
   advice: (setting) =>
     setting === 'password' && keeper.overridden

@@ -1,3 +1,4 @@
+import type { Address } from '../base/address.js'
 import { excerpt } from '../base/excerpt.js'
 import { describeServer, helloField, INFO_SECTIONS, type ServerDescription } from './description.js'
 import { type Commands, isDenied } from './exchange.js'
@@ -90,4 +91,14 @@ export const interviewOn = (connection: SideConnection, sightings: Sightings): I
     whenEnded: (listener) => socket.once('close', listener),
     end: () => socket.destroy(),
   }
+}
+
+/** Asks a node for its role and description on a connection of its own, and closes that connection. */
+export const askOnce = async (
+  prober: { interview(address: Address, signal: AbortSignal): Promise<Interview> },
+  address: Address,
+  signal: AbortSignal,
+): Promise<RoleAnswer & Identity> => {
+  const interview = await prober.interview(address, signal)
+  return interview.askRoleAndIdentity(signal).finally(interview.end)
 }

@@ -6,6 +6,7 @@ import type { Heartbeat } from '../sentinels/link.js'
 import { abilitiesOf, type ServerDescription } from '../server/description.js'
 import { LoadedScripts } from '../server/loaded-scripts.js'
 import { OpenScans } from '../server/open-scans.js'
+import { Permissions } from '../server/permissions.js'
 import { Sightings } from '../server/sightings.js'
 import { Quarantine } from './quarantine.js'
 
@@ -22,6 +23,7 @@ export class MasterFacts {
   readonly scripts: LoadedScripts = new LoadedScripts()
   readonly scans: OpenScans = new OpenScans()
   readonly sightings: Sightings = new Sightings()
+  readonly permissions: Permissions = new Permissions()
   readonly #isolation: Failover['isolation']
   readonly #quarantine = new Quarantine()
   readonly #reached = new Set<string>()
