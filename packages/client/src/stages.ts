@@ -18,6 +18,7 @@ import type { ExactlyOnce } from './once/exactly-once.js'
 import type { ResolvedSentinel } from './options/resolved.js'
 import type { ClientReads, ReadsParts } from './reads/client-reads.js'
 import { Session } from './session/session.js'
+import { WriteTracker } from './writes/tracker.js'
 import type { TrailingRole } from './writes/trailing-role.js'
 
 /** The stages of one client. A feature that is off has none. */
@@ -25,6 +26,8 @@ export interface Stages {
   readonly reads?: ClientReads | undefined
   readonly autoPipelining?: AutoPipelineCounter | undefined
   readonly session: Session
+  readonly writes?: WriteTracker | undefined
+  /** This is no stage itself: it observes `writes`. */
   readonly loss?: LossReporter | undefined
   readonly trailingRole?: TrailingRole | undefined
   readonly cache?: ClientCache | undefined
@@ -37,16 +40,16 @@ export interface Stages {
 }
 
 /** The order of the stages. Each comment names the methods of `Stage` that it has. */
-const ORDER: ReadonlyArray<keyof Stages> = [
+const ORDER: ReadonlyArray<Exclude<keyof Stages, 'loss'>> = [
   // reads/client-reads.ts, with `readFrom`. issue: sends a read to another node, or passes it on to the master.
   'reads',
   // connection/auto-pipelining.ts, with `enableAutoPipelining`. issue: counts the command.
   'autoPipelining',
   // session/session.ts. issue, reply, status: binds the command to its database and transaction, and confirms changes.
   'session',
-  // loss/reporter.ts, with `failover.reportLoss` or a lease. send, input, reply, status: records acknowledged writes.
-  'loss',
-  // loss/trailing-role.ts, with the same unless there is `once`. receive, status: takes the reply to a ROLE behind writes.
+  // writes/tracker.ts, with `failover.reportLoss` or a lease. send, input, reply, status: records acknowledged writes.
+  'writes',
+  // writes/trailing-role.ts, with the same unless there is `once`. receive, status: takes the reply to a ROLE behind writes.
   'trailingRole',
   // cache/client-cache.ts, with `cache`. send, reply, push, status: answers hits, fills and invalidates.
   'cache',
@@ -136,17 +139,14 @@ const failoverStages = (
   const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
   const delivery: Delivery = new Delivery({ ...shared, policy: once ?? UNTRACKED, failover, resend, reading, waitedMs })
   const recordsWrites = connector.isForMaster && (loss !== undefined || failover.isolation !== 'serve')
-  const reporter = recordsWrites
-    ? new LossReporter(
-        { redis, connector, marker: once, reports: loss !== undefined, ...connector.access },
-        loss?.journal,
-      )
-    : undefined
+  const tracked = { redis, connector, marker: once, ...connector.access }
+  const writes = recordsWrites ? new WriteTracker(tracked) : undefined
   return {
     autoPipelining: redis.options.enableAutoPipelining ? new AutoPipelineCounter(redis.options) : undefined,
     session,
-    loss: reporter,
-    trailingRole: reporter?.trailingRole,
+    writes,
+    loss: writes && loss && new LossReporter(tracked, writes, loss.journal),
+    trailingRole: writes?.trailingRole,
     silence,
     authentication: new Authentication(redis, redis.options, {
       secrets: origin.secrets,

@@ -2,13 +2,15 @@ import { Socket as NetSocket, type Socket } from 'node:net'
 import { AbstractConnector } from 'ioredis'
 import { type Address, sameAddress } from '../base/address.js'
 import { SwitchmasterError, userFunctionError } from '../base/errors.js'
+import type { NodeClient } from '../replication/parts.js'
 import { healthOf, mayBeUp } from '../sentinels/replica-health.js'
+import type { UserPermissions } from '../server/permissions.js'
 import { type Interview, interviewOn } from '../server/role.js'
-import { SideConnection } from '../server/side-connection.js'
+import { type Endpoint, SideConnection } from '../server/side-connection.js'
 import type { Follower } from '../topology/followers.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 import type { Watcher } from '../topology/watcher.js'
-import type { Access } from './access.js'
+import { type Access, permissionsOf } from './access.js'
 import { connectTo, MOVED, nodeEndpoint } from './connect-to.js'
 import { closedError, dataError, diagnose, notTheRole } from './errors.js'
 import { JoinedWrites } from './joined-writes.js'
@@ -40,7 +42,7 @@ const SHORT_LIVED_MS = 1000
  * right one. `connect()` never rejects, because ioredis takes a rejection for the end: a failed attempt resolves with
  * a destroyed socket, which ioredis counts, reports and retries like any lost connection.
  */
-export class TopologyConnector extends AbstractConnector implements Follower {
+export class TopologyConnector extends AbstractConnector implements Follower, NodeClient {
   /** Set once, by the client's own constructor: ioredis makes this one before. */
   owner: Owner | undefined
   /** Why the last attempt failed; `undefined` after one that succeeded. */
@@ -66,6 +68,18 @@ export class TopologyConnector extends AbstractConnector implements Follower {
   /** What it takes to reach every server of this cluster. */
   get access(): Access {
     return { watcher: this.#watcher, watch: this.watch, settings: this.#settings }
+  }
+
+  get username(): string | undefined {
+    return this.#settings.username?.()
+  }
+
+  get permissions(): UserPermissions {
+    return permissionsOf(this.access)
+  }
+
+  endpoint(address: Address): Endpoint {
+    return nodeEndpoint(address, this.#settings)
   }
 
   get isForMaster(): boolean {

@@ -9,6 +9,7 @@ import { type Sendable, sizeOf } from '../ioredis/command.js'
 import type { Stage, Status } from '../ioredis/stage.js'
 import type { Timing } from '../options/types.js'
 import { serverOf } from '../server/description.js'
+import { EMPTY_COMMAND } from '../server/exchange.js'
 import { handshakeTimeoutOf, nodeEndpoint } from './connect-to.js'
 import type { TopologyConnector } from './connector.js'
 import { checkLiveness, type Silence, type Verdict } from './liveness.js'
@@ -23,9 +24,6 @@ export interface Sample {
 
 export const hasProgressed = (before: Sample, after: Sample): boolean =>
   after.received !== before.received || (before.unsent > 0 && after.unsent !== before.unsent)
-
-/** The server reads this at any time, also from a client that is blocked or inside MULTI, and sends no reply. */
-const EMPTY_COMMAND = '*0\r\n'
 
 /** A reply that the server has sent together with its verdict may arrive a little later. */
 const OVERTAKEN_MS = 100

@@ -43,7 +43,7 @@ export interface Departure {
 }
 
 export interface ChangeoverParts
-  extends Pick<DeliveryOptions, 'redis' | 'connector' | 'failover' | 'clock' | 'reading'> {
+  extends Pick<DeliveryOptions, 'redis' | 'connector' | 'policy' | 'failover' | 'clock' | 'reading'> {
   readonly gate: Gate
   /** What later writes have to wait for. */
   readonly unfinished: () => GateInput['unfinished']
@@ -216,7 +216,7 @@ export class Changeover implements Owner {
   }
 
   #input(): GateInput {
-    const { connector, redis, unfinished } = this.#parts
+    const { connector, redis, policy, unfinished } = this.#parts
     const { isFenced, isOverdue, isIsolated, lease } = connector.watch
     // A connection to the right node counts once its handshake is over. Any other is left before that.
     const leadsTo = connector.leadsTo === 'right' && redis.status !== 'ready' ? 'none' : connector.leadsTo
@@ -224,7 +224,7 @@ export class Changeover implements Owner {
     return {
       fence: isOverdue ? 'overdue' : isFenced ? 'closed' : 'open',
       quorum: isIsolated ? 'lost' : 'held',
-      lease: lease.status,
+      lease: lease.status === 'valid' || (lease.status === 'waived' && !policy.leaseLimit) ? 'valid' : 'expired',
       connection: isLeaving ? 'unwanted' : leadsTo,
       unfinished: this.#stopWaiting ? 'subscribers' : unfinished(),
     }

@@ -1,4 +1,3 @@
-import type { LeaseStatus } from '../lease/write-lease.js'
 import type { Failover } from '../options/types.js'
 
 /** What one client sees of a failover. */
@@ -7,8 +6,8 @@ export interface GateInput {
   readonly fence: 'open' | 'closed' | 'overdue'
   /** Whether a majority of them is heard. */
   readonly quorum: 'held' | 'lost'
-  /** Whether this process may still write to the master. */
-  readonly lease: LeaseStatus
+  /** Whether this client may still write to the master. A waived lease is valid, unless its writes are durable. */
+  readonly lease: 'valid' | 'expired'
   /** Where the connection leads. One that the program wants replaced is `unwanted`, and merely answers what it was sent. */
   readonly connection: 'none' | 'right' | 'wrong' | 'unwanted'
   /** What writes wait for besides: the end of a lost transaction, refused writes, or the subscribers of this process. */

@@ -13,7 +13,7 @@ import { selectedBy, withSelects } from './databases.js'
 import { fenceTimeout, heldTooMuch, promotionPending, quorumLost } from './errors.js'
 import { decide, type Event, type GateInput, type GateState } from './failover.js'
 import { historyOf, markUnsent, record, stillNeeded, stillWaiting } from './history.js'
-import type { DeliveryOptions } from './options.js'
+import type { DeliveryOptions, RetryPolicy } from './options.js'
 import type { Tally } from './tally.js'
 
 export interface GateParts extends Pick<DeliveryOptions, 'redis' | 'connector' | 'policy' | 'failover' | 'clock'> {
@@ -38,6 +38,16 @@ const NO_LIMITS: Limits = { maxHeldCommands: Number.POSITIVE_INFINITY, maxHeldBy
 
 const HEALTH_CHECKS: ReadonlySet<string> = new Set(['ping', 'echo', 'info', 'role'])
 
+/** Durable writes that wait for the lease are checked against their time limit at this interval. */
+const LEASE_CHECK_MS = 100
+
+/** Raises the number of items to take until it divides no pipeline. */
+const withWholePipeline = (items: readonly Item[], least: number): number => {
+  let count = least
+  while (items[count]?.stream !== undefined && items[count]?.stream === items[count - 1]?.stream) count++
+  return count
+}
+
 const inThisContext = <T>(work: () => T): T => work()
 
 /**
@@ -48,7 +58,7 @@ export class Gate {
   readonly #parts: GateParts
   readonly #held = new Held()
   #state: GateState = { type: 'open' }
-  #stopWaiting: () => void = () => {}
+  #stopWaiting: (() => void) | undefined
   /** The commands that follow when ioredis has sent its queues, and the database that the first is meant for. */
   #next: { readonly items: readonly HeldItem[]; readonly select: number } | undefined
 
@@ -110,8 +120,7 @@ export class Gate {
       item === first ||
       (item.stream !== undefined && item.stream === first?.stream) ||
       (transaction !== undefined && transactionOf(item.command) === transaction)
-    let count = items.findLastIndex(belongs) + 1
-    while (items[count]?.stream !== undefined && items[count]?.stream === items[count - 1]?.stream) count++
+    const count = withWholePipeline(items, items.findLastIndex(belongs) + 1)
     for (const { command, stream, context } of items.slice(0, count)) context(() => send(command, stream))
     this.#readmit(items.slice(count))
     return true
@@ -155,7 +164,7 @@ export class Gate {
   }
 
   #admit(item: Item & Partial<HeldItem>, limits: Limits): unknown {
-    const { redis, send, reject, tally, connector } = this.#parts
+    const { redis, send, reject, tally, connector, policy, clock } = this.#parts
     const { command, stream } = item
     if (!this.isClosed) return send(command, stream)
     const kind = this.#kindOf(command)
@@ -164,19 +173,18 @@ export class Gate {
       reject(command, quorumLost())
       return command.promise
     }
-    const held = { command, stream, context: item.context ?? currentContext() }
+    const held = { command, stream, context: item.context ?? currentContext(), since: item.since ?? clock.now() }
     const { commands, bytes } = this.#held
     const queued = this.#parts.queued()
     const room = {
       maxHeldCommands: limits.maxHeldCommands - queued.commands,
       maxHeldBytes: limits.maxHeldBytes - queued.bytes,
     }
-    const { lease } = connector.watch
-    // The lease rejects nothing. A burst after a stall waits whole, as it would have waited in the socket.
-    const isOverLease = this.#state.type === 'unleased' && !this.#held.fits(sizeOf(command), room)
-    if (isOverLease && lease.status === 'expired') lease.waive()
+    // A full buffer waives the lease instead of rejecting, unless the writes are durable.
+    if (this.#state.type === 'unleased' && !policy.leaseLimit && !this.#held.fits(sizeOf(command), room))
+      connector.watch.lease.waive()
     if (!this.isClosed) return send(command, stream)
-    const overflow = this.#held.add(held, isOverLease ? NO_LIMITS : room, this.#keysChangedBy(command, kind))
+    const overflow = this.#held.add(held, room, this.#keysChangedBy(command, kind))
     const error = overflow.length > 0 ? heldTooMuch(commands + queued.commands, bytes + queued.bytes) : undefined
     if (error) for (const rejected of overflow) reject(rejected, error)
     if (command.isSettled) return command.promise
@@ -193,9 +201,31 @@ export class Gate {
 
   /** The lease's time limit runs from the first command that waits for it. */
   #tellLease(): void {
+    const { connector, policy, clock } = this.#parts
     const { type } = this.#state
-    if (this.#held.commands > 0 && (type === 'unleased' || type === 'isolated'))
-      this.#parts.connector.watch.lease.held()
+    if (this.#held.commands === 0 || (type !== 'unleased' && type !== 'isolated')) return
+    const limit = policy.leaseLimit
+    if (limit && type === 'unleased')
+      this.#stopWaiting ??= clock.after(LEASE_CHECK_MS, () => this.#rejectUnleased(limit))
+    connector.watch.lease.held(limit === undefined)
+  }
+
+  /** Rejects the commands that have waited for the lease up to their limit, and sends those that waited only behind them. */
+  #rejectUnleased({ ms, error }: NonNullable<RetryPolicy['leaseLimit']>): void {
+    const { clock, send, reject } = this.#parts
+    const now = clock.now()
+    const isOverdue = (item: HeldItem | undefined): boolean => now - (item?.since ?? now) >= ms
+    this.#stopWaiting = undefined
+    if (isOverdue(this.#held.items[0])) {
+      const items = this.#held.take()
+      const count = withWholePipeline(items, items.findLastIndex(isOverdue) + 1)
+      for (const { command, stream, context } of items.slice(0, count)) {
+        if (this.#goesAhead(command, stream, this.#kindOf(command))) context(() => send(command, stream))
+        else reject(command, error())
+      }
+      this.#readmit(items.slice(count))
+    }
+    this.#tellLease()
   }
 
   #kindOf({ name, args }: Sendable): CommandKind {
@@ -255,8 +285,8 @@ export class Gate {
 
   #enter(state: GateState): void {
     if (state === this.#state) return
-    this.#stopWaiting()
-    this.#stopWaiting = () => {}
+    this.#stopWaiting?.()
+    this.#stopWaiting = undefined
     this.#state = state
     if (!('until' in state)) return
     const { clock } = this.#parts
@@ -278,6 +308,8 @@ export const changesMeaning = ({ name, control }: Spec): boolean => control !== 
 
 export interface HeldItem extends Item {
   readonly context: Context
+  /** When the gate began to hold it. */
+  readonly since?: number
 }
 
 interface Limits {

@@ -1,4 +1,5 @@
 import type { Clock } from '../base/clock.js'
+import type { SwitchmasterError } from '../base/errors.js'
 import type { Reading } from '../base/reading.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { Adapter } from '../ioredis/adapter.js'
@@ -18,6 +19,8 @@ export interface RetryPolicy {
   readonly hasDoubtfulReplies: boolean
   /** Whether a transaction without its EXEC starts over after every lost connection, and not only in a planned failover. */
   readonly resumesTransactions: boolean
+  /** Defined if writes are never sent without a lease. Each waits for it for this long, and then rejects with the error. */
+  readonly leaseLimit?: { readonly ms: number; error(): SwitchmasterError } | undefined
   /** A connection is ready, and nothing has been sent on it since the handshake. */
   connected(): void
   /** `isRestUnexecuted` means that the server has executed no command to which it has not replied. */

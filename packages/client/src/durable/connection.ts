@@ -13,6 +13,7 @@ import type { Options } from '../options/types.js'
 import type { ReplicaCounter } from '../replication/replica-counter.js'
 import type { Session } from '../session/session.js'
 import type { Topology } from '../topology/topology.js'
+import type { WriteTracker } from '../writes/tracker.js'
 import type { WaitResult } from './verdict.js'
 import { Waiter } from './waiter.js'
 
@@ -24,6 +25,7 @@ export interface Connection {
   readonly authentication: Authentication
   readonly connector: TopologyConnector | undefined
   readonly delivery?: Delivery | undefined
+  readonly writes?: WriteTracker | undefined
   readonly topology: Topology
 }
 

@@ -8,13 +8,12 @@ import { commandsThrough, type Method } from '../ioredis/views.js'
 import { type ReplicaCount, resolveDurable } from '../options/once.js'
 import type { Options } from '../options/types.js'
 import { ReplicaCounter } from '../replication/replica-counter.js'
-import { Resync } from '../replication/resync.js'
 import { serverOf } from '../server/description.js'
 import { type HistoryPoint, parseReplication } from '../server/replication.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
 import { type Connection, type DurableParts, WaitConnection } from './connection.js'
-import { notConfirmed, notEnough, notReached } from './errors.js'
+import { notConfirmed, notEnough, notLeased, notReached } from './errors.js'
 import { type ExecutedWrite, judge, type WaitResult } from './verdict.js'
 
 /** How many replicas are required, and how long they may take. */
@@ -132,16 +131,20 @@ export class DurableWrites implements SideConnections {
   }
 
   /**
-   * Ends a call that the option `durable` or a resync still holds after its `timeoutMs`. Returns a function that cancels this.
+   * Ends a call that the option `durable`, a resync or the lease still holds after its `timeoutMs`. Returns a function
+   * that cancels this.
    */
   #limit(attempt: Attempt, delivery: Connection['delivery']): () => void {
     const { replicas, timeoutMs } = attempt
     const { connector } = this.parent
     const check = (): void => {
-      const isResyncing = connector !== undefined && Resync.isAwaited(connector.access)
-      if (isResyncing || this.#option) {
+      const isResyncing = connector?.watch.replication.resync.isAwaited
+      const isPartitioned = connector?.watch.replication.isPartitioned
+      if (isResyncing || isPartitioned || this.#option) {
         const { required } = this.replicas.available(replicas)
-        const unsent = notEnough(required, 0, isResyncing ? 'a replica is resynchronizing' : `after ${timeoutMs} ms`)
+        const unsent = isPartitioned
+          ? notLeased(required, timeoutMs)
+          : notEnough(required, 0, isResyncing ? 'a replica is resynchronizing' : `after ${timeoutMs} ms`)
         const isWithdrawn = attempt.write === undefined || delivery?.giveUp(attempt.write, unsent) === true
         attempt.isRejected = isWithdrawn || this.#option !== undefined
         if (attempt.isRejected) attempt.reject(isWithdrawn ? unsent : notConfirmed(required, timeoutMs))

@@ -1,4 +1,5 @@
 import { type ErrorDetails, SwitchmasterError } from '../base/errors.js'
+import { LEASE_EXPIRED } from '../replication/replica-counter.js'
 
 type DurabilityCode = 'DURABILITY_NOT_REACHED' | 'NOT_ENOUGH_REPLICAS'
 
@@ -106,4 +107,13 @@ export const notEnough = (asked: number, available: number, reason?: string): Du
       `${aside(reason)}, so the write was not sent: retry later, or require fewer replicas`,
     asked,
     available,
+  )
+
+export const notLeased = (asked: number, timeoutMs: number): DurabilityError =>
+  new DurabilityError(
+    'NOT_ENOUGH_REPLICAS',
+    `the command was not sent within ${timeoutMs} ms (${LEASE_EXPIRED}): retry when the replicas or the sentinels are ` +
+      'reachable again',
+    asked,
+    0,
   )

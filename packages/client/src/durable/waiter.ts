@@ -11,7 +11,7 @@ import type { ReplicaCount } from '../options/once.js'
 import type { Count, ReplicaCounter } from '../replication/replica-counter.js'
 import { type Cover, WAIT_SLICE_MS, WaitLoop } from '../replication/wait-loop.js'
 import { abilitiesOf, serverOf, versionInHello } from '../server/description.js'
-import { isDenied } from '../server/exchange.js'
+import type { WriteTracker } from '../writes/tracker.js'
 import type { WaitResult } from './verdict.js'
 
 const CHANNEL = '__switchmaster__:durable'
@@ -30,6 +30,7 @@ interface WaiterParts {
   readonly redis: Adapter
   readonly connector: TopologyConnector | undefined
   readonly delivery?: Delivery | undefined
+  readonly writes?: WriteTracker | undefined
   readonly counter: ReplicaCounter
   readonly replicas: ReplicaCount
   readonly clock: Clock
@@ -57,7 +58,7 @@ export class Waiter {
   readonly #parts: WaiterParts
   readonly #loop: WaitLoop
   readonly #calls = new Set<Call>()
-  #method: 'hello' | 'ping' | 'publish' | 'poll' = 'hello'
+  #method: 'hello' | 'ping' | 'publish' = 'hello'
   /** The socket that has answered the last round. */
   #socket: object | undefined
   /** The last ticket of the outstanding round; `undefined` while no call waits. */
@@ -108,14 +109,14 @@ export class Waiter {
 
   /** Settles the calls that one round decides, or returns the result for all that it was sent for. */
   async #round(calls: readonly Call[]): Promise<WaitResult | undefined> {
-    const { redis, connector, delivery, counter, replicas, clock } = this.#parts
-    const [loop, isPolling] = [this.#loop, this.#method === 'poll']
+    const { redis, connector, delivery, writes, counter, replicas, clock } = this.#parts
+    const [loop, isPolling] = [this.#loop, this.#method === 'publish' && !counter.permissions.allows('publish')]
     const deadline = calls.reduce((first, call) => Math.min(first, call.since + call.timeoutMs), Infinity)
     // Without an offset, each slice would wait for newer writes than the last, and never catch a replica that lags.
     const ms = Math.max(1, Math.min(Math.ceil(deadline - clock.now()), counter.readsOffsets ? WAIT_SLICE_MS : Infinity))
     const round = isPolling
       ? loop.next((offset) => counter.poll(replicas, offset), undefined)
-      : loop.next((offset) => counter.round(replicas, ms, offset), this.#cover())
+      : loop.next((offset) => counter.round(replicas, ms, offset, writes?.offer), this.#cover())
     const { replies, socket, at } = await exchange(redis, round.commands, clock)
     // A connection to a replaced master stays open until it has answered what it was sent.
     if (connector?.leadsTo === 'wrong') return { type: 'replaced' }
@@ -152,8 +153,8 @@ export class Waiter {
       command: method === 'publish' ? [method, CHANNEL, ''] : [method],
       read: (reply) => {
         const isError = reply instanceof Error
-        if (method === 'publish' && isError && !isDenied(reply)) return reply
-        if (isError) this.#method = method === 'publish' ? 'poll' : 'publish'
+        if (method === 'publish' && isError) return this.#parts.counter.permissions.note(method, reply) ? false : reply
+        if (isError) this.#method = 'publish'
         else if (method === 'hello')
           this.#method = abilitiesOf(versionInHello(reply)).waitCoversAllWrites ? 'ping' : 'publish'
         return this.#method === method || this.#method === 'ping'

@@ -3,14 +3,14 @@ import type { Clock } from '../base/clock.js'
 import {
   type Answers,
   type Hold,
-  hasEnded,
   IDLE,
-  isUnanswered,
   type Lease,
   type LeaseFacts,
   type LeasePolicy,
   reviewLease,
+  withHeldWrite,
 } from './rules.js'
+import type { Obstacle, SentinelCounts } from './warnings.js'
 
 /** The acknowledged writes of one connection to the master. */
 export interface LeasedWrites {
@@ -34,7 +34,11 @@ export interface ReplicaWitness {
 /** The sentinels' word on the master. */
 export interface SentinelWitness {
   /** They have named the master in answer to questions that were sent at these times or later. */
-  readonly namedAt: { readonly byMajority: number; readonly byAll: number }
+  readonly namedAt: Omit<Answers, 'replicas'>
+  /** Defined if this process has reached too few of them for their silence to mean anything. */
+  readonly shortage: SentinelCounts | undefined
+  /** Whether the first connection to one of them is still under way. */
+  readonly isConnecting: boolean
   readonly isHeard: boolean
   readonly roundTripMs: number
   ask(): void
@@ -45,8 +49,8 @@ export interface SentinelWitness {
 /** The write lease of this process, as `stats()` shows it. */
 export interface LeaseStats {
   /**
-   * `expired`: writes are held. `waived`: they are sent without a lease. `off`: the option is `'serve'`, the master has no
-   * replica that could be promoted, or the user lacks a permission.
+   * `expired`: writes are held. `waived`: they are sent without a lease, unless they are durable. `off`: the option is
+   * `'serve'`, no replica could be promoted, the user lacks a permission, or the process has reached too few sentinels.
    */
   readonly state: 'off' | 'valid' | 'expired' | 'waived'
   /** For how long the lease has held writes in all, in milliseconds. */
@@ -70,12 +74,15 @@ export interface LeaseParts extends Pick<LeaseFacts, 'eagerness'> {
   /** Called when {@link WriteLease.status} has changed. */
   readonly changed: () => void
   readonly announce: (change: LeaseChange) => void
+  /** Called when a write has had no lease, although the options ask for one. */
+  readonly warn: (obstacle: Obstacle) => void
 }
 
-/** `checking` means that writes are held for an answer which may be on its way, as after a stall of this process. */
-export type LeaseStatus = 'valid' | 'checking' | 'expired'
+export type LeaseStatus = Exclude<LeaseStats['state'], 'off'>
 
-const holdOf = (lease: Lease): Hold | undefined => (lease.type === 'expired' ? lease.hold : undefined)
+/** The hold that events and statistics show. It ends with a waiver, although durable writes go on waiting. */
+const holdOf = (lease: Lease): Hold | undefined =>
+  lease.type === 'expired' && !lease.isWaived ? lease.hold : undefined
 
 /**
  * Limits for how long the clients of this process write to a master that may have been replaced. It gathers the facts for
@@ -89,28 +96,28 @@ export class WriteLease {
   /** One for each connection to the master. */
   readonly #replicaWitnesses = new Set<ReplicaWitness>()
   #lastWriteAt = -Infinity
-  #answers: Answers = { replicas: -Infinity, majority: -Infinity, allSentinels: -Infinity }
+  #answers: Answers = { replicas: -Infinity, enoughSentinels: -Infinity, allSentinels: -Infinity }
   /** No write that was acknowledged by this time is in doubt. */
   #vouchedAt = -Infinity
   #heldMs = 0
+  #hasWarnedUntracked = false
   #cancelReview: () => void = () => {}
 
   constructor(parts: LeaseParts) {
     this.#parts = parts
   }
 
-  /** A lease that was waived counts as valid. */
   get status(): LeaseStatus {
     if (this.#lease.type !== 'expired') return 'valid'
-    return isUnanswered(this.#lease.hold) ? 'expired' : 'checking'
+    return this.#lease.isWaived ? 'waived' : 'expired'
   }
 
   get stats(): LeaseStats {
-    const lease = this.#lease
-    const hold = holdOf(lease)
+    const { status } = this
+    const hold = holdOf(this.#lease)
     const heldMs = Math.round(this.#heldMs + (hold ? this.#parts.clock.now() - hold.since : 0))
-    if (hasEnded(lease)) return { state: lease.type, heldMs }
-    return { state: this.#isOn && this.#replicas?.isPermitted ? 'valid' : 'off', heldMs }
+    const isOff = status === 'valid' && (!this.#isWanted || !this.#replicas || this.#obstacle !== undefined)
+    return { state: isOff ? 'off' : status, heldMs }
   }
 
   /** The returned function removes the witness. */
@@ -122,35 +129,40 @@ export class WriteLease {
   /** The master has acknowledged a write. */
   acknowledged(writes: LeasedWrites, at: number): void {
     if (this.#parts.policy.isolation === 'serve') return
-    if (hasEnded(this.#lease)) {
+    if (this.#lease.type === 'expired') {
       // A waiver can last for days, and must not keep every client that has closed since.
       this.#writes.clear()
       this.#writes.add({ unconfirmedSince: (after) => (at > after ? after : undefined) })
     } else this.#writes.add(writes)
     this.#lastWriteAt = at
     // Most writes are confirmed before the first review, so their samples are not read yet.
-    if (this.#lease.type === 'idle') this.#decide({ doubtSince: at })
+    if (this.#lease.type === 'idle') this.#decide(at)
   }
 
-  /** Ends the lease if its time is over. A process that has stalled can issue a command before the timer runs. */
-  check(): void {
-    if (this.#lease.type === 'running' && this.#parts.clock.now() >= this.#lease.endsAt) this.#review()
+  /** The master has acknowledged a write of a user who may not call INFO. */
+  untracked(): void {
+    if (this.#hasWarnedUntracked || !this.#isWanted) return
+    this.#hasWarnedUntracked = true
+    this.#parts.warn('permission')
   }
 
   /** A witness has answered. A running lease reads the answer at its next review. */
   answered(): void {
-    if (hasEnded(this.#lease)) this.#review()
+    if (this.#lease.type === 'expired') this.#review()
   }
 
-  /** A client is holding a command, perhaps because of the lease. */
-  held(): void {
-    if (this.#lease.type === 'expired' && !this.#lease.hold)
-      this.#decide({ doubtSince: this.#doubtSince(), isHolding: true })
+  /** A client is holding a command, perhaps because of the lease. Durable writes are no reason to waive it. */
+  held(isWaivable: boolean): void {
+    const lease = withHeldWrite(this.#lease, isWaivable, this.#parts.clock.now())
+    if (lease === this.#lease) return
+    // A review could release the commands while their client is still ordering them.
+    this.#reviewIn(0)
+    this.#enter(lease)
   }
 
   /** A client has no room to hold another command. */
   waive(): void {
-    if (this.#lease.type === 'expired') this.#enter({ type: 'waived', askedAt: this.#lease.askedAt })
+    if (this.#lease.type === 'expired') this.#enter({ ...this.#lease, isWaived: true })
   }
 
   /** The master has changed, or is no longer watched. */
@@ -161,28 +173,45 @@ export class WriteLease {
     this.#enter(IDLE)
   }
 
-  get #isOn(): boolean {
+  get #isWanted(): boolean {
     return this.#parts.policy.isolation !== 'serve' && this.#parts.hasSuccessor()
   }
 
+  get #obstacle(): Obstacle | undefined {
+    return this.#replicas?.isPermitted === false ? 'permission' : this.#parts.sentinels.shortage
+  }
+
+  /** The clients can have different users, and one that may ask speaks for all. */
   get #replicas(): ReplicaWitness | undefined {
     const master = this.#parts.master()
-    return [...this.#replicaWitnesses].find(({ address }) => sameAddress(address, master))
+    let denied: ReplicaWitness | undefined
+    for (const witness of this.#replicaWitnesses) {
+      if (!sameAddress(witness.address, master)) continue
+      if (witness.isPermitted) return witness
+      denied = witness
+    }
+    return denied
   }
 
   #review(): void {
-    this.#decide({ doubtSince: this.#doubtSince() })
+    this.#decide(this.#doubtSince())
+  }
+
+  #reviewIn(ms: number): void {
+    this.#cancelReview()
+    this.#cancelReview = this.#parts.clock.after(ms, () => this.#review())
   }
 
   /** Takes in the witnesses' latest answers, and returns the time of the oldest write that they leave in doubt. */
   #doubtSince(): number | undefined {
-    const { clock, sentinels, isMasterNew } = this.#parts
-    const replicas = this.#replicas
-    const isExempt = replicas?.isPermitted === false || !this.#isOn || isMasterNew()
+    const { clock, sentinels, isMasterNew, warn } = this.#parts
+    const isNeeded = this.#isWanted && !isMasterNew()
+    const obstacle = this.#obstacle
+    if (isNeeded && obstacle && (obstacle === 'permission' || !sentinels.isConnecting)) warn(obstacle)
     const now = clock.now()
-    const { byMajority, byAll } = isExempt ? { byMajority: now, byAll: now } : sentinels.namedAt
-    this.#answers = { replicas: replicas?.confirmedAt ?? -Infinity, majority: byMajority, allSentinels: byAll }
-    this.#vouchedAt = Math.max(this.#vouchedAt, this.#answers.replicas, byMajority)
+    const named = isNeeded && !obstacle ? sentinels.namedAt : { enoughSentinels: now, allSentinels: now }
+    this.#answers = { replicas: this.#replicas?.confirmedAt ?? -Infinity, ...named }
+    this.#vouchedAt = Math.max(this.#vouchedAt, this.#answers.replicas, named.enoughSentinels)
     let first = Infinity
     for (const writes of this.#writes) {
       const since = writes.unconfirmedSince(this.#vouchedAt)
@@ -192,7 +221,7 @@ export class WriteLease {
     return first < Infinity ? first : undefined
   }
 
-  #decide(news: Pick<LeaseFacts, 'doubtSince'> & { readonly isHolding?: true }): void {
+  #decide(doubtSince: number | undefined): void {
     const { clock, policy, sentinels, eagerness } = this.#parts
     const replicas = this.#replicas
     const now = clock.now()
@@ -204,12 +233,11 @@ export class WriteLease {
       areReplicasConnected: replicas?.areReplicasConnected ?? false,
       areSentinelsHeard: sentinels.isHeard,
       eagerness,
-      isHolding: false,
-      ...news,
+      doubtSince,
     }
     const { lease, ask, reviewAt } = reviewLease(this.#lease, facts, policy)
-    this.#cancelReview()
-    if (reviewAt !== undefined) this.#cancelReview = clock.after(Math.ceil(reviewAt - now), () => this.#review())
+    if (reviewAt === undefined) this.#cancelReview()
+    else this.#reviewIn(Math.ceil(reviewAt - now))
     if (ask.includes('sentinels')) sentinels.ask()
     if (ask.includes('replicas')) replicas?.prompt()
     this.#enter(lease)
@@ -222,11 +250,12 @@ export class WriteLease {
     const ended = holdOf(lease) ? undefined : holdOf(before)
     const heldMs = ended ? clock.now() - ended.since : 0
     this.#heldMs += heldMs
-    if (status !== this.status) changed()
+    const next = this.status
+    if (status !== next) changed()
     const tookMs = Math.round(heldMs)
     if (holdOf(lease) && !holdOf(before)) announce({ type: 'lease-expired' })
-    else if (lease.type === 'waived' && before.type !== 'waived') announce({ type: 'lease-waived', tookMs })
-    else if (lease.type !== 'waived' && (ended || before.type === 'waived'))
+    else if (next === 'waived' && status !== 'waived') announce({ type: 'lease-waived', tookMs })
+    else if (next === 'valid' && (ended || status === 'waived'))
       announce({ type: 'lease-renewed', tookMs, wasWaived: !ended })
   }
 }

@@ -1,5 +1,6 @@
 import { formatAddress } from '../base/address.js'
-import type { Position, Sighting } from '../server/sightings.js'
+import type { Sighting } from '../server/sightings.js'
+import { hasParent } from '../server/sightings.js'
 
 /** How much of one history another one has: everything up to the offset `least`, and nothing beyond `most`. */
 export interface Shared {
@@ -20,8 +21,6 @@ const ALL: Shared = { least: Infinity, most: Infinity }
 const UNKNOWN: Shared = { least: -1, most: Infinity }
 
 export const isExact = ({ least, most }: Shared): boolean => least === most
-
-export const hasParent = ({ formerEnd }: Pick<Position, 'formerEnd'>): boolean => formerEnd > 0
 
 /** `before` is the previous sighting at the same address. */
 const originOf = ({ runId, replication }: Sighting, before: Sighting | undefined): Origin | undefined => {

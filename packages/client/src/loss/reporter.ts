@@ -1,39 +1,21 @@
 import { channel } from 'node:diagnostics_channel'
 import { sameAddress } from '../base/address.js'
 import { afterSteps, nextTick } from '../base/clock.js'
-import { SwitchmasterError } from '../base/errors.js'
 import { warnOnce } from '../base/warn.js'
-import { specOf } from '../commands/spec.js'
-import type { Access } from '../connection/access.js'
-import type { TopologyConnector } from '../connection/connector.js'
-import { selectedBy } from '../delivery/databases.js'
-import { mayHaveRun } from '../delivery/history.js'
 import type { Stats } from '../delivery/tally.js'
-import type { Adapter } from '../ioredis/adapter.js'
-import type { Item, Sendable } from '../ioredis/command.js'
-import { onSettled } from '../ioredis/results.js'
-import type { Deliver, Input, Send, Stage, Status } from '../ioredis/stage.js'
 import type { JournalLimits } from '../options/loss.js'
-import { isMasterOf } from '../replication/sample.js'
-import { ANSWER_MS, survey } from '../replication/survey.js'
-import { serverOf } from '../server/description.js'
-import type { MasterRole } from '../server/replication.js'
+import { ANSWER_MS } from '../replication/survey.js'
 import type { Sighting } from '../server/sightings.js'
-import { databaseOf } from '../session/session.js'
-import { type Transaction, transactionOf } from '../session/transactions.js'
 import { SILENCE_MS } from '../topology/phase.js'
-import { changeOf, UNKNOWN_REPLY } from '../writes/change.js'
-import { Floor } from '../writes/floor.js'
-import { type MarkerEvidence, type MarkerProgress, readMarker } from '../writes/marker-evidence.js'
-import { type RecordParts, WriteRecord } from '../writes/record.js'
-import { SlowScripts } from '../writes/slow-scripts.js'
+import { type MarkerProgress, readMarker } from '../writes/marker-evidence.js'
+import type { WriteRecord } from '../writes/record.js'
 import { divide, type Span } from '../writes/span.js'
-import { TrailingRole } from '../writes/trailing-role.js'
+import type { Move, TrackerParts, WriteObserver, WriteTracker } from '../writes/tracker.js'
 import { boundsOf, type Fate, fateOf } from './bounds.js'
-import { compare } from './evidence.js'
+import { type Comparison, compare, type Past } from './evidence.js'
 import type { LossGroup, Orphan } from './group.js'
 import { Journal } from './journal.js'
-import { hasParent, isExact, lineageOf, sharedBy } from './lineage.js'
+import { isExact, lineageOf, sharedBy } from './lineage.js'
 import type { WritesLostEvent } from './report.js'
 
 /**
@@ -44,46 +26,39 @@ const ORPHAN_MS = 60_000
 
 const writesLost = channel('switchmaster:writes-lost')
 
-/** WATCH and MULTI are refused inside a transaction without aborting it, and have no element in EXEC's reply. */
-const queuedIn = ({ commands }: Transaction): Sendable[] =>
-  commands.filter((command) => (specOf(command).control ?? 'unwatch') === 'unwatch')
-
-/** A command whose reply was withheld has the time by which its last reply had arrived. */
-type Withheld = Sendable & { repliedBy?: number }
-
-const warnWithoutInfo = (): void =>
-  warnOnce(
-    'SWITCHMASTER_LOSS_NOT_REPORTED',
-    'Lost writes are not reported, because this Redis user may not call INFO. Grant +info, or set failover.reportLoss to false.',
-  )
-
-interface LossParts extends Access, Pick<RecordParts, 'reports'> {
-  readonly redis: Adapter
-  readonly connector: TopologyConnector
-  readonly marker: MarkerEvidence | undefined
+/** The surviving writes of an earlier master, placed in the history of the next one. */
+const inherited = (
+  spans: readonly Span[],
+  from: Past,
+  to: Sighting,
+  { evidence, reason }: Comparison,
+  now: number,
+): Span[] => {
+  const by = reason === 'restart' ? -Infinity : now
+  const { offset } = to.replication
+  return spans.map((span) => {
+    // Up to the shared offset the histories are equal, so the offsets of these writes stay valid.
+    const isShared = span.upTo <= evidence.shared.least
+    return {
+      ...span,
+      after: isShared ? span.after : -1,
+      upTo: isShared ? Math.min(span.upTo, offset) : offset,
+      notBefore: -Infinity,
+      by,
+      isEverywhere: span.isEverywhere || span.upTo <= (from.everywhere?.offset ?? -1),
+    }
+  })
 }
 
-/**
- * Records each acknowledged write of one client, carries that record from each master to the next, and reports what the next
- * one lacks.
- */
-export class LossReporter implements Stage, Orphan {
+/** Compares a client's acknowledged writes with each new master, and reports those that it lacks. */
+export class LossReporter implements WriteObserver, Orphan {
   /** The sums of all reports so far. */
   lost: Stats['lost'] = { atLeast: 0, atMost: 0 }
   /** The other connections of its pool. */
   group: LossGroup | undefined
-  /** A client with a marker writes to its socket itself, and has none. */
-  readonly trailingRole: TrailingRole | undefined
-  readonly #parts: LossParts
-  readonly #journal: Journal | undefined
-  readonly #scripts: SlowScripts
-  #record: WriteRecord | undefined
-  /** The record while it takes writes: not after the client has ended, nor on a connection without INFO. */
-  #active: WriteRecord | undefined
-  /** When the last bytes arrived. The master had executed every command that has a reply by then. */
-  #readAt = 0
-  #serial = 0
-  #isRestored = false
+  readonly journal: Journal | undefined
+  readonly #parts: TrackerParts
+  readonly #tracker: WriteTracker
   /** For a closed pool connection: since when all its writes are known to be replicated. */
   #replicatedSince: number | undefined
   /** The records of earlier masters that have not been compared with the current one, oldest first. */
@@ -99,70 +74,11 @@ export class LossReporter implements Stage, Orphan {
   /** Defined while a report waits for the sentinels to confirm the current master. */
   #stopWatching: (() => void) | undefined
 
-  constructor(parts: LossParts, journal: JournalLimits | undefined) {
+  constructor(parts: TrackerParts, tracker: WriteTracker, journal: JournalLimits | undefined) {
     this.#parts = parts
-    this.#journal = journal && new Journal(journal)
-    this.#scripts = new SlowScripts(parts.settings.clock, (sample, sentAt) => {
-      this.#active?.coverWith(sample, Infinity)
-      this.#active?.sampler.share(sample, sentAt)
-    })
-    const { redis, connector, marker, settings } = parts
-    if (marker) marker.onSample = (sample, sentAt) => this.#active?.sampler.offer(sample, sentAt)
-    else this.trailingRole = new TrailingRole({ redis, connector, clock: settings.clock, sampled: this.#trailed })
-  }
-
-  status(status: Status): void {
-    this.#isRestored = status === 'restored'
-    if (status === 'ready') this.#connected()
-    else if (status === 'restored') void this.#parts.marker?.progress.then(this.#onProgress)
-    else if (status === 'end') this.#ended()
-    else if (status === 'close') {
-      this.#active?.seal()
-      this.#scripts.disconnected()
-    }
-  }
-
-  send(command: Sendable, stream: unknown, next: Send): unknown {
-    const active = this.#active
-    // The gate must not close in the middle of a pipeline, or of what ioredis sends on a new connection.
-    const isBoundary = (stream === undefined || command.pipelineIndex === 0) && !command.isOwn && this.#isRestored
-    if (isBoundary) this.#parts.watch.lease.check()
-    if (active === undefined) return next(command, stream)
-    if (specOf(command).runsScript && stream === undefined && transactionOf(command) === undefined) {
-      const { reports, redis } = this.#parts
-      const isAtRisk = reports && active.mayDefer && active.sampler.isRequested && redis.status === 'ready'
-      if (isAtRisk) this.#scripts.precede(command, next)
-    }
-    return this.trailingRole ? this.trailingRole.forward(command, stream, next) : next(command, stream)
-  }
-
-  input(_socket: unknown, next: Input): Input {
-    const { clock } = this.#parts.settings
-    return (chunk) => {
-      this.#readAt = clock.now()
-      this.trailingRole?.count(this.#serial, this.#readAt)
-      return next(chunk)
-    }
-  }
-
-  reply(item: Item, reply: unknown, next: Deliver): void {
-    const command: Withheld = item.command
-    const wasWithheld = command.repliedBy !== undefined
-    const wasAwaited = !command.isSettled && !wasWithheld
-    if (wasWithheld) command.repliedBy = this.#readAt
-    this.#scripts.replied(command, reply)
-    next(item, reply)
-    if (reply instanceof Error) {
-      if (wasAwaited && reply instanceof SwitchmasterError && reply.outcome === 'executed')
-        this.#executedWithoutReply(command)
-      return
-    }
-    if (wasAwaited && command.isResolved) this.#acknowledged(command, reply, false)
-    else if (wasAwaited && !command.isSettled) this.#withheld(command, reply)
-    // The sampler's connection must not outlast a rotation of the credentials.
-    if (command.name === 'auth' && this.#parts.redis.status === 'ready')
-      this.#active?.sampler.authenticated(this.#active)
-    if (!command.hasOvertaken) this.#active?.floor.replied()
+    this.#tracker = tracker
+    this.journal = journal && new Journal(journal)
+    tracker.observer = this
   }
 
   /** Emits a report of a side connection, which has published it already, as a report of this client. */
@@ -171,81 +87,27 @@ export class LossReporter implements Stage, Orphan {
     this.#parts.redis.emit('writes-lost', event)
   }
 
-  /** The command is acknowledged if its reply is delivered later, or if it is retried. */
-  #withheld(command: Withheld, reply: unknown): void {
-    command.repliedBy = this.#readAt
-    if (this.#active?.spans.length || changeOf(command, reply, this.#parts.watch.facts) !== 'none')
-      this.#active?.sampler.request(this.#active, this.#readAt)
-    onSettled(command, (error, late) => error || this.#acknowledged(command, late, true))
+  connected(master: Sighting): void {
+    this.group?.connected(master)
   }
 
-  /** A sample on the client's own connection follows every command that has its reply, and precedes all others. */
-  readonly #trailed = (sample: MasterRole, sentAt: number): void => {
-    const active = this.#active
-    if (!active) return
-    active.coverWith(sample, Infinity)
-    active.floor.raise(sample.offset, this.#parts.redis.queues.inFlight.length > 0 ? sentAt : this.#readAt, 0)
-    active.sampler.offer(sample, sentAt)
+  restored(): void {
+    void this.#parts.marker?.progress.then(this.#onProgress)
   }
 
-  /** Counts a write whose caller has been told that it was executed, although its reply is lost. */
-  #executedWithoutReply(command: Sendable): void {
-    const transaction = transactionOf(command)
-    this.#acknowledged(command, transaction ? queuedIn(transaction).map(() => UNKNOWN_REPLY) : UNKNOWN_REPLY, true)
+  untracked(): void {
+    warnOnce(
+      'SWITCHMASTER_LOSS_NOT_REPORTED',
+      'Lost writes are not reported, because this Redis user may not call INFO. Grant +info, or set failover.reportLoss to false.',
+    )
   }
 
-  #acknowledged(command: Sendable, reply: unknown, isLate: boolean): void {
-    const transaction = transactionOf(command)
-    let db = databaseOf(command) ?? 0
-    if (transaction === undefined) this.#executed(command, reply, command, isLate, db)
-    else if (command === transaction.end && Array.isArray(reply)) {
-      const number = this.#serial + 1
-      const members = queuedIn(transaction)
-      for (let index = 0; index < members.length; index++) {
-        const member = members[index] as Sendable
-        if (reply[index] instanceof Error) continue
-        db = selectedBy(member) ?? db
-        this.#executed(member, reply[index], command, isLate, db, number)
-      }
-    }
+  outlivesClient(): boolean {
+    const hasWrites = this.#unsettled.length > 0 || Boolean(this.#tracker.active?.spans.length)
+    return hasWrites && this.group?.adopt(this) === true
   }
 
-  /**
-   * `trigger` is the command that made the server execute `write`: itself, or EXEC. `isLate` means that the reply was
-   * withheld, so that the write's place in the history is unknown.
-   */
-  #executed(write: Sendable, reply: unknown, trigger: Withheld, isLate: boolean, db: number, group?: number): void {
-    const { watch, marker, redis } = this.#parts
-    // Without the server's command table, the client's own INFO would count.
-    const change = write.isOwn && write.name === 'info' ? 'none' : changeOf(write, reply, watch.facts)
-    if (change === 'none') return
-    const active = this.#active
-    if (active) {
-      const span = active.add(++this.#serial, trigger.repliedBy ?? this.#readAt, isLate, marker?.placementOf(trigger))
-      // The first execution of a retried command may have survived.
-      const isSingle = !mayHaveRun(trigger)
-      const isChange = isSingle && change === 'certain'
-      if (isSingle) span.single++
-      if (isChange) span.changes++
-      this.#journal?.add(this.#serial, write, db, isChange, group)
-    } else if (redis.status === 'ready' && this.#parts.reports) warnWithoutInfo()
-  }
-
-  #connected(): void {
-    const { address, runId, replication, persistence } = serverOf(this.#parts.redis.socket) ?? {}
-    if (address && runId && replication) {
-      const master = { address, runId, replication, persistence }
-      this.#moveTo(master, true)
-      this.group?.connected(master)
-    } else this.stop()
-  }
-
-  #ended(): void {
-    const hasWrites = this.#unsettled.length > 0 || Boolean(this.#active?.spans.length)
-    if (!hasWrites || !this.#parts.reports || !this.group?.adopt(this)) this.stop()
-  }
-
-  #hasExpired(record: WriteRecord): boolean {
+  isFinished(record: WriteRecord): boolean {
     const now = this.#parts.settings.clock.now()
     this.#replicatedSince =
       record.isReplicated && this.#unsettled.length === 0 ? (this.#replicatedSince ?? now) : undefined
@@ -253,71 +115,40 @@ export class LossReporter implements Stage, Orphan {
   }
 
   follow(master: Sighting): void {
-    if (master.runId !== this.#record?.master.runId) this.#moveTo(master, false)
+    if (master.runId !== this.#tracker.record?.master.runId) this.#tracker.moveTo(master, false)
   }
 
   stop(): void {
+    this.#tracker.stop()
+  }
+
+  stopping(): void {
     this.group?.release(this)
     this.#stopWaiting()
     this.#settle()
-    this.#active?.seal()
-    this.#active?.leave()
-    this.#active = undefined
   }
 
-  /** Without a new connection, commands can be in flight, so the master's offset is no lower bound for them. */
-  #moveTo(master: Sighting, isNewConnection: boolean): void {
-    const { settings, watch } = this.#parts
+  moved({ previous, master, isContinued, isNewConnection, lacksLastSample }: Move): void {
+    const { watch, connector } = this.#parts
     this.#stopWaiting()
-    const previous = this.#record
-    const canSample = this.#active !== undefined
-    const floor = isNewConnection
-      ? new Floor(master.replication.offset, settings.clock.now())
-      : new Floor(-1, -Infinity)
-    const awaitsOwnSample = (): boolean => this.trailingRole?.isAwaited ?? false
-    const next = new WriteRecord(master, floor, { ...this.#parts, awaitsOwnSample })
-    next.onSample = (sample) => {
-      const { position } = sample
-      if (next !== this.#active || position?.role === 'slave') return
-      const { status, queues } = this.#parts.redis
-      if (status === 'end' && this.#hasExpired(next)) this.stop()
-      else if (position && !isMasterOf(master.replication.history, sample))
-        this.#historyChanged(next, { ...master, replication: position })
-      else floor.raise(sample.offset, sample.readAt, queues.inFlight.length)
-    }
-    this.#record = next
-    this.#active = next
-    if (!previous) return
-    previous.seal()
-    const isSameServer = previous.master.runId === master.runId
-    const isSameHistory = previous.master.replication.history === master.replication.history
-    // The server has changed its replication ID at an unknown moment, so these writes may belong to either history.
-    if (isSameServer && !isSameHistory)
-      for (const span of previous.spans) if (span.by > previous.historySeenAt) span.after = -1
-    // A master takes a new ID, and keeps its data, when it creates or frees its replication backlog.
-    if (isSameServer && (isSameHistory || !hasParent(master.replication))) next.continueFrom(previous)
-    else this.#progress = undefined
-    const { reports } = this.#parts
-    if (previous.spans.length > 0 && reports) this.#unsettled.push(previous)
-    if (previous.isCovered || isSameServer || !canSample || !reports) previous.leave()
-    else this.#takeLastSample(previous)
+    if (!isContinued) this.#progress = undefined
+    if (previous.spans.length > 0) this.#unsettled.push(previous)
+    if (lacksLastSample) this.#takeLastSample(previous)
+    else previous.leave()
     if (this.#unsettled.length === 0) return
     if (this.#progress === undefined && this.#parts.marker) this.#awaitMarker(master, isNewConnection)
     const lineage = lineageOf(watch.facts.sightings.all)
     const { history } = master.replication
     if (!this.#unsettled.every((old) => isExact(sharedBy(lineage, old.master.replication.history, history))))
-      this.#await((done) => survey(watch, settings.clock, history, done))
+      this.#await((done) => watch.replication.surveys.join(connector, history, done))
     if (watch.isMasterSuspected && this.#unsettled.some((old) => sameAddress(old.address, master.address)))
       this.#awaitOutcome()
     this.#settleIfFinal()
   }
 
   /** A restarted master changes its ID when its first replica connects. Moving on would end the wait for its marker. */
-  #historyChanged(record: WriteRecord, master: Sighting): void {
+  whenMovable(move: () => void): void {
     const { marker, redis } = this.#parts
-    const move = (): void => {
-      if (record === this.#active) this.#moveTo(master, false)
-    }
     if (marker && this.#onProgress && redis.status === 'ready') void marker.progress.then(() => nextTick(move))
     else move()
   }
@@ -407,18 +238,20 @@ export class LossReporter implements Stage, Orphan {
   get #isFinal(): boolean {
     const { master, facts, isFenced } = this.#parts.watch
     // While writes are held, a promotion that was rolled back can still take effect.
-    return !facts.isProvisional && !isFenced && (master === undefined || sameAddress(master, this.#record?.address))
+    return (
+      !facts.isProvisional && !isFenced && (master === undefined || sameAddress(master, this.#tracker.record?.address))
+    )
   }
 
   #settle(): void {
     this.#stopWatching?.()
     this.#stopWatching = undefined
-    const current = this.#record
+    const current = this.#tracker.record
     if (!current) return
     const kept = this.#unsettled.splice(0).flatMap((previous) => this.#compare(previous, current))
     current.spans = [...kept, ...current.spans]
     // Later samples show that this master and its replicas have stored the surviving writes too.
-    if (kept.length > 0 && current === this.#active) current.sampler.request(current)
+    if (kept.length > 0 && current === this.#tracker.active) current.sampler.request(current)
   }
 
   /** Reports the writes of `previous` that `next` may lack, and returns the others. */
@@ -445,10 +278,10 @@ export class LossReporter implements Stage, Orphan {
         to: address,
         since: first.since,
         until: last.until,
-        commands: this.#journal?.take(doubtful, finalFateOf),
+        commands: this.journal?.take(doubtful, finalFateOf),
       })
     }
-    return next.inherited(kept, previous, comparison)
+    return inherited(kept, previous, master, comparison, settings.clock.now())
   }
 
   #count({ atLeast, atMost }: WritesLostEvent): void {

@@ -8,7 +8,6 @@ import { heldTooMuch, promotionPending, withOutcome } from '../delivery/errors.j
 import { notAcknowledging, notReached } from '../durable/errors.js'
 import type { Item, Sendable } from '../ioredis/command.js'
 import { transformed } from '../ioredis/results.js'
-import { Resync } from '../replication/resync.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
 import type { MarkerProgress, Placement } from '../writes/marker-evidence.js'
@@ -517,7 +516,8 @@ export class Channel {
     if (since === undefined) return
     const now = clock.now()
     const lacksReplicas = waitsForResync && !obstacles.isFailingOver && !this.#isLeaving
-    if (lacksReplicas && Resync.allowsWaiting(connector.access, now - since, Math.min(doubtMs, waitMs))) return
+    const { resync } = connector.watch.replication
+    if (lacksReplicas && resync.allowsWaiting(connector, now - since, Math.min(doubtMs, waitMs))) return
     for (const entry of this.backlog) {
       const waited = now - Math.max(since, entry.since)
       if (waited < Math.min(doubtMs, waitMs)) return

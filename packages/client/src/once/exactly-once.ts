@@ -8,6 +8,7 @@ import { flushAtExit } from '../connection/flush-at-exit.js'
 import type { Delivery } from '../delivery/delivery.js'
 import { isDisposable, mayHaveRun } from '../delivery/history.js'
 import type { RetryPolicy, Tracking } from '../delivery/options.js'
+import { notLeased } from '../durable/errors.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import type { Data, Stage } from '../ioredis/stage.js'
 import { DURABLE_TIMEOUT_MS, type ResolvedOnce } from '../options/once.js'
@@ -48,6 +49,7 @@ export interface ExactlyOnceParts extends Pick<ClientParts, 'redis' | 'session' 
 export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   readonly hasDoubtfulReplies = false
   readonly resumesTransactions = true
+  readonly leaseLimit: RetryPolicy['leaseLimit']
   onSample: MarkerEvidence['onSample']
   readonly #parts: ExactlyOnceParts
   readonly #marker: Marker
@@ -67,8 +69,13 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     const { redis, options, clock } = parts
     this.#parts = parts
     this.#marker = new Marker(`${redis.options.keyPrefix ?? ''}${options.marker.prefix}`, options.marker.ttlMs)
-    this.#replicas = new ReplicaCounter(parts.connector, clock, { onSample: (role, at) => this.onSample?.(role, at) })
-    this.#doubtMs = options.durable?.timeoutMs ?? DURABLE_TIMEOUT_MS
+    this.#replicas = new ReplicaCounter(parts.connector, clock)
+    const { durable } = options
+    this.#doubtMs = durable?.timeoutMs ?? DURABLE_TIMEOUT_MS
+    this.leaseLimit = durable && {
+      ms: durable.timeoutMs,
+      error: () => notLeased(this.#replicas.available(durable.replicas).required, durable.timeoutMs),
+    }
   }
 
   /** Settles when the current connection has checked its permissions, or cannot check them now. */
@@ -138,7 +145,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       oldConnections: this.#oldConnections,
       durable: durable && {
         timeoutMs: durable.timeoutMs,
-        round: (ms, offset) => this.#replicas.round(durable.replicas, ms, offset),
+        round: (ms, offset) => this.#replicas.round(durable.replicas, ms, offset, this.onSample),
         poll: (offset) => this.#replicas.poll(durable.replicas, offset),
       },
       delivery: delivery(),

@@ -15,20 +15,30 @@ export interface KnownReplica {
   readonly priority: number | undefined
   /** Whether it has not answered the sentinels for `down-after-milliseconds`. */
   readonly isDown: boolean
+  /**
+   * Whether it is down for another reason than a partition: a majority of all sentinels has held it down, or this process
+   * has never known it to be up. The sentinels on the minority side hold down the very replica that the others promote.
+   */
+  readonly isGone: boolean
   /** Whether the sentinels list it, or are certain to do so before their next failover. */
   readonly isListed: boolean
   /** Since when it is missing from their lists; `undefined` while it is not. */
   readonly unlistedSince: number | undefined
 }
 
+type IsDown = (announced: Address) => boolean
+
 /** Each failover makes the sentinels forget all but a replica's address. Until its next INFO they report priority 100. */
-const fromListing = (replica: Replica, before: KnownReplica | undefined): KnownReplica => {
+const fromListing = (replica: Replica, before: KnownReplica | undefined, isDownForMost: IsDown): KnownReplica => {
   const { ip = replica.host, port = replica.port, runid } = replica.record
+  const announced = { host: ip, port: Number(port) }
+  const isDown = !mayBeUp(replica)
   return {
-    announced: { host: ip, port: Number(port) },
+    announced,
     runId: runid || before?.runId,
     priority: runid ? replica.priority : before?.priority,
-    isDown: !mayBeUp(replica),
+    isDown,
+    isGone: isDown && ((before?.isGone ?? true) || isDownForMost(announced)),
     isListed: true,
     unlistedSince: undefined,
   }
@@ -44,18 +54,24 @@ export class KnownReplicas {
     return this.#replicas.filter((replica) => !isForgotten(replica, now))
   }
 
-  update(master: Address | undefined, listed: readonly Replica[], now: number): void {
+  update(master: Address | undefined, listed: readonly Replica[], now: number, isDownForMost: IsDown): void {
     const nodes = this.#nodes
     const former = this.#master
     if (former && !sameAddress(former, master)) {
       // The sentinels list the former master as a replica only when the failover has ended.
       const unknown = { announced: former, runId: undefined, priority: undefined }
       const key = formatAddress(former)
-      nodes.set(key, { ...(nodes.get(key) ?? unknown), isDown: false, isListed: true, unlistedSince: now })
+      nodes.set(key, {
+        ...(nodes.get(key) ?? unknown),
+        isDown: false,
+        isGone: false,
+        isListed: true,
+        unlistedSince: now,
+      })
     }
     this.#master = master
     const current = new Map(listed.map((replica) => [formatAddress(replica), replica]))
-    for (const [key, replica] of current) nodes.set(key, fromListing(replica, nodes.get(key)))
+    for (const [key, replica] of current) nodes.set(key, fromListing(replica, nodes.get(key), isDownForMost))
     for (const [key, node] of nodes) {
       if (isForgotten(node, now)) nodes.delete(key)
       else if (!current.has(key) && node.unlistedSince === undefined)

@@ -1,10 +1,9 @@
-import { type Address, sameAddress } from '../base/address.js'
+import { sameAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { warnOnce } from '../base/warn.js'
-import type { TopologyConnector } from '../connection/connector.js'
 import type { ReplicaCount } from '../options/once.js'
-import { isDenied } from '../server/exchange.js'
 import { parseInfo } from '../server/info.js'
+import { UserPermissions } from '../server/permissions.js'
 import {
   type ConnectedReplica,
   connectedReplicas,
@@ -14,8 +13,9 @@ import {
 } from '../server/replication.js'
 import { type Count, countReplicas, replicasFor } from './count.js'
 import type { KnownReplica } from './known-replicas.js'
-import { type Standing, standingsOf } from './replicas.js'
-import { selfReportOf, URGENT_AGE_MS, USUAL_AGE_MS } from './self-reports.js'
+import type { ReplicationMonitor } from './monitor.js'
+import type { NodeClient } from './parts.js'
+import { standingsOf } from './replicas.js'
 
 export type { Count }
 
@@ -36,6 +36,14 @@ const EXTRA_WAIT_MS = 100
 
 const ROLE = ['role']
 
+export const LEASE_EXPIRED = 'the write lease has expired, so the master may have been replaced'
+
+const warnWithoutRole = (): void =>
+  warnOnce(
+    'SWITCHMASTER_REPLICAS_NOT_IDENTIFIED',
+    'Durable writes also count replicas that Sentinel cannot promote, because this Redis user may not call ROLE. Grant +role.',
+  )
+
 /**
  * The lowest offset that is known to cover the writes. WAIT does not say which replicas it has counted, but they are those
  * that have acknowledged the most, unless one of them has lost its link in the meantime.
@@ -47,40 +55,42 @@ export const offsetOfWrites = (before: MasterRole, waited: number, after: Master
   return last && before.replicas.every(isStillLinked) ? Math.min(before.offset, last.offset) : before.offset
 }
 
+type CountingClient = NodeClient & { readonly watch: { readonly replication: ReplicationMonitor } }
+
+/** Gets the master's state after a round, and the time at which the round was sent. */
+export type OnSample = (role: MasterRole, sentAt: number) => void
+
 interface CounterOptions {
   /**
    * Whether a requested failover requires every eligible replica too. The candidate stops acknowledging when it is
    * promoted, so this suits only a caller that can then prove which writes the next master has.
    */
   readonly isStrictOnRequest?: boolean
-  /** Gets the master's state after each round, and the time at which the round was sent. */
-  readonly onSample?: (role: MasterRole, sentAt: number) => void
 }
 
 /** Counts the replicas that have the writes of one connection. Without sentinels, every replica counts. */
 export class ReplicaCounter {
-  readonly #connector: TopologyConnector | undefined
+  readonly #client: CountingClient | undefined
   readonly #clock: Clock
   /** For each count whose last round fell short, how many replicas of any kind had acknowledged. */
   readonly #shortAt = new Map<ReplicaCount, number>()
   readonly #isStrictOnRequest: boolean
-  readonly #onSample: CounterOptions['onSample']
-  #mayCallRole = true
+  /** A client without sentinels shares its permissions with no other. */
+  readonly #ownPermissions = new UserPermissions()
 
-  constructor(
-    connector: TopologyConnector | undefined,
-    clock: Clock,
-    { isStrictOnRequest = true, onSample }: CounterOptions = {},
-  ) {
-    this.#onSample = onSample
+  constructor(client: CountingClient | undefined, clock: Clock, { isStrictOnRequest = true }: CounterOptions = {}) {
     this.#isStrictOnRequest = isStrictOnRequest
-    this.#connector = connector
+    this.#client = client
     this.#clock = clock
+  }
+
+  get permissions(): UserPermissions {
+    return this.#client?.permissions ?? this.#ownPermissions
   }
 
   /** Whether a round tells the replicas apart, and finds the offset of its writes. */
   get readsOffsets(): boolean {
-    return this.#mayCallRole
+    return this.permissions.allows('role')
   }
 
   /** How many of the replicas that the sentinels know are required, and how many are up and would count. */
@@ -90,33 +100,41 @@ export class ReplicaCounter {
   }
 
   /** `offset` is that of an earlier round for the same writes. Without it, each round also waits for other clients' writes. */
-  round(count: ReplicaCount, timeoutMs: number, offset: number = Number.POSITIVE_INFINITY): Round {
+  round(count: ReplicaCount, timeoutMs: number, offset: number = Number.POSITIVE_INFINITY, onSample?: OnSample): Round {
     const isIdentifying = this.readsOffsets
     // A replica whose priority is unknown may turn out not to be required.
     const known = isIdentifying ? this.#known.filter(({ priority }) => priority !== undefined) : this.#known
     const least = replicasFor(count, known)
-    const unidentified = (reply: unknown): Count | Error =>
-      reply instanceof Error ? reply : { required: replicasFor(count, this.#known), reached: Number(reply) }
-    if (!isIdentifying) {
-      return { commands: [['wait', `${least}`, `${timeoutMs}`]], read: ([reply]) => unidentified(reply) }
-    }
     // The replicas that were too few would satisfy the same WAIT again at once.
     const wanted = Math.max(least, (this.#shortAt.get(count) ?? 0) + 1)
     const ms = wanted > least ? Math.min(timeoutMs, EXTRA_WAIT_MS) : timeoutMs
+    const wait = ['wait', `${wanted}`, `${ms}`]
+    const remember = (result: Count, waited: unknown): Count => {
+      if (result.reached >= result.required) this.#shortAt.delete(count)
+      else this.#shortAt.set(count, Number(waited))
+      return result
+    }
+    const unidentified = (reply: unknown): Count | Error => {
+      if (reply instanceof Error) return reply
+      if (this.#client) warnWithoutRole()
+      return remember(
+        this.#unlessPartitioned({ required: replicasFor(count, this.#known), reached: Number(reply) }),
+        reply,
+      )
+    }
+    if (!isIdentifying) return { commands: [wait], read: ([reply]) => unidentified(reply) }
     const sentAt = this.#clock.now()
     return {
-      commands: [ROLE, ['wait', `${wanted}`, `${ms}`], ROLE],
+      commands: [ROLE, wait, ROLE],
       read: ([first, waited, second]) => {
         if (waited instanceof Error) return waited
         const error = first instanceof Error ? first : second
         if (error instanceof Error) return this.#isRoleDenied(error) ? unidentified(waited) : error
         const [before, after] = [parseMasterRole(first), parseMasterRole(second)]
         if (!before || !after) return { required: least, reached: 0, reason: 'the master has become a replica' }
-        this.#onSample?.(after, sentAt)
+        onSample?.(after, sentAt)
         const covering = Math.min(offset, offsetOfWrites(before, Number(waited), after))
-        const result = this.#count(count, after.replicas, covering)
-        if (result.reached >= result.required) this.#shortAt.delete(count)
-        else this.#shortAt.set(count, Number(waited))
+        const result = remember(this.#count(count, after.replicas, covering), waited)
         return { ...result, offset: covering, at: (earlier) => this.#count(count, after.replicas, earlier) }
       },
     }
@@ -139,29 +157,26 @@ export class ReplicaCounter {
 
   /** Counts the master's online replicas that have acknowledged `offset`. */
   #count(count: ReplicaCount, connected: readonly ConnectedReplica[], offset: number): Count {
-    const connector = this.#connector
-    const hasWrite = (replica: Pick<Standing, 'offset'>): boolean => (replica.offset ?? -1) >= offset
-    if (!connector) return { required: replicasFor(count, []), reached: connected.filter(hasWrite).length }
-    const maxAgeMs = this.#shortAt.has(count) ? URGENT_AGE_MS : USUAL_AGE_MS
-    const ask = (address: Address) => selfReportOf(connector, address, maxAgeMs)
-    const { watch } = connector
-    const isSuspected = watch.isMasterSuspected || (this.#isStrictOnRequest && watch.isFailingOver)
-    return countReplicas(count, standingsOf(this.#known, connected, ask), hasWrite, isSuspected)
+    const client = this.#client
+    if (!client)
+      return { required: replicasFor(count, []), reached: connected.filter((one) => one.offset >= offset).length }
+    const request = { count, client, isUrgent: this.#shortAt.has(count), isStrictOnRequest: this.#isStrictOnRequest }
+    return this.#unlessPartitioned(client.watch.replication.count(connected, offset, request))
+  }
+
+  /** The replicas on the master's side of a partition confirm writes that a failover on the other side discards. */
+  #unlessPartitioned(count: Count): Count {
+    const { reached, required } = count
+    if (reached < required || !this.#client?.watch.replication.isPartitioned) return count
+    return { required: reached + 1, reached, reason: LEASE_EXPIRED }
   }
 
   get #known(): readonly KnownReplica[] {
-    return this.#connector?.watch.knownReplicas.at(this.#clock.now()) ?? []
+    return this.#client?.watch.replication.replicas ?? []
   }
 
   #isRoleDenied(error: Error): boolean {
     // Without sentinels, the server may be a proxy that words its refusal differently.
-    if (this.#connector && !isDenied(error)) return false
-    this.#mayCallRole = false
-    if (!this.#connector) return true
-    warnOnce(
-      'SWITCHMASTER_REPLICAS_NOT_IDENTIFIED',
-      'Durable writes also count replicas that Sentinel cannot promote, because this Redis user may not call ROLE. Grant +role.',
-    )
-    return true
+    return this.permissions.note('role', this.#client ? error : new Error('NOPERM'))
   }
 }

@@ -1,10 +1,8 @@
 import { sameAddress } from '../base/address.js'
-import type { Access } from '../connection/access.js'
-import { nodeEndpoint } from '../connection/connect-to.js'
 import { parseInfo } from '../server/info.js'
 import { type ConnectedReplica, connectedReplicas } from '../server/replication.js'
-import type { MasterWatch } from '../topology/master-watch.js'
-import type { KnownReplica } from './known-replicas.js'
+import type { KnownReplica, KnownReplicas } from './known-replicas.js'
+import type { MonitorParts, NodeClient } from './parts.js'
 
 /** The master is asked at this interval, and only while a write waits for replicas. */
 const POLL_MS = 500
@@ -38,45 +36,52 @@ export const isResyncing = ({ connected, known, plannedMs }: Replication): boole
 
 /** Tells the clients of one master whether writes that lack replicas should wait for a full resync. */
 export class Resync {
-  static readonly #byWatch = new WeakMap<MasterWatch, Resync>()
+  readonly #parts: MonitorParts
+  readonly #known: KnownReplicas
   #askedAt = Number.NEGATIVE_INFINITY
   #isAsking = false
   #firstSeenAt = Number.NEGATIVE_INFINITY
   #lastSeenAt = Number.NEGATIVE_INFINITY
 
+  constructor(parts: MonitorParts, known: KnownReplicas) {
+    this.#parts = parts
+    this.#known = known
+  }
+
   /**
    * Whether a write that has waited for replicas for `waitedMs` goes on waiting: up to `limitMs`, and beyond that during a
    * resync. It must be called repeatedly, because the calls keep the knowledge of the master current.
    */
-  static allowsWaiting(access: Access, waitedMs: number, limitMs: number): boolean {
-    const { watch, settings } = access
-    const { resyncTimeoutMs } = settings.failover
+  allowsWaiting(client: NodeClient, waitedMs: number, limitMs: number): boolean {
+    const { clock, resyncTimeoutMs } = this.#parts
     if (resyncTimeoutMs === 0 || waitedMs < limitMs / 4) return waitedMs < limitMs
-    const resync = Resync.#byWatch.get(watch) ?? new Resync()
-    Resync.#byWatch.set(watch, resync)
-    const now = settings.clock.now()
-    if (!resync.#isAsking && now - resync.#askedAt >= POLL_MS) void resync.#ask(access)
-    return waitedMs < limitMs || (Resync.isAwaited(access) && now - resync.#firstSeenAt < resyncTimeoutMs)
+    const now = clock.now()
+    if (!this.#isAsking && now - this.#askedAt >= POLL_MS) void this.#ask(client)
+    return waitedMs < limitMs || (this.isAwaited && now - this.#firstSeenAt < resyncTimeoutMs)
   }
 
   /** Whether writes have just been seen to wait for a resync. */
-  static isAwaited({ watch, settings }: Access): boolean {
-    const resync = Resync.#byWatch.get(watch)
-    return resync !== undefined && settings.clock.now() - resync.#lastSeenAt < watch.withLatency(GRACE_MS)
+  get isAwaited(): boolean {
+    const { clock, withLatency } = this.#parts
+    return clock.now() - this.#lastSeenAt < withLatency(GRACE_MS)
   }
 
-  async #ask({ watch, settings }: Access): Promise<void> {
-    const { master } = watch
-    if (master === undefined) return
+  async #ask(client: NodeClient): Promise<void> {
+    const { clock, inspector, state } = this.#parts
+    const { permissions } = client
+    if (state.master === undefined) return
     this.#isAsking = true
-    const inspection = await watch.inspector.ask(nodeEndpoint(master, settings), [['INFO', 'replication']])
-    const now = settings.clock.now()
+    const inspection = permissions.allows('info')
+      ? await inspector.ask(client.endpoint(state.master), [['INFO', 'replication']])
+      : undefined
+    permissions.note('info', inspection?.replies[0])
+    const now = clock.now()
     this.#isAsking = false
     this.#askedAt = now
     const connected = connectedReplicas(parseInfo(inspection?.replies[0]))
-    const plannedMs = watch.oldMasterAnswers ? now - watch.switchedAt : Number.POSITIVE_INFINITY
-    if (!isResyncing({ connected, known: watch.knownReplicas.at(now), plannedMs })) return
-    if (now - this.#lastSeenAt > SAME_RESYNC_MS || this.#firstSeenAt < watch.switchedAt) this.#firstSeenAt = now
+    const plannedMs = state.oldMasterAnswers ? now - state.switchedAt : Number.POSITIVE_INFINITY
+    if (!isResyncing({ connected, known: this.#known.at(now), plannedMs })) return
+    if (now - this.#lastSeenAt > SAME_RESYNC_MS || this.#firstSeenAt < state.switchedAt) this.#firstSeenAt = now
     this.#lastSeenAt = now
   }
 }

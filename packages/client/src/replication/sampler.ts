@@ -1,17 +1,19 @@
 import type { Socket } from 'node:net'
 import { isDeepStrictEqual } from 'node:util'
 import type { Address } from '../base/address.js'
+import type { Clock } from '../base/clock.js'
 import { boundToHost, keyOnHost } from '../base/simulated-host.js'
-import { nodeEndpoint } from '../connection/connect-to.js'
-import type { ClientSettings } from '../connection/settings.js'
-import { encodeCommand, isDenied, replyReader } from '../server/exchange.js'
+import { EMPTY_COMMAND, encodeCommand, replyReader } from '../server/exchange.js'
 import { parseInfo } from '../server/info.js'
+import type { UserPermissions } from '../server/permissions.js'
 import { persistenceIn } from '../server/persistence.js'
 import { type MasterRole, parseMasterRole } from '../server/replication.js'
 import { authCommand, SideConnection } from '../server/side-connection.js'
 import type { Sighting } from '../server/sightings.js'
+import type { NodeClient } from './parts.js'
 import { parseSample, type Sample } from './sample.js'
 import { FLUSH_MS, INTERVAL_MS, SampleLog, type TimedSample } from './sample-log.js'
+import { WriteRate } from './write-rate.js'
 
 /** Before Redis 7.0, INFO takes only one section per call. */
 const INFO = ['persistence', 'replication'].map((section) => encodeCommand(['INFO', section]))
@@ -38,7 +40,7 @@ const RETRY_MS = 500
 const MAX_RETRIES = 3
 
 export interface Subscriber {
-  readonly settings: ClientSettings
+  readonly client: NodeClient
   readonly address: Address
   /** Whether the server may be told to wait before it takes the sample. */
   readonly mayDefer: boolean
@@ -82,19 +84,20 @@ const samplers = new Map<string, Sampler>()
 const active = new Set<Sampler>()
 
 /**
- * Collects the samples of one server's replication offsets for all clients of the process. It takes those that the clients
- * do not get on their own connections on a separate one, on request.
+ * Collects the samples of one server's replication offsets for the process's clients of one user. On request, it takes
+ * those that the clients do not get on their own connections on a separate one.
  *
  * A process can stall right after a write, and a sample that it takes afterwards includes what the master has done since a
  * promotion. So a sample that is not due yet is requested at once, behind a WAIT that lasts until then.
  */
 export class Sampler {
   readonly log: SampleLog
-  /** Whether the user may call WAIT, without which the replicas acknowledge only once a second. */
-  mayWait = true
+  readonly writeRate: WriteRate
   readonly #key: string
   readonly #runId: string
-  readonly #settings: ClientSettings
+  readonly #clock: Clock
+  /** They are those of the subscriber that has joined last, because the others may have closed. */
+  #permissions: UserPermissions
   readonly #subscribers = new Set<Subscriber>()
   #waiting = new Set<Subscriber>()
   readonly #pending: Request[] = []
@@ -108,22 +111,27 @@ export class Sampler {
   #failures = 0
   #nextAt = -Infinity
   #followUps = 0
-  #mayCallRole = true
+  #isPromptDue = false
+  #cancelWake: () => void = () => {}
   #needsInfo = true
   #lastWriteAt = -Infinity
   #cancelFollowUp: (() => void) | undefined
   readonly #roundTrips: number[] = []
 
-  private constructor(key: string, { runId, replication }: Sighting, settings: ClientSettings) {
+  private constructor(key: string, { runId, replication }: Sighting, { client }: Subscriber, clock: Clock) {
     this.log = new SampleLog(replication.history)
     this.#key = key
     this.#runId = runId
-    this.#settings = settings
+    this.#clock = clock
+    this.#permissions = client.permissions
+    this.writeRate = new WriteRate(clock)
   }
 
-  static join(master: Sighting, subscriber: Subscriber): Sampler {
-    const key = keyOnHost(master.runId)
-    const sampler = samplers.get(key) ?? new Sampler(key, master, subscriber.settings)
+  static join(master: Sighting, subscriber: Subscriber, clock: Clock): Sampler {
+    // Users differ in what they may call.
+    const key = keyOnHost(`${master.runId} ${subscriber.client.username || 'default'}`)
+    const sampler = samplers.get(key) ?? new Sampler(key, master, subscriber, clock)
+    sampler.#permissions = subscriber.client.permissions
     sampler.log.enter(master.replication.history)
     samplers.set(key, sampler)
     sampler.#subscribers.add(subscriber)
@@ -139,12 +147,13 @@ export class Sampler {
     active.delete(this)
     this.#cancel()
     this.#cancelFollowUp?.()
+    this.writeRate.stop()
     this.#disconnect()
   }
 
   /** Requests a sample that covers what the server has executed by the time `by`. */
-  request(subscriber: Subscriber, by: number = this.#settings.clock.now()): void {
-    if (!this.#subscribers.has(subscriber)) return
+  request(subscriber: Subscriber, by: number = this.#clock.now()): void {
+    if (!this.#subscribers.has(subscriber) || !this.maySample) return
     const pending = this.#pending.find(({ due }) => due >= by)
     if (pending) {
       pending.served.add(subscriber)
@@ -152,7 +161,7 @@ export class Sampler {
       return
     }
     this.#waiting.add(subscriber)
-    const waitMs = Math.floor(this.#nextAt - this.#settings.clock.now())
+    const waitMs = Math.floor(this.#nextAt - this.#clock.now())
     const isDue = waitMs <= ROUNDING_MS
     if (this.#mayAsk && (isDue || (this.mayWait && subscriber.mayDefer))) this.#ask(isDue ? 0 : waitMs)
     else if (!active.has(this)) this.#schedule(0)
@@ -160,6 +169,7 @@ export class Sampler {
 
   /** Takes a sample, makes the replicas acknowledge, and takes another one that shows whether they have. */
   prompt(subscriber: Subscriber): void {
+    this.#isPromptDue = !this.#isReady
     if (!this.#isReady) this.request(subscriber)
     else if (this.#pending.length === 0) this.#ask(0)
     if (this.#mayAsk && this.mayWait) this.#ask(PROMPT_MS)
@@ -169,15 +179,25 @@ export class Sampler {
   wrote(subscriber: Subscriber, at: number): void {
     this.#lastWriteAt = at
     this.#followUps = FOLLOW_UPS
-    this.#cancelFollowUp ??= this.#settings.clock.after(FLUSH_MS, this.#followUp)
+    this.#cancelFollowUp ??= this.#clock.after(FLUSH_MS, this.#followUp)
     if (this.#needsInfo && this.#failures <= MAX_RETRIES && !this.isRequested) this.request(subscriber)
   }
 
   /** A client has called ROLE on its own connection at the time `sentAt`. */
   offer(sample: MasterRole, sentAt: number): void {
-    const readAt = this.#settings.clock.now()
+    const readAt = this.#clock.now()
     this.log.latest = sample
     if (this.log.wants(sentAt)) this.#publish(this.log.add({ ...sample, due: sentAt, readAt }, undefined))
+  }
+
+  /** Whether the user may call WAIT, without which the replicas acknowledge only once a second. */
+  get mayWait(): boolean {
+    return this.#permissions.allows('wait')
+  }
+
+  /** Whether the user may call INFO, with which the connection begins. */
+  get maySample(): boolean {
+    return this.#permissions.allows('info')
   }
 
   /** 0 until there have been enough replies to tell. */
@@ -195,8 +215,9 @@ export class Sampler {
   }
 
   /** Closes a connection that has other credentials, so that it does not outlast their rotation. */
-  authenticated({ settings }: Subscriber): void {
-    if (this.#abort && !isDeepStrictEqual(this.#connection?.auth, authCommand(settings.secrets()))) this.#disconnect()
+  authenticated({ client, address }: Subscriber): void {
+    const auth = authCommand(client.endpoint(address).login())
+    if (this.#abort && !isDeepStrictEqual(this.#connection?.auth, auth)) this.#disconnect()
   }
 
   get #mayAsk(): boolean {
@@ -207,22 +228,24 @@ export class Sampler {
     return this.#isReady ? this.#pending.length > 0 : this.#abort !== undefined
   }
 
-  #connect({ address, settings }: Subscriber): void {
+  #connect(subscriber: Subscriber): void {
     this.#abort = new AbortController()
     const { signal } = this.#abort
     const fail = (): void => {
       if (!signal.aborted) this.#failed()
     }
-    SideConnection.open(nodeEndpoint(address, settings), signal, async (connection) => {
+    SideConnection.open(subscriber.client.endpoint(subscriber.address), signal, async (connection) => {
       this.#connection = connection
       const socket = connection.socket.unref()
       const { replies } = await connection.send([['INFO', 'server']], signal)
       signal.throwIfAborted()
+      this.#permissions.note('info', replies[0])
       if (parseInfo(replies[0]).run_id !== this.#runId) throw new Error('a different server now has this address')
       readReplies(socket, (reply) => this.#received(reply))
       socket.on('close', fail).resume()
       this.#isReady = this.#needsInfo = true
       this.#ask(0)
+      if (this.#isPromptDue) this.prompt(subscriber)
     }).catch(fail)
   }
 
@@ -235,14 +258,15 @@ export class Sampler {
       return
     }
     this.#pending.shift()
+    this.#wakeWhenDue()
     this.#ticks = 0
     this.#failures = 0
     const { sentAt, replies, served, isInfo } = request
-    const readAt = this.#settings.clock.now()
+    const readAt = this.#clock.now()
     const isDeferred = request.due > sentAt
     // The user may lack the permission for WAIT, and a replica refuses it.
     const isEarly = isDeferred && (replies[0] instanceof Error || readAt < request.due)
-    if (isDeferred && replies[0] instanceof Error && isDenied(replies[0])) this.mayWait = false
+    if (isDeferred) this.#permissions.note('wait', replies[0])
     if (!isDeferred && this.#roundTrips.push(readAt - sentAt) > ROUND_TRIP_SAMPLES) this.#roundTrips.shift()
     if (isEarly || !sample) for (const subscriber of served) this.#waiting.add(subscriber)
     if (sample) {
@@ -251,7 +275,7 @@ export class Sampler {
       return
     }
     // The server is no longer a master, or the user may not call ROLE.
-    if (reply instanceof Error && isDenied(reply)) this.#mayCallRole = false
+    this.#permissions.note('role', reply)
     this.#needsInfo = true
     if (this.#waiting.size > 0) this.#ask(0)
   }
@@ -272,6 +296,7 @@ export class Sampler {
   }
 
   #disconnect(): void {
+    this.#cancelWake()
     this.#abort?.abort()
     this.#abort = undefined
     this.#connection?.socket.destroy()
@@ -284,7 +309,7 @@ export class Sampler {
   #schedule(ms: number): void {
     this.#cancel()
     active.add(this)
-    this.#cancel = this.#settings.clock.after(ms, this.#tick)
+    this.#cancel = this.#clock.after(ms, this.#tick)
   }
 
   readonly #tick = boundToHost((): void => {
@@ -299,17 +324,27 @@ export class Sampler {
   })
 
   readonly #followUp = (): void => {
-    const { clock } = this.#settings
+    const clock = this.#clock
     const leftMs = Math.floor(this.#lastWriteAt + FLUSH_MS - clock.now())
     if (leftMs <= 0) this.#followUps--
     if (leftMs <= 0 && this.#mayAsk) this.#ask(0)
     this.#cancelFollowUp = this.#followUps > 0 ? clock.after(leftMs > 0 ? leftMs : FLUSH_MS, this.#followUp) : undefined
   }
 
+  /** An idle server notices the end of a WAIT up to 100 ms late, unless something arrives. */
+  #wakeWhenDue(): void {
+    this.#cancelWake()
+    const [next] = this.#pending
+    if (next === undefined || next.due === next.sentAt) return
+    const ms = Math.ceil(next.due - next.sentAt) + 2 * ROUNDING_MS
+    this.#cancelWake = this.#clock.after(ms, () => this.#connection?.socket.write(EMPTY_COMMAND))
+  }
+
   #ask(waitMs: number): void {
-    const sentAt = this.#settings.clock.now()
+    const sentAt = this.#clock.now()
     const due = waitMs > 0 ? sentAt + waitMs - ROUNDING_MS : sentAt
-    const isInfo = !this.#mayCallRole || (this.#needsInfo && !this.#pending.some((request) => request.isInfo))
+    const isInfo =
+      !this.#permissions.allows('role') || (this.#needsInfo && !this.#pending.some((request) => request.isInfo))
     const wait = waitMs > 0 ? [encodeCommand(['WAIT', UNREACHABLE_REPLICAS, String(waitMs)])] : []
     const commands = [...wait, ...(isInfo ? INFO : ROLE)]
     const served = this.#waiting
@@ -317,6 +352,7 @@ export class Sampler {
     this.#pending.push({ sentAt, due, commands, isInfo, replies: [], served })
     for (const subscriber of served) subscriber.sampling(due)
     this.#connection?.socket.write(commands.join(''))
+    if (this.#pending.length === 1) this.#wakeWhenDue()
     const untilNextMs = waitMs + Math.max(INTERVAL_MS, SHARED_INTERVAL_MS * active.size)
     this.#nextAt = sentAt + untilNextMs
     this.#schedule(untilNextMs)

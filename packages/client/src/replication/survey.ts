@@ -1,6 +1,7 @@
-import { type Address, formatAddress } from '../base/address.js'
-import { afterSteps, type Clock } from '../base/clock.js'
-import type { MasterWatch } from '../topology/master-watch.js'
+import { formatAddress } from '../base/address.js'
+import { afterSteps } from '../base/clock.js'
+import { askOnce } from '../server/role.js'
+import type { MonitorParts, NodeClient } from './parts.js'
 
 /** How long a report waits for a node's answer. */
 export const ANSWER_MS = 250
@@ -11,41 +12,44 @@ interface Survey {
   readonly stop: () => void
 }
 
-const surveys = new WeakMap<MasterWatch, Survey>()
+/** Asks all data nodes for their replication histories. The answers become sightings. */
+export class Surveys {
+  readonly #parts: MonitorParts
+  #running: Survey | undefined
 
-const begin = (watch: MasterWatch, clock: Clock, history: string, nodes: readonly Address[]): Survey => {
-  const stopped = new AbortController()
-  const { signal } = stopped
-  const waiting = new Set<() => void>()
-  const stop = (): void => {
-    if (surveys.get(watch)?.waiting === waiting) surveys.delete(watch)
-    cancel()
-    stopped.abort()
-    const listeners = [...waiting]
-    waiting.clear()
-    for (const done of listeners) done()
+  constructor(parts: MonitorParts) {
+    this.#parts = parts
   }
-  const cancel = afterSteps(clock, watch.withLatency(ANSWER_MS), stop)
-  const ask = async (node: Address): Promise<void> => {
-    const interview = await watch.followers.first?.interview(node, signal)
-    await interview?.askRoleAndIdentity(signal).finally(interview.end)
-  }
-  const distinct = new Map(nodes.map((node) => [formatAddress(node), node]))
-  void Promise.allSettled(Array.from(distinct.values(), ask)).then(stop)
-  return { history, waiting, stop }
-}
 
-/**
- * Asks all data nodes for their histories, which become sightings of the watch, and then calls `done`. Clients that have
- * reached the master with this `history` share the questions. The returned function stops waiting.
- */
-export const survey = (watch: MasterWatch, clock: Clock, history: string, done: () => void): (() => void) => {
-  const running = surveys.get(watch)
-  const nodes = [...watch.replicas, ...(watch.master ? [watch.master] : [])]
-  const current = running?.history === history ? running : begin(watch, clock, history, nodes)
-  surveys.set(watch, current)
-  current.waiting.add(done)
-  return () => {
-    if (current.waiting.delete(done) && current.waiting.size === 0) current.stop()
+  /**
+   * Calls `done` when the nodes have answered. Clients that have reached the master with this `history` share the
+   * questions. The returned function stops waiting.
+   */
+  join(client: NodeClient, history: string, done: () => void): () => void {
+    const survey = this.#running?.history === history ? this.#running : this.#begin(client, history)
+    this.#running = survey
+    survey.waiting.add(done)
+    return () => {
+      if (survey.waiting.delete(done) && survey.waiting.size === 0) survey.stop()
+    }
+  }
+
+  #begin(client: NodeClient, history: string): Survey {
+    const { clock, withLatency, state } = this.#parts
+    const stopped = new AbortController()
+    const waiting = new Set<() => void>()
+    const stop = (): void => {
+      if (this.#running?.waiting === waiting) this.#running = undefined
+      cancel()
+      stopped.abort()
+      const listeners = [...waiting]
+      waiting.clear()
+      for (const done of listeners) done()
+    }
+    const cancel = afterSteps(clock, withLatency(ANSWER_MS), stop)
+    const nodes = [...state.replicas, ...(state.master ? [state.master] : [])]
+    const distinct = new Map(nodes.map((node) => [formatAddress(node), node]))
+    void Promise.allSettled(Array.from(distinct.values(), (node) => askOnce(client, node, stopped.signal))).then(stop)
+    return { history, waiting, stop }
   }
 }

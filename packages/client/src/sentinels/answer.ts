@@ -74,6 +74,8 @@ export type Answer =
       readonly isCoordinating?: boolean
       /** `down-after-milliseconds` as configured on this sentinel. */
       readonly downAfterMs: number
+      /** How many sentinels must hold the master down before this one starts a failover. */
+      readonly quorum: number
     }
 
 /** The answer of a sentinel that knows the master name. */
@@ -137,6 +139,7 @@ export const readAnswer = (replies: readonly Reply[], translate: Translate): Ans
     isTilted: isOfClaim && isTilted(record),
     isCoordinating: hasFlag(record, 'coordinated_failover'),
     downAfterMs: toNumber(record['down-after-milliseconds']),
+    quorum: toNumber(record.quorum),
   }
 }
 

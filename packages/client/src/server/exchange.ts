@@ -5,6 +5,9 @@ import { encodeText } from '../ioredis/encoder.js'
 /** Commands that are sent in one write. */
 export type Commands = ReadonlyArray<readonly string[]>
 
+/** The server reads this at any time, also from a client that is blocked or inside MULTI, and sends no reply. */
+export const EMPTY_COMMAND = '*0\r\n'
+
 export const encodeWord = (word: string): string => `$${Buffer.byteLength(word)}\r\n${word}\r\n`
 
 export const encodeCommand = ([name = '', ...args]: readonly string[]): string => encodeText(name, args)

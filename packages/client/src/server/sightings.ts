@@ -5,6 +5,8 @@ import type { ReplicationInfo } from './replication.js'
 /** A node's place in the history of its data. */
 export type Position = Pick<ReplicationInfo, 'role' | 'history' | 'offset' | 'formerHistory' | 'formerEnd'>
 
+export const hasParent = ({ formerEnd }: Pick<Position, 'formerEnd'>): boolean => formerEnd > 0
+
 /** What a data node said of itself when this process first saw it in one role and history. */
 export interface Sighting {
   readonly address: Address

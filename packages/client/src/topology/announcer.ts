@@ -12,7 +12,7 @@ import type { Topology } from './topology.js'
 
 export const LEASE_WAIVED: string =
   'writes continue without a lease, and a failover can lose them: the master has a replica that does not confirm ' +
-  'them, and no majority of the sentinels vouches for the master'
+  'them, and too few sentinels vouch for the master'
 
 /** Turns what has happened into the events of `redis.topology`, and into messages on `switchmaster:*` of diagnostics_channel. */
 export class Announcer {

@@ -3,12 +3,13 @@ import { afterSteps } from '../base/clock.js'
 import { type ErrorCode, SwitchmasterError } from '../base/errors.js'
 import { unlessAborted } from '../base/unless-aborted.js'
 import { SentinelVotes } from '../lease/sentinel-votes.js'
+import { warnLeaseOff } from '../lease/warnings.js'
 import { WriteLease } from '../lease/write-lease.js'
 import { type Advice, GENERAL_ADVICE } from '../options/advice.js'
 import type { Failover, Timing } from '../options/types.js'
 import { Probe } from '../promotion/probe.js'
 import { type NodeTasks, watchPromotions, watchRoles } from '../promotion/role-watch.js'
-import { type KnownReplica, KnownReplicas } from '../replication/known-replicas.js'
+import { ReplicationMonitor } from '../replication/monitor.js'
 import type { Answer, MasterAnswer, Replica, Translate } from '../sentinels/answer.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import { withAdvice } from '../sentinels/errors.js'
@@ -70,7 +71,7 @@ export class MasterWatch {
   readonly inspector: Inspector
   readonly lease: WriteLease
   readonly followers: Followers = new Followers()
-  readonly knownReplicas: KnownReplicas = new KnownReplicas()
+  readonly replication: ReplicationMonitor
   /** Whether a master that is being replaced is expected to reply: the failover was requested, and it is not down. */
   oldMasterAnswers = true
   /** When the master last changed. */
@@ -119,7 +120,8 @@ export class MasterWatch {
       name,
       clock: world.clock,
       sentinels,
-      state: () => this.#state,
+      views: () => this.#state.views,
+      master: () => this.master,
       suspects: (sentinel, master) => this.#suspicions.isHeldBy(sentinel, master, world.clock.now()),
       answered: () => this.lease.answered(),
     })
@@ -129,14 +131,23 @@ export class MasterWatch {
       eagerness: world.random(),
       sentinels: this.#votes,
       master: () => this.master,
-      hasSuccessor: () => this.successors.some(({ priority, isDown }) => priority !== 0 && !isDown),
+      hasSuccessor: () => this.replication.hasSuccessor,
       isMasterNew: () => this.#isMasterNew,
       changed: () => this.followers.tell(this),
       announce: (change) => this.#announcer.lease(change, this.#snapshot()),
+      warn: (obstacle) => warnLeaseOff(name, obstacle),
     })
     const prober = () => this.followers.first
     const pace = { clock: world.clock, random: world.random, withLatency: this.withLatency }
     this.inspector = new Inspector(pace)
+    this.replication = new ReplicationMonitor({
+      ...pace,
+      state: this,
+      inspector: this.inspector,
+      translate: sentinels.translate,
+      resyncTimeoutMs: policy.resyncTimeoutMs,
+      isPartitioned: () => this.lease.status !== 'valid',
+    })
     this.#probe = new Probe(prober, pace, (candidate) =>
       this.#observe({ type: 'candidate-promoted', candidate }, causeOf(candidate)),
     )
@@ -166,17 +177,6 @@ export class MasterWatch {
 
   get replicas(): readonly Replica[] {
     return this.#replicas.agreed
-  }
-
-  /**
-   * The known replicas, of which only those are down that a majority of all sentinels holds down. The sentinels on the
-   * minority side of a partition hold down the very replica that the others promote.
-   */
-  get successors(): readonly KnownReplica[] {
-    const isDown = ({ announced }: KnownReplica): boolean =>
-      isMajority(this.#replicas.countDown(announced), this.#state.views)
-    const known = this.knownReplicas.at(this.#world.clock.now())
-    return known.map((replica) => (replica.isDown && !isDown(replica) ? { ...replica, isDown: false } : replica))
   }
 
   /** After a switch, the other sentinels and the replicas take a few seconds to follow. */
@@ -268,7 +268,7 @@ export class MasterWatch {
     this.#state = initialState(this.#world.clock.now(), this.#timing.askBudgetMs)
     this.#earlyAnswers.clear()
     this.#replicas.clear()
-    this.knownReplicas.clear()
+    this.replication.knownReplicas.clear()
     this.lease.reset()
   }
 
@@ -396,6 +396,7 @@ export class MasterWatch {
       this.#earlyAnswers.set(sentinel, answer)
     }
     this.#observe({ type: 'answered', sentinel, answer: answer.claim, candidate: answer.candidate }, cause)
+    this.#votes.heard(sentinel, answer)
     if (!isEarly) this.#applyDetails(sentinel, answer)
   }
 
@@ -415,7 +416,7 @@ export class MasterWatch {
     const cause = `answer of ${sentinel}`
     if (this.#state.belief?.claim.epoch !== claim.epoch) return
     this.#replicas.heard(sentinel, claim.epoch, answer.replicas)
-    this.knownReplicas.update(this.master, this.replicas, this.#world.clock.now())
+    this.#updateKnownReplicas()
     if (candidate)
       this.#observe({ type: 'candidate-seen', candidate, master: claim.address, sentinel, by: 'answer' }, cause)
     this.#askReplicas()
@@ -439,7 +440,7 @@ export class MasterWatch {
     const [{ phase }, master] = [this.#state, this.master]
     this.#state = state
     if (master && !sameAddress(master, this.master)) this.switchedAt = clock.now()
-    if (!sameAddress(master, this.master)) this.knownReplicas.update(this.master, this.replicas, clock.now())
+    if (!sameAddress(master, this.master)) this.#updateKnownReplicas()
     this.#suspicions.keepOnly((sentinel) => state.views.get(sentinel)?.status === 'live', clock.now())
     if (observation.type === 'candidate-seen') this.isChoiceFresh = observation.by === undefined
     this.facts.isProvisional = state.belief?.type === 'provisional'
@@ -463,6 +464,12 @@ export class MasterWatch {
     this.#changed()
     for (const consequence of consequences) this.#announcer.tell(consequence, this.#snapshot(), cause)
     if (master === undefined && this.master !== undefined) this.#applyEarlyAnswers()
+  }
+
+  #updateKnownReplicas(): void {
+    const isDownForMost = (replica: Address): boolean =>
+      isMajority(this.#replicas.countDown(replica), this.#state.views)
+    this.replication.knownReplicas.update(this.master, this.replicas, this.#world.clock.now(), isDownForMost)
   }
 
   #applyEarlyAnswers(): void {

@@ -2,7 +2,7 @@ import type { Address } from '../base/address.js'
 import type { Access } from '../connection/access.js'
 import { nodeEndpoint } from '../connection/connect-to.js'
 import type { Sendable } from '../ioredis/command.js'
-import type { MasterRole } from '../server/replication.js'
+import type { OnSample } from '../replication/replica-counter.js'
 import { SideConnection } from '../server/side-connection.js'
 
 /** What a client's marker key shows on the master of a new connection. */
@@ -35,7 +35,7 @@ export interface Placement {
 export interface MarkerEvidence {
   placementOf(command: Sendable): Placement
   /** Gets the replies to the ROLE commands with which a durable client counts its replicas. */
-  onSample: ((sample: MasterRole, sentAt: number) => void) | undefined
+  onSample: OnSample | undefined
   /** It resolves with `undefined` if the current connection has found no marker, and never if that is lost before it has looked. */
   readonly progress: Promise<MarkerProgress | undefined>
   /** Where the marker can be read after the client has ended; `undefined` if it has used several databases. */

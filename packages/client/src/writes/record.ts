@@ -1,13 +1,10 @@
 import { type Address, sameAddress } from '../base/address.js'
 import { nextTick, timeOfDay } from '../base/clock.js'
-import type { Access } from '../connection/access.js'
-import type { ClientSettings } from '../connection/settings.js'
 import type { LeasedWrites, ReplicaWitness } from '../lease/write-lease.js'
-import type { Comparison, Past } from '../loss/evidence.js'
-import { confirmedOffset } from '../replication/replicas.js'
+import type { NodeClient } from '../replication/parts.js'
 import { isMasterOf, reachedIn, type Sample } from '../replication/sample.js'
 import type { Milestone, TimedSample } from '../replication/sample-log.js'
-import { Sampler, type Subscriber } from '../replication/sampler.js'
+import type { Sampler, Subscriber } from '../replication/sampler.js'
 import type { Sighting } from '../server/sightings.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 import type { Floor } from './floor.js'
@@ -20,7 +17,9 @@ const DETAIL = 1024
 const MERGE_RATIO = 32
 const COMPACT_EVERY = 256
 
-export interface RecordParts extends Pick<Access, 'settings' | 'watch'> {
+export interface RecordParts {
+  readonly watch: MasterWatch
+  readonly client: NodeClient
   /** Defined for a client with a marker. */
   readonly marker: object | undefined
   /** Without it, the record only serves the write lease. */
@@ -33,11 +32,11 @@ export interface RecordParts extends Pick<Access, 'settings' | 'watch'> {
  * A client's acknowledged writes, placed in the history of one master. It owns the fact how far the replicas have confirmed
  * them, on which both the reports of lost writes and the write lease rest.
  */
-export class WriteRecord implements Subscriber, Past, LeasedWrites, ReplicaWitness {
-  readonly settings: ClientSettings
+export class WriteRecord implements Subscriber, LeasedWrites, ReplicaWitness {
+  readonly client: NodeClient
   readonly master: Sighting
   readonly address: Address
-  readonly sampler: Sampler
+  sampler: Sampler
   readonly floor: Floor
   spans: Span[] = []
   seenAt: number
@@ -61,16 +60,16 @@ export class WriteRecord implements Subscriber, Past, LeasedWrites, ReplicaWitne
   #opened = 0
 
   constructor(master: Sighting, floor: Floor, parts: RecordParts) {
-    const { settings, watch } = parts
+    const { client, watch } = parts
     this.floor = floor
     this.seenAt = this.historySeenAt = floor.time
-    this.settings = settings
+    this.client = client
     this.master = master
     this.address = master.address
     this.aofBytes = master.persistence?.aofBytes
     this.#watch = watch
     this.#parts = parts
-    this.sampler = Sampler.join(master, this)
+    this.sampler = watch.replication.subscribe(master, this)
     this.#removeWitness = watch.lease.addWitness(this)
   }
 
@@ -78,6 +77,17 @@ export class WriteRecord implements Subscriber, Past, LeasedWrites, ReplicaWitne
   leave(): void {
     this.sampler.leave(this)
     this.#removeWitness()
+  }
+
+  /** The client has sent AUTH, perhaps as another user. */
+  authenticated(): void {
+    const before = this.sampler
+    this.sampler = this.#watch.replication.subscribe(this.master, this)
+    if (this.sampler === before) before.authenticated(this)
+    else {
+      before.leave(this)
+      this.#requestIfUncovered()
+    }
   }
 
   /** Whether every write has a sample behind it. */
@@ -91,7 +101,7 @@ export class WriteRecord implements Subscriber, Past, LeasedWrites, ReplicaWitne
   }
 
   get isPermitted(): boolean {
-    return this.sampler.mayWait
+    return this.sampler.mayWait && this.sampler.maySample
   }
 
   get confirmedAt(): number {
@@ -146,24 +156,6 @@ export class WriteRecord implements Subscriber, Past, LeasedWrites, ReplicaWitne
     return span
   }
 
-  /** The surviving writes of an earlier master, placed in this master's history. */
-  inherited(spans: readonly Span[], from: Past, { evidence, reason }: Comparison): Span[] {
-    const by = reason === 'restart' ? -Infinity : this.settings.clock.now()
-    const { offset } = this.master.replication
-    return spans.map((span) => {
-      // Up to the shared offset the histories are equal, so the offsets of these writes stay valid.
-      const isShared = span.upTo <= evidence.shared.least
-      return {
-        ...span,
-        after: isShared ? span.after : -1,
-        upTo: isShared ? Math.min(span.upTo, offset) : offset,
-        notBefore: -Infinity,
-        by,
-        isEverywhere: span.isEverywhere || span.upTo <= (from.everywhere?.offset ?? -1),
-      }
-    })
-  }
-
   /** Continues the record of an earlier connection to the same server, which has kept its data. */
   continueFrom(previous: WriteRecord): void {
     this.spans = previous.spans
@@ -209,7 +201,7 @@ export class WriteRecord implements Subscriber, Past, LeasedWrites, ReplicaWitne
   get #confirmedNow(): number {
     const { latest } = this.sampler.log
     const isCurrent = latest && isMasterOf(this.master.replication.history, latest)
-    return isCurrent ? confirmedOffset(this.#watch.successors, latest.replicas) : -1
+    return isCurrent ? this.#watch.replication.confirmedOffset(latest.replicas) : -1
   }
 
   /** The highest offset that they have confirmed. A replica does not lose it by disconnecting. */
@@ -219,6 +211,7 @@ export class WriteRecord implements Subscriber, Past, LeasedWrites, ReplicaWitne
   }
 
   #acknowledged(serial: number, by: number): void {
+    if (by !== this.#lastBy) this.sampler.writeRate.count(by)
     this.#lastBy = by
     this.#leasedFrom = Math.min(this.#leasedFrom, serial)
     if (this.#parts.reports) this.sampler.wrote(this, by)

@@ -4,16 +4,12 @@ import type { TopologyConnector } from '../connection/connector.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Item, Sendable } from '../ioredis/command.js'
 import type { Send, Stage, Status } from '../ioredis/stage.js'
-import { encodeCommand, isDenied } from '../server/exchange.js'
+import { encodeCommand } from '../server/exchange.js'
 import { type MasterRole, parseMasterRole } from '../server/replication.js'
 import { membershipOf } from '../session/transactions.js'
 import { mayChange } from './change.js'
 
 const ROLE = encodeCommand(['ROLE'])
-
-/** A client with more writes than this in a window, or more packets of their replies, would feel the cost of ROLE. */
-const MAX_PER_WINDOW = { writes: 1000, packets: 200 }
-const WINDOW_MS = 100
 
 /** A command that has a ROLE behind it on the wire has the time at which both were written. */
 type Trailed = Item & { roleSentAt?: number }
@@ -36,10 +32,6 @@ export interface TrailingRoleParts {
 export class TrailingRole implements Stage {
   readonly #parts: TrailingRoleParts
   #isPlanned = false
-  #window = { since: -Infinity, writesBefore: 0, packets: 0 }
-  #writes = 0
-  #isBusy = false
-  #isDenied = false
   #hasSubscribed = false
   /** The last command with a ROLE behind it, until that has its reply. */
   #last: Trailed | undefined
@@ -55,25 +47,10 @@ export class TrailingRole implements Stage {
     return this.#last !== undefined
   }
 
-  /** A packet has arrived. The client had this many writes acknowledged before it. */
-  count(writes: number, now: number): void {
-    const window = this.#window
-    if (writes > this.#writes) window.packets++
-    this.#writes = writes
-    const windows = (now - window.since) / WINDOW_MS
-    const isOver =
-      writes - window.writesBefore > Math.max(1, windows) * MAX_PER_WINDOW.writes ||
-      window.packets > Math.max(1, windows) * MAX_PER_WINDOW.packets
-    // A burst counts as soon as it is over the limit, but only a whole window shows that it has ended.
-    this.#isBusy = isOver || (this.#isBusy && windows < 1)
-    if (windows < 1) return
-    this.#window = { since: now, writesBefore: writes, packets: 0 }
-  }
-
-  /** Passes a command on, with a ROLE behind it if one is due. The reporter calls this only while it records writes. */
-  forward(command: Sendable, stream: unknown, next: Send): unknown {
+  /** Passes a command on, with a ROLE behind it if one is due. None is while the process writes at a high rate. */
+  forward(command: Sendable, stream: unknown, next: Send, isRateHigh: boolean): unknown {
     if (specOf(command).subscription) this.#hasSubscribed = true
-    const isWanted = !this.#isBusy && !this.#isPlanned && this.#isWanted(command)
+    const isWanted = !isRateHigh && !this.#isPlanned && this.#isWanted(command)
     const writes = isWanted ? this.#parts.connector.joinedWrites : undefined
     if (writes === undefined) return next(command, stream)
     this.#isPlanned = true
@@ -95,19 +72,20 @@ export class TrailingRole implements Stage {
     if (answered === this.#last) this.#last = undefined
     const role = parseMasterRole(reply)
     if (role) this.#parts.sampled(role, answered.roleSentAt)
-    else if (reply instanceof Error && isDenied(reply)) this.#isDenied = true
+    else this.#parts.connector.permissions.note('role', reply)
     return true
   }
 
   status(status: Status): void {
     if (status !== 'connect' && status !== 'close') return
-    this.#isPlanned = this.#isDenied = false
+    this.#isPlanned = false
     this.#last = this.#answered = undefined
   }
 
   #isWanted(command: Sendable): boolean {
     const { redis, connector } = this.#parts
-    return !this.#isDenied && !command.isOwn && redis.status === 'ready' && mayChange(command, connector.watch.facts)
+    if (command.isOwn || redis.status !== 'ready') return false
+    return mayChange(command, connector.watch.facts) && connector.permissions.allows('role')
   }
 
   /** Inside a transaction, the server would queue the ROLE. Some other commands, such as CLIENT, concern the next one. */

@@ -1,9 +1,7 @@
-import type { Address } from '../../base/address.js'
 import { within } from '../../base/within.js'
-import type { TopologyConnector } from '../../connection/connector.js'
 import { PROBE_KEY } from '../../connection/liveness.js'
 import type { Sendable } from '../../ioredis/command.js'
-import type { Identity, RoleAnswer } from '../../server/role.js'
+import { askOnce } from '../../server/role.js'
 import { internalCommand } from '../history.js'
 import type { DeliveryOptions } from '../options.js'
 import { type Refusal, refusalOf } from './refusal.js'
@@ -13,16 +11,6 @@ const EMPTY_SCRIPT = '#!lua flags=allow-oom\nreturn 0'
 
 /** A sentinel closes all client connections of a node that it reconfigures, which can hit the one that asks. */
 export const ATTEMPTS = 3
-
-/** Asks a node for its state on a new connection, because the client's own may be paused, blocked or inside a MULTI. */
-export const askNode = async (
-  connector: TopologyConnector,
-  node: Address,
-  signal: AbortSignal,
-): Promise<RoleAnswer & Identity> => {
-  const interview = await connector.interview(node, signal)
-  return interview.askRoleAndIdentity(signal).finally(interview.end)
-}
 
 interface NodeCheckParts extends Pick<DeliveryOptions, 'connector' | 'clock'> {
   /** Writes to the current connection, past the gate. */
@@ -41,7 +29,8 @@ export const nodeCheck = ({ connector, clock, write }: NodeCheckParts, isConnect
     return within(
       { clock, ms: connector.watch.withLatency(connector.access.settings.roleTimeoutMs) },
       async (signal) => {
-        const answer = await askNode(connector, target, signal)
+        // The client's own connection may be paused, blocked or inside a MULTI.
+        const answer = await askOnce(connector, target, signal)
         return answer.type === 'role' && (answer.role === 'slave' || answer.hasLoaded === false)
       },
     ).catch(() => attempts > 1 && isNotServingAsMaster(attempts - 1))

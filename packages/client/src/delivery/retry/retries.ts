@@ -4,7 +4,6 @@ import { blocks, latestEntryIds } from '../../commands/blocking.js'
 import { specOf } from '../../commands/spec.js'
 import { detach, type Item, type Sendable } from '../../ioredis/command.js'
 import type { Queues } from '../../ioredis/queues.js'
-import { Resync } from '../../replication/resync.js'
 import { serverOf } from '../../server/description.js'
 import { type LoadedScripts, sourceOf } from '../../server/loaded-scripts.js'
 import { membershipOf, transactionOf } from '../../session/transactions.js'
@@ -229,7 +228,7 @@ export class Retries {
 
   #mayWaitForReplicas(since: number): boolean {
     const { connector, clock, failover } = this.#parts
-    return Resync.allowsWaiting(connector.access, clock.now() - since, failover.fenceTimeoutMs)
+    return connector.watch.replication.resync.allowsWaiting(connector, clock.now() - since, failover.fenceTimeoutMs)
   }
 
   /**

@@ -4,8 +4,9 @@ import { sleep } from '../../base/sleep.js'
 import { serverOf } from '../../server/description.js'
 import { hasAll, isSuccessor, type ReplicationInfo } from '../../server/replication.js'
 import type { Identity } from '../../server/role.js'
+import { askOnce } from '../../server/role.js'
 import type { DeliveryOptions } from '../options.js'
-import { ATTEMPTS, askNode } from './node-check.js'
+import { ATTEMPTS } from './node-check.js'
 
 const POLL_MS = 10
 
@@ -105,6 +106,6 @@ export class SurvivalCheck {
   }
 
   async #ask(node: Address | undefined): Promise<Identity | undefined> {
-    return node && askNode(this.#parts.connector, node, this.#limit.signal).catch(() => undefined)
+    return node && askOnce(this.#parts.connector, node, this.#limit.signal).catch(() => undefined)
   }
 }

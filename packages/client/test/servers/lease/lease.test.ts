@@ -112,8 +112,6 @@ it('writes are held only without both witnesses, and the lease rejects none', as
   expect(warn.mock.calls).toEqual([
     [expect.any(String), expect.objectContaining({ code: 'SWITCHMASTER_LEASE_WAIVED' })],
   ])
-  // The limit does not apply until the witnesses have had their chance to answer.
-  await until(() => small.stats().lease.heldMs > 1000 || undefined, { timeoutMs: 5000, what: 'a long hold' })
   const pipeline = small.pipeline(Array.from({ length: 9 }, (_, index) => ['rpush', 'list', index]))
   expect(await pipeline.exec()).toEqual(Array.from({ length: 9 }, (_, index) => [null, index + 1]))
   expect([small.stats().lease.state, redis.stats().lease.state]).toEqual(['waived', 'expired'])
@@ -129,28 +127,84 @@ it.each([
   ['without WAIT', 1, ['-wait']],
   ['without INFO', 1, ['-info']],
 ])('a client is served as before %s', async (_, replicas, rules) => {
-  await using cluster = await startLocal({ replicas, sentinels: 1, downAfterMs: 20_000 })
+  await using cluster = await startLocal({ masterName: `master${rules}`, replicas, sentinels: 1, downAfterMs: 20_000 })
   await cluster.command(cluster.master, 'ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '+@all', ...rules)
   const user = { username: 'app', password: 'secret', enableReadyCheck: false }
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
   await using redis = open(optionsFor(cluster, { ...user, failover: { reportLoss: false } }))
   await redis.incr('n')
   const resume = await freeze(cluster, [...cluster.sentinels, ...cluster.replicas])
   for (const end = performance.now() + 700; performance.now() < end; await elapse(5)) await redis.incr('n')
   expect(redis.stats().lease.state).toBe('off')
+  expect(warn.mock.calls).toEqual(
+    rules.map(() => [
+      expect.stringContaining('Grant +info and +wait'),
+      expect.objectContaining({ code: 'SWITCHMASTER_LEASE_OFF' }),
+    ]),
+  )
   await resume()
 })
 
-it.each(['lease', 'fence'] as const)(
-  'a burst after a stall is neither rejected nor a reason to waive: %s',
-  async (isolation) => {
-    await using cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 20_000 })
-    await using redis = open(optionsFor(cluster, { failover: { isolation, maxHeldCommands: 5 } }))
-    const waived = vi.fn()
-    redis.topology.on('lease-waived', waived)
-    await redis.incr('n')
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500)
-    expect((await Promise.all(Array.from({ length: 50 }, () => redis.incr('n')))).at(-1)).toBe(51)
-    expect(redis.stats().held).toBe(50)
-    expect(waived).not.toHaveBeenCalled()
-  },
-)
+it.each(['lease', 'fence'] as const)('a burst after a stall is not held: %s', async (isolation) => {
+  await using cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 20_000 })
+  await using redis = open(optionsFor(cluster, { failover: { isolation, maxHeldCommands: 5 } }))
+  const waived = vi.fn()
+  redis.topology.on('lease-waived', waived)
+  await redis.incr('n')
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500)
+  expect((await Promise.all(Array.from({ length: 50 }, () => redis.incr('n')))).at(-1)).toBe(51)
+  expect(redis.stats().held).toBe(0)
+  expect(waived).not.toHaveBeenCalled()
+})
+
+it('durable writes wait or time out, also after another client has waived the lease', async () => {
+  await using cluster = await startLocal({ downAfterMs: 20_000 })
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
+  const options = optionsFor(cluster, { failover: { leaseTimeoutMs: 500, maxHeldCommands: 8 } })
+  await using plain = open(options)
+  await using patient = open({ ...options, durable: true })
+  await using brief = open({ ...options, durable: { timeoutMs: 700 } })
+  await Promise.all([plain, patient, brief].map((client) => client.incr('n')))
+  const method = plain.durable({ replicas: 1, timeoutMs: 100 })
+  const resume = await freeze(cluster, [...cluster.sentinels.slice(1), ...cluster.replicas.slice(1)])
+  const { write } = await writeUntilHeld(plain)
+
+  const waiting = Array.from({ length: 8 }, () => patient.incr('patient'))
+  expect(await patient.incr('patient').catch(codeOf)).toBe('HELD_TOO_MUCH')
+  const unsent = { code: 'NOT_ENOUGH_REPLICAS', outcome: 'not-executed' }
+  const results = Promise.allSettled([
+    method.incr('unsent'),
+    brief.incr('unsent'),
+    brief.multi().incr('unsent').exec(),
+    brief.get('unsent'),
+  ])
+  expect(await results).toMatchObject([{ reason: unsent }, { reason: unsent }, { reason: unsent }, { value: null }])
+  expect([await write, plain.stats().lease.state]).toEqual([expect.any(Number), 'waived'])
+  await expect(method.incr('n')).rejects.toMatchObject({
+    code: 'DURABILITY_NOT_REACHED',
+    message: expect.stringContaining('lease'),
+  })
+  expect(await plain.mget('patient', 'unsent')).toEqual([null, null])
+
+  await resume()
+  expect(await Promise.all(waiting)).toEqual([1, 2, 3, 4, 5, 6, 7, 8])
+  expect(await brief.incr('unsent')).toBe(1)
+})
+
+it('a user without WAIT leaves the lease of another user on, also after AUTH', async () => {
+  await using cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 20_000 })
+  await cluster.command(cluster.master, 'ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '+@all', '-wait')
+  await using limited = open(optionsFor(cluster))
+  await limited.incr('n')
+  await limited.auth('app', 'secret')
+  const isOff = () => limited.incr('n').then(() => limited.stats().lease.state === 'off' || undefined)
+  await until(isOff, { timeoutMs: 5000, everyMs: 5, what: 'the denial' })
+  await using full = open(optionsFor(cluster))
+  await full.incr('n')
+  const resume = await freeze(cluster, [...cluster.sentinels, ...cluster.replicas])
+  const { write } = await writeUntilHeld(full)
+  await resume()
+  expect(await write).toBeTypeOf('number')
+})

@@ -38,7 +38,9 @@ it.each<Options>([
   await using redis = open(options)
   await redis.flushall()
   const large = Buffer.alloc(200_000, 1)
-  for (let round = 1; round <= 5; round++) {
+  for (let round = 1; round <= 3; round++) {
+    // A process that writes often sends no ROLE behind its writes.
+    await elapse(200)
     expect(await redis.incr('n')).toBe(round)
     expect(await Promise.all([redis.set('a', round), redis.get('a'), redis.echo('b')])).toEqual(['OK', `${round}`, 'b'])
     expect(await redis.pipeline().set('a', 0).incr('a').exec()).toEqual([
@@ -67,9 +69,9 @@ it('a write still leaves in the call that issues it', async () => {
   expect(sent).toBe('*2\r\n$4\r\nincr\r\n$1\r\nn\r\n*1\r\n$4\r\nROLE\r\n'.length)
 })
 
-it('a write costs the master one ROLE, a read nothing, and a durable write nothing beside its confirmation', async () => {
+it('an occasional write costs the master one ROLE, a read nothing, and a durable write nothing beside its confirmation', async () => {
   const paced = (command: () => Promise<unknown>) => async () => {
-    for (let count = 0; count < 50; count++, await elapse(10)) await command()
+    for (let count = 0; count < 50; count++, await elapse(12)) await command()
   }
   await using redis = open()
   await redis.ping()
@@ -93,6 +95,17 @@ it('a write costs the master one ROLE, a read nothing, and a durable write nothi
   expect(confirmed.wait).toBeLessThanOrEqual(50 + (performance.now() - durableStart) / 60)
   expect(confirmed.role).toBeLessThanOrEqual(2 * confirmed.wait + 2)
   expect(confirmed.info).toBeLessThan(12)
+})
+
+it.each([1, 20])('frequent writes on %d connections are sampled by the clock', async (length) => {
+  const clients = Array.from({ length }, () => open())
+  await Promise.all(clients.map((redis) => redis.ping()))
+  const start = performance.now()
+  const { role } = await callsDuring(async () => {
+    for (let count = 0; count < 500; count++, await elapse(1)) await clients[count % length].incr('n')
+  })
+  expect(role).toBeLessThanOrEqual(15 + (performance.now() - start) / 10)
+  await Promise.all(clients.map((redis) => redis.close()))
 })
 
 it('a write that the replicas have confirmed is not reported, although the master crashes at once', async () => {

@@ -8,6 +8,7 @@ import { UNTRACKED } from '../../../src/delivery/options.js'
 import type { Sendable } from '../../../src/ioredis/command.js'
 import { FAILOVER } from '../../../src/options/defaults.js'
 import type { Failover, Resend } from '../../../src/options/types.js'
+import { Resync } from '../../../src/replication/resync.js'
 import { LoadedScripts } from '../../../src/server/loaded-scripts.js'
 import type { ReplicationInfo } from '../../../src/server/replication.js'
 import { Session } from '../../../src/session/session.js'
@@ -22,7 +23,8 @@ const watchOf = () => ({
   oldMasterAnswers: true,
   facts: { commands: table },
   isOverdue: false,
-  lease: { status: 'valid', check: () => {}, held: () => {}, waive: () => {} },
+  lease: { status: 'valid', held: () => {}, waive: () => {} },
+  replication: { resync: new Resync({ resyncTimeoutMs: 0 }) },
   isChoiceFresh: true,
   listeners: new Set<() => void>(),
   refresh: () => {},
@@ -39,7 +41,7 @@ class FakeConnector {
   readonly hasNews = false
   readonly isDisconnecting = false
   readonly target = { host: 'master', port: 6379 }
-  readonly access = { settings: { roleTimeoutMs: 1000, failover: { resyncTimeoutMs: 0 } } }
+  readonly access = { settings: { roleTimeoutMs: 1000 } }
   leadsTo = 'right'
   /** What the node replies on a second connection. */
   role = 'master'

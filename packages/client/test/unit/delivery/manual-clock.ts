@@ -20,13 +20,18 @@ export class ManualClock implements Clock {
     return this.#tasks.size
   }
 
+  /** Time passes, and no timer runs. */
+  stall(ms: number): void {
+    this.#now += ms
+  }
+
   advance(ms: number): void {
     const end = this.#now + ms
     for (;;) {
       const due = [...this.#tasks].filter(({ at }) => at <= end).sort((one, other) => one.at - other.at)[0]
       if (due === undefined) break
       this.#tasks.delete(due)
-      this.#now = due.at
+      this.#now = Math.max(this.#now, due.at)
       due.task()
     }
     this.#now = end

@@ -64,3 +64,21 @@ it('a failover is a suspicion unless it was seen to begin on request', () => {
   expect(after('down', 'requested', 'failing-over')).toBe(true)
   expect(after('requested', 'down', 'failing-over')).toBe(true)
 })
+
+it.each([
+  [['down'], true],
+  [['up', 'down'], false],
+  [['up', 'down for most'], true],
+  [['up', 'down for most', 'down'], true],
+  [['down for most', 'up', 'down'], false],
+])('a replica that was listed as %j is gone: %s', (listings, isGone) => {
+  const known = new KnownReplicas()
+  for (const listing of listings)
+    known.update(
+      node(1),
+      [{ ...replica(2), status: listing === 'up' ? 'up' : 'down' }],
+      0,
+      () => listing === 'down for most',
+    )
+  expect(known.at(0)).toMatchObject([{ isGone }])
+})

@@ -11,7 +11,15 @@ const MASTER = { host: 'master', port: 6379 }
 /** A lease whose witnesses answer after one round trip while they are up, and a client that writes if it may. */
 const start = (policy: Partial<Failover> = {}, roundTripMs = 0) => {
   const clock = new ManualClock()
-  const world = { replicas: true, sentinels: true, allSentinels: false, hasSuccessor: true, isMasterNew: false }
+  const world = {
+    replicas: true,
+    sentinels: true,
+    allSentinels: false,
+    hasSuccessor: true,
+    isMasterNew: false,
+    isDurable: false,
+  }
+  const warnings = new Set()
   const asked = { replicas: 0, sentinels: 0 }
   const events: string[] = []
   const acknowledged: number[] = []
@@ -25,13 +33,13 @@ const start = (policy: Partial<Failover> = {}, roundTripMs = 0) => {
     })
   }
   const sentinels = {
-    namedAt: { byMajority: -Infinity, byAll: -Infinity },
+    namedAt: { enoughSentinels: -Infinity, allSentinels: -Infinity },
     clear: () => {},
     isHeard: true,
     roundTripMs,
     ask: () =>
       ask('sentinels', (at) =>
-        Object.assign(sentinels.namedAt, { byMajority: at }, world.allSentinels && { byAll: at }),
+        Object.assign(sentinels.namedAt, { enoughSentinels: at }, world.allSentinels && { allSentinels: at }),
       ),
   }
   const replicas = {
@@ -51,6 +59,7 @@ const start = (policy: Partial<Failover> = {}, roundTripMs = 0) => {
     hasSuccessor: () => world.hasSuccessor,
     isMasterNew: () => world.isMasterNew,
     changed: () => {},
+    warn: (obstacle) => warnings.add(obstacle),
     announce: (change) =>
       events.push(
         `${change.type}${'wasWaived' in change && change.wasWaived ? ' after a waiver' : ''} at ${clock.now()}`,
@@ -59,8 +68,7 @@ const start = (policy: Partial<Failover> = {}, roundTripMs = 0) => {
   lease.addWitness(replicas)
   const writes = { unconfirmedSince: (after: number) => acknowledged.find((at) => at > after) }
   const write = () => {
-    lease.check()
-    if (lease.status !== 'valid') return lease.held()
+    if (lease.status === 'expired') return lease.held(!world.isDurable)
     acknowledged.push(clock.now())
     lease.acknowledged(writes, clock.now())
   }
@@ -71,7 +79,7 @@ const start = (policy: Partial<Failover> = {}, roundTripMs = 0) => {
     }
   }
   const cutOff = () => Object.assign(world, { replicas: false, sentinels: false })
-  return { clock, world, asked, events, acknowledged, lease, sentinels, replicas, write, writeFor, cutOff }
+  return { warnings, clock, world, asked, events, acknowledged, lease, sentinels, replicas, write, writeFor, cutOff }
 }
 
 describe.each([0, 10, 160])('with a round trip of %d ms', (roundTripMs) => {
@@ -144,7 +152,8 @@ describe('an expired lease', () => {
     writeFor(3000)
     expect(lease.stats).toEqual({ state: 'waived', heldMs: 5000 })
     world.sentinels = true
-    writeFor(2000)
+    // Durable writes may still be waiting, so a bare majority has to settle as it does after a hold.
+    writeFor(2700)
     expect(lease.stats).toEqual({ state: 'valid', heldMs: 5000 })
     expect(events).toEqual([
       'lease-expired at 20000',
@@ -165,10 +174,10 @@ describe('an expired lease', () => {
     cutOff()
     write()
     clock.advance(8000)
-    sentinels.namedAt.byMajority = 175
+    sentinels.namedAt.enoughSentinels = 175
     lease.answered()
     expect(lease.stats.state).toBe('expired')
-    sentinels.namedAt.byMajority = 7900
+    sentinels.namedAt.enoughSentinels = 7900
     lease.answered()
     expect(lease.stats.state).toBe('valid')
   })
@@ -199,25 +208,92 @@ describe('an expired lease', () => {
   })
 })
 
-it('a process that has stalled finds the lease expired before its timer runs', () => {
-  const { clock, lease, write } = start()
-  write()
-  clock.now = () => 600
-  lease.check()
-  expect(lease.stats.state).toBe('expired')
+describe.each([100, 300, 1000, 60_000])('a process that stalls for %d ms', (stallMs) => {
+  const busyTurns = ({ clock, write }: ReturnType<typeof start>, turns: number) => {
+    for (let turn = 0; turn < turns; turn++) {
+      clock.stall(stallMs)
+      write()
+      clock.advance(0)
+    }
+  }
+
+  it.each(['replicas', 'sentinels'])('holds nothing without the %s, wherever the stall begins', (missing) => {
+    for (let atMs = 1; atMs < 300; atMs += 7) {
+      const parts = start({}, 5)
+      parts.world[missing] = false
+      parts.writeFor(atMs, 1)
+      busyTurns(parts, 1)
+      parts.writeFor(500)
+      busyTurns(parts, 20)
+      expect([atMs, parts.events]).toEqual([atMs, []])
+    }
+  })
+
+  it('loses at most the stall and one lease in a partition', () => {
+    const { clock, acknowledged, writeFor, cutOff } = start()
+    cutOff()
+    writeFor(170)
+    clock.stall(stallMs)
+    writeFor(1000)
+    expect(acknowledged.at(-1)).toBeLessThanOrEqual(stallMs + 250)
+  })
+
+  it('in every turn still notices a partition, and its end', () => {
+    const parts = start({ isolation: 'fence' }, 5)
+    parts.cutOff()
+    busyTurns(parts, 8)
+    expect(parts.lease.status).toBe('expired')
+    Object.assign(parts.world, { sentinels: true, allSentinels: true })
+    busyTurns(parts, 3)
+    expect(parts.lease.status).toBe('valid')
+  })
 })
 
-it('a stall that outlasts leaseTimeoutMs waives nothing before the witnesses could answer', () => {
-  const { clock, events, lease, write } = start({}, 5)
-  const now = clock.now.bind(clock)
-  write()
-  clock.now = () => now() + 600
-  write()
-  clock.now = () => now() + 60_000
-  lease.answered()
-  expect(lease.status).toBe('checking')
-  clock.advance(20)
-  expect(events.map((event) => event.split(' ')[0])).toEqual(['lease-expired', 'lease-renewed'])
+it('one incident holds writes for leaseTimeoutMs in all, and the next one has its own limit', () => {
+  const { world, lease, writeFor, cutOff } = start()
+  for (let round = 0; round < 20; round++) {
+    cutOff()
+    writeFor(4000)
+    Object.assign(world, { sentinels: true, allSentinels: true })
+    writeFor(2000)
+  }
+  expect(lease.stats).toEqual({ state: 'valid', heldMs: 15_000 })
+  writeFor(15_000)
+  cutOff()
+  writeFor(20_000)
+  expect(lease.stats).toEqual({ state: 'waived', heldMs: 30_000 })
+})
+
+it('durable writes do not waive the lease, and another write then does not wait again', () => {
+  const { world, lease, writeFor, cutOff } = start()
+  world.isDurable = true
+  cutOff()
+  writeFor(60_000)
+  expect(lease.status).toBe('expired')
+  world.isDurable = false
+  writeFor(1, 1)
+  expect(lease.status).toBe('waived')
+})
+
+it('a user without a permission does not turn off the lease of another', () => {
+  const { lease, replicas, warnings, writeFor, cutOff } = start()
+  lease.addWitness({ ...replicas })
+  replicas.isPermitted = false
+  cutOff()
+  writeFor(1000)
+  expect([lease.status, warnings.size]).toEqual(['expired', 0])
+})
+
+it('too few sentinels turn the lease off, with a warning once none is still connecting', () => {
+  const { lease, sentinels, events, warnings, writeFor, cutOff } = start()
+  const shortage = { reached: 1, listed: 3, needed: 2 }
+  Object.assign(sentinels, { shortage, isConnecting: true })
+  cutOff()
+  writeFor(1000)
+  expect([...warnings]).toEqual([])
+  sentinels.isConnecting = false
+  writeFor(1000)
+  expect([lease.stats.state, events, [...warnings]]).toEqual(['off', [], [shortage]])
 })
 
 it.each<[string, Partial<Failover>, (parts: ReturnType<typeof start>) => unknown, string]>([

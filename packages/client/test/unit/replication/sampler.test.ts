@@ -3,11 +3,12 @@ import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
 import { expect, it, onTestFinished } from 'vitest'
 import { systemClock } from '../../../src/base/clock.js'
-import type { ClientSettings } from '../../../src/connection/settings.js'
+import { nodeEndpoint } from '../../../src/connection/connect-to.js'
 import type { Sample } from '../../../src/replication/sample.js'
 import { Sampler, type Subscriber } from '../../../src/replication/sampler.js'
 import { dial } from '../../../src/server/dial.js'
 import { encodeWord } from '../../../src/server/exchange.js'
+import { UserPermissions } from '../../../src/server/permissions.js'
 import type { Sighting } from '../../../src/server/sightings.js'
 
 const REPLY = encodeWord('role:master\r\nslave0:ip=a,port=1,state=online,offset=5,lag=0\r\nmaster_repl_offset:9\r\n')
@@ -31,14 +32,17 @@ const sampleFrom = async (chunks: readonly string[], runId = 'abc'): Promise<Sam
   const { promise, resolve } = Promise.withResolvers<Sample | 'failed'>()
   const subscriber: Subscriber = {
     address: { host: '127.0.0.1', port: (server.address() as AddressInfo).port },
-    settings: { clock: systemClock, dial, family: 4, secrets: () => ({}) } as unknown as ClientSettings,
+    client: {
+      permissions: new UserPermissions(),
+      endpoint: (address) => nodeEndpoint(address, { dial, family: 4, secrets: () => ({}) }),
+    },
     mayDefer: false,
     sampling: () => {},
     coverWith: () => {},
     sampled: resolve,
     seal: () => resolve('failed'),
   }
-  const sampler = Sampler.join({ runId: 'abc', replication: { history: '' } } as Sighting, subscriber)
+  const sampler = Sampler.join({ runId: 'abc', replication: { history: '' } } as Sighting, subscriber, systemClock)
   sampler.request(subscriber)
   const result = await promise.finally(() => sampler.leave(subscriber))
   await closed

@@ -114,13 +114,19 @@ export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
   {
     name: 'the lease lasts twice as long',
     found: /^lost: /,
-    changes: [{ file: 'lease/rules.js', replace: 'doubtSince + leaseMs;', by: 'doubtSince + 2 * leaseMs;' }],
+    changes: [
+      {
+        file: 'lease/rules.js',
+        replace: 'doubtSince + SENTINELS_SHARE',
+        by: 'doubtSince + policy.leaseMs + SENTINELS_SHARE',
+      },
+    ],
     plan: ISOLATED,
   },
   {
     name: 'a single sentinel renews the lease',
     found: /^lost: /,
-    changes: [{ file: 'lease/sentinel-votes.js', replace: 'byMajority ?? -Infinity', by: 'times[0]' }],
+    changes: [{ file: 'lease/sentinel-votes.js', replace: 'times[this.#enough - 1]', by: 'times[0]' }],
     plan: ISOLATED,
   },
   {

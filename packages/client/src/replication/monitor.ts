@@ -1,0 +1,77 @@
+import type { Address } from '../base/address.js'
+import type { ReplicaCount } from '../options/once.js'
+import type { ConnectedReplica } from '../server/replication.js'
+import type { Sighting } from '../server/sightings.js'
+import { type Count, countReplicas } from './count.js'
+import { type KnownReplica, KnownReplicas } from './known-replicas.js'
+import type { MonitorParts, NodeClient } from './parts.js'
+import { confirmedOffset, type Standing, standingsOf } from './replicas.js'
+import { Resync } from './resync.js'
+import { Sampler, type Subscriber } from './sampler.js'
+import { SelfReports } from './self-reports.js'
+import { Surveys } from './survey.js'
+
+/** How a durable write has its replicas counted. */
+export interface CountRequest {
+  readonly count: ReplicaCount
+  readonly client: NodeClient
+  /** Whether the last count fell short. */
+  readonly isUrgent: boolean
+  /** Whether a requested failover requires every eligible replica, as a suspected master does. */
+  readonly isStrictOnRequest: boolean
+}
+
+/**
+ * Answers which replicas of one master have a write, for all clients that watch that master. The write lease, the loss
+ * reports and both kinds of durable write rest on it.
+ */
+export class ReplicationMonitor {
+  readonly knownReplicas: KnownReplicas = new KnownReplicas()
+  readonly resync: Resync
+  readonly surveys: Surveys
+  readonly #parts: MonitorParts
+  readonly #selfReports: SelfReports
+
+  constructor(parts: MonitorParts) {
+    this.#parts = parts
+    this.resync = new Resync(parts, this.knownReplicas)
+    this.surveys = new Surveys(parts)
+    this.#selfReports = new SelfReports(parts)
+  }
+
+  get replicas(): readonly KnownReplica[] {
+    return this.knownReplicas.at(this.#parts.clock.now())
+  }
+
+  /** Whether the far side of a partition could promote a replica. */
+  get hasSuccessor(): boolean {
+    return this.replicas.some(({ priority, isGone }) => priority !== 0 && !isGone)
+  }
+
+  /** Whether the write lease has expired, so that no count of replicas makes a write durable. */
+  get isPartitioned(): boolean {
+    return this.#parts.isPartitioned()
+  }
+
+  /** Subscribes to the samples of this server's offsets. */
+  subscribe(master: Sighting, subscriber: Subscriber): Sampler {
+    return Sampler.join(master, subscriber, this.#parts.clock)
+  }
+
+  /** The offset that survives whichever replica is promoted; -1 if there is none. */
+  confirmedOffset(connected: readonly ConnectedReplica[]): number {
+    const successors = this.replicas.map((replica) => ({ ...replica, isDown: replica.isGone }))
+    return confirmedOffset(successors, connected)
+  }
+
+  /** Counts the master's online replicas that have acknowledged `offset`. */
+  count(connected: readonly ConnectedReplica[], offset: number, request: CountRequest): Count {
+    const { count, client, isUrgent, isStrictOnRequest } = request
+    const { isMasterSuspected, isFailingOver } = this.#parts.state
+    const standings = standingsOf(this.replicas, connected, (address: Address) =>
+      this.#selfReports.of(address, client, isUrgent),
+    )
+    const hasWrite = (replica: Standing): boolean => (replica.offset ?? -1) >= offset
+    return countReplicas(count, standings, hasWrite, isMasterSuspected || (isStrictOnRequest && isFailingOver))
+  }
+}

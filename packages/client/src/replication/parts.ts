@@ -1,0 +1,34 @@
+import type { Address } from '../base/address.js'
+import type { Pace } from '../base/clock.js'
+import type { Prober } from '../promotion/probe.js'
+import type { Translate } from '../sentinels/answer.js'
+import type { Inspector } from '../server/inspector.js'
+import type { UserPermissions } from '../server/permissions.js'
+import type { Endpoint } from '../server/side-connection.js'
+
+/** What the topology knows about the master. */
+export interface MasterState {
+  readonly master: Address | undefined
+  readonly replicas: readonly Address[]
+  readonly switchedAt: number
+  /** Whether the last failover was planned. */
+  readonly oldMasterAnswers: boolean
+  readonly isMasterSuspected: boolean
+  readonly isFailingOver: boolean
+}
+
+/** A client, with whose credentials a data node is asked. */
+export interface NodeClient extends Prober {
+  readonly username: string | undefined
+  readonly permissions: UserPermissions
+  endpoint(address: Address): Endpoint
+}
+
+export interface MonitorParts extends Pace {
+  readonly state: MasterState
+  readonly inspector: Inspector
+  readonly translate: Translate
+  readonly resyncTimeoutMs: number
+  /** Whether the write lease has expired, even if it is waived. */
+  readonly isPartitioned: () => boolean
+}
