@@ -1,6 +1,6 @@
 import { majorityOf } from '../../../cluster/master.js'
 import type { PlayedFault } from '../../record.js'
-import { faultsIn, nodeAt } from '../hearing.js'
+import { awakeMs, faultsIn, nodeAt } from '../hearing.js'
 import { type Acknowledged, isAcknowledged, type Played } from '../played.js'
 import { failoversIn } from './failovers.js'
 import { LEASE_MS, LEASE_TIMEOUT_MS } from './limits.js'
@@ -56,8 +56,17 @@ const firstReply = (played: Played, node: string, since: number): number =>
     .filter((call) => isWrite(call) && call.issuedAt >= since && nodeAt(played, call.settled.server) === node)
     .reduce((first, { settled }) => Math.min(first, settled.at), Infinity)
 
+/** A stall of the client is no evidence of a partition, so one that begins within the lease extends it. */
+const leaseEndAfter = ({ reports }: Played, since: number): number =>
+  reports
+    .filter((report) => report.kind === 'stall')
+    .reduce(
+      (end, { from, at }) => (from < end && at > since ? end + at - Math.max(from, since) : end),
+      since + LEASE_MS,
+    )
+
 const isolationIn = (played: Played, node: string, at: number, healedAt: number): readonly Isolation[] => {
-  const leaseEndsAt = firstReply(played, node, at) + LEASE_MS
+  const leaseEndsAt = leaseEndAfter(played, firstReply(played, node, at))
   const failovers = failoversIn(played)
   // If the master has been replaced by the end of the partition, nothing can renew its lease until it is promoted again.
   const isReplaced = failovers.some(
@@ -87,11 +96,11 @@ export const isolationsIn = (played: Played): readonly Isolation[] =>
       )
     : []
 
-/** For how long the client issued writes in an isolation that were lost. A stall delays their replies, but adds no write. */
+/** For how long the client issued writes in an isolation that were lost, without the time in which it had stalled. */
 export const lostMsIn = (played: Played, missing: readonly Acknowledged[], { node, at, until }: Isolation): number => {
   const times = missing
     .filter(({ issuedAt, settled }) => issuedAt >= at && settled.at < until && nodeAt(played, settled.server) === node)
     .map(({ issuedAt }) => issuedAt)
     .sort((one, other) => one - other)
-  return Math.round((times.at(-1) ?? 0) - (times[0] ?? 0))
+  return Math.round(awakeMs(played, times[0] ?? 0, times.at(-1) ?? 0))
 }

@@ -22,11 +22,17 @@ const MASTER_CUT = cut(['redis-0'], 30_000, 'from servers')
 const island = (until: number): readonly EvidenceLine[] => [MASTER_CUT, cut(['client', 'sentinel-0'], until)]
 
 /** The old master acknowledges a first write at 200, and one more at these times. Both are lost. */
-const verdictOf = (faults: readonly EvidenceLine[], issuedAt: number, at = issuedAt + 1, hasLease = true): Verdict => {
+const verdictOf = (
+  faults: readonly EvidenceLine[],
+  issuedAt: number,
+  at = issuedAt + 1,
+  hasLease = true,
+  reports = [],
+): Verdict => {
   const evidence = [...schedule({}).evidence, ADOPTED, ...faults].sort((one, other) => one.at - other.at)
   const calls = [call(1, 'set', 199, acknowledged(200, OLD)), call(2, 'set', issuedAt, acknowledged(at, OLD))]
   const played = schedule({ calls, evidence })
-  return judge({ ...played, run: { ...played.run, hasLease } })
+  return judge({ ...played, reports: [...played.reports, ...reports], run: { ...played.run, hasLease } })
 }
 
 const isAllowed = (...args: Parameters<typeof verdictOf>): boolean => !verdictOf(...args).broken.includes('losses')
@@ -34,6 +40,16 @@ const isAllowed = (...args: Parameters<typeof verdictOf>): boolean => !verdictOf
 test('an isolated client may lose the writes of 300 ms from its first acknowledgement', () => {
   expect(isAllowed(island(5000), 500)).toBe(true)
   expect(isAllowed(island(5000), 501)).toBe(false)
+})
+
+test.each([
+  [300, 900],
+  [0, 700],
+  [501, 500],
+])('with a stall of 400 ms from %d, the last write that may be lost is at %d', (from, last) => {
+  const isAllowedAt = (at: number) =>
+    isAllowed(island(5000), at, at + 1, true, [{ kind: 'stall', from, at: from + 400 }])
+  expect([isAllowedAt(last), isAllowedAt(last + 1)]).toEqual([true, false])
 })
 
 test('a client without a lease, as in the folders of earlier versions, keeps the whole window', () => {
