@@ -19,6 +19,7 @@ export const SECTIONS = [
       guide('start', 'Getting started'),
       guide('configurations', 'Recommended configurations'),
       guide('failover', 'How failover works'),
+      guide('write-lease', 'The write lease'),
       guide('guarantees', 'Guarantees and data loss'),
       guide('production-checklist', 'Production checklist'),
       guide('benchmarks', 'Benchmarks'),

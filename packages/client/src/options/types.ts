@@ -122,7 +122,7 @@ export interface Failover {
   readonly confirmTimeoutMs: number
   /**
    * The policy in a network partition. The write lease ends when neither the replicas have confirmed this process's writes
-   * nor a majority of the sentinels has named the master for `leaseMs`. `'lease'` then holds writes for up to
+   * nor enough sentinels have named the master for `leaseMs`. `'lease'` then holds writes for up to
    * `leaseTimeoutMs`. `'serve'` keeps using the master. `'fence'` holds writes, also whenever fewer than a majority of the
    * sentinels are reachable, and rejects them with `QUORUM_LOST` after `fenceTimeoutMs`.
    * @default 'lease'
@@ -135,7 +135,8 @@ export interface Failover {
    */
   readonly leaseMs: number
   /**
-   * How long `isolation: 'lease'` holds writes, in milliseconds, before it sends them without a lease.
+   * How long `isolation: 'lease'` holds writes in one incident, in milliseconds, before it sends them without a lease.
+   * Durable writes go on waiting.
    * @default 15000
    */
   readonly leaseTimeoutMs: number

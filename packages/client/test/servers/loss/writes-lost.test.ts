@@ -156,5 +156,10 @@ it('clients share one sampling connection, which is silent when they are idle an
   onTestFinished(() => warn.mockRestore())
   await using restricted = open(options)
   expect([await restricted.incr('n'), await restricted.incr('n')]).toEqual([1, 2])
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('INFO'), expect.anything()]])
+  expect(warn.mock.calls).toEqual(
+    ['SWITCHMASTER_LEASE_OFF', 'SWITCHMASTER_LOSS_NOT_REPORTED'].map((code) => [
+      expect.stringContaining('INFO'),
+      expect.objectContaining({ code }),
+    ]),
+  )
 })
