@@ -1,4 +1,11 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
+import {
+  type Candidacy,
+  MAX_LAG_BYTES,
+  type SwitchoverObjection,
+  sentinelMayPromote,
+  switchoverObjection,
+} from '../replication/promotable.js'
 import { type RefusalReason, SwitchoverRefusedError } from './errors.js'
 import type { ReplicaReport } from './inspect.js'
 import { type PriorityChange, steer } from './priorities.js'
@@ -18,12 +25,6 @@ export interface SwitchoverPlan {
   readonly changes: readonly PriorityChange[]
 }
 
-/**
- * A replica that is further behind than this many bytes is not waited for with writes held back: at a slow 10 MB/s it
- * is a tenth of a second.
- */
-export const MAX_LAG_BYTES: number = 2 ** 20
-
 /** Decides, or throws {@link SwitchoverRefusedError}. */
 export const planSwitchover = (situation: Situation): SwitchoverPlan => {
   const { to, replicas } = situation
@@ -39,7 +40,7 @@ export const planSwitchover = (situation: Situation): SwitchoverPlan => {
   const changes = steer(best, replicas)
   // Those that the sentinels could choose instead are as good where they are fit themselves.
   const rivals = replicas.filter(
-    (replica) => replica !== best && mayBeChosen(replica) && replica.priority <= best.priority,
+    (replica) => replica !== best && sentinelMayPromote(candidacyOf(replica)) && replica.priority <= best.priority,
   )
   const equals = rivals.every((rival) => fit.includes(rival))
   return equals ? { candidates: [best, ...rivals], changes: [] } : { candidates: [best], changes }
@@ -58,16 +59,13 @@ const named = (to: Address, { master, replicas }: Situation): ReplicaReport => {
   )
 }
 
-/** What speaks against a replica; `undefined` for one that can become master. */
-const objectionTo = (
-  { sentinelSays, priority, info }: ReplicaReport,
-  { masterOffset }: Situation,
-): Objection | undefined => {
-  if (info === undefined || sentinelSays === 'down') return 'down'
-  if (priority === 0) return 'priority-0'
-  if (info.role !== 'slave' || !info.linked) return 'not-linked'
-  return masterOffset - info.offset > MAX_LAG_BYTES ? 'lags' : undefined
-}
+const candidacyOf = ({ sentinelSays, priority }: ReplicaReport): Candidacy => ({
+  isUp: sentinelSays === 'up',
+  priority,
+})
+
+const objectionTo = (replica: ReplicaReport, { masterOffset }: Situation): SwitchoverObjection | undefined =>
+  switchoverObjection(candidacyOf(replica), replica.info, masterOffset)
 
 const WORDS = {
   down: 'does not reply, or a sentinel reports it as down: restore it first',
@@ -76,9 +74,7 @@ const WORDS = {
   lags: 'is too far behind the master: wait until it has caught up',
 } as const satisfies Partial<Record<RefusalReason, string>>
 
-type Objection = keyof typeof WORDS
-
-const refusal = (reason: Objection, { address, info }: ReplicaReport, { masterOffset }: Situation): Error => {
+const refusal = (reason: SwitchoverObjection, { address, info }: ReplicaReport, { masterOffset }: Situation): Error => {
   const lag = reason === 'lags' && info ? ` (${masterOffset - info.offset} bytes; ${MAX_LAG_BYTES} are allowed)` : ''
   return new SwitchoverRefusedError(reason, `${formatAddress(address)} ${WORDS[reason]}${lag}`)
 }
@@ -102,9 +98,6 @@ const nobody = (situation: Situation): Error => {
     `no replica can be promoted: ${objections.map(({ text }) => text).join('; ')}`,
   )
 }
-
-/** Whether a sentinel could promote it: what it cannot reach, or may not, it never does. */
-const mayBeChosen = ({ sentinelSays, priority }: ReplicaReport): boolean => sentinelSays === 'up' && priority > 0
 
 /** Sentinel's own order: the lower priority, then the more data. */
 const byPreference = (a: ReplicaReport, b: ReplicaReport): number =>

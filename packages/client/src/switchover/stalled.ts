@@ -1,4 +1,5 @@
 import { type Address, sameAddress } from '../base/address.js'
+import { isListedAsPromotable } from '../replication/promotable.js'
 import { asRecord, hasFlag, type Replica, type Reply, readAnswer, type Translate } from '../sentinels/answer.js'
 import { parseInfo } from '../server/info.js'
 
@@ -69,7 +70,7 @@ export const nextStep = ({ master, asked, waitedMs, statuses }: Stalled): Stalle
       !status.isFailingOver &&
       !status.isInTilt &&
       sameAddress(status.master, master) &&
-      status.replicas.some((replica) => replica.status === 'up' && replica.priority > 0) &&
+      status.replicas.some(isListedAsPromotable) &&
       leading.every(({ candidate }) => isDown(candidate, status)),
   )
   if (spare) return { type: 'ask', sentinel: spare[0] }

@@ -1,4 +1,5 @@
 import { type Address, sameAddress } from '../../base/address.js'
+import { priorityAllowsPromotion } from '../../replication/promotable.js'
 import { numberIn } from '../../server/info.js'
 import {
   addressOf,
@@ -58,21 +59,9 @@ export const hasMajority = ({ voting, known }: Standing): boolean => voting >= m
 /** It takes both: a quorum to hold the master for down, and a majority to let one of them replace it. */
 export const canFailOver = (standing: Standing): boolean => hasMajority(standing) && standing.voting >= standing.quorum
 
-/** What is to be said behind how many of them answer, where that is not all. */
+/** The clause that follows the number of reachable sentinels if they do not all reach each other. */
 export const apart = ({ reachable, voting }: Standing): string =>
   voting < reachable ? `, and none reaches more than ${voting - 1} of the others` : ''
-
-/** Sentinel passes over a replica whose link was lost more than ten times down-after before the master went down. */
-export const maxLinkDownMs = ({ record }: Watched): number =>
-  10 * (numberIn(record, 'down-after-milliseconds') ?? Number.POSITIVE_INFINITY) +
-  (numberIn(record, 's-down-time') ?? 0)
-
-/** Whether this sentinel could promote the node, by the node's own INFO. */
-export const isPromotable = ({ role, info }: Pick<NodeWord, 'role' | 'info'>, sentinel: Watched): boolean => {
-  const downMs = 1000 * (numberIn(info, 'master_link_down_since_seconds') ?? -1)
-  const isRecent = info.master_link_status === 'up' || (downMs >= 0 && downMs <= maxLinkDownMs(sentinel))
-  return role === 'slave' && isRecent && info.slave_priority !== '0'
-}
 
 /** The replicas, as they call themselves. */
 export const replicasOf = (observation: Observation): ReturnType<typeof answering> =>
@@ -80,7 +69,7 @@ export const replicasOf = (observation: Observation): ReturnType<typeof answerin
 
 /** The master, and the nodes that can take its place. */
 export const possibleMasters = (observation: Observation): ReturnType<typeof answering> =>
-  answering(observation).filter(({ word }) => word.info.slave_priority !== '0')
+  answering(observation).filter(({ word }) => priorityAllowsPromotion(numberIn(word.info, 'slave_priority')))
 
 /** What the sentinels take a server for. */
 export type Kind = 'master' | 'replica' | 'sentinel'

@@ -1,4 +1,5 @@
 import { type Address, formatAddress, sameAddress } from '../../base/address.js'
+import { isPromotableWithData } from '../../replication/promotable.js'
 import { type Fields, numberIn } from '../../server/info.js'
 import {
   addressOf,
@@ -8,7 +9,7 @@ import {
   type SentinelSeen,
   watching,
 } from '../cluster/observation.js'
-import { apart, canFailOver, hasMajority, isPromotable, standingOf } from '../cluster/standing.js'
+import { apart, canFailOver, hasMajority, standingOf } from '../cluster/standing.js'
 
 /** A data node: what it says itself, and what the sentinels say where it says nothing. */
 export interface NodeReport extends Address {
@@ -132,7 +133,7 @@ const missingFrom = (observation: Observation, master: NodeReport): string[] => 
   const standing = standingOf(observation)
   const answer = `${standing.reachable} of ${standing.known} reachable${apart(standing)}`
   const hasCandidate = watching(observation).some(({ says }) =>
-    answering(observation).some(({ word }) => isPromotable(word, says)),
+    answering(observation).some(({ word }) => word.role === 'slave' && isPromotableWithData(word.info, says.record)),
   )
   return [
     ...(hasMajority(standing) ? [] : [`a majority of the sentinels (${answer})`]),

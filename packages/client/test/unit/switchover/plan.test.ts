@@ -1,9 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { MAX_LAG_BYTES } from '../../../src/replication/promotable.js'
 import type { ReplicationInfo } from '../../../src/server/replication.js'
 import { SwitchoverRefusedError } from '../../../src/switchover/errors.js'
 import type { ReplicaReport } from '../../../src/switchover/inspect.js'
-import { MAX_LAG_BYTES, planSwitchover, type Situation } from '../../../src/switchover/plan.js'
+import { planSwitchover, type Situation } from '../../../src/switchover/plan.js'
 import { firstOf, isSteered, raiseOthers } from '../../../src/switchover/priorities.js'
 
 const at = (n: number) => ({ host: `10.0.0.${n}`, port: 6379 })

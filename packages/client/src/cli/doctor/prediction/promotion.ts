@@ -1,8 +1,8 @@
 import { type Address, formatAddress, sameAddress } from '../../../base/address.js'
+import { hasStaleLink, sentinelMayPromote } from '../../../replication/promotable.js'
 import { type Fields, numberIn } from '../../../server/info.js'
 import { connectedReplicas } from '../../../server/replication.js'
 import { addressOf, isDown, type NodeWord, type Observation, type Watched } from '../../cluster/observation.js'
-import { maxLinkDownMs } from '../../cluster/standing.js'
 import type { Unreached } from '../../cluster/visit.js'
 import { bytes } from '../../quantities.js'
 import { lockoutOf, mayLoseKeys } from '../users.js'
@@ -50,10 +50,12 @@ export const isLinked = (replica: Replica): boolean =>
 
 /** The replicas that Sentinel prefers. Among equal priorities, the offsets at the time of the failure decide. */
 export const candidatesAmong = (replicas: readonly Replica[], leader: Watched): Replica[] => {
-  const downMs = (replica: Replica): number =>
-    1000 * (numberIn(wordOf(replica)?.info ?? {}, 'master_link_down_since_seconds') ?? 0)
-  const eligible = replicas.filter(
-    (replica) => !isDown(replica.record) && priorityOf(replica) > 0 && downMs(replica) <= maxLinkDownMs(leader),
+  const eligible = replicas.filter((replica) =>
+    sentinelMayPromote({
+      isUp: !isDown(replica.record),
+      priority: priorityOf(replica),
+      isStale: hasStaleLink(wordOf(replica)?.info ?? {}, leader.record),
+    }),
   )
   const best = Math.min(...eligible.map(priorityOf))
   const preferred = eligible.filter((replica) => priorityOf(replica) === best)

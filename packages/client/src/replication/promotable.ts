@@ -1,0 +1,59 @@
+import type { Replica } from '../sentinels/answer.js'
+import { type Fields, numberIn } from '../server/info.js'
+import { type ReplicationInfo, replicationIn } from '../server/replication.js'
+
+/** What Sentinel considers before it promotes a replica. A fact that is not known does not rule the replica out. */
+export interface Candidacy {
+  /** Whether the sentinel is connected to the replica, and does not report it as down. */
+  readonly isUp: boolean
+  readonly priority: number | undefined
+  /** See {@link hasStaleLink}. */
+  readonly isStale?: boolean
+}
+
+export const priorityAllowsPromotion = (priority: number | undefined): boolean => priority !== 0
+
+/**
+ * Whether a replica lost its link more than ten times `down-after` before the master went down. It takes the replica's INFO
+ * and a sentinel's record of the master. A replica that has never synchronized reports -1 seconds, which Sentinel accepts.
+ */
+export const hasStaleLink = (info: Fields, master: Fields): boolean => {
+  const downAfterMs = numberIn(master, 'down-after-milliseconds') ?? Number.POSITIVE_INFINITY
+  const limitMs = 10 * downAfterMs + (numberIn(master, 's-down-time') ?? 0)
+  return 1000 * (numberIn(info, 'master_link_down_since_seconds') ?? 0) > limitMs
+}
+
+/** Sentinel's own rule. It predicts what can happen, which includes the promotion of an empty replica. */
+export const sentinelMayPromote = ({ isUp, priority, isStale = false }: Candidacy): boolean =>
+  isUp && priorityAllowsPromotion(priority) && !isStale
+
+/** Applies Sentinel's rule to an entry in its list of replicas. */
+export const isListedAsPromotable = ({ status, priority }: Pick<Replica, 'status' | 'priority'>): boolean =>
+  sentinelMayPromote({ isUp: status === 'up', priority })
+
+/**
+ * Whether a node that has replied with this INFO protects against the loss of the master. Sentinel would also promote a
+ * replica that has never synchronized, but that loses the data.
+ */
+export const isPromotableWithData = (info: Fields, master: Fields): boolean => {
+  const { priority, hasNeverSynced } = replicationIn(info)
+  const hasSynced = info.master_link_status === 'up' || ('master_link_down_since_seconds' in info && !hasNeverSynced)
+  return hasSynced && sentinelMayPromote({ isUp: true, priority, isStale: hasStaleLink(info, master) })
+}
+
+/** A switchover does not pause writes for a replica that is further behind. At a slow 10 MB/s, this takes 100 ms. */
+export const MAX_LAG_BYTES: number = 2 ** 20
+
+export type SwitchoverObjection = 'down' | 'priority-0' | 'not-linked' | 'lags'
+
+/** Why a replica cannot take over without loss; `undefined` if it can. `info` is missing if it has not replied. */
+export const switchoverObjection = (
+  { isUp, priority }: Candidacy,
+  info: ReplicationInfo | undefined,
+  masterOffset: number,
+): SwitchoverObjection | undefined => {
+  if (info === undefined || !isUp) return 'down'
+  if (!priorityAllowsPromotion(priority)) return 'priority-0'
+  if (info.role !== 'slave' || !info.linked) return 'not-linked'
+  return masterOffset - info.offset > MAX_LAG_BYTES ? 'lags' : undefined
+}
