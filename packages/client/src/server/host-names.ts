@@ -31,11 +31,25 @@ interface Name {
   answer: { readonly addresses: Addresses; readonly at: number } | undefined
   /** When the last look-up ended; `undefined` before the first. */
   endedAt: number | undefined
-  /** Whether the last look-up took long. */
-  wasSlow: boolean
+  /** How the last look-up went. `stalled` means that it was slow and then failed, as for a dead machine. */
+  last: 'none' | 'fast' | 'slow' | 'stalled'
   /** The look-up that is running or waiting for its turn. */
   pending: Promise<Addresses> | undefined
 }
+
+interface Queued {
+  readonly start: () => void
+  readonly cancel: () => void
+  /** Whether a caller wants the answer now, as opposed to a background refresh. */
+  isAwaited: boolean
+}
+
+/**
+ * Whether a look-up may take the second thread beside the one that runs. A name that resolved the last time is not
+ * overtaken, because names often die together, and two of them would leave the application no thread.
+ */
+const mayOvertake = ({ last }: Name, running: Name): boolean =>
+  running.last === 'stalled' ? last !== 'stalled' : running.last === 'none' && last === 'fast'
 
 /**
  * Resolves the host names of servers for the whole process.
@@ -43,7 +57,7 @@ interface Name {
  * Node.js runs at most two look-ups at a time, and the name of a dead machine can occupy one of them for many seconds. So
  * a look-up starts at once only if a connection has no address without it, and the name has not been slow. All others
  * run one after the other, which leaves a thread to the application, and a connection that would have to wait for them uses
- * the name's last addresses.
+ * the name's last addresses. A name that does not resolve would hold up that queue for good, so working names overtake it.
  */
 export class HostNames {
   readonly #lookup: Lookup
@@ -51,8 +65,9 @@ export class HostNames {
   readonly #names = new Map<string, Name>()
   /** When each running look-up began, the oldest first. */
   readonly #running = new Map<Name, number>()
-  /** The look-ups that wait for their turn, each with the function that starts it. */
-  readonly #queue = new Map<Name, () => void>()
+  /** The look-ups that wait for their turn. */
+  readonly #queue = new Map<Name, Queued>()
+  readonly #users = new Set<symbol>()
 
   constructor(lookup: Lookup, clock: Clock) {
     this.#lookup = lookup
@@ -65,15 +80,19 @@ export class HostNames {
     const now = this.#clock.now()
     const { answer } = name
     if (answer && now - answer.at < REUSE_MS) return answer
-    if (answer === undefined || now - answer.at >= FORGET_MS)
-      return { addresses: await this.#lookUp(name, host, family, !name.wasSlow) }
-    const renewed = this.#lookUp(name, host, family, false).catch((error: unknown) => {
+    if (answer === undefined || now - answer.at >= FORGET_MS) {
+      const addresses = this.#lookUp(name, host, family, true)
+      if (name.last === 'none' || name.last === 'fast') this.#start(name)
+      return { addresses: await addresses }
+    }
+    const renewed = this.#lookUp(name, host, family, true).catch((error: unknown) => {
       if (isUnknownName(error)) throw error
       return answer.addresses
     })
     const [oldest = now] = this.#running.values()
+    const since = this.#running.get(name) ?? oldest
     return new Promise((resolve, reject) => {
-      const cancel = this.#clock.after(Math.max(0, oldest + SLOW_MS - now), () =>
+      const cancel = this.#clock.after(Math.max(0, since + SLOW_MS - now), () =>
         resolve({ addresses: answer.addresses, renewed: renewed.catch(() => answer.addresses) }),
       )
       renewed.then((addresses) => resolve({ addresses }), reject).finally(cancel)
@@ -94,6 +113,20 @@ export class HostNames {
     this.#lookUp(name, host, family, false).catch(() => {})
   }
 
+  /**
+   * Registers a user until the returned function is called. The queue is emptied when the last one leaves, because a look-up
+   * keeps the process from exiting.
+   */
+  retain(): () => void {
+    const user = Symbol()
+    this.#users.add(user)
+    return () => {
+      if (!this.#users.delete(user) || this.#users.size > 0) return
+      for (const { cancel } of this.#queue.values()) cancel()
+      this.#queue.clear()
+    }
+  }
+
   #nameOf(host: string, family: number): Name {
     const key = `${family} ${host}`
     const known = this.#names.get(key)
@@ -101,45 +134,65 @@ export class HostNames {
     const now = this.#clock.now()
     for (const [other, { pending, endedAt = now }] of this.#names)
       if (!pending && now - endedAt >= FORGET_MS) this.#names.delete(other)
-    const name: Name = { answer: undefined, endedAt: undefined, wasSlow: false, pending: undefined }
+    const name: Name = { answer: undefined, endedAt: undefined, last: 'none', pending: undefined }
     this.#names.set(key, name)
     return name
   }
 
-  #lookUp(name: Name, host: string, family: number, isUrgent: boolean): Promise<Addresses> {
+  #lookUp(name: Name, host: string, family: number, isAwaited: boolean): Promise<Addresses> {
     if (!name.pending) {
-      const { promise, resolve } = Promise.withResolvers<Addresses>()
+      const { promise, resolve, reject } = Promise.withResolvers<Addresses>()
       name.pending = promise
-      this.#queue.set(name, () => resolve(outside(() => this.#run(name, host, family))))
+      this.#queue.set(name, {
+        isAwaited,
+        start: () => resolve(outside(() => this.#run(name, host, family))),
+        cancel: () => {
+          name.pending = undefined
+          reject(Object.assign(new Error(`the look-up of ${host} was cancelled`), { code: dns.CANCELLED }))
+        },
+      })
     }
     const { pending } = name
-    if (isUrgent || this.#running.size === 0) this.#start(name)
+    const queued = this.#queue.get(name)
+    if (queued && isAwaited) queued.isAwaited = true
+    this.#advance()
     return pending
   }
 
+  /** Starts the queued look-ups that may run now. */
+  #advance(): void {
+    for (const [name, { isAwaited }] of this.#queue) {
+      const [first, second] = this.#running.keys()
+      if (second) return
+      if (!first || (isAwaited && mayOvertake(name, first))) this.#start(name)
+    }
+  }
+
   #start(name: Name): void {
-    const start = this.#queue.get(name)
+    const queued = this.#queue.get(name)
     this.#queue.delete(name)
-    start?.()
+    queued?.start()
   }
 
   async #run(name: Name, host: string, family: number): Promise<Addresses> {
     const startedAt = this.#clock.now()
     this.#running.set(name, startedAt)
+    let hasFailed = false
     try {
       const addresses = await this.#lookup(host, family)
       name.answer = { addresses, at: this.#clock.now() }
       return addresses
     } catch (error) {
+      hasFailed = true
       if (isUnknownName(error)) name.answer = undefined
       throw error
     } finally {
       name.endedAt = this.#clock.now()
-      name.wasSlow = name.endedAt - startedAt >= SLOW_MS
+      if (name.endedAt - startedAt < SLOW_MS) name.last = 'fast'
+      else name.last = hasFailed ? 'stalled' : 'slow'
       name.pending = undefined
       this.#running.delete(name)
-      const [next] = this.#queue.keys()
-      if (next && this.#running.size === 0) this.#start(next)
+      this.#advance()
     }
   }
 }

@@ -24,6 +24,7 @@ const world: World = {
   reading,
   resolve: systemResolver,
   refreshName: (host, family) => hostNames.refresh(host, family),
+  retainNames: () => hostNames.retain(),
   createClient: createSentinelClient,
   observe,
 }

@@ -17,6 +17,8 @@ export interface World {
   readonly resolve: Resolver
   /** Keeps the addresses of a server's name current, before a failover needs them. */
   readonly refreshName: (host: string, family: number) => void
+  /** Lets queued look-ups start until the returned function is called. */
+  readonly retainNames?: () => () => void
   readonly createClient: typeof createSentinelClient
   readonly observe: typeof observe
 }

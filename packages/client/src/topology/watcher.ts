@@ -57,6 +57,7 @@ export class Watcher implements Sentinels {
   readonly #seeds: Seeds
   #connectTimeoutMs = 0
   #stopResolving: () => void = () => {}
+  #releaseNames: (() => void) | undefined
   #removeSource: () => void = () => {}
 
   constructor(settings: WatcherSettings, world: World) {
@@ -159,6 +160,7 @@ export class Watcher implements Sentinels {
       this.ask(watch.name)
       return
     }
+    this.#releaseNames = this.#world.retainNames?.()
     this.#resolveSeeds()
     this.#removeSource = this.#world.reading.addSource(() => this.request([['PING']]).values())
   }
@@ -170,6 +172,7 @@ export class Watcher implements Sentinels {
     this.#removeSource()
     this.#stopResolving()
     for (const { link } of this.#entries.values()) link.close()
+    this.#releaseNames?.()
     this.#entries.clear()
     this.#aliases.clear()
     this.#members = NO_MEMBERS
@@ -298,7 +301,8 @@ export class Watcher implements Sentinels {
       this.#replan()
     }
     for (const watch of this.#watching(name)) watch.answer(entry.key, answer)
-    if (answer.type !== 'master') return
+    // A listener may have closed the last client just now.
+    if (answer.type !== 'master' || this.#masters.size === 0) return
     const nodes = [answer.claim.address, ...answer.replicas.filter(({ status }) => status === 'up')]
     for (const { host } of [...nodes, entry.member.endpoint]) this.#world.refreshName(host, this.#settings.family)
   }

@@ -83,3 +83,49 @@ it('a name is refreshed twice a minute, and an IP address never', async () => {
   for (const host of ['a', 'a', '10.0.0.1']) names.refresh(host, 0)
   expect(started).toEqual(['a'])
 })
+
+it.each([
+  ['has never resolved', 0, 0],
+  ['has stalled before', 1, 0],
+  ['has stalled before, with a slow resolver', 1, 600],
+])('a name that has moved overtakes one that %s', async (_, stalls, usualMs) => {
+  const { names, clock, end } = resolver()
+  void names.resolve('moved', 0)
+  clock.advance(usualMs)
+  await end('moved', at('old'))
+  for (let round = 0; round <= stalls; round++) {
+    await end('dead', failure('EAI_AGAIN'))
+    names.resolve('dead', 0).catch(() => {})
+    clock.advance(5000)
+  }
+  const moved = names.resolve('moved', 0)
+  clock.advance(1)
+  await end('moved', at('new'))
+  expect(await moved).toEqual({ addresses: at('new') })
+})
+
+it('names that die together never take the second thread', async () => {
+  const { names, clock, started, end, learn } = resolver()
+  await learn('a', 'b')
+  const order = ['a', 'b', 'a', 'b']
+  for (const [index, running] of order.entries()) {
+    for (const host of ['a', 'b']) void names.resolve(host, 0)
+    clock.advance(5000)
+    expect(started).toEqual(order.slice(0, index + 1))
+    await end(running, failure('EAI_AGAIN'))
+  }
+})
+
+it('no queued look-up starts after the last user has left, and a later user can ask again', async () => {
+  const { names, started, end } = resolver()
+  const [first, second] = [names.retain(), names.retain()]
+  for (const host of ['a', 'b', 'c']) names.refresh(host, 0)
+  first()
+  first()
+  await end('a', at('1'))
+  second()
+  await end('b', at('2'))
+  expect(started).toEqual(['a', 'b'])
+  const [{ addresses }] = await Promise.all([names.resolve('c', 0), end('c', at('3'))])
+  expect(addresses).toEqual(at('3'))
+})
