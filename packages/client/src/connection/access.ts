@@ -1,3 +1,4 @@
+import { type Address, sameAddress } from '../base/address.js'
 import type { UserPermissions } from '../server/permissions.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 import type { Watcher } from '../topology/watcher.js'
@@ -13,3 +14,9 @@ export interface Access {
 /** What the client's current user may call on the master. */
 export const permissionsOf = ({ watch, settings }: Pick<Access, 'watch' | 'settings'>): UserPermissions =>
   watch.facts.permissions.of(settings.username?.())
+
+/** What the client's current user may call on any data node. */
+export const permissionsOn = (node: Address, access: Pick<Access, 'watch' | 'settings'>): UserPermissions =>
+  sameAddress(node, access.watch.master)
+    ? permissionsOf(access)
+    : access.watch.facts.permissions.onReplica(access.settings.username?.(), node)

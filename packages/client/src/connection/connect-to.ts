@@ -6,9 +6,9 @@ import { sleep } from '../base/sleep.js'
 import { markLoaded } from '../ioredis/input.js'
 import { healthOf } from '../sentinels/replica-health.js'
 import { rememberServer } from '../server/description.js'
-import { askForClient } from '../server/role.js'
+import { askForClient, type Interview, interviewOn } from '../server/role.js'
 import { type Endpoint, SideConnection } from '../server/side-connection.js'
-import type { Access } from './access.js'
+import { type Access, permissionsOn } from './access.js'
 import { dataError, diagnose, notTheRole, quarantined, refusedError } from './errors.js'
 import type { ClientSettings } from './settings.js'
 
@@ -31,6 +31,12 @@ export const nodeEndpoint = (address: Address, { dial, secrets, family }: Client
   login: secrets,
 })
 
+/** Opens a connection for questions to a data node, whatever its role. */
+export const openInterview = (node: Address, access: NodeAccess, signal: AbortSignal): Promise<Interview> =>
+  SideConnection.open(nodeEndpoint(node, access.settings), signal, (connection) =>
+    interviewOn(connection, access.watch.facts.sightings, permissionsOn(node, access)),
+  )
+
 /** How long a node may be silent during the handshake of a new connection. */
 export const handshakeTimeoutOf = ({ settings, watch }: NodeAccess): number =>
   settings.handshakeTimeoutMs ?? watch.withLatency(settings.roleTimeoutMs)
@@ -46,7 +52,9 @@ const verify = async (connection: SideConnection, access: NodeAccess, signal: Ab
   const { settings, watch } = access
   const { provided } = settings
   const role = requiredRole(target, access)
-  const answer = await askForClient(connection, signal)
+  watch.facts.permissions.expire(settings.username?.(), watch.master, settings.clock.now())
+  const permissions = permissionsOn(target, access)
+  const answer = await askForClient(connection, signal, permissions)
   if (answer.type === 'refused') {
     if (role === 'master') provided?.refused()
     else provided?.refusedByReplica()
@@ -64,9 +72,15 @@ const verify = async (connection: SideConnection, access: NodeAccess, signal: Ab
   if (answer.replication?.hasNeverSynced && !settings.probesReplicas) throw notTheRole.neverSynced(target)
   rememberServer(socket, answer)
   if (answer.hasLoaded) markLoaded(socket)
-  await watch.facts.learnCommands(answer, async () => (await connection.send([['COMMAND']], signal)).replies[0])
+  await watch.facts.learnCommands(answer, async () => {
+    if (!permissions.allows('command')) return new Error('this user may not call COMMAND')
+    const [table] = (await connection.send([['COMMAND']], signal)).replies
+    permissions.note('command', table)
+    return table
+  })
   const { commands } = watch.facts.scripts
-  if (commands.length > 0) await connection.send(commands, signal)
+  if (commands.length > 0 && permissions.allows('script|load'))
+    permissions.note('script|load', (await connection.send(commands, signal)).replies[0])
 }
 
 /**

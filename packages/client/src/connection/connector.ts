@@ -5,13 +5,13 @@ import { SwitchmasterError, userFunctionError } from '../base/errors.js'
 import type { NodeClient } from '../replication/parts.js'
 import { healthOf, mayBeUp } from '../sentinels/replica-health.js'
 import type { UserPermissions } from '../server/permissions.js'
-import { type Interview, interviewOn } from '../server/role.js'
-import { type Endpoint, SideConnection } from '../server/side-connection.js'
+import type { Interview } from '../server/role.js'
+import type { Endpoint } from '../server/side-connection.js'
 import type { Follower } from '../topology/followers.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 import type { Watcher } from '../topology/watcher.js'
 import { type Access, permissionsOf } from './access.js'
-import { connectTo, MOVED, nodeEndpoint } from './connect-to.js'
+import { connectTo, MOVED, nodeEndpoint, openInterview } from './connect-to.js'
 import { closedError, dataError, diagnose, notTheRole } from './errors.js'
 import { JoinedWrites } from './joined-writes.js'
 import { chooseReplica } from './replica-choice.js'
@@ -313,8 +313,7 @@ export class TopologyConnector extends AbstractConnector implements Follower, No
 
   /** A connection to any node of this master, whatever its role. */
   async interview(address: Address, signal: AbortSignal): Promise<Interview> {
-    const endpoint = nodeEndpoint(address, this.#settings)
-    return SideConnection.open(endpoint, signal, (connection) => interviewOn(connection, this.watch.facts.sightings))
+    return openInterview(address, this.access, signal)
   }
 
   topologyChanged(): void {

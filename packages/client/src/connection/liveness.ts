@@ -1,5 +1,7 @@
 import type { Commands } from '../server/exchange.js'
+import { parseInfo } from '../server/info.js'
 import type { Inspection } from '../server/inspector.js'
+import type { OptionalCommand, UserPermissions } from '../server/permissions.js'
 
 /** What a client knows about a connection on which nothing arrives. */
 export interface Silence {
@@ -17,8 +19,11 @@ export interface Silence {
   readonly sinceKeepaliveMs: number
 }
 
-/** `unknown` means that the server does not reply on another connection either: it is frozen, busy or paused. */
-export type Verdict = 'alive' | 'dead' | 'unknown'
+/**
+ * `unknown` means that the server does not reply on another connection either: it is frozen, busy or paused.
+ * `unverifiable` means that the user may call nothing that would tell.
+ */
+export type Verdict = 'alive' | 'dead' | 'unknown' | 'unverifiable'
 
 /** Sends commands on another connection to the same node. */
 export type Ask = (commands: Commands) => Promise<Inspection | undefined>
@@ -32,12 +37,6 @@ const LEAST_BYTES_PER_MS = 100
 
 /** Writing an empty range to it creates no key. */
 export const PROBE_KEY = '__switchmaster__:probe'
-
-/** These change nothing, and a server that has paused its writers does not reply. A user may lack one of them. */
-const pauseProbes = (key: string): Commands => [
-  ['EVAL', 'return 0', '0'],
-  ['SETRANGE', key, '0', ''],
-]
 
 /** Judges by the connection's line in CLIENT LIST, which is empty if the server has lost the connection. */
 export const judgeListed = (line: string, { awaits, sinceKeepaliveMs }: Silence, askedForMs: number): Verdict => {
@@ -53,40 +52,68 @@ export const judgeListed = (line: string, { awaits, sinceKeepaliveMs }: Silence,
 /** Such a reply says nothing about the connection, whose own script may be the cause. */
 const isOccupied = (reply: unknown): boolean => reply instanceof Error && /^(?:BUSY|LOADING) /.test(reply.message)
 
-/** Asks the server whether a silent connection still works. */
-export const checkLiveness = async (silence: Silence, send: Ask, now: () => number): Promise<Verdict> => {
-  const { runId, clientId } = silence
-  const ask: Ask = async (commands) => {
-    const inspection = await send(commands)
-    return inspection?.replies.some(isOccupied) ? undefined : inspection
-  }
-  // A monitor that works receives this PING, and that saves it.
-  if (silence.awaits === 'commands') return (await ask([['PING']])) ? 'dead' : 'unknown'
-  const askedAt = now()
-  const listed = await ask([clientId ? ['CLIENT', 'LIST', 'ID', clientId] : ['PING']])
-  if (listed === undefined) return 'unknown'
-  if (runId && listed.runId && runId !== listed.runId) return 'dead'
-  const [line] = listed.replies
-  return clientId && typeof line === 'string'
-    ? judgeListed(line, silence, now() - askedAt)
-    : checkUnlisted(silence, ask)
+/** The reply to a question's first command, or the verdict if that is settled without one. Both are missing after a denial. */
+interface Answer {
+  readonly reply?: unknown
+  readonly verdict?: Verdict
 }
 
-/** CLIENT LIST is in the ACL category @dangerous, so many users have to do without it. */
-const checkUnlisted = async (
-  { clientId, awaits, bytes, silentMs, key = PROBE_KEY }: Silence,
-  ask: Ask,
+/** Sends commands, unless the user is known to lack the permission that the first of them needs. */
+type Question = (commands: Commands, needs?: OptionalCommand) => Promise<Answer>
+
+/** Asks the server whether a silent connection still works. */
+export const checkLiveness = async (
+  silence: Silence,
+  send: Ask,
+  now: () => number,
+  permissions: UserPermissions,
 ): Promise<Verdict> => {
+  const { runId, clientId, awaits } = silence
+  const ask: Question = async (commands, needs) => {
+    if (needs && !permissions.allows(needs)) return {}
+    const inspection = await send(commands)
+    if (inspection === undefined || inspection.replies.some(isOccupied)) return { verdict: 'unknown' }
+    if (runId && inspection.runId && runId !== inspection.runId) return { verdict: 'dead' }
+    const [reply] = inspection.replies
+    return needs && permissions.note(needs, reply) ? {} : { reply }
+  }
+  if (awaits === 'commands') {
+    // A monitor that works receives this PING, and that saves it.
+    const { verdict, reply } = await ask([['PING']], 'ping')
+    if (verdict || reply) return verdict ?? 'dead'
+  } else if (clientId) {
+    const askedAt = now()
+    const { verdict, reply } = await ask([['CLIENT', 'LIST', 'ID', clientId]], 'client|list')
+    if (verdict) return verdict
+    if (typeof reply === 'string') return judgeListed(reply, silence, now() - askedAt)
+  }
+  // CLIENT LIST is in the ACL category @dangerous, so many users have to do without it.
+  const existence = await checkExistence(silence, ask)
+  if (existence === 'dead' || existence === 'unknown' || awaits !== 'reply') return existence
+  return checkOverdue(silence, ask)
+}
+
+/** Finds out whether the server still has the connection. */
+const checkExistence = async ({ clientId, awaits }: Silence, ask: Question): Promise<Verdict> => {
   if (clientId) {
     // The server accepts a redirection only to a connection that it has.
-    const redirected = await ask([
-      ['CLIENT', 'TRACKING', 'ON', 'REDIRECT', clientId],
-      ['CLIENT', 'TRACKING', 'OFF'],
-    ])
-    if (redirected === undefined) return 'unknown'
-    if (/does not exist/.test(String(redirected.replies[0]))) return 'dead'
+    const redirect = ['CLIENT', 'TRACKING', 'ON', 'REDIRECT', clientId]
+    const { verdict, reply } = await ask([redirect, ['CLIENT', 'TRACKING', 'OFF']], 'client|tracking')
+    if (verdict) return verdict
+    if (reply === 'OK') return 'alive'
+    if (/does not exist/.test(String(reply))) return 'dead'
   }
-  if (awaits !== 'reply') return 'alive'
+  // A server that blocks no client has lost this one. The question also shows whether the server has restarted.
+  const { verdict, reply } = await ask([['INFO', 'clients']], 'info')
+  return verdict ?? (awaits === 'unblocking' && parseInfo(reply).blocked_clients === '0' ? 'dead' : 'unverifiable')
+}
+
+/** A reply that is overdue has been lost, unless the command is still on its way or the server has paused its writers. */
+const checkOverdue = async ({ bytes, silentMs, key = PROBE_KEY }: Silence, ask: Question): Promise<Verdict> => {
   if (silentMs < Math.min(bytes, BUFFERED_BYTES) / LEAST_BYTES_PER_MS) return 'unknown'
-  return (await ask(pauseProbes(key))) === undefined ? 'unknown' : 'dead'
+  // Both commands change nothing, and get no reply during a pause.
+  const { verdict, reply } = await ask([['EVAL', 'return 0', '0']], 'eval')
+  if (verdict || reply === 0) return verdict ?? 'dead'
+  // This denial is not recorded, because it may concern only the key.
+  return (await ask([['SETRANGE', key, '0', '']])).verdict ?? 'dead'
 }

@@ -2,6 +2,7 @@ import type { Socket } from 'node:net'
 import type { Address } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
+import { warnOnce } from '../base/warn.js'
 import { blockingMs } from '../commands/blocking.js'
 import { namedKeys } from '../commands/keys.js'
 import type { Adapter } from '../ioredis/adapter.js'
@@ -10,6 +11,7 @@ import type { Stage, Status } from '../ioredis/stage.js'
 import type { Timing } from '../options/types.js'
 import { serverOf } from '../server/description.js'
 import { EMPTY_COMMAND } from '../server/exchange.js'
+import { permissionsOn } from './access.js'
 import { handshakeTimeoutOf, nodeEndpoint } from './connect-to.js'
 import type { TopologyConnector } from './connector.js'
 import { checkLiveness, type Silence, type Verdict } from './liveness.js'
@@ -119,7 +121,7 @@ export class SilenceGuard implements Stage {
       verdict = await this.#check(connector.target, clock.now() - stretch.keepaliveAt)
     }
     if (this.#cancel !== scheduled) return
-    if (verdict === 'alive') this.#startStretch()
+    if (verdict === 'alive' || verdict === 'unverifiable') this.#startStretch()
     if (verdict === 'dead') this.#cancel = clock.after(connector.watch.withLatency(OVERTAKEN_MS), this.#dropIfSilent)
     else this.#schedule()
   }
@@ -154,14 +156,17 @@ export class SilenceGuard implements Stage {
       sinceKeepaliveMs,
     }
     const endpoint = nodeEndpoint(node, settings)
+    const permissions = permissionsOn(node, connector.access)
     // A connection that is silent by design is checked again after the next limit.
     const againMs = silence.awaits === 'reply' ? 0 : timing.silenceTimeoutMs + 2 * timing.heartbeatIntervalMs
     const verdict = await checkLiveness(
       silence,
-      (commands) => watch.inspector.ask(endpoint, commands, againMs),
+      (commands) => watch.inspector.ask(endpoint, commands, againMs, permissions),
       () => clock.now(),
+      permissions,
     )
     if (verdict === 'unknown') watch.refresh()
+    if (verdict === 'unverifiable') warnUnverifiable(settings.username?.() || 'default', silence)
     return verdict
   }
 
@@ -172,6 +177,17 @@ export class SilenceGuard implements Stage {
     redis.emitError(new SwitchmasterError('MASTER_UNREACHABLE', message))
     connector.drop()
   }
+}
+
+const warnUnverifiable = (user: string, { clientId }: Silence): void => {
+  const [cause, cure] = clientId
+    ? [`The user '${user}' can call neither CLIENT LIST nor CLIENT TRACKING`, 'Grant +client|tracking or +client|list']
+    : ['The server does not answer HELLO, which gives the ID for CLIENT LIST', 'Enable HELLO']
+  warnOnce(
+    'SWITCHMASTER_CONNECTION_NOT_CHECKED',
+    `${cause}, so a blocked connection that a proxy or firewall has lost may go unnoticed. ${cure}, or give blocking commands a timeout.`,
+    cause,
+  )
 }
 
 interface Handle {

@@ -1,8 +1,9 @@
 import { formatAddress } from '../base/address.js'
 import { LONGEST_TIMER_MS, type Pace } from '../base/clock.js'
 import { within } from '../base/within.js'
-import type { Commands } from './exchange.js'
-import { askRoleAndIdentity } from './role.js'
+import { type Commands, isDenied } from './exchange.js'
+import { parseInfo } from './info.js'
+import { UserPermissions } from './permissions.js'
 import { type Endpoint, SideConnection } from './side-connection.js'
 
 /** The connection stays open for this long after a question, because another usually follows. */
@@ -47,9 +48,14 @@ export class Inspector {
 
   /**
    * Resolves with `undefined` if the node cannot be asked, or does not reply in time. It never rejects. `againMs` is the time
-   * within which the caller expects to ask again.
+   * within which the caller expects to ask again. A caller whose user may lack INFO passes its `permissions` on that node.
    */
-  async ask(endpoint: Endpoint, commands: Commands, againMs = 0): Promise<Inspection | undefined> {
+  async ask(
+    endpoint: Endpoint,
+    commands: Commands,
+    againMs = 0,
+    permissions: UserPermissions = new UserPermissions(),
+  ): Promise<Inspection | undefined> {
     // Users differ in what they may ask.
     const key = `${formatAddress(endpoint.address)} ${endpoint.login().username ?? ''}`
     const line = this.#lines.get(key) ?? {
@@ -61,7 +67,7 @@ export class Inspector {
     }
     this.#lines.set(key, line)
     line.neededUntil = Math.max(line.neededUntil, this.#pace.clock.now() + againMs)
-    line.next ??= this.#plan(key, line, endpoint)
+    line.next ??= this.#plan(key, line, endpoint, permissions)
     const end = line.next.commands.push(...commands)
     return line.next.result.then(
       ({ runId, replies }) => ({ runId, replies: replies.slice(end - commands.length, end) }),
@@ -76,7 +82,7 @@ export class Inspector {
     for (const [key, line] of this.#lines) this.#drop(key, line)
   }
 
-  #plan(key: string, line: Line, endpoint: Endpoint): Round {
+  #plan(key: string, line: Line, endpoint: Endpoint, permissions: UserPermissions): Round {
     const { clock, withLatency } = this.#pace
     const { signal } = this.#closing
     const commands: Round['commands'] = []
@@ -86,7 +92,7 @@ export class Inspector {
       const limit = { clock, ms: withLatency(REPLY_TIMEOUT_MS), signal }
       try {
         if (line.open?.connection.socket.destroyed !== false)
-          line.open = await SideConnection.open(endpoint, limit, greet)
+          line.open = await SideConnection.open(endpoint, limit, (opened, late) => greet(opened, late, permissions))
         const { connection, runId } = line.open
         const { replies } = await within(limit, (late) => connection.send(commands, late))
         // A paused socket does not notice that the server has closed it.
@@ -109,8 +115,17 @@ export class Inspector {
   }
 }
 
-const greet = async (connection: SideConnection, signal: AbortSignal): Promise<NonNullable<Line['open']>> => {
-  const answer = await askRoleAndIdentity(connection, signal)
-  if (answer.type === 'refused') throw answer.reason
-  return { connection, runId: answer.runId }
+/** Authenticates, and asks for the run ID if the user may. HELLO needs no permission. */
+const greet = async (
+  connection: SideConnection,
+  signal: AbortSignal,
+  permissions: UserPermissions,
+): Promise<NonNullable<Line['open']>> => {
+  const sendsInfo = permissions.allows('info')
+  const { replies, authError } = await connection.send([sendsInfo ? ['INFO', 'server'] : ['HELLO', '2']], signal)
+  const [reply] = replies
+  if (authError) throw authError
+  if (reply instanceof Error && !isDenied(reply)) throw reply
+  const hasInfo = sendsInfo && !permissions.note('info', reply)
+  return { connection, runId: hasInfo ? parseInfo(reply).run_id : undefined }
 }

@@ -1,7 +1,8 @@
 import type { Address } from '../base/address.js'
 import { excerpt } from '../base/excerpt.js'
 import { describeServer, helloField, INFO_SECTIONS, type ServerDescription } from './description.js'
-import { type Commands, isDenied } from './exchange.js'
+import type { Commands } from './exchange.js'
+import { UserPermissions } from './permissions.js'
 import type { SideConnection } from './side-connection.js'
 import type { Sightings } from './sightings.js'
 
@@ -18,6 +19,9 @@ export type Identity = Partial<ServerDescription>
 
 const INFO: Commands = INFO_SECTIONS.map((section) => ['INFO', section])
 
+/** ROLE and CLIENT ID can be denied or renamed, but every user may call HELLO, which gives both answers. */
+const HELLO = ['HELLO', '2']
+
 const toRole = (word: unknown): Role => {
   const role = String(word)
   if (role === 'replica') return 'slave'
@@ -25,47 +29,64 @@ const toRole = (word: unknown): Role => {
   throw new Error(`the server reports the role '${excerpt(role)}'`)
 }
 
-/** Sends ROLE and `others` in one round trip, and resolves with the role and the replies to `others`. */
+/** Asks for the role and sends `others` in one round trip, and resolves with the role and the replies to `others`. */
 const askRoleWith = async (
   connection: SideConnection,
   others: Commands,
   signal: AbortSignal,
+  permissions: UserPermissions,
 ): Promise<[RoleAnswer, unknown[]]> => {
-  const { replies, authError } = await connection.send([['ROLE'], ...others], signal)
+  const sendsRole = permissions.allows('role')
+  const { replies, authError } = await connection.send([sendsRole ? ['ROLE'] : HELLO, ...others], signal)
   const reply = replies.shift()
   if (authError) return [{ type: 'refused', reason: authError }, replies]
-  if (Array.isArray(reply)) return [{ type: 'role', role: toRole(reply[0]) }, replies]
-  if (!(reply instanceof Error)) throw new Error(`unexpected reply to ROLE: ${excerpt(JSON.stringify(reply))}`)
-  if (reply.message.startsWith('NOAUTH')) return [{ type: 'refused', reason: reply }, replies]
-  if (!isDenied(reply)) throw reply
-  // ROLE is in the ACL category @dangerous and can be renamed, but every user may call HELLO.
-  const [hello] = (await connection.send([['HELLO', '2']], signal)).replies
+  if (isUnauthenticated(reply)) return [{ type: 'refused', reason: reply }, replies]
+  if (sendsRole && !permissions.note('role', reply)) {
+    if (Array.isArray(reply)) return [{ type: 'role', role: toRole(reply[0]) }, replies]
+    throw reply instanceof Error ? reply : new Error(`unexpected reply to ROLE: ${excerpt(JSON.stringify(reply))}`)
+  }
+  const hello = sendsRole ? (await connection.send([HELLO], signal)).replies[0] : reply
+  // A server rejects a renamed ROLE before it looks at the password.
+  if (isUnauthenticated(hello)) return [{ type: 'refused', reason: hello }, replies]
   if (hello instanceof Error) throw hello
   return [{ type: 'role', role: toRole(helloField(hello, 'role')) }, replies]
 }
 
-export const askRole = async (connection: SideConnection, signal: AbortSignal): Promise<RoleAnswer> => {
-  const [answer] = await askRoleWith(connection, [], signal)
+const isUnauthenticated = (reply: unknown): reply is Error =>
+  reply instanceof Error && reply.message.startsWith('NOAUTH')
+
+export const askRole = async (
+  connection: SideConnection,
+  signal: AbortSignal,
+  permissions: UserPermissions = new UserPermissions(),
+): Promise<RoleAnswer> => {
+  const [answer] = await askRoleWith(connection, [], signal, permissions)
   return answer
 }
 
-export const askRoleAndIdentity = async (
+/** The same as {@link askRoleWith}, together with the server's description. */
+const describeWith = async (
   connection: SideConnection,
+  others: Commands,
   signal: AbortSignal,
-): Promise<RoleAnswer & ServerDescription> => {
-  const [answer, sections] = await askRoleWith(connection, INFO, signal)
-  return { ...answer, ...describeServer(connection.address, sections) }
+  permissions: UserPermissions,
+): Promise<[RoleAnswer & ServerDescription, unknown[]]> => {
+  const commands = permissions.allows('info') ? [...others, ...INFO] : others
+  const [answer, replies] = await askRoleWith(connection, commands, signal, permissions)
+  const sections = replies.splice(others.length)
+  // After a failed AUTH, the replies are those for the default user.
+  if (answer.type === 'role') permissions.note('info', sections[0])
+  return [{ ...answer, ...describeServer(connection.address, sections) }, replies]
 }
 
-/** The same for a connection that a client is going to use, together with the connection's ID. */
+/** Asks for the role, the description and the ID of a connection that a client is going to use. */
 export const askForClient = async (
   connection: SideConnection,
   signal: AbortSignal,
+  permissions: UserPermissions,
 ): Promise<RoleAnswer & ServerDescription> => {
-  // Unlike CLIENT ID, HELLO needs no permission.
-  const [answer, [hello, ...sections]] = await askRoleWith(connection, [['HELLO', '2'], ...INFO], signal)
-  const clientId = Array.isArray(hello) ? helloField(hello, 'id') : undefined
-  return { ...answer, ...describeServer(connection.address, sections), clientId }
+  const [answer, [hello]] = await describeWith(connection, [HELLO], signal, permissions)
+  return { ...answer, clientId: Array.isArray(hello) ? helloField(hello, 'id') : undefined }
 }
 
 /** A connection to a data node that only asks for its role and description. */
@@ -77,14 +98,18 @@ export interface Interview {
 }
 
 /** Each description that the node gives is added to `sightings`. */
-export const interviewOn = (connection: SideConnection, sightings: Sightings): Interview => {
+export const interviewOn = (
+  connection: SideConnection,
+  sightings: Sightings,
+  permissions: UserPermissions,
+): Interview => {
   const { socket } = connection
   // An exchange leaves the socket paused, and a paused socket does not notice that the server has closed it.
   const resume = (): unknown => socket.resume()
   return {
-    askRole: (signal) => askRole(connection, signal).finally(resume),
+    askRole: (signal) => askRole(connection, signal, permissions).finally(resume),
     askRoleAndIdentity: async (signal) => {
-      const answer = await askRoleAndIdentity(connection, signal).finally(resume)
+      const [answer] = await describeWith(connection, [], signal, permissions).finally(resume)
       sightings.add(answer)
       return answer
     },

@@ -2,9 +2,7 @@ import { type Address, sameAddress } from '../../base/address.js'
 import { systemClock } from '../../base/clock.js'
 import { sleep } from '../../base/sleep.js'
 import type { Access } from '../../connection/access.js'
-import { nodeEndpoint } from '../../connection/connect-to.js'
-import { interviewOn } from '../../server/role.js'
-import { SideConnection } from '../../server/side-connection.js'
+import { openInterview } from '../../connection/connect-to.js'
 import { accessTo } from '../access.js'
 import { askNode } from '../cluster/ask.js'
 import { gather } from '../cluster/gather.js'
@@ -61,10 +59,7 @@ const askAgainIfCutOff: typeof askNode = async (address, entry) => {
 /** Polls the candidate as a client does. The sentinels announce a promotion up to a second after it has happened. */
 const followPromotions = ({ watch, settings }: Access): (() => void) =>
   watch.followers.add({
-    interview: (address, signal) =>
-      SideConnection.open(nodeEndpoint(address, settings), signal, (connection) =>
-        interviewOn(connection, watch.facts.sightings),
-      ),
+    interview: (address, signal) => openInterview(address, { watch, settings }, signal),
     topologyChanged: () => {},
   })
 

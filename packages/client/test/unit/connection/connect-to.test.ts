@@ -5,6 +5,7 @@ import { systemClock } from '../../../src/base/clock.js'
 import type { Access } from '../../../src/connection/access.js'
 import { connectTo } from '../../../src/connection/connect-to.js'
 import { dial } from '../../../src/server/dial.js'
+import { Permissions } from '../../../src/server/permissions.js'
 
 let server: Server
 afterEach(() => server.close())
@@ -39,6 +40,7 @@ const withoutRole = async (hello: string) => {
       reached: () => {},
       hasReached: () => false,
       admits: () => true,
+      permissions: new Permissions(),
       sightings: new Set(),
       learnCommands: async () => {},
       scripts: { commands: [] },

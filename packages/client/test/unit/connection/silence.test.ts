@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { checkLiveness, judgeListed, type Silence } from '../../../src/connection/liveness.js'
 import { hasProgressed } from '../../../src/connection/silence-guard.js'
+import { UserPermissions } from '../../../src/server/permissions.js'
 
 describe('progress on a connection', () => {
   const before = { received: 10, unsent: 0 }
@@ -47,11 +48,11 @@ describe("the server's view of a silent connection", () => {
 
   it('is unknown while a script keeps the server busy', async () => {
     const ask = async () => ({ runId: 'a', replies: [new Error('BUSY Redis is busy running a script.')] })
-    expect(await checkLiveness(SILENCE, ask, () => 0)).toBe('unknown')
+    expect(await checkLiveness(SILENCE, ask, () => 0, new UserPermissions())).toBe('unknown')
   })
 
   it('counts for nothing if another server has taken the address', async () => {
     const ask = async () => ({ runId: 'b', replies: [line({ flags: 'b' })] })
-    expect(await checkLiveness(SILENCE, ask, () => 0)).toBe('dead')
+    expect(await checkLiveness(SILENCE, ask, () => 0, new UserPermissions())).toBe('dead')
   })
 })
