@@ -4,13 +4,16 @@ import type { TopologyConnector } from '../connection/connector.js'
 import { closeClient } from '../connection/goodbye.js'
 import type { Authentication } from '../credentials/authentication.js'
 import type { Delivery } from '../delivery/delivery.js'
+import { markUnsent, markWritten } from '../delivery/history.js'
 import type { Adapter } from '../ioredis/adapter.js'
+import type { Sendable } from '../ioredis/command.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
 import { borrowScript, commandsThrough } from '../ioredis/views.js'
 import type { WritesLostEvent } from '../loss/report.js'
 import type { ReplicaCount } from '../options/once.js'
 import type { Options } from '../options/types.js'
 import type { ReplicaCounter } from '../replication/replica-counter.js'
+import type { Database } from '../session/database.js'
 import type { Session } from '../session/session.js'
 import type { Topology } from '../topology/topology.js'
 import type { WriteTracker } from '../writes/tracker.js'
@@ -42,8 +45,6 @@ export interface DurableParts {
  */
 export class WaitConnection {
   readonly connection: Connection
-  /** The commands for the application's writes that the main connection cannot take. */
-  readonly commands: object
   readonly #parent: Connection
   readonly #clock: Clock
   readonly #waiter: Waiter
@@ -71,7 +72,6 @@ export class WaitConnection {
     const { client, redis } = this.connection
     this.#waiter = new Waiter({ ...this.connection, counter, replicas, clock })
     redis.becomeSideConnection()
-    this.commands = commandsThrough(client, (command) => redis.issue(command))
     Object.assign(client.options, { username, password })
     client.on('error', (error) => parent.redis.emitError(error))
     client.on('rejected', (error: unknown, name: string) => parent.redis.emit('rejected', error, name))
@@ -88,13 +88,29 @@ export class WaitConnection {
     return this.#waiter.wait(timeoutMs, limitMs)
   }
 
-  /** Makes this connection ready for a write that the main connection cannot take. `name` may be a defined script. */
-  prepare(name: string, database: number): void {
+  /**
+   * The commands for a write that the main connection cannot take. `name` may be a defined script. The command is built during
+   * the call, because the caller may change its arguments afterwards, and is issued once its database is known.
+   */
+  commandsFor(name: string, database: Database): object {
     const { client } = this.connection
+    borrowScript(client, this.#parent.client, name)
+    return commandsThrough(client, (command) => {
+      Object.assign(command, { args: command.args.map((arg) => (Buffer.isBuffer(arg) ? Buffer.from(arg) : arg)) })
+      markUnsent(command, undefined)
+      database.known.then(() => this.#issue(command, database.expected)).catch((error) => command.reject(error))
+      return command.promise
+    })
+  }
+
+  #issue(command: Sendable, database: number): void {
+    if (command.isSettled) return
+    const { client, redis } = this.connection
     this.#followCredentials()
     if (database !== this.#database) client.select(database).catch(() => {})
     this.#database = database
-    borrowScript(client, this.#parent.client, name)
+    markWritten(command)
+    redis.issue(command)
   }
 
   #followCredentials(): void {

@@ -182,13 +182,10 @@ export class DurableWrites implements SideConnections {
     args: readonly unknown[],
     attempt: Attempt,
   ): Promise<unknown> {
-    const { database } = this.#session
+    const commands = connection.commandsFor(name.replace(/Buffer$/, ''), this.#session.database)
     this.#diverted++
     try {
-      await database.known
-      if (attempt.isRejected) return undefined
-      connection.prepare(name.replace(/Buffer$/, ''), database.index ?? 0)
-      return await call(connection.commands, name, args, attempt)
+      return await call(commands, name, args, attempt)
     } finally {
       this.#diverted--
     }
