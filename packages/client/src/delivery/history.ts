@@ -1,4 +1,5 @@
 import { commandTimedOut } from '../base/errors.js'
+import { blocks } from '../commands/blocking.js'
 import { type Item, ownCommand, type Sendable } from '../ioredis/command.js'
 import { transactionOf } from '../session/transactions.js'
 
@@ -80,16 +81,23 @@ export const mayHaveTakenEffect = (command: Sendable): boolean =>
   mayHaveRun(command) || mayHaveRun(transactionOf(command)?.end ?? command)
 
 /**
+ * Whether a command of a waiting pipeline has been given up. A pipeline that is executed again sends its earlier commands too, which the
+ * server has settled. `blockingTimeout` gives a command up by resolving it.
+ */
+const isGivenUp = (command: Sendable): boolean =>
+  command.isResolved ? blocks(command) : command.isSettled === true && !historyOf(command).hasFailedOnServer
+
+/**
  * Leaves out the commands that have timed out, and rejects the rest of their pipelines. ioredis writes a pipeline when it
  * has all of its commands, so a part of one would never be sent.
  */
 export const stillWaiting = <T extends Item>(items: readonly T[]): T[] => {
   const broken = new Set<unknown>()
-  for (const { command, stream } of items) if (stream !== undefined && command.isSettled) broken.add(stream)
+  for (const { command, stream } of items) if (stream !== undefined && isGivenUp(command)) broken.add(stream)
   return items.filter(({ command, stream }) => {
-    if (command.isSettled) return false
+    if (stream === undefined) return !command.isSettled
     if (!broken.has(stream)) return true
-    command.reject(commandTimedOut(mayHaveTakenEffect(command) ? 'unknown' : 'not-executed'))
+    if (!command.isSettled) command.reject(commandTimedOut(mayHaveTakenEffect(command) ? 'unknown' : 'not-executed'))
     return false
   })
 }
