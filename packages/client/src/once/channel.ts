@@ -531,7 +531,8 @@ export class Channel {
     const { doubtMs, waitMs, rounds, obstacles } = this.#parts
     const [{ shortage }, { refusal }] = [rounds, obstacles]
     if (entry.kind === 'read') return readUnconfirmed(entry.command.name, doubtMs, shortage)
-    if (entry.hasReply && shortage) {
+    const isAborted = isExec(entry.command) && (entry.reply === null || entry.reply instanceof Error)
+    if (entry.hasReply && shortage && !isAborted) {
       const reply = entry.reply === GONE ? undefined : transformed(entry.command, entry.reply)
       return notReached(shortage.required, doubtMs, shortage.reached, { reason: shortage.reason, reply })
     }

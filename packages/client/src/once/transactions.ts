@@ -193,7 +193,7 @@ export class Transactions {
       } else if (isWatched) {
         if (outcome.type === 'refused') delivery.tally.count('refused', exec.command)
         // The failure has ended the application's WATCH, so a retry would not be guarded.
-        this.#answerUnguarded(pending, members, outcome.type === 'unscripted')
+        this.#answerUnguarded(pending, members, { isUnscripted: outcome.type === 'unscripted' })
       } else if (outcome.type === 'unscripted' && !outcome.isMissing) exec.restriction = 'no-script'
     })
     if (members.some(changesMarker)) this.#sender.chain.markerReplaced()
@@ -241,14 +241,14 @@ export class Transactions {
   }
 
   /** A transaction has lost its WATCH. It replies as if a key had changed, unless the server rejects one of its commands. */
-  #answerUnguarded(pending: readonly Entry[], members: readonly Entry[], isUnscripted = false): void {
+  #answerUnguarded(pending: readonly Entry[], members: readonly Entry[], { isUnscripted = false, ticket = 0 }): void {
     this.#sender.check(members, ([, ...queued]) => {
       const isInvalid = queued.some((reply) => isError(reply) && !isTemporary(reply))
       // The application's next attempt would fail in the same way.
       if (!isInvalid && isUnscripted) this.#parts.recorder.mayStandIn = false
-      if (!isInvalid) return this.#answer(pending, null)
+      if (!isInvalid) return this.#answer(pending, null, ticket)
       this.#sender.requestExclusively(MULTI + INVALID + EXEC, 3, ([, , error]) =>
-        this.#answer(pending, error, 0, queued),
+        this.#answer(pending, error, ticket, queued),
       )
     })
   }
@@ -264,11 +264,11 @@ export class Transactions {
       else exec.requeue()
       if (exec.isWaiting) {
         if (exec.kind === 'direct' || !transactionOf(exec.command)?.watch) return true
-        // The keys were watched on another connection.
-        this.#answerUnguarded(
-          pending,
-          pending.slice(0, -1).filter((entry) => !isMulti(entry)),
-        )
+        // The keys were watched on another connection, so it cannot run here. The master that may have run it returns if this
+        // one's promotion is undone, so the marker's verdict holds only once the replicas have that marker.
+        const ticket = isRepeatable ? 0 : (this.#sender.chain.link?.ticket ?? 0)
+        const members = pending.slice(0, -1).filter((entry) => !isMulti(entry))
+        this.#answerUnguarded(pending, members, { ticket })
         return false
       }
     }
