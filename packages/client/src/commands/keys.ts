@@ -14,11 +14,17 @@ export const namedKeys = (command: Keyed): ReadonlyArray<string | Buffer> => {
   return keys
 }
 
+/** The keys of a command as far as its arguments show them. `session/ordering.ts` adds those of scripts and transactions. */
 export const keysOf = (command: Keyed): Keys => {
-  if (specOf(command).isKeyless) return []
+  const { name, control, isKeyless, isHarmless } = specOf(command)
+  if (isKeyless || isHarmless || (control !== undefined && control !== 'watch')) return []
+  // SORT finds further keys by their patterns.
+  if (name === 'sort' || name === 'sort_ro') return 'any'
   const keys = namedKeys(command).map(String)
   return keys.length > 0 ? keys : 'any'
 }
+
+export const unionOf = (keys: readonly Keys[]): Keys => (keys.includes('any') ? 'any' : keys.flat())
 
 /** What a number of commands are about together. */
 export class KeySet {

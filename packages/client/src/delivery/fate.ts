@@ -4,11 +4,13 @@ import { reasonOf } from '../base/excerpt.js'
 import { blocks, latestEntryIds } from '../commands/blocking.js'
 import { type CommandTable, changesData } from '../commands/command-table.js'
 import { isIdempotent } from '../commands/idempotent.js'
-import { KeySet, type Keys, keysOf } from '../commands/keys.js'
+import { KeySet, type Keys } from '../commands/keys.js'
 import { specOf } from '../commands/spec.js'
 import type { Item, Sendable } from '../ioredis/command.js'
 import { show } from '../options/show.js'
 import type { Resend, Unanswered } from '../options/types.js'
+import { sourceOf } from '../server/loaded-scripts.js'
+import { keysChangedBy } from '../session/ordering.js'
 import { membershipOf } from '../session/transactions.js'
 import type { DeliveryOptions } from './options.js'
 
@@ -41,7 +43,7 @@ export const describe = ({ command, stream }: Item, parts: DeliveryOptions): InF
     isSettled: command.isSettled ?? false,
     isWatched: member?.transaction.watch !== undefined,
     resend: ruleFor(command, parts),
-    keys: () => keysOf(command),
+    keys: () => keysChangedBy(command, (script) => sourceOf(script, parts.connector.watch.facts.scripts)),
   }
 }
 

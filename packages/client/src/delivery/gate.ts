@@ -2,12 +2,11 @@ import { type Context, currentContext } from '../base/context.js'
 import type { SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
 import type { CommandKind } from '../commands/command-table.js'
-import { KeySet, type Keys, keysOf } from '../commands/keys.js'
-import { writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { type Spec, specOf } from '../commands/spec.js'
 import { type Item, ownCommand, type Sendable, sizeOf } from '../ioredis/command.js'
 import type { Send } from '../ioredis/stage.js'
 import { sourceOf } from '../server/loaded-scripts.js'
+import { ReadBarrier, type SourceLookup } from '../session/ordering.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
 import { selectedBy, withSelects } from './databases.js'
 import { fenceTimeout, heldTooMuch, promotionPending, quorumLost } from './errors.js'
@@ -56,7 +55,7 @@ const inThisContext = <T>(work: () => T): T => work()
  */
 export class Gate {
   readonly #parts: GateParts
-  readonly #held = new Held()
+  readonly #held = new Held((command) => sourceOf(command, this.#parts.connector.watch.facts.scripts))
   #state: GateState = { type: 'open' }
   #stopWaiting: (() => void) | undefined
   /** The commands that follow when ioredis has sent its queues, and the database that the first is meant for. */
@@ -184,7 +183,7 @@ export class Gate {
     if (this.#state.type === 'unleased' && !policy.leaseLimit && !this.#held.fits(sizeOf(command), room))
       connector.watch.lease.waive()
     if (!this.isClosed) return send(command, stream)
-    const overflow = this.#held.add(held, room, this.#keysChangedBy(command, kind))
+    const overflow = this.#held.add(held, room, kind)
     const error = overflow.length > 0 ? heldTooMuch(commands + queued.commands, bytes + queued.bytes) : undefined
     if (error) for (const rejected of overflow) reject(rejected, error)
     if (command.isSettled) return command.promise
@@ -232,14 +231,6 @@ export class Gate {
     return this.#parts.connector.watch.facts.commands.kindOf(name, args[0])
   }
 
-  /** A script whose source is unknown counts with the keys that it declares, so that it does not hold up every read. */
-  #keysChangedBy(command: Sendable, kind: CommandKind): Keys {
-    const { scripts } = this.#parts.connector.watch.facts
-    const source = specOf(command).runsScript ? sourceOf(command, scripts) : undefined
-    if (source !== undefined && !writesOnlyDeclaredKeys(source)) return 'any'
-    return kind === 'write' || changesMeaning(specOf(command)) ? keysOf(command) : []
-  }
-
   #goesAhead(command: Sendable, stream: unknown, kind: CommandKind): boolean {
     const { redis, failover, isCollecting } = this.#parts
     const { type } = this.#state
@@ -254,7 +245,7 @@ export class Gate {
     // A pipeline or a transaction waits whole or not at all.
     if (stream !== undefined || membershipOf(command)) return false
     // A read that blocks would keep every held command waiting behind it, so it waits its turn.
-    if (kind === 'read' && !blocks(command)) return !this.#held.isAbout(command)
+    if (kind === 'read' && !blocks(command)) return this.#held.mayBeOvertakenBy(command)
     // A master can lack replicas for minutes, and a health check must not fail for that.
     const isLongWait = type === 'refused' || type === 'unleased'
     if (isLongWait && !command.isOwn && HEALTH_CHECKS.has(specOf(command).name)) return true
@@ -321,13 +312,17 @@ export const bytesOf = (items: readonly Item[]): number => items.reduce((sum, { 
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
-/** The commands that wait in this client, in the order of issue, and the keys on which no read may overtake them. */
+/** The commands that wait in this client, in the order of issue. */
 export class Held {
   #items: HeldItem[] = []
-  readonly #changing = new KeySet()
+  readonly #barrier: ReadBarrier
   /** Pipelines over the limit. A pipeline is held whole or not at all. */
   readonly #overflowed = new WeakSet<object>()
   #bytes = 0
+
+  constructor(sourceOf: SourceLookup) {
+    this.#barrier = new ReadBarrier(sourceOf)
+  }
 
   get commands(): number {
     return this.#items.length
@@ -346,7 +341,7 @@ export class Held {
   }
 
   /** Appends a command, and returns the commands for which there is no room. */
-  add(item: HeldItem, limits: Limits, changes: Keys): readonly Sendable[] {
+  add(item: HeldItem, limits: Limits, kind: CommandKind): readonly Sendable[] {
     const { command, stream } = item
     if (isObject(stream) && this.#overflowed.has(stream)) return [command]
     const size = sizeOf(command)
@@ -357,20 +352,19 @@ export class Held {
     }
     this.#items.push(item)
     this.#bytes += size
-    this.#changing.add(changes)
+    this.#barrier.add(command, kind === 'write' && !changesMeaning(specOf(command)))
     return []
   }
 
-  /** Whether a read would miss a held write. */
-  isAbout(command: Sendable): boolean {
-    return this.#items.length > 0 && this.#changing.overlaps(keysOf(command))
+  mayBeOvertakenBy(read: Sendable): boolean {
+    return this.#items.length === 0 || this.#barrier.allows(read)
   }
 
   /** Empties the list, and returns the commands that have not been given up meanwhile. */
   take(): HeldItem[] {
     const items = stillWaiting(this.#items)
     this.#items = []
-    this.#changing.clear()
+    this.#barrier.clear()
     this.#bytes = 0
     return items
   }
@@ -379,7 +373,7 @@ export class Held {
   sweep(): void {
     this.#items = stillNeeded(this.#items)
     this.#bytes = bytesOf(this.#items)
-    if (this.#items.length === 0) this.#changing.clear()
+    if (this.#items.length === 0) this.#barrier.clear()
   }
 
   /** A pipeline is issued in one call, so its commands are the last ones. */

@@ -268,8 +268,9 @@ export class Channel {
     const now = clock.now()
     const isValid = (): boolean => this.#stall?.since === since && this.#stall.isValid(now)
     const mayPass = ({ call, command }: Entry): boolean => !blocks(call) && !this.#sender.isDurableRead(command)
+    const sourceOf = (command: Sendable): string | undefined => recorder.scriptOf(command)?.source
     if (!isValid() && (this.#stall?.isReplaceable(now) ?? true))
-      this.#stall = new Stall(backlog, since, now, isStalled ? mayPass : undefined)
+      this.#stall = new Stall(backlog, since, now, isStalled ? mayPass : undefined, sourceOf)
     const stall = this.#stall
     if (!stall || !isValid()) return
     const { excess, leaving } = stall.examine(connector.access.settings.failover, session.isWatchedOnServer)

@@ -4,8 +4,8 @@ import { type Call, specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
 import { definedScriptOf } from '../ioredis/scripts.js'
 import { hasAll, isSuccessor, type ReplicationInfo } from '../server/replication.js'
-import { transactionOf } from '../session/transactions.js'
-import { type Doubt, type Entry, membersOf } from './entry.js'
+import { membersOf, transactionOf } from '../session/transactions.js'
+import type { Doubt, Entry } from './entry.js'
 import type { Progress } from './marker.js'
 
 export type Verdict =

@@ -1,12 +1,11 @@
 import { SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
-import { type Keys, keysOf } from '../commands/keys.js'
+import type { Keys } from '../commands/keys.js'
 import { isScriptQuery } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { releaseValues, type Sendable } from '../ioredis/command.js'
 import type { Data } from '../ioredis/stage.js'
 import { sourceOf } from '../server/loaded-scripts.js'
-import { transactionOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { Storage } from './lua.js'
 import { onlyReads } from './scripts.js'
@@ -96,20 +95,6 @@ export const REJECTED: SwitchmasterError = new SwitchmasterError('ABORTED', 'the
 /** In place of a reply: the command was executed, and the reply is lost. */
 export const GONE: unique symbol = Symbol('gone')
 
-/** The keys that a command reads or writes. */
-export const keysUsedBy = (command: Sendable): Keys => {
-  const { name, control, isHarmless } = specOf(command)
-  // EXEC stands for its whole transaction, whose other commands can have their replies long before it.
-  const members = name === 'exec' ? membersOf(command).map(keysUsedBy) : undefined
-  if (members) return members.includes('any') ? 'any' : members.flat()
-  // SORT finds further keys by their patterns.
-  if (name.startsWith('sort')) return 'any'
-  return control !== undefined || isHarmless ? [] : keysOf(command)
-}
-
-/** The commands between MULTI and this EXEC. */
-export const membersOf = (exec: Sendable): Sendable[] => transactionOf(exec)?.commands.slice(1, -1) ?? []
-
 /** A command that ioredis has queued, and whose reply it has not been given yet. */
 export class Entry {
   readonly command: Sendable
@@ -138,7 +123,8 @@ export class Entry {
   ticket = 0
   /** What is known from an earlier connection. It is kept for the case that this connection is lost as well. */
   earlier: Doubt | undefined
-  #keys: Keys | undefined
+  /** The keys that it can read or write, once `Hazards` has needed them. */
+  usedKeys: Keys | undefined
 
   constructor(command: Sendable, data: Data, kind: Kind, since: number) {
     this.command = command
@@ -146,11 +132,6 @@ export class Entry {
     this.data = data
     this.kind = kind
     this.since = since
-  }
-
-  get keys(): Keys {
-    this.#keys ??= keysUsedBy(this.command)
-    return this.#keys
   }
 
   get hasReply(): boolean {

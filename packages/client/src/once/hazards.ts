@@ -4,9 +4,11 @@ import { KeySet, type Keys } from '../commands/keys.js'
 import { type Effect, specOf } from '../commands/spec.js'
 import { isDisposable } from '../delivery/history.js'
 import type { Sendable } from '../ioredis/command.js'
+import { keysChangedBy, keysUsedBy, type SourceLookup } from '../session/ordering.js'
+import { membersOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { Backlog } from './backlog.js'
-import { type Entry, isExec, isWrite, keysUsedBy, kindOf, membersOf } from './entry.js'
+import { type Entry, isExec, isWrite, kindOf } from './entry.js'
 import type { AppScript } from './scripts.js'
 
 /** What a write can do, and to which keys. */
@@ -70,6 +72,7 @@ export class Hazards {
   readonly #backlog: Backlog
   readonly #facts: MasterFacts
   readonly #scriptOf: (command: Sendable) => AppScript | undefined
+  readonly #sourceOf: SourceLookup = (command) => this.#scriptOf(command)?.source
   #lookahead: Lookahead | undefined
   readonly #exposed: Exposed[] = []
   /** For the keys of those reads, 1 more than the time of the last send. Each dispatch collects them again. */
@@ -179,28 +182,24 @@ export class Hazards {
     return lookahead
   }
 
-  #keysReadBy({ command, keys }: Entry): Keys {
-    const mayReadOthers = (each: Sendable): boolean => {
-      const { runsScript, runsReadOnlyScript } = specOf(each)
-      return (runsScript || runsReadOnlyScript) && !this.#scriptOf(each)?.usesOnlyDeclaredKeys
-    }
-    return (isExec(command) ? membersOf(command).some(mayReadOthers) : mayReadOthers(command)) ? 'any' : keys
+  #keysReadBy(entry: Entry): Keys {
+    entry.usedKeys ??= keysUsedBy(entry.command, this.#sourceOf)
+    return entry.usedKeys
   }
 
   #changesOf(entry: Entry): readonly Change[] {
     const { kind, command } = entry
-    if (kind !== 'member') return isWrite(entry) ? [this.#changeOf(command, entry.keys)] : []
+    if (kind !== 'member') return isWrite(entry) ? [this.#changeOf(command)] : []
     return isExec(command) ? membersOf(command).flatMap((member) => this.#changeOfMember(member) ?? []) : []
   }
 
   #changeOfMember(command: Sendable): Change | undefined {
     const kind = kindOf(command, this.#facts)
-    return kind === 'write' || kind === 'blocking' ? this.#changeOf(command, keysUsedBy(command)) : undefined
+    return kind === 'write' || kind === 'blocking' ? this.#changeOf(command) : undefined
   }
 
-  #changeOf(command: Sendable, keys: Keys): Change {
-    if (!specOf(command).runsScript) return { keys, effect: effectOf(command) }
-    const script = this.#scriptOf(command)
-    return { keys: script?.writesOnlyDeclaredKeys ? keys : 'any', effect: script?.effect ?? 'removes' }
+  #changeOf(command: Sendable): Change {
+    const effect = specOf(command).runsScript ? (this.#scriptOf(command)?.effect ?? 'removes') : effectOf(command)
+    return { keys: keysChangedBy(command, this.#sourceOf), effect }
   }
 }

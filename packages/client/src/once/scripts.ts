@@ -1,5 +1,4 @@
 import type { CommandTable } from '../commands/command-table.js'
-import { usesOnlyDeclaredKeys, writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { callsOf, mayPublish, withoutComments } from '../commands/scripts.js'
 import { type Call, EFFECTS, type Effect, specOf } from '../commands/spec.js'
 import { type Lua, sha1, wrap } from './lua.js'
@@ -19,8 +18,6 @@ export interface AppScript extends Lua {
   readonly readsStream: boolean
   readonly namesPublish: boolean
   readonly namesSelect: boolean
-  readonly writesOnlyDeclaredKeys: boolean
-  readonly usesOnlyDeclaredKeys: boolean
   /** The most that it can do to existing data. */
   readonly effect: Effect
   /** How many more calls have to write and return little before the server stops checking whether they wrote. */
@@ -65,8 +62,6 @@ const describe = (source: string): AppScript => {
     declaresNoWrites,
     readsStream: calls.names.some((name) => specOf({ name }).readsStream),
     namesPublish: mayPublish({ name: 'eval', args: [] }, source),
-    writesOnlyDeclaredKeys: writesOnlyDeclaredKeys(source),
-    usesOnlyDeclaredKeys: usesOnlyDeclaredKeys(source),
     effect: effectOfCalls(calls),
     checksLeft: CHECKED_CALLS,
     namesSelect: /['"[]select['"\]]/i.test(source),

@@ -1,9 +1,9 @@
-import { KeySet } from '../commands/keys.js'
 import { specOf } from '../commands/spec.js'
 import type { Failover } from '../options/types.js'
+import { ReadBarrier, type SourceLookup } from '../session/ordering.js'
 import { transactionOf } from '../session/transactions.js'
 import type { Backlog } from './backlog.js'
-import type { Entry } from './entry.js'
+import { type Entry, isWrite } from './entry.js'
 
 /** After this time, new entries are compared with a fresh count, because waiting commands may have been given up. */
 const FRESH_MS = 50
@@ -49,20 +49,24 @@ export class Stall {
   #last = 0
   readonly #epoch: number
   readonly #madeAt: number
-  readonly #written = new KeySet()
-  /** Whether a command waits that changes the connection, so that no read may pass it. */
-  #isClosed = false
-  #awaitsScripts = false
+  readonly #barrier: ReadBarrier
   #examined = 0
   /** The independent reads, which need not wait for the first entry, and how many have been sent and taken. */
   #passing: Entry[] = []
   #sent = 0
   #taken = 0
 
-  constructor(backlog: Backlog, since: number, now: number, mayPass: ((read: Entry) => boolean) | undefined) {
+  constructor(
+    backlog: Backlog,
+    since: number,
+    now: number,
+    mayPass: ((read: Entry) => boolean) | undefined,
+    sourceOf: SourceLookup,
+  ) {
     this.since = since
     this.#backlog = backlog
     this.#mayPass = mayPass
+    this.#barrier = new ReadBarrier(sourceOf)
     this.#first = backlog.first?.sequence
     this.#epoch = backlog.epoch
     this.#madeAt = now
@@ -109,7 +113,7 @@ export class Stall {
         ) {
           if (mayLeave(entry)) leaving.push(entry)
         } else if (this.#isIndependent(entry)) this.#passing.push(entry)
-        else if (this.#mayPass) this.#note(entry)
+        else if (this.#mayPass) this.#barrier.add(entry.command, isWrite(entry))
       }
     }
     return { excess, leaving }
@@ -133,19 +137,10 @@ export class Stall {
 
   #isIndependent(entry: Entry): boolean {
     const { kind, command, state } = entry
-    const { name, isHarmless, runsScript, runsReadOnlyScript } = specOf(command)
+    const { name, isHarmless } = specOf(command)
     // The client's own INFO and PING are meant to come behind the writes. The cache's PING only has to follow invalidations.
     const isProbe = command.isOwn && isHarmless && !command.isQuery
-    if (kind !== 'read' || state === 'in-doubt' || this.#isClosed || isProbe) return false
-    if (name === 'script' || !this.#mayPass?.(entry)) return false
-    return !(this.#awaitsScripts && (runsScript || runsReadOnlyScript)) && !this.#written.overlaps(entry.keys)
-  }
-
-  #note({ kind, command, keys }: Entry): void {
-    const { name, control, altersConnection, subscription } = specOf(command)
-    if (kind !== 'direct' && kind !== 'read') this.#written.add(keys)
-    this.#awaitsScripts ||= name === 'script'
-    if (kind !== 'direct') return
-    this.#isClosed ||= altersConnection || control !== undefined || subscription !== undefined
+    if (kind !== 'read' || state === 'in-doubt' || isProbe) return false
+    return name !== 'script' && this.#mayPass?.(entry) === true && this.#barrier.allows(command)
   }
 }

@@ -57,6 +57,9 @@ export const membershipOf = (command: Tagged): Membership | undefined => command
 
 export const transactionOf = (command: Tagged): Transaction | undefined => command.membership?.transaction
 
+/** The commands between MULTI and this EXEC. */
+export const membersOf = (exec: Sendable): Sendable[] => transactionOf(exec)?.commands.slice(1, -1) ?? []
+
 export const setMembership = (command: Tagged, membership: Membership | undefined): Sendable => {
   command.membership = membership
   return command

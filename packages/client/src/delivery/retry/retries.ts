@@ -196,7 +196,7 @@ export class Retries {
   #unitOf(group: Group, passedOn: ReadonlySet<Refused>): Unit {
     const { entries, transaction } = group
     const impact = impactOf(group, this.#parts.connector.watch.facts.commands)
-    const keys = () => keysOfGroup(group)
+    const keys = () => keysOfGroup(group, this.#parts.connector.watch.facts.scripts)
     const refused = certainRefusalOf(group)
     if (refused) {
       const mayRetry = this.#mayRetry(group, refused) && !passedOn.has(refused)

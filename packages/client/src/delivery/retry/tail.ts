@@ -1,8 +1,10 @@
 import { blocks } from '../../commands/blocking.js'
 import type { CommandTable } from '../../commands/command-table.js'
-import { type Keys, keysOf } from '../../commands/keys.js'
+import { type Keys, unionOf } from '../../commands/keys.js'
 import { specOf } from '../../commands/spec.js'
 import type { Item, Sendable } from '../../ioredis/command.js'
+import { type LoadedScripts, sourceOf } from '../../server/loaded-scripts.js'
+import { keysUsedBy } from '../../session/ordering.js'
 import { membershipOf, type Transaction, transactionOf } from '../../session/transactions.js'
 import { IMPACTS, type Impact } from './plan.js'
 import type { Refusal } from './refusal.js'
@@ -115,7 +117,5 @@ export const acknowledgesWrite = (command: Sendable, reply: unknown, table: Comm
   return commands.some((member) => ['script', 'write'].includes(impactOfCommand(member, table)))
 }
 
-export const keysOfGroup = (group: Group): Keys => {
-  const keys = commandsOf(group).map(keysOf)
-  return keys.includes('any') ? 'any' : keys.flat()
-}
+export const keysOfGroup = (group: Group, scripts: LoadedScripts): Keys =>
+  unionOf(commandsOf(group).map((command) => keysUsedBy(command, (script) => sourceOf(script, scripts))))

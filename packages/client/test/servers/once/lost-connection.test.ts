@@ -195,11 +195,12 @@ describe('after a lost connection', () => {
   it('the marker does not count the writes behind a script that was refused on its own', async () => {
     const redis = await stage.client()
     // Each call returns the position of the one before it.
-    const lua = "redis.call('INCR', 'script') return redis.call('ZSCORE', KEYS[1], 'done')"
+    const lua = "redis.call('INCR', KEYS[2]) return redis.call('ZSCORE', KEYS[1], 'done')"
     const [marker = ''] = await stage.markers()
-    await redis.eval(lua, 1, marker)
+    const call = () => redis.eval(lua, 2, marker, 'script')
+    await call()
     await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 5)
-    const answers = results([redis.eval(lua, 1, marker), redis.eval(lua, 1, marker), redis.eval(lua, 1, marker)])
+    const answers = results([call(), call(), call()])
     await redis.get('other')
     await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
     const seen = (await answers).map(Number)

@@ -170,7 +170,7 @@ describe('a script on a master that refuses writes', () => {
     await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 5)
     expect(await result(redis.evalsha(sha, 1, 'n'))).toBe(7)
     const answer = result(redis.evalsha(sha, 1, 'n', 'write'))
-    await redis.get('other')
+    await redis.ping()
     await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
     expect(await answer).toBe(1)
   })

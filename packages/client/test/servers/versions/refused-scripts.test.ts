@@ -62,8 +62,8 @@ describe.each(['NOREPLICAS', 'READONLY'] as const)('a script that meets %s', (re
     const isRefused = () => (redis.stats().refused > 0 && hasLeft() && mayEnd()) || undefined
     try {
       await until(isRefused, { timeoutMs: 5000, what: 'the refusal', everyMs: 2 })
-      // A read is sent only once the client has decided on the refused commands.
-      if (refusal === 'NOREPLICAS') await within(5000, 'a read', redis.get('unrelated'))
+      // PING is sent only once the client has decided on the refused commands.
+      if (refusal === 'NOREPLICAS') await within(5000, 'a PING', redis.ping())
     } finally {
       await REFUSALS[refusal].end()
     }

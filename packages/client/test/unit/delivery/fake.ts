@@ -19,6 +19,7 @@ const KINDS: Readonly<Record<string, CommandKind>> = {
   select: 'other',
   info: 'other',
   quit: 'other',
+  auth: 'other',
   shutdown: 'admin',
 }
 

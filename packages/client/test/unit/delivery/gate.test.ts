@@ -32,6 +32,16 @@ describe("fence: 'writes'", () => {
     expect(place.sent).toEqual(['scan 0', 'get b'])
   })
 
+  it.each(['fcall f 1 a', 'evalsha unknown 1 a', 'watch a', 'auth user secret'])(
+    'no read overtakes a held %s',
+    (held) => {
+      const place = new Place()
+      place.gate.update(FENCED)
+      for (const line of ['set a 1', held, 'get b']) place.issue(line)
+      expect(place.sent).toEqual([])
+    },
+  )
+
   it('PUBLISH holds up no read', () => {
     const place = new Place()
     place.gate.update(FENCED)

@@ -8,6 +8,7 @@ import { UNTRACKED } from '../../../src/delivery/options.js'
 import type { Sendable } from '../../../src/ioredis/command.js'
 import { FAILOVER } from '../../../src/options/defaults.js'
 import type { Failover } from '../../../src/options/types.js'
+import { LoadedScripts } from '../../../src/server/loaded-scripts.js'
 import { command, FakeRedis, lineOf, pipelineStream, table } from './fake.js'
 import { ManualClock } from './manual-clock.js'
 
@@ -40,7 +41,9 @@ export class Place {
     const gate = new Gate({
       queued: () => ({ commands: 0, bytes: 0 }),
       redis: adapter,
-      connector: { watch: { facts: { commands: table }, lease: { held: () => {} } } } as TopologyConnector,
+      connector: {
+        watch: { facts: { commands: table, scripts: new LoadedScripts() }, lease: { held: () => {} } },
+      } as TopologyConnector,
       policy: UNTRACKED,
       send: (sendable, stream) => {
         this.sent.push(lineOf(sendable))

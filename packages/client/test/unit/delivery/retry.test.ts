@@ -186,6 +186,14 @@ describe('NOREPLICAS', () => {
     expect(await client.later()).toEqual([])
   })
 
+  it('so is a write whose key a later script may have written without declaring it', async () => {
+    const client = refusing()
+    const [first] = client.issue('set a 1', 'set b 1', "eval redis.call('del','a') 1 c")
+    await client.reply(noReplicas(), 'OK', 1)
+    await client.reply(0)
+    expect(await outcomeOf(first as never)).toMatchObject({ outcome: 'not-executed' })
+  })
+
   it('each write is retried in its own database', async () => {
     const client = refusing()
     client.issue('set a 1', 'select 3', 'set a 2')
