@@ -1,6 +1,6 @@
 import type { Sample } from '../benchmark.js'
 import type { Timeline } from './faults/impact.js'
-import { FAULT_KINDS, type FaultKind, scenarioOf } from './faults/scenarios.js'
+import { FAULT_KINDS, type FaultKind, PUBLISHED_FAULTS, scenarioOf } from './faults/scenarios.js'
 import type { ResultTable } from './result-table.js'
 import type { ThroughputCase } from './throughput.js'
 import type { Selection } from './throughput-rows.js'
@@ -31,7 +31,7 @@ export type Kind = FaultKind | (typeof OTHER_KINDS)[number]
 /** What can be measured. */
 export const KINDS: readonly Kind[] = [...FAULT_KINDS, ...OTHER_KINDS]
 
-const LOSS_KINDS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => {
+const LOSS_KINDS: readonly FaultKind[] = PUBLISHED_FAULTS.filter((kind) => {
   const { fault, lagMs } = scenarioOf(kind)
   return fault === 'partition' || lagMs !== undefined
 })
@@ -40,7 +40,12 @@ const LOSS_KINDS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => {
 export const SETS: Readonly<Record<SetName, { readonly file: string; readonly kinds: readonly Kind[] }>> = {
   published: {
     file: 'docs/benchmarks/local.json',
-    kinds: [...FAULT_KINDS.filter((kind) => !LOSS_KINDS.includes(kind)), 'cache', 'cached-service', 'replica-kill'],
+    kinds: [
+      ...PUBLISHED_FAULTS.filter((kind) => !LOSS_KINDS.includes(kind)),
+      'cache',
+      'cached-service',
+      'replica-kill',
+    ],
   },
   speed: { file: 'docs/benchmarks/speed.json', kinds: ['throughput', 'latency', 'pending-memory', 'import', 'memory'] },
   losses: { file: 'docs/benchmarks/losses.json', kinds: LOSS_KINDS },

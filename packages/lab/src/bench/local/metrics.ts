@@ -69,6 +69,7 @@ const FAULT_GOALS: Readonly<Record<string, Goal>> = {
   'partition-span': WITHIN_LEASE,
   'partition-lost-after': NONE,
   'partition-long-span': WITHIN_LEASE,
+  'partition-with-replica-span': WITHIN_LEASE,
   'partition-min-replicas-span': WITHIN_LEASE,
   'partition-long-min-replicas-span': WITHIN_LEASE,
 }

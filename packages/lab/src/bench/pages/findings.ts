@@ -1,6 +1,6 @@
 // The sentences in this file describe the committed run, so read them again after a new one.
 import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
-import { FAULT_KINDS, type FaultKind } from '../local/faults/scenarios.js'
+import { type FaultKind, PUBLISHED_FAULTS } from '../local/faults/scenarios.js'
 import { ratioOf } from '../local/interleave.js'
 import type { ThroughputCase } from '../local/throughput.js'
 import { compare, throughputCases } from '../local/throughput-report.js'
@@ -66,7 +66,7 @@ export const findings = (sets: ResultSets): string => {
   const items = [
     `**Only Switchmaster loses nothing in every planned failover.** It kept every write in ${lossless([planned], OURS)}, tuned node-redis
     in ${lossless([planned], POLLING)}, and tuned ioredis in ${lossless([planned], TUNED)}. A [switchover](#switchover) protects every client.`,
-    `**With \`durable: true\`, no fault lost a write.** It kept every write in ${lossless(FAULT_KINDS, DURABLE)}, including those with Redis'
+    `**With \`durable: true\`, no fault lost a write.** It kept every write in ${lossless(PUBLISHED_FAULTS, DURABLE)}, including those with Redis'
     default settings. In a crash with lagging replicas, the default lost ${lost(lagging, OURS)} writes, and tuned ioredis
     ${lost(lagging, TUNED)}. ioredis with \`WAIT\` lost ${lost(lagging, WITH_WAIT)} there, but ${lost(planned, WITH_WAIT)} in a planned failover.`,
     `**By default, a partition loses about a quarter of a second of writes.** In 8\u00a0s, Switchmaster lost ${lost(partition, OURS)} writes and

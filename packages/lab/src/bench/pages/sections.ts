@@ -1,6 +1,6 @@
 import { remarksOf, unhandledRejectionsOf } from '../local/bench.js'
 import { CLIENTS } from '../local/clients.js'
-import { FAULT_KINDS, isFaultKind } from '../local/faults/scenarios.js'
+import { isFaultKind, PUBLISHED_FAULTS } from '../local/faults/scenarios.js'
 import { SETS, type SetName } from '../local/job.js'
 import { markdownTable, type ResultTable } from '../local/result-table.js'
 import { estimate, schedule } from '../local/schedule.js'
@@ -72,7 +72,7 @@ const markdownOf = ({ headings, rows }: ResultTable): string => markdownTable(he
 
 /** The generated sections of the pages, by name. */
 export const sectionsOf = (sets: ResultSets, onKind: KindResults): Readonly<Record<string, string>> => ({
-  ...Object.fromEntries(FAULT_KINDS.map((kind) => [kind, faultTable(faultsOf(sets), kind)])),
+  ...Object.fromEntries(PUBLISHED_FAULTS.map((kind) => [kind, faultTable(faultsOf(sets), kind)])),
   ...Object.fromEntries(
     Object.values(sets)
       .flatMap(({ all }) => all)

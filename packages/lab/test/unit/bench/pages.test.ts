@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { DURABLE, OURS } from '../../../src/bench/local/clients.js'
-import { FAULT_KINDS } from '../../../src/bench/local/faults/scenarios.js'
+import { PUBLISHED_FAULTS } from '../../../src/bench/local/faults/scenarios.js'
 import { SETS } from '../../../src/bench/local/job.js'
 import { throughputCases } from '../../../src/bench/local/throughput-report.js'
 import { ROWS } from '../../../src/bench/local/throughput-rows.js'
@@ -47,7 +47,7 @@ it('supports the claims that only Switchmaster is lossless in planned failovers,
     expect(lossless.sort()).toEqual([OURS, DURABLE])
   }
   const durable = figures.filter(({ metric, client }) => /-(lost|repeated)$/.test(metric) && client === DURABLE)
-  expect(durable.map(({ worst }) => worst)).toEqual(Array(2 * FAULT_KINDS.length).fill(0))
+  expect(durable.map(({ worst }) => worst)).toEqual(Array(2 * PUBLISHED_FAULTS.length).fill(0))
 })
 
 it('shows every section, and refuses an unknown one', () => {

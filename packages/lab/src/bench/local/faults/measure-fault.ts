@@ -22,7 +22,7 @@ const PING_PERIOD_MS = 1_000
 
 /** Causes the fault and ends it. Returns its start and, if that was polled, the time of the promotion. */
 const inflict = async (
-  { fault, durationMs = FAULT_MS, lagMs }: Scenario,
+  { fault, keepsReplica, durationMs = FAULT_MS, lagMs }: Scenario,
   cluster: LocalCluster,
   run: number,
   signal: AbortSignal,
@@ -41,7 +41,8 @@ const inflict = async (
     await using admin = new Redis(sentinelOptions(cluster))
     admin.on('error', () => {})
     await admin.switchover({ signal })
-  } else if (fault === 'partition') await cluster.isolate([master, await cluster.place(PLACE)])
+  } else if (fault === 'partition')
+    await cluster.isolate([master, await cluster.place(PLACE), ...replicas.slice(0, keepsReplica ? 1 : 0)])
   else await cluster[fault](master)
   if (lagMs) {
     // The proxy would still deliver the backlog, which a real master takes with it.

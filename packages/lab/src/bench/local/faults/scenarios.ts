@@ -9,6 +9,8 @@ export interface Scenario {
   readonly durationMs?: number
   /** How late the master's writes reach the replicas before the fault. */
   readonly lagMs?: number
+  /** Whether a replica is on the master's side of the partition. */
+  readonly keepsReplica?: boolean
   /** The usual duration of a run. */
   readonly seconds: number
 }
@@ -44,11 +46,21 @@ const SCENARIOS = {
     durationMs: 30_000,
     seconds: 47,
   },
+  'partition-with-replica': {
+    fault: 'partition',
+    title: 'Partition of 8 s, with a replica',
+    minReplicas: true,
+    keepsReplica: true,
+    seconds: 25,
+  },
 } as const
 
 export type FaultKind = keyof typeof SCENARIOS
 
 export const FAULT_KINDS = Object.keys(SCENARIOS) as readonly FaultKind[]
+
+/** The pages compare the clients under one fault. A replica that is cut off too is a second one. */
+export const PUBLISHED_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => kind !== 'partition-with-replica')
 
 export const isFaultKind = (kind: string): kind is FaultKind => Object.hasOwn(SCENARIOS, kind)
 
