@@ -130,8 +130,10 @@ const failoverStages = (
   const shared = { redis, session, connector, clock }
   const ping = (): boolean => {
     const mayPing = redis.status === 'ready' && !redis.options.monitor && !session.isInMulti && !delivery.gate.isClosed
-    if (mayPing) void redis.send(internalCommand('ping'))
-    return mayPing
+    const { permissions } = connector
+    if (!mayPing || !permissions.allows('ping')) return false
+    redis.send(internalCommand('ping')).catch((error: unknown) => permissions.note('ping', error))
+    return true
   }
   const silence = new SilenceGuard({ redis, connector, timing, clock, ping })
   const hasCache = origin.resolved.cache !== undefined

@@ -92,7 +92,8 @@ export class Chain {
 
   #reset(): void {
     const { session, marker, durable, oldConnections, onReset, wire, rounds, recorder, obstacles } = this.#parts
-    if (!this.#hasReset) oldConnections.opened(wire)
+    const { permissions } = this.#parts.connector
+    if (!this.#hasReset) oldConnections.opened(wire, permissions)
     this.#hasReset = true
     // The check of permissions would end the application's WATCH.
     const checks = this.#isPermitted || session.isWatchedOnServer ? [] : marker.permissionChecks(durable !== undefined)
@@ -106,7 +107,7 @@ export class Chain {
     wire.request(commands.join(''), commands.length, (all) => {
       replies = all
     })
-    recorder.recall((stored, scriptError) => {
+    recorder.recall(permissions, (stored, scriptError) => {
       const error = replies.find(isError)
       this.#isPermitted ||= checks.length > 0 && !error
       if (scriptError && !error) warnOfUnkeptReplies(scriptError)

@@ -11,6 +11,7 @@ import type { Data } from '../ioredis/stage.js'
 import { abilitiesOf, serverOf } from '../server/description.js'
 import { encodeWord } from '../server/exchange.js'
 import { sourceOf } from '../server/loaded-scripts.js'
+import type { UserPermissions } from '../server/permissions.js'
 import { databaseOf } from '../session/session.js'
 import { membershipOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
@@ -203,10 +204,11 @@ export class Recorder {
   }
 
   /** Follows a reset of the marker. `done` gets the stored replies, and the error that disables this. */
-  recall(done: (stored: unknown, error: Error | undefined) => void): void {
+  recall(permissions: UserPermissions, done: (stored: unknown, error: Error | undefined) => void): void {
     const { key, delivered } = this.#marker
-    if (!this.#isStrict)
+    if (!this.#isStrict && permissions.allows('acl|getuser'))
       this.#wire.request(encode('acl', 'getuser', this.#redis.options.username ?? 'default'), 1, ([user]) => {
+        permissions.note('acl|getuser', user)
         const rules = String(Object.values(user ?? {}))
         this.mayStandIn = ['allcommands', 'allkeys', 'allchannels'].every((all) => rules.includes(all))
       })

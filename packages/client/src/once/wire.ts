@@ -3,6 +3,7 @@ import type { Call } from '../commands/spec.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Data } from '../ioredis/stage.js'
 import { encodeWord } from '../server/exchange.js'
+import type { UserPermissions } from '../server/permissions.js'
 import { encode } from './marker.js'
 
 const FULL = 4096
@@ -112,14 +113,19 @@ export class OldConnections {
   #current: readonly string[] | undefined
   readonly #lost = new Set<readonly string[]>()
 
-  opened(wire: Wire): void {
+  opened(wire: Wire, permissions: UserPermissions): void {
     this.#current = undefined
+    if (!permissions.allows('client|info') || !permissions.allows('client|kill')) return
     wire.request(encode('client', 'info'), 1, ([reply]) => {
+      permissions.note('client|info', reply)
       const [, id, address] = /^id=(\d+) addr=(\S+)/.exec(String(reply)) ?? []
       this.#current = id && address ? ['id', id, 'addr', address] : undefined
     })
     for (const filters of this.#lost)
-      wire.request(encode('client', 'kill', ...filters), 1, () => this.#lost.delete(filters))
+      wire.request(encode('client', 'kill', ...filters), 1, ([reply]) => {
+        permissions.note('client|kill', reply)
+        this.#lost.delete(filters)
+      })
   }
 
   /** The current connection is lost while such a write has no reply. */

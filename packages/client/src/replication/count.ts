@@ -1,6 +1,6 @@
 import { formatAddress } from '../base/address.js'
 import type { ReplicaCount } from '../options/once.js'
-import { isEligible, type Standing } from './replicas.js'
+import { isEligible, outranks, priorityAllowsPromotion, type Standing } from './promotable.js'
 
 /** A write is durable if `reached` is at least `required`. */
 export interface Count {
@@ -9,20 +9,6 @@ export interface Count {
   /** For an error message: why a replica does not count, or why more are required than were asked for. */
   readonly reason?: string | undefined
 }
-
-/** How sure it is that Sentinel can promote a replica. A lower rank is surer. */
-const RANK = { promotable: 0, notNow: 1, unknown: 2, never: 3 } as const
-
-const rankOf = ({ priority, isListed, isDown }: Standing): number => {
-  if (priority === undefined) return RANK.unknown
-  if (priority === 0) return RANK.never
-  return isListed && !isDown ? RANK.promotable : RANK.notNow
-}
-
-/** Whether `other` could be promoted while `replica` could not. Then `replica` must not stand in for it. */
-const outranks = (other: Standing, replica: Standing): boolean =>
-  rankOf(other) < rankOf(replica) ||
-  (rankOf(other) === RANK.unknown && rankOf(replica) === RANK.unknown && other.offset !== undefined)
 
 const describe = ({ address, priority, isListed, isDown }: Standing): string => {
   const name = formatAddress(address)
@@ -37,7 +23,7 @@ const names = (replicas: readonly Standing[]): string =>
 /** Turns `'majority'` and `'all'` into a number. */
 export const replicasFor = (count: ReplicaCount, replicas: readonly Pick<Standing, 'priority'>[]): number => {
   if (typeof count === 'number') return count
-  const total = replicas.filter(({ priority }) => priority !== 0).length
+  const total = replicas.filter(({ priority }) => priorityAllowsPromotion(priority)).length
   return Math.max(1, count === 'all' ? total : Math.ceil(total / 2))
 }
 

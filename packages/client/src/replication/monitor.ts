@@ -5,7 +5,8 @@ import type { Sighting } from '../server/sightings.js'
 import { type Count, countReplicas } from './count.js'
 import { type KnownReplica, KnownReplicas } from './known-replicas.js'
 import type { MonitorParts, NodeClient } from './parts.js'
-import { confirmedOffset, type Standing, standingsOf } from './replicas.js'
+import { maySucceed, type Standing } from './promotable.js'
+import { confirmedOffset, standingsOf } from './replicas.js'
 import { Resync } from './resync.js'
 import { Sampler, type Subscriber } from './sampler.js'
 import { SelfReports } from './self-reports.js'
@@ -45,7 +46,7 @@ export class ReplicationMonitor {
 
   /** Whether the far side of a partition could promote a replica. */
   get hasSuccessor(): boolean {
-    return this.replicas.some(({ priority, isGone }) => priority !== 0 && !isGone)
+    return this.replicas.some(maySucceed)
   }
 
   /** Whether the write lease has expired, so that no count of replicas makes a write durable. */

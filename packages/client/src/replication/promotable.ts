@@ -1,6 +1,8 @@
+import type { Address } from '../base/address.js'
 import type { Replica } from '../sentinels/answer.js'
 import { type Fields, numberIn } from '../server/info.js'
 import { type ReplicationInfo, replicationIn } from '../server/replication.js'
+import type { KnownReplica } from './known-replicas.js'
 
 /** What Sentinel considers before it promotes a replica. A fact that is not known does not rule the replica out. */
 export interface Candidacy {
@@ -40,6 +42,38 @@ export const isPromotableWithData = (info: Fields, master: Fields): boolean => {
   const hasSynced = info.master_link_status === 'up' || ('master_link_down_since_seconds' in info && !hasNeverSynced)
   return hasSynced && sentinelMayPromote({ isUp: true, priority, isStale: hasStaleLink(info, master) })
 }
+
+/** Whether the sentinels on the far side of a partition could promote this replica. */
+export const maySucceed = ({ priority, isGone }: KnownReplica): boolean =>
+  sentinelMayPromote({ isUp: !isGone, priority })
+
+/** One replica, as the sentinels, the master and it itself describe it. */
+export interface Standing {
+  readonly address: Address
+  readonly priority: number | undefined
+  readonly isListed: boolean
+  readonly isDown: boolean
+  /** The offset that it has acknowledged; `undefined` if it is not connected to the master. */
+  readonly offset: number | undefined
+}
+
+/** Whether a failover that began now could choose this replica. The sentinels soon find one that is connected. */
+export const isEligible = ({ priority, isDown, isListed, offset }: Standing): boolean =>
+  sentinelMayPromote({ isUp: !isDown && (isListed || offset !== undefined), priority })
+
+/** How sure it is that Sentinel can promote a replica. A lower rank is surer. */
+const RANK = { promotable: 0, notNow: 1, unknown: 2, never: 3 } as const
+
+const rankOf = ({ priority, isListed, isDown }: Standing): number => {
+  if (priority === undefined) return RANK.unknown
+  if (priority === 0) return RANK.never
+  return isListed && !isDown ? RANK.promotable : RANK.notNow
+}
+
+/** Whether `other` could be promoted while `replica` could not. Then `replica` must not stand in for it. */
+export const outranks = (other: Standing, replica: Standing): boolean =>
+  rankOf(other) < rankOf(replica) ||
+  (rankOf(other) === RANK.unknown && rankOf(replica) === RANK.unknown && other.offset !== undefined)
 
 /** A switchover does not pause writes for a replica that is further behind. At a slow 10 MB/s, this takes 100 ms. */
 export const MAX_LAG_BYTES: number = 2 ** 20

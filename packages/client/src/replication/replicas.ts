@@ -2,26 +2,13 @@ import { isIP } from 'node:net'
 import { type Address, sameAddress } from '../base/address.js'
 import type { ConnectedReplica } from '../server/replication.js'
 import type { KnownReplica } from './known-replicas.js'
+import { isEligible, type Standing } from './promotable.js'
 
 /** What a replica has said of itself. Both fields are `undefined` if it could not be asked. */
 export interface SelfReport {
   readonly runId: string | undefined
   readonly priority: number | undefined
 }
-
-/** One replica, as the sentinels, the master and it itself describe it. */
-export interface Standing {
-  readonly address: Address
-  readonly priority: number | undefined
-  readonly isListed: boolean
-  readonly isDown: boolean
-  /** The offset that it has acknowledged; `undefined` if it is not connected to the master. */
-  readonly offset: number | undefined
-}
-
-/** Whether a failover that began now could choose this replica. */
-export const isEligible = ({ priority, isDown, isListed, offset }: Standing): boolean =>
-  priority !== 0 && !isDown && (isListed || offset !== undefined)
 
 type Connected = Pick<ConnectedReplica, 'address' | 'offset'>
 

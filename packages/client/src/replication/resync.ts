@@ -72,7 +72,7 @@ export class Resync {
     if (state.master === undefined) return
     this.#isAsking = true
     const inspection = permissions.allows('info')
-      ? await inspector.ask(client.endpoint(state.master), [['INFO', 'replication']])
+      ? await inspector.ask(client.endpoint(state.master), [['INFO', 'replication']], 0, permissions)
       : undefined
     permissions.note('info', inspection?.replies[0])
     const now = clock.now()

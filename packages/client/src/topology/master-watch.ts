@@ -10,6 +10,7 @@ import type { Failover, Timing } from '../options/types.js'
 import { Probe } from '../promotion/probe.js'
 import { type NodeTasks, watchPromotions, watchRoles } from '../promotion/role-watch.js'
 import { ReplicationMonitor } from '../replication/monitor.js'
+import { priorityAllowsPromotion } from '../replication/promotable.js'
 import type { Answer, MasterAnswer, Replica, Translate } from '../sentinels/answer.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import { withAdvice } from '../sentinels/errors.js'
@@ -480,7 +481,7 @@ export class MasterWatch {
 
   #askReplicas(): void {
     const isWanted = this.#policy.fence !== 'off' && mayComeUnannounced(this.#state.phase, this.#unheard)
-    this.#promotions.watch(isWanted ? this.replicas.filter(({ priority }) => priority > 0) : [])
+    this.#promotions.watch(isWanted ? this.replicas.filter(({ priority }) => priorityAllowsPromotion(priority)) : [])
   }
 
   #changed(): void {

@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { ReplicaCount } from '../../../src/options/once.js'
 import { countReplicas, replicasFor } from '../../../src/replication/count.js'
 import type { KnownReplica } from '../../../src/replication/known-replicas.js'
+import type { Standing } from '../../../src/replication/promotable.js'
 import { offsetOfWrites } from '../../../src/replication/replica-counter.js'
-import { type SelfReport, type Standing, standingsOf } from '../../../src/replication/replicas.js'
+import { type SelfReport, standingsOf } from '../../../src/replication/replicas.js'
 import { parseMasterRole } from '../../../src/server/replication.js'
 
 const at = (host: string, port = 6379) => ({ host, port })
