@@ -72,6 +72,8 @@ export interface LeaseFacts {
   /** When the oldest write was acknowledged for which neither witness has vouched. */
   readonly doubtSince: number | undefined
   readonly lastWriteAt: number
+  /** Since when the master has owed this process a sample and has sent none; `Infinity` if it owes none. */
+  readonly masterSilentSince: number
   readonly answers: Answers
   readonly roundTripMs: number
   /** Whether every promotable replica was connected to the master in the last sample. */
@@ -116,6 +118,12 @@ const SENTINELS_SHARE = 0.62
  * process has stalled in it, perhaps together with the proxy or the machine that carries the answer.
  */
 const LISTENING = { step: 0.17, most: 0.34 }
+
+/**
+ * A step in which the master does not answer either counts this much. It shows a pause of the whole network rather than a
+ * partition, and the master acknowledges no write in it.
+ */
+const SILENT_MASTER_WEIGHT = 0.1
 
 /** The shortest timer. The lease leaves room for two: the rounding of the last step, and the review after it. */
 const TIMER_MS = 1
@@ -162,10 +170,13 @@ const reviewValid = (before: Idle | Running, facts: LeaseFacts, policy: LeasePol
     return running({ askedAt: now, listened: 0 }, [...ask, 'sentinels'], now + LISTENING.step * answerMs)
   // Timers run before sockets are read, so the lease expires only in the review after its time is over.
   if (earlier.listened >= 1) return expire(incident && now < incident.endsAt ? incident : undefined, earlier, now)
-  const listened = earlier.listened + Math.min((now - reviewedAt) / answerMs, LISTENING.most)
-  const isSecondChance = earlier.listened < LISTENING.most && listened >= LISTENING.most
-  const stepMs = Math.max(TIMER_MS, Math.min(LISTENING.step, 1 - listened) * answerMs)
-  return running({ ...earlier, listened }, isSecondChance ? ['replicas'] : ask, now + stepMs)
+  const elapsedMs = now - reviewedAt
+  const isMasterSilent =
+    facts.lastWriteAt < reviewedAt && facts.masterSilentSince + latencyOf(facts) <= reviewedAt + TIMER_MS
+  const weight = isMasterSilent ? SILENT_MASTER_WEIGHT : 1
+  const listened = earlier.listened + Math.min((weight * elapsedMs) / answerMs, LISTENING.most)
+  const stepMs = Math.max(TIMER_MS, Math.min(LISTENING.step, (1 - listened) / weight) * answerMs)
+  return running({ ...earlier, listened }, ['replicas'], now + stepMs)
 }
 
 const expire = (incident: Incident | undefined, { askedAt }: Question, now: number): LeaseDecision => ({

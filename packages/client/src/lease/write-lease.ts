@@ -26,6 +26,7 @@ export interface ReplicaWitness {
   /** Every promotable replica has confirmed all that the master had executed by this time. */
   readonly confirmedAt: number
   readonly areReplicasConnected: boolean
+  readonly silentSince: LeaseFacts['masterSilentSince']
   readonly roundTripMs: number
   /** Makes the replicas acknowledge now, which they otherwise do once a second. */
   prompt(): void
@@ -228,6 +229,7 @@ export class WriteLease {
     const facts: LeaseFacts = {
       now,
       lastWriteAt: this.#lastWriteAt,
+      masterSilentSince: replicas?.silentSince ?? Infinity,
       answers: this.#answers,
       roundTripMs: Math.max(sentinels.roundTripMs, replicas?.roundTripMs ?? 0),
       areReplicasConnected: replicas?.areReplicasConnected ?? false,

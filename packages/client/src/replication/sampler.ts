@@ -115,6 +115,7 @@ export class Sampler {
   #cancelWake: () => void = () => {}
   #needsInfo = true
   #lastWriteAt = -Infinity
+  #lastReadAt = -Infinity
   #cancelFollowUp: (() => void) | undefined
   readonly #roundTrips: number[] = []
 
@@ -200,6 +201,11 @@ export class Sampler {
     return this.#permissions.allows('info')
   }
 
+  /** Since when a sample has been due and none has arrived; `Infinity` if none is awaited. */
+  get silentSince(): number {
+    return Math.max(this.#pending[0]?.due ?? Infinity, this.#lastReadAt)
+  }
+
   /** 0 until there have been enough replies to tell. */
   get roundTripMs(): number {
     return this.#roundTrips.length < ROUND_TRIP_SAMPLES ? 0 : Math.min(...this.#roundTrips)
@@ -263,6 +269,7 @@ export class Sampler {
     this.#failures = 0
     const { sentAt, replies, served, isInfo } = request
     const readAt = this.#clock.now()
+    this.#lastReadAt = readAt
     const isDeferred = request.due > sentAt
     // The user may lack the permission for WAIT, and a replica refuses it.
     const isEarly = isDeferred && (replies[0] instanceof Error || readAt < request.due)

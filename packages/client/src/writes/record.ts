@@ -112,6 +112,10 @@ export class WriteRecord implements Subscriber, LeasedWrites, ReplicaWitness {
     return this.#confirmedNow >= 0
   }
 
+  get silentSince(): number {
+    return this.sampler.silentSince
+  }
+
   get roundTripMs(): number {
     return this.sampler.roundTripMs
   }

@@ -208,3 +208,16 @@ it('a user without WAIT leaves the lease of another user on, also after AUTH', a
   await resume()
   expect(await write).toBeTypeOf('number')
 })
+
+it('a short pause of the whole network holds no write', async () => {
+  await using cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 20_000, network: 'proxied' })
+  const place = await cluster.place('A')
+  await using redis = place.run(() => open(optionsFor(cluster), clientHere().Redis))
+  for (let count = 0; count < 50; count++, await elapse(5)) await redis.incr('n')
+  await redis.incr('n')
+  await cluster.isolate(place)
+  const writes = []
+  for (const end = performance.now() + 450; performance.now() < end; await elapse(10)) writes.push(redis.incr('n'))
+  await cluster.heal()
+  expect([(await Promise.all(writes)).at(-1), redis.stats().held]).toEqual([51 + writes.length, 0])
+})

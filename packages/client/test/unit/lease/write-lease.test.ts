@@ -249,6 +249,20 @@ describe.each([100, 300, 1000, 60_000])('a process that stalls for %d ms', (stal
   })
 })
 
+it('a master that is silent too delays the expiry, unless it acknowledges writes', () => {
+  const [paused, writing] = [start(), start()]
+  for (const { replicas, write, cutOff } of [paused, writing]) {
+    write()
+    cutOff()
+    replicas.silentSince = 0
+  }
+  writing.writeFor(300)
+  paused.clock.advance(1000)
+  expect([paused.lease.status, writing.lease.status]).toEqual(['valid', 'expired'])
+  paused.clock.advance(150)
+  expect(paused.lease.status).toBe('expired')
+})
+
 it('one incident holds writes for leaseTimeoutMs in all, and the next one has its own limit', () => {
   const { world, lease, writeFor, cutOff } = start()
   for (let round = 0; round < 20; round++) {
