@@ -6,7 +6,7 @@ import createDebug from 'ioredis/built/utils/debug.js'
 import { nextTick, queueMicrotask } from '../base/clock.js'
 import { commandTimedOut } from '../base/errors.js'
 import { specOf } from '../commands/spec.js'
-import { type Item, inside, prepareWrite, type Sendable, WrittenItem } from './command.js'
+import { type Item, inside, keepBytes, prepareWrite, type Sendable, WrittenItem } from './command.js'
 import { type DecoderOptions, decodingListener } from './decoder.js'
 import { hasLoadedData, isCompletePush, readDirectly } from './input.js'
 import type { Auth, Internals, ReplyHandler } from './internals.js'
@@ -142,12 +142,14 @@ export class Adapter {
     if (this.#phase === 'steady') return this.issue(command, stream)
     if (this.#phase === 'last-select') this.#phase = 'steady'
     command.isIssued = true
+    keepBytes(command)
     return this.#send(command, stream)
   }
 
   /** Starts a command at the first stage, as if the application issued it now. */
   issue(command: Sendable, stream?: unknown): unknown {
     command.isIssued = true
+    keepBytes(command)
     return this.#issue(command, stream)
   }
 

@@ -8,7 +8,8 @@ import { shortLived } from '../base/short-lived.js'
 import { namedKeys } from '../commands/keys.js'
 import { type Call, type Spec, specOf } from '../commands/spec.js'
 import type { Resend } from '../options/types.js'
-import { encodeText } from './encoder.js'
+import { BinaryEncoding, encodeText } from './encoder.js'
+import { copyIfBuffer } from './method-arguments.js'
 import { type Timeout, Timeouts } from './timeouts.js'
 
 /** A command as it is written to a socket. */
@@ -147,6 +148,8 @@ export class Command implements Sendable {
 
   /** See `specOf()`. */
   spec: Spec | undefined
+  /** See `keepBytes()`. */
+  kept: BinaryEncoding | undefined
 
   // These lead to its result.
   private resolvePromise: (value: unknown) => void = ignore
@@ -270,8 +273,8 @@ export class Command implements Sendable {
 
   private encode(socket: object): Data {
     if (this.script) this.chooseEval(this.script, socket)
-    if (this.bufferMode) return inherited.toWritable.call(this, socket)
-    return encodeText(this.name, this.args as string[])
+    if (!this.bufferMode) return encodeText(this.name, this.args as string[])
+    return (this.kept?.matches(this) ? this.kept : new BinaryEncoding(this)).bytes
   }
 
   /** As in ioredis, a script is written as EVAL the first time on a socket, and as EVALSHA from then on. */
@@ -357,6 +360,20 @@ const hasBuffer = (reply: unknown): boolean => {
 /** A command that ioredis has built has the members of ours that ioredis declares, and can take the others. */
 export const inside = (command: Sendable): Command => command as Command
 
+/**
+ * Replaces the caller's Buffers with copies, because a connected ioredis lets the caller refill them after the call. The copies
+ * are views of the encoded command, so writing it needs no further one.
+ */
+export const keepBytes = (sendable: Sendable): void => {
+  const command = inside(sendable)
+  if (!command.bufferMode || command.kept) return
+  // Any other command encodes itself.
+  if (sendable instanceof Command) command.kept = new BinaryEncoding(command)
+  command.args = command.kept?.args.slice() ?? command.args.map(copyIfBuffer)
+  // ioredis remembers the keys that it has looked up.
+  command.keys = undefined
+}
+
 /** Encodes a command, and uses up what was set for this write. */
 const write = (command: Command, socket: object, encode: (this: Command, socket: object) => Data): Data => {
   const { writer, form, scriptCache } = command
@@ -433,9 +450,12 @@ export const releaseValues = (command: Sendable): void => {
   const isLarge = (arg: unknown): boolean => ((arg as { length?: number } | undefined)?.length ?? 0) > LARGE_VALUE
   if (!command.args.some(isLarge)) return
   const keys: readonly unknown[] = namedKeys(command)
-  const args = command.args.map((arg, index) => (index > 0 && isLarge(arg) && !keys.includes(arg) ? '' : arg))
+  // A view would keep the whole encoded command alive.
+  const args = command.args.map((arg, index) =>
+    index > 0 && isLarge(arg) && !keys.includes(arg) ? '' : copyIfBuffer(arg),
+  )
   // The command must never be written without its values.
-  Object.assign(command, { args, toWritable: () => 'PING\r\n' })
+  Object.assign(command, { args, keys: undefined, kept: undefined, toWritable: () => 'PING\r\n' })
 }
 
 /** Takes a command out of its pipeline. ioredis writes a pipeline only when it has all of its commands. */

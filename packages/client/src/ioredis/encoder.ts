@@ -1,4 +1,5 @@
 import { Buffer } from 'node:buffer'
+import type { Call } from '../commands/spec.js'
 
 const { byteLength } = Buffer
 
@@ -42,4 +43,60 @@ export const encodeText = (name: string, args: readonly string[]): string => {
     text = text + separatorFor(byteLength(arg)) + arg
   }
   return `${text}\r\n`
+}
+
+/** Up to this length, ASCII is copied faster here than by a call into Node.js. */
+const MAX_SHORT_TEXT = 32
+
+/** Returns the offset behind the text. */
+const writeText = (bytes: Buffer, start: number, text: string): number => {
+  if (text.length > MAX_SHORT_TEXT) return start + bytes.write(text, start)
+  for (let index = 0; index < text.length; index++) {
+    const code = text.charCodeAt(index)
+    if (code > 127) return start + bytes.write(text, start)
+    bytes[start + index] = code
+  }
+  return start + text.length
+}
+
+const lengthOf = (arg: unknown): number => (arg instanceof Buffer ? arg.length : byteLength(arg as string))
+
+/** A command with binary arguments, encoded into a Buffer of its own. */
+export class BinaryEncoding implements Call {
+  readonly name: string
+  /** Each Buffer among them is a view of {@link bytes}. */
+  readonly args: unknown[]
+  readonly bytes: Buffer
+
+  constructor({ name, args }: Call) {
+    const head = headOf(name, args.length)
+    let size = byteLength(head) + 2
+    for (let index = 0; index < args.length; index++) {
+      const length = lengthOf(args[index])
+      size += separatorFor(length).length + length
+    }
+    const bytes = Buffer.allocUnsafe(size)
+    this.name = name
+    this.args = args.slice()
+    this.bytes = bytes
+    let at = writeText(bytes, 0, head)
+    for (let index = 0; index < args.length; index++) {
+      const arg = args[index]
+      at = writeText(bytes, at, separatorFor(lengthOf(arg)))
+      if (arg instanceof Buffer) {
+        // `set()` throws for a Buffer that has been transferred, whose length is 0.
+        if (arg.length > 0) bytes.set(arg, at)
+        this.args[index] = bytes.subarray(at, at + arg.length)
+        at += arg.length
+      } else at = writeText(bytes, at, arg as string)
+    }
+    writeText(bytes, at, '\r\n')
+  }
+
+  /** A script turns from EVALSHA into EVAL, and a patch of ioredis may change any command before it is written. */
+  matches({ name, args }: Call): boolean {
+    if (name !== this.name || args.length !== this.args.length) return false
+    for (let index = 0; index < args.length; index++) if (args[index] !== this.args[index]) return false
+    return true
+  }
 }

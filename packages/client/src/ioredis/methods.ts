@@ -3,15 +3,16 @@ import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { executeWithAutoPipelining, shouldUseAutoPipelining } from 'ioredis/built/autoPipelining.js'
 import Commander from 'ioredis/built/utils/Commander.js'
 import asCallback from 'standard-as-callback'
-import { arrayOf } from '../base/short-lived.js'
 import {
   type Callback,
   Command,
   type CommandScript,
   type CommandSender,
+  keepBytes,
   mentionsNoScript,
   transformers,
 } from './command.js'
+import { copyArguments, spreadable } from './method-arguments.js'
 import { areClassesPatched, isOriginal } from './patches.js'
 
 /** A client, a view of one, or a pipeline. */
@@ -81,7 +82,7 @@ export const commandMethod = (methodName: string, commandName: string | undefine
   return function method(...args) {
     // The application may patch ioredis' own method at any time, which this one would hide.
     const current = base[methodName]
-    if (current !== original || areClassesPatched()) return (current as Method).apply(this, args)
+    if (current !== original || areClassesPatched()) return Reflect.apply(current as Method, this, spreadable(args))
     const { options } = this
     const name = commandName ?? (args.shift() as string)
     const callback = takeCallback(args)
@@ -102,25 +103,34 @@ const scriptMethod = (
   original: Method,
 ): Method => {
   const encoding = methodName === name ? 'utf8' : null
-  const head = typeof script.numberOfKeys === 'number' ? [script.sha, String(script.numberOfKeys)] : [script.sha]
-  const create = (args: readonly unknown[], errorStack: object | undefined): Command => {
-    const command = createCommand('evalsha', arrayOf(...head, ...args), encoding, undefined, script.keyPrefix)
+  const head: readonly unknown[] =
+    typeof script.numberOfKeys === 'number' ? [script.sha, String(script.numberOfKeys)] : [script.sha]
+  const asScript = (command: Command, errorStack: object | undefined): Command => {
     command.script = defined
     command.isReadOnly = script.readOnly
     command.errorStack = errorStack
     return command
   }
   return function method(...args) {
-    if (areClassesPatched() || Object.hasOwn(script, 'execute')) return original.apply(this, args)
+    // After NOSCRIPT, ioredis builds a second command from the same arguments.
+    if (areClassesPatched() || Object.hasOwn(script, 'execute'))
+      return Reflect.apply(original, this, spreadable(copyArguments(args)))
     const callback = takeCallback(args)
     if (shouldUseAutoPipelining(this, methodName, name))
       return executeWithAutoPipelining(this, methodName, name, args as string[], callback)
     const errorStack = this.options.showFriendlyErrorStack ? stackOf(method) : undefined
-    const command = create(args, errorStack)
+    const command = asScript(
+      createCommand('evalsha', head.concat(args), encoding, undefined, script.keyPrefix),
+      errorStack,
+    )
+    if (!this.isPipeline) keepBytes(command)
+    // A retry passes `sendCommand()` again, so it starts from the arguments that an override has not changed yet.
+    const textArgs = command.bufferMode ? undefined : command.args.slice()
     // The command is written as EVAL the next time. This handler runs in the caller's async context, which tracers need.
     command.promise = command.promise.catch((error) => {
       if (!mentionsNoScript(error)) throw error
-      return (this.isPipeline ? (this.redis as CommandSender) : this).sendCommand(create(args, errorStack))
+      const retry = new Command('evalsha', textArgs ?? (command.kept ?? command).args.slice(), encoding)
+      return (this.isPipeline ? (this.redis as CommandSender) : this).sendCommand(asScript(retry, errorStack))
     })
     if (callback) void asCallback(command.promise, callback)
     return this.sendCommand(command)

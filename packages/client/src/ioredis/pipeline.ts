@@ -10,6 +10,7 @@ import {
   type CommandSender,
   type Data,
   inside,
+  keepBytes,
   type Listener,
   type Sendable,
 } from './command.js'
@@ -202,6 +203,8 @@ const send = (pipeline: Pipeline, callback: Callback): Promise<Result[]> => {
     // The reply to EXEC holds those of the commands before it. A callback of its own gets Buffers, as in ioredis.
     if (wantsText && command.name === 'exec' && command instanceof Command && !command.callback)
       command.replyEncoding = 'utf8'
+    // A script is retried from these bytes, which an override of `sendCommand()` must not have changed yet.
+    if (command.script) keepBytes(command)
     redis.sendCommand(command, stream)
     wantsText &&= command.wantsText === true
   }

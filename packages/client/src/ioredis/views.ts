@@ -1,6 +1,7 @@
 import { type Redis as IORedis, Pipeline } from 'ioredis'
 import { specOf } from '../commands/spec.js'
-import type { Sendable } from './command.js'
+import { keepBytes, type Sendable } from './command.js'
+import { spreadable } from './method-arguments.js'
 import { commandsOf } from './pipeline.js'
 
 export type Method = (...args: unknown[]) => unknown
@@ -42,7 +43,13 @@ export const commandView = (
 /** Stands in for the client in ioredis' methods. It differs only in how it sends. */
 const senderOf = (client: Client, send: ViewSend, pipeline?: readonly Sendable[]) =>
   Object.create(client, {
-    sendCommand: { value: (command: Sendable, stream: unknown) => send(command, stream, pipeline) },
+    sendCommand: {
+      value: (command: Sendable, stream: unknown) => {
+        // A view may hold a command before any adapter issues it.
+        keepBytes(command)
+        return send(command, stream, pipeline)
+      },
+    },
     // A pipeline calls it if nothing has connected the client yet.
     connect: { value: () => client.connect() },
   })
@@ -63,7 +70,7 @@ export const commandsThrough = (client: Client, send: ViewSend): object => {
   const methodOf = (name: string): Method => {
     const target = isAboutConnection(name) ? client : sender
     return (...args) => {
-      const answer = target[name](...args)
+      const answer = target[name](...spreadable(args))
       return answer instanceof Pipeline ? redirect(client, send, answer) : answer
     }
   }

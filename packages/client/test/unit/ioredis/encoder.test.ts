@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { Command } from 'ioredis'
 import { expect, it } from 'vitest'
-import { encodeText } from '../../../src/ioredis/encoder.js'
+import { BinaryEncoding, encodeText } from '../../../src/ioredis/encoder.js'
 
 it('encodes any text as ioredis does', () => {
   const long = fc.integer({ min: 1020, max: 1028 }).map((length) => 'x'.repeat(length))
@@ -15,5 +15,21 @@ it('encodes any text as ioredis does', () => {
       expect(encodeText(command, args)).toBe(new Command(command, args).toWritable({}))
     }),
     { seed: 55, numRuns: 500 },
+  )
+})
+
+it('encodes text and Buffers as ioredis does, and shares no memory with them', () => {
+  const binary = fc.uint8Array({ maxLength: 1100 }).map((bytes) => Buffer.from(bytes))
+  const ascii = fc.string({ maxLength: 40, size: 'max' })
+  const word = fc.oneof(binary, ascii, fc.string({ unit: 'binary' }), fc.constant('a\ud800'))
+  fc.assert(
+    fc.property(fc.constantFrom('set', 'sét'), fc.array(word, { maxLength: 40, size: 'max' }), (name, args) => {
+      const expected = Buffer.from(new Command(name, args).toWritable({}))
+      const encoding = new BinaryEncoding({ name, args })
+      for (const arg of args) if (typeof arg !== 'string') arg.fill(0)
+      expect(encoding.bytes.equals(expected)).toBe(true)
+      expect(new BinaryEncoding(encoding).bytes.equals(expected)).toBe(true)
+    }),
+    { seed: 55, numRuns: 300 },
   )
 })
