@@ -10,8 +10,8 @@ const RECENT_MS = 25
  */
 const LOOK_AGAIN_MS = 8
 
-/** A program that is not busy is up to date after this many turns. One that is not is busy in every turn. */
-const USUAL_TURNS = 2
+/** For this many turns after it was last asked, a busy program pings ahead of the next question. */
+const TURNS_AHEAD = 10
 
 /** How many turns are waited for at most where there is no source to ping. */
 const MOST_TURNS = 4
@@ -44,11 +44,12 @@ interface Round {
  * the machine a program goes on with what it was about to do, while the news of another master lies unread.
  *
  * `setImmediate` calls back after a poll for sockets, so that between two calls there is a whole one: at the second,
- * everything has been read that had arrived by the first. There is no timer, and no call while nobody asks.
+ * everything has been read that had arrived by the first. There is no timer, and the calls end when nobody asks.
  *
  * In a program that is busy in every turn, its own work can lie between each poll and that callback, so the callback never
  * comes soon enough. Then the sources are pinged instead. Reading a reply reads everything else on that socket too, and
- * whoever waits is called back directly after the last reply, before the program can start on more work.
+ * whoever waits is called back directly after the last reply, before the program can start on more work. The next
+ * pings leave at once, so that their replies are read in the same poll as the reply to a write, and the next write loses no turn.
  */
 export class Reading {
   readonly #now: () => number
@@ -56,6 +57,10 @@ export class Reading {
   /** What had arrived by then has been read. */
   #readUntil = Number.NEGATIVE_INFINITY
   #isTurning = false
+  #turnAwaitedAt = 0
+  /** Whether the last turn that was observed took too long to leave the reading recent. */
+  #isBusy = false
+  #turnsUnasked = 0
   #turnsWaited = 0
   #waiting: Array<() => void> = []
   readonly #sources = new Set<NewsSource>()
@@ -68,6 +73,7 @@ export class Reading {
   /** Whether everything has been read but what has arrived just now. */
   get isRecent(): boolean {
     const age = this.#now() - this.#readUntil
+    this.#turnsUnasked = 0
     if (age > LOOK_AGAIN_MS && !this.#isTurning) this.#awaitTurn()
     return age <= RECENT_MS
   }
@@ -80,7 +86,10 @@ export class Reading {
   /** Calls `done` as soon as {@link isRecent} is true: at once, or after a few turns of the loop. */
   whenRecent(done: () => void): void {
     if (this.isRecent) done()
-    else this.#waiting.push(boundToHost(done))
+    else {
+      this.#waiting.push(boundToHost(done))
+      this.#pingIfBusy()
+    }
   }
 
   /** The returned function removes the source. */
@@ -91,28 +100,43 @@ export class Reading {
 
   #awaitTurn(): void {
     this.#isTurning = true
+    this.#turnAwaitedAt = this.#now()
     setImmediate(this.#turn)
   }
 
   readonly #turn = (): void => {
     this.#isTurning = false
     this.#readUntil = Math.max(this.#readUntil, this.#turnedAt)
-    this.#turnedAt = this.#now()
-    if (this.#waiting.length === 0) return
-    if (this.isRecent) {
-      this.#release(this.#readUntil)
-      return
-    }
+    const now = this.#now()
+    // A part of a turn can show that the program is busy, but only a whole one that it is not.
+    if (now - this.#turnAwaitedAt > RECENT_MS) this.#isBusy = true
+    else if (now - this.#turnedAt <= RECENT_MS) this.#isBusy = false
+    this.#turnedAt = now
+    if (this.#waiting.length === 0) this.#stayAhead()
+    else if (this.isRecent) this.#release(this.#readUntil)
+    else this.#keepWaiting()
+  }
+
+  #stayAhead(): void {
+    if (this.#isBusy && ++this.#turnsUnasked <= TURNS_AHEAD) this.#awaitTurn()
+    else this.#round = undefined
+  }
+
+  #keepWaiting(): void {
     const round = this.#round
     this.#turnsWaited++
     if (round === undefined) {
-      if (this.#turnsWaited >= USUAL_TURNS) this.#ping(1)
+      this.#pingIfBusy()
       if (this.#round === undefined && this.#turnsWaited >= MOST_TURNS) this.#release(this.#turnedAt)
     } else if (++round.turns > ROUND_TURNS) {
       const answered = round.readAt.length
       if (answered > 0 && round.number < MOST_ROUNDS) this.#ping(round.number + 1, answered)
       else if (this.#readUntil >= round.startedAt + SILENT_MS) this.#release(this.#turnedAt)
     }
+  }
+
+  #pingIfBusy(): void {
+    if (this.#isBusy && this.#round === undefined) this.#ping(1)
   }
 
   #ping(number: number, atMost: number = Number.POSITIVE_INFINITY): void {
@@ -131,8 +155,11 @@ export class Reading {
       if (round.readAt.push(now) < round.expected) return
       const [first = now] = round.readAt
       if (now - first < RECENT_MS) this.#release(first)
+      else if (this.#waiting.length === 0) this.#round = undefined
       else if (number < MOST_ROUNDS) this.#ping(number + 1, round.expected)
       else this.#release(now)
+      // Only the turns can end the pings.
+      if (this.#isTurning) this.#pingIfBusy()
     }
     for (const reply of replies) reply.then(read, read)
   }

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { Reading } from '../../../src/base/reading.js'
 import { openPair } from '../connection/joined-pair.js'
@@ -61,6 +62,15 @@ it('a program that is not busy is not kept waiting', async () => {
   expect(reading.isRecent).toBe(false)
 })
 
+it('a program that is idle between its questions pings nobody', async () => {
+  let now = 0
+  let pings = 0
+  const reading = new Reading(() => now)
+  reading.addSource(() => [nextTurn(pings++)])
+  for (; now < 5000; now += 1000) await new Promise<void>((resolve) => reading.whenRecent(resolve))
+  expect(pings).toBe(0)
+})
+
 it('a program whose every turn takes long is kept waiting for a few of them', async () => {
   let now = 0
   const reading = new Reading(() => now)
@@ -109,6 +119,27 @@ describe('a program that is busy in every turn', () => {
     const ages = await staleness(40)
     expect(ages.length).toBeGreaterThan(30)
     expect(new Set(ages)).toEqual(new Set([0]))
+  })
+
+  it.each([
+    ['is no longer busy', 0, 2],
+    ['no longer asks', 100, 12],
+  ])('stops pinging when it %s', async (_, turnMs, mostPings) => {
+    let now = 0
+    let pings = 0
+    const reading = new Reading(() => now)
+    reading.addSource(() => [nextTurn(pings++)])
+    const work = async (turns: number, ms: number, each = () => {}): Promise<number> => {
+      pings = 0
+      for (let turn = 0; turn < turns; turn++) {
+        now += ms
+        each()
+        await nextTurn()
+      }
+      return pings
+    }
+    expect(await work(10, 100, () => reading.whenRecent(() => {}))).toBeGreaterThan(0)
+    expect(await work(50, turnMs)).toBeLessThanOrEqual(mostPings)
   })
 
   it('is not stopped by a source that never answers', async () => {
