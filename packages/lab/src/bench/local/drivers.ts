@@ -17,7 +17,7 @@ export interface Target {
 /** The calls of the workloads in the API of one library. Each returns the library's own promise, and adds none. */
 export interface Driver {
   get(key: string): Promise<unknown>
-  set(key: string, value: string): Promise<unknown>
+  set(key: string, value: string | Buffer): Promise<unknown>
   incr(key: string): Promise<unknown>
   hgetall(key: string): Promise<unknown>
   /** Runs {@link RATE_LIMITER} by its digest. */

@@ -1,5 +1,6 @@
 import { count } from '@switchmaster/e2e/internal'
-import { medianOf } from '../statistics.js'
+import { medianOf, ratioOfMeans } from '../statistics.js'
+import { commandsBetween, readUsage } from './fleet/usage.js'
 import { interleave, ratioOf } from './interleave.js'
 import type { OpenSample } from './open-loop.js'
 import { type ResultTable, showRatio } from './result-table.js'
@@ -13,9 +14,17 @@ const CASES = [1, 16].flatMap((burst) => (['get', 'set'] as const).map((workload
 /** V8 optimizes the same code differently from one process to the next, so no process decides a result alone. */
 const ROUNDS_PER_PROCESS = 8
 
-type Samples = Record<'ours' | 'peer', OpenSample[]>
+const MAX_COMMANDS_PER_CALL = 1.1
 
-/** Measures the latency of our client and of node-redis at the same offered load. */
+interface Turn extends OpenSample {
+  readonly calls: number
+  /** Everything that the master has executed, including the commands of its replicas and sentinels. */
+  readonly commands: number
+}
+
+type Samples = Record<'ours' | 'peer', Turn[]>
+
+/** Measures the latency of our client and of node-redis at the same offered load, and the master's commands for it. */
 export const measureLatency = async (rounds: number): Promise<ResultTable> => {
   await using testbed = await startTestbed()
   const results = CASES.map((one) => ({ ...one, ours: [], peer: [] }) as (typeof CASES)[number] & Samples)
@@ -23,10 +32,12 @@ export const measureLatency = async (rounds: number): Promise<ResultTable> => {
     using ours = await testbed.startClient('switchmaster', ['set', 'get'])
     using peer = await testbed.startClient('node-redis', ['set', 'get'])
     for (const result of results) {
-      const turn = async (child: ClientProcess): Promise<OpenSample> => {
+      const turn = async (child: ClientProcess): Promise<Turn> => {
+        const before = await readUsage(testbed.master)
         const sample = await child.call('runAtRate', result.workload, result.burst, LOAD)
         if (sample.unserved > 0) throw new Error(`${sample.unserved} requests of ${result.workload} were not served.`)
-        return sample
+        const after = await readUsage(testbed.master)
+        return { ...sample, calls: sample.operations * result.burst, commands: commandsBetween(before, after) }
       }
       const found = await interleave({ ours, peer }, Math.min(ROUNDS_PER_PROCESS, rounds - done), turn, done)
       for (const child of [ours, peer]) await child.call('verify', result.workload, result.burst)
@@ -37,6 +48,10 @@ export const measureLatency = async (rounds: number): Promise<ResultTable> => {
   const compared = results.map(({ workload, burst, ours, peer }) => ({
     title: `${WORKLOADS[workload].title}, ${count(burst * REQUESTS_PER_SECOND)}/s`,
     ratio: ratioOf(ours, peer, 'p99Ms'),
+    perCall: ratioOfMeans(
+      ours.map(({ commands }) => commands),
+      ours.map(({ calls }) => calls),
+    ),
     times: (['p50Ms', 'p99Ms'] as const).flatMap((field) =>
       [ours, peer].map((samples) => medianOf(samples.map((sample) => sample[field])).toFixed(2)),
     ),
@@ -50,8 +65,17 @@ export const measureLatency = async (rounds: number): Promise<ResultTable> => {
       'Switchmaster, p99 (ms)',
       'node-redis, p99 (ms)',
       'p99 against node-redis',
+      "Master's commands per Switchmaster call",
     ],
-    rows: compared.map(({ title, times, ratio }) => [title, ...times, showRatio(ratio)]),
-    targets: compared.map(({ title, ratio }) => ({ title: `${title}, p99 relative to node-redis`, ratio, atMost: 1 })),
+    rows: compared.map(({ title, times, ratio, perCall }) => [
+      title,
+      ...times,
+      showRatio(ratio),
+      perCall.median.toFixed(2),
+    ]),
+    targets: compared.flatMap(({ title, ratio, perCall }) => [
+      { title: `${title}, p99 relative to node-redis`, ratio, atMost: 1 },
+      { title: `${title}, master's commands per call`, ratio: perCall, atMost: MAX_COMMANDS_PER_CALL },
+    ]),
   }
 }

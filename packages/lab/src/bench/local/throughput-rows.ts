@@ -58,9 +58,11 @@ const incrWith = (name: string, title: string, setup: Setup, atLeast: number): R
 export const ROWS: readonly Row[] = [
   ...rowsOf(['get', 'set', 'incr', 'hgetall', 'script'], [64, 512], 1.5),
   ...rowsOf(['pipeline', 'multi'], [64], 1.2),
-  ...rowsOf(['get-16kb', 'set-16kb'], [64], 1),
+  ...rowsOf(['get-16kb', 'set-16kb', 'set-buffer', 'set-buffer-16kb'], [64], 1),
   ...rowsOf(['get-1mb', 'set-1mb'], [4], 1),
-  ...rowsOf(['get', 'set'], [8, 1], 1),
+  ...rowsOf(['get', 'set'], [8], 1),
+  ...rowsOf(['set'], [4, 2], 1),
+  ...rowsOf(['get', 'set'], [1], 1),
   incrWith('options', 'timeout and prefix', OPTIONS, 1.3),
   incrWith('own-timeout', 'the same, peers without timeout', OWN_TIMEOUT, 1.3),
   incrWith('durable', '`durable: true`', DURABLE, 1.5),

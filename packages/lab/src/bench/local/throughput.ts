@@ -1,7 +1,7 @@
 import { cpus } from 'node:os'
 import type { Load } from './closed-loop.js'
 import type { Contestant } from './contestants.js'
-import { type Reading, usageBetween } from './fleet/usage.js'
+import { commandsBetween, type Reading, readUsage, usageBetween } from './fleet/usage.js'
 import { interleave } from './interleave.js'
 import { type ClientProcess, startTestbed, type Testbed } from './testbed.js'
 import { type Row, type Selection, type Setup, selectedRows } from './throughput-rows.js'
@@ -32,8 +32,7 @@ const idleMsPerCore = (): number => cpus().reduce((sum, { times }, _, { length }
 
 const takeTurn = async ({ master, replicated }: Testbed, child: ClientProcess, load: Load): Promise<Turn> => {
   const read = async (): Promise<Reading & { idleMs: number }> => ({
-    replies: await Promise.all([master.info('stats'), master.info('cpu')]),
-    at: performance.now(),
+    ...(await readUsage(master)),
     idleMs: idleMsPerCore(),
   })
   await replicated()
@@ -42,7 +41,7 @@ const takeTurn = async ({ master, replicated }: Testbed, child: ClientProcess, l
   const after = await read()
   const [perSecond, elapsedMs] = [usageBetween(before, after, 1), after.at - before.at]
   const { commands } = WORKLOADS[load.workload]
-  const executed = Math.round((perSecond.commands * elapsedMs) / 1000)
+  const executed = commandsBetween(before, after)
   if (executed < operations * commands)
     throw new Error(`The master executed only ${executed} of ${operations * commands} commands of ${load.workload}.`)
   return {

@@ -66,11 +66,12 @@ const reading = (title: string, size: Size): Workload => {
   }
 }
 
-const writing = (title: string, size: Size): Workload => {
+const writing = (title: string, size: Size, type: 'text' | 'binary' = 'text'): Workload => {
   const key = keysOf(`written:${size.bytes}`, size.keys)
-  let made: string | undefined
+  const make = (): Buffer => Buffer.alloc(size.bytes, 'x')
+  let made: string | Buffer | undefined
   // The value is made on first use, so that it does not count in the memory of a process that never sends it.
-  const value = (): string => (made ??= Buffer.alloc(size.bytes, 'x').toString())
+  const value = (): string | Buffer => (made ??= type === 'text' ? make().toString() : make())
   return {
     title,
     commands: 1,
@@ -80,10 +81,11 @@ const writing = (title: string, size: Size): Workload => {
       await driver.set(key(n), 'stale')
       return [
         [await this.call(driver, n), await driver.get(key(n))],
-        ['OK', value()],
+        ['OK', String(value())],
       ]
     },
-    ...(size === SMALL && { raw: { args: (n) => ['SET', key(n), value()], reply: '+OK\r\n' } }),
+    ...(size === SMALL &&
+      type === 'text' && { raw: { args: (n) => ['SET', key(n), String(value())], reply: '+OK\r\n' } }),
   }
 }
 
@@ -103,6 +105,7 @@ const counting = (title: string, call: Workload['call']): Workload => ({
 
 export type WorkloadName =
   | `${'get' | 'set'}${'' | '-16kb' | '-1mb'}`
+  | `set-buffer${'' | '-16kb'}`
   | ('incr' | 'hgetall' | 'script' | 'pipeline' | 'multi')
 
 export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
@@ -145,6 +148,8 @@ export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
   },
   'get-16kb': reading('GET 16 kB', MEDIUM),
   'set-16kb': writing('SET 16 kB', MEDIUM),
+  'set-buffer': writing('SET Buffer', SMALL, 'binary'),
+  'set-buffer-16kb': writing('SET Buffer 16 kB', MEDIUM, 'binary'),
   'get-1mb': reading('GET 1 MB', LARGE),
   'set-1mb': writing('SET 1 MB', LARGE),
 }

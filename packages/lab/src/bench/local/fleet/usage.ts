@@ -11,6 +11,11 @@ export interface Reading {
   readonly at: number
 }
 
+export const readUsage = async (server: { info(section: string): Promise<string> }): Promise<Reading> => ({
+  replies: await Promise.all([server.info('stats'), server.info('cpu')]),
+  at: performance.now(),
+})
+
 const totalsOf = ({ replies }: Reading): Usage => {
   const field = (name: string): number => Number(new RegExp(`^${name}:(\\S+)`, 'm').exec(replies.join('\n'))?.[1])
   return {
@@ -20,6 +25,10 @@ const totalsOf = ({ replies }: Reading): Usage => {
   }
 }
 
+/** The commands of the first reading are deducted. */
+export const commandsBetween = (before: Reading, after: Reading): number =>
+  totalsOf(after).commands - totalsOf(before).commands - before.replies.length
+
 /** The usage per service and second. The commands and replies of the first reading are deducted. */
 export const usageBetween = (before: Reading, after: Reading, services: number): Usage => {
   const [from, to] = [totalsOf(before), totalsOf(after)]
@@ -27,6 +36,6 @@ export const usageBetween = (before: Reading, after: Reading, services: number):
   return {
     cpuMs: (to.cpuMs - from.cpuMs) / serviceSeconds,
     bytesSent: (to.bytesSent - from.bytesSent - before.replies.join('').length) / serviceSeconds,
-    commands: (to.commands - from.commands - before.replies.length) / serviceSeconds,
+    commands: commandsBetween(before, after) / serviceSeconds,
   }
 }
