@@ -25,6 +25,11 @@ const mostJoined = (expected: number): number => (expected >= 32 && expected < 2
 /** Node.js reads this much at once. After a read of this size, it reads again in the same turn of the event loop. */
 const FULL_READ = 65_536
 
+/** Copying a Buffer of this size costs more than a separate call of the socket's `write()`. */
+const LARGE_BUFFER = 4096
+
+const isLargeBuffer = (data: Data): boolean => typeof data !== 'string' && data.length >= LARGE_BUFFER
+
 const RESOLVED = Promise.resolve()
 
 type Write = (this: Socket, data: Data, callback?: () => void) => boolean
@@ -241,7 +246,20 @@ export class JoinedWrites implements Readings {
 
   #flush(): void {
     // What has been given to the socket may have been sent, in part: only one portion at a time is in that state.
-    while (this.#outbox.writes > 0 && this.#mayWrite) this.#write.call(this.#socket, this.#outbox.take())
+    while (this.#outbox.writes > 0 && this.#mayWrite) this.#writePortion()
+  }
+
+  #writePortion(): void {
+    const socket = this.#socket
+    const writes = this.#outbox.take()
+    if (writes.length === 1 || !writes.some(isLargeBuffer)) {
+      this.#write.call(socket, joined(writes))
+      return
+    }
+    // A corked socket passes all of them to the system in one call, without a copy.
+    socket.cork()
+    for (const data of writes) this.#write.call(socket, data)
+    socket.uncork()
   }
 
   get #mayWrite(): boolean {
@@ -268,7 +286,7 @@ export class JoinedWrites implements Readings {
 
   /** Leaves the order of what waits, and of what follows, to the socket's own queue. */
   #passAllOn(): void {
-    while (this.#outbox.writes > 0 && !this.#isOver) this.#write.call(this.#socket, this.#outbox.take())
+    while (this.#outbox.writes > 0 && !this.#isOver) this.#writePortion()
   }
 }
 
@@ -299,7 +317,7 @@ class Outbox {
   }
 
   /** Removes what leaves together: the first write, and as many more as fit into a portion. There has to be one. */
-  take(): Data {
+  take(): Data[] {
     let count = 0
     let size = 0
     for (const { length } of this.#writes) {
@@ -308,7 +326,7 @@ class Outbox {
       size += length
     }
     this.size -= size
-    return joined(this.#writes.splice(0, count))
+    return this.#writes.splice(0, count)
   }
 
   /** Removes everything. */

@@ -12,14 +12,6 @@ export const spreadable = (args: readonly unknown[]): readonly unknown[] =>
 
 export const copyIfBuffer = (value: unknown): unknown => (value instanceof Buffer ? Buffer.from(value) : value)
 
-const copyEntry = <Key>([key, value]: [Key, unknown]): [Key, unknown] => [copyIfBuffer(key) as Key, copyIfBuffer(value)]
-
-const copyArgument = (arg: unknown): unknown => {
-  if (arg instanceof Map) return new Map(Array.from(arg, copyEntry))
-  const isRecord = typeof arg === 'object' && arg !== null && Object.getPrototypeOf(arg) === Object.prototype
-  return isRecord ? Object.fromEntries(Object.entries(arg).map(copyEntry)) : copyIfBuffer(arg)
-}
-
-/** Copies the arguments of a command method whose command is built later, when the caller may have changed them. */
+/** Copies the arguments of a script whose command is built later, when the caller may have changed them. */
 export const copyArguments = (args: readonly unknown[]): unknown[] =>
-  args.map((arg) => (Array.isArray(arg) ? arg.map(copyArgument) : copyArgument(arg)))
+  args.map((arg) => (Array.isArray(arg) ? arg.map(copyIfBuffer) : copyIfBuffer(arg)))

@@ -102,6 +102,14 @@ it('retries a script with the elements that its array had, and with one prefix',
   expect(await redis.get('key')).toBe('first')
 })
 
+it('keeps the order of large Buffers and text that are written in one tick', async () => {
+  const redis = await connect()
+  const chunk = Buffer.alloc(10_000)
+  const letters = [...'abcdefghijklmnop']
+  const replies = letters.flatMap((letter) => [redis.echo(chunk.fill(letter)), redis.echo(letter)])
+  expect(await Promise.all(replies)).toEqual(letters.flatMap((letter) => [letter.repeat(chunk.length), letter]))
+})
+
 it('sends the bytes that a pipeline has at exec(), as ioredis does', async () => {
   const value = Buffer.from('a')
   const pipeline = (await connect()).pipeline().echo(value)
