@@ -78,6 +78,11 @@ export class Reading {
     return age <= RECENT_MS
   }
 
+  /** Whether the sources are being pinged. Their sockets are then read before others, whenever their news has arrived. */
+  get isPinging(): boolean {
+    return this.#round !== undefined
+  }
+
   /** By how much the last complete read misses being recent. */
   get behindMs(): number {
     return this.isRecent ? 0 : this.#now() - this.#readUntil - RECENT_MS
