@@ -33,6 +33,7 @@ export interface Scope {
   readonly keys: string
   /** The server's version, such as 7.0. */
   readonly version: number
+  readonly hasFunctions: boolean
   /** A number that grows with every call: a stream ID. */
   readonly serial: number
   /** The call is part of a transaction that may be discarded. */
@@ -152,15 +153,15 @@ const evalScript: Template = ({ k, n, lua }) => ['eval', lua, 1, k('num'), n]
 const definedScript: Template = (parts) =>
   parts.scope.mayBeDiscarded ? evalScript(parts) : [parts.script, parts.k('num'), parts.n]
 
-const sinceRedis7 =
+const withFunctions =
   (template: Template): Template =>
   (parts) =>
-    (parts.scope.version < 7 ? evalScript : template)(parts)
+    (parts.scope.hasFunctions ? template : evalScript)(parts)
 
 const loadScript: Template = ({ lua }) => ['script', 'LOAD', lua]
 const evalSha: Template = ({ k, n, lua }) => ['evalsha', sha1(lua), 1, k('num'), n]
-const callFunction = sinceRedis7(({ k, n, library }) => ['fcall', library, 1, k('num'), n])
-const loadFunction = sinceRedis7(({ library }) => [
+const callFunction = withFunctions(({ k, n, library }) => ['fcall', library, 1, k('num'), n])
+const loadFunction = withFunctions(({ library }) => [
   'function',
   'LOAD',
   `#!lua name=${library}\nredis.register_function('${library}', function(KEYS, ARGV) ${SCRIPTS.credit} end)`,

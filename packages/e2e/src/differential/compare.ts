@@ -29,6 +29,8 @@ export interface Result {
   readonly errorEvents: readonly string[]
   /** The closed connections that no fault or failover explains. */
   readonly drops?: readonly Drop[]
+  /** The signs that the client has held commands although the master was healthy. */
+  readonly holds?: readonly string[]
 }
 
 /** The first place where the two sides disagree. */
@@ -65,7 +67,7 @@ const differenceOf = (where: string, actual: unknown, expected: unknown, descend
   return { where, actual: show(actual), expected: show(expected) }
 }
 
-/** Compares every reply and error in program order, then the final data, then the `error` and `close` events. */
+/** Compares every reply and error in program order, then the final data, then the `error` and `close` events, then the holds. */
 export const firstDifference = (program: Program, subject: Result, reference: Result): Difference | undefined => {
   for (const step of program.steps) {
     const [actual, expected] = [subject.trace.outcomes.get(step), reference.trace.outcomes.get(step)]
@@ -79,6 +81,7 @@ export const firstDifference = (program: Program, subject: Result, reference: Re
   return (
     differenceOf('data', subject.trace.data, reference.trace.data, true) ??
     differenceOf('error events', subject.errorEvents, reference.errorEvents) ??
-    differenceOf('close events', subject.drops ?? [], [])
+    differenceOf('close events', subject.drops ?? [], []) ??
+    differenceOf('holds', subject.holds ?? [], [])
   )
 }

@@ -190,14 +190,19 @@ export const collectMessages = (program: Program): void => {
   })
 }
 
+/** The actions on other connections that need no replica. */
+export const MASTER_ACTIONS: readonly fc.WeightedArbitrary<Action>[] = [
+  { arbitrary: onDuplicate, weight: 6 },
+  { arbitrary: pooled, weight: 3 },
+  { arbitrary: blocked, weight: 2 },
+  { arbitrary: publish, weight: 5 },
+]
+
 /** What a program does on other connections than its client's own, with the weight of each. */
 export const CONNECTION_ACTIONS: readonly fc.WeightedArbitrary<Action>[] = [
   { arbitrary: durable, weight: 6 },
   { arbitrary: readFixed, weight: 6 },
   { arbitrary: readAfter, weight: 4 },
   { arbitrary: readStale, weight: 2 },
-  { arbitrary: onDuplicate, weight: 6 },
-  { arbitrary: pooled, weight: 3 },
-  { arbitrary: blocked, weight: 2 },
-  { arbitrary: publish, weight: 5 },
+  ...MASTER_ACTIONS,
 ]

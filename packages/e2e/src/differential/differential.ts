@@ -1,5 +1,6 @@
 import { draw, hasFaults } from './draw.js'
 import { type Caught, totalOf } from './faults.js'
+import { testForHarm } from './harm/harm.js'
 import { FAULT_KINDS, type FaultKind, isFault } from './moments.js'
 import type { DifferentialOptions } from './options.js'
 import {
@@ -9,6 +10,7 @@ import {
   describeProgram,
   hasMetSwitch,
   isProof,
+  print,
 } from './report.js'
 import { Rig, type Verdict } from './rig.js'
 import { shrink } from './shrink.js'
@@ -16,11 +18,10 @@ import { shrink } from './shrink.js'
 /** How many failures of one run are shrunk. The others are printed with their first difference only. */
 const SHRUNK_FAILURES = 3
 
-const print = (text: string): boolean => process.stdout.write(`${text}\n`)
-
 /** Runs the seeds and prints the result. Resolves with whether the run has passed. */
 export const differential = async (options: DifferentialOptions, signal: AbortSignal): Promise<boolean> => {
   const { seeds, mode, jobs, shrinkSeconds } = options
+  if (mode === 'harm') return testForHarm(options, signal)
   await using rig = await Rig.start(mode, signal)
   const verdicts = new Map<number, Verdict>()
   const draws = seeds.map((seed) => ({ seed, drawn: draw(seed, mode) }))

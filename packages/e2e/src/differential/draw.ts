@@ -83,7 +83,7 @@ const anyTimeout: Features = fc.constantFrom({}, { commandTimeout: 300_000 })
 const combining = (base: fc.Arbitrary<ProgramOptions>, ...features: Features[]): fc.Arbitrary<ProgramOptions> =>
   fc.tuple(base, ...features).map((parts) => Object.assign({}, ...parts))
 
-const anyOptions = (mode: Mode): fc.Arbitrary<ProgramOptions> => {
+export const anyOptions = (mode: Mode): fc.Arbitrary<ProgramOptions> => {
   if (mode === 'faults') return fc.record(FAULT_OPTIONS)
   if (mode === 'combined-faults') return combining(fc.record(FAULT_OPTIONS), anyCache, anyTimeout)
   if (mode !== 'combined') return fc.record(OPTIONS)

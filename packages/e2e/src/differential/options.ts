@@ -1,4 +1,5 @@
 import { Option } from 'commander'
+import { HarnessError } from '../errors.js'
 import { readRange } from '../explore/options.js'
 import { wholeNumber } from '../terminal/arguments.js'
 import { commandLine } from '../terminal/command-line.js'
@@ -6,10 +7,11 @@ import { hasFaults, MODES, type Mode } from './draw.js'
 
 interface Values {
   readonly seeds?: string
-  readonly mode: Mode
+  readonly mode: Mode | 'harm'
   readonly jobs?: string
   readonly shrinkSeconds: string
   readonly shrink: boolean
+  readonly control?: true
 }
 
 const COMMAND_LINE = commandLine<Values>('npm run differential --', (command) =>
@@ -22,12 +24,14 @@ const COMMAND_LINE = commandLine<Values>('npm run differential --', (command) =>
     .addOption(
       new Option(
         '--mode <name>',
-        'the client option to turn on, or a random combination; faults is durable: true through crashes and cuts',
+        'the client option to turn on, or a random combination; faults is durable: true through crashes and cuts; ' +
+          'harm is the default client in services that stall, with a healthy master',
       )
-        .choices(MODES)
+        .choices([...MODES, 'harm'])
         .default('default'),
     )
-    .option('--jobs <n>', 'number of programs that run through the same failover (default: 20) or fault (10)')
+    .option('--jobs <n>', 'number of programs that run through the same failover (default: 20), fault or layout (10)')
+    .option('--control', "with --mode harm, turn the write lease off (isolation: 'serve')")
     .option('--shrink-seconds <n>', 'how long to shrink each of the first three failures', '60')
     .addOption(new Option('--shrink').default(true).hideHelp())
     .option('--no-shrink', 'print only the first difference of each failure'),
@@ -37,10 +41,12 @@ export const USAGE: string = COMMAND_LINE.usage
 
 export interface DifferentialOptions {
   readonly seeds: readonly number[]
-  readonly mode: Mode
+  readonly mode: Mode | 'harm'
   readonly jobs: number
   /** 0 turns shrinking off. */
   readonly shrinkSeconds: number
+  /** Whether the mode `harm` runs without the write lease. */
+  readonly isControl: boolean
 }
 
 /** Reads the command line. Returns `undefined` for `--help`, and throws on bad input. */
@@ -49,10 +55,13 @@ export const readOptions = (args: readonly string[]): DifferentialOptions | unde
   const parsed = COMMAND_LINE.parse(args)
   if (parsed === undefined) return undefined
   const { values } = parsed
+  if (values.control && values.mode !== 'harm')
+    throw new HarnessError('OPTIONS_INVALID', '--control needs --mode harm.')
   return {
     seeds: [...new Set((values.seeds ?? `${first}-${first + 59}`).split(',').flatMap(readRange))],
     mode: values.mode,
-    jobs: wholeNumber('jobs', values.jobs ?? (hasFaults(values.mode) ? '10' : '20')),
+    jobs: wholeNumber('jobs', values.jobs ?? (values.mode === 'harm' || hasFaults(values.mode) ? '10' : '20')),
     shrinkSeconds: values.shrink ? wholeNumber('shrink-seconds', values.shrinkSeconds) : 0,
+    isControl: values.control === true,
   }
 }

@@ -80,6 +80,8 @@ export class Program {
   /** The number of commands beyond one per step, which shrinking reduces. */
   bulk = 0
   db: number
+  /** Whether the server has functions, and the user may load them. */
+  hasFunctions: boolean
   isClosed = false
   readonly #sources = new Set<string>()
   readonly #opened = new Set<string>()
@@ -91,6 +93,7 @@ export class Program {
     this.namespace = namespace
     this.db = options.db
     this.version = version
+    this.hasFunctions = version >= 7
     this.fault = fault
     this.open('redis')
   }
@@ -118,7 +121,8 @@ export class Program {
   /** A drawn call on the keys of one connection. */
   call(draw: CallDraw, owner = 'redis', mayBeDiscarded = false): Call {
     const keys = `${this.namespace}${owner}:`
-    return callOf(draw, { keys, version: this.version, serial: ++this.#serial, mayBeDiscarded, sources: this.#sources })
+    const { version, hasFunctions } = this
+    return callOf(draw, { keys, version, hasFunctions, serial: ++this.#serial, mayBeDiscarded, sources: this.#sources })
   }
 
   isOpen(name: string): boolean {

@@ -6,23 +6,31 @@ import type { Signal } from './program.js'
 import type { Verdict } from './rig.js'
 import { sumOf } from './side.js'
 
+export const print = (text: string): boolean => process.stdout.write(`${text}\n`)
+
 const SWITCHES = { switchover: 'switchover()', failover: 'SENTINEL FAILOVER' } as const
 
 const titleOf = (kind: Kind): string => (isFault(kind) ? FAULTS[kind].title : SWITCHES[kind])
 
+/** A program and its first difference, if it has one. */
+export type Finding = Pick<Verdict, 'program' | 'difference'>
+
 /** The first difference of a program, in four lines. */
-export const describeDifference = (seed: number, { drawn, program, difference }: Verdict): string =>
+export const describeFinding = (seed: number, circumstances: string, { program, difference }: Finding): string =>
   program.readable(
     [
-      `seed ${seed} differs through ${titleOf(drawn.kind)}, options ${inspect(unusualOptions(program), { breakLength: 200 })}`,
+      `seed ${seed} differs ${circumstances}, options ${inspect(unusualOptions(program), { breakLength: 200 })}`,
       `  at       ${difference?.where}${difference?.step ? ` of ${difference.step.text}` : ''}`,
       `  client   ${difference?.actual}`,
       `  ioredis  ${difference?.expected}`,
     ].join('\n'),
   )
 
+export const describeDifference = (seed: number, verdict: Verdict): string =>
+  describeFinding(seed, `through ${titleOf(verdict.drawn.kind)}`, verdict)
+
 /** A program as source text, with the step that differs marked. */
-export const describeProgram = ({ program, difference }: Verdict): string =>
+export const describeProgram = ({ program, difference }: Finding): string =>
   program.readable(program.steps.map((step) => `  ${step === difference?.step ? '>' : ' '} ${step.text}`).join('\n'))
 
 /** Whether a switch has held, refused or cut off any command of a program. */

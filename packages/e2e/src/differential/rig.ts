@@ -1,16 +1,12 @@
 import { on } from 'node:events'
-import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import type { Options } from '@switchmaster/client'
-import { Redis } from 'ioredis'
-import type { ClusterNode } from '../cluster/cluster.js'
 import type { ClientPlace } from '../cluster/network.js'
 import type { LocalCluster } from '../drivers/local/cluster.js'
 import { startLocal } from '../drivers/local/start.js'
 import { HarnessError } from '../errors.js'
-import { FOREIGN_SCRIPT } from './calls.js'
 import { type Difference, firstDifference, type Result } from './compare.js'
-import { prepareData, readData } from './data.js'
 import { compile, type Draw, hasFaults, type Mode } from './draw.js'
 import { unexplainedDrops } from './drops.js'
 import { CALM_DOWN_AFTER_MS, type Caught, inflict } from './faults.js'
@@ -20,7 +16,8 @@ import type { OperatorMessage } from './operator.js'
 import { play } from './play.js'
 import { DATABASE_COUNT, type Program, type Signal, type Trace } from './program.js'
 import { Rereads } from './rereads.js'
-import { type Encounters, PATIENCE_MS, Reference, type Side, Subject } from './side.js'
+import { prepare, type Server, serverOf, withData } from './servers.js'
+import { type Encounters, patience, Reference, type Side, Subject } from './side.js'
 
 /** What one program came to. */
 export interface Verdict {
@@ -46,9 +43,6 @@ const FAILOVER_EVENTS: Readonly<Record<string, Moment>> = {
   '+promoted-slave': 'released',
 }
 
-/** The marker of a client with `resend: 'once'`, in any database, with or without the key prefix. */
-const MARKER = /^db\d+ (app:)?switchmaster:once:/
-
 /**
  * The proxy shares the clients' event loop, and accepts one connection per turn. On a busy machine, clients that gave up
  * after the default second would dial faster than it accepts.
@@ -58,46 +52,16 @@ const PATIENT_TIMING = { roleTimeoutMs: 10_000, discoveryTimeoutMs: 30_000 }
 /** A client that has stalled reads its sockets for a few turns of the event loop before it sends. */
 const TURNS_TO_SEND = 6
 
-const patience = (): Promise<void> => sleep(PATIENCE_MS, undefined, { ref: false })
-
 /** Resolves once the clients have not worked off any command for as long as {@link patience} lasts. */
 const standstill = async (subjects: readonly Subject[]): Promise<void> => {
   const backlog = (): number => subjects.reduce((sum, { inFlight }) => sum + inFlight, 0)
   for (let before = Number.POSITIVE_INFINITY; backlog() < before; await patience()) before = backlog()
 }
 
-const withConnection = async <T>({ host, port }: ClusterNode, use: (redis: Redis) => Promise<T>): Promise<T> => {
-  const redis = new Redis({ host, port, protocol: 2, retryStrategy: null })
-  try {
-    return await use(redis)
-  } finally {
-    redis.disconnect()
-  }
-}
-
 /** Waits until every program has done what comes before the switch or fault. */
 const reachStart = async (kind: Kind, servers: LocalCluster, sides: readonly Side[]): Promise<void> => {
   await Promise.race([Promise.all(sides.map(({ waiting }) => waiting.promise)), patience()])
   if (kind === 'flush') await servers.command(servers.master, 'SCRIPT', 'FLUSH')
-}
-
-/** Adds the final data of each program to its trace. */
-const withData = async (
-  { master }: LocalCluster,
-  programs: readonly Program[],
-  played: readonly Omit<Trace, 'data'>[],
-): Promise<readonly Trace[]> => {
-  const stored = await withConnection(master, readData)
-  const hasMarkers = programs.some(({ options }) => options.durable || options.resend === 'once')
-  return played.map((trace, index) => {
-    const { namespace } = programs[index] as Program
-    // A key of no program at all counts for each of them.
-    const isOwn = (key: string): boolean => key.includes(namespace) || !/p\d+:/.test(key)
-    return {
-      ...trace,
-      data: Object.fromEntries(stored.filter(([key]) => isOwn(key) && !(hasMarkers && MARKER.test(key)))),
-    }
-  })
 }
 
 /** A cluster whose master is replaced again and again, and a reference server that stays. */
@@ -113,11 +77,9 @@ export class Rig implements AsyncDisposable {
   readonly #signal: AbortSignal
   #programs = 0
 
-  private constructor(cluster: LocalCluster, reference: LocalCluster, info: string, mode: Mode, signal: AbortSignal) {
-    const field = (name: string): string | undefined => new RegExp(`^${name}:(\\S+)`, 'm').exec(info)?.[1]
-    const valkey = field('valkey_version')
-    this.server = valkey ? `Valkey ${valkey}` : `Redis ${field('redis_version')}`
-    this.#version = Number.parseFloat(field('redis_version') ?? '')
+  private constructor(cluster: LocalCluster, reference: LocalCluster, server: Server, mode: Mode, signal: AbortSignal) {
+    this.server = server.title
+    this.#version = server.version
     this.#cluster = cluster
     this.#reference = reference
     this.#mode = mode
@@ -134,8 +96,14 @@ export class Rig implements AsyncDisposable {
     const failing = { network: 'proxied', failoverTimeoutMs: 3000 } as const
     const reference = await startLocal({ ...settings, replicas: 0, sentinels: 1 })
     try {
-      const info = String(await reference.command(reference.master, 'INFO', 'server'))
-      return new Rig(await startLocal({ ...settings, ...(hasFaults(mode) && failing) }), reference, info, mode, signal)
+      const server = await serverOf(reference)
+      return new Rig(
+        await startLocal({ ...settings, ...(hasFaults(mode) && failing) }),
+        reference,
+        server,
+        mode,
+        signal,
+      )
     } catch (error) {
       await reference.close()
       throw error
@@ -165,7 +133,7 @@ export class Rig implements AsyncDisposable {
     })
     const subjects = runs.map(({ subject }) => subject)
     const programs = runs.map(({ program }) => program)
-    await this.#prepare(cluster, programs)
+    await prepare(cluster, programs, this.#version)
     try {
       const deadline = progress.until('healthy').then(() => standstill(subjects))
       const playAll = () => Promise.all(runs.map(({ program, subject }) => play(program, subject, deadline)))
@@ -220,7 +188,7 @@ export class Rig implements AsyncDisposable {
   ): Promise<readonly Result[]> {
     const site = { cluster: this.#reference, progress: new Progress() }
     const sides = programs.map(({ options, namespace }) => new Reference(options, namespace, site))
-    await this.#prepare(site.cluster, programs)
+    await prepare(site.cluster, programs, this.#version)
     try {
       const limit = site.progress.until('healthy').then(patience)
       const following = Promise.all(
@@ -235,16 +203,6 @@ export class Rig implements AsyncDisposable {
     } finally {
       await Promise.all(sides.map((side) => side.dispose()))
     }
-  }
-
-  async #prepare(servers: LocalCluster, programs: readonly Program[]): Promise<void> {
-    const { master, replicas } = servers
-    const reached = await withConnection(master, async (redis) => {
-      await prepareData(redis, programs, this.#version)
-      return redis.wait(replicas.length, PATIENCE_MS)
-    })
-    if (reached < replicas.length) throw new HarnessError('TIMED_OUT', 'The replicas did not receive the initial data.')
-    await Promise.all(servers.nodes.map((node) => servers.command(node, 'SCRIPT', 'LOAD', FOREIGN_SCRIPT)))
   }
 
   async #inflict(

@@ -5,6 +5,7 @@ import { Redis as IORedis } from 'ioredis'
 import { isReplyTimeout } from '../cluster/link.js'
 import type { ClientPlace } from '../cluster/network.js'
 import type { LocalCluster } from '../drivers/local/cluster.js'
+import { HarnessError } from '../errors.js'
 import { until } from '../until.js'
 import { definedScripts } from './calls.js'
 import type { Drop, Moment, Progress } from './moments.js'
@@ -25,6 +26,8 @@ export interface ProgramOptions {
   readonly replyMapping?: 'legacy' | 'resp3'
   readonly durable?: NonNullable<Options['durable']>
   readonly cache?: NonNullable<Options['cache']>
+  readonly username?: string
+  readonly password?: string
   /** The client ignores the sentinels' early news, and learns of a switchover when the old master refuses a write. */
   readonly unaware: boolean
 }
@@ -47,7 +50,8 @@ export interface Mishaps {
 
 /** The servers of one side, and the progress of what happens to them. */
 export interface Site {
-  readonly cluster: LocalCluster
+  /** A program in a process of its own has no access to the servers. */
+  readonly cluster?: LocalCluster
   readonly progress: Progress
   /** Whether connections fail here. */
   readonly isFaulty?: boolean
@@ -69,6 +73,8 @@ type Policy = 'safe' | 'all' | 'none'
 
 /** How long a wait that must not time out may take. */
 export const PATIENCE_MS = 20_000
+
+export const patience = (): Promise<void> => sleep(PATIENCE_MS, undefined, { ref: false })
 
 /** What a program runs on: the client under test, or the reference. */
 export abstract class Side {
@@ -152,7 +158,7 @@ export abstract class Side {
 
   /** Waits until the master lists the connection with this name as blocked on a key. */
   async blocked(connectionName: string): Promise<void> {
-    const { cluster } = this.site
+    const cluster = this.#cluster
     const line = new RegExp(` name=${connectionName} .* flags=\\w*b.* cmd=(b|xread)`)
     const isBlocked = async (): Promise<true | undefined> =>
       line.test(String(await cluster.command(cluster.master, 'CLIENT', 'LIST'))) || undefined
@@ -164,6 +170,14 @@ export abstract class Side {
     await until(() => this.connection(name).ping(), { timeoutMs: PATIENCE_MS, what: 'a reply to PING' })
   }
 
+  /** Blocks the event loop, if the program has a process of its own. */
+  stall(_ms: number): void {}
+
+  /** A program with a process of its own exits in the tick of this write. Any other waits for it. */
+  async exitAfter(write: () => Promise<unknown>): Promise<void> {
+    await write()
+  }
+
   async dispose(): Promise<void> {
     for (const redis of this.connections.values()) redis.disconnect()
   }
@@ -171,11 +185,19 @@ export abstract class Side {
   /** Plain ioredis on the current master. Its auto-pipelining lets SELECT, MULTI and pipelines overtake earlier commands, so it stays off. */
   protected plain({ commandTimeout: _, isBystander, ...own }: Opening = {}): IORedis {
     const { protocol, db, keyPrefix, lazyConnect, enableOfflineQueue, stringNumbers = false } = this.options
-    const { host, port } = this.site.cluster.master
+    const { host, port } = this.#cluster.master
     const replyMapping = (this.options.replyMapping ?? 'legacy') as 'legacy'
     const shared = { protocol, db, keyPrefix, lazyConnect, enableOfflineQueue, stringNumbers, replyMapping }
+    const { username, password } = this.options
+    // The ready check prints a warning for each connection of a user without INFO.
+    const user = username && password ? { username, password, enableReadyCheck: false } : {}
     // A bystander connects at once, while it is at its own place.
-    return new IORedis({ host, port, ...shared, ...own, ...(isBystander && { lazyConnect: false }) })
+    return new IORedis({ host, port, ...shared, ...user, ...own, ...(isBystander && { lazyConnect: false }) })
+  }
+
+  get #cluster(): LocalCluster {
+    if (this.site.cluster) return this.site.cluster
+    throw new HarnessError('OPTIONS_INVALID', 'This step must run in the process that has started the servers.')
   }
 
   protected opened(_name: string, _redis: IORedis): void {}

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest'
+import { COMBINATIONS } from '../../../../src/differential/harm/draw.js'
+import { runDifferential } from '../run.js'
+
+test('the default client does no harm with any habit, layout and user', { timeout: 30 * 60_000 }, async ({
+  signal,
+}) => {
+  const { code, output } = await runDifferential(
+    ['--mode', 'harm', '--seeds', `1-${COMBINATIONS}`, '--no-shrink'],
+    signal,
+  )
+  expect(output).toContain(`${COMBINATIONS} of ${COMBINATIONS} seeds equal`)
+  expect(code).toBe(0)
+})
