@@ -117,7 +117,7 @@ const SENTINELS_SHARE = 0.62
  * The time for an answer is counted in steps. A step that took longer than planned counts for at most `most`, because the
  * process has stalled in it, perhaps together with the proxy or the machine that carries the answer.
  */
-const LISTENING = { step: 0.17, most: 0.34 }
+const LISTENING = { step: 0.17, most: 0.25 }
 
 /**
  * A step in which the master does not answer either counts this much. It shows a pause of the whole network rather than a
@@ -170,11 +170,10 @@ const reviewValid = (before: Idle | Running, facts: LeaseFacts, policy: LeasePol
     return running({ askedAt: now, listened: 0 }, [...ask, 'sentinels'], now + LISTENING.step * answerMs)
   // Timers run before sockets are read, so the lease expires only in the review after its time is over.
   if (earlier.listened >= 1) return expire(incident && now < incident.endsAt ? incident : undefined, earlier, now)
-  const elapsedMs = now - reviewedAt
   const isMasterSilent =
     facts.lastWriteAt < reviewedAt && facts.masterSilentSince + latencyOf(facts) <= reviewedAt + TIMER_MS
   const weight = isMasterSilent ? SILENT_MASTER_WEIGHT : 1
-  const listened = earlier.listened + Math.min((weight * elapsedMs) / answerMs, LISTENING.most)
+  const listened = earlier.listened + weight * Math.min((now - reviewedAt) / answerMs, LISTENING.most)
   const stepMs = Math.max(TIMER_MS, Math.min(LISTENING.step, (1 - listened) / weight) * answerMs)
   return running({ ...earlier, listened }, ['replicas'], now + stepMs)
 }
