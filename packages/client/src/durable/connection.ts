@@ -96,7 +96,6 @@ export class WaitConnection {
     const { client } = this.connection
     borrowScript(client, this.#parent.client, name)
     return commandsThrough(client, (command) => {
-      Object.assign(command, { args: command.args.map((arg) => (Buffer.isBuffer(arg) ? Buffer.from(arg) : arg)) })
       markUnsent(command, undefined)
       database.known.then(() => this.#issue(command, database.expected)).catch((error) => command.reject(error))
       return command.promise

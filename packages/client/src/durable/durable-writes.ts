@@ -4,6 +4,7 @@ import { SwitchmasterError } from '../base/errors.js'
 import { blockingMs, blocks } from '../commands/blocking.js'
 import { type Adapter, connectionClosed } from '../ioredis/adapter.js'
 import { ownCommand } from '../ioredis/command.js'
+import { spreadable } from '../ioredis/method-arguments.js'
 import { commandsThrough, type Method } from '../ioredis/views.js'
 import { type ReplicaCount, resolveDurable } from '../options/once.js'
 import type { Options } from '../options/types.js'
@@ -41,7 +42,7 @@ const LONG_BLOCK_MS = 1000
 const RECHECK_MS = 70
 
 const call = (commands: object, name: string, args: readonly unknown[], attempt: Attempt): Promise<unknown> => {
-  attempt.write = Reflect.apply(Reflect.get(commands, name) as Method, commands, args) as Promise<unknown>
+  attempt.write = Reflect.apply(Reflect.get(commands, name) as Method, commands, spreadable(args)) as Promise<unknown>
   return attempt.write
 }
 

@@ -1,8 +1,10 @@
 import type { Clock } from '../base/clock.js'
+import { reading } from '../base/reading.js'
 import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
+import type { SampledItem } from '../delivery/retry/tail.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import type { Item, Sendable } from '../ioredis/command.js'
+import type { Sendable } from '../ioredis/command.js'
 import type { Send, Stage, Status } from '../ioredis/stage.js'
 import { encodeCommand } from '../server/exchange.js'
 import { type MasterRole, parseMasterRole } from '../server/replication.js'
@@ -12,7 +14,7 @@ import { mayChange } from './change.js'
 const ROLE = encodeCommand(['ROLE'])
 
 /** A command that has a ROLE behind it on the wire has the time at which both were written. */
-type Trailed = Item & { roleSentAt?: number }
+type Trailed = SampledItem & { roleSentAt?: number }
 
 export interface TrailingRoleParts {
   readonly redis: Adapter
@@ -50,7 +52,8 @@ export class TrailingRole implements Stage {
   /** Passes a command on, with a ROLE behind it if one is due. None is while the process writes at a high rate. */
   forward(command: Sendable, stream: unknown, next: Send, isRateHigh: boolean): unknown {
     if (specOf(command).subscription) this.#hasSubscribed = true
-    const isWanted = !isRateHigh && !this.#isPlanned && this.#isWanted(command)
+    // A process that is busy in every turn reads its replies late, and needs the offset to show that they were timely.
+    const isWanted = (!isRateHigh || reading.isPinging) && !this.#isPlanned && this.#isWanted(command)
     const writes = isWanted ? this.#parts.connector.joinedWrites : undefined
     if (writes === undefined) return next(command, stream)
     this.#isPlanned = true
@@ -71,8 +74,10 @@ export class TrailingRole implements Stage {
     this.#answered = undefined
     if (answered === this.#last) this.#last = undefined
     const role = parseMasterRole(reply)
-    if (role) this.#parts.sampled(role, answered.roleSentAt)
-    else this.#parts.connector.permissions.note('role', reply)
+    if (role) {
+      answered.offsetBehind = role.offset
+      this.#parts.sampled(role, answered.roleSentAt)
+    } else this.#parts.connector.permissions.note('role', reply)
     return true
   }
 

@@ -371,7 +371,7 @@ class Collector {
     const entries = this.#late
     this.#late = []
     if (!this.#hasSurvived) return
-    this.#hasSurvived = await this.survival.run()
+    this.#hasSurvived = await this.survival.run(() => this.tail.offsetBehind(entries.at(-1) as Entry))
     if (!this.#hasSurvived) {
       this.survival.whenCalledOff(() => this.#clear())
       return this.#parts.onUnproven()

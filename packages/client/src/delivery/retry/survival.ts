@@ -3,8 +3,7 @@ import { afterSteps } from '../../base/clock.js'
 import { sleep } from '../../base/sleep.js'
 import { serverOf } from '../../server/description.js'
 import { hasAll, isSuccessor, type ReplicationInfo } from '../../server/replication.js'
-import type { Identity } from '../../server/role.js'
-import { askOnce } from '../../server/role.js'
+import { askOnce, type Identity } from '../../server/role.js'
 import type { DeliveryOptions } from '../options.js'
 import { ATTEMPTS } from './node-check.js'
 
@@ -41,10 +40,10 @@ export class SurvivalCheck {
   }
 
   /**
-   * Resolves with `true` if the next master has everything that the node has executed so far, or if the failover ends
-   * without a switch. It waits no longer than a held write does, and never rejects.
+   * Resolves with `true` if the next master has what the node has executed so far, or up to the offset `needed`, or if the
+   * failover ends without a switch. It waits no longer than a held write does, and never rejects.
    */
-  async run(): Promise<boolean> {
+  async run(needed: () => number): Promise<boolean> {
     const { connector, clock } = this.#parts
     const { watch } = connector
     this.#stopWatching ??= watch.onChange(this.#changed)
@@ -55,7 +54,7 @@ export class SurvivalCheck {
       if (this.#limit.signal.aborted || connector.isDisconnecting) return false
       const isMaster = old?.role === 'master'
       const next = isMaster ? await this.#ask(this.isReplaced ? watch.master : watch.candidate) : undefined
-      const verdict = old ? hasSurvived(old, next?.replication) : false
+      const verdict = old ? hasSurvived({ ...old, offset: Math.min(old.offset, needed()) }, next?.replication) : false
       // Until the switch, the failover can still be called off.
       if (verdict || (verdict === false && this.isReplaced)) return verdict
       await sleep(clock, POLL_MS)

@@ -22,9 +22,12 @@ export interface Refused {
   readonly isMessage?: true
 }
 
+/** A command in flight. If a ROLE follows it on the wire, it gets the master's offset from that reply. */
+export type SampledItem = Item & { offsetBehind?: number }
+
 /** A command of the tail, with its reply once that has arrived. */
 export interface Entry {
-  readonly item: Item
+  readonly item: SampledItem
   reply?: { readonly value: unknown } | { readonly error: Error }
   refused?: Refused | undefined
   /** It has written on a master that was being replaced, and there is no proof yet that the next master has that write. */
@@ -65,6 +68,12 @@ export class Tail {
 
   get entries(): Entry[] {
     return [...this.#entries.values()]
+  }
+
+  /** An offset at which the master had executed this entry and all before it; `Infinity` if no reply has shown one. */
+  offsetBehind(entry: Entry): number {
+    const { entries } = this
+    return entries.slice(entries.indexOf(entry)).find(({ item }) => item.offsetBehind)?.item.offsetBehind ?? Infinity
   }
 
   get groups(): Group[] {

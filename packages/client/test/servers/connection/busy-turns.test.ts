@@ -1,3 +1,4 @@
+import { connect } from 'node:net'
 import { Redis } from '@switchmaster/client'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { startLocal } from '../../../../e2e/src/index.js'
@@ -10,7 +11,7 @@ const cluster = await startLocal({ replicas: 1, sentinels: 3, downAfterMs: 30_00
 afterAll(() => cluster.close())
 
 /** Blocks the event loop, and leaves the processor to the servers. */
-const block = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, SLICE_MS)
+const block = (ms = SLICE_MS): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
 
 it.for([
   ['setImmediate', (work: () => void) => setImmediate(work)],
@@ -39,4 +40,35 @@ it.for([
   }
   // The first writes find out that the program is busy.
   expect(taken.filter((each) => each <= 1).length, taken.join()).toBeGreaterThan(WRITES / 2)
+})
+
+it('acknowledges the writes from before a failover that takes place within one of many busy turns', async () => {
+  const redis = new Redis(optionsFor(cluster))
+  const sentinel = connect(cluster.sentinels[0].port, cluster.sentinels[0].host)
+  const master = connect(cluster.master.port, cluster.master.host)
+  onTestFinished(() => {
+    master.destroy()
+    sentinel.destroy()
+    redis.disconnect()
+  })
+  await redis.ping()
+  await cluster.waitHealthy({ hurry: true })
+  const failOverUnseen = (): void => {
+    sentinel.write(`SENTINEL FAILOVER ${cluster.masterName}\r\n`)
+    block(1000)
+    // With this write of another client, the offsets cannot show that ours have survived.
+    master.write('INCR other\r\n')
+    block()
+  }
+  const writes: Promise<unknown>[] = []
+  await new Promise<void>((resolve) => {
+    const work = (left: number): void => {
+      setImmediate(() => (left > 0 ? work(left - 1) : resolve()))
+      block()
+      if (left === 0) failOverUnseen()
+      writes.push(redis.incr('turns').catch(String))
+    }
+    setImmediate(work, WRITES)
+  })
+  expect(await Promise.all(writes)).toEqual(writes.map((_, index) => index + 1))
 })
