@@ -243,9 +243,13 @@ export class Sampler {
     SideConnection.open(subscriber.client.endpoint(subscriber.address), signal, async (connection) => {
       this.#connection = connection
       const socket = connection.socket.unref()
-      const { replies } = await connection.send([['INFO', 'server']], signal)
+      // This WAIT returns at once. It reveals a denial before the lease depends on the command.
+      const probe = this.mayWait ? [['WAIT', '0', '1']] : []
+      const { replies, authError } = await connection.send([['INFO', 'server'], ...probe], signal)
       signal.throwIfAborted()
+      if (authError) throw authError
       this.#permissions.note('info', replies[0])
+      this.#permissions.note('wait', replies[1])
       if (parseInfo(replies[0]).run_id !== this.#runId) throw new Error('a different server now has this address')
       readReplies(socket, (reply) => this.#received(reply))
       socket.on('close', fail).resume()

@@ -49,11 +49,12 @@ export class TrailingRole implements Stage {
     return this.#last !== undefined
   }
 
-  /** Passes a command on, with a ROLE behind it if one is due. None is while the process writes at a high rate. */
+  /** Passes a command on, with a ROLE behind it if one is due. Frequent writes usually do without. */
   forward(command: Sendable, stream: unknown, next: Send, isRateHigh: boolean): unknown {
     if (specOf(command).subscription) this.#hasSubscribed = true
-    // A process that is busy in every turn reads its replies late, and needs the offset to show that they were timely.
-    const isWanted = (!isRateHigh || reading.isPinging) && !this.#isPlanned && this.#isWanted(command)
+    // The last writes before a promotion need their exact offset. A process that is busy in every turn sees that too late.
+    const isDue = !isRateHigh || this.#parts.connector.watch.isFailingOver || reading.isPinging
+    const isWanted = isDue && !this.#isPlanned && this.#isWanted(command)
     const writes = isWanted ? this.#parts.connector.joinedWrites : undefined
     if (writes === undefined) return next(command, stream)
     this.#isPlanned = true
