@@ -74,7 +74,7 @@ export class Delivery implements Stage {
     const gate: Gate = new Gate({
       ...options,
       tally,
-      send: writer.send,
+      send: (command, stream) => (this.#rejectIfWaived(command) ? command.promise : writer.send(command, stream)),
       isCollecting,
       reject,
       queued: () => unsent.size,
@@ -110,7 +110,7 @@ export class Delivery implements Stage {
 
   send(command: Sendable, stream: unknown, next: Send): unknown {
     if (this.#options.redis.queues.inFlight.length === 0) this.#outage.active()
-    if (this.#isOrdinary(command)) return next(command, stream)
+    if (this.#isOrdinary(command)) return this.#rejectIfWaived(command) ? command.promise : next(command, stream)
     const transaction = transactionOf(command)
     if (!transaction?.isBroken || stream !== undefined) return this.gate.pass(command, stream)
     this.#writer.rejectMember(command, transaction)
@@ -197,6 +197,14 @@ export class Delivery implements Stage {
 
   get #table(): CommandTable {
     return this.#options.connector.watch.facts.commands
+  }
+
+  /** Returns whether it has rejected the command. One that may have run goes on, because the error would deny that. */
+  #rejectIfWaived(command: Sendable): boolean {
+    const { leaseError } = historyOf(command)
+    if (!leaseError || this.#options.connector.watch.lease.status !== 'waived' || mayHaveRun(command)) return false
+    rejectQuietly(command, leaseError())
+    return true
   }
 
   /** On a healthy connection, only transactions and XREAD need attention. */

@@ -163,7 +163,7 @@ export class Gate {
   }
 
   #admit(item: Item & Partial<HeldItem>, limits: Limits): unknown {
-    const { redis, send, reject, tally, connector, policy, clock } = this.#parts
+    const { redis, send, reject, tally, connector, clock } = this.#parts
     const { command, stream } = item
     if (!this.isClosed) return send(command, stream)
     const kind = this.#kindOf(command)
@@ -180,7 +180,7 @@ export class Gate {
       maxHeldBytes: limits.maxHeldBytes - queued.bytes,
     }
     // A full buffer waives the lease instead of rejecting, unless the writes are durable.
-    if (this.#state.type === 'unleased' && !policy.leaseLimit && !this.#held.fits(sizeOf(command), room))
+    if (this.#state.type === 'unleased' && this.#mayWaive(command) && !this.#held.fits(sizeOf(command), room))
       connector.watch.lease.waive()
     if (!this.isClosed) return send(command, stream)
     const overflow = this.#held.add(held, room, kind)
@@ -194,35 +194,46 @@ export class Gate {
       record(command, { wasHeld: true })
     }
     redis.startTimeout(command)
-    this.#tellLease()
+    this.#tellLease([held])
     return command.promise
   }
 
   /** The lease's time limit runs from the first command that waits for it. */
-  #tellLease(): void {
+  #tellLease(waiting: readonly Item[] = this.#held.items): void {
     const { connector, policy, clock } = this.#parts
     const { type } = this.#state
     if (this.#held.commands === 0 || (type !== 'unleased' && type !== 'isolated')) return
     const limit = policy.leaseLimit
     if (limit && type === 'unleased')
       this.#stopWaiting ??= clock.after(LEASE_CHECK_MS, () => this.#rejectUnleased(limit))
-    connector.watch.lease.held(limit === undefined)
+    connector.watch.lease.held(!limit && waiting.some(({ command }) => this.#mayWaive(command)))
+  }
+
+  /** Neither a durable write nor a command that confirms one is a reason to go without the lease. */
+  #mayWaive(command: Sendable): boolean {
+    return !this.#parts.policy.leaseLimit && !historyOf(command).leaseError && !command.isOwn
   }
 
   /** Rejects the commands that have waited for the lease up to their limit, and sends those that waited only behind them. */
   #rejectUnleased({ ms, error }: NonNullable<RetryPolicy['leaseLimit']>): void {
-    const { clock, send, reject } = this.#parts
+    const { clock, reject } = this.#parts
     const now = clock.now()
     const isOverdue = (item: HeldItem | undefined): boolean => now - (item?.since ?? now) >= ms
     this.#stopWaiting = undefined
     if (isOverdue(this.#held.items[0])) {
       const items = this.#held.take()
       const count = withWholePipeline(items, items.findLastIndex(isOverdue) + 1)
-      for (const { command, stream, context } of items.slice(0, count)) {
-        if (this.#goesAhead(command, stream, this.#kindOf(command))) context(() => send(command, stream))
-        else reject(command, error())
+      // The commands behind a rejected SELECT would reach another database than the one that they were issued for.
+      let hasLostSelect = false
+      for (const [index, item] of items.entries()) {
+        const { command, stream } = item
+        if (!hasLostSelect && (index >= count || this.#goesAhead(command, stream, this.#kindOf(command))))
+          this.#readmit([item])
+        else {
+          reject(command, error())
+          hasLostSelect ||= selectedBy(command) !== undefined
+        }
       }
-      this.#readmit(items.slice(count))
     }
     this.#tellLease()
   }

@@ -19,6 +19,8 @@ interface History {
   isExamined?: true
   /** The server has replied to it with an error. */
   hasFailedOnServer?: true
+  /** It must not be sent without a write lease, and gets this error once other commands have waived that. */
+  leaseError?: () => Error
   /** When a blocking command that is retried began to wait. */
   waitingSince?: number | undefined
   /** How often it was refused, and when first. */

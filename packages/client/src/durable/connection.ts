@@ -92,10 +92,11 @@ export class WaitConnection {
    * The commands for a write that the main connection cannot take. `name` may be a defined script. The command is built during
    * the call, because the caller may change its arguments afterwards, and is issued once its database is known.
    */
-  commandsFor(name: string, database: Database): object {
+  commandsFor(name: string, database: Database, prepare: (command: Sendable) => void): object {
     const { client } = this.connection
     borrowScript(client, this.#parent.client, name)
     return commandsThrough(client, (command) => {
+      prepare(command)
       markUnsent(command, undefined)
       database.known.then(() => this.#issue(command, database.expected)).catch((error) => command.reject(error))
       return command.promise

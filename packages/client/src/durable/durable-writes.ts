@@ -2,8 +2,9 @@ import { sameAddress } from '../base/address.js'
 import { afterReading, type Clock, nextTick, systemClock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { blockingMs, blocks } from '../commands/blocking.js'
+import { record } from '../delivery/history.js'
 import { type Adapter, connectionClosed } from '../ioredis/adapter.js'
-import { ownCommand } from '../ioredis/command.js'
+import { ownCommand, type Sendable } from '../ioredis/command.js'
 import { spreadable } from '../ioredis/method-arguments.js'
 import { commandsThrough, type Method } from '../ioredis/views.js'
 import { type ReplicaCount, resolveDurable } from '../options/once.js'
@@ -63,6 +64,8 @@ export class DurableWrites implements SideConnections {
   #probe: OffsetProbe | undefined
   readonly #backupProbes = new Map<ReplicaCount, OffsetProbe>()
   #pending = 0
+  /** The replicas of the call whose command is being built. */
+  #calling: ReplicaCount = 1
   /** Writes on the second connection that are unanswered; later ones follow them there, to stay in order. */
   #diverted = 0
   #divertedTo: WaitConnection | undefined
@@ -75,7 +78,7 @@ export class DurableWrites implements SideConnections {
     this.#clock = clock
     this.replicas = new ReplicaCounter(connector, clock, { isStrictOnRequest: false })
     this.#main = commandsThrough(client, (command) =>
-      client.sendCommand(Object.assign(command, { isRouted: true }) as never),
+      client.sendCommand(Object.assign(this.#requireLease(command), { isRouted: true }) as never),
     )
     session.shutdown.attach(this)
   }
@@ -103,6 +106,7 @@ export class DurableWrites implements SideConnections {
     const { replicas, timeoutMs } = attempt
     const since = this.#clock.now()
     this.#pending++
+    this.#calling = replicas
     try {
       // The second connection is opened while the write is under way.
       const own = this.#session.isOpen ? this.#connect(replicas) : undefined
@@ -144,7 +148,7 @@ export class DurableWrites implements SideConnections {
       if (isResyncing || isPartitioned || this.#option) {
         const { required } = this.replicas.available(replicas)
         const unsent = isPartitioned
-          ? notLeased(required, timeoutMs)
+          ? notLeased(required)
           : notEnough(required, 0, isResyncing ? 'a replica is resynchronizing' : `after ${timeoutMs} ms`)
         const isWithdrawn = attempt.write === undefined || delivery?.giveUp(attempt.write, unsent) === true
         attempt.isRejected = isWithdrawn || this.#option !== undefined
@@ -154,6 +158,11 @@ export class DurableWrites implements SideConnections {
     }
     let cancel = afterReading(this.#clock, timeoutMs, check)
     return () => cancel()
+  }
+
+  readonly #requireLease = (command: Sendable): Sendable => {
+    const replicas = this.#calling
+    return record(command, { leaseError: () => notLeased(this.replicas.available(replicas).required) })
   }
 
   /** The replicas that the option `durable` requires. */
@@ -183,7 +192,7 @@ export class DurableWrites implements SideConnections {
     args: readonly unknown[],
     attempt: Attempt,
   ): Promise<unknown> {
-    const commands = connection.commandsFor(name.replace(/Buffer$/, ''), this.#session.database)
+    const commands = connection.commandsFor(name.replace(/Buffer$/, ''), this.#session.database, this.#requireLease)
     this.#diverted++
     try {
       return await call(commands, name, args, attempt)

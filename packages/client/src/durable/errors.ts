@@ -109,11 +109,10 @@ export const notEnough = (asked: number, available: number, reason?: string): Du
     available,
   )
 
-export const notLeased = (asked: number, timeoutMs: number): DurabilityError =>
+export const notLeased = (asked: number): DurabilityError =>
   new DurabilityError(
     'NOT_ENOUGH_REPLICAS',
-    `the command was not sent within ${timeoutMs} ms (${LEASE_EXPIRED}): retry when the replicas or the sentinels are ` +
-      'reachable again',
+    `the command was not sent (${LEASE_EXPIRED}): retry when the replicas or the sentinels are reachable again`,
     asked,
     0,
   )

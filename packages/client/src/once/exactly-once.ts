@@ -74,7 +74,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     this.#doubtMs = durable?.timeoutMs ?? DURABLE_TIMEOUT_MS
     this.leaseLimit = durable && {
       ms: durable.timeoutMs,
-      error: () => notLeased(this.#replicas.available(durable.replicas).required, durable.timeoutMs),
+      error: () => notLeased(this.#replicas.available(durable.replicas).required),
     }
   }
 

@@ -176,16 +176,25 @@ it('durable writes wait or time out, also after another client has waived the le
   const unsent = { code: 'NOT_ENOUGH_REPLICAS', outcome: 'not-executed' }
   const results = Promise.allSettled([
     method.incr('unsent'),
+    plain.durable({ replicas: 1, timeoutMs: 60_000 }).incr('unsent'),
     brief.incr('unsent'),
     brief.multi().incr('unsent').exec(),
     brief.get('unsent'),
   ])
-  expect(await results).toMatchObject([{ reason: unsent }, { reason: unsent }, { reason: unsent }, { value: null }])
+  expect(await results).toMatchObject([
+    { reason: unsent },
+    { reason: unsent },
+    { reason: unsent },
+    { reason: unsent },
+    { value: null },
+  ])
   expect([await write, plain.stats().lease.state]).toEqual([expect.any(Number), 'waived'])
-  await expect(method.incr('n')).rejects.toMatchObject({
-    code: 'DURABILITY_NOT_REACHED',
-    message: expect.stringContaining('lease'),
-  })
+  await expect(method.incr('unsent')).rejects.toMatchObject(unsent)
+  const selecting = brief.pipeline().select(3).incr('unsent').exec()
+  await elapse(400)
+  const behindSelect = brief.get('unsent').catch(codeOf)
+  await selecting
+  expect(await behindSelect).toBe(unsent.code)
   expect(await plain.mget('patient', 'unsent')).toEqual([null, null])
 
   await resume()
@@ -220,4 +229,27 @@ it('a short pause of the whole network holds no write', async () => {
   for (const end = performance.now() + 450; performance.now() < end; await elapse(10)) writes.push(redis.incr('n'))
   await cluster.heal()
   expect([(await Promise.all(writes)).at(-1), redis.stats().held]).toEqual([51 + writes.length, 0])
+})
+
+it('calls of durable() alone never waive the lease', async () => {
+  await using cluster = await startLocal({ sentinels: 1, downAfterMs: 20_000 })
+  await using redis = open(optionsFor(cluster, { failover: { leaseTimeoutMs: 100 } }))
+  await redis.incr('n')
+  const resume = await freeze(cluster, [...cluster.sentinels, ...cluster.replicas.slice(1)])
+  await redis.incr('n')
+  await until(() => redis.stats().lease.state === 'expired' || undefined, { timeoutMs: 5000, what: 'the expiry' })
+  const [brief, patient] = [400, 20_000].map((timeoutMs) =>
+    redis.durable({ replicas: 1, timeoutMs }).incr('n').catch(codeOf),
+  )
+  expect([await brief, redis.stats().lease.state]).toEqual(['NOT_ENOUGH_REPLICAS', 'expired'])
+  await resume()
+  expect(await patient).toBe(3)
+})
+
+it('a single write reveals that the user may not call WAIT', async () => {
+  await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
+  await cluster.command(cluster.master, 'ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '+@all', '-wait')
+  await using redis = open(optionsFor(cluster, { username: 'app', password: 'secret' }))
+  await redis.incr('n')
+  await expect.poll(() => redis.stats().lease.state, { timeout: 5000 }).toBe('off')
 })
