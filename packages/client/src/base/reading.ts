@@ -60,6 +60,7 @@ export class Reading {
   #turnAwaitedAt = 0
   /** Whether the last turn that was observed took too long to leave the reading recent. */
   #isBusy = false
+  #hasPingedAhead = false
   #turnsUnasked = 0
   #turnsWaited = 0
   #waiting: Array<() => void> = []
@@ -110,7 +111,7 @@ export class Reading {
   }
 
   readonly #turn = (): void => {
-    this.#isTurning = false
+    this.#isTurning = this.#hasPingedAhead = false
     this.#readUntil = Math.max(this.#readUntil, this.#turnedAt)
     const now = this.#now()
     // A part of a turn can show that the program is busy, but only a whole one that it is not.
@@ -163,8 +164,10 @@ export class Reading {
       else if (this.#waiting.length === 0) this.#round = undefined
       else if (number < MOST_ROUNDS) this.#ping(number + 1, round.expected)
       else this.#release(now)
-      // Only the turns can end the pings.
-      if (this.#isTurning) this.#pingIfBusy()
+      // Only the turns can end the pings. Those on a closed socket fail at once, and would never let a turn begin.
+      if (!this.#isTurning || this.#hasPingedAhead) return
+      this.#hasPingedAhead = true
+      this.#pingIfBusy()
     }
     for (const reply of replies) reply.then(read, read)
   }

@@ -148,3 +148,16 @@ describe('a program that is busy in every turn', () => {
     expect(new Set(ages)).toEqual(new Set([0]))
   })
 })
+
+it('lets the loop turn in a busy program whose pings fail at once', async () => {
+  let [now, pings] = [0, 0]
+  const reading = new Reading(() => now)
+  reading.addSource(() => (++pings < 1000 ? [Promise.reject(new Error('closed'))] : []))
+  for (let turn = 0; turn < 5; turn++) {
+    reading.whenRecent(() => {})
+    now += 100
+    await new Promise((resolve) => globalThis.setImmediate(resolve))
+  }
+  expect(pings).toBeGreaterThan(0)
+  expect(pings).toBeLessThan(50)
+})
