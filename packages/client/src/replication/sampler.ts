@@ -244,7 +244,7 @@ export class Sampler {
       this.#connection = connection
       const socket = connection.socket.unref()
       // This WAIT returns at once. It reveals a denial before the lease depends on the command.
-      const probe = this.mayWait ? [['WAIT', '0', '1']] : []
+      const probe = this.mayWait && subscriber.mayDefer ? [['WAIT', '0', '1']] : []
       const { replies, authError } = await connection.send([['INFO', 'server'], ...probe], signal)
       signal.throwIfAborted()
       if (authError) throw authError

@@ -19,7 +19,7 @@ const sampleFrom = async (chunks: readonly string[], runId = 'abc'): Promise<Sam
     peer.on('error', () => {})
     peer.on('data', async (data) => {
       for (const chunk of String(data).includes('server')
-        ? [encodeWord(`run_id:${runId}\r\n`), ':1\r\n']
+        ? [encodeWord(`run_id:${runId}\r\n`)]
         : [encodeWord(''), ...chunks]) {
         peer.write(chunk)
         await delay(5)
