@@ -336,7 +336,7 @@ export class Sampler {
 
   readonly #followUp = (): void => {
     const clock = this.#clock
-    const leftMs = Math.floor(this.#lastWriteAt + FLUSH_MS - clock.now())
+    const leftMs = Math.ceil(this.#lastWriteAt + FLUSH_MS - clock.now())
     if (leftMs <= 0) this.#followUps--
     if (leftMs <= 0 && this.#mayAsk) this.#ask(0)
     this.#cancelFollowUp = this.#followUps > 0 ? clock.after(leftMs > 0 ? leftMs : FLUSH_MS, this.#followUp) : undefined

@@ -178,7 +178,9 @@ test('fifty clients of one process send at most 100 extra commands a second', LO
   }
   await Promise.all(clients.map((redis) => redis.incr('n')))
   const calls = async () =>
-    Number(/cmdstat_info:calls=(\d+)/.exec(await infoOf(cluster, cluster.master, 'commandstats'))?.[1])
+    [
+      ...(await infoOf(cluster, cluster.master, 'commandstats')).matchAll(/cmdstat_(?:info|role|wait):calls=(\d+)/g),
+    ].reduce((sum, [, count]) => sum + Number(count), 0)
   const [start, before] = [performance.now(), await calls()]
   await Promise.all(
     clients.map(async (redis) => {
