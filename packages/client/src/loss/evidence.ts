@@ -1,7 +1,6 @@
 import { sameAddress } from '../base/address.js'
 import { FLUSH_MS, type Milestone } from '../replication/sample-log.js'
-import type { Sighting } from '../server/sightings.js'
-import { hasParent } from '../server/sightings.js'
+import { hasParent, type Sighting } from '../server/sightings.js'
 import type { Evidence } from './bounds.js'
 import { isExact, lineageOf, sharedBy } from './lineage.js'
 import type { LossReason } from './report.js'

@@ -1,6 +1,5 @@
 import { formatAddress } from '../base/address.js'
-import type { Sighting } from '../server/sightings.js'
-import { hasParent } from '../server/sightings.js'
+import { hasParent, type Sighting } from '../server/sightings.js'
 
 /** How much of one history another one has: everything up to the offset `least`, and nothing beyond `most`. */
 export interface Shared {
