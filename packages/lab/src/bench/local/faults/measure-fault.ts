@@ -57,6 +57,9 @@ const inflict = async (
     await sleep(Math.max(0, since + durationMs - performance.now()), undefined, { signal })
     await (fault === 'pause' ? cluster.resume(master) : cluster.heal())
   }
+  // Sentinel repoints a replica that has missed the failover only after `failover-timeout`.
+  if (keepsReplica && replicas[0])
+    await cluster.command(replicas[0], 'REPLICAOF', cluster.master.host, cluster.master.port)
   return { since, promotedAt: promotion?.at }
 }
 
