@@ -5,13 +5,10 @@ import type { Data } from '../ioredis/stage.js'
 import { flushAtExit } from './flush-at-exit.js'
 
 /**
- * What is joined: nothing; what is written in a tick of more than {@link FEW} writes; what is written in any tick; or, for
- * programs whose commands come one by one from many callbacks (`enableAutoPipelining`), in one turn of the event loop.
+ * What is joined: nothing; what is written in one tick; or, for programs whose commands come one by one from many callbacks
+ * (`enableAutoPipelining`), in one turn of the event loop.
  */
-export type Joining = 'nothing' | 'large-tick' | 'tick' | 'turn'
-
-/** Joining this many writes makes client and server take turns, which costs more than the system calls that it saves. */
-const FEW = 3
+export type Joining = 'nothing' | 'tick' | 'turn'
 
 /** The most that is joined, in characters or bytes. Measured: less costs more system calls, more costs copies. */
 const PORTION = 65_536
@@ -47,7 +44,7 @@ interface Guard {
 /**
  * Joins what is written to a socket in one tick, by `write` and `end` of its own on this one socket.
  *
- * - A tick is expected to write as much as the one before. If that is too little to join, so many writes leave at once.
+ * - A tick is expected to write as much as the one before. If that was one write, its first leaves at once.
  *   Others leave in one at the end of the tick, or as soon as there are enough of them ({@link mostJoined}), or 64 kB.
  * - Everything leaves in the order of the calls, strings and binary data alike. A write with an encoding or a callback
  *   is passed on as it is, behind everything before it, and so is one that the socket refuses, by an error thrown or
@@ -226,7 +223,7 @@ export class JoinedWrites implements Readings {
 
   readonly #endTick = (): void => {
     this.#expected = this.#writesOfTick
-    this.#unjoined = this.#expected <= (this.#joining === 'large-tick' ? FEW : 1) ? this.#expected : 0
+    this.#unjoined = this.#expected === 1 ? 1 : 0
     this.#writesOfTick = 0
     this.#hasMoreToRead = false
     if (this.#trailer) this.#addTrailer()

@@ -87,9 +87,7 @@ export const clientSettings = (
   dial,
 })
 
-const joiningOf = ({ joinWrites, cache }: ResolvedSentinel, { enableAutoPipelining }: RedisOptions): Joining => {
+const joiningOf = ({ joinWrites }: ResolvedSentinel, { enableAutoPipelining }: RedisOptions): Joining => {
   if (enableAutoPipelining) return 'turn'
-  if (!joinWrites) return 'nothing'
-  // A cache miss is two commands for one caller, who gains nothing if they leave separately.
-  return cache ? 'tick' : 'large-tick'
+  return joinWrites ? 'tick' : 'nothing'
 }

@@ -65,8 +65,9 @@ export class WrittenItem implements Item {
   readonly command: Sendable
   readonly stream: unknown
   readonly select: number
-  /** loss/trailing-role.ts */
+  /** writes/trailing-role.ts */
   roleSentAt: unknown
+  offsetBehind: number | undefined
 
   constructor(command: Sendable, stream: unknown, select: number) {
     this.command = command
@@ -195,9 +196,9 @@ export class Command implements Sendable {
   watch: unknown
   /** delivery/history.ts */
   history: unknown
-  /** loss/reporter.ts */
+  /** writes/tracker.ts */
   repliedBy: unknown
-  /** loss/marker-evidence.ts */
+  /** writes/marker-evidence.ts */
   position: unknown
   markedBefore: unknown
   offset: unknown

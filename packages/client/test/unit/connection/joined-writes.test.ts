@@ -164,14 +164,14 @@ describe('writes, by what the tick before wrote', () => {
   })
 
   it.each([
-    { before: 2, now: 2, portions: [1, 1] },
-    { before: 3, now: 3, portions: [1, 1, 1] },
+    { before: 2, now: 2, portions: [2] },
+    { before: 3, now: 3, portions: [3] },
     { before: 4, now: 4, portions: [4] },
-    { before: 3, now: 50, portions: [1, 1, 1, 47] },
+    { before: 3, now: 50, portions: [50] },
   ])(
-    'leave as $portions where $now follow $before, if only large ticks are joined',
+    'leave as $portions where $now follow $before, because small ticks are joined too',
     async ({ before, now, portions }) => {
-      await using pair = await openPair('TCP', 'large-tick')
+      await using pair = await openPair('TCP')
       for (const count of [before, now]) {
         pair.handed.length = 0
         for (const text of numbers(count)) pair.socket.write(text)
