@@ -49,7 +49,7 @@ export const encodeText = (name: string, args: readonly string[]): string => {
 const MAX_SHORT_TEXT = 32
 
 /** Returns the offset behind the text. */
-const writeText = (bytes: Buffer, start: number, text: string): number => {
+export const writeText = (bytes: Buffer, start: number, text: string): number => {
   if (text.length > MAX_SHORT_TEXT) return start + bytes.write(text, start)
   for (let index = 0; index < text.length; index++) {
     const code = text.charCodeAt(index)

@@ -1,4 +1,5 @@
 import type { Sendable } from '../ioredis/command.js'
+import { writeText } from '../ioredis/encoder.js'
 import type { JournalLimits } from '../options/loss.js'
 import type { Span } from '../writes/span.js'
 import type { Fate } from './bounds.js'
@@ -30,26 +31,14 @@ const TAKEN = 2
 
 const textOf = (arg: unknown): string | Buffer => (typeof arg === 'string' || Buffer.isBuffer(arg) ? arg : String(arg))
 
-/** Up to this length, a loop copies ASCII text faster than a call into Node.js does. */
-const SHORT = 24
-
-const writeText = (bytes: Buffer, at: number, text: string): number => {
-  if (text.length > SHORT) return bytes.write(text, at)
-  for (let index = 0; index < text.length; index++) {
-    const code = text.charCodeAt(index)
-    if (code > 127) return bytes.write(text, at)
-    bytes[at + index] = code
-  }
-  return text.length
-}
-
 /** Returns the position after the part. */
 const writePart = ({ bytes, view }: Chunk, at: number, part: string | Buffer): number => {
   const isText = typeof part === 'string'
-  const length = isText ? writeText(bytes, at + PART_HEADER, part) : part.copy(bytes, at + PART_HEADER)
+  const start = at + PART_HEADER
+  const end = isText ? writeText(bytes, start, part) : start + part.copy(bytes, start)
   view.setUint8(at, isText ? 0 : 1)
-  view.setUint32(at + 1, length)
-  return at + PART_HEADER + length
+  view.setUint32(at + 1, end - start)
+  return end
 }
 
 const readEntry = ({ bytes, view }: Chunk, start: number, fate: Fate): LostCommand => {
