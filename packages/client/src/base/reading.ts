@@ -44,11 +44,11 @@ interface Round {
  * the machine a program goes on with what it was about to do, while the news of another master lies unread.
  *
  * `setImmediate` calls back after a poll for sockets, so that between two calls there is a whole one: at the second,
- * everything has been read that had arrived by the first. There is no timer, and the calls end when nobody asks.
+ * everything has been read that had arrived by the first. There is no timer, and the calls end with the questions.
  *
  * In a program that is busy in every turn, its own work can lie between each poll and that callback, so the callback never
  * comes soon enough. Then the sources are pinged instead. Reading a reply reads everything else on that socket too, and
- * whoever waits is called back directly after the last reply, before the program can start on more work. The next
+ * each waiting caller is called back directly after the last reply, before the program can start on more work. The next
  * pings leave at once, so that their replies are read in the same poll as the reply to a write, and the next write loses no turn.
  */
 export class Reading {
