@@ -31,6 +31,7 @@ configMapGenerator:
       - scripts/board.sh
       - scripts/certificates.sh
       - scripts/consent.sh
+      - scripts/core.sh
       - scripts/damage.sh
       - scripts/decide.sh
       - scripts/doze.sh
