@@ -31,7 +31,10 @@ configMapGenerator:
       - scripts/board.sh
       - scripts/certificates.sh
       - scripts/consent.sh
+      - scripts/core-failover.sh
       - scripts/core.sh
+      - scripts/failover-hook.sh
+      - scripts/host.sh
       - scripts/damage.sh
       - scripts/decide.sh
       - scripts/doze.sh
