@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { accessSync, constants, statSync } from 'node:fs'
-import { delimiter, join, resolve } from 'node:path'
+import { basename, delimiter, dirname, join, resolve } from 'node:path'
 import { HarnessError } from '../../errors.js'
 
 const isExecutable = (path: string): boolean => {
@@ -34,6 +34,17 @@ export const findRedisServer = (option: string | undefined, env: NodeJS.ProcessE
       ? `The Redis server ${named} is not an executable file. Check the redisServer option or REDIS_SERVER_BIN.`
       : 'No redis-server on the PATH. Install Redis 7 or Valkey (apt-get install redis-server, apk add redis, ' +
           'dnf install redis, brew install redis), or set REDIS_SERVER_BIN to its path.',
+  )
+}
+
+/** The command-line client in the folder of this server. */
+export const findCliBeside = (redisServer: string): string => {
+  const names = basename(redisServer).startsWith('valkey') ? ['valkey-cli', 'redis-cli'] : ['redis-cli', 'valkey-cli']
+  const found = names.map((name) => join(dirname(redisServer), name)).find(isExecutable)
+  if (found) return found
+  throw new HarnessError(
+    'REDIS_SERVER_MISSING',
+    `The hooks option needs ${names.join(' or ')} in the folder of ${redisServer}. Install it there, or choose another server.`,
   )
 }
 

@@ -67,6 +67,16 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
     await process.end(signal)
   }
 
+  /**
+   * Kills a server together with its supervisor or its running hooks, as when a machine or a container dies. Without
+   * the `hooks` option, it is the same as {@link kill}.
+   */
+  async killWithScripts(node: ClusterNode): Promise<void> {
+    const process = this.#process(node)
+    this.#note('kill', node, 'SIGKILL')
+    await process.killWithScripts()
+  }
+
   async pause(node: ClusterNode): Promise<void> {
     const process = this.#process(node)
     this.#note('pause', node)
@@ -82,11 +92,12 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
   async stop(node: ClusterNode): Promise<void> {
     const process = this.#process(node)
     this.#note('stop', node)
-    await process.end('SIGTERM')
+    await process.stop()
   }
 
   /**
    * Restarts a server. `asNew` restores its initial configuration, which gives a sentinel a new id at the same address.
+   * With the `hooks` option it first waits for the previous supervisor to exit, as a service manager does.
    */
   async start(node: ClusterNode, { asNew = false }: { readonly asNew?: boolean } = {}): Promise<void> {
     const process = this.#process(node)

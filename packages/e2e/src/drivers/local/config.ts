@@ -73,6 +73,7 @@ export const sentinelConfig = (
   master: Address,
   settings: LocalSettings,
   certificates: Certificates | undefined,
+  hook?: string,
 ): string => {
   const { masterName, sentinelPassword } = settings
   return [
@@ -86,6 +87,8 @@ export const sentinelConfig = (
     ...(sentinelPassword === undefined
       ? []
       : [`requirepass ${quote(sentinelPassword)}`, `sentinel sentinel-pass ${quote(sentinelPassword)}`]),
+    ...(hook === undefined ? [] : [`sentinel notification-script ${masterName} ${quote(hook)}`]),
+    ...(settings.hooks?.hasRebootPeriod ? [`sentinel master-reboot-down-after-period ${masterName} 10000`] : []),
     ...extra(settings.sentinelConfig),
     '',
   ].join('\n')

@@ -1,7 +1,8 @@
 import { majorityOf } from '../../cluster/master.js'
 import { HarnessError } from '../../errors.js'
-import { findRedisServer, isRedis6 } from './binary.js'
+import { findCliBeside, findRedisServer, isRedis6 } from './binary.js'
 import type { Resolver } from './network/resolver.js'
+import { shippedScripts } from './server-scripts.js'
 
 /** Options for {@link startLocal}. */
 export interface LocalOptions {
@@ -41,6 +42,12 @@ export interface LocalOptions {
    * process, which enables network faults. It needs all of 127.0.0.0/8, as on Linux. Default: `'direct'`.
    */
   readonly network?: 'direct' | 'proxied'
+  /**
+   * Runs Switchmaster's server scripts: the failover hook on every sentinel, and the supervisor around every data node.
+   * Needs Linux, and redis-cli or valkey-cli in the server's folder. With `network: 'proxied'`, it also needs `cc`.
+   * Default: `false`.
+   */
+  readonly hooks?: boolean
   /** Path of the server to run, redis-server or valkey-server. Default: `REDIS_SERVER_BIN`, else found on the `PATH`. */
   readonly redisServer?: string
   /**
@@ -50,6 +57,15 @@ export interface LocalOptions {
   readonly fastStart?: boolean
   /** The startup timeout in milliseconds. Default: 30000. */
   readonly startTimeoutMs?: number
+}
+
+/** What the server scripts run with. */
+export interface HookSettings {
+  /** The folder from which the cluster copies the scripts. */
+  readonly scripts: string
+  readonly cli: string
+  /** Whether Sentinel knows `master-reboot-down-after-period`. Redis 6.2 does not. */
+  readonly hasRebootPeriod: boolean
 }
 
 /** {@link LocalOptions} checked and complete. */
@@ -72,6 +88,7 @@ export interface LocalSettings {
   readonly hasSourceAddress: boolean
   /** With a resolver, the servers of a proxied cluster announce host names instead of addresses. */
   readonly resolver?: Resolver
+  readonly hooks: HookSettings | undefined
   readonly fastStart: boolean
   readonly startTimeoutMs: number
 }
@@ -82,6 +99,15 @@ const whole = (name: keyof LocalOptions, value: number, minimum: number): number
 }
 
 const TLS = { false: 'off', true: 'server', mutual: 'mutual' } as const
+
+const resolveHooks = (hooks: boolean, redisServer: string): HookSettings | undefined => {
+  if (typeof hooks !== 'boolean') {
+    throw new HarnessError('OPTIONS_INVALID', `Expected hooks to be true or false, got ${JSON.stringify(hooks)}.`)
+  }
+  if (!hooks) return undefined
+  if (process.platform !== 'linux') throw new HarnessError('OPTIONS_INVALID', 'The hooks option needs Linux.')
+  return { scripts: shippedScripts(), cli: findCliBeside(redisServer), hasRebootPeriod: !isRedis6(redisServer) }
+}
 
 /** Fills in the defaults and refuses what cannot work. */
 export const resolveLocalOptions = (options: LocalOptions, env: NodeJS.ProcessEnv): LocalSettings => {
@@ -114,6 +140,7 @@ export const resolveLocalOptions = (options: LocalOptions, env: NodeJS.ProcessEn
     sentinelConfig: options.sentinelConfig ?? {},
     redisServer,
     hasSourceAddress: network !== 'proxied' || !isRedis6(redisServer),
+    hooks: resolveHooks(options.hooks ?? false, redisServer),
     fastStart: options.fastStart ?? true,
     startTimeoutMs: whole('startTimeoutMs', options.startTimeoutMs ?? 30_000, 1),
   }

@@ -8,12 +8,14 @@ import { Link, type LinkOptions } from '../../cluster/link.js'
 import { HarnessError } from '../../errors.js'
 import { until } from '../../until.js'
 import { tail } from '../text.js'
+import { mergeEnv } from './preload.js'
 import type { Reaper } from './reaper.js'
 import { refusedLine } from './refused-line.js'
+import { Session } from './session.js'
 
 /** A server that is a process on this machine. */
 export interface LocalNode extends ClusterNode {
-  /** The process id, while the server is running. */
+  /** The process id of the server itself, while it is running. */
   readonly pid: number | undefined
 }
 
@@ -28,7 +30,11 @@ export interface ProcessSpec {
   readonly config: string
   readonly redisServer: string
   /** Variables that the process has in addition to those of the harness. */
-  readonly env?: Readonly<Record<string, string>> | undefined
+  readonly env?: NodeJS.ProcessEnv | undefined
+  /** Whether scripts run beside the server, and so can outlive it. */
+  readonly hasScripts?: boolean
+  /** The script that runs the server as its child. */
+  readonly supervisor?: string | undefined
   readonly link: LinkOptions
   readonly reaper: Reaper
   readonly events: EventLog
@@ -37,7 +43,22 @@ export interface ProcessSpec {
 /** Milliseconds a process gets to end. Redis itself waits up to ten seconds for its replicas before it does. */
 const EXIT_TIMEOUT_MS = 15_000
 
-type Running = { readonly child: ChildProcess; readonly exited: Promise<void>; paused: boolean }
+/** Milliseconds that a supervisor can add to a start or a stop, while it waits for the sentinels. */
+const SUPERVISOR_TIMEOUT_MS = 75_000
+
+/** One start of a server. */
+interface Running {
+  /** The supervisor, or the server if it has none. */
+  readonly child: ChildProcess
+  readonly childExited: Promise<void>
+  /** Resolves when the server has exited, which can be before or after its supervisor. */
+  readonly exited: Promise<void>
+  readonly recordExit: (code: number | null, signal: string | null) => void
+  readonly session: Session | undefined
+  /** A supervised server's id is unknown until it responds. */
+  pid: number | undefined
+  paused: boolean
+}
 
 /** One redis-server, as a data node or a sentinel: started, signalled, asked, started again. */
 export class ServerProcess implements LocalNode {
@@ -48,6 +69,9 @@ export class ServerProcess implements LocalNode {
   readonly #spec: ProcessSpec
   readonly #link: Link
   #running: Running | undefined
+  /** The latest start, whose scripts may still run after the server has exited. */
+  #latest: Running | undefined
+  #isClosed = false
   #keptLog: string | undefined
 
   constructor(spec: ProcessSpec) {
@@ -68,7 +92,12 @@ export class ServerProcess implements LocalNode {
   }
 
   get pid(): number | undefined {
-    return this.#running?.child.pid
+    return this.#running?.pid
+  }
+
+  /** The processes of the latest start, if the server runs with scripts. */
+  get session(): Session | undefined {
+    return this.#latest?.session
   }
 
   get state(): NodeState {
@@ -97,76 +126,152 @@ export class ServerProcess implements LocalNode {
   /** Starts the process and waits until it answers. */
   async launch(timeoutMs: number): Promise<void> {
     this.#expect('stopped')
+    if (this.#latest?.session) {
+      const { childExited, session } = this.#latest
+      // A service manager restarts a service when its main process has exited, and kills the other processes first.
+      await this.#awaitExit(childExited, 'still has its previous supervisor')
+      await session.kill()
+      this.#expect('stopped')
+    }
+    if (this.#isClosed) throw new HarnessError('CLOSED', `The cluster was closed before ${this.name} started.`)
     const running = this.#spawn()
     this.#running = running
-    const { pid } = running.child
+    this.#latest = running
     await until(
       async () => {
         if (this.#running !== running) throw await this.#failedStart()
         // Not PING: whoever took the port in the meantime could be a Redis as well.
         const info = String(await this.ask('INFO', 'server'))
-        return info.includes(`process_id:${pid}\r`) || undefined
+        const pid = Number(/process_id:(\d+)/.exec(info)?.[1])
+        if (running.session?.has(pid)) running.pid = pid
+        return running.pid === pid || undefined
       },
-      { timeoutMs, everyMs: 10, what: `${this.name} to respond`, explain: () => this.#explain('does not respond') },
+      {
+        timeoutMs: timeoutMs + this.#supervisorMs,
+        everyMs: 10,
+        what: `${this.name} to respond`,
+        explain: () => this.#explain('does not respond'),
+      },
     )
   }
 
   pause(): void {
     const running = this.#expect('running')
-    running.child.kill('SIGSTOP')
+    this.#signal(running, 'SIGSTOP')
     running.paused = true
   }
 
   resume(): void {
     const running = this.#expect('paused')
-    running.child.kill('SIGCONT')
+    this.#signal(running, 'SIGCONT')
     running.paused = false
   }
 
-  /** Sends a signal that ends the process and waits until it has ended. */
+  /** Sends a signal that ends the server and waits until it has ended. Its scripts keep running. */
   async end(signal: KillSignal): Promise<void> {
     const running = this.#running ?? this.#expect('running')
+    const { pid, session } = running
+    // Only the supervisor may exist so far.
+    if (session && pid === undefined) return this.killWithScripts()
     // The link goes first, so that a polite shutdown doesn't wait for it and no command hangs on it.
     this.#link.drop()
-    running.child.kill(signal)
+    this.#signal(running, signal)
     // A stopped process keeps every signal but SIGKILL until it goes on.
-    if (running.paused) running.child.kill('SIGCONT')
-    let timer: NodeJS.Timeout | undefined
-    const limit = new Promise<'late'>((resolve) => {
-      timer = setTimeout(resolve, EXIT_TIMEOUT_MS, 'late')
-    })
-    const winner = await Promise.race([running.exited, limit])
-    clearTimeout(timer)
-    if (winner === 'late') throw new HarnessError('TIMED_OUT', await this.#explain(`is still running after ${signal}`))
+    if (running.paused) this.#signal(running, 'SIGCONT')
+    if (this.#spec.supervisor && pid !== undefined)
+      void session?.exitOf(pid).then(() => running.recordExit(null, signal))
+    await this.#awaitExit(running.exited, `is still running after ${signal}`)
+  }
+
+  /** Stops the server cleanly, through its supervisor if it has one. */
+  async stop(): Promise<void> {
+    const running = this.#running ?? this.#expect('running')
+    if (!this.#spec.supervisor || !running.child.kill('SIGTERM')) return this.end('SIGTERM')
+    if (running.paused) this.resume()
+    await this.#awaitExit(running.exited, 'is still running after SIGTERM to its supervisor')
+  }
+
+  async killWithScripts(): Promise<void> {
+    const running = this.#running ?? this.#expect('running')
+    if (!running.session) return this.end('SIGKILL')
+    this.#link.drop()
+    await running.session.kill()
+    await this.#awaitExit(running.exited, 'is still running after SIGKILL')
+  }
+
+  /** Kills whatever still runs, and cancels a restart that is waiting. */
+  async close(): Promise<void> {
+    this.#isClosed = true
+    if (this.#running) await this.killWithScripts()
+    await this.session?.kill()
+    this.#link.drop()
   }
 
   dropLink(): void {
     this.#link.drop()
   }
 
+  get #supervisorMs(): number {
+    return this.#spec.supervisor ? SUPERVISOR_TIMEOUT_MS : 0
+  }
+
+  #signal({ child, session, pid }: Running, signal: NodeJS.Signals): void {
+    if (pid === child.pid) child.kill(signal)
+    else if (pid !== undefined) session?.signal(pid, signal)
+    else throw new HarnessError('NODE_STATE', `The supervisor of ${this.name} has not started the server yet.`)
+  }
+
+  async #awaitExit(exited: Promise<void>, otherwise: string): Promise<void> {
+    let timer: NodeJS.Timeout | undefined
+    const limit = new Promise<'late'>((resolve) => {
+      timer = setTimeout(resolve, EXIT_TIMEOUT_MS + this.#supervisorMs, 'late')
+    })
+    const winner = await Promise.race([exited, limit])
+    clearTimeout(timer)
+    if (winner === 'late') throw new HarnessError('TIMED_OUT', await this.#explain(otherwise))
+  }
+
   #spawn(): Running {
-    const { redisServer, folder, reaper, events } = this.#spec
+    const { redisServer, supervisor, hasScripts, folder, reaper, events } = this.#spec
     // A file rather than a pipe: nobody has to read it for the server to go on, and it survives the reader.
     const output = openSync(this.#path('output.log'), 'a')
-    const args = [this.#path('redis.conf'), ...(this.kind === 'sentinel' ? ['--sentinel'] : [])]
+    const serverArgs = [this.#path('redis.conf'), ...(this.kind === 'sentinel' ? ['--sentinel'] : [])]
+    const [program, args] = supervisor ? ['sh', [supervisor, ...serverArgs]] : [redisServer, serverArgs]
+    const env = mergeEnv(process.env, this.#spec.env)
     // A session of its own, so that Ctrl-C in a terminal reaches the test run and not its servers.
-    const env = { ...process.env, ...this.#spec.env }
-    const child = spawn(redisServer, args, { cwd: folder, env, stdio: ['ignore', output, output], detached: true })
+    const child = spawn(program, args, { cwd: folder, env, stdio: ['ignore', output, output], detached: true })
     closeSync(output)
     const { pid } = child
     if (pid !== undefined) reaper.watch(pid)
-    const exited = new Promise<void>((resolve) => {
-      const ended = (code: number | null, signal: string | null) => {
-        if (pid !== undefined) reaper.forget(pid)
-        if (this.#running === running) this.#running = undefined
-        this.#link.drop()
-        events.record({ kind: 'exit', at: performance.now(), node: this.name, code, signal })
-        resolve()
-      }
-      child.once('exit', ended)
-      child.once('error', () => pid === undefined && ended(null, null))
-    })
-    const running: Running = { child, exited, paused: false }
+    const session = hasScripts && pid !== undefined ? new Session(pid) : undefined
+    const serverExit = Promise.withResolvers<void>()
+    const childExit = Promise.withResolvers<void>()
+    const recordExit: Running['recordExit'] = (code, signal) => {
+      if (this.#running !== running) return
+      this.#running = undefined
+      this.#link.drop()
+      events.record({ kind: 'exit', at: performance.now(), node: this.name, code, signal })
+      serverExit.resolve()
+    }
+    const onChildExit = async (code: number | null, signal: string | null): Promise<void> => {
+      childExit.resolve()
+      // A server survives a supervisor that is killed.
+      if (session && running.pid !== undefined) await session.exitOf(running.pid)
+      recordExit(code, signal)
+      if (session) await session.emptied()
+      if (pid !== undefined) reaper.forget(pid)
+    }
+    child.once('exit', onChildExit)
+    child.once('error', () => pid === undefined && onChildExit(null, null))
+    const running: Running = {
+      child,
+      childExited: childExit.promise,
+      exited: serverExit.promise,
+      recordExit,
+      session,
+      pid: supervisor ? undefined : pid,
+      paused: false,
+    }
     return running
   }
 
@@ -177,7 +282,7 @@ export class ServerProcess implements LocalNode {
 
   async #failedStart(): Promise<HarnessError> {
     const log = await this.log()
-    const portTaken = tail(log, 5).includes('Address already in use')
+    const portTaken = tail(log, this.#spec.supervisor ? 10 : 5).includes('Address already in use')
     const refused = refusedLine(log)
     const what = refused === undefined ? 'exited during startup' : `exited during startup: ${refused}`
     return new HarnessError(portTaken ? 'PORT_TAKEN' : 'START_FAILED', await this.#explain(what))

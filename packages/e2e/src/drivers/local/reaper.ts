@@ -3,7 +3,8 @@ import { type ChildProcess, spawn } from 'node:child_process'
 /**
  * Reads `+pid` and `-pid` from its standard input. The end of the input means that the process at the other end is
  * gone, however it went, so that what is still on the list has to go, too: each process and its group, because a
- * server that saves has a child. Written for /bin/sh because that starts in two milliseconds and one megabyte.
+ * server that saves has a child. On Linux the rest of its session goes too, because a script's `timeout` leaves the
+ * group. Written for /bin/sh because that starts in two milliseconds and one megabyte.
  */
 const SCRIPT = `
 trap '' INT TERM HUP
@@ -17,6 +18,12 @@ while IFS= read -r line; do
   esac
 done
 for pid in $pids; do kill -CONT "-$pid"; kill -KILL "-$pid"; done 2>/dev/null
+kill_if_in_session() { case "$pids " in *" $5 "*) kill -KILL "$1" ;; esac; }
+for pass in \${pids:+1 2 3}; do
+  for file in /proc/[0-9]*/stat; do
+    read -r stat <"$file" && kill_if_in_session "\${stat%% *}" \${stat##*) }
+  done
+done 2>/dev/null
 [ $# -eq 0 ] && exit
 tries=0
 until rm -rf -- "$1" 2>/dev/null || [ $tries -ge 10 ]; do tries=$((tries + 1)); sleep 1; done

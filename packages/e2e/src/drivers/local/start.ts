@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,72 +10,128 @@ import { asTheyLie, type Certificates, makeCertificates, TLS_FOLDER } from '../c
 import { LocalCluster } from './cluster.js'
 import { type Address, dataConfig, type Listening, sentinelConfig } from './config.js'
 import { environmentOf } from './environment.js'
+import { BIND_SOURCE } from './network/bind-source.js'
 import { Network, type Seat } from './network/network.js'
 import { hostNameOf } from './network/resolver.js'
-import { type LocalOptions, type LocalSettings, resolveLocalOptions } from './options.js'
+import { type HookSettings, type LocalOptions, type LocalSettings, resolveLocalOptions } from './options.js'
 import { freePorts } from './ports.js'
+import { buildPreload, mergeEnv } from './preload.js'
 import { ServerProcess } from './process.js'
 import { Reaper } from './reaper.js'
 import { Recorder } from './recorder.js'
+import { copyScripts, HOOK, SUPERVISOR } from './server-scripts.js'
 
-/** How often a server is moved to another port, when somebody took the one it was to have. */
+/** How often the cluster is started, if another process takes one of its ports first. */
 const PORT_ATTEMPTS = 5
+
+const indexes = (count: number): number[] => Array.from({ length: count }, (_, index) => index)
+
+const publicAddress = (listening: Listening): Address => listening.announced ?? listening
+
+const hostAndPort = ({ host, port }: Address): string => `${host}:${port}`
 
 /** Everything that has been opened so far, so that a start that fails half-way can be undone. */
 class Site {
   readonly settings: LocalSettings
   readonly folder: string
+  /** The folder with this cluster's copy of the server scripts. */
+  readonly scripts: string
   readonly reaper: Reaper
   readonly events: EventLog = new EventLog()
   readonly recorder: Recorder = new Recorder(this.events)
   readonly processes = new Set<ServerProcess>()
   certificates: Certificates | undefined
   network: Network | undefined
+  readonly #addresses = new Map<string, Listening>()
+  readonly #sentinels: Listening[] = []
+  readonly #bindSource: string
+  #isDisposed = false
 
   constructor(settings: LocalSettings, folder: string) {
     this.settings = settings
     this.folder = folder
+    this.scripts = join(folder, 'scripts')
+    this.#bindSource = join(folder, 'bind-source.so')
     this.reaper = new Reaper(folder)
   }
 
-  /** Starts one server on a port that turns out to be free. */
+  /** Installs the scripts, and chooses every address now, because a supervisor needs the sentinels' before they start. */
+  async prepareHooks({ scripts, cli }: HookSettings): Promise<void> {
+    await copyScripts(scripts, this.scripts)
+    if (this.network) await buildPreload(BIND_SOURCE, this.#bindSource, [cli])
+    for (const index of indexes(1 + this.settings.replicas)) await this.#addressOf(`redis-${index}`)
+    for (const index of indexes(this.settings.sentinels))
+      this.#sentinels.push(await this.#addressOf(`sentinel-${index}`))
+  }
+
   async launch(kind: NodeKind, index: number, config: (address: Listening) => string): Promise<ServerProcess> {
-    const { redisServer, startTimeoutMs, resolver } = this.settings
+    const { redisServer, startTimeoutMs, resolver, hooks } = this.settings
     const name = `${kind}-${index}`
-    const seat = await this.#seatOf(name)
-    for (let attempt = 1; ; attempt++) {
-      const [port] = (await freePorts(seat.host, 1)) as [number]
-      const front = seat.publish(port)
-      const announced = resolver ? { ...front, host: hostNameOf(front.host) } : front
-      const listening = { host: seat.host, port, ...(announced.host === seat.host ? {} : { announced }) }
-      const { events, reaper } = this
-      const folder = join(this.folder, name)
-      const link = this.#linkTo(listening, kind)
-      const spec = { ...announced, name, kind, folder, redisServer, link, reaper, events, config: config(listening) }
-      const process = new ServerProcess({ ...spec, env: resolver?.serverEnv })
-      this.processes.add(process)
-      try {
-        await process.launch(startTimeoutMs)
-        return process
-      } catch (error) {
-        const portTaken = error instanceof HarnessError && error.code === 'PORT_TAKEN'
-        if (!portTaken || attempt === PORT_ATTEMPTS) throw error
-        this.processes.delete(process)
-      }
-    }
+    const listening = await this.#addressOf(name)
+    const { events, reaper } = this
+    const folder = join(this.folder, name)
+    const supervisor = join(this.scripts, SUPERVISOR)
+    const process = new ServerProcess({
+      ...publicAddress(listening),
+      name,
+      kind,
+      folder,
+      redisServer,
+      link: this.#linkTo(listening, kind),
+      reaper,
+      events,
+      config: config(listening),
+      env: mergeEnv(resolver?.serverEnv, hooks && this.#scriptEnv(kind, listening, folder, hooks)),
+      hasScripts: hooks !== undefined,
+      supervisor: hooks && kind === 'redis' && existsSync(supervisor) ? supervisor : undefined,
+    })
+    if (this.#isDisposed) throw new HarnessError('CLOSED', `The start was abandoned before ${name} started.`)
+    this.processes.add(process)
+    await process.launch(startTimeoutMs)
+    return process
   }
 
   async dispose(): Promise<void> {
+    this.#isDisposed = true
     this.recorder.close()
     await Promise.all(
       [...this.processes].map(async (process) => {
-        if (process.state !== 'stopped') await process.end('SIGKILL')
-        process.dropLink()
+        await process.close()
         await process.keepLog()
       }),
     )
     await this.network?.close()
     await this.reaper.close()
+  }
+
+  async #addressOf(name: string): Promise<Listening> {
+    const chosen = this.#addresses.get(name)
+    if (chosen) return chosen
+    const seat = await this.#seatOf(name)
+    const [port] = (await freePorts(seat.host, 1)) as [number]
+    const front = seat.publish(port)
+    const announced = this.settings.resolver ? { ...front, host: hostNameOf(front.host) } : front
+    const listening = { host: seat.host, port, ...(announced.host === seat.host ? {} : { announced }) }
+    this.#addresses.set(name, listening)
+    return listening
+  }
+
+  #scriptEnv(kind: NodeKind, listening: Listening, folder: string, { cli }: HookSettings): NodeJS.ProcessEnv {
+    const shared = {
+      SWITCHMASTER_SERVER: this.settings.redisServer,
+      SWITCHMASTER_CLI: cli,
+      ...(this.network && { LD_PRELOAD: this.#bindSource, E2E_SOURCE_ADDRESS: listening.host }),
+    }
+    if (kind === 'sentinel') return { ...shared, SWITCHMASTER_SENTINEL_CONF: join(folder, 'redis.conf') }
+    return {
+      ...shared,
+      SWITCHMASTER_ADDRESS: hostAndPort(publicAddress(listening)),
+      REDIS_SENTINELS: this.#sentinels.map(publicAddress).map(hostAndPort).join(','),
+      REDIS_MASTER_NAME: this.settings.masterName,
+      // An undefined value hides the variable that this process may have for another cluster.
+      REDIS_SENTINEL_PASSWORD: this.settings.sentinelPassword,
+      REDIS_SENTINEL_USERNAME: undefined,
+    }
   }
 
   async #seatOf(name: string): Promise<Seat> {
@@ -97,10 +154,11 @@ const assemble = async (site: Site): Promise<LocalCluster> => {
     const names = settings.resolver ? hosts.map(hostNameOf) : []
     site.certificates = await makeCertificates(join(folder, TLS_FOLDER), ...hosts, ...names)
   }
+  if (settings.hooks) await site.prepareHooks(settings.hooks)
+  const hook = settings.hooks && join(site.scripts, HOOK)
   const { certificates } = site
   // The master first: a replica that finds nobody at its first try waits a second before the next.
   const master = await site.launch('redis', 0, (address) => dataConfig(address, undefined, settings, certificates))
-  const indexes = (count: number): number[] => Array.from({ length: count }, (_, index) => index)
   const [replicas, sentinels] = await Promise.all([
     Promise.all(
       indexes(settings.replicas).map((index) =>
@@ -109,7 +167,7 @@ const assemble = async (site: Site): Promise<LocalCluster> => {
     ),
     Promise.all(
       indexes(settings.sentinels).map(async (index) => {
-        const configure = (address: Listening) => sentinelConfig(address, master, settings, certificates)
+        const configure = (address: Listening) => sentinelConfig(address, master, settings, certificates, hook)
         const sentinel = await site.launch('sentinel', index, configure)
         await recorder.attach(sentinel)
         return sentinel
@@ -154,12 +212,15 @@ const waitUntilFormed = async (
 
 /** Starts a cluster from complete settings, which can include a resolver. */
 export const startWithSettings = async (settings: LocalSettings): Promise<LocalCluster> => {
-  const site = new Site(settings, await mkdtemp(join(tmpdir(), 'switchmaster-')))
-  try {
-    return await assemble(site)
-  } catch (error) {
-    await site.dispose()
-    throw error
+  for (let attempt = 1; ; attempt++) {
+    const site = new Site(settings, await mkdtemp(join(tmpdir(), 'switchmaster-')))
+    try {
+      return await assemble(site)
+    } catch (error) {
+      await site.dispose()
+      const portTaken = error instanceof HarnessError && error.code === 'PORT_TAKEN'
+      if (!portTaken || attempt === PORT_ATTEMPTS) throw error
+    }
   }
 }
 

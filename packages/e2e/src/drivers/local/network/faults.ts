@@ -44,6 +44,8 @@ const isCut = (faults: readonly Fault[], how: 'drop' | 'reset', from: string, to
 
 /** Whether bytes get from one endpoint to another, and how late. */
 export const passage = (faults: readonly Fault[], from: string, to: string): Passage => {
+  // A script's connection to its own server does not leave the machine.
+  if (from === to) return AT_ONCE
   if (isCut(faults, 'drop', from, to)) return { type: 'drop' }
   const slow = faults.findLast((fault) => fault.type === 'delay' && fault.from.has(from) && fault.to.has(to))
   const narrow = faults.findLast((fault) => fault.type === 'throttle' && fault.from.has(from) && fault.to.has(to))

@@ -1,6 +1,3 @@
-/** The library prints this line at start-up if `E2E_RESOLVER_PROBE` is set. */
-export const LOADED = 'switchmaster resolver loaded'
-
 /**
  * The C source of a `getaddrinfo` for `LD_PRELOAD`. It resolves `127.a.b.c.test` to `127.a.b.c`, and calls the system's
  * function only with `AI_NUMERICHOST`, so that no name reaches a DNS server. A file with the host's name in the folder
@@ -16,10 +13,6 @@ export const RESOLVER_SOURCE: string = `
 #include <time.h>
 
 typedef int (*lookup)(const char *, const char *, const struct addrinfo *, struct addrinfo **);
-
-__attribute__((constructor)) static void announce(void) {
-  if (getenv("E2E_RESOLVER_PROBE")) fputs("${LOADED}\\n", stderr);
-}
 
 static int fails_after_delay(const char *name) {
   const char *folder = getenv("E2E_RESOLVER_RULES");

@@ -1,12 +1,8 @@
-import { execFile } from 'node:child_process'
 import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
-import { HarnessError, messageOf } from '../../../errors.js'
-import { LOADED, RESOLVER_SOURCE } from './resolver-source.js'
-
-const run = promisify(execFile)
+import { buildPreload } from '../preload.js'
+import { RESOLVER_SOURCE } from './resolver-source.js'
 
 /** The name of a loopback address. It begins with the address, so a place treats it as a loopback host. */
 export const hostNameOf = (address: string): string => `${address}.test`
@@ -35,8 +31,9 @@ export class Resolver implements AsyncDisposable {
   static async open(programs: readonly string[]): Promise<Resolver> {
     const resolver = new Resolver(await mkdtemp(join(tmpdir(), 'switchmaster-resolver-')))
     try {
-      await resolver.#compile()
-      for (const program of programs) await resolver.#requireLoadedBy(program)
+      await mkdir(join(resolver.#folder, 'rules'))
+      const library = join(resolver.#folder, 'resolver.so')
+      await buildPreload({ purpose: 'host names', source: RESOLVER_SOURCE }, library, programs)
       return resolver
     } catch (error) {
       await resolver[Symbol.asyncDispose]()
@@ -56,24 +53,5 @@ export class Resolver implements AsyncDisposable {
 
   [Symbol.asyncDispose](): Promise<void> {
     return rm(this.#folder, { recursive: true, force: true })
-  }
-
-  async #compile(): Promise<void> {
-    await mkdir(join(this.#folder, 'rules'))
-    await writeFile(join(this.#folder, 'resolver.c'), RESOLVER_SOURCE)
-    await run('cc', ['-shared', '-fPIC', '-o', 'resolver.so', 'resolver.c', '-ldl'], { cwd: this.#folder }).catch(
-      (error) => {
-        const what = `Host names need a C compiler as cc on the PATH. Install gcc. (${messageOf(error)})`
-        throw new HarnessError('NETWORK_UNAVAILABLE', what, error)
-      },
-    )
-  }
-
-  async #requireLoadedBy(program: string): Promise<void> {
-    const env = { ...process.env, ...this.serverEnv, E2E_RESOLVER_PROBE: '1' }
-    const { stderr } = await run(program, ['--version'], { env })
-    if (stderr.includes(LOADED)) return
-    const what = `${program} ignores LD_PRELOAD, which host names need. Use a dynamically linked build on Linux.`
-    throw new HarnessError('NETWORK_UNAVAILABLE', what)
   }
 }

@@ -1,0 +1,27 @@
+import { existsSync } from 'node:fs'
+import { chmod, copyFile, mkdir, readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+export const HOOK = 'failover-hook.sh'
+export const SUPERVISOR = 'supervise.sh'
+
+const PACKAGE = fileURLToPath(new URL('../../..', import.meta.url))
+
+/** Packing the harness copies the scripts to this folder. */
+export const PACKED_SCRIPTS: string = join(PACKAGE, 'dist/server-scripts')
+
+/** The folder of the shipped scripts. A checkout uses the originals, so that an edit needs no build. */
+export const shippedScripts = (): string =>
+  existsSync(join(PACKAGE, 'src')) ? join(PACKAGE, '../manifests/kustomize/base/scripts') : PACKED_SCRIPTS
+
+const isPortable = (name: string): boolean => [HOOK, SUPERVISOR, 'host.sh'].includes(name) || /^core.*\.sh$/.test(name)
+
+/** Copies the scripts that need no Kubernetes. It makes them executable, because a package does not keep file modes. */
+export const copyScripts = async (from: string, to: string): Promise<void> => {
+  await mkdir(to, { recursive: true })
+  for (const name of (await readdir(from)).filter(isPortable)) {
+    await copyFile(join(from, name), join(to, name))
+    await chmod(join(to, name), 0o755)
+  }
+}
