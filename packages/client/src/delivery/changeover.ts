@@ -1,3 +1,4 @@
+import { sleep } from '../base/sleep.js'
 import type { Limit } from '../base/within.js'
 import { blocks } from '../commands/blocking.js'
 import { specOf } from '../commands/spec.js'
@@ -12,6 +13,9 @@ import type { DeliveryOptions } from './options.js'
  * switchover has paused replies READONLY only after the promotion.
  */
 const DRAIN_MS = 500
+
+/** How often a replaced master that owes replies is asked whether it has been demoted. */
+const DEMOTION_POLL_MS = 10
 
 /**
  * Why a connection is left, from the weakest reason to the strongest. A connection to a `replaced` master is kept if that
@@ -142,8 +146,11 @@ export class Changeover implements Owner {
     const responds = !isOver() && (reason !== 'replaced' || connector.watch.oldMasterAnswers)
     if (this.#isSubscriber) this.#subscribers.add(this)
     const first = queues.inFlight.peekFront()
-    if (responds && first && (reason === 'refused' || !blocks(first.command)))
-      await this.#drain(1, queues.inFlight.peekBack())
+    if (responds && first && (reason === 'refused' || !blocks(first.command))) {
+      const drained = this.#drain(1, queues.inFlight.peekBack())
+      if (reason === 'replaced') void this.#endDrainIfPaused(drained)
+      await drained
+    }
     // The caller may be handling a reply, and the rest of that packet is handled first.
     else if (reason !== 'replaced') await undefined
     if (responds && !isOver() && connector.leadsTo === 'wrong' && (queues.has('in-flight') || this.#isSubscriber)) {
@@ -227,6 +234,32 @@ export class Changeover implements Owner {
       lease: lease.status === 'valid' || (lease.status === 'waived' && !policy.leaseLimit) ? 'valid' : 'expired',
       connection: isLeaving ? 'unwanted' : leadsTo,
       unfinished: this.#stopWaiting ? 'subscribers' : unfinished(),
+    }
+  }
+
+  /**
+   * The failover hook keeps a demoted master paused for the sake of other libraries, so its replies would never come. Such a
+   * node replies as a replica on another connection, while this one stays silent.
+   */
+  async #endDrainIfPaused(drained: Promise<void>): Promise<void> {
+    const { clock, redis, connector } = this.#parts
+    const { target, permissions, watch } = connector
+    const { socket } = redis
+    const stopDraining = this.#stopDraining
+    let isDraining = true
+    let isDemoted = false
+    void drained.then(() => {
+      isDraining = false
+    })
+    while (isDraining && target && permissions.allows('role')) {
+      const bytesRead = socket?.bytesRead
+      await sleep(clock, DEMOTION_POLL_MS)
+      if (!isDraining) return
+      const inspection = await watch.inspector.ask(connector.endpoint(target), [['ROLE']], 0, permissions)
+      const role = inspection?.replies[0]
+      if (permissions.note('role', role) || !Array.isArray(role)) return
+      if (isDemoted && socket?.bytesRead === bytesRead) return stopDraining()
+      isDemoted = String(role[0]) === 'slave'
     }
   }
 
