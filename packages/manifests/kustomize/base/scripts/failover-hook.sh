@@ -157,30 +157,30 @@ survey() {
 
 pause_old_master() {
   local reply
-  reply=$(pause_writes "$1" ask_node "$old_master")
+  reply=$(pause_writes "$pause_ms" ask_node "$old_master")
   case $reply in OK | '') ;; *) log "WARNING: $old_master refused CLIENT PAUSE, so it may lose writes: $reply" ;; esac
 }
 
-# is_failover_pending: decides from the configuration file alone, where a sentinel saves its vote before it selects a replica.
-is_failover_pending() {
+# pause_early: runs on the leader 100 to 200 ms before the promotion, which leaves no time to ask the sentinel. Its configuration
+# file shows a vote that has led to no new master yet. The pause is short, in case that failover was aborted long ago.
+pause_early() {
   local voted_at
-  conf_value monitor && [ "${REPLY% *}" = "${old_master%:*} ${old_master##*:}" ] || return 1
+  conf_value monitor && [ "${REPLY% *}" = "${old_master%:*} ${old_master##*:}" ] || return
   conf_value leader-epoch 0 && voted_at=$REPLY
-  conf_value config-epoch 0 && [ "$voted_at" -gt "$REPLY" ]
+  conf_value config-epoch 0 && [ "$voted_at" -gt "$REPLY" ] || return
+  pause_writes $((pause_ms / 3)) ask_node "$old_master" >/dev/null
 }
 
 # lead: runs on the leader, which promotes the chosen replica 50 to 100 ms after it has started this script.
 lead() {
   local began nodes point obstacle=''
-  # There is no time to ask the sentinel first. This pause is short, in case the failover was aborted long ago.
-  ! is_failover_pending || pause_old_master $((pause_ms / 3)) >/dev/null &
   began=$(date +%s)
   read_view || { log "WARNING: the sentinel at $host_address does not reply to the hook"; return; }
   case $view_flags in *failover_in_progress*) ;; *) return ;; esac
   [ "$view_master" != "$new_master" ] || { finish 0; return; }
   [ "$view_master" = "$old_master" ] || return
   nodes=$view_replicas
-  case $view_flags in *s_down*) ;; *) nodes="$old_master $nodes"; pause_old_master "$pause_ms" & ;; esac
+  case $view_flags in *s_down*) ;; *) nodes="$old_master $nodes"; pause_old_master & ;; esac
 
   enlist_standbys || obstacle='no majority of the sentinels stands by with this hook'
   point=$(await_promotion $((began + EARLY_SECONDS))) || obstacle="$new_master has not been promoted yet"
@@ -216,7 +216,7 @@ stand_by() {
 # has_followers: also succeeds if the promoted node has died since, because Sentinel replaces only a master that it knows.
 has_followers() {
   # shellcheck disable=SC2086 # a list of addresses
-  survey 'none 0' '' "$old_master" $view_replicas | grep -q ' follows$' && [ "$(promotion_point)" != replica ]
+  case $(survey 'none 0' '' "$old_master" $view_replicas) in *' follows'*) [ "$(promotion_point)" != replica ] ;; *) return 1 ;; esac
 }
 
 # announce_promotion: gives the local sentinel the hello message that the leader would have sent. It has the leader's epoch, so
@@ -271,6 +271,11 @@ check_installation() {
 handle() {
   set +f
   case $1/$# in
+    +elected-leader/5)
+      MASTER_NAME=$3 old_master=$4:$5
+      set_up
+      pause_early
+      ;;
     +selected-slave/9)
       MASTER_NAME=$7 old_master=$8:$9 new_master=$4:$5
       set_up
