@@ -127,10 +127,12 @@ class Site {
       ...shared,
       SWITCHMASTER_ADDRESS: hostAndPort(publicAddress(listening)),
       REDIS_SENTINELS: this.#sentinels.map(publicAddress).map(hostAndPort).join(','),
-      REDIS_MASTER_NAME: this.settings.masterName,
+      REDIS_SENTINEL_MASTER_NAME: this.settings.masterName,
       // An undefined value hides the variable that this process may have for another cluster.
       REDIS_SENTINEL_PASSWORD: this.settings.sentinelPassword,
       REDIS_SENTINEL_USERNAME: undefined,
+      REDIS_USERNAME: undefined,
+      REDIS_PASSWORD: undefined,
     }
   }
 
