@@ -4,7 +4,7 @@ import { openScreen } from '../terminal/screen.js'
 import type { Verdict } from './judge/verdict.js'
 import type { ExploreOptions } from './options.js'
 import { DEFAULT_CLIENT } from './plan/default-client.js'
-import { drawPlan } from './plan/draw.js'
+import { drawPlan, drawPlanWithHooks } from './plan/draw.js'
 import { withDurability } from './plan/durable.js'
 import type { Plan } from './plan/plan.js'
 import { readPlan } from './plan/read-plan.js'
@@ -15,10 +15,13 @@ import { shrink } from './shrink.js'
 /** What is to be played: each plan with the name of its folder. */
 const plansOf = async ({ choice }: ExploreOptions): Promise<readonly (readonly [string, Plan])[]> => {
   if (choice.from === 'seeds') {
-    const { seeds, hasDefaultOptions, durable } = choice
+    const { seeds, hasDefaultOptions, hasHooks, durable } = choice
     return seeds.map((seed) => {
-      const plan = { ...drawPlan(seed), ...(hasDefaultOptions && { client: DEFAULT_CLIENT }) }
-      const name = hasDefaultOptions ? `seed-${seed}-default` : `seed-${seed}`
+      const plan = {
+        ...(hasHooks ? drawPlanWithHooks : drawPlan)(seed),
+        ...(hasDefaultOptions && { client: DEFAULT_CLIENT }),
+      }
+      const name = `seed-${seed}${hasHooks ? '-hooks' : ''}${hasDefaultOptions ? '-default' : ''}`
       return durable ? [`${name}-durable-${durable}`, withDurability(plan, durable)] : [name, plan]
     })
   }

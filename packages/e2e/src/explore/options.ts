@@ -1,14 +1,15 @@
 import { Option } from 'commander'
 import { wholeNumber } from '../terminal/arguments.js'
 import { commandLine, repeatable } from '../terminal/command-line.js'
-import { classOf, FIRST_SEED_OF_ALL_CLASSES, FIRST_SEEDS } from './plan/draw.js'
+import { classOf, classWithHooksOf, FIRST_SEED_OF_ALL_CLASSES, FIRST_SEEDS } from './plan/draw.js'
 import type { DurableChoice } from './plan/durable.js'
-import { CLASSES } from './plan/plan.js'
+import { CLASSES_WITH_HOOKS } from './plan/plan.js'
 import type { ScheduleClass } from './record.js'
 
 interface Values extends Partial<Readonly<Record<'times' | 'seeds' | 'plan' | 'durable', string>>> {
   readonly class?: readonly string[]
   readonly defaultOptions?: boolean
+  readonly hooks?: boolean
   readonly jobs: string
   readonly report: string
   readonly shrink: boolean
@@ -23,8 +24,9 @@ const COMMAND_LINE = commandLine<Values>('switchmaster-e2e explore', (command) =
     )
     .option('--times <n>', 'number of schedules to run (default: 20)')
     .option('--seeds <a-b>', 'run only these seeds: 17, 1-20 or 3,7,10-12')
-    .addOption(repeatable('--class <name>', `run only this class: ${CLASSES.join(', ')}`))
+    .addOption(repeatable('--class <name>', `run only this class: ${CLASSES_WITH_HOOKS.join(', ')}`))
     .option('--default-options', 'give the client its default options instead of random ones')
+    .option('--hooks', 'run the servers with the failover hook and the supervisor, and add the class scripts')
     .option('--durable <replicas>', 'give the clients durable with all replicas or 1; true runs one fault at a time')
     .option('--plan <file>', 'run a saved plan.json, once or as often as --times specifies')
     .option('--jobs <n>', 'number of schedules to run in parallel', '1')
@@ -41,6 +43,7 @@ type Choice =
       readonly from: 'seeds'
       readonly seeds: readonly number[]
       readonly hasDefaultOptions: boolean
+      readonly hasHooks: boolean
       readonly durable?: DurableChoice
     }
   | { readonly from: 'file'; readonly file: string; readonly times: number }
@@ -53,9 +56,9 @@ export interface ExploreOptions {
 }
 
 const readClass = (name: string): ScheduleClass => {
-  const known = CLASSES.find((candidate) => candidate === name)
+  const known = CLASSES_WITH_HOOKS.find((candidate) => candidate === name)
   if (known) return known
-  throw new Error(`Expected --class to be ${CLASSES.join(', ')}, got ${name}.`)
+  throw new Error(`Expected --class to be ${CLASSES_WITH_HOOKS.join(', ')}, got ${name}.`)
 }
 
 const readDurable = (text: string): DurableChoice => {
@@ -73,10 +76,10 @@ export const readRange = (text: string): readonly number[] => {
   throw new Error(`Expected --seeds to be A-B with A below B, got ${text}.`)
 }
 
-/** So many seeds from `first` on whose schedules are of one of the classes. */
-const seedsFrom = (first: number, times: number, classes: readonly ScheduleClass[]): readonly number[] => {
+/** So many seeds from `first` on that are wanted. */
+const seedsFrom = (first: number, times: number, isWanted: (seed: number) => boolean): readonly number[] => {
   const seeds: number[] = []
-  for (let seed = first; seeds.length < times; seed++) if (classes.includes(classOf(seed))) seeds.push(seed)
+  for (let seed = first; seeds.length < times; seed++) if (isWanted(seed)) seeds.push(seed)
   return seeds
 }
 
@@ -97,16 +100,23 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
   if (plan !== undefined && (values.durable ?? values.defaultOptions) !== undefined) {
     throw new Error("--plan already specifies the client's options: leave out --durable and --default-options.")
   }
+  const hasHooks = values.hooks === true
+  if (plan !== undefined && hasHooks)
+    throw new Error('--plan already specifies the cluster: leave out --hooks, and set cluster.hooks in the file.')
+  if (values.class?.includes('scripts') && !hasHooks) throw new Error('The class scripts needs --hooks.')
   if (plan !== undefined) return { ...shared, choice: { from: 'file', file: plan, times: times ?? 1 } }
-  const classes = values.class?.map(readClass) ?? CLASSES
+  const classes = values.class?.map(readClass) ?? CLASSES_WITH_HOOKS
+  const isWanted = (seed: number): boolean => classes.includes(hasHooks ? classWithHooksOf(seed) : classOf(seed))
   const named = values.seeds?.split(',').flatMap(readRange)
-  const seeds =
-    named?.filter((seed) => classes.includes(classOf(seed))).slice(0, times) ?? seedsFrom(start(), times ?? 20, classes)
+  const seeds = named?.filter(isWanted).slice(0, times) ?? seedsFrom(start(), times ?? 20, isWanted)
   if (seeds.length === 0) {
     const later = classes.filter((kind) => kind in FIRST_SEEDS)
     const hint = later.map((kind) => ` The seeds of ${kind} start above ${FIRST_SEEDS[kind]}.`).join('')
     throw new Error(`None of the seeds ${values.seeds} is of the class ${classes.join(' or ')}.${hint}`)
   }
   const durable = values.durable === undefined ? {} : { durable: readDurable(values.durable) }
-  return { ...shared, choice: { from: 'seeds', seeds, hasDefaultOptions: values.defaultOptions === true, ...durable } }
+  return {
+    ...shared,
+    choice: { from: 'seeds', seeds, hasDefaultOptions: values.defaultOptions === true, hasHooks, ...durable },
+  }
 }

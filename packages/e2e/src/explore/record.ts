@@ -30,7 +30,16 @@ export interface Run {
 }
 
 /** Which faults a schedule draws from. */
-export type ScheduleClass = 'planned' | 'replicas' | 'crash' | 'network' | 'hostile' | 'healthy' | 'lossy' | 'isolated'
+export type ScheduleClass =
+  | 'planned'
+  | 'replicas'
+  | 'crash'
+  | 'network'
+  | 'hostile'
+  | 'healthy'
+  | 'lossy'
+  | 'isolated'
+  | 'scripts'
 
 /** What the cluster is made of. */
 export interface ClusterSettings {
@@ -40,6 +49,11 @@ export interface ClusterSettings {
   readonly failoverTimeoutMs: number
   /** Whether a restarted data node loads its data from an append-only file, or starts empty. */
   readonly persists: boolean
+  /** Whether the servers run with the failover hook and the supervisor. */
+  readonly hooks?: boolean
+  /** Whether the append-only files are synced every second, on a disk that takes longer than that. */
+  readonly slowDisk?: boolean
+  readonly minReplicasToWrite?: number
 }
 
 /** How many replicas have to confirm each write, and how long a call waits for them. */
@@ -237,8 +251,16 @@ export interface HealthReport {
   readonly said?: string
 }
 
+/** A data node has answered reads but held back writes from `since` until `at`. It is recorded only with the scripts. */
+export interface PauseReport {
+  readonly kind: 'paused'
+  readonly node: string
+  readonly since: number
+  readonly at: number
+}
+
 /** `ClusterEvent`s are those of the cluster's own log, with their times on the shared clock. */
-export type EvidenceLine = ClusterEvent | NodeSample | PlayedFault | ClientExit | HealthReport
+export type EvidenceLine = ClusterEvent | NodeSample | PlayedFault | ClientExit | HealthReport | PauseReport
 
 /** What the healed cluster's master holds: strings, the elements of lists, and the first value of each stream's entries. */
 export interface FinalContents {

@@ -44,6 +44,8 @@ const evidenceEntries = (evidence: readonly EvidenceLine[]): readonly Entry[] =>
         return [[line.at, `cluster health: ${line.problems.join('; ') || 'healthy'}`]]
       case 'client-exit':
         return [[line.at, `the client's process ${line.by === 'itself' ? 'exited' : 'was killed'}`]]
+      case 'paused':
+        return [[line.at, `${line.node} has been paused for ${Math.round(line.at - line.since)} ms`]]
       case 'fault':
         return []
       default:

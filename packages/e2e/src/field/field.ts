@@ -51,7 +51,7 @@ const readResyncs = async (report: string): Promise<readonly number[]> => {
 
 /** Runs the field test, prints each violation when it is found, and resolves with whether there was none. */
 export const field = async (options: FieldOptions, signal: AbortSignal): Promise<boolean> => {
-  const { report, seed, network, clientOptions } = options
+  const { report, seed, network, clientOptions, hooks } = options
   const server = findRedisServer(options.server, process.env)
   const version = execFileSync(server, ['--version'], { encoding: 'utf8' }).split(' sha=')[0] ?? ''
   const supported = eventsFor(version)
@@ -60,7 +60,9 @@ export const field = async (options: FieldOptions, signal: AbortSignal): Promise
   if (unsupported) throw new HarnessError('OPTIONS_INVALID', `${version} does not support the event ${unsupported}.`)
   if (/ v=6\./.test(version))
     throw new HarnessError('OPTIONS_INVALID', 'The field test needs Redis 7.0 or later, or Valkey.')
-  say(`${version}, ${network} network, seed ${seed}, client options ${JSON.stringify(clientOptions)}`)
+  say(
+    `${version}${hooks ? ' with the server scripts' : ''}, ${network} network, seed ${seed}, client options ${JSON.stringify(clientOptions)}`,
+  )
   const violations: string[] = []
   const found = (lines: readonly string[], where = ''): void => {
     for (const line of lines) say(`  FAIL ${line}`)
@@ -87,6 +89,7 @@ export const field = async (options: FieldOptions, signal: AbortSignal): Promise
     passed,
     violations,
     version,
+    hooks,
     network,
     seed,
     clientOptions,

@@ -5,6 +5,7 @@ import { NETWORKS, type NetworkName } from './networks.js'
 import { EVENT_NAMES, type EventName } from './plan.js'
 
 interface Values extends Partial<Readonly<Record<'minutes' | 'events' | 'seed' | 'server', string>>> {
+  readonly hooks?: boolean
   readonly network: string
   readonly clientOptions: string
   readonly report: string
@@ -19,6 +20,7 @@ const COMMAND_LINE = commandLine<Values>('switchmaster-e2e field', (command) =>
     .option('--minutes <n>', 'repeat the events for this long (default: play each event once)')
     .option('--events <names>', `play only these events: ${EVENT_NAMES.join(', ')}`)
     .option('--network <name>', `the application's network: ${Object.keys(NETWORKS).join(' or ')}`, 'near')
+    .option('--hooks', 'run the servers with the failover hook and the supervisor')
     .option('--seed <n>', 'decides the order of the events (default: a new one)')
     .option('--client-options <json>', 'options for the client under test', '{}')
     .option('--server <path>', 'redis-server or valkey-server (default: REDIS_SERVER_BIN, or the PATH)')
@@ -32,6 +34,7 @@ export interface FieldOptions {
   /** `undefined`: all that the server supports. */
   readonly events: readonly EventName[] | undefined
   readonly network: NetworkName
+  readonly hooks: boolean
   readonly seed: number
   readonly clientOptions: Readonly<Record<string, unknown>>
   readonly server: string | undefined
@@ -61,6 +64,7 @@ export const readOptions = (args: readonly string[]): FieldOptions | undefined =
     network: oneOf('network', Object.keys(NETWORKS) as NetworkName[], values.network),
     seed: seed === undefined ? 1 + Math.floor(Math.random() * 1_000_000) : wholeNumber('seed', seed),
     clientOptions: readClientOptions(values.clientOptions),
+    hooks: values.hooks === true,
     server,
     report,
   }

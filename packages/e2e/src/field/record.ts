@@ -92,6 +92,8 @@ export interface Round extends Period {
   readonly quietFrom: number
   /** A time in which the client has to be working again, although the fault lasts. */
   readonly resumed?: Period
+  /** How many full resyncs the data nodes needed after the event. */
+  readonly fullResyncs?: number
 }
 
 /** All that the field checks read. The first round is the start of the processes. */
@@ -102,4 +104,6 @@ export interface FieldEvidence {
   readonly hasDefaultOptions: boolean
   /** Whether all clients under test have the option `durable`. */
   readonly isDurable: boolean
+  /** Whether the servers run with the failover hook and the supervisor. */
+  readonly hasHooks?: boolean
 }

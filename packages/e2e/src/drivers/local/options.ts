@@ -88,6 +88,8 @@ export interface LocalSettings {
   readonly hasSourceAddress: boolean
   /** With a resolver, the servers of a proxied cluster announce host names instead of addresses. */
   readonly resolver?: Resolver
+  /** Whether the data nodes' background syncs are slow. */
+  readonly hasSlowDisk?: boolean
   readonly hooks: HookSettings | undefined
   readonly fastStart: boolean
   readonly startTimeoutMs: number

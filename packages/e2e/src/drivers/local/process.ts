@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import { closeSync, mkdirSync, openSync, writeFileSync } from 'node:fs'
+import { closeSync, mkdirSync, openSync, realpathSync, writeFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ClusterNode, KillSignal, NodeKind, NodeState } from '../../cluster/cluster.js'
@@ -11,7 +11,7 @@ import { tail } from '../text.js'
 import { mergeEnv } from './preload.js'
 import type { Reaper } from './reaper.js'
 import { refusedLine } from './refused-line.js'
-import { Session } from './session.js'
+import { programOf, Session } from './session.js'
 
 /** A server that is a process on this machine. */
 export interface LocalNode extends ClusterNode {
@@ -98,6 +98,12 @@ export class ServerProcess implements LocalNode {
   /** The processes of the latest start, if the server runs with scripts. */
   get session(): Session | undefined {
     return this.#latest?.session
+  }
+
+  /** The processes of the supervisor or of the running hooks, without the server and its forks. */
+  scriptPids(): readonly number[] {
+    const server = realpathSync(this.#spec.redisServer)
+    return this.session?.pids().filter((pid) => pid !== this.pid && programOf(pid) !== server) ?? []
   }
 
   get state(): NodeState {
@@ -188,7 +194,10 @@ export class ServerProcess implements LocalNode {
     const running = this.#running ?? this.#expect('running')
     if (!this.#spec.supervisor || !running.child.kill('SIGTERM')) return this.end('SIGTERM')
     if (running.paused) this.resume()
-    await this.#awaitExit(running.exited, 'is still running after SIGTERM to its supervisor')
+    await this.#awaitExit(running.childExited, 'is still running after SIGTERM to its supervisor')
+    // A service manager kills what the supervisor has left, which includes the server if the supervisor was killed.
+    await running.session?.kill()
+    await running.exited
   }
 
   async killWithScripts(): Promise<void> {

@@ -15,6 +15,9 @@ export const PACKED_SCRIPTS: string = join(PACKAGE, 'dist/server-scripts')
 export const shippedScripts = (): string =>
   existsSync(join(PACKAGE, 'src')) ? join(PACKAGE, '../manifests/kustomize/base/scripts') : PACKED_SCRIPTS
 
+/** The folder with a cluster's own copy of the scripts. */
+export const scriptsIn = (clusterFolder: string): string => join(clusterFolder, 'scripts')
+
 const isPortable = (name: string): boolean => [HOOK, SUPERVISOR, 'host.sh'].includes(name) || /^core.*\.sh$/.test(name)
 
 /** Copies the scripts that need no Kubernetes. It makes them executable, because a package does not keep file modes. */

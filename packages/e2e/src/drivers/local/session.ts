@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '../../until.js'
 
@@ -10,6 +10,15 @@ const sessionOf = (pid: number): number | undefined => {
     const [state, session, threads] = [fields[0], fields[3], fields[17]]
     // A zombie keeps its sockets open until its last thread has exited.
     return state === 'Z' && threads === '1' ? undefined : Number(session)
+  } catch {
+    return undefined
+  }
+}
+
+/** The executable of a live process. */
+export const programOf = (pid: number): string | undefined => {
+  try {
+    return readlinkSync(`/proc/${pid}/exe`)
   } catch {
     return undefined
   }

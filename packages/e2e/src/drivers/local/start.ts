@@ -19,7 +19,8 @@ import { buildPreload, mergeEnv } from './preload.js'
 import { ServerProcess } from './process.js'
 import { Reaper } from './reaper.js'
 import { Recorder } from './recorder.js'
-import { copyScripts, HOOK, SUPERVISOR } from './server-scripts.js'
+import { copyScripts, HOOK, SUPERVISOR, scriptsIn } from './server-scripts.js'
+import { SLOW_DISK } from './slow-disk.js'
 
 /** How often the cluster is started, if another process takes one of its ports first. */
 const PORT_ATTEMPTS = 5
@@ -34,7 +35,6 @@ const hostAndPort = ({ host, port }: Address): string => `${host}:${port}`
 class Site {
   readonly settings: LocalSettings
   readonly folder: string
-  /** The folder with this cluster's copy of the server scripts. */
   readonly scripts: string
   readonly reaper: Reaper
   readonly events: EventLog = new EventLog()
@@ -45,12 +45,13 @@ class Site {
   readonly #addresses = new Map<string, Listening>()
   readonly #sentinels: Listening[] = []
   readonly #bindSource: string
+  #diskEnv: NodeJS.ProcessEnv | undefined
   #isDisposed = false
 
   constructor(settings: LocalSettings, folder: string) {
     this.settings = settings
     this.folder = folder
-    this.scripts = join(folder, 'scripts')
+    this.scripts = scriptsIn(folder)
     this.#bindSource = join(folder, 'bind-source.so')
     this.reaper = new Reaper(folder)
   }
@@ -62,6 +63,12 @@ class Site {
     for (const index of indexes(1 + this.settings.replicas)) await this.#addressOf(`redis-${index}`)
     for (const index of indexes(this.settings.sentinels))
       this.#sentinels.push(await this.#addressOf(`sentinel-${index}`))
+  }
+
+  async prepareSlowDisk(): Promise<void> {
+    const library = join(this.folder, 'slow-disk.so')
+    await buildPreload(SLOW_DISK, library, [this.settings.redisServer])
+    this.#diskEnv = { LD_PRELOAD: library }
   }
 
   async launch(kind: NodeKind, index: number, config: (address: Listening) => string): Promise<ServerProcess> {
@@ -81,7 +88,7 @@ class Site {
       reaper,
       events,
       config: config(listening),
-      env: mergeEnv(resolver?.serverEnv, hooks && this.#scriptEnv(kind, listening, folder, hooks)),
+      env: mergeEnv(resolver?.serverEnv, this.#diskEnv, hooks && this.#scriptEnv(kind, listening, folder, hooks)),
       hasScripts: hooks !== undefined,
       supervisor: hooks && kind === 'redis' && existsSync(supervisor) ? supervisor : undefined,
     })
@@ -156,6 +163,7 @@ const assemble = async (site: Site): Promise<LocalCluster> => {
     const names = settings.resolver ? hosts.map(hostNameOf) : []
     site.certificates = await makeCertificates(join(folder, TLS_FOLDER), ...hosts, ...names)
   }
+  if (settings.hasSlowDisk) await site.prepareSlowDisk()
   if (settings.hooks) await site.prepareHooks(settings.hooks)
   const hook = settings.hooks && join(site.scripts, HOOK)
   const { certificates } = site

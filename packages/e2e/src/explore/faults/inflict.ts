@@ -8,7 +8,8 @@ import { last } from './lasting.js'
 import { lie } from './lie.js'
 import { blackhole, cut, delay, reset } from './links.js'
 import { crashLeader, failover, forgetMaster, resetSentinel, setSentinels } from './sentinels.js'
-import { freeze, kill } from './servers.js'
+import { signalScripts, wrapHook } from './server-scripts.js'
+import { freeze, kill, killLeader } from './servers.js'
 import { script, set } from './settings.js'
 import { settle } from './settle.js'
 import type { ClusterStage, Effect, Stage } from './stage.js'
@@ -21,6 +22,14 @@ const actOnCluster = async (stage: ClusterStage, fault: ClusterFault): Promise<E
       return failover(stage, fault)
     case 'kill':
       return kill(stage, fault)
+    case 'kill-leader':
+      return killLeader(stage, fault)
+    case 'kill-scripts':
+    case 'freeze-scripts':
+      return signalScripts(stage, fault)
+    case 'delay-hook':
+    case 'repeat-hook':
+      return wrapHook(stage, fault)
     case 'freeze':
       return freeze(stage, fault)
     case 'cut':

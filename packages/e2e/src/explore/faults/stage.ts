@@ -27,5 +27,5 @@ export interface Stage extends ClusterStage {
   readonly liar: Liar | undefined
 }
 
-/** What came of a fault: whom it hit, and what else there is to know. */
-export type Effect = Pick<PlayedFault, 'on' | 'link' | 'promoted' | 'detail'>
+/** What came of a fault: whom it hit, and what else there is to know. A fault that had to wait also says when it struck. */
+export type Effect = Pick<PlayedFault, 'on' | 'link' | 'promoted' | 'detail'> & { readonly at?: number }

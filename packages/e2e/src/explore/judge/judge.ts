@@ -16,6 +16,7 @@ import { ownWrites } from './own-writes.js'
 import { isAcknowledged, type Played } from './played.js'
 import { clusterFaultsIn, writesPerSecondIn } from './precision.js'
 import { repeated } from './repeated.js'
+import { leftPaused, secondMaster } from './server-scripts.js'
 import { settled } from './settled.js'
 import { unhandled } from './unhandled.js'
 import type { RuleId, Verdict, Violations } from './verdict.js'
@@ -58,6 +59,7 @@ export const judge = (played: Played): Verdict => {
     ending: ending(played),
     misled: misled(played),
     healthy: healthy(played),
+    ...(cluster?.hooks && { leftPaused: leftPaused(played), secondMaster: secondMaster(played) }),
   }
   const broken = Object.entries(violations).filter(([, lines]) => lines.length > 0)
   const canJudge = cluster !== undefined || missing.length === 0

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { readJsonLines } from '../../json-lines.js'
 import { arrayOf, including, oneOf, optional, readJson, string } from '../../schema.js'
-import { CLASSES } from '../plan/plan.js'
+import { CLASSES_WITH_HOOKS } from '../plan/plan.js'
 import { CLIENT, CLUSTER } from '../plan/read-plan.js'
 import type { Call, EvidenceLine, FinalContents, HistoryLine, Run, Settlement } from '../record.js'
 
@@ -25,7 +25,7 @@ export type Rule = (played: Played) => readonly string[]
 
 const SERVERS = arrayOf(including({ name: string }))
 const RUN = including({
-  class: oneOf(...CLASSES),
+  class: oneOf(...CLASSES_WITH_HOOKS),
   client: CLIENT,
   cluster: optional(CLUSTER),
   nodes: SERVERS,

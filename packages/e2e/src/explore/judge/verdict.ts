@@ -37,6 +37,8 @@ export type RuleId =
   | 'ending'
   | 'misled'
   | 'healthy'
+  | 'leftPaused'
+  | 'secondMaster'
 
 /** What each rule has found to be broken. */
 export type Violations = { readonly [Id in RuleId]?: readonly string[] }

@@ -20,9 +20,14 @@ const optionsOf = ({ client, finds }: Plan): string => {
 
 /** A plan as it is printed: what it is played on, and each fault with its time. */
 export const describePlan = (plan: Plan): readonly string[] => {
-  const { replicas, sentinels, downAfterMs, failoverTimeoutMs } = plan.cluster
+  const { replicas, sentinels, downAfterMs, failoverTimeoutMs, hooks, slowDisk, minReplicasToWrite } = plan.cluster
+  const extras = [
+    hooks ? ', server scripts' : '',
+    slowDisk ? ', slow disk' : '',
+    minReplicasToWrite ? `, min-replicas-to-write ${minReplicasToWrite}` : '',
+  ].join('')
   return [
-    `${replicas} replicas, ${sentinels} sentinels, down-after ${downAfterMs} ms, failover-timeout ${failoverTimeoutMs} ms`,
+    `${replicas} replicas, ${sentinels} sentinels, down-after ${downAfterMs} ms, failover-timeout ${failoverTimeoutMs} ms${extras}`,
     `client: ${optionsOf(plan)}`,
     ...plan.steps.map(
       ({ atMs, fault }) => `${(atMs / 1000).toFixed(2).padStart(6)} s  ${printableLine(describeFault(fault))}`,

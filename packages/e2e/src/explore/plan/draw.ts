@@ -2,6 +2,7 @@ import type { ClientOptions, ClusterSettings, ScheduleClass } from '../record.js
 import { drawHealthySteps } from './draw-healthy.js'
 import { drawIsolatedSteps } from './draw-isolated.js'
 import { drawLossySteps } from './draw-lossy.js'
+import { drawScriptsSteps, SCRIPTS_ROUND_MS } from './draw-scripts.js'
 import { awaitsChoice, durationOf } from './fault.js'
 import { drawFault, type FaultyClass, MOVES, TROUBLES } from './faults-of-class.js'
 import { CLASSES, type Plan, type Step } from './plan.js'
@@ -18,12 +19,16 @@ export const FIRST_SEEDS: Readonly<Partial<Record<ScheduleClass, number>>> = {
   healthy: 10_000_000,
   lossy: 20_000_000,
   isolated: FIRST_SEED_WITH_LEASE,
+  scripts: FIRST_SEED_WITH_LEASE,
 }
 
 export const FIRST_SEED_OF_ALL_CLASSES: number = Math.max(...Object.values(FIRST_SEEDS))
 
 /** A master that runs a slow script or a large batch must not be taken for down. */
 const HEALTHY_TIMEOUTS = { downAfterMs: 10_000, failoverTimeoutMs: 10_000 }
+
+/** The scripts are tested with the settings of the shipped configuration files, on a disk that makes restarts lose data. */
+const SCRIPTS_SETTINGS = { downAfterMs: 2500, failoverTimeoutMs: 10_000, minReplicasToWrite: 1, slowDisk: true }
 
 const drawIsolation = (random: Random, seed: number): ClientOptions['failover']['isolation'] => {
   if (seed < FIRST_SEED_WITH_LEASE) return random.chance(0.75) ? 'serve' : 'fence'
@@ -48,6 +53,7 @@ const drawCluster = (random: Random, kind: ScheduleClass): ClusterSettings => ({
   failoverTimeoutMs: random.pick([4000, 6000]),
   persists: kind === 'lossy' ? random.chance(0.75) : kind !== 'planned' && kind !== 'healthy',
   ...(kind === 'healthy' ? HEALTHY_TIMEOUTS : {}),
+  ...(kind === 'scripts' ? SCRIPTS_SETTINGS : {}),
 })
 
 /** The pause before the next failover: mostly in the wake of the one before, now and then in the same second. */
@@ -87,6 +93,7 @@ const drawSteps = (random: Random, kind: FaultyClass, cluster: ClusterSettings):
 
 const drawStepsOfClass = (random: Random, kind: ScheduleClass, cluster: ClusterSettings): readonly Step[] => {
   if (kind === 'healthy') return drawHealthySteps(random, cluster)
+  if (kind === 'scripts') return drawScriptsSteps(random, cluster)
   if (kind === 'lossy') return drawLossySteps(random, cluster)
   return kind === 'isolated' ? drawIsolatedSteps(random, cluster) : drawSteps(random, kind, cluster)
 }
@@ -97,16 +104,36 @@ export const classOf = (seed: number): ScheduleClass => {
   return classes[seed % classes.length] as ScheduleClass
 }
 
-/** The plan of a seed, always the same. */
-export const drawPlan = (seed: number): Plan => {
+/** With the server scripts, every third seed tests them, and the others keep their class. */
+export const classWithHooksOf = (seed: number): ScheduleClass =>
+  seed >= (FIRST_SEEDS.scripts ?? 0) && seed % 3 === 0 ? 'scripts' : classOf(seed)
+
+const drawPlanOfClass = (seed: number, kind: ScheduleClass): Plan => {
   const random = new Random(seed)
-  const kind = classOf(seed)
   const client = drawClient(random, seed)
   const finds = random.chance(0.75) ? 'sentinels' : 'service'
   const cluster = drawCluster(random, kind)
   const steps = drawStepsOfClass(random, kind, cluster)
   // A partition has to last until the master is replaced.
   const ends = kind === 'lossy' || kind === 'isolated' ? steps.map(({ atMs, fault }) => atMs + durationOf(fault)) : []
-  const lastsMs = Math.max((steps.at(-1)?.atMs ?? 0) + random.between(1500, 3000), ...ends)
+  const tailMs = kind === 'scripts' ? SCRIPTS_ROUND_MS : random.between(1500, 3000)
+  const lastsMs = Math.max((steps.at(-1)?.atMs ?? 0) + tailMs, ...ends)
   return { seed, class: kind, client, finds, cluster, steps, lastsMs }
+}
+
+/** The plan of a seed, always the same. */
+export const drawPlan = (seed: number): Plan => drawPlanOfClass(seed, classOf(seed))
+
+/** The plan of a seed for a cluster with the server scripts. Half of the killed servers take their scripts with them. */
+export const drawPlanWithHooks = (seed: number): Plan => {
+  const plan = drawPlanOfClass(seed, classWithHooksOf(seed))
+  const random = new Random(~seed)
+  const steps = plan.steps.map(({ atMs, fault }) => ({
+    atMs,
+    fault:
+      fault.kind === 'kill' && fault.signal === 'SIGKILL'
+        ? { ...fault, withScripts: fault.withScripts ?? random.chance(0.5) }
+        : fault,
+  }))
+  return { ...plan, cluster: { ...plan.cluster, hooks: true }, steps }
 }

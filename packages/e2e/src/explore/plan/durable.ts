@@ -1,5 +1,5 @@
 import type { ClientOptions, Durability } from '../record.js'
-import { awaitsChoice, concernsClient, durationOf, type Fault, type FaultKind } from './fault.js'
+import { awaitsChoice, concernsClient, durationOf, type Fault, type FaultKind, SCRIPT_FAULTS } from './fault.js'
 import type { Plan, Step } from './plan.js'
 import { Random } from './random.js'
 
@@ -21,9 +21,16 @@ const SHORTEST_ROUND_MS = 2000
 /** A round begins with traffic on the settled cluster. */
 const LEAD_MS = 300
 
-const LEAVES_CLUSTER_ALONE: readonly FaultKind[] = ['block', 'busy', 'slow-script', 'batch', 'rotate-password']
+const LEAVES_CLUSTER_ALONE: readonly FaultKind[] = [
+  'block',
+  'busy',
+  'slow-script',
+  'batch',
+  'rotate-password',
+  ...SCRIPT_FAULTS,
+]
 
-/** Whether a step counts for "one fault at a time". Stress on the client's process does not. */
+/** Whether a step counts for "one fault at a time". Stress on the client's process does not, nor does a fault of a script. */
 export const disturbsCluster = (kind: FaultKind, isOnClient: boolean): boolean =>
   !LEAVES_CLUSTER_ALONE.includes(kind) && !(kind === 'freeze' && isOnClient)
 
@@ -59,6 +66,6 @@ export const withDurability = (plan: Plan, choice: DurableChoice): Plan => {
   // No write survives a restart without data.
   const cluster = plan.class === 'lossy' ? { ...plan.cluster, persists: true } : plan.cluster
   const isOneAtATime = choice === true || (choice !== 'all' && new Random(-plan.seed).chance(0.5))
-  const hasOneFaultAtATime = plan.class === 'healthy' || plan.class === 'isolated'
+  const hasOneFaultAtATime = ['healthy', 'isolated', 'scripts'].includes(plan.class)
   return { ...(isOneAtATime && !hasOneFaultAtATime ? oneAtATime(plan) : plan), client, cluster }
 }

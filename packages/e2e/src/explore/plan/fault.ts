@@ -14,6 +14,19 @@ export const QUIET_MS = 200
 /** One end of a link: a server, or the client under test. */
 export type End = 'client' | Target
 
+/** The events that only the leader of a failover publishes, in their order. */
+export const FAILOVER_STEPS = [
+  '+elected-leader',
+  '+selected-slave',
+  '+failover-state-wait-promotion',
+  '+promoted-slave',
+  '+slave-reconf-sent',
+  '+failover-end',
+] as const
+
+/** The faults that hit the server scripts and no server. */
+export const SCRIPT_FAULTS: readonly FaultKind[] = ['kill-scripts', 'freeze-scripts', 'delay-hook', 'repeat-hook']
+
 /** Everything that can be done to a cluster and to the client under test. What lasts ends by itself. */
 export type Fault =
   | { readonly kind: 'failover'; readonly by: SentinelName }
@@ -23,7 +36,23 @@ export type Fault =
       readonly target: Target
       readonly signal: 'SIGKILL' | 'SIGTERM'
       readonly backAfterMs: number
+      /** SIGKILL then also kills the server's scripts, and SIGTERM goes to its supervisor. */
+      readonly withScripts?: boolean
     }
+  /** SIGKILL to the sentinel that next publishes `step`, `afterMs` later. */
+  | {
+      readonly kind: 'kill-leader'
+      readonly step: (typeof FAILOVER_STEPS)[number]
+      readonly afterMs: number
+      readonly backAfterMs: number
+      readonly withScripts?: boolean
+    }
+  /** These hit a data node's supervisor or a sentinel's running hooks, `afterMs` after the target is known. */
+  | { readonly kind: 'kill-scripts'; readonly target: Target; readonly afterMs: number }
+  | { readonly kind: 'freeze-scripts'; readonly target: Target; readonly afterMs: number; readonly forMs: number }
+  /** Until the end of the round, every sentinel's hook runs `afterMs` late, or a second time after `afterMs`. */
+  | { readonly kind: 'delay-hook'; readonly afterMs: number }
+  | { readonly kind: 'repeat-hook'; readonly afterMs: number }
   | { readonly kind: 'freeze'; readonly target: Target | 'client'; readonly forMs: number }
   /** The event loop of the client's process computes. */
   | { readonly kind: 'block'; readonly forMs: number }
@@ -106,6 +135,12 @@ export const concernsClient = (fault: Fault): boolean =>
 export const awaitsChoice = (fault: Fault): boolean =>
   'target' in fault && (fault.target === 'candidate' || fault.target === 'leader')
 
+/** Whether a fault takes a cluster with the server scripts. */
+export const needsHooks = (fault: Fault): boolean =>
+  SCRIPT_FAULTS.includes(fault.kind) || ('withScripts' in fault && fault.withScripts === true)
+
+const andScripts = (fault: Fault): string => (needsHooks(fault) ? ' and its scripts' : '')
+
 /** A fault in one line, as it is printed. */
 export const describeFault = (fault: Fault): string => {
   switch (fault.kind) {
@@ -114,7 +149,17 @@ export const describeFault = (fault: Fault): string => {
     case 'switchover':
       return `switchover() by the ${fault.by}`
     case 'kill':
-      return `${fault.signal} to the ${fault.target}, restart after ${fault.backAfterMs} ms`
+      return `${fault.signal} to the ${fault.target}${andScripts(fault)}, restart after ${fault.backAfterMs} ms`
+    case 'kill-leader':
+      return `SIGKILL to the leader${andScripts(fault)} ${fault.afterMs} ms after ${fault.step}, restart after ${fault.backAfterMs} ms`
+    case 'kill-scripts':
+      return `SIGKILL to the scripts of the ${fault.target} after ${fault.afterMs} ms`
+    case 'freeze-scripts':
+      return `the scripts of the ${fault.target} are frozen after ${fault.afterMs} ms, for ${fault.forMs} ms`
+    case 'delay-hook':
+      return `the hook runs ${fault.afterMs} ms late`
+    case 'repeat-hook':
+      return `the hook runs a second time after ${fault.afterMs} ms`
     case 'freeze':
       return `the ${fault.target} is frozen for ${fault.forMs} ms`
     case 'block':

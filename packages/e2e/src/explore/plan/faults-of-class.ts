@@ -3,7 +3,7 @@ import type { End, Fault, SentinelName, Target } from './fault.js'
 import type { Random } from './random.js'
 
 /** The classes that draw their faults independently of each other. */
-export type FaultyClass = Exclude<ScheduleClass, 'healthy' | 'lossy' | 'isolated'>
+export type FaultyClass = Exclude<ScheduleClass, 'healthy' | 'lossy' | 'isolated' | 'scripts'>
 
 /** Draws the details of one kind of fault. */
 type Draw = (random: Random, cluster: ClusterSettings) => Fault

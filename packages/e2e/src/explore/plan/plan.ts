@@ -13,6 +13,9 @@ export const CLASSES: readonly ScheduleClass[] = [
   'isolated',
 ]
 
+/** The class `scripts` exists only on a cluster with the server scripts. */
+export const CLASSES_WITH_HOOKS: readonly ScheduleClass[] = [...CLASSES, 'scripts']
+
 /** One fault, and when it is inflicted: milliseconds after the traffic has begun, not counting `settle` steps. */
 export interface Step {
   readonly atMs: number

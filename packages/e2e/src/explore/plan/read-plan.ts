@@ -15,8 +15,8 @@ import {
 } from '../../schema.js'
 import { parseJson, readText } from '../../text-file.js'
 import type { ClientOptions, ClusterSettings, Durability } from '../record.js'
-import type { FaultKind, FaultOf } from './fault.js'
-import { CLASSES, type Plan, type Step } from './plan.js'
+import { FAILOVER_STEPS, type FaultKind, type FaultOf, needsHooks } from './fault.js'
+import { CLASSES_WITH_HOOKS, type Plan, type Step } from './plan.js'
 
 /** The longest delay of a Node.js timer. A fault that outlasts its schedule ends with it. */
 const LONGEST_MS = 2 ** 31 - 1
@@ -39,6 +39,9 @@ export const CLUSTER: Schema = exactly<ClusterSettings>({
   downAfterMs: integer(1, LONGEST_MS),
   failoverTimeoutMs: integer(1, LONGEST_MS),
   persists: boolean,
+  hooks: optional(boolean),
+  slowDisk: optional(boolean),
+  minReplicasToWrite: optional(integer(0, MOST_SERVERS)),
 })
 
 const DURABILITY: Schema = exactly<Durability>({
@@ -74,10 +77,16 @@ const faultIn = (cluster: ClusterSettings): Schema => {
   const target = oneOf(...servers)
   const end = oneOf('client', ...servers)
   const forMs = milliseconds(LONGEST_MS)
+  const withScripts = optional(boolean)
   const kinds: { readonly [Kind in FaultKind]: Fields<Omit<FaultOf<Kind>, 'kind'>> } = {
     failover: { by: sentinel },
     switchover: { by: oneOf('client', 'operator') },
-    kill: { target, signal: oneOf('SIGKILL', 'SIGTERM'), backAfterMs: forMs },
+    kill: { target, signal: oneOf('SIGKILL', 'SIGTERM'), backAfterMs: forMs, withScripts },
+    'kill-leader': { step: oneOf(...FAILOVER_STEPS), afterMs: forMs, backAfterMs: forMs, withScripts },
+    'kill-scripts': { target, afterMs: forMs },
+    'freeze-scripts': { target, afterMs: forMs, forMs },
+    'delay-hook': { afterMs: forMs },
+    'repeat-hook': { afterMs: forMs },
     freeze: { target: end, forMs },
     block: { forMs },
     busy: { turnsMs: arrayOf(milliseconds(LONGEST_PLAN_MS)) },
@@ -111,7 +120,7 @@ const faultIn = (cluster: ClusterSettings): Schema => {
 const planOn = (cluster: ClusterSettings): Schema =>
   exactly<Plan>({
     seed: integer(0, Number.MAX_SAFE_INTEGER),
-    class: oneOf(...CLASSES),
+    class: oneOf(...CLASSES_WITH_HOOKS),
     client: CLIENT,
     finds: oneOf('sentinels', 'service'),
     cluster: CLUSTER,
@@ -129,6 +138,9 @@ const contradictions = ({ steps, lastsMs, client, cluster }: Plan): readonly str
     ...('one' in fault && fault.one === fault.other
       ? [`steps[${index}].fault has ${fault.one} at both ends of a link`]
       : []),
+    ...(needsHooks(fault) && !cluster.hooks
+      ? [`steps[${index}].fault needs the server scripts: set cluster.hooks`]
+      : []),
     ...(client.durable && !cluster.persists && fault.kind === 'kill' && !/^(sentinel|leader)/.test(fault.target)
       ? [`steps[${index}].fault restarts a data node empty, which no durable write survives: set cluster.persists`]
       : []),
@@ -139,7 +151,8 @@ export const checkPlan = (value: unknown, where: string): Plan => {
   // The size of the cluster decides which targets exist, so it is checked first.
   const { cluster } = validate<Pick<Plan, 'cluster'>>(value, including({ cluster: CLUSTER }), where)
   const plan = validate<Plan>(value, planOn(cluster), where)
-  return validate<Plan>(plan, () => contradictions(plan), where)
+  const ofDisk = cluster.slowDisk && !cluster.persists ? ['cluster.slowDisk has no effect: set cluster.persists'] : []
+  return validate<Plan>(plan, () => [...ofDisk, ...contradictions(plan)], where)
 }
 
 /** Reads a plan file, which a user may have edited. */

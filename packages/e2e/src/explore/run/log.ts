@@ -1,6 +1,9 @@
 import { createWriteStream, type WriteStream } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { finished } from 'node:stream/promises'
 import type { EventLog } from '../../cluster/events.js'
+import type { LocalCluster } from '../../drivers/local/cluster.js'
 import { monotonicNow } from '../../pod/monotonic.js'
 import type { EvidenceLine } from '../record.js'
 
@@ -29,5 +32,11 @@ export class EvidenceLog {
   async close(): Promise<void> {
     this.#file.end()
     await finished(this.#file)
+  }
+}
+
+export const saveServerLogs = async (folder: string, cluster: LocalCluster): Promise<void> => {
+  for (const server of [...cluster.nodes, ...cluster.sentinels]) {
+    await writeFile(join(folder, `${server.name}.log`), await server.log())
   }
 }

@@ -1,9 +1,12 @@
 import { problemsOf } from '../../drivers/health.js'
 import type { LocalCluster } from '../../drivers/local/cluster.js'
+import type { ServerProcess } from '../../drivers/local/process.js'
 import { observe } from '../../drivers/observe.js'
 import { messageOf } from '../../errors.js'
 import { monotonicNow } from '../../pod/monotonic.js'
+import { until } from '../../until.js'
 import type { HealthReport } from '../record.js'
+import { isPaused } from './pauses.js'
 
 /** What a cluster may take to heal by itself. */
 const HEALTHY_WITHIN_MS = 60_000
@@ -15,6 +18,21 @@ export const mend = async (cluster: LocalCluster): Promise<void> => {
       if (server.state === 'stopped') return cluster.start(server)
       return server.state === 'paused' ? cluster.resume(server) : undefined
     }),
+  )
+}
+
+/** A hook that is 10 s late and then stands by has finished by this time. */
+const HOOKS_WITHIN_MS = 30_000
+
+/** Gives late hooks the time to do harm, and pauses the time to expire. The judge decides about a pause that remains. */
+export const awaitHooks = async (cluster: LocalCluster, signal: AbortSignal): Promise<void> => {
+  const isOver = async (): Promise<true | undefined> => {
+    if ((cluster.sentinels as readonly ServerProcess[]).some((one) => one.scriptPids().length > 0)) return undefined
+    const paused = await Promise.all((cluster.nodes as readonly ServerProcess[]).map(isPaused))
+    return !paused.includes(true) || undefined
+  }
+  await until(isOver, { timeoutMs: HOOKS_WITHIN_MS, everyMs: 250, what: 'the hooks to finish', signal }).catch(() =>
+    signal.throwIfAborted(),
   )
 }
 

@@ -2,7 +2,8 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { LocalCluster } from '../../drivers/local/cluster.js'
-import { startLocal } from '../../drivers/local/start.js'
+import { resolveLocalOptions } from '../../drivers/local/options.js'
+import { startWithSettings } from '../../drivers/local/start.js'
 import { inflict } from '../faults/inflict.js'
 import { concernsLinks, type Fault } from '../plan/fault.js'
 import type { Plan } from '../plan/plan.js'
@@ -10,10 +11,11 @@ import type { ClientExit, Run } from '../record.js'
 import { addressesOf } from './addresses.js'
 import type { ClientProcess } from './client-process.js'
 import { readContents } from './contents.js'
-import { EvidenceLog } from './log.js'
-import { heal, mend } from './mend.js'
+import { EvidenceLog, saveServerLogs } from './log.js'
+import { awaitHooks, heal, mend } from './mend.js'
 import { openClient } from './open-client.js'
 import { USER_LINE } from './passwords.js'
+import { watchPauses } from './pauses.js'
 import { playSteps } from './play-steps.js'
 import { roundsOf } from './rounds.js'
 import { sampleNodes } from './sampler.js'
@@ -28,11 +30,16 @@ const CLOSE_MS = 30_000
 const AFTERMATH_MS = 300
 
 const startCluster = ({ cluster, steps }: Plan): Promise<LocalCluster> => {
-  const { persists, ...settings } = cluster
-  return startLocal({
-    ...settings,
-    network: steps.some(({ fault }) => concernsLinks(fault)) ? 'proxied' : 'direct',
-    config: { ...Object.fromEntries([USER_LINE]), ...(persists ? { appendonly: 'yes', appendfsync: 'no' } : {}) },
+  const { persists, slowDisk = false, minReplicasToWrite = 0, ...settings } = cluster
+  const network = steps.some(({ fault }) => concernsLinks(fault)) ? 'proxied' : 'direct'
+  const config = {
+    ...Object.fromEntries([USER_LINE]),
+    ...(persists ? { appendonly: 'yes', appendfsync: slowDisk ? 'everysec' : 'no' } : {}),
+    'min-replicas-to-write': String(minReplicasToWrite),
+  }
+  return startWithSettings({
+    ...resolveLocalOptions({ ...settings, network, config }, process.env),
+    hasSlowDisk: slowDisk,
   })
 }
 
@@ -41,6 +48,7 @@ const runOf = ({ seed, class: kind, client, cluster }: Plan, { nodes, sentinels 
   class: kind,
   client,
   cluster,
+  ...(kind === 'scripts' && { hasOneFaultPerRound: true }),
   hasLease: client.failover.isolation !== 'serve',
   nodes: addressesOf(nodes),
   sentinels: addressesOf(sentinels),
@@ -69,6 +77,7 @@ export const play = async (plan: Plan, folder: string, signal: AbortSignal): Pro
   const evidence = new EvidenceLog(join(folder, 'events.jsonl'))
   evidence.follow(cluster.events)
   const sampling = sampleNodes(cluster, (sample) => evidence.add(sample), ended.signal)
+  const watching = plan.cluster.hooks && watchPauses(cluster, (report) => evidence.add(report), ended.signal)
   const { client, liar, ...rest } = await openClient(plan, cluster, folder)
   try {
     client.order({ order: 'start' })
@@ -81,6 +90,7 @@ export const play = async (plan: Plan, folder: string, signal: AbortSignal): Pro
       await playSteps(round, (fault) => play(fault, over.signal), over, signal)
     }
     await mend(cluster)
+    if (plan.cluster.hooks) await awaitHooks(cluster, signal)
     evidence.add(await heal(cluster, signal))
     await sleep(AFTERMATH_MS, undefined, { signal })
     evidence.add(await endClient(client, signal))
@@ -89,7 +99,8 @@ export const play = async (plan: Plan, folder: string, signal: AbortSignal): Pro
     ended.abort()
     client.kill()
     liar?.close()
-    await sampling
+    await Promise.all([sampling, watching])
     await evidence.close()
+    await saveServerLogs(folder, cluster)
   }
 }

@@ -1,4 +1,5 @@
 import { duration } from '../../terminal/numbers.js'
+import type { Check } from './check.js'
 
 const MIN_RESYNC_MS = 10_000
 
@@ -13,6 +14,10 @@ export const resyncsIn = (log: string): readonly number[] => {
   const lines = log.split('\n').filter((line) => BEGIN.test(line) || END.test(line))
   return lines.flatMap((line, index) => (END.test(line) ? [timeOf(line) - timeOf(lines[index - 1] ?? line)] : []))
 }
+
+/** The hook pauses the old master before the promotion, so every node can continue from the new master's history. */
+export const resyncs: Check = ({ hasHooks }, { fault, fullResyncs = 0 }) =>
+  hasHooks && fault === 'planned' && fullResyncs > 0 ? [`a planned failover needed ${fullResyncs} full resyncs`] : []
 
 /** A run whose resyncs were all short has not tested what it claims. A replica that joins another's sync waits less. */
 export const shortResyncs = (resyncsMs: readonly number[]): readonly string[] => {

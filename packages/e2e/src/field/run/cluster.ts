@@ -41,11 +41,12 @@ const VALUE_BYTES = 4096
 const BATCH_KEYS = 100
 
 /** Starts the servers with host names, TLS and passwords. */
-export const startCluster = (redisServer: string, resolver: Resolver): Promise<LocalCluster> => {
+export const startCluster = (redisServer: string, resolver: Resolver, hooks: boolean): Promise<LocalCluster> => {
   const { persists: _, ...settings } = CLUSTER
   const options = {
     ...settings,
     redisServer,
+    hooks,
     network: 'proxied',
     tls: true,
     password: 'admin-secret',

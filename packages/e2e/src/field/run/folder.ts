@@ -34,12 +34,20 @@ export const judgedOptions = (given: FieldOptions['clientOptions']): ClientOptio
 
 /** Gives each process a folder in the explorer's format. All share the cluster's `events.jsonl`. */
 export const prepareFolder = async (
-  { report, seed, clientOptions }: FieldOptions,
+  { report, seed, clientOptions, hooks }: FieldOptions,
   cluster: LocalCluster,
 ): Promise<void> => {
   const [nodes, sentinels] = [addressesOf(cluster.nodes), addressesOf(cluster.sentinels)]
   const client = judgedOptions(clientOptions)
-  const run: Run = { seed, class: 'network', client, cluster: CLUSTER, nodes, sentinels, hasOneFaultPerRound: true }
+  const run: Run = {
+    seed,
+    class: 'network',
+    client,
+    cluster: { ...CLUSTER, hooks },
+    nodes,
+    sentinels,
+    hasOneFaultPerRound: true,
+  }
   for (const role of ROLES) {
     await mkdir(join(report, role), { recursive: true })
     for (const earlier of ['events.jsonl', 'final.json', 'verdict.json', 'timeline.txt']) {
@@ -54,11 +62,5 @@ export const saveContents = async (report: string, cluster: LocalCluster): Promi
   for (const role of TESTED) {
     const contents = await readContents(cluster, { db: databaseOf(role), skip: UNJUDGED })
     await writeJson(join(report, role, 'final.json'), contents)
-  }
-}
-
-export const saveServerLogs = async (report: string, cluster: LocalCluster): Promise<void> => {
-  for (const server of [...cluster.nodes, ...cluster.sentinels]) {
-    await writeFile(join(report, `${server.name}.log`), await server.log())
   }
 }

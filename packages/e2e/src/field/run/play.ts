@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { Resolver } from '../../drivers/local/network/resolver.js'
 import { HarnessError } from '../../errors.js'
 import { settle } from '../../explore/faults/settle.js'
-import { EvidenceLog } from '../../explore/run/log.js'
+import { EvidenceLog, saveServerLogs } from '../../explore/run/log.js'
 import { heal } from '../../explore/run/mend.js'
 import { endClient } from '../../explore/run/play.js'
 import { sampleNodes } from '../../explore/run/sampler.js'
@@ -14,7 +14,7 @@ import { type EventName, eventAt } from '../plan.js'
 import { type FieldEvidence, hasDurable, ROLES, type Role, type Round } from '../record.js'
 import { AppProcess } from './app-process.js'
 import { APP_USERS, loadData, shapeServerLinks, startCluster } from './cluster.js'
-import { prepareFolder, saveContents, saveServerLogs, writeJson } from './folder.js'
+import { prepareFolder, saveContents, writeJson } from './folder.js'
 import { playRound, playStart } from './rounds.js'
 import type { FieldStage } from './stage.js'
 
@@ -34,14 +34,14 @@ const byRole = <Value>(valueFor: (role: Role) => Value): Record<Role, Value> =>
   Object.fromEntries(ROLES.map((role) => [role, valueFor(role)])) as Record<Role, Value>
 
 const playRounds = async (
-  { minutes, events, seed, clientOptions, report }: FieldRun,
+  { minutes, events, seed, clientOptions, report, hooks }: FieldRun,
   stage: FieldStage,
   onRound: (evidence: FieldEvidence, round: Round) => void,
 ): Promise<FieldEvidence> => {
   const rounds: Round[] = []
   const observations = byRole((role) => stage.apps[role].observations)
   const hasDefaultOptions = Object.keys(clientOptions).length === 0
-  const evidence = { rounds, observations, hasDefaultOptions, isDurable: hasDurable(clientOptions) }
+  const evidence = { rounds, observations, hasDefaultOptions, isDurable: hasDurable(clientOptions), hasHooks: hooks }
   const add = async (round: Round): Promise<void> => {
     rounds.push(round)
     await writeJson(join(report, 'rounds.json'), rounds)
@@ -73,7 +73,7 @@ export const play = async (
   const { report, server, clientOptions: options } = run
   const network = NETWORKS[run.network]
   await using resolver = await Resolver.open([server, process.execPath])
-  await using cluster = await startCluster(server, resolver)
+  await using cluster = await startCluster(server, resolver, run.hooks)
   await loadData(cluster, run.minutes === undefined ? run.events.length * ROUND_MS : run.minutes * 60_000)
   await settle({ cluster, over: signal })
   await shapeServerLinks(cluster)

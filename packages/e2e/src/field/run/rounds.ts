@@ -5,6 +5,7 @@ import { settle } from '../../explore/faults/settle.js'
 import { monotonicNow } from '../../pod/monotonic.js'
 import { observedIn, TESTED } from '../checks/check.js'
 import { excessOf, levelOf, quietLevelOf } from '../checks/resources.js'
+import { resyncsIn } from '../checks/resyncs.js'
 import { stuckIn } from '../checks/served.js'
 import type { EventName } from '../plan.js'
 import { ROLES, type Round } from '../record.js'
@@ -29,6 +30,9 @@ const isBackAtLevel = ({ apps }: FieldStage, start: Round, from: number): boolea
     const latest = observedIn(observations, 'resources', { from, until: Infinity }).slice(-1)
     return latest.length > 0 && excessOf(levelOf(latest), quietLevelOf(observations, [start])).length === 0
   })
+
+const countResyncs = async ({ cluster }: FieldStage): Promise<number> =>
+  (await Promise.all(cluster.nodes.map((node) => node.log()))).flatMap(resyncsIn).length
 
 const stayQuiet = async (
   { apps, signal }: FieldStage,
@@ -64,6 +68,7 @@ export const playRound = async (
   const { cluster, log, signal } = stage
   const { fault, play } = EVENTS[name]
   const from = earlier.at(-1)?.until ?? monotonicNow()
+  const resyncsBefore = await countResyncs(stage)
   const outcome = await play(stage)
   const settled = await played('wait until the cluster has settled', () => settle({ cluster, over: signal }))
   log.add({ ...settled, type: 'settle' })
@@ -72,5 +77,6 @@ export const playRound = async (
   const hasRecovered = (): boolean =>
     isWorking(stage, settled.until) && isBackAtLevel(stage, earlier[0] as Round, settled.until)
   await observeUntil(stage, hasRecovered, RECOVERY_MS)
-  return { name, fault, from, ...outcome, ...(await stayQuiet(stage, quietMs)) }
+  const fullResyncs = (await countResyncs(stage)) - resyncsBefore
+  return { name, fault, from, fullResyncs, ...outcome, ...(await stayQuiet(stage, quietMs)) }
 }

@@ -1,4 +1,4 @@
-import type { FaultKind } from '../../plan/fault.js'
+import { type FaultKind, SCRIPT_FAULTS } from '../../plan/fault.js'
 import type { Played } from '../played.js'
 
 /** A time in which a server, or a link, did not work normally. */
@@ -13,8 +13,8 @@ export interface Outage {
 /** Sentinel does not act for this long after it has entered TILT mode. */
 const TILT_MS = 30_000
 
-/** These put no server or link out of order. */
-const HARMLESS: readonly FaultKind[] = ['failover', 'switchover', 'settle', 'rotate-password']
+/** These put no server or link out of order. A failing script must not lose a write that would survive without it. */
+const HARMLESS: readonly FaultKind[] = ['failover', 'switchover', 'settle', 'rotate-password', ...SCRIPT_FAULTS]
 
 /** The injected faults of servers and links, and each TILT, which an overloaded machine can cause by itself. */
 export const outagesIn = ({ evidence }: Played): readonly Outage[] =>

@@ -104,13 +104,15 @@ const firstWrites = (
 }
 
 /** The leader or the candidate failed before a majority of the sentinels knew of the promotion. */
-const interrupted = ({ played, outages }: Facts, failover: Failover): readonly LossWindow[] => {
+const interrupted = ({ played, cluster, outages }: Facts, failover: Failover): readonly LossWindow[] => {
   const { leader, candidate, selectedAt, adoptedAt, isRecorded } = failover
   const until = Math.min(adoptedAt, selectedAt + RECORDED_MS)
   const hasFailed = outages.some(
     (one) => one.type !== 'lie' && separates(one, leader, candidate) && isDuring(one, selectedAt, until),
   )
   if (!hasFailed || (!isRecorded && played.run.client.failover.promote === 'confirmed')) return []
+  // Such a node accepts writes only if the hook has given it a replica, so the hook would be the cause of their loss.
+  if (!isRecorded && cluster.minReplicasToWrite) return []
   return firstWrites(played, candidate, selectedAt, isRecorded ? RECORDED_MS : CONFIRM_MS)
 }
 
@@ -136,10 +138,15 @@ const abandoned = ({ outages }: Facts, { leader, master, selectedAt, adoptedAt }
     }))
 
 /** Another leader was still at work, or this leader replaces a master that an earlier failover had replaced already. */
-const overlapping = ({ cluster, failovers }: Facts, second: Failover): readonly LossWindow[] => {
+const overlapping = ({ played, cluster, failovers }: Facts, second: Failover): readonly LossWindow[] => {
+  // This class starts one failover at a time, so a second one is the scripts' doing.
+  if (played.run.class === 'scripts') return []
   const earlier = failovers.slice(0, failovers.indexOf(second))
   const until = second.selectedAt + cluster.failoverTimeoutMs + INFO_PERIOD_MS
-  const previous = earlier.findLast(({ isRecorded }) => isRecorded)
+  // The other sentinels' hooks complete a failover that its leader has not recorded.
+  const previous = earlier.findLast(
+    ({ isRecorded, adoptedAt }) => isRecorded || (cluster.hooks && adoptedAt < second.selectedAt),
+  )
   return earlier
     .filter((first) => first.endedAt > second.selectedAt || (first === previous && first.candidate !== second.master))
     .flatMap(({ candidate, selectedAt: from }) =>
