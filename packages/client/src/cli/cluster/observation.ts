@@ -120,6 +120,10 @@ export const watching = ({ sentinels }: Observation): ReadonlyArray<Address & { 
     seen.type === 'answered' && seen.watches ? [{ host, port, says: seen.watches }] : [],
   )
 
+/** Sentinel shows only the path of its script, so the hook is recognized by its file name. */
+export const hasFailoverHook = ({ record }: Watched): boolean =>
+  record['notification-script']?.split('/').at(-1) === 'failover-hook.sh'
+
 /** The data nodes that answer. */
 export const answering = ({ nodes }: Observation): ReadonlyArray<Address & { readonly word: NodeWord }> =>
   nodes.flatMap(({ host, port, seen }) => (seen.type === 'answered' ? [{ host, port, word: seen }] : []))

@@ -6,9 +6,9 @@ import { type Invocation, PLAIN } from './invocation.js'
 
 /**
  * `critical`: writing fails, or will with the next failure. `warning`: data or time will be lost one day. `note`: worth
- * knowing, and nothing is wrong.
+ * knowing, and nothing is wrong. `suggestion`: an optional improvement.
  */
-export type Severity = 'critical' | 'warning' | 'note'
+export type Severity = 'critical' | 'warning' | 'note' | 'suggestion'
 
 /** One thing that can be wrong: what it means, what cures it, and how it is seen. */
 export interface Check {

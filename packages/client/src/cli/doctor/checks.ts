@@ -9,6 +9,7 @@ import { electionDenied, peerAuthFails } from './checks/election.js'
 import { chainedReplica, replicaUnlinked, secondMaster, strayReplica, wrongRole } from './checks/following.js'
 import { failoverTimeoutShort, replicaBufferSmall } from './checks/full-copy.js'
 import { masterDown, replicaGone, sentinelCannotReach, sentinelGone } from './checks/gone.js'
+import { hookMissing } from './checks/hook.js'
 import { oneIdTwice, oneNodeTwice } from './checks/identity.js'
 import { minReplicas } from './checks/isolation.js'
 import { clientsNearLimit, evictionDiffers, memoryNearLimit } from './checks/limits.js'
@@ -86,3 +87,6 @@ export const CHECKS: readonly Check[] = [
   versionsDiffer,
   clocksApart,
 ]
+
+/** Optional improvements, which never make `doctor` fail. */
+export const SUGGESTIONS: readonly Check[] = [hookMissing]

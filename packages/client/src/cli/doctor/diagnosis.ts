@@ -1,6 +1,6 @@
 import type { Observation } from '../cluster/observation.js'
 import { apply, type Finding } from './check.js'
-import { CHECKS } from './checks.js'
+import { CHECKS, SUGGESTIONS } from './checks.js'
 import type { Invocation } from './invocation.js'
 import { type Prediction, predict } from './prediction/predict.js'
 import { type Unchecked, uncheckedIn } from './unchecked.js'
@@ -9,11 +9,15 @@ import { type Unchecked, uncheckedIn } from './unchecked.js'
 export interface Diagnosis {
   readonly observation: Observation
   readonly findings: ReadonlyArray<Finding & { readonly accepted?: true }>
+  /** They are apart from the findings, because a script may expect a healthy cluster to have no finding. */
+  readonly suggestions: readonly Finding[]
   readonly predictions: readonly Prediction[]
   readonly unchecked: readonly Unchecked[]
 }
 
-/** `accepted` has the codes of the warnings that do not count as problems. */
+const isCritical = ({ severity }: Finding): boolean => severity === 'critical'
+
+/** `accepted` has the codes of the warnings that do not count as problems, and of the suggestions to leave out. */
 export const diagnose = (
   observation: Observation,
   invocation?: Invocation,
@@ -24,13 +28,13 @@ export const diagnose = (
       apply(check, observation, invocation),
     )
   const specific = findingsOf(false)
-  const findings = specific.some(({ severity }) => severity === 'critical')
-    ? specific
-    : [...findingsOf(true), ...specific]
+  const findings = specific.some(isCritical) ? specific : [...findingsOf(true), ...specific]
+  const suggested = findings.some(isCritical) ? [] : SUGGESTIONS.filter(({ code }) => !accepted.includes(code))
   const predictions = predict(observation)
   return {
     observation,
     findings: findings.map((finding) => (accepted.includes(finding.code) ? { ...finding, accepted: true } : finding)),
+    suggestions: suggested.flatMap((check) => apply(check, observation, invocation)),
     predictions,
     unchecked: uncheckedIn(observation, predictions),
   }

@@ -4,7 +4,7 @@ import { type Flags, Misuse, unknown } from '../flags.js'
 import { sentinelsOf } from '../settings.js'
 import { limitFor } from '../status/status.js'
 import type { ExitCode, Surroundings } from '../surroundings.js'
-import { CHECKS } from './checks.js'
+import { CHECKS, SUGGESTIONS } from './checks.js'
 import { diagnose, problemsIn } from './diagnosis.js'
 import { examineNode, examinePeers } from './examine.js'
 import { invocationOf, loginHint } from './invocation.js'
@@ -13,13 +13,14 @@ import { diagnosisAsJson, diagnosisAsText } from './text.js'
 
 /** A misspelled code would accept nothing, and a critical finding must always fail. */
 const checkAccepted = (code: string): void => {
-  const severity = CHECKS.find((check) => check.code === code)?.severity
+  const known = [...CHECKS, ...SUGGESTIONS]
+  const severity = known.find((check) => check.code === code)?.severity
   if (severity === undefined)
     throw new Misuse(
       unknown(
         'warning',
         code,
-        CHECKS.map((check) => check.code),
+        known.map((check) => check.code),
       ),
     )
   if (severity === 'critical') throw new Misuse(`Expected a warning after --accept, but '${code}' is critical.`)

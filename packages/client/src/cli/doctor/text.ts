@@ -82,13 +82,13 @@ const verdictOf = (diagnosis: Diagnosis): string => {
 
 /** The worst finding comes first. `hint` applies to all the commands. */
 export const diagnosisAsText = (diagnosis: Diagnosis, columns: number, hint?: string): string => {
-  const { findings, predictions, unchecked } = diagnosis
+  const { findings, suggestions, predictions, unchecked } = diagnosis
   const open = findings.filter(({ accepted }) => !accepted)
   const causes = byCode(ORDER.flatMap((severity) => open.filter((finding) => finding.severity === severity)))
   const accepted = findings.filter(({ accepted }) => accepted).map(({ code, at, found }) => `${code}: ${at}: ${found}`)
   const gaps = unchecked.map(({ check, reason }) => `${check}: ${reason}`)
   return [
-    ...causes.map((group) => asText(group, columns)),
+    ...[...causes, ...byCode(suggestions)].map((group) => asText(group, columns)),
     ...listOf('Accepted warnings:', accepted, columns),
     ...outlook(predictions, columns),
     ...listOf('Not checked:', gaps, columns),
@@ -96,11 +96,11 @@ export const diagnosisAsText = (diagnosis: Diagnosis, columns: number, hint?: st
   ].join('\n')
 }
 
-export const diagnosisAsJson = ({ findings, predictions, unchecked }: Diagnosis): string => {
+export const diagnosisAsJson = ({ findings, suggestions, predictions, unchecked }: Diagnosis): string => {
   const failures = predictions.map(({ obstacles, ...prediction }) => ({
     ...prediction,
     servers: prediction.servers.map(formatAddress),
     reasons: obstacles.map(({ reason }) => reason),
   }))
-  return `${JSON.stringify({ findings, failures, unchecked }, null, 2)}\n`
+  return `${JSON.stringify({ findings, failures, unchecked, suggestions }, null, 2)}\n`
 }

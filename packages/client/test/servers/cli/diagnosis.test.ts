@@ -2,9 +2,11 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
 import { diagnosis, switchmaster } from './switchmaster.js'
 
+const HEALTHY = { downAfterMs: 5000, config: { appendonly: 'yes', 'min-replicas-to-write': '1' } }
+
 let redis: LocalCluster
 beforeAll(async () => {
-  redis = await startLocal({ downAfterMs: 5000, config: { appendonly: 'yes', 'min-replicas-to-write': '1' } })
+  redis = await startLocal(HEALTHY)
 })
 afterAll(() => redis?.close())
 
@@ -17,6 +19,19 @@ const as = (name: string, query = '') => ({
 })
 const outcomeFor = async (env: Readonly<Record<string, string>>) =>
   JSON.parse((await switchmaster(env, 'doctor', '--json', '--timeout', '9s')).stdout).failures[0].outcome
+
+it('suggests the failover hook without failing, and predicts a shorter pause with it', async () => {
+  await using hooked = await startLocal({ ...HEALTHY, hooks: true })
+  const reportOf = async ({ env }: LocalCluster, ...args: string[]) => {
+    const { exitCode, stdout } = await switchmaster(env, 'doctor', '--json', '--timeout', '9s', ...args)
+    const { findings, suggestions, failures } = JSON.parse(stdout)
+    expect({ exitCode, findings }).toEqual({ exitCode: 0, findings: [] })
+    return { suggestions: suggestions.length, downtimeMs: failures[0].downtimeMs }
+  }
+  expect(await reportOf(redis)).toEqual({ suggestions: 3, downtimeMs: 7000 })
+  expect(await reportOf(redis, '--accept', 'failover-hook-missing')).toEqual({ suggestions: 0, downtimeMs: 7000 })
+  expect(await reportOf(hooked)).toEqual({ suggestions: 0, downtimeMs: 6000 })
+})
 
 it('writes nothing, even as a user who may not call MULTI', async () => {
   await setUser(redis.nodes, 'plain', ...APPLICATION, '~*', '-multi')

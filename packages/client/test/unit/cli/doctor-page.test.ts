@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Kind } from '../../../src/cli/cluster/standing.js'
 import type { Check, Severity } from '../../../src/cli/doctor/check.js'
-import { CHECKS } from '../../../src/cli/doctor/checks.js'
+import { CHECKS, SUGGESTIONS } from '../../../src/cli/doctor/checks.js'
 import { wrapped } from '../../../src/cli/wrap.js'
 
 const COLUMNS = 120
@@ -15,7 +15,7 @@ exits with 1 if there is a critical finding or a warning. It changes nothing, an
 $ switchmaster doctor
 At the next failure:
   Loss of master 10.0.0.1:6379, or host 10.0.0.1:
-    10.0.0.2:6379 or 10.0.0.3:6379 is promoted. Writes pause for about 4.5 s, and for 20 s more if the
+    10.0.0.2:6379 or 10.0.0.3:6379 is promoted. Writes pause for about 3.5 s, and for 20 s more if the
     first election fails. Possible loss: the writes that were not replicated yet, usually milliseconds of them.
   Loss of any other server or host:
     Writes continue, and none is lost.
@@ -37,9 +37,12 @@ open, it warns of [outcome-unknown](#outcome-unknown).
 3. Whether that replica accepts writes: with enough replicas for its \`min-replicas-to-write\`, with the master's users,
    and with enough memory and a working disk.
 
-The downtime is \`down-after\` plus a second for the election, and another second with \`min-replicas-to-write\`. An election
-that fails is repeated after twice the \`failover-timeout\`. The tests compare the prediction with real failures in 100
-generated layouts.
+The downtime is \`down-after\` plus a second for the election. \`min-replicas-to-write\` adds another second, unless every
+sentinel that could lead has the [failover hook](../../../docs/server-scripts.md). An election that fails is repeated after
+twice the \`failover-timeout\`. The tests compare the prediction with real failures in 100 generated layouts without the hook.
+
+\`doctor\` recognizes the hook by its file name, and does not test that it works. It cannot see a supervisor, which saves
+\`down-after\` when only the master's process dies.
 
 Servers with the same address count as one host. In Kubernetes, in containers and on loopback, the addresses do not show
 the machines. \`doctor\` then assumes that the master can fail together with any one sentinel, and it is up to you to keep
@@ -51,19 +54,20 @@ No server shows a sentinel's own \`rename-command\`, or a \`CLIENT PAUSE\` on a 
 ## In CI
 
 Accept a warning that you have decided to live with by its code, so that the job fails only for new ones. Critical
-findings cannot be accepted.
+findings cannot be accepted. A suggestion never fails the job, and accepting it hides it.
 
 \`\`\`sh
 switchmaster doctor --accept no-persistence,min-replicas-missing
 \`\`\`
 
-\`--json\` prints one object with three lists:
+\`--json\` prints one object with four lists:
 
 | List | Fields |
 |---|---|
 | \`findings\` | \`code\`, \`severity\`, \`at\`, \`found\`, \`means\`, \`cure\`, \`command\`, and \`accepted\` if you have accepted it |
 | \`failures\` | \`kind\` (\`node\`, \`sentinel\` or \`host\`), \`name\`, \`servers\`, \`isAssumed\` for an assumed host, \`outcome\`, \`reasons\`, \`candidates\`, \`loss\`, and \`downtimeMs\` and \`retryMs\` where they apply |
 | \`unchecked\` | \`check\`, \`reason\` |
+| \`suggestions\` | The same as for \`findings\` |
 
 An \`outcome\` is \`unaffected\`, \`failover\`, \`down\`, \`at-risk\` if it depends on which sentinel leads or which replica wins,
 or \`unknown\` if it depends on something that \`doctor\` cannot see.
@@ -87,6 +91,7 @@ const HEADINGS: Readonly<Record<Severity, string>> = {
   critical: 'Critical: writes fail now or at the next fault',
   warning: 'Warnings: risk of data loss or downtime',
   note: 'Notes',
+  suggestion: 'Suggestions',
 }
 
 const shell = (command: string): string => `\`\`\`sh\n${command}\n\`\`\`\n`
@@ -106,7 +111,8 @@ const section = ({ code, trigger, means, cure, command, commandFor = {}, variant
     ),
   ].join('\n')
 
-const checksOf = (severity: string): Check[] => CHECKS.filter((check) => check.severity === severity)
+const checksOf = (severity: string): Check[] =>
+  [...CHECKS, ...SUGGESTIONS].filter((check) => check.severity === severity)
 
 /** Alphabetical, because a reader arrives with a code from the output. */
 const index = ([severity, heading]: [string, string]): string => {

@@ -12,13 +12,22 @@ interface Layout {
   nodes?: number[]
   sentinels?: number[]
   quorum?: number
+  /** Each sentinel's notification script. */
+  scripts?: (string | undefined)[]
   every?: NodeChanges
   node?: Record<number, NodeChanges>
 }
 
 const hostOf = (number: number) => (number === 0 ? '127.0.0.1' : `10.0.0.${number}`)
 
-const cluster = ({ nodes = [1, 2, 3], sentinels = [1, 2, 3], quorum = 2, every, node }: Layout = {}): Observation => {
+const cluster = ({
+  nodes = [1, 2, 3],
+  sentinels = [1, 2, 3],
+  quorum = 2,
+  scripts,
+  every,
+  node,
+}: Layout = {}): Observation => {
   const at = (first: number) => (host: number, index: number) => ({ ip: hostOf(host), port: String(first + index) })
   const [master, ...replicas] = nodes.map(at(6379)) as [{ ip: string; port: string }]
   const peers = sentinels.map(at(26379))
@@ -35,7 +44,7 @@ const cluster = ({ nodes = [1, 2, 3], sentinels = [1, 2, 3], quorum = 2, every, 
       }
       return { ...(index === 0 ? masterAt : replicaAt)(6379 + index, changes), host: hostOf(host) }
     }),
-    sentinels: peers.map((peer): SentinelSeen => {
+    sentinels: peers.map((peer, index): SentinelSeen => {
       const says = {
         master: { host: master.ip, port: 6379 },
         sentinels: peers.filter((other) => other !== peer),
@@ -47,6 +56,7 @@ const cluster = ({ nodes = [1, 2, 3], sentinels = [1, 2, 3], quorum = 2, every, 
         quorum: String(quorum),
         'down-after-milliseconds': '2500',
         'failover-timeout': '10000',
+        ...(scripts?.[index] && { 'notification-script': scripts[index] }),
       }
       return { ...sentinelAt(Number(peer.port), { says, record }), host: peer.ip }
     }),
@@ -102,6 +112,38 @@ describe('a layout that survives every failure', () => {
       retryMs: 20_000,
       loss: expect.stringContaining('not replicated'),
     })
+  })
+})
+
+describe('the failover hook', () => {
+  const HOOK = '/opt/switchmaster/failover-hook.sh'
+
+  it.each<[string, Layout, number[], number[]]>([
+    ['all sentinels', { scripts: [HOOK, HOOK, HOOK] }, [3500, 3500], []],
+    ["all but the sentinel on the master's host", { scripts: [undefined, HOOK, HOOK] }, [4500, 3500], [26379]],
+    ['one sentinel', { scripts: [undefined, HOOK] }, [4500, 4500], [26379, 26381]],
+    ['no sentinel', { scripts: ['/my-failover-hook.sh', `${HOOK}.old`] }, [4500, 4500], [26379, 26380, 26381]],
+  ])('on %s', (_, layout, downtimes, suggestedAt) => {
+    const diagnosis = diagnose(cluster(layout))
+    const { findings, failures, suggestions } = JSON.parse(diagnosisAsJson(diagnosis))
+    expect([MASTER, 'host 10.0.0.1'].map((lost) => failures.find(({ name }) => name === lost).downtimeMs)).toEqual(
+      downtimes,
+    )
+    expect(suggestions.map(({ at }) => Number(at.split(':')[1]))).toEqual(suggestedAt)
+    expect([findings, problemsIn(diagnosis)]).toEqual([[], []])
+  })
+
+  it('is suggested with the way to keep another script', () => {
+    const text = diagnosisAsText(diagnose(cluster({ scripts: [HOOK, HOOK, '/etc/page me.sh'] })), 200)
+    expect(text).toMatch(
+      /^suggestion: failover-hook-missing\n.*2 of 3.*SWITCHMASTER_NOTIFICATION_SCRIPT='\/etc\/page me.sh'/,
+    )
+    expect(text).toContain('No problems found')
+  })
+
+  it('is not suggested after --accept, or beside a critical finding', () => {
+    expect(diagnose(cluster(), undefined, ['failover-hook-missing']).suggestions).toEqual([])
+    expect(diagnose(cluster({ nodes: [1, 2] })).suggestions).toEqual([])
   })
 })
 

@@ -1,8 +1,8 @@
 import { type Address, formatAddress, sameAddress } from '../../../base/address.js'
 import { numberIn } from '../../../server/info.js'
 import { connectedReplicas } from '../../../server/replication.js'
-import { type NodeWord, type Observation, watching } from '../../cluster/observation.js'
-import { failingOver, masterNode, replicasOf } from '../../cluster/standing.js'
+import { hasFailoverHook, type NodeWord, type Observation, watching } from '../../cluster/observation.js'
+import { failingOver, majorityOf, masterNode, replicasOf } from '../../cluster/standing.js'
 import { type Contender, contendersOf, type IsLost } from './election.js'
 import { type Failure, failuresOf } from './failures.js'
 import {
@@ -100,6 +100,11 @@ const HIDDEN_CANDIDATE: Obstacle = {
 
 const waitsForReplica = ({ seen }: Replica): boolean => seen?.type === 'answered' && minReplicasOf(seen).atLeast > 0
 
+/** The leader's hook repoints the replicas at once, but only if a majority of all sentinels still run the hook. */
+const repointsAtOnce = ({ says }: Contender, remaining: readonly Contender[]): boolean =>
+  hasFailoverHook(says) &&
+  remaining.filter((one) => hasFailoverHook(one.says)).length >= majorityOf(says.sentinels.length + 1)
+
 const withoutMaster = (observation: Observation, master: Master, isLost: IsLost): Result => {
   const contenders = contendersOf(observation, master, isLost)
   const leaders = contenders.filter(({ votes, needed }) => votes >= needed)
@@ -121,8 +126,9 @@ const withoutMaster = (observation: Observation, master: Master, isLost: IsLost)
   const isUnanimous = candidates.length === 0 && verdict.outcome === 'down'
   const detectionMs = Math.min(...leaders.map((leader) => leader.detectionMs))
   const timeoutMs = Math.min(...leaders.map(({ says }) => numberIn(says.record, 'failover-timeout') ?? 0))
+  const waits = candidates.some(waitsForReplica) && !leaders.every((leader) => repointsAtOnce(leader, contenders))
   const times = {
-    downtimeMs: detectionMs + ELECTION_MS + (candidates.some(waitsForReplica) ? FOLLOWING_MS : 0),
+    downtimeMs: detectionMs + ELECTION_MS + (waits ? FOLLOWING_MS : 0),
     retryMs: 2 * timeoutMs,
   }
   return {
