@@ -3,7 +3,7 @@ import { removeDns, restoreDns, silenceDns } from './faults/dns.js'
 import { heal, isolate, type PodIsolation, type Pods } from './faults/network.js'
 import { connectNode, disconnectNode, drain, pauseNode, restartNode, resumeNode, uncordon } from './faults/nodes.js'
 import { type DeleteOptions, deletePods, evict } from './faults/pods.js'
-import { killServer, pauseServer, resumeServer } from './faults/processes.js'
+import { killContainer, killServer, pauseServer, resumeServer } from './faults/processes.js'
 import type { Ground } from './ground.js'
 import type { KindNode } from './node.js'
 
@@ -15,6 +15,8 @@ export interface KubernetesFaults {
   evict(node: KindNode): Promise<void>
   /** Signals a server's process and waits for it to exit. The kubelet restarts the container. */
   kill(node: KindNode, signal?: KillSignal): Promise<void>
+  /** Kills every process of a server's container, including its start script. The kubelet restarts the container. */
+  killContainer(node: KindNode): Promise<void>
   /** Freezes a server's process with SIGSTOP. */
   pause(node: KindNode): Promise<void>
   resume(node: KindNode): Promise<void>
@@ -48,6 +50,7 @@ export const faultsOn = (ground: Ground): KubernetesFaults => ({
     deletePods(ground, [...new Set([nodes].flat().map(({ podName }) => podName))], options),
   evict: ({ podName }) => evict(ground, podName),
   kill: (node, signal = 'SIGKILL') => killServer(ground, node, signal),
+  killContainer: (node) => killContainer(ground, node),
   pause: (node) => pauseServer(ground, node),
   resume: (node) => resumeServer(ground, node),
   isolate: (who, options) => isolate(ground, who, options),

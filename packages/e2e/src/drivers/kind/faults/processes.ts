@@ -29,14 +29,31 @@ const signal = async (node: KindNode, pid: number, name: string): Promise<void> 
   await onNode(placeOf(node).on, 'kill -s "$2" "$1"', String(pid), name.replace(/^SIG/, ''))
 }
 
+// A short-lived child of the start script may have exited since it was listed.
+const KILL_ALL = 'kill -s KILL "$@" 2>/dev/null; true'
+
+const untilGone = async (node: KindNode, on: string, pid: number): Promise<void> => {
+  const gone = async () => (await onNode(on, '[ -d "/proc/$1" ] || echo gone', String(pid))).trim() || undefined
+  await until(gone, { timeoutMs: 60_000, everyMs: 50, what: `the process of ${node.name} to exit` })
+}
+
 /** Ends a server's process and waits until it is gone. The kubelet starts its container again. */
 export const killServer = async (ground: Ground, node: KindNode, name: KillSignal): Promise<void> => {
   const { on } = placeOf(node)
   const pid = await serverProcess(node)
   ground.events.record({ kind: 'fault', at: performance.now(), action: 'kill', node: node.name, signal: name })
   await signal(node, pid, name)
-  const gone = async () => (await onNode(on, '[ -d "/proc/$1" ] || echo gone', String(pid))).trim() || undefined
-  await until(gone, { timeoutMs: 60_000, everyMs: 50, what: `the process of ${node.name} to exit` })
+  await untilGone(node, on, pid)
+}
+
+/** Kills every process of a server's container. The server comes last, so that no script can report its death. */
+export const killContainer = async (ground: Ground, node: KindNode): Promise<void> => {
+  const { on, container } = placeOf(node)
+  const server = await serverProcess(node)
+  const others = (await processesOn(on, container)).map(({ pid }) => pid).filter((pid) => pid !== server)
+  ground.events.record({ kind: 'fault', at: performance.now(), action: 'kill', node: node.name, signal: 'SIGKILL' })
+  await onNode(on, KILL_ALL, ...[...others, server].map(String))
+  await untilGone(node, on, server)
 }
 
 // A process that was killed in the meantime needs no thaw; every other failure is one.
