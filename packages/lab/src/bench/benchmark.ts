@@ -26,8 +26,8 @@ export interface Benchmark {
   readonly metrics: readonly Metric[]
   /** The clients that are told first, in this order; the others follow by name. */
   readonly first: readonly string[]
-  /** The client whose figures are held to a metric's goal, where several are compared. */
-  readonly goalIsFor: (metric: Metric) => string | undefined
+  /** Whether a client's figures are held to a metric's goal. */
+  readonly goalIsFor: (metric: Metric, client: string | undefined) => boolean
 }
 
 /** The longest that anything is waited for. */

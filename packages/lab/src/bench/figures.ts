@@ -29,7 +29,7 @@ export const figuresOf = (samples: readonly Sample[], { metrics, first, goalIsFo
       const values = own.map(({ value }) => value)
       const summary = summarize(values)
       const figure = { metric: name, client, values, ...summary }
-      if (goal === undefined || client !== goalIsFor(metric)) return figure
+      if (goal === undefined || !goalIsFor(metric, client)) return figure
       return { ...figure, met: within(summary.median, goal.median) && within(summary.worst, goal.worst) }
     })
   })

@@ -15,15 +15,26 @@ export interface Orders<Kind extends string> {
   readonly json: string | undefined
 }
 
+/** Scenarios that are published together, with their result file. */
+export interface ScenarioSet<Kind extends string> {
+  readonly file: string
+  readonly kinds: readonly Kind[]
+}
+
 /** Reads what `MEASURING` names. Throws what is to be said to whoever wrote it. */
 export const ordersOf = <Kind extends string>(
   { runs, only, json }: { readonly runs: string; readonly only?: readonly string[]; readonly json?: string },
   kinds: readonly Kind[],
+  sets: Readonly<Record<string, ScenarioSet<Kind>>>,
 ): Orders<Kind> => {
   const measurable = (name: string): Kind => {
     const kind = kinds.find((candidate) => candidate === name)
     if (kind) return kind
     throw new Error(`Unknown scenario ${name}. Choose from: ${kinds.join(', ')}.`)
   }
-  return { runs: wholeNumber('runs', runs), kinds: only ? only.map(measurable) : kinds, json }
+  return {
+    runs: wholeNumber('runs', runs),
+    kinds: only ? only.flatMap((name) => sets[name]?.kinds ?? [measurable(name)]) : kinds,
+    json,
+  }
 }

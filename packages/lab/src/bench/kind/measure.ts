@@ -45,6 +45,14 @@ export const measure = async (
       const old = cluster.master
       return underWriters(kind, cluster, { doing: masterKilled, heal: (it) => replacePod(it, old) })
     }
+    case 'container-killed': {
+      const old = cluster.master
+      const doing = async (): Promise<void> => {
+        await cluster.faults.killContainer(old)
+        await cluster.start(old)
+      }
+      return underWriters(kind, cluster, { doing, heal: (it) => replacePod(it, old) })
+    }
     case 'scaled':
       await masterOnFifthPod(cluster)
       return underWriters(kind, cluster, { doing: (it) => scaleTo(it, 3), heal: untilForgotten })

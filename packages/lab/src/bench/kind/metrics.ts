@@ -1,8 +1,29 @@
 import type { Benchmark, Metric } from '../benchmark.js'
+import type { ScenarioSet } from '../orders.js'
 
 /** What can be measured on Kubernetes. */
-export const KINDS = ['cold-start', 'idle', 'deleted', 'killed', 'scaled', 'drained', 'gone', 'outage'] as const
+export const KINDS = [
+  'cold-start',
+  'idle',
+  'deleted',
+  'killed',
+  'container-killed',
+  'scaled',
+  'drained',
+  'gone',
+  'outage',
+] as const
 export type Kind = (typeof KINDS)[number]
+
+const CRASHES: readonly Kind[] = ['killed', 'container-killed']
+
+export type KindSetName = 'published' | 'crashes'
+
+/** Each set has its own result file, so that it can be measured alone. */
+export const KIND_SETS: Readonly<Record<KindSetName, ScenarioSet<Kind>>> = {
+  published: { file: 'docs/benchmarks/kind.json', kinds: KINDS.filter((kind) => !CRASHES.includes(kind)) },
+  crashes: { file: 'docs/benchmarks/kind-crashes.json', kinds: CRASHES },
+}
 
 const AGAIN = 'write downtime'
 const LOST = 'acknowledged writes lost'
@@ -22,11 +43,15 @@ const METRICS: readonly Metric[] = [
     name: 'killed-gap',
     title: `master process killed and restarted by the kubelet: ${AGAIN}`,
     unit: 'ms',
-    goal: { worst: 2_000 },
+    goal: { median: 800, worst: 2_000 },
   },
   { name: 'killed-errors', title: 'master process killed: failed writes', unit: 'count' },
   { name: 'killed-lost', title: `master process killed: ${LOST}`, unit: 'count' },
   { name: 'killed-uncertain', title: 'master process killed: uncertain writes', unit: 'count' },
+  { name: 'container-killed-gap', title: `master container killed: ${AGAIN}`, unit: 'ms' },
+  { name: 'container-killed-errors', title: 'master container killed: failed writes', unit: 'count' },
+  { name: 'container-killed-lost', title: `master container killed: ${LOST}`, unit: 'count' },
+  { name: 'container-killed-uncertain', title: 'master container killed: uncertain writes', unit: 'count' },
   {
     name: 'scaled-gap',
     title: `five pods scaled to three, with the master: ${AGAIN}`,
@@ -58,4 +83,4 @@ const METRICS: readonly Metric[] = [
 ]
 
 /** One cluster, and ours at work on it. */
-export const CLUSTER_ON_KIND: Benchmark = { metrics: METRICS, first: [], goalIsFor: () => undefined }
+export const CLUSTER_ON_KIND: Benchmark = { metrics: METRICS, first: [], goalIsFor: () => true }

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
 import { MEASURING, type Orders, ordersOf } from '../orders.js'
-import { KINDS, type Kind } from './metrics.js'
+import { KIND_SETS, KINDS, type Kind } from './metrics.js'
 
 export const USAGE: string = `Usage: npm run bench:kind [-- OPTIONS]
 
@@ -9,11 +9,12 @@ KEEP_CLUSTER select the kind cluster, as in npm run test:kind.
 
   --runs N     runs per scenario (default: 10)
   --only NAME  run only this scenario; repeatable: ${KINDS.join(', ')}
+               or one of the sets of scenarios in docs/benchmark-details.md: ${Object.keys(KIND_SETS).join(', ')}
   --json FILE  also write every measured value to this file
 `
 
 /** Reads the command line; `undefined` where help is asked for. Throws what is to be said to whoever wrote it. */
 export const readOptions = (args: readonly string[]): Orders<Kind> | undefined => {
   const { values } = parseArgs({ args: [...args], options: MEASURING })
-  return values.help ? undefined : ordersOf(values, KINDS)
+  return values.help ? undefined : ordersOf(values, KINDS, KIND_SETS)
 }

@@ -1,6 +1,7 @@
 import type { Sample } from '../benchmark.js'
+import type { ScenarioSet } from '../orders.js'
 import type { Timeline } from './faults/impact.js'
-import { FAULT_KINDS, type FaultKind, PUBLISHED_FAULTS, scenarioOf } from './faults/scenarios.js'
+import { FAULT_KINDS, type FaultKind, PUBLISHED_FAULTS, SCRIPT_FAULTS, scenarioOf } from './faults/scenarios.js'
 import type { ResultTable } from './result-table.js'
 import type { ThroughputCase } from './throughput.js'
 import type { Selection } from './throughput-rows.js'
@@ -37,7 +38,7 @@ const LOSS_KINDS: readonly FaultKind[] = PUBLISHED_FAULTS.filter((kind) => {
 })
 
 /** The scenarios of docs/benchmark-details.md. Each set has its own result file, so that it can be measured alone. */
-export const SETS: Readonly<Record<SetName, { readonly file: string; readonly kinds: readonly Kind[] }>> = {
+export const SETS: Readonly<Record<SetName, ScenarioSet<Kind>>> = {
   published: {
     file: 'docs/benchmarks/local.json',
     kinds: [
@@ -51,9 +52,10 @@ export const SETS: Readonly<Record<SetName, { readonly file: string; readonly ki
   losses: { file: 'docs/benchmarks/losses.json', kinds: LOSS_KINDS },
   overhead: { file: 'docs/benchmarks/overhead.json', kinds: ['loss-cost', 'fleet'] },
   durable: { file: 'docs/benchmarks/durable.json', kinds: ['exactly-once', 'mixed'] },
+  scripts: { file: 'docs/benchmarks/scripts.json', kinds: SCRIPT_FAULTS },
 }
 
-export type SetName = 'published' | 'speed' | 'losses' | 'overhead' | 'durable'
+export type SetName = 'published' | 'speed' | 'losses' | 'overhead' | 'durable' | 'scripts'
 
 /** One piece of work for a process of its own. */
 export interface Job extends Selection {

@@ -1,3 +1,4 @@
+import { DOWN_AFTER_MS } from '../../recommended.js'
 import type { Benchmark, Goal, Metric } from '../benchmark.js'
 import { DURABLE, FENCED, OURS } from './clients.js'
 import { FAULT_KINDS, scenarioOf } from './faults/scenarios.js'
@@ -54,7 +55,18 @@ const IMPACTS: readonly Metric[] = [
   { name: 'lost-after', title: 'lost writes acknowledged more than down-after after its start', unit: 'count' },
 ]
 
+/** These goals apply to the default and to the durable client. */
+const SCRIPT_GOALS: Readonly<Record<string, Goal>> = {
+  'planned-scripts-lost': NONE,
+  'planned-scripts-downtime': { median: 250 },
+  'kill-scripts-downtime': { median: 500 },
+  'kill-supervisor-scripts-downtime': { median: DOWN_AFTER_MS + 600 },
+  'leader-killed-scripts-lost': NONE,
+  'leader-killed-scripts-downtime': { worst: 18_000 },
+}
+
 const FAULT_GOALS: Readonly<Record<string, Goal>> = {
+  ...SCRIPT_GOALS,
   'planned-lost': NONE,
   'planned-gap': { worst: 150 },
   'planned-min-replicas-lost': NONE,
@@ -191,7 +203,8 @@ const GOAL_CLIENTS: Readonly<Record<string, string>> = {
   'partition-long-span': FENCED,
 }
 
-const goalIsFor = ({ name }: Metric): string => GOAL_CLIENTS[name] ?? OURS
+const goalIsFor = ({ name }: Metric, client: string | undefined): boolean =>
+  client === (GOAL_CLIENTS[name] ?? OURS) || (client === DURABLE && name in SCRIPT_GOALS)
 
 /** The clients beside each other, ours first. */
 export const CLIENTS_COMPARED: Benchmark = { metrics: METRICS, first: [FENCED, DURABLE, OURS], goalIsFor }

@@ -22,8 +22,6 @@ Compares Redis clients on a local Redis Sentinel cluster.
   --json FILE     also write the results of every run to this file
 `
 
-const KINDS_BY_SET = new Map(Object.entries(SETS).map(([name, { kinds }]) => [name, kinds]))
-
 /** What to measure, and where to keep it. */
 export interface BenchOptions extends Orders<Kind>, Plan {}
 
@@ -41,10 +39,9 @@ export const readOptions = (args: readonly string[]): BenchOptions | undefined =
     },
   })
   if (values.help) return undefined
-  const named = values.only ?? (values.row || values.peer ? ['throughput'] : undefined)
-  const only = named?.flatMap((name) => KINDS_BY_SET.get(name) ?? name)
+  const only = values.only ?? (values.row || values.peer ? ['throughput'] : undefined)
   return {
-    ...ordersOf({ ...values, ...(only && { only }) }, KINDS),
+    ...ordersOf({ ...values, ...(only && { only }) }, KINDS, SETS),
     ...(values.rounds !== undefined && { rounds: wholeNumber('rounds', values.rounds) }),
     ...(values.row && { rows: values.row.map((name) => rowCalled(name).name) }),
     ...(values.peer && { peers: values.peer.map(peerCalled) }),

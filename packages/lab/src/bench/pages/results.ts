@@ -1,6 +1,7 @@
 import { duration } from '@switchmaster/e2e/internal'
 import type { Metric } from '../benchmark.js'
 import type { Figure } from '../figures.js'
+import type { KindSetName } from '../kind/metrics.js'
 import type { Run } from '../local/bench.js'
 import { DURABLE, FENCED, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
 import type { SetName } from '../local/job.js'
@@ -24,14 +25,17 @@ export interface LocalResults extends Results, Surroundings {
 /** The result file of each set of scenarios. */
 export type ResultSets = Readonly<Record<SetName, LocalResults>>
 
-/** The figures of all faults, from both files that have some. */
+/** The figures of all faults on plain servers, from both files that have some. */
 export const faultsOf = ({ published, losses }: ResultSets): Figures => ({
   figures: [...published.figures, ...losses.figures],
 })
 
 export interface KindResults extends Results, Machine {
+  readonly kinds: readonly string[]
   readonly kubernetes: string
 }
+
+export type KindResultSets = Readonly<Record<KindSetName, KindResults>>
 
 /** The names of the clients in the pages, in the order of the rows. */
 export const LABELS: Readonly<Record<string, string>> = {

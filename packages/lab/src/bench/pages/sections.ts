@@ -1,6 +1,7 @@
+import { KIND_SETS, type KindSetName } from '../kind/metrics.js'
 import { remarksOf, unhandledRejectionsOf } from '../local/bench.js'
 import { CLIENTS } from '../local/clients.js'
-import { isFaultKind, PUBLISHED_FAULTS } from '../local/faults/scenarios.js'
+import { isFaultKind, PUBLISHED_FAULTS, SCRIPT_FAULTS } from '../local/faults/scenarios.js'
 import { SETS, type SetName } from '../local/job.js'
 import { markdownTable, type ResultTable } from '../local/result-table.js'
 import { estimate, schedule } from '../local/schedule.js'
@@ -9,7 +10,7 @@ import type { Machine } from '../machine.js'
 import { medianOf } from '../statistics.js'
 import { findings, headline } from './findings.js'
 import { paragraph, range } from './prose.js'
-import { faultsOf, type KindResults, type LocalResults, type ResultSets } from './results.js'
+import { faultsOf, type KindResultSets, type LocalResults, type ResultSets } from './results.js'
 import { faultTable, kubernetesTables, memoryTable, replicaKillTable } from './tables.js'
 
 const machine = ({ date, commit, processors, cpu }: Machine): string =>
@@ -33,6 +34,7 @@ const speedMethod = (results: LocalResults): string =>
 /** The method of a result file that has faults. */
 const faultMethod = (results: LocalResults): readonly string[] => {
   const { runs, all, figures } = results
+  if (all.length === 0) return ['This set has not been measured.']
   const rates = figures
     .filter(({ metric }) => metric.endsWith('-rate') && !metric.includes('lagging'))
     .map(({ median }) => median ?? 0)
@@ -54,7 +56,7 @@ const tableMethod = (results: LocalResults): string =>
   )
 
 /** The commands that have written the result files. */
-const commands = (sets: ResultSets, onKind: KindResults): string => {
+const commands = (sets: ResultSets, onKind: KindResultSets): string => {
   const lines = Object.entries(SETS).map(([name, { file, kinds }]) => {
     const { runs } = sets[name as SetName]
     const jobs = schedule({ kinds, runs, clients: CLIENTS.map((client) => client.name), failovers: 0 })
@@ -63,7 +65,10 @@ const commands = (sets: ResultSets, onKind: KindResults): string => {
   return [
     '```sh',
     ...lines,
-    `npm run bench:kind -- --runs ${onKind.runs} --json docs/benchmarks/kind.json`,
+    ...Object.entries(KIND_SETS).map(
+      ([name, { file }]) =>
+        `npm run bench:kind -- --only ${name} --runs ${onKind[name as KindSetName].runs} --json ${file}`,
+    ),
     '```',
   ].join('\n')
 }
@@ -71,8 +76,9 @@ const commands = (sets: ResultSets, onKind: KindResults): string => {
 const markdownOf = ({ headings, rows }: ResultTable): string => markdownTable(headings, rows)
 
 /** The generated sections of the pages, by name. */
-export const sectionsOf = (sets: ResultSets, onKind: KindResults): Readonly<Record<string, string>> => ({
+export const sectionsOf = (sets: ResultSets, onKind: KindResultSets): Readonly<Record<string, string>> => ({
   ...Object.fromEntries(PUBLISHED_FAULTS.map((kind) => [kind, faultTable(faultsOf(sets), kind)])),
+  ...Object.fromEntries(SCRIPT_FAULTS.map((kind) => [kind, faultTable(sets.scripts, kind)])),
   ...Object.fromEntries(
     Object.values(sets)
       .flatMap(({ all }) => all)
@@ -88,11 +94,15 @@ export const sectionsOf = (sets: ResultSets, onKind: KindResults): Readonly<Reco
   method: bullets(faultMethod(sets.published)),
   'speed-method': speedMethod(sets.speed),
   'losses-method': bullets(faultMethod(sets.losses)),
+  'scripts-method': bullets(faultMethod(sets.scripts)),
   'overhead-method': tableMethod(sets.overhead),
   'durable-method': tableMethod(sets.durable),
   kubernetes: kubernetesTables(onKind),
-  'kubernetes-method': paragraph(
-    `${machine(onKind)} Kubernetes ${onKind.kubernetes}; ${onKind.runs} runs of each row.`,
+  'kubernetes-method': bullets(
+    Object.entries(onKind).map(
+      ([name, set]) =>
+        `The set \`${name}\`: ${machine(set)} Kubernetes ${set.kubernetes}; ${set.runs} runs of each row.`,
+    ),
   ),
 })
 

@@ -3,7 +3,16 @@ import { DURABLE, OURS, PACKAGES, POLLING, TUNED, WITH_WAIT } from '../local/cli
 import type { FaultKind } from '../local/faults/scenarios.js'
 import { SETS } from '../local/job.js'
 import { markdownTable } from '../local/result-table.js'
-import { clientsOf, type Figures, figureOf, labelOf, medianAndWorst, type Results, show } from './results.js'
+import {
+  clientsOf,
+  type Figures,
+  figureOf,
+  type KindResultSets,
+  labelOf,
+  medianAndWorst,
+  type Results,
+  show,
+} from './results.js'
 
 type Column = readonly [heading: string, metric: string, unit: Metric['unit']]
 
@@ -65,17 +74,22 @@ const KUBERNETES_FAULTS = {
   drained: "Master's node drained",
   scaled: 'Five pods scaled to three, master removed',
   killed: 'Master process killed',
+  'container-killed': 'Master container killed',
   gone: "Master's node disconnected",
 } as const
 
-export const kubernetesTables = (results: Results): string => {
+export const kubernetesTables = (sets: KindResultSets): string => {
+  const results = { figures: Object.values(sets).flatMap(({ figures }) => figures) }
+  const measured = Object.values(sets).flatMap(({ kinds }) => kinds)
   const cell = (metric: string, unit: Metric['unit']): string => medianAndWorst(figureOf(results, metric), unit)
-  const faults = Object.entries(KUBERNETES_FAULTS).map(([kind, title]) => [
-    title,
-    cell(`${kind}-lost`, 'count'),
-    cell(`${kind}-errors`, 'count'),
-    cell(`${kind}-gap`, 'ms'),
-  ])
+  const faults = Object.entries(KUBERNETES_FAULTS)
+    .filter(([kind]) => measured.includes(kind))
+    .map(([kind, title]) => [
+      title,
+      cell(`${kind}-lost`, 'count'),
+      cell(`${kind}-errors`, 'count'),
+      cell(`${kind}-gap`, 'ms'),
+    ])
   const others = [
     ['Installation until healthy, with the images present', cell('cold-start', 'ms')],
     ['All pods deleted by force, until healthy', cell('outage', 'ms')],

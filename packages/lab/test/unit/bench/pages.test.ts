@@ -1,23 +1,24 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
+import { KIND_SETS } from '../../../src/bench/kind/metrics.js'
 import { DURABLE, OURS } from '../../../src/bench/local/clients.js'
 import { PUBLISHED_FAULTS } from '../../../src/bench/local/faults/scenarios.js'
 import { SETS } from '../../../src/bench/local/job.js'
 import { throughputCases } from '../../../src/bench/local/throughput-report.js'
 import { ROWS } from '../../../src/bench/local/throughput-rows.js'
 import { failoverChart, plannedFailoverPicture, throughputChart } from '../../../src/bench/pages/charts.js'
-import { faultsOf, type ResultSets } from '../../../src/bench/pages/results.js'
+import { faultsOf, type KindResultSets, type ResultSets } from '../../../src/bench/pages/results.js'
 import { fillPage, sectionsOf } from '../../../src/bench/pages/sections.js'
 import { DOWN_AFTER_MS } from '../../../src/recommended.js'
 
 const pathOf = (file: string) => fileURLToPath(new URL(`../../../../../${file}`, import.meta.url))
 const read = (file: string) => readFileSync(pathOf(file), 'utf8')
 
-const readSets = () =>
-  Object.fromEntries(Object.entries(SETS).map(([name, { file }]) => [name, JSON.parse(read(file))]))
+const readSets = (files: Record<string, { file: string }> = SETS) =>
+  Object.fromEntries(Object.entries(files).map(([name, { file }]) => [name, JSON.parse(read(file))]))
 const sets = readSets() as ResultSets
-const onKind = JSON.parse(read('docs/benchmarks/kind.json'))
+const onKind = readSets(KIND_SETS) as KindResultSets
 const sections = sectionsOf(sets, onKind)
 const PAGES = ['README.md', 'docs/index.md', 'docs/benchmarks.md', 'docs/benchmark-details.md']
 

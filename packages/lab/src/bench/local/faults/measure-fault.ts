@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
-import { isPromotion, type LocalCluster, readFinalState } from '@switchmaster/e2e'
+import { isPromotion, type LocalCluster, published, readFinalState } from '@switchmaster/e2e'
 import { accountFor, monotonicNow } from '@switchmaster/e2e/internal'
-import { MIN_REPLICAS } from '../../../recommended.js'
+import { MIN_REPLICAS, SCRIPTS } from '../../../recommended.js'
 import { BOUND_MS } from '../../benchmark.js'
 import type { Findings } from '../job.js'
 import { watchForPromotion } from '../promotion-prober.js'
@@ -19,17 +19,19 @@ const PLACE = 'bench'
 const RECOVERED_WRITES = 800
 /** Sentinel pings once a second, so the moment of a fault within that second decides how soon it is detected. */
 const PING_PERIOD_MS = 1_000
+/** By this time a leader has promoted a replica, and has usually not announced it yet. */
+const LEADER_DEATH_MS = 600
 
 /** Causes the fault and ends it. Returns its start and, if that was polled, the time of the promotion. */
 const inflict = async (
-  { fault, keepsReplica, durationMs = FAULT_MS, lagMs }: Scenario,
+  { fault, keepsReplica, durationMs = FAULT_MS, lagMs, scripts, alsoKills }: Scenario,
   cluster: LocalCluster,
   run: number,
   signal: AbortSignal,
 ): Promise<{ readonly since: number; readonly promotedAt: number | undefined }> => {
   const { master, sentinels, replicas } = cluster
   const leadMs = TIMELINE.leadMs + Math.random() * PING_PERIOD_MS
-  const isProbed = (fault === 'kill' || fault === 'pause') && !lagMs
+  const isProbed = (fault === 'kill' || fault === 'pause') && !lagMs && !scripts
   await using prober = isProbed ? watchForPromotion(replicas, leadMs + FAULT_MS) : undefined
   if (lagMs) await cluster.delay(master, replicas, lagMs)
   await sleep(leadMs, undefined, { signal })
@@ -37,12 +39,22 @@ const inflict = async (
   if (fault === 'planned') {
     const via = sentinels[run % sentinels.length]
     await cluster.failover({ signal, ...(via && { via }) })
+    if (via && alsoKills === 'leader') {
+      await sleep(LEADER_DEATH_MS, undefined, { signal })
+      await cluster.killWithScripts(via)
+      // The run counts even if the other sentinels undo the promotion instead of announcing it.
+      await cluster.events
+        .waitFor(published('+switch-master'), { since, timeoutMs: BOUND_MS, signal })
+        .catch(() => signal.throwIfAborted())
+      return { since, promotedAt: undefined }
+    }
   } else if (fault === 'switchover') {
     await using admin = new Redis(sentinelOptions(cluster))
     admin.on('error', () => {})
     await admin.switchover({ signal })
   } else if (fault === 'partition')
     await cluster.isolate([master, await cluster.place(PLACE), ...replicas.slice(0, keepsReplica ? 1 : 0)])
+  else if (alsoKills === 'supervisor') await cluster.killWithScripts(master)
   else await cluster[fault](master)
   if (lagMs) {
     // The proxy would still deliver the backlog, which a real master takes with it.
@@ -88,9 +100,9 @@ export const measureFault = async (
   signal: AbortSignal,
 ): Promise<Findings> => {
   const scenario = scenarioOf(kind)
-  const { fault, minReplicas, lagMs } = scenario
+  const { fault, minReplicas, lagMs, scripts } = scenario
   const network = fault === 'partition' || lagMs ? 'proxied' : 'direct'
-  await using cluster = await startCluster({ network, ...(minReplicas && MIN_REPLICAS) })
+  await using cluster = await startCluster({ network, ...(minReplicas && MIN_REPLICAS), ...(scripts && SCRIPTS) })
   const place = network === 'proxied' ? await cluster.place(PLACE) : undefined
   const writers = clients.map((client) => ({ client, child: startSubprocess<WriterApi>(WRITER, place?.childEnv) }))
   using children = endAll(writers.map(({ child }) => child))
@@ -102,7 +114,7 @@ export const measureFault = async (
     writers.map(async ({ client, child }) => ({ client, ...(await child.call('stop')) })),
   )
   children[Symbol.dispose]()
-  for (const node of cluster.nodes) if (node.state === 'stopped') await cluster.start(node)
+  for (const node of [...cluster.sentinels, ...cluster.nodes]) if (node.state === 'stopped') await cluster.start(node)
   await cluster.waitHealthy({ hurry: true, signal })
 
   const offset = monotonicNow() - performance.now()

@@ -5,6 +5,10 @@ export interface Scenario {
   readonly title: string
   /** Whether the servers refuse writes without a replica, as those of the manifests do. */
   readonly minReplicas?: boolean
+  /** Whether the servers run the failover hook and the supervisor. */
+  readonly scripts?: boolean
+  /** What is killed as well: the master's supervisor, or the sentinel that leads a planned failover. */
+  readonly alsoKills?: 'supervisor' | 'leader'
   /** The duration of a freeze or a partition, if it is not {@link FAULT_MS}. */
   readonly durationMs?: number
   /** How late the master's writes reach the replicas before the fault. */
@@ -53,14 +57,42 @@ const SCENARIOS = {
     keepsReplica: true,
     seconds: 25,
   },
+  'planned-scripts': {
+    fault: 'planned',
+    title: 'Planned failover, scripts',
+    minReplicas: true,
+    scripts: true,
+    seconds: 12,
+  },
+  'kill-scripts': { fault: 'kill', title: 'Master killed, scripts', minReplicas: true, scripts: true, seconds: 12 },
+  'kill-supervisor-scripts': {
+    fault: 'kill',
+    title: 'Master and supervisor killed, scripts',
+    minReplicas: true,
+    scripts: true,
+    alsoKills: 'supervisor',
+    seconds: 16,
+  },
+  'leader-killed-scripts': {
+    fault: 'planned',
+    title: 'Leader killed in a planned failover, scripts',
+    minReplicas: true,
+    scripts: true,
+    alsoKills: 'leader',
+    seconds: 16,
+  },
 } as const
 
 export type FaultKind = keyof typeof SCENARIOS
 
 export const FAULT_KINDS = Object.keys(SCENARIOS) as readonly FaultKind[]
 
-/** The pages compare the clients under one fault. A replica that is cut off too is a second one. */
-export const PUBLISHED_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => kind !== 'partition-with-replica')
+export const SCRIPT_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => 'scripts' in SCENARIOS[kind])
+
+/** The pages compare the clients on plain servers under one fault. A replica that is cut off too is a second one. */
+export const PUBLISHED_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter(
+  (kind) => kind !== 'partition-with-replica' && !SCRIPT_FAULTS.includes(kind),
+)
 
 export const isFaultKind = (kind: string): kind is FaultKind => Object.hasOwn(SCENARIOS, kind)
 

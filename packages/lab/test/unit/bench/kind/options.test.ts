@@ -14,6 +14,10 @@ it('takes what is said', () => {
   expect(readOptions(['--help'])).toBeUndefined()
 })
 
+it('expands a set into its scenarios', () => {
+  expect(readOptions(['--only', 'crashes'])?.kinds).toEqual(['killed', 'container-killed'])
+})
+
 it('says what is wrong with it', () => {
   expect(() => readOptions(['--runs', '0'])).toThrow('Expected --runs to be a whole number from 1 up, got 0.')
   expect(() => readOptions(['--only', 'nothing'])).toThrow('Unknown scenario nothing. Choose from: cold-start')

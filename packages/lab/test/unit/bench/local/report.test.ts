@@ -2,6 +2,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { type Figure, figuresOf as figuresFrom } from '../../../../src/bench/figures.js'
 import { type Run, remarksOf, samplesOf, unhandledRejectionsOf } from '../../../../src/bench/local/bench.js'
+import { DURABLE, OURS, PLAIN } from '../../../../src/bench/local/clients.js'
 import { CLIENTS_COMPARED } from '../../../../src/bench/local/metrics.js'
 import { report as reportOn } from '../../../../src/bench/report.js'
 import { showValue } from '../../../../src/bench/show-value.js'
@@ -40,6 +41,13 @@ describe('figures', () => {
       ['partition-span', 'switchmaster', true],
       ['partition-long-span', 'switchmaster-isolation-fence', false],
     ])
+  })
+
+  it('have the goals with the server scripts for the default and the durable client', () => {
+    const met = (ms: number) =>
+      [OURS, DURABLE, PLAIN].map((client) => figuresOf([run(client, { 'planned-scripts-downtime': ms })])[0]?.met)
+    expect(met(250)).toEqual([true, true, undefined])
+    expect(met(251)).toEqual([false, false, undefined])
   })
 
   it('include an unusual run, and remark on it', () => {
