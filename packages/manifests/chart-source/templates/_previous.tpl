@@ -25,7 +25,7 @@ The annotations of a ConfigMap with a hash in its name. Without `lookup`, they a
 {{- end }}
 
 {{/*
-The redis.conf of the last finished rollout, for a pod that cannot use the new one and has no copy on its volume (scripts/fallback.sh).
+The redis.conf of the last finished rollout, for a pod that cannot use the new one and has no copy on its volume (scripts/own-settings.sh).
 The comment keeps the key from being empty.
 */}}
 {{- define "switchmaster.previousRedisConf" }}

@@ -25,57 +25,31 @@ configMapGenerator:
       - sentinel.conf
   - name: redis-scripts
     files:
-      - scripts/adopt.sh
-      - scripts/alone.sh
-      - scripts/ask.sh
-      - scripts/board.sh
-      - scripts/certificates.sh
-      - scripts/consent.sh
+      - scripts/bootstrap.sh
+      - scripts/core-data.sh
+      - scripts/core-discovery.sh
       - scripts/core-failover.sh
+      - scripts/core-startup.sh
+      - scripts/core-switchover.sh
       - scripts/core.sh
+      - scripts/credentials.sh
+      - scripts/exporter-password.sh
       - scripts/failover-hook.sh
       - scripts/host.sh
-      - scripts/damage.sh
-      - scripts/decide.sh
-      - scripts/doze.sh
-      - scripts/exporter-password.sh
-      - scripts/external.sh
-      - scripts/fallback.sh
-      - scripts/forget.sh
-      - scripts/gather.sh
-      - scripts/join.sh
       - scripts/lib.sh
-      - scripts/links.sh
-      - scripts/look.sh
-      - scripts/memory.sh
-      - scripts/moved-services.sh
-      - scripts/named-master.sh
-      - scripts/outvoted.sh
+      - scripts/monitor-redis.sh
+      - scripts/monitor-sentinel.sh
       - scripts/own-settings.sh
       - scripts/own-settings.txt
-      - scripts/pick-sentinel.sh
-      - scripts/preflight.sh
       - scripts/prestop.sh
       - scripts/probe.sh
-      - scripts/promote.sh
       - scripts/redis-conf.sh
       - scripts/redis-start.sh
-      - scripts/repair.sh
-      - scripts/retire.sh
-      - scripts/rotate.sh
-      - scripts/scale.sh
-      - scripts/seed.sh
-      - scripts/sentinel-conf.sh
+      - scripts/redis-state.sh
+      - scripts/sentinel-links.sh
       - scripts/sentinel-prestop.sh
       - scripts/sentinel-start.sh
-      - scripts/settle.sh
+      - scripts/sentinel-state.sh
       - scripts/status.sh
-      - scripts/step-down.sh
-      - scripts/surroundings.sh
       - scripts/switchmaster.sh
-      - scripts/switchover.sh
-      - scripts/tend-redis.sh
-      - scripts/tend-sentinel.sh
       - scripts/write-probe.sh
-      - scripts/writes.sh
-      - scripts/yield.sh

@@ -9,7 +9,7 @@ spec:
   # All at once: after an outage the master may be any of them, and must not wait for the others.
   podManagementPolicy: Parallel
   updateStrategy: { type: RollingUpdate }
-  # Until the sentinels know this pod, and their connections to it were closed once (scripts/links.sh).
+  # Until the sentinels know this pod, and their connections to it were closed once (scripts/sentinel-links.sh).
   minReadySeconds: 15
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   selector:

@@ -58,7 +58,7 @@ test.each(KINDS)('a sentinel with the wrong %s waits beside slow peers, and one 
   // Earlier versions let such a sentinel start: here, a copy of the scripts without the guard does.
   const unguarded = join(folder, 'scripts')
   cpSync(join(BASE, 'scripts'), unguarded, { recursive: true })
-  appendFileSync(join(unguarded, 'consent.sh'), 'admitted() { :; }\n')
+  appendFileSync(join(unguarded, 'credentials.sh'), 'sentinel_is_admitted() { :; }\n')
   await stranger.kill()
   mark = stranger.output().length
   stranger.start({ SCRIPTS: unguarded })

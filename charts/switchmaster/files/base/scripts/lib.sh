@@ -1,7 +1,8 @@
-# shellcheck shell=sh disable=SC2034
-# What every script needs: its log, its settings, the addresses of all pods, and (ask.sh) how to ask a server something. Read with
-# hardly a process, because the probes read it every few seconds.
-# Everything comes from the environment and from mounted files, so that the same scripts run plain processes in tests.
+# shellcheck shell=sh disable=SC2034 # the other scripts use the constants
+# The platform of a pod: its settings, the addresses of all pods, and requests to their servers.
+# The probes load this file every few seconds, so loading it starts almost no process. Everything comes from the environment and from
+# mounted files, so that tests can run the same scripts as plain processes.
+# The kubectl plugin of every release runs: . /scripts/lib.sh && ask_sentinel "$SELF" ... "$MASTER_NAME"
 
 SCRIPTS=${SCRIPTS:-/scripts}
 CONFIG_DIR=${CONFIG_DIR:-/config}
@@ -9,92 +10,93 @@ AUTH_DIR=${AUTH_DIR:-/auth}
 TLS_DIR=${TLS_DIR:-/tls}
 DATA_DIR=${DATA_DIR:-/data}
 RUN_DIR=${RUN_DIR:-/run/switchmaster}
-# What this pod knows about its own data. Beside the data, because it has to be lost together with it.
+# The state is on the data's volume, because it must be lost together with the data.
 STATE_DIR=$DATA_DIR/.switchmaster
 POD_NAME=${POD_NAME:-redis-0}
 POD_NAMESPACE=${POD_NAMESPACE:-default}
 ANNOUNCE=${ANNOUNCE:-clusterip}
+LOG_NAME=$POD_NAME
 
-log() { echo "$(date -u +%H:%M:%S) switchmaster $POD_NAME: $*"; }
+. "$SCRIPTS/core.sh"
 
-# say TEXT: logs it unless it is what was said last, so that a loop tells its story in few lines.
-said=''
-say() {
-  [ "$1" = "$said" ] && return
-  said=$1
-  log "$1"
-}
+# The result of locate_pod.
+pod_host='' pod_port=''
 
-# read_line FILE: sets line to what is in a mounted key.
-read_line() {
-  line=''
-  [ ! -f "$1" ] || IFS= read -r line <"$1" || :
-}
-
-# setting NAME DEFAULT
-setting() {
-  read_line "$CONFIG_DIR/$1"
-  echo "${line:-$2}"
-}
-
-read_line "$CONFIG_DIR/master-name" && MASTER_NAME=${line:-mymaster}
-read_line "$CONFIG_DIR/replicas" && REPLICAS=${line:-3}
-read_line "$CONFIG_DIR/sentinels" && SENTINELS=${line:-3}
-read_line "$CONFIG_DIR/down-after-ms" && DOWN_AFTER_MS=${line:-2500}
-read_line "$CONFIG_DIR/failover-timeout-ms" && FAILOVER_TIMEOUT_MS=${line:-10000}
-# How much longer than down-after a sentinel waits for a master that it has not heard yet: pods that start together are that far apart.
-PATIENCE_SECONDS=12
-
-# first_of COMMAND...: sets found to the first that there is, or to nothing.
-first_of() {
-  for found; do ! command -v "$found" >/dev/null || return 0; done
-  found=''
-}
-
-first_of valkey-server redis-server && SERVER=$found
-# Loads the modules that an image brings, where it has one.
-first_of docker-entrypoint.sh && ENTRYPOINT=$found
-first_of valkey-cli redis-cli && CLI=$found
-
-# is_redis_6: the server of this image lacks the settings and commands that came with Redis 7.0.
-is_redis_6() { case $("$SERVER" --version 2>/dev/null) in *' v=6.'*) ;; *) return 1 ;; esac; }
-
-# A kustomize namePrefix is in front of the pods' names and of the Services' alike.
+# A kustomize namePrefix precedes the names of both the pods and the Services.
 case ${POD_NAME%-*} in
   *sentinel) PREFIX=${POD_NAME%sentinel-*} ;;
   *) PREFIX=${POD_NAME%redis-*} ;;
 esac
-# A Job that somebody has named for himself tells no prefix.
+# A Job with a name of the user's choice has no prefix.
 [ "$PREFIX" != "$POD_NAME" ] || PREFIX=''
+SELF=${POD_NAME#"$PREFIX"}
+# This is "redis" or "sentinel".
+SELF_KIND=${SELF%-*}
 
-VARIABLES=$PREFIX
-[ -z "$PREFIX" ] || VARIABLES=$(echo "$PREFIX" | tr 'a-z-' 'A-Z_')
+VARIABLE_PREFIX=$PREFIX
+[ -z "$PREFIX" ] || VARIABLE_PREFIX=$(echo "$PREFIX" | tr 'a-z-' 'A-Z_')
 
-# service_variable redis-0 HOST: sets value to what the Service's variable says, or to nothing.
+# --- Settings ---
+
+# setting NAME DEFAULT
+setting() {
+  read_line "$CONFIG_DIR/$1"
+  echo "${REPLY:-$2}"
+}
+
+read_line "$CONFIG_DIR/master-name" && MASTER_NAME=${REPLY:-mymaster}
+read_line "$CONFIG_DIR/replicas" && REPLICAS=${REPLY:-3}
+read_line "$CONFIG_DIR/sentinels" && SENTINELS=${REPLY:-3}
+read_line "$CONFIG_DIR/down-after-ms" && DOWN_AFTER_MS=${REPLY:-2500}
+read_line "$CONFIG_DIR/failover-timeout-ms" && FAILOVER_TIMEOUT_MS=${REPLY:-10000}
+# A sentinel waits this much longer than down-after for a master that it has not heard yet. Pods that start together can be that far apart.
+PATIENCE_SECONDS=12
+
+# service_variable NAME HOST|PORT|PORT_BOARD: sets REPLY to that environment variable of the pod's Service, or to nothing.
 service_variable() {
+  local variable
   case $1 in
-    redis-*) variable=${VARIABLES}REDIS_${1##*-}_SERVICE_$2 ;;
-    *) variable=${VARIABLES}SENTINEL_${1##*-}_SERVICE_$2 ;;
+    redis-*) variable=${VARIABLE_PREFIX}REDIS_${1##*-}_SERVICE_$2 ;;
+    *) variable=${VARIABLE_PREFIX}SENTINEL_${1##*-}_SERVICE_$2 ;;
   esac
-  value=''
-  eval "value=\${$variable:-}"
+  eval "REPLY=\${$variable:-}"
 }
 
 # count_pods: sets REPLICAS to the switch redis-pods, which may change while the pod runs. The setting replicas applies if the switch
 # is empty or invalid, or if it counts a pod whose Service was created after this container.
 REPLICAS_SETTING=$REPLICAS
 count_pods() {
+  local pods
   REPLICAS=$REPLICAS_SETTING
   read_line "$CONFIG_DIR/redis-pods"
-  case $line in [1-9] | 10) ;; *) return 0 ;; esac
-  service_variable "redis-$((line - 1))" HOST
-  [ -z "$value" ] || REPLICAS=$line
+  case $REPLY in [1-9] | 10) pods=$REPLY ;; *) return 0 ;; esac
+  service_variable "redis-$((pods - 1))" HOST
+  [ -z "$REPLY" ] || REPLICAS=$pods
 }
 count_pods
 
-# cluster_domain: the end of all names in this Kubernetes, as the kubelet has written it: search shop.svc.cluster.local svc.cluster.local
+# is_fenced: succeeds if this pod was fenced by command, or by the switch, which is a list such as "redis-0, redis-1".
+is_fenced() {
+  read_line "$CONFIG_DIR/fenced"
+  case ",$REPLY," in
+    *[,\ ]"$POD_NAME"[,\ ]*) ;;
+    *) [ -f "$STATE_DIR/fenced" ] ;;
+  esac
+}
+
+uses_tls() { [ "${TLS:-}" = required ]; }
+
+is_whole_number() {
+  case $1 in
+    '' | *[!0-9]*) return 1 ;;
+  esac
+}
+
+# --- Names and addresses ---
+
+# cluster_domain: prints the cluster's DNS suffix, from the kubelet's line "search shop.svc.cluster.local svc.cluster.local".
 cluster_domain() {
-  domain=cluster.local
+  local domain=cluster.local word names name
   while read -r word names; do
     [ "$word" = search ] || continue
     for name in $names; do case $name in svc.*) domain=${name#svc.} ;; esac; done
@@ -103,42 +105,45 @@ cluster_domain() {
 }
 [ "$ANNOUNCE" != hostnames ] || CLUSTER_DOMAIN=${CLUSTER_DOMAIN:-$(cluster_domain)}
 
-# locate redis-0: sets pod_host and pod_port to where the other pods reach it, the same for its whole life and the next one's.
-# Set and not printed, because each $(...) is a process.
-locate() {
+# locate_pod NAME: sets pod_host and pod_port to the pod's Service, which outlives the pod. Printing them would cost a process.
+locate_pod() {
   service_variable "$1" HOST
-  pod_host=$value
-  # The Service's name and not the pod's: its answer never changes, so that it may be cached for as long as one likes.
+  pod_host=$REPLY
+  # Unlike the pod's name, the Service's name always resolves to the same address, so DNS caches do no harm.
   [ "$ANNOUNCE" != hostnames ] || pod_host=${PREFIX}$1.$POD_NAMESPACE.svc.$CLUSTER_DOMAIN
   service_variable "$1" PORT
   case $1 in
-    redis-*) pod_port=${value:-6379} ;;
-    *) pod_port=${value:-26379} ;;
+    redis-*) pod_port=${REPLY:-6379} ;;
+    *) pod_port=${REPLY:-26379} ;;
   esac
 }
 
-host_of() { locate "$1" && echo "$pod_host"; }
-port_of() { locate "$1" && echo "$pod_port"; }
+host_of() { locate_pod "$1" && echo "$pod_host"; }
+port_of() { locate_pod "$1" && echo "$pod_port"; }
 
-# address_of redis-0: what this pod announces, to servers and clients alike: where the others reach it, or, where the cluster is used
-# from outside, an address that leads there from everywhere.
-address_of() { locate "$1" && setting "$1-external" "$pod_host:$pod_port"; }
+board_port_of() {
+  service_variable "$1" PORT_BOARD
+  echo "${REPLY:-6380}"
+}
 
-# host_and_port ADDRESS: as two words.
+# address_of NAME: prints the address that the pod announces to servers and clients: its external address, or else its Service.
+address_of() { locate_pod "$1" && setting "$1-external" "$pod_host:$pod_port"; }
+
+# host_and_port ADDRESS: prints it as two words.
 host_and_port() { echo "${1%:*} ${1##*:}"; }
 
-# The names of the redis pods there may be: those that are configured, and those beyond that have a Service already,
-# because a StatefulSet can be scaled without a change here.
+# redis_names: prints the configured redis pods, and further ones that have a Service, because a StatefulSet can be scaled without a
+# change of the settings.
 redis_names() {
-  i=0
+  local i=0
   while [ "$i" -lt 10 ]; do
     service_variable "redis-$i" HOST
-    if [ "$i" -lt "$REPLICAS" ] || [ "$SELF" = "redis-$i" ] || [ -n "$value" ]; then echo "redis-$i"; fi
+    if [ "$i" -lt "$REPLICAS" ] || [ "$SELF" = "redis-$i" ] || [ -n "$REPLY" ]; then echo "redis-$i"; fi
     i=$((i + 1))
   done
 }
 
-# is_spare redis-3: beyond those that are configured.
+# is_spare NAME: succeeds for a redis pod beyond the configured number.
 is_spare() {
   case $1 in
     redis-*) [ "${1#redis-}" -ge "$REPLICAS" ] ;;
@@ -146,44 +151,115 @@ is_spare() {
   esac
 }
 
-# name_of ADDRESS: the redis pod that announces it.
-name_of() {
-  for name in $(redis_names); do
-    [ "$(address_of "$name")" != "$1" ] || echo "$name"
-  done
-}
-
 sentinel_names() {
-  i=0
+  local i=0
   while [ "$i" -lt "$SENTINELS" ]; do
     echo "sentinel-$i"
     i=$((i + 1))
   done
 }
 
-# addresses: NAME HOST PORT of every pod, as it is announced now, and the port that its server listens on.
-addresses() {
+# pod_addresses: prints NAME ANNOUNCED-HOST ANNOUNCED-PORT LISTENING-PORT for every pod.
+pod_addresses() {
+  local name
   for name in $(redis_names) $(sentinel_names); do
     echo "$name $(host_and_port "$(address_of "$name")") $(port_of "$name")"
   done
 }
 
-SELF=${POD_NAME#"$PREFIX"}
+# sentinel_id NAME: derives the id from the name, so that a new volume does not make a new sentinel.
+sentinel_id() { printf %s "$POD_NAMESPACE/${PREFIX}$1" | sha1sum | cut -c1-40; }
 
-# myid sentinel-0: the id of a sentinel follows from its name, so a new volume does not make a new sentinel.
-myid() { printf %s "$POD_NAMESPACE/${PREFIX}$1" | sha1sum | cut -c1-40; }
+# --- Requests ---
 
-# fenced: by hand in this pod, or by the switch, which is a list like "redis-0, redis-1".
-fenced() {
-  read_line "$CONFIG_DIR/fenced"
-  case ",$line," in
-    *[,\ ]"$POD_NAME"[,\ ]*) ;;
-    *) [ -f "$STATE_DIR/fenced" ] ;;
+# load_secret KEY: sets REPLY to the password that this pod uses (credentials.sh). The mounted Secret may have changed since.
+load_secret() { read_line "${SECRETS_FROM:-$RUN_DIR/auth}/$1"; }
+
+read_secret() { load_secret "$1" && printf %s "$REPLY"; }
+
+# ask_as USER PASSWORD ADDRESS COMMAND...: prints the reply, or nothing after the timeout (run_cli). Callers must expect silence,
+# because the address of a pod that is being replaced may drop every packet. ASK_ERRORS=told also prints connection errors, and
+# ASK_ERRORS=checked additionally tells a proxy's hang-up from a server's.
+ask_as() {
+  local user="$1" password="$2" host="${3%:*}" port="${3##*:}" folder="${TLS_FROM:-$RUN_DIR/tls}" reply
+  shift 3
+  [ -z "$user" ] || set -- --user "$user" "$@"
+  if uses_tls && [ -n "${ASK_HERE:-}" ] && [ -z "${TLS_FROM:-}" ]; then
+    set -- --tls --insecure "$@"
+  elif uses_tls; then
+    set -- --tls --cacert "$folder/ca.crt" --cert "$folder/tls.crt" --key "$folder/tls.key" "$@"
+  fi
+  if [ "${ASK_ERRORS:-}" != checked ]; then
+    run_cli "$password" "$host" "$port" "$@"
+    return
+  fi
+  reply=$(run_cli "$password" "$host" "$port" "$@")
+  case $reply in *'Error: '*) uses_tls || reply=$(explain_hang_up "$password" "$host" "$port" "$reply") ;; esac
+  printf '%s\n' "$reply"
+}
+
+# explain_hang_up PASSWORD HOST PORT ERROR: the peer closed a plain connection. Prints the error if the peer is a server that requires
+# TLS. Prints "Closed by a proxy" if the peer hangs up on TLS too, as the sidecar of a service mesh does when no server listens behind
+# it. Prints nothing if the peer is slow or has too many clients.
+explain_hang_up() {
+  local tls_reply
+  tls_reply=$(ASK_TIMEOUT=1 ASK_ERRORS='' run_cli "$1" "$2" "$3" --tls --insecure PING)
+  case $?/$tls_reply/$4 in
+    1//*'max number of clients'*) ;;
+    1//*) echo 'Closed by a proxy' ;;
+    *) [ -z "$tls_reply" ] || printf '%s\n' "$4" ;;
   esac
 }
 
-# Computed when it is needed: by then the numbers have been checked.
-majority() { echo $((SENTINELS / 2 + 1)); }
+# ask_address redis|sentinel ADDRESS COMMAND...: uses the password for that kind of server.
+ask_address() {
+  case $1 in redis) load_secret password ;; *) load_secret sentinel-password ;; esac
+  shift
+  ask_as '' "$REPLY" "$@"
+}
 
-# shellcheck source=/dev/null
-. "$SCRIPTS/ask.sh"
+# ask_node ADDRESS COMMAND...
+ask_node() { ask_address redis "$@"; }
+
+# ask_service NAME COMMAND...: asks a pod through its Service.
+ask_service() {
+  local kind="${1%-*}"
+  locate_pod "$1"
+  shift
+  ask_address "$kind" "$pod_host:$pod_port" "$@"
+}
+
+# ask_self COMMAND...: asks the server in this pod. No other server can reply on loopback, so an expired certificate is accepted.
+ask_self() { locate_pod "$SELF" && ASK_HERE=yes ask_address "$SELF_KIND" "127.0.0.1:$pod_port" "$@"; }
+
+# ask_pod NAME COMMAND...: a pod does not ask itself through its Service. Some networks do not allow that, and the Service leads
+# nowhere once the pod is terminating.
+ask_pod() {
+  if [ "$1" != "$SELF" ]; then ask_service "$@"; else shift && ask_self "$@"; fi
+}
+
+ask_redis() { ask_pod "$@"; }
+ask_sentinel() { ask_pod "$@"; }
+
+# --- Before a server runs ---
+
+exit_with_error() {
+  log "ERROR: $*"
+  # The delay lets an operator see the pod and its log before the kubelet's back-off grows.
+  sleep "${REFUSAL_SECONDS:-3}"
+  exit 1
+}
+
+# mark_waiting: tells the probes that this container is alive although no server listens, with the last logged reason.
+mark_waiting() {
+  echo "${last_logged:-starting}" >"$RUN_DIR/waiting"
+}
+
+# await_file FILE REASON: a mounted file appears some time after its Secret is created.
+await_file() {
+  until [ -f "$1" ]; do
+    log_once "WAITING: $2"
+    mark_waiting
+    sleep 1
+  done
+}

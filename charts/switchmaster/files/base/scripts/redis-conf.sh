@@ -1,14 +1,12 @@
 # shellcheck shell=sh
-# Prints the configuration that a redis pod starts with: what holds for all (own-settings.sh), then what depends on the pod.
+# Prints the configuration that a redis pod starts with: the common settings (own-settings.sh), then those that depend on the pod.
 
-# quoted TEXT: as a value in a configuration file.
-quoted() { printf '"%s"' "$(printf %s "$1" | sed 's/[\\"]/\\&/g')"; }
-
-# redis_conf MASTER-ADDRESS PRIORITY: without an address it is the master.
+# redis_conf MASTER-ADDRESS PRIORITY: an empty address configures a master.
 redis_conf() {
+  local announced secret
   settings
   echo "daemonize no"
-  listening "$(port_of "$SELF")"
+  listen_settings "$(port_of "$SELF")"
   announced=$(address_of "$SELF")
   printf 'replica-announce-ip %s\nreplica-announce-port %s\n' "${announced%:*}" "${announced##*:}"
   echo "replica-priority $2"
@@ -26,7 +24,7 @@ redis_conf() {
 # - A replica's buffer includes the backlog, and may take a quarter of what maxmemory leaves. Redis 6.2 has one for each replica.
 #   It copies the backlog there in a partial resync, and would retry that for ever if the copy did not fit.
 memory_settings() {
-  copies=1
+  local copies=1
   ! is_redis_6 || [ "$REPLICAS" -le 2 ] || copies=$((REPLICAS - 1))
   awk -v limit="${MEMORY_LIMIT_BYTES:-0}" -v copies="$copies" "$PARSE_SETTING"'
     function min(a, b) { return a < b ? a : b }
@@ -55,12 +53,12 @@ memory_settings() {
     }'
 }
 
-# listening PORT: the lines that say where, for a server and for a sentinel.
-listening() {
-  # Passwords and NetworkPolicies guard the port; the mode would shut out everybody where there is no password.
+# listen_settings PORT: prints the port and TLS settings of a Redis server or a sentinel.
+listen_settings() {
+  # Passwords and NetworkPolicies guard the port. Protected mode would reject all clients of a cluster without a password.
   echo "protected-mode no"
-  if tls; then
-    # Clients show a password and no certificate of their own.
+  if uses_tls; then
+    # Clients authenticate with a password and need no certificate.
     printf 'port 0\ntls-port %s\ntls-replication yes\ntls-auth-clients optional\n' "$1"
     printf 'tls-ca-cert-file %s\ntls-cert-file %s\ntls-key-file %s\n' "$RUN_DIR/tls/ca.crt" "$RUN_DIR/tls/tls.crt" "$RUN_DIR/tls/tls.key"
   else

@@ -1,5 +1,5 @@
 #!/bin/sh
-# What a person or a script asks the cluster to do, from any of its pods:
+# The commands for operators, which work in any pod of the cluster:
 #   kubectl exec sentinel-0 -- sh /scripts/switchmaster.sh status
 #   kubectl exec sentinel-0 -- sh /scripts/switchmaster.sh switchover [redis-0]
 #   kubectl exec sentinel-0 -- sh /scripts/switchmaster.sh addresses           (that clients are told)
@@ -7,10 +7,16 @@
 #   kubectl exec redis-1 -- sh /scripts/switchmaster.sh adopt                  (the dump.rdb in its volume, while fenced)
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib gather pick-sentinel switchover preflight named-master promote memory own-settings alone adopt write-probe moved-services status; do
-  # shellcheck source=/dev/null
-  . "$SCRIPTS/$part.sh"
-done
+. "$SCRIPTS/lib.sh"
+. "$SCRIPTS/core-discovery.sh"
+. "$SCRIPTS/core-data.sh"
+. "$SCRIPTS/core-switchover.sh"
+. "$SCRIPTS/own-settings.sh"
+. "$SCRIPTS/write-probe.sh"
+. "$SCRIPTS/status.sh"
+
+# The pod that switch_over_to promotes.
+target_pod=''
 
 usage() {
   sed -n 's/^#   //p' "$0"
@@ -18,6 +24,7 @@ usage() {
 }
 
 switchover() {
+  local old
   if [ $# -gt 0 ]; then
     switch_over_to "${1#"$PREFIX"}"
     return
@@ -27,8 +34,70 @@ switchover() {
   switch_over "$old"
 }
 
+# switch_over_to NAME: sentinels promote the replica with the lowest priority, so this pod gets priority 1 until it is master. The
+# priority is restored whatever happens.
+switch_over_to() {
+  local old_name result
+  target_pod=$1
+  old_name=$(name_of "$(named_master)")
+  if [ -z "$old_name" ]; then
+    log "no switchover: no majority of the sentinels reports one of these pods as master"
+    return 1
+  fi
+  [ "$old_name" != "$target_pod" ] || { log "$target_pod is already the master"; return 0; }
+  case $(ask_redis "$target_pod" INFO replication) in
+    *master_link_status:up*) ;;
+    *) log "no switchover: $target_pod is not connected to the master"; return 1 ;;
+  esac
+  # Until the pod is eligible, monitor-redis.sh would overwrite its priority.
+  begin_step
+  if ! retry_step 90 9 target_is_eligible; then
+    log "no switchover: $target_pod has not finished its initial sync"
+    return 1
+  fi
+  trap 'restore_priority; exit 130' HUP INT TERM
+  ask_redis "$target_pod" CONFIG SET replica-priority 1 >/dev/null
+  result=1
+  if ! await_priority_seen "$target_pod"; then
+    log "no switchover: not every sentinel reaches $target_pod and has seen its new priority"
+  elif switch_over "$old_name" "$(address_of "$target_pod")"; then
+    # A sentinel passes over a replica whose connection it has lost at that moment.
+    if [ "$switch_new" = "$(address_of "$target_pod")" ]; then
+      result=0
+    else
+      log "the sentinels promoted $switch_new instead of $target_pod: retry the switchover"
+    fi
+  fi
+  restore_priority
+  trap - HUP INT TERM
+  return $result
+}
+
+target_is_eligible() { [ "$(ask_redis "$target_pod" CONFIG GET replica-priority | tail -n 1)" = 100 ]; }
+
+restore_priority() { ask_redis "$target_pod" CONFIG SET replica-priority 100 >/dev/null; }
+
+# await_priority_seen NAME: waits until every sentinel is connected to the pod and has seen its priority, because any of them may run
+# the failover. They poll a replica once a second (monitor-sentinel.sh).
+await_priority_seen() {
+  local rounds=30 blind name
+  while [ "$rounds" -gt 0 ]; do
+    blind=''
+    for name in $(sentinel_names); do
+      ask_sentinel "$name" SENTINEL REPLICAS "$MASTER_NAME" | awk -v wanted="$(address_of "$1")" '
+        $0 == "ip" || $0 == "port" || $0 == "flags" || $0 == "slave-priority" { key = $0; if ((getline line) > 0) value[key] = line }
+        key == "slave-priority" { if (value["ip"] ":" value["port"] == wanted && value["flags"] == "slave" && value[key] == 1) seen = 1; key = "" }
+        END { exit !seen }' || blind="$blind $name"
+    done
+    [ "$(echo "$blind" | wc -w)" -gt 0 ] || return 0
+    rounds=$((rounds - 1))
+    sleep 0.5
+  done
+  return 1
+}
+
 case ${1:-} in
-  status) status ;;
+  status) print_status ;;
   switchover)
     shift
     switchover "$@"
@@ -37,8 +106,8 @@ case ${1:-} in
     : >"$STATE_DIR/fenced"
     log 'fenced: Redis stops in this pod within seconds. A master first switches over to a replica, if one is available'
     ;;
-  adopt) adopt ;;
-  addresses) addresses ;;
+  adopt) adopt_dump settings ;;
+  addresses) pod_addresses ;;
   unfence) rm -f "$STATE_DIR/fenced" ;;
   *) usage ;;
 esac

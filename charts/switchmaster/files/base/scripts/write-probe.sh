@@ -3,13 +3,14 @@
 
 # why_no_writes ASK...: prints why the server that this command asks does not accept writes, or nothing if it does.
 why_no_writes() {
+  local reply
   # Every version refuses or pauses an empty range like any other write. It creates no key, and reaches no replica and no AOF.
-  probe_reply=$("$@" SETRANGE __switchmaster__:probe 0 '' | sed -n '/^AUTH failed/d; /./p' | head -n 1)
-  case $probe_reply in
+  reply=$("$@" SETRANGE __switchmaster__:probe 0 '' | sed -n '/^AUTH failed/d; /./p' | head -n 1)
+  case $reply in
     '') echo 'no reply to a write: the server is paused, busy or unreachable' ;;
     # Redis checks the type of the key only after it has accepted the write. A renamed command proves nothing either way.
     [0-9]* | WRONGTYPE* | 'ERR unknown command'*) "$@" INFO | why_full ;;
-    *) printf '%s\n' "$probe_reply" ;;
+    *) printf '%s\n' "$reply" ;;
   esac
 }
 

@@ -6,7 +6,7 @@ BACKUP_DIR=${BACKUP_DIR:-/backup}
 # answers_plainly: some server does without TLS. It is shown no password.
 answers_plainly() {
   for name in $(redis_names); do
-    case $(unset REDISCLI_AUTH && ask "$(host_of "$name")" "$(port_of "$name")" PING) in *PONG* | *NOAUTH*) return 0 ;; esac
+    case $(ask_as '' '' "$(host_of "$name"):$(port_of "$name")" PING) in *PONG* | *NOAUTH*) return 0 ;; esac
   done
   return 1
 }

@@ -50,3 +50,17 @@ run_cli() (
   if [ -n "${ASK_ERRORS:-}" ]; then exec 2>&1; else exec 2>/dev/null; fi
   exec timeout "${ASK_TIMEOUT:-1}" "$CLI" -h "$host" -p "$port" "$@"
 )
+
+# majority: prints the size of a majority of the sentinels. It is a function, so that SENTINELS can be validated first.
+majority() { echo $((SENTINELS / 2 + 1)); }
+
+# name_of ADDRESS: prints the name of the node that announces this address, if any.
+name_of() {
+  local name
+  for name in $(redis_names); do
+    [ "$(address_of "$name")" != "$1" ] || echo "$name"
+  done
+}
+
+# is_spare NAME: succeeds if redis_names lists this node beyond the REPLICAS that are configured. A platform may redefine it.
+is_spare() { false; }

@@ -1,92 +1,96 @@
 #!/bin/sh
-# Starts a sentinel: with what it left behind, or, where that is lost or there was none, with the master that the others
-# agree on (seed.sh).
+# Starts a sentinel from its saved state, or, if it has none, with the master that the other pods agree on (sentinel-state.sh).
 set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
-for part in lib surroundings links gather consent join seed redis-conf sentinel-conf outvoted; do
-  # shellcheck source=/dev/null
-  . "$SCRIPTS/$part.sh"
-done
+. "$SCRIPTS/lib.sh"
+. "$SCRIPTS/core-discovery.sh"
+. "$SCRIPTS/redis-conf.sh"
+. "$SCRIPTS/bootstrap.sh"
+. "$SCRIPTS/sentinel-state.sh"
 
-trap 'log "terminated before the server started"; exit 0' TERM INT
-check_surroundings
-check_join
-conf=$DATA_DIR/sentinel.conf
-begun=$(date +%s)
-await_seconds=$(setting await-seconds 60)
+CONF=$DATA_DIR/sentinel.conf
+# The saved master's current address, and the address that was saved. They differ if its Service has changed.
+start_master='' start_saved_address=''
 
-# become MASTER-ADDRESS STATE-FILE: writes the configuration and replaces this shell with the sentinel.
-become() {
+# run_sentinel MASTER-ADDRESS STATE-FILE: writes the configuration and replaces this shell with the sentinel.
+run_sentinel() {
   umask 077
   remember_credentials
-  if ! replace "$conf" "$(sentinel_conf "$1" "$2")"; then
-    [ -f "$conf" ] || refuse "cannot write $conf. Is the volume full?"
-    log "WARNING: cannot write $conf, starting with the previous version. Is the volume full?"
+  if ! replace_file "$CONF" "$(sentinel_conf "$1" "$2")"; then
+    [ -f "$CONF" ] || exit_with_error "cannot write $CONF. Is the volume full?"
+    log "WARNING: cannot write $CONF, starting with the previous version. Is the volume full?"
   fi
-  addresses >"$STATE_DIR/addresses"
+  pod_addresses >"$STATE_DIR/addresses"
   rm -f "$RUN_DIR/waiting" "$RUN_DIR/past.conf"
-  sh "$SCRIPTS/tend-sentinel.sh" $$ &
-  exec "$SERVER" "$conf" --sentinel
+  sh "$SCRIPTS/monitor-sentinel.sh" $$ &
+  exec "$SERVER" "$CONF" --sentinel
 }
 
-# survey: asks all other pods, and sets answers to their facts (gather.sh), with earlier refusals carried over.
-survey() {
+# survey_pods: asks all other pods, and sets trial_facts (credentials.sh).
+survey_pods() {
   count_pods
-  weigh "$(gather 'sentinels peers boards'; [ -n "$master" ] || joined_fact)"
-  # shellcheck disable=SC2154 # set in consent.sh
-  answers=$weighed
+  update_trial "$(gather 'sentinels peers boards'; [ -n "$start_master" ] || joined_fact)"
 }
 
-# arrived FACTS: where the Services have changed, the master is at its address of today, or gone. A sentinel that looks for it where
-# it does not listen yet would call it down.
-arrived() {
-  case $1 in *" $master serves "*) return 0 ;; esac
-  [ "$former" != "$master" ] && answers "${former%:*}" "${former##*:}" || return 0
-  say "WAITING: the master still listens at $former instead of $master. Check whether the Service ports have changed"
+# master_left_old_address FACTS: succeeds if the master is at its current address, or gone. A sentinel that looked for it where it does
+# not listen yet would mark it down.
+master_left_old_address() {
+  case $1 in *" $start_master serves "*) return 0 ;; esac
+  [ "$start_saved_address" != "$start_master" ] && node_replies "$start_saved_address" || return 0
+  log_once "WAITING: the master still listens at $start_saved_address instead of $start_master. Check whether the Service ports have changed"
   return 1
 }
 
-# agreed FACTS: the other sentinels know the pods by the addresses that they have here.
-agreed() {
+# addresses_agree FACTS: succeeds if the other sentinels know the master by the address that it has here.
+addresses_agree() {
+  local named reason
   for named in $(echo "$1" | awk '$1 == "sentinel" && $3 == "names" && !seen[$4]++ { print $4 }'); do
-    if reason=$(known_otherwise "$named"); then
-      say "WAITING: $reason"
+    if reason=$(why_address_is_outdated "$named"); then
+      log_once "WAITING: $reason"
       return 1
     fi
   done
 }
 
-# heeds FACTS: what the others have agreed on since this one ended, or while it was mistaken.
-heeds() {
-  named=$(outvoted "$master" "$(remembered_epoch "$RUN_DIR/past.conf")" "$1")
+# adopt_majority_master FACTS: takes over the master that the others agreed on while this sentinel was down or mistaken.
+adopt_majority_master() {
+  local named
+  named=$(outvoting_master "$start_master" "$(saved_epoch "$RUN_DIR/past.conf")" "$1")
   [ -n "$named" ] || return 0
-  log "the saved master is $master, but the other sentinels report $named"
-  master=$named former=$named
+  log "the saved master is $start_master, but the other sentinels report $named"
+  start_master=$named start_saved_address=$named
 }
 
-translated "$conf" "$STATE_DIR/addresses" >"$RUN_DIR/past.conf"
-former=$(remembered_master "$conf")
-master=$(remembered_master "$RUN_DIR/past.conf")
-if [ -n "$master" ]; then
-  until survey && heeds "$answers" && admitted "$master" && agreed "$answers" && arrived "$answers"; do
-    waiting
+trap 'log "terminated before the server started"; exit 0' TERM INT
+check_environment
+check_join
+begun=$(date +%s)
+await_seconds=$(setting await-seconds 60)
+
+with_current_addresses "$CONF" "$STATE_DIR/addresses" >"$RUN_DIR/past.conf"
+start_saved_address=$(saved_master "$CONF")
+start_master=$(saved_master "$RUN_DIR/past.conf")
+if [ -n "$start_master" ]; then
+  until survey_pods && adopt_majority_master "$trial_facts" && sentinel_is_admitted "$start_master" &&
+    addresses_agree "$trial_facts" && master_left_old_address "$trial_facts"; do
+    mark_waiting
     sleep 1
-    take_secrets
+    copy_secrets
   done
-  log "starting from saved state: the master is $master"
-  become "$master" "$RUN_DIR/past.conf"
+  log "starting from saved state: the master is $start_master"
+  run_sentinel "$start_master" "$RUN_DIR/past.conf"
 fi
 
 before=''
 while :; do
-  waiting
-  take_secrets
+  mark_waiting
+  copy_secrets
   waited=$(($(date +%s) - begun))
-  survey
+  survey_pods
   verdict=$({
     echo "limits $SENTINELS $REPLICAS $waited $await_seconds $((2 * await_seconds))"
-    echo "$answers"
-  } | seed)
+    echo "$trial_facts"
+  } | choose_first_master)
   action=${verdict%% *}
   rest=${verdict#* }
   case $action in
@@ -97,13 +101,13 @@ while :; do
       ;;
     *)
       chosen=''
-      say "WAITING: $rest"
+      log_once "WAITING: $rest"
       ;;
   esac
   before=$verdict
-  if [ -n "$chosen" ] && admitted "$chosen" && agreed "$answers"; then
+  if [ -n "$chosen" ] && sentinel_is_admitted "$chosen" && addresses_agree "$trial_facts"; then
     log "starting without saved state: the master is $rest"
-    become "$chosen" /nonexistent
+    run_sentinel "$chosen" /nonexistent
   fi
   sleep 0.5
 done

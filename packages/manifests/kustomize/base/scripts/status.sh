@@ -1,17 +1,20 @@
 # shellcheck shell=sh
 # Decides whether the cluster is healthy. The kubectl plugin runs this in every pod and reports the lines that start with PROBLEM.
+# Needs core-discovery.sh and write-probe.sh.
 
-# status: prints what every pod says, the master, and every problem. Fails if there is a problem.
-status() {
-  # The plugin passes the number that the API server has, because a pod sees a changed switch up to a minute later.
-  expected_pods=${EXPECTED_REDIS_PODS:-$REPLICAS}
+# The address that the sentinels report as master, and the name of its pod.
+status_address='' status_master=''
+
+# print_status: prints what every pod says, the master, and every problem. Fails if there is a problem.
+print_status() {
+  local reports problems
   reports=$(pod_reports)
   # A busy node can need more than a second, above all for a TLS handshake.
   case $reports in *' silent'*) reports=$(ASK_TIMEOUT=3 pod_reports) ;; esac
   echo "$reports"
-  named=$(named_master)
-  master=$(name_of "$named")
-  [ -z "$named" ] || echo "master: $master $named"
+  status_address=$(named_master)
+  status_master=$(name_of "$status_address")
+  [ -z "$status_address" ] || echo "master: $status_master $status_address"
   problems=$(
     service_problems "$reports"
     master_problems
@@ -23,50 +26,82 @@ status() {
   return 1
 }
 
-# pod_reports: prints the fact (gather.sh) of every pod. Services that have no pod yet are there to be scaled up to, and are left out.
+# pod_reports: prints the fact of every pod. Services that have no pod yet are there to be scaled up to, and are left out.
 pod_reports() {
-  {
-    gather 'sentinels peers'
-    case $SELF in redis-*) redis_fact "$SELF" ;; *) sentinel_fact "$SELF" ;; esac
-  } | sort | awk -v pods="$expected_pods" '
+  # The plugin passes the number that the API server has, because a pod sees a changed switch up to a minute later.
+  gather 'all_sentinels all_nodes' | sort | awk -v pods="${EXPECTED_REDIS_PODS:-$REPLICAS}" '
     $1 != "replica" && !($1 == "redis" && ($4 == "silent" || $4 == "absent") && substr($2, 7) + 0 >= pods)'
 }
 
 # master_problems: asks the master that the sentinels report. In a joined cluster it may be none of these pods.
 master_problems() {
-  if [ -z "$named" ]; then
+  local refusal
+  if [ -z "$status_address" ]; then
     echo 'no majority of the sentinels reports a master'
     return
   fi
   refusal=$(why_no_writes ask_master)
-  [ -z "$refusal" ] || printf '%s\n' "the master ${master:-$named} does not accept writes: $refusal"
+  [ -z "$refusal" ] || printf '%s\n' "the master ${status_master:-$status_address} does not accept writes: $refusal"
 }
 
 ask_master() (
-  # shellcheck disable=SC2034 # for ask.sh
-  ASK_TIMEOUT=2 ASK_ERRORS=told
-  if [ -n "$master" ]; then ask_redis "$master" "$@"; else with_password password "${named%:*}" "${named##*:}" "$@"; fi
+  export ASK_TIMEOUT=2 ASK_ERRORS=told
+  if [ -n "$status_master" ]; then ask_redis "$status_master" "$@"; else ask_node "$status_address" "$@"; fi
 )
 
 # pod_problems: reads the facts, and prints what is wrong with each pod.
 pod_problems() {
-  awk -v self="$SELF" -v named="$named" '
+  awk -v self="$SELF" -v named="$status_address" '
     function is_ip(address) { return address ~ /^[0-9.]+:|:.*:/ }
     # A joined cluster may know the master by its IP address where this one knows its name, and those cannot be compared.
     function is_other(address) { return named != "" && address != named && is_ip(address) == is_ip(named) }
-    { state = $1 == "sentinel" ? $3 : $4 }
-    state == "refuses" { strangers = strangers " " $2 }
-    state == "silent" { print $2, "does not reply" }
-    state == "absent" { print $2, "runs no server: it is stopped, starting" ($1 == "redis" ? " or fenced" : " or waiting") }
-    state == "unknowing" { print $2, "does not know the master name" }
-    state == "names" && is_other($4) { print $2, "reports another master,", $4 }
-    state == "serves" && $5 == "master" && is_other($3) { print $2, "acts as a master, but the sentinels report", named }
-    state == "serves" && $10 == "fallback" {
-      print $2, "runs with the previous redis.conf, because the new one is unusable: read the ERROR in its log, and correct or revert the change"
+    { kind = $1; name = $2; state = kind == "sentinel" ? $3 : $4; address = kind == "sentinel" ? $4 : $3 }
+    state == "serves" { role = $5; link = $8; its_master = $9; conf = $10 }
+    state == "refuses" { strangers = strangers " " name }
+    state == "silent" { print name, "does not reply" }
+    state == "absent" { print name, "runs no server: it is stopped, starting" (kind == "redis" ? " or fenced" : " or waiting") }
+    state == "unknowing" { print name, "does not know the master name" }
+    state == "names" && is_other(address) { print name, "reports another master,", address }
+    state == "serves" && role == "master" && is_other(address) { print name, "acts as a master, but the sentinels report", named }
+    state == "serves" && conf == "fallback" {
+      print name, "runs with the previous redis.conf, because the new one is unusable: read the ERROR in its log, and correct or revert the change"
     }
-    state == "serves" && $5 == "slave" {
-      if ($8 != "up") print $2, "does not replicate: its link to", $9, "is down"
-      else if ($3 != named && is_other($9)) print $2, "replicates from", $9, "instead of the master"
+    state == "serves" && role == "slave" {
+      if (link != "up") print name, "does not replicate: its link to", its_master, "is down"
+      else if (address != named && is_other(its_master)) print name, "replicates from", its_master, "instead of the master"
     }
     END { if (strangers != "") print self, "is refused by" strangers ": the pods use different passwords or certificates" }'
+}
+
+# --- Recreated Services ---
+# A container knows only the ClusterIPs that the Services had when it started.
+
+# service_problems FACTS: prints the cause and the cure if this pod uses an outdated address for one of the pods in the facts.
+service_problems() {
+  local moved kind name fact
+  [ "$ANNOUNCE" = clusterip ] || return 0
+  moved=$(printf '%s\n' "$1" | {
+    while read -r kind name fact; do service_change "$kind" "$name" "$fact" & done
+    wait
+  } | sort)
+  printf '%s\n' "$moved" | sed -n 's/^missing \(.*\)/the Service \1 does not exist: apply the manifests or upgrade the release again/p'
+  moved=$(printf '%s\n' "$moved" | sed -n 's/^moved //p' | paste -s -d ' ' -)
+  [ -z "$moved" ] || echo "the Service of $moved was recreated with a new address, and pods still use the old one:" \
+    "restart both StatefulSets together (rollout restart statefulset ${PREFIX}sentinel ${PREFIX}redis)"
+}
+
+# service_change KIND NAME FACT: prints "moved NAME", "missing NAME" or nothing. The kubectl plugin passes the live addresses in
+# SERVICE_ADDRESSES. Without them, a Service has moved if its DNS name leads to a server and its old address does not.
+service_change() {
+  if [ -n "${SERVICE_ADDRESSES:-}" ]; then
+    case " $SERVICE_ADDRESSES " in
+      *" $2=$(host_of "$2") "*) ;;
+      *" $2="*) echo "moved $2" ;;
+      *) echo "missing $2" ;;
+    esac
+  elif [ -n "${KUBERNETES_SERVICE_HOST:-}" ]; then
+    case $3 in *silent | *absent | *'silent proxy') ;; *) return 0 ;; esac
+    [ -n "$(ASK_TIMEOUT=3 ask_address "$1" "$PREFIX$2.$POD_NAMESPACE.svc.$(cluster_domain):$(port_of "$2")" PING)" ] || return 0
+    [ -n "$(ASK_TIMEOUT=3 ask_service "$2" PING)" ] || echo "moved $2"
+  fi
 }

@@ -2,12 +2,12 @@
 # Copies the data of a replica, as one that follows it would, and keeps the copy once it has been read from end to end.
 set -u
 SCRIPTS=${SCRIPTS:-/scripts}
-for part in "$SCRIPTS/lib.sh" "$SCRIPTS/surroundings.sh" "$SCRIPTS/gather.sh" "$(dirname "$0")/backups.sh"; do
+for part in "$SCRIPTS/lib.sh" "$SCRIPTS/credentials.sh" "$SCRIPTS/core-discovery.sh" "$(dirname "$0")/backups.sh"; do
   # shellcheck source=/dev/null
   . "$part"
 done
 mkdir -p "$RUN_DIR"
-take_secrets
+copy_secrets
 
 # Never the master: a copy costs it memory and time. The one that has been up for longest.
 source=$(gather peers | awk '$4 == "serves" && $5 == "slave" && $8 == "up" && $7 >= up { up = $7; name = $2 } END { print name }')

@@ -3,14 +3,14 @@
 # the replicas. So it does not matter which version or how many pods the cluster has, and nothing restarts.
 set -u
 SCRIPTS=${SCRIPTS:-/scripts}
-for part in "$SCRIPTS/lib.sh" "$SCRIPTS/surroundings.sh" "$SCRIPTS/gather.sh" "$SCRIPTS/own-settings.sh" "$SCRIPTS/alone.sh" "$(dirname "$0")/backups.sh"; do
+for part in "$SCRIPTS/lib.sh" "$SCRIPTS/credentials.sh" "$SCRIPTS/core-discovery.sh" "$SCRIPTS/own-settings.sh" "$SCRIPTS/core-data.sh" "$(dirname "$0")/backups.sh"; do
   # shellcheck source=/dev/null
   . "$part"
 done
-# shellcheck disable=SC2034 # for alone.sh
+# shellcheck disable=SC2034 # for core-data.sh
 DATA_DIR=$RUN_DIR/restore
 mkdir -p "$DATA_DIR"
-take_secrets
+copy_secrets
 
 file=${BACKUP:-$(backups | tail -n 1)}
 [ -n "$file" ] || fail "nothing restored: there is no backup in $BACKUP_DIR"
@@ -37,11 +37,11 @@ esac
   fail "nothing restored: the cluster has $there keys. To back them up and replace them with $file, run 'kubectl switchmaster replace $file', or run the Job with REPLACE=yes"
 
 ln -sf "$BACKUP_DIR/$file" "$DATA_DIR/dump.rdb"
-trap stop_alone EXIT
+trap stop_offline_server EXIT
 set -- 'appendonly no' 'min-replicas-to-write 0'
-! tls || set -- "$@" 'tls-cluster yes' "tls-ca-cert-file $RUN_DIR/tls/ca.crt" "tls-cert-file $RUN_DIR/tls/tls.crt" "tls-key-file $RUN_DIR/tls/tls.key"
-start_alone "$@"
-loads_alone || fail "nothing restored: $file cannot be loaded: $(last_words_alone)"
+! uses_tls || set -- "$@" 'tls-cluster yes' "tls-ca-cert-file $RUN_DIR/tls/ca.crt" "tls-cert-file $RUN_DIR/tls/tls.crt" "tls-key-file $RUN_DIR/tls/tls.key"
+start_offline_server "$(settings)" "$@"
+await_offline_load || fail "nothing restored: $file cannot be loaded: $(offline_error)"
 
 if [ "${REPLACE:-}" = yes ] && [ $((there + libraries_there)) != 0 ]; then
   # And none before it goes for that, least of all the one that is being restored.
@@ -69,20 +69,20 @@ code_of() { "$1" FUNCTION LIST LIBRARYNAME "$2" WITHCODE | sed '1,/^library_code
 # version, of which there is no backup.
 restore_functions() {
   for library in $(libraries on_master); do
-    code=$(code_of alone "$library")
+    code=$(code_of ask_offline "$library")
     [ -n "$code" ] || continue
     if [ "$code" != "$(code_of on_master "$library")" ]; then
       not_restored "the function library $library: the cluster keeps its own, different library of that name"
       restored_libraries=$((restored_libraries - 1))
     fi
-    alone FUNCTION DELETE "$library" >/dev/null
+    ask_offline FUNCTION DELETE "$library" >/dev/null
   done
-  missing=$(alone INFO memory | library_count)
+  missing=$(ask_offline INFO memory | library_count)
   [ "$missing" != 0 ] || return 0
   # The command line appends a newline to the binary payload.
-  reply=$(alone FUNCTION DUMP | head -c -1 | on_master -x FUNCTION RESTORE | head -n 1)
+  reply=$(ask_offline FUNCTION DUMP | head -c -1 | on_master -x FUNCTION RESTORE | head -n 1)
   [ "$reply" != OK ] || return 0
-  not_restored "the function libraries $(libraries alone | sort | paste -s -d ' ' -): ${reply:-no reply from $master}"
+  not_restored "the function libraries $(libraries ask_offline | sort | paste -s -d ' ' -): ${reply:-no reply from $master}"
   restored_libraries=$((restored_libraries - missing))
 }
 
@@ -90,17 +90,17 @@ restore_functions() {
 indexes() { "$1" FT._LIST | sed '/^ERR /d; /^$/d'; }
 
 # Before the keys, because a master that they fill up refuses functions.
-restored_libraries=$(alone INFO memory | library_count)
+restored_libraries=$(ask_offline INFO memory | library_count)
 [ "$restored_libraries" = 0 ] || restore_functions
 
 # An index is no key, and no command copies its definition.
 indexes on_master >"$RUN_DIR/indexes"
-lacking=$(indexes alone | awk 'FILENAME == ARGV[1] { there[$0]; next } !($0 in there)' "$RUN_DIR/indexes" - | paste -s -d ' ' -)
+lacking=$(indexes ask_offline | awk 'FILENAME == ARGV[1] { there[$0]; next } !($0 in there)' "$RUN_DIR/indexes" - | paste -s -d ' ' -)
 [ -z "$lacking" ] || not_restored "the search indexes $lacking: create them again with FT.CREATE"
 
 # hand_over DATABASE CURSOR: some of its keys; prints the next cursor, or what went wrong. The password comes by the standard input.
 hand_over() {
-  read_secret password | ALONE_TIMEOUT=300 alone -n "$1" -x EVAL '
+  read_secret password | OFFLINE_TIMEOUT=300 ask_offline -n "$1" -x EVAL '
     local found = redis.call("SCAN", ARGV[1], "COUNT", 500)
     local command = { "MIGRATE", ARGV[2], ARGV[3], "", ARGV[4], 60000, "COPY", "REPLACE" }
     if ARGV[5] ~= "" then command[#command + 1] = "AUTH"; command[#command + 1] = ARGV[5] end
@@ -114,7 +114,7 @@ hand_over() {
 evictions() { on_master INFO stats | awk -F : '$1 == "evicted_keys" { print $2 + 0 }'; }
 
 evicted_before=$(evictions)
-for database in $(alone INFO keyspace | sed -n 's/^db\([0-9]*\):.*/\1/p'); do
+for database in $(ask_offline INFO keyspace | sed -n 's/^db\([0-9]*\):.*/\1/p'); do
   cursor=0
   while :; do
     cursor=$(hand_over "$database" "$cursor")
@@ -130,7 +130,7 @@ if [ -z "$evicted_before" ] || [ -z "$evicted_after" ]; then
 fi
 evicted=$((evicted_after - evicted_before))
 [ "$evicted" -le 0 ] || not_restored "$evicted keys, which $master evicted at maxmemory: raise its memory limit"
-restored="$(alone INFO keyspace | keys) keys"
+restored="$(ask_offline INFO keyspace | keys) keys"
 [ "$restored_libraries" = 0 ] || restored="$restored, function libraries: $restored_libraries"
 [ -n "$complete" ] || fail "restore incomplete: $master has $file ($restored), except for what is listed as NOT RESTORED"
 log "restored $file: $restored, on $master"

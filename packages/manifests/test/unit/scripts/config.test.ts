@@ -36,7 +36,7 @@ const environment = (podName: string, more: Readonly<Record<string, string>> = {
 })
 
 const REDIS = ['lib', 'own-settings', 'redis-conf']
-const SENTINEL = ['lib', 'redis-conf', 'sentinel-conf']
+const SENTINEL = ['lib', 'redis-conf', 'core-discovery', 'sentinel-state']
 
 describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('in %s', (_, command) => {
   const linesOf = (parts: readonly string[], text: string, env: Record<string, string>): string[] =>
@@ -170,7 +170,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     if (Object.keys(pods).length > 1)
       for (const index of [0, 1, 2]) put(`config/sentinel-${index}-external`, `203.0.113.2${index}:26379`)
     const text = '(check_external) || true'
-    const [first] = linesOf(['lib', 'surroundings'], text, environment('redis-0'))
+    const [first] = linesOf(['lib', 'bootstrap'], text, environment('redis-0'))
     expect(first).toMatch(sentence)
   })
 
@@ -188,7 +188,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const away = (seconds: number): number => {
       const then = Date.now() / 1000 - seconds
       utimesSync(put('data/.switchmaster/alive', ''), then, then)
-      return Number(linesOf(['lib', 'memory'], 'seconds_away', environment('redis-0'))[0])
+      return Number(linesOf(['lib', 'core-data'], 'seconds_away', environment('redis-0'))[0])
     }
     expect(away(-200)).toBe(0)
     expect(away(40)).toBeGreaterThanOrEqual(40)
@@ -203,7 +203,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test('a sentinel knows every other one by an id that follows from its name', () => {
     const id = (name: string): string =>
-      shell(command, ['lib'], `myid ${name}`, { env: environment('sentinel-0') }).trim()
+      shell(command, ['lib'], `sentinel_id ${name}`, { env: environment('sentinel-0') }).trim()
     const lines = linesOf(SENTINEL, 'sentinel_conf 10.0.0.10:6379 /nonexistent', environment('sentinel-1'))
     expect(lines).toContain(`sentinel myid ${id('sentinel-1')}`)
     expect(lines).toContain('sentinel monitor mymaster 10.0.0.10 6379 2')
@@ -232,7 +232,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
         'sentinel auth-pass mymaster old',
       ].join('\n'),
     )
-    const lines = linesOf(SENTINEL, `sentinel_conf "$(remembered_master ${state})" ${state}`, environment('sentinel-0'))
+    const lines = linesOf(SENTINEL, `sentinel_conf "$(saved_master ${state})" ${state}`, environment('sentinel-0'))
     const count = (start: string): number => lines.filter((line) => line.startsWith(start)).length
     expect(lines).toEqual(
       expect.arrayContaining([
@@ -256,7 +256,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     put('config/join', joined)
     const line = (host: string): string => `sentinel known-replica mymaster ${host} 6379`
     const state = put('data/sentinel.conf', `${line('old-1.old')}\n${line('old-2.old')}\n`)
-    const answers = 'with_password() { [ "$2" != old-1.old ] || echo PONG; }'
+    const answers = 'run_cli() { [ "$2" != old-1.old ] || echo PONG; }'
     const lines = linesOf(SENTINEL, `${answers}\nknown_replicas 10.0.0.10:6379 ${state}`, environment('sentinel-0'))
     expect(lines.filter(Boolean)).toEqual(['10.0.0.11', '10.0.0.12', ...kept].map(line))
   })
@@ -273,7 +273,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   test('what a sentinel remembers outlives a full disk', () => {
     const state = put('sentinel.conf', 'remembered')
     symlinkSync('/dev/full', `${state}.new`)
-    const ended = `if replace ${state} cut; then echo replaced; else cat ${state}; fi`
+    const ended = `if replace_file ${state} cut; then echo replaced; else cat ${state}; fi`
     expect(linesOf(SENTINEL, ended, environment('sentinel-2'))).toEqual(['remembered'])
   })
 
@@ -284,7 +284,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       'sentinel monitor mymaster 10.0.0.10 6379 2\nsentinel known-replica mymaster 10.0.0.11 6379\nsentinel current-epoch 3\n',
     )
     const env = { ...environment('sentinel-0'), ...services('', '10.7.7') }
-    expect(shell(command, SENTINEL, `translated ${state} ${old}`, { env })).toBe(
+    expect(shell(command, SENTINEL, `with_current_addresses ${state} ${old}`, { env })).toBe(
       'sentinel monitor mymaster 10.7.7.10 6379 2\nsentinel known-replica mymaster 10.7.7.11 6379\nsentinel current-epoch 3\n',
     )
   })
@@ -293,7 +293,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const old = put('addresses', 'redis-1 10.0.0.11 6379 6379\nredis-7 10.0.0.17 6379 6379\n')
     const lines = ['10.0.0.11', '10.0.0.17', '10.9.9.9'].map((host) => `sentinel known-replica mymaster ${host} 6379\n`)
     const state = put('sentinel.conf', lines.join(''))
-    expect(shell(command, SENTINEL, `translated ${state} ${old}`, { env: environment('sentinel-0') })).toBe(
+    expect(shell(command, SENTINEL, `with_current_addresses ${state} ${old}`, { env: environment('sentinel-0') })).toBe(
       `${lines[0]}${lines[2]}`,
     )
   })

@@ -32,7 +32,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   const run = (picture: string, script: string, earlier = ''): string => {
     const self = picture.indexOf('.') < picture.indexOf('/') ? 'redis-0' : 'sentinel-2'
     const env = { SELF: self, REPLICAS: '3', SENTINELS: '3', EARLIER_FACTS: facts(earlier) }
-    return shell(command, ['consent'], script, { input: facts(picture), env }).trim()
+    return shell(command, ['credentials'], script, { input: facts(picture), env }).trim()
   }
 
   test.each([

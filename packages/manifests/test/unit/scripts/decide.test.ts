@@ -3,7 +3,7 @@ import { SHELLS, shell } from './shells.js'
 
 const ME = '10.0.0.10:6379'
 const OTHER = '10.0.0.11:6379'
-const LIMITS = 'limits 3 3 15 60'
+const LIMITS = 'limits 3 3 15 60\nspare redis-3\nspare redis-4'
 
 const named = (address: string, epochs: readonly number[]): string[] =>
   epochs.map((epoch, index) => `sentinel sentinel-${index} names ${address} ${epoch}`)
@@ -295,7 +295,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))(
   'in %s, a redis pod that starts',
   (_, command) => {
     test.each(CASES)('%s', (_, facts, verdict) => {
-      const said = shell(command, ['decide'], 'decide', { input: `${[LIMITS, ...facts].join('\n')}\n` })
+      const said = shell(command, ['core-startup'], 'decide', { input: `${[LIMITS, ...facts].join('\n')}\n` })
       expect(said.trim().replace(/ +/g, ' ')).toBe(verdict)
     })
   },

@@ -17,12 +17,12 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   /** How far a master with one replica was when it last saw that replica, once it looks again. */
   const followedUpTo = (answers: readonly string[], meanwhile = ':'): number => {
     const script = `cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT; RUN_DIR=. STATE_DIR=. AUTH_DIR=. CONFIG_DIR=.
-      pods_applied=3 role=master link='' online=1 replid=one state='ready master' present=' fd00::1:6379 ' followed='fd00::1:6379=0 '
-      near() { printf %s "$ANSWERS"; }
+      monitor_pod_count=3 node_role=master node_link='' node_replica_count=1 node_replid=one monitor_readiness='ready master' node_replicas=' fd00::1:6379 ' node_replica_offsets='fd00::1:6379=0 '
+      ask_self() { printf %s "$ANSWERS"; }
       ${meanwhile}
-      doze 5
-      echo "\${followed#fd00::1:6379=}"`
-    const parts = ['lib', 'settle', 'rotate', 'certificates', 'scale', 'doze']
+      await_change 5
+      echo "\${node_replica_offsets#fd00::1:6379=}"`
+    const parts = ['lib', 'credentials', 'redis-state']
     return Number(shell(command, parts, script, { env: { ANSWERS: answers.join('') } }))
   }
   const steady = [1, 2, 3, 4, 5, 6, 7, 8].map((offset) => info(offset))
@@ -36,7 +36,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test('a replica that had left before has not followed any further', () => {
-    expect(followedUpTo(steady, "present=' fd00::2:6379 '")).toBe(0)
+    expect(followedUpTo(steady, "node_replicas=' fd00::2:6379 '")).toBe(0)
   })
 
   test('a server that answers no more is looked at', () => {
@@ -53,7 +53,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['redis-1,redis-2', true],
     ['redis-10, my-redis-1', false],
   ])('the list %j fences redis-1: %s', (list, isFenced) => {
-    const script = `read_line() { line='${list}'; }; if fenced; then echo true; else echo false; fi`
+    const script = `read_line() { REPLY='${list}'; }; if is_fenced; then echo true; else echo false; fi`
     expect(shell(command, ['lib'], script, { env: { POD_NAME: 'redis-1' } })).toBe(`${isFenced}\n`)
   })
 })

@@ -7,7 +7,7 @@ const MASTER = 'name\nmymaster\nip\n10.0.0.9\nport\n6379\nconfig-epoch\n4\n'
 describe.each(SHELLS.map((command) => ({ command, name: command.join(' ') })))('in $name', ({ command }) => {
   const factOf = (printed: string): string => {
     const script = `ask_sentinel() { cat >/dev/null; printf '%s' "$PRINTED"; }; sentinel_fact sentinel-1`
-    return shell(command, ['lib', 'gather'], script, { env: { PRINTED: printed } }).trim()
+    return shell(command, ['lib', 'core-discovery'], script, { env: { PRINTED: printed } }).trim()
   }
 
   test('a sentinel is believed about the address when it is asked for that, and about the epoch when asked for all', () => {
@@ -16,13 +16,13 @@ describe.each(SHELLS.map((command) => ({ command, name: command.join(' ') })))('
   })
 
   test('a pod asks its own server beside it, since some networks let none reach itself by its Service', () => {
-    const asking = 'with_password() { cat >/dev/null; echo "$2" >&3; }'
+    const asking = 'run_cli() { cat >/dev/null; echo "$2" >&3; }'
     for (const [pod, fact] of [
       ['sentinel-1', 'sentinel_fact'],
       ['redis-1', 'redis_fact'],
     ])
       expect(
-        shell(command, ['lib', 'gather'], `${asking}; ${fact} ${pod} 3>&1 >/dev/null </dev/null`, {
+        shell(command, ['lib', 'core-discovery'], `${asking}; ${fact} ${pod} 3>&1 >/dev/null </dev/null`, {
           env: { POD_NAME: pod ?? '' },
         }),
       ).toBe('127.0.0.1\n')
@@ -58,7 +58,7 @@ describe.each(SHELLS.map((command) => ({ command, name: command.join(' ') })))('
     const fact = (printed: string): string =>
       shell(
         command,
-        ['lib', 'gather'],
+        ['lib', 'core-discovery'],
         'ask_redis() { cat; }\naddress_of() { echo 10.0.0.7:6379; }\nredis_fact redis-1',
         {
           input: printed,

@@ -7,10 +7,10 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const script = `clock=${startedAt}
       date() { echo $((clock / 10)); }
       sleep() { case $1 in 0.*) clock=$((clock + \${1#0.})) ;; *) clock=$((clock + $1 * 10)) ;; esac; }
-      near_redis() { echo $((clock < ${chosenUntil} ? 1 : 100)); }
-      lives() { :; }; reaches_itself() { :; }; cut_links() { echo $clock; }
-      cure redis`
-    return Number(shell(command, ['lib', 'links'], script, { env: { POD_NAME } }))
+      ask_self() { echo $((clock < ${chosenUntil} ? 1 : 100)); }
+      server_is_running() { :; }; service_reaches_self() { :; }; close_sentinel_links() { echo $clock; }
+      refresh_sentinel_links`
+    return Number(shell(command, ['lib', 'sentinel-links'], script, { env: { POD_NAME } }))
   }
 
   test.each([0, 9, 15, 29])('pods that start together, at %i, are never without the sentinels together', (at) => {

@@ -21,8 +21,8 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       ask_sentinel() { cat >/dev/null; printf %s "$ANSWER"; }
       redis_fact() { echo "$1" >&3; }
       board_fact() { :; }; has_data() { ${hasData}; }; verdict_of() { echo 'peers first'; }
-      look_again 3>&1`
-    const printed = shell(command, ['lib', 'gather', 'consent', 'look', 'yield'], script, {
+      confirm_verdict 3>&1`
+    const printed = shell(command, ['lib', 'core-discovery', 'bootstrap'], script, {
       env: { ...SERVICES, ANSWER },
     })
     expect(printed.trim().split('\n').toSorted()).toEqual(asked)

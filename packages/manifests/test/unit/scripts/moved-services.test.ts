@@ -22,8 +22,8 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   const problems = (replying: string, env: Readonly<Record<string, string>> = {}): string =>
     shell(
       command,
-      ['lib', 'moved-services'],
-      `ask() { case $1 in ${replying}) echo PONG ;; esac; }; service_problems '${FACTS}'`,
+      ['lib', 'status'],
+      `run_cli() { case $2 in ${replying}) echo PONG ;; esac; }; service_problems '${FACTS}'`,
       { env: { ...ENV, ...env } },
     )
 

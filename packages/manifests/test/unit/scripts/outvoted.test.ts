@@ -9,10 +9,10 @@ const names = (sentinel: number, address: string, epoch: number): string =>
 const outvoted = (command: (typeof SHELLS)[number], facts: readonly string[]): string =>
   shell(
     command,
-    ['outvoted'],
+    ['sentinel-state'],
     `majority() { echo 2; }
     name_of() { [ "$1" != ${NEW} ] || echo redis-1; }
-    outvoted ${OLD} 7 "$(cat)"`,
+    outvoting_master ${OLD} 7 "$(cat)"`,
     { input: facts.join('\n') },
   ).trim()
 
@@ -33,10 +33,10 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const looks = (fact: string, times: number): string =>
       shell(
         command,
-        ['outvoted'],
-        `SELF=sentinel-0; log() { :; }; near_sentinel() { echo "$1"; }; gather() { :; }; outvoted() { echo ${NEW}; }
+        ['sentinel-state'],
+        `SELF=sentinel-0; log() { :; }; ask_self() { echo "$1"; }; gather() { :; }; outvoting_master() { echo ${NEW}; }
         sentinel_fact() { echo '${fact}'; }
-        ${'correct; '.repeat(times)}`,
+        ${'restart_if_outvoted; '.repeat(times)}`,
       )
     expect(looks('', 2)).toBe('')
     expect(looks(names(0, OLD, 7), 1)).toBe('')

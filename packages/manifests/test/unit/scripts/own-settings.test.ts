@@ -17,7 +17,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   const run = (text: string, ...lines: readonly string[]): string => {
     writeFileSync(join(folder, 'redis.conf'), lines.join('\n'))
     const env = { CONFIG_DIR: folder, RUN_DIR: join(folder, 'run'), REFUSAL_SECONDS: '0' }
-    return shell(command, ['lib', 'surroundings', 'own-settings'], text, { env })
+    return shell(command, ['lib', 'own-settings'], text, { env })
   }
   const settings = (...lines: readonly string[]): string[] => run('settings', ...lines).split('\n')
   const objections = (...lines: readonly string[]): string => run('(check_own_settings) || echo refused', ...lines)
@@ -34,7 +34,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['LOGFILE  "run/a b.log" \r', ''],
     ['logfile /dev/null', ''],
   ] as const)('%j is judged although the trial server logs elsewhere', ([lines, expected]) => {
-    const text = `. "$SCRIPTS/fallback.sh"; DATA_DIR=$CONFIG_DIR; try_settings() { :; }; why_unusable`
+    const text = `DATA_DIR=$CONFIG_DIR; try_settings() { :; }; why_unusable`
     expect(run(text, lines)).toBe(expected)
   })
 

@@ -41,7 +41,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const env = { POD_NAME: 'redis-0', RUN_DIR: join(folder, 'run'), CONFIG_DIR: folder, ...services }
     const text = shell(
       command,
-      ['lib', 'gather', 'memory', 'own-settings', 'redis-conf', 'sentinel-conf', 'board'],
+      ['lib', 'own-settings', 'redis-conf', 'sentinel-state', 'bootstrap'],
       `redis_conf '' 100; sentinel_conf 10.0.0.10:6379 /nonexistent
       SERVER=:; board_port_of() { echo 1; }; start_board; cat "$RUN_DIR/board/board.conf"`,
       { env },

@@ -59,7 +59,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test.each(['sentinel-0', 'redis-0'])('a pod %s that waits is not ready, and says what for', (name) => {
-    const wait = '. "$SCRIPTS/lib.sh"; . "$SCRIPTS/surroundings.sh"; say "WAITING: for a master"; waiting'
+    const wait = '. "$SCRIPTS/lib.sh"; log_once "WAITING: for a master"; mark_waiting'
     const { status, stdout } = spawnSync(
       command,
       [...first, '-c', `{ ${wait}; } >/dev/null; exec "$0" "$@"`, command, ...first, `${SCRIPTS}probe.sh`, 'ready'],

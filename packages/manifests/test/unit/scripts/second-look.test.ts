@@ -19,11 +19,14 @@ beforeEach(() => {
   put('data/.switchmaster/alive', '')
   for (const secret of ['password', 'sentinel-password']) put(`auth/${secret}`, '')
   put('config/defaults.conf', '')
-  put('scripts/tend-redis.sh', '')
+  put('scripts/monitor-redis.sh', '')
   // The servers' answers in their order, the last one again and again.
   put(
-    'scripts/gather.sh',
-    `gather() {
+    'scripts/core-discovery.sh',
+    `. "${SCRIPTS}core-discovery.sh"
+    gather() {
+      local file answer
+      [ "$1" != standings ] || return 0
       file=$RUN_DIR/times-$1
       echo >>"$file"
       answer=$ANSWERS/$1-$(wc -l <"$file" | tr -d ' ')

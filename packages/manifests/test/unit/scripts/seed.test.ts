@@ -107,7 +107,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))(
   'in %s, a sentinel without a past',
   (_, command) => {
     test.each(CASES)('%s', (_, facts, verdict) => {
-      const said = shell(command, ['seed'], 'seed', { input: `${facts.join('\n')}\n` })
+      const said = shell(command, ['sentinel-state'], 'choose_first_master', { input: `${facts.join('\n')}\n` })
       expect(said.trim()).toBe(verdict)
     })
   },

@@ -16,32 +16,32 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   const told = (itself: string, master: string): string =>
     shell(
       command,
-      ['settle'],
-      `role=slave link=down down_for=3 keys=some priority=100 master=10.0.0.11:6379
+      ['lib', 'redis-state'],
+      `STATE_DIR=$FOLDER node_role=slave node_link=down node_down_for=3 node_has_keys=some node_priority=100 node_master=10.0.0.11:6379
       ${itself}
       log() { :; }; name_of() { echo redis-1; }; redis_fact() { echo "redis $1 10.0.0.11:6379 ${master}"; }
-      near() { echo "$*" >&3; }
-      unsettle 3>&1`,
-      { env: { STATE_DIR: folder } },
+      ask_self() { echo "$*" >&3; }
+      forbid_promotion_if_stale 3>&1`,
+      { env: { FOLDER: folder } },
     )
 
   test('a replica that was emptied by a copy it cannot read may not be promoted, and has no data from then on', () => {
-    expect(told("keys=''", 'serves master 12 900 - -')).toBe('CONFIG SET replica-priority 0\n')
+    expect(told("node_has_keys=''", 'serves master 12 900 - -')).toBe('CONFIG SET replica-priority 0\n')
     expect(existsSync(join(folder, 'synced'))).toBe(false)
-    expect(told("keys='' priority=0", 'serves master 12 900 - -')).toBe('')
+    expect(told("node_has_keys='' node_priority=0", 'serves master 12 900 - -')).toBe('')
   })
 
   test('one that has not followed since it started, or was master, may not be promoted while its master is there', () => {
-    expect(told('down_for=-1', 'serves master 12 900 - -')).toBe('CONFIG SET replica-priority 0\n')
-    expect(told('down_for=-1 priority=0', 'serves master 12 900 - -')).toBe('')
-    expect(told('down_for=-1', 'absent')).toBe('')
+    expect(told('node_down_for=-1', 'serves master 12 900 - -')).toBe('CONFIG SET replica-priority 0\n')
+    expect(told('node_down_for=-1 node_priority=0', 'serves master 12 900 - -')).toBe('')
+    expect(told('node_down_for=-1', 'absent')).toBe('')
   })
 
   test.each([
     ['that has lost its link a moment ago', '', 'serves master 12 900 - -'],
-    ['that follows', 'link=up down_for=-1', 'serves master 12 900 - -'],
-    ['whose master has nothing either', "keys=''", 'serves master 0 900 - -'],
-    ['whose master is gone', "keys=''", 'absent'],
+    ['that follows', 'node_link=up node_down_for=-1', 'serves master 12 900 - -'],
+    ['whose master has nothing either', "node_has_keys=''", 'serves master 0 900 - -'],
+    ['whose master is gone', "node_has_keys=''", 'absent'],
   ])('one %s stays as it is', (_, itself, master) => {
     expect(told(itself, master)).toBe('')
   })

@@ -20,7 +20,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     shell(command, parts, `yes() { if "$@"; then echo yes; else echo no; fi; }\n${text}`, { input }).trim().split('\n')
 
   test('a master continues another one whose replica it was, and of which it has everything', () => {
-    const continues = (info: string): string[] => truth(['switchover'], 'yes continues old 120', info)
+    const continues = (info: string): string[] => truth(['core-discovery'], 'yes continues_history old 120', info)
     expect(continues(promoted('old', 121))).toEqual(['yes'])
     expect(continues(promoted('old', 120))).toEqual(['no'])
     expect(continues(promoted('another', 500))).toEqual(['no'])
@@ -33,8 +33,8 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   test('a master is replaced by a newer epoch alone, and only if it was named itself', () => {
     const looks = (...named: readonly string[]): string[] =>
       truth(
-        ['step-down'],
-        `SELF=redis-0; accept_writes() { :; }; address_of() { echo ${ME}; }\n${named.map((one) => `yes replaced ${one}`).join('\n')}`,
+        ['lib', 'redis-state'],
+        `SELF=redis-0; accept_writes() { :; }; address_of() { echo ${ME}; }\n${named.map((one) => `yes check_replaced ${one}`).join('\n')}`,
       )
     expect(looks(`${ME} 4`, `${OTHER} 4`, `${OTHER} 5`)).toEqual(['no', 'no', 'yes'])
     // Just promoted: the sentinels still name the master before it.
@@ -45,11 +45,11 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const stepsDown = (info: string, followed = `10.0.0.12:6379=900 ${OTHER}=120 `): string =>
       shell(
         command,
-        ['switchover', 'step-down'],
-        `log() { :; }; say() { :; }; replid=old followed='${followed}'
+        ['lib', 'core-discovery', 'redis-state'],
+        `log() { :; }; log_once() { :; }; node_replid=old node_replica_offsets='${followed}'
         refuse_writes() { echo 'refuses writes'; }
         replication_of() { printf '%s' "$INFO_TEXT"; }
-        near() { if [ $# = 0 ]; then cat >&3; elif [ "$1" = ROLE ]; then echo master; else echo "$*" >&3; fi; }
+        ask_self() { if [ $# = 0 ]; then cat >&3; elif [ "$1" = ROLE ]; then echo master; else echo "$*" >&3; fi; }
         step_down ${OTHER} 3>&1`,
         { env: { INFO_TEXT: info } },
       )
@@ -61,13 +61,13 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test('a master that is told twice to accept nothing more accepts writes again as it did before', () => {
     const server = `folder=$(mktemp -d); trap 'rm -r "$folder"' EXIT; echo 2 >"$folder/least"; deaf=''
-      near_redis() {
+      ask_self() {
         [ -z "$deaf" ] || return 124
         case $2 in GET) echo "$3"; cat "$folder/least" ;; SET) echo "$4" >"$folder/least"; echo OK ;; esac
       }`
     expect(
       truth(
-        ['writes'],
+        ['lib', 'core-switchover'],
         `${server}
         deaf=yes; yes refuse_writes; deaf=''
         yes refuse_writes; yes refuse_writes; cat "$folder/least"

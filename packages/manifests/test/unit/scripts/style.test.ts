@@ -6,7 +6,8 @@ import { otherScriptFiles, runs, SCRIPTS, scriptFiles } from './shells.js'
 
 test('the scripts are clean for shellcheck, as POSIX sh', { timeout: 60_000 }, (context) => {
   if (!runs('shellcheck', '--version')) context.skip('shellcheck is not installed')
-  const how = ['--shell=sh', '--external-sources', '--source-path=SCRIPTDIR']
+  // SC3043 forbids `local`, which dash and BusyBox both have.
+  const how = ['--exclude=SC3043', '--shell=sh', '--external-sources', '--source-path=SCRIPTDIR']
   const { stdout } = spawnSync('shellcheck', [...how, ...scriptFiles(), ...otherScriptFiles()], { encoding: 'utf8' })
   expect(stdout).toBe('')
 })
@@ -32,6 +33,6 @@ test('a setting that is missing counts as the base has it', () => {
   const { configMapGenerator } = parse(readFileSync(`${SCRIPTS}../kustomization.yaml`, 'utf8'))
   const base = configMapGenerator.find(({ name }: { name: string }) => name === 'redis-config')
   const lib = readFileSync(`${SCRIPTS}lib.sh`, 'utf8')
-  const fallbacks = [...lib.matchAll(/^read_line "\$CONFIG_DIR\/(\S+)" && \w+=\$\{line:-(\S+)\}$/gm)]
+  const fallbacks = [...lib.matchAll(/^read_line "\$CONFIG_DIR\/(\S+)" && \w+=\$\{REPLY:-(\S+)\}$/gm)]
   expect(fallbacks.map(([, name, value]) => `${name}=${value}`)).toEqual(base.literals)
 })

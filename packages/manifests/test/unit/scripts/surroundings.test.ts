@@ -32,9 +32,9 @@ const check = (
   const text = `
     set -u
     . "${SCRIPTS}lib.sh"
-    . "${SCRIPTS}surroundings.sh"
+    . "${SCRIPTS}bootstrap.sh"
     SERVER=${server} CLI=/bin/true
-    check_surroundings
+    check_environment
     echo all is there
     ${after}`
   return spawnSync(command, [...first, '-c', text], {
@@ -97,7 +97,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test('takes no Secret that was deleted while it waited for one without a password', () => {
-    const { stdout } = check(command, { limitMs: 1_500, after: 'rm -r "$AUTH_DIR"; take_secrets; echo taken' })
+    const { stdout } = check(command, { limitMs: 1_500, after: 'rm -r "$AUTH_DIR"; copy_secrets; echo taken' })
     expect(stdout).toContain('WAITING: the Secret redis-auth')
     expect(stdout).not.toContain('taken')
   })

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { SHELLS, shell } from './shells.js'
 
+const LIBRARIES = ['core-discovery', 'core-switchover']
+
 const INFO = (...replicas: readonly string[]): string =>
   ['# Replication', 'role:master', ...replicas, 'master_replid:ours', 'master_repl_offset:120', ''].join('\r\n')
 
@@ -15,11 +17,11 @@ const caughtUp = (
 ): boolean =>
   shell(
     command,
-    ['switchover'],
-    `old() { cat; }
+    LIBRARIES,
+    `ask_old_master() { cat; }
     replication_of() { printf '%s\\r\\n' ${own}; }
-    tries=${triesLeft} chosen_address=${chosen}
-    if caught_up; then echo yes; else echo no; fi`,
+    switch_tries_left=${triesLeft} switch_target=${chosen}
+    if replicas_caught_up; then echo yes; else echo no; fi`,
     { input: info },
   ).trim() === 'yes'
 
@@ -27,19 +29,19 @@ const caughtUp = (
 const handedOver = (command: (typeof SHELLS)[number], servers: string): readonly string[] =>
   shell(
     command,
-    ['switchover'],
-    `MASTER_NAME=mymaster picked=sentinel-0 old_name=redis-0 switch_began=$(date +%s)
+    LIBRARIES,
+    `MASTER_NAME=mymaster switch_sentinel=sentinel-0 switch_old=redis-0 switch_step_began=$(date +%s)
     log() { echo "$*"; }
     sleep() { :; }
-    caught_up() { standing=; }
-    followers() { echo 10.0.0.11:6379; }
+    replicas_caught_up() { switch_old_info=; }
+    connected_replicas() { echo 10.0.0.11:6379; }
     replication_of() { :; }
-    continues() { :; }
-    promoted() { new=10.0.0.11:6379; }
-    old() { echo "$*" >&3; echo OK; }
+    continues_history() { :; }
+    find_promoted_replica() { switch_new=10.0.0.11:6379; }
+    ask_old_master() { echo "$*" >&3; echo OK; }
     address_of() { echo 10.0.0.10:6379; }
     ask_sentinel() { case $3 in FAILOVER) echo OK ;; *) printf 'ip\\n%s\\nport\\n6379\\nflags\\n%s\\n' "$NAMED" "$FLAGS" ;; esac; }
-    FLAGS=master NAMED=10.0.0.10 became=
+    FLAGS=master NAMED=10.0.0.10 switch_new_info=
     ${servers}
     { hand_over; echo "ended with $?"; } 3>&1`,
   )
@@ -71,10 +73,10 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   test('one that has told its master already is not asked while clients wait', () => {
     const asked = shell(
       command,
-      ['switchover'],
-      `standing=$(cat)
+      LIBRARIES,
+      `switch_old_info=$(cat)
       replication_of() { echo "$1" >&3; }
-      level_replicas 3>&1`,
+      replicas_at_master_offset 3>&1`,
       { input: INFO(even, behind) },
     )
     expect(asked).toBe('10.0.0.12:6379\n')
@@ -88,7 +90,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test('followers are those that are online, under IPv6 addresses as well', () => {
     const info = INFO(even, replica(1, 'fd00::1:2', 120), replica(2, '10.0.0.13', 0, 'wait_bgsave'))
-    expect(shell(command, ['switchover'], 'standing=$(cat)\nfollowers', { input: info })).toBe(
+    expect(shell(command, LIBRARIES, 'switch_old_info=$(cat)\nconnected_replicas', { input: info })).toBe(
       '10.0.0.11:6379\nfd00::1:2:6379\n',
     )
   })
@@ -102,14 +104,14 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const told = handedOver(
       command,
       `left=75 FLAGS=master,failover_in_progress
-      promoted() { left=$((left - 1)); new=10.0.0.11:6379; [ $left -lt 0 ]; }`,
+      find_promoted_replica() { left=$((left - 1)); switch_new=10.0.0.11:6379; [ $left -lt 0 ]; }`,
     )
     expect(told.filter((line) => line.startsWith('CLIENT PAUSE')).length).toBeGreaterThan(2)
     expect(told.at(-1)).toBe('ended with 0')
   })
 
   test('one that the sentinel has given up leaves the master as it was', () => {
-    const told = handedOver(command, 'promoted() { return 1; }')
+    const told = handedOver(command, 'find_promoted_replica() { return 1; }')
     expect(told.slice(-2)).toEqual([
       'no switchover: sentinel-0 ended the failover without a promotion (its reply: OK)',
       'ended with 1',
@@ -117,7 +119,10 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test('one that ended with a master that did not follow leaves the old one paused, with what only it has', () => {
-    const told = handedOver(command, 'promoted() { return 1; }\nNAMED=10.0.0.12 over_by=$(($(date +%s) + 1))')
+    const told = handedOver(
+      command,
+      'find_promoted_replica() { return 1; }\nNAMED=10.0.0.12 switch_deadline=$(($(date +%s) + 1))',
+    )
     expect(told.slice(-2)).toEqual([
       'no switchover: sentinel-0 may still promote a replica (its reply: OK). If it does, writes accepted after the pause expires can be lost',
       'ended with 2',
@@ -131,13 +136,13 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   const withSecond = (own: string, seconds: number, replicas: readonly Listed[], after = ''): string =>
     shell(
       command,
-      ['switchover'],
+      LIBRARIES,
       `ask_sentinel() { cat; }
-      old() { printf '%s' "$INFO_TEXT"; }
+      ask_old_master() { printf '%s' "$INFO_TEXT"; }
       replication_of() { case $1 in *.11:*) echo slave_priority:100 ;; *) ${own ? `echo slave_priority:${own}` : ':'} ;; esac; }
       date() { echo ${seconds}; }
-      MASTER_NAME=mymaster picked=sentinel-0 switch_began=0
-      if replaceable; then echo yes; else echo no; fi
+      MASTER_NAME=mymaster switch_sentinel=sentinel-0 switch_step_began=0
+      if has_eligible_replica; then echo yes; else echo no; fi
       ${after}`,
       {
         env: { INFO_TEXT: INFO(even, behind) },
@@ -184,7 +189,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
           ['slave', 100],
           [flags, 100],
         ],
-        'followers',
+        'connected_replicas',
       ).split('\n')
     expect(seenAs('slave', 0)[0]).toBe('no')
     expect(seenAs('s_down,slave', 0)).toEqual(['yes', '10.0.0.11:6379'])
@@ -201,13 +206,13 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   test('a master that is silent is called so, and not one without a replica', () => {
     const said = shell(
       command,
-      ['switchover'],
+      LIBRARIES,
       `log() { echo "$*"; }
       sleep() { :; }
-      settled() { named=10.0.0.10:6379; }
+      previous_failover_is_over() { switch_named=10.0.0.10:6379; }
       address_of() { echo 10.0.0.10:6379; }
       pick_sentinel() { echo sentinel-0; }
-      old() { :; }
+      ask_old_master() { :; }
       ask_sentinel() { :; }
       MASTER_NAME=mymaster
       switch_over redis-0 || :`,
@@ -216,7 +221,10 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test('in a pod that has to end soon nothing is waited for any longer, and the master accepts nothing', () => {
-    const told = handedOver(command, 'promoted() { return 1; }\nFLAGS=master,failover_in_progress over_by=0')
+    const told = handedOver(
+      command,
+      'find_promoted_replica() { return 1; }\nFLAGS=master,failover_in_progress switch_deadline=0',
+    )
     expect(told).toEqual([
       'CLIENT PAUSE 10000 WRITE',
       'no switchover: sentinel-0 may still promote a replica (its reply: OK). If it does, writes accepted after the pause expires can be lost',
@@ -228,14 +236,14 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   const switched = (servers: string): string =>
     shell(
       command,
-      ['switchover'],
+      LIBRARIES,
       `MASTER_NAME=mymaster now=100
       date() { echo $now; }; log() { echo "$*"; }; sleep() { :; }
       address_of() { echo 10.0.0.10:6379; }; named_master() { :; }; pick_sentinel() { echo sentinel-0; }
-      settled() { named=10.0.0.10:6379; }; replaceable() { :; }; preflight() { :; }; announced() { :; }
-      caught_up() { standing=; }; followers() { echo 10.0.0.11:6379; }; continues() { :; }
-      promoted() { new=10.0.0.11:6379 became=; }
-      old() { echo "$1 $2" >&3; echo OK; }
+      previous_failover_is_over() { switch_named=10.0.0.10:6379; }; has_eligible_replica() { :; }; preflight() { :; }; new_master_is_announced() { :; }
+      replicas_caught_up() { switch_old_info=; }; connected_replicas() { echo 10.0.0.11:6379; }; continues_history() { :; }
+      find_promoted_replica() { switch_new=10.0.0.11:6379 switch_new_info=; }
+      ask_old_master() { echo "$1 $2" >&3; echo OK; }
       ask_sentinel() { echo "$3" >&3; echo OK; }
       ${servers}
       { switch_over redis-0; echo "status $?"; } 3>&1`,
@@ -248,30 +256,36 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test.each([
-    ['the sentinels are too slow to report a master', 'settled() { named=; }', 'no majority of the sentinels'],
-    ['the pod has to end within five seconds', 'over_by=105', 'too little of the termination grace period'],
+    [
+      'the sentinels are too slow to report a master',
+      'previous_failover_is_over() { switch_named=; }',
+      'no majority of the sentinels',
+    ],
+    ['the pod has to end within five seconds', 'switch_deadline=105', 'too little of the termination grace period'],
   ])('nothing is paused if %s', (_, servers, reason) => {
     expect(switched(servers)).toMatch(new RegExp(`^no switchover: ${reason}.*\nstatus 1\n$`))
   })
 
   test('no sentinel is asked once most of the pause has passed', () => {
-    expect(switched('caught_up() { standing= now=107; }')).toMatch(
+    expect(switched('replicas_caught_up() { switch_old_info= now=107; }')).toMatch(
       /^CLIENT PAUSE\nno switchover: too little of the write pause.*\nCLIENT UNPAUSE\nstatus 1/,
     )
   })
 
   test('a pause that expired before the demotion is not reported as a success', () => {
-    expect(switched('promoted() { new=10.0.0.11:6379 became= now=111; }')).toMatch(/may have expired.*\nstatus 1/)
+    expect(switched('find_promoted_replica() { switch_new=10.0.0.11:6379 switch_new_info= now=111; }')).toMatch(
+      /may have expired.*\nstatus 1/,
+    )
   })
 
   test('a master that does not confirm its demotion is paused again, and never unpaused', () => {
-    const told = switched('old() { echo "$1 $2" >&3; [ "$1" = REPLICAOF ] || echo OK; }')
+    const told = switched('ask_old_master() { echo "$1 $2" >&3; [ "$1" = REPLICAOF ] || echo OK; }')
     expect(told).toMatch(/REPLICAOF .*\nCLIENT PAUSE\n.*did not confirm its demotion.*\nstatus 1/)
     expect(told).not.toContain('UNPAUSE')
   })
 
   test('a master that does not answer any more accepts nothing once another one is promoted', () => {
-    const told = handedOver(command, 'old() { :; }')
+    const told = handedOver(command, 'ask_old_master() { :; }')
     expect(told.at(-1)).toBe('ended with 2')
   })
 })

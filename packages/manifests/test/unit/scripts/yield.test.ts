@@ -24,8 +24,8 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   ])('a master that yields asks %s', (_, answers, verdict) => {
     const env = Object.fromEntries(answers.map((answer, index) => [`S${index}`, answer]))
     const script = `ask_sentinel() { cat >/dev/null; printenv "$1"; }
-      for name in ${Object.keys(env).join(' ')}; do standing_of $name; done | whom_to_ask`
-    expect(shell(command, ['lib', 'pick-sentinel', 'yield'], script, { env })).toBe(`${verdict}\n`)
+      for name in ${Object.keys(env).join(' ')}; do sentinel_standing $name; done | choose_failover_sentinel`
+    expect(shell(command, ['lib', 'core-discovery', 'core-startup'], script, { env })).toBe(`${verdict}\n`)
   })
 
   test.each([
@@ -36,7 +36,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['10.0.0.2', 0, false],
   ])('10.0.0.1 asks a sentinel that names %s and has missed it for %i ms: %s', (ip, missedMs, asks) => {
     const input = `ip\n${ip}\nport\n6379\nlast-ping-sent\n${missedMs}\ndown-after-milliseconds\n2500\n`
-    const script = 'if in_nobodys_way 10.0.0.1:6379; then echo true; else echo false; fi'
-    expect(shell(command, ['yield'], script, { input })).toBe(`${asks}\n`)
+    const script = 'if no_election_is_near 10.0.0.1:6379; then echo true; else echo false; fi'
+    expect(shell(command, ['core-startup'], script, { input })).toBe(`${asks}\n`)
   })
 })

@@ -1,0 +1,421 @@
+# shellcheck shell=sh
+# The steps of monitor-redis.sh. Each compares the running server with the state that it should have, so no event can be missed.
+# Needs core-discovery.sh, core-data.sh, core-switchover.sh, credentials.sh and own-settings.sh.
+
+# What poll_server last read from the server:
+node_role=''            # master, slave, or nothing without a reply.
+node_loading=0          # 1 while it loads its data.
+node_has_keys=''        # Set unless it is empty.
+node_persisted=''       # Set unless an AOF rewrite is pending or has failed.
+node_replid=''          # Its replication id.
+node_master=''          # A replica's master, as an address.
+node_link=''            # A replica's link: up or down.
+node_down_for=-1        # The seconds since that link broke, or -1 if it never existed.
+node_offset=0           # A replica's offset.
+node_priority=''        # A replica's priority.
+node_replica_count=0    # How many replicas are online.
+node_replicas=''        # Their addresses, between spaces.
+node_replica_offsets='' # ADDRESS=OFFSET for each replica: the master's own offset when it last saw that replica online.
+
+# What the steps remember between polls. Times are Unix times.
+monitor_polls=0             # The number of polls.
+monitor_now=0               # The time of the latest poll.
+monitor_readiness=''        # The text for the readiness probe.
+monitor_discovered=''       # Set once a majority of the sentinels has connected.
+monitor_eligible=''         # Set while this pod may be promoted.
+monitor_sync_goal=''        # The master's offset that this replica must reach for that.
+monitor_last_role=''        # ROLE MASTER-ADDRESS at the previous poll.
+monitor_last_record=''      # The content of the state file "last".
+monitor_epoch_due=0         # When to ask for the epoch again.
+monitor_named_epoch=''      # The epoch at which the sentinels reported this pod as master.
+monitor_replica_count=0     # node_replica_count at the previous poll.
+monitor_replica_left_at=0   # When that number last fell.
+monitor_stepped_down=''     # Set between step_down and finish_demotion.
+monitor_fault=''            # The wrong state that the server is in.
+monitor_fault_since=0       # When it began.
+monitor_fault_seconds=0     # How long it has lasted.
+monitor_pod_count=$REPLICAS # The number of pods for which the server is configured.
+
+# This is Sentinel's limit for promoting a replica, plus time for TILT mode or a second vote.
+MAX_LINK_DOWN_SECONDS=$((DOWN_AFTER_MS * 10 / 1000 + 15))
+CR=$(printf '\r')
+
+# --- Reading the server ---
+
+# poll_server: sets the node_ variables.
+poll_server() {
+  local fields
+  fields=$(ask_self INFO | summarize_info "$node_replica_offsets")
+  # Without any output, as when the pod is out of memory, the server counts as silent.
+  IFS='|' read -r node_role node_loading node_has_keys node_persisted node_replid node_master node_link node_down_for node_offset \
+    node_priority node_replica_count node_replicas node_replica_offsets <<END
+${fields:-|0||||||-1|0||0||$node_replica_offsets}
+END
+}
+
+# summarize_info REPLICA-OFFSETS: reads INFO, and prints the values of the node_ variables in their order, separated by "|".
+summarize_info() {
+  awk -F: -v OFS='|' -v earlier="$1" '
+    BEGIN {
+      for (n = split(earlier, pair, " "); n; n--) { split(pair[n], part, "="); seen_at[part[1]] = part[2] }
+      info["loading"] = info["slave_repl_offset"] = 0
+      info["master_link_down_since_seconds"] = -1
+    }
+    # REPLICAOF accepts any text as a host name, so separators and wildcards are removed.
+    { gsub(/[^0-9A-Za-z_.:,=-]/, ""); field = $1; value = substr($0, length(field) + 2); info[field] = value }
+    field ~ /^slave[0-9]+$/ && /,state=online/ { split(value, part, /[=,]/); online[part[2] ":" part[4]] }
+    field == "role" && value != "master" { split("", seen_at) }
+    field == "master_repl_offset" { for (replica in online) { seen_at[replica] = value; replicas = replicas " " replica; count++ } }
+    field == "master_port" { master = info["master_host"] ":" value }
+    /^db[0-9]+:keys/ { has_keys = "yes" }
+    /^aof_rewrite_(in_progress|scheduled):1/ || (field == "aof_last_bgrewrite_status" && value != "ok") { rewriting = 1 }
+    END {
+      if (NR && !(info["aof_enabled"] == 1 && rewriting)) persisted = "yes"
+      for (replica in seen_at) offsets = offsets replica "=" seen_at[replica] " "
+      print info["role"], info["loading"], has_keys, persisted, info["master_replid"], master, info["master_link_status"],
+        info["master_link_down_since_seconds"], info["slave_repl_offset"], info["slave_priority"], count + 0, replicas " ", offsets
+    }'
+}
+
+# has_current_data: succeeds for a master, and for a replica that is connected to its master.
+has_current_data() { [ "$node_role" = master ] || [ "$node_link" = up ]; }
+
+# --- Readiness and state files ---
+
+# write_readiness: writes the file that the readiness probe reads.
+write_readiness() {
+  case $node_role/$node_link/$node_loading in
+    master//0 | slave/up/0)
+      if sentinels_have_connected; then monitor_readiness="ready $node_role"; else monitor_readiness='not ready: no majority of the sentinels has connected yet'; fi
+      [ ! -f "$FALLBACK_CONF" ] || monitor_readiness='not ready: redis.conf is unusable, and the server runs with the previous one. The log has the reason'
+      ;;
+    *) monitor_readiness="not ready: ${node_role:-no reply} ${node_link:+with replication link $node_link}" ;;
+  esac
+  echo "$monitor_readiness" >"$RUN_DIR/state"
+}
+
+# sentinels_have_connected: until a majority has connected once, they cannot promote this pod, and a rolling restart must not go on.
+sentinels_have_connected() {
+  [ -z "$monitor_discovered" ] || return 0
+  [ "$(ask_self CLIENT LIST | grep -c ' name=sentinel-[0-9a-f]*-cmd ')" -ge "$(majority)" ] && monitor_discovered=yes
+}
+
+# record_synced: records that the dataset is on disk too. Redis writes its AOF only after it has loaded a full resync, and would
+# restart empty if it died before that.
+record_synced() {
+  ! has_current_data || [ ! -f "$STATE_DIR/outlived" ] || rm -f "$STATE_DIR/outlived"
+  [ -n "$monitor_eligible" ] && [ -n "$node_persisted" ] && [ ! -f "$STATE_DIR/synced" ] || return 0
+  write_state synced "from ${node_master:-itself}"
+}
+
+# record_role_and_epoch: writes the state file "last". It asks again some seconds after a change, because the sentinels raise the epoch
+# shortly after a promotion, and then once a minute.
+record_role_and_epoch() {
+  local role_now epoch
+  has_current_data || return 0
+  role_now="$node_role ${node_master:--}"
+  if [ "$role_now" != "$monitor_last_role" ]; then
+    monitor_last_role=$role_now
+    monitor_epoch_due=$((monitor_now + 6))
+  elif [ "$monitor_now" -ge "$monitor_epoch_due" ]; then
+    monitor_epoch_due=$((monitor_now + 60))
+  else
+    return
+  fi
+  epoch=$(gather sentinels | awk '$3 == "names" { heard = 1; if ($5 > epoch) epoch = $5 } END { if (heard) print epoch + 0 }')
+  # If no sentinel replies, the record stays as it is.
+  [ -n "$epoch" ] || return 0
+  [ "$epoch $role_now" = "$monitor_last_record" ] || write_state last "$epoch $role_now"
+  monitor_last_record="$epoch $role_now"
+}
+
+# --- Eligibility for promotion ---
+
+# allow_promotion_if_synced: a replica must have reached its master's offset. The link is reported as up shortly before the writes that
+# followed the snapshot have arrived.
+allow_promotion_if_synced() {
+  if [ "$node_role" = master ]; then
+    monitor_eligible=yes
+  elif [ "$node_link" = up ]; then
+    [ -n "$monitor_sync_goal" ] ||
+      monitor_sync_goal=$(ask_node "$node_master" INFO replication |
+        awk -F: '/^master_repl_offset:/ { sub(/\r$/, ""); print $2 }')
+    [ -z "$monitor_sync_goal" ] || [ "$node_offset" -lt "$monitor_sync_goal" ] || monitor_eligible=yes
+  else
+    monitor_sync_goal=''
+  fi
+  [ -n "$monitor_eligible" ] || return 0
+  if [ "$node_priority" != 100 ]; then
+    ask_self CONFIG SET replica-priority 100 >/dev/null
+    log "in sync: this pod is eligible for promotion"
+  fi
+}
+
+# forbid_promotion_if_stale: sentinels skip a replica whose link has been down for long. They cannot see that in one that has not
+# replicated since it started or was demoted, however old its data is. And a replica that cannot read the snapshot of a newer master
+# has already discarded its own data.
+forbid_promotion_if_stale() {
+  [ "$node_role" = slave ] && [ "$node_link" != up ] || return 0
+  if [ -n "$node_has_keys" ]; then
+    [ "$node_down_for" -lt 0 ] && [ "$node_priority" != 0 ] || return 0
+  else
+    [ -f "$STATE_DIR/synced" ] || return 0
+  fi
+  redis_fact "$(name_of "$node_master")" | grep -q ' serves master [1-9]' || return 0
+  ask_self CONFIG SET replica-priority 0 >/dev/null
+  monitor_eligible='' monitor_sync_goal=''
+  if [ -n "$node_has_keys" ]; then
+    log "not yet replicating from $node_master: this pod is not eligible for promotion until it does"
+  else
+    rm -f "$STATE_DIR/synced"
+    log "this pod is empty and cannot sync from $node_master, so it is not eligible for promotion. Check whether the master runs a newer version"
+  fi
+}
+
+# --- A master that has been replaced ---
+# Sentinel tells the old master last, about ten seconds after a failover. Until then it accepts writes that are lost, and a second
+# failover could promote it and discard the new master's writes. These steps demote it within a second.
+
+# track_replica_loss: a promoted replica disconnects from its master, so the monitor then asks the sentinels more often for a while.
+track_replica_loss() {
+  [ "$node_replica_count" -ge "$monitor_replica_count" ] || monitor_replica_left_at=$monitor_now
+  monitor_replica_count=$node_replica_count
+}
+
+lost_replica_recently() { [ $((monitor_now - monitor_replica_left_at)) -lt 15 ]; }
+
+# is_undisputed_master: succeeds if the sentinels have reported this master and all its replicas are online. Any failover takes a
+# replica away first, so it is then enough to ask the sentinels occasionally.
+is_undisputed_master() {
+  [ -n "$monitor_named_epoch" ] && [ "$node_replica_count" -ge $((REPLICAS - 1)) ]
+}
+
+# check_replaced ADDRESS EPOCH: takes what a majority of the sentinels reports. Succeeds if that is another master, at a newer epoch
+# than the one at which they reported this pod. A pod that was just promoted has no such epoch yet.
+check_replaced() {
+  if [ "$1" = "$(address_of "$SELF")" ]; then
+    monitor_named_epoch=$2
+    accept_writes
+  fi
+  [ -n "$monitor_named_epoch" ] && [ "$2" -gt "$monitor_named_epoch" ]
+}
+
+# step_down ADDRESS: becomes a replica of the new master, if that has everything that this pod had when it last saw it as a replica.
+# Later writes should not have been accepted. If the new master lacks more, this pod keeps its data and refuses writes.
+step_down() {
+  local replica
+  # A switchover may have demoted the server meanwhile.
+  [ "$(ask_self ROLE | head -n 1)" = master ] || return 0
+  for replica in $node_replica_offsets; do
+    [ "${replica%=*}" = "$1" ] || continue
+    if replication_of "$1" | continues_history "$node_replid" "${replica#*=}"; then
+      log "the sentinels promoted $1: becoming its replica"
+      ask_self REPLICAOF "${1%:*}" "${1##*:}" >/dev/null
+      monitor_stepped_down=yes
+      return
+    fi
+  done
+  log_once "the sentinels promoted $1, which may lack writes that this pod has: rejecting further writes"
+  refuse_writes
+}
+
+# finish_demotion: closes the clients' connections, as the sentinels would, so that they look up the master again. This comes one poll
+# after step_down, so that a waiting write first gets a definite reply.
+finish_demotion() {
+  monitor_named_epoch=''
+  accept_writes
+  [ -n "$monitor_stepped_down" ] || return 0
+  monitor_stepped_down=''
+  printf '%s\n' 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' | ask_self >/dev/null
+}
+
+# --- Repairs ---
+
+# repair_role: applies a fence, and ends the states that the sentinels do not resolve by themselves.
+repair_role() {
+  local refusal named_at named here
+  if is_fenced; then
+    [ "$node_role" != master ] || retire_master
+    restart_server 'the pod is fenced'
+    # Redis refuses to exit while it cannot save, which is just when an operator wants to inspect the volume.
+    if is_redis_6; then ask_self SHUTDOWN NOSAVE; else ask_self SHUTDOWN FORCE; fi
+    return
+  fi
+  if [ "$node_role" = slave ] && [ "$node_link" = up ]; then
+    monitor_fault=''
+    return
+  fi
+  refusal=$(refusal_by_master)
+  if [ -n "$refusal" ]; then
+    # While it runs it could be promoted, although it lacks its master's recent writes.
+    track_fault refused
+    [ "$monitor_fault_seconds" -lt 5 ] || restart_server "refused by its master ($refusal)"
+    return
+  fi
+  named_at=$(named_master_and_epoch)
+  named=${named_at% *}
+  here=$(address_of "$SELF")
+  if [ "$node_role" = master ] && [ -n "$named" ] && check_replaced "$named" "${named_at#* }"; then
+    monitor_fault=''
+    step_down "$named"
+  elif [ "$node_role" = master ] && [ -n "$named" ] && [ "$named" != "$here" ]; then
+    # A sentinel does this itself within ten seconds, if the reported master looks healthy to it.
+    track_fault superseded
+    [ "$monitor_fault_seconds" -lt 15 ] || {
+      log "a majority of the sentinels reports $named as master: becoming its replica"
+      ask_self REPLICAOF "${named%:*}" "${named##*:}" >/dev/null
+    }
+  elif [ "$node_role" = slave ] && [ "$named" = "$here" ]; then
+    # The server replies, so no failover begins, but it is a replica, so nobody can write.
+    track_fault 'named master'
+    [ "$monitor_fault_seconds" -lt $((DOWN_AFTER_MS / 1000 + 10)) ] || restart_server 'a majority of the sentinels reports this replica as master'
+  elif [ "$node_role" = slave ] && [ -n "$named" ] && [ "$node_master" != "$named" ]; then
+    # A sentinel does this itself by the end of the failover timeout, unless it has forgotten this pod (SENTINEL RESET).
+    track_fault astray
+    [ "$monitor_fault_seconds" -lt $((FAILOVER_TIMEOUT_MS / 1000 + 5)) ] || {
+      log "replicating from $node_master, but a majority of the sentinels reports $named as master: switching to it"
+      ask_self REPLICAOF "${named%:*}" "${named##*:}" >/dev/null
+    }
+  elif [ "$node_role" = slave ] && [ -n "$named" ] && [ "$node_down_for" -gt "$MAX_LINK_DOWN_SECONDS" ] && ! node_replies "$named"; then
+    # Sentinels promote no replica whose link has been down for longer than ten times down-after and the master's
+    # downtime together. Both grow at the same rate, so a replica that is too old stays too old. A restart resets
+    # the link's downtime.
+    write_state outlived "$named"
+    restart_server "the replication link has been down for $node_down_for s, and the master does not reply"
+  elif [ "$node_role" = slave ] && [ -n "$named" ] && [ "$node_down_for" -lt 0 ] && [ -n "$node_has_keys" ] && ! node_replies "$named"; then
+    # This pod is not eligible for promotion, but may hold the last copy. It waits for its master here, and the state file
+    # keeps it from waiting again after the restart.
+    track_fault orphaned
+    [ "$monitor_fault_seconds" -lt "$(setting await-seconds 60)" ] || {
+      write_state outlived "$named"
+      restart_server "the master has not replied for $monitor_fault_seconds s, and this replica has never synced with it"
+    }
+  else
+    monitor_fault=''
+  fi
+}
+
+# track_fault NAME: sets monitor_fault_seconds to how long this fault has lasted.
+track_fault() {
+  if [ "$monitor_fault" != "$1" ]; then
+    monitor_fault=$1
+    monitor_fault_since=$(date +%s)
+  fi
+  monitor_fault_seconds=$(($(date +%s) - monitor_fault_since))
+}
+
+# restart_server REASON: shuts the server down. The container then restarts, and redis-start.sh decides its role again.
+restart_server() {
+  log "restarting the server: $*"
+  # With SIGTERM, a failed shutdown would go unnoticed.
+  ASK_TIMEOUT=15 ask_self SHUTDOWN
+  sleep 1
+}
+
+# refusal_by_master: prints the error, if this replica's master is running and rejects it.
+refusal_by_master() {
+  local source
+  [ "$node_role" = slave ] || return 0
+  source=$(name_of "$node_master")
+  [ -z "$source" ] || redis_fact "$source" | sed -n 's/^redis [^ ]* [^ ]* refuses //p'
+}
+
+# --- Scaling without a restart ---
+
+# is_rescaled: reads the switch redis-pods again, and succeeds if the server is configured for another number.
+is_rescaled() { count_pods && [ "$REPLICAS" != "$monitor_pod_count" ]; }
+
+# apply_scale: sets min-replicas-to-write as redis-conf.sh would, once the number has crossed three. Does nothing while that would
+# stop the writes, or would undo refuse_writes; the next call tries again.
+apply_scale() {
+  local wanted
+  is_rescaled || return 0
+  if [ $((REPLICAS < 3)) -ne $((monitor_pod_count < 3)) ]; then
+    wanted=0
+    [ "$REPLICAS" -lt 3 ] ||
+      wanted=$(settings | awk 'tolower($1) ~ /^min-(replicas|slaves)-to-write$/ { gsub(/[^0-9]/, "", $2); value = $2 } END { print value + 0 }')
+    [ "$node_role" != master ] || [ "$node_replica_count" -ge "$wanted" ] || return 0
+    case $(ask_self CONFIG GET min-replicas-to-write | tail -n 1) in '' | 1000) return 0 ;; esac
+    [ "$(ask_self CONFIG SET min-replicas-to-write "$wanted")" = OK ] || return 0
+    log "the cluster now has $REPLICAS redis pods: min-replicas-to-write is $wanted"
+  fi
+  monitor_pod_count=$REPLICAS
+}
+
+# --- Between polls ---
+
+await_next_poll() {
+  ! has_current_data || : >"$STATE_DIR/alive"
+  if is_starting || awaits_replicas; then
+    sleep 0.3
+  elif [ "$node_role" = master ] && lost_replica_recently; then
+    sleep 0.5
+  else
+    sleep 1
+    [ -n "$monitor_eligible" ] && [ -n "$node_role" ] || return 0
+    if is_steady; then await_change 30; else await_change 2; fi
+  fi
+}
+
+# is_starting: succeeds if the server has just started, and the cluster waits for it.
+is_starting() { [ -z "$monitor_eligible" ] && [ "$monitor_polls" -lt 20 ]; }
+
+# awaits_replicas: succeeds for a new master whose replicas are about to connect. step_down trusts only a replica that a poll has seen,
+# and one second between polls is enough to connect and be promoted.
+awaits_replicas() { [ "$node_role" = master ] && [ "$monitor_polls" -lt 20 ] && [ "$node_replica_count" -lt $((REPLICAS - 1)) ]; }
+
+# is_steady: succeeds if nothing is in progress or awaited.
+is_steady() {
+  [ -n "$monitor_discovered" ] && [ -f "$STATE_DIR/synced" ] && [ -z "$monitor_fault" ] && [ "$monitor_epoch_due" -gt $((monitor_now + 6)) ] &&
+    { [ "$node_link" = up ] || is_undisputed_master; }
+}
+
+# await_change SECONDS: returns early if something differs from the last poll. A poll takes a dozen processes, which cost more than an
+# idle server. Here, one process asks every second, and the shell itself reads the replies.
+await_change() {
+  local steady_at earlier replica
+  # Nothing waits for the background process, which exits when it prints its next reply.
+  steady_at=$({ ASK_TIMEOUT=$(($1 + 2)) ask_self -r $(($1 + 1)) -i 1 INFO replication & } | read_while_unchanged "$1")
+  [ -n "$steady_at" ] || return 0
+  # The replicas of the last poll were still online at that offset, which step_down needs to know.
+  earlier=$node_replica_offsets node_replica_offsets=''
+  for replica in $earlier; do
+    case $node_replicas in *" ${replica%=*} "*) replica=${replica%=*}=$steady_at ;; esac
+    node_replica_offsets="$node_replica_offsets$replica "
+  done
+}
+
+# read_while_unchanged SECONDS: reads a series of INFO replication, and prints the offset of the last one that showed no change.
+read_while_unchanged() {
+  local seconds=0 steady_at=''
+  while read_replication && [ "${REPLY% *}" = "$node_role $node_link $node_replica_count $node_replid" ]; do
+    steady_at=${REPLY##* }
+    ! has_current_data || : >"$STATE_DIR/alive"
+    # The file is overwritten in place, so that the probe never finds it empty.
+    echo "$monitor_readiness" 1<>"$RUN_DIR/state"
+    seconds=$((seconds + 1))
+    if [ "$seconds" -gt "$1" ] || { [ $((seconds % 3)) -eq 0 ] && operator_changed_something; }; then break; fi
+  done
+  echo "$steady_at"
+}
+
+# read_replication: reads one reply, and sets REPLY to ROLE LINK REPLICAS-ONLINE REPLICATION-ID OFFSET.
+read_replication() {
+  local seen_role='' seen_link='' seen_online=0 seen_replid='' field value
+  while IFS=: read -r field value; do
+    value=${value%"$CR"}
+    case $field:$value in
+      role:*) seen_role=$value ;;
+      master_link_status:*) seen_link=$value ;;
+      slave*,state=online,*) seen_online=$((seen_online + 1)) ;;
+      master_replid:*) seen_replid=$value ;;
+      master_repl_offset:*)
+        REPLY="$seen_role $seen_link $seen_online $seen_replid $value"
+        return 0
+        ;;
+    esac
+  done
+  return 1
+}
+
+operator_changed_something() { is_fenced || ! passwords_are_current || certificate_changed || is_rescaled; }

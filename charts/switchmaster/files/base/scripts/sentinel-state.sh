@@ -1,0 +1,275 @@
+# shellcheck shell=sh
+# What a sentinel knows: its first master, its configuration, and the repair of what it has got wrong.
+# Needs core-discovery.sh, which describes the facts, and redis-conf.sh.
+
+# The other master that the sentinels reported at the last restart_if_outvoted.
+sentinel_outvoted_by=''
+# The last turn in which forget_removed_pods ran.
+sentinel_forget_turn=''
+
+# --- The first master ---
+
+# choose_first_master: decides which master a sentinel without state monitors, in a new cluster or after all state was lost. It reads
+#   limits SENTINELS REDIS-PODS SECONDS-WAITED SECONDS-TO-AWAIT-ABSENT-EMPTY-PODS SECONDS-TO-AWAIT-ABSENT-PODS
+# and then the facts, and prints one verdict:
+#   watch ADDRESS REASON    Everybody agrees on this master, or a majority of the redis pods does.
+#   choose ADDRESS REASON   This is the best candidate. The caller acts on it when it comes twice in a row.
+#   wait REASON
+# The same facts must give every sentinel the same verdict: two that start with different masters at epoch 0 would never agree.
+choose_first_master() {
+  awk '
+    # The setting may lag behind the StatefulSet. A spare pod can prove that there is data, but not that there is none.
+    function counts(name) { sub(/.*-/, "", name); return name + 0 < pods }
+    function heard(name) { if (counts(name) && !(name in answered)) { answered[name] = 1; seen++ } }
+    { kind = $1; name = $2; state = kind == "sentinel" ? $3 : $4; address = kind == "sentinel" ? $4 : $3 }
+    kind == "limits" { pods = $3; waited = $4; await_empty = $5; await_data = $6 }
+    kind == "sentinel" && name == "joined" && state != "names" { sub(/^sentinel joined /, ""); join_failure = $0 }
+    kind == "sentinel" && state == "names" {
+      its_epoch = $5 + 0
+      if (known == "" || its_epoch > epoch) { known = address; epoch = its_epoch }
+    }
+    kind == "redis" && name == "redis-0" { first = address }
+    kind == "board" && name == "redis-0" { first = address }
+    kind == "redis" && state == "serves" {
+      heard(name)
+      role = $5; keys = $6; its_master = $9
+      claim = role == "master" ? address : its_master
+      votes[claim]++
+      if (role == "master" && running == "") running = address
+      if (keys > 0) { data++; claims[claim]++ }
+    }
+    kind == "board" && (state == "data" || state == "blank") {
+      heard(name)
+      if (state == "data") {
+        its_epoch = $5; role = $6; last_alive = $7
+        data++
+        # The later epoch wins, then the master, then the pod that was alive last, then the lower name.
+        rank = sprintf("%012d %d %012d", its_epoch, role == "master", last_alive)
+        if (best == "" || rank > best_rank || (rank == best_rank && name < best)) { best = name; best_rank = rank; best_address = address }
+      }
+    }
+    END {
+      majority = int(pods / 2) + 1
+      if (known != "") { print "watch", known, "reported by another sentinel at epoch", epoch; exit }
+      if (join_failure != "") { print "wait the cluster to join has not reported a master (" join_failure "): check the setting join"; exit }
+      for (claim in votes) if (votes[claim] >= majority) { print "watch", claim, "reported by", votes[claim], "of", pods, "redis pods"; exit }
+      complete = seen >= pods
+      if (!data) {
+        # The first pod would be a second master beside one that runs.
+        if (running != "" && (complete || (seen >= majority && waited >= await_empty))) print "choose", running, "which runs as master; all pods that replied are empty"
+        else if (complete) print "watch", first, "the first of", pods, "empty pods"
+        else if (seen >= majority && waited >= await_empty) print "watch", first, "the first;", seen, "of", pods, "pods replied, all empty"
+        else print "wait", seen + 0, "of", pods, "redis pods have reported their state"
+        exit
+      }
+      if (!complete && (seen < majority || waited < await_data)) {
+        print "wait the pods have data, but no sentinel knows the master;", seen + 0, "of", pods, "redis pods have reported their state"
+        exit
+      }
+      for (claim in claims) if (claims[claim] > most || (claims[claim] == most && claim < claimed)) { most = claims[claim]; claimed = claim }
+      if (claimed != "") print "choose", claimed, "which the running pods use as master"
+      else print "choose", best_address, "(" best "), which has the newest data"
+    }'
+}
+
+# --- Joining another cluster ---
+# During a migration, a sentinel without state starts with the master of the cluster in the setting join. From then on, the servers and
+# the sentinels of both form one cluster.
+
+check_join() {
+  local joined
+  joined=$(setting join '')
+  { [ -z "$joined" ] || { [ "${joined%:*}" != "$joined" ] && is_whole_number "${joined##*:}"; }; } ||
+    exit_with_error "the setting join is '$joined'. Set it to the host and port of a sentinel of the cluster to join, or of its master if it has no Sentinel, such as redis.old:26379."
+}
+
+# joined_fact: prints the fact of the sentinel at the address in the setting join. If a master without Sentinel is there,
+# it prints that master as if a sentinel had reported it at epoch 0, so that any failover of this cluster takes precedence.
+joined_fact() {
+  local joined fact
+  joined=$(setting join '')
+  [ -n "$joined" ] || return 0
+  fact=$(sentinel_fact_from joined ask_address sentinel "$joined")
+  case $fact in
+    'sentinel joined names '*) ;;
+    *) [ "$(ask_node "$joined" ROLE | head -n 1)" != master ] || fact=$(standalone_fact "$joined") ;;
+  esac
+  echo "$fact"
+}
+
+# standalone_fact ADDRESS: prints the fact for a master without Sentinel, under the address that it will announce as a replica. Sentinels
+# that knew it under two addresses could make it a replica of itself.
+standalone_fact() {
+  ask_node "$1" CONFIG GET 'replica-announce-*' | awk -v host="${1%:*}" -v port="${1##*:}" '
+    field == "replica-announce-ip" && $0 != "" { host = $0 }
+    field == "replica-announce-port" && $0 > 0 { port = $0 }
+    { field = $0 }
+    END { print "sentinel joined", (NR ? "names " host ":" port " 0" : "silent") }'
+}
+
+# --- The configuration ---
+
+# sentinel_conf MASTER-ADDRESS STATE-FILE: prints the configuration. The epochs, votes and replicas come from the sentinel's previous
+# file, if there is one. Everything else is written anew, so that changed settings and passwords apply.
+sentinel_conf() {
+  local sentinel_secret announced secret peer
+  # A TLS connection takes 50 KB. It is better to refuse some than to run out of memory and lose all of them.
+  ! uses_tls || [ -z "${MEMORY_LIMIT_BYTES:-}" ] || echo "maxclients $((MEMORY_LIMIT_BYTES / 80000))"
+  [ ! -f "$CONFIG_DIR/sentinel.conf" ] || { sed "s/%MASTER%/$MASTER_NAME/g" "$CONFIG_DIR/sentinel.conf"; echo; }
+  echo "dir $DATA_DIR"
+  echo "daemonize no"
+  listen_settings "$(port_of "$SELF")"
+  sentinel_secret=$(read_secret sentinel-password)
+  if [ -n "$sentinel_secret" ]; then
+    printf 'requirepass %s\nsentinel sentinel-pass %s\n' "$(quoted "$sentinel_secret")" "$(quoted "$sentinel_secret")"
+  fi
+  ! uses_hostnames "$1" || printf 'sentinel resolve-hostnames yes\nsentinel announce-hostnames yes\n'
+  announced=$(address_of "$SELF")
+  printf 'sentinel announce-ip %s\nsentinel announce-port %s\n' "${announced%:*}" "${announced##*:}"
+  echo "sentinel myid $(sentinel_id "$SELF")"
+  echo "sentinel deny-scripts-reconfig yes"
+  echo "sentinel monitor $MASTER_NAME ${1%:*} ${1##*:} $(majority)"
+  # monitor-sentinel.sh lowers this once the sentinel has heard the master.
+  echo "sentinel down-after-milliseconds $MASTER_NAME $((DOWN_AFTER_MS + 1000 * PATIENCE_SECONDS))"
+  echo "sentinel failover-timeout $MASTER_NAME $FAILOVER_TIMEOUT_MS"
+  # A master that restarts in place is not failed over while it loads, unless that takes longer than this.
+  is_redis_6 || echo "sentinel master-reboot-down-after-period $MASTER_NAME 10000"
+  secret=$(read_secret password)
+  [ -z "$secret" ] || printf 'sentinel auth-pass %s %s\n' "$MASTER_NAME" "$(quoted "$secret")"
+  [ ! -f "$2" ] || grep -E "^sentinel (current-epoch|(config|leader)-epoch $MASTER_NAME) " "$2"
+  known_replicas "$1" "$2"
+  for peer in $(sentinel_names); do
+    [ "$peer" = "$SELF" ] || echo "sentinel known-sentinel $MASTER_NAME $(host_and_port "$(address_of "$peer")") $(sentinel_id "$peer")"
+  done
+}
+
+# uses_hostnames MASTER-ADDRESS: the pods of a joined cluster may be known by name, and one of them may still be the master after the
+# setting join is removed.
+uses_hostnames() { [ "$ANNOUNCE" = hostnames ] || [ -n "$(setting join '')" ] || is_hostname "${1%:*}"; }
+
+is_hostname() { case $1 in *:*) false ;; *[!0-9.]*) ;; *) false ;; esac; }
+
+# known_replicas MASTER-ADDRESS STATE-FILE: a sentinel learns of replicas only from the master. If the master dies before it replies,
+# these lines are the only candidates for promotion.
+known_replicas() {
+  local i
+  {
+    i=0
+    while [ "$i" -lt "$REPLICAS" ]; do
+      echo "sentinel known-replica $MASTER_NAME $(host_and_port "$(address_of "redis-$i")")"
+      i=$((i + 1))
+    done
+    [ ! -f "$2" ] || grep "^sentinel known-replica $MASTER_NAME " "$2" | drop_unreachable_names "$1"
+  } | awk -v master="$1" '$4 ":" $5 != master && !seen[$4 ":" $5]++'
+}
+
+# drop_unreachable_names MASTER-ADDRESS: filters known-replica lines. A sentinel exits at a name that does not resolve, such as that of
+# a joined cluster's deleted pod, so a replica that is known by name has to reply.
+drop_unreachable_names() {
+  local sentinel known_replica group host port
+  while read -r sentinel known_replica group host port; do
+    ! is_hostname "$host" || { uses_hostnames "$1" && node_replies "$host:$port"; } || continue
+    echo "$sentinel $known_replica $group $host $port"
+  done
+}
+
+# replace_file FILE TEXT: is atomic, so that a full disk cannot truncate the sentinel's state.
+replace_file() { { printf '%s\n' "$2" >"$1.new"; } 2>/dev/null && mv "$1.new" "$1"; }
+
+# saved_epoch STATE-FILE: prints the config epoch of the master.
+saved_epoch() { awk -v name="$MASTER_NAME" '$1 == "sentinel" && $2 == "config-epoch" && $3 == name { print $4 }' "$1"; }
+
+# saved_master STATE-FILE: prints the address of the master, or nothing.
+saved_master() {
+  [ ! -f "$1" ] || awk -v name="$MASTER_NAME" '$1 == "sentinel" && $2 == "monitor" && $3 == name { print $4 ":" $5 }' "$1"
+}
+
+# with_current_addresses STATE-FILE OLD-ADDRESSES: prints the state with today's addresses. Recreated Services have new ones, and the
+# sentinel would wait for the old ones for ever. A replica whose Service is gone is left out.
+with_current_addresses() {
+  [ -f "$1" ] || return 0
+  if [ ! -f "$2" ]; then
+    cat "$1"
+    return
+  fi
+  pod_addresses | awk '
+    FILENAME == "-" { now[$1] = $2 " " $3; next }
+    FILENAME == ARGV[2] { name[$2 " " $3] = $1; next }
+    $1 == "sentinel" && ($2 == "monitor" || $2 == "known-replica") {
+      pod = name[$4 " " $5]
+      if (pod in now) { split(now[pod], part, " "); $4 = part[1]; $5 = part[2] }
+      else if (pod != "" && $2 == "known-replica") next
+    }
+    { print }' - "$2" "$1"
+}
+
+# --- A sentinel that reports the wrong master ---
+# After SENTINEL RESET during a failover that it leads, a sentinel returns to the old master with the new epoch. Within one epoch, each
+# sentinel keeps its own master, and it hears no news through a dead one. It would report that master for ever and miss every vote.
+
+# outvoting_master ADDRESS EPOCH FACTS: prints another master that a majority of the sentinels reports at this epoch or a newer one.
+# It must be the current address of a pod, because the other sentinels may still use addresses that have changed since.
+outvoting_master() {
+  local other
+  other=$(echo "$3" | awk -v own="$1" -v epoch="$2" -v majority="$(majority)" '
+    $1 == "sentinel" && $3 == "names" && $4 != own && $5 + 0 >= epoch + 0 && ++votes[$4] == majority { print $4 }')
+  [ -z "$(name_of "$other")" ] || echo "$other"
+}
+
+# restart_if_outvoted: acts at the second call in a row, because a sentinel may just be the last to hear of a failover.
+restart_if_outvoted() {
+  local named
+  # shellcheck disable=SC2046 # sentinel NAME names ADDRESS EPOCH
+  set -- $(sentinel_fact "$SELF")
+  # The fact is empty if the pod had no memory left for the request.
+  [ "${3:-}" = names ] || return 0
+  named=$(outvoting_master "$4" "$5" "$(gather sentinels)")
+  if [ -n "$named" ] && [ "$named" = "$sentinel_outvoted_by" ]; then
+    log "restarting: the other sentinels report $named as master, not $4"
+    ask_self SHUTDOWN
+  fi
+  sentinel_outvoted_by=$named
+}
+
+# --- Removed pods ---
+# A sentinel keeps a replica in its list for ever, so it is reset once a pod has been removed by scaling down. It then knows neither
+# replicas nor peers for about two seconds. So the sentinels take turns, and each waits for a cluster that is healthy without it.
+
+# forget_removed_pods: looks once in each of this sentinel's turns, which last ten seconds.
+forget_removed_pods() {
+  local turn removed
+  turn=$(($(date +%s) / 10))
+  [ $((turn % SENTINELS)) -eq "${SELF##*-}" ] && [ "$turn" != "$sentinel_forget_turn" ] || return 0
+  sentinel_forget_turn=$turn
+  removed=$(removed_pods)
+  [ -n "$removed" ] && may_reset || return 0
+  log "forgetting the removed pods:$removed"
+  ask_self SENTINEL RESET "$MASTER_NAME" >/dev/null
+}
+
+# removed_pods: prints the replicas beyond the configured number that have been down for longer than a failover may take.
+removed_pods() {
+  local address pod
+  for address in $(ask_self SENTINEL REPLICAS "$MASTER_NAME" | awk -v least="$FAILOVER_TIMEOUT_MS" '
+    before == "s-down-time" && $0 + 0 > least + 0 { print value["name"] }
+    { value[before] = $0; before = $0 }'); do
+    pod=$(name_of "$address")
+    ! is_spare "$pod" || printf ' %s' "$PREFIX$pod"
+  done
+}
+
+# may_reset: a sentinel learns of replicas from the master alone, so all of them have to be connected. Otherwise it could neither
+# promote nor reconfigure those that it has forgotten.
+may_reset() {
+  local name
+  for name in $(sentinel_names); do
+    printf '%s\n' "SENTINEL CKQUORUM $MASTER_NAME" "SENTINEL MASTER $MASTER_NAME" "SENTINEL REPLICAS $MASTER_NAME" |
+      ask_sentinel "$name" | awk -v sentinels="$SENTINELS" -v replicas="$((REPLICAS - 1))" '
+        $1 == "OK" { usable = $2 }
+        before == "flags" && $0 == "master" { calm = 1 }
+        before == "flags" { reached = $0 == "slave" }
+        before == "master-link-status" && reached && $0 == "ok" { linked++ }
+        { before = $0 }
+        END { exit !(usable >= sentinels && calm && linked >= replicas) }' || return 1
+  done
+}
