@@ -51,5 +51,6 @@ configMapGenerator:
       - scripts/sentinel-start.sh
       - scripts/sentinel-state.sh
       - scripts/status.sh
+      - scripts/supervise.sh
       - scripts/switchmaster.sh
       - scripts/write-probe.sh

@@ -38,7 +38,7 @@ const handedOver = (command: (typeof SHELLS)[number], servers: string): readonly
     replication_of() { :; }
     continues_history() { :; }
     find_promoted_replica() { switch_new=10.0.0.11:6379; }
-    ask_old_master() { echo "$*" >&3; echo OK; }
+    ask_old_master() { if [ $# = 0 ]; then head -n 1; else echo "$*"; fi >&3; echo OK; }
     address_of() { echo 10.0.0.10:6379; }
     ask_sentinel() { case $3 in FAILOVER) echo OK ;; *) printf 'ip\\n%s\\nport\\n6379\\nflags\\n%s\\n' "$NAMED" "$FLAGS" ;; esac; }
     FLAGS=master NAMED=10.0.0.10 switch_new_info=

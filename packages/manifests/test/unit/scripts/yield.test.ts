@@ -28,6 +28,24 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     expect(shell(command, ['lib', 'core-discovery', 'core-startup'], script, { env })).toBe(`${verdict}\n`)
   })
 
+  // A replica reports LINK OFFSET PRIORITY, and the sentinel has seen ADDRESS,PRIORITY,OFFSET,AGE.
+  test.each([
+    ['level replicas', ['down 90 100', 'down 90 100'], 'a,100,10,200 b,100,20,200', 'ask S'],
+    ['a sentinel that has seen the best offset', ['down 90 100', 'down 80 100'], 'a,100,90,5 b,100,20,200', 'ask S'],
+    ['a sentinel that will poll again', ['down 90 100', 'down 80 100'], 'a,100,10,4000 b,100,20,200', 'ask S'],
+    ['a sentinel that will not', ['down 90 100', 'down 80 100'], 'a,100,10,200 b,100,20,4000', 'too-early'],
+    ['a replica that still receives', ['down 90 100', 'up 90 100'], 'a,100,90,5 b,100,20,200', 'too-early'],
+    ['a replica that only the sentinel reaches', ['down 90 100'], 'a,100,90,5 b,100,20,200', 'too-early'],
+    ['a best replica that the sentinel has lost', ['down 90 100', 'down 80 100'], 'a,0,90,5 b,100,80,5', 'too-early'],
+    ['a best replica with priority 0', ['down 90 0', 'down 80 100'], 'a,0,90,5 b,100,20,5', 'ask S'],
+    ['a dead second replica', ['down 90 100'], 'a,100,10,200 b,0,20,200', 'ask S'],
+    ['replicas that have restarted too', ['never 0 100', 'never 0 100'], 'a,100,0,5 b,100,0,5', 'no-replicas'],
+    ['replicas of another master', [], 'a,100,10,200 b,100,20,200', 'no-replicas'],
+  ])('after a crash with %s', (_, replicas, seen, verdict) => {
+    const input = [...replicas.map((line, i) => `offset ${'ab'[i]} ${line}`), `S fit idle 1 ${seen}`].join('\n')
+    expect(shell(command, ['core-startup'], 'choose_failover_sentinel 1', { input })).toBe(`${verdict}\n`)
+  })
+
   test.each([
     ['10.0.0.1', 400, true],
     ['10.0.0.1', 1_900, false],
