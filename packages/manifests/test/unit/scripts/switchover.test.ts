@@ -237,21 +237,21 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     shell(
       command,
       LIBRARIES,
-      `MASTER_NAME=mymaster now=100
+      `MASTER_NAME=mymaster now=100 unanswered=
       date() { echo $now; }; log() { echo "$*"; }; sleep() { :; }
       address_of() { echo 10.0.0.10:6379; }; named_master() { :; }; pick_sentinel() { echo sentinel-0; }
       previous_failover_is_over() { switch_named=10.0.0.10:6379; }; has_eligible_replica() { :; }; preflight() { :; }; new_master_is_announced() { :; }
       replicas_caught_up() { switch_old_info=; }; connected_replicas() { echo 10.0.0.11:6379; }; continues_history() { :; }
       find_promoted_replica() { switch_new=10.0.0.11:6379 switch_new_info=; }
-      ask_old_master() { echo "$1 $2" >&3; echo OK; }
+      ask_old_master() { [ $# != 0 ] || set -- $(cat); echo "$1 $2" >&3; [ "$1" = "$unanswered" ] || echo OK; }
       ask_sentinel() { echo "$3" >&3; echo OK; }
       ${servers}
       { switch_over redis-0; echo "status $?"; } 3>&1`,
     )
 
-  test('the pause is lifted after the demotion is confirmed', () => {
+  test('the pause is lifted after the demotion is confirmed, and then the clients are disconnected', () => {
     expect(switched(':')).toMatch(
-      /^CLIENT PAUSE\nFAILOVER\nCLIENT PAUSE\nREPLICAOF .*\nCLIENT UNPAUSE\nswitched over.*\nstatus 0/,
+      /^CLIENT PAUSE\nFAILOVER\nCLIENT PAUSE\nREPLICAOF .*\nCLIENT UNPAUSE\nCLIENT KILL\nswitched over.*\nstatus 0/,
     )
   })
 
@@ -279,7 +279,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test('a master that does not confirm its demotion is paused again, and never unpaused', () => {
-    const told = switched('ask_old_master() { echo "$1 $2" >&3; [ "$1" = REPLICAOF ] || echo OK; }')
+    const told = switched('unanswered=REPLICAOF')
     expect(told).toMatch(/REPLICAOF .*\nCLIENT PAUSE\n.*did not confirm its demotion.*\nstatus 1/)
     expect(told).not.toContain('UNPAUSE')
   })

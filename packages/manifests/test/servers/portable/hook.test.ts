@@ -1,0 +1,44 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { type LocalNode, published, type SentinelEvent } from '../../../../e2e/src/index.js'
+import { failOverWithWaitingWrite, logOf, roleOf, runHook, SOON, start, successorOf } from './cluster.js'
+
+test('with mutual TLS, the other sentinels complete a failover whose leader has died', async () => {
+  await using cluster = await start({ tls: 'mutual', password: 'secret', sentinelPassword: 'other' })
+  const old = cluster.master
+  const { write } = await failOverWithWaitingWrite(cluster)
+  await expect.poll(() => roleOf(cluster, old), { ...SOON, interval: 10 }).toBe('slave')
+  await cluster.killWithScripts(cluster.sentinels[0] as LocalNode)
+  const next = await successorOf(cluster, old)
+  expect(await write).toMatch(/Connection is closed/)
+  await expect.poll(() => cluster.command(next, 'SET', 'key', 'new'), SOON).toBe('OK')
+  await expect.poll(() => cluster.command(old, 'GET', 'key'), SOON).toBe('new')
+})
+
+test("a repeated or late run changes nothing, and the user's script gets the event", async () => {
+  await using cluster = await start()
+  const [old, leader] = [cluster.master, cluster.sentinels[0] as LocalNode]
+  await (await failOverWithWaitingWrite(cluster)).write
+  const next = await successorOf(cluster, old)
+  await cluster.waitHealthy({ hurry: true })
+  await cluster.command(next, 'CONFIG', 'RESETSTAT')
+  for (const channel of ['+elected-leader', '+selected-slave']) {
+    const { payload } = cluster.events.first(published(channel)) as SentinelEvent
+    expect(await runHook(cluster, leader, channel, payload)).toEqual({ stdout: '', stderr: '' })
+  }
+  expect(await cluster.command(next, 'INFO', 'commandstats')).not.toMatch(/pause|slaveof/)
+
+  const script = join(cluster.folder, 'own script.sh')
+  writeFileSync(script, '#!/bin/sh\necho "$1|$2"\nexit 1\n', { mode: 0o755 })
+  await expect(
+    runHook(cluster, leader, '+sdown', 'a * b', { SWITCHMASTER_NOTIFICATION_SCRIPT: script }),
+  ).rejects.toMatchObject({
+    code: 1,
+    stdout: '+sdown|a * b\n',
+  })
+  await expect(
+    runHook(cluster, leader, '+monitor', 'master mymaster', { SWITCHMASTER_SENTINEL_CONF: 'missing.conf' }),
+  ).rejects.toMatchObject({ code: 2, stdout: expect.stringContaining('Set SWITCHMASTER_SENTINEL_CONF') })
+  expect(await logOf(cluster.sentinels)).not.toMatch(/-script-error|ERROR/)
+})

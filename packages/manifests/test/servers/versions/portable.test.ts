@@ -1,0 +1,50 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { runs } from '../../unit/scripts/shells.js'
+import { failOverWithWaitingWrite, logOf, roleOf, SOON, start, successorOf } from '../portable/cluster.js'
+
+/** Puts BusyBox's shell and utilities first on the PATH, as in an Alpine image. */
+const useBusyBox = () => {
+  const folder = mkdtempSync(join(tmpdir(), 'busybox-'))
+  execFileSync('busybox', ['--install', '-s', folder])
+  vi.stubEnv('PATH', `${folder}:${process.env.PATH}`)
+  onTestFinished(() => {
+    vi.unstubAllEnvs()
+    rmSync(folder, { recursive: true })
+  })
+}
+
+const shells = process.env.ROUNDS === 'all' && runs('busybox', 'true') ? ['sh', 'BusyBox'] : ['sh']
+
+test.each(shells)('under %s, the scripts handle a planned failover, a crash and a clean stop', async (shell) => {
+  if (shell === 'BusyBox') useBusyBox()
+  await using cluster = await start({ password: 'a "b" \\n $c #d', sentinelPassword: "it's another" })
+  const hook = join(cluster.folder, 'scripts/failover-hook.sh')
+  if (shell === 'BusyBox') writeFileSync(hook, readFileSync(hook, 'utf8').replace('/bin/sh', '/usr/bin/env sh'))
+  const first = cluster.master
+  await cluster.command(first, 'SET', 'key', 'kept')
+
+  const { write } = await failOverWithWaitingWrite(cluster)
+  expect(await write).toMatch(/Connection is closed/)
+  expect(await roleOf(cluster, first)).toBe('slave')
+  expect(await logOf(cluster.sentinels)).toContain(`repointed ${first.host}:${first.port}`)
+  const second = await successorOf(cluster, first)
+  await cluster.waitHealthy({ hurry: true })
+  expect(await cluster.command(second, 'INFO', 'stats')).toContain('sync_full:0')
+
+  await cluster.kill(second)
+  await cluster.start(second)
+  expect(await roleOf(cluster, second)).toBe('slave')
+  const third = await successorOf(cluster, second)
+  await cluster.waitHealthy({ hurry: true })
+
+  await cluster.stop(third)
+  expect(await third.log()).toContain('switched over to')
+  await cluster.start(third)
+  expect(await cluster.command(third, 'CONFIG', 'GET', 'replica-priority')).toEqual(['replica-priority', '100'])
+  for (const node of cluster.nodes)
+    await expect.poll(() => cluster.command(node, 'MGET', 'key', 'waiting'), SOON).toEqual(['kept', null])
+})

@@ -1,0 +1,84 @@
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, describe, expect, test } from 'vitest'
+import { copyScripts } from '../../../../e2e/src/drivers/local/server-scripts.js'
+import { SCRIPTS, SHELLS, shell } from './shells.js'
+
+const folder = mkdtempSync(join(tmpdir(), 'portable-'))
+const conf = join(folder, 'redis.conf')
+afterAll(() => rmSync(folder, { recursive: true }))
+
+test('examples/compose has the current scripts (npm run chart)', async () => {
+  const filesIn = (path: string) =>
+    readdirSync(path).map((name) => [
+      name,
+      statSync(join(path, name)).mode & 0o100,
+      readFileSync(join(path, name), 'utf8'),
+    ])
+  await copyScripts(SCRIPTS, join(folder, 'scripts'))
+  expect(filesIn(join(SCRIPTS, '../../../../../examples/compose/scripts'))).toEqual(filesIn(join(folder, 'scripts')))
+})
+
+test.each([
+  [{ REDIS_SENTINELS: '' }, 'set REDIS_SENTINELS'],
+  [{ REDIS_SENTINELS: '127.0.0.1:port' }, "contains '127.0.0.1:port'"],
+  [{ REDIS_SENTINELS: '127.0.0.1,127.0.0.1:26379' }, 'twice'],
+  [{}, "SWITCHMASTER_ADDRESS is ''"],
+  [{ SWITCHMASTER_CLI: '/missing' }, 'found no redis-cli'],
+])('the supervisor refuses %j', (variables, message) => {
+  writeFileSync(conf, '')
+  const env = {
+    PATH: process.env.PATH,
+    SWITCHMASTER_SERVER: 'false',
+    SWITCHMASTER_CLI: 'false',
+    REDIS_SENTINELS: '[::1]',
+    ...variables,
+  }
+  expect(spawnSync('sh', [`${SCRIPTS}supervise.sh`, conf], { env, encoding: 'utf8' })).toMatchObject({
+    status: 2,
+    stdout: expect.stringContaining(message),
+  })
+})
+
+describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('in %s', (_, command) => {
+  test.each([
+    [String.raw`"a \"b\" \\n \xc3\xa4"`, String.raw`a "b" \n ä`],
+    [String.raw`'it\'s'`, "it's"],
+    [String.raw`a "b" \n $(c) #d`, String.raw`a "b" \n $(c) #d`],
+  ])('the hook reads the password %s', (text, password) => {
+    writeFileSync(conf, `sentinel auth-pass ours old\n  SENTINEL auth-pass ours ${text}\r\nsentinel auth-pass other x`)
+    const script = `MASTER_NAME=ours; load_conf "${conf}"; conf_value auth-pass; printf %s "$REPLY"`
+    expect(shell(command, ['core', 'host'], script)).toBe(password)
+  })
+
+  test.each([
+    ['OK role:master master_replid:h master_repl_offset:99', 'paused'],
+    ['OK role:master master_replid:h master_repl_offset:100', 'ahead'],
+    ['NOPERM role:master master_replid:h master_repl_offset:99', 'master'],
+    ['OK role:master master_replid:other master_repl_offset:5', 'master'],
+    ['role:slave master_link_status:up master_replid:h master_repl_offset:9', 'linked'],
+    ['role:slave master_link_status:down master_replid:h master_repl_offset:99', 'unlinked'],
+    ['role:slave master_replid:h master_repl_offset:1000', 'ahead'],
+    ['role:slave master_replid:other master_repl_offset:1', 'unrelated'],
+    ['role:slave master_host:fd00::1 master_port:6379', 'follows'],
+    ['', 'silent'],
+  ])('a node that replies "%s" is %s', (reply, state) => {
+    const input = reply.replaceAll(' ', '\n')
+    expect(shell(command, ['core-failover'], 'compare_with_promoted fd00::1:6379 h 100', { input })).toBe(`${state}\n`)
+  })
+
+  test.each([
+    ['old paused,b linked,c silent', true],
+    ['old silent,b unlinked', true],
+    ['b linked', true],
+    ['old silent,b linked', false],
+    ['old ahead,b linked', false],
+    ['old paused,b master', false],
+    ['old unrelated,b linked', false],
+  ])('with %s, nodes are repointed before the announcement: %s', (nodes, isEarly) => {
+    const input = nodes.replaceAll(',', '\n')
+    expect(shell(command, ['core-failover'], 'early_obstacle old', { input }) === '').toBe(isEarly)
+  })
+})
