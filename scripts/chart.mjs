@@ -12,4 +12,10 @@ rmSync(fresh, { recursive: true, force: true })
 runQuietly('node', [join(root, 'packages/manifests/dist/cli/main.js'), 'render', '--chart', fresh], { env })
 rmSync(folder, { recursive: true, force: true })
 renameSync(fresh, folder)
-console.log('Wrote charts/switchmaster.')
+
+// Users copy examples/compose to their machines, so it has its own copy of the scripts too.
+const { copyScripts, shippedScripts } = await import('../packages/e2e/dist/drivers/local/server-scripts.js')
+const scripts = join(root, 'examples/compose/scripts')
+rmSync(scripts, { recursive: true, force: true })
+await copyScripts(shippedScripts(), scripts)
+console.log('Wrote charts/switchmaster and examples/compose/scripts.')

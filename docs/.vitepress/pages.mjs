@@ -50,6 +50,7 @@ export const SECTIONS = [
     title: 'Operations',
     pages: [
       guide('without-kubernetes', 'Without Kubernetes'),
+      guide('server-scripts', 'Server scripts'),
       guide('troubleshooting', 'Troubleshooting'),
       client('command-line', 'Command line'),
       client('doctor', 'Doctor'),

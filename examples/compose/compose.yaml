@@ -6,14 +6,17 @@ x-server: &server
   # This is the user of the Redis and Valkey images, which owns /data.
   user: "999"
   restart: unless-stopped
-  # A master waits up to 10 s for its replicas, and then saves its data.
+  # A master switches over before it stops, and then saves its data.
   stop_grace_period: 60s
   configs:
     - { source: redis.conf, target: /etc/redis/redis.conf }
     - { source: sentinel.conf, target: /etc/redis/sentinel.conf }
     - { source: configure.sh, target: /etc/redis/configure.sh }
 
-x-passwords: &passwords
+x-scripts: &scripts ./scripts:/etc/redis/scripts:ro
+
+x-cluster: &cluster
+  REDIS_SENTINELS: 172.28.79.20:26379,172.28.79.21:26379,172.28.79.22:26379
   REDIS_PASSWORD: ${REDIS_PASSWORD:?set it to the password of the data nodes}
   REDIS_SENTINEL_PASSWORD: ${REDIS_SENTINEL_PASSWORD:?set it to the password of the sentinels}
 
@@ -22,10 +25,7 @@ x-node: &node
   command:
     - sh
     - -c
-    - sh /etc/redis/configure.sh redis /data/redis.conf && exec docker-entrypoint.sh redis-server /data/redis.conf
-  environment: &environment
-    <<: *passwords
-    MASTER: 172.28.79.10 6379
+    - sh /etc/redis/configure.sh redis /data/redis.conf && exec sh /etc/redis/scripts/supervise.sh /data/redis.conf
 
 x-sentinel: &sentinel
   <<: *server
@@ -33,36 +33,41 @@ x-sentinel: &sentinel
     - sh
     - -c
     - sh /etc/redis/configure.sh sentinel /data/sentinel.conf && exec redis-server /data/sentinel.conf --sentinel
-  environment: *environment
+  environment:
+    <<: *cluster
+    MASTER: &master 172.28.79.10 6379
+    FAILOVER_HOOK: ${FAILOVER_HOOK:-true}
 
 # The addresses are fixed because the sentinels remember them. Host names would not do: Docker stops resolving the name
 # of a stopped container, and a slow lookup stalls a sentinel.
 services:
   redis-0:
     <<: *node
-    environment: *passwords
+    environment: { <<: *cluster, SWITCHMASTER_ADDRESS: 172.28.79.10 }
     networks: { default: { ipv4_address: 172.28.79.10 } }
-    volumes: [redis-0:/data]
+    volumes: [redis-0:/data, *scripts]
   redis-1:
     <<: *node
+    environment: { <<: *cluster, SWITCHMASTER_ADDRESS: 172.28.79.11, MASTER: *master }
     networks: { default: { ipv4_address: 172.28.79.11 } }
-    volumes: [redis-1:/data]
+    volumes: [redis-1:/data, *scripts]
   redis-2:
     <<: *node
+    environment: { <<: *cluster, SWITCHMASTER_ADDRESS: 172.28.79.12, MASTER: *master }
     networks: { default: { ipv4_address: 172.28.79.12 } }
-    volumes: [redis-2:/data]
+    volumes: [redis-2:/data, *scripts]
   sentinel-0:
     <<: *sentinel
     networks: { default: { ipv4_address: 172.28.79.20 } }
-    volumes: [sentinel-0:/data]
+    volumes: [sentinel-0:/data, *scripts]
   sentinel-1:
     <<: *sentinel
     networks: { default: { ipv4_address: 172.28.79.21 } }
-    volumes: [sentinel-1:/data]
+    volumes: [sentinel-1:/data, *scripts]
   sentinel-2:
     <<: *sentinel
     networks: { default: { ipv4_address: 172.28.79.22 } }
-    volumes: [sentinel-2:/data]
+    volumes: [sentinel-2:/data, *scripts]
 
 networks:
   default:

@@ -53,6 +53,7 @@ sentinel-prestop.sh: {{ .Files.Get "files/base/scripts/sentinel-prestop.sh" | to
 sentinel-start.sh: {{ .Files.Get "files/base/scripts/sentinel-start.sh" | toJson }}
 sentinel-state.sh: {{ .Files.Get "files/base/scripts/sentinel-state.sh" | toJson }}
 status.sh: {{ .Files.Get "files/base/scripts/status.sh" | toJson }}
+supervise.sh: {{ .Files.Get "files/base/scripts/supervise.sh" | toJson }}
 switchmaster.sh: {{ .Files.Get "files/base/scripts/switchmaster.sh" | toJson }}
 write-probe.sh: {{ .Files.Get "files/base/scripts/write-probe.sh" | toJson }}
 {{- end }}

@@ -135,9 +135,10 @@ named_master_and_epoch() {
     END { if (named != "") print named, lowest[named] }'
 }
 
-# sentinel_standing NAME: prints NAME fit|unfit leads|idle LINKED. A fit sentinel sees a quorum and is not in TILT mode. In TILT mode,
-# it would accept a failover and run it half a minute later, when all preparations have expired. LINKED is the number of replicas that
-# were connected to their master when the sentinel last polled them.
+# sentinel_standing NAME: prints NAME fit|unfit leads|idle LINKED REPLICA... A fit sentinel sees a quorum and is not in TILT mode. In
+# TILT mode, it would accept a failover and run it half a minute later, when all preparations have expired. The rest is from its last
+# poll: LINKED replicas were connected to their master, and each one that is not down is ADDRESS,PRIORITY,OFFSET,AGE-OF-POLL-MS.
+# The priority is 0 if this sentinel would not promote it.
 sentinel_standing() {
   printf '%s\n' "SENTINEL CKQUORUM $MASTER_NAME" "SENTINEL MASTER $MASTER_NAME" "SENTINEL REPLICAS $MASTER_NAME" 'INFO sentinel' |
     ask_sentinel "$1" | awk -v name="$1" '
@@ -145,8 +146,11 @@ sentinel_standing() {
       /^sentinel_tilt:0/ { calm = 1 }
       before == "flags" { reached = $0 == "slave"; if (/failover_in_progress/) leads = 1 }
       before == "master-link-status" && reached && $0 == "ok" { linked++ }
-      { before = $0 }
-      END { print name, (quorum && calm ? "fit" : "unfit"), (leads ? "leads" : "idle"), linked + 0 }'
+      before == "slave-repl-offset" && value["flags"] !~ /s_down/ {
+        replicas = replicas " " value["ip"] ":" value["port"] "," (reached ? value["slave-priority"] : 0) "," $0 "," value["info-refresh"]
+      }
+      { value[before] = $0; before = $0 }
+      END { print name, (quorum && calm ? "fit" : "unfit"), (leads ? "leads" : "idle"), (linked + 0) replicas }'
 }
 
 # pick_sentinel: prints the name of the first sentinel that can run a failover.

@@ -19,6 +19,10 @@ repoint() {
   esac
 }
 
+# await_departures: gives the announcement of a new master the time to reach every sentinel, and the clients that follow them the
+# time to leave. A client that is disconnected with a write in flight cannot tell whether it was executed.
+await_departures() { sleep 0.3; }
+
 # disconnect_clients ASK...: makes the clients of a replaced master look for the new one. Sentinel does this only for a server that
 # it demotes itself, and a client that treats READONLY like any other error would stay for ever.
 disconnect_clients() { printf '%s\n' 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' | "$@" >/dev/null; }
@@ -68,6 +72,7 @@ early_obstacle() {
 # repoint_all NEW-ADDRESS: reads the same lines, and repoints the nodes that lose no data by it. The others are left to Sentinel.
 repoint_all() (
   while read -r address state; do
+    [ "$state" != ahead ] || log "WARNING: $address has data that $1 lacks, which Sentinel will discard"
     case $state in paused | linked | unlinked) ;; *) continue ;; esac
     if repoint "$1" ask_node "$address"; then log "repointed $address to $1"; else log "WARNING: could not repoint $address"; fi &
   done

@@ -86,6 +86,7 @@ decide() {
       # The sentinels promote an empty replica like any other. A pod without data does not know how long it was away.
       if (link == "down" && (blank || uptime > away + 1)) outlived = outlived " " name
       if (role == "master") promoted = promoted " " name
+      if (its_master == address) follows_me[peer]
       if (link == "up" && its_master == address) linked = linked " " name
     }
     # The facts of the sentinels come first, so it is known here whether one of them reaches the peer.
@@ -114,6 +115,8 @@ decide() {
         print "wait the sentinels report", named, "as master, but its Service now has a different port: restart the sentinels"
         exit
       }
+      # This node was promoted just before it stopped. The two would replicate from each other.
+      if (named in follows_me && waited < yield_for) { print "wait the sentinels still report", named, "as master, which replicates from this pod"; exit }
       # If the master is gone, a node that its peers refuse must not be available for promotion.
       if (named != address && strangers != "" && !(named in served)) { print "wait refused by" strangers why; exit }
       # All nodes have stopped, and the master stopped last. A node that listens before the master is back could be promoted.
@@ -163,12 +166,24 @@ decide() {
 
 # request_failover REASON: sends one request. Further calls do nothing until that request has had its time.
 request_failover() {
-  local deadline choice
   log_once "REQUESTING FAILOVER: $1"
+  request_when_safe 0
+}
+
+# report_crash: requests a failover if the server that has just exited was the master of a running replica. Clients are waiting, so
+# this skips the survey that a start needs.
+report_crash() {
+  log "the server exited with code $server_exit_code"
+  request_when_safe 1
+}
+
+# request_when_safe ONLY-WITH-REPLICAS
+request_when_safe() {
+  local deadline choice
   may_request_failover || return 0
-  # Sentinels ask each replica once a second.
+  # After this time, the sentinels are about to hold their own election.
   deadline=$(($(date +%s) + 2))
-  while choice=$(gather standings | choose_failover_sentinel) && [ "$choice" = too-early ] && [ "$(date +%s)" -le "$deadline" ]; do sleep 0.05; done
+  while choice=$(failover_facts | choose_failover_sentinel "$1") && [ "$choice" = too-early ] && [ "$(date +%s)" -le "$deadline" ]; do sleep 0.05; done
   case $choice in
     nobody) log_once 'WAITING: no sentinel can run a failover (no quorum, or TILT mode)' ;;
     under-way) delay_next_request 2 ;;
@@ -176,17 +191,62 @@ request_failover() {
   esac
 }
 
-# choose_failover_sentinel: reads the sentinels' standings and prints one of:
+# failover_facts: prints "offset ADDRESS up|down|never OFFSET PRIORITY" for each replica of this node that replies, and then the
+# sentinels' standings.
+failover_facts() (
+  local standings own word address asked=''
+  own=$(address_of "$SELF")
+  standings=$(gather standings)
+  for word in $standings; do
+    address=${word%%,*}
+    case " $word $own $asked " in *" $address "*) continue ;; esac
+    asked="$asked $address"
+    replication_of "$address" | awk -v address="$address" -v self="$own" '
+      { sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }
+      END {
+        link = info["master_link_down_since_seconds"] == -1 ? "never" : info["master_link_status"]
+        if (info["master_host"] ":" info["master_port"] == self) print "offset", address, link, info["slave_repl_offset"], info["slave_priority"]
+      }' &
+  done
+  wait
+  echo "$standings"
+)
+
+# choose_failover_sentinel [ONLY-WITH-REPLICAS]: reads failover_facts and prints one of:
 #   ask NAME
-#   under-way   A sentinel leads a failover, and a request to another one would begin a second.
-#   too-early   A sentinel chooses by the offsets that it saw last, and those from before the master's end do not show who has most.
+#   under-way    A sentinel leads a failover, and a request to another one would begin a second.
+#   too-early    No sentinel is sure to choose the replica with the most data. It chooses by the offsets that it saw last.
+#   no-replicas  Only with the argument 1: no running replica has replicated from this node.
 #   nobody
 choose_failover_sentinel() {
-  awk '
+  awk -v only_with_replicas="${1:-0}" '
+    function is_sure(i, field, address, has_best, sees_best, has_other, misleads) {
+      for (i = 5; i <= NF; i++) {
+        split($i, field, ","); address = field[1]; priority = field[2] + 0; seen = field[3] + 0; age = field[4] + 0
+        if (!priority) continue
+        if (address in offset && offset[address] == most) {
+          has_best = 1
+          # A failover begins by repeating every poll that is older than a second.
+          if (seen == most || age > 1000) sees_best = 1
+        } else {
+          has_other = 1
+          if (!(address in offset) || seen >= most) misleads = 1
+        }
+      }
+      if (most && !has_best) return 0
+      # Without a linked replica, all polls are from after the end of the master, and waiting would change nothing.
+      return linked == 0 || (has_best && (!has_other || (sees_best && !misleads)))
+    }
+    $1 == "offset" {
+      link = $3; eligible = $5 > 0
+      if (link != "never") has_replicas = 1
+      if (link == "down" && eligible) { offset[$2] = $4 + 0; if ($4 + 0 > most) most = $4 + 0 }
+      next
+    }
     { sentinel = $1; fitness = $2; activity = $3; linked = $4 }
     activity == "leads" { led = 1 }
-    fitness == "fit" { fit = 1; if (linked == 0 && name == "") name = sentinel }
-    END { print (led ? "under-way" : name != "" ? "ask " name : fit ? "too-early" : "nobody") }'
+    fitness == "fit" { fit = 1; if (name == "" && is_sure()) name = sentinel }
+    END { print (only_with_replicas && !has_replicas ? "no-replicas" : led ? "under-way" : name != "" ? "ask " name : fit ? "too-early" : "nobody") }'
 }
 
 # send_failover_request SENTINEL-NAME
@@ -221,12 +281,12 @@ delay_next_request() { echo $(($(date +%s) + $1)) >"$RUN_DIR/ask-again-at"; }
 # The server is a child of this shell, which is therefore the first to know of a crash. A restart from outside takes a second or two,
 # and up to five minutes after repeated crashes.
 
-# start_server CONF-FILE: sets server_pid, and passes SIGTERM and SIGINT on to the server.
+# start_server CONF-FILE [OPTION...]: sets server_pid, and passes SIGTERM and SIGINT on to the server.
 start_server() {
   server_pid='' server_stopping=''
   trap 'server_stopping=yes; kill $server_pid 2>/dev/null' TERM INT
   # shellcheck disable=SC2086 # one word or none
-  $ENTRYPOINT "$SERVER" "$1" &
+  $ENTRYPOINT "$SERVER" "$@" &
   server_pid=$!
   [ -z "$server_stopping" ] || kill "$server_pid"
 }

@@ -4,6 +4,8 @@
 # A plain SENTINEL FAILOVER tells the old master last, and the writes that it accepts until then are lost. A switchover pauses the
 # writes, waits until the replicas have them all, requests the failover, and demotes the old master before it lifts the pause.
 
+. "$SCRIPTS/core-failover.sh"
+
 switch_old=''           # The name of the old master.
 switch_old_info=''      # Its latest INFO replication.
 switch_position=''      # Its REPLICATION-ID OFFSET under the pause.
@@ -81,6 +83,8 @@ switch_over() {
   [ "$result" = 0 ] || return 1
   # The sentinels must report the new master to clients before the old one stops.
   retry_step 70 9 new_master_is_announced || log "the sentinels have not announced $switch_new yet"
+  await_departures
+  disconnect_clients ask_old_master
   if [ -n "$switch_pause_lapsed" ]; then
     log "WARNING: $switch_new is master, but the write pause on $switch_old may have expired before its demotion: writes accepted in between are lost"
     return 1
@@ -293,7 +297,7 @@ hidden_replica_obstacle() {
 extend_pause() {
   local requested_at
   requested_at=$(date +%s)
-  switch_pause_reply=$(ask_old_master CLIENT PAUSE 10000 WRITE)
+  switch_pause_reply=$(pause_writes 10000 ask_old_master)
   [ "$switch_pause_reply" = OK ] || return 1
   pause_lasts 0 || switch_pause_lapsed=yes
   switch_paused_at=$requested_at
@@ -372,10 +376,8 @@ failover_is_abandoned() {
 
 # demote_old_master: makes it a replica of the new one. Succeeds if it confirms that, and otherwise extends the pause.
 demote_old_master() {
-  case $(ask_old_master REPLICAOF "${switch_new%:*}" "${switch_new##*:}") in
-    OK*) pause_lasts 0 || switch_pause_lapsed=yes ;;
-    *) extend_pause && false ;;
-  esac
+  repoint "$switch_new" ask_old_master || { extend_pause; return 1; }
+  pause_lasts 0 || switch_pause_lapsed=yes
 }
 
 # new_master_is_announced: succeeds if a majority of the sentinels reports it. The leader of the failover is the last to do so.

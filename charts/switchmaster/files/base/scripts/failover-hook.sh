@@ -18,9 +18,9 @@ STANDBY_DELAY_SECONDS=1.6
 # The leader repoints early only at the beginning of the time for which the others stand by.
 EARLY_SECONDS=4
 STANDBY_SECONDS=12
-MAX_PAUSE_MS=2000
-# Switchmaster clients leave a paused master by themselves within this time, in a way that lets them retry their writes safely.
-CLIENT_GRACE_SECONDS=0.6
+MAX_PAUSE_MS=2500
+# Earlier releases of the client take 0.5 s to leave a paused master. This adds to await_departures.
+CLIENT_GRACE_SECONDS=0.3
 # The ACL that Redis documents for Sentinel's user grants the command by this name only.
 REPLICAOF_COMMAND=SLAVEOF
 
@@ -33,11 +33,8 @@ view_master='' view_epoch=0 view_flags='' view_others=0 view_replicas='' view_se
 # set_up: loads the libraries and the sentinel's configuration. Sentinel logs exit code 2 and does not retry.
 set_up() {
   LOG_NAME="hook for $MASTER_NAME"
-  # shellcheck source=core.sh
   . "$SCRIPTS/core.sh"
-  # shellcheck source=host.sh
   . "$SCRIPTS/host.sh"
-  # shellcheck source=core-failover.sh
   . "$SCRIPTS/core-failover.sh"
   find_conf || { log "ERROR: cannot find this sentinel's configuration file. Set SWITCHMASTER_SENTINEL_CONF in its environment"; exit 2; }
   if conf_value logfile && [ -w "$REPLY" ]; then exec >>"$REPLY" 2>&1; fi
@@ -244,8 +241,7 @@ finish() {
     is_before "$deadline" || return
     echo "$nodes" | repoint_all "$new_master"
   fi
-  # The clients may ask any sentinel, and the news takes one of Sentinel's ticks to reach them all.
-  sleep 0.1
+  await_departures
   [ -n "$role" ] && is_before "$deadline" || return
   if has_clients_older_than "$1"; then
     disconnect_clients ask_node "$old_master"

@@ -61,6 +61,7 @@ host_node_user='' host_node_password='' host_sentinel_user='' host_sentinel_pass
 host_address='' host_tls='' host_ca_file='' host_ca_dir='' host_cert_file='' host_key_file=''
 
 # use_conf DEFAULT-PORT: takes the local server's address and its TLS files from the loaded configuration.
+# shellcheck disable=SC2034 # the entry points use host_address
 use_conf() {
   local host
   conf_value bind '*'

@@ -54,12 +54,7 @@ run_server() {
     sleep 1
   done &
   await_server_exit
-  if server_has_crashed; then
-    log "the server exited with code $server_exit_code"
-    reset_startup_timers
-    update_verdict
-    case $bootstrap_verdict in yield\ *) request_failover "${bootstrap_verdict#yield }" ;; esac
-  fi
+  ! server_has_crashed || report_crash
   exit "$server_exit_code"
 }
 

@@ -1,0 +1,80 @@
+# shellcheck shell=sh
+# The steps that move writes from one master to the next. The failover hook and the switchover share them.
+# ASK... is a command that sends its arguments, or else its input, to one server. An example is `ask_node 10.0.0.1:6379`.
+
+# pause_writes MILLISECONDS ASK...: prints the reply. A pause expires by itself, and never shortens an earlier one.
+pause_writes() {
+  local milliseconds="$1"
+  shift
+  "$@" CLIENT PAUSE "$milliseconds" WRITE
+}
+
+# repoint MASTER-ADDRESS ASK...: makes the server a replica, also after its next restart. Succeeds if it confirms that.
+repoint() {
+  local master="$1"
+  shift
+  case $(printf '%s\n' "${REPLICAOF_COMMAND:-REPLICAOF} ${master%:*} ${master##*:}" 'CONFIG REWRITE' | "$@") in
+    OK*) ;;
+    *) return 1 ;;
+  esac
+}
+
+# await_departures: gives the announcement of a new master the time to reach every sentinel, and the clients that follow them the
+# time to leave. A client that is disconnected with a write in flight cannot tell whether it was executed.
+await_departures() { sleep 0.3; }
+
+# disconnect_clients ASK...: makes the clients of a replaced master look for the new one. Sentinel does this only for a server that
+# it demotes itself, and a client that treats READONLY like any other error would stay for ever.
+disconnect_clients() { printf '%s\n' 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' | "$@" >/dev/null; }
+
+# compare_with_promoted NEW-ADDRESS HISTORY-ID END-OFFSET: reads a node's INFO replication, behind the reply to a pause if there
+# was one. The promoted node has the old master's history below END-OFFSET. Prints one of:
+#   follows    it already replicates from the promoted node
+#   paused     it is the old master, accepts no writes, and has nothing that the promoted node lacks
+#   linked     it is a replica that has nothing more either, and is still connected to the old master
+#   unlinked   the same, without a connection
+#   ahead      it has data that the promoted node lacks
+#   master     it is a master that may be accepting writes
+#   unrelated  it is a replica with another history, or none
+#   silent
+compare_with_promoted() {
+  awk -v new="$1" -v history="$2" -v end="$3" '
+    NR == 1 { paused = $0 == "OK" }
+    { sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }
+    END {
+      related = info["master_replid"] == history
+      if (info["role"] == "") print "silent"
+      else if (info["master_host"] ":" info["master_port"] == new) print "follows"
+      else if (related && info["master_repl_offset"] + 0 >= end + 0) print "ahead"
+      else if (info["role"] == "master") print (related && paused ? "paused" : "master")
+      else if (!related) print "unrelated"
+      else print (info["master_link_status"] == "up" ? "linked" : "unlinked")
+    }'
+}
+
+# early_obstacle OLD-ADDRESS: reads "ADDRESS STATE" lines (compare_with_promoted), without the nodes that Sentinel has marked down.
+# Prints why no node may be repointed before Sentinel has announced the promotion, if there is a reason. Until then a failover can
+# still be reversed, which would save whatever the promoted node lacks.
+early_obstacle() {
+  awk -v old="$1" '
+    { address = $1; state = $2 }
+    state == "ahead" { obstacle = address " has writes that the promoted node lacks" }
+    state == "master" { obstacle = address " may be accepting writes" }
+    state == "linked" { linked = 1 }
+    address == old { old_state = state }
+    END {
+      if (old_state == "silent" && linked) obstacle = old " does not reply, but still has replicas"
+      if (old_state == "unrelated") obstacle = old " replicates from another master"
+      if (obstacle != "") print obstacle
+    }'
+}
+
+# repoint_all NEW-ADDRESS: reads the same lines, and repoints the nodes that lose no data by it. The others are left to Sentinel.
+repoint_all() (
+  while read -r address state; do
+    [ "$state" != ahead ] || log "WARNING: $address has data that $1 lacks, which Sentinel will discard"
+    case $state in paused | linked | unlinked) ;; *) continue ;; esac
+    if repoint "$1" ask_node "$address"; then log "repointed $address to $1"; else log "WARNING: could not repoint $address"; fi &
+  done
+  wait
+)

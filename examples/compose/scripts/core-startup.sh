@@ -1,0 +1,303 @@
+# shellcheck shell=sh
+# Starts a Redis node safely: decides its role, requests a failover if it must not return as master, and runs the server.
+# Needs core-discovery.sh and core-data.sh.
+
+# How long a named master gives the sentinels to promote a peer that kept running.
+startup_yield_seconds=0
+# How long silent nodes are awaited before the replies of the others are enough.
+startup_await_seconds=0
+# Since when the sentinels have reported a master, and since when the data has been without one, as Unix times.
+startup_named_since=0 startup_away_since=0
+# The server's process, its exit code, and whether a signal has asked it to stop.
+server_pid='' server_exit_code=0 server_stopping=''
+
+# --- The decision ---
+
+# reset_startup_timers: records that no server runs from now on.
+reset_startup_timers() {
+  startup_yield_seconds=$(setting yield-seconds $((DOWN_AFTER_MS / 1000 + 10)))
+  startup_await_seconds=$(setting await-seconds 60)
+  startup_named_since=$(date +%s)
+  startup_away_since=$((startup_named_since - $(seconds_away)))
+}
+
+# self_facts: prints what this node knows without asking:
+#   self NAME ADDRESS data|damaged|blank SECONDS-SINCE-IT-WAS-LAST-ALIVE SECONDS-SINCE-A-MASTER-IS-NAMED
+#   outlived ADDRESS    the master that this node has seen fail, if any
+#   limits SENTINELS NODES SECONDS-TO-YIELD SECONDS-TO-AWAIT-ABSENT-NODES
+#   spare NAME          for each node beyond the configured number
+self_facts() {
+  local data now name
+  if ! has_data; then
+    data=blank
+  elif is_damaged; then
+    data=damaged
+  else
+    data=data
+  fi
+  now=$(date +%s)
+  echo "self $SELF $(address_of "$SELF") $data $((now - startup_away_since)) $((now - startup_named_since))"
+  [ ! -f "$STATE_DIR/outlived" ] || echo "outlived $(cat "$STATE_DIR/outlived")"
+  echo "limits $SENTINELS $REPLICAS $startup_yield_seconds $startup_await_seconds"
+  for name in $(redis_names); do ! is_spare "$name" || echo "spare $name"; done
+}
+
+# verdict_of FACTS: prints the verdict for the facts of the other servers.
+verdict_of() { { self_facts; echo "$1"; } | decide; }
+
+# decide: reads facts and prints one verdict, without side effects. It expects self_facts, then the sentinels' facts, and then, once
+# the other nodes were asked, the line "asked peers" and their facts. A node that waits may be listed as "board NAME ADDRESS data|blank".
+#   board REASON     No majority of the sentinels reports a master. Do not listen, and show them what this node has.
+#   peers REASON     Ask the other nodes first.
+#   follow ADDRESS   Start as its replica, which is eligible for promotion once it is in sync.
+#   inherit ADDRESS  Start as the replica of a master that is gone, eligible at once, because no reachable node has more data.
+#   serve REASON     Start as master.
+#   yield REASON     This node is named as master and must not be it. Do not listen, and request a failover.
+#   wait REASON      Do not listen, and ask again.
+# A majority of the sentinels decides. A node never appoints itself, and silence never counts as a reply. A node that a running peer
+# refuses must wait: nobody could replicate what it accepted as master, and it could not replicate either.
+decide() {
+  awk '
+    # The configured number may lag behind a scaling. A spare node can prove that there is data, but not that there is none.
+    function counts(name) { return !(name in spare) }
+    function reason() { sub(/^.* refuses /, ""); return " (" $0 ")" }
+    function host(address) { sub(/:[0-9]+$/, "", address); return address }
+    function heard(name) { if (counts(name) && !(name in answered)) { answered[name] = 1; seen++ } }
+    { kind = $1; name = $2; state = kind == "sentinel" ? $3 : $4 }
+    kind == "self" { me = name; address = $3; known[address]; hosts[host(address)]; blank = state != "data"; damaged = state == "damaged"; away = $5; waited = $6 }
+    kind == "spare" { spare[name] }
+    kind == "asked" { asked = 1 }
+    kind == "outlived" { gone = $2 }
+    kind == "limits" { sentinels = $2; pods = $3; yield_for = $4; await_for = $5 }
+    kind == "sentinel" && state == "names" {
+      reported = $4; epoch = $5 + 0
+      answers++
+      if (answers == 1 || epoch > newest) { newest = epoch; split("", votes) }
+      if (epoch == newest) votes[reported]++
+    }
+    kind == "replica" { peer = $2; link = $3; if (link == "up") reached[peer] }
+    kind == "redis" { peer = $3; known[peer]; hosts[host(peer)] }
+    kind == "redis" && state == "serves" {
+      role = $5; keys = $6; uptime = $7; link = $8; its_master = $9
+      served[peer]
+      if (link != "never") { witness = name; if (keys > 0) richer = name }
+      heard(name)
+      if (keys > 0) rich = rich " " name
+      # The sentinels promote an empty replica like any other. A pod without data does not know how long it was away.
+      if (link == "down" && (blank || uptime > away + 1)) outlived = outlived " " name
+      if (role == "master") promoted = promoted " " name
+      if (its_master == address) follows_me[peer]
+      if (link == "up" && its_master == address) linked = linked " " name
+    }
+    # The facts of the sentinels come first, so it is known here whether one of them reaches the peer.
+    kind == "redis" && state == "silent" { silent = silent " " name; if (peer in reached && $NF != "proxy") slow = 1 }
+    kind == "sentinel" && state == "refuses" { closed = closed " " name; why = reason() }
+    kind == "redis" && state == "refuses" { strangers = strangers " " name; why = reason() }
+    # A peer that does not listen yet shows on its board what it has.
+    kind == "board" && name != me && (state == "data" || state == "blank") {
+      heard(name)
+      if (state == "data") rich = rich " " name
+    }
+    END {
+      if (answers < int(sentinels / 2) + 1) {
+        print "board only", answers + 0, "of", sentinels, "sentinels report a master" (closed == "" ? "" : "; refused by" closed why)
+        exit
+      }
+      for (candidate in votes) { candidates++; if (votes[candidate] > most) { most = votes[candidate]; named = candidate } }
+      # The sentinels must agree within an epoch. Only a failover, which raises the epoch, resolves a disagreement.
+      if (candidates > 1 && most < int(sentinels / 2) + 1) {
+        print "wait the sentinels report different masters at epoch", newest
+        exit
+      }
+      if (!asked) { print "peers", named, "named at epoch", newest; exit }
+      # The ports have changed since the sentinels started, so the master looks dead to them.
+      if (!(named in known) && host(named) in hosts) {
+        print "wait the sentinels report", named, "as master, but its Service now has a different port: restart the sentinels"
+        exit
+      }
+      # This node was promoted just before it stopped. The two would replicate from each other.
+      if (named in follows_me && waited < yield_for) { print "wait the sentinels still report", named, "as master, which replicates from this pod"; exit }
+      # If the master is gone, a node that its peers refuse must not be available for promotion.
+      if (named != address && strangers != "" && !(named in served)) { print "wait refused by" strangers why; exit }
+      # All nodes have stopped, and the master stopped last. A node that listens before the master is back could be promoted.
+      if (named != address && !blank && !(named in served) && witness == "" && gone != named && waited < await_for) {
+        print "wait the master", named, "is unreachable and may have the newest data"
+        exit
+      }
+      # A resync replaces damaged files. Without a master they may be the only copy, so an operator has to look at them.
+      if (named != address && damaged && !(named in served)) {
+        print "wait the data files of this pod cannot be loaded, and the master", named, "is unreachable for a full resync"
+        exit
+      }
+      # The data of a starting node is as old as its last stop, and the sentinels cannot see that.
+      if (named != address) {
+        surpassed = (named in served) || (richer != "" && gone != named)
+        print (blank || surpassed ? "follow" : "inherit"), named
+        exit
+      }
+      if (strangers != "") { print "wait this pod is the elected master, but is refused by" strangers why; exit }
+      # A replica is master a second before the sentinels say so.
+      if (promoted != "" && waited < yield_for) { print "wait the sentinels still report this pod as master, but" promoted " has already been promoted"; exit }
+
+      present = seen + counts(me)
+      majority = int(pods / 2) + 1
+      lack = damaged ? "the data files of this pod cannot be loaded" : "this pod is empty"
+      if (blank && rich != "") { print "yield", lack ", and there is data in" rich; exit }
+      if (damaged) { print "wait", lack ", and no reachable pod has data"; exit }
+      # The previous process at this address has not ended yet.
+      if (linked != "" && waited < yield_for) { print "wait replicas are still connected to the previous process of this pod:" linked; exit }
+      # Replicas that kept running may have a newer history than this disk, so one of them should be promoted.
+      if (outlived != "" && waited < yield_for) { print "yield newer data may exist on" outlived; exit }
+      if (blank) {
+        if (present >= pods) print "serve elected by the sentinels, and all", pods, "pods are empty"
+        else if (present >= majority && waited >= await_for) print "serve elected by the sentinels, and all", present, "reachable pods are empty"
+        else print "wait this pod is empty, and only", present, "of", pods, "pods have reported their state"
+        exit
+      }
+      # Silence may be a dead connection or an overloaded machine, so ask three times over new connections. A peer that a
+      # sentinel still reaches is slow and not gone, and gets as long as one that is known to have newer data.
+      if (silent != "" && waited < (slow ? yield_for : 3)) { print "wait no reply yet from" silent ", which may have newer data"; exit }
+      print "serve elected by the sentinels, and " (outlived == "" ? "no reachable pod has newer data" : "no replica was promoted within " waited " s")
+    }'
+}
+
+# --- Requesting a failover ---
+# A named master that must not return asks for the failover that the sentinels would begin only after down-after.
+
+# request_failover REASON: sends one request. Further calls do nothing until that request has had its time.
+request_failover() {
+  log_once "REQUESTING FAILOVER: $1"
+  request_when_safe 0
+}
+
+# report_crash: requests a failover if the server that has just exited was the master of a running replica. Clients are waiting, so
+# this skips the survey that a start needs.
+report_crash() {
+  log "the server exited with code $server_exit_code"
+  request_when_safe 1
+}
+
+# request_when_safe ONLY-WITH-REPLICAS
+request_when_safe() {
+  local deadline choice
+  may_request_failover || return 0
+  # After this time, the sentinels are about to hold their own election.
+  deadline=$(($(date +%s) + 2))
+  while choice=$(failover_facts | choose_failover_sentinel "$1") && [ "$choice" = too-early ] && [ "$(date +%s)" -le "$deadline" ]; do sleep 0.05; done
+  case $choice in
+    nobody) log_once 'WAITING: no sentinel can run a failover (no quorum, or TILT mode)' ;;
+    under-way) delay_next_request 2 ;;
+    ask\ *) send_failover_request "${choice#ask }" ;;
+  esac
+}
+
+# failover_facts: prints "offset ADDRESS up|down|never OFFSET PRIORITY" for each replica of this node that replies, and then the
+# sentinels' standings.
+failover_facts() (
+  local standings own word address asked=''
+  own=$(address_of "$SELF")
+  standings=$(gather standings)
+  for word in $standings; do
+    address=${word%%,*}
+    case " $word $own $asked " in *" $address "*) continue ;; esac
+    asked="$asked $address"
+    replication_of "$address" | awk -v address="$address" -v self="$own" '
+      { sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }
+      END {
+        link = info["master_link_down_since_seconds"] == -1 ? "never" : info["master_link_status"]
+        if (info["master_host"] ":" info["master_port"] == self) print "offset", address, link, info["slave_repl_offset"], info["slave_priority"]
+      }' &
+  done
+  wait
+  echo "$standings"
+)
+
+# choose_failover_sentinel [ONLY-WITH-REPLICAS]: reads failover_facts and prints one of:
+#   ask NAME
+#   under-way    A sentinel leads a failover, and a request to another one would begin a second.
+#   too-early    No sentinel is sure to choose the replica with the most data. It chooses by the offsets that it saw last.
+#   no-replicas  Only with the argument 1: no running replica has replicated from this node.
+#   nobody
+choose_failover_sentinel() {
+  awk -v only_with_replicas="${1:-0}" '
+    function is_sure(i, field, address, has_best, sees_best, has_other, misleads) {
+      for (i = 5; i <= NF; i++) {
+        split($i, field, ","); address = field[1]; priority = field[2] + 0; seen = field[3] + 0; age = field[4] + 0
+        if (!priority) continue
+        if (address in offset && offset[address] == most) {
+          has_best = 1
+          # A failover begins by repeating every poll that is older than a second.
+          if (seen == most || age > 1000) sees_best = 1
+        } else {
+          has_other = 1
+          if (!(address in offset) || seen >= most) misleads = 1
+        }
+      }
+      if (most && !has_best) return 0
+      # Without a linked replica, all polls are from after the end of the master, and waiting would change nothing.
+      return linked == 0 || (has_best && (!has_other || (sees_best && !misleads)))
+    }
+    $1 == "offset" {
+      link = $3; eligible = $5 > 0
+      if (link != "never") has_replicas = 1
+      if (link == "down" && eligible) { offset[$2] = $4 + 0; if ($4 + 0 > most) most = $4 + 0 }
+      next
+    }
+    { sentinel = $1; fitness = $2; activity = $3; linked = $4 }
+    activity == "leads" { led = 1 }
+    fitness == "fit" { fit = 1; if (name == "" && is_sure()) name = sentinel }
+    END { print (only_with_replicas && !has_replicas ? "no-replicas" : led ? "under-way" : name != "" ? "ask " name : fit ? "too-early" : "nobody") }'
+}
+
+# send_failover_request SENTINEL-NAME
+send_failover_request() {
+  local answer
+  # If a server was silent, the replies of the others are seconds old by now.
+  ask_sentinel "$1" SENTINEL MASTER "$MASTER_NAME" | no_election_is_near "$(address_of "$SELF")" || return 0
+  answer=$(ask_sentinel "$1" SENTINEL FAILOVER "$MASTER_NAME")
+  log "asked $1 for a failover: ${answer:-no reply}"
+  case $answer in
+    OK | *INPROG*) delay_next_request 5 ;;
+    *) delay_next_request 1 ;;
+  esac
+}
+
+# no_election_is_near ADDRESS: reads SENTINEL MASTER. Succeeds if it still names this address, and the sentinels are neither about to
+# hold an election nor holding one. They hear of a requested failover only after its promotion, a second later.
+no_election_is_near() {
+  awk -v address="$1" '
+    { value[before] = $0; before = $0 }
+    END {
+      down_for = value["last-ping-sent"] - value["down-after-milliseconds"]
+      exit !(value["ip"] ":" value["port"] == address && (down_for < -1000 || down_for > 3000))
+    }'
+}
+
+# The time of the next request is in a file, so that it survives a restart of this script.
+may_request_failover() { read_line "$RUN_DIR/ask-again-at" && [ "$(date +%s)" -ge "${REPLY:-0}" ]; }
+delay_next_request() { echo $(($(date +%s) + $1)) >"$RUN_DIR/ask-again-at"; }
+
+# --- Running the server ---
+# The server is a child of this shell, which is therefore the first to know of a crash. A restart from outside takes a second or two,
+# and up to five minutes after repeated crashes.
+
+# start_server CONF-FILE [OPTION...]: sets server_pid, and passes SIGTERM and SIGINT on to the server.
+start_server() {
+  server_pid='' server_stopping=''
+  trap 'server_stopping=yes; kill $server_pid 2>/dev/null' TERM INT
+  # shellcheck disable=SC2086 # one word or none
+  $ENTRYPOINT "$SERVER" "$@" &
+  server_pid=$!
+  [ -z "$server_stopping" ] || kill "$server_pid"
+}
+
+# await_server_exit: sets server_exit_code. A signal interrupts wait while the server is still shutting down, hence the loop.
+await_server_exit() {
+  while :; do
+    wait "$server_pid"
+    server_exit_code=$?
+    kill -0 "$server_pid" 2>/dev/null || break
+  done
+}
+
+server_has_crashed() { [ "$server_exit_code" != 0 ] && [ -z "$server_stopping" ]; }

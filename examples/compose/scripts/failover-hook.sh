@@ -1,0 +1,309 @@
+#!/bin/sh
+# Sentinel's notification script for fast and lossless failovers. Install it on every sentinel:
+#
+#   sentinel notification-script mymaster /path/to/failover-hook.sh
+#
+# Sentinel chooses and promotes the new master, but notices the promotion only up to a second later. In between:
+#   - The leader's hook pauses the old master, repoints the other nodes, and then releases the old master's clients.
+#   - The other sentinels' hooks stand by, and complete the failover if the leader or its hook dies.
+# Any run may be late, repeated or killed. So it acts on what the servers report, never promotes a node, never repoints one that
+# would lose data, and never unpauses a master: its own pause expires, and a longer one belongs to a switchover.
+set -u
+SCRIPTS=${0%/*}
+[ "$SCRIPTS" != "$0" ] || SCRIPTS=.
+
+STANDBY_TAG=switchmaster-failover
+# A healthy leader has announced the promotion and released the clients by this time.
+STANDBY_DELAY_SECONDS=1.6
+# The leader repoints early only at the beginning of the time for which the others stand by.
+EARLY_SECONDS=4
+STANDBY_SECONDS=12
+MAX_PAUSE_MS=2500
+# Earlier releases of the client take 0.5 s to leave a paused master. This adds to await_departures.
+CLIENT_GRACE_SECONDS=0.3
+# The ACL that Redis documents for Sentinel's user grants the command by this name only.
+REPLICAOF_COMMAND=SLAVEOF
+
+# The failover that this run is about.
+MASTER_NAME='' old_master='' new_master='' failover_epoch='' pause_ms=$MAX_PAUSE_MS
+
+# The local sentinel's view (read_view). The lists leave out the servers that it has marked down.
+view_master='' view_epoch=0 view_flags='' view_others=0 view_replicas='' view_sentinels='' view_sender=''
+
+# set_up: loads the libraries and the sentinel's configuration. Sentinel logs exit code 2 and does not retry.
+set_up() {
+  LOG_NAME="hook for $MASTER_NAME"
+  . "$SCRIPTS/core.sh"
+  . "$SCRIPTS/host.sh"
+  . "$SCRIPTS/core-failover.sh"
+  find_conf || { log "ERROR: cannot find this sentinel's configuration file. Set SWITCHMASTER_SENTINEL_CONF in its environment"; exit 2; }
+  if conf_value logfile && [ -w "$REPLY" ]; then exec >>"$REPLY" 2>&1; fi
+  [ -n "$CLI" ] || { log 'ERROR: neither redis-cli nor valkey-cli is on the PATH. Set SWITCHMASTER_CLI'; exit 2; }
+  conf_value auth-user && host_node_user=$REPLY
+  conf_value auth-pass && host_node_password=$REPLY
+  conf_value sentinel-user && host_sentinel_user=$REPLY
+  conf_value sentinel-pass || conf_value requirepass
+  host_sentinel_password=$REPLY
+  # A pause also blocks the sentinels' connections, so one as long as down-after would start another failover.
+  conf_value down-after-milliseconds 30000
+  pause_ms=$((REPLY * 9 / 10 < MAX_PAUSE_MS ? REPLY * 9 / 10 : MAX_PAUSE_MS))
+}
+
+# find_conf: loads the file of the sentinel that runs this script. Its process title has replaced that path, but shows its port.
+find_conf() {
+  local file title
+  if [ -n "${SWITCHMASTER_SENTINEL_CONF:-}" ]; then
+    load_sentinel_conf "$SWITCHMASTER_SENTINEL_CONF"
+    return
+  fi
+  read_line "/proc/$PPID/cmdline"
+  title=$REPLY
+  for file in ./*.conf "$SCRIPTS"/*.conf /etc/redis/*sentinel*.conf /etc/valkey/*sentinel*.conf /etc/*sentinel*.conf; do
+    # Sentinel often works in /tmp, where another user could plant a file. A sentinel owns the file that it has saved.
+    # shellcheck disable=SC3067 # dash and BusyBox have -O
+    if [ ! -O "$file" ] || ! load_sentinel_conf "$file"; then continue; fi
+    conf_value port 26379
+    case $title in *":$REPLY "* | *":${host_address##*:} "*) return 0 ;; *'[sentinel]'*) ;; *) return 0 ;; esac
+  done
+  return 1
+}
+
+load_sentinel_conf() { [ -r "$1" ] && load_conf "$1" && conf_value monitor && conf_value notification-script && use_conf 26379; }
+
+# read_view: sets the view_ variables. Fails if the local sentinel does not reply.
+read_view() {
+  IFS='|' read -r view_master view_epoch view_flags view_others view_replicas view_sentinels view_sender <<EOF
+$(printf 'SENTINEL %s %s\n' GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" SENTINELS "$MASTER_NAME" |
+    ask_sentinel "$host_address" | awk '
+      NR == 2 { master = field ":" $0 }
+      field == "flags" {
+        address = value["ip"] ":" value["port"]
+        if (flags == "") flags = $0
+        else if (/sentinel/) { sender = value["ip"] "," value["port"] "," value["runid"]; if (!/s_down/) sentinels = sentinels " " address }
+        else if (!/s_down/) replicas = replicas " " address
+      }
+      { value[field] = $0; field = $0 }
+      END { OFS = "|"; print master, value["config-epoch"], flags, value["num-other-sentinels"], replicas, sentinels, sender }')
+EOF
+  [ -n "$view_epoch" ]
+}
+
+# vote_query: prints the command that returns a sentinel's latest vote as DOWN, LEADER and EPOCH. Epoch 0 casts no new vote.
+vote_query() { echo "SENTINEL IS-MASTER-DOWN-BY-ADDR ${old_master%:*} ${old_master##*:} 0 none"; }
+
+# enlist_standbys: succeeds if, together with this one, a majority of the sentinels stands by for this failover.
+enlist_standbys() {
+  local own_id needed sentinel
+  # shellcheck disable=SC2046 # ID DOWN LEADER EPOCH
+  set -- $({ echo 'SENTINEL MYID' && vote_query; } | ask_sentinel "$host_address")
+  [ $# = 4 ] && [ "$1" = "$3" ] && [ "$4" -gt "$view_epoch" ] || return 1
+  own_id=$1 failover_epoch=$4 needed=$(((view_others + 1) / 2))
+  # Nothing waits for a silent sentinel once enough others have replied.
+  # shellcheck disable=SC2046 # one word for each
+  set -- $(for sentinel in $view_sentinels; do enlist "$sentinel" "$own_id" & done | head -n "$needed")
+  [ $# -gt 0 ] && [ $# -ge "$needed" ]
+}
+
+# enlist SENTINEL LEADER-ID: starts that sentinel's hook, and prints "yes" if it has the hook and knows of no rival failover.
+# Renaming a command to itself changes nothing, but Sentinel passes the text to its script as a +set event.
+enlist() {
+  local note="$STANDBY_TAG,$failover_epoch,$old_master,$new_master"
+  { vote_query && printf '%s\n' "SENTINEL MASTER $MASTER_NAME" "SENTINEL SET $MASTER_NAME rename-command $note $note"; } |
+    ask_sentinel "$1" | awk -v leader="$2" -v epoch="$failover_epoch" '
+      NR == 2 { voted_for = $0 }
+      NR == 3 { unopposed = $0 + 0 < epoch + 0 || ($0 + 0 == epoch + 0 && voted_for == leader) }
+      { value[field] = $0; field = $0 }
+      END {
+        has_hook = value["notification-script"] ~ /failover-hook\.sh$/
+        if (field == "OK" && has_hook && unopposed && value["config-epoch"] + 0 < epoch + 0) print "yes"
+      }' 2>/dev/null
+}
+
+# promotion_point: prints "HISTORY-ID END-OFFSET" if the chosen node is master, "replica" if it is not, or nothing.
+promotion_point() {
+  ask_node "$new_master" INFO replication | awk -F: '
+    { sub(/\r$/, ""); info[$1] = $2 }
+    END { if (info["role"] != "") print (info["role"] == "master" ? info["master_replid2"] " " info["second_repl_offset"] : "replica") }'
+}
+
+# await_promotion DEADLINE: prints the promotion point, or fails at the deadline.
+await_promotion() {
+  local point
+  while :; do
+    point=$(promotion_point)
+    case $point in *' '*) echo "$point" && return ;; '') sleep 0.05 ;; esac
+    is_before "$1" || return 1
+    # The promotion ends this poll, because it either shows in a reply or closes the connection.
+    { ask_node "$new_master" -r 50 -i 0.005 ROLE & } | grep -qx master
+  done
+}
+
+is_before() { [ "$(date +%s)" -lt "$1" ]; }
+
+# survey PROMOTION-POINT NODE-TO-PAUSE ADDRESS...: asks the nodes at once, and prints "ADDRESS STATE" (compare_with_promoted) of each.
+survey() {
+  local point="$1" to_pause="$2" address
+  shift 2
+  for address; do
+    [ "$address" != "$new_master" ] || continue
+    # shellcheck disable=SC2005 # one write keeps the line whole
+    echo "$address $({ [ "$address" != "$to_pause" ] || pause_writes "$pause_ms" echo; echo 'INFO replication'; } |
+      ASK_TIMEOUT=0.5 ask_node "$address" | compare_with_promoted "$new_master" "${point% *}" "${point#* }")" &
+  done
+}
+
+pause_old_master() {
+  local reply
+  reply=$(pause_writes "$pause_ms" ask_node "$old_master")
+  case $reply in OK | '') ;; *) log "WARNING: $old_master refused CLIENT PAUSE, so it may lose writes: $reply" ;; esac
+}
+
+# pause_early: runs on the leader 100 to 200 ms before the promotion, which leaves no time to ask the sentinel. Its configuration
+# file shows a vote that has led to no new master yet. The pause is short, in case that failover was aborted long ago.
+pause_early() {
+  local voted_at
+  conf_value monitor && [ "${REPLY% *}" = "${old_master%:*} ${old_master##*:}" ] || return
+  conf_value leader-epoch 0 && voted_at=$REPLY
+  conf_value config-epoch 0 && [ "$voted_at" -gt "$REPLY" ] || return
+  pause_writes $((pause_ms / 3)) ask_node "$old_master" >/dev/null
+}
+
+# lead: runs on the leader, which promotes the chosen replica 50 to 100 ms after it has started this script.
+lead() {
+  local began nodes point obstacle=''
+  began=$(date +%s)
+  read_view || { log "WARNING: the sentinel at $host_address does not reply to the hook"; return; }
+  case $view_flags in *failover_in_progress*) ;; *) return ;; esac
+  [ "$view_master" != "$new_master" ] || { finish 0; return; }
+  [ "$view_master" = "$old_master" ] || return
+  nodes=$view_replicas
+  case $view_flags in *s_down*) ;; *) nodes="$old_master $nodes"; pause_old_master & ;; esac
+
+  enlist_standbys || obstacle='no majority of the sentinels stands by with this hook'
+  point=$(await_promotion $((began + EARLY_SECONDS))) || obstacle="$new_master has not been promoted yet"
+  if [ -z "$obstacle" ]; then
+    # shellcheck disable=SC2086 # a list of addresses
+    nodes=$(survey "$point" "$old_master" $nodes)
+    obstacle=$(echo "$nodes" | early_obstacle "$old_master")
+    is_before $((began + EARLY_SECONDS)) || obstacle='the hook is running late'
+  fi
+  if [ -z "$obstacle" ]; then echo "$nodes" | repoint_all "$new_master"; else log "waiting for Sentinel: $obstacle"; fi
+
+  sleep "$CLIENT_GRACE_SECONDS"
+  while read_view && [ "$view_master" = "$old_master" ] && is_before $((began + STANDBY_SECONDS)); do sleep 0.1; done
+  [ "$view_master" != "$new_master" ] || finish 0
+}
+
+# stand_by: runs on the other sentinels. Once a node replicates from the promoted one, that one acknowledges writes, so the
+# failover must not be reversed any more.
+stand_by() {
+  local deadline
+  deadline=$(($(date +%s) + STANDBY_SECONDS))
+  while :; do
+    if read_view; then
+      [ "$view_epoch" -lt "$failover_epoch" ] || break
+      if has_followers && announce_promotion; then break; fi
+    fi
+    is_before "$deadline" || return
+    sleep 0.5
+  done
+  [ "$view_master" != "$new_master" ] || [ "$view_epoch" != "$failover_epoch" ] || finish 2
+}
+
+# has_followers: also succeeds if the promoted node has died since, because Sentinel replaces only a master that it knows.
+has_followers() {
+  # shellcheck disable=SC2086 # a list of addresses
+  case $(survey 'none 0' '' "$old_master" $view_replicas) in *' follows'*) [ "$(promotion_point)" != replica ] ;; *) return 1 ;; esac
+}
+
+# announce_promotion: gives the local sentinel the hello message that the leader would have sent. It has the leader's epoch, so
+# any later failover overrides it. The sender must be a known peer, or Sentinel would count one more.
+announce_promotion() {
+  [ -n "$view_sender" ] || return 1
+  log "the leader has not announced $new_master: completing its failover at epoch $failover_epoch"
+  ask_sentinel "$host_address" PUBLISH __sentinel__:hello \
+    "$view_sender,$failover_epoch,$MASTER_NAME,${new_master%:*},${new_master##*:},$failover_epoch" >/dev/null
+  read_view && [ "$view_epoch" -ge "$failover_epoch" ]
+}
+
+# finish CLIENT-AGE-SECONDS: does what is left once the local sentinel reports the new master.
+finish() {
+  local deadline point role to_pause='' nodes
+  deadline=$(($(date +%s) + EARLY_SECONDS))
+  point=$(promotion_point)
+  [ "$point" != replica ] || return
+  role=$(ask_node "$old_master" ROLE | head -n 1)
+  if [ -n "$point" ]; then
+    [ "$role" != master ] || to_pause=$old_master
+    case "$view_replicas " in *" $old_master "*) nodes=$view_replicas ;; *) nodes="$to_pause $view_replicas" ;; esac
+    # shellcheck disable=SC2086 # a list of addresses
+    nodes=$(survey "$point" "$to_pause" $nodes)
+    is_before "$deadline" || return
+    echo "$nodes" | repoint_all "$new_master"
+  fi
+  await_departures
+  [ -n "$role" ] && is_before "$deadline" || return
+  if has_clients_older_than "$1"; then
+    disconnect_clients ask_node "$old_master"
+    log "disconnected the clients of $old_master"
+  fi
+  [ "$(ask_node "$old_master" ROLE | head -n 1)" != slave ] || ask_node "$old_master" CLIENT UNPAUSE >/dev/null
+}
+
+# has_clients_older_than SECONDS: tells a standby whether the leader has disconnected them. It assumes not if it cannot find out.
+has_clients_older_than() {
+  [ "$1" = 0 ] || ask_node "$old_master" CLIENT LIST | awk -v seconds="$1" '
+    /^id=/ { listed = 1 }
+    !/ name=sentinel-| flags=[a-zA-Z]*[MS]/ && match($0, / age=[0-9]+/) && substr($0, RSTART + 5, RLENGTH - 5) + 0 >= seconds + 0 { found = 1 }
+    END { exit listed && !found }'
+}
+
+# check_installation: reports at the sentinel's start what would otherwise show only in a failover.
+check_installation() {
+  ASK_TIMEOUT=10 read_view || { log "ERROR: cannot query the sentinel at $host_address with the credentials in its configuration file"; exit 2; }
+}
+
+# handle EVENT WORD...: the words are those of the event's text.
+handle() {
+  set +f
+  case $1/$# in
+    +elected-leader/5)
+      MASTER_NAME=$3 old_master=$4:$5
+      set_up
+      pause_early
+      ;;
+    +selected-slave/9)
+      MASTER_NAME=$7 old_master=$8:$9 new_master=$4:$5
+      set_up
+      lead
+      ;;
+    +set/8)
+      case $7 in "$STANDBY_TAG",*) ;; *) return ;; esac
+      MASTER_NAME=$3
+      IFS=, read -r _ failover_epoch old_master new_master <<EOF
+$7
+EOF
+      sleep "$STANDBY_DELAY_SECONDS"
+      set_up
+      stand_by
+      ;;
+    +monitor/*)
+      MASTER_NAME=$3
+      set_up
+      check_installation
+      ;;
+  esac
+}
+
+[ $# = 2 ] || { echo 'usage: failover-hook.sh EVENT TEXT. Sentinel runs it as its notification-script.' >&2; exit 2; }
+user_script_pid=''
+case $2 in
+  *" $STANDBY_TAG,"*) ;;
+  *) if [ -n "${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" ]; then "$SWITCHMASTER_NOTIFICATION_SCRIPT" "$@" & user_script_pid=$!; fi ;;
+esac
+set -f
+# shellcheck disable=SC2086 # the text is split into its words
+handle "$1" $2
+# Exit code 1 makes Sentinel run the script again, which only the user's script may ask for.
+[ -n "$user_script_pid" ] || exit 0
+wait "$user_script_pid"
