@@ -10,6 +10,18 @@ SCRIPTS=${SCRIPTS:-$(dirname "$0")}
 . "$SCRIPTS/redis-conf.sh"
 . "$SCRIPTS/bootstrap.sh"
 
+# This is cleared while the pod is fenced, because an operator may then replace the data files.
+start_data_prepared=''
+
+# prepare_data: files that cannot be converted count as damaged, so the pod resyncs if another one serves the data, and otherwise waits.
+# The conversion comes first, because the server of check_for_damage would create an empty AOF.
+prepare_data() {
+  (umask 077 && settings >"$RUN_DIR/settings.conf") || exit_with_error "cannot write to $RUN_DIR."
+  convert_persistence "$RUN_DIR/settings.conf" || is_damaged || exit_with_error 'the server would start without its newest data.'
+  check_for_damage settings
+  start_data_prepared=yes
+}
+
 # report_waiting REASON: tells the log and the readiness probe.
 report_waiting() {
   log_once "WAITING: $1"
@@ -74,12 +86,12 @@ while :; do
   fi
   if is_fenced; then
     stop_board
-    data_damage=''
+    data_damage='' start_data_prepared=''
     log_once "FENCED: the pod is running without Redis. To start Redis, unfence $POD_NAME or remove it from the 'fenced' list."
     sleep 1
     continue
   fi
-  check_for_damage settings
+  [ -n "$start_data_prepared" ] || prepare_data
   update_verdict
   case $bootstrap_verdict in serve\ *) confirm_verdict ;; esac
   case $bootstrap_verdict in

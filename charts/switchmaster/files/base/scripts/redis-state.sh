@@ -6,7 +6,7 @@
 node_role=''            # master, slave, or nothing without a reply.
 node_loading=0          # 1 while it loads its data.
 node_has_keys=''        # Set unless it is empty.
-node_persisted=''       # Set unless an AOF rewrite is pending or has failed.
+node_persisted=''       # Set unless an AOF rewrite is pending or has failed. It is "aof" if the AOF is on and complete.
 node_replid=''          # Its replication id.
 node_master=''          # A replica's master, as an address.
 node_link=''            # A replica's link: up or down.
@@ -71,6 +71,7 @@ summarize_info() {
     /^aof_rewrite_(in_progress|scheduled):1/ || (field == "aof_last_bgrewrite_status" && value != "ok") { rewriting = 1 }
     END {
       if (NR && !(info["aof_enabled"] == 1 && rewriting)) persisted = "yes"
+      if (persisted && info["aof_enabled"] == 1 && info["aof_last_write_status"] == "ok") persisted = "aof"
       for (replica in seen_at) offsets = offsets replica "=" seen_at[replica] " "
       print info["role"], info["loading"], has_keys, persisted, info["master_replid"], master, info["master_link_status"],
         info["master_link_down_since_seconds"], info["slave_repl_offset"], info["slave_priority"], count + 0, replicas " ", offsets
@@ -86,7 +87,11 @@ has_current_data() { [ "$node_role" = master ] || [ "$node_link" = up ]; }
 write_readiness() {
   case $node_role/$node_link/$node_loading in
     master//0 | slave/up/0)
-      if sentinels_have_connected; then monitor_readiness="ready $node_role"; else monitor_readiness='not ready: no majority of the sentinels has connected yet'; fi
+      if sentinels_have_connected; then
+        monitor_readiness="ready $node_role"
+      else
+        monitor_readiness='not ready: no majority of the sentinels has connected yet'
+      fi
       [ ! -f "$FALLBACK_CONF" ] || monitor_readiness='not ready: redis.conf is unusable, and the server runs with the previous one. The log has the reason'
       ;;
     *) monitor_readiness="not ready: ${node_role:-no reply} ${node_link:+with replication link $node_link}" ;;
@@ -307,6 +312,7 @@ track_fault() {
 # restart_server REASON: shuts the server down. The container then restarts, and redis-start.sh decides its role again.
 restart_server() {
   log "restarting the server: $*"
+  record_aof_before_stop
   # With SIGTERM, a failed shutdown would go unnoticed.
   ASK_TIMEOUT=15 ask_self SHUTDOWN
   sleep 1

@@ -5,6 +5,7 @@ set -u
 SCRIPTS=${SCRIPTS:-$(dirname "$0")}
 . "$SCRIPTS/lib.sh"
 . "$SCRIPTS/core-discovery.sh"
+. "$SCRIPTS/core-data.sh"
 . "$SCRIPTS/core-switchover.sh"
 
 # Kubernetes discards a hook's output, so it goes to the container's log.
@@ -14,4 +15,5 @@ if [ "$output" != - ] && (: >>"$output") 2>/dev/null; then exec >>"$output" 2>&1
 # The pod has a minute (terminationGracePeriodSeconds). After a failed switchover, it needs up to 20 seconds to hand over the last
 # writes and to shut Redis down (shutdown-timeout).
 prepare_shutdown 35
+record_aof_before_stop
 exit 0

@@ -1,0 +1,97 @@
+import { execFile } from 'node:child_process'
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { SCRIPTS, SHELLS } from '../unit/scripts/shells.js'
+
+/** `serve` starts a server on the files as they are, and `crash` kills it. `age` dates the AOF back instead of waiting. */
+const HELPERS = `set -u
+  . "$SCRIPTS/core.sh"; . "$SCRIPTS/core-data.sh"
+  RUN_DIR=$PWD STATE_DIR=$PWD/state SELF=self
+  trap stop_offline_server EXIT
+  ask_redis() { shift; ask_offline "$@"; }
+  send() { ask_offline "$@" >/dev/null; }
+  serve() { start_offline_server "$(cat files.conf)" "appendonly $1" 'appendfsync always'; await_offline_load; }
+  crash() { kill -9 "$offline_pid"; wait "$offline_pid" 2>/dev/null; offline_pid=''; }
+  age() { find 'my data' -name 'log*' -exec touch -t 202001010000 {} +; }
+  convert() { printf '%s\\n' 'include files.conf' 'include access.conf' "appendonly $1" >redis.conf; convert_persistence redis.conf; }
+  show() { serve "$1"; echo "value=$(ask_offline GET key)"; crash; }
+  is_redis_6 || echo 'appenddirname parts' >>files.conf`
+
+const FILES = 'dir "my data"\ndbfilename snapshot\nappendfilename log\nrename-command SET PUT\n'
+const ACCESS = 'requirepass secret\naclfile missing.acl\ntls-port 1\nreplicaof 127.0.0.1 1\nrename-command CONFIG ""\n'
+const ONLY_RDB = 'serve no; send PUT key new; send SAVE; crash'
+const STALE_RDB = 'serve yes; send PUT key old; send SAVE; send PUT key new; crash'
+const STALE_AOF =
+  'convert yes; serve yes; send PUT key old; send CONFIG SET appendonly no; send PUT key new; record_aof_before_stop; send SAVE; crash; age'
+
+let folder: string
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'switchmaster-aof-'))
+  for (const name of ['my data', 'state']) mkdirSync(join(folder, name))
+  writeFileSync(join(folder, 'files.conf'), FILES)
+  writeFileSync(join(folder, 'access.conf'), ACCESS)
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('in %s', (_, [shell, ...options]) => {
+  const run = async (script: string): Promise<string> => {
+    const env = { PATH: process.env.PATH, SCRIPTS }
+    const args = [...options, '-c', `${HELPERS}\n${script}`]
+    const { stdout, stderr } = await promisify(execFile)(shell, args, { cwd: folder, env })
+    expect(stderr).toBe('')
+    return stdout
+  }
+
+  test('without a conversion, the server loads no data or old data', async () => {
+    expect(await run(`${ONLY_RDB}; show yes; ${STALE_RDB}; show no`)).toBe('value=\nvalue=old\n')
+  })
+
+  test.each([
+    ['only an RDB file', 'yes', ONLY_RDB],
+    ['an AOF that CONFIG SET turned off', 'yes', STALE_AOF],
+    ['an unfinished AOF', 'yes', `${ONLY_RDB}; (cd my*; mkdir -p parts .converting/parts; : >log)`],
+    [
+      'a conversion that was interrupted',
+      'yes',
+      `${STALE_AOF}; (mv() { command mv "$@"; exit; }; convert yes) >/dev/null`,
+    ],
+    ['only an AOF', 'no', 'serve yes; send PUT key new; crash'],
+    ['an older RDB file', 'no', STALE_RDB],
+    ["Redis 6.2's single file", 'no', String.raw`printf '%s\r\n' '*3' '$3' PUT '$3' key '$3' new >'my data/log'`],
+  ])('with %s, appendonly %s converts the data once', async (_, setting, before) => {
+    const output = await run(`${before}; convert ${setting} && convert ${setting} && show ${setting}`)
+    expect(output.match(/converting|value=.*/g)).toEqual(['converting', 'value=new'])
+    expect(existsSync(join(folder, 'my data/.converting'))).toBe(false)
+  })
+
+  test.each([
+    ['a snapshot that ended after the last write', 'yes', `${STALE_RDB}; touch -t 203701010000 my*/snapshot`],
+    ['a clean stop', 'yes', 'serve yes; send PUT key new; record_aof_before_stop; send SAVE; crash; age'],
+    ['a clock that was set back', 'yes', `${STALE_RDB}; convert yes; age`],
+    ['an older AOF', 'no', STALE_AOF],
+  ])('after %s, appendonly %s converts nothing', async (_, setting, before) => {
+    const output = await run(`${before}; convert ${setting} && show ${setting}`)
+    expect(output.match(/converting|value=.*/g)).toEqual(['value=new'])
+  })
+
+  test.each([
+    ['no', 'yes'],
+    ['yes', 'no'],
+  ])('a failed write from appendonly %s to %s is reported, and the next attempt has the data', async (from, to) => {
+    const output =
+      await run(`serve ${from}; send PUT key new; send SETRANGE big 9000000 x; [ ${from} = yes ] || send SAVE; crash
+      (trap '' XFSZ; ulimit -f 32; convert ${to}) || echo refused
+      convert ${to} && show ${to}`)
+    expect(output).toMatch(/ERROR: cannot convert .*File too large.*\nrefused\n[\s\S]*value=new/)
+  })
+
+  test('a new file name that would hide the data is refused', async () => {
+    const output = await run(
+      `convert no; ${ONLY_RDB}; echo 'dbfilename other' >>files.conf; convert no || echo refused`,
+    )
+    expect(output).toMatch(/ERROR: the data is in .*snapshot, but the server would load other.*\nrefused/)
+  })
+})
