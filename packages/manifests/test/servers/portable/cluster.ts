@@ -36,6 +36,7 @@ export const successorOf = async (cluster: LocalCluster, old: LocalNode) => {
  */
 export const failOverWithWaitingWrite = async (cluster: LocalCluster) => {
   const link = await openLink((cluster.master as ServerProcess).linkOptions)
+  link.options.commandTimeout = SOON.timeout
   await link.call('CLIENT', 'PAUSE', 100_000, 'WRITE')
   const write = link.incr('waiting').catch((error: Error) => error.message)
   await cluster.failover()

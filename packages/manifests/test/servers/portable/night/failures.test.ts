@@ -2,7 +2,7 @@ import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { type LocalNode, published, type SentinelEvent } from '../../../../../e2e/src/index.js'
-import { failOverWithWaitingWrite, logOf, roleOf, SOON, start, successorOf } from '../cluster.js'
+import { failOverWithWaitingWrite, logOf, roleOf, SOON, start } from '../cluster.js'
 
 const SENTINEL_USER =
   'sentinel on >secret &* +multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill'
