@@ -119,7 +119,7 @@ current_verdict() {
   verdict=$(verdict_of "$cluster_facts$NEWLINE$(echo 'asked peers' && gather peers)" | sed 's/ pod\(s\{0,1\}[ ,:]\)/ node\1/g; s/ pod$/ node/')
   case $verdict in
     board\ *)
-      if [ ! -d "$STATE_DIR" ] && ! has_data; then
+      if [ ! -f "$STATE_DIR/started" ] && ! has_data; then
         verdict='configured this is the first start'
       elif [ -n "$1" ] && node_replies "$1"; then
         verdict="configured its master replies, although ${verdict#board }"
@@ -200,6 +200,7 @@ stop_server() {
   else
     log "no switchover: cannot write to $STATE_DIR"
   fi
+  record_aof_before_stop
   kill "$server_pid" 2>/dev/null
 }
 
@@ -209,9 +210,12 @@ read_settings
 RUN_DIR=$(mktemp -d) || fail 'cannot create a temporary folder. Set TMPDIR.'
 trap 'rm -rf "$RUN_DIR"' EXIT
 trap 'stop_offline_server; log "terminated before the server started"; exit 0' TERM INT
-restore_settings
-choose_role
 mkdir -p "$STATE_DIR" || fail "cannot write to $DATA_DIR."
+restore_settings
+# This can take long, and the role must be decided just before the server listens.
+convert_persistence "$CONF" || exit 1
+choose_role
+touch "$STATE_DIR/started"
 
 start_server "$CONF" --daemonize no
 trap 'server_stopping=yes' TERM INT
