@@ -157,6 +157,8 @@ sentinel:
   downAfterMilliseconds: 2500
   # The failover timeout in milliseconds. A split vote is repeated after twice this time.
   failoverTimeout: 10000
+  # Runs the failover hook, which pauses the old master and repoints the replicas after a promotion.
+  failoverHook: true
   persistence:
     # The size of each sentinel's volume. Raise it if your StorageClass has a minimum. Fixed at install.
     size: 64Mi

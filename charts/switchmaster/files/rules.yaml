@@ -61,6 +61,7 @@ paths:
   - sentinel.masterSet
   - sentinel.downAfterMilliseconds
   - sentinel.failoverTimeout
+  - sentinel.failoverHook
   - sentinel.persistence.size
   - sentinel.persistence.storageClass
   - sentinel.resources
@@ -359,6 +360,8 @@ values:
     default: 2500
   sentinel.failoverTimeout:
     default: 10000
+  sentinel.failoverHook:
+    default: true
   sentinel.persistence.size:
     default: 64Mi
     form:

@@ -6,6 +6,7 @@ replicas: {{ gt (int .Values.replica.replicaCount) 5 | ternary (int .Values.repl
 sentinels: {{ .Values.sentinel.replicaCount | quote }}
 down-after-ms: {{ int64 .Values.sentinel.downAfterMilliseconds | quote }}
 failover-timeout-ms: {{ int64 .Values.sentinel.failoverTimeout | quote }}
+failover-hook: {{ .Values.sentinel.failoverHook | quote }}
 {{- if .Values.cache.enabled }}
 defaults.conf: {{ .Files.Get "files/components/cache/defaults.conf" | toJson }}
 {{- else }}

@@ -210,6 +210,7 @@ spec:
         - name: scripts
           configMap:
             name: {{ include "switchmaster.hashedName" (list . "redis-scripts") }}
+            defaultMode: 365
         - name: config
           projected:
             sources:

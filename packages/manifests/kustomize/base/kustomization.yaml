@@ -20,6 +20,7 @@ configMapGenerator:
       - down-after-ms=2500
       # A vote that was split is taken again after twice this time.
       - failover-timeout-ms=10000
+      - failover-hook=true
     files:
       - defaults.conf
       - sentinel.conf

@@ -99,7 +99,8 @@ spec:
       volumes:
         # In memory, as passwords and keys are in there.
         - { name: run, emptyDir: { medium: Memory, sizeLimit: 64Mi } }
-        - { name: scripts, configMap: { name: redis-scripts } }
+        # Sentinel executes failover-hook.sh directly. 365 is 0555.
+        - { name: scripts, configMap: { name: redis-scripts, defaultMode: 365 } }
         - name: config
           projected:
             sources: [{ configMap: { name: redis-config } }, { configMap: { name: redis-switches, optional: true } }]

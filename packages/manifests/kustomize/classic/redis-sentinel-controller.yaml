@@ -50,7 +50,7 @@ spec:
           livenessProbe:
             exec: { command: [sh, /scripts/alive.sh, "26379"] }
             periodSeconds: 20
-            timeoutSeconds: 5
+            timeoutSeconds: 18
             failureThreshold: 3
           resources:
             requests: { cpu: 50m, memory: 64Mi }

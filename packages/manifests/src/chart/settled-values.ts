@@ -17,6 +17,7 @@ export const settle = (values: readonly ChartValue[], objects: readonly JsonObje
     const named = objects.filter((one) => one.kind === kind && `${idOf(one).name}-`.startsWith(`${name}-`))
     const found = named.map((object) => valueAt(object, path)).find((one) => one !== undefined) ?? value.initially
     if (found === undefined) throw new Error(`The value ${value.path} has no default, and its place does not exist.`)
+    if (value.allows?.type === 'boolean') return { ...value, default: String(found) === 'true' }
     return { ...value, default: value.allows?.type === 'integer' ? Number(found) : found }
   })
 

@@ -194,6 +194,12 @@ const SERVERS: readonly ChartValue[] = [
     allows: { type: 'integer', minimum: 1_000, maximum: 3_600_000 },
   },
   {
+    path: 'sentinel.failoverHook',
+    description: 'Runs the failover hook, which pauses the old master and repoints the replicas after a promotion.',
+    at: ['ConfigMap/redis-config/data/failover-hook'],
+    allows: { type: 'boolean' },
+  },
+  {
     path: 'sentinel.persistence.size',
     description: "The size of each sentinel's volume. Raise it if your StorageClass has a minimum. Fixed at install.",
     at: [claimSize('sentinel')],

@@ -64,6 +64,7 @@ adopt_majority_master() {
 trap 'log "terminated before the server started"; exit 0' TERM INT
 check_environment
 check_join
+prepare_failover_hook "$CONF"
 begun=$(date +%s)
 await_seconds=$(setting await-seconds 60)
 

@@ -49,6 +49,7 @@ read_line "$CONFIG_DIR/replicas" && REPLICAS=${REPLY:-3}
 read_line "$CONFIG_DIR/sentinels" && SENTINELS=${REPLY:-3}
 read_line "$CONFIG_DIR/down-after-ms" && DOWN_AFTER_MS=${REPLY:-2500}
 read_line "$CONFIG_DIR/failover-timeout-ms" && FAILOVER_TIMEOUT_MS=${REPLY:-10000}
+read_line "$CONFIG_DIR/failover-hook" && FAILOVER_HOOK=${REPLY:-true}
 # A sentinel waits this much longer than down-after for a master that it has not heard yet. Pods that start together can be that far apart.
 PATIENCE_SECONDS=12
 

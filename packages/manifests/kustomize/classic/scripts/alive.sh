@@ -4,4 +4,5 @@ set -u
 # shellcheck source=common.sh
 . "${SCRIPTS:-/scripts}/common.sh"
 
-[ -n "$(asks "$POD_IP" "$1" PING)" ]
+# On a node that is short of CPU a reply takes seconds, and a restart would add to the load.
+[ -n "$(ASK_TIMEOUT=10 asks "$POD_IP" "$1" PING)" ]

@@ -21,7 +21,7 @@ trap 'exit 0' TERM INT
 asks() {
   asks_host=$1 asks_port=$2
   shift 2
-  timeout 1 redis-cli --raw -h "$asks_host" -p "$asks_port" "$@" 2>/dev/null
+  timeout "${ASK_TIMEOUT:-1}" redis-cli --raw -h "$asks_host" -p "$asks_port" "$@" 2>/dev/null
 }
 
 # named_at HOST PORT: prints "ip port" of the master that the sentinel there names.

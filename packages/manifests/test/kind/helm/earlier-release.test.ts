@@ -59,3 +59,38 @@ test.for(HELMS)(
     for (const server of serversOf(cluster)) expect(await snapshot(server)).toEqual(stored)
   },
 )
+
+test.for(HELMS)(
+  'Helm $major: a release of 41971480 upgrades to the failover hook and rolls back, under writers and with all its data',
+  { timeout: 1_800_000 },
+  async ({ program }) => {
+    await using old = await checkoutOf('41971480')
+    await using space = await openNamespace(openApi(kubeconfig), kubeconfig, { name: 'helm-rollback' })
+    const helm = helmIn(space, program)
+    const cluster = { space, prefix: 'orders', password: 'stored' }
+    const values = 'auth.password=stored,sentinel.downAfterMilliseconds=10000'
+    await helm('install', 'orders', join(old.folder, 'charts/switchmaster'), ...SMALL, '--set', values, ...WAIT)
+    await writeEveryType(await masterOf(cluster))
+    const stored = await snapshot(await masterOf(cluster))
+    expect(stored).toHaveLength(STORED_KEYS + 1)
+
+    const expectRelease = async ({ hasHook }: { readonly hasHook: boolean }): Promise<void> => {
+      for (const set of ['sentinel', 'redis'])
+        await space.rolledOut('StatefulSet', `orders-${set}`, { timeoutMs: 400_000 })
+      const ask = '. /scripts/lib.sh && ask_sentinel "$SELF" SENTINEL MASTER "$MASTER_NAME"'
+      for (const pod of [0, 1, 2].map((index) => `orders-sentinel-${index}`)) {
+        const { stdout } = await space.exec(pod, ['env', 'ASK_TIMEOUT=10', 'sh', '-c', ask])
+        expect(stdout).toContain('config-epoch')
+        expect(stdout.includes('/scripts/failover-hook.sh'), pod).toBe(hasHook)
+        expect(await space.kubectl('logs', pod)).not.toContain('-script-error')
+      }
+      for (const server of serversOf(cluster)) expect(await snapshot(server)).toEqual(stored)
+    }
+    await expectNoLoss([cluster], async () => {
+      await helm('upgrade', 'orders', CHART, '--reuse-values', ...WAIT)
+      await expectRelease({ hasHook: true })
+      await helm('rollback', 'orders', '1', ...WAIT)
+      await expectRelease({ hasHook: false })
+    })
+  },
+)

@@ -7,9 +7,9 @@ import { startWriters } from '../../../../e2e/src/index.js'
 import { checkoutOf, STORED_KEYS, snapshot, writeEveryType } from '../../kind/overlays/stored-data.js'
 import { BASE, ScriptedCluster } from '../scripted-cluster.js'
 
-test.each(['8d0a972', '7589c5c'])(
+test.each(['41971480', '8d0a972', '7589c5c'])(
   'the scripts of %s run beside the current ones in a rolling upgrade, and no data is lost',
-  { timeout: 300_000 },
+  { timeout: 400_000 },
   async (commit) => {
     await using old = await checkoutOf(commit)
     await using cluster = await ScriptedCluster.prepare({ 'down-after-ms': '5000' })
@@ -39,12 +39,14 @@ test.each(['8d0a972', '7589c5c'])(
     await using redis = new Redis({ sentinels: cluster.sentinels.map(({ host, port }) => ({ host, port })) })
     redis.on('error', () => {})
     const writers = startWriters({ count: 2, write: async (id) => void (await redis.rpush('ids', id)) })
-    for (const pod of cluster.pods.toReversed()) {
-      await writers.acknowledge(100)
-      await pod.terminate()
-      pod.start()
-      master = await cluster.healthy()
-    }
+    // The latest release is also rolled back to.
+    for (const release of commit === '41971480' ? [{}, before] : [{}])
+      for (const pod of cluster.pods.toReversed()) {
+        await writers.acknowledge(100)
+        await pod.terminate()
+        pod.start(release)
+        master = await cluster.healthy()
+      }
     await writers.acknowledge(100)
     const history = await writers.stop()
     const survivors = (await master.ask('LRANGE', 'ids', 0, -1)) as string[]

@@ -36,3 +36,11 @@ test('a setting that is missing counts as the base has it', () => {
   const fallbacks = [...lib.matchAll(/^read_line "\$CONFIG_DIR\/(\S+)" && \w+=\$\{REPLY:-(\S+)\}$/gm)]
   expect(fallbacks.map(([, name, value]) => `${name}=${value}`)).toEqual(base.literals)
 })
+
+test('the ConfigMap fits into the annotation of a client-side apply', () => {
+  const data = Object.fromEntries(readdirSync(SCRIPTS).map((name) => [name, readFileSync(SCRIPTS + name, 'utf8')]))
+  // Go writes each of these characters as a six-byte escape.
+  const annotation = JSON.stringify(data).replace(/[<>&]/g, '\\u0000')
+  const roomForMetadata = 4096
+  expect(Buffer.byteLength(annotation)).toBeLessThan(256 * 1024 - roomForMetadata)
+})
