@@ -72,6 +72,8 @@ jobs:
         with:
           node-version: 24
       - run: npm run e2e -- explore --times 300 --jobs 3
+      - run: npm run e2e -- explore --hooks --times 100 --jobs 3
+      - run: npm run e2e -- explore --hooks --durable true --times 100 --jobs 3
       - run: npm run test:all -- packages/e2e/test/local/explore
         env:
           ROUNDS: all
@@ -90,16 +92,17 @@ jobs:
       fail-fast: false
       matrix:
         server: [redis, valkey]
+        flags: ["", --hooks]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
           node-version: 24
       - uses: mamba-org/setup-micromamba@v2
-      - run: npm run e2e -- field --minutes 60 --server ${{ matrix.server }}
+      - run: npm run e2e -- field --minutes 60 --server ${{ matrix.server }} ${{ matrix.flags }}
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: field-report-${{ matrix.server }}
+          name: field-report-${{ matrix.server }}${{ matrix.flags }}
           path: field-report
           if-no-files-found: ignore

@@ -63,6 +63,13 @@ test('a client program that does not hear the end of its input ends with the run
   await everythingGone(pids)
 })
 
+test('the server scripts end with the run that was killed', async () => {
+  const { child, pids, folder } = await startOrphan('orphan-hook.mjs')
+  expect(pids.every(isAlive)).toBe(true)
+  child.kill('SIGKILL')
+  await everythingGone(pids, folder)
+})
+
 test('close leaves nothing, may be called twice, and keeps the logs', async () => {
   const cluster = await startLocal({ replicas: 1, sentinels: 1 })
   const servers = [...cluster.nodes, ...cluster.sentinels]

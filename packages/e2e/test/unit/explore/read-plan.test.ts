@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { readOptions } from '../../../src/explore/options.js'
-import { drawPlan } from '../../../src/explore/plan/draw.js'
+import { drawPlan, drawPlanWithHooks } from '../../../src/explore/plan/draw.js'
 import { checkPlan, readPlan } from '../../../src/explore/plan/read-plan.js'
 
 /** In the format of the first release. */
@@ -25,12 +25,15 @@ const PLAN = {
 const withFault = (fault: unknown) => ({ ...PLAN, steps: [{ atMs: 500, fault }] })
 const block = { kind: 'block', forMs: 1 }
 
-test('every plan that is drawn is valid', () => {
-  for (let seed = 1; seed <= 1000; seed++) {
-    const plan = JSON.parse(JSON.stringify(drawPlan(seed)))
-    expect(checkPlan(plan, 'plan.json')).toBe(plan)
-  }
-})
+test.each([drawPlan, (seed: number) => drawPlanWithHooks(30_000_000 + seed)])(
+  'every plan that is drawn is valid: %#',
+  (draw) => {
+    for (let seed = 1; seed <= 1000; seed++) {
+      const plan = JSON.parse(JSON.stringify(draw(seed)))
+      expect(checkPlan(plan, 'plan.json')).toBe(plan)
+    }
+  },
+)
 
 test.each([
   [[], 'expected the content to be an object'],
@@ -45,6 +48,7 @@ test.each([
   [withFault({ kind: 'block', forMs: '1s' }), 'steps[0].fault.forMs to be a number of milliseconds'],
   [withFault({ kind: 'block', forMs: -1 }), 'got -1'],
   [withFault({ kind: 'reset', one: 'master', other: 'master' }), 'master at both ends'],
+  [withFault({ kind: 'delay-hook', afterMs: 1 }), 'set cluster.hooks'],
   [{ ...PLAN, seed: '../x' }, 'expected seed to be an integer'],
   [{ ...PLAN, lastsMs: undefined }, 'got nothing'],
   [{ ...PLAN, client: { ...PLAN.client, resend: 'never' } }, 'client.resend'],

@@ -208,3 +208,16 @@ it.each(['MASTER', 'PRIMARY'])('a full resync from a %s is timed from its last a
   expect(shortResyncs([12_500])).toEqual([])
   expect(shortResyncs([6000])).toEqual(['the longest full resync took only 6.00 s'])
 })
+
+it.each([
+  [true, 'planned', 1, 1],
+  [true, 'planned', 0, 0],
+  [true, 'unplanned', 1, 0],
+  [false, 'planned', 1, 0],
+] as const)(
+  'with hooks: %s, a %s fault with %i full resyncs has %i violations',
+  (hasHooks, fault, fullResyncs, count) => {
+    const round = { ...roundAt(1, fault), fullResyncs }
+    expect(checkRound({ ...evidenceOf(healthy(), healthy(), round), hasHooks }, round)).toHaveLength(count)
+  },
+)

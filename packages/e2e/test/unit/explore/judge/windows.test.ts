@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { lossWindows } from '../../../../src/explore/judge/loss-rules/windows.js'
-import type { FaultKind } from '../../../../src/explore/plan/fault.js'
+import { type FaultKind, SCRIPT_FAULTS } from '../../../../src/explore/plan/fault.js'
 import type { ClusterSettings, EvidenceLine } from '../../../../src/explore/record.js'
 import { acknowledged, call, NEW, OLD, sample, schedule, selected } from './schedule.js'
 
@@ -22,10 +22,15 @@ const adopted = (at: number): EvidenceLine => ({
 })
 
 /** Sentinel selects `redis-1` at 950 and promotes it at 1000. It acknowledges its first write at 1010. */
-const windowsWith = (lines: readonly EvidenceLine[], own: Parameters<typeof schedule>[0] = {}, persists = true) => {
+const windowsWith = (
+  lines: readonly EvidenceLine[],
+  own: Parameters<typeof schedule>[0] = {},
+  persists = true,
+  minReplicasToWrite = 0,
+) => {
   const evidence = [...schedule({}).evidence, ...lines].sort((one, other) => one.at - other.at)
   const played = schedule({ calls: [call(1, 'set', 1005, acknowledged(1010, NEW))], evidence, ...own })
-  const cluster = { ...played.run.cluster, persists } as ClusterSettings
+  const cluster = { ...played.run.cluster, persists, minReplicasToWrite } as ClusterSettings
   return lossWindows(played, cluster).map(({ cause, node, from, until }) => `${cause}: ${node} ${from}..${until}`)
 }
 
@@ -102,4 +107,16 @@ test('a failover that begins before the previous one has ended', () => {
     'overlapping failovers: 127.0.0.1:7002 950..15500',
   ])
   expect(windowsWith([second, adopted(1400)])).toEqual([])
+})
+
+test.each(SCRIPT_FAULTS)('%s opens no window', (type) => {
+  for (const on of ['sentinel-0', 'redis-0', 'redis-1']) expect(windowsWith([fault(type, [on], 0, 20_000)])).toEqual([])
+})
+
+test('a loss that only the scripts make possible has no window', () => {
+  const killed = fault('kill-leader', ['sentinel-0'], 1500, 6000)
+  expect(windowsWith([killed])).toHaveLength(1)
+  expect(windowsWith([killed], {}, true, 1)).toEqual([])
+  const second = { ...selected(1500, '127.0.0.1:7002'), sentinel: 'sentinel-1' }
+  expect(windowsWith([second], { class: 'scripts' })).toEqual([])
 })
