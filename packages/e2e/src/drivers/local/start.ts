@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs'
 import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -90,7 +89,7 @@ class Site {
       config: config(listening),
       env: mergeEnv(resolver?.serverEnv, this.#diskEnv, hooks && this.#scriptEnv(kind, listening, folder, hooks)),
       hasScripts: hooks !== undefined,
-      supervisor: hooks && kind === 'redis' && existsSync(supervisor) ? supervisor : undefined,
+      supervisor: hooks && kind === 'redis' ? supervisor : undefined,
     })
     if (this.#isDisposed) throw new HarnessError('CLOSED', `The start was abandoned before ${name} started.`)
     this.processes.add(process)
@@ -127,6 +126,8 @@ class Site {
     const shared = {
       SWITCHMASTER_SERVER: this.settings.redisServer,
       SWITCHMASTER_CLI: cli,
+      // A killed script cannot remove its temporary files.
+      TMPDIR: this.folder,
       ...(this.network && { LD_PRELOAD: this.#bindSource, E2E_SOURCE_ADDRESS: listening.host }),
     }
     if (kind === 'sentinel') return { ...shared, SWITCHMASTER_SENTINEL_CONF: join(folder, 'redis.conf') }

@@ -7,6 +7,7 @@ import type { ServerProcess } from '../../../src/drivers/local/process.js'
 import { HOOK, scriptsIn } from '../../../src/drivers/local/server-scripts.js'
 import { isPromotion, startLocal } from '../../../src/index.js'
 import { until } from '../../../src/until.js'
+import { atNight } from '../../rounds.js'
 
 test('a server without a command-line client beside it is refused', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'server-'))
@@ -17,7 +18,7 @@ test('a server without a command-line client beside it is refused', async () => 
   await expect(startLocal({ hooks: 'yes' as never })).rejects.toThrow('Expected hooks to be true or false')
 })
 
-test.each(['kill', 'stop'] as const)('after %s, the supervisor has the master replaced', async (fault) => {
+test.each(['kill', ...atNight('stop')] as const)('after %s, the supervisor has the master replaced', async (fault) => {
   const secure = { tls: 'mutual', password: 'data "secret" \\ ü', sentinelPassword: 'sentinel secret' } as const
   // The sentinels would not notice by themselves within the test's time.
   await using cluster = await startLocal({
@@ -50,7 +51,7 @@ test("a hook shares its sentinel's partition, survives its death, and ends with 
   const wait = { timeoutMs: 30_000, what: 'the hook' }
   await until(() => sentinel.scriptPids().length === 0 || undefined, wait)
   const pings = [sentinel, ...cluster.nodes].map(
-    ({ name, host, port }) => `"$SWITCHMASTER_CLI" -h ${host} -p ${port} ECHO ${name} >>replies`,
+    ({ name, host, port }) => `"$SWITCHMASTER_CLI" -h ${host} -p ${port} PING ${name} >>replies`,
   )
   const hook = ['#!/bin/sh', '[ "$1" = +set ] || exit 0', ...pings, 'mv replies reached', 'timeout 100 sleep 100\n']
   await writeFile(join(scriptsIn(cluster.folder), HOOK), hook.join('\n'))

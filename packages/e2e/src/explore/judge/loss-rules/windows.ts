@@ -33,9 +33,17 @@ interface Facts {
 
 const crashes = ({ played: { run, evidence }, cluster }: Facts): readonly LossWindow[] =>
   evidence.flatMap((line): readonly LossWindow[] => {
-    if (line.kind !== 'fault' || line.action !== 'kill' || !run.nodes.some(({ name }) => name === line.node)) return []
+    if (
+      line.kind !== 'fault' ||
+      !['kill', 'stop'].includes(line.action) ||
+      !run.nodes.some(({ name }) => name === line.node)
+    )
+      return []
     const { node, at } = line
-    const until = evidence.find((one) => one.kind === 'exit' && one.node === node && one.at >= at)?.at ?? at
+    const exit = evidence.filter((one) => one.kind === 'exit').find((one) => one.node === node && one.at >= at)
+    // A clean stop becomes a crash if the supervisor is killed, because a service manager then kills the server too.
+    if (line.action === 'stop' && !exit?.signal) return []
+    const until = exit?.at ?? at
     return cluster.persists
       ? [{ cause: 'master crash', node, from: at - REPLICATION_LAG_MS, until }]
       : [{ cause: 'master restart without persistence', node, from: -Infinity, until }]

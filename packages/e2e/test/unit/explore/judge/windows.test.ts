@@ -120,3 +120,10 @@ test('a loss that only the scripts make possible has no window', () => {
   const second = { ...selected(1500, '127.0.0.1:7002'), sentinel: 'sentinel-1' }
   expect(windowsWith([second], { class: 'scripts' })).toEqual([])
 })
+
+test('a clean stop opens a window only if the supervisor is killed', () => {
+  const stop = { kind: 'fault', action: 'stop', node: 'redis-0', at: 3000 } as const
+  const exit = { kind: 'exit', node: 'redis-0', at: 3100 } as const
+  expect(windowsWith([stop, { ...exit, code: 0, signal: null }])).toEqual([])
+  expect(windowsWith([stop, { ...exit, code: null, signal: 'SIGKILL' }])).toEqual(['master crash: redis-0 2000..3100'])
+})
