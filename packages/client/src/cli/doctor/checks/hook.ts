@@ -13,7 +13,9 @@ export const hookMissing: Check = {
     'A master has only one such script, so the hook calls the one that `SWITCHMASTER_NOTIFICATION_SCRIPT` names.',
   means: 'With the hook on every sentinel, failovers are shorter, and a planned one protects the writes of any client.',
   // Sentinel refuses SENTINEL SET for scripts unless deny-scripts-reconfig is off.
-  cure: 'Install the scripts (docs/server-scripts.md). Then stop one sentinel at a time, add the hook, and start it:',
+  cure:
+    'The manifests and the chart install it by default. Elsewhere, copy the scripts (docs/server-scripts.md). ' +
+    'Then stop one sentinel at a time, add the hook, and start it:',
   command: 'echo sentinel notification-script {name} /PATH/TO/failover-hook.sh >> sentinel.conf',
   find: (observation) => {
     const sentinels = watching(observation)

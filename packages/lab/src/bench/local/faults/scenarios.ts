@@ -62,16 +62,16 @@ const SCENARIOS = {
     title: 'Planned failover, scripts',
     minReplicas: true,
     scripts: true,
-    seconds: 12,
+    seconds: 16,
   },
-  'kill-scripts': { fault: 'kill', title: 'Master killed, scripts', minReplicas: true, scripts: true, seconds: 12 },
+  'kill-scripts': { fault: 'kill', title: 'Master killed, scripts', minReplicas: true, scripts: true, seconds: 16 },
   'kill-supervisor-scripts': {
     fault: 'kill',
     title: 'Master and supervisor killed, scripts',
     minReplicas: true,
     scripts: true,
     alsoKills: 'supervisor',
-    seconds: 16,
+    seconds: 20,
   },
   'leader-killed-scripts': {
     fault: 'planned',
@@ -79,7 +79,7 @@ const SCENARIOS = {
     minReplicas: true,
     scripts: true,
     alsoKills: 'leader',
-    seconds: 16,
+    seconds: 20,
   },
 } as const
 
