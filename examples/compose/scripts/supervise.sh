@@ -39,8 +39,7 @@ setting() { echo "$2"; }
 # The announced address may not lead back to this machine.
 ask_redis() { if [ "$1" != "$SELF" ]; then ask_node "$@"; else shift && ask_node "$host_address" "$@"; fi; }
 
-# The files can have any name here, and nothing records whether they are complete or how old they are. So every replica that was
-# connected and has not restarted counts as newer.
+# The files can have any name here.
 has_data() {
   local file
   for file in 'dbfilename dump.rdb' 'appendfilename appendonly.aof' 'appenddirname appendonlydir'; do
@@ -50,7 +49,17 @@ has_data() {
   return 1
 }
 
+# No monitor records when the server was last alive. So every replica that was connected and has not restarted counts as newer,
+# unless record_saved_time shows otherwise.
 seconds_away() { echo -3; }
+
+# record_saved_time: after the server's exit, records until when its files certainly have every write. An AOF lags by up to 2 s.
+record_saved_time() {
+  local aof rdb
+  aof=$(aof_time) rdb=$(rdb_time)
+  gather_stale_before=$(((aof > rdb ? aof : rdb) - 3))
+  echo "$gather_stale_before" >"$STATE_DIR/saved-until"
+}
 
 # --- Settings ---
 
@@ -95,8 +104,21 @@ read_settings() {
   SELF=$REPLY
 }
 
-# set_directive NAME VALUE: the last line wins, and the server merges the lines when it next saves the file.
-set_directive() { printf '\n%s %s\n' "$1" "$2" >>"$CONF" || fail "cannot write to $CONF."; }
+# set_directive NAME [VALUE]: replaces or removes its lines. Appending would not do: after "replicaof HOST PORT", the line
+# "replicaof no one" makes a server replicate from itself.
+set_directive() {
+  local file
+  file=$(readlink -f "$CONF")
+  {
+    cp -p "$file" "$file.new" && awk -v name="$1" -v value="${2:-}" '
+      { directive = tolower($1); sub(/slave/, "replica", directive) }
+      directive != name
+      END { if (value != "") print name, value }' "$file" >"$file.new" && sync "$file.new" && mv "$file.new" "$file"
+  } || fail "cannot replace $file. Its folder must be writable."
+  load_conf "$CONF"
+  conf_value "$1"
+  [ "$REPLY" = "${2:-}" ] || fail "remove $1 from the files that $CONF includes."
+}
 
 # --- Starting ---
 
@@ -141,6 +163,8 @@ choose_role() {
   conf_value replicaof 'no one'
   case $REPLY in [Nn][Oo]\ [Oo][Nn][Ee]) ;; *) configured=${REPLY%% *}:${REPLY##* } ;; esac
   reset_startup_timers
+  read_line "$STATE_DIR/saved-until"
+  gather_stale_before=$REPLY
   deadline=$((startup_named_since + startup_await_seconds + 3))
   while :; do
     verdict=$(current_verdict "$configured")
@@ -152,8 +176,8 @@ choose_role() {
       configured\ *) log "starting as configured: ${verdict#* }" && return ;;
       yield\ *) request_failover "${verdict#* }" ;;
       *)
-        # A master without its data would empty the replicas, so it waits without a limit.
-        if [ "$(date +%s)" -ge "$deadline" ] && { has_data || [ -n "$configured" ]; }; then
+        # A former master waits without a limit if it would contradict the sentinels, or empty the replicas.
+        if [ "$(date +%s)" -ge "$deadline" ] && { [ -n "$configured" ] || { [ "${verdict%% *}" = board ] && has_data; }; }; then
           log "WARNING: starting as configured after $startup_await_seconds s, although ${verdict#* }"
           return
         fi
@@ -164,7 +188,23 @@ choose_role() {
     sleep 0.3
   done
   [ "$master" != "$configured" ] || return 0
-  if [ -n "$master" ]; then set_directive replicaof "${master%:*} ${master##*:}"; else set_directive replicaof 'no one'; fi
+  if [ -n "$master" ]; then set_directive replicaof "${master%:*} ${master##*:}"; else set_directive replicaof; fi
+}
+
+# check_membership: a first start does not wait for the sentinels, so a mistake in the settings would show only after a crash.
+check_membership() {
+  local seconds=0
+  while [ "$((seconds += 1))" -le 30 ]; do
+    sleep 1
+    kill -0 "$server_pid" 2>/dev/null || return 0
+  done
+  discover_nodes
+  if [ -z "$(named_master)" ]; then
+    log "WARNING: no majority of the sentinels reports $MASTER_NAME. Check REDIS_SENTINELS and REDIS_SENTINEL_*:$NEWLINE$cluster_facts"
+  elif [ -z "$cluster_lists_self" ]; then
+    log "WARNING: no sentinel lists $SELF. Check SWITCHMASTER_ADDRESS:$NEWLINE$cluster_facts"
+  fi
+  case $(redis_fact "$SELF") in *' refuses '*) log 'WARNING: the server refuses the supervisor. Check REDIS_USERNAME and REDIS_PASSWORD' ;; esac
 }
 
 # --- Stopping ---
@@ -172,12 +212,14 @@ choose_role() {
 
 # remember_settings: records "NAME VALUE-WHILE-STOPPING VALUE-BEFORE" for each.
 remember_settings() {
-  local priority
+  local priority lag
   load_conf "$CONF"
   conf_value replica-priority 100
   priority=$REPLY
+  conf_value min-replicas-max-lag || conf_value min-slaves-max-lag 10
+  lag=$REPLY
   conf_value min-replicas-to-write || conf_value min-slaves-to-write 0
-  write_state stopping "replica-priority 0 $priority${NEWLINE}min-replicas-to-write 1000 $REPLY"
+  write_state stopping "replica-priority 0 $priority${NEWLINE}min-replicas-max-lag 3 $lag${NEWLINE}min-replicas-to-write 1000 $REPLY"
 }
 
 restore_settings() {
@@ -216,16 +258,20 @@ restore_settings
 convert_persistence "$CONF" || exit 1
 choose_role
 touch "$STATE_DIR/started"
+rm -f "$STATE_DIR/saved-until"
 
 start_server "$CONF" --daemonize no
 trap 'server_stopping=yes' TERM INT
-wait "$server_pid"
+check_membership &
+[ -n "$server_stopping" ] || wait "$server_pid"
 server_exit_code=$?
 if [ -n "$server_stopping" ]; then
   stop_server
   await_server_exit
+  record_saved_time
   restore_settings
 else
+  record_saved_time
   report_crash
 fi
 exit "$server_exit_code"

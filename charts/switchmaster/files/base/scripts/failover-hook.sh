@@ -142,13 +142,12 @@ is_before() { [ "$(date +%s)" -lt "$1" ]; }
 
 # survey PROMOTION-POINT NODE-TO-PAUSE ADDRESS...: asks the nodes at once, and prints "ADDRESS STATE" (compare_with_promoted) of each.
 survey() {
-  local point="$1" to_pause="$2" address
+  local point="$1" to_pause="$2" address ASK_TIMEOUT=0.5
   shift 2
   for address; do
     [ "$address" != "$new_master" ] || continue
-    # shellcheck disable=SC2005 # one write keeps the line whole
-    echo "$address $({ [ "$address" != "$to_pause" ] || pause_writes "$pause_ms" echo; echo 'INFO replication'; } |
-      ASK_TIMEOUT=0.5 ask_node "$address" | compare_with_promoted "$new_master" "${point% *}" "${point#* }")" &
+    echo "$address $({ { [ "$address" != "$to_pause" ] || pause_writes "$pause_ms" ask_node "$address"; } && ask_node "$address" INFO replication; } |
+      compare_with_promoted "$new_master" "${point% *}" "${point#* }")" &
   done
 }
 
@@ -173,7 +172,8 @@ lead() {
   local began nodes point obstacle=''
   began=$(date +%s)
   read_view || { log "WARNING: the sentinel at $host_address does not reply to the hook"; return; }
-  case $view_flags in *failover_in_progress*) ;; *) return ;; esac
+  # In Valkey's coordinated failover, the servers take these steps themselves.
+  case $view_flags in *coordinated*) return ;; *failover_in_progress*) ;; *) return ;; esac
   [ "$view_master" != "$new_master" ] || { finish 0; return; }
   [ "$view_master" = "$old_master" ] || return
   nodes=$view_replicas
@@ -188,10 +188,20 @@ lead() {
     is_before $((began + EARLY_SECONDS)) || obstacle='the hook is running late'
   fi
   if [ -z "$obstacle" ]; then echo "$nodes" | repoint_all "$new_master"; else log "waiting for Sentinel: $obstacle"; fi
+  echo "$nodes" | may_stay_paused || unpause_if_demoted
 
   sleep "$CLIENT_GRACE_SECONDS"
   while read_view && [ "$view_master" = "$old_master" ] && is_before $((began + STANDBY_SECONDS)); do sleep 0.1; done
   [ "$view_master" != "$new_master" ] || finish 0
+}
+
+# may_stay_paused: reads the survey. The pause spares the old master's clients READONLY errors, but also stops its replication. So it
+# must end if the new master has no other replica, or if a switchover has demoted the old master and may have unpaused it already.
+may_stay_paused() {
+  awk -v old="$old_master" '
+    $1 == old { demoted = $2 == "follows" }
+    $1 != old && $2 ~ /^(linked|unlinked|follows)$/ { other_replica = 1 }
+    END { exit demoted || !other_replica }'
 }
 
 # stand_by: runs on the other sentinels. Once a node replicates from the promoted one, that one acknowledges writes, so the
@@ -247,8 +257,10 @@ finish() {
     disconnect_clients ask_node "$old_master"
     log "disconnected the clients of $old_master"
   fi
-  [ "$(ask_node "$old_master" ROLE | head -n 1)" != slave ] || ask_node "$old_master" CLIENT UNPAUSE >/dev/null
+  unpause_if_demoted
 }
+
+unpause_if_demoted() { [ "$(ask_node "$old_master" ROLE | head -n 1)" != slave ] || ask_node "$old_master" CLIENT UNPAUSE >/dev/null; }
 
 # has_clients_older_than SECONDS: tells a standby whether the leader has disconnected them. It assumes not if it cannot find out.
 has_clients_older_than() {

@@ -4,11 +4,22 @@
 # The replies are printed as facts, one per line, from which the other scripts decide:
 #   sentinel NAME silent | absent | unknowing | refuses TEXT | names ADDRESS CONFIG-EPOCH
 #   replica ADDRESS up|down     for each replica that this sentinel knows, with whether it reaches the replica
-#   redis NAME ADDRESS silent [proxy] | absent | refuses TEXT | serves master|slave KEYS UPTIME up|down|never|- MASTER-ADDRESS|- [fallback]
+#   redis NAME ADDRESS silent [proxy] | absent | refuses TEXT | serves master|slave KEYS UPTIME up|down|stale|never|- MASTER-ADDRESS|- [fallback]
 # An absent server certainly does not listen. A silent one may be alive. One that refuses is alive and rejects our credentials.
 
 # The folder and the processes of the requests that gather has started.
 gather_folder='' gather_pids=''
+# If this is set, a replica that lost its link before this Unix time is stale: this node's files have all that it has.
+gather_stale_before=''
+
+# stale_after: prints for how many seconds the link of a stale replica has been down at least, or nothing.
+stale_after() { [ -z "$gather_stale_before" ] || echo $(($(date +%s) - gather_stale_before + 1)); }
+
+# This awk function tells the state of a replica's link from two fields of its INFO, and from stale_after.
+LINK_STATE='
+  function link_state(status, down_for) {
+    return status != "down" ? status : down_for == -1 ? "never" : stale_after != "" && down_for + 0 > stale_after + 0 ? "stale" : "down"
+  }'
 
 # This awk prelude sets `refusal` to the error of a running server that rejects us: the password or the CA differs, or only one side
 # uses TLS. "AUTH failed" also precedes a normal reply if only the server has no password. That counts, because the server would
@@ -102,7 +113,7 @@ sentinel_fact_from() {
 
 # redis_fact NAME: prints the fact of that node, from its INFO.
 redis_fact() {
-  ASK_ERRORS=checked ask_redis "$1" INFO | awk -v name="$1" -v address="$(address_of "$1")" "$REFUSAL"'
+  ASK_ERRORS=checked ask_redis "$1" INFO | awk -v name="$1" -v address="$(address_of "$1")" -v stale_after="$(stale_after)" "$REFUSAL$LINK_STATE"'
     { sub(/\r$/, "") }
     /Connection refused/ { nobody = 1 }
     /^Closed by a proxy/ { proxy = " proxy" }
@@ -114,8 +125,7 @@ redis_fact() {
       # A server that is loading has data.
       if (value["loading"] == 1 && !keys) keys = 1
       master = value["role"] == "slave" ? value["master_host"] ":" value["master_port"] : "-"
-      link = value["role"] == "slave" ? value["master_link_status"] : "-"
-      if (link == "down" && value["master_link_down_since_seconds"] == -1) link = "never"
+      link = value["role"] == "slave" ? link_state(value["master_link_status"], value["master_link_down_since_seconds"]) : "-"
       fallback = value["config_file"] ~ /redis-fallback\.conf$/ ? " fallback" : ""
       print "redis", name, address, "serves", value["role"], keys + 0, value["uptime_in_seconds"] + 0, link, master fallback
     }'

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # The steps that move writes from one master to the next. The failover hook and the switchover share them.
-# ASK... is a command that sends its arguments, or else its input, to one server. An example is `ask_node 10.0.0.1:6379`.
+# ASK... is a command that sends its arguments to one server, such as `ask_node 10.0.0.1:6379`. The steps do not pipe commands into
+# it, because redis-cli 7.0 would first download the documentation of every command.
 
 # pause_writes MILLISECONDS ASK...: prints the reply. A pause expires by itself, and never shortens an earlier one.
 pause_writes() {
@@ -13,8 +14,8 @@ pause_writes() {
 repoint() {
   local master="$1"
   shift
-  case $(printf '%s\n' "${REPLICAOF_COMMAND:-REPLICAOF} ${master%:*} ${master##*:}" 'CONFIG REWRITE' | "$@") in
-    OK*) ;;
+  case $("$@" "${REPLICAOF_COMMAND:-REPLICAOF}" "${master%:*}" "${master##*:}") in
+    OK*) "$@" CONFIG REWRITE >/dev/null || : ;;
     *) return 1 ;;
   esac
 }
@@ -25,11 +26,12 @@ await_departures() { sleep 0.3; }
 
 # disconnect_clients ASK...: makes the clients of a replaced master look for the new one. Sentinel does this only for a server that
 # it demotes itself, and a client that treats READONLY like any other error would stay for ever.
-disconnect_clients() { printf '%s\n' 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' | "$@" >/dev/null; }
+disconnect_clients() { "$@" CLIENT KILL TYPE normal && "$@" CLIENT KILL TYPE pubsub; } >/dev/null
 
 # compare_with_promoted NEW-ADDRESS HISTORY-ID END-OFFSET: reads a node's INFO replication, behind the reply to a pause if there
 # was one. The promoted node has the old master's history below END-OFFSET. Prints one of:
 #   follows    it already replicates from the promoted node
+#   parked     the client's switchover has pointed it at port 0, and will repoint it
 #   paused     it is the old master, accepts no writes, and has nothing that the promoted node lacks
 #   linked     it is a replica that has nothing more either, and is still connected to the old master
 #   unlinked   the same, without a connection
@@ -45,6 +47,7 @@ compare_with_promoted() {
       related = info["master_replid"] == history
       if (info["role"] == "") print "silent"
       else if (info["master_host"] ":" info["master_port"] == new) print "follows"
+      else if (info["master_port"] == "0") print "parked"
       else if (related && info["master_repl_offset"] + 0 >= end + 0) print "ahead"
       else if (info["role"] == "master") print (related && paused ? "paused" : "master")
       else if (!related) print "unrelated"

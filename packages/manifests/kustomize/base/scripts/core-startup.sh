@@ -186,12 +186,14 @@ request_when_safe() {
   while choice=$(failover_facts | choose_failover_sentinel "$1") && [ "$choice" = too-early ] && [ "$(date +%s)" -le "$deadline" ]; do sleep 0.05; done
   case $choice in
     nobody) log_once 'WAITING: no sentinel can run a failover (no quorum, or TILT mode)' ;;
+    no-replicas) log 'no failover requested: the sentinels list no running replica of this node' ;;
+    too-early) log 'no failover requested: no sentinel is sure to choose the replica with the most data' ;;
     under-way) delay_next_request 2 ;;
     ask\ *) send_failover_request "${choice#ask }" ;;
   esac
 }
 
-# failover_facts: prints "offset ADDRESS up|down|never OFFSET PRIORITY" for each replica of this node that replies, and then the
+# failover_facts: prints "offset ADDRESS up|down|stale|never OFFSET PRIORITY" for each replica of this node that replies, and then the
 # sentinels' standings.
 failover_facts() (
   local standings own word address asked=''
@@ -201,10 +203,10 @@ failover_facts() (
     address=${word%%,*}
     case " $word $own $asked " in *" $address "*) continue ;; esac
     asked="$asked $address"
-    replication_of "$address" | awk -v address="$address" -v self="$own" '
+    replication_of "$address" | awk -v address="$address" -v self="$own" -v stale_after="$(stale_after)" "$LINK_STATE"'
       { sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }
       END {
-        link = info["master_link_down_since_seconds"] == -1 ? "never" : info["master_link_status"]
+        link = link_state(info["master_link_status"], info["master_link_down_since_seconds"])
         if (info["master_host"] ":" info["master_port"] == self) print "offset", address, link, info["slave_repl_offset"], info["slave_priority"]
       }' &
   done
@@ -216,7 +218,7 @@ failover_facts() (
 #   ask NAME
 #   under-way    A sentinel leads a failover, and a request to another one would begin a second.
 #   too-early    No sentinel is sure to choose the replica with the most data. It chooses by the offsets that it saw last.
-#   no-replicas  Only with the argument 1: no running replica has replicated from this node.
+#   no-replicas  Only with the argument 1: no running replica has replicated from this node lately.
 #   nobody
 choose_failover_sentinel() {
   awk -v only_with_replicas="${1:-0}" '
@@ -239,8 +241,8 @@ choose_failover_sentinel() {
     }
     $1 == "offset" {
       link = $3; eligible = $5 > 0
-      if (link != "never") has_replicas = 1
-      if (link == "down" && eligible) { offset[$2] = $4 + 0; if ($4 + 0 > most) most = $4 + 0 }
+      if (link == "up" || link == "down") has_replicas = 1
+      if ((link == "down" || link == "stale") && eligible) { offset[$2] = $4 + 0; if ($4 + 0 > most) most = $4 + 0 }
       next
     }
     { sentinel = $1; fitness = $2; activity = $3; linked = $4 }

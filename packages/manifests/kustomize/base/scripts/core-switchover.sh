@@ -470,7 +470,7 @@ withdraw_from_promotion() {
   for name in $(sentinel_names); do
     printf 'SENTINEL %s %s\n' MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" | ask_sentinel "$name" | awk -v own="$(address_of "$SELF")" '
       before == "flags" && /failover_in_progress/ { needed = 1 }
-      before == "slave-priority" && value["name"] == own && value["flags"] !~ /s_down/ && $0 > 0 { needed = 1 }
+      before == "slave-priority" && value["ip"] ":" value["port"] == own && value["flags"] !~ /s_down/ && $0 > 0 { needed = 1 }
       { value[before] = $0; before = $0 }
       END { exit needed }' || return 1
   done

@@ -29,22 +29,24 @@ test.each(shells)('under %s, the scripts handle a planned failover, a crash and 
 
   const { write } = await failOverWithWaitingWrite(cluster)
   expect(await write).toMatch(/Connection is closed/)
-  expect(await roleOf(cluster, first)).toBe('slave')
+  await expect.poll(() => roleOf(cluster, first), SOON).toBe('slave')
   expect(await logOf(cluster.sentinels)).toContain(`repointed ${first.host}:${first.port}`)
   const second = await successorOf(cluster, first)
   await cluster.waitHealthy({ hurry: true })
-  expect(await cluster.command(second, 'INFO', 'stats')).toContain('sync_full:0')
+  await expect.poll(() => cluster.command(second, 'INFO', 'stats'), SOON).toContain('sync_full:0')
 
   await cluster.kill(second)
   await cluster.start(second)
-  expect(await roleOf(cluster, second)).toBe('slave')
+  expect(await second.log()).toMatch(/for a failover: OK.*starting as a replica/s)
   const third = await successorOf(cluster, second)
   await cluster.waitHealthy({ hurry: true })
 
   await cluster.stop(third)
   expect(await third.log()).toContain('switched over to')
   await cluster.start(third)
-  expect(await cluster.command(third, 'CONFIG', 'GET', 'replica-priority')).toEqual(['replica-priority', '100'])
+  await expect
+    .poll(() => cluster.command(third, 'CONFIG', 'GET', 'replica-priority'), SOON)
+    .toEqual(['replica-priority', '100'])
   for (const node of cluster.nodes)
     await expect.poll(() => cluster.command(node, 'MGET', 'key', 'waiting'), SOON).toEqual(['kept', null])
 })

@@ -38,7 +38,7 @@ const handedOver = (command: (typeof SHELLS)[number], servers: string): readonly
     replication_of() { :; }
     continues_history() { :; }
     find_promoted_replica() { switch_new=10.0.0.11:6379; }
-    ask_old_master() { if [ $# = 0 ]; then head -n 1; else echo "$*"; fi >&3; echo OK; }
+    ask_old_master() { echo "$*" >&3; echo OK; }
     address_of() { echo 10.0.0.10:6379; }
     ask_sentinel() { case $3 in FAILOVER) echo OK ;; *) printf 'ip\\n%s\\nport\\n6379\\nflags\\n%s\\n' "$NAMED" "$FLAGS" ;; esac; }
     FLAGS=master NAMED=10.0.0.10 switch_new_info=
@@ -97,7 +97,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test('a sentinel that is silent may have heard all the same: the master stays paused until somebody is promoted', () => {
     const told = handedOver(command, 'ask_sentinel() { :; }')
-    expect(told).toEqual(['CLIENT PAUSE 10000 WRITE', 'REPLICAOF 10.0.0.11 6379', 'ended with 0'])
+    expect(told).toEqual(['CLIENT PAUSE 10000 WRITE', 'REPLICAOF 10.0.0.11 6379', 'CONFIG REWRITE', 'ended with 0'])
   })
 
   test('a failover that takes long is waited for under further pauses', () => {
@@ -243,7 +243,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       previous_failover_is_over() { switch_named=10.0.0.10:6379; }; has_eligible_replica() { :; }; preflight() { :; }; new_master_is_announced() { :; }
       replicas_caught_up() { switch_old_info=; }; connected_replicas() { echo 10.0.0.11:6379; }; continues_history() { :; }
       find_promoted_replica() { switch_new=10.0.0.11:6379 switch_new_info=; }
-      ask_old_master() { [ $# != 0 ] || set -- $(cat); echo "$1 $2" >&3; [ "$1" = "$unanswered" ] || echo OK; }
+      ask_old_master() { echo "$1 $2" >&3; [ "$1" = "$unanswered" ] || echo OK; }
       ask_sentinel() { echo "$3" >&3; echo OK; }
       ${servers}
       { switch_over redis-0; echo "status $?"; } 3>&1`,
@@ -251,7 +251,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test('the pause is lifted after the demotion is confirmed, and then the clients are disconnected', () => {
     expect(switched(':')).toMatch(
-      /^CLIENT PAUSE\nFAILOVER\nCLIENT PAUSE\nREPLICAOF .*\nCLIENT UNPAUSE\nCLIENT KILL\nswitched over.*\nstatus 0/,
+      /^CLIENT PAUSE\nFAILOVER\nCLIENT PAUSE\nREPLICAOF .*\nCONFIG REWRITE\nCLIENT UNPAUSE\n(CLIENT KILL\n){2}switched over.*\nstatus 0/,
     )
   })
 

@@ -30,7 +30,7 @@ test("the documented grants are enough, beside another master's password", async
   }
   const old = cluster.master
   expect(await (await failOverWithWaitingWrite(cluster)).write).toMatch(/Connection is closed/)
-  expect(await roleOf(cluster, old)).toBe('slave')
+  await expect.poll(() => roleOf(cluster, old), SOON).toBe('slave')
   await cluster.waitHealthy({ hurry: true })
   expect(await cluster.command(old, 'ACL', 'LOG')).toEqual([])
 })
@@ -68,7 +68,7 @@ test('a new master that dies before its announcement is replaced', async () => {
   await failOverWithWaitingWrite(cluster)
   await expect.poll(() => roleOf(cluster, old), { ...SOON, interval: 10 }).toBe('slave')
   const { payload } = cluster.events.first(published('+selected-slave')) as SentinelEvent
-  await cluster.killWithScripts(cluster.replicas.find(({ port }) => payload.includes(`:${port} `)) as LocalNode)
+  await cluster.killWithScripts(cluster.nodes.find(({ port }) => payload.includes(`:${port} `)) as LocalNode)
   await expect.poll(async () => cluster.command(await cluster.findMaster(), 'SET', 'key', 1), SOON).toBe('OK')
   expect(await logOf(cluster.sentinels)).toContain('completing its failover')
 })
@@ -80,11 +80,31 @@ test('after a power loss the replicas wait for the master, which converts its fi
   await cluster.command(master, 'SAVE')
   await Promise.all(cluster.nodes.map((node) => cluster.killWithScripts(node)))
   for (const { name } of cluster.nodes) appendFileSync(join(cluster.folder, name, 'redis.conf'), 'appendonly yes\n')
+  // A deployment tool has restored an earlier role.
+  appendFileSync(join(cluster.folder, master.name, 'redis.conf'), `replicaof 127.0.0.1 ${replicas[0]?.port}\n`)
   const started = Promise.all(replicas.map((node) => cluster.start(node)))
   for (const node of replicas) await expect.poll(() => node.log(), SOON).toContain('may have the newest data')
   await cluster.start(master)
   await started
   await cluster.waitHealthy({ hurry: true })
   expect(cluster.master).toBe(master)
+  expect(await master.log()).not.toContain('Connecting to MASTER')
   for (const node of cluster.nodes) expect(await cluster.command(node, 'GET', 'key')).toBe('kept')
+})
+
+test('a master does not yield to a replica that was disconnected before its last writes', async () => {
+  await using cluster = await start({ replicas: 1, password: 'secret', config: { 'min-replicas-to-write': '0' } })
+  const { master } = cluster
+  await cluster.command(cluster.replicas[0] as LocalNode, 'CONFIG', 'SET', 'masterauth', 'wrong')
+  await cluster.command(master, 'CLIENT', 'KILL', 'TYPE', 'replica')
+  await cluster.command(master, 'SET', 'key', 'only here')
+  await cluster.stop(master)
+  await cluster.start(master)
+  expect(await roleOf(cluster, master)).toBe('master')
+  await expect.poll(() => cluster.command(master, 'GET', 'key'), SOON).toBe('only here')
+})
+
+test('a demoted master that is the only replica is unpaused at once, so that it replicates', async () => {
+  await using cluster = await start({ replicas: 1 })
+  expect(await (await failOverWithWaitingWrite(cluster)).write).toMatch(/READONLY/)
 })
