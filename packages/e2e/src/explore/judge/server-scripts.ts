@@ -1,6 +1,6 @@
 import { choicesIn, switchoversIn } from './choices.js'
 import { faultsIn, nodeAt } from './hearing.js'
-import { samplesOf } from './loss-rules/failovers.js'
+import { failoversIn, samplesOf } from './loss-rules/failovers.js'
 import type { Played, Rule } from './played.js'
 
 /** The hook pauses the old master for 2 s at the selection, and can renew that at the promotion and at its announcement. */
@@ -23,9 +23,11 @@ const handoversIn = (played: Played): readonly { readonly from: number; readonly
 
 /** No data node stays paused after a failover or a switchover. */
 export const leftPaused: Rule = (played) => {
-  const reasons = [...handoversIn(played), ...choicesIn(played).map(({ at }) => ({ from: at, until: at }))]
+  const [handovers, failovers] = [handoversIn(played), failoversIn(played)]
   const tooLong = played.evidence.flatMap((line) => {
     if (line.kind !== 'paused') return []
+    const own = failovers.filter(({ master }) => master === line.node)
+    const reasons = [...handovers, ...own.map(({ selectedAt }) => ({ from: selectedAt, until: selectedAt }))]
     const since = Math.max(line.since, ...reasons.filter(({ from }) => from <= line.at).map(({ until }) => until))
     return line.at - since > MAX_PAUSE_MS ? [`${line.node} was left paused for more than ${MAX_PAUSE_MS} ms`] : []
   })

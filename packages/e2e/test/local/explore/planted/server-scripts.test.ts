@@ -37,7 +37,7 @@ const DEFECTS: readonly ScriptDefect[] = [
     name: 'the hook leaves a master paused',
     rule: 'leftPaused',
     file: HOOK,
-    text: afterHook('$new CLIENT PAUSE 20000 WRITE'),
+    text: afterHook('mkdir ../has-run && $new CLIENT PAUSE 20000 WRITE'),
     faults: [failover],
   },
   {

@@ -13,6 +13,12 @@ test('a pause has to end soon after the selection', () => {
   expect(leftPaused(plus(pausedUntil(7001)))).toEqual([expect.stringContaining('redis-0 was left paused')])
 })
 
+test("another master's failover does not excuse a pause", () => {
+  expect(
+    leftPaused(plus(selected(5000, OLD), { kind: 'paused', node: 'redis-1', since: 1000, at: 8000 })),
+  ).toHaveLength(1)
+})
+
 test('a supervisor that switches over may keep a pause only while it lives', () => {
   const stop = { kind: 'fault', action: 'stop', node: 'redis-0', at: 900 } as const
   const killed = { kind: 'played', type: 'kill-scripts', fault: '', on: ['redis-0'], at: 1100, until: 1100 } as const
