@@ -37,7 +37,8 @@ const DEFECTS: readonly ScriptDefect[] = [
     name: 'the hook leaves a master paused',
     rule: 'leftPaused',
     file: HOOK,
-    text: afterHook('mkdir ../has-run && $new CLIENT PAUSE 20000 WRITE'),
+    // The real hook must not run, because it would demote the paused master and release it.
+    text: `original() { :; }${afterHook('$old CLIENT PAUSE 20000 WRITE')}`,
     faults: [failover],
   },
   {
