@@ -5,10 +5,10 @@ import type { ScriptedPod } from './scripted-pod.js'
 
 const roleOf = async (pod: ScriptedPod): Promise<string> => ((await pod.ask('ROLE')) as [string])[0]
 
-describe('in the wake of a plain failover', () => {
+describe.each(['false', 'true'])('in the wake of a plain failover, with failover-hook=%s', (hook) => {
   let cluster: ScriptedCluster
   beforeAll(async () => {
-    cluster = await ScriptedCluster.prepare()
+    cluster = await ScriptedCluster.prepare({ 'failover-hook': hook })
     for (const pod of cluster.pods) pod.start()
     await cluster.healthy()
   })
@@ -46,7 +46,8 @@ describe('in the wake of a plain failover', () => {
       timeoutMs: 20_000,
       what: 'the former master to follow',
     })
-    expect(former.output()).toContain(`promoted 127.0.0.1:${promoted.port}: becoming its replica`)
+    // The hook may demote it before its own monitor does.
+    if (hook === 'false') expect(former.output()).toContain(`promoted 127.0.0.1:${promoted.port}: becoming its replica`)
     expect(await cluster.healthy()).toBe(promoted)
     expect(await former.ask('GET', 'written')).toBe('since')
   })

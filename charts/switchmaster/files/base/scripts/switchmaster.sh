@@ -23,8 +23,19 @@ usage() {
   exit 2
 }
 
+# no_promotion_is_pending: fails if a node other than the reported master has the master role.
+no_promotion_is_pending() {
+  gather all_nodes | awk -v named="$(named_master)" '
+    { address = $3; state = $4; role = $5 }
+    state == "serves" && role == "master" && address != named { pending = 1 }
+    END { exit pending }'
+}
+
 switchover() {
   local old
+  # With the failover hook, a new master accepts writes about a second before the sentinels report it.
+  begin_step
+  retry_step 50 5 no_promotion_is_pending
   if [ $# -gt 0 ]; then
     switch_over_to "${1#"$PREFIX"}"
     return
