@@ -42,6 +42,7 @@ const GROUPS: readonly FlagGroup[] = [
       ['--master-name <name>', 'the master name in Sentinel (default: mymaster)'],
       ['--down-after-ms <time>', 'how long a master may be unresponsive before it counts as down (default: 2500)'],
       ['--failover-timeout-ms <time>', "Sentinel's failover-timeout (default: 10000)"],
+      ['--failover-hook <boolean>', 'whether the sentinels run the failover hook (default: true)'],
       ['--redis-conf <file>', 'additional lines for redis.conf'],
       ['--secret <name>', 'an existing Secret with the keys password and sentinel-password'],
       ['--storage-size <size>', 'the size of each Redis volume, such as 10Gi'],

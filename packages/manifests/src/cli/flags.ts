@@ -54,6 +54,7 @@ type TextOption =
   | 'masterName'
   | 'downAfterMs'
   | 'failoverTimeoutMs'
+  | 'failoverHook'
   | 'redisConf'
   | 'secret'
   | 'storageSize'
@@ -77,6 +78,12 @@ const count = (name: string, text: string | undefined): number | undefined => {
   if (text === undefined) return undefined
   if (/^\d{1,9}$/.test(text)) return Number(text)
   throw new Misuse(`Expected --${name} to be a whole number, got '${text}'.`)
+}
+
+const trueOrFalse = (name: string, text: string | undefined): boolean | undefined => {
+  if (text === undefined) return undefined
+  if (text === 'true' || text === 'false') return text === 'true'
+  throw new Misuse(`Expected --${name} to be true or false, got '${text}'.`)
 }
 
 const milliseconds = (name: string, text: string | undefined): number | undefined => {
@@ -142,6 +149,7 @@ const requestOf = (root: Command, chosen: Command, environment: NodeJS.ProcessEn
     masterName: values.masterName,
     downAfterMs: milliseconds('down-after-ms', values.downAfterMs),
     failoverTimeoutMs: milliseconds('failover-timeout-ms', values.failoverTimeoutMs),
+    failoverHook: trueOrFalse('failover-hook', values.failoverHook),
     secret: values.secret,
     noPassword: values.password ? undefined : true,
     storageSize: values.storageSize,

@@ -13,6 +13,7 @@ const TYPED: Readonly<Record<Exclude<keyof RenderOptions, 'patches'>, string>> =
   masterName: '--master-name',
   downAfterMs: '--down-after-ms',
   failoverTimeoutMs: '--failover-timeout-ms',
+  failoverHook: '--failover-hook',
   redisConf: '--redis-conf',
   noPassword: '--no-password',
   password: 'REDIS_PASSWORD',

@@ -23,6 +23,7 @@ const TYPES: Readonly<Record<keyof RenderOptions, Type>> = {
   masterName: 'a string',
   downAfterMs: 'number',
   failoverTimeoutMs: 'number',
+  failoverHook: 'true or false',
   redisConf: 'a string',
   noPassword: 'true or false',
   password: 'a string',

@@ -34,6 +34,8 @@ export interface RenderOptions {
   readonly downAfterMs?: number | undefined
   /** Sentinel's `failover-timeout`, from 1000 to 3,600,000. Default: 10000. */
   readonly failoverTimeoutMs?: number | undefined
+  /** Whether the sentinels run the failover hook. Default: true. */
+  readonly failoverHook?: boolean | undefined
   /**
    * Additional lines for the redis.conf of every Redis pod, such as `maxmemory-policy allkeys-lru`. Settings that
    * would break failover or the pod scripts are refused, and `apply` also refuses sizes that do not fit the memory

@@ -46,6 +46,7 @@ const config = (options: RenderOptions): Patch[] => {
     ['sentinels', options.sentinels],
     ['down-after-ms', options.downAfterMs],
     ['failover-timeout-ms', options.failoverTimeoutMs],
+    ['failover-hook', options.failoverHook?.toString()],
     // kubectl takes the newline off where it ends a patch.
     [
       'redis.conf',

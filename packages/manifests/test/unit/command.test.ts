@@ -125,6 +125,7 @@ describe('switchmaster-manifests', () => {
 
   it.each([
     ['--down-after-ms 5', '--down-after-ms must be'],
+    ['--failover-hook off', 'to be true or false'],
     ['--failover-timeout-ms 5', '--failover-timeout-ms must be'],
     ['--replicas 11', '--replicas must be'],
     ['--master-name masterName!', '--master-name "masterName!"'],

@@ -142,6 +142,7 @@ describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
         labels: { team: 'a' },
       },
     ],
+    ['no failover hook', { sentinel: { failoverHook: false } }, { failoverHook: false }],
     [
       'lines for redis.conf',
       { commonConfiguration: 'maxmemory 256mb\nsave ""' },
