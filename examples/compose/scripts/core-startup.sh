@@ -188,9 +188,16 @@ request_when_safe() {
     nobody) log_once 'WAITING: no sentinel can run a failover (no quorum, or TILT mode)' ;;
     no-replicas) log 'no failover requested: the sentinels list no running replica of this node' ;;
     too-early) log 'no failover requested: no sentinel is sure to choose the replica with the most data' ;;
-    under-way) delay_next_request 2 ;;
+    under-way) delay_next_request 2; extend_yield ;;
     ask\ *) send_failover_request "${choice#ask }" ;;
   esac
+}
+
+# extend_yield: a split vote takes ten seconds, after which there must still be time for a request.
+extend_yield() {
+  local wanted
+  wanted=$(($(date +%s) - startup_named_since + 8))
+  [ "$wanted" -le "$startup_yield_seconds" ] || [ "$wanted" -gt "$startup_await_seconds" ] || startup_yield_seconds=$wanted
 }
 
 # failover_facts: prints "offset ADDRESS up|down|stale|never OFFSET PRIORITY" for each replica of this node that replies, and then the

@@ -158,13 +158,13 @@ pause_old_master() {
 }
 
 # pause_early: runs on the leader 100 to 200 ms before the promotion, which leaves no time to ask the sentinel. Its configuration
-# file shows a vote that has led to no new master yet. The pause is short, in case that failover was aborted long ago.
+# file shows a vote that has led to no new master yet.
 pause_early() {
   local voted_at
   conf_value monitor && [ "${REPLY% *}" = "${old_master%:*} ${old_master##*:}" ] || return
   conf_value leader-epoch 0 && voted_at=$REPLY
   conf_value config-epoch 0 && [ "$voted_at" -gt "$REPLY" ] || return
-  pause_writes $((pause_ms / 3)) ask_node "$old_master" >/dev/null
+  pause_writes "$pause_ms" ask_node "$old_master" >/dev/null
 }
 
 # lead: runs on the leader, which promotes the chosen replica 50 to 100 ms after it has started this script.

@@ -231,7 +231,7 @@ finish_demotion() {
   accept_writes
   [ -n "$monitor_stepped_down" ] || return 0
   monitor_stepped_down=''
-  printf '%s\n' 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' | ask_self >/dev/null
+  disconnect_clients ask_self
 }
 
 # --- Repairs ---

@@ -28,6 +28,17 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     expect(shell(command, ['lib', 'core-discovery', 'core-startup'], script, { env })).toBe(`${verdict}\n`)
   })
 
+  test.each([
+    [1, 12],
+    [11, 19],
+    [59, 12],
+  ])('a master that finds a failover under way after %i s yields for %i s', (waited, limit) => {
+    const script = `date() { echo ${waited}; }; failover_facts() { echo S fit leads 0; }
+      may_request_failover() { :; }; delay_next_request() { :; }
+      startup_yield_seconds=12 startup_await_seconds=60; request_when_safe 0; echo $startup_yield_seconds`
+    expect(shell(command, ['core-startup'], script)).toBe(`${limit}\n`)
+  })
+
   // A replica reports LINK OFFSET PRIORITY, and the sentinel has seen ADDRESS,PRIORITY,OFFSET,AGE.
   test.each([
     ['level replicas', ['down 90 100', 'down 90 100'], 'a,100,10,200 b,100,20,200', 'ask S'],
