@@ -15,7 +15,7 @@ import type { DeliveryOptions } from './options.js'
 const DRAIN_MS = 500
 
 /** How often a replaced master that owes replies is asked whether it has been demoted. */
-const DEMOTION_POLL_MS = 10
+const DEMOTION_POLL_MS = 5
 
 /**
  * Why a connection is left, from the weakest reason to the strongest. A connection to a `replaced` master is kept if that

@@ -16,8 +16,8 @@ STANDBY_TAG=switchmaster-failover
 # A healthy leader has announced the promotion and released the clients by this time.
 STANDBY_DELAY_SECONDS=1.6
 # The leader repoints early only at the beginning of the time for which the others stand by.
-EARLY_SECONDS=4
-STANDBY_SECONDS=12
+EARLY_MS=4000
+STANDBY_MS=12000
 MAX_PAUSE_MS=2500
 # Earlier releases of the client take 0.5 s to leave a paused master. This adds to await_departures.
 CLIENT_GRACE_SECONDS=0.3
@@ -29,6 +29,8 @@ MASTER_NAME='' old_master='' new_master='' failover_epoch='' pause_ms=$MAX_PAUSE
 
 # The local sentinel's view (read_view). The lists leave out the servers that it has marked down.
 view_master='' view_epoch=0 view_flags='' view_others=0 view_replicas='' view_sentinels='' view_sender=''
+# The epoch in which it has voted for itself as leader, if that is its latest vote, and its ID.
+view_own_epoch=0 view_id=''
 
 # set_up: loads the libraries and the sentinel's configuration. Sentinel logs exit code 2 and does not retry.
 set_up() {
@@ -70,11 +72,11 @@ find_conf() {
 
 load_sentinel_conf() { [ -r "$1" ] && load_conf "$1" && conf_value monitor && conf_value notification-script && use_conf 26379; }
 
-# read_view: sets the view_ variables. Fails if the local sentinel does not reply.
+# read_view [with-vote]: sets the view_ variables. Fails if the local sentinel does not reply.
 read_view() {
-  IFS='|' read -r view_master view_epoch view_flags view_others view_replicas view_sentinels view_sender <<EOF
-$(printf 'SENTINEL %s %s\n' GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" SENTINELS "$MASTER_NAME" |
-    ask_sentinel "$host_address" | awk '
+  IFS='|' read -r view_master view_epoch view_flags view_others view_replicas view_sentinels view_sender view_own_epoch view_id <<EOF
+$({ printf 'SENTINEL %s %s\n' GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" SENTINELS "$MASTER_NAME"
+  [ -z "${1:-}" ] || { echo 'SENTINEL MYID' && vote_query; }; } | ask_sentinel "$host_address" | awk '
       NR == 2 { master = field ":" $0 }
       field == "flags" {
         address = value["ip"] ":" value["port"]
@@ -82,8 +84,11 @@ $(printf 'SENTINEL %s %s\n' GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" MASTER "$MAST
         else if (/sentinel/) { sender = value["ip"] "," value["port"] "," value["runid"]; if (!/s_down/) sentinels = sentinels " " address }
         else if (!/s_down/) replicas = replicas " " address
       }
-      { value[field] = $0; field = $0 }
-      END { OFS = "|"; print master, value["config-epoch"], flags, value["num-other-sentinels"], replicas, sentinels, sender }')
+      { value[field] = line[NR] = $0; field = $0 }
+      END {
+        id = line[NR - 3]; own_epoch = id == line[NR - 1] ? line[NR] + 0 : 0; OFS = "|"
+        print master, value["config-epoch"], flags, value["num-other-sentinels"], replicas, sentinels, sender, own_epoch, id
+      }')
 EOF
   [ -n "$view_epoch" ]
 }
@@ -93,23 +98,21 @@ vote_query() { echo "SENTINEL IS-MASTER-DOWN-BY-ADDR ${old_master%:*} ${old_mast
 
 # enlist_standbys: succeeds if, together with this one, a majority of the sentinels stands by for this failover.
 enlist_standbys() {
-  local own_id needed sentinel
-  # shellcheck disable=SC2046 # ID DOWN LEADER EPOCH
-  set -- $({ echo 'SENTINEL MYID' && vote_query; } | ask_sentinel "$host_address")
-  [ $# = 4 ] && [ "$1" = "$3" ] && [ "$4" -gt "$view_epoch" ] || return 1
-  own_id=$1 failover_epoch=$4 needed=$(((view_others + 1) / 2))
+  local needed sentinel
+  [ "$view_own_epoch" -gt "$view_epoch" ] || return 1
+  needed=$(((view_others + 1) / 2))
   # Nothing waits for a silent sentinel once enough others have replied.
   # shellcheck disable=SC2046 # one word for each
-  set -- $(for sentinel in $view_sentinels; do enlist "$sentinel" "$own_id" & done | head -n "$needed")
+  set -- $(for sentinel in $view_sentinels; do enlist "$sentinel" & done | head -n "$needed")
   [ $# -gt 0 ] && [ $# -ge "$needed" ]
 }
 
-# enlist SENTINEL LEADER-ID: starts that sentinel's hook, and prints "yes" if it has the hook and knows of no rival failover.
+# enlist SENTINEL: starts that sentinel's hook, and prints "yes" if it has the hook and knows of no rival failover.
 # Renaming a command to itself changes nothing, but Sentinel passes the text to its script as a +set event.
 enlist() {
-  local note="$STANDBY_TAG,$failover_epoch,$old_master,$new_master"
+  local note="$STANDBY_TAG,$view_own_epoch,$old_master,$new_master"
   { vote_query && printf '%s\n' "SENTINEL MASTER $MASTER_NAME" "SENTINEL SET $MASTER_NAME rename-command $note $note"; } |
-    ask_sentinel "$1" | awk -v leader="$2" -v epoch="$failover_epoch" '
+    ask_sentinel "$1" | awk -v leader="$view_id" -v epoch="$view_own_epoch" '
       NR == 2 { voted_for = $0 }
       NR == 3 { unopposed = $0 + 0 < epoch + 0 || ($0 + 0 == epoch + 0 && voted_for == leader) }
       { value[field] = $0; field = $0 }
@@ -138,60 +141,65 @@ await_promotion() {
   done
 }
 
-is_before() { [ "$(date +%s)" -lt "$1" ]; }
+# read_clock: sets REPLY to a time in milliseconds. Linux has one that needs no process and is finer than a second.
+read_clock() {
+  read_line /proc/uptime
+  REPLY=${REPLY%% *}
+  if [ -n "$REPLY" ]; then REPLY=$((${REPLY%.*} * 1000 + 1${REPLY#*.} * 10)); else REPLY=$(date +%s)000; fi
+}
 
-# survey PROMOTION-POINT NODE-TO-PAUSE ADDRESS...: asks the nodes at once, and prints "ADDRESS STATE" (compare_with_promoted) of each.
+is_before() { read_clock && [ "$REPLY" -lt "$1" ]; }
+
+# survey NODE-TO-PAUSE "ADDRESS...": asks all but the chosen node at once, and prints describe_node of each.
 survey() {
-  local point="$1" to_pause="$2" address ASK_TIMEOUT=0.5
-  shift 2
-  for address; do
+  local address ASK_TIMEOUT=0.5
+  for address in $2; do
     [ "$address" != "$new_master" ] || continue
-    echo "$address $({ { [ "$address" != "$to_pause" ] || pause_writes "$pause_ms" ask_node "$address"; } && ask_node "$address" INFO replication; } |
-      compare_with_promoted "$new_master" "${point% *}" "${point#* }")" &
+    { { [ "$address" != "$1" ] || pause_writes "$pause_ms" ask_node "$address"; } && ask_node "$address" INFO replication; } |
+      describe_node "$address" &
   done
 }
 
-pause_old_master() {
-  local reply
-  reply=$(pause_writes "$pause_ms" ask_node "$old_master")
-  case $reply in OK | '') ;; *) log "WARNING: $old_master refused CLIENT PAUSE, so it may lose writes: $reply" ;; esac
-}
+# is_at_rest SURVEY: succeeds if no node can get further, because the old master is paused or has no connected replica.
+is_at_rest() { case $1 in *' paused master '*) ;; *' up' | *" up$NEWLINE"*) return 1 ;; esac; }
 
 # pause_early: runs on the leader 100 to 200 ms before the promotion, which leaves no time to ask the sentinel. Its configuration
 # file shows a vote that has led to no new master yet.
 pause_early() {
-  local voted_at
+  local voted_at reply
   conf_value monitor && [ "${REPLY% *}" = "${old_master%:*} ${old_master##*:}" ] || return
   conf_value leader-epoch 0 && voted_at=$REPLY
   conf_value config-epoch 0 && [ "$voted_at" -gt "$REPLY" ] || return
-  pause_writes "$pause_ms" ask_node "$old_master" >/dev/null
+  reply=$(pause_writes "$pause_ms" ask_node "$old_master")
+  case $reply in OK | '') ;; *) log "WARNING: $old_master refused CLIENT PAUSE, so it may lose writes: $reply" ;; esac
 }
 
 # lead: runs on the leader, which promotes the chosen replica 50 to 100 ms after it has started this script.
 lead() {
-  local began nodes point obstacle=''
-  began=$(date +%s)
-  read_view || { log "WARNING: the sentinel at $host_address does not reply to the hook"; return; }
+  local began addresses facts nodes='' point obstacle=''
+  read_clock && began=$REPLY
+  read_view with-vote || { log "WARNING: the sentinel at $host_address does not reply to the hook"; return; }
   # In Valkey's coordinated failover, the servers take these steps themselves.
   case $view_flags in *coordinated*) return ;; *failover_in_progress*) ;; *) return ;; esac
   [ "$view_master" != "$new_master" ] || { finish 0; return; }
   [ "$view_master" = "$old_master" ] || return
-  nodes=$view_replicas
-  case $view_flags in *s_down*) ;; *) nodes="$old_master $nodes"; pause_old_master & ;; esac
+  case $view_flags in *s_down*) addresses=$view_replicas ;; *) addresses="$old_master $view_replicas" ;; esac
 
-  enlist_standbys || obstacle='no majority of the sentinels stands by with this hook'
-  point=$(await_promotion $((began + EARLY_SECONDS))) || obstacle="$new_master has not been promoted yet"
+  # Clients wait for whatever follows the promotion, so the survey comes first, and is repeated only if it may be outdated.
+  facts=$(survey "$old_master" "$addresses"; enlist_standbys && echo '(enlisted)')
+  case $facts in *'(enlisted)'*) ;; *) obstacle='no majority of the sentinels stands by with this hook' ;; esac
+  point=$(await_promotion $((began + EARLY_MS))) || obstacle="$new_master has not been promoted yet"
   if [ -z "$obstacle" ]; then
-    # shellcheck disable=SC2086 # a list of addresses
-    nodes=$(survey "$point" "$old_master" $nodes)
+    is_at_rest "$facts" && is_before $((began + pause_ms / 4)) || facts=$(survey "$old_master" "$addresses")
+    nodes=$(echo "$facts" | compare_with_promoted "$new_master" "$point")
     obstacle=$(echo "$nodes" | early_obstacle "$old_master")
-    is_before $((began + EARLY_SECONDS)) || obstacle='the hook is running late'
+    is_before $((began + EARLY_MS)) || obstacle='the hook is running late'
   fi
   if [ -z "$obstacle" ]; then echo "$nodes" | repoint_all "$new_master"; else log "waiting for Sentinel: $obstacle"; fi
-  echo "$nodes" | may_stay_paused || unpause_if_demoted
+  [ -z "$nodes" ] || echo "$nodes" | may_stay_paused || unpause_if_demoted
 
   sleep "$CLIENT_GRACE_SECONDS"
-  while read_view && [ "$view_master" = "$old_master" ] && is_before $((began + STANDBY_SECONDS)); do sleep 0.1; done
+  while read_view && [ "$view_master" = "$old_master" ] && is_before $((began + STANDBY_MS)); do sleep 0.1; done
   [ "$view_master" != "$new_master" ] || finish 0
 }
 
@@ -208,7 +216,7 @@ may_stay_paused() {
 # failover must not be reversed any more.
 stand_by() {
   local deadline
-  deadline=$(($(date +%s) + STANDBY_SECONDS))
+  read_clock && deadline=$((REPLY + STANDBY_MS))
   while :; do
     if read_view; then
       [ "$view_epoch" -lt "$failover_epoch" ] || break
@@ -222,8 +230,7 @@ stand_by() {
 
 # has_followers: also succeeds if the promoted node has died since, because Sentinel replaces only a master that it knows.
 has_followers() {
-  # shellcheck disable=SC2086 # a list of addresses
-  case $(survey 'none 0' '' "$old_master" $view_replicas) in *' follows'*) [ "$(promotion_point)" != replica ] ;; *) return 1 ;; esac
+  case $(survey '' "$old_master $view_replicas") in *" $new_master "*) [ "$(promotion_point)" != replica ] ;; *) return 1 ;; esac
 }
 
 # announce_promotion: gives the local sentinel the hello message that the leader would have sent. It has the leader's epoch, so
@@ -239,15 +246,14 @@ announce_promotion() {
 # finish CLIENT-AGE-SECONDS: does what is left once the local sentinel reports the new master.
 finish() {
   local deadline point role to_pause='' nodes
-  deadline=$(($(date +%s) + EARLY_SECONDS))
+  read_clock && deadline=$((REPLY + EARLY_MS))
   point=$(promotion_point)
   [ "$point" != replica ] || return
   role=$(ask_node "$old_master" ROLE | head -n 1)
   if [ -n "$point" ]; then
     [ "$role" != master ] || to_pause=$old_master
     case "$view_replicas " in *" $old_master "*) nodes=$view_replicas ;; *) nodes="$to_pause $view_replicas" ;; esac
-    # shellcheck disable=SC2086 # a list of addresses
-    nodes=$(survey "$point" "$to_pause" $nodes)
+    nodes=$(survey "$to_pause" "$nodes" | compare_with_promoted "$new_master" "$point")
     is_before "$deadline" || return
     echo "$nodes" | repoint_all "$new_master"
   fi

@@ -28,8 +28,20 @@ await_departures() { sleep 0.3; }
 # it demotes itself, and a client that treats READONLY like any other error would stay for ever.
 disconnect_clients() { "$@" CLIENT KILL TYPE normal && "$@" CLIENT KILL TYPE pubsub; } >/dev/null
 
-# compare_with_promoted NEW-ADDRESS HISTORY-ID END-OFFSET: reads a node's INFO replication, behind the reply to a pause if there
-# was one. The promoted node has the old master's history below END-OFFSET. Prints one of:
+# describe_node ADDRESS: reads its INFO replication, behind the reply to a pause if there was one. Prints
+# "node ADDRESS paused|unpaused ROLE HISTORY-ID OFFSET MASTER-ADDRESS LINK", which ends early if the node did not reply.
+describe_node() {
+  awk -v address="$1" '
+    NR == 1 { paused = $0 == "OK" }
+    { sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }
+    END {
+      master = info["role"] == "slave" ? info["master_host"] ":" info["master_port"] " " info["master_link_status"] : ""
+      print "node", address, (paused ? "paused" : "unpaused"), info["role"], info["master_replid"], info["master_repl_offset"], master
+    }'
+}
+
+# compare_with_promoted NEW-ADDRESS "HISTORY-ID END-OFFSET": reads such lines. The promoted node has the old master's history below
+# END-OFFSET. Prints each address with one of these states:
 #   follows    it already replicates from the promoted node
 #   parked     the client's switchover has pointed it at port 0, and will repoint it
 #   paused     it is the old master, accepts no writes, and has nothing that the promoted node lacks
@@ -40,18 +52,17 @@ disconnect_clients() { "$@" CLIENT KILL TYPE normal && "$@" CLIENT KILL TYPE pub
 #   unrelated  it is a replica with another history, or none
 #   silent
 compare_with_promoted() {
-  awk -v new="$1" -v history="$2" -v end="$3" '
-    NR == 1 { paused = $0 == "OK" }
-    { sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }
-    END {
-      related = info["master_replid"] == history
-      if (info["role"] == "") print "silent"
-      else if (info["master_host"] ":" info["master_port"] == new) print "follows"
-      else if (info["master_port"] == "0") print "parked"
-      else if (related && info["master_repl_offset"] + 0 >= end + 0) print "ahead"
-      else if (info["role"] == "master") print (related && paused ? "paused" : "master")
-      else if (!related) print "unrelated"
-      else print (info["master_link_status"] == "up" ? "linked" : "unlinked")
+  awk -v new="$1" -v history="${2% *}" -v end="${2#* }" '
+    $1 == "node" {
+      address = $2; paused = $3 == "paused"; role = $4; related = $5 == history ""; offset = $6 + 0; master = $7; link = $8
+      if (role == "") state = "silent"
+      else if (master == new) state = "follows"
+      else if (master ~ /:0$/) state = "parked"
+      else if (related && offset >= end + 0) state = "ahead"
+      else if (role == "master") state = related && paused ? "paused" : "master"
+      else if (!related) state = "unrelated"
+      else state = link == "up" ? "linked" : "unlinked"
+      print address, state
     }'
 }
 

@@ -62,11 +62,13 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['role:slave master_link_status:down master_replid:h master_repl_offset:99', 'unlinked'],
     ['role:slave master_replid:h master_repl_offset:1000', 'ahead'],
     ['role:slave master_replid:other master_repl_offset:1', 'unrelated'],
-    ['role:slave master_host:fd00::1 master_port:6379', 'follows'],
+    ['role:slave master_replid:h master_repl_offset:1 master_host:fd00::1 master_port:6379', 'follows'],
     ['', 'silent'],
   ])('a node that replies "%s" is %s', (reply, state) => {
     const input = reply.replaceAll(' ', '\n')
-    expect(shell(command, ['core-failover'], 'compare_with_promoted fd00::1:6379 h 100', { input })).toBe(`${state}\n`)
+    expect(
+      shell(command, ['core-failover'], 'describe_node a | compare_with_promoted fd00::1:6379 "h 100"', { input }),
+    ).toBe(`a ${state}\n`)
   })
 
   test.each([
