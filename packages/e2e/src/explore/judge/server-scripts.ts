@@ -3,7 +3,7 @@ import { faultsIn, nodeAt } from './hearing.js'
 import { failoversIn, samplesOf } from './loss-rules/failovers.js'
 import type { Played, Rule } from './played.js'
 
-/** The hook pauses the old master for 2 s at the selection, and can renew that at the promotion and at its announcement. */
+/** The hook pauses the old master for about 2 s at the selection, and can renew that at the promotion and at its announcement. */
 const MAX_PAUSE_MS = 3 * 2000
 
 /** The periods in which a client's switchover, or that of a supervisor which was told to stop, is in charge. */

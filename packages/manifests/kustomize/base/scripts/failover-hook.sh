@@ -9,6 +9,9 @@
 # Any run may be late, repeated or killed. So it acts on what the servers report, never promotes a node, never repoints one that
 # would lose data, and never unpauses a master: its own pause expires, and a longer one belongs to a switchover.
 set -u
+[ $# = 2 ] || { echo 'usage: failover-hook.sh EVENT TEXT. Sentinel runs it as its notification-script.' >&2; exit 2; }
+# Four other events come with +elected-leader, and must not take CPU time from its pause.
+case $1 in +elected-leader | +selected-slave | +set | +monitor) ;; *) [ -n "${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" ] || exit 0 ;; esac
 SCRIPTS=${0%/*}
 [ "$SCRIPTS" != "$0" ] || SCRIPTS=.
 
@@ -313,7 +316,6 @@ EOF
   esac
 }
 
-[ $# = 2 ] || { echo 'usage: failover-hook.sh EVENT TEXT. Sentinel runs it as its notification-script.' >&2; exit 2; }
 user_script_pid=''
 case $2 in
   *" $STANDBY_TAG,"*) ;;
