@@ -154,14 +154,17 @@ read_clock() {
 is_before() { read_clock && [ "$REPLY" -lt "$1" ]; }
 
 # survey NODE-TO-PAUSE "ADDRESS...": asks all but the chosen node at once, and prints describe_node of each.
-survey() {
+survey() (
   local address ASK_TIMEOUT=0.5
   for address in $2; do
     [ "$address" != "$new_master" ] || continue
+    # The address of a crashed master may drop packets, and clients would wait for the timeout.
+    case $address/$view_flags in "$view_master"/*disconnected*) describe_node "$address" </dev/null && continue ;; esac
     { { [ "$address" != "$1" ] || pause_writes "$pause_ms" ask_node "$address"; } && ask_node "$address" INFO replication; } |
       describe_node "$address" &
   done
-}
+  wait
+)
 
 # is_at_rest SURVEY: succeeds if no node can get further, because the old master is paused or has no connected replica.
 is_at_rest() { case $1 in *' paused master '*) ;; *' up' | *" up$NEWLINE"*) return 1 ;; esac; }
@@ -189,7 +192,7 @@ lead() {
   case $view_flags in *s_down*) addresses=$view_replicas ;; *) addresses="$old_master $view_replicas" ;; esac
 
   # Clients wait for whatever follows the promotion, so the survey comes first, and is repeated only if it may be outdated.
-  facts=$(survey "$old_master" "$addresses"; enlist_standbys && echo '(enlisted)')
+  facts=$(survey "$old_master" "$addresses" & enlist_standbys && echo '(enlisted)'; wait)
   case $facts in *'(enlisted)'*) ;; *) obstacle='no majority of the sentinels stands by with this hook' ;; esac
   point=$(await_promotion $((began + EARLY_MS))) || obstacle="$new_master has not been promoted yet"
   if [ -z "$obstacle" ]; then
