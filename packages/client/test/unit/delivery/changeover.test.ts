@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Write } from '../simulation/client/write.js'
 import { VirtualTime } from '../simulation/world/virtual-time.js'
-import { deliver } from './deliver.js'
+import { deliver, settle } from './deliver.js'
 
 /** A client with one write in flight, on a connection to a node that is about to be left. */
 const leaving = (fenceTimeoutMs = 2000) => {
@@ -32,6 +32,22 @@ describe('while a replaced master answers what it was sent', () => {
     expect(clock.now()).toBeLessThan(60)
     expect(drops()).toBe(1)
     expect(sent).toEqual([])
+  })
+
+  it.each([
+    ['a replica, and silent', 'slave', 0, 10],
+    ['a replica, and still replying', 'slave', 1, 500],
+    ['still a master', 'master', 0, 500],
+  ])('the wait for its replies is cut short only if it is paused: %s', async (_, role, bytes, waitedMs) => {
+    const { clock, connector, redis, move } = leaving()
+    const socket = Object.assign(redis.stream, { bytesRead: 0 })
+    connector.role = role
+    move()
+    while (connector.halfCloses === 0 && clock.step()) {
+      socket.bytesRead += bytes
+      await settle()
+    }
+    expect(clock.now()).toBe(waitedMs)
   })
 
   it('the connection that has taken its place is kept', async () => {

@@ -10,6 +10,7 @@ import { FAILOVER } from '../../../src/options/defaults.js'
 import type { Failover, Resend } from '../../../src/options/types.js'
 import { Resync } from '../../../src/replication/resync.js'
 import { LoadedScripts } from '../../../src/server/loaded-scripts.js'
+import { UserPermissions } from '../../../src/server/permissions.js'
 import type { ReplicationInfo } from '../../../src/server/replication.js'
 import { Session } from '../../../src/session/session.js'
 import { command, FakeRedis, lineOf, pipelineStream, table } from './fake.js'
@@ -26,6 +27,7 @@ const watchOf = () => ({
   lease: { status: 'valid', held: () => {}, waive: () => {} },
   replication: { resync: new Resync({ resyncTimeoutMs: 0 }) },
   isChoiceFresh: true,
+  inspector: { ask: async ({ role }: { role: string }) => ({ replies: [[role]] }) },
   listeners: new Set<() => void>(),
   refresh: () => {},
   withLatency: (ms: number) => ms,
@@ -51,6 +53,10 @@ class FakeConnector {
   drops = 0
   halfCloses = 0
   watch = watchOf()
+  readonly permissions = new UserPermissions()
+  endpoint() {
+    return { role: this.role }
+  }
   ready(): void {}
   takeBack(): void {}
   dropUnsent(): void {}
