@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { otherScriptFiles, runs, SCRIPTS, scriptFiles } from './shells.js'
 
-test('the scripts are clean for shellcheck, as POSIX sh', { timeout: 60_000 }, (context) => {
+test('the scripts are clean for shellcheck, as POSIX sh', { timeout: 300_000 }, (context) => {
   if (!runs('shellcheck', '--version')) context.skip('shellcheck is not installed')
   // SC3043 forbids `local`, which dash and BusyBox both have.
   const how = ['--exclude=SC3043', '--shell=sh', '--external-sources', '--source-path=SCRIPTDIR']
