@@ -148,6 +148,7 @@ await_promotion() {
 read_clock() {
   read_line /proc/uptime
   REPLY=${REPLY%% *}
+  # The leading 1 keeps the hundredths from being read as octal, and only shifts the clock.
   if [ -n "$REPLY" ]; then REPLY=$((${REPLY%.*} * 1000 + 1${REPLY#*.} * 10)); else REPLY=$(date +%s)000; fi
 }
 
@@ -260,11 +261,11 @@ finish() {
     [ "$role" != master ] || to_pause=$old_master
     case "$view_replicas " in *" $old_master "*) nodes=$view_replicas ;; *) nodes="$to_pause $view_replicas" ;; esac
     nodes=$(survey "$to_pause" "$nodes" | compare_with_promoted "$new_master" "$point")
-    is_before "$deadline" || return
-    echo "$nodes" | repoint_all "$new_master"
+    ! is_before "$deadline" || echo "$nodes" | repoint_all "$new_master"
   fi
   await_departures
-  [ -n "$role" ] && is_before "$deadline" || return
+  # A late run must not disconnect the clients of a node that has become the master again.
+  { [ -n "$role" ] && is_before "$deadline"; } || is_demoted || return
   if has_clients_older_than "$1"; then
     disconnect_clients ask_node "$old_master"
     log "disconnected the clients of $old_master"
@@ -272,7 +273,9 @@ finish() {
   unpause_if_demoted
 }
 
-unpause_if_demoted() { [ "$(ask_node "$old_master" ROLE | head -n 1)" != slave ] || ask_node "$old_master" CLIENT UNPAUSE >/dev/null; }
+is_demoted() { [ "$(ask_node "$old_master" ROLE | head -n 1)" = slave ]; }
+
+unpause_if_demoted() { ! is_demoted || ask_node "$old_master" CLIENT UNPAUSE >/dev/null; }
 
 # has_clients_older_than SECONDS: tells a standby whether the leader has disconnected them. It assumes not if it cannot find out.
 has_clients_older_than() {
