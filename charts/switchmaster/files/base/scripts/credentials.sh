@@ -118,7 +118,7 @@ carry_refusals() {
 
 # missing_evidence PATIENCE-IS-OVER: reads facts. Prints nothing if they prove that new credentials fit the cluster, and otherwise
 # the silent peers. Proof is, for each kind that matters, a running peer that accepts them or the certainty that none runs. So
-# that a lost node blocks nobody for ever, replies from at least half of the pods are enough once the argument is 1.
+# that a lost node blocks no pod for ever, replies from at least half of the pods are enough once the argument is 1.
 missing_evidence() {
   tally '
     END {

@@ -89,7 +89,7 @@ sentinel_fact_from() {
   printf 'SENTINEL %s %s\n' GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" |
     ASK_ERRORS=checked "$@" | awk -v name="$name" "$REFUSAL"'
     /No such master/ { unknowing = 1 }
-    /Connection refused|^Closed by a proxy/ { nobody = 1 }
+    /Connection refused|^Closed by a proxy/ { absent = 1 }
     { line++ }
     line == 1 { ip = $0 }
     line == 2 { port = $0 }
@@ -104,7 +104,7 @@ sentinel_fact_from() {
     END {
       if (unknowing) fact = "unknowing"
       else if (whole) fact = "names " ip ":" port " " (value["config-epoch"] + 0)
-      else fact = refusal != "" ? "refuses " refusal : nobody ? "absent" : "silent"
+      else fact = refusal != "" ? "refuses " refusal : absent ? "absent" : "silent"
       print "sentinel", name, fact
       # The first server is the master.
       if (whole) for (n = 2; n <= servers; n++) print "replica", address[n], (flags[n] == "slave" ? "up" : "down")
@@ -115,13 +115,13 @@ sentinel_fact_from() {
 redis_fact() {
   ASK_ERRORS=checked ask_redis "$1" INFO | awk -v name="$1" -v address="$(address_of "$1")" -v stale_after="$(stale_after)" "$REFUSAL$LINK_STATE"'
     { sub(/\r$/, "") }
-    /Connection refused/ { nobody = 1 }
+    /Connection refused/ { absent = 1 }
     /^Closed by a proxy/ { proxy = " proxy" }
     { colon = index($0, ":"); value[substr($0, 1, colon - 1)] = substr($0, colon + 1) }
     /^db[0-9]+:keys=/ { split($0, part, /[=,]/); keys += part[2] }
     END {
       if (refusal != "") { print "redis", name, address, "refuses", refusal; exit }
-      if (value["role"] == "") { print "redis", name, address, nobody ? "absent" : "silent" proxy; exit }
+      if (value["role"] == "") { print "redis", name, address, absent ? "absent" : "silent" proxy; exit }
       # A server that is loading has data.
       if (value["loading"] == 1 && !keys) keys = 1
       master = value["role"] == "slave" ? value["master_host"] ":" value["master_port"] : "-"

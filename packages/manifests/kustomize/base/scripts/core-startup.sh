@@ -55,7 +55,7 @@ verdict_of() { { self_facts; echo "$1"; } | decide; }
 #   yield REASON     This node is named as master and must not be it. Do not listen, and request a failover.
 #   wait REASON      Do not listen, and ask again.
 # A majority of the sentinels decides. A node never appoints itself, and silence never counts as a reply. A node that a running peer
-# refuses must wait: nobody could replicate what it accepted as master, and it could not replicate either.
+# refuses must wait: no peer could replicate what it accepted as master, and it could not replicate either.
 decide() {
   awk '
     # The configured number may lag behind a scaling. A spare node can prove that there is data, but not that there is none.
@@ -185,7 +185,7 @@ request_when_safe() {
   deadline=$(($(date +%s) + 2))
   while choice=$(failover_facts | choose_failover_sentinel "$1") && [ "$choice" = too-early ] && [ "$(date +%s)" -le "$deadline" ]; do sleep 0.05; done
   case $choice in
-    nobody) log_once 'WAITING: no sentinel can run a failover (no quorum, or TILT mode)' ;;
+    no-sentinel) log_once 'WAITING: no sentinel can run a failover (no quorum, or TILT mode)' ;;
     no-replicas) log 'no failover requested: the sentinels list no running replica of this node' ;;
     too-early) log 'no failover requested: no sentinel is sure to choose the replica with the most data' ;;
     under-way) delay_next_request 2; extend_yield ;;
@@ -226,7 +226,7 @@ failover_facts() (
 #   under-way    A sentinel leads a failover, and a request to another one would begin a second.
 #   too-early    No sentinel is sure to choose the replica with the most data. It chooses by the offsets that it saw last.
 #   no-replicas  Only with the argument 1: no running replica has replicated from this node lately.
-#   nobody
+#   no-sentinel  No sentinel can run a failover.
 choose_failover_sentinel() {
   awk -v only_with_replicas="${1:-0}" '
     function is_sure(i, field, address, has_best, sees_best, has_other, misleads) {
@@ -255,7 +255,7 @@ choose_failover_sentinel() {
     { sentinel = $1; fitness = $2; activity = $3; linked = $4 }
     activity == "leads" { led = 1 }
     fitness == "fit" { fit = 1; if (name == "" && is_sure()) name = sentinel }
-    END { print (only_with_replicas && !has_replicas ? "no-replicas" : led ? "under-way" : name != "" ? "ask " name : fit ? "too-early" : "nobody") }'
+    END { print (only_with_replicas && !has_replicas ? "no-replicas" : led ? "under-way" : name != "" ? "ask " name : fit ? "too-early" : "no-sentinel") }'
 }
 
 # send_failover_request SENTINEL-NAME

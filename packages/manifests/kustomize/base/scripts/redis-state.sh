@@ -271,7 +271,7 @@ repair_role() {
       ask_self REPLICAOF "${named%:*}" "${named##*:}" >/dev/null
     }
   elif [ "$node_role" = slave ] && [ "$named" = "$here" ]; then
-    # The server replies, so no failover begins, but it is a replica, so nobody can write.
+    # The server replies, so no failover begins, but it is a replica, so no client can write.
     track_fault 'named master'
     [ "$monitor_fault_seconds" -lt $((DOWN_AFTER_MS / 1000 + 10)) ] || restart_server 'a majority of the sentinels reports this replica as master'
   elif [ "$node_role" = slave ] && [ -n "$named" ] && [ "$node_master" != "$named" ]; then

@@ -20,7 +20,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['one that has asked all that it reaches', [sentinel({ replicas: ['slave err', 's_down,slave ok'] })], 'ask S0'],
     ['none that would choose by old offsets', [BEHIND, BEHIND], 'too-early'],
     ['none while another leads a failover', [sentinel(), LEADER], 'under-way'],
-    ['none that cannot act', [sentinel({ tilt: 1 }), sentinel({ quorum: 'NOQUORUM 1 usable' }), ''], 'nobody'],
+    ['none that cannot act', [sentinel({ tilt: 1 }), sentinel({ quorum: 'NOQUORUM 1 usable' }), ''], 'no-sentinel'],
   ])('a master that yields asks %s', (_, answers, verdict) => {
     const env = Object.fromEntries(answers.map((answer, index) => [`S${index}`, answer]))
     const script = `ask_sentinel() { cat >/dev/null; printenv "$1"; }
