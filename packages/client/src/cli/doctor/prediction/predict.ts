@@ -100,9 +100,10 @@ const HIDDEN_CANDIDATE: Obstacle = {
 
 const waitsForReplica = ({ seen }: Replica): boolean => seen?.type === 'answered' && minReplicasOf(seen).atLeast > 0
 
-/** The leader's hook repoints the replicas at once, but only if a majority of all sentinels still run the hook. */
+/** The leader's hook repoints the replicas at once, but only if a majority of two or more sentinels runs it. */
 const repointsAtOnce = ({ says }: Contender, remaining: readonly Contender[]): boolean =>
   hasFailoverHook(says) &&
+  says.sentinels.length > 0 &&
   remaining.filter((one) => hasFailoverHook(one.says)).length >= majorityOf(says.sentinels.length + 1)
 
 const withoutMaster = (observation: Observation, master: Master, isLost: IsLost): Result => {
