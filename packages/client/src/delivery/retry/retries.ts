@@ -34,8 +34,11 @@ import {
   Tail,
 } from './tail.js'
 
-/** How often a master that has too few replicas is tried again. */
-const REPLICA_RETRY_MS = 50
+/**
+ * When a master that has had too few replicas for `waitedMs` is tried again. Under the failover hook, a new master gets its
+ * replicas within tens of milliseconds.
+ */
+const replicaRetryMs = (waitedMs: number): number => (waitedMs < 200 ? 10 : 50)
 
 export interface RetriesParts extends DeliveryOptions {
   readonly tally: Tally
@@ -237,17 +240,18 @@ export class Retries {
    */
   #waitForReplicas(since: number, check: NodeCheck | undefined): void {
     const { clock, changed } = this.#parts
+    const schedule = (): (() => void) => clock.after(replicaRetryMs(clock.now() - since), () => void attempt())
     const attempt = async (): Promise<void> => {
       // At the limit everything is sent once more, and the callers get the server's own errors.
       const mustWait = this.#mayWaitForReplicas(since) && (await (check ? check('not-now') : this.#tryFirst()))
       if (this.#replicaWait !== wait) return
-      if (mustWait) wait.cancel = clock.after(REPLICA_RETRY_MS, () => void attempt())
+      if (mustWait) wait.cancel = schedule()
       else {
         this.#replicaWait = undefined
         changed()
       }
     }
-    const wait = { cancel: clock.after(REPLICA_RETRY_MS, () => void attempt()) }
+    const wait = { cancel: schedule() }
     this.#replicaWait = wait
   }
 
