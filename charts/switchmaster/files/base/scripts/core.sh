@@ -39,8 +39,8 @@ is_redis_6() { case $("$SERVER" --version 2>/dev/null) in *' v=6.'*) ;; *) retur
 # quoted TEXT: prints it as one argument of a configuration line or of a command.
 quoted() { printf '"%s"' "$(printf %s "$1" | sed 's/[\\"]/\\&/g')"; }
 
-# run_cli PASSWORD HOST PORT [OPTION...] [COMMAND...]: prints the reply, or nothing after ASK_TIMEOUT seconds (default 1). Without a
-# command, it reads one from each line of its input. If ASK_ERRORS is set, it also prints why a connection failed.
+# run_cli PASSWORD HOST PORT [OPTION...] [COMMAND...]: prints the reply, or nothing after ASK_TIMEOUT seconds (default 1, or "none").
+# Without a command, it reads one from each line of its input. If ASK_ERRORS is set, it also prints why a connection failed.
 run_cli() (
   # Other users could read a password among the arguments, and an empty variable would be sent as an empty password.
   unset REDISCLI_AUTH VALKEYCLI_AUTH
@@ -48,8 +48,13 @@ run_cli() (
   local host="$2" port="$3"
   shift 3
   if [ -n "${ASK_ERRORS:-}" ]; then exec 2>&1; else exec 2>/dev/null; fi
+  [ "${ASK_TIMEOUT:-}" != none ] || exec "$CLI" -h "$host" -p "$port" "$@"
   exec timeout "${ASK_TIMEOUT:-1}" "$CLI" -h "$host" -p "$port" "$@"
 )
+
+# This awk prelude reads the fields of INFO into the array `info`.
+# shellcheck disable=SC2016,SC2034 # awk's variables, for the other scripts
+READ_INFO='{ sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }'
 
 # majority: prints the size of a majority of the sentinels. It is a function, so that SENTINELS can be validated first.
 majority() { echo $((SENTINELS / 2 + 1)); }

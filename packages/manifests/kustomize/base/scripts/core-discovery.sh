@@ -113,21 +113,19 @@ sentinel_fact_from() {
 
 # redis_fact NAME: prints the fact of that node, from its INFO.
 redis_fact() {
-  ASK_ERRORS=checked ask_redis "$1" INFO | awk -v name="$1" -v address="$(address_of "$1")" -v stale_after="$(stale_after)" "$REFUSAL$LINK_STATE"'
-    { sub(/\r$/, "") }
+  ASK_ERRORS=checked ask_redis "$1" INFO | awk -v name="$1" -v address="$(address_of "$1")" -v stale_after="$(stale_after)" "$READ_INFO$REFUSAL$LINK_STATE"'
     /Connection refused/ { absent = 1 }
     /^Closed by a proxy/ { proxy = " proxy" }
-    { colon = index($0, ":"); value[substr($0, 1, colon - 1)] = substr($0, colon + 1) }
     /^db[0-9]+:keys=/ { split($0, part, /[=,]/); keys += part[2] }
     END {
       if (refusal != "") { print "redis", name, address, "refuses", refusal; exit }
-      if (value["role"] == "") { print "redis", name, address, absent ? "absent" : "silent" proxy; exit }
+      if (info["role"] == "") { print "redis", name, address, absent ? "absent" : "silent" proxy; exit }
       # A server that is loading has data.
-      if (value["loading"] == 1 && !keys) keys = 1
-      master = value["role"] == "slave" ? value["master_host"] ":" value["master_port"] : "-"
-      link = value["role"] == "slave" ? link_state(value["master_link_status"], value["master_link_down_since_seconds"]) : "-"
-      fallback = value["config_file"] ~ /redis-fallback\.conf$/ ? " fallback" : ""
-      print "redis", name, address, "serves", value["role"], keys + 0, value["uptime_in_seconds"] + 0, link, master fallback
+      if (info["loading"] == 1 && !keys) keys = 1
+      master = info["role"] == "slave" ? info["master_host"] ":" info["master_port"] : "-"
+      link = info["role"] == "slave" ? link_state(info["master_link_status"], info["master_link_down_since_seconds"]) : "-"
+      fallback = info["config_file"] ~ /redis-fallback\.conf$/ ? " fallback" : ""
+      print "redis", name, address, "serves", info["role"], keys + 0, info["uptime_in_seconds"] + 0, link, master fallback
     }'
 }
 
@@ -192,7 +190,6 @@ replication_position() { awk -F: '{ sub(/\r$/, "") } $1 == "master_replid" { id 
 # continues_history REPLICATION-ID OFFSET: succeeds if the server is a master that was promoted from that history, and has all of it
 # up to the offset.
 continues_history() {
-  awk -F: -v id="$1" -v offset="$2" '
-    { sub(/\r$/, ""); value[$1] = $2 }
-    END { exit !(value["role"] == "master" && value["master_replid2"] == id && value["second_repl_offset"] + 0 > offset + 0) }'
+  awk -v id="$1" -v offset="$2" "$READ_INFO"'
+    END { exit !(info["role"] == "master" && info["master_replid2"] == id && info["second_repl_offset"] + 0 > offset + 0) }'
 }

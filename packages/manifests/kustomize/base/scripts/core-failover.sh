@@ -31,9 +31,8 @@ disconnect_clients() { "$@" CLIENT KILL TYPE normal && "$@" CLIENT KILL TYPE pub
 # describe_node ADDRESS: reads its INFO replication, behind the reply to a pause if there was one. Prints
 # "node ADDRESS paused|unpaused ROLE HISTORY-ID OFFSET MASTER-ADDRESS LINK", which ends early if the node did not reply.
 describe_node() {
-  awk -v address="$1" '
+  awk -v address="$1" "$READ_INFO"'
     NR == 1 { paused = $0 == "OK" }
-    { sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }
     END {
       master = info["role"] == "slave" ? info["master_host"] ":" info["master_port"] " " info["master_link_status"] : ""
       print "node", address, (paused ? "paused" : "unpaused"), info["role"], info["master_replid"], info["master_repl_offset"], master

@@ -210,8 +210,7 @@ failover_facts() (
     address=${word%%,*}
     case " $word $own $asked " in *" $address "*) continue ;; esac
     asked="$asked $address"
-    replication_of "$address" | awk -v address="$address" -v self="$own" -v stale_after="$(stale_after)" "$LINK_STATE"'
-      { sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }
+    replication_of "$address" | awk -v address="$address" -v self="$own" -v stale_after="$(stale_after)" "$READ_INFO$LINK_STATE"'
       END {
         link = link_state(info["master_link_status"], info["master_link_down_since_seconds"])
         if (info["master_host"] ":" info["master_port"] == self) print "offset", address, link, info["slave_repl_offset"], info["slave_priority"]

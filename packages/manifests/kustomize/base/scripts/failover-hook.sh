@@ -127,20 +127,18 @@ enlist() {
 
 # promotion_point: prints "HISTORY-ID END-OFFSET" if the chosen node is master, "replica" if it is not, or nothing.
 promotion_point() {
-  ask_node "$new_master" INFO replication | awk -F: '
-    { sub(/\r$/, ""); info[$1] = $2 }
+  ask_node "$new_master" INFO replication | awk "$READ_INFO"'
     END { if (info["role"] != "") print (info["role"] == "master" ? info["master_replid2"] " " info["second_repl_offset"] : "replica") }'
 }
 
-# await_promotion DEADLINE: prints the promotion point, or fails at the deadline.
+# await_promotion DEADLINE: prints the promotion point in angle brackets, or nothing at the deadline.
 await_promotion() {
   local point
-  while :; do
-    point=$(promotion_point)
-    case $point in *' '*) echo "$point" && return ;; '') sleep 0.05 ;; esac
-    is_before "$1" || return 1
+  while is_before "$1"; do
     # The promotion ends this poll, because it either shows in a reply or closes the connection.
     { ask_node "$new_master" -r 50 -i 0.005 ROLE & } | grep -qx master
+    point=$(promotion_point)
+    case $point in *' '*) echo "<$point>" && return ;; '') sleep 0.05 ;; esac
   done
 }
 
@@ -181,6 +179,31 @@ pause_early() {
   case $reply in OK | '') ;; *) log "WARNING: $old_master refused CLIENT PAUSE, so it may lose writes: $reply" ;; esac
 }
 
+# keep_pause_ready: runs until the sentinel exits. Starting redis-cli with TLS can take longer than Sentinel takes to promote, so this
+# keeps one connected to the current master. If it fails, pause_early still runs.
+keep_pause_ready() (
+  ASK_TIMEOUT=none
+  ask_sentinel "$host_address" SUBSCRIBE +elected-leader +switch-master | while read -r _; do
+    # The master and its password may have changed.
+    set_up
+    conf_value monitor
+    master=${REPLY% *}
+    pause_commands "$master" | ask_node "${master% *}:${master#* }" >/dev/null
+  done
+)
+
+# pause_commands "HOST PORT": reads Sentinel's events up to the next +switch-master, and prints the commands for that master.
+pause_commands() {
+  local line previous=''
+  # Whatever waits for a master's clients to leave knows a sentinel's connections by their names.
+  echo 'CLIENT SETNAME sentinel-hook-cmd'
+  while read -r line && [ "$previous $line" != 'message +switch-master' ]; do
+    # If the connection was closed, the first command fails and the second reconnects.
+    [ "$line" != "master $MASTER_NAME $1" ] || { pause_writes "$pause_ms" echo && pause_writes "$pause_ms" echo; }
+    previous=$line
+  done
+}
+
 # lead: runs on the leader, which promotes the chosen replica 50 to 100 ms after it has started this script.
 lead() {
   local began addresses facts nodes='' point obstacle=''
@@ -192,10 +215,10 @@ lead() {
   [ "$view_master" = "$old_master" ] || return
   case $view_flags in *s_down*) addresses=$view_replicas ;; *) addresses="$old_master $view_replicas" ;; esac
 
-  # Clients wait for whatever follows the promotion, so the survey comes first, and is repeated only if it may be outdated.
-  facts=$(survey "$old_master" "$addresses" & enlist_standbys && echo '(enlisted)'; wait)
+  # Clients wait for whatever follows the promotion, so the survey runs beside it, and is repeated only if it may be outdated.
+  facts=$(survey "$old_master" "$addresses" & await_promotion $((began + EARLY_MS)) & enlist_standbys && echo '(enlisted)'; wait)
   case $facts in *'(enlisted)'*) ;; *) obstacle='no majority of the sentinels stands by with this hook' ;; esac
-  point=$(await_promotion $((began + EARLY_MS))) || obstacle="$new_master has not been promoted yet"
+  case $facts in *'<'*) point=${facts#*<} && point=${point%%>*} ;; *) obstacle="$new_master has not been promoted yet" ;; esac
   if [ -z "$obstacle" ]; then
     is_at_rest "$facts" && is_before $((began + pause_ms / 4)) || facts=$(survey "$old_master" "$addresses")
     nodes=$(echo "$facts" | compare_with_promoted "$new_master" "$point")
@@ -318,6 +341,7 @@ EOF
       MASTER_NAME=$3
       set_up
       check_installation
+      if [ -n "$host_tls" ]; then keep_pause_ready & fi
       ;;
   esac
 }

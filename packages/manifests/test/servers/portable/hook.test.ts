@@ -16,6 +16,22 @@ test('with mutual TLS, the other sentinels complete a failover whose leader has 
   await expect.poll(() => cluster.command(old, 'GET', 'key'), SOON).toBe('new')
 })
 
+test('with TLS, each sentinel keeps a connection for the pause, which follows the master and ends with it', async () => {
+  await using cluster = await start({ tls: true, password: 'secret', sentinelPassword: 'other' })
+  const connectionsTo = async (node: LocalNode) =>
+    String(await cluster.command(node, 'CLIENT', 'LIST')).match(/name=sentinel-hook-cmd/g)?.length ?? 0
+  const old = cluster.master
+  await expect.poll(() => connectionsTo(old), SOON).toBe(3)
+  // From here on, only the part of the hook that is already running can pause the master.
+  writeFileSync(join(cluster.folder, 'scripts/failover-hook.sh'), '#!/bin/sh\n')
+  await cluster.failover()
+  const next = await successorOf(cluster, old)
+  expect(await cluster.command(old, 'INFO', 'commandstats')).toContain('client|pause:calls=2,')
+  await expect.poll(() => connectionsTo(next), SOON).toBe(3)
+  await cluster.kill(cluster.sentinels[0] as LocalNode)
+  await expect.poll(() => connectionsTo(next), SOON).toBe(2)
+})
+
 test("a repeated or late run changes nothing, and the user's script gets the event", async () => {
   await using cluster = await start()
   const [old, leader] = [cluster.master, cluster.sentinels[0] as LocalNode]
