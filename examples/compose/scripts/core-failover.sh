@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # The steps that move writes from one master to the next. The failover hook and the switchover share them.
-# ASK... is a command that sends its arguments to one server, such as `ask_node 10.0.0.1:6379`. The steps do not pipe commands into
+# ASK... is a command that sends its arguments to one server, such as `ask_node 10.0.0.1:6379`. The steps avoid piping commands into
 # it, because redis-cli 7.0 would first download the documentation of every command.
 
 # pause_writes MILLISECONDS ASK...: prints the reply. A pause expires by itself, and never shortens an earlier one.
@@ -27,6 +27,44 @@ await_departures() { sleep 0.3; }
 # disconnect_clients ASK...: makes the clients of a replaced master look for the new one. Sentinel does this only for a server that
 # it demotes itself, and a client that treats READONLY like any other error would stay for ever.
 disconnect_clients() { "$@" CLIENT KILL TYPE normal && "$@" CLIENT KILL TYPE pubsub; } >/dev/null
+
+# drain_clients ASK...: does the same for a demoted master, ends its pause, and loses no message. The publishers go first. The
+# subscribers get their messages through replication, and stay while they move.
+drain_clients() {
+  local writers
+  # A replica executes PUBLISH, and a publisher that lost the reply would send its message again.
+  pause_writes 1000 "$@"
+  # A RESP3 subscriber can send other commands too, and then needs the new master at once.
+  writers=$(list_subscribers "$@" | awk '/^id=/ && !/ cmd=([a-z]*subscribe|ping) / { print "CLIENT KILL ID", substr($1, 4) }')
+  [ -z "$writers" ] || echo "$writers" | "$@"
+  "$@" CLIENT KILL TYPE normal
+  is_replica "$@" || return 0
+  "$@" CLIENT UNPAUSE
+  await_subscribers "$@"
+  # Another failover may have promoted the node meanwhile.
+  ! is_replica "$@" || "$@" CLIENT KILL TYPE pubsub
+} >/dev/null
+
+# ask_twice ASK... COMMAND...: a hook and a switchover drain the same node, and one can close the connection of the other.
+ask_twice() { "$@" || "$@"; }
+
+is_replica() { case $(ask_twice "$@" ROLE) in slave*) ;; *) return 1 ;; esac; }
+
+list_subscribers() { ask_twice "$@" CLIENT LIST TYPE pubsub | grep -v ' name=sentinel-'; }
+
+# await_subscribers ASK...: gives them a second to begin a handover, and 15 s to finish it or to read their backlog. Switchmaster
+# clients show a handover by a subscription. Without the permission to count those, any subscriber may be in one.
+await_subscribers() {
+  local began subscribers
+  read_clock && began=$REPLY
+  while subscribers=$(list_subscribers "$@") && [ -n "$subscribers" ] && is_before $((began + 15000)); do
+    case $subscribers in
+      *' omem='[1-9]*) ;;
+      *) is_before $((began + 1000)) || [ "$("$@" PUBSUB NUMSUB __switchmaster__:handover | tail -n 1)" != 0 ] || break ;;
+    esac
+    sleep 0.2
+  done
+}
 
 # describe_node ADDRESS: reads its INFO replication, behind the reply to a pause if there was one. Prints
 # "node ADDRESS paused|unpaused ROLE HISTORY-ID OFFSET MASTER-ADDRESS LINK", which ends early if the node did not reply.

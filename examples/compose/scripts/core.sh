@@ -21,6 +21,16 @@ read_line() {
   [ ! -f "$1" ] || IFS= read -r REPLY <"$1" || :
 }
 
+# read_clock: sets REPLY to a time in milliseconds. Linux has one that needs no process and is finer than a second.
+read_clock() {
+  read_line /proc/uptime
+  REPLY=${REPLY%% *}
+  # The leading 1 keeps the hundredths from being read as octal, and only shifts the clock.
+  if [ -n "$REPLY" ]; then REPLY=$((${REPLY%.*} * 1000 + 1${REPLY#*.} * 10)); else REPLY=$(date +%s)000; fi
+}
+
+is_before() { read_clock && [ "$REPLY" -lt "$1" ]; }
+
 # find_program NAME...: sets REPLY to the first that exists, or to nothing.
 find_program() {
   for REPLY; do ! command -v "$REPLY" >/dev/null || return 0; done

@@ -142,16 +142,6 @@ await_promotion() {
   done
 }
 
-# read_clock: sets REPLY to a time in milliseconds. Linux has one that needs no process and is finer than a second.
-read_clock() {
-  read_line /proc/uptime
-  REPLY=${REPLY%% *}
-  # The leading 1 keeps the hundredths from being read as octal, and only shifts the clock.
-  if [ -n "$REPLY" ]; then REPLY=$((${REPLY%.*} * 1000 + 1${REPLY#*.} * 10)); else REPLY=$(date +%s)000; fi
-}
-
-is_before() { read_clock && [ "$REPLY" -lt "$1" ]; }
-
 # survey NODE-TO-PAUSE "ADDRESS...": asks all but the chosen node at once, and prints describe_node of each.
 survey() (
   local address ASK_TIMEOUT=0.5
@@ -287,18 +277,19 @@ finish() {
     ! is_before "$deadline" || echo "$nodes" | repoint_all "$new_master"
   fi
   await_departures
-  # A late run must not disconnect the clients of a node that has become the master again.
-  { [ -n "$role" ] && is_before "$deadline"; } || is_demoted || return
-  if has_clients_older_than "$1"; then
-    disconnect_clients ask_node "$old_master"
+  if ! has_clients_older_than "$1"; then
+    unpause_if_demoted
+  elif is_replica ask_node "$old_master"; then
+    drain_clients ask_node "$old_master"
     log "disconnected the clients of $old_master"
+  # A late run must not disconnect the clients of a node that has become the master again.
+  elif [ -n "$role" ] && is_before "$deadline"; then
+    disconnect_clients ask_node "$old_master"
+    log "disconnected the clients of $old_master, which Sentinel will demote"
   fi
-  unpause_if_demoted
 }
 
-is_demoted() { [ "$(ask_node "$old_master" ROLE | head -n 1)" = slave ]; }
-
-unpause_if_demoted() { ! is_demoted || ask_node "$old_master" CLIENT UNPAUSE >/dev/null; }
+unpause_if_demoted() { ! is_replica ask_node "$old_master" || ask_node "$old_master" CLIENT UNPAUSE >/dev/null; }
 
 # has_clients_older_than SECONDS: tells a standby whether the leader has disconnected them. It assumes not if it cannot find out.
 has_clients_older_than() {

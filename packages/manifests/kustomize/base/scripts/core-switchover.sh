@@ -84,7 +84,7 @@ switch_over() {
   # The sentinels must report the new master to clients before the old one stops.
   retry_step 70 9 new_master_is_announced || log "the sentinels have not announced $switch_new yet"
   await_departures
-  disconnect_clients ask_old_master
+  drain_clients ask_old_master
   if [ -n "$switch_pause_lapsed" ]; then
     log "WARNING: $switch_new is master, but the write pause on $switch_old may have expired before its demotion: writes accepted in between are lost"
     return 1

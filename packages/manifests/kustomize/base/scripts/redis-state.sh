@@ -231,7 +231,8 @@ finish_demotion() {
   accept_writes
   [ -n "$monitor_stepped_down" ] || return 0
   monitor_stepped_down=''
-  disconnect_clients ask_self
+  # The monitor must not wait for slow subscribers.
+  drain_clients ask_self &
 }
 
 # --- Repairs ---

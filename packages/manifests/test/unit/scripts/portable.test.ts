@@ -67,7 +67,9 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   ])('a node that replies "%s" is %s', (reply, state) => {
     const input = reply.replaceAll(' ', '\n')
     expect(
-      shell(command, ['core-failover'], 'describe_node a | compare_with_promoted fd00::1:6379 "h 100"', { input }),
+      shell(command, ['core', 'core-failover'], 'describe_node a | compare_with_promoted fd00::1:6379 "h 100"', {
+        input,
+      }),
     ).toBe(`a ${state}\n`)
   })
 

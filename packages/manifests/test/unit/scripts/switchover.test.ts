@@ -244,14 +244,14 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       replicas_caught_up() { switch_old_info=; }; connected_replicas() { echo 10.0.0.11:6379; }; continues_history() { :; }
       find_promoted_replica() { switch_new=10.0.0.11:6379 switch_new_info=; }
       ask_old_master() { echo "$1 $2" >&3; [ "$1" = "$unanswered" ] || echo OK; }
-      ask_sentinel() { echo "$3" >&3; echo OK; }
+      ask_sentinel() { echo "$3" >&3; echo OK; }; drain_clients() { echo drained; }
       ${servers}
       { switch_over redis-0; echo "status $?"; } 3>&1`,
     )
 
   test('the pause is lifted after the demotion is confirmed, and then the clients are disconnected', () => {
     expect(switched(':')).toMatch(
-      /^CLIENT PAUSE\nFAILOVER\nCLIENT PAUSE\nREPLICAOF .*\nCONFIG REWRITE\nCLIENT UNPAUSE\n(CLIENT KILL\n){2}switched over.*\nstatus 0/,
+      /^CLIENT PAUSE\nFAILOVER\nCLIENT PAUSE\nREPLICAOF .*\nCONFIG REWRITE\nCLIENT UNPAUSE\ndrained\nswitched over.*\nstatus 0/,
     )
   })
 

@@ -15,7 +15,7 @@ const withUser = (grants: string) =>
   })
 
 test("the documented grants are enough, beside another master's password", async () => {
-  await using cluster = await withUser('+client|pause +client|unpause +client|list')
+  await using cluster = await withUser('+client|pause +client|unpause +client|list +pubsub|numsub')
   await using other = await start({
     hooks: false,
     masterName: 'x',
