@@ -37,6 +37,7 @@ export const SECTIONS = [
       client('retries', 'Retries and ordering'),
       client('networks', 'Slow networks'),
       client('lost-writes', 'Lost writes'),
+      client('pubsub', 'Pub/sub'),
       client('durable-writes', 'Durable writes'),
       client('switchover', 'Switchover'),
       client('replica-reads', 'Replica reads'),

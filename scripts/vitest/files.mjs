@@ -58,6 +58,7 @@ export const paired = [
   `${CLIENT}/once/{batches,lost-connection,mixed-traffic,replies,unobservable}.test.ts`,
   `${CLIENT}/options/connection-options.test.ts`,
   `${CLIENT}/promotion/unheard-sentinel.test.ts`,
+  `${CLIENT}/pubsub/handover.test.ts`,
   `${CLIENT}/sentinels/{lying-sentinel,nat}.test.ts`,
   `${CLIENT}/session/{session-answers,subscriptions}.test.ts`,
   `${CLIENT}/switchover/switchover-{safety,wake}.test.ts`,

@@ -1,6 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { CacheMessage, CommandMessage, ReconnectedMessage } from './delivery/tally.js'
 import type { WritesLostEvent } from './loss/report.js'
+import type { MessageGapEvent } from './pubsub/gap.js'
 import type { TopologyEvents } from './topology/events.js'
 
 /** What is published as `switchmaster:*`, by name. */
@@ -10,6 +11,7 @@ export type Messages = { readonly [Name in keyof TopologyEvents]: Parameters<Top
   readonly 'command-uncertain': CommandMessage
   readonly 'command-refused': CommandMessage
   readonly 'writes-lost': WritesLostEvent
+  readonly 'message-gap': MessageGapEvent
   readonly cache: CacheMessage
   readonly reconnected: ReconnectedMessage
 }

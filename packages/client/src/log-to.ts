@@ -97,6 +97,9 @@ export const logTo = (logger: Logger): (() => void) => {
     ),
     'sentinel-tilt': warn(({ sentinel }) => `the master does not reply, and ${describeTilt([sentinel])}`),
     'writes-lost': warn(describeLoss),
+    'message-gap': warn(
+      ({ since, until, reason }) => `a subscriber may have missed messages in the last ${until - since} ms (${reason})`,
+    ),
     'command-uncertain': warn(({ command }) => `${command.toUpperCase()} may have been executed: its reply was lost`),
   })
 }

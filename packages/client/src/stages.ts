@@ -1,5 +1,5 @@
 import type { Origin } from './arguments.js'
-import { systemClock as clock } from './base/clock.js'
+import { systemClock as clock, idleMs } from './base/clock.js'
 import { reading } from './base/reading.js'
 import type { ClientCache } from './cache/client-cache.js'
 import { type CommandTable, UNKNOWN_TABLE } from './commands/command-table.js'
@@ -16,6 +16,7 @@ import type { Adapter } from './ioredis/adapter.js'
 import { LossReporter } from './loss/reporter.js'
 import type { ExactlyOnce } from './once/exactly-once.js'
 import type { ResolvedSentinel } from './options/resolved.js'
+import { Subscriber } from './pubsub/subscriber.js'
 import type { ClientReads, ReadsParts } from './reads/client-reads.js'
 import { Session } from './session/session.js'
 import { WriteTracker } from './writes/tracker.js'
@@ -34,6 +35,7 @@ export interface Stages {
   readonly processWrites?: ProcessWrites
   readonly silence?: SilenceGuard
   readonly authentication: Authentication
+  readonly subscriber?: Subscriber
   readonly delivery?: Delivery
   readonly recovery?: Recovery
   readonly once?: ExactlyOnce | undefined
@@ -59,6 +61,8 @@ const ORDER: ReadonlyArray<Exclude<keyof Stages, 'loss'>> = [
   'silence',
   // credentials/authentication.ts. status: keeps the connection's credentials current.
   'authentication',
+  // pubsub/subscriber.ts. send, input, divert, status: hands messages over to the next master, or reports the gap.
+  'subscriber',
   // delivery/delivery.ts. send, input, reply, timeout, status: holds, retries and rejects commands during a failover.
   'delivery',
   // delivery/recovery.ts. status, flush: decides when to reconnect, and explains why commands are given up.
@@ -139,7 +143,9 @@ const failoverStages = (
   const hasCache = origin.resolved.cache !== undefined
   const once = options && new (loadOnce().ExactlyOnce)({ ...shared, options, hasCache, delivery: () => delivery })
   const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
-  const delivery: Delivery = new Delivery({ ...shared, policy: once ?? UNTRACKED, failover, resend, reading, waitedMs })
+  const subscriber = new Subscriber({ ...shared, idleMs, gate: () => delivery.gate })
+  const policy = once ?? UNTRACKED
+  const delivery: Delivery = new Delivery({ ...shared, policy, subscriber, failover, resend, reading, waitedMs })
   const recordsWrites = connector.isForMaster && (loss !== undefined || failover.isolation !== 'serve')
   const tracked = { redis, connector, marker: once, ...connector.access }
   const writes = recordsWrites ? new WriteTracker(tracked) : undefined
@@ -157,6 +163,7 @@ const failoverStages = (
       report: (error) => redis.emitError(error),
       isInTransaction: () => session.transactions.isUnderWay,
     }),
+    subscriber,
     delivery,
     recovery: new Recovery(redis, connector, delivery, timing, clock),
     once,

@@ -100,6 +100,9 @@ export const afterSteps = (clock: Clock, ms: number, task: () => void): (() => v
 /** The time of day, in milliseconds since 1970: to be told, never to be reckoned with. */
 export const timeOfDay = (): number => Date.now()
 
+/** For how many milliseconds the event loop has waited for input so far. */
+export const idleMs = (): number => performance.nodeTiming.idleTime
+
 const startTimer = (ms: number, task: () => void): NodeJS.Timeout => outside(() => setTimeout(task, ms))
 
 export const systemClock: Clock & TimerClock = {

@@ -56,6 +56,8 @@ export class TopologyConnector extends AbstractConnector implements Follower, No
   #joined: JoinedWrites | undefined
   /** The socket's own method, before others replace it. */
   #write: Socket['write'] | undefined
+  /** The socket's listeners for `close` from before the client got it. Node.js frees a TLS session in one of them. */
+  #socketListeners: readonly unknown[] = []
   #release: (() => void) | undefined
 
   constructor(watcher: Watcher, settings: ClientSettings) {
@@ -143,6 +145,7 @@ export class TopologyConnector extends AbstractConnector implements Follower, No
       }
       this.lastError = undefined
       this.#state = { type: 'connected', target, socket, since: this.#settings.clock.now() }
+      this.#socketListeners = socket.rawListeners('close')
       socket.once('close', () => this.#lost(socket))
       this.#write = socket.write
       this.#joined = this.#settings.joining && new JoinedWrites(socket, this.#settings.joining)
@@ -191,6 +194,19 @@ export class TopologyConnector extends AbstractConnector implements Follower, No
   /** Frees the connection at once; ioredis then reconnects. Nothing that is in flight is answered any more. */
   drop(): void {
     if (this.#state.type === 'connected') this.#state.socket.destroy()
+  }
+
+  /** Makes the client take its connection for closed, and reconnect. The socket stays open for `adopt`, which is called first. */
+  detach(adopt: () => void): void {
+    if (this.#state.type !== 'connected') return
+    const { socket } = this.#state
+    const listeners = socket.rawListeners('close').filter((one) => !this.#socketListeners.includes(one)) as Array<
+      () => void
+    >
+    for (const listener of listeners) socket.off('close', listener)
+    socket.removeAllListeners('error')
+    adopt()
+    for (const listener of listeners) listener.call(socket)
   }
 
   /** Writes something that is no command of ioredis' queue, ahead of the commands that have not reached the socket. */

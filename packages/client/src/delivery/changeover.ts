@@ -3,7 +3,8 @@ import type { Limit } from '../base/within.js'
 import { blocks } from '../commands/blocking.js'
 import { specOf } from '../commands/spec.js'
 import type { Owner } from '../connection/connector.js'
-import type { Item } from '../ioredis/command.js'
+import type { Item, Sendable } from '../ioredis/command.js'
+import { aroundResult } from '../ioredis/results.js'
 import type { GateInput } from './failover.js'
 import type { Gate } from './gate.js'
 import type { DeliveryOptions } from './options.js'
@@ -47,7 +48,7 @@ export interface Departure {
 }
 
 export interface ChangeoverParts
-  extends Pick<DeliveryOptions, 'redis' | 'connector' | 'policy' | 'failover' | 'clock' | 'reading'> {
+  extends Pick<DeliveryOptions, 'redis' | 'connector' | 'policy' | 'failover' | 'clock' | 'reading' | 'subscriber'> {
   readonly gate: Gate
   /** What later writes have to wait for. */
   readonly unfinished: () => GateInput['unfinished']
@@ -152,7 +153,9 @@ export class Changeover implements Owner {
       await drained
     }
     // The caller may be handling a reply, and the rest of that packet is handled first.
-    else if (reason !== 'replaced') await undefined
+    else if (reason !== 'replaced' || this.#isSubscriber) await undefined
+    if (responds && !isOver() && this.#isSubscriber && (connector.leadsTo === 'wrong' || this.#reason === 'refused'))
+      await this.#parts.subscriber?.leave()
     if (responds && !isOver() && connector.leadsTo === 'wrong' && (queues.has('in-flight') || this.#isSubscriber)) {
       // A server that reads the end of its input has sent every message and reply so far. It then frees a blocked or paused
       // client without executing the rest.
@@ -196,7 +199,7 @@ export class Changeover implements Owner {
     }
     const limit = { clock, ms: connector.watch.withLatency(SUBSCRIBERS_MS) }
     if (gate.isClosed) this.#stopWaiting = this.#subscribers.wait(this, limit, arrived)
-    if (this.#isSubscriber) void this.#resubscribed()
+    void this.#resubscribed()
     gate.ready(connector.isForMaster ? this.#input() : undefined)
     redis.keepSubscriptions(() => this.#subscribing)
   }
@@ -216,9 +219,12 @@ export class Changeover implements Owner {
   }
 
   async #resubscribed(): Promise<void> {
+    const { redis, subscriber } = this.#parts
+    const { socket } = redis
     // ioredis subscribes again in the call that has reported the connection as ready.
     await undefined
-    await Promise.allSettled(this.#subscribing.map(({ command }) => command.promise))
+    await Promise.all(this.#subscribing.map(({ command }) => replyTo(command)))
+    if (redis.socket === socket && redis.status === 'ready') subscriber?.resubscribed()
     if (this.#reason === undefined) this.#subscribers.delete(this)
   }
 
@@ -280,12 +286,23 @@ export class Changeover implements Owner {
   }
 }
 
+/** Resolves with the server's reply, which a handover may pass on to the caller much later. */
+const replyTo = (command: Sendable): Promise<void> =>
+  new Promise((resolve) => {
+    if (command.isSettled) resolve()
+    aroundResult(command, (_, settle) => {
+      resolve()
+      settle()
+    })
+  })
+
 /** The longest time for which writes wait for the subscribers of their own process. */
 const SUBSCRIBERS_MS = 250
 
 /**
  * The subscribing clients of this process that have not subscribed on their master's current node yet. After a switch,
- * the other clients release their held writes only when these have arrived, because a message would pass them by.
+ * the other clients release their held writes only when these have arrived. Without a handover, as after a crash, they would
+ * miss those messages.
  */
 class MovingSubscribers {
   static readonly #byMaster = new WeakMap<object, MovingSubscribers>()

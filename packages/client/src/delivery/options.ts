@@ -46,12 +46,21 @@ export const UNTRACKED: RetryPolicy = {
   findUnsent: () => undefined,
 }
 
+/** What a client with subscriptions does besides when it moves to another connection. */
+export interface SubscriberMove {
+  /** The connection to a replaced master that still responds is about to be closed. This may detach it from the client. */
+  leave(): Promise<void>
+  /** The next connection has all subscriptions. */
+  resubscribed(): void
+}
+
 /** What all parts of one client's delivery share. */
 export interface DeliveryOptions {
   readonly redis: Adapter
   readonly session: Session
   readonly connector: TopologyConnector
   readonly policy: RetryPolicy
+  readonly subscriber?: SubscriberMove
   readonly failover: Failover
   readonly resend: Resend
   readonly clock: Clock

@@ -70,6 +70,7 @@ export class Adapter {
   #issue: Send = () => {}
   #send: Send = () => {}
   #reply: Deliver = () => {}
+  #diverter: With<'divert'> | undefined
   #messageStages: readonly With<'message'>[] = []
   /** After `ready`, ioredis resends its queues and selects the database that it began with, all without a pause. */
   #phase: 'steady' | 'restoring' | 'last-select' = 'steady'
@@ -111,6 +112,7 @@ export class Adapter {
   /** Sets the list of stages. It must be called once, before the first command. */
   use(stages: readonly Stage[]): void {
     this.#stages = stages
+    this.#diverter = this.#with('divert')[0]
     this.#messageStages = this.#with('message')
     this.#send = this.#with('send').reduceRight<Send>(
       (next, stage) => (command, stream) => stage.send(command, stream, next),
@@ -263,6 +265,7 @@ export class Adapter {
     // ioredis adds the command to an error, and then calls `handleReconnection()`.
     if (reply instanceof Error) ioredisHandler.returnError.call(handler, reply)
     else if (this.isResp2Subscriber) {
+      if (this.#diverter?.divert(reply)) return
       this.#message(reply)
       ioredisHandler.returnReply.call(handler, reply)
     } else if (item === undefined || this.#isMonitor || specOf(item.command).subscription)
@@ -287,6 +290,28 @@ export class Adapter {
   answer(command: Sendable, reply: unknown): void {
     command.setReplyContext?.(this.#client.condition)
     command.resolve(reply)
+  }
+
+  /** Emits a message that a stage has diverted or has read elsewhere, whatever the state of the current connection. */
+  readonly emitMessage: (message: unknown) => void = isolated((message) => {
+    const client = this.#client
+    const redis = {
+      condition: { subscriber: true },
+      emit: client.emit.bind(client),
+      listeners: client.listeners.bind(client),
+    }
+    this.#message(message)
+    ioredisHandler.handleSubscriberReply.call({ redis }, message)
+  })
+
+  /** From now on, `receive` gets the replies and pushes of the current socket. The decoder stays, with its partial input. */
+  redirectInput(receive: (data: unknown) => void): void {
+    const handler = this.#client.dataHandler as ReplyHandler
+    const socket = this.socket as Socket
+    handler.returnReply = handler.returnPush = receive
+    handler.wantsText = () => false
+    handler.returnFatalError = () => socket.destroy()
+    socket.removeAllListeners('data').on('data', handler.onData)
   }
 
   // The connection
@@ -337,6 +362,14 @@ export class Adapter {
   /** Whether the server has confirmed a subscription, on this connection or on one that is being replaced. */
   get isSubscriber(): boolean {
     return Boolean(this.#client.condition?.subscriber || this.#client.prevCondition?.subscriber)
+  }
+
+  /** The commands that would restore the confirmed subscriptions of this connection. */
+  get subscriptions(): Array<{ readonly name: string; readonly args: readonly string[] }> {
+    const subscriber = this.#client.condition?.subscriber
+    return ['subscribe', 'psubscribe', 'ssubscribe']
+      .map((name) => ({ name, args: subscriber ? subscriber.channels(name) : [] }))
+      .filter(({ args }) => args.length > 0)
   }
 
   /** Such a connection gets messages in place of replies, and accepts no ordinary command. */
@@ -511,7 +544,7 @@ export class Adapter {
     handler.wantsText = this.#wantsText
     handler.returnReply = handler.returnError = (reply) => receiver?.receive(reply) || this.deliver(reply)
     handler.returnPush = (push) => {
-      if (!isCompletePush(push) || listeners.some((stage) => stage.push(push))) return
+      if (!isCompletePush(push) || listeners.some((stage) => stage.push(push)) || this.#diverter?.divert(push)) return
       this.#message(push)
       ioredisHandler.returnPush.call(handler, push)
     }

@@ -33,8 +33,12 @@ export const isCompletePush = (push: unknown): push is readonly unknown[] => {
   return push.length >= read && push.slice(0, read).every((element) => element != null)
 }
 
+/** A published message: its kind, the pattern if one has matched, the channel and the payload. */
+export type Message = readonly unknown[]
+
 /** Whether a push, or a reply to a RESP2 subscriber, is a published message. */
-export const isMessage = (data: unknown): boolean => Array.isArray(data) && /^[ps]?message$/.test(String(data[0]))
+export const isMessage = (data: unknown): data is Message =>
+  Array.isArray(data) && /^[ps]?message$/.test(String(data[0]))
 
 const loaded = new WeakSet<object>()
 

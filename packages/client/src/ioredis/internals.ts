@@ -44,7 +44,7 @@ export interface Condition {
   readonly handshake: boolean
   readonly protocol?: number
   readonly replyMapping?: 'legacy' | 'resp3'
-  subscriber?: unknown
+  subscriber?: false | { channels(command: string): string[] }
 }
 
 /** Matches the replies of one connection to their commands. */
@@ -58,11 +58,12 @@ export interface ReplyHandler {
   returnReply(reply: unknown): void
   returnError(error: Error): void
   returnPush(push: unknown): void
+  handleSubscriberReply(reply: unknown): boolean
   shiftCommand(reply: unknown): Item | null
 }
 
 /** An ioredis client as the adapter sees it. */
-export interface Internals extends Pick<EventEmitter, 'emit'> {
+export interface Internals extends Pick<EventEmitter, 'emit' | 'listeners'> {
   readonly status: string
   readonly options: RedisOptions
   readonly connector: { readonly stream?: Socket }
@@ -114,8 +115,8 @@ export const MEMBERS: Readonly<Record<string, { readonly methods?: string; reado
       HANDSHAKE_COMMANDS VALID_IN_SUBSCRIBER_MODE _transformer _commandTimeoutTimer _blockingTimeoutTimer`,
   },
   DataHandler: {
-    methods: 'returnReply returnError returnPush returnFatalError shiftCommand',
-    fields: 'onData',
+    methods: 'returnReply returnError returnPush returnFatalError shiftCommand handleSubscriberReply',
+    fields: 'onData redis',
   },
   Pipeline: {
     methods: 'fillResult addBatch',

@@ -39,7 +39,9 @@ export interface Stage {
   reply?(item: Item, reply: unknown, next: Deliver): void
   /** Gets each RESP3 push. Returns whether it has taken the push. */
   push?(push: readonly unknown[]): boolean
-  /** Gets everything that may be a published message, in either protocol, before ioredis emits it. */
+  /** Gets everything that may be a published message, in either protocol. Returns whether it has taken the message. */
+  divert?(data: unknown): boolean
+  /** Gets the same just before ioredis emits it. */
   message?(data: unknown): void
   /** Is called before ioredis acts on the status. Its events would come a tick too late for that. */
   status?(status: Status): void

@@ -15,6 +15,8 @@ export interface Abilities {
   readonly splitsReplies: boolean
   /** A script is subject to `min-replicas-to-write`, and can check a command's ACL permissions, from 7.0. */
   readonly hasStrictScripts: boolean
+  /** SSUBSCRIBE and SPUBLISH exist, from 7.0. */
+  readonly hasShardChannels: boolean
   /** Whether CLIENT TRACKING covers the keys that a script reads, and not only those that it declares. */
   readonly tracksReadsOfScripts: boolean
 }
@@ -52,6 +54,7 @@ export const abilitiesOf = (version: string | undefined): Abilities => {
     waitCoversAllWrites: isBefore('7.2'),
     splitsReplies: !isAtLeast('7.2'),
     hasStrictScripts: isAtLeast('7.0'),
+    hasShardChannels: isAtLeast('7.0'),
     tracksReadsOfScripts: isAtLeast('7.2'),
   }
 }

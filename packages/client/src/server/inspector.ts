@@ -16,6 +16,8 @@ export interface Inspection {
   /** The run ID of the server that has replied, if the user may call INFO. */
   readonly runId: string | undefined
   readonly replies: readonly unknown[]
+  /** It differs from that of an earlier inspection if that connection has been closed since. */
+  readonly connection: object
 }
 
 interface Round {
@@ -70,7 +72,7 @@ export class Inspector {
     line.next ??= this.#plan(key, line, endpoint, permissions)
     const end = line.next.commands.push(...commands)
     return line.next.result.then(
-      ({ runId, replies }) => ({ runId, replies: replies.slice(end - commands.length, end) }),
+      ({ replies, ...rest }) => ({ ...rest, replies: replies.slice(end - commands.length, end) }),
       () => undefined,
     )
   }
@@ -97,7 +99,7 @@ export class Inspector {
         const { replies } = await within(limit, (late) => connection.send(commands, late))
         // A paused socket does not notice that the server has closed it.
         connection.socket.resume()
-        return { runId, replies }
+        return { runId, replies, connection }
       } finally {
         const lingerMs = LINGER_MS + Math.max(0, line.neededUntil - clock.now())
         if (signal.aborted) line.open?.connection.socket.destroy()

@@ -7,7 +7,8 @@ import type { Access } from '../connection/access.js'
 import { type HistoryPoint, hasAll, isSuccessor } from '../server/replication.js'
 import { AdminConnection } from './admin.js'
 import { CATCH_UP_MS, Candidates, FOLLOW_MS } from './catch-up.js'
-import { clientsLeft, type Demoted, demote, dismissClients } from './demote.js'
+import { type Demoted, demote } from './demote.js'
+import { disconnectClients, drainClients } from './disconnect.js'
 import { overtaken, SwitchoverRefusedError, timedOut } from './errors.js'
 import { askReplication, inspectReplicas, type ReplicaReport } from './inspect.js'
 import { chooseLeader } from './leader.js'
@@ -325,7 +326,7 @@ class Run {
     if (why === 'replaced') {
       const limit = { clock: this.#clock, ms: CONFIRMATION_MS }
       await within(limit, (signal) => this.#sentinels.successorOf(master, signal)).catch(() => {})
-      await dismissClients(pause)
+      await disconnectClients(pause)
       await this.#priorities.restore({ rewrite: true })
       return timedOut(
         `the sentinels have replaced ${formatAddress(master)} with a node that could not be verified from here: its clients were disconnected, and the sentinels will demote it; check switchmaster status`,
@@ -360,10 +361,11 @@ class Run {
     const named = await this.#awaitConfirmation(promoted, prepared.master)
     const left = [...(released?.left ?? []), ...(await this.#priorities.restore({ rewrite: true }))]
     if (named instanceof Error) throw named
-    if (released) await clientsLeft(pause, this.#clock)
-    const isDismissed = await dismissClients(pause)
+    if (released)
+      await drainClients(pause, this.#clock, this.#deadline - OVERDUE_MS).catch(() => disconnectClients(pause))
+    const isDisconnected = !released && (await disconnectClients(pause))
     if (demoted instanceof Error) throw demoted
-    if (demoted?.type === 'writable' && isDismissed) await pause.end()
+    if (demoted?.type === 'writable' && isDisconnected) await pause.end()
     if (!sameAddress(named, promoted.address)) throw overtaken(promoted.address, named)
     this.#report({ type: 'confirmed' })
     const pausedMs = releasedMs ?? pause.elapsedMs

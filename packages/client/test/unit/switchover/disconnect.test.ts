@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { hasClients } from '../../../src/switchover/demote.js'
+import { hasClients } from '../../../src/switchover/disconnect.js'
 
 const listOf = (...names: string[]) => names.map((name, id) => `id=${id} fd=8 name=${name} age=1 flags=N\n`).join('')
 

@@ -1,0 +1,96 @@
+import { channel } from 'node:diagnostics_channel'
+import { type Address, sameAddress } from '../base/address.js'
+import { type Clock, nextTick, timeOfDay } from '../base/clock.js'
+import type { TopologyConnector } from '../connection/connector.js'
+import type { Adapter } from '../ioredis/adapter.js'
+
+/**
+ * Why a subscriber may have missed messages.
+ *
+ * - `disconnected`: its connection has ended, for example in a crash.
+ * - `not-replicated`: the old master did not follow the new one in time, or needed a full resync.
+ * - `not-permitted`: its Redis user lacks a permission for the handover.
+ * - `too-slow`: the handover ran out of time or memory.
+ * - `notifications`: all published messages have arrived, but keyspace notifications cannot be handed over.
+ */
+export type GapReason = 'disconnected' | 'not-replicated' | 'not-permitted' | 'too-slow' | 'notifications'
+
+/** The event `message-gap` of a client, and the message on the channel `switchmaster:message-gap`. */
+export interface MessageGapEvent {
+  /** The master name, as configured in Sentinel. */
+  readonly masterName: string
+  readonly reason: GapReason
+  /** Messages that were published between `since` and `until`, which are `Date.now()` values, may be missing. */
+  readonly since: number
+  readonly until: number
+}
+
+export interface GapParts {
+  readonly redis: Adapter
+  readonly connector: TopologyConnector
+  readonly clock: Clock
+  /** For how many milliseconds the event loop has waited for input so far. */
+  readonly idleMs: () => number
+}
+
+/** A message is in transit for a while, and the sentinels notice a promotion up to a second late. */
+const MARGIN_MS = 2000
+
+/** A loop that has waited this long had nothing to read. A shorter wait can be the pause between two packets. */
+const IDLE_MS = 2
+
+const gaps = channel('switchmaster:message-gap')
+
+/** Tells the application for which period one subscriber may have missed messages. Interruptions in a row are one gap. */
+export class GapReporter {
+  readonly #parts: GapParts
+  /** The subscriber has every message that its node had sent by this time. */
+  #caughtUpAt = 0
+  #lastRead = { at: 0, idleMs: 0 }
+  #open: { readonly since: number; readonly node: Address | undefined; reason?: GapReason } | undefined
+
+  constructor(parts: GapParts) {
+    this.#parts = parts
+  }
+
+  /** The client asks for its first subscription. */
+  subscribing(): void {
+    this.#caughtUpAt = this.#parts.clock.now()
+  }
+
+  /** Bytes have arrived. They may be old if the subscriber is behind, but a process with a backlog is never idle. */
+  read(): void {
+    const last = this.#lastRead
+    this.#lastRead = { at: this.#parts.clock.now(), idleMs: this.#parts.idleMs() }
+    if (this.#lastRead.idleMs - last.idleMs >= IDLE_MS) this.#caughtUpAt = Math.max(this.#caughtUpAt, last.at)
+  }
+
+  /** The connection to this node has ended. That is no gap unless {@link missed} follows. */
+  interrupted(node: Address | undefined): void {
+    this.#open ??= { since: this.#caughtUpAt, node }
+  }
+
+  missed(reason: GapReason): void {
+    if (this.#open && (this.#open.reason ?? 'notifications') === 'notifications') this.#open.reason = reason
+  }
+
+  /** Every message from now on arrives, so the application can reload its state. */
+  resumed(): void {
+    const { redis, connector, clock } = this.#parts
+    const { watch, target, access } = connector
+    const gap = this.#open
+    this.#open = undefined
+    if (!gap?.reason) return
+    // In a partition, the old master goes on sending while others already publish on the new one.
+    const hasMoved = target !== undefined && !sameAddress(target, gap.node)
+    const promotedAt = hasMoved ? watch.facts.masterSince({ address: target, epoch: watch.topology.epoch }) : Infinity
+    const until = timeOfDay()
+    const lastedMs = clock.now() - Math.min(gap.since, promotedAt) + watch.withLatency(MARGIN_MS)
+    const { masterName } = access.settings
+    const event: MessageGapEvent = { masterName, reason: gap.reason, since: Math.floor(until - lastedMs), until }
+    nextTick(() => {
+      gaps.publish(event)
+      redis.emit('message-gap', event)
+    })
+  }
+}
