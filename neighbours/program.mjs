@@ -1,3 +1,4 @@
+import { fork } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 
@@ -21,14 +22,24 @@ const connect = (more = {}) => {
 // Some neighbours give up soon on a client that is slow to start, as any is on a busy machine: that is not what is tried.
 await connect().ping()
 
-const { start } = await import(`./with/${program}.mjs`)
+const { start, receive } = await import(`./with/${program}.mjs`)
 // Bull takes what follows an @ for something else.
 const prefix = `${name}:${client}`.replaceAll('@', '')
-const {
-  work,
-  found,
-  defects = () => ({}),
-} = await start({ name, library: await import(library), connect, options, prefix })
+const setting = { name, library: await import(library), connect, options, prefix }
+
+if (process.argv[3] === 'receiver') {
+  process.on('disconnect', () => process.exit())
+  await receive(setting, (id) => process.send(id))
+  await new Promise(() => {})
+}
+
+/** Runs the neighbour's `receive` in another process, so that the sender's client cannot wait for its subscriber. */
+const startReceiver = (arrived) =>
+  fork(import.meta.filename, [process.argv[2], 'receiver'])
+    .on('message', arrived)
+    .on('exit', () => process.exit(1))
+
+const { work, found, defects = () => ({}) } = await start({ ...setting, startReceiver })
 
 const done = []
 const rejected = {}

@@ -22,6 +22,7 @@ async function switchover(cluster) {
 export const faults = {
   'switchover()': switchover,
   'planned failover': (cluster) => cluster.failover(),
+  'failover with the hook': (cluster) => cluster.failover(),
   'kill -9': (cluster) => cluster.kill(cluster.master, 'SIGKILL'),
 }
 
@@ -42,7 +43,9 @@ async function strike(cluster, fault, hurry) {
  * Returns the figures of each neighbour, by client, and the longest time without a new master.
  */
 export async function round({ neighbours, fault, times, clients }) {
-  const cluster = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 1500 })
+  // The hook's pause is shorter than down-after, so it gets the recommended value.
+  const servers = fault === 'failover with the hook' ? { hooks: true, downAfterMs: 2500 } : { downAfterMs: 1500 }
+  const cluster = await startLocal({ replicas: 2, sentinels: 3, ...servers })
   const sentinels = sentinelsOf(cluster)
   const programs = neighbours.map((neighbour) => clients.map((client) => begin({ ...neighbour, client, sentinels })))
   const all = programs.flat()

@@ -12,6 +12,7 @@ export function isWorse({ client, fault, promotionMs, ours, plain }) {
   if (fault !== 'kill -9' && ours.lost > 0) return `${ours.lost} lost in a planned failover`
   const rejections = Object.keys(ours.rejected).filter((why) => client !== 'register' || why !== REFUSED_BY_NESTJS)
   if (fault === 'switchover()' && rejections.length > 0) return 'work was rejected in a switchover'
+  if (fault === 'failover with the hook' && ours.rejected['not arrived']) return 'messages were lost'
   const defect = Object.entries(ours.defects).find(([what, count]) => count > (plain?.defects?.[what] ?? 0))
   if (defect) return `${defect[1]} ${defect[0]}`
   if (plain?.end !== 'works') return undefined

@@ -1,32 +1,37 @@
 import 'reflect-metadata'
 import { Logger } from '@nestjs/common'
-import { firstValueFrom, timeout } from 'rxjs'
+import { firstValueFrom } from 'rxjs'
+import { messages } from '../shared/messages.mjs'
+
+// The Redis transport makes its connections itself. To give it clients, the two methods that do so are replaced.
 
 Logger.overrideLogger(false)
 
-/** The Redis transport, which makes its connections itself. To give it clients, the two methods that do so are replaced. */
-export const start = async ({ library: { ClientRedis, ServerRedis }, connect, options, prefix }) => {
+/** Without `retryAttempts` NestJS never reconnects. */
+const RETRIES = { retryAttempts: 100, retryDelay: 100 }
+
+export const receive = async ({ library: { ServerRedis }, connect, options, prefix }, handled) => {
   class Service extends ServerRedis {
     createRedisClient = async () => connect({ lazyConnect: true })
   }
+  const service = options ? new ServerRedis({ ...options, ...RETRIES }) : new Service({})
+  service.addHandler(prefix, async (id) => {
+    handled(id)
+    return id
+  })
+  await new Promise((resolve, reject) => service.listen((error) => (error ? reject(error) : resolve())))
+}
+
+export const start = async ({ library: { ClientRedis }, connect, options, prefix, startReceiver }) => {
   class Caller extends ClientRedis {
     createClient = async () => connect({ lazyConnect: true })
     // NestJS would reject every request while a client reconnects, although the client holds it.
     registerReconnectListener() {}
   }
-  const answered = []
-  // Without `retryAttempts` NestJS never reconnects.
-  const transport = { ...options, retryAttempts: 100, retryDelay: 100 }
-  const service = options ? new ServerRedis(transport) : new Service({})
-  service.addHandler(prefix, async (id) => {
-    answered.push(id)
-    return id
-  })
-  await new Promise((resolve, reject) => service.listen((error) => (error ? reject(error) : resolve())))
-  const caller = options ? new ClientRedis(transport) : new Caller({})
+  const handled = []
+  startReceiver((id) => handled.push(id))
+  const caller = options ? new ClientRedis({ ...options, ...RETRIES }) : new Caller({})
   await caller.connect()
-  return {
-    work: (id) => firstValueFrom(caller.send(prefix, id).pipe(timeout(500))),
-    found: () => answered,
-  }
+  const { work, arrived } = messages((id) => firstValueFrom(caller.send(prefix, id)).then(arrived))
+  return { work, found: () => handled }
 }

@@ -18,11 +18,17 @@ const onBroadcast = ({ encoder }, listener) => {
   }
 }
 
+const serverFor = ({ name, library, connect, prefix }) =>
+  new Server({ adapter: adapters[name](library, connect, prefix) })
+
+export const receive = (setting, arrived) => onBroadcast(serverFor(setting), (_, id) => arrived(id))
+
 /** Two servers of which one broadcasts. The streams adapter uses its stream only for broadcasts. */
-export const start = async ({ name, library, connect, prefix }) => {
-  const [sender, receiver] = [0, 1].map(() => new Server({ adapter: adapters[name](library, connect, prefix) }))
+export const start = async (setting) => {
+  const { name, connect, prefix, startReceiver } = setting
+  const sender = serverFor(setting)
   const { arrived, ...rest } = messages((id) => void sender.emit('message', id))
-  onBroadcast(receiver, (_, id) => arrived(id))
+  startReceiver(arrived)
   if (!name.includes('streams')) return rest
   const redis = connect()
   const found = async () => {

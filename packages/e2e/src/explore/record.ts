@@ -136,6 +136,15 @@ export interface Message {
   readonly value: string
 }
 
+/** A period in which the subscriber may miss messages: one that the client has reported, or its `start`. */
+interface MessageGap {
+  readonly kind: 'message-gap'
+  readonly at: number
+  readonly reason: string
+  readonly since: number
+  readonly until: number
+}
+
 /** What `redis.topology` emitted. */
 interface TopologyReport {
   readonly kind: 'topology'
@@ -205,6 +214,7 @@ export type HistoryLine =
   | Call
   | LossReport
   | Message
+  | MessageGap
   | TopologyReport
   | UnhandledReport
   | SwitchoverReport

@@ -10,7 +10,7 @@ import type { Ground } from './ground.js'
 import { Ledger } from './ledger.js'
 import { openResources, watchListeners } from './leftovers.js'
 import type { Order } from './protocol.js'
-import { reportLosses, reportTopology } from './reports.js'
+import { reportGaps, reportLosses, reportTopology } from './reports.js'
 import { watchForStalls } from './stalls.js'
 import { runLoad } from './traffic/load.js'
 import { ALL_TRAFFIC, work } from './traffic/traffic.js'
@@ -40,6 +40,7 @@ export class Program {
   /** Those that were asked for; they have connections of their own, which end with them. */
   readonly #switchovers: Promise<void>[] = []
   readonly #loads: Promise<unknown>[] = []
+  #hasHeard = false
 
   constructor(drawn: ClientOptions, write: (line: HistoryLine) => void) {
     const options = { ...drawn, failover: { ...drawn.failover, ...REPORTING } }
@@ -53,7 +54,7 @@ export class Program {
     const { topology } = this.#redis
     const leftOnTopology = watchListeners({ topology })
     this.#leftListeners = () => [...leftOnProcess(), ...leftOnTopology()]
-    this.#endReports = [reportTopology(topology, write), reportLosses(write), watchForStalls(write)]
+    this.#endReports = [reportTopology(topology, write), reportLosses(write), reportGaps(write), watchForStalls(write)]
     this.#traffic = work(this.#ground(), this.#stop.signal)
   }
 
@@ -113,7 +114,12 @@ export class Program {
         this.#others.push(redis)
         return redis
       },
-      hear: (message) => this.#write({ kind: 'message', at: monotonicNow(), ...message }),
+      hear: (message) => {
+        const at = monotonicNow()
+        if (!this.#hasHeard) this.#write({ kind: 'message-gap', at, reason: 'start', since: 0, until: at })
+        this.#hasHeard = true
+        this.#write({ kind: 'message', at, ...message })
+      },
     }
   }
 }

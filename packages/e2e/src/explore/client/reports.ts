@@ -1,5 +1,5 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
-import type { Redis, TopologyEvents, WritesLostEvent } from '@switchmaster/client'
+import type { MessageGapEvent, Redis, TopologyEvents, WritesLostEvent } from '@switchmaster/client'
 import { monotonicNow } from '../../pod/monotonic.js'
 import type { HistoryLine } from '../record.js'
 
@@ -37,24 +37,38 @@ export const reportTopology = (topology: Redis['topology'], write: Write): (() =
 }
 
 const WRITES_LOST = 'switchmaster:writes-lost'
+const MESSAGE_GAP = 'switchmaster:message-gap'
+
+/** Converts the period of a report that is made now to the monotonic clock. */
+const periodOf = (since: number, until: number): Record<'at' | 'since' | 'until', number> => {
+  // `Date.now()` rounds down, and is read between the two other readings: the converted range contains the true one.
+  const [before, now, at] = [monotonicNow(), Date.now(), monotonicNow()]
+  return { at, since: before + (since - now) - 1, until: at + (until - now) + 1 }
+}
+
+/** Records the gaps that subscribers report. The returned function stops that. */
+export const reportGaps = (write: Write): (() => void) => {
+  const listener = (message: unknown): void => {
+    const { reason, since, until } = message as MessageGapEvent
+    write({ kind: 'message-gap', reason, ...periodOf(since, until) })
+  }
+  subscribe(MESSAGE_GAP, listener)
+  return () => void unsubscribe(MESSAGE_GAP, listener)
+}
 
 /** Records the loss reports of all clients, including those of the pool. The returned function stops that. */
 export const reportLosses = (write: Write): (() => void) => {
   const listener = (message: unknown): void => {
     const { atLeast, atMost, unreplicated, reason, from, to, since, until, commands = [] } = message as WritesLostEvent
-    // `Date.now()` rounds down, and is read between the two other readings: the converted range contains the true one.
-    const [before, now, at] = [monotonicNow(), Date.now(), monotonicNow()]
     write({
       kind: 'writes-lost',
-      at,
+      ...periodOf(since, until),
       atLeast,
       atMost,
       unreplicated,
       reason,
       from: `${from.host}:${from.port}`,
       to: `${to.host}:${to.port}`,
-      since: before + (since - now) - 1,
-      until: at + (until - now) + 1,
       commands: commands.map(({ name, args, certain }) => ({ name, args: args.map(String), certain })),
     })
   }

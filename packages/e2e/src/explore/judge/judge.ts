@@ -9,7 +9,7 @@ import { droppedElements, missingWrites } from './loss-rules/missing.js'
 import { inexact, lossReportsIn, overstated, unreported } from './loss-rules/reported.js'
 import { lossWindows } from './loss-rules/windows.js'
 import { droppedWithoutFault, isWithin, outsideWindows, unmetPreconditions } from './loss-rules/within-windows.js'
-import { messages } from './messages.js'
+import { messages, missedMessages } from './messages.js'
 import { misled } from './misled.js'
 import { order } from './order.js'
 import { ownWrites } from './own-writes.js'
@@ -53,6 +53,7 @@ export const judge = (played: Played): Verdict => {
     order: order(played),
     whole: whole(played),
     messages: messages(played),
+    missedMessages: missedMessages(played),
     ownWrites: ownWrites(played),
     settled: settled(played),
     unhandled: unhandled(played),

@@ -1,4 +1,5 @@
-import type { Played, Rule } from './played.js'
+import { overlaps } from './loss-rules/missing.js'
+import { isAcknowledged, type Played, type Rule } from './played.js'
 
 /** The messages that the subscriber received, in order. */
 export const heardIn = ({ reports }: Played): readonly number[] =>
@@ -31,4 +32,16 @@ export const messages: Rule = (played) => {
     if (value > before || mayRepeat || run.client.resend === 'all') return []
     return [`message ${value} was received after ${before}`]
   })
+}
+
+/** Every acknowledged message arrives, or lies in a reported gap. A run that has recorded no gap, not even its start, is exempt. */
+export const missedMessages: Rule = (played) => {
+  const gaps = played.reports.filter((report) => report.kind === 'message-gap')
+  const heard = new Set(heardIn(played))
+  if (gaps.length === 0) return []
+  return played.calls
+    .filter(isAcknowledged)
+    .filter((call) => call.traffic === 'publish' && !heard.has(call.id))
+    .filter((call) => !gaps.some(({ since, until }) => overlaps(call, since, until)))
+    .map(({ id, settled }) => `message ${id}, published on ${settled.server}, is missing outside every reported gap`)
 }

@@ -31,6 +31,7 @@ export type RuleId =
   | 'order'
   | 'whole'
   | 'messages'
+  | 'missedMessages'
   | 'ownWrites'
   | 'settled'
   | 'unhandled'

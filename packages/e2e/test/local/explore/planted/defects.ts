@@ -47,6 +47,18 @@ export const DEFECTS: readonly Defect[] = [
     ],
   },
   {
+    name: 'a handover that drops messages and reports no gap',
+    class: 'planned',
+    found: /is missing outside every reported gap/,
+    changes: [
+      {
+        file: 'pubsub/merger.js',
+        replace: '= digestOf(message);',
+        by: '= digestOf(message); if (this.#delivered === 3) return false;',
+      },
+    ],
+  },
+  {
     name: 'a listener left behind',
     class: 'planned',
     found: /^listener not removed by close\(\): topology: switched/,

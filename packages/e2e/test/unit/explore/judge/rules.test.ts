@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { ending } from '../../../../src/explore/judge/ending.js'
 import { healthy, unhealed } from '../../../../src/explore/judge/healthy.js'
 import { judge } from '../../../../src/explore/judge/judge.js'
-import { messages } from '../../../../src/explore/judge/messages.js'
+import { messages, missedMessages } from '../../../../src/explore/judge/messages.js'
 import { misled } from '../../../../src/explore/judge/misled.js'
 import { order } from '../../../../src/explore/judge/order.js'
 import { ownWrites } from '../../../../src/explore/judge/own-writes.js'
@@ -66,6 +66,22 @@ test('A message that was heard twice, or late', () => {
   expect(hear('1', '3', '3')).toEqual([])
   expect(hear('1', '3', '2')).toEqual(['message 2 was received after 3'])
   expect(hear('1', '3', '4')).toEqual([])
+})
+
+test('A missing message must lie in a reported gap', () => {
+  const calls = [100, 200, 300].map((at, index) => call(index + 1, 'publish', at, acknowledged(at + 2, OLD, 0)))
+  const missedWith = (...periods: [number, number][]) =>
+    missedMessages({
+      ...schedule({ calls }),
+      reports: [
+        { kind: 'message', at: 101, channel: 'news', value: '1' },
+        ...periods.map(([since, until]) => ({ kind: 'message-gap', at: until, reason: '', since, until }) as const),
+      ],
+    })
+  expect(missedWith([0, 50], [150, 350])).toEqual([])
+  expect(missedWith([0, 50], [150, 250])).toEqual([expect.stringMatching(/^message 3,/)])
+  expect(missedWith([0, 50])).toHaveLength(2)
+  expect(missedWith()).toEqual([])
 })
 
 test('Two writes of a key that have changed places, unless one of them was given up', () => {
