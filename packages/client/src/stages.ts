@@ -145,7 +145,15 @@ const failoverStages = (
   const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
   const subscriber = new Subscriber({ ...shared, idleMs, gate: () => delivery.gate })
   const policy = once ?? UNTRACKED
-  const delivery: Delivery = new Delivery({ ...shared, policy, subscriber, failover, resend, reading, waitedMs })
+  const delivery: Delivery = new Delivery({
+    ...shared,
+    policy,
+    subscriberMove: subscriber,
+    failover,
+    resend,
+    reading,
+    waitedMs,
+  })
   const recordsWrites = connector.isForMaster && (loss !== undefined || failover.isolation !== 'serve')
   const tracked = { redis, connector, marker: once, ...connector.access }
   const writes = recordsWrites ? new WriteTracker(tracked) : undefined

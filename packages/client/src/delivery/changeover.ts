@@ -48,7 +48,10 @@ export interface Departure {
 }
 
 export interface ChangeoverParts
-  extends Pick<DeliveryOptions, 'redis' | 'connector' | 'policy' | 'failover' | 'clock' | 'reading' | 'subscriber'> {
+  extends Pick<
+    DeliveryOptions,
+    'redis' | 'connector' | 'policy' | 'failover' | 'clock' | 'reading' | 'subscriberMove'
+  > {
   readonly gate: Gate
   /** What later writes have to wait for. */
   readonly unfinished: () => GateInput['unfinished']
@@ -155,7 +158,7 @@ export class Changeover implements Owner {
     // The caller may be handling a reply, and the rest of that packet is handled first.
     else if (reason !== 'replaced' || this.#isSubscriber) await undefined
     if (responds && !isOver() && this.#isSubscriber && (connector.leadsTo === 'wrong' || this.#reason === 'refused'))
-      await this.#parts.subscriber?.leave()
+      await this.#parts.subscriberMove?.leave()
     if (responds && !isOver() && connector.leadsTo === 'wrong' && (queues.has('in-flight') || this.#isSubscriber)) {
       // A server that reads the end of its input has sent every message and reply so far. It then frees a blocked or paused
       // client without executing the rest.
@@ -219,12 +222,12 @@ export class Changeover implements Owner {
   }
 
   async #resubscribed(): Promise<void> {
-    const { redis, subscriber } = this.#parts
+    const { redis, subscriberMove } = this.#parts
     const { socket } = redis
     // ioredis subscribes again in the call that has reported the connection as ready.
     await undefined
     await Promise.all(this.#subscribing.map(({ command }) => replyTo(command)))
-    if (redis.socket === socket && redis.status === 'ready') subscriber?.resubscribed()
+    if (redis.socket === socket && redis.status === 'ready') subscriberMove?.resubscribed()
     if (this.#reason === undefined) this.#subscribers.delete(this)
   }
 

@@ -60,7 +60,7 @@ export interface DeliveryOptions {
   readonly session: Session
   readonly connector: TopologyConnector
   readonly policy: RetryPolicy
-  readonly subscriber?: SubscriberMove
+  readonly subscriberMove?: SubscriberMove
   readonly failover: Failover
   readonly resend: Resend
   readonly clock: Clock
