@@ -2,8 +2,9 @@ import { Buffer } from 'node:buffer'
 import type { Message } from '../ioredis/input.js'
 
 /**
- * A subscriber joins this channel on the old master for as long as it needs that connection. Nothing is published on it: the
- * switchovers and the failover hook count its subscribers. The channel of each marker begins with the same name.
+ * A subscriber joins this channel on the old master for as long as it needs that connection. A switchover or the failover
+ * hook waits for its subscribers, and publishes on it once the node's publishers are disconnected. The channel of each marker
+ * begins with the same name.
  */
 export const HANDOVER_CHANNEL = '__switchmaster__:handover'
 
@@ -13,10 +14,10 @@ const startsWith = (prefix: string): ((channel: unknown) => boolean) => {
     channel instanceof Buffer && channel[0] === bytes[0] && bytes.equals(channel.subarray(0, bytes.length))
 }
 
-const isMarkerChannel = startsWith(`${HANDOVER_CHANNEL}:`)
+const isMarkerChannel = startsWith(HANDOVER_CHANNEL)
 const NOTIFICATIONS = ['__keyspace@', '__keyevent@', '__redis__:'].map(startsWith)
 
-/** Whether it is the marker of any subscriber. On Redis 6.2, a pattern can match those of others. */
+/** Whether it belongs to the handover of any subscriber, as a message that matches a pattern can. */
 export const isMarker = (message: Message): boolean => isMarkerChannel(message.at(-2))
 
 /** Each node creates its own notifications, and a replica's differ from the master's: it reports an expiry as `del`. */

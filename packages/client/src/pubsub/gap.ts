@@ -39,6 +39,9 @@ const MARGIN_MS = 2000
 /** A loop that has waited this long had nothing to read. A shorter wait can be the pause between two packets. */
 const IDLE_MS = 2
 
+/** In a switchover, other libraries publish on the old master for up to this long, and a subscriber that has left misses that. */
+const PUBLISHERS_MS = 3000
+
 const gaps = channel('switchmaster:message-gap')
 
 /** Tells the application for which period one subscriber may have missed messages. Interruptions in a row are one gap. */
@@ -48,6 +51,7 @@ export class GapReporter {
   #caughtUpAt = 0
   #lastRead = { at: 0, idleMs: 0 }
   #open: { readonly since: number; readonly node: Address | undefined; reason?: GapReason } | undefined
+  #cancelReport = (): void => {}
 
   constructor(parts: GapParts) {
     this.#parts = parts
@@ -67,6 +71,7 @@ export class GapReporter {
 
   /** The connection to this node has ended. That is no gap unless {@link missed} follows. */
   interrupted(node: Address | undefined): void {
+    this.#cancelReport()
     this.#open ??= { since: this.#caughtUpAt, node }
   }
 
@@ -74,8 +79,18 @@ export class GapReporter {
     if (this.#open && (this.#open.reason ?? 'notifications') === 'notifications') this.#open.reason = reason
   }
 
-  /** Every message from now on arrives, so the application can reload its state. */
+  /** The subscriber gets the messages of the current master again. */
   resumed(): void {
+    this.#cancelReport()
+    if (this.#open?.reason !== 'not-permitted') this.#report()
+    else this.#cancelReport = this.#parts.clock.after(PUBLISHERS_MS, () => this.#report())
+  }
+
+  ended(): void {
+    this.#cancelReport()
+  }
+
+  #report(): void {
     const { redis, connector, clock } = this.#parts
     const { watch, target, access } = connector
     const gap = this.#open

@@ -24,8 +24,11 @@ import type { OldConnection } from './old-connection.js'
 /** The switchovers and the failover hook wait for 15 s, which begin a few seconds later than this. */
 const HANDOVER_MS = 20_000
 
-/** The time within which they demote the old master, and again the time within which they disconnect its clients. */
-const STEP_MS = 3000
+/** The time within which they demote the old master. New messages wait for this long if no one does. */
+const DEMOTION_MS = 3000
+
+/** The time within which they disconnect its publishers. After it, the client changes over anyway, and reports a gap. */
+const DRAIN_MS = 10_000
 
 const POLL_MS = 50
 
@@ -43,7 +46,7 @@ export interface HandoverParts {
  * Whether the old master passes on everything that is published on the next one. It `follows` after a partial resync, which
  * keeps the former replication ID. A full resync clears that ID, and skips messages.
  */
-export const relayOf = (old: ReplicationInfo, next: ReplicationInfo): 'follows' | 'may-follow' | 'never' => {
+const relayOf = (old: ReplicationInfo, next: ReplicationInfo): 'follows' | 'may-follow' | 'never' => {
   if (old.role === 'slave' && old.history === next.history)
     return old.formerHistory === next.formerHistory && old.formerEnd > 0 ? 'follows' : 'never'
   return old.history === next.formerHistory && hasAll(next, old) ? 'may-follow' : 'never'
@@ -105,6 +108,7 @@ export class Handover {
 
   /** Passes a command of the client on, now or after the marker. */
   send(command: Sendable, stream: unknown, next: Send): unknown {
+    if (specOf(command).name === 'reset') this.end('disconnected')
     if (!this.#held || command.args[0] === this.#marker) return next(command, stream)
     this.#parts.redis.startTimeout(command)
     this.#held.push([currentContext(), () => next(command, stream)])
@@ -120,7 +124,8 @@ export class Handover {
     const { subscription, name } = specOf(command)
     if ((!subscription && name !== 'ping') || command.isOwn) return
     const { promise: ended } = this.#ended
-    const applied = subscription === 'subscribe' ? Promise.race([this.#old.send([command]), ended]) : ended
+    const applied =
+      subscription === 'subscribe' ? Promise.race([this.#old.send([command], { mayBeDenied: true }), ended]) : ended
     const inOrder = this.#lastChange.then(() => applied)
     this.#lastChange = inOrder
     delayReply(command, () => {
@@ -175,44 +180,42 @@ export class Handover {
     // No pattern matches a shard channel, so no other subscriber sees the marker.
     const shard = this.#from.abilities.hasShardChannels && next.abilities.hasShardChannels ? 's' : ''
     const isListening = this.#old.send([{ name: `${shard}subscribe`, args: [this.#marker] }])
-    await this.#awaitPublishers(next.replication)
+    await this.#awaitReplication(next.replication)
     await this.#unlessFailed(isListening)
+    const isDrained = await this.#awaitDrain()
     await this.#publishMarker(next, shard)
     await this.#unlessFailed(this.#merged.promise)
-    if (relayOf((await this.#inspect()).replication, next.replication) !== 'follows') this.#fail('not-replicated')
+    if (relayOf(await this.#inspect(), next.replication) !== 'follows') this.#fail('not-replicated')
+    if (!isDrained) this.#fail('too-slow')
     this.#failure.signal.throwIfAborted()
   }
 
-  /**
-   * Waits until the old master follows the next one, and its publishers have left. A replica accepts PUBLISH, so those of other
-   * libraries stay until they are disconnected. The connection for these questions is closed at the same moment.
-   */
-  async #awaitPublishers(next: ReplicationInfo): Promise<void> {
-    const { clock, connector } = this.#parts
-    const { watch } = connector
-    const startedAt = clock.now()
-    let unconfirmedAt = startedAt
-    let firstConnection: object | undefined
-    for (; ; await this.#pause()) {
-      const { replication, connection } = await this.#inspect()
-      const relay = relayOf(replication, next)
-      const isMaster = replication.role === 'master'
-      if (relay === 'never' || (isMaster && clock.now() - startedAt > STEP_MS)) {
-        if (!this.#hasCaughtUp) continue
-        this.#mayOverlap = replication.history === next.history
+  /** Waits until the old master follows the next one. If it does not, its backlog is still read to the end. */
+  async #awaitReplication(next: ReplicationInfo): Promise<void> {
+    const { clock } = this.#parts
+    for (const startedAt = clock.now(); ; await this.#pause()) {
+      const old = await this.#inspect()
+      const relay = relayOf(old, next)
+      if (relay === 'follows') return
+      const isOverdue = clock.now() - startedAt > (old.role === 'master' ? DEMOTION_MS : 2 * DEMOTION_MS)
+      if (this.#hasCaughtUp && (relay === 'never' || isOverdue)) {
+        this.#mayOverlap = old.history === next.history
         this.#fail('not-replicated')
-      }
-      firstConnection ??= connection
-      if (watch.facts.isProvisional) unconfirmedAt = clock.now()
-      else if (connection !== firstConnection || clock.now() - unconfirmedAt > STEP_MS) {
-        if (relay === 'follows') return
-        if (this.#hasCaughtUp && clock.now() - unconfirmedAt > STEP_MS) this.#fail('not-replicated')
       }
     }
   }
 
+  /** A replica accepts PUBLISH, so other libraries publish there until they are disconnected. Returns whether they have been. */
+  async #awaitDrain(): Promise<boolean> {
+    const { clock } = this.#parts
+    for (const end = clock.now() + DRAIN_MS; !this.#old.isDrained && clock.now() < end; await this.#pause())
+      // This notices a node that has frozen, for which new messages would wait.
+      await this.#inspect()
+    return this.#old.isDrained
+  }
+
   /** Asks the old master for its state. One attempt fails when its clients are disconnected, and more in a very busy process. */
-  async #inspect(): Promise<{ replication: ReplicationInfo; connection: object }> {
+  async #inspect(): Promise<ReplicationInfo> {
     const { connector } = this.#parts
     const { socket } = this.#old
     for (let silences = 0; silences < 2; await this.#pause()) {
@@ -221,7 +224,7 @@ export class Handover {
       const inspection = await this.#unlessFailed(asked)
       const [info] = inspection?.replies ?? []
       if (info instanceof Error) throw info
-      if (inspection) return { replication: parseReplication(String(info)), connection: inspection.connection }
+      if (inspection) return parseReplication(String(info))
       silences = socket.bytesRead === bytesRead ? silences + 1 : 0
     }
     return this.#fail('disconnected')

@@ -14,7 +14,9 @@ export class OldConnection {
   readonly socket: Socket
   /** Resolves with the reason when the connection has ended. */
   readonly ended: Promise<'disconnected' | 'not-permitted'>
-  readonly #confirmations: Array<() => void> = []
+  /** Whether the node's publishers have been disconnected, so that it gets messages only through replication. */
+  isDrained = false
+  readonly #pending: Array<{ readonly confirm: () => void; readonly mayBeDenied: boolean }> = []
   readonly #early: Message[] = []
   #onMessage = (message: Message): void => void this.#early.push(message)
   #isDenied = false
@@ -59,18 +61,21 @@ export class OldConnection {
    * Resolves once the server has executed the commands, and every earlier message has arrived. Replies to the previous owner
    * of the socket may still be on their way, so only the confirmation of the handover channel counts.
    */
-  send(commands: readonly Call[]): Promise<void> {
+  send(commands: readonly Call[], { mayBeDenied = false }: { mayBeDenied?: boolean } = {}): Promise<void> {
     // The previous owner may have replaced the socket's own method.
     for (const command of [...commands, { name: 'subscribe', args: [HANDOVER_CHANNEL] }])
       if (this.socket.writable) Socket.prototype.write.call(this.socket, new BinaryEncoding(command).bytes)
-    return new Promise((resolve) => this.#confirmations.push(resolve))
+    return new Promise((confirm) => this.#pending.push({ confirm, mayBeDenied }))
   }
 
   readonly receive = (data: unknown): void => {
     if (this.socket.destroyed) return
-    if (isMessage(data)) this.#onMessage(data)
-    else if (Array.isArray(data) && String(data[1]) === HANDOVER_CHANNEL) this.#confirmations.shift()?.()
-    else if (data instanceof Error && isDenied(data)) {
+    const isOnHandoverChannel = Array.isArray(data) && String(data[1]) === HANDOVER_CHANNEL
+    if (isMessage(data)) {
+      this.isDrained ||= isOnHandoverChannel
+      this.#onMessage(data)
+    } else if (isOnHandoverChannel) this.#pending.shift()?.confirm()
+    else if (data instanceof Error && isDenied(data) && !this.#pending[0]?.mayBeDenied) {
       this.#isDenied = true
       this.socket.destroy()
     }

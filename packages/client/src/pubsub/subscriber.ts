@@ -58,7 +58,10 @@ export class Subscriber implements Stage, SubscriberMove {
 
   status(status: Status): void {
     if (status === 'closing' && this.#parts.redis.status === 'ready') this.#lost()
-    else if (status === 'end') this.#handover?.end('disconnected')
+    else if (status === 'end') {
+      this.#handover?.end('disconnected')
+      this.#gaps.ended()
+    }
   }
 
   async leave(): Promise<void> {

@@ -16,8 +16,6 @@ export interface Inspection {
   /** The run ID of the server that has replied, if the user may call INFO. */
   readonly runId: string | undefined
   readonly replies: readonly unknown[]
-  /** It differs from that of an earlier inspection if that connection has been closed since. */
-  readonly connection: object
 }
 
 interface Round {
@@ -72,7 +70,7 @@ export class Inspector {
     line.next ??= this.#plan(key, line, endpoint, permissions)
     const end = line.next.commands.push(...commands)
     return line.next.result.then(
-      ({ replies, ...rest }) => ({ ...rest, replies: replies.slice(end - commands.length, end) }),
+      ({ runId, replies }) => ({ runId, replies: replies.slice(end - commands.length, end) }),
       () => undefined,
     )
   }
@@ -99,7 +97,7 @@ export class Inspector {
         const { replies } = await within(limit, (late) => connection.send(commands, late))
         // A paused socket does not notice that the server has closed it.
         connection.socket.resume()
-        return { runId, replies, connection }
+        return { runId, replies }
       } finally {
         const lingerMs = LINGER_MS + Math.max(0, line.neededUntil - clock.now())
         if (signal.aborted) line.open?.connection.socket.destroy()

@@ -9,7 +9,7 @@ const POLL_MS = 20
 const CLIENTS_MS = 500
 
 /** How long subscribers get to begin a handover, and to finish it. `core-failover.sh` has the same limits. */
-const SUBSCRIBERS_MS = 1000
+const SUBSCRIBERS_MS = 5000
 const HANDOVER_MS = 15_000
 
 /** Covers the round trips from the pause to the disconnection. */
@@ -52,11 +52,10 @@ export const drainClients = async (pause: WritePause, clock: Clock, deadline: nu
   while (clock.now() < Math.min(deadline, startedAt + HANDOVER_MS)) {
     const subscribers = clientsIn(await ask(LIST_SUBSCRIBERS))
     if (subscribers.length === 0) break
-    if (clock.now() - startedAt > SUBSCRIBERS_MS && subscribers.every((line) => line.includes(' omem=0 '))) {
-      // Without the permission to count them, any subscriber may be in a handover.
-      const [count] = await ask(['PUBSUB', 'NUMSUB', HANDOVER_CHANNEL])
-      if (Array.isArray(count) && count[1] === 0) break
-    }
+    // Without the permission to count them, any subscriber may be in a handover.
+    const [count] = await ask(['PUBSUB', 'NUMSUB', HANDOVER_CHANNEL])
+    if (!Array.isArray(count) || count[1] !== 0) await ask(['PUBLISH', HANDOVER_CHANNEL, ''])
+    else if (clock.now() - startedAt > SUBSCRIBERS_MS && subscribers.every((line) => line.includes(' omem=0 '))) break
     await sleep(clock, 5 * POLL_MS)
   }
   // Another failover may have promoted the node meanwhile.

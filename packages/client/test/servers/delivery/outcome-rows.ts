@@ -125,8 +125,8 @@ export const ROWS: readonly Row[] = [
   },
   {
     what: 'SUBSCRIBE',
-    planned: 'resubscribed; messages in between are lost',
-    killed: 'resubscribed; messages in between are lost',
+    planned: 'resubscribed',
+    killed: 'resubscribed',
     prepare: (redis) => redis.subscribe('t:news'),
     issue: async (redis) => {
       const heard: string[] = []
@@ -192,7 +192,7 @@ export const wordsFor = ({ what }: Row, seen: unknown, after: unknown, killed: b
     case 'a waiting BLPOP':
       return JSON.stringify(seen) === '["t:jobs","after"]' ? 'keeps waiting on the new master' : JSON.stringify(seen)
     case 'SUBSCRIBE':
-      return seen === 'heard' ? 'resubscribed; messages in between are lost' : String(seen)
+      return seen === 'heard' ? 'resubscribed' : String(seen)
     case 'SCAN':
       return code ? `${code}; a stream restarts` : String(seen)
     default:

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { type LocalNode, type LocalOptions, startLocal } from '../../../../e2e/src/index.js'
-import { connectionsOf, next } from '../support.js'
+import { connectionsOf, errorsOf, next } from '../support.js'
 import { connect, publishDuring, SOON, subscribe, vacated } from './support.js'
 
 const start = (options: LocalOptions = {}) => startLocal({ replicas: 1, sentinels: 1, downAfterMs: 60_000, ...options })
@@ -39,10 +39,22 @@ it('a new subscription gets the messages of a publisher that is still on the old
   await Promise.all([next(redis, 'ready', 30_000), cluster.failover()])
   await cluster.command(old, 'REPLICAOF', '127.0.0.1', redis.stream.remotePort as number)
   await cluster.command(old, 'CLIENT', 'UNPAUSE')
+  for (const node of cluster.nodes)
+    await cluster.command(node, 'ACL', 'SETUSER', 'default', 'resetchannels', '&news', '&late', '&__s*')
+  await expect(redis.subscribe('secret')).rejects.toThrow('NOPERM')
   await redis.subscribe('late')
   await cluster.command(old, 'PUBLISH', 'late', 'on the replica')
-  await redis.unsubscribe()
-  expect({ messages, gaps }).toEqual({ messages: ['on the replica'], gaps: [] })
+  // Nothing disconnects that node's publishers here, so the handover cannot be known to be complete.
+  await Promise.all([redis.unsubscribe(), next(redis, 'message-gap', 30_000)])
+  expect({ messages, gaps }).toMatchObject({ messages: ['on the replica'], gaps: [{ reason: 'too-slow' }] })
+})
+
+it('RESET ends a handover', async () => {
+  await using cluster = await start()
+  const { redis } = await subscribe(cluster, { protocol: 3 })
+  const errors = errorsOf(redis)
+  await Promise.all([next(redis, 'ready', 30_000).then(() => redis.reset()), connect(cluster).switchover()])
+  expect(errors).toEqual([])
 })
 
 it('a subscriber whose own write is paused by the hook is handed over too', async () => {
@@ -63,7 +75,7 @@ it('a switchover waits for a subscriber with a backlog', async () => {
   const lists = async () =>
     Number(/client\|list:calls=(\d+)/.exec(String(await cluster.command(old, 'INFO', 'all')))?.[1])
   // By then, the switchover has looked for longer than it waits for an idle subscriber.
-  await expect.poll(lists, SOON).toBeGreaterThan(45)
+  await expect.poll(lists, SOON).toBeGreaterThan(80)
   socket.resume()
   await Promise.all([switchover, redis.ping()])
   expect([messages.length, gaps]).toEqual([3000, []])
@@ -85,7 +97,7 @@ it('a user without a permission moves, and is told; so is a subscriber of keyspa
   await admin.publish('news', 'last')
   for (const subscriber of subscribers) {
     await expect.poll(() => subscriber.messages.at(-1), SOON).toBe('last')
-    expect(reasonsOf(subscriber)).toEqual(['not-permitted'])
+    await expect.poll(() => reasonsOf(subscriber), SOON).toEqual(['not-permitted'])
     expect(subscriber.messages).toEqual([...sent, 'last'].filter((message) => subscriber.messages.includes(message)))
   }
   await expect.poll(() => expiries.messages.toSorted(), SOON).toEqual([...sent, 'last', 'brief'].sort())

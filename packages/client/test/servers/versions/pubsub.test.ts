@@ -22,6 +22,6 @@ it('a switchover hands subscribers over, shows them no marker, and releases thos
     expect({ messages, gaps }).toEqual({ messages: sent, gaps: [] })
   }
   const hasShardChannels = !(await admin.info('server')).includes('redis_version:6.')
-  for (const seen of hasShardChannels ? [seenByOurs, seenByOther] : [seenByOurs])
-    expect([...seen].filter((channel) => channel !== '__sentinel__:hello')).toEqual(['news'])
+  expect([...seenByOurs].filter((channel) => channel !== '__sentinel__:hello')).toEqual(['news'])
+  expect([...seenByOther].join().includes('handover:')).toBe(!hasShardChannels)
 })

@@ -52,17 +52,20 @@ is_replica() { case $(ask_twice "$@" ROLE) in slave*) ;; *) return 1 ;; esac; }
 
 list_subscribers() { ask_twice "$@" CLIENT LIST TYPE pubsub | grep -v ' name=sentinel-'; }
 
-# await_subscribers ASK...: gives them a second to begin a handover, and 15 s to finish it or to read their backlog. Switchmaster
-# clients show a handover by a subscription. Without the permission to count those, any subscriber may be in one.
+# await_subscribers ASK...: gives them 5 s to begin a handover, and 15 s to finish it or to read their backlog. A Switchmaster client
+# joins a channel for its handover, and waits there for a message that the publishers are gone.
 await_subscribers() {
-  local began subscribers
+  local began subscribers channel=__switchmaster__:handover
   read_clock && began=$REPLY
   while subscribers=$(list_subscribers "$@") && [ -n "$subscribers" ] && is_before $((began + 15000)); do
-    case $subscribers in
-      *' omem='[1-9]*) ;;
-      *) is_before $((began + 1000)) || [ "$("$@" PUBSUB NUMSUB __switchmaster__:handover | tail -n 1)" != 0 ] || break ;;
-    esac
-    sleep 0.2
+    # Without the permission to count them, any subscriber may be in a handover.
+    if [ "$("$@" PUBSUB NUMSUB "$channel" | tail -n 1)" != 0 ]; then
+      "$@" PUBLISH "$channel" ''
+      sleep 0.2
+    else
+      case $subscribers in *' omem='[1-9]*) ;; *) is_before $((began + 5000)) || break ;; esac
+      sleep 1
+    fi
   done
 }
 
