@@ -140,6 +140,16 @@ export class Changeover implements Owner {
     this.reconsider()
   }
 
+  /** A subscriber's retry policy expects no more replies from the old master, whatever ioredis has in flight. */
+  async handOver(): Promise<void> {
+    const { connector, redis, subscriberMove } = this.#parts
+    const { socket } = redis
+    // The caller may be handling a reply, and the rest of that packet is handled first.
+    await undefined
+    if (redis.status === 'ready' && connector.watch.oldMasterAnswers) await subscriberMove?.leave([])
+    if (redis.socket === socket) connector.halfClose()
+  }
+
   async #leave(reason: Reason): Promise<void> {
     const { connector, redis } = this.#parts
     const isUnderWay = this.#reason !== undefined
@@ -158,7 +168,7 @@ export class Changeover implements Owner {
     // The caller may be handling a reply, and the rest of that packet is handled first.
     else if (reason !== 'replaced' || this.#isSubscriber) await undefined
     if (responds && !isOver() && this.#isSubscriber && (connector.leadsTo === 'wrong' || this.#reason === 'refused'))
-      await this.#parts.subscriberMove?.leave()
+      await this.#parts.subscriberMove?.leave(queues.in('in-flight'))
     if (responds && !isOver() && connector.leadsTo === 'wrong' && (queues.has('in-flight') || this.#isSubscriber)) {
       // A server that reads the end of its input has sent every message and reply so far. It then frees a blocked or paused
       // client without executing the rest.

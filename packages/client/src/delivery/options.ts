@@ -49,7 +49,7 @@ export const UNTRACKED: RetryPolicy = {
 /** What a client with subscriptions does besides when it moves to another connection. */
 export interface SubscriberMove {
   /** The connection to a replaced master that still responds is about to be closed. This may detach it from the client. */
-  leave(): Promise<void>
+  leave(unanswered: readonly Item[]): Promise<void>
   /** The next connection has all subscriptions. */
   resubscribed(): void
 }

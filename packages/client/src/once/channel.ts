@@ -189,10 +189,13 @@ export class Channel {
   }
 
   #awaitProgress(): void {
-    const { connector, clock, rounds } = this.#parts
+    const { connector, clock, rounds, redis, delivery } = this.#parts
     const { isWritable, owed } = this.wire
     // The next master decides on the withheld replies, so there is nothing left to wait for here.
-    if (this.#isLeaving && isWritable && owed <= rounds.owed) connector.halfClose()
+    if (this.#isLeaving && isWritable && owed <= rounds.owed) {
+      if (redis.isSubscriber) void delivery.changeover.handOver()
+      else connector.halfClose()
+    }
     this.#stopPolling ??= clock.after(RETRY_MS, () => {
       this.#stopPolling = undefined
       this.advance()

@@ -3,7 +3,7 @@ import { changesData } from '../commands/command-table.js'
 import { specOf } from '../commands/spec.js'
 import type { Gate } from '../delivery/gate.js'
 import type { SubscriberMove } from '../delivery/options.js'
-import type { Sendable } from '../ioredis/command.js'
+import type { Item, Sendable } from '../ioredis/command.js'
 import { isMessage } from '../ioredis/input.js'
 import type { Input, Send, Stage, Status } from '../ioredis/stage.js'
 import { serverOf } from '../server/description.js'
@@ -64,9 +64,9 @@ export class Subscriber implements Stage, SubscriberMove {
     }
   }
 
-  async leave(): Promise<void> {
+  async leave(unanswered: readonly Item[]): Promise<void> {
     const { redis, connector, session, clock } = this.#parts
-    const { socket, queues, options } = redis
+    const { socket, options } = redis
     const server = serverOf(socket)
     if (!socket?.writable || !options.autoResubscribe || this.#handover || redis.isEnding) return
     if (!server?.replication) {
@@ -74,11 +74,11 @@ export class Subscriber implements Stage, SubscriberMove {
       return
     }
     const { commands } = connector.watch.facts
-    const isOccupied = ({ command }: { command: Sendable }): boolean => {
+    const isOccupied = ({ command }: Item): boolean => {
       const { control, mayBlock } = specOf(command)
       return mayBlock || control !== undefined || changesData(commands, command)
     }
-    if (!session.isInMulti && !queues.in('in-flight').some(isOccupied)) {
+    if (!session.isInMulti && !unanswered.some(isOccupied)) {
       connector.detach(() => {
         const old = new OldConnection(socket)
         redis.redirectInput(old.receive)

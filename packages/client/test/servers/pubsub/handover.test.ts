@@ -66,6 +66,18 @@ it('a subscriber whose own write is paused by the hook is handed over too', asyn
   expect({ messages, gaps }).toEqual({ messages: sent, gaps: [] })
 })
 
+it.each([{}, { durable: true }])('so is one whose write a switchover refuses, with %j', async (options) => {
+  await using cluster = await start()
+  const { redis, messages, gaps } = await subscribe(cluster, options)
+  await redis.incr('count')
+  const writes: Promise<number>[] = []
+  const onProgress = ({ type }: { type: string }) => void (type === 'paused' && writes.push(redis.incr('count')))
+  const admin = connect(cluster)
+  const sent = await publishDuring(admin, () => admin.switchover({ onProgress }))
+  await redis.ping()
+  expect([await Promise.all(writes), messages, gaps]).toEqual([[2], sent, []])
+})
+
 it('a switchover waits for a subscriber with a backlog', async () => {
   await using cluster = await start()
   const [old, admin, { redis, messages, gaps }] = [cluster.master, connect(cluster), await subscribe(cluster)]
