@@ -145,6 +145,8 @@ await_promotion() {
 # survey NODE-TO-PAUSE "ADDRESS...": asks all but the chosen node at once, and prints describe_node of each.
 survey() (
   local address ASK_TIMEOUT=0.5
+  # Several TLS handshakes at once can take that long on a busy machine, and a pause that is not renewed expires.
+  [ -z "$host_tls" ] || ASK_TIMEOUT=1
   for address in $2; do
     [ "$address" != "$new_master" ] || continue
     # The address of a crashed master may drop packets, and clients would wait for the timeout.
@@ -278,7 +280,7 @@ finish() {
   fi
   await_departures
   if ! has_clients_older_than "$1"; then
-    unpause_if_demoted
+    drain_subscribers ask_node "$old_master"
   elif is_replica ask_node "$old_master"; then
     drain_clients ask_node "$old_master"
     log "disconnected the clients of $old_master"
@@ -291,11 +293,12 @@ finish() {
 
 unpause_if_demoted() { ! is_replica ask_node "$old_master" || ask_node "$old_master" CLIENT UNPAUSE >/dev/null; }
 
-# has_clients_older_than SECONDS: tells a standby whether the leader has disconnected them. It assumes not if it cannot find out.
+# has_clients_older_than SECONDS: tells a standby whether the leader has disconnected them, apart from the subscribers. It assumes not
+# if it cannot find out.
 has_clients_older_than() {
   [ "$1" = 0 ] || ask_node "$old_master" CLIENT LIST | awk -v seconds="$1" '
     /^id=/ { listed = 1 }
-    !/ name=sentinel-| flags=[a-zA-Z]*[MS]/ && match($0, / age=[0-9]+/) && substr($0, RSTART + 5, RLENGTH - 5) + 0 >= seconds + 0 { found = 1 }
+    !/ name=sentinel-| flags=[a-zA-Z]*[MSP]/ && match($0, / age=[0-9]+/) && substr($0, RSTART + 5, RLENGTH - 5) + 0 >= seconds + 0 { found = 1 }
     END { exit listed && !found }'
 }
 

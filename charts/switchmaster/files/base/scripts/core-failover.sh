@@ -38,6 +38,11 @@ drain_clients() {
   writers=$(list_subscribers "$@" | awk '/^id=/ && !/ cmd=([a-z]*subscribe|ping) / { print "CLIENT KILL ID", substr($1, 4) }')
   [ -z "$writers" ] || echo "$writers" | "$@"
   "$@" CLIENT KILL TYPE normal
+  drain_subscribers "$@"
+} >/dev/null
+
+# drain_subscribers ASK...: the steps after the publishers have been disconnected.
+drain_subscribers() {
   is_replica "$@" || return 0
   "$@" CLIENT UNPAUSE
   await_subscribers "$@"

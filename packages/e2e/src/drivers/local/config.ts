@@ -59,6 +59,7 @@ export const dataConfig = (
     'appendonly no',
     // Otherwise a replica that needs a full copy waits five seconds for others to join it.
     'repl-diskless-sync-delay 0',
+    ...(settings.hooks ? ['repl-ping-replica-period 3600'] : []),
     ...(settings.password === undefined
       ? []
       : [`requirepass ${quote(settings.password)}`, `masterauth ${quote(settings.password)}`]),

@@ -108,3 +108,13 @@ test('a demoted master that is the only replica is unpaused at once, so that it 
   await using cluster = await start({ replicas: 1 })
   expect(await (await failOverWithWaitingWrite(cluster)).write).toMatch(/READONLY/)
 })
+
+test('the sentinels keep a link without pings open, and without them it needs only partial resyncs', async () => {
+  await using cluster = await start({ replicas: 1, config: { 'repl-timeout': '4' } })
+  const info = () => cluster.command(cluster.master, 'INFO')
+  await expect.poll(info, SOON).toMatch(/uptime_in_seconds:\d\d/)
+  expect(await info()).toMatch(/sync_full:1\s+sync_partial_ok:0/)
+  await Promise.all(cluster.sentinels.map((sentinel) => cluster.kill(sentinel)))
+  await expect.poll(info, SOON).toMatch(/sync_full:1\s+sync_partial_ok:2/)
+  expect(await cluster.command(cluster.master, 'SET', 'key', 1)).toBe('OK')
+})
