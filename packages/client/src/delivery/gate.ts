@@ -249,10 +249,13 @@ export class Gate {
     if (redis.status === 'end' || redis.isHandshake(command, stream)) return true
     // A RESP2 subscriber accepts no other commands, and ioredis rejects them at once.
     if (redis.isResp2Subscriber) return true
+    // A held command can be rejected, and ioredis would never restore that subscription again.
+    const subscribes = specOf(command).subscription === 'subscribe'
+    if (subscribes && this.isReplaying) return true
     // The connection is about to be closed, and would lose the reply.
     if (type === 'leaving' || type === 'moving' || isCollecting()) return false
     if (type === 'refused' && redis.status !== 'ready') return false
-    if ((type === 'fenced' || type === 'overdue') && failover.fence === 'all') return false
+    if ((type === 'fenced' || type === 'overdue') && failover.fence === 'all' && !subscribes) return false
     // A pipeline or a transaction waits whole or not at all.
     if (stream !== undefined || membershipOf(command)) return false
     // A read that blocks would keep every held command waiting behind it, so it waits its turn.

@@ -180,3 +180,15 @@ describe('a switch', () => {
     expect(place.sent).toEqual([])
   })
 })
+
+it.each(['writes', 'all'] as const)('subscriptions are restored during a stalled failover, with fence %s', (fence) => {
+  const place = new Place({ fence })
+  place.gate.update(FENCED)
+  place.issue('subscribe resent')
+  place.issue('set a 1')
+  place.gate.ready(FENCED)
+  place.issue('subscribe restored')
+  place.gate.restored()
+  place.issue('subscribe behind-the-write')
+  expect(place.sent).toEqual(['subscribe resent', 'subscribe restored'])
+})
