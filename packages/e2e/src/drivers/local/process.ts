@@ -291,7 +291,7 @@ export class ServerProcess implements LocalNode {
 
   async #failedStart(): Promise<HarnessError> {
     const log = await this.log()
-    const portTaken = tail(log, this.#spec.supervisor ? 10 : 5).includes('Address already in use')
+    const portTaken = /Address already in use|is already running at/.test(tail(log, this.#spec.supervisor ? 10 : 5))
     const refused = refusedLine(log)
     const what = refused === undefined ? 'exited during startup' : `exited during startup: ${refused}`
     return new HarnessError(portTaken ? 'PORT_TAKEN' : 'START_FAILED', await this.#explain(what))
