@@ -1,5 +1,5 @@
 import type { RedisOptions } from 'ioredis'
-import { markConnector, withoutCopiedConnector } from './base/own-connector.js'
+import { markConnector, markResolved, withoutCopiedConnector } from './base/own-connector.js'
 import { ignoringEveryCommand } from './connection/auto-pipelining.js'
 import { TopologyConnector } from './connection/connector.js'
 import { clientSettings } from './connection/settings.js'
@@ -7,7 +7,7 @@ import { SecretsKeeper } from './credentials/secrets-keeper.js'
 import { isCopy } from './duplicate.js'
 import { warnOfSecondCopy } from './ioredis/second-copy.js'
 import { resolve } from './options/resolve.js'
-import type { Resolved, ResolvedSentinel } from './options/resolved.js'
+import { credentialsOf, type Resolved, type ResolvedPlain, type ResolvedSentinel } from './options/resolved.js'
 import { readTextFile } from './options/text.js'
 import { emitWarnings } from './options/warnings.js'
 import { watcherOf } from './topology/registry.js'
@@ -30,19 +30,30 @@ export const readOrigin = (args: readonly unknown[]): Origin & { readonly ioredi
   emitWarnings(resolved.warnings)
   const secrets = new SecretsKeeper(
     resolved.readSecrets,
-    resolved.kind === 'sentinel' ? resolved.credentials : undefined,
+    credentialsOf(resolved),
   )
   const named = new Set(given.flatMap((arg) => (typeof arg === 'object' && arg !== null ? Object.keys(arg) : [])))
   const spoken = given.some((arg) => typeof arg === 'string' || typeof arg === 'number')
   const addressed = spoken || ['sentinels', ...PLAIN_ADDRESS].some((name) => named.has(name))
   const settled = [...Object.keys(resolved.ioredis), ...(addressed ? [] : PLAIN_ADDRESS)]
-  const fromEnvironment = spoken ? [] : settled.filter((name) => !named.has(name))
+  const fromEnvironment = spoken ? [] : settled.filter((name) => !named.has(name) && name !== 'standalone')
   return {
     resolved,
     secrets,
     fromEnvironment,
-    ioredis: resolved.kind === 'sentinel' ? withConnector(resolved, secrets) : resolved.ioredis,
+    ioredis: resolved.kind === 'sentinel' ? withConnector(resolved, secrets) : withoutSentinels(resolved),
   }
+}
+
+const withoutSentinels = ({ ioredis, standalone }: ResolvedPlain): RedisOptions => {
+  if (!standalone) return ioredis
+  return markResolved({
+    ...ioredis,
+    // As with sentinels, each command has to keep its own order and result.
+    autoPipeliningIgnoredCommands: ignoringEveryCommand(ioredis.autoPipeliningIgnoredCommands) as string[],
+    // ioredis would connect before the stage that waits for the credentials exists.
+    ...(standalone.credentials && { lazyConnect: true }),
+  })
 }
 
 const withConnector = (resolved: ResolvedSentinel, secrets: SecretsKeeper): RedisOptions => {

@@ -112,6 +112,11 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     const { cache, reads } = insides
     // With `readFrom`, the cache may answer only the reads that go to the master.
     if (cache && !reads) shortcutGet(this, USUAL_METHODS, (key) => cache.reader.get(key))
+    // The first connection has been put off until this stage exists.
+    if (insides.login && !origin.resolved.ioredis.lazyConnect) {
+      this.options.lazyConnect = false
+      this.connect().catch(() => {})
+    }
   }
 
   static {

@@ -9,6 +9,7 @@ import { duplicateOf } from './duplicate.js'
 import type { Durable, DurableOptions } from './durable/durable.js'
 import type { MappingOf, ReplyMapping } from './ioredis/reply-mapping.js'
 import type { FromOptions, ReadFrom } from './options/reads.js'
+import { standaloneOf } from './options/resolved.js'
 import type { Options } from './options/types.js'
 import { openReads } from './stages.js'
 import type { SwitchoverOptions } from './switchover/options.js'
@@ -89,7 +90,8 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
 
   /**
    * Returns commands that resolve only after `replicas` replicas hold the state that the reply describes. They stay in
-   * order with the client's other commands. Concurrent durable commands share one WAIT on a second connection.
+   * order with the client's other commands. Concurrent durable commands share one WAIT on a second connection. With
+   * `standalone` and no sentinels, they wait for no replica.
    *
    * Throws `CONFIG_INVALID` if an option is invalid. A command can reject with a {@link DurabilityError}:
    * `NOT_ENOUGH_REPLICAS` if too few replicas are available (nothing is sent), or `DURABILITY_NOT_REACHED` if too few
@@ -106,6 +108,7 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
     const { DurableWrites } = require('./durable/durable-writes.js') as typeof import('./durable/durable-writes.js')
     insides.durable ??= new DurableWrites({
       parent: insides,
+      isStandalone: standaloneOf(insides.origin.resolved) !== undefined,
       duplicate: (override) => insidesOf(duplicate(this, override, Redis)),
       onWritesLost: (event) => insides.loss?.forward(event),
     })

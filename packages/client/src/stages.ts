@@ -8,6 +8,7 @@ import type { TopologyConnector } from './connection/connector.js'
 import { type ProcessWrites, processWrites } from './connection/process-writes.js'
 import { SilenceGuard } from './connection/silence-guard.js'
 import { Authentication } from './credentials/authentication.js'
+import { DirectLogin } from './credentials/direct-login.js'
 import { Delivery } from './delivery/delivery.js'
 import { internalCommand } from './delivery/history.js'
 import { UNTRACKED } from './delivery/options.js'
@@ -15,7 +16,8 @@ import { Recovery } from './delivery/recovery.js'
 import type { Adapter } from './ioredis/adapter.js'
 import { LossReporter } from './loss/reporter.js'
 import type { ExactlyOnce } from './once/exactly-once.js'
-import type { ResolvedSentinel } from './options/resolved.js'
+import { type ResolvedSentinel, standaloneOf } from './options/resolved.js'
+import type { Timing } from './options/types.js'
 import { Subscriber } from './pubsub/subscriber.js'
 import type { ClientReads, ReadsParts } from './reads/client-reads.js'
 import { Session } from './session/session.js'
@@ -35,6 +37,7 @@ export interface Stages {
   readonly processWrites?: ProcessWrites
   readonly silence?: SilenceGuard
   readonly authentication: Authentication
+  readonly login?: DirectLogin | undefined
   readonly subscriber?: Subscriber
   readonly delivery?: Delivery
   readonly recovery?: Recovery
@@ -61,6 +64,8 @@ const ORDER: ReadonlyArray<Exclude<keyof Stages, 'loss'>> = [
   'silence',
   // credentials/authentication.ts. status: keeps the connection's credentials current.
   'authentication',
+  // credentials/direct-login.ts, with `standalone` and `credentials`. reply: notices that the server has refused them.
+  'login',
   // pubsub/subscriber.ts. send, input, divert, status: hands messages over to the next master, or reports the gap.
   'subscriber',
   // delivery/delivery.ts. send, input, reply, timeout, status: holds, retries and rejects commands during a failover.
@@ -98,7 +103,7 @@ export const installStages = (setting: Setting): Stages => {
   const base: Stages =
     connector && sentinel
       ? failoverStages(setting, connector, sentinel, session)
-      : { session, authentication: new Authentication(redis, redis.options) }
+      : directStages(setting, session)
   const gate = base.delivery?.gate
   const stages: Stages = {
     ...base,
@@ -124,6 +129,29 @@ export const installStages = (setting: Setting): Stages => {
 /** `from()` needs this too, on a client for which it is no stage. */
 export const openReads = ({ client, redis, origin, connector }: Setting, { session, delivery }: Stages): ClientReads =>
   new (loadReads().ClientReads)({ client, redis, session, connector, delivery, resolved: origin.resolved })
+
+const autoPipeliningOf = ({ options }: Adapter): AutoPipelineCounter | undefined =>
+  options.enableAutoPipelining ? new AutoPipelineCounter(options) : undefined
+
+const renewingAuthentication = (redis: Adapter, { secrets }: Origin, timing: Timing, session: Session): Authentication =>
+  new Authentication(redis, redis.options, {
+    secrets,
+    clock,
+    intervalMs: timing.secretsIntervalMs,
+    report: (error) => redis.emitError(error),
+    isInTransaction: () => session.transactions.isUnderWay,
+  })
+
+const directStages = ({ redis, origin }: Setting, session: Session): Stages => {
+  const standalone = standaloneOf(origin.resolved)
+  if (!standalone) return { session, authentication: new Authentication(redis, redis.options) }
+  return {
+    autoPipelining: autoPipeliningOf(redis),
+    session,
+    authentication: renewingAuthentication(redis, origin, standalone.timing, session),
+    login: standalone.credentials && new DirectLogin(redis, origin.secrets, clock),
+  }
+}
 
 const failoverStages = (
   { redis, origin }: Setting,
@@ -158,19 +186,13 @@ const failoverStages = (
   const tracked = { redis, connector, marker: once, ...connector.access }
   const writes = recordsWrites ? new WriteTracker(tracked) : undefined
   return {
-    autoPipelining: redis.options.enableAutoPipelining ? new AutoPipelineCounter(redis.options) : undefined,
+    autoPipelining: autoPipeliningOf(redis),
     session,
     writes,
     loss: writes && loss && new LossReporter(tracked, writes, loss.journal),
     trailingRole: writes?.trailingRole,
     silence,
-    authentication: new Authentication(redis, redis.options, {
-      secrets: origin.secrets,
-      clock,
-      intervalMs: timing.secretsIntervalMs,
-      report: (error) => redis.emitError(error),
-      isInTransaction: () => session.transactions.isUnderWay,
-    }),
+    authentication: renewingAuthentication(redis, origin, timing, session),
     subscriber,
     delivery,
     recovery: new Recovery(redis, connector, delivery, timing, clock),

@@ -27,3 +27,11 @@ export const withoutCopiedConnector = (arg: unknown): unknown => {
   const { Connector: _, ...rest } = arg
   return rest
 }
+
+const RESOLVED = Symbol.for('switchmaster.resolved')
+
+/** A standalone client has no `Connector` by which `register` could recognize its call of ioredis. Copies lack the mark. */
+export const markResolved = <Options extends object>(options: Options): Options =>
+  Object.defineProperty(options, RESOLVED, { value: true })
+
+export const isResolved = (arg: unknown): boolean => RESOLVED in Object(arg)

@@ -34,6 +34,7 @@ export interface Connection {
 
 export interface DurableParts {
   readonly parent: Connection
+  readonly isStandalone: boolean
   readonly duplicate: (override: Options) => Connection
   /** Gets the reports about the writes that the second connection has sent. */
   readonly onWritesLost: (event: WritesLostEvent) => void

@@ -8,6 +8,7 @@ import { ownCommand, type Sendable } from '../ioredis/command.js'
 import { spreadable } from '../ioredis/method-arguments.js'
 import { commandsThrough, type Method } from '../ioredis/views.js'
 import { type ReplicaCount, resolveDurable } from '../options/once.js'
+import { STANDALONE_HINT } from '../options/standalone.js'
 import type { Options } from '../options/types.js'
 import { ReplicaCounter } from '../replication/replica-counter.js'
 import { serverOf } from '../server/description.js'
@@ -53,6 +54,7 @@ const call = (commands: object, name: string, args: readonly unknown[], attempt:
  */
 export class DurableWrites implements SideConnections {
   readonly parent: Connection
+  readonly isStandalone: boolean
   readonly replicas: ReplicaCounter
   readonly #parts: DurableParts
   readonly #session: Session
@@ -73,6 +75,7 @@ export class DurableWrites implements SideConnections {
   constructor(parts: DurableParts, clock: Clock = systemClock) {
     const { client, session, connector } = parts.parent
     this.parent = parts.parent
+    this.isStandalone = parts.isStandalone
     this.#parts = parts
     this.#session = session
     this.#clock = clock
@@ -109,11 +112,13 @@ export class DurableWrites implements SideConnections {
     this.#calling = replicas
     try {
       // The second connection is opened while the write is under way.
-      const own = this.#session.isOpen ? this.#connect(replicas) : undefined
+      const needsSecond = !this.isStandalone || this.#isMainOccupied
+      const own = this.#session.isOpen && needsSecond ? this.#connect(replicas) : undefined
       if (this.#diverted === 0) this.#divertedTo = own
       const second = own && this.#isMainOccupied ? this.#divertedTo : undefined
       const { redis, delivery } = second?.connection ?? this.parent
       const write = second ? this.#divert(second, name, args, attempt) : call(this.#main, name, args, attempt)
+      if (this.isStandalone) return await write
       const probe = second ? undefined : this.#joinProbe()
       const stopLimiting = this.#limit(attempt, delivery)
       let reply: unknown
@@ -260,7 +265,8 @@ export class DurableWrites implements SideConnections {
       if (verdict.type === 'reached') return
       if (verdict.type === 'missed') {
         const { required, reached, reason } = verdict.count
-        throw notReached(required, timeoutMs, reached, { reason, reply })
+        const hint = !this.parent.connector && reached === 0 ? STANDALONE_HINT : undefined
+        throw notReached(required, timeoutMs, reached, { reason: reason ?? hint, reply })
       }
       if (verdict.type === 'unknown' || waits === MAX_WAITS) {
         const { required } = this.replicas.available(replicas)

@@ -5,6 +5,7 @@ import { type ConnectionCommand, specOf } from '../commands/spec.js'
 import { commandView, type Method } from '../ioredis/views.js'
 import { type ReplicaCount, replicaCount } from '../options/once.js'
 import { show } from '../options/show.js'
+import { STANDALONE_HINT } from '../options/standalone.js'
 import type { DurableWrites } from './durable-writes.js'
 import { DurabilityError, notEnough } from './errors.js'
 
@@ -25,7 +26,7 @@ type ExcludedName = ConnectionCommand | 'pipeline'
 export type Durable = Omit<RedisCommander, ExcludedName | `${ExcludedName}Buffer`>
 
 /** Throws `CONFIG_INVALID` where that makes no sense. */
-const readDemand = (options: DurableOptions, { redis, topology }: DurableWrites['parent']): DurableOptions => {
+const readDemand = (options: DurableOptions, { parent: { redis, topology }, isStandalone }: DurableWrites): DurableOptions => {
   if (typeof options !== 'object' || options === null) {
     throw configError(
       `Expected the argument of durable() to be { replicas, timeoutMs }, such as { replicas: 1, timeoutMs: 1000 }, got ${show(options)}.`,
@@ -36,9 +37,9 @@ const readDemand = (options: DurableOptions, { redis, topology }: DurableWrites[
   if (!replicaCount.allows(replicas)) {
     throw configError(`Expected replicas of durable() to be ${replicaCount.expected}, got ${show(replicas)}.`)
   }
-  if (typeof replicas === 'string' && topology.masterName === '') {
+  if (typeof replicas === 'string' && topology.masterName === '' && !isStandalone) {
     throw configError(
-      `durable({ replicas: '${replicas}' }) requires sentinels, which list the replicas: pass a number.`,
+      `durable({ replicas: '${replicas}' }) requires sentinels, which list the replicas: pass a number. Or, ${STANDALONE_HINT}.`,
     )
   }
   if (!(Number.isSafeInteger(timeoutMs) && timeoutMs >= 1 && timeoutMs <= LONGEST_TIMER_MS - 2000)) {
@@ -55,7 +56,7 @@ const readDemand = (options: DurableOptions, { redis, topology }: DurableWrites[
 
 /** The commands of a client, each of which waits for replicas. */
 export const durableCommands = (writes: DurableWrites, options: DurableOptions): Durable => {
-  const demand = readDemand(options, writes.parent)
+  const demand = readDemand(options, writes)
   const methodOf =
     (name: string): Method =>
     (...args) =>

@@ -4,6 +4,7 @@ import { isHost, parseAddress, parseAddressList, parsePort, SENTINEL_PORT } from
 import type { Layer } from './layers.js'
 import { nearNameHints } from './near-names.js'
 import type { Seed } from './resolved.js'
+import { STANDALONE_HINT } from './standalone.js'
 import { isOff, isQuoted, lookUp, unquote } from './text.js'
 import type { Environment, ReadFile } from './types.js'
 import { parseUrl } from './url.js'
@@ -167,18 +168,38 @@ const url = (surroundings: OptionSources): Located | undefined => {
 const pod = (name: string, { env }: OptionSources): Located | undefined =>
   lookUp(env, VARIABLES.pod) ? bySentinels([{ host: name, port: SENTINEL_PORT }], VARIABLES.pod) : undefined
 
-const notConfigured = (named: string | undefined, { env }: OptionSources): never => {
+const addressHints = (env: Environment): string[] => nearNameHints(env, (setting) => setting === 'sentinels')
+
+const isStandaloneUrl = (from: OptionSources): boolean => {
+  try {
+    return url(from)?.layer.values.standalone === true
+  } catch {
+    // Beside the option `service`, the URL may be meant for another client.
+    return false
+  }
+}
+
+/** The server of a standalone client. Any sign that another address was meant rules it out. */
+const singleServer = (from: OptionSources): Located | undefined => {
+  const located = sentinelList(from) ?? service(DEFAULT_SERVICE, from) ?? url(from)
+  if (located) return located.layer.values.sentinels ? undefined : located
+  if (addressHints(from.env).length > 0) return undefined
+  return { layer: { source: 'the default of standalone', values: { host: 'localhost', port: 6379 } }, tls: false }
+}
+
+const notConfigured = (named: string | undefined, { env }: OptionSources, isStandalone: boolean): never => {
   const reason =
     named === undefined
       ? `the options have no sentinels, host, port or path, and none of ${VARIABLES.sentinels}, ` +
         `${hostVariableOf(DEFAULT_SERVICE)} and ${VARIABLES.url} is set, nor is ${VARIABLES.pod} (as in a pod). Set ${VARIABLES.sentinels}`
       : `the option service works only in a pod or with ${hostVariableOf(named)}, and rules out ${VARIABLES.sentinels} and ` +
         `${VARIABLES.url}. Set ${hostVariableOf(named)}, remove the option`
-  const hints = named === undefined ? nearNameHints(env, (setting) => setting === 'sentinels') : []
+  const hints = named === undefined || isStandalone ? addressHints(env) : []
   throw new SwitchmasterError(
     'SENTINELS_NOT_CONFIGURED',
     [
       `No sentinels are configured: ${reason}, or pass { sentinels: [{ host, port }] } or a redis+sentinel:// URL.`,
+      ...(isStandalone ? [] : [`Or, ${STANDALONE_HINT}.`]),
       ...hints,
     ].join(' '),
   )
@@ -186,10 +207,15 @@ const notConfigured = (named: string | undefined, { env }: OptionSources): never
 
 /**
  * The first place in the environment that says where to go. A Service that the program names is the only place: were
- * `REDIS_URL` taken instead, the program would write to another cluster than the one it asked for.
+ * `REDIS_URL` taken instead, the program would write to another cluster than the one it asked for. A standalone client
+ * falls back to a single server only where it would otherwise have no address.
  */
-export const locate = (named: string | undefined, from: OptionSources): Located => {
-  if (named !== undefined) return service(named, from) ?? pod(named, from) ?? notConfigured(named, from)
-  const located = sentinelList(from) ?? service(DEFAULT_SERVICE, from) ?? url(from) ?? pod(DEFAULT_SERVICE, from)
-  return located ?? notConfigured(named, from)
+export const locate = (named: string | undefined, from: OptionSources, isStandalone: boolean): Located => {
+  const located =
+    named === undefined
+      ? (sentinelList(from) ?? service(DEFAULT_SERVICE, from) ?? url(from) ?? pod(DEFAULT_SERVICE, from))
+      : (service(named, from) ?? pod(named, from))
+  if (located) return located
+  const single = isStandalone || isStandaloneUrl(from) ? singleServer(from) : undefined
+  return single ?? notConfigured(named, from, isStandalone)
 }

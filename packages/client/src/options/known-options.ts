@@ -78,6 +78,7 @@ const OURS: Readonly<Record<string, KnownOption>> = {
     allows: (value) => typeof value === 'string' && /^[a-z]([-a-z0-9]*[a-z0-9])?$/.test(value) && !isOff(value),
     off: { value: undefined },
   },
+  standalone: BOOLEAN,
   timing: OPTIONAL,
   failover: OPTIONAL,
   resend: text(orOff(oneOf('none'), false)),

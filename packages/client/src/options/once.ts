@@ -3,6 +3,7 @@ import { configError } from '../base/errors.js'
 import { type Check, type Group, group, millisecondsFrom, unlessFalse } from './group.js'
 import type { Values } from './layers.js'
 import { show } from './show.js'
+import { STANDALONE_HINT } from './standalone.js'
 
 /**
  * How many replicas must have a write. `'majority'` makes a majority of the data nodes together with the master. Both
@@ -93,19 +94,26 @@ export const resolveDurable = (given: unknown): ResolvedOnce['durable'] => {
   throw configError(`Expected durable to be true, false or an object, such as { replicas: 1 }, got ${show(given)}.`)
 }
 
-/** `undefined` for a client that uses no marker. */
-export const resolveOnce = (values: Values, hasSentinels: boolean): ResolvedOnce | undefined => {
+const hasUnusedMarker = ({ marker, durable, resend }: Values): boolean =>
+  // A duplicate that turns `durable` off still inherits the marker's options.
+  Boolean(marker) && !durable && durable !== false && resend !== 'once'
+
+const UNUSED_MARKER = "The option marker has no effect without resend: 'once' or durable."
+
+/** Another `resend` is the off switch of `'once'`, so the marker's settings may stay beside it. */
+export const markerWarnings = (values: Values): string[] => (hasUnusedMarker(values) ? [UNUSED_MARKER] : [])
+
+/** `undefined` for a client that uses no marker. `isAllowed` tells whether the client has sentinels or is standalone. */
+export const resolveOnce = (values: Values, isAllowed: boolean): ResolvedOnce | undefined => {
   const durable = resolveDurable(values.durable)
   const marker = MARKER.resolve(unlessFalse(values.marker))
   if (!durable && values.resend !== 'once') {
-    // A duplicate that turns `durable` off still inherits the marker's options.
-    if (values.marker && values.durable !== false)
-      throw configError("The option marker has no effect without resend: 'once' or durable.")
+    if (hasUnusedMarker(values) && (values.resend ?? undefined) === undefined) throw configError(UNUSED_MARKER)
     return undefined
   }
   const option = durable ? 'The option durable' : "resend: 'once'"
-  if (!hasSentinels)
-    throw configError(`${option} requires sentinels, but this client connects directly to a data node.`)
+  if (!isAllowed)
+    throw configError(`${option} requires sentinels, but this client connects directly to a data node: ${STANDALONE_HINT}.`)
   if (values.role === 'slave-master')
     throw configError(`${option} cannot be used with role: 'slave-master', which may connect to a replica.`)
   // A replica accepts no writes, so a duplicate that reads from one has no use for these options.

@@ -9,7 +9,7 @@ import { CHECKED_NAMES, checkOption, type KnownOption, optionNamed } from './kno
 import { fillIn, type Layer, type Merged, merge, type Values } from './layers.js'
 import { checkNames } from './names.js'
 import { isUnset, nearNameHints } from './near-names.js'
-import { resolveOnce } from './once.js'
+import { markerWarnings, resolveOnce } from './once.js'
 import { overrideWarnings, stepsToUseUrl } from './overrides.js'
 import { plainProvenance, sentinelProvenance } from './provenance.js'
 import { resolveReads } from './reads.js'
@@ -26,6 +26,7 @@ import {
   tlsSources,
 } from './secrets.js'
 import { show } from './show.js'
+import { asksForStandalone, STANDALONE_HINT, standaloneWarnings, withStandaloneVariable } from './standalone.js'
 import { lookUp, unquote } from './text.js'
 import type { Environment, ReadFile } from './types.js'
 import { parseUrl } from './url.js'
@@ -106,17 +107,12 @@ const gather = (given: Given, environment: OptionSources): Settings => {
   if (given.values.Connector || isNamed(given, 'sentinels') || namesAddress(given)) {
     return { merged: given, tlsScheme: given.tlsScheme }
   }
-  const { layer, tls, warnings = [] } = locate(service, environment)
+  const isStandalone = asksForStandalone(withStandaloneVariable(given, environment.env))
+  const { layer, tls, warnings = [] } = locate(service, environment, isStandalone)
   return { merged: fillIn(given, layer), tlsScheme: tls, environment, warnings }
 }
 
 const resolvePlain = (merged: Merged, sources: SecretSources, ioredis: RedisOptions): ResolvedPlain => {
-  if (merged.values.credentials) {
-    throw configError(
-      'The credentials option requires sentinels, but this client connects directly to a data node: use username ' +
-        'and password.',
-    )
-  }
   const read = (): Secrets => readSecrets(sources)
   const provenance = plainProvenance({ merged, sources, secrets: read() })
   return { kind: 'plain', ioredis, provenance, readSecrets: read }
@@ -214,14 +210,41 @@ const checkPlainUrl = ({ values, sources }: Merged): void => {
   const name = CHECKED_NAMES.find((option) => option !== 'cache' && isInUrl(option) && values[option] !== false)
   if (name === undefined) return
   throw configError(
-    `The parameter ${name} (from ${sources.get(name)}) has no effect without sentinels: remove it, or use a redis+sentinel:// URL.`,
+    `The parameter ${name} (from ${sources.get(name)}) has no effect without sentinels: remove it, or use a redis+sentinel:// URL. ` +
+      `Or, ${STANDALONE_HINT}.`,
   )
+}
+
+/** Refuses what a client without sentinels accepts only with `standalone`. */
+const checkPlain = (merged: Merged): void => {
+  const { Connector, credentials, cache, enableAutoPipelining } = merged.values
+  if (!Connector) checkPlainUrl(merged)
+  if (credentials) {
+    throw configError(
+      'The credentials option requires sentinels, but this client connects directly to a data node: use username ' +
+        `and password. Or, ${STANDALONE_HINT}.`,
+    )
+  }
+  if (cache && enableAutoPipelining) {
+    throw configError(
+      'Without sentinels, enableAutoPipelining puts every read into a pipeline, which the cache cannot answer: ' +
+        `remove one of the two options. Or, ${STANDALONE_HINT}.`,
+    )
+  }
+}
+
+/** It also checks the options that it does not use, so that a mistake shows before production. */
+const resolveStandalone = (plain: ResolvedPlain, merged: Merged, { timing, resend }: Behaviour): ResolvedPlain => {
+  for (const name of ['db', 'name', 'role']) optionIn(merged, name)
+  providerIn(merged, 'sentinelCredentials')
+  return { ...plain, standalone: { timing, resend, credentials: providerIn(merged, 'credentials') } }
 }
 
 const interpret = (settings: Settings, env: Environment): Resolved => {
   const { merged, tlsScheme, environment } = settings
   const { values } = merged
   const hasSentinels = !values.Connector && isNamed(merged, 'sentinels')
+  const isStandalone = asksForStandalone(merged) && !isNamed(merged, 'sentinels')
   // With sentinels the port has no effect, and Kubernetes sets REDIS_PORT to a URL beside any Service named `redis`.
   if (!hasSentinels && isNamed(merged, 'port') && !values.path) {
     parsePort(values.port, `port (from ${merged.sources.get('port')})`, 6379)
@@ -232,25 +255,19 @@ const interpret = (settings: Settings, env: Environment): Resolved => {
     hasRoleTimeout: Object(values.timing).roleTimeoutMs !== undefined,
     ...resolveFailover(values.failover),
     resend: resolveResend(values.resend ?? (values.durable ? 'once' : undefined), values.maxRetriesPerRequest),
-    once: resolveOnce(values, hasSentinels),
+    once: resolveOnce(values, hasSentinels || isStandalone),
     reads: resolveReads(values, unquote(lookUp(env, VARIABLES.zone) ?? '')),
   }
-  if (values.Connector) return plainFromArguments(merged)
-  if (hasSentinels) return resolveSentinel(settings, behaviour)
-  checkPlainUrl(merged)
-  return environment ? plainFromEnvironment(merged, tlsScheme, environment) : plainFromArguments(merged)
+  if (hasSentinels) return withCache(resolveSentinel(settings, behaviour), merged, behaviour)
+  if (!isStandalone) checkPlain(merged)
+  const plain = environment ? plainFromEnvironment(merged, tlsScheme, environment) : plainFromArguments(merged)
+  return withCache(isStandalone ? resolveStandalone(plain, merged, behaviour) : plain, merged, behaviour)
 }
 
 /** The cache works with and without sentinels. */
-const withCache = (resolved: Resolved, { values }: Merged): Resolved => {
-  const readFrom = resolved.kind === 'sentinel' ? resolved.reads.from : 'master'
-  const cache = resolveCache(values, readFrom, TIMING.resolve(unlessFalse(values.timing)).heartbeatIntervalMs)
-  if (cache && resolved.kind === 'plain' && values.enableAutoPipelining) {
-    throw configError(
-      'Without sentinels, enableAutoPipelining puts every read into a pipeline, which the cache cannot answer: ' +
-        'remove one of the two options.',
-    )
-  }
+const withCache = (resolved: Resolved, { values }: Merged, { reads, timing }: Behaviour): Resolved => {
+  const readFrom = resolved.kind === 'sentinel' || resolved.standalone ? reads.from : 'master'
+  const cache = resolveCache(values, readFrom, timing.heartbeatIntervalMs)
   return cache ? { ...resolved, cache } : resolved
 }
 
@@ -273,13 +290,14 @@ export const resolve = (args: readonly unknown[], env: Environment, readFile: Re
   const settings = gather(given, { env, readFile })
   const { environment } = settings
   // `false` has had to stay until now, to win over a value in another place.
-  const merged = mapValues(settings.merged, ({ off }, value) => (value === false && off ? off.value : value))
-  const resolved = withCache(interpret({ ...settings, merged }, env), merged)
+  const merged = mapValues(withStandaloneVariable(settings.merged, env), ({ off }, value) => (value === false && off ? off.value : value))
+  const resolved = interpret({ ...settings, merged }, env)
   const warnings = [
     ...misplaced,
     ...given.warnings,
     ...(settings.warnings ?? []),
     ...warningsFor(resolved, { merged, urlAsksForTls: given.plainTls }),
+    ...(isCopy ? [] : [...standaloneWarnings(merged), ...markerWarnings(merged.values)]),
     ...(isCopy ? [] : overrideWarnings(resolved, merged, { env, readFile })),
     ...(isCopy || !environment
       ? []

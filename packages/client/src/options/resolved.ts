@@ -56,6 +56,8 @@ interface ResolvedBase {
 /** Settings for a direct connection to one server, which behaves like plain ioredis. */
 export interface ResolvedPlain extends ResolvedBase {
   readonly kind: 'plain'
+  /** Present with the option `standalone`: the settings for Sentinel that also apply to one server. */
+  readonly standalone?: Pick<ResolvedSentinel, 'timing' | 'resend' | 'credentials'>
 }
 
 /** Settings for a connection through Sentinel. */
@@ -85,3 +87,10 @@ export interface ResolvedSentinel extends ResolvedBase {
 }
 
 export type Resolved = ResolvedPlain | ResolvedSentinel
+
+/** `undefined` unless the option `standalone` is in effect. */
+export const standaloneOf = (resolved: Resolved): ResolvedPlain['standalone'] =>
+  resolved.kind === 'plain' ? resolved.standalone : undefined
+
+export const credentialsOf = (resolved: Resolved): CredentialsProvider | undefined =>
+  (resolved.kind === 'plain' ? resolved.standalone : resolved)?.credentials

@@ -225,6 +225,12 @@ export interface SwitchmasterOptions {
    * @default 'redis-sentinel', after `REDIS_SENTINELS` and before `REDIS_URL`
    */
   readonly service?: string | false | undefined
+  /**
+   * Runs a program that is written for Sentinel on one Redis, for development and tests. A client without sentinels then
+   * accepts every option and `durable()`, and waits for no replica. A client with sentinels ignores it, and warns.
+   * @default SWITCHMASTER_STANDALONE, or false
+   */
+  readonly standalone?: boolean | undefined
   /** Timeouts and intervals. Omitted ones keep their defaults. See {@link Timing}. */
   readonly timing?: Given<Timing, 'discoveryTimeoutMs'> | false | undefined
   /** The behavior during a failover. Omitted options keep their defaults. See {@link Failover}. */
@@ -253,7 +259,7 @@ export interface SwitchmasterOptions {
   readonly joinWrites?: boolean | undefined
   /**
    * Provides the user name and password for the data nodes, overriding `username` and `password`. Requires a connection
-   * through Sentinel. See {@link CredentialsProvider}.
+   * through Sentinel, or `standalone`. See {@link CredentialsProvider}.
    */
   readonly credentials?: CredentialsProvider | false | undefined
   /**

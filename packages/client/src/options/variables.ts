@@ -99,6 +99,12 @@ const assign = (options: Values, [name = '', ...rest]: readonly string[], variab
   assign(group, rest, variable)
 }
 
+/** The options that turn `option` off with them, outermost first. The journal is a part of the loss reports. */
+const switchesOf = (option: string): string[] => [
+  ...(option.startsWith('failover.journal') ? ['failover.reportLoss'] : []),
+  ...[...OPTIONS.values()].filter((group) => option.startsWith(`${group}.`)),
+]
+
 /** Applies the client's own checks now, so that a bad value does not wait for the first client. */
 const check = (options: Values, set: readonly Variable[]): void => {
   try {
@@ -118,8 +124,15 @@ export const readVariables = (env: Environment): Variables => {
   const unknown = namesIn(env).find((name) => !NAMES.includes(name))
   if (unknown) throw unknownVariable(unknown)
   const textOf = (name: string): string => unquote(lookUp(env, name) ?? '')
-  const set = [...OPTIONS]
-    .filter(([name]) => textOf(name) !== '')
+  const offSwitchOf = (option: string): string | undefined =>
+    switchesOf(option).map(variableOf).find((name) => isOff(textOf(name)))
+  const given = [...OPTIONS].filter(([name]) => textOf(name) !== '')
+  const ignored = given.flatMap(([name, option]) => {
+    const offSwitch = offSwitchOf(option)
+    return offSwitch ? [`${name} is ignored, because ${offSwitch} is off.`] : []
+  })
+  const set = given
+    .filter(([, option]) => offSwitchOf(option) === undefined)
     .map(([name, option]) => ({ name, option, value: parseValue(name, option, textOf(name)) }))
     // A setting that is off must not turn its group on.
     .filter(({ option, value }) => value !== undefined || !option.includes('.'))
@@ -129,7 +142,7 @@ export const readVariables = (env: Environment): Variables => {
   const warnings = set.flatMap((variable) =>
     typeof variable.value === 'number' ? numberWarnings(textOf(variable.name), variable.name) : textWarnings(variable),
   )
-  return { set, options, log: parseLog(textOf(LOG)), warnings }
+  return { set, options, log: parseLog(textOf(LOG)), warnings: [...ignored, ...warnings] }
 }
 
 /**
@@ -158,7 +171,7 @@ export const isApplied = ({ option, value }: Variable, options: Values): boolean
 export const isForPool = ({ option }: Variable): boolean => option.startsWith('pool.')
 
 export const WHERE_THEY_APPLY =
-  'The SWITCHMASTER_* variables apply to the clients that register replaces, and where the application passes optionsFromEnv().'
+  'The SWITCHMASTER_* variables apply to the clients that register replaces, and where the application passes optionsFromEnv(). Only SWITCHMASTER_STANDALONE needs neither.'
 
 type Maker = 'client' | 'pool'
 

@@ -1,7 +1,7 @@
 import { warnOnce } from '../base/warn.js'
 import { VARIABLES } from './environment.js'
 import { isFromProgram, type Merged } from './layers.js'
-import type { Resolved } from './resolved.js'
+import { credentialsOf, type Resolved } from './resolved.js'
 import { MASK } from './show.js'
 import { commentWarnings, isQuoted } from './text.js'
 
@@ -43,7 +43,7 @@ export const warningsFor = (resolved: Resolved, origin: Origin): readonly string
   ...unusedTls(resolved, origin),
   ...suspectPasswords(resolved),
   ...resolved.provenance.flatMap(({ value, source }) => (isFromProgram(source) ? [] : commentWarnings(value, source))),
-  ...(resolved.kind === 'sentinel' && resolved.credentials ? [] : userWithoutPassword(resolved)),
+  ...(credentialsOf(resolved) ? [] : userWithoutPassword(resolved)),
 ]
 
 /** Emits each warning once for the process, however many clients share the settings. */

@@ -118,6 +118,8 @@ export const adapt = (args: readonly unknown[], context: Context): Adapted | str
   )
   const { pool: _, ...rest } = context.defaults
   const defaults: Members = {
+    // Without an address, our client would look in the environment, which ioredis does not.
+    ...(urls.length === 0 && !given.sentinels && { host: 'localhost', port: 6379 }),
     ...rest,
     // ioredis waits for its sentinels for as long as it takes.
     timing: overlay('timing', { discoveryTimeoutMs: false }, rest.timing),
@@ -127,7 +129,7 @@ export const adapt = (args: readonly unknown[], context: Context): Adapted | str
   // A default that the URL replaces is no conflict to warn of.
   for (const name of Object.keys(ofUrl)) delete defaults[name]
   const argsWith = (options: Members): unknown[] => [...urls, withResend(options, ofUrl)]
-  const problemWith = (options: Members) => problemOf(() => resolve(argsWith(options), {}, readTextFile))
+  const problemWith = (options: Members) => problemOf(() => resolve([...urls, options], {}, readTextFile))
   // The application may use the same option name for its own purpose, so a string there turns no feature on or off.
   const words = OWN_NAMES.filter((name) => !Object.is(meaningOf(optionNamed(name), given[name]), given[name]))
   const ofWords = Object.fromEntries(words.map((name) => [name, given[name]]))

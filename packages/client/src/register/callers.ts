@@ -1,4 +1,5 @@
 import { Socket } from 'node:net'
+import { join, sep } from 'node:path'
 import { getCallSites } from 'node:util'
 
 /** Enough to reach the caller through `tls.connect()` and the wrappers of tracers. */
@@ -23,4 +24,10 @@ export const watchCallers = (report: (script: string) => void): void => {
     }
     return Reflect.apply(connect, this, args)
   }
+}
+
+/** Whether the copy of ioredis in `folder` is the caller, as when it connects to a sentinel or to a node of a `Cluster`. */
+export const isCalledByCopy = (folder: string): boolean => {
+  const scripts = getCallSites(MAX_FRAMES, { sourceMap: false }).map(({ scriptName }) => scriptName)
+  return scripts.find((script) => !script.startsWith(__dirname + sep))?.startsWith(join(folder, 'built', sep)) === true
 }

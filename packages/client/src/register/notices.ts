@@ -82,9 +82,10 @@ export class Notices {
     this.#isLogging = true
   }
 
-  replaced({ title, folder }: Copy): void {
-    if (!this.#replaced.has(folder)) this.#logger.info(`replaced ${title} (${folder}) for clients with sentinels`)
-    this.#replaced.add(folder)
+  replaced({ title, folder }: Copy, clients: string): void {
+    const line = `replaced ${title} (${folder}) for ${clients}`
+    if (!this.#replaced.has(line)) this.#logger.info(line)
+    this.#replaced.add(line)
   }
 
   unsupported(title: string, folder: string): void {

@@ -3,10 +3,11 @@ import { hasCopiedConnector, MAKE_DUPLICATE, withoutCopiedConnector } from '../b
 import { ForeignCommands } from '../ioredis/foreign-commands.js'
 import { isApplied, type Variables } from '../options/variables.js'
 import { adapt } from './adapt.js'
+import { isCalledByCopy } from './callers.js'
 import type { Copy, Members, RedisClass } from './copy.js'
 import type { Notices } from './notices.js'
 import { Overrides, watchUnusedPatches } from './overrides.js'
-import { overridesSentinels, usesSentinels } from './routing.js'
+import { overridesSentinels, usesSentinels, usesStandalone } from './routing.js'
 import { Subclasses, targetWith } from './subclasses.js'
 
 interface Loaded {
@@ -31,7 +32,7 @@ const EXPORTED = [
 export class Replacement {
   /**
    * What a package gets in the place of the copy's class. It is that class in every respect, with the same prototype and
-   * statics, except that it makes a client of ours where the arguments name sentinels.
+   * statics, except that it makes a client of ours where the arguments name sentinels, or with `standalone`.
    */
   readonly Facade: RedisClass
   readonly #copy: Copy
@@ -56,7 +57,7 @@ export class Replacement {
     Original.createClient = (...args) => new Facade(...args)
     const duplicate = Original.prototype.duplicate as (override?: Members) => unknown
     Original.prototype.duplicate = function (this: { options: Members }, override?: Members) {
-      return override?.sentinels ? new Facade({ ...this.options, ...override }) : duplicate.call(this, override)
+      return override?.sentinels || override?.standalone === true ? new Facade({ ...this.options, ...override }) : duplicate.call(this, override)
     }
     this.Facade = Facade
     this.#copy = copy
@@ -68,9 +69,10 @@ export class Replacement {
   }
 
   #construct(given: readonly unknown[], Subclass: RedisClass | undefined): IORedis {
-    const { Original } = this.#copy
+    const { Original, folder } = this.#copy
     const args = given.map(withoutCopiedConnector)
-    const replaced = usesSentinels(args) ? this.#replace(args, Subclass, given.some(hasCopiedConnector)) : undefined
+    const isOurs = usesSentinels(args) || (usesStandalone(args, this.#variables.options) && !isCalledByCopy(folder))
+    const replaced = isOurs ? this.#replace(args, Subclass, given.some(hasCopiedConnector)) : undefined
     // This package's own connections have both options too, and all of them are made by subclasses.
     if (!Subclass && overridesSentinels(args)) this.#notices.ownConnector(this.#copy)
     if (!replaced) this.#notices.plainClient()
@@ -91,7 +93,7 @@ export class Replacement {
       notices.unusable(copy, adapted)
       return undefined
     }
-    notices.replaced(copy)
+    notices.replaced(copy, usesSentinels(given) ? 'clients with sentinels' : 'standalone clients')
     for (const member of this.#unusedPatches()) notices.unusedPatch(copy, member)
     notices.ignored(adapted.problems)
     const client: IORedis = Reflect.construct(Client, adapted.args, Subclass ? subclasses.targetFor(Subclass) : Target)

@@ -1,4 +1,6 @@
+import { isResolved } from '../base/own-connector.js'
 import { merge } from '../options/layers.js'
+import { parseUrl } from '../options/url.js'
 import type { Members } from './copy.js'
 
 /** ioredis cannot read such a URL, so it never stood for a client without sentinels. */
@@ -20,6 +22,22 @@ export const usesSentinels = (args: readonly unknown[]): boolean => {
   const { sentinels, Connector } = optionsIn(args)
   if (Connector) return false
   return Boolean(sentinels) || args.some(isSentinelUrl)
+}
+
+const optionsOfUrl = (url: string): Members => {
+  try {
+    return parseUrl(url, 'a URL').values
+  } catch {
+    // ioredis accepts more URLs than this package does.
+    return {}
+  }
+}
+
+/** Whether the arguments, or else the variables, ask for a standalone client in the place of a plain one. */
+export const usesStandalone = (args: readonly unknown[], ofVariables: Members): boolean => {
+  const layers = args.map((arg) => (typeof arg === 'string' ? optionsOfUrl(arg) : arg))
+  const { standalone, Connector } = optionsIn(layers)
+  return (standalone ?? ofVariables.standalone) === true && !Connector && !args.some(isResolved)
 }
 
 /** Whether the arguments name sentinels that a `Connector` overrides. */

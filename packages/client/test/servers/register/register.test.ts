@@ -39,6 +39,35 @@ describe.each(['ioredis-5', 'ioredis-6', 'ioredis', 'iovalkey'])('a package that
   })
 })
 
+describe.each(['ioredis-5', 'ioredis'])('in standalone mode, a package that uses %s', (name) => {
+  const env = { NODE_OPTIONS: REQUIRE, SWITCHMASTER_STANDALONE: 'true' }
+
+  it('sees the same as without register', async () => {
+    const args = ['observe.cjs', name, JSON.stringify(placeOf(cluster.master))]
+    const [before, after] = await Promise.all([project.run(args), project.run(args, env)])
+    const { seen, replaced } = resultOf(after)
+    expect(seen).toEqual(resultOf(before).seen)
+    expect(new Set(Object.values(replaced as object))).toEqual(new Set([true]))
+    expect(after.stderr).not.toContain('Warning')
+  })
+
+  it('gets the variables and durable(), and keeps its Cluster, its address and its sentinels', async () => {
+    const code = `
+      const Redis = require('${name}'), address = ${JSON.stringify(placeOf(cluster.master))}
+      const write = (redis) => redis.durable({ replicas: 3, timeoutMs: 100 }).set('k', 1).catch(() => 'refused')
+      const clients = [new Redis(address), new (require('@switchmaster/client'))(address), new Redis(options)]
+      const node = new Redis.Cluster([address], { lazyConnect: true }).connectionPool.findOrCreate(address)
+      const { host, durable } = new Redis({ lazyConnect: true }).options
+      Promise.all(clients.map(write)).then((replies) => {
+        console.log(JSON.stringify({ replies, host, durable, isNodeReplaced: 'topology' in node }))
+        process.exit()
+      })`
+    const ran = await registered(code, { ...env, SWITCHMASTER_DURABLE: 'true', REDIS_URL: `redis://127.0.0.1:${cluster.master.port}` })
+    expect(resultOf(ran)).toEqual({ replies: ['OK', 'OK', 'refused'], host: 'localhost', durable: true, isNodeReplaced: false })
+    expect(ran.stderr).toContain('This client has sentinels, so it ignores')
+  })
+})
+
 it.each([REQUIRE, IMPORT])('%s reaches ES modules, worker threads and child processes', async (NODE_OPTIONS) => {
   const all = [true, true, true, true]
   expect(resultOf(await project.run(['imports.mjs'], { NODE_OPTIONS, OPTIONS }))).toEqual({

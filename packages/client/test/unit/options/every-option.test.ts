@@ -4,6 +4,7 @@ import { KIND_OF_OPTION } from '../../../src/options/known-options.js'
 
 const OURS = [
   'service',
+  'standalone',
   'timing',
   'failover',
   'resend',

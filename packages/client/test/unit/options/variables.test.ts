@@ -23,10 +23,8 @@ it.each([
     { SWITCHMASTER_FAILOVER_FENCE: 'all', SWITCHMASTER_FAILOVER_FENCE_TIMEOUT_MS: '2s' },
     /^Invalid SWITCHMASTER_FAILOVER_FENCE_TIMEOUT_MS: /,
   ],
-  [{ SWITCHMASTER_FAILOVER_JOURNAL: 'false', SWITCHMASTER_FAILOVER_JOURNAL_MAX_BYTES: '1' }, /MAX_BYTES has no effect/],
   [{ SWITCHMASTER_DURABLE_REPLICAS: '0' }, /^Invalid SWITCHMASTER_DURABLE_REPLICAS: /],
-  [{ SWITCHMASTER_DURABLE: 'false', SWITCHMASTER_DURABLE_TIMEOUT_MS: '5' }, /TIMEOUT_MS has no effect/],
-  [{ SWITCHMASTER_MARKER_PREFIX: 'a:', SWITCHMASTER_RESEND: 'safe' }, /^Invalid SWITCHMASTER_.*marker has no effect/],
+  [{ SWITCHMASTER_DURABLE: 'maybe', SWITCHMASTER_DURABLE_TIMEOUT_MS: '5' }, /TIMEOUT_MS has no effect/],
   [{ SWITCHMASTER_LOG: 'debug' }, /SWITCHMASTER_LOG to be 'info', 'warn' or 'off'/],
   [{ SWITCHMASTER_FAILOVER_FENCETIMEOUTMS: '1' }, /did you mean SWITCHMASTER_FAILOVER_FENCE_TIMEOUT_MS\?/],
   [{ SWITCHMASTER_DURABLE: '2' }, /^Invalid SWITCHMASTER_DURABLE: .*true, false or an object/],
@@ -36,11 +34,44 @@ it.each([
   [{ SWITCHMASTER_CONNECT_TIMEOUT: '3000000000' }, /to 2147483647 \(milliseconds\), such as 5000/],
   [{ SWITCHMASTER_PROTOCOL: '4' }, /to be 2 or 3/],
   [{ SWITCHMASTER_POOL_MAX: '0' }, /^Invalid SWITCHMASTER_POOL_MAX: /],
-  [{ SWITCHMASTER_SPEED: '' }, /valid variables are SWITCHMASTER_RESEND, /],
+  [{ SWITCHMASTER_SPEED: '' }, /valid variables are .*SWITCHMASTER_RESEND, /],
 ])('refuses %j', (env, message) => {
   expect(() => readVariables(env)).toThrow(
     expect.objectContaining({ code: 'CONFIG_INVALID', message: expect.stringMatching(message) }),
   )
+})
+
+it.each([
+  ['SWITCHMASTER_CACHE', 'SWITCHMASTER_CACHE_', { cache: false }],
+  ['SWITCHMASTER_DURABLE', 'SWITCHMASTER_DURABLE_', { durable: false }],
+  ['SWITCHMASTER_FAILOVER_JOURNAL', 'SWITCHMASTER_FAILOVER_JOURNAL_', { failover: { journal: false } }],
+  ['SWITCHMASTER_FAILOVER_REPORT_LOSS', 'SWITCHMASTER_FAILOVER_JOURNAL', { failover: { reportLoss: false } }],
+])('%s wins over %s* when it is off, whatever their values', (offSwitch, prefix, expected) => {
+  const tuning = [...OPTIONS.keys()].filter((name) => name.startsWith(prefix))
+  expect(tuning.length).toBeGreaterThan(1)
+  for (const word of ['false', '0', '"Off"']) {
+    const { options, warnings } = readVariables({ ...Object.fromEntries(tuning.map((name) => [name, '1'])), [offSwitch]: word })
+    expect(options).toEqual(expected)
+    expect(warnings).toEqual(tuning.map((name) => `${name} is ignored, because ${offSwitch} is off.`))
+  }
+})
+
+it('starts with any variable off beside any other that is valid alone', () => {
+  const starts = (env: Record<string, string>): boolean => {
+    try {
+      return Boolean(readVariables(env))
+    } catch {
+      return false
+    }
+  }
+  const names = [...OPTIONS.keys()]
+  const tuning = names
+    .filter((name) => OPTIONS.get(name)?.includes('.'))
+    .flatMap((name) => ['500', 'true'].map((value) => ({ [name]: value })).find(starts) ?? [])
+  const switches = [...names.map((name) => ({ [name]: 'off' })).filter(starts), { SWITCHMASTER_RESEND: 'safe' }]
+  const pairs = switches.flatMap((off) => tuning.map((tuned) => ({ ...tuned, ...off })))
+  expect(pairs.length).toBeGreaterThan(1000)
+  expect(pairs.filter((env) => !starts(env))).toEqual([])
 })
 
 it('accepts the variables that Kubernetes sets for a Service named switchmaster-redis', () => {
