@@ -10,6 +10,7 @@ import { SilenceGuard } from './connection/silence-guard.js'
 import { Authentication } from './credentials/authentication.js'
 import { DirectLogin } from './credentials/direct-login.js'
 import { Delivery } from './delivery/delivery.js'
+import { DirectRetries } from './delivery/direct-retries.js'
 import { internalCommand } from './delivery/history.js'
 import { UNTRACKED } from './delivery/options.js'
 import { Recovery } from './delivery/recovery.js'
@@ -40,6 +41,7 @@ export interface Stages {
   readonly login?: DirectLogin | undefined
   readonly subscriber?: Subscriber
   readonly delivery?: Delivery
+  readonly retries?: DirectRetries
   readonly recovery?: Recovery
   readonly once?: ExactlyOnce | undefined
 }
@@ -70,6 +72,8 @@ const ORDER: ReadonlyArray<Exclude<keyof Stages, 'loss'>> = [
   'subscriber',
   // delivery/delivery.ts. send, input, reply, timeout, status: holds, retries and rejects commands during a failover.
   'delivery',
+  // delivery/direct-retries.ts, with `standalone`. status: rejects the commands in flight that must not be repeated.
+  'retries',
   // delivery/recovery.ts. status, flush: decides when to reconnect, and explains why commands are given up.
   'recovery',
   // once/exactly-once.ts, with `resend: 'once'` or `durable`. write, receive: sends batches that update a marker.
@@ -150,6 +154,7 @@ const directStages = ({ redis, origin }: Setting, session: Session): Stages => {
     session,
     authentication: renewingAuthentication(redis, origin, standalone.timing, session),
     login: standalone.credentials && new DirectLogin(redis, origin.secrets, clock),
+    retries: new DirectRetries(redis, standalone.resend),
   }
 }
 

@@ -32,7 +32,10 @@ export interface InFlight {
   keys(): Keys
 }
 
-export const describe = ({ command, stream }: Item, parts: DeliveryOptions): InFlight => {
+/** A standalone client has no `connector`. */
+type Parts = Pick<DeliveryOptions, 'redis' | 'resend'> & Partial<Pick<DeliveryOptions, 'connector'>>
+
+export const describe = ({ command, stream }: Item, parts: Parts): InFlight => {
   const member = membershipOf(command)
   const isByTransaction = member !== undefined && stream === undefined
   return {
@@ -43,7 +46,7 @@ export const describe = ({ command, stream }: Item, parts: DeliveryOptions): InF
     isSettled: command.isSettled ?? false,
     isWatched: member?.transaction.watch !== undefined,
     resend: ruleFor(command, parts),
-    keys: () => keysChangedBy(command, (script) => sourceOf(script, parts.connector.watch.facts.scripts)),
+    keys: () => keysChangedBy(command, (script) => parts.connector && sourceOf(script, parts.connector.watch.facts.scripts)),
   }
 }
 
@@ -126,7 +129,7 @@ export const saidOf = (resend: Resend, { name, args }: Unanswered): boolean | un
  * The rule for one command: its own, or the client's. A function of the program that throws, or gives another answer than
  * it may, says `'reject'`, and the client emits an error.
  */
-export const ruleFor = (command: Sendable, { redis, resend: ofClient }: DeliveryOptions): Resend => {
+export const ruleFor = (command: Sendable, { redis, resend: ofClient }: Parts): Resend => {
   if (!redis.options.autoResendUnfulfilledCommands) return 'none'
   const { resend = ofClient } = command
   if (typeof resend !== 'function') return resend

@@ -187,7 +187,9 @@ export class DurableWrites implements SideConnections {
   get #isMainOccupied(): boolean {
     const { inFlight } = this.parent.redis.queues
     if (this.#diverted > 0 || !this.#session.executesCommands) return true
-    const only = inFlight.length === 1 ? inFlight.peekFront() : undefined
+    // A standalone client asks for the command table ahead of its first commands.
+    const own = this.isStandalone && inFlight.peekFront()?.command.isOwn ? 1 : 0
+    const only = inFlight.length === own + 1 ? inFlight.peekBack() : undefined
     return only !== undefined && blocks(only.command) && blockingMs(only.command) >= LONG_BLOCK_MS
   }
 

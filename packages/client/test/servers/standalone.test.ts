@@ -2,6 +2,7 @@ import { createPool, type Options, Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../e2e/src/index.js'
 import { until } from '../../../e2e/src/until.js'
+import { Relay } from './relay.js'
 import { codeOf, connectionsOf, cutOff, errorsOf, next, optionsFor, placeOf } from './support.js'
 
 let cluster: LocalCluster
@@ -87,6 +88,26 @@ it('opens a second connection for durable() only if the first is occupied', asyn
   await redis.durable(ALL).del('jobs')
   expect((await connectionsOf(single, single.master)).filter(({ name }) => name === 'occupied')).toHaveLength(1)
   expect(await Promise.all([redis.blpop('jobs', 0), redis.durable(ALL).rpush('jobs', 'a')])).toEqual([['jobs', 'a'], 1])
+})
+
+it.each<[Options, unknown[]]>([
+  [{}, [0, 'OK', 'UNCERTAIN_WRITE', '1']],
+  [{ durable: true, replyMapping: 'resp3' }, [0, 'OK', 'UNCERTAIN_WRITE', '1']],
+  [{ resend: 'none' }, ['REPLY_LOST', 'UNCERTAIN_WRITE', 'UNCERTAIN_WRITE', '1']],
+  [{ resend: 'all' }, [0, 'OK', 2, '2']],
+])('follows the retry policy of %j after a lost connection', async (options, expected) => {
+  const key = `lost:${prefixes++}`
+  await using relay = await Relay.to(placeOf(single.master))
+  await using redis = standalone({ ...options, ...relay.place })
+  errorsOf(redis)
+  await redis.ping()
+  relay.deafen()
+  const replies = [redis.llen('none'), redis.set('s', 1), redis.incr(key)].map((reply) => reply.catch(codeOf))
+  const isExecuted = async () => (await single.command(single.master, 'GET', key)) ?? undefined
+  await until(isExecuted, { timeoutMs: 10_000, what: 'the INCR' })
+  relay.cut()
+  relay.hear()
+  expect([...(await Promise.all(replies)), await redis.get(key)]).toEqual(expected)
 })
 
 it('is named by the errors of durable() without it', async () => {
