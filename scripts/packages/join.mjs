@@ -5,8 +5,8 @@ import { build } from 'rolldown'
 // Runs in the client's folder before it is packed. Three hundred small files take longer to open than to read: `lib`, which is
 // published, has the same in few.
 
-/** The types, and the two that pass on `index.js` to `require()` and to `import`. */
-const asTscWroteIt = /\.d\.m?ts$|^dist\/(require\.js|import\.mjs)$/
+/** The types, and the entry points that check the version of Node.js before they load a bundle. */
+const asTscWroteIt = /\.d\.m?ts$|^dist\/(require|import|otel\/index|base\/(check-node|node-version))\.m?js$/
 
 /** All packages but the one that tells an older Node.js what `using` means. */
 const packages = /^(?!@oxc-project)[\w@]/
@@ -38,7 +38,7 @@ const codeSplitting = { groups: [{ name: 'core', test: isCore }] }
 
 rmSync('lib', { recursive: true, force: true })
 cpSync('dist', 'lib', { recursive: true, filter: (path) => statSync(path).isDirectory() || asTscWroteIt.test(path) })
-for (const entry of ['index', 'otel/index', 'register/index', 'register/install', 'cli/main']) {
+for (const entry of ['index', 'otel/recorders', 'register/index', 'register/install', 'cli/main']) {
   const features = entry === 'index' ? ON_FIRST_USE : []
   const inputs = [[basename(entry), entry], ...features.map((feature) => [feature, feature])]
   await build({

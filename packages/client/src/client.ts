@@ -3,6 +3,7 @@ import { inspect } from 'node:util'
 import { Redis as IORedis, type RedisOptions } from 'ioredis'
 import { readOrigin } from './arguments.js'
 import { formatAddress } from './base/address.js'
+import { checkNode } from './base/node-version.js'
 import { BASE_METHODS, MAKE_DUPLICATE } from './base/own-connector.js'
 import { shortLived } from './base/short-lived.js'
 import { TopologyConnector } from './connection/connector.js'
@@ -92,6 +93,8 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
   constructor(path: string)
   constructor()
   constructor(...args: unknown[]) {
+    // A bundler may have dropped the check of the entry point.
+    checkNode()
     checkIoredis()
     const duplicate = attemptFor(new.target)
     const { ioredis, ...origin } = readOrigin(duplicate ? [duplicate.options] : args)

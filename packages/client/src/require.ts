@@ -1,3 +1,4 @@
+import './base/check-node.js'
 import { Redis } from './index.js'
 
 export * from './index.js'

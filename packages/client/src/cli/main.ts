@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { nodeTooOld } from './node-version.js'
+import { nodeTooOld } from '../base/node-version.js'
 import { guardOutput } from './output.js'
 import type { Screen } from './surroundings.js'
 
@@ -43,7 +43,7 @@ const main = async (): Promise<void> => {
     screen: stdout.isTTY && env.TERM !== 'dumb' ? terminal : undefined,
   })
   // Output that could not be written has set it already.
-  process.exitCode ||= exitCode
+  if (!process.exitCode) process.exitCode = exitCode
 }
 
 void main()

@@ -1,2 +1,3 @@
-export { recordMetrics } from './metrics.js'
-export { recordSpans } from './spans.js'
+import '../base/check-node.js'
+
+export { recordMetrics, recordSpans } from './recorders.js'

@@ -1,6 +1,6 @@
 // `node --require @switchmaster/client/register app.js` gives this client to every package that loads ioredis.
 // NODE_OPTIONS reaches every Node.js on a machine, so this file uses nothing that version 12 lacks.
-import { nodeTooOld } from '../cli/node-version.js'
+import { nodeTooOld } from '../base/node-version.js'
 
 const IOREDIS = /[\\/]built[\\/]connectors[\\/]SentinelConnector[\\/]index\.js$/
 

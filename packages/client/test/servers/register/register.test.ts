@@ -98,6 +98,20 @@ it('leaves an old Node.js alone, and warns only where ioredis is loaded', async 
   expect(stderr).toMatch(/NOT_REPLACED.*22\.12 or later is required/)
 })
 
+it.each(['require', 'import'])('%s() names the required Node.js before it loads newer syntax', async (load) => {
+  for (const entry of ['@switchmaster/client', '@switchmaster/client/otel']) {
+    const code = `
+      Object.defineProperty(process.versions, 'node', { value: '12.22.0' })
+      const { prototype } = require('node:module'), compile = prototype._compile, sources = []
+      prototype._compile = function (...args) { return sources.push(args[0]) && compile.apply(this, args) }
+      Promise.resolve().then(() => ${load}('${entry}')).catch(({ message }) => console.log(JSON.stringify({ message, sources })))`
+    const { message, sources } = resultOf(await project.run(['-e', code]))
+    expect(message).toBe('@switchmaster/client: Node.js 22.12 or later is required, but this is 12.22.0.')
+    expect(String(sources)).toContain('checkNode')
+    expect(String(sources)).not.toMatch(/\?\.|\?\?|[|&]{2}=|#\w/)
+  }
+})
+
 it("keeps its background work out of the first request's async context", async () => {
   const code = `
     const request = new (require('node:async_hooks').AsyncLocalStorage)()

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { NEEDED, nodeTooOld } from '../../../src/cli/node-version.js'
+import { NEEDED, nodeTooOld } from '../../../src/base/node-version.js'
 
 const textOf = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
 
@@ -19,6 +19,6 @@ describe('a Node that is too old', () => {
 
   it('is said before anything is imported that it cannot load', () => {
     const imported = [...textOf('src/cli/main.ts').matchAll(/^import (?!type).* from '(.*)'/gm)].map(([, path]) => path)
-    expect(imported).toEqual(['./node-version.js', './output.js'])
+    expect(imported).toEqual(['../base/node-version.js', './output.js'])
   })
 })
