@@ -28,10 +28,7 @@ export const readOrigin = (args: readonly unknown[]): Origin & { readonly ioredi
   const given = args.map(withoutCopiedConnector)
   const resolved = resolve(given, process.env, readTextFile, args.some(isCopy))
   emitWarnings(resolved.warnings)
-  const secrets = new SecretsKeeper(
-    resolved.readSecrets,
-    credentialsOf(resolved),
-  )
+  const secrets = new SecretsKeeper(resolved.readSecrets, credentialsOf(resolved))
   const named = new Set(given.flatMap((arg) => (typeof arg === 'object' && arg !== null ? Object.keys(arg) : [])))
   const spoken = given.some((arg) => typeof arg === 'string' || typeof arg === 'number')
   const addressed = spoken || ['sentinels', ...PLAIN_ADDRESS].some((name) => named.has(name))

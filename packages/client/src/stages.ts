@@ -105,9 +105,7 @@ export const installStages = (setting: Setting): Stages => {
     sentinel && { open: facts.scans, restarts: sentinel.restartScans, storesReplies: sentinel.once !== undefined }
   const session = new Session({ redis, clock, commands, scans, restored })
   const base: Stages =
-    connector && sentinel
-      ? failoverStages(setting, connector, sentinel, session)
-      : directStages(setting, session)
+    connector && sentinel ? failoverStages(setting, connector, sentinel, session) : directStages(setting, session)
   const gate = base.delivery?.gate
   const stages: Stages = {
     ...base,
@@ -137,7 +135,12 @@ export const openReads = ({ client, redis, origin, connector }: Setting, { sessi
 const autoPipeliningOf = ({ options }: Adapter): AutoPipelineCounter | undefined =>
   options.enableAutoPipelining ? new AutoPipelineCounter(options) : undefined
 
-const renewingAuthentication = (redis: Adapter, { secrets }: Origin, timing: Timing, session: Session): Authentication =>
+const renewingAuthentication = (
+  redis: Adapter,
+  { secrets }: Origin,
+  timing: Timing,
+  session: Session,
+): Authentication =>
   new Authentication(redis, redis.options, {
     secrets,
     clock,

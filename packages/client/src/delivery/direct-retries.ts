@@ -8,6 +8,8 @@ import { lostError } from './errors.js'
 import { decideResends, describe } from './fate.js'
 import { rejectQuietly } from './history.js'
 
+const asText = (reply: unknown): unknown => (Array.isArray(reply) ? reply.map(asText) : String(reply))
+
 /** Applies `resend` on a standalone client, where ioredis would repeat every write. Without a marker, `'once'` is `'safe'`. */
 export class DirectRetries implements Stage {
   readonly #redis: Adapter
@@ -32,7 +34,7 @@ export class DirectRetries implements Stage {
     const ask = (): Promise<unknown> => {
       const command = ownCommand('command')
       this.#redis.transmit(command)
-      return command.promise
+      return command.promise.then(asText)
     }
     // Without the table, every command that is not known to be harmless counts as a write.
     commandTables.learn(this.#server, ask).catch(() => {})

@@ -46,7 +46,8 @@ export const describe = ({ command, stream }: Item, parts: Parts): InFlight => {
     isSettled: command.isSettled ?? false,
     isWatched: member?.transaction.watch !== undefined,
     resend: ruleFor(command, parts),
-    keys: () => keysChangedBy(command, (script) => parts.connector && sourceOf(script, parts.connector.watch.facts.scripts)),
+    keys: () =>
+      keysChangedBy(command, (script) => parts.connector && sourceOf(script, parts.connector.watch.facts.scripts)),
   }
 }
 

@@ -26,7 +26,10 @@ type ExcludedName = ConnectionCommand | 'pipeline'
 export type Durable = Omit<RedisCommander, ExcludedName | `${ExcludedName}Buffer`>
 
 /** Throws `CONFIG_INVALID` where that makes no sense. */
-const readDemand = (options: DurableOptions, { parent: { redis, topology }, isStandalone }: DurableWrites): DurableOptions => {
+const readDemand = (
+  options: DurableOptions,
+  { parent: { redis, topology }, isStandalone }: DurableWrites,
+): DurableOptions => {
   if (typeof options !== 'object' || options === null) {
     throw configError(
       `Expected the argument of durable() to be { replicas, timeoutMs }, such as { replicas: 1, timeoutMs: 1000 }, got ${show(options)}.`,

@@ -113,7 +113,9 @@ export const resolveOnce = (values: Values, isAllowed: boolean): ResolvedOnce | 
   }
   const option = durable ? 'The option durable' : "resend: 'once'"
   if (!isAllowed)
-    throw configError(`${option} requires sentinels, but this client connects directly to a data node: ${STANDALONE_HINT}.`)
+    throw configError(
+      `${option} requires sentinels, but this client connects directly to a data node: ${STANDALONE_HINT}.`,
+    )
   if (values.role === 'slave-master')
     throw configError(`${option} cannot be used with role: 'slave-master', which may connect to a replica.`)
   // A replica accepts no writes, so a duplicate that reads from one has no use for these options.

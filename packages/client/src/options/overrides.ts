@@ -109,7 +109,8 @@ const unusedVariables = (resolved: Resolved, merged: Merged, environment: Option
     const provider = { password: 'credentials', sentinelPassword: 'sentinelCredentials' }[setting as string]
     const option = provider && merged.values[provider] ? provider : setting
     const winner = merged.values[option] === null ? undefined : merged.sources.get(option)
-    const needsSentinels = resolved.kind === 'plain' && !resolved.standalone && FOR_SENTINELS.some((one) => one === setting)
+    const needsSentinels =
+      resolved.kind === 'plain' && !resolved.standalone && FOR_SENTINELS.some((one) => one === setting)
     if (!name || winner === name || (!winner && !needsSentinels)) return []
     const value = orUnknown(() => {
       const text = variable(VARIABLES[setting], environment)?.read()

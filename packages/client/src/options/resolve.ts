@@ -290,7 +290,9 @@ export const resolve = (args: readonly unknown[], env: Environment, readFile: Re
   const settings = gather(given, { env, readFile })
   const { environment } = settings
   // `false` has had to stay until now, to win over a value in another place.
-  const merged = mapValues(withStandaloneVariable(settings.merged, env), ({ off }, value) => (value === false && off ? off.value : value))
+  const merged = mapValues(withStandaloneVariable(settings.merged, env), ({ off }, value) =>
+    value === false && off ? off.value : value,
+  )
   const resolved = interpret({ ...settings, merged }, env)
   const warnings = [
     ...misplaced,

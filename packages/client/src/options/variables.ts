@@ -125,7 +125,9 @@ export const readVariables = (env: Environment): Variables => {
   if (unknown) throw unknownVariable(unknown)
   const textOf = (name: string): string => unquote(lookUp(env, name) ?? '')
   const offSwitchOf = (option: string): string | undefined =>
-    switchesOf(option).map(variableOf).find((name) => isOff(textOf(name)))
+    switchesOf(option)
+      .map(variableOf)
+      .find((name) => isOff(textOf(name)))
   const given = [...OPTIONS].filter(([name]) => textOf(name) !== '')
   const ignored = given.flatMap(([name, option]) => {
     const offSwitch = offSwitchOf(option)

@@ -57,7 +57,9 @@ export class Replacement {
     Original.createClient = (...args) => new Facade(...args)
     const duplicate = Original.prototype.duplicate as (override?: Members) => unknown
     Original.prototype.duplicate = function (this: { options: Members }, override?: Members) {
-      return override?.sentinels || override?.standalone === true ? new Facade({ ...this.options, ...override }) : duplicate.call(this, override)
+      return override?.sentinels || override?.standalone === true
+        ? new Facade({ ...this.options, ...override })
+        : duplicate.call(this, override)
     }
     this.Facade = Facade
     this.#copy = copy

@@ -19,7 +19,8 @@ beforeAll(async () => {
 afterEach(() => void vi.unstubAllEnvs())
 afterAll(() => Promise.all([cluster?.close(), single?.close()]))
 
-const standalone = (options: Options = {}): Redis => new Redis({ ...placeOf(single.master), standalone: true, ...options })
+const standalone = (options: Options = {}): Redis =>
+  new Redis({ ...placeOf(single.master), standalone: true, ...options })
 const ALL = { replicas: 'all', timeoutMs: 20_000 } as const
 
 /** Calls every method that issues commands, and returns the replies and errors. */
@@ -39,7 +40,12 @@ const repliesOf = async (redis: Redis): Promise<unknown[]> => {
     () => redis.multi().incr('n').get('n').exec(),
     () => redis.from('replica', { after: redis.set('s', 'new') }).get('s'),
     () => redis.abortable(redis.incr('n'), new AbortController().signal),
-    async () => [await redis.multi({ pipeline: false }), await durable.incr('n'), await redis.incr('n'), await redis.exec()],
+    async () => [
+      await redis.multi({ pipeline: false }),
+      await durable.incr('n'),
+      await redis.incr('n'),
+      await redis.exec(),
+    ],
     () => Object.keys(redis.stats()),
   ]
   const replies: unknown[] = []
@@ -131,7 +137,10 @@ describe('credentials', () => {
   }
 
   it('are awaited, and requested again after a failure or a refusal', async () => {
-    const credentials = vi.fn().mockRejectedValueOnce(new Error('sealed')).mockResolvedValue(await addUser('ada', 'one'))
+    const credentials = vi
+      .fn()
+      .mockRejectedValueOnce(new Error('sealed'))
+      .mockResolvedValue(await addUser('ada', 'one'))
     await using redis = standalone({ credentials })
     const errors = errorsOf(redis)
     await next(redis, 'ready')

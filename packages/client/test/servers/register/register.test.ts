@@ -62,8 +62,17 @@ describe.each(['ioredis-5', 'ioredis'])('in standalone mode, a package that uses
         console.log(JSON.stringify({ replies, host, durable, isNodeReplaced: 'topology' in node }))
         process.exit()
       })`
-    const ran = await registered(code, { ...env, SWITCHMASTER_DURABLE: 'true', REDIS_URL: `redis://127.0.0.1:${cluster.master.port}` })
-    expect(resultOf(ran)).toEqual({ replies: ['OK', 'OK', 'refused'], host: 'localhost', durable: true, isNodeReplaced: false })
+    const ran = await registered(code, {
+      ...env,
+      SWITCHMASTER_DURABLE: 'true',
+      REDIS_URL: `redis://127.0.0.1:${cluster.master.port}`,
+    })
+    expect(resultOf(ran)).toEqual({
+      replies: ['OK', 'OK', 'refused'],
+      host: 'localhost',
+      durable: true,
+      isNodeReplaced: false,
+    })
     expect(ran.stderr).toContain('This client has sentinels, so it ignores')
   })
 })

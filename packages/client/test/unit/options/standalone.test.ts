@@ -46,15 +46,20 @@ it.each([
 })
 
 it('names a variable that is not a boolean', () => {
-  expect(() => resolveIn({ env: { SWITCHMASTER_STANDALONE: 'ture' } }, 'redis://a')).toThrow(/SWITCHMASTER_STANDALONE.*'ture'/)
+  expect(() => resolveIn({ env: { SWITCHMASTER_STANDALONE: 'ture' } }, 'redis://a')).toThrow(
+    /SWITCHMASTER_STANDALONE.*'ture'/,
+  )
 })
 
-it.each(['REDIS_SENTINELS', 'REDIS_SENTINEL_SERVICE_HOST', 'KUBERNETES_SERVICE_HOST'])('weakens nothing beside %s, and warns', (name) => {
-  expect(sentinelIn({ env: { ...ON, [name]: 'a' } }, { durable: true })).toMatchObject({
-    once: { durable: { replicas: 1 } },
-    warnings: [expect.stringContaining('ignores SWITCHMASTER_STANDALONE')],
-  })
-})
+it.each(['REDIS_SENTINELS', 'REDIS_SENTINEL_SERVICE_HOST', 'KUBERNETES_SERVICE_HOST'])(
+  'weakens nothing beside %s, and warns',
+  (name) => {
+    expect(sentinelIn({ env: { ...ON, [name]: 'a' } }, { durable: true })).toMatchObject({
+      once: { durable: { replicas: 1 } },
+      warnings: [expect.stringContaining('ignores SWITCHMASTER_STANDALONE')],
+    })
+  },
+)
 
 it('does not let a Connector with sentinels drop durability', () => {
   const options = { sentinels: [{ host: 'a' }], Connector: class {}, durable: true }

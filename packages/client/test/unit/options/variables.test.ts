@@ -50,7 +50,10 @@ it.each([
   const tuning = [...OPTIONS.keys()].filter((name) => name.startsWith(prefix))
   expect(tuning.length).toBeGreaterThan(1)
   for (const word of ['false', '0', '"Off"']) {
-    const { options, warnings } = readVariables({ ...Object.fromEntries(tuning.map((name) => [name, '1'])), [offSwitch]: word })
+    const { options, warnings } = readVariables({
+      ...Object.fromEntries(tuning.map((name) => [name, '1'])),
+      [offSwitch]: word,
+    })
     expect(options).toEqual(expected)
     expect(warnings).toEqual(tuning.map((name) => `${name} is ignored, because ${offSwitch} is off.`))
   }
