@@ -67,7 +67,7 @@ it("applies the environment's marker only to the clients that use one", () => {
   expect(adapted([{ sentinels }], defaults)).toMatchObject({ once: { marker: { prefix: 'm:' } } })
   for (const given of [{ sentinels, resend: 'safe' }, 'redis+sentinel://s1/mymaster?resend=safe'])
     expect(adapted([given], defaults)).toMatchObject({ resend: 'safe', once: undefined, problems: [] })
-  expect(adapted([{ sentinels, resend: 'safe', marker: { ttlMs: 500 } }], defaults).problems).toEqual([
+  expect(adapted([{ sentinels, resend: 'safe', marker: { ttlMs: 500 } }], defaults).warnings).toEqual([
     expect.stringContaining('no effect'),
   ])
 })
