@@ -174,6 +174,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     return {
       ...NO_STATS,
       ...delivery?.tally.stats,
+      waiting: delivery?.waits.stats ?? null,
       lost: loss?.lost ?? NO_STATS.lost,
       cache: cache?.stats ?? NO_STATS.cache,
     }

@@ -1,5 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { CacheMessage, CommandMessage, ReconnectedMessage } from './delivery/tally.js'
+import type { WritesResumedMessage, WritesWaitingMessage } from './delivery/write-outage.js'
 import type { WritesLostEvent } from './loss/report.js'
 import type { MessageGapEvent } from './pubsub/gap.js'
 import type { TopologyEvents } from './topology/events.js'
@@ -10,6 +11,8 @@ export type Messages = { readonly [Name in keyof TopologyEvents]: Parameters<Top
   readonly 'command-resent': CommandMessage
   readonly 'command-uncertain': CommandMessage
   readonly 'command-refused': CommandMessage
+  readonly 'writes-waiting': WritesWaitingMessage
+  readonly 'writes-resumed': WritesResumedMessage
   readonly 'writes-lost': WritesLostEvent
   readonly 'message-gap': MessageGapEvent
   readonly cache: CacheMessage

@@ -5,7 +5,7 @@ import { listen } from './listen.js'
 import type { WritesLostEvent } from './loss/report.js'
 import { show } from './options/show.js'
 import { describeTilt } from './sentinels/errors.js'
-import { LEASE_WAIVED } from './topology/announcer.js'
+import { LEASE_WAIVED, TIME_PASSED } from './topology/announcer.js'
 
 /** A logger such as `console`, pino or winston. */
 export interface Logger {
@@ -69,10 +69,15 @@ export const logTo = (logger: Logger): (() => void) => {
     'rolled-back': warn(
       ({ from, to }) => `promotion of ${nameOf(from)} was not confirmed: rolled back to ${nameOf(to)}`,
     ),
-    aborted: info(({ cause }) => `failover aborted (${cause})`),
+    aborted: info(({ cause }) =>
+      cause === TIME_PASSED
+        ? 'no more news of the failover: keeping the current master'
+        : `failover aborted (${cause})`,
+    ),
     released: info(({ reason, tookMs }) => `the write pause for the promotion lasted ${tookMs} ms (${reason})`),
     'lease-waived': warn(({ tookMs }) => `after a pause of ${tookMs} ms, ${LEASE_WAIVED}`),
-    'lease-renewed': ({ masterName, tookMs, wasWaived }) => {
+    'lease-renewed': ({ masterName, tookMs, wasWaived, reason }) => {
+      if (reason === 'closed') return
       if (wasWaived) logger.info(`${masterName}: the write lease is no longer waived`)
       else if (tookMs >= LONG_HOLD_MS) logger.warn(`${masterName}: writes waited ${tookMs} ms for the write lease`)
     },
@@ -82,8 +87,10 @@ export const logTo = (logger: Logger): (() => void) => {
       const outage = { since: until - outageMs, until }
       if (isSame(outage, lastOutages.get(masterName))) return
       lastOutages.set(masterName, outage)
-      logger.info(`${masterName}: writes resumed after ${outageMs} ms without a reply from the master`)
+      logger.info(`${masterName}: reconnected to the master after ${outageMs} ms without a reply`)
     },
+    'writes-waiting': warn(({ message }) => `writes are ${message}`),
+    'writes-resumed': info(({ outageMs }) => `writes resumed after ${outageMs} ms`),
     'quorum-lost': warn(({ reachable, known }) => `majority lost: ${reachable} of ${known} sentinels reachable`),
     'quorum-restored': info(
       ({ reachable, known }) => `majority restored: ${reachable} of ${known} sentinels reachable`,

@@ -85,7 +85,13 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * ```
    */
   abortable<T>(answer: Promise<T>, signal: AbortSignal): Promise<T> {
-    return abortable(answer, signal, (given, error) => insidesOf(this).delivery?.giveUp(given, error) ?? false)
+    const { delivery } = insidesOf(this)
+    return abortable(
+      answer,
+      signal,
+      (given, error) => delivery?.giveUp(given, error) ?? false,
+      () => delivery?.waits.stats?.message,
+    )
   }
 
   /**

@@ -1,4 +1,5 @@
 import { reasonOf } from './excerpt.js'
+import type { Wait, WaitReason } from './wait-reason.js'
 
 /**
  * Whether a failed command ran. `not-executed` means that it certainly did not. `unknown` means that it may have run
@@ -113,10 +114,34 @@ export interface CommandTimeoutError extends Error {
   readonly code: 'COMMAND_TIMEOUT'
   /** `not-executed` if the command had not been sent, and never will be. */
   readonly outcome: Exclude<Outcome, 'executed'>
+  /** What the command was waiting for. */
+  readonly waitingFor: WaitReason
+  /** Its message gives the details, such as the server's refusal or the number of replicas. */
+  readonly cause: Error
 }
 
-export const commandTimedOut = (outcome: CommandTimeoutError['outcome']): CommandTimeoutError =>
-  Object.assign(new Error('Command timed out'), { code: 'COMMAND_TIMEOUT', outcome } as const)
+const BATCH_GIVEN_UP: Wait = {
+  reason: 'earlier-commands',
+  message: 'waiting for another command of its pipeline or transaction, which was given up',
+}
+
+/** Thousands of commands can time out together, and a timer's stack trace is slow to capture and tells nothing. */
+const withoutStack = (message: string): Error => {
+  const { stackTraceLimit } = Error
+  Reflect.set(Error, 'stackTraceLimit', 0)
+  const error = new Error(message)
+  Reflect.set(Error, 'stackTraceLimit', stackTraceLimit)
+  return error
+}
+
+export const commandTimedOut = (
+  outcome: CommandTimeoutError['outcome'],
+  { reason, message }: Wait = BATCH_GIVEN_UP,
+): CommandTimeoutError => {
+  const cause = withoutStack(message)
+  const details = { code: 'COMMAND_TIMEOUT', outcome, waitingFor: reason, cause } as const
+  return Object.assign(new Error('Command timed out', { cause }), details)
+}
 
 export const isCommandTimeout = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && error.code === 'COMMAND_TIMEOUT'

@@ -10,12 +10,13 @@ export const abortable = <T>(
   answer: Promise<T>,
   signal: AbortSignal,
   giveUp: (answer: Promise<unknown>, error: Error) => boolean,
+  whyWritesWait?: () => string | undefined,
 ): Promise<T> =>
   new Promise((resolve, reject) => {
     if (!('addEventListener' in Object(signal))) {
       throw configError(`Expected the second argument of abortable() to be an AbortSignal, got ${show(signal)}.`)
     }
-    const error = (outcome: Outcome): Error => aborted(outcome, signal.reason)
+    const error = (outcome: Outcome): Error => aborted(outcome, signal.reason, whyWritesWait?.())
     const abort = () => {
       if (!giveUp(answer, error('not-executed'))) reject(error('unknown'))
     }

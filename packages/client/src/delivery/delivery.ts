@@ -7,7 +7,7 @@ import { specOf } from '../commands/spec.js'
 import { connectionClosed } from '../ioredis/adapter.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import { unsentCommands } from '../ioredis/queues.js'
-import type { Deliver, Input, Send, Stage, Status } from '../ioredis/stage.js'
+import type { Deliver, Input, Send, Stage, Status, TimeoutReport } from '../ioredis/stage.js'
 import { type Transaction, transactionOf, watchOf } from '../session/transactions.js'
 import { Changeover, type Departure, MOST_PROMPT_COMMANDS } from './changeover.js'
 import { endsConnections, expiryUncertain, lostError, notSentAgain, withOutcome } from './errors.js'
@@ -31,6 +31,7 @@ import { Retries } from './retry/retries.js'
 import { isBlockingRead, type Refused } from './retry/tail.js'
 import { Tally } from './tally.js'
 import { UnsentCommands } from './unsent.js'
+import { WaitMonitor } from './wait-monitor.js'
 import { Writer } from './writer.js'
 
 /** How many connections one command may end if `maxRetriesPerRequest` sets no limit; it is ioredis' default. */
@@ -57,6 +58,7 @@ export class Delivery implements Stage {
   readonly gate: Gate
   readonly changeover: Changeover
   readonly tally: Tally
+  readonly waits: WaitMonitor
   readonly #options: DeliveryOptions
   readonly #writer: Writer
   readonly #retries: Retries
@@ -106,11 +108,16 @@ export class Delivery implements Stage {
     this.#unsent = unsent
     this.#retries = retries
     this.#outage = new Outage(options.clock)
+    this.waits = new WaitMonitor({ ...options, gate, retries, outage: this.#outage }, options.clock)
   }
 
   send(command: Sendable, stream: unknown, next: Send): unknown {
-    if (this.#options.redis.queues.inFlight.length === 0) this.#outage.active()
+    if (this.#options.redis.queues.inFlight.length === 0) {
+      this.#outage.active()
+      this.waits.start()
+    }
     if (this.#isOrdinary(command)) return this.#rejectIfWaived(command) ? command.promise : next(command, stream)
+    this.waits.start()
     const transaction = transactionOf(command)
     if (!transaction?.isBroken || stream !== undefined) return this.gate.pass(command, stream)
     this.#writer.rejectMember(command, transaction)
@@ -140,7 +147,7 @@ export class Delivery implements Stage {
   reply(item: Item, reply: unknown, next: Deliver): void {
     if (reply instanceof Error) this.#errorReply(item, reply, next)
     else if (historyOf(item.command).isExamined) this.#examine(item, reply, next)
-    else next(item, reply)
+    else this.#deliver(item, reply, next)
   }
 
   status(status: Status): void {
@@ -149,6 +156,7 @@ export class Delivery implements Stage {
     else if (status === 'restored') this.gate.restored()
     else if (status === 'end') {
       this.#outage.cancel()
+      this.waits.ended()
       this.#unsent.ended()
       this.changeover.ended()
       this.#retries.ended()
@@ -156,13 +164,16 @@ export class Delivery implements Stage {
     }
   }
 
-  timeout(command: Sendable): boolean {
+  timeout(command: Sendable): TimeoutReport {
+    const wait = this.waits.explain(command)
+    record(command, { timedOut: wait })
+    this.waits.timedOut(command, wait)
     this.#unsent.sweepSoon()
     // The retry policy sends a read even if it has timed out.
     const isWithheld = transactionOf(command) !== undefined || changesData(this.#table, command)
     const isUnsent =
       historyOf(command).isUnsent || (isWithheld && this.#options.policy.findUnsent(command.promise) !== undefined)
-    return isUnsent && !mayHaveTakenEffect(command)
+    return { outcome: isUnsent && !mayHaveTakenEffect(command) ? 'not-executed' : 'unknown', wait }
   }
 
   /** Gives each command of these queues the error with its own outcome. */
@@ -248,7 +259,12 @@ export class Delivery implements Stage {
     // The key may be missing only because the first attempt has made it expire.
     const isAmbiguous = specOf(command).setsExpiry && mayHaveRun(command) && String(value) === '0'
     if (isAmbiguous && this.#options.policy.hasDoubtfulReplies) this.reject(command, expiryUncertain(command.name))
-    else next(item, value)
+    else this.#deliver(item, value, next)
+  }
+
+  #deliver(item: Item, value: unknown, next: Deliver): void {
+    this.waits.replied(item.command, value)
+    next(item, value)
   }
 
   /**
@@ -324,8 +340,10 @@ export class Delivery implements Stage {
     policy.connected()
     for (const place of ['left-behind', 'queued'] as const)
       redis.queues.put(place, stillWaiting(redis.queues.take(place)))
-    this.changeover.ready()
     const outageMs = this.#outage.end()
+    this.waits.start()
+    if (outageMs !== undefined) this.waits.reconnected(outageMs)
+    this.changeover.ready()
     this.tally.connected(connector.isForMaster ? outageMs : undefined)
   }
 

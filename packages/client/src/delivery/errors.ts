@@ -55,8 +55,8 @@ export const promotionPending = (): SwitchmasterError =>
 export const quorumLost = (): SwitchmasterError =>
   new SwitchmasterError(
     'QUORUM_LOST',
-    'fewer than a majority of the sentinels are reachable, and another master may have been promoted: writes ' +
-      "are rejected until a majority is reachable (failover.isolation: 'fence')",
+    'fewer than a majority of the sentinels are reachable and confirm this master, so another may have been ' +
+      "promoted: writes are rejected until a majority does (failover.isolation: 'fence')",
   )
 
 /** For a write that was sent before, and now cannot be sent again: what is true of the second time is not of the first. */
@@ -99,11 +99,12 @@ export const expiryUncertain = (name: string): SwitchmasterError =>
       'attempt may have made the key expire',
   )
 
-export const aborted = (outcome: Outcome, cause: unknown): SwitchmasterError =>
+export const aborted = (outcome: Outcome, cause: unknown, whyWritesWait?: string): SwitchmasterError =>
   new SwitchmasterError(
     'ABORTED',
-    outcome === 'unknown'
+    (outcome === 'unknown'
       ? 'the signal was aborted after the command was sent: it may have been executed'
-      : 'the signal was aborted before the command was sent: it will not be executed',
+      : 'the signal was aborted before the command was sent: it will not be executed') +
+      (whyWritesWait ? ` (writes are ${whyWritesWait})` : ''),
     { outcome, cause },
   )

@@ -65,6 +65,10 @@ export class Gate {
     this.#parts = parts
   }
 
+  get state(): GateState['type'] {
+    return this.#state.type
+  }
+
   get isClosed(): boolean {
     return this.#state.type !== 'open'
   }

@@ -1,4 +1,5 @@
 import { commandTimedOut } from '../base/errors.js'
+import type { Wait } from '../base/wait-reason.js'
 import { blocks } from '../commands/blocking.js'
 import { type Item, ownCommand, type Sendable } from '../ioredis/command.js'
 import { transactionOf } from '../session/transactions.js'
@@ -27,6 +28,8 @@ interface History {
   refusals?: { readonly times: number; readonly since: number }
   /** How many connections were lost while it was in flight. */
   losses?: number
+  /** What it was waiting for when it timed out. The rest of its pipeline or transaction reports the same. */
+  timedOut?: Wait
 }
 
 const NO_HISTORY: Readonly<History> = {}
@@ -94,12 +97,14 @@ const isGivenUp = (command: Sendable): boolean =>
  * has all of its commands, so a part of one would never be sent.
  */
 export const stillWaiting = <T extends Item>(items: readonly T[]): T[] => {
-  const broken = new Set<unknown>()
-  for (const { command, stream } of items) if (stream !== undefined && isGivenUp(command)) broken.add(stream)
+  const broken = new Map<unknown, Wait | undefined>()
+  for (const { command, stream } of items)
+    if (stream !== undefined && isGivenUp(command)) broken.set(stream, historyOf(command).timedOut)
   return items.filter(({ command, stream }) => {
     if (stream === undefined) return !command.isSettled
     if (!broken.has(stream)) return true
-    if (!command.isSettled) command.reject(commandTimedOut(mayHaveTakenEffect(command) ? 'unknown' : 'not-executed'))
+    if (!command.isSettled)
+      command.reject(commandTimedOut(mayHaveTakenEffect(command) ? 'unknown' : 'not-executed', broken.get(stream)))
     return false
   })
 }

@@ -1,6 +1,7 @@
 import type { Clock } from '../base/clock.js'
 import type { SwitchmasterError } from '../base/errors.js'
 import type { Reading } from '../base/reading.js'
+import type { WaitFacts } from '../base/wait-reason.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Item, Sendable } from '../ioredis/command.js'
@@ -12,6 +13,8 @@ import type { Session } from '../session/session.js'
  * because the policy can find out whether it was executed.
  */
 export type Tracking = 'unsent' | 'tracked' | 'untracked'
+
+export type PolicyWaitFacts = Pick<WaitFacts, 'hold' | 'refusal' | 'shortage' | 'isConfirming'>
 
 /** How a client finds out whether a command without a trustworthy reply was executed. */
 export interface RetryPolicy {
@@ -33,6 +36,8 @@ export interface RetryPolicy {
   findUnsent(reply: Promise<unknown>): Sendable | undefined
   /** Frees what the settled commands in ioredis' queue occupy. Only a policy that writes to the socket itself has it. */
   sweep?(): void
+  /** What keeps the commands waiting that such a policy has taken over. */
+  waitFacts?(): PolicyWaitFacts | undefined
 }
 
 /** The default policy finds out nothing, so each command's own nature and the option `resend` decide. */

@@ -14,6 +14,11 @@ export class Outage {
     this.#clock = clock
   }
 
+  /** For how long the server has sent nothing. It has a meaning only while a reply is due. */
+  get silentMs(): number {
+    return this.#clock.now() - this.#activeAt
+  }
+
   active(): void {
     this.#activeAt = this.#clock.now()
   }

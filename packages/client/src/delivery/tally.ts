@@ -1,10 +1,13 @@
 import { type Channel, channel } from 'node:diagnostics_channel'
+import type { Wait } from '../base/wait-reason.js'
 import type { Sendable } from '../ioredis/command.js'
 import type { LeaseStats } from '../lease/write-lease.js'
 import type { MasterWatch } from '../topology/master-watch.js'
 
 /** A client's counters since it was created. */
 export interface Stats {
+  /** Why this client's writes are waiting now; `null` if none is. */
+  readonly waiting: WaitingStats | null
   /** Commands that were buffered during a failover. */
   readonly held: number
   /** Retries of commands after a lost connection. */
@@ -29,6 +32,12 @@ export interface Stats {
   readonly cache: CacheStats
 }
 
+/** Why the writes of a client are waiting. */
+export interface WaitingStats extends Wait {
+  /** For how long they have been seen to wait without a success, in milliseconds. */
+  readonly durationMs: number
+}
+
 /** The counters of a client's cache. */
 export interface CacheStats {
   /** Reads that the cache answered. */
@@ -46,6 +55,7 @@ export interface CacheStats {
 }
 
 export const NO_STATS: Stats = {
+  waiting: null,
   held: 0,
   resent: 0,
   uncertain: 0,
@@ -106,7 +116,7 @@ export class Tally {
     this.#watch = watch
   }
 
-  get stats(): Omit<Stats, 'lost' | 'cache'> {
+  get stats(): Omit<Stats, 'waiting' | 'lost' | 'cache'> {
     const { past, topology, lease } = this.#watch
     return {
       ...this.#counts,

@@ -71,7 +71,7 @@ export class WaitConnection {
       ...(connectionName ? { connectionName } : {}),
     })
     const { client, redis } = this.connection
-    this.#waiter = new Waiter({ ...this.connection, counter, replicas, clock })
+    this.#waiter = new Waiter({ ...this.connection, waits: parent.delivery?.waits, counter, replicas, clock })
     redis.becomeSideConnection()
     Object.assign(client.options, { username, password })
     client.on('error', (error) => parent.redis.emitError(error))

@@ -16,7 +16,7 @@ import { type HistoryPoint, parseReplication } from '../server/replication.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
 import { type Connection, type DurableParts, WaitConnection } from './connection.js'
-import { notConfirmed, notEnough, notLeased, notReached } from './errors.js'
+import { notConfirmed, notLeased, notReached, notSentInTime } from './errors.js'
 import { type ExecutedWrite, judge, type WaitResult } from './verdict.js'
 
 /** How many replicas are required, and how long they may take. */
@@ -152,12 +152,11 @@ export class DurableWrites implements SideConnections {
       const isPartitioned = connector?.watch.replication.isPartitioned
       if (isResyncing || isPartitioned || this.#option) {
         const { required } = this.replicas.available(replicas)
-        const unsent = isPartitioned
-          ? notLeased(required)
-          : notEnough(required, 0, isResyncing ? 'a replica is resynchronizing' : `after ${timeoutMs} ms`)
+        const why = delivery?.waits.explain().message
+        const unsent = isPartitioned ? notLeased(required) : notSentInTime(required, timeoutMs, why)
         const isWithdrawn = attempt.write === undefined || delivery?.giveUp(attempt.write, unsent) === true
         attempt.isRejected = isWithdrawn || this.#option !== undefined
-        if (attempt.isRejected) attempt.reject(isWithdrawn ? unsent : notConfirmed(required, timeoutMs))
+        if (attempt.isRejected) attempt.reject(isWithdrawn ? unsent : notConfirmed(required, timeoutMs, why))
       }
       if (!attempt.isRejected) cancel = this.#clock.after(RECHECK_MS, check)
     }

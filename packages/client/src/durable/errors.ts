@@ -81,10 +81,10 @@ export const notReached = (
 }
 
 /** With the option `durable`, a write has no reply and no count until the replicas confirm it. */
-export const notConfirmed = (asked: number, timeoutMs: number): DurabilityError =>
+export const notConfirmed = (asked: number, timeoutMs: number, why?: string): DurabilityError =>
   new DurabilityError(
     'DURABILITY_NOT_REACHED',
-    `the write was sent, but ${replicas(asked)} did not confirm it within ${timeoutMs} ms: it may have been executed, ` +
+    `the write was sent, but ${replicas(asked)} did not confirm it within ${timeoutMs} ms${aside(why)}: it may have been executed, ` +
       'and can be lost in a failover; retry it only if it is idempotent',
     asked,
     undefined,
@@ -107,6 +107,14 @@ export const notEnough = (asked: number, available: number, reason?: string): Du
       `${aside(reason)}, so the write was not sent: retry later, or require fewer replicas`,
     asked,
     available,
+  )
+
+export const notSentInTime = (asked: number, timeoutMs: number, why?: string): DurabilityError =>
+  new DurabilityError(
+    'NOT_ENOUGH_REPLICAS',
+    `the write was not sent within ${timeoutMs} ms${aside(why)}: retry later`,
+    asked,
+    0,
   )
 
 export const notLeased = (asked: number): DurabilityError =>

@@ -31,6 +31,8 @@ interface WaiterParts {
   readonly connector: TopologyConnector | undefined
   readonly delivery?: Delivery | undefined
   readonly writes?: WriteTracker | undefined
+  /** The monitor of the application's client, and not of this connection. */
+  readonly waits?: Delivery['waits'] | undefined
   readonly counter: ReplicaCounter
   readonly replicas: ReplicaCount
   readonly clock: Clock
@@ -109,7 +111,7 @@ export class Waiter {
 
   /** Settles the calls that one round decides, or returns the result for all that it was sent for. */
   async #round(calls: readonly Call[]): Promise<WaitResult | undefined> {
-    const { redis, connector, delivery, writes, counter, replicas, clock } = this.#parts
+    const { redis, connector, delivery, writes, waits, counter, replicas, clock } = this.#parts
     const [loop, isPolling] = [this.#loop, this.#method === 'publish' && !counter.permissions.allows('publish')]
     const deadline = calls.reduce((first, call) => Math.min(first, call.since + call.timeoutMs), Infinity)
     // Without an offset, each slice would wait for newer writes than the last, and never catch a replica that lags.
@@ -123,6 +125,7 @@ export class Waiter {
     if (socket !== this.#socket) for (const call of calls) call.since = Math.max(call.since, at)
     if (socket !== (this.#socket ?? socket)) return void this.#restart()
     this.#socket = socket
+    const { confirmed } = loop
     const error = round.read(replies)
     if (error && delivery && isDemoted(error)) {
       // No other command of a round is refused by a replica, so the next round would be sent there again.
@@ -130,6 +133,8 @@ export class Waiter {
       return { type: 'replaced' }
     }
     if (error) throw error
+    if (loop.confirmed > confirmed) waits?.confirmed(replicas)
+    else if (loop.shortage) waits?.unconfirmed(replicas, loop.shortage)
     const now = clock.now()
     for (const call of this.#calls) {
       const count = loop.countOf(call.ticket)

@@ -5,6 +5,8 @@ import DataHandler from 'ioredis/built/DataHandler.js'
 import createDebug from 'ioredis/built/utils/debug.js'
 import { nextTick, queueMicrotask } from '../base/clock.js'
 import { commandTimedOut } from '../base/errors.js'
+import { explainWait, type WaitFacts } from '../base/wait-reason.js'
+import { blocks } from '../commands/blocking.js'
 import { specOf } from '../commands/spec.js'
 import { type Item, inside, keepBytes, prepareWrite, type Sendable, WrittenItem } from './command.js'
 import { type DecoderOptions, decodingListener } from './decoder.js'
@@ -182,9 +184,21 @@ export class Adapter {
   #limitTime(command: Sendable, ms: number): void {
     const isOpening = this.status === 'connect' && this.#handshake === undefined && isHandshakeCommand(command)
     if (isOpening && this.hasHandshakeLimit) command.setTimeout = () => {}
-    command.setTimeout?.(ms, () =>
-      commandTimedOut(this.#stages.some((stage) => stage.timeout?.(command)) ? 'not-executed' : 'unknown'),
-    )
+    command.setTimeout?.(ms, () => this.#timeoutError(command))
+  }
+
+  #timeoutError(command: Sendable): Error {
+    const report = this.#with('timeout')[0]?.timeout(command)
+    if (report) return commandTimedOut(report.outcome, report.wait)
+    const { host, port, path } = this.options
+    const node = host && port && !path ? { host, port } : undefined
+    return commandTimedOut('unknown', explainWait({ ...this.waitFacts, node }))
+  }
+
+  /** What ioredis' own state shows of why a command waits. */
+  get waitFacts(): Pick<WaitFacts, 'isConnected' | 'blockedBy'> {
+    const first = this.queues.inFlight.peekFront()?.command
+    return { isConnected: this.isWritable, blockedBy: first && blocks(first) ? first.name : undefined }
   }
 
   /** Calls ioredis' `sendCommand()` if a tracer observes it, or if it has more to do than to write the command. */

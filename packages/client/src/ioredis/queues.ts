@@ -42,6 +42,18 @@ export class Queues {
     return this.#queue(place)?.toArray() ?? []
   }
 
+  /** The oldest item that matches, among the first `limit` of each queue. */
+  find(matches: (item: Item) => boolean, limit: number): Item | undefined {
+    for (const place of ['left-behind', 'in-flight', 'queued'] as const) {
+      const queue = this.#queue(place)
+      for (let index = 0; queue && index < Math.min(queue.length, limit); index++) {
+        const item = queue.peekAt(index) as Item
+        if (matches(item)) return item
+      }
+    }
+    return undefined
+  }
+
   has(place: Place): boolean {
     return (this.#queue(place)?.length ?? 0) > 0
   }

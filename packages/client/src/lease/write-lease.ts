@@ -58,10 +58,13 @@ export interface LeaseStats {
   readonly heldMs: number
 }
 
+/** What has ended a hold or a waiver. */
+type LeaseEnd = 'renewed' | 'switched' | 'closed'
+
 export type LeaseChange =
   | { readonly type: 'lease-expired' }
   | { readonly type: 'lease-waived'; readonly tookMs: number }
-  | { readonly type: 'lease-renewed'; readonly tookMs: number; readonly wasWaived: boolean }
+  | { readonly type: 'lease-renewed'; readonly tookMs: number; readonly wasWaived: boolean; readonly reason: LeaseEnd }
 
 export interface LeaseParts extends Pick<LeaseFacts, 'eagerness'> {
   readonly clock: Clock
@@ -167,11 +170,11 @@ export class WriteLease {
   }
 
   /** The master has changed, or is no longer watched. */
-  reset(): void {
+  reset(reason: LeaseEnd = 'switched'): void {
     this.#cancelReview()
     this.#writes.clear()
     this.#parts.sentinels.clear()
-    this.#enter(IDLE)
+    this.#enter(IDLE, reason)
   }
 
   get #isWanted(): boolean {
@@ -245,7 +248,7 @@ export class WriteLease {
     this.#enter(lease)
   }
 
-  #enter(lease: Lease): void {
+  #enter(lease: Lease, reason: LeaseEnd = 'renewed'): void {
     const { clock, changed, announce } = this.#parts
     const [before, status] = [this.#lease, this.status]
     this.#lease = lease
@@ -258,6 +261,6 @@ export class WriteLease {
     if (holdOf(lease) && !holdOf(before)) announce({ type: 'lease-expired' })
     else if (next === 'waived' && status !== 'waived') announce({ type: 'lease-waived', tookMs })
     else if (next === 'valid' && (ended || status === 'waived'))
-      announce({ type: 'lease-renewed', tookMs, wasWaived: !ended })
+      announce({ type: 'lease-renewed', tookMs, wasWaived: !ended, reason })
   }
 }

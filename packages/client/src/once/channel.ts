@@ -5,6 +5,7 @@ import { changesData } from '../commands/command-table.js'
 import { effectOf, showsData } from '../commands/effects.js'
 import { specOf } from '../commands/spec.js'
 import { heldTooMuch, promotionPending, withOutcome } from '../delivery/errors.js'
+import type { PolicyWaitFacts } from '../delivery/options.js'
 import { notAcknowledging, notReached } from '../durable/errors.js'
 import type { Item, Sendable } from '../ioredis/command.js'
 import { transformed } from '../ioredis/results.js'
@@ -92,6 +93,18 @@ export class Channel {
 
   get mayBeOvertaken(): boolean {
     return this.#sender.mayBeOvertaken
+  }
+
+  get waitFacts(): PolicyWaitFacts {
+    const { obstacles, rounds, backlog, wire } = this.#parts
+    if (obstacles.isFailingOver) return { hold: 'failover' }
+    if (this.#isLeaving) return { hold: 'reconnect' }
+    return {
+      hold: obstacles.behindSince === undefined ? undefined : 'backlog',
+      refusal: obstacles.refusal?.message,
+      shortage: rounds.shortage,
+      isConfirming: rounds.owed > 0 && (backlog.first?.hasReply || wire.owed <= rounds.owed),
+    }
   }
 
   get isResetting(): boolean {

@@ -7,7 +7,7 @@ import { specOf } from '../commands/spec.js'
 import { flushAtExit } from '../connection/flush-at-exit.js'
 import type { Delivery } from '../delivery/delivery.js'
 import { isDisposable, mayHaveRun } from '../delivery/history.js'
-import type { RetryPolicy, Tracking } from '../delivery/options.js'
+import type { PolicyWaitFacts, RetryPolicy, Tracking } from '../delivery/options.js'
 import { notLeased } from '../durable/errors.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import type { Data, Stage } from '../ioredis/stage.js'
@@ -236,6 +236,10 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   findUnsent(reply: Promise<unknown>): Sendable | undefined {
     const entry = this.#channel?.backlog.find(reply)
     return entry && entry.kind !== 'direct' && entry.isWaiting ? entry.command : undefined
+  }
+
+  waitFacts(): PolicyWaitFacts | undefined {
+    return this.#channel?.waitFacts
   }
 
   sweep(): void {

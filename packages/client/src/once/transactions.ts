@@ -2,6 +2,7 @@ import { commandTimedOut } from '../base/errors.js'
 import { changesData } from '../commands/command-table.js'
 import { showsData } from '../commands/effects.js'
 import { specOf } from '../commands/spec.js'
+import { historyOf } from '../delivery/history.js'
 import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
 import type { Sendable } from '../ioredis/command.js'
 import { membershipOf, type Transaction, transactionOf } from '../session/transactions.js'
@@ -75,8 +76,10 @@ export class Transactions {
     const pending = membersFrom(first)
     const last = pending.at(-1) as Entry
     if (last.state === 'in-doubt' || last.hasReply) return this.#resolve(pending)
-    if (pending.some(({ command }) => command.isSettled)) {
-      this.#sender.reject(first, commandTimedOut(mayHaveBeenExecuted(last) ? 'unknown' : 'not-executed'))
+    const givenUp = pending.find(({ command }) => command.isSettled)
+    if (givenUp) {
+      const { timedOut } = historyOf(givenUp.command)
+      this.#sender.reject(first, commandTimedOut(mayHaveBeenExecuted(last) ? 'unknown' : 'not-executed', timedOut))
       return true
     }
     if (isExec(last.command)) return this.#stepExec(pending)

@@ -66,6 +66,27 @@ const sentinelsKnown = (ups: ReadonlyArray<readonly [string, Member]>): number =
 }
 
 /**
+ * The unreachable sentinels while no reachable one lists its peers: those that were met or listed before, each once. A seed
+ * that has never replied may lead nowhere, so it counts only if nothing else is known.
+ */
+const unlistedAndDown = (
+  members: ReadonlyArray<readonly [string, Member]>,
+  aliases: MembersInput['aliases'],
+): Address[] => {
+  const down = members.filter(([, { link }]) => link.type === 'down')
+  const listed = agreed(down.map(([, member]) => member.listed))
+  const met = down.flatMap(([key, { endpoint }]) =>
+    aliases.has(key) ? { address: endpoint, runId: aliases.get(key) } : [],
+  )
+  const byId = new Map([...met, ...listed].map(({ address, runId }) => [runId ?? endpointKey(address), address]))
+  if (byId.size === 0 && down.length === members.length) return down.map(([, { endpoint }]) => endpoint)
+  const heard = members.flatMap(([key, { link }]) => (link.type === 'up' ? [key, link.runId] : []))
+  return [...byId].flatMap(([id, address]) =>
+    heard.includes(id) || heard.includes(endpointKey(address)) ? [] : address,
+  )
+}
+
+/**
  * Which sentinels to connect to, which connections to give up, and who counts.
  *
  * One connection for each sentinel, though it may be known by several addresses (a seed's name, a Service, its own):
@@ -129,6 +150,11 @@ export const plan = ({ members, seeds, aliases, learn }: MembersInput): Plan => 
     const isHeard = reachedElsewhere(key, runId) || members.get(key)?.link.type === 'up'
     const isAwaited = learn && members.get(key)?.link.type !== 'down'
     if (!isHeard && !isAwaited) unheard.set(key, { ...address, reason: 'unreachable' })
+  }
+  if (known.length === 0) {
+    const kept = [...members].filter(([key]) => !close.includes(key))
+    for (const { host, port } of unlistedAndDown(kept, aliases))
+      unheard.set(endpointKey({ host, port }), { host, port, reason: 'unreachable' })
   }
   return { open, close, voters: [...counted].filter((key) => !duplicates.has(key)), unheard: [...unheard.values()] }
 }

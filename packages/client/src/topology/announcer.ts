@@ -14,6 +14,9 @@ export const LEASE_WAIVED: string =
   'writes continue without a lease, and a failover can lose them: the master has a replica that does not confirm ' +
   'them, and too few sentinels vouch for the master'
 
+/** The cause of an event that follows from a time limit, and not from a server's report. */
+export const TIME_PASSED = 'time passed'
+
 /** Turns what has happened into the events of `redis.topology`, and into messages on `switchmaster:*` of diagnostics_channel. */
 export class Announcer {
   /** How many failovers there were, and for how long writes were held in all. */
@@ -105,10 +108,10 @@ export class Announcer {
     this.#emit('sentinel-tilt', { ...this.#base(epoch, 'what the sentinel says'), sentinel })
   }
 
-  /** Once for each time, however many there are. */
-  unheard({ unheard, epoch }: TopologySnapshot): void {
+  /** An empty list is no recovery until it `isComplete`, because it omits the sentinels that are still being tried. */
+  unheard({ unheard, epoch }: TopologySnapshot, isComplete: boolean): void {
     const isForewarned = unheard.length === 0
-    if (isForewarned === this.#isForewarned) return
+    if (isForewarned === this.#isForewarned || (isForewarned && !isComplete)) return
     this.#isForewarned = isForewarned
     const event = isForewarned ? 'forewarning-restored' : 'forewarning-lost'
     this.#emit(event, { ...this.#base(epoch, 'connections to the sentinels'), unheard })

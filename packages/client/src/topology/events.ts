@@ -55,7 +55,7 @@ export interface FencedEvent extends TopologyEventBase {
 }
 
 export interface ReleasedEvent extends TopologyEventBase {
-  /** Why writes resumed: the master changed, the failover was aborted, or it stalled and can no longer take effect. */
+  /** Why the pause ended: the master changed, the failover was aborted, or it stalled and can no longer take effect. */
   readonly reason: 'switched' | 'aborted' | 'timeout'
   /** How long writes were paused, in milliseconds. */
   readonly tookMs: number
@@ -73,6 +73,8 @@ export interface LeaseWaivedEvent extends LeaseExpiredEvent {
 export interface LeaseRenewedEvent extends LeaseWaivedEvent {
   /** Whether this ends a waiver instead of a hold. `tookMs` is then 0. */
   readonly wasWaived: boolean
+  /** Whether the lease was renewed, the master has changed, or the last client has closed, which is no recovery. */
+  readonly reason: 'renewed' | 'switched' | 'closed'
 }
 
 export interface ReplicasChangedEvent extends TopologyEventBase {
@@ -124,7 +126,7 @@ export interface TopologyEvents {
   'rolled-back': (event: RolledBackEvent) => void
   /** Writes are paused. */
   fenced: (event: FencedEvent) => void
-  /** Writes have resumed. */
+  /** The pause is over. Writes may still wait for the new connection or for replicas. */
   released: (event: ReleasedEvent) => void
   /** Writes are held, because neither the replicas nor the sentinels have renewed the write lease. */
   'lease-expired': (event: LeaseExpiredEvent) => void
@@ -132,7 +134,7 @@ export interface TopologyEvents {
   'lease-waived': (event: LeaseWaivedEvent) => void
   /** A hold or a waiver is over: the lease was renewed, there is a new master, or the last client has closed. */
   'lease-renewed': (event: LeaseRenewedEvent) => void
-  /** The failover was aborted, and the master is unchanged. */
+  /** The failover was aborted or has had no news for 30 s, and the client keeps its master. */
   aborted: (event: TopologyEventBase) => void
   /** A replica was added or removed, or its state changed. Offset changes do not emit this event. */
   'replicas-changed': (event: ReplicasChangedEvent) => void

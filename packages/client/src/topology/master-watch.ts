@@ -17,7 +17,7 @@ import { withAdvice } from '../sentinels/errors.js'
 import type { SentinelEvent } from '../sentinels/events.js'
 import type { Members, UnheardSentinel } from '../sentinels/members.js'
 import { Inspector } from '../server/inspector.js'
-import { Announcer } from './announcer.js'
+import { Announcer, TIME_PASSED } from './announcer.js'
 import { isDeciding, witnessOf } from './believe.js'
 import { Followers } from './followers.js'
 import { MasterFacts } from './master-facts.js'
@@ -270,7 +270,7 @@ export class MasterWatch {
     this.#earlyAnswers.clear()
     this.#replicas.clear()
     this.replication.knownReplicas.clear()
-    this.lease.reset()
+    this.lease.reset('closed')
   }
 
   /** Asks every sentinel now, for example because a data node has contradicted the known topology. */
@@ -362,7 +362,11 @@ export class MasterWatch {
     this.#observe({ type: 'members', sentinels: voters }, 'sentinels-changed')
     this.#askReplicas()
     this.#announcer.sentinels(this.#snapshot())
-    this.#announcer.unheard(this.#snapshot())
+    this.#announceUnheard()
+  }
+
+  #announceUnheard(): void {
+    this.#announcer.unheard(this.#snapshot(), !this.isDeaf && !this.#isConnecting)
   }
 
   putAside(sentinel: Address, reason: AsideReason): void {
@@ -399,6 +403,7 @@ export class MasterWatch {
     this.#observe({ type: 'answered', sentinel, answer: answer.claim, candidate: answer.candidate }, cause)
     this.#votes.heard(sentinel, answer)
     if (!isEarly) this.#applyDetails(sentinel, answer)
+    this.#announceUnheard()
   }
 
   #noteMode(sentinel: string, { isTilted, isCoordinating }: MasterAnswer): void {
@@ -451,7 +456,7 @@ export class MasterWatch {
     this.#stopLooking()
     if (lookAgainAt !== undefined) {
       const wait = Math.max(0, lookAgainAt - clock.now())
-      this.#stopLooking = clock.after(wait, () => this.#observe({ type: 'time-passed' }, 'time passed'))
+      this.#stopLooking = clock.after(wait, () => this.#observe({ type: 'time-passed' }, TIME_PASSED))
     }
     // Public events are emitted last, so that a slow listener cannot delay the clients.
     for (const consequence of consequences) {
@@ -480,7 +485,9 @@ export class MasterWatch {
   }
 
   #askReplicas(): void {
-    const isWanted = this.#policy.fence !== 'off' && mayComeUnannounced(this.#state.phase, this.#unheard)
+    // Without any sentinel, nothing could confirm a promotion. The write lease covers that case.
+    const unheard = this.#sentinels.sentinels().some(({ status }) => status === 'up') ? this.#unheard : []
+    const isWanted = this.#policy.fence !== 'off' && mayComeUnannounced(this.#state.phase, unheard)
     this.#promotions.watch(isWanted ? this.replicas.filter(({ priority }) => priorityAllowsPromotion(priority)) : [])
   }
 

@@ -37,8 +37,8 @@ it('a failover is told line by line, on the level that it deserves, until nobody
     'warn mymaster: failover of 10.0.0.1:6379 started (+selected-slave)',
     'info mymaster: master changed from 10.0.0.1:6379 to [::1]:6380',
     'info mymaster: the write pause for the promotion lasted 104 ms (switched)',
-    'info mymaster: writes resumed after 3400 ms without a reply from the master',
-    'info mymaster: writes resumed after 9000 ms without a reply from the master',
+    'info mymaster: reconnected to the master after 3400 ms without a reply',
+    'info mymaster: reconnected to the master after 9000 ms without a reply',
     'warn mymaster: INCR may have been executed: its reply was lost',
   ])
 })
@@ -81,6 +81,7 @@ it('a long hold for the write lease, a waiver and its end are logged, and a shor
     ['renewed', 'a', 0],
   ])
     channel(`switchmaster:lease-${name}`).publish({ masterName, tookMs, wasWaived: tookMs === 0 })
+  channel('switchmaster:lease-renewed').publish({ masterName: 'closed', tookMs: 0, wasWaived: true, reason: 'closed' })
   stop()
   expect(lines).toEqual([
     'warn a: writes waited 250 ms for the write lease',

@@ -63,6 +63,8 @@ export interface RetriesParts extends DeliveryOptions {
  * master replies to late in its failover is withheld in the same way, until the next master is known to have it.
  */
 export class Retries {
+  /** The last refusal on this connection, if it was for lack of replicas. */
+  replicaRefusal: string | undefined
   readonly #parts: RetriesParts
   /** Defined while writes are held because the master replies NOREPLICAS. */
   #replicaWait: { cancel: () => void } | undefined
@@ -125,6 +127,7 @@ export class Retries {
 
   /** The connection is lost. Returns whether a tail takes over the commands that are to be sent `again`. */
   lost(again: readonly Item[]): boolean {
+    this.replicaRefusal = undefined
     this.#stopWaitingForReplicas()
     const { tail } = this
     if (tail === undefined) return false
@@ -142,6 +145,7 @@ export class Retries {
     const { connector, redis } = this.#parts
     const { command } = item
     const isProbe = isDisposable(command)
+    if (refused) this.replicaRefusal = refused.refusal === 'not-now' ? refused.cause.message : undefined
     if (!this.#collector && (refused || isLate) && !isProbe && connector.isForMaster && redis.status === 'ready')
       this.#collect(item)
     const entry = this.tail?.entryOf(command)

@@ -76,6 +76,16 @@ export class Tail {
     return entries.slice(entries.indexOf(entry)).find(({ item }) => item.offsetBehind)?.item.offsetBehind ?? Infinity
   }
 
+  /** The first item that matches, among the first `limit`. */
+  find(matches: (item: Item) => boolean, limit: number): Item | undefined {
+    let left = limit
+    for (const { item } of this.#entries.values()) {
+      if (matches(item)) return item
+      if (--left === 0) break
+    }
+    return undefined
+  }
+
   get groups(): Group[] {
     const groups: Group[] = []
     for (const entry of this.#entries.values()) {

@@ -24,8 +24,12 @@ const watchOf = () => ({
   oldMasterAnswers: true,
   facts: { commands: table },
   isOverdue: false,
+  replicas: [],
+  topology: { quorum: { reachable: 3, known: 3 } },
   lease: { status: 'valid', held: () => {}, waive: () => {} },
-  replication: { resync: new Resync({ resyncTimeoutMs: 0 }) },
+  replication: {
+    resync: new Resync({ resyncTimeoutMs: 0, clock: new ManualClock(), withLatency: (ms: number) => ms }),
+  },
   isChoiceFresh: true,
   inspector: { ask: async ({ role }: { role: string }) => ({ replies: [[role]] }) },
   listeners: new Set<() => void>(),
@@ -190,3 +194,9 @@ export const resultsOf = (commands: readonly Sendable[]): Promise<unknown[]> =>
 export const readonly = (): Error => new Error("READONLY You can't write against a read only replica.")
 export const noReplicas = (): Error => new Error('NOREPLICAS Not enough good replicas to write.')
 export const execAbort = (): Error => new Error('EXECABORT Transaction discarded because of previous errors.')
+
+/** The wait monitor rightly has a timer while commands are in flight, so it is stopped before the count. */
+export const timersBesidesSampler = ({ delivery, clock }: ReturnType<typeof deliver>): number => {
+  delivery.waits.ended()
+  return (clock as ManualClock).timers
+}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { record } from '../../../src/delivery/history.js'
-import { deliver, execAbort, noReplicas, readonly, resultsOf, settle } from './deliver.js'
+import { deliver, execAbort, noReplicas, readonly, resultsOf, settle, timersBesidesSampler } from './deliver.js'
 import { outcomeOf } from './fake.js'
 import { ManualClock } from './manual-clock.js'
 
@@ -140,7 +140,7 @@ describe('NOREPLICAS', () => {
       await client.reply(reply, null)
     }
     expect(client.written()).toEqual(['set c 1', 'set d 1'])
-    expect(client.clock.timers).toBe(0)
+    expect(timersBesidesSampler(client)).toBe(0)
   })
 
   it('a script is not started again before the node accepts writes', async () => {
@@ -209,7 +209,7 @@ describe('NOREPLICAS', () => {
     await client.reply(noReplicas(), noReplicas())
     first?.reject(new Error('Command timed out'))
     expect(await moved(client)).toEqual(['set b 1'])
-    expect(client.clock.timers).toBe(0)
+    expect(timersBesidesSampler(client)).toBe(0)
   })
 })
 

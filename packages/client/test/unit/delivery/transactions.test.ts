@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { deliver, execAbort, noReplicas, readonly, resultsOf, settle } from './deliver.js'
+import { deliver, execAbort, noReplicas, readonly, resultsOf, settle, timersBesidesSampler } from './deliver.js'
 import { ManualClock } from './manual-clock.js'
 
 const LOST = 'TRANSACTION_LOST'
@@ -103,7 +103,7 @@ describe('a transaction of single commands whose connection is lost unexpectedly
     expect(await resultsOf(commands)).toEqual([LOST, LOST, result])
     client.issue('set b 1')
     expect(client.written().filter((line) => line !== 'ping')).toEqual(['set b 1'])
-    expect(client.clock.timers).toBe(0)
+    expect(timersBesidesSampler(client)).toBe(0)
   })
 
   it('lets reads pass once the application has been told, and writes after fenceTimeoutMs', async () => {
@@ -120,7 +120,7 @@ describe('a transaction of single commands whose connection is lost unexpectedly
     const client = await broken()
     client.issue('multi', 'set a 1', 'exec')
     expect(client.written()).toEqual(['multi', 'set a 1', 'exec'])
-    expect(client.clock.timers).toBe(0)
+    expect(timersBesidesSampler(client)).toBe(0)
   })
 
   it('waits without a limit for an application that has not been told', async () => {

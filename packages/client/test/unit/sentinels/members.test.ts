@@ -173,3 +173,21 @@ describe('whatever is known', () => {
     )
   })
 })
+
+describe('while no reachable sentinel lists its peers', () => {
+  const aliases = new Map([1, 2, 3].map((n) => [key(n), id(n)])).set(key(9), id(1))
+  const unheard = (...members: Array<[string, Member]>) =>
+    plan(input(members, { aliases, seeds: [1, 2, 3, 8, 9].map(at) })).unheard
+
+  it('each known sentinel that is down is unheard, once', () => {
+    expect(unheard(down(1, list(2, 3)), down(2, list(1, 3)), down(3), down(8), down(9))).toEqual(
+      [1, 2, 3].map(unreachable),
+    )
+    expect(unheard(up(1), down(2, list(1, 3)), down(3, list(1, 2)))).toEqual([2, 3].map(unreachable))
+  })
+
+  it('a seed that has never replied counts only if nothing else is known', () => {
+    expect(unheard(down(8))).toEqual([unreachable(8)])
+    expect(unheard(up(1), down(8))).toEqual([])
+  })
+})

@@ -31,3 +31,13 @@ it('whoever watches the process hears of it as well, without having a client', (
   unsubscribe('switchmaster:discovered', listener)
   expect(heard).toEqual([expect.objectContaining({ masterName: 'mymaster', master: claim(1, 1).address })])
 })
+
+it('does not report that all sentinels are back while some are still being tried', () => {
+  const restored = vi.fn()
+  const announcer = new Announcer(new Topology('mymaster').on('forewarning-restored', restored), clock.systemClock)
+  announcer.unheard({ ...NOTHING_KNOWN, unheard: [{ host: 'a', port: 1, reason: 'unreachable' }] }, true)
+  announcer.unheard(NOTHING_KNOWN, false)
+  expect(restored).not.toHaveBeenCalled()
+  announcer.unheard(NOTHING_KNOWN, true)
+  expect(restored).toHaveBeenCalledOnce()
+})
