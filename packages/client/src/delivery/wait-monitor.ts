@@ -134,6 +134,8 @@ export class WaitMonitor {
     const samples = (before?.samples ?? 0) + 1
     this.#stall = { since, seenAt: now, samples, wait, awaits: awaits ?? before?.awaits }
     this.start()
+    // Once its obstacle has gone, every write waits for its reply for a moment.
+    if (wait.reason === 'reply' && before && before.wait.reason !== 'reply') return
     if (isUrgent || (samples >= REPORT_AFTER_SAMPLES && now - since >= REPORT_AFTER_MS))
       this.#outage.waiting(this, since, now, wait)
   }

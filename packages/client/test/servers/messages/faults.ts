@@ -56,7 +56,8 @@ const NO_CONNECTION = { waitsFor: 'connection', detail: /cannot use/ } as const
 
 export const FAULTS = {
   'the master is killed': { inject: master('kill'), ...NO_CONNECTION, isUnhealthy: true },
-  'the master is stopped': { inject: master('stop'), ...NO_CONNECTION, isUnhealthy: true },
+  // Redis pauses writes while it shuts down.
+  'the master is stopped': { inject: master('stop'), ...NO_CONNECTION, passing: ['reply'], isUnhealthy: true },
   'the master is frozen': { inject: master('pause'), waitsFor: 'reply', isUnhealthy: true },
   'the master is killed and replaced': { inject: master('kill'), ...FAILOVER },
   'the master is frozen and replaced': {
