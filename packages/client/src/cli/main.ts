@@ -5,14 +5,6 @@ import type { Screen } from './surroundings.js'
 
 const { stdout, stderr, env } = process
 
-const ended = new AbortController()
-const end = (): void => ended.abort()
-
-const ending = (): AbortSignal => {
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, end)
-  return ended.signal
-}
-
 const terminal: Screen = {
   size: () => ({ columns: stdout.columns, rows: stdout.rows }),
   hasColours: stdout.isTTY && stdout.hasColors(),
@@ -23,13 +15,20 @@ const terminal: Screen = {
 }
 
 const main = async (): Promise<void> => {
-  guardOutput('switchmaster', end)
   const reason = nodeTooOld(process.versions.node)
   if (reason !== undefined) {
     stderr.write(`switchmaster: ${reason}\n`)
     process.exitCode = 1
     return
   }
+  // Node.js 14 has no AbortController, so this follows the check.
+  const ended = new AbortController()
+  const end = (): void => ended.abort()
+  const ending = (): AbortSignal => {
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, end)
+    return ended.signal
+  }
+  guardOutput('switchmaster', end)
   // Not before: what they import ends an older Node with a stack trace.
   const { readTextFile } = await import('../options/text.js')
   const { run } = await import('./run.js')

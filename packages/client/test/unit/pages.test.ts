@@ -91,6 +91,7 @@ describe('the table of client options', () => {
     // Does not compile while an option is missing here.
     const options = {
       service: seeds[0]?.host,
+      standalone: 'standalone' in resolve(['redis://a'], {}, () => ''),
       timing,
       resend,
       durable: inPod.once?.durable ?? false,
@@ -105,7 +106,7 @@ describe('the table of client options', () => {
     } satisfies Every<SwitchmasterOptions>
     const all = { ...options, 'failover.journal': JOURNAL.resolve(undefined), pool: resolvePool(undefined) }
     const whenOn = { cache: CACHE.resolve(undefined), durable: DURABLE.resolve(undefined) }
-    const groups = [...Object.entries({ ...all, standalone: false }), ...Object.entries(whenOn)]
+    const groups = [...Object.entries(all), ...Object.entries(whenOn)]
     expect(documented).toEqual(Object.fromEntries(groups.flatMap(([name, value]) => rowsFor(name, value))))
   })
 })
