@@ -46,7 +46,8 @@ describe.each(['ioredis-5', 'ioredis'])('in standalone mode, a package that uses
     const args = ['observe.cjs', name, JSON.stringify(placeOf(cluster.master))]
     const [before, after] = await Promise.all([project.run(args), project.run(args, env)])
     const { seen, replaced } = resultOf(after)
-    expect(seen).toEqual(resultOf(before).seen)
+    // The second value tells that a client without sentinels was left to ioredis.
+    expect(seen).toEqual({ ...(resultOf(before).seen as object), plainSubclass: [true, false, 6379] })
     expect(new Set(Object.values(replaced as object))).toEqual(new Set([true]))
     expect(after.stderr).not.toContain('Warning')
   })
