@@ -1,7 +1,6 @@
 // Exports that the main entry point keeps for compatibility. No module imported here may load an optional peer
 // dependency at import time.
 import type { KindCluster } from './drivers/kind/cluster.js'
-import { explainMissingPeer } from './drivers/kind/peers.js'
 import type { KindOptions } from './drivers/kind/start.js'
 
 export {
@@ -131,8 +130,6 @@ export {
 
 /** @deprecated Import it from `@switchmaster/e2e/kind`. */
 export const startKind = async (options: KindOptions): Promise<KindCluster> => {
-  const driver = await import('./drivers/kind/start.js').catch((error: unknown) => {
-    throw explainMissingPeer(error)
-  })
+  const driver = await import('./drivers/kind/start.js')
   return driver.startKind(options)
 }

@@ -1,3 +1,4 @@
+import { type OptionNames, warnOfUnknownOptions } from '../option-checks.js'
 import { connectionsLeft } from './connections.js'
 import { converged, healed } from './convergence.js'
 import { deafAtMost } from './deafness.js'
@@ -54,6 +55,24 @@ export interface Expectations {
   readonly maxMoreConnections?: number
   /** The minimum number of writes acknowledged before the fault. Default: 100. */
   readonly minAcknowledgedBefore?: number
+}
+
+const EXPECTATION_NAMES: OptionNames<Expectations> = {
+  maxLost: true,
+  maxGapMs: true,
+  maxFirstAckMs: true,
+  maxStaleAckMs: true,
+  maxUncertain: true,
+  switches: true,
+  promoted: true,
+  executedOnce: true,
+  maxStaleReads: true,
+  maxDeafMs: true,
+  maxIdleMs: true,
+  maxTwoMastersMs: true,
+  maxReplicaLagMs: true,
+  maxMoreConnections: true,
+  minAcknowledgedBefore: true,
 }
 
 /** The measurements of a run. Times are in milliseconds; `null` means that the event did not occur. */
@@ -129,6 +148,7 @@ const optional = <T>(value: T | undefined, check: (value: T) => Check): Check[] 
  * ```
  */
 export const judge = (run: RunName, evidence: Evidence, expected: Expectations): Verdict => {
+  warnOfUnknownOptions('judge()', expected, EXPECTATION_NAMES)
   const checks = [
     enoughTraffic(evidence, expected.minAcknowledgedBefore ?? 100),
     nothingUnexpected(evidence),

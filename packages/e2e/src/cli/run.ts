@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { loadKindPeers } from '../drivers/kind/peers.js'
 import { clientCommand } from '../program/command.js'
 import { commandInPod } from '../run/kind/client-command.js'
 import type { KindWish } from '../run/kind/on-kind.js'
@@ -87,13 +88,10 @@ export const readOptions = (args: readonly string[]): RunOptions | undefined => 
 }
 
 /** What drives Kubernetes comes only where it is asked for. */
-const loadKind = (): Promise<typeof import('../run/kind/on-kind.js')> =>
-  import('../run/kind/on-kind.js').catch((error) => {
-    if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error
-    throw new Error(
-      'The kind driver needs two more packages. Install @kubernetes/client-node, and the tarball of @switchmaster/manifests that `npm run pack` writes in a clone of Switchmaster.',
-    )
-  })
+const loadKind = async (): Promise<typeof import('../run/kind/on-kind.js')> => {
+  await loadKindPeers()
+  return import('../run/kind/on-kind.js')
+}
 
 const action = async ({ on, ...runs }: RunOptions, signal: AbortSignal): Promise<void> => {
   const play = (scenarios: readonly Playable[]): Promise<boolean> => runAll({ ...runs, scenarios }, signal)

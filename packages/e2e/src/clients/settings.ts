@@ -26,8 +26,13 @@ const parseAddress = (text: string): { host: string; port: number } => {
 // As in the Switchmaster client, so that all clients under test send the same password.
 const readPassword = (path: string): string => decodeText(readFileSync(path), path).replace(/[\r\n]+$/, '')
 
+/** Removes the empty `REDIS_*` variables, because other clients may take an empty password for a password. */
+export const withoutEmpty = (env: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.entries(env).filter(([name, value]) => value !== '' || !name.startsWith('REDIS_')))
+
 /** Reads the variables that a driver sets. */
-export const settingsFrom = (env: Readonly<Record<string, string>>): ClientSettings => {
+export const settingsFrom = (variables: Readonly<Record<string, string>>): ClientSettings => {
+  const env = withoutEmpty(variables)
   const { REDIS_SENTINELS: list, REDIS_SENTINEL_SERVICE_HOST: host, REDIS_SENTINEL_SERVICE_PORT: port } = env
   const addresses = list ?? (host && port ? `${host}:${port}` : undefined)
   if (addresses === undefined) {

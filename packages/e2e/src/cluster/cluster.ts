@@ -44,7 +44,7 @@ export interface FailoverOptions extends WaitOptions {
 export interface Cluster extends AsyncDisposable {
   /** The master name that the sentinels monitor. */
   readonly masterName: string
-  /** The environment variables that a client needs to discover the sentinels. */
+  /** The environment variables that a client needs. They override the Redis addresses in `process.env`, so merge them last. */
   readonly env: Readonly<Record<string, string>>
   /** All sentinels as `host:port,host:port`, for `REDIS_SENTINELS`. */
   readonly sentinelList: string

@@ -1,4 +1,5 @@
 import { HarnessError } from '../errors.js'
+import { warnOfUnknownOptions } from '../option-checks.js'
 import type { WaitOptions } from '../until.js'
 
 /** An event published by a sentinel. `channel` is its name, such as `+switch-master`. */
@@ -91,6 +92,7 @@ export class EventLog {
 
   /** Waits for the first matching event. Default timeout: 30 seconds. */
   waitFor(match: EventMatch, options: WaitOptions & { readonly since?: number } = {}): Promise<ClusterEvent> {
+    warnOfUnknownOptions('waitFor()', options, { since: true, timeoutMs: true, signal: true })
     const { since = 0, timeoutMs = 30_000, signal } = options
     const seen = this.first(match, since)
     if (seen) return Promise.resolve(seen)

@@ -1,3 +1,4 @@
+import { checkChoice, warnOfUnknownOptions } from '../option-checks.js'
 import type { ClusterNode } from './cluster.js'
 
 /** A simulated host for clients, which network faults can target. */
@@ -36,6 +37,13 @@ export interface IsolateOptions {
    * then refers to the side that opened the connection. Default: `'drop'`.
    */
   readonly how?: 'drop' | 'reset'
+}
+
+/** Reports a misspelt option or value, which would otherwise inject a different fault. */
+export const checkIsolateOptions = (options: Omit<IsolateOptions, 'from'> & { readonly from?: unknown }): void => {
+  warnOfUnknownOptions('isolate()', options, { from: true, direction: true, how: true })
+  checkChoice('direction', options.direction, ['both', 'in', 'out'])
+  checkChoice('how', options.how, ['drop', 'reset'])
 }
 
 /** The network faults that can be injected between endpoints. */

@@ -1,5 +1,6 @@
 import type { Cluster, FailoverOptions } from '../cluster/cluster.js'
 import { HarnessError, messageOf } from '../errors.js'
+import { warnOfUnknownOptions } from '../option-checks.js'
 import { until } from '../until.js'
 
 /**
@@ -8,6 +9,7 @@ import { until } from '../until.js'
  * other refusal is final.
  */
 export const requestFailover = async (cluster: Cluster, options: FailoverOptions = {}): Promise<number> => {
+  warnOfUnknownOptions('failover()', options, { via: true, timeoutMs: true, signal: true })
   const { via, timeoutMs = 10_000, signal } = options
   let lastRefusal = ''
   return until(

@@ -2,8 +2,10 @@ import type { Cluster, ClusterNode, FailoverOptions, HealthOptions, KillSignal }
 import type { EventLog } from '../cluster/events.js'
 import { masterAfter, newestReport } from '../cluster/master.js'
 import { HarnessError } from '../errors.js'
+import { warnOfUnknownOptions } from '../option-checks.js'
 import type { WaitOptions } from '../until.js'
 import { until } from '../until.js'
+import { clientEnvironment } from './client-environment.js'
 import { requestFailover } from './failover.js'
 import { masterReports } from './observe.js'
 
@@ -22,14 +24,16 @@ interface Beginning {
  */
 export abstract class SentinelCluster<Node extends ClusterNode> implements Cluster {
   readonly masterName: string
-  readonly env: Readonly<Record<string, string>>
   readonly events: EventLog
+  readonly #podEnv: Readonly<Record<string, string>>
+  readonly #firstMaster: ClusterNode
   #master: string
   #closing: Promise<void> | undefined
 
   constructor({ masterName, env, events, master }: Beginning) {
     this.masterName = masterName
-    this.env = env
+    this.#podEnv = env
+    this.#firstMaster = master
     this.events = events
     this.#master = addressOf(master)
     events.listen((event) => {
@@ -55,6 +59,11 @@ export abstract class SentinelCluster<Node extends ClusterNode> implements Clust
     return addressOf(node) === address
   }
 
+  // A test may load an env file after the cluster has started, so each read looks at the environment again.
+  get env(): Readonly<Record<string, string>> {
+    return clientEnvironment(this.#podEnv, this.#firstMaster, process.env)
+  }
+
   get sentinelList(): string {
     return this.sentinels.map(addressOf).join(',')
   }
@@ -73,7 +82,9 @@ export abstract class SentinelCluster<Node extends ClusterNode> implements Clust
     return this.nodes.filter((node) => node !== master)
   }
 
-  async findMaster({ timeoutMs = 10_000, signal }: WaitOptions = {}): Promise<Node> {
+  async findMaster(options: WaitOptions = {}): Promise<Node> {
+    warnOfUnknownOptions('findMaster()', options, { timeoutMs: true, signal: true })
+    const { timeoutMs = 10_000, signal } = options
     const ask: Cluster['command'] = (...command) => this.command(...command)
     const { host, port } = await until(
       async () => newestReport(await masterReports(ask, this.sentinels, this.masterName)),

@@ -1,4 +1,5 @@
 import type { Cluster, HealthOptions } from '../cluster/cluster.js'
+import { warnOfUnknownOptions } from '../option-checks.js'
 import { until } from '../until.js'
 import { problemsOf } from './health.js'
 import { observe } from './observe.js'
@@ -14,6 +15,7 @@ const describeLogs = async (cluster: Cluster): Promise<string> => {
 
 /** Waits until a cluster, of whatever driver, has no problem left. Default limit: 30 seconds. */
 export const waitUntilHealthy = async (cluster: Cluster, options: HealthOptions = {}): Promise<void> => {
+  warnOfUnknownOptions('waitHealthy()', options, { hurry: true, timeoutMs: true, signal: true })
   const { timeoutMs = 30_000, hurry = false, signal } = options
   const ask: Cluster['command'] = (node, name, ...args) => cluster.command(node, name, ...args)
   const everybody = [...cluster.nodes, ...cluster.sentinels]

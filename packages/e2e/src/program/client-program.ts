@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import type { TrafficClient } from '../clients/adapter.js'
+import { withoutEmpty } from '../clients/settings.js'
 import { HarnessError } from '../errors.js'
 import { endWithUs } from './end-with-us.js'
 import { withoutRedis } from './environment.js'
@@ -68,7 +69,11 @@ export class ClientProgram implements TrafficClient {
     })
     const [file, ...args] = typeof command === 'string' ? ['/bin/sh', '-c', command] : command
     // A group of its own: Ctrl-C in a terminal is for the harness, and what the program starts ends with it.
-    const child = spawn(file, args, { env: { ...withoutRedis(process.env), ...env }, stdio: 'pipe', detached: true })
+    const child = spawn(file, args, {
+      env: { ...withoutRedis(process.env), ...withoutEmpty(env) },
+      stdio: 'pipe',
+      detached: true,
+    })
     endWithUs(child)
     this.#child = child
     const patience = setTimeout(() => {

@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { messageOf } from '../errors.js'
+import { warnOfUnknownOptions } from '../option-checks.js'
 import type { History, Op } from './history.js'
 import { outcomeOf } from './outcome.js'
 
@@ -57,6 +58,7 @@ interface Waiter {
  * ```
  */
 export const startWriters = (options: WritersOptions): Writers => {
+  warnOfUnknownOptions('startWriters()', options, { write: true, count: true, restMs: true, maxRestMs: true })
   const { write, count = WRITERS, restMs = 5, maxRestMs = 20 } = options
   const startedAt = performance.now()
   const ops: Op[] = []
@@ -118,8 +120,10 @@ export const startWriters = (options: WritersOptions): Writers => {
 
   return {
     ops,
-    acknowledge: (more, { timeoutMs = 30_000 } = {}) =>
+    acknowledge: (more, wait = {}) =>
       new Promise((resolve, reject) => {
+        warnOfUnknownOptions('acknowledge()', wait, { timeoutMs: true })
+        const { timeoutMs = 30_000 } = wait
         const settle = (then: () => void) => () => {
           clearTimeout(timer)
           waiters.delete(waiter)
@@ -130,8 +134,9 @@ export const startWriters = (options: WritersOptions): Writers => {
         const timer = setTimeout(settle(tooFew), timeoutMs)
         waiters.add(waiter)
       }),
-    stop: ({ drainMs = 2_000 } = {}) => {
-      finished ??= finish(drainMs)
+    stop: (wait = {}) => {
+      warnOfUnknownOptions('stop()', wait, { drainMs: true })
+      finished ??= finish(wait.drainMs ?? 2_000)
       return finished
     },
   }

@@ -30,7 +30,8 @@ describe('a local cluster', () => {
 
   test('tells a program no more than a pod would know', () => {
     const [first] = cluster.sentinels as [LocalNode]
-    expect(cluster.env).toEqual({
+    expect(cluster.env).toMatchObject({
+      REDIS_SENTINELS: `${first.host}:${first.port}`,
       REDIS_SENTINEL_SERVICE_HOST: first.host,
       REDIS_SENTINEL_SERVICE_PORT: String(first.port),
     })

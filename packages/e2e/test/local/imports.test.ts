@@ -33,9 +33,12 @@ it('without the optional peers the main entry point loads, and its Kubernetes fu
     const isPeer = (name) => ['@kubernetes/client-node', '@switchmaster/manifests'].includes(name)
     registerHooks({ resolve: (name, context, next) => next(isPeer(name) ? 'not-installed' : name, context) })
     const { openApi, startKind } = await import('@switchmaster/e2e')
-    for (const call of [async () => openApi('kubeconfig'), () => startKind({})])
-      await call().catch((error) => console.log(error.code, error.message))`)
+    const kind = await import('@switchmaster/e2e/kind')
+    for (const call of [async () => openApi('kubeconfig'), () => startKind({}), () => kind.startKind({})])
+      await call().catch((error) => console.log(error.code, JSON.stringify(error.message)))`)
   expect(printed.trim().split('\n')).toEqual(
-    Array(2).fill(expect.stringMatching(/^KIND_UNAVAILABLE .*@kubernetes\/client-node and @switchmaster\/manifests/)),
+    Array(3).fill(
+      expect.stringMatching(/^KIND_UNAVAILABLE .*@kubernetes\/client-node and @switchmaster\/manifests.*npm install/),
+    ),
   )
 })

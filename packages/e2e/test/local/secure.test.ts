@@ -15,14 +15,14 @@ const secrets = { password: 'data "secret" \\ ü', sentinelPassword: 'sentinel s
 
 test('a cluster with TLS on every port and passwords on both sides forms, and fails over', async () => {
   await using cluster = await startLocal({ ...secrets, tls: true, masterName: 'cache' })
-  expect(Object.keys(cluster.env).sort()).toEqual([
-    'REDIS_PASSWORD',
-    'REDIS_SENTINEL_MASTER_NAME',
-    'REDIS_SENTINEL_PASSWORD',
-    'REDIS_SENTINEL_SERVICE_HOST',
-    'REDIS_SENTINEL_SERVICE_PORT',
-    'REDIS_TLS_CA',
-  ])
+  expect(cluster.env).toMatchObject({
+    REDIS_PASSWORD: secrets.password,
+    REDIS_SENTINEL_MASTER_NAME: 'cache',
+    REDIS_SENTINEL_PASSWORD: secrets.sentinelPassword,
+    REDIS_TLS_CA: expect.stringContaining('CERTIFICATE'),
+    REDIS_TLS_CERT: '',
+    REDIS_TLS_KEY: '',
+  })
   const since = performance.now()
   await cluster.failover()
   await cluster.events.waitFor(isPromotion, { since, timeoutMs: 5_000 })

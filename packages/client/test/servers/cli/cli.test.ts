@@ -40,9 +40,7 @@ describe('switchmaster, on a cluster of real processes', () => {
 
   it('env says where it has them from', async () => {
     const { settings } = JSON.parse((await switchmaster(redis.env, 'env', '--json')).stdout)
-    expect(settings).toContainEqual(
-      expect.objectContaining({ setting: 'sentinels', source: 'REDIS_SENTINEL_SERVICE_HOST' }),
-    )
+    expect(settings).toContainEqual(expect.objectContaining({ setting: 'sentinels', source: 'REDIS_SENTINELS' }))
   })
 
   it('status shows every server, with a lag that ends when the replicas have caught up', async () => {

@@ -1,4 +1,5 @@
 import type { V1EnvVar, V1Pod } from '#kubernetes-types'
+import { warnOfUnknownOptions } from '../../option-checks.js'
 import { unpackHistory } from '../../pod/pack.js'
 import type { History } from '../../traffic/history.js'
 import { WRITERS } from '../../traffic/writers.js'
@@ -89,6 +90,7 @@ export class ClientPod implements Pod {
 
   /** Starts writers and resolves once their client can write. */
   async write(options: KindWritersOptions = {}): Promise<KindWriters> {
+    warnOfUnknownOptions('write()', options, { client: true, key: true, count: true, restMs: true, env: true })
     const { client = 'switchmaster', key = 'ids', count = WRITERS, restMs = 5, env = {} } = options
     const agent = this.#agent
     await agent.request('write', { client, key, count, restMs, env }, 30_000 + SLACK_MS)

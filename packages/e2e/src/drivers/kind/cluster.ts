@@ -1,4 +1,5 @@
 import type { ClusterNode, HealthOptions, KillSignal } from '../../cluster/cluster.js'
+import { warnOfUnknownOptions } from '../../option-checks.js'
 import { until } from '../../until.js'
 import { SentinelCluster } from '../sentinel-cluster.js'
 import { waitUntilHealthy } from '../wait-healthy.js'
@@ -63,6 +64,7 @@ export class KindCluster extends SentinelCluster<KindNode> {
 
   /** Returns the client pod with this name, creating it on first use. */
   client(options: ClientPodOptions = {}): Promise<ClientPod> {
+    warnOfUnknownOptions('client()', options, { name: true, node: true, labels: true, env: true })
     const { name = 'client' } = options
     const known = this.#clients.get(name)
     if (known) return known

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { KubernetesObject, V1Pod } from '#kubernetes-types'
 import { HarnessError, messageOf } from '../../errors.js'
+import { warnOfUnknownOptions } from '../../option-checks.js'
 import type { WaitOptions } from '../../until.js'
 import { until } from '../../until.js'
 import { found, isAnswer, type KubernetesApi, NOT_FOUND } from './api.js'
@@ -119,6 +120,7 @@ export class KindNamespace implements AsyncDisposable {
 
   /** Waits for a ready pod with this name whose uid is not `not`. */
   async podReady(name: string, options: WaitOptions & { readonly not?: string | undefined } = {}): Promise<V1Pod> {
+    warnOfUnknownOptions('podReady()', options, { not: true, timeoutMs: true, signal: true })
     const { timeoutMs = 120_000, signal, not } = options
     let problem = ''
     return until(
@@ -137,6 +139,7 @@ export class KindNamespace implements AsyncDisposable {
     name: string,
     options: WaitOptions = {},
   ): Promise<void> {
+    warnOfUnknownOptions('rolledOut()', options, { timeoutMs: true, signal: true })
     const { timeoutMs = 180_000, signal } = options
     let seen = ''
     await until(
@@ -158,13 +161,16 @@ export class KindNamespace implements AsyncDisposable {
 
   /** Runs a command in a container and returns its output, whatever its exit code. */
   async exec(pod: string, command: readonly string[], options: ExecOptions = {}): Promise<Ran> {
+    warnOfUnknownOptions('exec()', options, { container: true, timeoutMs: true, signal: true })
     const container = options.container ?? defaultContainer(await this.pod(pod))
     if (container === undefined) throw new HarnessError('POD_FAILED', `There is no pod ${pod} in ${this.name}.`)
     return execInPod(this.api, { namespace: this.name, pod, container }, command, options)
   }
 
   /** Returns a container's log, which is empty if the container has not run or no longer exists. */
-  async logs(pod: string, { container, previous = false }: LogOptions = {}): Promise<string> {
+  async logs(pod: string, options: LogOptions = {}): Promise<string> {
+    warnOfUnknownOptions('logs()', options, { container: true, previous: true })
+    const { container, previous = false } = options
     const asked = { namespace: this.name, name: pod, previous, ...(container === undefined ? {} : { container }) }
     return this.api.core.readNamespacedPodLog(asked).then(
       (text) => text ?? '',
@@ -177,6 +183,7 @@ export class KindNamespace implements AsyncDisposable {
 
   /** Deletes a pod and waits until it is gone or replaced. `graceSeconds: 0` force-deletes it. */
   async deletePod(name: string, options: WaitOptions & { readonly graceSeconds?: number } = {}): Promise<void> {
+    warnOfUnknownOptions('deletePod()', options, { graceSeconds: true, timeoutMs: true, signal: true })
     const { graceSeconds, timeoutMs = 120_000, signal } = options
     const uid = (await this.pod(name))?.metadata?.uid
     if (uid === undefined) throw new HarnessError('POD_FAILED', `There is no pod ${name} in ${this.name} to delete.`)
@@ -186,7 +193,9 @@ export class KindNamespace implements AsyncDisposable {
   }
 
   /** Waits until the pod with this uid is gone. */
-  async podGone(name: string, uid: string, { timeoutMs = 120_000, signal }: WaitOptions = {}): Promise<void> {
+  async podGone(name: string, uid: string, options: WaitOptions = {}): Promise<void> {
+    warnOfUnknownOptions('podGone()', options, { timeoutMs: true, signal: true })
+    const { timeoutMs = 120_000, signal } = options
     await until(async () => (await this.pod(name))?.metadata?.uid !== uid || undefined, {
       timeoutMs,
       everyMs: 100,

@@ -1,7 +1,8 @@
-import { CoreV1Api, type Informer, makeInformer, type ObjectCache } from '@kubernetes/client-node'
+import type { Informer, ObjectCache } from '@kubernetes/client-node'
 import type { V1Pod } from '#kubernetes-types'
 import type { EventLog } from '../../cluster/events.js'
 import type { KindNamespace } from './namespace.js'
+import { kubernetesClient } from './peers.js'
 
 const RESTART_MS = 200
 
@@ -25,9 +26,9 @@ export class PodWatch {
 
   private constructor(namespace: KindNamespace, events: EventLog) {
     const { kubeConfig } = namespace.api
-    const core = kubeConfig.makeApiClient(CoreV1Api)
+    const core = kubeConfig.makeApiClient(kubernetesClient().CoreV1Api)
     this.#events = events
-    this.#informer = makeInformer(kubeConfig, `/api/v1/namespaces/${namespace.name}/pods`, () =>
+    this.#informer = kubernetesClient().makeInformer(kubeConfig, `/api/v1/namespaces/${namespace.name}/pods`, () =>
       core.listNamespacedPod({ namespace: namespace.name }),
     )
     const seen = (pod: V1Pod) => this.#seen(pod)

@@ -1,7 +1,7 @@
-import { render } from '@switchmaster/manifests'
 import type { KubernetesObject } from '#kubernetes-types'
 import type { RenderOptions } from '#manifests-types'
 import { EventLog } from '../../cluster/events.js'
+import { type OptionNames, warnOfUnknownOptions } from '../../option-checks.js'
 import { accessBy, type Passwords, type PemTexts, readAccess, secretOf } from './access.js'
 import { provideAgentImage } from './agent/image.js'
 import { openApi } from './api.js'
@@ -10,6 +10,7 @@ import type { Ground } from './ground.js'
 import { layoutOf } from './layout.js'
 import { controlPlane } from './machines.js'
 import { type KindNamespace, openNamespace } from './namespace.js'
+import { loadKindPeers } from './peers.js'
 import { PodWatch } from './pod-watch.js'
 import { Probe } from './probe.js'
 import { type Progress, printed, withProgress } from './progress.js'
@@ -45,6 +46,21 @@ export interface KindOptions extends Omit<RenderOptions, 'namespace' | 'classic'
   readonly progress?: Progress
 }
 
+const FOREIGN_NAMES: OptionNames<Omit<KindOptions, Exclude<keyof RenderOptions, 'masterName'>>> = {
+  kubeconfig: true,
+  kindCluster: true,
+  hint: true,
+  certificatesFor: true,
+  objects: true,
+  amend: true,
+  foreign: true,
+  masterName: true,
+  waitHealthy: true,
+  startTimeoutMs: true,
+  onStartFailed: true,
+  progress: true,
+}
+
 /** What has been opened so far, so that a start that fails half-way can be undone. */
 interface Site extends Omit<Ground, 'probe'> {
   /** In the order in which it is to be closed. */
@@ -56,6 +72,9 @@ const assemble = async (site: Site, options: KindOptions): Promise<KindCluster> 
   const { kubeconfig: _file, kindCluster, hint: _hint, objects: extra = [], amend, ...rest } = options
   const { waitHealthy = true, startTimeoutMs = 180_000, progress: _progress, onStartFailed: _failed, ...given } = rest
   const { certificatesFor, foreign, ...wanted } = given
+  // `render` checks the remaining options, but it does not run for third-party manifests.
+  if (foreign) warnOfUnknownOptions<object>('startKind() with foreign', options, FOREIGN_NAMES)
+  const { render } = await loadKindPeers()
   const certificates = await certificatesFor?.(namespace.name)
   const noPassword = (wanted.password ?? wanted.sentinelPassword ?? wanted.secret) === undefined
   const rendered = foreign
@@ -94,6 +113,7 @@ const assemble = async (site: Site, options: KindOptions): Promise<KindCluster> 
     env: Object.freeze({
       REDIS_SENTINEL_SERVICE_HOST: sentinelService?.spec?.clusterIP ?? '',
       REDIS_SENTINEL_SERVICE_PORT: '26379',
+      ...(wanted.masterName && { REDIS_SENTINEL_MASTER_NAME: wanted.masterName }),
     }),
     dispose: () => dispose(site),
   })
@@ -137,6 +157,7 @@ const dispose = async ({ undo, opened }: Pick<Site, 'undo' | 'opened'>): Promise
  */
 export const startKind = async (options: KindOptions): Promise<KindCluster> => {
   const { kubeconfig, kindCluster, hint = 'test', progress = printed } = options
+  await loadKindPeers()
   const namespace = await openNamespace(openApi(kubeconfig), kubeconfig, {
     name: hint,
     ...(options.foreign && { exactName: namespaceOf(options.foreign.objects), podSecurity: 'privileged' }),

@@ -2,6 +2,7 @@ import type { ClusterNode, HealthOptions, KillSignal } from '../../cluster/clust
 import type { EventLog, FaultEvent } from '../../cluster/events.js'
 import type { ClientPlace, Endpoint, Endpoints, IsolateOptions, NetworkFaults } from '../../cluster/network.js'
 import { HarnessError } from '../../errors.js'
+import { warnOfUnknownOptions } from '../../option-checks.js'
 import { until } from '../../until.js'
 import { SentinelCluster } from '../sentinel-cluster.js'
 import { waitUntilHealthy } from '../wait-healthy.js'
@@ -99,9 +100,10 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
    * Restarts a server. `asNew` restores its initial configuration, which gives a sentinel a new id at the same address.
    * With the `hooks` option it first waits for the previous supervisor to exit, as a service manager does.
    */
-  async start(node: ClusterNode, { asNew = false }: { readonly asNew?: boolean } = {}): Promise<void> {
+  async start(node: ClusterNode, options: { readonly asNew?: boolean } = {}): Promise<void> {
+    warnOfUnknownOptions('start()', options, { asNew: true })
     const process = this.#process(node)
-    if (asNew) process.renew()
+    if (options.asNew) process.renew()
     this.#note('start', node)
     // A client's own socket may have been given the port meanwhile, for a moment.
     const launch = () =>
@@ -152,7 +154,8 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
 
   async waitHealthy(options: HealthOptions = {}): Promise<void> {
     await waitUntilHealthy(this, options)
-    await this.findMaster(options)
+    const { timeoutMs, signal } = options
+    await this.findMaster({ ...(timeoutMs !== undefined && { timeoutMs }), ...(signal && { signal }) })
   }
 
   protected dispose(): Promise<void> {

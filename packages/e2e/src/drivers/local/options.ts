@@ -1,5 +1,6 @@
 import { majorityOf } from '../../cluster/master.js'
 import { HarnessError } from '../../errors.js'
+import { checkChoice, type OptionNames, warnOfUnknownOptions } from '../../option-checks.js'
 import { findCliBeside, findRedisServer, isRedis6 } from './binary.js'
 import type { Resolver } from './network/resolver.js'
 import { shippedScripts } from './server-scripts.js'
@@ -95,6 +96,25 @@ export interface LocalSettings {
   readonly startTimeoutMs: number
 }
 
+const OPTION_NAMES: OptionNames<LocalOptions> = {
+  replicas: true,
+  sentinels: true,
+  downAfterMs: true,
+  quorum: true,
+  masterName: true,
+  failoverTimeoutMs: true,
+  password: true,
+  sentinelPassword: true,
+  tls: true,
+  config: true,
+  sentinelConfig: true,
+  network: true,
+  hooks: true,
+  redisServer: true,
+  fastStart: true,
+  startTimeoutMs: true,
+}
+
 const whole = (name: keyof LocalOptions, value: number, minimum: number): number => {
   if (Number.isInteger(value) && value >= minimum) return value
   throw new HarnessError('OPTIONS_INVALID', `Expected ${name} to be an integer of at least ${minimum}, got ${value}.`)
@@ -113,6 +133,8 @@ const resolveHooks = (hooks: boolean, redisServer: string): HookSettings | undef
 
 /** Fills in the defaults and refuses what cannot work. */
 export const resolveLocalOptions = (options: LocalOptions, env: NodeJS.ProcessEnv): LocalSettings => {
+  warnOfUnknownOptions('startLocal()', options, OPTION_NAMES)
+  checkChoice('tls', options.tls, Object.keys(TLS))
   const sentinels = whole('sentinels', options.sentinels ?? 3, 1)
   const masterName = options.masterName ?? 'mymaster'
   if (!/^[A-Za-z0-9._-]+$/.test(masterName)) {

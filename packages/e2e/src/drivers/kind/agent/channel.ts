@@ -1,10 +1,10 @@
 import { PassThrough } from 'node:stream'
-import { Exec } from '@kubernetes/client-node'
 import { HarnessError } from '../../../errors.js'
 import { readLines, writeLine } from '../../../pod/lines.js'
 import type { Message, OperationName, Operations, PublishedEvent } from '../../../pod/protocol.js'
 import type { KubernetesApi } from '../api.js'
 import type { ExecTarget } from '../exec.js'
+import { kubernetesClient } from '../peers.js'
 
 /** Where the agent is in its image. */
 const RELAY: readonly string[] = ['node', 'dist/pod/relay.js']
@@ -43,6 +43,7 @@ export class Channel {
     const channel = new Channel(pod, listener)
     const stdout = new PassThrough()
     readLines(stdout, (message) => channel.#take(message as Message))
+    const { Exec } = kubernetesClient()
     const socket = await new Exec(kubeConfig).exec(
       namespace,
       pod,

@@ -1,4 +1,4 @@
-import type { IsolateOptions } from '../../../cluster/network.js'
+import { checkIsolateOptions, type IsolateOptions } from '../../../cluster/network.js'
 import { HarnessError } from '../../../errors.js'
 import { type Ground, note, type Pod } from '../ground.js'
 import { onNode, processOfPod } from '../kubernetes-node.js'
@@ -53,6 +53,7 @@ const addressesOf = (pods: readonly Pod[]): readonly string[] =>
  * their node. A pod that replaces one that was cut off is not.
  */
 export const isolate = async (ground: Ground, who: Pods, options: PodIsolation = {}): Promise<void> => {
+  checkIsolateOptions(options)
   const { from, direction = 'both', how = 'drop' } = options
   const inside = list(who)
   const outside = from === undefined ? undefined : list(from)

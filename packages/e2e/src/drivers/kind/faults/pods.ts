@@ -1,4 +1,5 @@
 import { HarnessError } from '../../../errors.js'
+import { warnOfUnknownOptions } from '../../../option-checks.js'
 import { until } from '../../../until.js'
 import { found, isAnswer, NOT_FOUND } from '../api.js'
 import { type Ground, note } from '../ground.js'
@@ -33,8 +34,10 @@ const uidOf = (ground: Ground, name: string): string => {
 export const deletePods = async (
   ground: Ground,
   names: readonly string[],
-  { graceSeconds, volumes = false, wait = true }: DeleteOptions = {},
+  options: DeleteOptions = {},
 ): Promise<void> => {
+  warnOfUnknownOptions('deletePods()', options, { graceSeconds: true, volumes: true, wait: true })
+  const { graceSeconds, volumes = false, wait = true } = options
   const { name: namespace, api } = ground.namespace
   const uids = names.map((name) => uidOf(ground, name))
   const claims = volumes ? names.flatMap((name) => claimsOf(ground, name)) : []

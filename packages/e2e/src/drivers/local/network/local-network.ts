@@ -1,6 +1,13 @@
 import type { EventLog, FaultEvent } from '../../../cluster/events.js'
-import type { ClientPlace, Endpoint, Endpoints, IsolateOptions } from '../../../cluster/network.js'
+import {
+  type ClientPlace,
+  checkIsolateOptions,
+  type Endpoint,
+  type Endpoints,
+  type IsolateOptions,
+} from '../../../cluster/network.js'
 import { HarnessError } from '../../../errors.js'
+import { clientEnvironment } from '../../client-environment.js'
 import type { Address } from '../config.js'
 import type { ServerProcess } from '../process.js'
 import { ELSEWHERE, type Network } from './network.js'
@@ -36,7 +43,9 @@ export class LocalNetwork {
     return opening
   }
 
-  isolate(who: Endpoints, { from, direction = 'both', how = 'drop' }: IsolateOptions = {}): () => void {
+  isolate(who: Endpoints, options: IsolateOptions = {}): () => void {
+    checkIsolateOptions(options)
+    const { from, direction = 'both', how = 'drop' } = options
     const group = this.#names(who)
     const others = from === undefined ? 'everybody-else' : this.#names(from)
     const separated = others === 'everybody-else' ? 'all other endpoints' : say(others)
@@ -92,7 +101,7 @@ export class LocalNetwork {
   }
 
   async #openPlace(name: string): Promise<LocalPlace> {
-    const { network, sentinels, envAt } = this.#parts
+    const { network, nodes, sentinels, envAt } = this.#parts
     const taken = name === ELSEWHERE || this.#servers.some((server) => server.name === name)
     if (taken || !/^[\w.-]+$/.test(name)) {
       const why = taken ? 'the name is already in use' : 'only letters, digits, "_", "." and "-" are allowed'
@@ -103,7 +112,8 @@ export class LocalNetwork {
       const running = sentinels.filter((sentinel) => sentinel.state === 'running')
       return running[turn++ % running.length]?.name
     })
-    const place = new LocalPlace(name, source, envAt(service))
+    const readEnv = () => clientEnvironment(envAt(service), nodes[0] as ServerProcess, process.env)
+    const place = new LocalPlace(name, source, readEnv)
     this.#places.add(place)
     return place
   }

@@ -5,15 +5,21 @@ import type { ClientPlace } from '../../../cluster/network.js'
 export class LocalPlace implements ClientPlace {
   readonly kind = 'client'
   readonly name: string
-  readonly env: Readonly<Record<string, string>>
-  readonly childEnv: Readonly<Record<string, string>>
+  readonly #readEnv: () => Readonly<Record<string, string>>
   readonly #source: string
 
-  constructor(name: string, source: string, env: Readonly<Record<string, string>>) {
+  constructor(name: string, source: string, readEnv: () => Readonly<Record<string, string>>) {
     this.name = name
-    this.env = env
-    this.childEnv = Object.freeze({ ...env, ...childEnvironment(source) })
+    this.#readEnv = readEnv
     this.#source = source
+  }
+
+  get env(): Readonly<Record<string, string>> {
+    return this.#readEnv()
+  }
+
+  get childEnv(): Readonly<Record<string, string>> {
+    return Object.freeze({ ...this.env, ...childEnvironment(this.#source) })
   }
 
   run<T>(action: () => T): T {
