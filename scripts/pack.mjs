@@ -11,7 +11,16 @@ if (process.argv.length > 2) {
 }
 
 setUp(toolchain, workspace, build, (env) => {
-  const line = installLine(packAll(join(root, 'tarballs'), env))
-  console.log(`Install the tarballs in your project with this line, or with \`pnpm add\` or \`yarn add\`:\n\n${line}`)
+  const [client, harness, manifests] = packAll(join(root, 'tarballs'), env).map(installLine)
+  console.log(`To install or upgrade, run the lines that you need in your project, and commit vendor/.
+
+# The client
+${client}
+
+# The test harness
+${harness}
+
+# Only for Kubernetes: the installer, which the harness needs on kind
+${manifests}`)
   return env
 })

@@ -18,6 +18,7 @@ export const SECTIONS = [
     pages: [
       guide('start', 'Getting started'),
       guide('configurations', 'Recommended configurations'),
+      guide('testing', 'Development and testing'),
       guide('failover', 'How failover works'),
       guide('write-lease', 'The write lease'),
       guide('guarantees', 'Guarantees and data loss'),
@@ -85,6 +86,7 @@ export const SECTIONS = [
     title: 'Test harness',
     pages: [
       { file: 'packages/e2e/README.md', route: 'harness/index', title: 'Testing failovers' },
+      { file: 'packages/e2e/examples/job-queue/README.md', route: 'harness/example', title: 'Example service' },
       harness('clients', 'Testing any client'),
       harness('in-a-workflow', 'GitHub Actions'),
       harness('cluster', 'Test clusters'),

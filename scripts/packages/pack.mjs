@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import { runQuietly } from '../setup/shell.mjs'
 import { manualOf, writeFiles } from './manual.mjs'
 import { published } from './published.mjs'
@@ -42,5 +42,9 @@ export function packAll(folder, env) {
 
 const quoted = (word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)
 
-/** The shell command that installs these tarballs. */
-export const installLine = (tarballs) => `npm install ${tarballs.map(quoted).join(' ')}`
+/** The shell command that installs a tarball from a copy in the project, so that the lockfile works in every checkout. */
+export function installLine(tarball) {
+  const name = /^switchmaster-([^-]+)/.exec(basename(tarball))[1]
+  const copy = `vendor/switchmaster-${name}.tgz`
+  return `mkdir -p vendor && cp ${quoted(tarball)} ${copy} && npm install ${name === 'client' ? '' : '--save-dev '}./${copy}`
+}

@@ -24,7 +24,7 @@ it('every test file belongs to exactly one project', async () => {
       const leftOut = new Set(find(exclude))
       return find(include).filter((file) => !leftOut.has(file))
     })
-  const onDisk = find(['{packages/*,scripts}/test/**/*.test.{ts,mjs}', 'packages/e2e/examples/**/*.test.mjs'])
+  const onDisk = find(['{packages/*,scripts}/test/**/*.test.{ts,mjs}'])
     // `npm run test:servers` has its own configuration, and the fixtures are run by other tests.
     .filter((file) => !/\/(test\/servers\/versions|fixtures)\//.test(file))
   expect(inProjects.sort()).toEqual(onDisk.sort())

@@ -24,7 +24,7 @@ export const slow = [
 /** This tests the simulation, with a copy of the client for each defect. It runs only with ROUNDS=all. */
 export const slowAtNight = ['packages/client/test/unit/simulation/defects/shells/*.test.ts']
 
-export const local = ['packages/*/test/{local,servers}/**/*.test.ts', 'packages/e2e/examples/**/*.test.mjs']
+export const local = ['packages/*/test/{local,servers}/**/*.test.ts']
 
 /** `npm run test:servers` runs these once on each server version. They belong to no other project. */
 export const versions = ['packages/*/test/servers/versions/*.test.ts']
@@ -72,7 +72,7 @@ export const localAtNight = [
   `${HARNESS}/explore/planted/**`,
   'packages/*/test/{local,servers}/**/night/**',
   `${CLIENT}/cli/{doctor-*,failing,on-call,operator,pages}.test.ts`,
-  `${HARNESS}/{npm,readme,start-page}.test.ts`,
+  `${HARNESS}/{npm,start-page}.test.ts`,
   // These test the harness and the demo. The other tests use the same drivers and checkers.
   `${HARNESS}/{driver,planted-fault,run/run,explore/explore,network/split-brain}.test.ts`,
   'packages/lab/test/local/demo.test.ts',

@@ -1,15 +1,9 @@
 import { startLocal } from '@switchmaster/e2e'
-import { JobQueue } from './job-queue.mjs'
+import { checkJobsSurvive, faults } from './failover.mjs'
 
-test('a job that is taken as the master dies is done', async () => {
-  const redis = await startLocal()
-  const queue = new JobQueue({ sentinels: redis.sentinels.map(({ host, port }) => ({ host, port })) })
-  try {
-    await redis.kill(redis.master)
-    await queue.add('tea')
-    expect(await new Promise((done) => queue.work(done))).toBe('tea')
-  } finally {
-    await queue.close()
-    await redis.close()
-  }
-}, 20_000)
+for (const [name, fault] of Object.entries(faults)) {
+  test(`every job is done once through ${name}`, async () => {
+    const cluster = await startLocal()
+    await checkJobsSurvive(cluster, fault).finally(() => cluster.close())
+  }, 90_000)
+}

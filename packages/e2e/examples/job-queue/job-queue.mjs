@@ -1,48 +1,42 @@
-import { Redis } from '@switchmaster/client'
+import { setTimeout as sleep } from 'node:timers/promises'
 
-/** Jobs that are done at least once: each stands in a second list while somebody works on it. */
+const POLL_MS = 50
+const RETRY_MS = 1000
+
+/** A queue whose jobs run at least once. With a durable client, a failover neither loses nor repeats a job. */
 export class JobQueue {
   #redis
-  #working = Promise.resolve()
-  #isOpen = true
 
-  constructor(options) {
-    this.#redis = new Redis(options)
-    this.#redis.on('error', () => {})
+  constructor(redis) {
+    this.#redis = redis
   }
 
-  /** Resolves once the job is sure to be done. May be called again for the same job where it was not told so. */
   async add(job) {
-    await this.#redis.lpush('jobs', job)
+    await this.#redis.lpush('jobs:waiting', job)
   }
 
-  /** Does the jobs, one after the other, those first that somebody left half-done. */
-  work(perform) {
-    const loop = async () => {
-      while (this.#isOpen) {
-        try {
-          const job = await this.#redis.lmove('jobs', 'doing', 'RIGHT', 'LEFT')
-          if (job === null) await new Promise((resolve) => setTimeout(resolve, 20))
-          else {
-            await perform(job)
-            await this.#redis.lrem('doing', 1, job)
-          }
-        } catch {
-          // What became of the last command is not known: whatever is still in the second list is done again.
-          await this.#putBack()
+  done() {
+    return this.#redis.lrange('jobs:done', 0, -1)
+  }
+
+  /** Runs jobs until the signal aborts. Each worker needs its own name, and must keep it when it restarts. */
+  async work(name, perform, signal) {
+    const redis = this.#redis
+    const active = `jobs:active:${name}`
+    while (!signal.aborted) {
+      try {
+        // A job stays in the worker's list until it is done, so the worker resumes it after an error or a restart.
+        const job = (await redis.lindex(active, 0)) ?? (await redis.lmove('jobs:waiting', active, 'RIGHT', 'LEFT'))
+        if (job === null) {
+          await sleep(POLL_MS)
+          continue
         }
+        await perform(job)
+        await redis.lmove(active, 'jobs:done', 'LEFT', 'RIGHT')
+      } catch (error) {
+        console.error(`worker: ${error.message}`)
+        await sleep(RETRY_MS)
       }
     }
-    this.#working = loop()
-  }
-
-  async close() {
-    this.#isOpen = false
-    await this.#working
-    await this.#redis.close()
-  }
-
-  async #putBack() {
-    while (this.#isOpen && (await this.#redis.lmove('doing', 'jobs', 'LEFT', 'RIGHT').catch(() => 'again'))) {}
   }
 }

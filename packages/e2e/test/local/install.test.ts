@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { deadLinks } from '../../../../scripts/test/dead-links.mjs'
 import { isPromotion, startLocal } from '../../src/index.js'
 import { going } from './going.js'
-import { CLONE, pack, ROOT } from './installed.js'
+import { CLONE, installLinesOf, pack, ROOT } from './installed.js'
 import { blockWith } from './typed.js'
 
 const TARBALL_WAYS = ['npm', 'pnpm', 'yarn']
@@ -74,13 +74,15 @@ const lineWith = (page: string, part: string): string =>
 beforeAll(async () => {
   base = await mkdtemp(join(tmpdir(), 'install-'))
   await once(registry.listen(0, '127.0.0.1'), 'listening')
-  const printed = pack()
+  // One install for all three printed lines saves time. The night tests run the lines as they are.
+  const copies = pack().map((line) => line.replace(/ && npm install.*/, ''))
+  const printed = [...copies, 'npm install ./vendor/*.tgz'].join(' && ')
   // Yarn has a default registry of its own, and its cache would serve an earlier tarball of the same version.
   const yarnOptions = `--registry ${await sh('npm config get registry', base)} --cache-folder ${join(base, 'cache')}`
   const lines = {
     git: lineWith('packages/client/README.md', '@git+').replace(CLONE, await snapshot()),
-    // The README installs only the client, and the printed line adds the other packages.
-    npm: ['set -e', lineWith('README.md', '/tarballs/').replace(CLONE, ROOT), printed].join('\n'),
+    // The README installs only the client, and the printed lines add the other packages.
+    npm: ['set -e', installLinesOf('README.md').replace(CLONE, ROOT), printed].join('\n'),
     pnpm: printed.replace('npm install', 'pnpm add'),
     yarn: printed.replace('npm install', `${join(ROOT, 'scripts/node_modules/.bin/yarn')} add ${yarnOptions}`),
   }

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, symlink } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { typed } from './typed.js'
+import { blockWith, typed } from './typed.js'
 
 const MODULES = fileURLToPath(new URL('../../node_modules/', import.meta.url))
 
@@ -24,11 +24,11 @@ export const installed = async (): Promise<string> => {
   return folder
 }
 
-/** Runs `npm run pack`, and returns the install line that it prints. */
-export const pack = (): string => {
+/** Runs `npm run pack`, and returns the install lines that it prints. */
+export const pack = (): string[] => {
   const { status, stdout, stderr } = typed('npm run --silent pack', { cwd: ROOT, env: process.env })
   if (status !== 0) throw new Error(stderr)
-  return stdout.trim().split('\n').at(-1) ?? ''
+  return stdout.split('\n').filter((line) => line.includes('npm install'))
 }
 
 /** Runs the install lines of a page, with this checkout as the reader's clone. Tarballs must have been packed. */
@@ -37,3 +37,6 @@ export const install = (code: string, cwd: string): void => {
   const { status, stderr } = typed(`set -e\n${code.replaceAll(CLONE, ROOT)}`, { cwd, env })
   if (status !== 0) throw new Error(stderr)
 }
+
+/** The first install block of a page, without the line that runs in the clone. */
+export const installLinesOf = (page: string): string => blockWith(page, 'npm install').replace(/^npm run pack.*\n/m, '')

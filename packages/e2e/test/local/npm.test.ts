@@ -11,9 +11,11 @@ const pages = globSync('{.,docs,packages/*,packages/*/docs}/*.md', { cwd: ROOT }
 /** The lines with which the pages install our packages. */
 const lines = new Set(
   pages
-    .flatMap((page) => readFileSync(join(ROOT, page), 'utf8').match(/\bnpm install [^`\n#]*/g) ?? [])
+    .flatMap(
+      (page) => readFileSync(join(ROOT, page), 'utf8').match(/(^.*\bcp .*\n)*(\bnpm install [^`\n]*\n?)+/gm) ?? [],
+    )
     .filter((line) => line.includes(CLONE))
-    .map((line) => line.trim()),
+    .map((line) => line.replaceAll(/ +#.*/g, '').trim()),
 )
 
 const COMMANDS = {
@@ -30,7 +32,7 @@ it.each([...lines])('%s works, and the commands that it installs run', async (li
     install(`npm init --yes\n${line}`, cwd)
     const folder = line.includes('--global') ? 'global/bin' : 'node_modules/.bin'
     const commands = Object.entries(COMMANDS)
-      .filter(([name]) => line.includes(name) || line.includes('/*.tgz'))
+      .filter(([name]) => line.includes(`-${name}-`) || line.includes(`@switchmaster/${name}`))
       .flatMap(([, names]) => names)
     expect(commands).not.toEqual([])
     for (const command of commands)

@@ -1,6 +1,7 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { parseEnv } from 'node:util'
 import { expect, it } from 'vitest'
 import { going } from './going.js'
 import { install, installed, pack } from './installed.js'
@@ -30,7 +31,10 @@ it('who follows the page to start with sees a service survive its master', async
   const cluster = going(['cluster.mjs'], { cwd })
   try {
     await cluster.prints('Press Enter')
-    const service = going(['--env-file=.env', 'service.mjs'], { cwd, env: { PORT: '0' } })
+    const env = parseEnv(
+      typed(blockWith('docs/start.md', 'node service.mjs').replace('node service.mjs', ''), { cwd, env: {} }).stdout,
+    )
+    const service = going(['service.mjs'], { cwd, env: { ...env, PORT: '0' } })
     await service.prints('http://localhost:')
     await service.prints('\n')
     const [, port = ''] = /http\S+:(\d+)/.exec(service.printed()) ?? []
