@@ -291,10 +291,14 @@ delay_next_request() { echo $(($(date +%s) + $1)) >"$RUN_DIR/ask-again-at"; }
 
 # start_server CONF-FILE [OPTION...]: sets server_pid, and passes SIGTERM and SIGINT on to the server.
 start_server() {
+  local conf="$1"
+  shift
+  # INFO shows the path as it is spelled here, and doctor recognizes a supervised server by the prefix.
+  case $conf in /*) conf=/./.$conf ;; *) conf=/./.$PWD/$conf ;; esac
   server_pid='' server_stopping=''
   trap 'server_stopping=yes; kill $server_pid 2>/dev/null' TERM INT
   # shellcheck disable=SC2086 # one word or none
-  $ENTRYPOINT "$SERVER" "$@" &
+  $ENTRYPOINT "$SERVER" "$conf" "$@" &
   server_pid=$!
   [ -z "$server_stopping" ] || kill "$server_pid"
 }
