@@ -1,8 +1,10 @@
 import { configError, SwitchmasterError } from '../base/errors.js'
 import { hostVariableOf } from '../options/environment.js'
+import type { Values } from '../options/layers.js'
 import { resolve } from '../options/resolve.js'
 import type { Provenance, Resolved, ResolvedSentinel } from '../options/resolved.js'
 import type { Environment } from '../options/types.js'
+import { readVariables } from '../options/variables.js'
 import type { Flags } from './flags.js'
 import { printable } from './printable.js'
 import type { Surroundings } from './surroundings.js'
@@ -53,11 +55,15 @@ const inFlags = (error: unknown, flags: Flags): unknown => {
 }
 
 /** What a client would use, with the command line on top. */
-export const settle = (flags: Flags, { env, readFile }: Pick<Surroundings, 'env' | 'readFile'>): Resolved => {
+export const settle = (
+  flags: Flags,
+  { env, readFile }: Pick<Surroundings, 'env' | 'readFile'>,
+  options: Values = {},
+): Resolved => {
   const { name, service } = flags
   let resolved: Resolved
   try {
-    resolved = resolve([{ name, service }], place(flags, env), readFile)
+    resolved = resolve([{ ...options, name, service }], place(flags, env), readFile)
   } catch (error) {
     throw inFlags(error, flags)
   }
@@ -65,12 +71,30 @@ export const settle = (flags: Flags, { env, readFile }: Pick<Surroundings, 'env'
   return { ...resolved, provenance: relabel(resolved.provenance, labelsOf(flags)), warnings }
 }
 
+const warn = ({ stderr }: Surroundings, warning: string): void =>
+  stderr(`switchmaster: warning: ${printable(warning)}\n`)
+
+const ABOUT_WRITES = /^SWITCHMASTER_(DURABLE|RESEND|MARKER|KEY_PREFIX|DB$)/i
+
+/** The options from the `SWITCHMASTER_*` variables that decide how and where the application writes. */
+export const writeOptionsOf = (surroundings: Surroundings): Values => {
+  const { env } = surroundings
+  const { options } = readVariables(Object.fromEntries(Object.entries(env).filter(([name]) => ABOUT_WRITES.test(name))))
+  try {
+    for (const warning of readVariables(env).warnings) warn(surroundings, warning)
+  } catch (error) {
+    // It may be a misspelling, but also a variable of the server scripts, which must not prevent a diagnosis.
+    warn(surroundings, (error as Error).message)
+  }
+  return options
+}
+
 /** The same settings, for a command that is about sentinels. An ignored setting can mean that it acts on another cluster. */
-export const sentinelsOf = (flags: Flags, surroundings: Surroundings): ResolvedSentinel => {
-  const resolved = settle(flags, surroundings)
+export const sentinelsOf = (flags: Flags, surroundings: Surroundings, options?: Values): ResolvedSentinel => {
+  const resolved = settle(flags, surroundings, options)
   // A flag is there to replace a variable.
   const warnings = (resolved.warnings ?? []).filter((warning) => !warning.startsWith('--name overrides'))
-  for (const warning of warnings) surroundings.stderr(`switchmaster: warning: ${printable(warning)}\n`)
+  for (const warning of warnings) warn(surroundings, warning)
   if (resolved.kind === 'sentinel') return resolved
   const [address] = resolved.provenance
   throw new SwitchmasterError(

@@ -1,4 +1,5 @@
 import type { Address } from '../../base/address.js'
+import { reasonOf } from '../../base/excerpt.js'
 import { asRecord, asRecords, questions } from '../../sentinels/answer.js'
 import type { Commands } from '../../server/exchange.js'
 import { type Fields, numberIn, parseInfo } from '../../server/info.js'
@@ -32,6 +33,8 @@ export const askNode = async ({ host, port }: Address, entry: Entry): Promise<No
   const answer = await visit({ host, port }, entry, [['ROLE'], ['INFO']])
   if (answer.type === 'unreached') return { host, port, seen: answer }
   const [role, text] = answer.replies
+  if (text instanceof Error && text.message.startsWith('BUSY '))
+    return { host, port, seen: { type: 'unreached', layer: 'answer', reason: reasonOf(text).replace(/\.$/, '') } }
   const info = parseInfo(text)
   const { roundTripMs } = answer
   return { host, port, seen: { type: 'answered', role: roleOf(role, info), info, roundTripMs, examined: undefined } }

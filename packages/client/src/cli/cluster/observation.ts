@@ -1,6 +1,7 @@
 import { type Address, sameAddress } from '../../base/address.js'
+import type { ResolvedOnce } from '../../options/once.js'
 import { type Fields, numberIn } from '../../server/info.js'
-import type { Unreached } from './visit.js'
+import { hasSpoken, type Unreached } from './visit.js'
 
 /** All that was seen of one master name at one moment: plain data, from which everything else is concluded. */
 export interface Observation {
@@ -9,6 +10,8 @@ export interface Observation {
   readonly sentinels: readonly SentinelSeen[]
   /** The data nodes that a sentinel names, each once. */
   readonly nodes: readonly NodeSeen[]
+  /** The application's settings for `durable` and `resend: 'once'`, if it has either. Only `doctor` adds them. */
+  readonly once?: ResolvedOnce | undefined
 }
 
 export interface SentinelSeen extends Address {
@@ -80,6 +83,11 @@ export interface Examined {
   /** The other nodes that would reject this one as a replica; `undefined` if its credentials could not be read. */
   readonly rejectedBy?: ReadonlyArray<Address & { readonly reason: string }> | undefined
   readonly probe?: Probe | undefined
+  readonly marker?: MarkerAccess | undefined
+  /** The node would not say what the sentinels' user may do. */
+  readonly hidesPermissions?: boolean
+  /** Every CONFIG REWRITE since its start has failed. Redis 6.2 does not count them. */
+  readonly cannotRewrite?: boolean
   /** Its ACL users by name; `undefined` if this user may not list them. */
   readonly users?: ReadonlyMap<string, User> | undefined
   /** The commands of a failover that the node does not know by their usual names. */
@@ -95,6 +103,14 @@ export interface Probe {
     | { readonly type: 'refused'; readonly reason: string }
   /** The database of the settings, if the node refuses to select it. */
   readonly database?: { readonly index: number; readonly reason: string }
+}
+
+/** The commands that this user may not call on a marker key with this prefix. */
+export interface MarkerAccess {
+  readonly prefix: string
+  readonly isKeyDenied: boolean
+  readonly denied: readonly string[]
+  readonly deniedForReplies: readonly string[]
 }
 
 /** An ACL user of one data node. No finding may quote its `passwords`. */
@@ -124,6 +140,13 @@ export const watching = ({ sentinels }: Observation): ReadonlyArray<Address & { 
 export const hasFailoverHook = ({ record }: Watched): boolean =>
   record['notification-script']?.split('/').at(-1) === 'failover-hook.sh'
 
+/**
+ * The scripts' `start_server` spells the path with the first prefix, because a setting would outlast them in the file.
+ * Pods of earlier releases have the second.
+ */
+export const isSupervised = ({ info }: NodeWord): boolean =>
+  ['/././', '/run/switchmaster/'].some((prefix) => info.config_file?.startsWith(prefix))
+
 /** The data nodes that answer. */
 export const answering = ({ nodes }: Observation): ReadonlyArray<Address & { readonly word: NodeWord }> =>
   nodes.flatMap(({ host, port, seen }) => (seen.type === 'answered' ? [{ host, port, word: seen }] : []))
@@ -144,6 +167,12 @@ export const recordsOf = (observation: Observation, address: Address): Fields[] 
 /** Whether a sentinel has lost it, too: then it is not the way from here that is at fault. */
 export const isHeldDown = (observation: Observation, address: Address): boolean =>
   recordsOf(observation, address).some(({ flags = '' }) => /s_down|o_down|disconnected/.test(flags))
+
+/** The servers that neither this machine nor the sentinels reach. */
+export const downServers = (observation: Observation): Address[] =>
+  [...observation.nodes, ...observation.sentinels].filter(
+    (server) => server.seen.type === 'unreached' && !hasSpoken(server.seen) && isHeldDown(observation, server),
+  )
 
 /** Whether a sentinel's record shows a server as down. A link that is being reopened does not count. */
 export const isDown = ({ flags = '' }: Fields): boolean => flags.includes('s_down')

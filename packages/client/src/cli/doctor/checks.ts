@@ -5,10 +5,11 @@ import { wrongAddressAnnounced } from './checks/announced.js'
 import { backlogSmall } from './checks/backlog.js'
 import { clocksApart, tilt } from './checks/clocks.js'
 import { downAfterLong, downAfterShort } from './checks/down-after.js'
+import { durableAtRisk, durableEvicted, durableLacksReplicas, durableNeedsAll, markerDenied } from './checks/durable.js'
 import { electionDenied, peerAuthFails } from './checks/election.js'
 import { chainedReplica, replicaUnlinked, secondMaster, strayReplica, wrongRole } from './checks/following.js'
 import { failoverTimeoutShort, replicaBufferSmall } from './checks/full-copy.js'
-import { masterDown, replicaGone, sentinelCannotReach, sentinelGone } from './checks/gone.js'
+import { masterDown, replicaGone, sentinelAuthFails, sentinelCannotReach, sentinelGone } from './checks/gone.js'
 import { hookMissing } from './checks/hook.js'
 import { oneIdTwice, oneNodeTwice } from './checks/identity.js'
 import { minReplicas } from './checks/isolation.js'
@@ -19,6 +20,7 @@ import { failureStopsWrites, noSpareSentinel, outcomeUnknown, singleHost } from 
 import { notificationsDiffer } from './checks/notifications.js'
 import { diskFails, noPersistence, rewriteFails } from './checks/persistence.js'
 import { noPromotableReplica, noReplica } from './checks/replicas.js'
+import { roleNotStored, snapshotsOnly, supervisorMissing } from './checks/restart.js'
 import { clientRights, sentinelRights, switchoverRights } from './checks/rights.js'
 import { commandsRenamed, limitsDiffer, persistenceDiffers, replicaWritable, usersDiffer } from './checks/successors.js'
 import { unreachable } from './checks/unreachable.js'
@@ -31,7 +33,10 @@ export const CHECKS: readonly Check[] = [
   masterDown,
   wrongRole,
   secondMaster,
+  sentinelAuthFails,
   writesRefused,
+  durableLacksReplicas,
+  markerDenied,
   databaseRefused,
   userCannotWrite,
   failureStopsWrites,
@@ -72,7 +77,13 @@ export const CHECKS: readonly Check[] = [
   commandsRenamed,
   minReplicas,
   replicaWritable,
+  durableNeedsAll,
+  durableAtRisk,
+  durableEvicted,
   noPersistence,
+  snapshotsOnly,
+  supervisorMissing,
+  roleNotStored,
   persistenceDiffers,
   diskFails,
   rewriteFails,

@@ -2,7 +2,9 @@ import type { Observation } from '../cluster/observation.js'
 import { apply, type Finding } from './check.js'
 import { CHECKS, SUGGESTIONS } from './checks.js'
 import type { Invocation } from './invocation.js'
+import { causesFirst } from './order.js'
 import { type Prediction, predict } from './prediction/predict.js'
+import { predictRestarts } from './prediction/restart.js'
 import { type Unchecked, uncheckedIn } from './unchecked.js'
 
 /** All that `doctor` reports. */
@@ -12,6 +14,7 @@ export interface Diagnosis {
   /** They are apart from the findings, because a script may expect a healthy cluster to have no finding. */
   readonly suggestions: readonly Finding[]
   readonly predictions: readonly Prediction[]
+  readonly restarts: readonly Prediction[]
   readonly unchecked: readonly Unchecked[]
 }
 
@@ -28,7 +31,7 @@ export const diagnose = (
       apply(check, observation, invocation),
     )
   const specific = findingsOf(false)
-  const findings = specific.some(isCritical) ? specific : [...findingsOf(true), ...specific]
+  const findings = causesFirst(specific.some(isCritical) ? specific : [...findingsOf(true), ...specific])
   const suggested = findings.some(isCritical) ? [] : SUGGESTIONS.filter(({ code }) => !accepted.includes(code))
   const predictions = predict(observation)
   return {
@@ -36,6 +39,7 @@ export const diagnose = (
     findings: findings.map((finding) => (accepted.includes(finding.code) ? { ...finding, accepted: true } : finding)),
     suggestions: suggested.flatMap((check) => apply(check, observation, invocation)),
     predictions,
+    restarts: predictRestarts(observation),
     unchecked: uncheckedIn(observation, predictions),
   }
 }

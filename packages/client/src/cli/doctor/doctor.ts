@@ -1,7 +1,8 @@
 import { translator } from '../../sentinels/nat.js'
 import { entries, gather } from '../cluster/gather.js'
+import { keyspaceOf } from '../cluster/probe.js'
 import { type Flags, Misuse, unknown } from '../flags.js'
-import { sentinelsOf } from '../settings.js'
+import { sentinelsOf, writeOptionsOf } from '../settings.js'
 import { limitFor } from '../status/status.js'
 import type { ExitCode, Surroundings } from '../surroundings.js'
 import { CHECKS, SUGGESTIONS } from './checks.js'
@@ -29,15 +30,18 @@ const checkAccepted = (code: string): void => {
 /** `switchmaster doctor` */
 export const doctor = async (flags: Flags, surroundings: Surroundings): Promise<ExitCode> => {
   for (const code of flags.accept) checkAccepted(code)
-  const resolved = sentinelsOf(flags, surroundings)
+  const resolved = sentinelsOf(flags, surroundings, writeOptionsOf(surroundings))
   const secrets = resolved.readSecrets()
   const limitMs = limitFor(flags)
   const translate = translator(resolved.ioredis.natMap)
-  const keyspace = { db: Number(resolved.ioredis.db ?? 0), keyPrefix: String(resolved.ioredis.keyPrefix ?? '') }
-  const observation = await examinePeers(
-    await gather({ resolved, limitMs, ask: (node, entry) => examineNode(node, entry, keyspace), tries: OF_SENTINELS }),
-    entries(secrets, { translate, limitMs }),
-  )
+  const { once } = resolved
+  const gathered = await gather({
+    resolved,
+    limitMs,
+    ask: (node, entry) => examineNode(node, entry, keyspaceOf(resolved), once),
+    tries: OF_SENTINELS,
+  })
+  const observation = await examinePeers({ ...gathered, once }, entries(secrets, { translate, limitMs }))
   const invocation = invocationOf(
     { flags, secrets, provenance: resolved.provenance, observation, translate },
     surroundings,

@@ -2,16 +2,17 @@ import type { Address } from '../../base/address.js'
 import { systemClock as clock } from '../../base/clock.js'
 import { reasonOf } from '../../base/excerpt.js'
 import { sleep } from '../../base/sleep.js'
+import type { ResolvedOnce } from '../../options/once.js'
 import { asRecord, asRecords } from '../../sentinels/answer.js'
 import { type Fields, numberIn, parseInfo } from '../../server/info.js'
 import { authCommand } from '../../server/side-connection.js'
 import { replicationLogin } from '../../switchover/preflight.js'
 import { askNode, clockAhead, isForbidden, refusedOf } from '../cluster/ask.js'
 import { answering, type Examined, type NodeSeen, type Observation, type SentinelSeen } from '../cluster/observation.js'
+import { type Keyspace, NO_ACCESS, probe, probeMarker } from '../cluster/probe.js'
 import { type Entry, visit } from '../cluster/visit.js'
 import { LIMITS } from './checks/successors.js'
 import { CLIENT, deniedTo, ELECTION, SENTINEL, SWITCHOVER, sentinelUsersIn } from './permissions.js'
-import { type Keyspace, NO_ACCESS, probe } from './probe.js'
 import { lacksDataAccess, parseUsers } from './users.js'
 
 /** The settings that the checks need. No finding may quote `masterauth`. */
@@ -19,6 +20,8 @@ const SETTINGS = [
   'bind',
   'save',
   'appendonly',
+  'appendfsync',
+  'replica-priority',
   'client-output-buffer-limit',
   'repl-backlog-size',
   'min-replicas-to-write',
@@ -39,8 +42,16 @@ const BETWEEN_MS = 500
 
 const offsetIn = (info: Fields): number => numberIn(info, 'master_repl_offset') ?? 0
 
+const hasOnlyFailedRewrites = (commandStats: unknown): boolean =>
+  /^cmdstat_config\|rewrite:calls=([1-9]\d*),.*failed_calls=\1\b/m.test(String(commandStats))
+
 /** Asks a data node for all that a check wants to know. Takes half a second more than {@link askNode}. */
-export const examineNode = async (address: Address, entry: Entry, keyspace: Keyspace): Promise<NodeSeen> => {
+export const examineNode = async (
+  address: Address,
+  entry: Entry,
+  keyspace: Keyspace,
+  once?: ResolvedOnce,
+): Promise<NodeSeen> => {
   const node = await askNode(address, entry)
   if (node.seen.type === 'unreached') return node
   const { info, roundTripMs } = node.seen
@@ -61,10 +72,20 @@ export const examineNode = async (address: Address, entry: Entry, keyspace: Keys
 
   const users = parseUsers(userList)
   // A probe that is certain to be denied would only fill the ACL LOG.
-  const probing = lacksDataAccess(users?.get(String(user))) ? NO_ACCESS : probe(address, entry, keyspace)
+  const probing = lacksDataAccess(users?.get(String(user)))
+    ? Promise.resolve(NO_ACCESS)
+    : probe(address, entry, keyspace)
+  const probingMarker = probing.then((access) =>
+    once && access && (access.mayRead || access.write.type !== 'denied')
+      ? probeMarker(address, entry, keyspace.keyPrefix + once.marker.prefix, once.durable !== undefined)
+      : undefined,
+  )
   await sleep(clock, Math.max(0, BETWEEN_MS - (clock.now() - seenAt)))
-  const [second, switchover, sentinel] = await Promise.all([
-    visit(address, entry, [['INFO', 'replication']]),
+  const [second, switchover = [], sentinel] = await Promise.all([
+    visit(address, entry, [
+      ['INFO', 'replication'],
+      ['INFO', 'commandstats'],
+    ]),
     values.some(isForbidden) ? ['CONFIG GET'] : deniedTo(String(user), SWITCHOVER, address, entry),
     sentinelUser === undefined ? [] : deniedTo(sentinelUser, SENTINEL, address, entry),
   ])
@@ -76,11 +97,18 @@ export const examineNode = async (address: Address, entry: Entry, keyspace: Keys
     sentinelUser,
     clockAheadMs,
     bytesPerSecond: isSeenTwice ? Math.max(0, Math.round((grown * 1000) / (clock.now() - seenAt))) : undefined,
-    forbidden: isSeenTwice ? { client, switchover, sentinel } : { client, switchover: [], sentinel: [] },
+    forbidden: isSeenTwice
+      ? { client, switchover, sentinel: sentinel ?? [] }
+      : { client, switchover: [], sentinel: [] },
+    hidesPermissions: !isSeenTwice || sentinel === undefined,
+    cannotRewrite: isSeenTwice && hasOnlyFailedRewrites(second.replies[1]),
     users,
     renamed: Array.isArray(commands) ? RENAMEABLE.filter((_, index) => commands[index] === null) : undefined,
   }
-  return { ...node, seen: { ...node.seen, examined: { ...examined, probe: await probing } } }
+  return {
+    ...node,
+    seen: { ...node.seen, examined: { ...examined, probe: await probing, marker: await probingMarker } },
+  }
 }
 
 const ask = async (address: Address, entry: Entry, ...command: string[]): Promise<unknown> => {
@@ -110,9 +138,10 @@ const examineSentinel = async (sentinel: SentinelSeen, entry: Entry): Promise<Se
   }
   if (!seen.watches?.sentinels.length) return sentinel
   const users = await peerUsersAt(sentinel, entry)
-  const peerUsers = await Promise.all(
+  const verdicts = await Promise.all(
     users.map(async (user) => ({ user, denied: await deniedTo(user, ELECTION, sentinel, entry) })),
   )
+  const peerUsers = verdicts.flatMap(({ user, denied }) => (denied ? [{ user, denied }] : []))
   return { ...sentinel, seen: { ...seen, peerUsers } }
 }
 
@@ -129,11 +158,11 @@ const rejectionBy = async (peer: Address, asReplica: Entry, entry: Entry): Promi
   if (refusal) return reasonOf(refusal)
   // A real PSYNC would start a full copy. The present links outlast the loss of this permission.
   const denied = await deniedTo(asReplica.username ?? 'default', [['PSYNC', '?', '-1']], peer, entry)
-  return denied.length > 0 ? 'NOPERM this user may not call PSYNC' : undefined
+  return denied?.length ? 'NOPERM this user may not call PSYNC' : undefined
 }
 
 /** Any node can become the master, so a node's replication credentials are tried on the others; on this many at most. */
-const MOST_PEERS = 8
+export const MOST_PEERS = 8
 
 const examineReplication = async (node: NodeSeen, observation: Observation, entry: Entry): Promise<NodeSeen> => {
   const { seen } = node

@@ -1,6 +1,6 @@
 import type { Address } from '../../base/address.js'
 import type { Commands } from '../../server/exchange.js'
-import { nameOf } from '../cluster/ask.js'
+import { isForbidden, nameOf } from '../cluster/ask.js'
 import { type Entry, visit } from '../cluster/visit.js'
 
 /** What a client asks a data node for. */
@@ -76,20 +76,25 @@ export const rulesAllow = (rules: string, command: readonly string[]): boolean =
 const lacksDryRun = (reply: unknown): boolean => reply instanceof Error && /unknown subcommand/i.test(reply.message)
 
 /**
- * The commands that a server's ACL denies to a user, without running them. The list is empty if the server does not
+ * The commands that a server's ACL denies to a user, without running them. The result is `undefined` if the server does not
  * tell, for example because our own user may not ask.
  */
-export const deniedTo = async (user: string, commands: Commands, address: Address, entry: Entry): Promise<string[]> => {
+export const deniedTo = async (
+  user: string,
+  commands: Commands,
+  address: Address,
+  entry: Entry,
+): Promise<string[] | undefined> => {
   const dryRuns = commands.map((command) => ['ACL', 'DRYRUN', user, ...command])
   const verdicts = await visit(address, entry, dryRuns)
-  if (verdicts.type === 'unreached') return []
+  if (verdicts.type === 'unreached' || verdicts.replies.some(isForbidden)) return undefined
   const { replies } = verdicts
   // The verdict is `OK` or a sentence. An error is about the question.
   if (!replies.some(lacksDryRun))
     return commands.filter((_, index) => typeof replies[index] === 'string' && replies[index] !== 'OK').map(nameOf)
   const described = await visit(address, entry, [['ACL', 'GETUSER', user]])
   const [fields] = described.type === 'answered' ? described.replies : []
-  if (!Array.isArray(fields)) return []
+  if (!Array.isArray(fields)) return undefined
   const rules = String(fields[fields.indexOf('commands') + 1])
   return commands.filter((command) => !rulesAllow(rules, command)).map(nameOf)
 }

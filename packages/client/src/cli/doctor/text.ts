@@ -2,12 +2,11 @@ import { formatAddress } from '../../base/address.js'
 import { printable } from '../printable.js'
 import { duration } from '../quantities.js'
 import { wrapped } from '../wrap.js'
-import type { Finding, Severity } from './check.js'
+import type { Finding } from './check.js'
 import { reasonsOf } from './checks/next-failure.js'
 import { type Diagnosis, problemsIn } from './diagnosis.js'
+import { LOSS } from './prediction/loss.js'
 import type { Prediction } from './prediction/predict.js'
-
-const ORDER: readonly Severity[] = ['critical', 'warning', 'note']
 
 const INDENT = '  '
 
@@ -31,39 +30,55 @@ const count = (number: number, what: string): string => `${number} ${what}${numb
 /** Redis' default is three times this. A long timeout is no finding, because a large data set needs one. */
 const MAX_USUAL_RETRY_MS = 120_000
 
-const failoverOf = ({ candidates, downtimeMs = 0, retryMs = 0, loss }: Prediction): string => {
+const failoverOf = ({ candidates, downtimeMs = 0, retryMs = 0, lossKind }: Prediction): string => {
   const advice =
     retryMs > MAX_USUAL_RETRY_MS ? ' Lower failover-timeout to 10 s unless a full resync takes longer.' : ''
   return (
     `${candidates.join(' or ')} is promoted. Writes pause for about ${duration(downtimeMs)}, and for ` +
-    `${duration(retryMs)} more if the first election fails.${advice} Possible loss: ${loss}.`
+    `${duration(retryMs)} more if the first election fails.${advice} Possible loss: ${LOSS[lossKind]}.`
   )
 }
 
 const resultOf = (prediction: Prediction): string => {
-  const { outcome, loss } = prediction
+  const { outcome, lossKind, downtimeMs = 0 } = prediction
   if (outcome === 'unaffected') return 'Writes continue, and none is lost.'
   if (outcome === 'failover') return failoverOf(prediction)
+  if (outcome === 'resumes')
+    return (
+      `Writes resume on the same master after about ${duration(downtimeMs)}, plus the time to load and copy the data. ` +
+      `Possible loss: ${LOSS[lossKind]}.`
+    )
   const verdict = { down: 'WRITES STOP.', 'at-risk': 'WRITES MAY STOP.', unknown: 'Unknown.' }[outcome]
-  return `${verdict} ${reasonsOf(prediction)} Possible loss: ${loss}.`
+  return `${verdict} ${reasonsOf(prediction)} Possible loss: ${LOSS[lossKind]}.`
 }
 
 /** Failures with the same result share a paragraph. An assumed host is left out if it is no worse than the master alone. */
-const outlook = (predictions: readonly Prediction[], columns: number): string[] => {
+const paragraphs = (predictions: readonly Prediction[], event: string, rest: string, columns: number): string[] => {
   const [master] = predictions
   if (master === undefined) return []
   const shown = predictions.filter((one) => !one.isAssumed || resultOf(one) !== resultOf(master))
   const groups = [...Map.groupBy(shown, resultOf)].map(([result, group]) => {
     const isRest = group[0]?.outcome === 'unaffected'
-    const names = isRest ? 'any other server or host' : group.map(({ name }) => name).join(', or ')
+    const names = isRest ? rest : group.map(({ name }) => name).join(', or ')
     const lines = [
-      `${INDENT}${wrapped(printable(`Loss of ${names}:`), columns, INDENT)}`,
+      `${INDENT}${wrapped(printable(`${event} of ${names}:`), columns, INDENT)}`,
       `${INDENT}${INDENT}${wrapped(printable(result), columns, INDENT + INDENT)}`,
     ]
     return { isRest, lines }
   })
   const ordered = groups.sort((a, b) => Number(a.isRest) - Number(b.isRest))
-  return [`${['At the next failure:', ...ordered.flatMap(({ lines }) => lines)].join('\n')}\n`]
+  return ordered.flatMap(({ lines }) => lines)
+}
+
+const outlook = ({ observation, predictions, restarts }: Diagnosis, columns: number): string[] => {
+  if (predictions.length === 0) return []
+  const durable = observation.once?.durable
+  const lines = [
+    `At the next failure${durable ? `, for durable writes (replicas: ${durable.replicas})` : ''}:`,
+    ...paragraphs(predictions, 'Loss', 'any other server or host', columns),
+    ...paragraphs(restarts, 'Crash and restart', 'any other data node', columns),
+  ]
+  return [`${lines.join('\n')}\n`]
 }
 
 const listOf = (heading: string, items: readonly string[], columns: number): string[] => {
@@ -80,27 +95,30 @@ const verdictOf = (diagnosis: Diagnosis): string => {
   return `${problems === 0 ? 'No problems' : count(problems, 'problem')} found: checked ${checked}.${caveat}`
 }
 
-/** The worst finding comes first. `hint` applies to all the commands. */
+/** `hint` applies to all the commands. */
 export const diagnosisAsText = (diagnosis: Diagnosis, columns: number, hint?: string): string => {
-  const { findings, suggestions, predictions, unchecked } = diagnosis
+  const { findings, suggestions, unchecked } = diagnosis
   const open = findings.filter(({ accepted }) => !accepted)
-  const causes = byCode(ORDER.flatMap((severity) => open.filter((finding) => finding.severity === severity)))
   const accepted = findings.filter(({ accepted }) => accepted).map(({ code, at, found }) => `${code}: ${at}: ${found}`)
   const gaps = unchecked.map(({ check, reason }) => `${check}: ${reason}`)
   return [
-    ...[...causes, ...byCode(suggestions)].map((group) => asText(group, columns)),
+    ...[...byCode(open), ...byCode(suggestions)].map((group) => asText(group, columns)),
     ...listOf('Accepted warnings:', accepted, columns),
-    ...outlook(predictions, columns),
+    ...outlook(diagnosis, columns),
     ...listOf('Not checked:', gaps, columns),
     ...[verdictOf(diagnosis), ...(hint === undefined ? [] : [hint])].map((text) => `${wrapped(text, columns)}\n`),
   ].join('\n')
 }
 
-export const diagnosisAsJson = ({ findings, suggestions, predictions, unchecked }: Diagnosis): string => {
-  const failures = predictions.map(({ obstacles, ...prediction }) => ({
-    ...prediction,
-    servers: prediction.servers.map(formatAddress),
-    reasons: obstacles.map(({ reason }) => reason),
-  }))
-  return `${JSON.stringify({ findings, failures, unchecked, suggestions }, null, 2)}\n`
+const predictionAsJson = ({ obstacles, ...prediction }: Prediction): object => ({
+  ...prediction,
+  loss: LOSS[prediction.lossKind],
+  servers: prediction.servers.map(formatAddress),
+  reasons: obstacles.map(({ reason }) => reason),
+})
+
+export const diagnosisAsJson = (diagnosis: Diagnosis): string => {
+  const { findings, suggestions, unchecked } = diagnosis
+  const [failures, restarts] = [diagnosis.predictions, diagnosis.restarts].map((list) => list.map(predictionAsJson))
+  return `${JSON.stringify({ findings, failures, restarts, unchecked, suggestions }, null, 2)}\n`
 }

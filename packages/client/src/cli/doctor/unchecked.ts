@@ -1,6 +1,7 @@
 import { type Address, formatAddress } from '../../base/address.js'
-import { answering, type Examined, type Observation, watching } from '../cluster/observation.js'
+import { answering, type Examined, type Observation, type SentinelWord, watching } from '../cluster/observation.js'
 import { masterNode } from '../cluster/standing.js'
+import { MOST_PEERS } from './examine.js'
 import type { Prediction } from './prediction/predict.js'
 import { hiddenReplicas } from './prediction/promotion.js'
 
@@ -22,18 +23,41 @@ const onNodes =
     return nodes.length > 0 && `${reason} on ${list(nodes)}.`
   }
 
+const onSentinels =
+  (isMissing: (word: SentinelWord) => boolean, reason: string): Gap =>
+  (observation) => {
+    const sentinels = observation.sentinels.filter(({ seen }) => seen.type === 'answered' && isMissing(seen))
+    return sentinels.length > 0 && `${reason} on ${list(sentinels)}.`
+  }
+
 const writes: Gap = (observation) => {
   const master = masterNode(observation)
   const { write, mayRead } = master?.examined.probe ?? {}
-  if (write?.type === 'key-denied')
+  if (write === undefined) return 'No write could be tried on a master.'
+  if (write.type === 'key-denied')
     return "This user may not write doctor's test key, so it is unknown whether the master accepts writes. Set keyPrefix in the URL."
-  return write?.type === 'denied' && !mayRead && 'This user has no access to data, so no write was tried.'
+  return write.type === 'denied' && !mayRead && 'This user has no access to data, so no write was tried.'
 }
 
 const GAPS: Readonly<Record<string, Gap>> = {
   failures: (_, predictions) =>
-    predictions.length === 0 && 'The next failure can be predicted only while the master is up and no failover runs.',
+    predictions.length === 0 &&
+    'Failures and restarts are predicted, and the nodes compared, only while the master is up and no failover runs.',
+  servers: ({ nodes, sentinels }) => {
+    const silent = [...nodes, ...sentinels].filter(({ seen }) => seen.type === 'unreached')
+    return silent.length > 0 && `The settings of ${list(silent)}, which could not be queried.`
+  },
   writes,
+  marker: (observation, predictions) =>
+    observation.once !== undefined &&
+    onNodes(({ marker }) => marker === undefined, 'The marker key could not be tried')(observation, predictions),
+  state: (observation) => {
+    const nodes = answering(observation).filter(({ word }) => word.info.role === undefined)
+    return (
+      nodes.length > 0 &&
+      `Replication, memory, disks and the supervisor need INFO, which is not available on ${list(nodes)}.`
+    )
+  },
   settings: onNodes(
     ({ config }) => config.appendonly === undefined,
     'Persistence, min-replicas-to-write, masterauth and limits need CONFIG GET, which is not available',
@@ -43,8 +67,19 @@ const GAPS: Readonly<Record<string, Gap>> = {
     'Comparing the other users needs ACL LIST, which is not available',
   ),
   'sentinel-permissions': onNodes(
-    ({ sentinelUser }) => sentinelUser === undefined,
-    "The sentinels' user was not found with CLIENT LIST",
+    ({ sentinelUser, hidesPermissions = false }) => sentinelUser === undefined || hidesPermissions,
+    "CLIENT LIST and ACL DRYRUN did not show what the sentinels' user may do",
+  ),
+  'renamed-commands': onNodes(({ renamed }) => renamed === undefined, 'COMMAND INFO is not available'),
+  'replication-credentials': (observation) =>
+    answering(observation).length > MOST_PEERS + 1 && `Each node's masterauth was tried on only ${MOST_PEERS} others.`,
+  'sentinel-state': onSentinels(
+    ({ refused }) => refused.includes('INFO') || refused.includes('SENTINEL CKQUORUM'),
+    'TILT mode, clocks and usable votes need INFO and SENTINEL CKQUORUM, of which one is denied',
+  ),
+  'election-permissions': onSentinels(
+    ({ watches, peerUsers }) => Boolean(watches?.sentinels.length) && !peerUsers?.length,
+    'CLIENT LIST and ACL DRYRUN did not show whether the other sentinels may ask for votes',
   ),
   'hidden-replicas': (observation) =>
     watching(observation).some(({ says }) => hiddenReplicas(says) > 0) &&
@@ -52,6 +87,13 @@ const GAPS: Readonly<Record<string, Gap>> = {
   hosts: (_, predictions) =>
     predictions.some(({ isAssumed }) => isAssumed) &&
     'The addresses do not show which servers share a machine. Each is assumed to run at most one node and one sentinel.',
+  durable: ({ once }) =>
+    !once?.durable && 'If the application is durable, set SWITCHMASTER_DURABLE=true for doctor too.',
+  // No server shows the remaining ones.
+  application: () => "Options in its code, its timeouts and failover options, and its user if that is not doctor's.",
+  restarts: () => 'Whether each server restarts with its data and settings, and can write its configuration file.',
+  failover: () => "Routes between replicas, paused replicas, a sentinel's rename-command, and whether scripts work.",
+  'other-faults': () => 'Network partitions, power failures, and two failures at once.',
 }
 
 export const uncheckedIn = (observation: Observation, predictions: readonly Prediction[]): Unchecked[] =>

@@ -1,7 +1,7 @@
 import { type Address, formatAddress, sameAddress } from '../../base/address.js'
 import { printable } from '../printable.js'
 import { bytes, duration } from '../quantities.js'
-import type { NodeReport, Report, SentinelReport } from '../status/report.js'
+import { type NodeReport, type Report, refusesWrites, type SentinelReport } from '../status/report.js'
 import { table } from '../table.js'
 import { type LogLine, timeOfDay } from './happening.js'
 
@@ -45,6 +45,7 @@ const bad = (text: string): Line => ({ text, tone: 'bad' })
 
 /** One cell for the state and the lag, or since when: a long state would push the lags of the others off a narrow screen. */
 const nodeRow = (role: string, node: NodeReport): string[] => {
+  if (refusesWrites(node)) return [role, formatAddress(node), `up  ${node.problem}`]
   const lag = node.lag === null ? '' : bytes(node.lag)
   const since = node.downMs === null ? '' : duration(node.downMs)
   return [role, formatAddress(node), `${node.state}  ${node.state === 'up' ? lag : since}`]
@@ -101,7 +102,7 @@ export const summary = (seen: Scene['seen']): string => {
   const { master, replicas, quorum } = seen
   const up = replicas.filter(({ state }) => state === 'up').length
   return (
-    `master ${formatAddress(master)} ${master.state}, ${up} of ${replicas.length} replicas up, ` +
+    `master ${formatAddress(master)} ${master.state}${refusesWrites(master) ? ' but refuses writes' : ''}, ${up} of ${replicas.length} replicas up, ` +
     `${quorum.reachable} of ${quorum.known} sentinels reachable`
   )
 }

@@ -6,9 +6,11 @@ import {
   answering,
   type NodeSeen,
   type Observation,
+  type Probe,
   type SentinelSeen,
   watching,
 } from '../cluster/observation.js'
+import { refusalBy } from '../cluster/refusal.js'
 import { apart, canFailOver, hasMajority, standingOf } from '../cluster/standing.js'
 
 /** A data node: what it says itself, and what the sentinels say where it says nothing. */
@@ -129,6 +131,16 @@ const sentinelReport = ({ host, port, seen }: SentinelSeen): SentinelReport => {
   }
 }
 
+/** A refusal is the only problem that a master can have while it is up. */
+export const refusesWrites = ({ state, problem }: NodeReport): boolean => state === 'up' && problem !== null
+
+const masterReport = (observation: Observation, node: NodeSeen, write: Probe['write'] | undefined): NodeReport => {
+  const found = nodeReport(observation, node, true, null)
+  if (found.state !== 'up' || node.seen.type === 'unreached') return found
+  const refusal = refusalBy(node.seen, recordOf(observation, node), write)
+  return refusal === undefined ? found : { ...found, problem: `refuses writes: ${refusal}` }
+}
+
 const missingFrom = (observation: Observation, master: NodeReport): string[] => {
   const standing = standingOf(observation)
   const answer = `${standing.reachable} of ${standing.known} reachable${apart(standing)}`
@@ -141,19 +153,20 @@ const missingFrom = (observation: Observation, master: NodeReport): string[] => 
       ? [`sentinels for the quorum of ${standing.quorum} (${answer})`]
       : []),
     ...(master.state === 'up' ? [] : ['the master']),
+    ...(refusesWrites(master) ? ['a master that accepts writes'] : []),
     ...(hasCandidate ? [] : ['a replica that can be promoted']),
   ]
 }
 
 const byAddress = (a: Address, b: Address): number => formatAddress(a).localeCompare(formatAddress(b), 'en')
 
-/** `master` is the one that {@link standingOf} names. */
-export const report = (observation: Observation, master: Address): Report => {
+/** `master` is the one that {@link standingOf} names, and `write` is its reply to a test write. */
+export const report = (observation: Observation, master: Address, write?: Probe['write']): Report => {
   const standing = standingOf(observation)
   const { epoch, reachable, known } = standing
   const nodes = [...observation.nodes].sort(byAddress)
   const absent: NodeSeen = { ...master, seen: { type: 'unreached', layer: 'route', reason: 'it was not queried' } }
-  const its = nodeReport(observation, nodes.find((node) => sameAddress(node, master)) ?? absent, true, null)
+  const its = masterReport(observation, nodes.find((node) => sameAddress(node, master)) ?? absent, write)
   const quorum = { status: canFailOver(standing) ? 'held' : 'lost', reachable, known } as const
   return {
     name: observation.name,

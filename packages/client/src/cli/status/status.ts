@@ -1,12 +1,15 @@
 import { type Address, formatAddress } from '../../base/address.js'
 import { type ErrorCode, SwitchmasterError } from '../../base/errors.js'
-import { gather } from '../cluster/gather.js'
-import { masterNames, type Observation } from '../cluster/observation.js'
+import type { ResolvedSentinel } from '../../options/resolved.js'
+import { translator } from '../../sentinels/nat.js'
+import { entries, gather } from '../cluster/gather.js'
+import { masterNames, type Observation, type Probe } from '../cluster/observation.js'
+import { keyspaceOf, probe } from '../cluster/probe.js'
 import { standingOf } from '../cluster/standing.js'
 import type { Layer } from '../cluster/visit.js'
 import type { Flags } from '../flags.js'
 import { bytes, duration } from '../quantities.js'
-import { sentinelsOf } from '../settings.js'
+import { sentinelsOf, writeOptionsOf } from '../settings.js'
 import type { ExitCode, Surroundings } from '../surroundings.js'
 import { table } from '../table.js'
 import { type NodeReport, type Report, report, type SentinelReport } from './report.js'
@@ -91,13 +94,32 @@ const reportAsJson = (report: Report): string => `${JSON.stringify(report, null,
 /** One frozen server is not worth waiting for as long as the whole command may take. */
 export const limitFor = ({ timeoutMs }: Pick<Flags, 'timeoutMs'>): number => timeoutMs / 3
 
+const tryWrite = async (
+  master: Address,
+  resolved: ResolvedSentinel,
+  flags: Flags,
+): Promise<Probe['write'] | undefined> => {
+  const translate = translator(resolved.ioredis.natMap)
+  const { node } = entries(resolved.readSecrets(), { translate, limitMs: limitFor(flags) })
+  // A user that is made for monitoring would fill the ACL LOG.
+  if (!flags.check && (node.username ?? 'default') !== 'default') return undefined
+  return (await probe(master, node, keyspaceOf(resolved)))?.write
+}
+
+const UNTESTED =
+  'switchmaster: warning: this user may not queue a test write, so --check can miss a paused master, or one with too ' +
+  'few replicas. See docs/acl.md.\n'
+
 /** `switchmaster status` */
 export const status = async (flags: Flags, surroundings: Surroundings): Promise<ExitCode> => {
-  const resolved = sentinelsOf(flags, surroundings)
+  const resolved = sentinelsOf(flags, surroundings, writeOptionsOf(surroundings))
   const observation: Observation = await gather({ resolved, limitMs: limitFor(flags) })
   const { master } = standingOf(observation)
   if (master === undefined) throw noAnswer(observation)
-  const found = report(observation, master)
+  const isUp = report(observation, master).master.state === 'up'
+  const write = isUp ? await tryWrite(master, resolved, flags) : undefined
+  if (flags.check && write?.type.endsWith('denied')) surroundings.stderr(UNTESTED)
+  const found = report(observation, master, write)
   surroundings.stdout(flags.json ? reportAsJson(found) : reportAsText(found))
   return flags.check && found.missing.length > 0 ? 1 : 0
 }

@@ -8,6 +8,7 @@ type Env = Readonly<Record<string, string>>
 
 export interface Finding {
   readonly code: string
+  readonly severity: string
   readonly at: string
   readonly found: string
   readonly command: string

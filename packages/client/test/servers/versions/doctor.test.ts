@@ -156,7 +156,14 @@ describe.concurrent('doctor', () => {
         ...{ user: 'default', peer_user: 'default', sentinel_user: 'default', rights: `'&*' '+client|list'` },
         ...{ replication_user: `''`, password: `''`, sentinel_password: `''`, events: 'KEA' },
         ...{ room: 300_000_000, enough: 2_000_000, maxmemory: 0, policy: 'noeviction' },
-        ...{ followers: 1, setting: 'maxclients', limit: 1000, command: 'CONFIG', 'ITS-NEW-NAME': 'CONFIG' },
+        ...{
+          followers: 1,
+          priority: 100,
+          setting: 'maxclients',
+          limit: 1000,
+          command: 'CONFIG',
+          'ITS-NEW-NAME': 'CONFIG',
+        },
       }
       const line = text.replaceAll(/\{(\w+)\}|[A-Z]+(?:-[A-Z]+)+/g, (word, key) => String(values[key ?? word] ?? word))
       expect(line).not.toContain('{')

@@ -12,13 +12,21 @@ const INTRODUCTION = `# Doctor
 exits with 1 if there is a critical finding or a warning. It changes nothing, and writes no data.
 
 \`\`\`console
-$ switchmaster doctor
-At the next failure:
+$ SWITCHMASTER_DURABLE=true switchmaster doctor
+At the next failure, for durable writes (replicas: 1):
   Loss of master 10.0.0.1:6379, or host 10.0.0.1:
-    10.0.0.2:6379 or 10.0.0.3:6379 is promoted. Writes pause for about 3.5 s, and for 20 s more if the
-    first election fails. Possible loss: the writes that were not replicated yet, usually milliseconds of them.
+    10.0.0.2:6379 or 10.0.0.3:6379 is promoted. Writes pause for about
+    3.5 s, and for 20 s more if the first election fails. Possible loss: none.
   Loss of any other server or host:
     Writes continue, and none is lost.
+  Crash and restart of master 10.0.0.1:6379:
+    10.0.0.2:6379 or 10.0.0.3:6379 is promoted. Writes pause for about
+    1 s, and for 20 s more if the first election fails. Possible loss: none.
+  Crash and restart of any other data node:
+    Writes continue, and none is lost.
+
+Not checked:
+  ...
 
 No problems found: checked 3 sentinels and 3 data nodes.
 \`\`\`
@@ -28,28 +36,60 @@ With your application's user, it checks that this user can connect and write on 
 it lacks the [permissions](acl.md#status-and-doctor) for under "Not checked". If that leaves the outcome of a failure
 open, it warns of [outcome-unknown](#outcome-unknown).
 
+The most severe findings come first, each behind its cause. In an outage, a server that is down therefore precedes what
+follows from it.
+
+## Durable applications
+
+\`doctor\` reads \`durable\`, \`resend\` and \`marker\` from the URL and the \`SWITCHMASTER_*\` variables, as a client with
+\`optionsFromEnv()\` does. It cannot see your code, so repeat there what the code sets.
+For a [durable](durable-writes.md) application, it checks that:
+
+- Enough replicas confirm writes, now and after each failure.
+- The promoted replica has every confirmed write.
+- No restart or eviction undoes a write.
+- The user may keep the marker key.
+
 ## The prediction
 
 \`doctor\` works out what remains after the loss of each data node, each sentinel and each host:
 
 1. Whether a sentinel still gets its quorum and a majority of the votes.
 2. Which replica it promotes. If several have the best \`replica-priority\`, each of them is checked.
-3. Whether that replica accepts writes: with enough replicas for its \`min-replicas-to-write\`, with the master's users,
-   and with enough memory and a working disk.
+3. Whether that replica accepts writes: with enough replicas for its \`min-replicas-to-write\` and for \`durable\`, with the
+   master's users, and with enough memory and a working disk.
 
-The downtime is \`down-after\` plus a second for the election. \`min-replicas-to-write\` adds another second, unless every
-sentinel that could lead has the [failover hook](../../../docs/server-scripts.md). An election that fails is repeated after
-twice the \`failover-timeout\`. The tests compare the prediction with real failures in 100 generated layouts without the hook.
-
-\`doctor\` recognizes the hook by its file name, and does not test that it works. It cannot see a supervisor, which saves
-\`down-after\` when only the master's process dies.
+The downtime is \`down-after\` plus a second for the election. \`min-replicas-to-write\` or \`durable\` adds another second,
+unless every sentinel that could lead has the [failover hook](../../../docs/server-scripts.md). An election that fails is
+repeated after twice the \`failover-timeout\`.
 
 Servers with the same address count as one host. In Kubernetes, in containers and on loopback, the addresses do not show
 the machines. \`doctor\` then assumes that the master can fail together with any one sentinel, and it is up to you to keep
 the data nodes apart, and the sentinels too.
 
-No server shows a sentinel's own \`rename-command\`, or a \`CLIENT PAUSE\` on a replica. Either can stop a failover that
-\`doctor\` has predicted, so rehearse one as well.
+## Restarts
+
+\`doctor\` also predicts what happens if a data node crashes and is started again at once. A restart that takes longer
+than \`down-after\`, such as a reboot, counts as a loss until the node is back.
+
+| Node | Result | Possible loss |
+|---|---|---|
+| A replica | Writes continue, or pause if they need this replica | None |
+| A master with the [supervisor](../../../docs/server-scripts.md#the-supervisor), or in the manifests' pods | A failover without \`down-after\`. If none is possible, the master returns after 12 s, as below | As in any failover |
+| Another master, with \`appendfsync always\` | It stays the master, and the replicas copy its data | None |
+| With any other append-only file | The same | Up to 2 s of writes, also durable ones |
+| With only snapshots | The same | Every write since the last snapshot |
+| Without persistence | The same | All data |
+
+The tests compare the outcome and the lost writes with real losses and restarts in 100 generated layouts, with and without
+\`durable\` and the supervisor. Those layouts have no hook.
+
+## What it does not check
+
+"Not checked" lists what an unreachable server or a missing permission has hidden, and what no server shows. For example,
+\`doctor\` sees the running settings, but not whether \`redis.conf\` has them. It recognizes the hook by its file name, and
+the supervisor by the prefix \`/././\` of \`config_file\` in \`INFO\`, but does not test that they work. Rehearse a failover and
+a restart as well.
 
 ## In CI
 
@@ -60,22 +100,26 @@ findings cannot be accepted. A suggestion never fails the job, and accepting it 
 switchmaster doctor --accept no-persistence,min-replicas-missing
 \`\`\`
 
-\`--json\` prints one object with four lists:
+\`--json\` prints one object with five lists:
 
 | List | Fields |
 |---|---|
 | \`findings\` | \`code\`, \`severity\`, \`at\`, \`found\`, \`means\`, \`cure\`, \`command\`, and \`accepted\` if you have accepted it |
-| \`failures\` | \`kind\` (\`node\`, \`sentinel\` or \`host\`), \`name\`, \`servers\`, \`isAssumed\` for an assumed host, \`outcome\`, \`reasons\`, \`candidates\`, \`loss\`, and \`downtimeMs\` and \`retryMs\` where they apply |
+| \`failures\` | \`kind\` (\`node\`, \`sentinel\` or \`host\`), \`name\`, \`servers\`, \`isAssumed\` for an assumed host, \`outcome\`, \`reasons\`, \`candidates\`, \`loss\`, \`lossKind\`, and \`downtimeMs\` and \`retryMs\` where they apply |
+| \`restarts\` | The same as for \`failures\` |
 | \`unchecked\` | \`check\`, \`reason\` |
 | \`suggestions\` | The same as for \`findings\` |
 
 An \`outcome\` is \`unaffected\`, \`failover\`, \`down\`, \`at-risk\` if it depends on which sentinel leads or which replica wins,
-or \`unknown\` if it depends on something that \`doctor\` cannot see.
+or \`unknown\` if it depends on something that \`doctor\` cannot see. A restart can also have \`resumes\`: writes pause, and
+the master stays. \`lossKind\` is a stable name for the text in \`loss\`: \`none\`, \`unreplicated\`, \`outranked\`, \`unlinked\`,
+\`unsynced\`, \`snapshot\`, \`disk\` or \`all\`.
 
 ## What it sends
 
 To test writes, \`doctor\` queues a \`SET\` inside \`MULTI\` and discards it. The key is in the URL's database, and begins
-with its \`keyPrefix\` and \`switchmaster:doctor:\`. To test replication, it authenticates to the other data nodes with each
+with its \`keyPrefix\` and \`switchmaster:doctor:\`. It tests the marker's commands in the same way.
+To test replication, it authenticates to the other data nodes with each
 node's \`masteruser\` and \`masterauth\`. Attempts that are denied appear in the nodes' \`ACL LOG\`.
 
 ## The fixes

@@ -3,6 +3,7 @@ import type { NodeSeen, Observation, SentinelSeen } from '../../../src/cli/clust
 import { diagnose, problemsIn } from '../../../src/cli/doctor/diagnosis.js'
 import { diagnosisAsJson, diagnosisAsText } from '../../../src/cli/doctor/text.js'
 import { parseUsers } from '../../../src/cli/doctor/users.js'
+import { DURABLE, MARKER, type ReplicaCount } from '../../../src/options/once.js'
 import { masterAt, replicaAt, sentinelAt, unreached } from './observations.js'
 
 type NodeChanges = NonNullable<Parameters<typeof masterAt>[1]>
@@ -12,6 +13,7 @@ interface Layout {
   nodes?: number[]
   sentinels?: number[]
   quorum?: number
+  durable?: ReplicaCount
   /** Each sentinel's notification script. */
   scripts?: (string | undefined)[]
   every?: NodeChanges
@@ -24,6 +26,7 @@ const cluster = ({
   nodes = [1, 2, 3],
   sentinels = [1, 2, 3],
   quorum = 2,
+  durable,
   scripts,
   every,
   node,
@@ -34,6 +37,9 @@ const cluster = ({
   const listed = replicas.map(({ ip, port }, index) => [`slave${index}`, `ip=${ip},port=${port},state=online,offset=1`])
   return {
     name: 'main',
+    once: durable
+      ? { durable: DURABLE.resolve({ replicas: durable }), marker: MARKER.resolve({}), hasTimeout: false }
+      : undefined,
     nodes: nodes.map((host, index): NodeSeen => {
       const own = node?.[index]
       const links = index === 0 ? Object.fromEntries(listed) : { master_host: master.ip }
@@ -110,6 +116,7 @@ describe('a layout that survives every failure', () => {
       candidates: ['10.0.0.3:6381'],
       downtimeMs: 4500,
       retryMs: 20_000,
+      lossKind: 'unreplicated',
       loss: expect.stringContaining('not replicated'),
     })
   })
@@ -263,7 +270,102 @@ describe('without CONFIG GET', () => {
   it('says what it could not check, and promises nothing', () => {
     expect(problemsIn(diagnose(hidden({})))).toEqual(['outcome-unknown'])
     const text = diagnosisAsText(diagnose(hidden({}), undefined, ['outcome-unknown']), 200)
-    expect(text).toMatch(/Not checked:\n {2}settings: .*CONFIG GET/)
+    expect(text).toMatch(/Not checked:\n(.*\n)* {2}settings: .*CONFIG GET/)
     expect(text).toContain('It is unknown whether the cluster survives every failure.')
+  })
+})
+
+const SUPERVISED = { info: { config_file: '/././etc/redis.conf' } }
+const priority = (value: number) => ({ info: { slave_priority: String(value) } })
+
+describe('a durable application', () => {
+  it.each<[string, Layout, string[], string]>([
+    ['the recommended servers', {}, [], 'none'],
+    ['appendfsync always in place of the supervisor', { every: { config: { appendfsync: 'always' } } }, [], 'none'],
+    ['neither', { every: {} }, ['supervisor-missing'], 'none'],
+    ['one replica', { nodes: [1, 2], every: { ...SUPERVISED, ...needs(0) } }, ['failure-stops-writes'], 'none'],
+    ['two of two replicas', { durable: 2 }, ['failure-stops-writes'], 'none'],
+    ['three of two replicas', { durable: 3 }, ['durable-lacks-replicas'], 'none'],
+    ['a majority of four nodes', { durable: 'majority', nodes: [1, 2, 3, 4] }, [], 'none'],
+    ['all replicas, with a preferred one', { durable: 'all', node: { 1: priority(1) } }, ['durable-needs-all'], 'none'],
+    ['a preferred replica', { node: { 1: priority(1) } }, ['durable-at-risk'], 'outranked'],
+    ['a second replica that cannot be promoted', { node: { 1: priority(0) } }, ['failure-stops-writes'], 'none'],
+    ["a replica on the master's host", { nodes: [1, 1, 2, 3] }, ['durable-at-risk'], 'none'],
+    [
+      'eviction',
+      { every: { info: { ...SUPERVISED.info, maxmemory: '9000000', maxmemory_policy: 'volatile-lru' } } },
+      ['durable-evicted'],
+      'none',
+    ],
+  ])('with %s', (_, layout, problems, lossKind) => {
+    const diagnosis = diagnose(cluster({ durable: 1, every: SUPERVISED, ...layout }))
+    expect(problemsIn(diagnosis)).toEqual(problems)
+    expect(diagnosis.predictions[0]?.lossKind).toBe(lossKind)
+  })
+})
+
+describe('a restart', () => {
+  const noFile = { info: { aof_enabled: '0' } }
+  const rejected = { examined: { rejectedBy: [{ host: '10.0.0.1', port: 6379, reason: 'WRONGPASS' }] } }
+  it.each<[string, Layout, string[]]>([
+    ['an append-only file', {}, ['resumes unsynced', 'unaffected none']],
+    ['appendfsync always', { every: { config: { appendfsync: 'always' } } }, ['resumes none', 'unaffected none']],
+    ['snapshots', { every: noFile }, ['resumes snapshot', 'unaffected none']],
+    ['no persistence', { every: { ...noFile, config: { save: '' } } }, ['resumes all', 'unaffected none']],
+    ['the supervisor', { every: SUPERVISED }, ['failover unreplicated', 'unaffected none']],
+    [
+      'the supervisor and one durable replica',
+      { every: SUPERVISED, nodes: [1, 2], durable: 1 },
+      ['failover none', 'resumes none'],
+    ],
+    ['the supervisor and no quorum', { every: SUPERVISED, quorum: 4 }, ['resumes unsynced', 'unaffected none']],
+    [
+      'a needed replica that cannot log in again',
+      { nodes: [1, 2], node: { 1: rejected } },
+      ['down unsynced', 'down none'],
+    ],
+    [
+      'no configuration file after a failover',
+      { every: { info: { config_file: '' } } },
+      ['unknown unsynced', 'unaffected none'],
+    ],
+  ])('of the master and of a replica, with %s', (_, layout, expected) => {
+    const { restarts } = diagnose(cluster(layout))
+    expect(restarts.slice(0, 2).map(({ outcome, lossKind }) => `${outcome} ${lossKind}`)).toEqual(expected)
+  })
+})
+
+describe('an outage', () => {
+  const without = (ports: number[], layout: Layout): Observation => {
+    const observation = cluster(layout)
+    for (const server of [...observation.nodes, ...observation.sentinels]) {
+      const { seen } = server
+      if (ports.includes(server.port)) Object.assign(server, { seen: unreached('route') })
+      if (seen.type === 'unreached') continue
+      for (const port of ports) Reflect.deleteProperty(seen.info, `slave${port - 6380}`)
+      const records = 'watches' in seen && seen.watches ? [...seen.watches.replicas, ...seen.watches.sentinels] : []
+      for (const record of records) if (ports.includes(Number(record.port))) Object.assign(record, { flags: 's_down' })
+    }
+    return observation
+  }
+  const refusing = (reason: string): Layout => ({
+    node: { 0: { examined: { probe: { mayRead: true, mayWait: true, write: { type: 'refused', reason } } } } },
+  })
+
+  it.each<[string, number[], Layout, string]>([
+    ['a replica', [6381], {}, 'replica-gone'],
+    ['a host', [6381, 26381], {}, 'replica-gone'],
+    ['a replica of three, with two needed', [6382], { nodes: [1, 2, 3, 4], every: needs(2) }, 'replica-gone'],
+    ['a replica that durable needs', [6381], { durable: 2 }, 'replica-gone'],
+    ['both replicas', [6380, 6381], refusing('NOREPLICAS'), 'replica-gone'],
+    ['a sentinel that the quorum needs', [26381], { quorum: 3 }, 'sentinel-gone'],
+    ['a replica beside a full master', [6381], refusing('OOM'), 'writes-refused'],
+  ])('of %s leads with its cause', (_, ports, layout, code) => {
+    const diagnosis = diagnose(without(ports, layout))
+    const text = diagnosisAsText(diagnosis, 200)
+    expect(text).toMatch(new RegExp(`^\\w+: ${code}\n`))
+    expect(text).not.toContain('SET min-replicas-to-write')
+    expect(diagnosis.predictions.filter(({ servers }) => servers.every(({ port }) => ports.includes(port)))).toEqual([])
+    expect(diagnosis.unchecked).toContainEqual({ check: 'servers', reason: expect.stringContaining(`:${ports[0]}`) })
   })
 })

@@ -8,7 +8,9 @@ const diagnosed = (observation: Parameters<typeof diagnose>[0]) => diagnose(obse
 it('the worst comes first, and what is found at several servers is explained once', () => {
   const slow = [26379, 26380].map((port) => sentinelAt(port, { record: { 'down-after-milliseconds': '90000' } }))
   const observation = observed(...slow, replicaAt(6380, { info: { master_link_status: 'down' } }))
-  expect(diagnosisAsText({ ...diagnosed(observation), unchecked: [] }, 80)).toBe(`critical: replica-unlinked
+  expect(
+    diagnosisAsText({ ...diagnosed(observation), restarts: [], unchecked: [] }, 80),
+  ).toBe(`critical: replica-unlinked
   10.0.0.1:6380: The replica has no replication link to 10.0.0.1:6379.
   The replica receives no writes, so promoting it would cause data loss.
   Check its log for authentication, network or resync errors. Show its state:
@@ -55,7 +57,7 @@ it('gives one paragraph to failures whose reasons differ only in their order', (
   const obstacles = ['One.', 'Two.'].map((reason) => ({ cause: 'unknown', reason }) as const)
   const predictions = diagnosis.predictions.slice(0, 2).map((one, index) => ({
     ...one,
-    loss: 'none',
+    lossKind: 'none' as const,
     outcome: 'unknown' as const,
     obstacles: index ? obstacles.toReversed() : obstacles,
   }))

@@ -20,6 +20,14 @@ const elsewhere = { host: 'redis-1', port: 6380 }
 /** For each check a cluster that is spoiled in that way and in no other. */
 const SPOILED: Readonly<Record<string, Observation>> = {
   'name-not-resolved': observed(lost(26381, 'name')),
+  'sentinel-auth-fails': observed(...recorded(6379, { 'last-ping-reply': '300', 'last-ok-ping-reply': '1300' })),
+  'snapshots-only': observed(masterAt(6379, { info: { aof_enabled: '0' }, config: { appendonly: 'no' } })),
+  'role-not-stored': observed(replicaAt(6380, { info: { config_file: '' } })),
+  'marker-denied': observed(
+    replicaAt(6380, {
+      examined: { marker: { prefix: 'once:', isKeyDenied: true, denied: ['ZADD'], deniedForReplies: [] } },
+    }),
+  ),
   'not-reachable': observed(lost(6380, 'route')),
   'tls-fails': observed(lost(6380, 'tls')),
   'password-refused': observed(lost(6379, 'password')),

@@ -13,9 +13,10 @@ import type { Fields } from '../../../src/server/info.js'
 
 export const HOST = '10.0.0.1'
 
-/** These servers share one host, so the checks that need several are left to doctor-prediction.test.ts. */
+/** These servers share one host, so the checks that need several, or `durable`, are left to doctor-prediction.test.ts. */
 export const CHECKS = ALL_CHECKS.filter(
-  ({ code }) => !/^(failure-stops-writes|no-spare-sentinel|outcome-unknown|single-host)$/.test(code),
+  ({ code }) =>
+    !/^(failure-stops-writes|no-spare-sentinel|outcome-unknown|single-host|durable-.*|supervisor-missing)$/.test(code),
 )
 
 export const unreached = (layer: Layer, reason = 'for a reason'): Unreached => ({ type: 'unreached', layer, reason })

@@ -94,3 +94,15 @@ describe('the status of a cluster', () => {
     expect(quorum.status).toBe('lost')
   })
 })
+
+it.each([
+  ['OOM', { maxmemory: '1' }],
+  ['NOREPLICAS', { min_slaves_good_slaves: '0' }],
+  ['MISCONF', { aof_last_write_status: 'err' }],
+  ['LOADING', { loading: '1' }],
+])('without a test write, INFO shows that the master refuses writes with %s', (error, info) => {
+  expect(reported(observed(masterAt(6379, { info })))).toMatchObject({
+    master: { problem: expect.stringContaining(error) },
+    missing: ['a master that accepts writes'],
+  })
+})

@@ -8,10 +8,12 @@ import {
   type NodeSeen,
   type Observation,
   recordsOf,
+  repliesWithErrors,
   type SentinelSeen,
   watching,
 } from '../../cluster/observation.js'
-import { standingOf } from '../../cluster/standing.js'
+import { hasDiskError } from '../../cluster/refusal.js'
+import { masterNode, standingOf } from '../../cluster/standing.js'
 import { hasSpoken } from '../../cluster/visit.js'
 import { duration } from '../../quantities.js'
 import { type Case, type Check, outsideFailover } from '../check.js'
@@ -64,6 +66,25 @@ export const masterDown: Check = {
   cure: "If no failover follows down-after, start one and check the sentinel's log:",
   command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL FAILOVER {name}',
   find: (observation) => lostNodes(observation, true),
+}
+
+export const sentinelAuthFails: Check = {
+  code: 'sentinel-auth-fails',
+  trigger: "The master replies to `doctor`, but answers a sentinel's `PING` with an error.",
+  severity: 'critical',
+  means: 'This sentinel considers the master down, and cannot discover the replicas or the other sentinels.',
+  cure: "Give it the data nodes' password. With ACLs, also check its auth-user:",
+  command: 'redis-cli -h {host} -p {port} SENTINEL SET {name} auth-pass {password}',
+  find: (observation) => {
+    const master = masterNode(observation)
+    // A master that cannot save rejects every PING.
+    if (master === undefined || hasDiskError(master.word)) return []
+    const found = `The master ${formatAddress(master)} rejects this sentinel, whose auth-pass is probably missing or wrong.`
+    const values = { password: { passwordOf: master.examined.sentinelUser ?? 'default', on: 'node' } } as const
+    return watching(observation)
+      .filter(({ says: { record } }) => sameAddress(addressOf(record), master) && repliesWithErrors(record))
+      .map(({ host, port }) => ({ host, port, found, values }))
+  },
 }
 
 export const sentinelCannotReach: Check = {

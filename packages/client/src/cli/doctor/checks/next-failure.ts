@@ -1,8 +1,10 @@
-import type { Observation } from '../../cluster/observation.js'
+import { downServers, type Observation } from '../../cluster/observation.js'
 import { majorityOf, standingOf } from '../../cluster/standing.js'
 import type { Case, Check, Variant } from '../check.js'
+import { isAmong } from '../prediction/durability.js'
 import { onlyHostOf } from '../prediction/failures.js'
 import { type Prediction, predict } from '../prediction/predict.js'
+import type { Obstacle } from '../prediction/promotion.js'
 import { commandsRenamed } from './successors.js'
 
 const stopsWrites = ({ outcome }: Prediction): boolean => outcome === 'down' || outcome === 'at-risk'
@@ -14,13 +16,24 @@ export const reasonsOf = ({ obstacles }: Prediction): string =>
     .sort()
     .join(' ')
 
+/** No advice lowers a protection because a server is down, and none turns `min-replicas-to-write` off. */
+const adviceFor = (observation: Observation, obstacles: readonly Obstacle[], followers: number): string => {
+  const { known, quorum } = standingOf(observation)
+  const cause = obstacles[0]?.cause ?? ''
+  const needed = cause === 'election' ? observation.sentinels : observation.nodes
+  if (downServers(observation).some((server) => isAmong(needed, server))) return 'degraded'
+  if (cause === 'election') return quorum > majorityOf(known) ? 'quorum' : cause
+  if (obstacles.some((one) => one.cause === 'durable')) return 'durable'
+  return cause === 'min-replicas' && followers === 0 ? 'last-replica' : cause
+}
+
 /** Failures that stop the writes for the same reason make one case, which names the first of them. */
 const casesOf = (
   observation: Observation,
   predictions: readonly Prediction[],
   when: (name: string) => string,
 ): Case[] => {
-  const { known, quorum, master } = standingOf(observation)
+  const { known, master } = standingOf(observation)
   if (master === undefined) return []
   const majority = majorityOf(known)
   const followers = Math.min(...predictions.flatMap(({ obstacles }) => obstacles.flatMap((one) => one.followers ?? [])))
@@ -28,9 +41,8 @@ const casesOf = (
   return [...Map.groupBy(predictions, reasonsOf)].map(([reasons, group]) => {
     const [{ name, outcome, obstacles, servers }] = group as [Prediction]
     const { host, port } = servers[0] ?? master
-    const cause = obstacles[0]?.cause ?? ''
     const found = `Writes ${outcome === 'down' ? 'stop' : 'may stop'} ${when(name)}. ${reasons}`
-    return { host, port, found, values, variant: cause === 'election' && quorum > majority ? 'quorum' : cause }
+    return { host, port, found, values, variant: adviceFor(observation, obstacles, followers) }
   })
 }
 
@@ -47,6 +59,15 @@ const quorumAdvice = (means: string): Variant => ({
   scope: 'every sentinel',
 })
 
+const DEGRADED: Variant = {
+  when: 'If servers are down',
+  means: 'The cluster has no server to spare until those that are down have returned.',
+  cure: 'Restart them, leave the settings as they are, and check again:',
+  command: 'switchmaster doctor',
+}
+
+const ADD_REPLICA = 'redis-cli -h NEW-NODE -p 6379 REPLICAOF {master_host} {master_port}'
+
 const MEANS = 'The cluster does not recover from this one failure by itself.'
 
 export const failureStopsWrites: Check = {
@@ -60,13 +81,26 @@ export const failureStopsWrites: Check = {
   cure: 'Fix the cause, for which the other findings have the commands, and check again:',
   command: 'switchmaster doctor',
   variants: {
+    degraded: DEGRADED,
     election: { when: 'If too few sentinels would remain', means: MEANS, ...MORE_SENTINELS },
     quorum: quorumAdvice(MEANS),
     'no-candidate': {
       when: 'If no replica could be promoted',
       means: MEANS,
       cure: 'Run a replica with a nonzero priority on another machine:',
-      command: 'redis-cli -h NEW-NODE -p 6379 REPLICAOF {master_host} {master_port}',
+      command: ADD_REPLICA,
+    },
+    durable: {
+      when: 'If too few replicas would confirm durable writes',
+      means: MEANS,
+      cure: 'Run one more promotable replica than durable requires, each on its own machine:',
+      command: ADD_REPLICA,
+    },
+    'last-replica': {
+      when: 'If no replica would remain',
+      means: MEANS,
+      cure: 'min-replicas-to-write needs at least two replicas. Add one on another machine:',
+      command: ADD_REPLICA,
     },
     'min-replicas': {
       when: 'If too few replicas would remain',
@@ -77,7 +111,9 @@ export const failureStopsWrites: Check = {
     },
   },
   find: (observation) => {
-    const certain = predict(observation).filter((one) => stopsWrites(one) && !one.isAssumed)
+    // `durable-needs-all` reports the downtime that the application has chosen, and can be accepted.
+    const chosen = observation.once?.durable?.replicas === 'all' ? { ...observation, once: undefined } : observation
+    const certain = predict(chosen).filter((one) => stopsWrites(one) && !one.isAssumed)
     return casesOf(observation, certain, (name) => `after the loss of ${name}`)
   },
 }
@@ -93,7 +129,7 @@ export const noSpareSentinel: Check = {
   isFallback: true,
   means: NO_SPARE,
   ...MORE_SENTINELS,
-  variants: { quorum: quorumAdvice(NO_SPARE) },
+  variants: { degraded: DEGRADED, quorum: quorumAdvice(NO_SPARE) },
   find: (observation) => {
     const [masterAlone, ...others] = predict(observation)
     if (masterAlone?.obstacles.some(({ cause }) => cause === 'election')) return []

@@ -24,6 +24,14 @@ const withoutWait = (observation: Observation): Case[] =>
     return refusing(node, lacksWait ? ['WAIT'] : [], 'The user may not call')
   })
 
+/** `marker-denied` reports a user who cannot use the marker at all. */
+const withoutStoredReplies = (observation: Observation): Case[] =>
+  answering(observation).flatMap(({ word: { examined }, ...node }) =>
+    examined?.marker?.denied.length === 0
+      ? refusing(node, examined.marker.deniedForReplies, 'Replies are not stored, because the user may not call')
+      : [],
+  )
+
 /** The same at the sentinels, of the commands that count. */
 const refused = ({ sentinels }: Observation, counts: (command: string) => boolean): Case[] =>
   sentinels.flatMap(({ seen, ...sentinel }) =>
@@ -64,6 +72,7 @@ export const clientRights: Check = {
   find: (observation) => [
     ...forbidden(observation, 'client'),
     ...withoutWait(observation),
+    ...withoutStoredReplies(observation),
     ...refused(observation, (command) => !ADMINISTRATIVE.has(command)),
   ],
 }

@@ -1,5 +1,5 @@
 import { type Address, formatAddress, isLoopback, sameAddress } from '../../../base/address.js'
-import { addressOf, type Observation, watching } from '../../cluster/observation.js'
+import { addressOf, downServers, type Observation, watching } from '../../cluster/observation.js'
 
 /** Servers that can be lost together. */
 export interface Failure {
@@ -46,17 +46,18 @@ const hostsOf = (observation: Observation, master: Address): Failure[] => {
   return [...hosts, ...assumed]
 }
 
-/** The loss of each node, each sentinel and each host. */
+/** The loss of each node, each sentinel and each host that is not down already. */
 export const failuresOf = (observation: Observation, master: Address): Failure[] => {
   const single = (kind: Failure['kind'], role: string, server: Address): Failure => ({
     kind,
     name: `${role} ${formatAddress(server)}`,
     servers: [server],
   })
+  const isDown = (server: Address): boolean => downServers(observation).some((one) => sameAddress(one, server))
   return [
     single('node', 'master', master),
     ...observation.nodes.filter((node) => !sameAddress(node, master)).map((node) => single('node', 'replica', node)),
     ...membersOf(observation).map((sentinel) => single('sentinel', 'sentinel', sentinel)),
     ...hostsOf(observation, master),
-  ]
+  ].filter(({ servers, isAssumed }) => !(isAssumed ? servers.some(isDown) : servers.every(isDown)))
 }

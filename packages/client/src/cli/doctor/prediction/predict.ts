@@ -1,10 +1,11 @@
-import { type Address, formatAddress, sameAddress } from '../../../base/address.js'
+import { formatAddress } from '../../../base/address.js'
 import { numberIn } from '../../../server/info.js'
-import { connectedReplicas } from '../../../server/replication.js'
-import { hasFailoverHook, type NodeWord, type Observation, watching } from '../../cluster/observation.js'
-import { failingOver, majorityOf, masterNode, replicasOf } from '../../cluster/standing.js'
+import { hasFailoverHook, type Observation, watching } from '../../cluster/observation.js'
+import { failingOver, majorityOf, masterNode } from '../../cluster/standing.js'
+import { confirmersBeside, followersOf, isAmong, lackOfConfirmations, type Master } from './durability.js'
 import { type Contender, contendersOf, type IsLost } from './election.js'
 import { type Failure, failuresOf } from './failures.js'
+import type { LossKind } from './loss.js'
 import {
   candidatesAmong,
   hiddenReplicas,
@@ -17,10 +18,13 @@ import {
   remainingReplicas,
 } from './promotion.js'
 
-/** `at-risk` depends on which sentinel leads or which replica wins. `unknown` depends on something that was not visible. */
-export type Outcome = 'unaffected' | 'failover' | 'down' | 'at-risk' | 'unknown'
+/**
+ * `resumes` is a pause that ends on the same master. `at-risk` depends on which sentinel leads or which replica wins.
+ * `unknown` depends on something that was not visible.
+ */
+export type Outcome = 'unaffected' | 'resumes' | 'failover' | 'down' | 'at-risk' | 'unknown'
 
-interface Result {
+export interface Result {
   readonly outcome: Outcome
   readonly obstacles: readonly Obstacle[]
   /** The replicas that Sentinel may promote. */
@@ -29,25 +33,16 @@ interface Result {
   readonly downtimeMs?: number | undefined
   /** What a failed election adds to the downtime. */
   readonly retryMs?: number | undefined
-  readonly loss: string
+  readonly lossKind: LossKind
 }
 
 /** What would happen after one failure. */
 export interface Prediction extends Failure, Result {}
 
-type Master = Address & { readonly word: NodeWord }
-
 /** Sentinel pings once a second, and then needs a moment for the election and the promotion. */
 const ELECTION_MS = 1000
 /** A new master with `min-replicas-to-write` waits up to this long for a replica to follow it. */
 const FOLLOWING_MS = 1000
-
-const LOSS = {
-  none: 'none',
-  lag: 'the writes that were not replicated yet, usually milliseconds of them',
-  unlinked: 'every write since the replica lost its link',
-  disk: "every write that cannot be recovered from the master's disk",
-} as const
 
 const isCertain = ({ cause }: Obstacle): boolean => cause !== 'unknown'
 
@@ -62,23 +57,20 @@ const judge = (ways: ReadonlyArray<readonly Obstacle[]>, ifClear: Outcome): Pick
 const REFUSING: Obstacle = { cause: 'refusing', reason: 'The master already refuses writes.' }
 const NO_SENTINEL: Obstacle = { cause: 'election', reason: 'No sentinel would remain to tell clients the master.' }
 
-/** The known replicas that the master counts. It can list one under a host name that the sentinels have resolved. */
-const followersOf = (observation: Observation, online: readonly Address[]): Address[] => {
-  const listed = observation.nodes.filter((node) => online.some((address) => sameAddress(address, node)))
-  if (listed.length === online.length) return listed
-  return replicasOf(observation).filter(({ word }) => word.info.master_link_status === 'up')
-}
+const NO_MARKER: Obstacle = { cause: 'refusing', reason: 'The master already denies this user the marker key.' }
 
-const withMaster = (observation: Observation, master: Master, isLost: IsLost): Result => {
-  const online = connectedReplicas(master.word.info).flatMap(({ address, isOnline }) => (isOnline ? [address] : []))
-  const lost = followersOf(observation, online).filter(isLost).length
+export const withMaster = (observation: Observation, master: Master, isLost: IsLost): Result => {
+  const online = followersOf(observation, master)
+  const followers = online.filter((replica) => !isLost(replica))
   const obstacles = [
     ...(master.word.examined?.probe?.write.type === 'refused' ? [REFUSING] : []),
+    ...(master.word.examined?.marker?.denied.length ? [NO_MARKER] : []),
     ...(watching(observation).every(isLost) ? [NO_SENTINEL] : []),
-    ...(lost > 0 ? lackOfReplicas(master, master.word, Math.max(0, online.length - lost)) : []),
+    ...(followers.length < online.length ? lackOfReplicas(master, master.word, followers.length) : []),
+    ...lackOfConfirmations(observation, master, followers, isLost),
   ]
   const verdict = judge([obstacles], 'unaffected')
-  return { ...verdict, candidates: [], downtimeMs: obstacles.length === 0 ? 0 : undefined, loss: LOSS.none }
+  return { ...verdict, candidates: [], downtimeMs: obstacles.length === 0 ? 0 : undefined, lossKind: 'none' }
 }
 
 const noElection = (contenders: readonly Contender[]): Obstacle => {
@@ -106,15 +98,23 @@ const repointsAtOnce = ({ says }: Contender, remaining: readonly Contender[]): b
   says.sentinels.length > 0 &&
   remaining.filter((one) => hasFailoverHook(one.says)).length >= majorityOf(says.sentinels.length + 1)
 
-const withoutMaster = (observation: Observation, master: Master, isLost: IsLost): Result => {
+const lossInFailover = (observation: Observation, master: Master, candidates: readonly Replica[]): LossKind => {
+  if (candidates.length === 0) return 'disk'
+  if (!candidates.every(isLinked)) return 'unlinked'
+  if (!observation.once?.durable) return 'unreplicated'
+  return confirmersBeside(observation, master, candidates.map(formatAddress)).length > 0 ? 'outranked' : 'none'
+}
+
+/** If the master is not among the lost servers, its supervisor requests the failover and restarts it as a replica. */
+export const withoutMaster = (observation: Observation, master: Master, isLost: IsLost): Result => {
   const contenders = contendersOf(observation, master, isLost)
   const leaders = contenders.filter(({ votes, needed }) => votes >= needed)
   if (leaders.length === 0)
-    return { outcome: 'down', obstacles: [noElection(contenders)], candidates: [], loss: LOSS.lag }
+    return { outcome: 'down', obstacles: [noElection(contenders)], candidates: [], lossKind: 'unreplicated' }
   const attempts = leaders.map((leader) => {
     const replicas = remainingReplicas(observation, leader.says, isLost)
     const candidates = candidatesAmong(replicas, leader.says)
-    const promotion = { master: master.word, leader: leader.says, replicas, isLost }
+    const promotion = { observation, master, leader: leader.says, replicas, isLost }
     const ways = candidates.map((candidate) => obstaclesFor(candidate, promotion))
     if (hiddenReplicas(leader.says) > 0) ways.push([HIDDEN_CANDIDATE])
     return { candidates, ways: ways.length > 0 ? ways : [[noCandidate(leader)]] }
@@ -125,9 +125,10 @@ const withoutMaster = (observation: Observation, master: Master, isLost: IsLost)
     'failover',
   )
   const isUnanimous = candidates.length === 0 && verdict.outcome === 'down'
-  const detectionMs = Math.min(...leaders.map((leader) => leader.detectionMs))
+  const detectionMs = isLost(master) ? Math.min(...leaders.map((leader) => leader.detectionMs)) : 0
   const timeoutMs = Math.min(...leaders.map(({ says }) => numberIn(says.record, 'failover-timeout') ?? 0))
-  const waits = candidates.some(waitsForReplica) && !leaders.every((leader) => repointsAtOnce(leader, contenders))
+  const needsReplica = observation.once?.durable !== undefined || candidates.some(waitsForReplica)
+  const waits = needsReplica && !leaders.every((leader) => repointsAtOnce(leader, contenders))
   const times = {
     downtimeMs: detectionMs + ELECTION_MS + (waits ? FOLLOWING_MS : 0),
     retryMs: 2 * timeoutMs,
@@ -137,7 +138,7 @@ const withoutMaster = (observation: Observation, master: Master, isLost: IsLost)
     ...(isUnanimous && { obstacles: [{ cause: 'no-candidate', reason: 'No replica could be promoted.' }] }),
     ...(verdict.outcome === 'failover' && times),
     candidates: [...new Set(candidates.map(formatAddress))].sort(),
-    loss: candidates.length === 0 ? LOSS.disk : candidates.every(isLinked) ? LOSS.lag : LOSS.unlinked,
+    lossKind: lossInFailover(observation, master, candidates),
   }
 }
 
@@ -146,7 +147,7 @@ export const predict = (observation: Observation): Prediction[] => {
   const master = masterNode(observation)
   if (master === undefined || failingOver(observation).length > 0) return []
   return failuresOf(observation, master).map((failure) => {
-    const isLost: IsLost = (server) => failure.servers.some((lost) => sameAddress(lost, server))
+    const isLost: IsLost = (server) => isAmong(failure.servers, server)
     return { ...failure, ...(isLost(master) ? withoutMaster : withMaster)(observation, master, isLost) }
   })
 }

@@ -3,14 +3,24 @@ import { hasStaleLink, sentinelMayPromote } from '../../../replication/promotabl
 import { type Fields, numberIn } from '../../../server/info.js'
 import { connectedReplicas } from '../../../server/replication.js'
 import { addressOf, isDown, type NodeWord, type Observation, type Watched } from '../../cluster/observation.js'
+import { hasDiskError, lackOfMemory } from '../../cluster/refusal.js'
 import type { Unreached } from '../../cluster/visit.js'
-import { bytes } from '../../quantities.js'
 import { lockoutOf, mayLoseKeys } from '../users.js'
+import { isAmong, lackOfConfirmations, type Master } from './durability.js'
 import type { IsLost } from './election.js'
 
 /** What would stop the writes. With the cause `unknown`, it is something that `doctor` could not rule out. */
 export interface Obstacle {
-  readonly cause: 'election' | 'leader' | 'no-candidate' | 'min-replicas' | 'new-master' | 'refusing' | 'unknown'
+  readonly cause:
+    | 'election'
+    | 'leader'
+    | 'no-candidate'
+    | 'promotion'
+    | 'min-replicas'
+    | 'durable'
+    | 'new-master'
+    | 'refusing'
+    | 'unknown'
   readonly reason: string
   /** With `min-replicas`, how many replicas would be left. */
   readonly followers?: number
@@ -96,33 +106,19 @@ const obeysSentinels = (word: NodeWord | undefined): boolean => {
 const deniesChannel = ({ examined }: NodeWord): boolean =>
   examined?.forbidden.sentinel.some((command) => command === 'SUBSCRIBE' || command === 'PUBLISH') ?? false
 
+/** Whether a node's replication credentials let it open a new link to this master. */
+export const canLinkTo = (master: Address, word: NodeWord | undefined): boolean =>
+  !isAmong(word?.examined?.rejectedBy ?? [], master)
+
 /** The replicas that would follow a new master. One that already replicates from it needs no sentinel for that. */
-const countFollowers = (candidate: Replica, word: NodeWord, others: readonly Replica[], isLost: IsLost): number => {
-  const isAccepted = (replica: Replica): boolean =>
-    !wordOf(replica)?.examined?.rejectedBy?.some((node) => sameAddress(node, candidate))
-  const chained = connectedReplicas(word.info).filter(
-    ({ address }) => !isLost(address) && !others.some((other) => sameAddress(other, address)),
-  )
-  return others.filter((replica) => obeysSentinels(wordOf(replica)) && isAccepted(replica)).length + chained.length
-}
-
-/** A replica ignores maxmemory. A master that is above it and cannot evict rejects writes. */
-const lackOfMemory = ({ info }: NodeWord): string[] => {
-  const limit = numberIn(info, 'maxmemory') ?? 0
-  const used = (numberIn(info, 'used_memory') ?? 0) - (numberIn(info, 'mem_not_counted_for_evict') ?? 0)
-  const policy = info.maxmemory_policy ?? ''
-  const hasExpiringKeys = Object.entries(info).some(([name, text]) => /^db\d/.test(name) && /expires=[1-9]/.test(text))
-  const canEvict = policy.startsWith('allkeys') || (policy.startsWith('volatile') && hasExpiringKeys)
-  const withoutKeys = (numberIn(info, 'used_memory_startup') ?? 0) + (numberIn(info, 'mem_replication_backlog') ?? 0)
-  if (limit === 0 || used <= limit || (canEvict && withoutKeys <= limit)) return []
-  return [`holds ${bytes(used)}, but has maxmemory ${bytes(limit)} and cannot evict enough`]
-}
-
-const hasDiskError = ({ info, examined }: NodeWord): boolean => {
-  const { save, 'stop-writes-on-bgsave-error': stops } = examined?.config ?? {}
-  return (
-    info.aof_last_write_status === 'err' || (info.rdb_last_bgsave_status === 'err' && save !== '' && stops !== 'no')
-  )
+const followersAfter = (candidate: Replica, word: NodeWord, { master, replicas, isLost }: Promotion): Address[] => {
+  const others = replicas.filter((replica) => replica !== candidate)
+  const chained = connectedReplicas(word.info).map(({ address }) => address)
+  return [
+    ...others.filter((replica) => obeysSentinels(wordOf(replica)) && canLinkTo(candidate, wordOf(replica))),
+    ...chained.filter((address) => !isLost(address) && !isAmong(others, address)),
+    ...(!isLost(master) && canLinkTo(candidate, master.word) ? [master] : []),
+  ]
 }
 
 const isDenied = ({ examined }: NodeWord): boolean => examined?.probe?.write.type.endsWith('denied') ?? false
@@ -146,7 +142,9 @@ const narrowedUsers = (master: NodeWord, word: NodeWord): string[] =>
     .map(([name]) => `lets the user '${name}' write only some of its keys`)
 
 export interface Promotion {
-  readonly master: NodeWord
+  readonly observation: Observation
+  /** Unless it is lost, the old master returns as a replica. */
+  readonly master: Master
   readonly leader: Watched
   /** The replicas that remain, with the candidate among them. */
   readonly replicas: readonly Replica[]
@@ -154,28 +152,32 @@ export interface Promotion {
 }
 
 /** What would keep a candidate from becoming a master that accepts the present master's writes. */
-export const obstaclesFor = (candidate: Replica, { master, leader, replicas, isLost }: Promotion): Obstacle[] => {
+export const obstaclesFor = (candidate: Replica, promotion: Promotion): Obstacle[] => {
+  const { observation, master, leader, isLost } = promotion
   const at = formatAddress(candidate)
   const word = wordOf(candidate)
   if (word === undefined) {
     const problem = candidate.seen?.type === 'unreached' ? `: ${candidate.seen.reason}` : ''
     return [{ cause: 'new-master', reason: `${at} does not accept connections from this client${problem}.` }]
   }
+  if (!obeysSentinels(word))
+    return [{ cause: 'promotion', reason: `${at} denies the commands with which the sentinels would promote it.` }]
   const problems = [
-    ...(obeysSentinels(word) ? [] : ['denies the commands with which the sentinels would promote it']),
-    ...lockouts(master, word),
+    ...lockouts(master.word, word),
+    ...(word.examined?.marker?.denied.length ? ['denies this user the marker key'] : []),
     ...lackOfMemory(word),
     ...(hasDiskError(word) ? ['cannot write to its disk'] : []),
   ]
   const doubts = [
-    ...narrowedUsers(master, word),
+    ...narrowedUsers(master.word, word),
     ...(deniesChannel(word) ? ['denies the sentinels the channel on which they exchange their state'] : []),
     ...(word.examined?.renamed ?? []).map((name) => `has renamed ${name}, and the sentinels may not know`),
   ]
-  const others = replicas.filter((replica) => replica !== candidate)
+  const followers = followersAfter(candidate, word, promotion)
   return [
     ...problems.map((problem): Obstacle => ({ cause: 'new-master', reason: `${at} ${problem}.` })),
-    ...lackOfReplicas(candidate, word, countFollowers(candidate, word, others, isLost) + hiddenReplicas(leader)),
+    ...lackOfReplicas(candidate, word, followers.length + hiddenReplicas(leader)),
+    ...(hiddenReplicas(leader) > 0 ? [] : lackOfConfirmations(observation, candidate, followers, isLost)),
     ...doubts.map((doubt): Obstacle => ({ cause: 'unknown', reason: `${at} ${doubt}.` })),
   ]
 }

@@ -1,15 +1,21 @@
 import { randomUUID } from 'node:crypto'
 import type { Address } from '../../base/address.js'
 import { reasonOf } from '../../base/excerpt.js'
-import { isForbidden } from '../cluster/ask.js'
-import type { Probe } from '../cluster/observation.js'
-import { type Entry, visit } from '../cluster/visit.js'
+import type { ResolvedSentinel } from '../../options/resolved.js'
+import { isForbidden } from './ask.js'
+import type { MarkerAccess, Probe } from './observation.js'
+import { type Entry, visit } from './visit.js'
 
 /** Where the application keeps its keys. */
 export interface Keyspace {
   readonly db: number
   readonly keyPrefix: string
 }
+
+export const keyspaceOf = ({ ioredis }: Pick<ResolvedSentinel, 'ioredis'>): Keyspace => ({
+  db: Number(ioredis.db ?? 0),
+  keyPrefix: String(ioredis.keyPrefix ?? ''),
+})
 
 export const NO_ACCESS: Probe = { mayRead: false, mayWait: false, write: { type: 'denied' } }
 
@@ -45,4 +51,42 @@ export const probe = async (
     select instanceof Error && (/database|DB index/.test(select.message) || (mayRead && isForbidden(select)))
   const database = lacksDatabase && { database: { index: db, reason: reasonOf(select) } }
   return { mayRead, mayWait: !isForbidden(wait), write: writeOf(set), ...database }
+}
+
+/** Without these commands a write still runs once, but its reply is not stored. */
+const FOR_REPLIES: readonly string[] = ['EVAL', 'EVALSHA', 'ZRANGEBYSCORE', 'ZREMRANGEBYSCORE']
+
+/** Finds out whether this user may keep a marker. No command changes anything, even if MULTI is denied. */
+export const probeMarker = async (
+  address: Address,
+  entry: Entry,
+  prefix: string,
+  isDurable: boolean,
+): Promise<MarkerAccess | undefined> => {
+  const key = `${prefix}${randomUUID()}`
+  const commands: [string, ...string[]][] = [
+    ['WATCH', key],
+    ['MULTI'],
+    ['EXEC'],
+    // The end of the connection discards this second transaction.
+    ['MULTI'],
+    ['ZADD', key, 'XX', '0', 'link'],
+    ['ZSCORE', key, 'link'],
+    ['PEXPIRE', key, '1'],
+    ['EVAL', 'return 0', '0'],
+    ['EVALSHA', '0'.repeat(40), '0'],
+    ['ZRANGEBYSCORE', key, '0', '0'],
+    ['ZREMRANGEBYSCORE', key, '0', '0'],
+  ]
+  if (isDurable) commands.push(['WAIT', '0', '1'])
+  const answer = await visit(address, entry, commands)
+  if (answer.type === 'unreached') return undefined
+  const isDenied = (reply: unknown): boolean => reply instanceof Error && /NOPERM|unknown command/.test(reply.message)
+  const denied = [...new Set(commands.filter((_, index) => isDenied(answer.replies[index])).map(([name]) => name))]
+  return {
+    prefix,
+    isKeyDenied: answer.replies.filter(isForbidden).some(isAboutKey),
+    denied: denied.filter((name) => !FOR_REPLIES.includes(name)),
+    deniedForReplies: denied.filter((name) => FOR_REPLIES.includes(name)),
+  }
 }
