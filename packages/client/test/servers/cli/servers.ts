@@ -11,6 +11,7 @@ import { Addresses } from '../../../../e2e/src/drivers/local/network/addresses.j
 import { freePorts } from '../../../../e2e/src/drivers/local/ports.js'
 import { ServerProcess } from '../../../../e2e/src/drivers/local/process.js'
 import { Reaper } from '../../../../e2e/src/drivers/local/reaper.js'
+import { SUPERVISOR, shippedScripts } from '../../../../e2e/src/drivers/local/server-scripts.js'
 import { masterReports, observe } from '../../../../e2e/src/drivers/observe.js'
 import { setTempo, tempoFor } from '../../../../e2e/src/drivers/tempo.js'
 import { until } from '../../../../e2e/src/until.js'
@@ -26,6 +27,8 @@ export interface ServerSpec {
   /** The test's own credentials for this server. */
   readonly login: Pick<LinkOptions, 'password'> & { readonly username?: string }
   readonly config: string
+  /** With these variables, the shipped supervisor runs the server. */
+  readonly supervisorEnv?: NodeJS.ProcessEnv | undefined
 }
 
 export const formatAddress = ({ host, port }: Address): string => `${host}:${port}`
@@ -42,6 +45,7 @@ export class Servers implements AsyncDisposable {
   readonly #events = new EventLog()
   // With its own addresses, a cluster cannot meet another one on the port of a killed server.
   readonly #addresses = new Addresses()
+  readonly #reserved = new Map<string, Address>()
   readonly #ask: Cluster['command'] = (server, name, ...args) => this.named(server.name).ask(name, ...args)
 
   get sentinels(): ServerProcess[] {
@@ -54,10 +58,19 @@ export class Servers implements AsyncDisposable {
     return server
   }
 
-  /** Start one server at a time, so that two on one host cannot be given the same port. */
-  async start({ name, kind, host: index, login, config }: ServerSpec): Promise<ServerProcess> {
+  /** Chooses a server's address, which a supervisor may need before that server has started. */
+  async reserve(name: string, index: number): Promise<Address> {
     const host = this.#addresses.of('server', index)
-    const [port] = (await freePorts(host, 1)) as [number]
+    const taken = [...this.#reserved.values()].filter((other) => other.host === host).map(({ port }) => port)
+    const port = (await freePorts(host, taken.length + 1)).find((free) => !taken.includes(free)) as number
+    this.#reserved.set(name, { host, port })
+    return { host, port }
+  }
+
+  /** Start one server at a time, so that two on one host cannot be given the same port. */
+  async start({ name, kind, host: index, login, config, supervisorEnv }: ServerSpec): Promise<ServerProcess> {
+    const { host, port } = this.#reserved.get(name) ?? (await this.reserve(name, index))
+    const redisServer = findRedisServer(undefined, process.env)
     const server = new ServerProcess({
       name,
       kind,
@@ -65,7 +78,17 @@ export class Servers implements AsyncDisposable {
       port,
       folder: join(this.folder, name),
       config: `${config}\n${placement(kind, { host, port })}`,
-      redisServer: findRedisServer(undefined, process.env),
+      redisServer,
+      ...(supervisorEnv && {
+        supervisor: join(shippedScripts(), SUPERVISOR),
+        hasScripts: true,
+        env: {
+          ...supervisorEnv,
+          SWITCHMASTER_ADDRESS: `${host}:${port}`,
+          SWITCHMASTER_SERVER: redisServer,
+          TMPDIR: this.folder,
+        },
+      }),
       link: { host, port, ...login },
       reaper: this.#reaper,
       events: this.#events,
@@ -96,7 +119,7 @@ export class Servers implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all(this.all.filter(({ state }) => state !== 'stopped').map((server) => server.end('SIGKILL')))
+    await Promise.all(this.all.map((server) => server.close()))
     await this.#reaper.close()
   }
 }

@@ -12,6 +12,7 @@ const judge = (outcome: Prediction['outcome'], observed: Observed, candidates = 
 
 it.each([
   ['unaffected', ['unaffected']],
+  ['resumes', ['unaffected']],
   ['failover', ['failover']],
   ['down', ['down']],
   ['at-risk', ['failover', 'down']],
@@ -33,4 +34,30 @@ it('a passed layout must survive a failure that doctor did not list', () => {
 it('a layout without a mistake must pass', () => {
   const trial = { mustPass: true, passed: false, prediction: undefined, observed: OBSERVED.failover }
   expect(disagreements(trial)).toEqual(['doctor rejected a layout without a mistake'])
+})
+
+const LOSSES = {
+  nothing: { acknowledged: 90, old: 10, lost: 0, oldLost: 0 },
+  recent: { acknowledged: 90, old: 10, lost: 1, oldLost: 0 },
+  old: { acknowledged: 90, old: 10, lost: 50, oldLost: 10 },
+}
+const FAILOVER = { servers: [], outcome: 'failover', candidates: ['redis-1'] } as const
+const TRIAL = { mustPass: false, passed: false, prediction: undefined, observed: OBSERVED.failover }
+
+it.each([
+  [{ prediction: { ...FAILOVER, lossKind: 'none' } }, ['nothing']],
+  [{ prediction: { ...FAILOVER, lossKind: 'unreplicated' } }, ['nothing', 'recent']],
+  [{ prediction: { ...FAILOVER, lossKind: 'unsynced' } }, ['nothing', 'recent']],
+  [{ prediction: { ...FAILOVER, lossKind: 'snapshot' } }, ['old']],
+  [{ passed: true }, ['nothing', 'recent']],
+  [{ passed: true, isDurable: true }, ['nothing']],
+])('the verdict %j agrees only with the loss of %j', (verdict, agreeing) => {
+  const accepted = Object.entries(LOSSES).filter(
+    ([, losses]) => !disagreements({ ...TRIAL, ...verdict, losses }).length,
+  )
+  expect(accepted.map(([name]) => name)).toEqual(agreeing)
+})
+
+it('a predicted pause must happen', () => {
+  expect(disagreements({ ...TRIAL, prediction: { ...FAILOVER, downtimeMs: 13_000 } })).toHaveLength(1)
 })

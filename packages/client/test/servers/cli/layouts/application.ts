@@ -5,6 +5,7 @@ import type { Servers } from '../servers.js'
 import type { Observed } from './judge.js'
 import { type Layout, MAX_LAG_SECONDS } from './layout.js'
 import { applicationLogin } from './start.js'
+import type { Writer } from './writer.js'
 
 /** Writes must work for this long, because a master counts a frozen replica until `min-replicas-max-lag` has passed. */
 const STABLE_MS = (MAX_LAG_SECONDS + 3) * 1000
@@ -20,14 +21,20 @@ const write = async (servers: Servers, layout: Layout): Promise<string> => {
 }
 
 /** Keeps writing until one master has accepted every write for a while, or until a write fails after `limitMs`. */
-export const observeWrites = async (servers: Servers, layout: Layout, limitMs: number): Promise<Observed> => {
+export const observeWrites = async (
+  servers: Servers,
+  layout: Layout,
+  writer: Writer,
+  limitMs: number,
+): Promise<Observed> => {
   const began = performance.now()
   let streak: { readonly master: string; readonly sinceMs: number } | undefined
   let error = 'The master keeps changing.'
   for (let nowMs = 0; nowMs < limitMs + (streak ? 2 * STABLE_MS : 0); nowMs = performance.now() - began) {
     try {
       const master = await write(servers, layout)
-      if (streak?.master !== master) streak = { master, sinceMs: nowMs }
+      if (layout.durable) await writer.write()
+      if (streak?.master !== master) streak = { master, sinceMs: performance.now() - began }
       if (nowMs - streak.sinceMs >= STABLE_MS) {
         const outcome = master === layout.nodes[0]?.name ? 'unaffected' : 'failover'
         return { outcome, master, downtimeMs: Math.round(streak.sinceMs) }

@@ -1,9 +1,10 @@
-/** One of the `failures` of `doctor --json`, with the servers' names in place of their addresses. */
+/** One of the `failures` or `restarts` of `doctor --json`, with the servers' names in place of their addresses. */
 export interface Prediction {
   readonly servers: readonly string[]
-  readonly outcome: 'unaffected' | 'failover' | 'down' | 'at-risk' | 'unknown'
+  readonly outcome: 'unaffected' | 'resumes' | 'failover' | 'down' | 'at-risk' | 'unknown'
   readonly candidates: readonly string[]
   readonly downtimeMs?: number
+  readonly lossKind?: string
   readonly reasons?: readonly string[]
 }
 
@@ -12,7 +13,18 @@ export type Observed =
   | { readonly outcome: 'unaffected' | 'failover'; readonly master: string; readonly downtimeMs: number }
   | { readonly outcome: 'down'; readonly error: string }
 
+/** Counts of acknowledged writes. An old one was acknowledged seconds before the failure. */
+export interface Losses {
+  readonly acknowledged: number
+  readonly lost: number
+  readonly old: number
+  readonly oldLost: number
+}
+
 export interface Trial {
+  readonly isDurable?: boolean
+  /** This is absent if no master was left to compare with. */
+  readonly losses?: Losses | undefined
   /** The layout has no mistake, and doctor had the permissions to see that. */
   readonly mustPass: boolean
   readonly passed: boolean
@@ -21,17 +33,43 @@ export interface Trial {
   readonly observed: Observed
 }
 
+const aboutLosses = ({ passed, isDurable, prediction, losses }: Trial): string[] => {
+  if (!losses) return []
+  const { lost, old, oldLost } = losses
+  const found = passed && (isDurable ? lost : oldLost) > 0 ? [`doctor passed a layout that lost ${lost} writes`] : []
+  const kind = prediction?.lossKind ?? ''
+  const agrees = {
+    none: lost === 0,
+    unreplicated: oldLost === 0,
+    outranked: oldLost === 0,
+    unsynced: oldLost === 0,
+    // The only snapshot is older than the first write.
+    snapshot: oldLost === old,
+    all: oldLost === old,
+  }[kind]
+  if (agrees === false)
+    found.push(`doctor predicted the loss '${kind}', but ${lost} writes were lost, ${oldLost} of ${old} old ones`)
+  return found
+}
+
+/** Detection, the election and the replicas can each be a second early. A busy machine can only add time. */
+const EARLY_MS = 3500
+
 /** Says where doctor was wrong. It knows nothing of Sentinel's rules, so it cannot share a mistake with doctor. */
-export const disagreements = ({ mustPass, passed, prediction, observed }: Trial): string[] => {
-  const found: string[] = []
+export const disagreements = (trial: Trial): string[] => {
+  const { mustPass, passed, prediction, observed } = trial
+  const found = aboutLosses(trial)
   if (mustPass && !passed) found.push('doctor rejected a layout without a mistake')
   if (passed && observed.outcome === 'down') found.push('doctor passed a layout that stayed down')
   if (!prediction || prediction.outcome === 'unknown') return found
-  const allowed = prediction.outcome === 'at-risk' ? ['failover', 'down'] : [prediction.outcome]
+  const allowed =
+    prediction.outcome === 'at-risk' ? ['failover', 'down'] : [prediction.outcome.replace('resumes', 'unaffected')]
   if (!allowed.includes(observed.outcome)) {
     found.push(`doctor predicted '${prediction.outcome}', but the outcome was '${observed.outcome}'`)
   } else if (observed.outcome === 'failover' && !prediction.candidates.includes(observed.master)) {
     found.push(`${observed.master} was promoted, but was not among doctor's candidates`)
+  } else if (observed.outcome !== 'down' && observed.downtimeMs < (prediction.downtimeMs ?? 0) - EARLY_MS) {
+    found.push(`doctor predicted a pause of ${prediction.downtimeMs} ms, but it took ${observed.downtimeMs} ms`)
   }
   return found
 }

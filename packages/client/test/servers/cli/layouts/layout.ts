@@ -32,6 +32,9 @@ export interface Layout {
   /** An application's user may not read the configuration. */
   doctorRunsAs: 'administrator' | 'application'
   readonly parallelSyncs: number
+  /** The application's `durable.replicas`, if it is durable. */
+  durable?: number | 'majority' | 'all'
+  isSupervised?: boolean
   /** These run once the cluster has formed. */
   readonly changes: ((servers: Servers) => Promise<unknown>)[]
   /** The names of the mistakes that were made. */

@@ -4,6 +4,7 @@ import type { ServerProcess } from '../../../../../e2e/src/drivers/local/process
 import { Random } from '../../../../../e2e/src/explore/plan/random.js'
 import { until } from '../../../../../e2e/src/until.js'
 import { formatAddress, MASTER_NAME, type Servers, START_TIMEOUT_MS } from '../servers.js'
+import { drawDurability } from './durability.js'
 import { drawSoundLayout, type Layout, type NodePlan, type SentinelPlan } from './layout.js'
 
 /** Edits a layout, and says what it did. It returns nothing if the layout has no place for the mistake. */
@@ -219,18 +220,26 @@ const OF_OPERATION: readonly Mistake[] = [
   }),
 ]
 
-/** A quarter of the layouts have no mistake, and the others have up to three. */
-export const drawLayout = (seed: number): Layout => {
-  const random = new Random(seed)
-  const layout = drawSoundLayout(random)
-  if (random.chance(0.25)) return layout
+/** A quarter of the layouts have none of these mistakes, and the others have up to three. */
+const makeMistakes = (layout: Layout, random: Random): void => {
+  if (random.chance(0.25)) return
   const make = (mistakes: readonly Mistake[]): void => {
     const made = random.pick(mistakes)(layout, random)
     if (made) layout.mistakes.push(made)
   }
   if (random.chance(0.2)) make(OF_SIZE)
   if (random.chance(0.45)) make(OF_SETTINGS)
-  if (random.chance(0.4)) make(OF_OPERATION)
+  // Several of these need CONFIG, as does saving them for a restart.
+  if (random.chance(0.4) && !layout.mistakes.includes('CONFIG is disabled')) make(OF_OPERATION)
   if (layout.mistakes.length === 0) make(OF_SETTINGS)
+}
+
+export const drawLayout = (seed: number): Layout => {
+  const random = new Random(seed)
+  const layout = drawSoundLayout(random)
+  // With its own generator, this draw leaves each seed's servers and other mistakes as they are.
+  const ofDurability = drawDurability(layout, new Random(seed + 2 ** 30))
+  makeMistakes(layout, random)
+  layout.mistakes.push(...ofDurability)
   return layout
 }

@@ -2,7 +2,7 @@ import { findRedisServer, isRedis6 } from '../../../../../e2e/src/drivers/local/
 import type { ServerProcess } from '../../../../../e2e/src/drivers/local/process.js'
 import { until } from '../../../../../e2e/src/until.js'
 import { rulesOf } from '../../credentials/acl-page.js'
-import { MASTER_NAME, type Servers, START_TIMEOUT_MS } from '../servers.js'
+import { formatAddress, MASTER_NAME, type Servers, START_TIMEOUT_MS } from '../servers.js'
 import { FAILOVER_TIMEOUT_MS, type Layout, type NodePlan, type SentinelPlan } from './layout.js'
 
 export const PASSWORD = 'secret'
@@ -23,7 +23,6 @@ const nodeConfig = ({ auth }: Layout, { config }: NodePlan, source: ServerProces
   [
     'protected-mode no',
     'appendonly yes',
-    'appendfsync no',
     'save 3600 1',
     'repl-diskless-sync-delay 0',
     `user ${TESTER.username} on >${TESTER.password} ~* &* +@all`,
@@ -67,8 +66,24 @@ const receiving = async (master: ServerProcess, replica: ServerProcess): Promise
 
 /** Starts the servers of a layout, lets them form a cluster, and then makes the layout's changes. */
 export const startLayout = async (servers: Servers, layout: Layout): Promise<void> => {
+  const sentinels: string[] = []
+  for (const { name, host } of layout.sentinels) sentinels.push(formatAddress(await servers.reserve(name, host)))
+  const env = {
+    REDIS_SENTINELS: sentinels.join(),
+    REDIS_SENTINEL_MASTER_NAME: MASTER_NAME,
+    REDIS_SENTINEL_PASSWORD: layout.auth === 'none' ? '' : SENTINEL_PASSWORD,
+    REDIS_USERNAME: TESTER.username,
+    REDIS_PASSWORD: TESTER.password,
+  }
   const startNode = (plan: NodePlan, source?: ServerProcess): Promise<ServerProcess> =>
-    servers.start({ ...plan, kind: 'redis', login: TESTER, config: nodeConfig(layout, plan, source) })
+    servers.start({
+      ...plan,
+      kind: 'redis',
+      login: TESTER,
+      config: nodeConfig(layout, plan, source),
+      // A supervisor would make a chained replica follow the master.
+      supervisorEnv: layout.isSupervised && !plan.source ? env : undefined,
+    })
   const [first, ...replicas] = layout.nodes as [NodePlan, ...NodePlan[]]
   const master = await startNode(first)
   for (const plan of replicas) if (!plan.source) await startNode(plan, master)

@@ -1,22 +1,32 @@
+import { appendFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, it, vi } from 'vitest'
+import type { ServerProcess } from '../../../../../e2e/src/drivers/local/process.js'
 import { Random } from '../../../../../e2e/src/explore/plan/random.js'
-import { formatAddress, Servers } from '../servers.js'
+import { formatAddress, Servers, START_TIMEOUT_MS } from '../servers.js'
 import { switchmaster } from '../switchmaster.js'
 import { observeWrites } from './application.js'
 import { disagreements, type Prediction, type Trial } from './judge.js'
 import { FAILOVER_TIMEOUT_MS, type Layout } from './layout.js'
 import { drawLayout } from './mistakes.js'
 import { applicationLogin, PASSWORD, SENTINEL_PASSWORD, startLayout } from './start.js'
+import { RECENT_MS, Writer } from './writer.js'
 
 /** A predicted outage must last beyond a second election. */
 const OUTAGE_MS = 2 * FAILOVER_TIMEOUT_MS + 8000
 /** Any other failure gets time for several split votes, or for TILT mode on a busy machine. */
 const MAX_RECOVERY_MS = 60_000
 
+/** A sentinel reconnects once a second, so it can take a slower restart for a loss. */
+const QUICK_RESTART_MS = 900
+const LAG_MS = 400
+
+type Fault = 'loss' | 'restart'
+
 interface Verdict {
   readonly passed: boolean
   readonly findings: readonly string[]
-  readonly predictions: readonly Prediction[]
+  readonly predictions: Readonly<Record<Fault, readonly Prediction[]>>
 }
 
 const askDoctor = async (servers: Servers, layout: Layout): Promise<Verdict> => {
@@ -25,15 +35,20 @@ const askDoctor = async (servers: Servers, layout: Layout): Promise<Verdict> => 
     REDIS_SENTINELS: servers.sentinels.map(formatAddress).join(','),
     ...(layout.auth !== 'none' && { REDIS_PASSWORD: PASSWORD, REDIS_SENTINEL_PASSWORD: SENTINEL_PASSWORD }),
     ...(username && layout.doctorRunsAs === 'application' && { REDIS_USERNAME: username }),
+    ...(layout.durable && { SWITCHMASTER_DURABLE_REPLICAS: String(layout.durable) }),
   }
   const { exitCode, stdout, stderr } = await switchmaster(env, 'doctor', '--json', '--timeout', '9s')
   if (stdout === '') throw new Error(stderr)
   const named = servers.all.reduce((text, server) => text.replaceAll(formatAddress(server), server.name), stdout)
-  const report = JSON.parse(named) as { findings: { code: string; at: string }[]; failures: Prediction[] }
+  const report = JSON.parse(named) as {
+    findings: { code: string; at: string }[]
+    failures: Prediction[]
+    restarts: Prediction[]
+  }
   return {
     passed: exitCode === 0,
     findings: report.findings.map(({ code, at }) => `${code} at ${at}`),
-    predictions: report.failures,
+    predictions: { loss: report.failures, restart: report.restarts },
   }
 }
 
@@ -60,40 +75,121 @@ const mostTelling =
     return random.pick([...hosts, ...single, ...predictions.map(({ servers }) => servers)])
   }
 
-const runTrial = async (seed: number, layout: Layout, choose: Choice): Promise<Trial & Record<string, unknown>> => {
+/** This mostly picks the master, and otherwise any node that doctor lists. */
+const nodeToRestart: Choice = (predictions, random) =>
+  random.chance(0.65) || predictions.length === 0 ? ['redis-0'] : random.pick(predictions).servers
+
+/** Freezes the preferred replica for a moment, because on loopback it would otherwise have every write. */
+const makeLag = async (
+  servers: Servers,
+  { nodes }: Layout,
+  lost: readonly string[],
+): Promise<ServerProcess | undefined> => {
+  const replica = nodes
+    .filter(({ name, config }) => !lost.includes(name) && config['replica-priority'] !== 0)
+    .toSorted((a, b) => Number(a.config['replica-priority']) - Number(b.config['replica-priority']))
+    .map(({ name }) => servers.named(name))
+    .find(({ state }) => state === 'running')
+  replica?.pause()
+  // This fills the socket's buffers, which outlast the master.
+  await servers.named('redis-0').ask('PUBLISH', 'filler', 'x'.repeat(8_000_000))
+  await sleep(LAG_MS)
+  return replica
+}
+
+type Outcome = Trial & Record<string, unknown>
+
+/** The result is `undefined` if the machine was too busy to restart the master within `down-after`. */
+const runTrial = async (seed: number, layout: Layout, fault: Fault, choose: Choice): Promise<Outcome | undefined> => {
   await using servers = new Servers()
   await startLayout(servers, layout)
-  const { passed, findings, predictions } = await askDoctor(servers, layout)
+  const { appendonly, save } = layout.nodes[0]?.config ?? {}
+  if (appendonly === 'no' && save === undefined) await servers.named('redis-0').ask('SAVE')
+  using writer = new Writer(servers, layout)
+  const aged = writer.write().then(
+    () => sleep(RECENT_MS + 500),
+    () => {},
+  )
+  const [{ passed, findings, predictions }] = await Promise.all([askDoctor(servers, layout), aged])
   const random = new Random(-seed)
   const running = (names: readonly string[]): string[] =>
     names.filter((name) => servers.named(name).state === 'running').sort()
-  const lost = running(choose(predictions, random))
-  const prediction = predictions.find((one) => running(one.servers).join() === lost.join())
-  // A crashed process closes its connections, while a lost machine leaves them silent.
-  const signal = random.pick(['SIGKILL', 'SIGSTOP'] as const)
+  const lost = running(choose(predictions[fault], random))
+  const prediction = predictions[fault].find((one) => running(one.servers).join() === lost.join())
   const victims = lost.map((name) => servers.named(name))
-  await Promise.all(victims.map((server) => (signal === 'SIGKILL' ? server.end(signal) : server.pause())))
-  const expectsOutage = !passed && prediction?.outcome !== 'failover' && prediction?.outcome !== 'unaffected'
-  const observed = await observeWrites(servers, layout, expectsOutage ? OUTAGE_MS : MAX_RECOVERY_MS)
+  // A crashed process closes its connections, while a lost machine leaves them silent.
+  const signal = fault === 'restart' ? 'SIGKILL' : random.pick(['SIGKILL', 'SIGSTOP'] as const)
+  // doctor assumes that a node restarts with its present settings.
+  if (fault === 'restart' && layout.changes.length > 0) await victims[0]?.ask('CONFIG', 'REWRITE')
+
+  const failedAt = performance.now()
+  const hitsMaster = lost.includes('redis-0')
+  const lagging = hitsMaster && random.chance(0.5) ? await makeLag(servers, layout, lost) : undefined
+  const killedAt = performance.now()
+  if (fault === 'restart') await victims[0]?.end('SIGKILL')
+  else await Promise.all(victims.map((server) => (signal === 'SIGKILL' ? server.killWithScripts() : server.pause())))
+  lagging?.resume()
+  if (fault === 'restart') {
+    const restarting = victims[0]?.launch(START_TIMEOUT_MS)
+    // A supervisor can keep its server waiting beyond the end of the trial.
+    if (layout.isSupervised) restarting?.catch(() => {})
+    else await restarting
+  }
+  const wasSlow = fault === 'restart' && !layout.isSupervised && performance.now() - killedAt > QUICK_RESTART_MS
+
+  const expectsOutage = !passed && prediction?.downtimeMs === undefined
+  const observed = await observeWrites(servers, layout, writer, expectsOutage ? OUTAGE_MS : MAX_RECOVERY_MS)
+  const logs = (await Promise.all(servers.sentinels.map((sentinel) => sentinel.log()))).join('')
+  if (wasSlow && logs.includes('+odown master')) return undefined
+  // These explain a pause that is longer than predicted.
+  const delays = { hadTilt: logs.includes('+tilt'), elections: new Set(logs.match(/\+new-epoch \d+/g)).size }
+  const losses =
+    observed.outcome === 'down' ? undefined : await writer.lossesOn(servers.named(observed.master), failedAt)
   const mustPass = layout.mistakes.length === 0 && layout.doctorRunsAs === 'administrator'
-  return { mustPass, passed, findings, lost, signal, prediction, observed }
+  const isDurable = layout.durable !== undefined
+  return {
+    mustPass,
+    passed,
+    isDurable,
+    findings,
+    lost,
+    signal,
+    lagging: lagging?.name,
+    prediction,
+    observed,
+    losses,
+    delays,
+  }
 }
 
-/** Defines a test for each seed, which compares doctor's verdict on that layout with a real failure. */
-export const testLayouts = (seeds: readonly number[]): void => {
-  vi.setConfig({ maxConcurrency: 8, testTimeout: 600_000 })
+const titleOf = ({ durable, isSupervised, mistakes }: Layout): string =>
+  [durable && `durable ${durable}`, isSupervised && 'supervised', mistakes.join('; ') || 'no mistake']
+    .filter(Boolean)
+    .join('; ')
+
+/** Defines a test for each seed and fault, which compares doctor's verdict on that layout with a real failure. */
+export const testLayouts = (seeds: Readonly<Record<Fault, readonly number[]>>): void => {
+  const { LAYOUTS_AT_ONCE = 8, LAYOUTS_LOG } = process.env
+  vi.setConfig({ maxConcurrency: Number(LAYOUTS_AT_ONCE), testTimeout: 600_000 })
+  const tests = (['loss', 'restart'] as const).flatMap((fault) => seeds[fault].map((seed) => ({ seed, fault })))
   describe.concurrent("doctor's verdict agrees with a real failure", () => {
-    for (const seed of seeds) {
+    for (const { seed, fault } of tests.sort((a, b) => a.seed - b.seed)) {
       const layout = drawLayout(seed)
-      it(`layout ${seed}: ${layout.mistakes.join('; ') || 'no mistake'}`, async ({ expect }) => {
+      it(`${fault} in layout ${seed}: ${titleOf(layout)}`, async ({ expect }) => {
         const check = async (choose: Choice): Promise<Trial> => {
-          const trial = await runTrial(seed, layout, choose)
-          expect(disagreements(trial), JSON.stringify({ ...trial, layout })).toEqual([])
+          let trial: Outcome | undefined
+          for (let tries = 0; !trial && tries < 5; tries++) trial = await runTrial(seed, layout, fault, choose)
+          if (!trial) throw new Error('The machine is too busy to restart a server at once.')
+          const found = disagreements(trial)
+          const record = JSON.stringify({ seed, fault, disagreements: found, ...trial, layout })
+          if (LAYOUTS_LOG) appendFileSync(LAYOUTS_LOG, `${record}\n`)
+          expect(found, record).toEqual([])
           return trial
         }
-        const { passed } = await check(mostTelling(layout))
+        const { passed } = await check(fault === 'loss' ? mostTelling(layout) : nodeToRestart)
         // A mistake that doctor passes must be harmless whichever host is lost. Each loss needs a new cluster.
-        if (passed && layout.mistakes.length > 0) for (const host of hostsOf(layout)) await check(() => host)
+        if (fault === 'loss' && passed && layout.mistakes.length > 0)
+          for (const host of hostsOf(layout)) await check(() => host)
       })
     }
   })

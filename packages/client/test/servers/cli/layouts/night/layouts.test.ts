@@ -6,4 +6,4 @@ const seeds = (process.env.LAYOUTS ?? '1-100').split(',').flatMap((range) => {
   return Array.from({ length: last - first + 1 }, (_, index) => first + index)
 })
 
-testLayouts(seeds)
+testLayouts({ loss: seeds, restart: seeds })
