@@ -1,6 +1,7 @@
 import { type Address, formatAddress } from '../../base/address.js'
 import { type Clock, systemClock } from '../../base/clock.js'
 import { mayBeUp } from '../../sentinels/replica-health.js'
+import { TIME_PASSED } from '../../topology/announcer.js'
 import type { TopologyEvents } from '../../topology/events.js'
 import type { TopologyReplica } from '../../topology/snapshot.js'
 import type { Topology } from '../../topology/topology.js'
@@ -55,7 +56,8 @@ const WORDS: { readonly [E in keyof TopologyEvents]: (event: Payload<E>) => stri
   'lease-expired': () => 'clients paused writes: the write lease has expired',
   'lease-waived': ({ tookMs }) => `clients resumed writes without a lease after ${tookMs} ms`,
   'lease-renewed': () => 'the write lease was renewed',
-  aborted: () => 'failover aborted: the master is unchanged',
+  aborted: ({ cause }) =>
+    `${cause === TIME_PASSED ? 'no more news of the failover' : 'failover aborted'}: the master is unchanged`,
   'replicas-changed': ({ replicas }) =>
     `replicas, according to the sentinels: ${withState(replicas.map(asSentinelsSee))}`,
   'sentinels-changed': ({ sentinels }) => `sentinels: ${withState(sentinels)}`,
