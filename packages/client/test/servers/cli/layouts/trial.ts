@@ -77,7 +77,9 @@ const mostTelling =
 
 /** This mostly picks the master, and otherwise any node that doctor lists. */
 const nodeToRestart: Choice = (predictions, random) =>
-  random.chance(0.65) || predictions.length === 0 ? ['redis-0'] : random.pick(predictions).servers
+  random.chance(0.65) || predictions.length === 0
+    ? ['redis-0']
+    : [random.pick(predictions.flatMap(({ servers }) => servers).sort())]
 
 /** Freezes the preferred replica for a moment, because on loopback it would otherwise have every write. */
 const makeLag = async (
