@@ -21,7 +21,8 @@ it.each([
 })
 
 it('status --check says so if its user may not try a write', async () => {
-  await send('ACL SETUSER looker on >secret +role +info')
+  for (const node of redis.nodes)
+    await redis.command(node, 'ACL', 'SETUSER', 'looker', 'on', '>secret', '+role', '+info')
   const env = { ...redis.env, REDIS_USERNAME: 'looker', REDIS_PASSWORD: 'secret' }
   expect(await switchmaster(env, 'status', '--check')).toMatchObject({
     exitCode: 0,
