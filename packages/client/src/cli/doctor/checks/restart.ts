@@ -37,9 +37,9 @@ export const supervisorMissing: Check = {
     'If this node is the master and restarts before a failover, it and its replicas can lose the last 2 s of durable ' +
     'writes.',
   cure:
-    'Start every node through the supervisor (docs/server-scripts.md). Otherwise, let each write wait for the disk, ' +
-    'also in redis.conf:',
-  command: 'redis-cli -h {host} -p {port} CONFIG SET appendfsync always',
+    'Unless each write can wait for the disk (appendfsync always), let the service manager start every node through ' +
+    'the supervisor (docs/server-scripts.md):',
+  command: 'REDIS_SENTINELS=ALL-SENTINELS SWITCHMASTER_ADDRESS={address} sh /PATH/TO/supervise.sh redis.conf',
   find: (observation) =>
     observation.once?.durable ? returningWith(observation, 'unsynced', 'The node runs without the supervisor.') : [],
 }
