@@ -6,7 +6,7 @@ import { connectedReplicas } from '../../../server/replication.js'
 import { answering, isDown, type NodeWord, type Observation, recordsOf } from '../../cluster/observation.js'
 import { replicasOf } from '../../cluster/standing.js'
 import type { IsLost } from './election.js'
-import type { Obstacle } from './promotion.js'
+import type { Obstacle } from './obstacle.js'
 
 export type Master = Address & { readonly word: NodeWord }
 

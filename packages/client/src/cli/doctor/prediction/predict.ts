@@ -6,13 +6,13 @@ import { confirmersBeside, followersOf, isAmong, lackOfConfirmations, type Maste
 import { type Contender, contendersOf, type IsLost } from './election.js'
 import { type Failure, failuresOf } from './failures.js'
 import type { LossKind } from './loss.js'
+import type { Obstacle } from './obstacle.js'
 import {
   candidatesAmong,
   hiddenReplicas,
   isLinked,
   lackOfReplicas,
   minReplicasOf,
-  type Obstacle,
   obstaclesFor,
   type Replica,
   remainingReplicas,

@@ -8,23 +8,7 @@ import type { Unreached } from '../../cluster/visit.js'
 import { lockoutOf, mayLoseKeys } from '../users.js'
 import { isAmong, lackOfConfirmations, type Master } from './durability.js'
 import type { IsLost } from './election.js'
-
-/** What would stop the writes. With the cause `unknown`, it is something that `doctor` could not rule out. */
-export interface Obstacle {
-  readonly cause:
-    | 'election'
-    | 'leader'
-    | 'no-candidate'
-    | 'promotion'
-    | 'min-replicas'
-    | 'durable'
-    | 'new-master'
-    | 'refusing'
-    | 'unknown'
-  readonly reason: string
-  /** With `min-replicas`, how many replicas would be left. */
-  readonly followers?: number
-}
+import type { Obstacle } from './obstacle.js'
 
 /** A replica that the leader of a failover can send commands to. */
 export interface Replica extends Address {
