@@ -68,7 +68,7 @@ export class Subscriber implements Stage, SubscriberMove {
     const { redis, connector, session, clock } = this.#parts
     const { socket, options } = redis
     const server = serverOf(socket)
-    if (!socket?.writable || !options.autoResubscribe || this.#handover || redis.isEnding) return
+    if (!socket?.writable || !redis.isSubscriber || !options.autoResubscribe || this.#handover || redis.isEnding) return
     if (!server?.replication) {
       this.#successor = 'not-permitted'
       return
