@@ -89,7 +89,8 @@ export const logTo = (logger: Logger): (() => void) => {
       lastOutages.set(masterName, outage)
       logger.info(`${masterName}: reconnected to the master after ${outageMs} ms without a reply`)
     },
-    'writes-waiting': warn(({ message }) => `writes are ${message}`),
+    'writes-waiting': ({ masterName, message, isOnlySlow }) =>
+      logger[isOnlySlow ? 'info' : 'warn'](`${masterName}: writes are ${message}`),
     'writes-resumed': info(({ outageMs }) => `writes resumed after ${outageMs} ms`),
     'quorum-lost': warn(({ reachable, known }) => `majority lost: ${reachable} of ${known} sentinels reachable`),
     'quorum-restored': info(

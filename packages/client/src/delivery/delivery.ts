@@ -341,7 +341,7 @@ export class Delivery implements Stage {
     for (const place of ['left-behind', 'queued'] as const)
       redis.queues.put(place, stillWaiting(redis.queues.take(place)))
     const outageMs = this.#outage.end()
-    this.waits.start()
+    this.waits.connected()
     if (outageMs !== undefined) this.waits.reconnected(outageMs)
     this.changeover.ready()
     this.tally.connected(connector.isForMaster ? outageMs : undefined)

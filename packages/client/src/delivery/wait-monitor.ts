@@ -48,6 +48,7 @@ export class WaitMonitor {
   /** The oldest write of the last sample, and when it was first seen. */
   #oldest: { readonly command: WeakRef<Sendable>; readonly since: number } | undefined
   #stall: Stall | undefined
+  #hasConnected = false
 
   constructor(sources: WaitSources, clock: Clock) {
     this.#sources = sources
@@ -71,6 +72,11 @@ export class WaitMonitor {
   start(): void {
     if (this.#stopSampling === undefined && this.#sources.redis.status !== 'end')
       this.#stopSampling = this.#clock.after(SAMPLE_MS, this.#sample)
+  }
+
+  connected(): void {
+    this.#hasConnected = true
+    this.start()
   }
 
   ended(): void {
@@ -137,7 +143,12 @@ export class WaitMonitor {
     // Once its obstacle has gone, every write waits for its reply for a moment.
     if (wait.reason === 'reply' && before && before.wait.reason !== 'reply') return
     if (isUrgent || (samples >= REPORT_AFTER_SAMPLES && now - since >= REPORT_AFTER_MS))
-      this.#outage.waiting(this, since, now, wait)
+      this.#outage.waiting(this, since, now, { ...wait, isOnlySlow: this.#isOnlySlow(wait) })
+  }
+
+  #isOnlySlow({ reason }: Wait): boolean {
+    const { lastError, watch } = this.#sources.connector
+    return !lastError && !watch.isMasterSuspected && (reason === 'reply' || !this.#hasConnected)
   }
 
   #succeeded(): void {

@@ -4,6 +4,8 @@ import type { Wait, WaitReason } from '../base/wait-reason.js'
 /** What is published when writes have waited for a reason that is new in this outage. */
 export interface WritesWaitingMessage extends Wait {
   readonly masterName: string
+  /** Nothing is known to have failed: the first connection or a reply is only slow. */
+  readonly isOnlySlow?: boolean
 }
 
 /** What is published when a write has succeeded after an outage. */
@@ -41,7 +43,7 @@ export class WriteOutage {
   }
 
   /** A client's writes have waited from `since` until `now`. Without `wait`, only their recovery is reported. */
-  waiting(client: object, since: number, now: number, wait?: Wait): void {
+  waiting(client: object, since: number, now: number, wait?: Omit<WritesWaitingMessage, 'masterName'>): void {
     this.#clients.set(client, now)
     this.#since = Math.min(this.#since, since)
     this.#succeededAt = undefined
