@@ -20,7 +20,8 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     shell(command, parts, `yes() { if "$@"; then echo yes; else echo no; fi; }\n${text}`, { input }).trim().split('\n')
 
   test('a master continues another one whose replica it was, and of which it has everything', () => {
-    const continues = (info: string): string[] => truth(['core', 'core-discovery'], 'yes continues_history old 120', info)
+    const continues = (info: string): string[] =>
+      truth(['core', 'core-discovery'], 'yes continues_history old 120', info)
     expect(continues(promoted('old', 121))).toEqual(['yes'])
     expect(continues(promoted('old', 120))).toEqual(['no'])
     expect(continues(promoted('another', 500))).toEqual(['no'])
