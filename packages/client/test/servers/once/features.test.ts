@@ -80,7 +80,9 @@ describe('while min-replicas-to-write is not met', () => {
 
   it.each(['safe', 'once'] as const)('a write that has timed out is not sent later with %s', async (resend) => {
     const redis = await refusing({ resend, commandTimeout: 200, failover: { fenceTimeoutMs: 10_000 } })
-    await result(redis.incr('n'))
+    const answer = await result(redis.incr('n'))
+    // A retry that was in flight at the timeout could arrive after CONFIG SET, which has another connection.
+    if (answer === 'COMMAND_TIMEOUT unknown') await stage.until('its refusal', () => redis.commandQueue.length === 0)
     await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
     await redis.incr('other')
     expect(await redis.get('n')).toBeNull()
