@@ -143,22 +143,24 @@ it('after a failover, every stream is complete and every old cursor is rejected'
 it('a new scan may pass the number of an old cursor, which stays invalid', async () => {
   await ready(cluster)
   await using redis = new Redis(optionsFor(cluster))
+  // Earlier tests have left valid cursors of the next master open, so this scan needs a filter of its own.
+  const scan = (cursor: string, count: number) => redis.sscan('set', cursor, 'MATCH', 'nam*', 'COUNT', count)
   /** With COUNT 1 a scan returns most of the cursors that there are. */
   const scanAll = async () => {
     const names = new Set<string>()
     let cursor = '0'
     do {
-      const page = await redis.sscan('set', cursor, 'COUNT', 1)
+      const page = await scan(cursor, 1)
       for (const name of page[1]) names.add(name)
       cursor = page[0]
     } while (cursor !== '0')
     return names.size
   }
-  const waiting = await Promise.all([5, 10, 20, 40, 80].map((count) => redis.sscan('set', 0, 'COUNT', count)))
+  const waiting = await Promise.all([5, 10, 20, 40, 80].map((count) => scan('0', count)))
   expect(await scanAll()).toBe(SIZE)
   await failOver(cluster, redis)
   expect(await scanAll()).toBe(SIZE)
-  for (const [cursor] of waiting) expect(await rejection(redis.sscan('set', cursor))).toMatchObject(INVALID)
+  for (const [cursor] of waiting) expect(await rejection(scan(cursor, 10))).toMatchObject(INVALID)
 })
 
 it.each(['client', 'process'])(
