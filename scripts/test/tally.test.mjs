@@ -29,6 +29,13 @@ test('a test that failed or never ended is named', () => {
   ).toEqual(['failed: b', 'failed: c', '1 passed, 2 failed, 0 skipped'])
 })
 
+test("a failed test's line has its place and its error", () => {
+  const error = { message: 'expected\nnone', actual: '[\n  1 ]', stack: 'Error\n  at /repo/a.test.ts:12:3' }
+  expect(tally([{ name: 'a', state: 'failed', error }]).lines[0]).toBe(
+    'failed: a | a.test.ts:12 | expected none | received [ 1 ]',
+  )
+})
+
 test('a run in which nothing ran is not good', () => {
   expect(tally([]).good).toBe(false)
   expect(tally([{ name: 'b', state: 'skipped', reason: 'needs TLS' }]).good).toBe(false)

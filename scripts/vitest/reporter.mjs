@@ -43,6 +43,7 @@ export default class Reporter extends DefaultReporter {
         name: `${file} > ${test.fullName}`,
         state: test.result().state,
         reason: reason(test),
+        error: test.result().errors?.[0],
       })),
     ]
   }

@@ -1,6 +1,7 @@
 import { relative } from 'node:path'
 
 const MAX_FRAMES = 4
+const MAX_ERROR_LENGTH = 400
 
 /**
  * Describes an unhandled rejection or an uncaught exception in one line, because the summary of CI keeps no more. The test is
@@ -13,10 +14,17 @@ export function describeUnhandled({ message, stack, VITEST_TEST_PATH: path, VITE
   return parts.map((part) => part.replaceAll(`${root}/`, '').replace(/\s+/g, ' ').trim()).join(' | ')
 }
 
+/** The end of a long log is often all that is kept, so a failed test's line also says why it failed. */
+function describeError({ message, actual, stack }) {
+  const place = /[\w.-]+\.test\.\w+:\d+/.exec(stack)?.[0]
+  const parts = [place, message, actual && `received ${actual}`]
+  return parts.filter(Boolean).join(' | ').replace(/\s+/g, ' ').slice(0, MAX_ERROR_LENGTH)
+}
+
 /**
  * The end of a test run in plain lines.
  *
- * @param outcomes `{ name, state, reason? }` for each test, and for each error outside of one
+ * @param outcomes `{ name, state, reason?, error? }` for each test, and for each error outside of one
  * @returns the lines to print, the last of them `N passed, N failed, N skipped`, and whether the run is good
  */
 export function tally(outcomes) {
@@ -31,7 +39,7 @@ export function tally(outcomes) {
     lines: [
       ...skipped.map(({ name, reason }) => `skipped: ${name}: ${reason}`),
       ...unexplained.map(({ name }) => `skipped: ${name}: no reason given, so it counts as failed`),
-      ...broken.map(({ name }) => `failed: ${name}`),
+      ...broken.map(({ name, error }) => `failed: ${name}${error ? ` | ${describeError(error)}` : ''}`),
       `${passed} passed, ${failed} failed, ${skipped.length} skipped`,
     ],
     good: failed === 0 && passed > 0,
