@@ -53,13 +53,21 @@ export const merge = (layers: readonly Layer[]): Merged => {
   return { values, sources, losers }
 }
 
-/** Adds a layer below. A `null` stands for "not said", as in ioredis' own defaults, and gives way to it. */
+/** The groups that are on only because a variable tunes them, as `SWITCHMASTER_DURABLE_TIMEOUT_MS` does with `durable`. */
+export const impliedGroups: WeakSet<object> = new WeakSet()
+
+/**
+ * Adds a layer below. A `null` stands for "not said", as in ioredis' own defaults, and gives way to it. An implied group
+ * gives way to its off switch.
+ */
 export const fillIn = (merged: Merged, layer: Layer): Merged => {
   const values = { ...merged.values }
   const sources = new Map(merged.sources)
   const losers = [...merged.losers]
   for (const [name, value] of Object.entries(layer.values)) {
-    if (values[name] !== undefined && values[name] !== null) losers.push({ name, value, source: layer.source })
+    const isTurnedOff = value === false && impliedGroups.has(Object(values[name]))
+    if (values[name] !== undefined && values[name] !== null && !isTurnedOff)
+      losers.push({ name, value, source: layer.source })
     else {
       values[name] = value
       sources.set(name, layer.source)

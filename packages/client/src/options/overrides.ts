@@ -9,6 +9,7 @@ import type { Resolved } from './resolved.js'
 import { tlsFromEnvironment } from './secrets.js'
 import { isOff, lookUp, unquote } from './text.js'
 import type { Environment } from './types.js'
+import { parseUrl } from './url.js'
 
 const capitalized = (place: string): string => place.replace(/^the /, 'The ')
 
@@ -83,12 +84,20 @@ export const stepsToUseUrl = ({ values }: Merged, env: Environment): string => {
   return steps.filter(Boolean).join(' and ')
 }
 
+/** Whether the client has every setting of a URL, so that ignoring the URL changes nothing. */
+const hasSettingsOf = (url: string, { ioredis }: Resolved): boolean => {
+  const { values, tls } = parseUrl(url, VARIABLES.url)
+  const hasValue = ([name, value]: [string, unknown]): boolean => isSame(Reflect.get(ioredis, name) ?? '', value)
+  const hasTls = tls === undefined || [ioredis.tls, ioredis.sentinelTLS].every((side) => Boolean(side) === tls)
+  return 'sentinels' in values && hasTls && Object.entries(values).every(hasValue)
+}
+
 const unusedUrl = (resolved: Resolved, merged: Merged, environment: OptionSources): string[] => {
   const name = nameInUse(VARIABLES.url, environment.env)
   const winner = merged.sources.get('sentinels')
   if (resolved.kind === 'plain' || !name || !winner || winner === name) return []
   const url = orUnknown(() => unlessOff(variable(VARIABLES.url, environment))?.read())
-  if (url === undefined) return []
+  if (url === undefined || orUnknown(() => hasSettingsOf(url, resolved)) === true) return []
   const { service } = merged.values
   // A program that names a Service may well use REDIS_URL for another cluster.
   if (service && !new RegExp(`[/@,;]${service}\\b(?!-)`).test(url)) return []

@@ -3,7 +3,7 @@ import { configError } from '../base/errors.js'
 import { warnOnce } from '../base/warn.js'
 import { checked, fromText } from './group.js'
 import { KIND_OF_OPTION, OWN_NAMES, optionNamed, variableOf } from './known-options.js'
-import { placeOf, type Values } from './layers.js'
+import { impliedGroups, placeOf, type Values } from './layers.js'
 import { checkOf, isValues, NESTED, valueAt } from './names.js'
 import { overridden } from './overrides.js'
 import { type PoolSettings, resolvePool } from './pool.js'
@@ -92,10 +92,12 @@ const assign = (options: Values, [name = '', ...rest]: readonly string[], variab
     options[name] = variable.value
     return
   }
-  if (options[name] === undefined || options[name] === true) options[name] = {}
+  const isImplied = options[name] === undefined
+  if (isImplied || options[name] === true) options[name] = {}
   const group = options[name]
   if (!isValues(group))
     throw configError(`${variable.name} has no effect with ${name} set to ${show(group)}: remove one of them.`)
+  if (isImplied) impliedGroups.add(group)
   assign(group, rest, variable)
 }
 
@@ -184,6 +186,8 @@ const unappliedIn = (env: Environment, options: Values, maker: Maker, provenance
     )
     if (unapplied.length === 0) return ''
     const reasons = unapplied.flatMap(({ name, option }) => {
+      const offSwitch = switchesOf(option).find((group) => valueAt(options, group) === false)
+      if (offSwitch) return `${name} is ignored, because ${offSwitch} is off.`
       const source = provenance.find(({ setting }) => setting === option)?.source ?? 'options'
       return valueAt(options, option) === undefined ? [] : overridden(name, placeOf(option, source))
     })

@@ -107,3 +107,35 @@ describe('the process warning', () => {
     expect(emitted()).toEqual([expect.stringContaining('db in the URL overrides SWITCHMASTER_DB')])
   })
 })
+
+it.each([
+  ['redis+sentinel://s/mymaster', 0],
+  ['redis+sentinel://t/mymaster', 1],
+  ['redis+sentinel://s/mymaster/1', 1],
+  ['redis+sentinel://:hunter2@s', 1],
+  ['redis+sentinel://s?durable=true', 1],
+  ['rediss+sentinel://s', 1],
+])('an ignored REDIS_URL has a warning only if it differs: %s', (REDIS_URL, count) => {
+  expect(warningsOf({ ...list, REDIS_URL }, [])).toHaveLength(count)
+})
+
+describe.each([
+  ['durable', 'SWITCHMASTER_DURABLE', 'TIMEOUT_MS'],
+  ['cache', 'SWITCHMASTER_CACHE', 'TTL_MS'],
+])('%s=false in REDIS_URL', (option, variable, tuning) => {
+  const env = { REDIS_URL: `redis+sentinel://s?${option}=off`, [`${variable}_${tuning}`]: '5000' }
+  const valueIn = (env: Env, more = {}) =>
+    Reflect.get(resolveIn({ env }, { ...optionsFromEnv(env), ...more }).ioredis, option)
+
+  it('wins over a tuning variable', () => {
+    expect(valueIn(env)).toBe(false)
+    expect(valueIn({ ...env, REDIS_URL: `redis://a?${option}=false` })).toBe(false)
+  })
+
+  it('loses to an on switch, and does not reach a client with another address', () => {
+    expect(valueIn({ ...env, [variable]: 'true' })).toBeTruthy()
+    expect(valueIn(env, { [option]: {} })).toBeTruthy()
+    expect(valueIn(env, { sentinels })).toBeTruthy()
+    expect(valueIn({ ...env, ...list })).toBeTruthy()
+  })
+})
