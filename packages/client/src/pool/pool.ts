@@ -142,7 +142,7 @@ export class Pool extends EventEmitter<PoolEvents> {
     const { max, maxWaiting, acquireTimeoutMs } = this.#settings
     if (this.#pool.borrowed + this.#waiting >= max + maxWaiting) {
       this.#counters.exhausted++
-      throw poolExhausted(maxWaiting, this.stats)
+      throw poolExhausted(maxWaiting, this.stats, this.#obstacle())
     }
     this.#waiting++
     const acquiring = this.#pool.acquire()
@@ -154,10 +154,19 @@ export class Pool extends EventEmitter<PoolEvents> {
       acquiring.then((late) => this.#pool.release(late)).catch(() => {})
       if (!(error instanceof Error) || error.name !== 'TimeoutError' || signal?.aborted) throw error
       this.#counters.timeouts++
-      throw poolTimeout(acquireTimeoutMs, this.stats, this.#factory.problem)
+      throw poolTimeout(acquireTimeoutMs, this.stats, this.#factory.problem, this.#obstacle())
     } finally {
       this.#waiting--
     }
+  }
+
+  /** In an outage the borrowers cannot finish, and a larger pool would not help. */
+  #obstacle(): string | undefined {
+    for (const { client } of this.#leases) {
+      const { waiting } = client.stats()
+      if (waiting) return `a borrower's writes are ${waiting.message}`
+    }
+    return undefined
   }
 
   #lend(client: PooledRedis, { stack = '' }: Error): Lease {
@@ -220,10 +229,15 @@ const load = ({ max, borrowed, waiting }: Load): string =>
   `${borrowed} of ${max} connections are in use, and ${waiting} ${waiting === 1 ? 'caller is waiting' : 'callers are waiting'}`
 
 /** `problem` is why no connection can be opened, where that is so. */
-const poolTimeout = (waitedMs: number, now: Load, problem: unknown): SwitchmasterError => {
+const poolTimeout = (
+  waitedMs: number,
+  now: Load,
+  problem: unknown,
+  obstacle: string | undefined,
+): SwitchmasterError => {
   const isBusy = now.borrowed >= now.max
   const advice = isBusy
-    ? 'release connections sooner, or raise pool.max or pool.acquireTimeoutMs'
+    ? (obstacle ?? 'release connections sooner, or raise pool.max or pool.acquireTimeoutMs')
     : `no connection could be opened (${problem instanceof Error ? problem.message : 'none was ready in time'})`
   return new SwitchmasterError(
     'POOL_TIMEOUT',
@@ -234,11 +248,11 @@ const poolTimeout = (waitedMs: number, now: Load, problem: unknown): Switchmaste
   )
 }
 
-const poolExhausted = (maxWaiting: number, now: Load): SwitchmasterError =>
+const poolExhausted = (maxWaiting: number, now: Load, obstacle: string | undefined): SwitchmasterError =>
   new SwitchmasterError(
     'POOL_EXHAUSTED',
-    `the pool's wait queue is full (pool.maxWaiting is ${maxWaiting}): ${load(now)}: reduce the load, or raise ` +
-      'pool.max',
+    `the pool's wait queue is full (pool.maxWaiting is ${maxWaiting}): ${load(now)}: ` +
+      (obstacle ?? 'reduce the load, or raise pool.max'),
   )
 
 const poolClosed = (): SwitchmasterError =>

@@ -1,4 +1,4 @@
-import { logTo, type Options, Redis } from '@switchmaster/client'
+import { createPool, logTo, type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
 import { cutOff, deadPort, errorsOf, optionsFor, placeOf, reached, rejection } from '../support.js'
@@ -100,4 +100,21 @@ it('a call of durable() waits until the replicas confirm, whatever other writes 
   }
   await write
   expect([aboutWrites(), redis.stats().waiting]).toEqual([['are waiting for replicas', 'resumed'], null])
+})
+
+it('a pool that an outage has filled names the outage, and does not advise a larger pool', async () => {
+  await using pool = createPool({
+    ...optionsFor(cluster, { durable: true }),
+    pool: { max: 1, maxWaiting: 1, acquireTimeoutMs: 2000 },
+  })
+  await requireReplicas(2)
+  onTestFinished(async () => void (await requireReplicas(0)))
+  const write = () => pool.use((redis) => redis.incr('a'))
+  write().catch(() => {})
+  await expect.poll(aboutWrites, { timeout: 10_000 }).toContain('are waiting for replicas')
+  const message = expect.stringContaining('writes are waiting for replicas')
+  expect(await Promise.all([rejection(write()), rejection(write())])).toMatchObject([
+    { code: 'POOL_TIMEOUT', message },
+    { code: 'POOL_EXHAUSTED', message },
+  ])
 })
