@@ -41,7 +41,7 @@ const EVENTS: ReadonlyMap<string, string> = new Map([
   ['candidate-selected', 'selected replica known'],
   ['fenced', 'writes held'],
   ['switched', 'master switched'],
-  ['released', 'writes resumed'],
+  ['released', 'hold ended'],
   ['confirmed', 'switch confirmed'],
 ])
 
