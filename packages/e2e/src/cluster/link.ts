@@ -10,6 +10,12 @@ const REPLY_TIMEOUT_MS = 1_000
 export const isReplyTimeout = (error: unknown): boolean =>
   error instanceof Error && error.message === 'Command timed out'
 
+/**
+ * Switchmaster watches the tracing of `connect()` for plain ioredis clients of its sentinels. It would blame an application
+ * in the test's process for the harness's connections.
+ */
+const connectUntraced = (redis: Redis): Promise<void> => (Reflect.get(redis, '_connect') ?? redis.connect).call(redis)
+
 /** A plain connection that neither reconnects nor retries, because whoever looks at a cluster wants to see it as it is. */
 export const openLink = async (options: LinkOptions): Promise<Redis> => {
   const redis = new Redis({
@@ -29,7 +35,7 @@ export const openLink = async (options: LinkOptions): Promise<Redis> => {
     reason ??= error
   })
   try {
-    await redis.connect()
+    await connectUntraced(redis)
     return redis
   } catch (error) {
     redis.disconnect()

@@ -1,5 +1,6 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { Redis } from '@switchmaster/client'
-import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { judge, type LocalCluster, readFinalState, startLocal, startWriters } from '../../src/index.js'
 
 const SMALL = { replicas: 0, sentinels: 1, downAfterMs: 60_000 }
@@ -52,4 +53,13 @@ it('each call warns once of an unknown option, and of no other', async () => {
 it.each<object>([{ direction: 'inbound' }, { how: 'reject' }, { tls: 'mutal' }])('%j is refused', async (options) => {
   const call = 'tls' in options ? startLocal(options as object) : cluster.isolate(cluster.master, options)
   await expect(call).rejects.toMatchObject({ code: 'OPTIONS_INVALID' })
+})
+
+it("the client cannot take the harness's connections for an application's plain ioredis", async () => {
+  const [channel, traced] = ['tracing:ioredis:connect:start', vi.fn()]
+  subscribe(channel, traced)
+  onTestFinished(() => void unsubscribe(channel, traced))
+  await using own = await startLocal(SMALL)
+  await own.findMaster()
+  expect(traced).not.toHaveBeenCalled()
 })
