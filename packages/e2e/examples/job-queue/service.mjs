@@ -1,11 +1,14 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { hostname } from 'node:os'
+import { logTo } from '@switchmaster/client'
 import { JobQueue } from './job-queue.mjs'
 import { redis } from './redis.mjs'
 
 const { LISTEN_ADDRESS = '127.0.0.1', PORT = 8080, WORKER_NAME = hostname() } = process.env
 
+// In an outage, this log says what writes are waiting for.
+logTo({ info: console.error, warn: console.error })
 redis.on('error', (error) => console.error(`redis: ${error.message}`))
 const queue = new JobQueue(redis)
 
@@ -20,7 +23,7 @@ const server = createServer(async ({ method, url }, response) => {
     reply(202, { accepted: job })
   } catch (error) {
     // The outcome tells the caller whether a second request could add the job twice.
-    reply(503, { error: error.message, outcome: error.outcome })
+    reply(503, { error: error.message, waitingFor: error.waitingFor, outcome: error.outcome })
   }
 })
 await once(server.listen(PORT, LISTEN_ADDRESS), 'listening')

@@ -13,6 +13,7 @@ it('the example service passes its failover test', async () => {
   const { status, stdout, stderr } = typed('node --test job-queue.node-test.mjs', { cwd, env: process.env })
   expect(status, stdout + stderr).toBe(0)
   expect(stdout).toContain('pass 2')
+  expect(stdout + stderr).toContain('master changed')
 })
 
 it("the manual shows the example's workflow", async () => {
