@@ -1,5 +1,5 @@
 import { discover } from '@switchmaster/client'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { VARIABLES } from '../../../../client/src/options/environment.js'
 import { settingsFrom } from '../../../src/clients/settings.js'
 import { clientEnvironment } from '../../../src/drivers/client-environment.js'
@@ -40,6 +40,11 @@ it.each<[Variables, Variables]>([
   [{ BROKER: '"rediss+sentinel://other/main"' }, { BROKER: TEST_URL }],
   [{ VALKEY_URI: '/run/valkey.sock' }, { VALKEY_URI: TEST_URL }],
   [{ REDIS_HOST: 'other' }, { REDIS_HOST: '127.0.0.2', REDIS_PORT: '7000' }],
+  [{ REDISHOST: 'other' }, { REDISHOST: '127.0.0.2', REDISPORT: '7000' }],
+  [{ redis_host: 'other' }, { redis_host: '127.0.0.2', redis_port: '7000' }],
+  [{ REDIS_MASTER_IP: 'other' }, { REDIS_MASTER_IP: '127.0.0.2', REDIS_MASTER_PORT: '7000' }],
+  [{ SENTINEL_HOST_2: 'other' }, { SENTINEL_HOST_2: '127.0.0.1', SENTINEL_PORT_2: '7001' }],
+  [{ SENTINEL_ADDR_2: 'other' }, { SENTINEL_ADDR_2: '127.0.0.1:7001' }],
   [{ REDIS_PORT: '1234' }, { REDIS_HOST: '127.0.0.2', REDIS_PORT: '7000' }],
   [
     { CACHE_HOST: 'other', CACHE_PORT: '6379' },
@@ -59,6 +64,9 @@ it('variables that name no Redis stay as they are', () => {
     DATABASE_URL: 'postgres://db:5432/shop',
     POSTGRES_SERVICE_HOST: 'db',
     POSTGRES_SERVICE_PORT: '5432',
+    BILLING_SERVICE_HOST: 'https://billing',
+    USERS_SERVICE_HOST: 'users:50051',
+    REDIS_TRANSPORT: 'tcp',
     SMTP_HOST: 'mail',
     DISPLAY: 'localhost:10',
     REDIS_SERVER_BIN: '/bin/redis-server',
@@ -79,3 +87,19 @@ it("a replaced URL carries the test cluster's name and passwords", () => {
 it('other clients get no empty credentials', () => {
   expect(settingsFrom(merged({}))).toEqual({ sentinels: [SENTINEL], name: 'mymaster' })
 })
+
+it('a Service that may be unrelated is redirected with one warning', () => {
+  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
+  const shell = { MAIL_SERVICE_HOST: 'mail', JOBS_SERVICE_HOST: 'jobs', JOBS_SERVICE_PORT: '26379' }
+  merged(shell)
+  merged(shell)
+  expect(warn.mock.calls.map(([message]) => message)).toEqual([expect.stringContaining('MAIL_SERVICE_HOST')])
+})
+
+it.each([{}, { REDIS_PASSWORD: 'a@/#', REDIS_SENTINEL_PASSWORD: 'b& c', REDIS_SENTINEL_MASTER_NAME: 'main' }])(
+  'a replaced REDIS_URL causes no warning, with %j',
+  (more) => {
+    const env = merged({ REDIS_URL: 'redis://other' }, { ...POD, ...more } as Variables)
+    expect(discover({ env }).warnings ?? []).toEqual([])
+  },
+)
