@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { delaysIn } from '../../servers/cli/layouts/delays.js'
 import { disagreements, type Observed, type Prediction } from '../../servers/cli/layouts/judge.js'
 
 const OBSERVED = {
@@ -60,4 +61,17 @@ it.each([
 
 it('a predicted pause must happen', () => {
   expect(disagreements({ ...TRIAL, prediction: { ...FAILOVER, downtimeMs: 13_000 } })).toHaveLength(1)
+})
+
+it.each([
+  ['one election', '', '+new-epoch 1', 7500],
+  ['two elections', '', '+new-epoch 1 +new-epoch 2', 18_500],
+  ['TILT mode', '', '+tilt -tilt +new-epoch 1', 39_500],
+  ['TILT mode that began earlier', '+tilt', '-tilt +new-epoch 1', 39_500],
+  ['trouble that was over before the failure', '+tilt -tilt +new-epoch 1', '+new-epoch 2', 7500],
+])('a pause has an upper bound after %s', (_, before, after, limitMs) => {
+  const delays = delaysIn(Array(3).fill({ before, after }))
+  const trial = { ...TRIAL, prediction: { ...FAILOVER, downtimeMs: 4000 }, delays }
+  expect(disagreements({ ...trial, pauseMs: limitMs })).toEqual([])
+  expect(disagreements({ ...trial, pauseMs: limitMs + 1 })).toHaveLength(1)
 })

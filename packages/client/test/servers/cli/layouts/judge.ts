@@ -1,9 +1,12 @@
+import { FAILOVER_TIMEOUT_MS } from './layout.js'
+
 /** One of the `failures` or `restarts` of `doctor --json`, with the servers' names in place of their addresses. */
 export interface Prediction {
   readonly servers: readonly string[]
   readonly outcome: 'unaffected' | 'resumes' | 'failover' | 'down' | 'at-risk' | 'unknown'
   readonly candidates: readonly string[]
   readonly downtimeMs?: number
+  readonly stallMs?: number
   readonly lossKind?: string
   readonly reasons?: readonly string[]
 }
@@ -21,7 +24,16 @@ export interface Losses {
   readonly oldLost: number
 }
 
+/** What the sentinels logged after the failure. */
+export interface Delays {
+  readonly tilts: number
+  readonly elections: number
+}
+
 export interface Trial {
+  /** The application's longest wait for an acknowledged write. Without it, the downtime has no upper bound. */
+  readonly pauseMs?: number | undefined
+  readonly delays?: Delays
   readonly isDurable?: boolean
   /** This is absent if no master was left to compare with. */
   readonly losses?: Losses | undefined
@@ -55,10 +67,27 @@ const aboutLosses = ({ passed, isDurable, prediction, losses }: Trial): string[]
 /** Detection, the election and the replicas can each be a second early. A busy machine can only add time. */
 const EARLY_MS = 3500
 
-/** Says where doctor was wrong. It knows nothing of Sentinel's rules, so it cannot share a mistake with doctor. */
+/** Detection, the election and the replicas can each be a second late, too. */
+const LATE_MS = 3500
+/** A sentinel that has stalled for 2 s does nothing for 30 s. */
+const TILT_MS = 32_000
+/** Sentinel adds up to a second at random before it tries again. */
+const RETRY_MS = 2 * FAILOVER_TIMEOUT_MS + 1000
+
+export const aboutPause = ({ prediction, pauseMs, delays }: Trial): string[] => {
+  if (prediction?.downtimeMs === undefined || pauseMs === undefined) return []
+  const { downtimeMs, stallMs = 0 } = prediction
+  const { tilts = 0, elections = 0 } = delays ?? {}
+  const limitMs = downtimeMs + stallMs + LATE_MS + tilts * TILT_MS + Math.max(0, elections - 1) * RETRY_MS
+  return pauseMs > limitMs
+    ? [`doctor predicted a pause of ${downtimeMs} ms, but it took ${pauseMs} ms, above the limit of ${limitMs} ms`]
+    : []
+}
+
+/** Says where doctor was wrong. It predicts no outcome itself, so it cannot share a mistake with doctor. */
 export const disagreements = (trial: Trial): string[] => {
   const { mustPass, passed, prediction, observed } = trial
-  const found = aboutLosses(trial)
+  const found = [...aboutLosses(trial), ...aboutPause(trial)]
   if (mustPass && !passed) found.push('doctor rejected a layout without a mistake')
   if (passed && observed.outcome === 'down') found.push('doctor passed a layout that stayed down')
   if (!prediction || prediction.outcome === 'unknown') return found

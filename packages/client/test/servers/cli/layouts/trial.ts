@@ -1,12 +1,15 @@
 import { appendFileSync } from 'node:fs'
+import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, it, vi } from 'vitest'
 import type { ServerProcess } from '../../../../../e2e/src/drivers/local/process.js'
 import { Random } from '../../../../../e2e/src/explore/plan/random.js'
+import { wantsAll } from '../../../../../e2e/test/rounds.js'
 import { formatAddress, Servers, START_TIMEOUT_MS } from '../servers.js'
 import { switchmaster } from '../switchmaster.js'
 import { observeWrites } from './application.js'
-import { disagreements, type Prediction, type Trial } from './judge.js'
+import { delaysIn } from './delays.js'
+import { aboutPause, disagreements, type Prediction, type Trial } from './judge.js'
 import { FAILOVER_TIMEOUT_MS, type Layout } from './layout.js'
 import { drawLayout } from './mistakes.js'
 import { applicationLogin, PASSWORD, SENTINEL_PASSWORD, startLayout } from './start.js'
@@ -20,6 +23,8 @@ const MAX_RECOVERY_MS = 60_000
 /** A sentinel reconnects once a second, so it can take a slower restart for a loss. */
 const QUICK_RESTART_MS = 900
 const LAG_MS = 400
+/** A test process that stood still for this long has measured its own pause. */
+const FROZEN_MS = 1000
 
 type Fault = 'loss' | 'restart'
 
@@ -101,7 +106,7 @@ const makeLag = async (
 
 type Outcome = Trial & Record<string, unknown>
 
-/** The result is `undefined` if the machine was too busy to restart the master within `down-after`. */
+/** The result is `undefined` if the machine was too busy to restart the master within `down-after`, or to measure the pause. */
 const runTrial = async (seed: number, layout: Layout, fault: Fault, choose: Choice): Promise<Outcome | undefined> => {
   await using servers = new Servers()
   await startLayout(servers, layout)
@@ -124,6 +129,8 @@ const runTrial = async (seed: number, layout: Layout, fault: Fault, choose: Choi
   // doctor assumes that a node restarts with its present settings.
   if (fault === 'restart' && layout.changes.length > 0) await victims[0]?.ask('CONFIG', 'REWRITE')
 
+  const readLogs = (): Promise<string[]> => Promise.all(servers.sentinels.map((sentinel) => sentinel.log()))
+  const earlierLogs = await readLogs()
   const failedAt = performance.now()
   const hitsMaster = lost.includes('redis-0')
   const lagging = hitsMaster && random.chance(0.5) ? await makeLag(servers, layout, lost) : undefined
@@ -139,17 +146,28 @@ const runTrial = async (seed: number, layout: Layout, fault: Fault, choose: Choi
   }
   const wasSlow = fault === 'restart' && !layout.isSupervised && performance.now() - killedAt > QUICK_RESTART_MS
 
+  // doctor's times leave out how long a server takes to start.
+  const faultEndedAt = performance.now()
+  const ownDelay = monitorEventLoopDelay()
+  ownDelay.enable()
   const expectsOutage = !passed && prediction?.downtimeMs === undefined
-  const observed = await observeWrites(servers, layout, writer, expectsOutage ? OUTAGE_MS : MAX_RECOVERY_MS)
-  const logs = (await Promise.all(servers.sentinels.map((sentinel) => sentinel.log()))).join('')
-  if (wasSlow && logs.includes('+odown master')) return undefined
-  // These explain a pause that is longer than predicted.
-  const delays = { hadTilt: logs.includes('+tilt'), elections: new Set(logs.match(/\+new-epoch \d+/g)).size }
+  const limitMs = expectsOutage ? OUTAGE_MS : (prediction?.downtimeMs ?? 0) + MAX_RECOVERY_MS
+  const observed = await observeWrites(servers, layout, writer, limitMs)
+  // `observed.downtimeMs` is no upper bound: one slow reply restarts its count, and a frozen master blinds it for seconds.
+  // A crowded CI machine adds seconds that no log shows, so only the nightly run limits the pause.
+  const pauseMs = wantsAll(process.env) ? writer.longestPauseSince(faultEndedAt) : undefined
+  ownDelay.disable()
+  const frozenMs = Math.round(ownDelay.max / 1e6)
+  const logs = await readLogs()
+  if (wasSlow && logs.join().includes('+odown master')) return undefined
+  const delays = delaysIn(
+    earlierLogs.map((before, index) => ({ before, after: logs[index]?.slice(before.length) ?? '' })),
+  )
   const losses =
     observed.outcome === 'down' ? undefined : await writer.lossesOn(servers.named(observed.master), failedAt)
   const mustPass = layout.mistakes.length === 0 && layout.doctorRunsAs === 'administrator'
   const isDurable = layout.durable !== undefined
-  return {
+  const trial = {
     mustPass,
     passed,
     isDurable,
@@ -160,8 +178,12 @@ const runTrial = async (seed: number, layout: Layout, fault: Fault, choose: Choi
     prediction,
     observed,
     losses,
+    pauseMs,
+    frozenMs,
     delays,
   }
+  const isOnlyLate = aboutPause(trial).length === 1 && disagreements(trial).length === 1
+  return isOnlyLate && frozenMs > FROZEN_MS ? undefined : trial
 }
 
 const titleOf = ({ durable, isSupervised, mistakes }: Layout): string =>
@@ -181,7 +203,7 @@ export const testLayouts = (seeds: Readonly<Record<Fault, readonly number[]>>): 
         const check = async (choose: Choice): Promise<Trial> => {
           let trial: Outcome | undefined
           for (let tries = 0; !trial && tries < 5; tries++) trial = await runTrial(seed, layout, fault, choose)
-          if (!trial) throw new Error('The machine is too busy to restart a server at once.')
+          if (!trial) throw new Error('The machine is too busy to restart a server at once, or to measure a pause.')
           const found = disagreements(trial)
           const record = JSON.stringify({ seed, fault, disagreements: found, ...trial, layout })
           if (LAYOUTS_LOG) appendFileSync(LAYOUTS_LOG, `${record}\n`)

@@ -35,6 +35,12 @@ export class Writer implements Disposable {
     this.#acknowledgedAt.set(id, performance.now())
   }
 
+  /** The longest time without an acknowledgement, including one that has not ended yet. */
+  longestPauseSince(start: number): number {
+    const ends = [...this.#acknowledgedAt.values(), performance.now()].filter((at) => at >= start)
+    return Math.round(Math.max(...ends.map((at, index) => at - (ends[index - 1] ?? start))))
+  }
+
   async lossesOn(master: ServerProcess, failedAt: number): Promise<Losses> {
     const acknowledged = [...this.#acknowledgedAt]
     const kept = new Set((await master.ask('LRANGE', 'ids', 0, -1)) as string[])
