@@ -97,7 +97,10 @@ export const sentinelCannotReach: Check = {
   find: outsideFailover((observation) => {
     // A sentinel also reports a master as down that has become a replica, which is the check `wrong-role`.
     const { master } = standingOf(observation)
-    const up = answering(observation).filter((node) => !sameAddress(node, master) || node.word.role === 'master')
+    const up = answering(observation)
+      .filter((node) => !sameAddress(node, master) || node.word.role === 'master')
+      // A node that cannot save rejects every PING, which is the check `disk-fails`.
+      .filter(({ word }) => !hasDiskError(word))
     return watching(observation).flatMap(({ host, port, says }) => {
       const down = [says.record, ...says.replicas].filter(isDown).map(addressOf)
       const missed = up.filter((node) => down.some((one) => sameAddress(one, node))).map(formatAddress)

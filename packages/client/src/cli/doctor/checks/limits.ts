@@ -1,5 +1,6 @@
 import { numberIn } from '../../../server/info.js'
 import { answering } from '../../cluster/observation.js'
+import { lackOfMemory } from '../../cluster/refusal.js'
 import { bytes } from '../../quantities.js'
 import type { Check } from '../check.js'
 
@@ -36,10 +37,12 @@ export const evictionDiffers: Check = {
   command:
     'redis-cli -h {host} -p {port} CONFIG SET maxmemory-policy {policy} && redis-cli -h {host} -p {port} CONFIG SET maxmemory {maxmemory}',
   find: (observation) => {
-    const [first, ...others] = answering(observation).filter(({ word }) => word.info.maxmemory_policy !== undefined)
+    const nodes = answering(observation).filter(({ word }) => word.info.maxmemory_policy !== undefined)
+    // The limit of a full node would make the others refuse writes too.
+    const first = nodes.find(({ word }) => lackOfMemory(word).length === 0) ?? nodes[0]
     if (first === undefined) return []
     const { maxmemory = '0', maxmemory_policy: policy = '' } = first.word.info
-    return others
+    return nodes
       .filter(({ word: { info } }) => info.maxmemory !== maxmemory || info.maxmemory_policy !== policy)
       .map(({ host, port, word: { info } }) => ({
         host,
