@@ -30,22 +30,26 @@ const count = (number: number, what: string): string => `${number} ${what}${numb
 /** Redis' default is three times this. A long timeout is no finding, because a large data set needs one. */
 const MAX_USUAL_RETRY_MS = 120_000
 
-const failoverOf = ({ candidates, downtimeMs = 0, retryMs = 0, lossKind }: Prediction): string => {
+const failoverOf = ({ candidates, downtimeMs = 0, retryMs = 0, stallMs, lossKind }: Prediction): string => {
   const advice =
     retryMs > MAX_USUAL_RETRY_MS ? ' Lower failover-timeout to 10 s unless a full resync takes longer.' : ''
+  const stall = stallMs
+    ? ` A replica that cannot follow may add ${duration(stallMs)}, unless you raise parallel-syncs.`
+    : ''
   return (
     `${candidates.join(' or ')} is promoted. Writes pause for about ${duration(downtimeMs)}, and for ` +
-    `${duration(retryMs)} more if the first election fails.${advice} Possible loss: ${LOSS[lossKind]}.`
+    `${duration(retryMs)} more if the first election fails.${advice}${stall} Possible loss: ${LOSS[lossKind]}.`
   )
 }
 
 const resultOf = (prediction: Prediction): string => {
-  const { outcome, lossKind, downtimeMs = 0 } = prediction
+  const { outcome, lossKind, downtimeMs = 0, stallMs } = prediction
   if (outcome === 'unaffected') return 'Writes continue, and none is lost.'
   if (outcome === 'failover') return failoverOf(prediction)
   if (outcome === 'resumes')
     return (
       `Writes resume on the same master after about ${duration(downtimeMs)}, plus the time to load and copy the data. ` +
+      (stallMs ? `A client's retryStrategy may add ${duration(stallMs)}. ` : '') +
       `Possible loss: ${LOSS[lossKind]}.`
     )
   const verdict = { down: 'WRITES STOP.', 'at-risk': 'WRITES MAY STOP.', unknown: 'Unknown.' }[outcome]

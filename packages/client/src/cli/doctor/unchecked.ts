@@ -60,7 +60,7 @@ const GAPS: Readonly<Record<string, Gap>> = {
   },
   settings: onNodes(
     ({ config }) => config.appendonly === undefined,
-    'Persistence, min-replicas-to-write, masterauth and limits need CONFIG GET, which is not available',
+    'Persistence, min-replicas-to-write, masterauth, resync delays and limits need CONFIG GET, which is not available',
   ),
   users: onNodes(
     ({ users }) => users === undefined,

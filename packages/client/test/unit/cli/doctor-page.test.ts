@@ -61,7 +61,11 @@ For a [durable](durable-writes.md) application, it checks that:
 
 The downtime is \`down-after\` plus a second for the election. \`min-replicas-to-write\` or \`durable\` adds another second,
 unless every sentinel that could lead has the [failover hook](../../../docs/server-scripts.md). An election that fails is
-repeated after twice the \`failover-timeout\`.
+repeated after twice the \`failover-timeout\`. A sentinel whose machine stalls for 2 s enters TILT mode, which can add 30 s.
+
+Without the hook, Sentinel repoints \`parallel-syncs\` replicas at a time, and each further turn that writes need adds a
+second. A replica that cannot follow may keep the others waiting: for 10 s if it is silent, and for \`failover-timeout\` plus
+10 s if its login or its disk fails. \`doctor\` reports that time separately.
 
 Servers with the same address count as one host. In Kubernetes, in containers and on loopback, the addresses do not show
 the machines. \`doctor\` then assumes that the master can fail together with any one sentinel, and it is up to you to keep
@@ -75,13 +79,16 @@ than \`down-after\`, such as a reboot, counts as a loss until the node is back.
 | Node | Result | Possible loss |
 |---|---|---|
 | A replica | Writes continue, or pause if they need this replica | None |
-| A master with the [supervisor](../../../docs/server-scripts.md#the-supervisor), or in the manifests' pods | A failover without \`down-after\`. If none is possible, the master returns after 12 s, as below | As in any failover |
+| A master with the [supervisor](../../../docs/server-scripts.md#the-supervisor), or in the manifests' pods | A failover without \`down-after\`. If none is possible, the master returns as below: after about 15 s if a replica runs, and after a minute without a majority of the sentinels | As in any failover |
 | Another master, with \`appendfsync always\` | It stays the master, and the replicas copy its data | None |
 | With any other append-only file | The same | Up to 2 s of writes, also durable ones |
 | With only snapshots | The same | Every write since the last snapshot |
 | Without persistence | The same | All data |
 
-The tests compare the outcome and the lost writes with real losses and restarts in 100 generated layouts, with and without
+If writes need a replica that has to resync, the predicted pause includes \`repl-diskless-sync-delay\`, which is 5 s by
+default since Redis 7.0. The time to load and copy the data comes on top.
+
+The tests compare the outcome, the pause and the lost writes with real losses and restarts in 100 generated layouts, with and without
 \`durable\` and the supervisor. Those layouts have no hook.
 
 ## What it does not check
@@ -105,7 +112,7 @@ switchmaster doctor --accept no-persistence,min-replicas-missing
 | List | Fields |
 |---|---|
 | \`findings\` | \`code\`, \`severity\`, \`at\`, \`found\`, \`means\`, \`cure\`, \`command\`, and \`accepted\` if you have accepted it |
-| \`failures\` | \`kind\` (\`node\`, \`sentinel\` or \`host\`), \`name\`, \`servers\`, \`isAssumed\` for an assumed host, \`outcome\`, \`reasons\`, \`candidates\`, \`loss\`, \`lossKind\`, and \`downtimeMs\` and \`retryMs\` where they apply |
+| \`failures\` | \`kind\` (\`node\`, \`sentinel\` or \`host\`), \`name\`, \`servers\`, \`isAssumed\` for an assumed host, \`outcome\`, \`reasons\`, \`candidates\`, \`loss\`, \`lossKind\`, and \`downtimeMs\`, \`retryMs\` (added by a failed election) and \`stallMs\` (added by a stuck replica or a client's backoff) where they apply |
 | \`restarts\` | The same as for \`failures\` |
 | \`unchecked\` | \`check\`, \`reason\` |
 | \`suggestions\` | The same as for \`findings\` |

@@ -4,7 +4,7 @@ import { diagnose, problemsIn } from '../../../src/cli/doctor/diagnosis.js'
 import { diagnosisAsJson, diagnosisAsText } from '../../../src/cli/doctor/text.js'
 import { parseUsers } from '../../../src/cli/doctor/users.js'
 import { DURABLE, MARKER, type ReplicaCount } from '../../../src/options/once.js'
-import { masterAt, replicaAt, sentinelAt, unreached } from './observations.js'
+import { masterAt, observed, recorded, replicaAt, sentinelAt, unreached } from './observations.js'
 
 type NodeChanges = NonNullable<Parameters<typeof masterAt>[1]>
 
@@ -13,6 +13,7 @@ interface Layout {
   nodes?: number[]
   sentinels?: number[]
   quorum?: number
+  parallelSyncs?: number
   durable?: ReplicaCount
   /** Each sentinel's notification script. */
   scripts?: (string | undefined)[]
@@ -26,6 +27,7 @@ const cluster = ({
   nodes = [1, 2, 3],
   sentinels = [1, 2, 3],
   quorum = 2,
+  parallelSyncs = 10,
   durable,
   scripts,
   every,
@@ -62,6 +64,7 @@ const cluster = ({
         quorum: String(quorum),
         'down-after-milliseconds': '2500',
         'failover-timeout': '10000',
+        'parallel-syncs': String(parallelSyncs),
         ...(scripts?.[index] && { 'notification-script': scripts[index] }),
       }
       return { ...sentinelAt(Number(peer.port), { says, record }), host: peer.ip }
@@ -230,12 +233,12 @@ describe('a layout that does not', () => {
     expect(risks(cluster({ every: { examined: { forbidden } } }))).toEqual(both('unknown'))
   })
 
-  it('counts a replica that cannot save as a follower, but not as a candidate', () => {
+  it('counts a replica that cannot save as a possible follower, but not as a candidate', () => {
     const observation = cluster({ node: { 2: { info: { rdb_last_bgsave_status: 'err' } } } })
     const { seen } = observation.sentinels[0] as SentinelSeen
     // The sentinels of this cluster share their records.
     if (seen.type === 'answered') Object.assign(seen.watches?.replicas[1] ?? {}, { flags: 's_down,slave' })
-    expect(diagnose(observation).predictions[0]).toMatchObject({ outcome: 'failover', candidates: ['10.0.0.2:6380'] })
+    expect(diagnose(observation).predictions[0]).toMatchObject({ outcome: 'at-risk', candidates: ['10.0.0.2:6380'] })
   })
 
   it('does not count on a replica that rejects this client', () => {
@@ -335,6 +338,36 @@ describe('a restart', () => {
   })
 })
 
+describe('the wait for replicas', () => {
+  const rejected = { examined: { rejectedBy: [{ host: '10.0.0.2', port: 6380, reason: 'WRONGPASS' }] } }
+  it.each<[string, Layout, number, number | undefined]>([
+    ['two needed replicas, one at a time', { durable: 2 }, 5500, undefined],
+    ['two needed replicas at once', { every: needs(2), parallelSyncs: 2 }, 4500, undefined],
+    ['a replica that cannot log in', { node: { 2: rejected } }, 4500, 20_000],
+    ['such a replica, and room for another', { node: { 2: rejected }, parallelSyncs: 2 }, 4500, undefined],
+    ['such a replica, and no need for any', { node: { 2: rejected }, every: needs(0) }, 3500, undefined],
+    ["a replica on the master's host", { nodes: [1, 1, 3, 4] }, 4500, 20_000],
+  ])('in a failover, with %s', (_, layout, downtimeMs, stallMs) => {
+    const diagnosis = diagnose(cluster({ nodes: [1, 2, 3, 4], parallelSyncs: 1, ...layout }))
+    expect(diagnosis.predictions.find(({ name }) => name === 'host 10.0.0.1')).toMatchObject({ downtimeMs, stallMs })
+    expect(diagnosisAsText(diagnosis, 80).includes('parallel-syncs')).toBe(stallMs !== undefined)
+  })
+
+  it.each<[string, Layout, Record<string, string>, number[]]>([
+    ['min-replicas-to-write', {}, {}, [6000, 0]],
+    ['no need for a replica', {}, needs(0).config, [1000, 0]],
+    ['durable on both replicas', { durable: 2 }, needs(0).config, [6000, 6000]],
+    ['a resync through the disk', {}, { 'repl-diskless-sync': 'no' }, [1000, 0]],
+    ['a delay that two replicas end', { durable: 2 }, { 'repl-diskless-sync-max-replicas': '2' }, [1000, 6000]],
+    ['the supervisor', { every: SUPERVISED }, {}, [2000, 0]],
+    ['the supervisor and one replica', { every: SUPERVISED, nodes: [1, 2] }, {}, [8000, 6000]],
+  ])("in a restart, with Redis' resync delay and %s", (_, layout, settings, expected) => {
+    const config = { 'repl-diskless-sync': 'yes', 'repl-diskless-sync-delay': '5', ...settings }
+    const { restarts } = diagnose(cluster({ ...layout, every: { ...layout.every, config } }))
+    expect(restarts.slice(0, 2).map(({ downtimeMs }) => downtimeMs)).toEqual(expected)
+  })
+})
+
 describe('an outage', () => {
   const without = (ports: number[], layout: Layout): Observation => {
     const observation = cluster(layout)
@@ -352,7 +385,47 @@ describe('an outage', () => {
     node: { 0: { examined: { probe: { mayRead: true, mayWait: true, write: { type: 'refused', reason } } } } },
   })
 
+  const cannotSave = { info: { rdb_last_bgsave_status: 'err' } }
+
+  it.each<[string, number[], Layout, number, number]>([
+    ['the quorum', [26381], { quorum: 3 }, 13_000, 5000],
+    ['a majority', [26380, 26381], {}, 64_000, 5000],
+    ['the only promotable replica', [6381], { node: { 1: { info: { slave_priority: '0' } } } }, 16_000, 5000],
+    ['all replicas', [6380, 6381], {}, 4000, 3000],
+  ])('of %s decides when a supervised master returns', (_, ports, layout, downtimeMs, stallMs) => {
+    const { restarts } = diagnose(without(ports, { ...layout, every: { ...SUPERVISED, ...needs(0) } }))
+    expect(restarts[0]).toMatchObject({ outcome: 'resumes', downtimeMs, stallMs })
+  })
+
+  it('of a vote prevents an election, but not the failover that a supervisor requests', () => {
+    const observation = cluster({ every: SUPERVISED, quorum: 3 })
+    Object.assign(observation.sentinels[2]?.seen ?? {}, { watches: undefined })
+    const { predictions, restarts } = diagnose(observation)
+    expect([predictions[0]?.outcome, restarts[0]?.outcome]).toEqual(['down', 'failover'])
+  })
+
+  it("of a replica's disk puts the writes that need its resync in doubt", () => {
+    const node = { 1: { info: { slave_priority: '1' } }, 2: cannotSave }
+    expect(diagnose(cluster({ node })).predictions[0]?.outcome).toBe('at-risk')
+    expect(diagnose(cluster({ node, every: needs(2) })).restarts[0]?.outcome).toBe('unknown')
+    expect(diagnose(cluster({ node, nodes: [1, 2, 3, 4], parallelSyncs: 1 })).predictions[0]?.stallMs).toBe(20_000)
+  })
+
+  it("of a full master does not advise giving the replicas that master's limit", () => {
+    const { findings } = diagnose(cluster({ node: { 0: { info: { maxmemory: '1000' } } } }))
+    expect(findings.filter(({ code }) => code === 'eviction-differs')).toMatchObject([
+      { at: '10.0.0.1:6379', command: expect.stringMatching(/maxmemory 0$/) },
+    ])
+  })
+
+  it("of a disk does not blame the sentinels' password or route", () => {
+    const problems = problemsIn(diagnose(observed(masterAt(6379, cannotSave), ...recorded(6379, { flags: 's_down' }))))
+    expect(problems).toContain('disk-fails')
+    expect(problems).not.toContain('sentinel-cannot-reach')
+  })
+
   it.each<[string, number[], Layout, string]>([
+    ['two sentinels beside a master that cannot save', [26380, 26381], { node: { 0: cannotSave } }, 'disk-fails'],
     ['a replica', [6381], {}, 'replica-gone'],
     ['a host', [6381, 26381], {}, 'replica-gone'],
     ['a replica of three, with two needed', [6382], { nodes: [1, 2, 3, 4], every: needs(2) }, 'replica-gone'],

@@ -35,8 +35,10 @@ const wouldVote = ({ sentinels }: Observation, peer: Fields, master: Address): b
 /** The sentinels that remain, each with the votes that it could get. */
 export const contendersOf = (observation: Observation, master: Address, isLost: IsLost): Contender[] => {
   const remaining = watching(observation).filter((one) => !isLost(one) && sameAddress(one.says.master, master))
+  // A failover that a supervisor requests has no vote. The supervisor only checks that enough sentinels are up.
+  const counts = (peer: Fields): boolean => (isLost(master) ? wouldVote(observation, peer, master) : !isDown(peer))
   return remaining.map(({ host, port, says }) => {
-    const peers = says.sentinels.filter((peer) => !isLost(addressOf(peer)) && wouldVote(observation, peer, master))
+    const peers = says.sentinels.filter((peer) => !isLost(addressOf(peer)) && counts(peer))
     const quorum = numberIn(says.record, 'quorum') ?? 1
     const peerTimes = peers
       .map((peer) => downAfterOf(remaining.find((one) => sameAddress(one, addressOf(peer)))?.says ?? says))

@@ -5,14 +5,15 @@ import { failingOver, majorityOf, masterNode } from '../../cluster/standing.js'
 import { confirmersBeside, followersOf, isAmong, lackOfConfirmations, type Master } from './durability.js'
 import { type Contender, contendersOf, type IsLost } from './election.js'
 import { type Failure, failuresOf } from './failures.js'
+import { followingOf } from './following.js'
 import type { LossKind } from './loss.js'
 import type { Obstacle } from './obstacle.js'
 import {
   candidatesAmong,
+  canResync,
   hiddenReplicas,
   isLinked,
   lackOfReplicas,
-  minReplicasOf,
   obstaclesFor,
   type Replica,
   remainingReplicas,
@@ -33,6 +34,8 @@ export interface Result {
   readonly downtimeMs?: number | undefined
   /** What a failed election adds to the downtime. */
   readonly retryMs?: number | undefined
+  /** What may come on top: in a failover, through a replica that cannot follow, and otherwise through a client's backoff. */
+  readonly stallMs?: number | undefined
   readonly lossKind: LossKind
 }
 
@@ -41,8 +44,6 @@ export interface Prediction extends Failure, Result {}
 
 /** Sentinel pings once a second, and then needs a moment for the election and the promotion. */
 const ELECTION_MS = 1000
-/** A new master with `min-replicas-to-write` waits up to this long for a replica to follow it. */
-const FOLLOWING_MS = 1000
 
 const isCertain = ({ cause }: Obstacle): boolean => cause !== 'unknown'
 
@@ -90,8 +91,6 @@ const HIDDEN_CANDIDATE: Obstacle = {
   reason: 'A replica with replica-announced no may be promoted, and it cannot be inspected.',
 }
 
-const waitsForReplica = ({ seen }: Replica): boolean => seen?.type === 'answered' && minReplicasOf(seen).atLeast > 0
-
 /** The leader's hook repoints the replicas at once, but only if a majority of two or more sentinels runs it. */
 const repointsAtOnce = ({ says }: Contender, remaining: readonly Contender[]): boolean =>
   hasFailoverHook(says) &&
@@ -115,9 +114,12 @@ export const withoutMaster = (observation: Observation, master: Master, isLost: 
     const replicas = remainingReplicas(observation, leader.says, isLost)
     const candidates = candidatesAmong(replicas, leader.says)
     const promotion = { observation, master, leader: leader.says, replicas, isLost }
-    const ways = candidates.map((candidate) => obstaclesFor(candidate, promotion))
+    // Whether the replicas need a full resync depends on how far they lag at the failure.
+    const courses = [promotion, { ...promotion, replicas: replicas.filter(canResync) }]
+    const ways = candidates.flatMap((candidate) => courses.map((course) => obstaclesFor(candidate, course)))
     if (hiddenReplicas(leader.says) > 0) ways.push([HIDDEN_CANDIDATE])
-    return { candidates, ways: ways.length > 0 ? ways : [[noCandidate(leader)]] }
+    const waits = repointsAtOnce(leader, contenders) ? [] : candidates.map((one) => followingOf(one, promotion))
+    return { candidates, waits, ways: ways.length > 0 ? ways : [[noCandidate(leader)]] }
   })
   const candidates = attempts.flatMap((attempt) => attempt.candidates)
   const verdict = judge(
@@ -127,10 +129,10 @@ export const withoutMaster = (observation: Observation, master: Master, isLost: 
   const isUnanimous = candidates.length === 0 && verdict.outcome === 'down'
   const detectionMs = isLost(master) ? Math.min(...leaders.map((leader) => leader.detectionMs)) : 0
   const timeoutMs = Math.min(...leaders.map(({ says }) => numberIn(says.record, 'failover-timeout') ?? 0))
-  const needsReplica = observation.once?.durable !== undefined || candidates.some(waitsForReplica)
-  const waits = needsReplica && !leaders.every((leader) => repointsAtOnce(leader, contenders))
+  const waits = attempts.flatMap((attempt) => attempt.waits)
   const times = {
-    downtimeMs: detectionMs + ELECTION_MS + (waits ? FOLLOWING_MS : 0),
+    downtimeMs: detectionMs + ELECTION_MS + Math.max(0, ...waits.map(({ usualMs }) => usualMs)),
+    stallMs: Math.max(0, ...waits.map(({ stallMs }) => stallMs)) || undefined,
     retryMs: 2 * timeoutMs,
   }
   return {

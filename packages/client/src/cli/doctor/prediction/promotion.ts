@@ -16,11 +16,13 @@ export interface Replica extends Address {
   readonly seen: NodeWord | Unreached | undefined
 }
 
-const wordOf = ({ seen }: Replica): NodeWord | undefined => (seen?.type === 'answered' ? seen : undefined)
+export const wordOf = ({ seen }: Replica): NodeWord | undefined => (seen?.type === 'answered' ? seen : undefined)
+
+/** A full resync goes through the replica's disk. */
+export const canResync = ({ seen }: Pick<Replica, 'seen'>): boolean => seen?.type !== 'answered' || !hasDiskError(seen)
 
 /** A replica that cannot save rejects PING and counts as down, but still follows a new master. */
-const takesCommands = ({ record, seen }: Replica): boolean =>
-  !isDown(record) || (seen?.type === 'answered' && hasDiskError(seen))
+const takesCommands = (replica: Replica): boolean => !isDown(replica.record) || !canResync(replica)
 
 export const remainingReplicas = ({ nodes }: Observation, leader: Watched, isLost: IsLost): Replica[] =>
   leader.replicas
@@ -36,7 +38,7 @@ export const hiddenReplicas = ({ record, replicas }: Watched): number =>
   Math.max(0, (numberIn(record, 'num-slaves') ?? 0) - replicas.length)
 
 /** A sentinel's record can be ten seconds old, and is renewed before a promotion. */
-const priorityOf = (replica: Replica): number =>
+export const priorityOf = (replica: Replica): number =>
   numberIn(wordOf(replica)?.info ?? {}, 'slave_priority') ?? numberIn(replica.record, 'slave-priority') ?? 100
 
 export const isLinked = (replica: Replica): boolean =>
@@ -81,7 +83,7 @@ export const lackOfReplicas = (node: Address, word: NodeWord, followers: number)
 }
 
 /** Sentinel changes a node's role in one transaction, which any denied command in it aborts. */
-const obeysSentinels = (word: NodeWord | undefined): boolean => {
+export const obeysSentinels = (word: NodeWord | undefined): boolean => {
   const denied = word?.examined?.forbidden.sentinel ?? []
   const needed = denied.includes('MULTI') ? ['SLAVEOF'] : ['SLAVEOF', 'CONFIG REWRITE', 'CLIENT KILL', 'EXEC']
   return !needed.some((command) => denied.includes(command))
