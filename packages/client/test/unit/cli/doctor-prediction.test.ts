@@ -360,6 +360,7 @@ describe('the wait for replicas', () => {
     ['a resync through the disk', {}, { 'repl-diskless-sync': 'no' }, [1000, 0]],
     ['a delay that two replicas end', { durable: 2 }, { 'repl-diskless-sync-max-replicas': '2' }, [1000, 6000]],
     ['the supervisor', { every: SUPERVISED }, {}, [2000, 0]],
+    ['the supervisor and both replicas', { every: SUPERVISED, durable: 2, parallelSyncs: 1 }, {}, [8000, 6000]],
     ['the supervisor and one replica', { every: SUPERVISED, nodes: [1, 2] }, {}, [8000, 6000]],
   ])("in a restart, with Redis' resync delay and %s", (_, layout, settings, expected) => {
     const config = { 'repl-diskless-sync': 'yes', 'repl-diskless-sync-delay': '5', ...settings }

@@ -47,8 +47,10 @@ export const followingOf = (candidate: Replica, { observation, leader, replicas 
     })
   const totalMs = blockedMs.reduce((sum, ms) => sum + ms, 0)
   const worstMs = totalMs < timeoutMs ? totalMs : timeoutMs + INFO_PERIOD_MS
+  // An old master that returns needs no turn.
+  const repointed = Math.max(1, Math.min(needed, replicas.length - 1))
   return {
-    usualMs: Math.ceil(needed / atOnce) * TURN_MS,
+    usualMs: Math.ceil(repointed / atOnce) * TURN_MS,
     stallMs: blockedMs.length < atOnce ? 0 : worstMs,
   }
 }
