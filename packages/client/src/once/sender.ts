@@ -434,6 +434,9 @@ export class Sender {
         entry.keepRecoveredReply()
     }
     if (entry.hasReply) recorder.evaluating(command)
+    // An EVALSHA behind a recovered transaction may need a script of that transaction.
+    if (verdict.type === 'stored' || verdict.type === 'executed')
+      for (const member of membersOf(command)) recorder.evaluating(member)
     return verdict.type
   }
 

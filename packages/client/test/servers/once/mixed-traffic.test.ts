@@ -248,6 +248,22 @@ it('an EVALSHA that is sent again does not find a script that was loaded behind 
   expect(await answers).toEqual(['ERR', 'NOSCRIPT', sha, Number(lua.slice(7))])
 })
 
+it('a script that a recovered transaction has evaluated keeps its reply in the next one', async () => {
+  const redis = await stage.client({ durable: true })
+  const lua = `return redis.call('INCR', KEYS[1]) -- ${Date.now()}`
+  const sha = createHash('sha1').update(lua).digest('hex')
+  await redis.set('first', 0)
+  const [first] = await stage.loseReplies(() => [result(redis.multi().eval(lua, 1, 'first').exec())])
+  await next(redis, 'close')
+  // This is sent before the first reply is delivered, so only the connection can know the script.
+  stage.relay.deafenAt(/second-counter/)
+  const second = result(redis.multi().evalsha(sha, 1, 'second-counter').exec())
+  await stage.until('the second transaction', () => stage.ask('GET', 'second-counter'))
+  stage.relay.cut()
+  stage.relay.hear()
+  expect([await first, await second]).toEqual([[[null, 1]], [[null, 1]]])
+})
+
 it('a pop with an invalid timeout gets its own error from a master that has refused writes', async () => {
   const redis = await stage.client({ failover: { fenceTimeoutMs: 30_000 } })
   await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 5)
