@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { constants } from 'node:os'
 import { root } from './setup/paths.mjs'
 
-const forwarded = ['SIGINT', 'SIGTERM', 'SIGHUP']
+export const forwarded = ['SIGINT', 'SIGTERM', 'SIGHUP']
 const sameKeyPressMs = 1000
 
 /**
@@ -14,16 +14,16 @@ const sameKeyPressMs = 1000
 export async function runInForeground(command, args, env) {
   const child = spawn(command, args, { cwd: root, env, stdio: ['ignore', 'inherit', 'inherit'], detached: true })
   const passedAt = new Map()
-  for (const signal of forwarded) {
-    process.on(signal, () => {
-      const now = performance.now()
-      if (now - (passedAt.get(signal) ?? Number.NEGATIVE_INFINITY) < sameKeyPressMs) return
-      passedAt.set(signal, now)
-      child.kill(signal)
-    })
+  const forward = (signal) => {
+    const now = performance.now()
+    if (now - (passedAt.get(signal) ?? Number.NEGATIVE_INFINITY) < sameKeyPressMs) return
+    passedAt.set(signal, now)
+    child.kill(signal)
   }
+  for (const signal of forwarded) process.on(signal, forward)
   process.exitCode = await exitCodeOf(child)
   endGroup(child.pid)
+  for (const signal of forwarded) process.off(signal, forward)
 }
 
 /** Runs a command that reads keys. It stays in this process group, because only that group may read the terminal. */

@@ -40,7 +40,6 @@ jobs:
       - run: npm run checkers
       - run: npm run ioredis -- 6 latest
       - run: npm run matrix
-      - run: npm run neighbours
       - run: npm run bench:kind -- --runs 3
       - run: npm run bench -- --runs 3 --only planned
       - uses: actions/upload-artifact@v4
@@ -63,7 +62,31 @@ jobs:
         env:
           ROUNDS: all
 
-  explore:
+  release-check:
+    runs-on: ubuntu-latest
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [explorer, differential, field-near, field-distant, neighbours]
+        client: [default, durable]
+        servers: [plain, scripts]
+    env:
+      PART: ${{ matrix.suite }}-${{ matrix.client }}-${{ matrix.servers }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npm run release:check -- "$PART" --scale 5
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: ${{ env.PART }}
+          path: release-report
+          if-no-files-found: ignore
+
+  scenarios:
     runs-on: ubuntu-latest
     timeout-minutes: 240
     steps:
@@ -71,9 +94,6 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 24
-      - run: npm run e2e -- explore --times 300 --jobs 3
-      - run: npm run e2e -- explore --hooks --times 100 --jobs 3
-      - run: npm run e2e -- explore --hooks --durable true --times 100 --jobs 3
       - run: npm run test:all -- packages/e2e/test/local/explore
         env:
           ROUNDS: all
@@ -85,7 +105,8 @@ jobs:
           path: explore-report
           if-no-files-found: ignore
 
-  field:
+  # A slow leak shows only in a longer run than those of the release check.
+  field-hour:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     strategy:
