@@ -30,7 +30,15 @@ const count = (number: number, what: string): string => `${number} ${what}${numb
 /** Redis' default is three times this. A long timeout is no finding, because a large data set needs one. */
 const MAX_USUAL_RETRY_MS = 120_000
 
-const failoverOf = ({ candidates, downtimeMs = 0, retryMs = 0, stallMs, lossKind }: Prediction): string => {
+const failoverOf = ({
+  candidates,
+  downtimeMs = 0,
+  retryMs = 0,
+  stallMs,
+  detectionMs,
+  lossKind,
+}: Prediction): string => {
+  const late = detectionMs ? ` If the supervisor is too late, the sentinels need ${duration(detectionMs)} more.` : ''
   const advice =
     retryMs > MAX_USUAL_RETRY_MS ? ' Lower failover-timeout to 10 s unless a full resync takes longer.' : ''
   const stall = stallMs
@@ -38,7 +46,7 @@ const failoverOf = ({ candidates, downtimeMs = 0, retryMs = 0, stallMs, lossKind
     : ''
   return (
     `${candidates.join(' or ')} is promoted. Writes pause for about ${duration(downtimeMs)}, and for ` +
-    `${duration(retryMs)} more if the first election fails.${advice}${stall} Possible loss: ${LOSS[lossKind]}.`
+    `${duration(retryMs)} more if the first election fails.${advice}${stall}${late} Possible loss: ${LOSS[lossKind]}.`
   )
 }
 

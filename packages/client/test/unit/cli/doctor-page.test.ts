@@ -112,7 +112,7 @@ switchmaster doctor --accept no-persistence,min-replicas-missing
 | List | Fields |
 |---|---|
 | \`findings\` | \`code\`, \`severity\`, \`at\`, \`found\`, \`means\`, \`cure\`, \`command\`, and \`accepted\` if you have accepted it |
-| \`failures\` | \`kind\` (\`node\`, \`sentinel\` or \`host\`), \`name\`, \`servers\`, \`isAssumed\` for an assumed host, \`outcome\`, \`reasons\`, \`candidates\`, \`loss\`, \`lossKind\`, and \`downtimeMs\`, \`retryMs\` (added by a failed election) and \`stallMs\` (added by a stuck replica or a client's backoff) where they apply |
+| \`failures\` | \`kind\` (\`node\`, \`sentinel\` or \`host\`), \`name\`, \`servers\`, \`isAssumed\` for an assumed host, \`outcome\`, \`reasons\`, \`candidates\`, \`loss\`, \`lossKind\`, and \`downtimeMs\`, \`retryMs\` (added by a failed election), \`detectionMs\` (added by a late supervisor) and \`stallMs\` (added by a stuck replica or a client's backoff) where they apply |
 | \`restarts\` | The same as for \`failures\` |
 | \`unchecked\` | \`check\`, \`reason\` |
 | \`suggestions\` | The same as for \`findings\` |

@@ -443,3 +443,19 @@ describe('an outage', () => {
     expect(diagnosis.unchecked).toContainEqual({ check: 'servers', reason: expect.stringContaining(`:${ports[0]}`) })
   })
 })
+
+it("a supervised restart also names the time that it takes without the supervisor's request", () => {
+  const diagnosis = diagnose(cluster({ every: SUPERVISED }))
+  expect(diagnosis.restarts[0]).toMatchObject({ downtimeMs: 2000, detectionMs: 2500 })
+  expect(diagnosisAsText(diagnosis, 500).match(/the sentinels need 2.5 s more/g)).toHaveLength(1)
+})
+
+it.each([
+  ['password', 'at-risk', 2],
+  ['route', 'down', 1],
+] as const)('a preferred replica that fails at the %s leaves the cluster %s', (layer, outcome, candidates) => {
+  const observation = cluster({ node: { 2: { info: { slave_priority: '200' } } } })
+  Object.assign(observation.nodes[1] as NodeSeen, { seen: unreached(layer) })
+  const [master] = diagnose(observation).predictions
+  expect([master?.outcome, master?.candidates.length]).toEqual([outcome, candidates])
+})

@@ -65,13 +65,15 @@ it('a predicted pause must happen', () => {
 
 it.each([
   ['one election', '', '+new-epoch 1', 7500],
+  ['a late supervisor', '', '+sdown master +new-epoch 1 +try-failover', 13_500],
+  ['a supervisor in time', '', '+new-epoch 1 +try-failover +sdown master', 7500],
   ['two elections', '', '+new-epoch 1 +new-epoch 2', 18_500],
   ['TILT mode', '', '+tilt -tilt +new-epoch 1', 39_500],
   ['TILT mode that began earlier', '+tilt', '-tilt +new-epoch 1', 39_500],
   ['trouble that was over before the failure', '+tilt -tilt +new-epoch 1', '+new-epoch 2', 7500],
 ])('a pause has an upper bound after %s', (_, before, after, limitMs) => {
   const delays = delaysIn(Array(3).fill({ before, after }))
-  const trial = { ...TRIAL, prediction: { ...FAILOVER, downtimeMs: 4000 }, delays }
+  const trial = { ...TRIAL, prediction: { ...FAILOVER, downtimeMs: 4000, detectionMs: 6000 }, delays }
   expect(disagreements({ ...trial, pauseMs: limitMs })).toEqual([])
   expect(disagreements({ ...trial, pauseMs: limitMs + 1 })).toHaveLength(1)
 })

@@ -16,6 +16,7 @@ import {
   lackOfReplicas,
   obstaclesFor,
   type Replica,
+  refusesConnections,
   remainingReplicas,
 } from './promotion.js'
 
@@ -36,6 +37,8 @@ export interface Result {
   readonly retryMs?: number | undefined
   /** What may come on top: in a failover, through a replica that cannot follow, and otherwise through a client's backoff. */
   readonly stallMs?: number | undefined
+  /** What the sentinels' own detection adds, if a supervisor cannot request the failover before their election is near. */
+  readonly detectionMs?: number | undefined
   readonly lossKind: LossKind
 }
 
@@ -112,7 +115,8 @@ export const withoutMaster = (observation: Observation, master: Master, isLost: 
     return { outcome: 'down', obstacles: [noElection(contenders)], candidates: [], lossKind: 'unreplicated' }
   const attempts = leaders.map((leader) => {
     const replicas = remainingReplicas(observation, leader.says, isLost)
-    const candidates = candidatesAmong(replicas, leader.says)
+    const accepting = replicas.filter((replica) => !refusesConnections(replica))
+    const candidates = [...new Set([replicas, accepting].flatMap((some) => candidatesAmong(some, leader.says)))]
     const promotion = { observation, master, leader: leader.says, replicas, isLost }
     // Whether the replicas need a full resync depends on how far they lag at the failure.
     const courses = [promotion, { ...promotion, replicas: replicas.filter(canResync) }]
@@ -127,11 +131,12 @@ export const withoutMaster = (observation: Observation, master: Master, isLost: 
     'failover',
   )
   const isUnanimous = candidates.length === 0 && verdict.outcome === 'down'
-  const detectionMs = isLost(master) ? Math.min(...leaders.map((leader) => leader.detectionMs)) : 0
+  const detectionMs = Math.min(...leaders.map((leader) => leader.detectionMs))
   const timeoutMs = Math.min(...leaders.map(({ says }) => numberIn(says.record, 'failover-timeout') ?? 0))
   const waits = attempts.flatMap((attempt) => attempt.waits)
+  const failoverMs = ELECTION_MS + Math.max(0, ...waits.map(({ usualMs }) => usualMs))
   const times = {
-    downtimeMs: detectionMs + ELECTION_MS + Math.max(0, ...waits.map(({ usualMs }) => usualMs)),
+    ...(isLost(master) ? { downtimeMs: detectionMs + failoverMs } : { downtimeMs: failoverMs, detectionMs }),
     stallMs: Math.max(0, ...waits.map(({ stallMs }) => stallMs)) || undefined,
     retryMs: 2 * timeoutMs,
   }

@@ -4,7 +4,7 @@ import { type Fields, numberIn } from '../../../server/info.js'
 import { connectedReplicas } from '../../../server/replication.js'
 import { addressOf, isDown, type NodeWord, type Observation, type Watched } from '../../cluster/observation.js'
 import { hasDiskError, lackOfMemory } from '../../cluster/refusal.js'
-import type { Unreached } from '../../cluster/visit.js'
+import { hasSpoken, type Unreached } from '../../cluster/visit.js'
 import { lockoutOf, mayLoseKeys } from '../users.js'
 import { isAmong, lackOfConfirmations, type Master } from './durability.js'
 import type { IsLost } from './election.js'
@@ -17,6 +17,9 @@ export interface Replica extends Address {
 }
 
 export const wordOf = ({ seen }: Replica): NodeWord | undefined => (seen?.type === 'answered' ? seen : undefined)
+
+/** The promotion closes the sentinels' connections. If the node refuses their new ones too, they replace it. */
+export const refusesConnections = ({ seen }: Replica): boolean => seen?.type === 'unreached' && hasSpoken(seen)
 
 /** A full resync goes through the replica's disk. */
 export const canResync = ({ seen }: Pick<Replica, 'seen'>): boolean => seen?.type !== 'answered' || !hasDiskError(seen)
@@ -143,7 +146,7 @@ export const obstaclesFor = (candidate: Replica, promotion: Promotion): Obstacle
   const at = formatAddress(candidate)
   const word = wordOf(candidate)
   if (word === undefined) {
-    const problem = candidate.seen?.type === 'unreached' ? `: ${candidate.seen.reason}` : ''
+    const problem = candidate.seen?.type === 'unreached' ? `: ${candidate.seen.reason.replace(/\.$/, '')}` : ''
     return [{ cause: 'new-master', reason: `${at} does not accept connections from this client${problem}.` }]
   }
   if (!obeysSentinels(word))

@@ -13,4 +13,5 @@ const tiltsIn = ({ before, after }: SentinelLog): number =>
 export const delaysIn = (logs: readonly SentinelLog[]): Delays => ({
   tilts: Math.max(0, ...logs.map(tiltsIn)),
   elections: new Set(logs.flatMap(({ after }) => after.match(/\+new-epoch \d+/g) ?? [])).size,
+  hasDetected: logs.some(({ after }) => /\+sdown master.*\+try-failover/s.test(after)),
 })

@@ -7,6 +7,7 @@ export interface Prediction {
   readonly candidates: readonly string[]
   readonly downtimeMs?: number
   readonly stallMs?: number
+  readonly detectionMs?: number
   readonly lossKind?: string
   readonly reasons?: readonly string[]
 }
@@ -28,6 +29,8 @@ export interface Losses {
 export interface Delays {
   readonly tilts: number
   readonly elections: number
+  /** Whether a sentinel began a failover only after it had marked the master as down. */
+  readonly hasDetected: boolean
 }
 
 export interface Trial {
@@ -76,9 +79,10 @@ const RETRY_MS = 2 * FAILOVER_TIMEOUT_MS + 1000
 
 export const aboutPause = ({ prediction, pauseMs, delays }: Trial): string[] => {
   if (prediction?.downtimeMs === undefined || pauseMs === undefined) return []
-  const { downtimeMs, stallMs = 0 } = prediction
+  const { downtimeMs, stallMs = 0, detectionMs = 0 } = prediction
   const { tilts = 0, elections = 0 } = delays ?? {}
-  const limitMs = downtimeMs + stallMs + LATE_MS + tilts * TILT_MS + Math.max(0, elections - 1) * RETRY_MS
+  const predictedMs = downtimeMs + stallMs + (delays?.hasDetected ? detectionMs : 0)
+  const limitMs = predictedMs + LATE_MS + tilts * TILT_MS + Math.max(0, elections - 1) * RETRY_MS
   return pauseMs > limitMs
     ? [`doctor predicted a pause of ${downtimeMs} ms, but it took ${pauseMs} ms, above the limit of ${limitMs} ms`]
     : []
