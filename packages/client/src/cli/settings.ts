@@ -74,7 +74,7 @@ export const settle = (
 const warn = ({ stderr }: Surroundings, warning: string): void =>
   stderr(`switchmaster: warning: ${printable(warning)}\n`)
 
-const ABOUT_WRITES = /^SWITCHMASTER_(DURABLE|RESEND|MARKER|KEY_PREFIX|DB$)/i
+const ABOUT_WRITES = /^SWITCHMASTER_(DURABLE|RESEND|MARKER|FAILOVER_(ISOLATION|LEASE_TIMEOUT_MS)|KEY_PREFIX|DB$)/i
 
 /** The options from the `SWITCHMASTER_*` variables that decide how and where the application writes. */
 export const writeOptionsOf = (surroundings: Surroundings): Values => {

@@ -1,5 +1,6 @@
 import { type Address, sameAddress } from '../../base/address.js'
 import type { ResolvedOnce } from '../../options/once.js'
+import type { Failover } from '../../options/types.js'
 import { type Fields, numberIn } from '../../server/info.js'
 import { hasSpoken, type Unreached } from './visit.js'
 
@@ -12,6 +13,8 @@ export interface Observation {
   readonly nodes: readonly NodeSeen[]
   /** The application's settings for `durable` and `resend: 'once'`, if it has either. Only `doctor` adds them. */
   readonly once?: ResolvedOnce | undefined
+  /** The application's settings for the write lease. Only `doctor` adds them. */
+  readonly lease?: Pick<Failover, 'isolation' | 'leaseTimeoutMs'>
 }
 
 export interface SentinelSeen extends Address {

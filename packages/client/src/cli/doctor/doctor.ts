@@ -34,14 +34,14 @@ export const doctor = async (flags: Flags, surroundings: Surroundings): Promise<
   const secrets = resolved.readSecrets()
   const limitMs = limitFor(flags)
   const translate = translator(resolved.ioredis.natMap)
-  const { once } = resolved
+  const { once, failover: lease } = resolved
   const gathered = await gather({
     resolved,
     limitMs,
     ask: (node, entry) => examineNode(node, entry, keyspaceOf(resolved), once),
     tries: OF_SENTINELS,
   })
-  const observation = await examinePeers({ ...gathered, once }, entries(secrets, { translate, limitMs }))
+  const observation = await examinePeers({ ...gathered, once, lease }, entries(secrets, { translate, limitMs }))
   const invocation = invocationOf(
     { flags, secrets, provenance: resolved.provenance, observation, translate },
     surroundings,

@@ -54,6 +54,8 @@ const resultOf = (prediction: Prediction): string => {
   const { outcome, lossKind, downtimeMs = 0, stallMs } = prediction
   if (outcome === 'unaffected') return 'Writes continue, and none is lost.'
   if (outcome === 'failover') return failoverOf(prediction)
+  if (outcome === 'resumes' && prediction.obstacles.length > 0)
+    return `Writes pause for about ${duration(downtimeMs)}, and none is lost. ${reasonsOf(prediction)}`
   if (outcome === 'resumes')
     return (
       `Writes resume on the same master after about ${duration(downtimeMs)}, plus the time to load and copy the data. ` +

@@ -459,3 +459,19 @@ it.each([
   const [master] = diagnose(observation).predictions
   expect([master?.outcome, master?.candidates.length]).toEqual([outcome, candidates])
 })
+
+it.each<[string, 'lease' | 'serve' | 'fence', Layout, string, number?]>([
+  ['pauses writes', 'lease', {}, 'resumes', 15_000],
+  ['stops durable writes', 'lease', { durable: 1 }, 'down'],
+  ['stops fenced writes', 'fence', {}, 'down'],
+  ['is harmless without the lease', 'serve', { durable: 1 }, 'unaffected', 0],
+  ['is harmless if they are no quorum', 'lease', { quorum: 3 }, 'unaffected', 0],
+  ['is harmless if it is a backup', 'lease', { node: { 2: { info: { slave_priority: '0' } } } }, 'unaffected', 0],
+])('the loss of a replica with two of three sentinels %s', (_, isolation, layout, outcome, downtimeMs = undefined) => {
+  const diagnosis = diagnose({
+    ...cluster({ sentinels: [1, 3, 3], ...layout }),
+    lease: { isolation, leaseTimeoutMs: 15_000 },
+  })
+  expect(diagnosis.predictions.find(({ name }) => name === 'host 10.0.0.3')).toMatchObject({ outcome, downtimeMs })
+  expect(/write lease|'fence'/.test(diagnosisAsText(diagnosis, 500))).toBe(outcome !== 'unaffected')
+})

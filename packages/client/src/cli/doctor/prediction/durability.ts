@@ -24,7 +24,7 @@ export const followersOf = (observation: Observation, master: Master): Address[]
 }
 
 /** A master's INFO has no priority, so the sentinels assume the default until it has returned as a replica. */
-const priorityAt = (observation: Observation, address: Address, isLost: IsLost): number => {
+export const priorityAt = (observation: Observation, address: Address, isLost: IsLost): number => {
   const word = answering(observation).find((node) => sameAddress(node, address))?.word
   return (
     numberIn(word?.info ?? {}, 'slave_priority') ??

@@ -6,6 +6,7 @@ import { confirmersBeside, followersOf, isAmong, lackOfConfirmations, type Maste
 import { type Contender, contendersOf, type IsLost } from './election.js'
 import { type Failure, failuresOf } from './failures.js'
 import { followingOf } from './following.js'
+import { holdAfter } from './lease.js'
 import type { LossKind } from './loss.js'
 import type { Obstacle } from './obstacle.js'
 import {
@@ -149,12 +150,22 @@ export const withoutMaster = (observation: Observation, master: Master, isLost: 
   }
 }
 
+/** The servers may go on while the client does not. */
+const withClient = (observation: Observation, master: Master, isLost: IsLost): Result => {
+  const result = withMaster(observation, master, isLost)
+  const hold = result.outcome === 'unaffected' ? holdAfter(observation, master, isLost) : undefined
+  if (hold === undefined) return result
+  const { obstacle, waivedAfterMs } = hold
+  const outcome = waivedAfterMs !== undefined ? 'resumes' : isCertain(obstacle) ? 'down' : 'unknown'
+  return { ...result, outcome, obstacles: [obstacle], downtimeMs: waivedAfterMs }
+}
+
 /** Works out what each single failure would lead to. There is no prediction during a failover, or without a master. */
 export const predict = (observation: Observation): Prediction[] => {
   const master = masterNode(observation)
   if (master === undefined || failingOver(observation).length > 0) return []
   return failuresOf(observation, master).map((failure) => {
     const isLost: IsLost = (server) => isAmong(failure.servers, server)
-    return { ...failure, ...(isLost(master) ? withoutMaster : withMaster)(observation, master, isLost) }
+    return { ...failure, ...(isLost(master) ? withoutMaster : withClient)(observation, master, isLost) }
   })
 }

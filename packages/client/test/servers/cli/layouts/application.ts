@@ -33,7 +33,7 @@ export const observeWrites = async (
   for (let nowMs = 0; nowMs < limitMs + (streak ? 2 * STABLE_MS : 0); nowMs = performance.now() - began) {
     try {
       const master = await write(servers, layout)
-      if (layout.durable) await writer.write()
+      await writer.write()
       if (streak?.master !== master) streak = { master, sinceMs: performance.now() - began }
       if (nowMs - streak.sinceMs >= STABLE_MS) {
         const outcome = master === layout.nodes[0]?.name ? 'unaffected' : 'failover'
