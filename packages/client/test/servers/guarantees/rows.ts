@@ -1,0 +1,171 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Redis } from '@switchmaster/client'
+import { expect } from 'vitest'
+import { type ClientPlace, isPromotion, type LocalCluster, type LocalNode } from '../../../../e2e/src/index.js'
+
+export const DOWN_AFTER_MS = 2500
+const LAG_MS = 400
+/** A busy machine delays replication and the clients' timers. */
+const SLACK_MS = 700
+
+export interface Target {
+  readonly cluster: LocalCluster
+  readonly master: LocalNode
+  readonly replica: LocalNode
+  /** The host of both clients. */
+  readonly place: ClientPlace
+  readonly redis: Redis
+  /** Resolves when both clients have had new writes acknowledged. */
+  readonly resumed: () => Promise<unknown>
+  /** Fails if either client has a write acknowledged in the next two seconds. */
+  readonly expectOutage: () => Promise<void>
+}
+
+export interface Trial {
+  readonly config?: Readonly<Record<string, string>>
+  readonly inject: (target: Target) => Promise<unknown>
+  /** The longest period whose acknowledged writes may be lost. Without one, none may. */
+  readonly lossMs?: { readonly default: number; readonly durable?: number }
+}
+
+const CRASH = { default: SLACK_MS }
+
+const promoted = ({ cluster }: Target) => cluster.events.waitFor(isPromotion, { timeoutMs: 90_000 })
+
+const lag = async ({ cluster, master }: Target, replicas: readonly LocalNode[]) => {
+  for (const replica of replicas) await cluster.delay(master, replica, LAG_MS)
+  await sleep(2 * LAG_MS)
+}
+
+const powerLoss = async (target: Target) => {
+  const { cluster, master, replica } = target
+  await lag(target, [replica])
+  const others = [...cluster.replicas, ...cluster.sentinels]
+  await Promise.all([master, ...others].map((node) => cluster.killWithScripts(node)))
+  await cluster.heal()
+  // The master starts last, and late enough for the sentinels to replace it.
+  await Promise.all([
+    ...others.map((node) => cluster.start(node)),
+    sleep(4 * DOWN_AFTER_MS).then(() => cluster.start(master)),
+  ])
+}
+
+/** The trials for each row of the first table in docs/guarantees.md. Writes must resume without any further repair. */
+export const ROWS: Readonly<Record<string, readonly Trial[]>> = {
+  Switchover: [
+    { inject: ({ place, redis }) => place.run(() => redis.switchover()) },
+    {
+      inject: async (target) => {
+        await lag(target, target.cluster.replicas)
+        await target.place.run(() => target.redis.switchover())
+      },
+    },
+  ],
+  'Planned failover': [{ inject: (target) => target.cluster.failover().then(() => promoted(target)) }],
+  'Planned failover while all replicas lag': [
+    {
+      inject: async (target) => {
+        await lag(target, target.cluster.replicas)
+        await target.cluster.failover()
+        await promoted(target)
+      },
+      lossMs: { default: LAG_MS + SLACK_MS },
+    },
+  ],
+  'A replica or a sentinel fails': [
+    {
+      inject: async ({ cluster, master, replica, resumed }) => {
+        await cluster.killWithScripts(replica)
+        await cluster.killWithScripts(cluster.sentinels[0] as LocalNode)
+        await sleep(2 * DOWN_AFTER_MS)
+        await resumed()
+        expect(await cluster.findMaster()).toBe(master)
+      },
+    },
+  ],
+  "The master's process crashes": [{ inject: ({ cluster, master }) => cluster.kill(master), lossMs: CRASH }],
+  "The master's machine or container dies, or it freezes": [
+    { inject: ({ cluster, master }) => cluster.killWithScripts(master), lossMs: CRASH },
+    { inject: ({ cluster, master }) => cluster.pause(master), lossMs: CRASH },
+  ],
+  'The master dies and is restarted at once': (['kill', 'killWithScripts'] as const).map((kill) => ({
+    // Without an append-only file, a master that kept its role would lose every write.
+    config: { appendonly: 'no' },
+    inject: async ({ cluster, master }) => {
+      await cluster.command(master, 'SAVE')
+      await sleep(2 * SLACK_MS)
+      await cluster[kill](master)
+      await cluster.start(master)
+    },
+    lossMs: CRASH,
+  })),
+  "The master's machine dies, and the sentinels' vote is split": [
+    {
+      inject: async ({ cluster, master, expectOutage }) => {
+        await cluster.killWithScripts(master)
+        // Each sentinel is made to vote for another candidate.
+        for (const [index, sentinel] of cluster.sentinels.entries())
+          await cluster.command(
+            sentinel,
+            'SENTINEL',
+            'IS-MASTER-DOWN-BY-ADDR',
+            master.host,
+            master.port,
+            1,
+            String(index).repeat(40),
+          )
+        await sleep(4 * DOWN_AFTER_MS)
+        await expectOutage()
+      },
+      lossMs: CRASH,
+    },
+  ],
+  'The master and the client are cut off from the replicas and most sentinels': [
+    {
+      inject: async (target) => {
+        await target.cluster.isolate([target.master, target.place])
+        await promoted(target)
+        await target.expectOutage()
+        await target.cluster.heal()
+      },
+      lossMs: { default: 300 + SLACK_MS },
+    },
+  ],
+  'The master is cut off, but the client reaches both sides': [
+    {
+      inject: async (target) => {
+        const { cluster, master } = target
+        await cluster.isolate(master, { from: [...cluster.replicas, ...cluster.sentinels] })
+        await promoted(target)
+      },
+      // A sentinel begins to count at its next PING, up to a second after the cut.
+      lossMs: { default: DOWN_AFTER_MS + 1000 + SLACK_MS },
+    },
+  ],
+  'The master and a replica fail, or are cut off, together': [
+    {
+      inject: async (target) => {
+        const { cluster, master, replica } = target
+        await Promise.all([master, replica].map((node) => cluster.killWithScripts(node)))
+        await promoted(target)
+        await target.expectOutage()
+        await cluster.start(replica)
+      },
+      lossMs: { default: SLACK_MS, durable: SLACK_MS },
+    },
+    {
+      inject: async (target) => {
+        await target.cluster.isolate([target.master, target.replica, target.place])
+        await promoted(target)
+        await target.expectOutage()
+        await target.cluster.heal()
+      },
+      lossMs: { default: 300 + SLACK_MS, durable: 300 + SLACK_MS },
+    },
+  ],
+  // Killed processes leave the page cache intact, so these trials cover the order of the restarts, but not the disk.
+  'All servers lose power': [
+    { inject: powerLoss, lossMs: { default: 2000, durable: 2000 } },
+    { inject: powerLoss, config: { appendfsync: 'always' } },
+  ],
+}
