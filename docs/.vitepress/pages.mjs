@@ -108,7 +108,11 @@ export const SECTIONS = [
   {
     title: 'Reference',
     pages: [
-      client('edge-cases', 'Edge cases'),
+      client('failover-reference', 'Failovers'),
+      client('retries-reference', 'Command delivery'),
+      client('durable-writes-reference', 'Durable writes'),
+      client('lost-writes-reference', 'Loss reports'),
+      client('caching-reference', 'Cache'),
       guide('benchmark-details', 'Benchmark method'),
       guide('compatibility', 'Compatibility and stability'),
       guide('upgrading', 'Upgrading'),

@@ -20,7 +20,7 @@ export const judge = (calls: readonly Call[], executions: readonly Execution[], 
   for (const [at, execution] of executions.entries()) {
     const { id, tag, database, isUnmarked } = execution
     const call = calls[id] as Call
-    // docs/edge-cases.md has two exceptions outside a batch: a pop can lose its element, and a SET is simply retried.
+    // docs/durable-writes-reference.md has two exceptions outside a batch: a pop can lose its element, and a SET is simply retried.
     const isDelivered = call.result?.type === 'reply' && call.result.text.includes(`#@${at} `)
     if (call.effect === 'pops' && isUnmarked && !isDelivered) continue
     const earlier = executed.get(id)
