@@ -42,7 +42,8 @@ interface Guard {
 }
 
 /**
- * Joins what is written to a socket in one tick, by `write` and `end` of its own on this one socket.
+ * Joins what is written to a socket in one tick, by `write` and `end` of its own on this one socket. It keeps its own
+ * buffer instead of using `cork()`, because unsent commands must be taken back when a failover starts.
  *
  * - A tick is expected to write as much as the one before. If that was one write, its first leaves at once.
  *   Others leave in one at the end of the tick, or as soon as there are enough of them ({@link mostJoined}), or 64 kB.

@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { architectureOf, circlesIn } from '../../../../scripts/test/layers.mjs'
@@ -48,11 +49,12 @@ it('has what the drawings name, in the folder or file beside it', () => {
   expect(missing.map(([words]) => words)).toEqual([])
 })
 
-it('names as many files on each way as it says', () => {
-  const ways = [...page.matchAll(/ (\d+) files\b.*\n\n(1\. (?:.+\n)+)/g)]
-  const named = ways.map(([, , steps]) => new Set(steps?.match(/`[\w/-]+\.ts`/g)).size)
-  expect(ways).toHaveLength(2)
-  expect(named).toEqual(ways.map(([, said]) => Number(said)))
+it('has every file that the README of a source folder names', () => {
+  const named = globSync('*/README.md', { cwd: packageAt('src') }).flatMap((readme) =>
+    [...textOf(readme).matchAll(/`([\w/-]+\.ts)`/g)].map(([, file = '']) => [file, join(dirname(readme), file)]),
+  )
+  expect(named.length).toBeGreaterThan(30)
+  expect(named.filter((paths) => !paths.some((path) => sources.includes(path)))).toEqual([])
 })
 
 // The command line tells the time of day, and of the servers.
