@@ -88,8 +88,10 @@ const clientNamesOf = (folder, code) => [
   ...captures(code, /(?<!Symbol\.for\()'(switchmaster\.[a-z_.]+)'/g).map((name) => `telemetry ${name}`),
   ...captures(code, /'(switchmaster:[a-z-]+)'/g).map((name) => `channel ${name}`),
   ...captures(code, /\.emit\('(?!drain|error)([a-z-]+)', /g).map((name) => `event ${name}`),
-  // Another test keeps these headings equal to the findings in the code.
-  ...captures(textOf(folder, 'docs/doctor.md'), /^### ([a-z-]+)$/gm).map((id) => `finding ${id}`),
+  // Another test keeps these rows equal to the findings in the code.
+  ...captures(textOf(folder, 'docs/doctor.md').split('\n## Findings\n')[1] ?? '', /^\| `([a-z-]+)` /gm).map(
+    (id) => `finding ${id}`,
+  ),
 ]
 
 /** The types of what is printed or stored as JSON, where no entry point exports them. Their keys and identifiers are public. */

@@ -72,7 +72,7 @@ it('who follows the page at night finds the cause, and has the service back', as
 const causesOf = (error: string): readonly string[] => {
   const page = readFileSync(new URL(`../../../../../${PAGE}`, import.meta.url), 'utf8')
   const row = page.split('\n').find((line) => line.startsWith(`| \`${error}`)) ?? ''
-  return [...row.matchAll(/doctor\.md#([\w-]+)/g)].map(([, code = '']) => code)
+  return [...row.matchAll(/\[`([\w-]+)`\]\([^)]*doctor\.md#/g)].map(([, code = '']) => code)
 }
 
 const BREAKING: Readonly<Record<string, (redis: LocalCluster) => Promise<unknown>>> = {

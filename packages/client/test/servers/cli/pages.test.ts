@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { blocksOf, blockWith, shape, typed } from '../../../../e2e/test/local/typed.js'
+import { blockWith, shape, typed } from '../../../../e2e/test/local/typed.js'
+import { FIXES } from '../../unit/cli/doctor-fixes.js'
 
 const at = ({ host, port }: LocalNode): string => `${host}:${port}`
 
@@ -24,9 +25,8 @@ const ENDLESS = /^switchmaster (watch|events)$/
 const LOOKING =
   /^(getent hosts \{host\}|redis-cli -h \{host\} -p \{port\} (CLIENT LIST|PING|TIME|INFO \w+|SENTINEL SENTINELS .*|--bigkeys))$/
 
-const looks = [...new Set(blocksOf('packages/client/docs/doctor.md').map((code) => code.trim()))].filter((code) =>
-  LOOKING.test(code),
-)
+const commands = [...new Set(FIXES.map(({ command }) => command))]
+const looks = commands.filter((command) => LOOKING.test(command))
 
 describe('what the pages have a reader type', () => {
   let redis: LocalCluster
@@ -58,7 +58,7 @@ describe('what the pages have a reader type', () => {
   it('the certificate of a server that speaks TLS is shown', async () => {
     await using secure = await startLocal({ replicas: 0, sentinels: 1, tls: true })
     const { host, port } = secure.master
-    const look = blockWith('packages/client/docs/doctor.md', 'openssl s_client')
+    const look = commands.find((command) => command.startsWith('openssl s_client')) ?? ''
     const { stdout } = typed(look.replace('{address}', `${host}:${port}`), secure)
     expect(stdout).toContain('BEGIN CERTIFICATE')
   })

@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs'
 import { Redis } from '@switchmaster/client'
 import { describe, expect, it } from 'vitest'
 import { isPromotion, type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
+import { FIXES } from '../../unit/cli/doctor-fixes.js'
 import { switchmaster } from '../cli/switchmaster.js'
 import { codesOf, findingsOf, follow, HEALTHY, paste, settled } from './advice.js'
 
@@ -18,24 +18,14 @@ const onAll = (redis: LocalCluster, servers: readonly LocalNode[], command: stri
 /** The findings that can be about a sentinel without having a command of their own for one. */
 const ALSO_AT_SENTINELS = ['not-reachable', 'clients-at-limit', 'no-answer', 'client-lacks-rights']
 
-/** Every redis-cli command of doctor.md, which is generated from the checks, with the kind of server that it is for. */
-const documentedCommands = (): Array<{ code: string; command: string; isForSentinel: boolean }> => {
-  const page = readFileSync(new URL('../../../docs/doctor.md', import.meta.url), 'utf8')
-  return page
-    .split('\n### ')
-    .slice(1)
-    .flatMap((section) => {
-      const [code = ''] = section.split('\n')
-      return [...section.matchAll(/(For a sentinel:\n\n)?```sh\n(redis-cli .*)\n```/g)].flatMap(
-        ([, label, command = '']) => {
-          const isForSentinel =
-            label !== undefined || / SENTINEL |INFO sentinel/.test(command) || code === 'sentinel-election-denied'
-          const kinds = ALSO_AT_SENTINELS.includes(code) ? [false, true] : [isForSentinel]
-          return kinds.map((kind) => ({ code, command, isForSentinel: kind }))
-        },
-      )
-    })
-}
+/** Every redis-cli command that doctor can print, with the kind of server that it is for. */
+const printedCommands = (): Array<{ code: string; command: string; isForSentinel: boolean }> =>
+  FIXES.filter(({ command }) => command.startsWith('redis-cli ')).flatMap(({ code, command, kind }) => {
+    const isForSentinel =
+      kind === 'sentinel' || / SENTINEL |INFO sentinel/.test(command) || code === 'sentinel-election-denied'
+    const targets = ALSO_AT_SENTINELS.includes(code) ? [false, true] : [isForSentinel]
+    return targets.map((target) => ({ code, command, isForSentinel: target }))
+  })
 
 describe.concurrent('doctor', () => {
   it('finds wrong settings, and its commands fix them as they are printed', async () => {
@@ -129,7 +119,7 @@ describe.concurrent('doctor', () => {
     const { master } = redis
     const [replica] = redis.replicas as readonly [LocalNode]
     const [first, , last] = redis.sentinels as readonly [LocalNode, LocalNode, LocalNode]
-    const commands = documentedCommands()
+    const commands = printedCommands()
     expect(commands.length).toBeGreaterThan(50)
     // A failover changes the roles, so it is the last command; the other one that asks for it has the same text.
     const failover = commands.find(({ command }) => command.includes('SENTINEL FAILOVER')) as (typeof commands)[number]

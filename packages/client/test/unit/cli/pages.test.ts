@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { readFlags } from '../../../src/cli/flags.js'
+import { FIXES } from './doctor-fixes.js'
 
 const root = fileURLToPath(new URL('../../../../../', import.meta.url))
 
@@ -9,7 +10,9 @@ const root = fileURLToPath(new URL('../../../../../', import.meta.url))
 const COMMAND = /(?:^|`|&& |\$ |\.bin\/)switchmaster ([a-z][^`\n#&>|]*)/gm
 
 const typed = globSync(['README.md', 'docs/*.md', 'packages/*/README.md', 'packages/*/docs/*.md'], { cwd: root })
-  .flatMap((page) => [...readFileSync(`${root}${page}`, 'utf8').matchAll(COMMAND)].map(([, line = '']) => line.trim()))
+  .map((page) => readFileSync(`${root}${page}`, 'utf8'))
+  .concat(FIXES.map(({ command }) => command))
+  .flatMap((text) => [...text.matchAll(COMMAND)].map(([, line = '']) => line.trim()))
   .filter((line) => !/\[|\.\.\./.test(line))
 
 it('the pages say what to type on the command line', () => {
