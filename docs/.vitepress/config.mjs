@@ -2,7 +2,7 @@ import { globSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitepress'
 import { anchorOf } from './anchor.mjs'
-import { copyResults, followLinks } from './links.mjs'
+import { copyDownloads, followLinks } from './links.mjs'
 import { routeOf, SECTIONS } from './pages.mjs'
 import { miniSearch } from './search.mjs'
 import { stackWideTables } from './tables.mjs'
@@ -60,7 +60,7 @@ export default defineConfig({
   outDir: './dist',
   cacheDir: './node_modules/.vitepress',
   rewrites: (file) => `${routeOf(file) ?? file.replace(/\.md$/, '')}.md`,
-  buildEnd: copyResults,
+  buildEnd: copyDownloads,
   // Otherwise every page embeds the list of all pages.
   metaChunk: true,
   vite: {

@@ -6,15 +6,18 @@ import { routeOf } from './pages.mjs'
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const isFolder = (path) => statSync(join(ROOT, path), { throwIfNoEntry: false })?.isDirectory() ?? false
 
-/** The benchmarks' result files. They keep their path in the repository, where the development server finds them too. */
-const RESULTS = globSync('docs/benchmarks/*.json', { cwd: ROOT })
+/** The files that the site serves as they are. They keep their path in the repository, where the development server finds them too. */
+const DOWNLOADS = globSync(['docs/benchmarks/*.json', 'examples/compose/**/*.{conf,service,sh,yaml}'], { cwd: ROOT })
 
-export function copyResults({ outDir }) {
-  for (const file of RESULTS) cpSync(join(ROOT, file), join(outDir, file))
+// VitePress takes a link with an unknown extension for a page.
+process.env.VITE_EXTRA_EXTENSIONS = 'service,sh'
+
+export function copyDownloads({ outDir }) {
+  for (const file of DOWNLOADS) cpSync(join(ROOT, file), join(outDir, file))
 }
 
 /**
- * Where a link of a Markdown file leads on the site: to another page, to a result file, or else to the repository.
+ * Where a link of a Markdown file leads on the site: to another page, to a download, or else to the repository.
  *
  * @returns undefined where there is no such place
  */
@@ -24,7 +27,7 @@ export function destination(file, href, repository) {
   const target = posix.join(dirname(file), path).replace(/\/$/, '')
   const route = routeOf(target) ?? routeOf(`${target}/README.md`)
   if (route !== undefined) return `/${route}.md${hash}`
-  if (RESULTS.includes(target)) return `/${target}`
+  if (DOWNLOADS.includes(target)) return `/${target}`
   return repository && `${repository}/${isFolder(target) ? 'tree' : 'blob'}/main/${target}`
 }
 

@@ -15,6 +15,7 @@ const FIRST_RESULTS = {
   latency: 'benchmark-details',
   'network partition': 'guarantees',
   'certificate rotation': 'kubernetes/credential-rotation',
+  standalone: 'client/configuration',
   READONLY: 'troubleshooting',
 }
 
