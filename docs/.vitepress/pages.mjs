@@ -116,7 +116,7 @@ export const SECTIONS = [
       guide('benchmark-details', 'Benchmark method'),
       guide('compatibility', 'Compatibility and stability'),
       guide('upgrading', 'Upgrading'),
-      guide('upgrading-from-0.0.0', 'Upgrading from 0.0.0'),
+      { file: 'CHANGELOG.md', route: 'changelog', title: 'Changelog' },
       guide('glossary', 'Glossary'),
     ],
   },
