@@ -48,6 +48,8 @@ const powerLoss = async (target: Target) => {
     ...others.map((node) => cluster.start(node)),
     sleep(4 * DOWN_AFTER_MS).then(() => cluster.start(master)),
   ])
+  // The network's proxies accept and reset connections to a stopped node, which is no reason for the master to wait.
+  expect(await master.log()).not.toContain('refused by')
 }
 
 /** The trials for each row of the first table in docs/guarantees.md. Writes must resume without any further repair. */

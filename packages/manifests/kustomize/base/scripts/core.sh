@@ -62,6 +62,28 @@ run_cli() (
   exec timeout "${ASK_TIMEOUT:-1}" "$CLI" -h "$host" -p "$port" "$@"
 )
 
+# run_cli_checked PASSWORD HOST PORT [--tls] ARGUMENT...: the same. With ASK_ERRORS=checked, it tells a proxy's hang-up from a server's.
+run_cli_checked() {
+  local reply
+  [ "${ASK_ERRORS:-}" = checked ] || { run_cli "$@"; return; }
+  reply=$(run_cli "$@")
+  case $reply in *'Error: '*) [ "${4:-}" = --tls ] || reply=$(explain_hang_up "$1" "$2" "$3" "$reply") ;; esac
+  printf '%s\n' "$reply"
+}
+
+# explain_hang_up PASSWORD HOST PORT ERROR: the peer closed a plain connection. Prints the error if the peer is a server that requires
+# TLS. Prints "Closed by a proxy" if the peer hangs up on TLS too, as the sidecar of a service mesh does when no server listens behind
+# it. Prints nothing if the peer is slow or has too many clients.
+explain_hang_up() {
+  local tls_reply
+  tls_reply=$(ASK_TIMEOUT=1 ASK_ERRORS='' run_cli "$1" "$2" "$3" --tls --insecure PING)
+  case $?/$tls_reply/$4 in
+    1//*'max number of clients'*) ;;
+    1//*) echo 'Closed by a proxy' ;;
+    *) [ -z "$tls_reply" ] || printf '%s\n' "$4" ;;
+  esac
+}
+
 # This awk prelude reads the fields of INFO into the array `info`.
 # shellcheck disable=SC2016,SC2034 # awk's variables, for the other scripts
 READ_INFO='{ sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }'

@@ -33,9 +33,10 @@ use_conf() {
 ask_as() {
   local user="$1" password="$2" address="$3"
   shift 3
+  [ -z "$user" ] || set -- --user "$user" "$@"
   [ -z "$host_tls" ] || set -- --tls ${host_ca_file:+--cacert "$host_ca_file"} ${host_ca_dir:+--cacertdir "$host_ca_dir"} \
     ${host_cert_file:+--cert "$host_cert_file" --key "$host_key_file"} "$@"
-  run_cli "$password" "${address%:*}" "${address##*:}" ${user:+--user "$user"} "$@"
+  run_cli_checked "$password" "${address%:*}" "${address##*:}" "$@"
 }
 
 ask_node() { ask_as "$host_node_user" "$host_node_password" "$@"; }

@@ -179,10 +179,9 @@ load_secret() { read_line "${SECRETS_FROM:-$RUN_DIR/auth}/$1"; }
 read_secret() { load_secret "$1" && printf %s "$REPLY"; }
 
 # ask_as USER PASSWORD ADDRESS COMMAND...: prints the reply, or nothing after the timeout (run_cli). Callers must expect silence,
-# because the address of a pod that is being replaced may drop every packet. ASK_ERRORS=told also prints connection errors, and
-# ASK_ERRORS=checked additionally tells a proxy's hang-up from a server's.
+# because the address of a pod that is being replaced may drop every packet. ASK_ERRORS=told also prints connection errors.
 ask_as() {
-  local user="$1" password="$2" host="${3%:*}" port="${3##*:}" folder="${TLS_FROM:-$RUN_DIR/tls}" reply
+  local user="$1" password="$2" host="${3%:*}" port="${3##*:}" folder="${TLS_FROM:-$RUN_DIR/tls}"
   shift 3
   [ -z "$user" ] || set -- --user "$user" "$@"
   if uses_tls && [ -n "${ASK_HERE:-}" ] && [ -z "${TLS_FROM:-}" ]; then
@@ -190,26 +189,7 @@ ask_as() {
   elif uses_tls; then
     set -- --tls --cacert "$folder/ca.crt" --cert "$folder/tls.crt" --key "$folder/tls.key" "$@"
   fi
-  if [ "${ASK_ERRORS:-}" != checked ]; then
-    run_cli "$password" "$host" "$port" "$@"
-    return
-  fi
-  reply=$(run_cli "$password" "$host" "$port" "$@")
-  case $reply in *'Error: '*) uses_tls || reply=$(explain_hang_up "$password" "$host" "$port" "$reply") ;; esac
-  printf '%s\n' "$reply"
-}
-
-# explain_hang_up PASSWORD HOST PORT ERROR: the peer closed a plain connection. Prints the error if the peer is a server that requires
-# TLS. Prints "Closed by a proxy" if the peer hangs up on TLS too, as the sidecar of a service mesh does when no server listens behind
-# it. Prints nothing if the peer is slow or has too many clients.
-explain_hang_up() {
-  local tls_reply
-  tls_reply=$(ASK_TIMEOUT=1 ASK_ERRORS='' run_cli "$1" "$2" "$3" --tls --insecure PING)
-  case $?/$tls_reply/$4 in
-    1//*'max number of clients'*) ;;
-    1//*) echo 'Closed by a proxy' ;;
-    *) [ -z "$tls_reply" ] || printf '%s\n' "$4" ;;
-  esac
+  run_cli_checked "$password" "$host" "$port" "$@"
 }
 
 # ask_address redis|sentinel ADDRESS COMMAND...: uses the password for that kind of server.
