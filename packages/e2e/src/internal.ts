@@ -11,7 +11,18 @@ export { switchmasterWith } from './clients/switchmaster.js'
 export { switchesOf } from './cluster/master.js'
 export { findRedisServer } from './drivers/local/binary.js'
 export { messageOf } from './errors.js'
+export {
+  causeFailover,
+  type FailoverTimes,
+  freezeMaster,
+  isolateMaster,
+  killMaster,
+  type MasterFault,
+  plannedFailover,
+} from './faults/master.js'
 export { monotonicNow } from './pod/monotonic.js'
+export { type RpcMethods, type RpcOptions, RpcProcess, serveRpc } from './processes/rpc.js'
+export { killAll, nodeCommand, Subprocess } from './processes/subprocess.js'
 export { element, escaped } from './report/markup.js'
 export { inSharedTime } from './run/shared-time.js'
 export { wholeNumber } from './terminal/arguments.js'
