@@ -21,7 +21,8 @@ export {
   plannedFailover,
 } from './faults/master.js'
 export { monotonicNow } from './pod/monotonic.js'
-export { type RpcMethods, type RpcOptions, RpcProcess, serveRpc } from './processes/rpc.js'
+export { type RpcOptions, RpcProcess } from './processes/rpc.js'
+export { type RpcMethods, serveRpc } from './processes/rpc-server.js'
 export { killAll, nodeCommand, Subprocess } from './processes/subprocess.js'
 export { element, escaped } from './report/markup.js'
 export { inSharedTime } from './run/shared-time.js'

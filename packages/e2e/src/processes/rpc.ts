@@ -1,8 +1,6 @@
 import { HarnessError } from '../errors.js'
+import type { Response, RpcMethods } from './rpc-server.js'
 import { nodeCommand, Subprocess, type SubprocessOptions } from './subprocess.js'
-
-/** The functions that a child process offers. Their arguments and results travel as JSON. */
-export type RpcMethods = Record<string, (...args: never[]) => unknown>
 
 export interface RpcOptions extends Omit<SubprocessOptions, 'ipc'> {
   readonly args?: readonly string[]
@@ -10,19 +8,7 @@ export interface RpcOptions extends Omit<SubprocessOptions, 'ipc'> {
   readonly execArgv?: readonly string[]
 }
 
-interface Request {
-  readonly id: number
-  readonly name: string
-  readonly args: never[]
-}
-
-interface Response {
-  readonly id: number
-  readonly result?: unknown
-  readonly error?: string
-}
-
-/** Runs a module that calls {@link serveRpc}, and calls its functions. */
+/** Runs a module that calls `serveRpc()`, and calls its functions. */
 export class RpcProcess<Api extends RpcMethods> extends Subprocess {
   readonly #pending = new Map<number, (response?: Response) => void>()
   #lastId = 0
@@ -54,18 +40,4 @@ export class RpcProcess<Api extends RpcMethods> extends Subprocess {
     if (response.error !== undefined) throw new Error(response.error)
     return response.result as Awaited<ReturnType<Api[Name]>>
   }
-}
-
-/** Replies to the calls of the parent's {@link RpcProcess}, and exits when the parent does. */
-export const serveRpc = (api: RpcMethods): void => {
-  process.on('disconnect', () => process.exit(0))
-  process.on('message', async ({ id, name, args }: Request) => {
-    try {
-      const method = api[name]
-      if (method === undefined) throw new Error(`The child process has no function ${name}().`)
-      process.send?.({ id, result: await method(...args) } satisfies Response)
-    } catch (error) {
-      process.send?.({ id, error: String(error) } satisfies Response)
-    }
-  })
 }

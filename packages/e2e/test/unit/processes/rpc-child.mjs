@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { serveRpc } from '../../../dist/processes/rpc.js'
+import { serveRpc } from '../../../dist/processes/rpc-server.js'
 
 serveRpc({
   echo: (value, delayMs) => sleep(delayMs, value),
