@@ -1,6 +1,7 @@
 import { messageOf } from '../../errors.js'
 import { monotonicNow } from '../../pod/monotonic.js'
 import type { Call, HistoryLine, Settlement, Traffic } from '../record.js'
+import { type SentCommand, watchReplies } from './replies.js'
 
 type Opened = Omit<Call, 'settled'>
 
@@ -24,15 +25,26 @@ const rejection = (error: unknown): Settlement => {
 /** Keeps account of every command: when it was issued, and what became of it. */
 export class Ledger {
   readonly #write: (line: HistoryLine) => void
-  /** Who has answered what is being settled. */
-  readonly #server: () => string
+  readonly #serverName: (address: string) => string
+  readonly #stopWatching: () => void
   readonly #open = new Map<number, Opened>()
   readonly #acknowledged = new Set<Traffic>()
+  /** The open calls that write no value. A key has at most one at a time. */
+  readonly #asking = new Map<unknown, Opened>()
+  /** The server that has replied to an open call, by the call's id. The reply to a retry replaces the earlier one. */
+  readonly #servers = new Map<number, string>()
+  /** A read from the client's cache has no reply, so it counts for the server that acknowledged the call before it. */
+  #lastServer = ''
   #lastId = 0
 
-  constructor(write: (line: HistoryLine) => void, server: () => string) {
+  /** `serverName` turns the `host:port` of a connection into the address that the history records. */
+  constructor(write: (line: HistoryLine) => void, serverName: (address: string) => string = (address) => address) {
     this.#write = write
-    this.#server = server
+    this.#serverName = serverName
+    this.#stopWatching = watchReplies((command, server) => {
+      const call = this.#callOf(command)
+      if (call) this.#servers.set(call.id, server)
+    })
   }
 
   /** The kinds of traffic of which something has been acknowledged. */
@@ -58,7 +70,9 @@ export class Ledger {
 
   /** A command that writes no value of its own. */
   async ask(traffic: Traffic, key: string, issue: () => Promise<unknown>): Promise<Settlement> {
-    return this.#follow({ ...this.#issued(traffic, key), value: '' }, issue)
+    const call = { ...this.#issued(traffic, key), value: '' }
+    this.#asking.set(key, call)
+    return this.#follow(call, issue)
   }
 
   /** Commands that are issued together and answered together; `null` is a transaction that was not executed. */
@@ -75,7 +89,7 @@ export class Ledger {
       for (const [index, call] of calls.entries()) {
         const [error, answer] = results?.[index] ?? [new Error('The reply has no result for this command.')]
         if (results === null) this.#settle(call, { how: 'rejected', at: monotonicNow(), ...CHANGED })
-        else this.#settle(call, error ? rejection(error) : this.#answer(answer))
+        else this.#settle(call, error ? rejection(error) : this.#answer(call, answer))
       }
     } catch (error) {
       for (const call of calls) this.#settle(call, rejection(error))
@@ -92,11 +106,12 @@ export class Ledger {
 
   /** Writes down what has not been settled, and never will be. */
   close(): void {
+    this.#stopWatching()
     for (const call of this.#open.values()) this.#settle(call, { how: 'open' })
   }
 
   async #follow(call: Opened, issue: () => Promise<unknown>): Promise<Settlement> {
-    const settled = await issue().then((answer) => this.#answer(answer), rejection)
+    const settled = await issue().then((answer) => this.#answer(call, answer), rejection)
     this.#settle(call, settled)
     return settled
   }
@@ -109,13 +124,28 @@ export class Ledger {
     return call
   }
 
-  #answer(answer: unknown): Settlement {
-    return { how: 'acknowledged', at: monotonicNow(), answer, server: this.#server() }
+  /** Finds the open call of a command. The last argument of every write ends with the id of its call. */
+  #callOf({ name, args }: SentCommand): Opened | undefined {
+    for (const arg of args) {
+      const call = this.#asking.get(arg)
+      if (call && name === (call.traffic === 'read' ? 'get' : call.traffic)) return call
+    }
+    const last = args.at(-1)
+    if (typeof last !== 'string') return undefined
+    const call = this.#open.get(Number(last.slice(last.lastIndexOf(':') + 1)))
+    return call && args.includes(call.key) ? call : undefined
+  }
+
+  #answer({ id }: Opened, answer: unknown): Settlement {
+    this.#lastServer = this.#servers.get(id) ?? this.#lastServer
+    return { how: 'acknowledged', at: monotonicNow(), answer, server: this.#serverName(this.#lastServer) }
   }
 
   #settle(call: Opened, settled: Settlement): void {
     // Once the history is closed, a late answer is no part of it.
     if (!this.#open.delete(call.id)) return
+    this.#servers.delete(call.id)
+    if (this.#asking.get(call.key) === call) this.#asking.delete(call.key)
     if (settled.how === 'acknowledged') this.#acknowledged.add(call.traffic)
     this.#write({ ...call, settled })
   }

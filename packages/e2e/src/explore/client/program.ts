@@ -5,7 +5,6 @@ import { monotonicNow } from '../../pod/monotonic.js'
 import { durabilityOf } from '../plan/durable.js'
 import type { Load } from '../plan/fault.js'
 import type { ClientOptions, Durability, HistoryLine } from '../record.js'
-import { Answering } from './answering.js'
 import type { Ground } from './ground.js'
 import { Ledger } from './ledger.js'
 import { openResources, watchListeners } from './leftovers.js'
@@ -26,7 +25,6 @@ const REPORTING = { reportLoss: true, journal: { maxCommands: 2_000_000, maxByte
 /** The program under test: one client as a service would have it, its pool and its subscribers, under all its traffic. */
 export class Program {
   readonly #write: (line: HistoryLine) => void
-  readonly #answering = new Answering()
   readonly #ledger: Ledger
   readonly #stop = new AbortController()
   readonly #leftListeners: () => readonly string[]
@@ -46,7 +44,7 @@ export class Program {
     const options = { ...drawn, failover: { ...drawn.failover, ...REPORTING } }
     this.#write = write
     this.#durability = durabilityOf(drawn) ?? { replicas: 1, timeoutMs: 500 }
-    this.#ledger = new Ledger(write, () => this.#answering.server)
+    this.#ledger = new Ledger(write)
     const leftOnProcess = watchListeners({ process })
     this.#redis = new Redis(options)
     this.#redis.on('error', () => {})
@@ -96,7 +94,6 @@ export class Program {
     for (const end of this.#endReports) end()
     await sleep(FREE_MS)
     this.#ledger.close()
-    this.#answering.close()
     this.#write({ kind: 'closed', issuedAt, at, resources: openResources(), listeners: this.#leftListeners() })
   }
 

@@ -2,7 +2,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Redis } from '@switchmaster/client'
 import { type ConnectionOptions, Queue, Worker } from 'bullmq'
 import { hostNameOf } from '../../drivers/local/network/resolver.js'
-import { Answering } from '../../explore/client/answering.js'
 import { Ledger } from '../../explore/client/ledger.js'
 import { openResources } from '../../explore/client/leftovers.js'
 import { reportLosses, reportTopology } from '../../explore/client/reports.js'
@@ -36,9 +35,8 @@ export class Application {
   constructor(settings: AppSettings, monitor: Monitor, write: (line: HistoryLine) => void) {
     this.#write = write
     this.#monitor = monitor
-    const answering = new Answering()
     // The judge knows the servers by their announced names.
-    const server = (): string => answering.server.replace(/^[^:]+/, hostNameOf)
+    const server = (address: string): string => address.replace(/^[^:]+/, hostNameOf)
     const redis = this.#adopt(openClient(settings, 'main'))
     const connection = (purpose: 'producer' | 'worker'): { connection: ConnectionOptions } => {
       const client = this.#adopt(openClient(settings, purpose))

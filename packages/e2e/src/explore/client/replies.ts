@@ -1,0 +1,42 @@
+import { createRequire } from 'node:module'
+import type { Socket } from 'node:net'
+
+export interface SentCommand {
+  readonly name: string
+  readonly args: readonly unknown[]
+}
+
+/** The part of ioredis that matches replies to commands. Each connection has its own. */
+interface DataHandler {
+  readonly redis: { readonly stream: Socket }
+  shiftCommand(this: DataHandler, reply: unknown): { readonly command: SentCommand } | null
+}
+
+// The client under test may have another copy of ioredis than the harness.
+const requireFromClient = createRequire(createRequire(import.meta.url).resolve('@switchmaster/client/package.json'))
+const handlers: DataHandler = requireFromClient('ioredis/built/DataHandler.js').default.prototype
+
+/**
+ * Reports each command of this process when it is matched with its reply, with the `host:port` of that connection. The
+ * time at which a promise resolves does not identify the server, because the client can withhold a reply while it reads
+ * other sockets. An exactly-once write that is recovered after a reconnection counts for the server that confirmed it.
+ * The returned function ends the reports.
+ */
+export const watchReplies = (onReply: (command: SentCommand, server: string) => void): (() => void) => {
+  const { shiftCommand } = handlers
+  // A socket that has been closed may no longer know its peer.
+  const servers = new WeakMap<DataHandler, string>()
+  handlers.shiftCommand = function (reply) {
+    let server = servers.get(this)
+    if (server === undefined) {
+      server = `${this.redis.stream.remoteAddress}:${this.redis.stream.remotePort}`
+      servers.set(this, server)
+    }
+    const item = shiftCommand.call(this, reply)
+    if (item) onReply(item.command, server)
+    return item
+  }
+  return () => {
+    handlers.shiftCommand = shiftCommand
+  }
+}
