@@ -20,9 +20,9 @@ const SHRUNK_FAILURES = 3
 
 /** Runs the seeds and prints the result. Resolves with whether the run has passed. */
 export const differential = async (options: DifferentialOptions, signal: AbortSignal): Promise<boolean> => {
-  const { seeds, mode, jobs, shrinkSeconds } = options
+  const { seeds, mode, jobs, shrinkSeconds, hasHooks } = options
   if (mode === 'harm') return testForHarm(options, signal)
-  await using rig = await Rig.start(mode, signal)
+  await using rig = await Rig.start(mode, hasHooks, signal)
   const verdicts = new Map<number, Verdict>()
   const draws = seeds.map((seed) => ({ seed, drawn: draw(seed, mode) }))
   const catches = new Map<FaultKind, Caught>()
@@ -51,8 +51,11 @@ export const differential = async (options: DifferentialOptions, signal: AbortSi
     print(`\nShrunk from ${failure.program.steps.length} steps to ${smallest.program.steps.length}:`)
     print(`${describeDifference(seed, smallest)}\n${describeProgram(smallest)}`)
   }
+  const scripts = hasHooks ? ' with the server scripts' : ''
   const all = [...verdicts.values()]
-  print(`\n${all.length - failures.length} of ${all.length} seeds equal on ${rig.server}.\n${describeCoverage(all)}`)
+  print(
+    `\n${all.length - failures.length} of ${all.length} seeds equal on ${rig.server}${scripts}.\n${describeCoverage(all)}`,
+  )
   for (const [kind, caught] of catches) print(describeCaught(kind, caught))
   if (failures.length > 0) print(`Seeds that differ: ${failures.map(([seed]) => seed).join(',')}`)
   const hasMet = hasFaults(mode) ? [...catches].every((each) => isProof(...each)) : all.some(hasMetSwitch)

@@ -12,6 +12,7 @@ interface Values {
   readonly shrinkSeconds: string
   readonly shrink: boolean
   readonly control?: true
+  readonly hooks?: true
 }
 
 const COMMAND_LINE = commandLine<Values>('npm run differential --', (command) =>
@@ -31,6 +32,7 @@ const COMMAND_LINE = commandLine<Values>('npm run differential --', (command) =>
         .default('default'),
     )
     .option('--jobs <n>', 'number of programs that run through the same failover (default: 20), fault or layout (10)')
+    .option('--hooks', 'run the servers with the server scripts (Linux; not with --mode harm)')
     .option('--control', "with --mode harm, turn the write lease off (isolation: 'serve')")
     .option('--shrink-seconds <n>', 'how long to shrink each of the first three failures', '60')
     .addOption(new Option('--shrink').default(true).hideHelp())
@@ -47,6 +49,8 @@ export interface DifferentialOptions {
   readonly shrinkSeconds: number
   /** Whether the mode `harm` runs without the write lease. */
   readonly isControl: boolean
+  /** Whether the cluster under test runs the server scripts. The reference never does. */
+  readonly hasHooks: boolean
 }
 
 /** Reads the command line. Returns `undefined` for `--help`, and throws on bad input. */
@@ -57,11 +61,17 @@ export const readOptions = (args: readonly string[]): DifferentialOptions | unde
   const { values } = parsed
   if (values.control && values.mode !== 'harm')
     throw new HarnessError('OPTIONS_INVALID', '--control needs --mode harm.')
+  if (values.hooks && values.mode === 'harm')
+    throw new HarnessError(
+      'OPTIONS_INVALID',
+      '--hooks cannot be used with --mode harm, whose layouts define their own servers.',
+    )
   return {
     seeds: [...new Set((values.seeds ?? `${first}-${first + 59}`).split(',').flatMap(readRange))],
     mode: values.mode,
     jobs: wholeNumber('jobs', values.jobs ?? (values.mode === 'harm' || hasFaults(values.mode) ? '10' : '20')),
     shrinkSeconds: values.shrink ? wholeNumber('shrink-seconds', values.shrinkSeconds) : 0,
     isControl: values.control === true,
+    hasHooks: values.hooks === true,
   }
 }

@@ -88,7 +88,7 @@ export class Rig implements AsyncDisposable {
     this.#operator = new Worker(new URL('./operator.js', import.meta.url), { workerData: this.#address })
   }
 
-  static async start(mode: Mode, signal: AbortSignal): Promise<Rig> {
+  static async start(mode: Mode, hooks: boolean, signal: AbortSignal): Promise<Rig> {
     const settings = {
       downAfterMs: CALM_DOWN_AFTER_MS,
       config: { 'repl-backlog-size': '32mb', databases: String(DATABASE_COUNT) },
@@ -98,7 +98,7 @@ export class Rig implements AsyncDisposable {
     try {
       const server = await serverOf(reference)
       return new Rig(
-        await startLocal({ ...settings, ...(hasFaults(mode) && failing) }),
+        await startLocal({ ...settings, hooks, ...(hasFaults(mode) && failing) }),
         reference,
         server,
         mode,

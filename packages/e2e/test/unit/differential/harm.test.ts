@@ -40,3 +40,9 @@ it('accepts --control only in the mode harm', () => {
   expect(readOptions(['--mode', 'harm', '--control'])?.isControl).toBe(true)
   expect(() => readOptions(['--control'])).toThrow('--control needs --mode harm')
 })
+
+it('takes --hooks in other modes, but not in the mode harm', () => {
+  expect(readOptions([])?.hasHooks).toBe(false)
+  expect(readOptions(['--hooks', '--mode', 'faults'])?.hasHooks).toBe(true)
+  expect(() => readOptions(['--hooks', '--mode', 'harm'])).toThrow('--hooks cannot be used with --mode harm')
+})
