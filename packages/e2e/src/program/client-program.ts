@@ -1,9 +1,7 @@
-import { type ChildProcess, spawn } from 'node:child_process'
-import { createInterface } from 'node:readline'
 import type { TrafficClient } from '../clients/adapter.js'
 import { withoutEmpty } from '../clients/settings.js'
 import { HarnessError } from '../errors.js'
-import { endWithUs } from './end-with-us.js'
+import { Subprocess } from '../processes/subprocess.js'
 import { withoutRedis } from './environment.js'
 import { type Action, type Answer, type Hello, readLine, VALUED } from './protocol.js'
 
@@ -46,17 +44,15 @@ class NotAcknowledged extends Error {
 export class ClientProgram implements TrafficClient {
   /** Rejects when the program fails as such: it dies, never says hello, or says what makes no sense. */
   readonly failed: Promise<never>
-  readonly #child: ChildProcess
+  readonly #child: Subprocess
   readonly #hello: Promise<Hello>
   readonly #waiting = new Map<number, Waiting>()
-  readonly #exited: Promise<void>
   #fail: (error: HarnessError) => void = () => {}
   #greet: (hello: Hello) => void = () => {}
   #hasGreeted = false
-  #hear: (message: string) => void = () => {}
-  #hearState: (state: string) => void = () => {}
+  #onMessage: (message: string) => void = () => {}
+  #onState: (state: string) => void = () => {}
   #asked = 0
-  #said = ''
   #state: 'open' | 'closing' | 'failed' = 'open'
 
   constructor({ command, env, helloTimeoutMs = 30_000 }: ProgramOptions) {
@@ -67,37 +63,23 @@ export class ClientProgram implements TrafficClient {
     this.#hello = new Promise((resolve) => {
       this.#greet = resolve
     })
-    const [file, ...args] = typeof command === 'string' ? ['/bin/sh', '-c', command] : command
-    // A group of its own: Ctrl-C in a terminal is for the harness, and what the program starts ends with it.
-    const child = spawn(file, args, {
+    this.#child = new Subprocess(typeof command === 'string' ? ['/bin/sh', '-c', command] : command, {
       env: { ...withoutRedis(process.env), ...withoutEmpty(env) },
-      stdio: 'pipe',
       detached: true,
+      onLine: (line) => this.#read(line),
+      outputLimit: 2_000,
     })
-    endWithUs(child)
-    this.#child = child
-    const patience = setTimeout(() => {
-      this.#give(`did not send its hello within ${helloTimeoutMs / 1000} s. Its first line must be {"hello": ...}`)
+    const helloTimer = setTimeout(() => {
+      this.#abort(`did not send its hello within ${helloTimeoutMs / 1000} s. Its first line must be {"hello": ...}`)
     }, helloTimeoutMs)
-    void this.#hello.then(() => clearTimeout(patience))
-    this.#exited = new Promise((resolve) => {
-      child.once('error', (error) => {
-        this.#give(`could not be started: ${error.message}`)
-        resolve()
-      })
-      // Once all that it wrote has been read.
-      child.once('close', (code, signal) => {
-        clearTimeout(patience)
-        const when = this.#hasGreeted ? 'during the run' : 'before sending its hello'
-        this.#give(`exited ${when} (${signal === null ? `exit code ${code}` : signal})`)
-        resolve()
-      })
+    void this.#hello.then(() => clearTimeout(helloTimer))
+    void this.#child.exited.then(({ code, signal, error }) => {
+      clearTimeout(helloTimer)
+      const when = this.#hasGreeted ? 'during the run' : 'before sending its hello'
+      this.#abort(
+        error ? `could not be started: ${error.message}` : `exited ${when} (${signal ?? `exit code ${code}`})`,
+      )
     })
-    child.stdin.on('error', () => {})
-    child.stderr.on('data', (chunk: Buffer) => {
-      this.#said = (this.#said + chunk.toString()).slice(-2_000)
-    })
-    createInterface({ input: child.stdout }).on('line', (line) => this.#read(line))
   }
 
   /** What the program has said of itself. */
@@ -125,13 +107,13 @@ export class ClientProgram implements TrafficClient {
 
   /** Resolves once the program has subscribed; `listener` is called with each message. */
   async subscribe(_channel: string, listener: (message: string) => void): Promise<void> {
-    this.#hear = listener
+    this.#onMessage = listener
     await this.#ask('subscribe')
   }
 
   /** Calls `listener` with what the client says of itself, from now on. */
   watchState(listener: (state: string) => void): void {
-    this.#hearState = listener
+    this.#onState = listener
   }
 
   /** Resolves with the next job, once there is one. */
@@ -140,20 +122,18 @@ export class ClientProgram implements TrafficClient {
   }
 
   pause(): void {
-    this.#signal('SIGSTOP')
+    this.#child.kill('SIGSTOP')
   }
 
   resume(): void {
-    this.#signal('SIGCONT')
+    this.#child.kill('SIGCONT')
   }
 
   async close(): Promise<void> {
     if (this.#state === 'open') this.#state = 'closing'
     this.#settleAll(new Error('the client was closed'))
-    this.#child.stdin?.end()
-    const timer = setTimeout(() => this.#signal('SIGKILL'), EXIT_MS)
-    await this.#exited
-    clearTimeout(timer)
+    this.#child.closeInput()
+    await this.#child.waitOrKill(EXIT_MS)
   }
 
   #ask(action: Action, id?: string): Promise<Answer> {
@@ -161,7 +141,7 @@ export class ClientProgram implements TrafficClient {
     const n = ++this.#asked
     return new Promise((resolve, reject) => {
       this.#waiting.set(n, { action, resolve, reject })
-      this.#child.stdin?.write(`${JSON.stringify({ n, do: action, id })}\n`)
+      this.#child.writeLine({ n, do: action, id })
     })
   }
 
@@ -174,16 +154,16 @@ export class ClientProgram implements TrafficClient {
         this.#greet(line.hello)
         break
       case 'heard':
-        this.#hear(line.message)
+        this.#onMessage(line.message)
         break
       case 'told':
-        this.#hearState(line.state)
+        this.#onState(line.state)
         break
       case 'answer':
         this.#settle(line.answer)
         break
       case 'nonsense':
-        this.#give(
+        this.#abort(
           `wrote ${excerpt(text)} to standard output: ${line.why}. ` +
             'Use standard output only for protocol messages, and log to standard error',
         )
@@ -197,11 +177,11 @@ export class ClientProgram implements TrafficClient {
     const waiting = this.#waiting.get(answer.n)
     if (waiting === undefined) {
       const why = answer.n > this.#asked || answer.n < 1 ? 'which was never sent' : 'for the second time'
-      this.#give(`replied to request ${answer.n}, ${why}`)
+      this.#abort(`replied to request ${answer.n}, ${why}`)
       return
     }
     if (answer.outcome === 'ok' && VALUED.includes(waiting.action) && !Number.isInteger(answer.value)) {
-      this.#give(`replied to request ${answer.n}, a ${waiting.action}, without an integer "value"`)
+      this.#abort(`replied to request ${answer.n}, a ${waiting.action}, without an integer "value"`)
       return
     }
     this.#waiting.delete(answer.n)
@@ -209,15 +189,15 @@ export class ClientProgram implements TrafficClient {
     else waiting.reject(new NotAcknowledged(answer))
   }
 
-  /** Gives the program up, with a sentence that says why. */
-  #give(why: string): void {
+  /** Kills the program, and rejects every request with the reason. */
+  #abort(why: string): void {
     if (this.#state !== 'open') return
     this.#state = 'failed'
-    this.#signal('SIGKILL')
-    const said = this.#said.trim()
+    this.#child.kill('SIGKILL')
+    const stderr = this.#child.output.trim()
     const error = new HarnessError(
       'CLIENT_FAILED',
-      `The client program ${why}.${said === '' ? '' : `\nIts standard error ends with:\n${said}`}`,
+      `The client program ${why}.${stderr === '' ? '' : `\nIts standard error ends with:\n${stderr}`}`,
     )
     this.#fail(error)
     this.#settleAll(error)
@@ -226,15 +206,5 @@ export class ClientProgram implements TrafficClient {
   #settleAll(error: Error): void {
     for (const { reject } of this.#waiting.values()) reject(error)
     this.#waiting.clear()
-  }
-
-  #signal(signal: NodeJS.Signals): void {
-    const { pid } = this.#child
-    if (pid === undefined) return
-    try {
-      process.kill(-pid, signal)
-    } catch {
-      // It is gone already.
-    }
   }
 }

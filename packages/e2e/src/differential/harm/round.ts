@@ -1,13 +1,12 @@
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { deserialize } from 'node:v8'
 import type { Options } from '@switchmaster/client'
 import type { LocalCluster } from '../../drivers/local/cluster.js'
 import { startLocal } from '../../drivers/local/start.js'
 import { HarnessError } from '../../errors.js'
-import { ClientProcess } from '../../explore/run/client-process.js'
+import { WorkloadProcess } from '../../explore/run/client-process.js'
 import { until } from '../../until.js'
 import { firstDifference, type Result } from '../compare.js'
 import { Progress } from '../moments.js'
@@ -30,9 +29,9 @@ export interface Run {
   readonly signal: AbortSignal
 }
 
-type ServiceProcess = ClientProcess<ServiceSettings, 'go'>
+type ServiceProcess = WorkloadProcess<ServiceSettings, 'go'>
 
-const SERVICE = fileURLToPath(new URL('./service.js', import.meta.url))
+const SERVICE = new URL('./service.js', import.meta.url)
 
 /** This leaves time for several holds, so that they are reported as holds and not as missing replies. */
 const LIMIT_MS = 90_000
@@ -40,11 +39,11 @@ const LIMIT_MS = 90_000
 const reportOf = async (child: ServiceProcess, file: string, signal: AbortSignal): Promise<ServiceReport> => {
   const isExiting = (): true | undefined => {
     if (existsSync(file)) return true
-    child.throwIfGone()
+    child.throwIfExited()
     return undefined
   }
   await until(isExiting, { timeoutMs: LIMIT_MS + PATIENCE_MS, what: 'a service to end', signal })
-  await child.end()
+  await child.waitForExit()
   return deserialize(await readFile(file))
 }
 
@@ -65,14 +64,14 @@ const runServices = async (
   }
   const services = seeds.map((seed) => {
     const file = join(cluster.folder, `service-${seed}`)
-    const child: ServiceProcess = new ClientProcess({ seed, version, address, limitMs: LIMIT_MS, file }, {}, SERVICE)
+    const child: ServiceProcess = new WorkloadProcess(SERVICE, { seed, version, address, limitMs: LIMIT_MS, file })
     return { child, file }
   })
   try {
-    for (const { child } of services) await child.hears('started', LIMIT_MS, 1, signal)
+    for (const { child } of services) await child.waitFor('started', LIMIT_MS, 1, signal)
     await layout.event?.(cluster)
     const { master } = cluster
-    for (const { child } of services) child.order('go')
+    for (const { child } of services) child.send('go')
     const reports = await Promise.all(services.map(({ child, file }) => reportOf(child, file, signal)))
     if (cluster.master === master) return reports
     throw new HarnessError(

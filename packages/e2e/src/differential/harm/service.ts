@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { serialize } from 'node:v8'
 import { type Options, Redis } from '@switchmaster/client'
 import type { Redis as IORedis } from 'ioredis'
-import type { Word } from '../../explore/client/protocol.js'
+import { reportStatus } from '../../explore/run/client-process.js'
 import type { Result } from '../compare.js'
 import { Progress } from '../moments.js'
 import { play } from '../play.js'
@@ -44,7 +44,7 @@ class Service extends Subject {
   /** Waits for the layout's event. If the master crashes, nothing counts until the next one has answered a PING. */
   override async until(): Promise<void> {
     const before = { held: this.#held, expiries: this.#expiries, errors: this.errors.length, drops: this.drops.length }
-    process.stdout.write(`${JSON.stringify({ word: 'started' } satisfies Word)}\n`)
+    reportStatus('started')
     await once(process.stdin, 'data')
     this.progress.reach('healthy')
     if (!combinationOf(seed).layout.replacesMaster) return

@@ -8,7 +8,7 @@ import type { ClientOptions, Durability, HistoryLine } from '../record.js'
 import type { Ground } from './ground.js'
 import { Ledger } from './ledger.js'
 import { openResources, watchListeners } from './leftovers.js'
-import type { Order } from './protocol.js'
+import type { WorkloadRequest } from './protocol.js'
 import { reportGaps, reportLosses, reportTopology } from './reports.js'
 import { watchForStalls } from './stalls.js'
 import { runLoad } from './traffic/load.js'
@@ -65,13 +65,13 @@ export class Program {
     this.#loads.push(runLoad(this.#ground(), load))
   }
 
-  switchover(order: Extract<Order, { order: 'switchover' }>): Promise<void> {
-    const switchover = this.#switchover(order)
+  switchover(request: Extract<WorkloadRequest, { type: 'switchover' }>): Promise<void> {
+    const switchover = this.#switchover(request)
     this.#switchovers.push(switchover)
     return switchover
   }
 
-  async #switchover({ timeoutMs, to }: Extract<Order, { order: 'switchover' }>): Promise<void> {
+  async #switchover({ timeoutMs, to }: Extract<WorkloadRequest, { type: 'switchover' }>): Promise<void> {
     const issuedAt = monotonicNow()
     const result = await this.#redis.switchover({ timeoutMs, ...(to === undefined ? {} : { to }) }).then(
       (done) => ({ to: `${done.to.host}:${done.to.port}` }),

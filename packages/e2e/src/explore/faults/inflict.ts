@@ -74,13 +74,13 @@ const act = async (stage: Stage, fault: Fault): Promise<Effect> => {
     case 'switchover':
       return switchover(stage, fault)
     case 'block':
-      stage.client.order({ order: 'block', ms: fault.forMs })
+      stage.client.send({ type: 'block', ms: fault.forMs })
       await last(fault.forMs, stage.over)
       return { on: ['client'] }
     case 'busy':
     case 'slow-script':
     case 'batch':
-      stage.client.order({ order: 'load', load: fault })
+      stage.client.send({ type: 'load', load: fault })
       return { on: ['client'] }
     case 'settle':
       return settle(stage)

@@ -50,13 +50,13 @@ export const crashLeader = async (stage: ClusterStage): Promise<Effect> => {
 }
 
 export const forgetMaster = async (stage: Stage, { sentinel, forMs }: FaultOf<'forget-master'>): Promise<Effect> => {
-  const { cluster, over, plan } = stage
+  const { cluster, over } = stage
   const node = sentinelAt(cluster, sentinel)
   const { host, port } = cluster.master
   // Done all the same where the answer comes too late.
   await cluster.command(node, 'SENTINEL', 'REMOVE', cluster.masterName).catch(() => {})
   await last(forMs, over)
-  const { sentinels, downAfterMs, failoverTimeoutMs } = plan.cluster
+  const { sentinels, downAfterMs, failoverTimeoutMs } = stage.settings
   await cluster.command(node, 'SENTINEL', 'MONITOR', cluster.masterName, host, port, majorityOf(sentinels))
   const settings = ['down-after-milliseconds', downAfterMs, 'failover-timeout', failoverTimeoutMs] as const
   await cluster.command(node, 'SENTINEL', 'SET', cluster.masterName, ...settings)

@@ -9,9 +9,9 @@ const TIMEOUT_MS = 15_000
 const GRACE_MS = 5_000
 
 const byClient = async ({ client }: Stage): Promise<Effect> => {
-  const before = client.times('switched')
-  client.order({ order: 'switchover', timeoutMs: TIMEOUT_MS })
-  await client.hears('switched', TIMEOUT_MS + GRACE_MS, before + 1)
+  const before = client.countOf('switched')
+  client.send({ type: 'switchover', timeoutMs: TIMEOUT_MS })
+  await client.waitFor('switched', TIMEOUT_MS + GRACE_MS, before + 1)
   return { on: ['client'] }
 }
 

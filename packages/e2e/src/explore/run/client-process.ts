@@ -1,73 +1,68 @@
-import { type ChildProcess, spawn } from 'node:child_process'
-import { createInterface } from 'node:readline'
-import { fileURLToPath } from 'node:url'
 import { HarnessError } from '../../errors.js'
 import { monotonicNow } from '../../pod/monotonic.js'
-import { endWithUs } from '../../program/end-with-us.js'
+import { nodeCommand, Subprocess } from '../../processes/subprocess.js'
 import { withoutRedis } from '../../program/environment.js'
 import { until } from '../../until.js'
-import type { ClientSettings, Order, Word } from '../client/protocol.js'
 import type { ClientExit } from '../record.js'
 
-const PROGRAM = fileURLToPath(new URL('../client/main.js', import.meta.url))
+/** A line on the standard output of a workload's process. */
+export type WorkloadStatus =
+  /** The traffic is running. */
+  | 'started'
+  /** A switchover has ended, and the history has its result. */
+  | 'switched'
+  /** The clients are closed and the history is written. Whatever keeps the process alive now is a leak. */
+  | 'closed'
 
-/** How long the process may take to end by itself once it has closed its clients. */
+/** Tells the parent's {@link WorkloadProcess} of a status. */
+export const reportStatus = (status: WorkloadStatus): void => void process.stdout.write(`${status}\n`)
+
+/** How long the process may take to exit once it has closed its clients. */
 const EXIT_MS = 3_000
 
-/** The process of the client under test, as the player sees it. */
-export class ClientProcess<Settings = ClientSettings, Orders = Order> {
-  readonly #child: ChildProcess
-  readonly #heard = new Map<Word['word'], number>()
-  readonly #exited: Promise<{ readonly code: number | null; readonly at: number }>
-  #output = ''
-  #isGone = false
+/** How long the calls may take to settle once the traffic ends, and the clients to close. */
+const CLOSE_MS = 30_000
 
-  constructor(settings: Settings, env: Readonly<Record<string, string>>, program: string = PROGRAM) {
-    // A group of its own: Ctrl-C in a terminal reaches the player, which then ends it in good order.
-    this.#child = spawn(process.execPath, ['--enable-source-maps', program, JSON.stringify(settings)], {
+/**
+ * Runs the client under test and its workload in a child process. The settings are JSON in its only argument, and each
+ * request is a line of JSON on its standard input. It has no IPC channel, because it must exit by itself.
+ */
+export class WorkloadProcess<Settings, Request> {
+  readonly #child: Subprocess
+  readonly #statuses: string[] = []
+  readonly #exitedAt: Promise<number>
+
+  constructor(module: URL, settings: Settings, env: Readonly<Record<string, string>> = {}) {
+    this.#child = new Subprocess(nodeCommand(module, [JSON.stringify(settings)], ['--enable-source-maps']), {
       env: { ...withoutRedis(process.env), ...env },
-      stdio: ['pipe', 'pipe', 'pipe'],
       detached: true,
+      onLine: (line) => this.#statuses.push(line),
     })
-    endWithUs(this.#child)
-    this.#exited = new Promise((resolve) => {
-      const ended = (code: number | null): void => {
-        this.#isGone = true
-        resolve({ code, at: monotonicNow() })
-      }
-      this.#child.once('exit', ended)
-      this.#child.once('error', () => ended(null))
-    })
-    this.#child.stdin?.on('error', () => {})
-    this.#child.stderr?.on('data', (chunk: Buffer) => {
-      this.#output = (this.#output + chunk.toString()).slice(-4_000)
-    })
-    if (this.#child.stdout) createInterface({ input: this.#child.stdout }).on('line', (line) => this.#hear(line))
+    this.#exitedAt = this.#child.exited.then(monotonicNow)
   }
 
-  throwIfGone(): void {
-    if (!this.#isGone) return
-    throw new HarnessError('CLIENT_FAILED', `The client's process exited unexpectedly.\n${this.#output}`)
+  throwIfExited(): void {
+    if (!this.#child.hasExited) return
+    throw new HarnessError('CLIENT_FAILED', `The client's process exited unexpectedly.\n${this.#child.output}`)
   }
 
-  order(order: Orders): void {
-    this.#child.stdin?.write(`${JSON.stringify(order)}\n`)
+  send(request: Request): void {
+    this.#child.writeLine(request)
   }
 
-  /** Waits until the process has said this word so often. */
-  async hears(word: Word['word'], timeoutMs: number, times: number = 1, signal?: AbortSignal): Promise<void> {
-    const look = (): true | undefined => {
-      if (this.times(word) >= times) return true
-      this.throwIfGone()
+  /** Waits until the process has reported a status this many times. */
+  async waitFor(status: WorkloadStatus, timeoutMs: number, times: number = 1, signal?: AbortSignal): Promise<void> {
+    const isReported = (): true | undefined => {
+      if (this.countOf(status) >= times) return true
+      this.throwIfExited()
       return undefined
     }
-    const explain = (): string => this.#output
-    await until(look, { timeoutMs, what: `the client's process to report '${word}'`, explain, signal })
+    const explain = (): string => this.#child.output
+    await until(isReported, { timeoutMs, what: `the client's process to report '${status}'`, explain, signal })
   }
 
-  /** How often the process has said this word. */
-  times(word: Word['word']): number {
-    return this.#heard.get(word) ?? 0
+  countOf(status: WorkloadStatus): number {
+    return this.#statuses.filter((each) => each === status).length
   }
 
   pause(): void {
@@ -78,24 +73,20 @@ export class ClientProcess<Settings = ClientSettings, Orders = Order> {
     this.#child.kill('SIGCONT')
   }
 
-  /** The end of the process: its own, or by force when it does not come in time. */
-  async end(): Promise<ClientExit> {
-    let by: ClientExit['by'] = 'itself'
-    const timer = setTimeout(() => {
-      by = 'player'
-      this.kill()
-    }, EXIT_MS)
-    const { code, at } = await this.#exited
-    clearTimeout(timer)
-    return { kind: 'client-exit', at, code, by }
+  /** Ends the traffic and the process. It is no error here if the client does not close, because a check reports that. */
+  async stop(signal: AbortSignal): Promise<ClientExit> {
+    this.#child.writeLine({ type: 'stop' })
+    await this.waitFor('closed', CLOSE_MS, 1, signal).catch(() => signal.throwIfAborted())
+    return this.waitForExit()
+  }
+
+  /** Kills the process unless it exits in time. */
+  async waitForExit(): Promise<ClientExit> {
+    const { code, timedOut } = await this.#child.waitOrKill(EXIT_MS)
+    return { kind: 'client-exit', at: await this.#exitedAt, code, by: timedOut ? 'player' : 'itself' }
   }
 
   kill(): void {
-    this.#child.kill('SIGKILL')
-  }
-
-  #hear(line: string): void {
-    const { word } = JSON.parse(line) as Word
-    this.#heard.set(word, this.times(word) + 1)
+    this.#child.kill()
   }
 }

@@ -1,11 +1,12 @@
 import { join } from 'node:path'
 import type { LocalCluster } from '../../drivers/local/cluster.js'
 import type { LocalNode } from '../../drivers/local/process.js'
+import { MIXED_WORKLOAD, type WorkloadRequest, type WorkloadSettings } from '../client/protocol.js'
 import { Liar } from '../faults/liar.js'
 import type { Stage } from '../faults/stage.js'
 import { concernsLinks } from '../plan/fault.js'
 import type { Plan } from '../plan/plan.js'
-import { ClientProcess } from './client-process.js'
+import { WorkloadProcess } from './client-process.js'
 import { Passwords, USER } from './passwords.js'
 
 /** The sentinels as the client is told them, with the liar in place of the first. */
@@ -19,7 +20,9 @@ export const openClient = async (
   plan: Plan,
   cluster: LocalCluster,
   folder: string,
-): Promise<Pick<Stage, 'client' | 'place' | 'passwords' | 'liar'>> => {
+): Promise<
+  Pick<Stage, 'place' | 'passwords' | 'liar'> & { readonly client: WorkloadProcess<WorkloadSettings, WorkloadRequest> }
+> => {
   const has = (matches: (fault: Plan['steps'][number]['fault']) => boolean): boolean =>
     plan.steps.some(({ fault }) => matches(fault))
   const passwords = new Passwords(join(folder, 'password'))
@@ -32,6 +35,10 @@ export const openClient = async (
     REDIS_USERNAME: USER,
     REDIS_PASSWORD_FILE: passwords.file,
   }
-  const client = new ClientProcess({ history: join(folder, 'history.jsonl'), options: plan.client }, env)
+  const client = new WorkloadProcess(
+    MIXED_WORKLOAD,
+    { history: join(folder, 'history.jsonl'), options: plan.client },
+    env,
+  )
   return { client, place, passwords, liar }
 }

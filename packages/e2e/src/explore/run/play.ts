@@ -7,9 +7,8 @@ import { startWithSettings } from '../../drivers/local/start.js'
 import { inflict } from '../faults/inflict.js'
 import { concernsLinks, type Fault } from '../plan/fault.js'
 import type { Plan } from '../plan/plan.js'
-import type { ClientExit, Run } from '../record.js'
+import type { Run } from '../record.js'
 import { addressesOf } from './addresses.js'
-import type { ClientProcess } from './client-process.js'
 import { readContents } from './contents.js'
 import { EvidenceLog, saveServerLogs } from './log.js'
 import { awaitHooks, heal, mend } from './mend.js'
@@ -22,9 +21,6 @@ import { sampleNodes } from './sampler.js'
 
 /** The first writes are acknowledged long before; a machine that is busy with other schedules takes its time. */
 const START_MS = 30_000
-
-/** What all calls together may take to settle once the traffic ends, and the clients to close. */
-const CLOSE_MS = 30_000
 
 /** How long the client goes on in the healed cluster. */
 const AFTERMATH_MS = 300
@@ -54,16 +50,6 @@ const runOf = ({ seed, class: kind, client, cluster }: Plan, { nodes, sentinels 
   sentinels: addressesOf(sentinels),
 })
 
-/** Ends the traffic and the client's process. One that cannot be closed, or has died, is for the judge to find. */
-export const endClient = async (
-  client: Pick<ClientProcess<unknown, { order: 'stop' }>, 'order' | 'hears' | 'end'>,
-  signal: AbortSignal,
-): Promise<ClientExit> => {
-  client.order({ order: 'stop' })
-  await client.hears('closed', CLOSE_MS, 1, signal).catch(() => signal.throwIfAborted())
-  return client.end()
-}
-
 /**
  * Plays a plan on processes of its own, and leaves everything that its judge needs in `folder`. Rejects where the
  * harness itself fails, or is told to stop.
@@ -80,9 +66,9 @@ export const play = async (plan: Plan, folder: string, signal: AbortSignal): Pro
   const watching = plan.cluster.hooks && watchPauses(cluster, (report) => evidence.add(report), ended.signal)
   const { client, liar, ...rest } = await openClient(plan, cluster, folder)
   try {
-    client.order({ order: 'start' })
-    await client.hears('started', START_MS, 1, signal)
-    const stage = { plan, cluster, client, liar, ...rest }
+    client.send({ type: 'start' })
+    await client.waitFor('started', START_MS, 1, signal)
+    const stage = { settings: plan.cluster, cluster, client, liar, ...rest }
     const play = async (fault: Fault, over: AbortSignal) => evidence.add(await inflict({ ...stage, over }, fault))
     for (const [index, round] of roundsOf(plan).entries()) {
       if (index > 0) await play({ kind: 'settle' }, signal)
@@ -93,7 +79,7 @@ export const play = async (plan: Plan, folder: string, signal: AbortSignal): Pro
     if (plan.cluster.hooks) await awaitHooks(cluster, signal)
     evidence.add(await heal(cluster, signal))
     await sleep(AFTERMATH_MS, undefined, { signal })
-    evidence.add(await endClient(client, signal))
+    evidence.add(await client.stop(signal))
     await write('final.json', await readContents(cluster))
   } finally {
     ended.abort()

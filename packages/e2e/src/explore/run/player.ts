@@ -1,11 +1,9 @@
-import { spawn } from 'node:child_process'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { endWithUs } from '../../program/end-with-us.js'
+import { nodeCommand, Subprocess } from '../../processes/subprocess.js'
 import type { Plan } from '../plan/plan.js'
 
-const PROGRAM = fileURLToPath(new URL('./main.js', import.meta.url))
+const PROGRAM = new URL('./main.js', import.meta.url)
 
 /** What became of a schedule. */
 export type Played =
@@ -22,27 +20,16 @@ export const playApart = async (plan: Plan, folder: string, signal: AbortSignal)
   signal.throwIfAborted()
   await mkdir(folder, { recursive: true })
   await writeFile(join(folder, 'plan.json'), `${JSON.stringify(plan, null, 2)}\n`)
-  const child = spawn(process.execPath, ['--enable-source-maps', PROGRAM, folder], {
-    stdio: ['ignore', 'ignore', 'pipe'],
-    // Ctrl-C reaches this process, which then asks the schedule to end.
+  const child = new Subprocess(nodeCommand(PROGRAM, [folder], ['--enable-source-maps']), {
     detached: true,
+    outputLimit: 8_000,
   })
-  endWithUs(child)
-  let said = ''
-  child.stderr.on('data', (chunk: Buffer) => {
-    said = (said + chunk.toString()).slice(-8_000)
-  })
-  const end = (): void => void child.kill('SIGTERM')
+  const end = (): void => child.kill('SIGTERM')
   signal.addEventListener('abort', end, { once: true })
-  const timer = setTimeout(() => child.kill('SIGKILL'), LIMIT_MS)
-  const code = await new Promise<number | null>((resolve) => {
-    child.once('close', resolve)
-    child.once('error', () => resolve(null))
-  })
-  clearTimeout(timer)
+  const { code } = await child.waitOrKill(LIMIT_MS)
   signal.removeEventListener('abort', end)
   signal.throwIfAborted()
   return code === 0
     ? { kind: 'played' }
-    : { kind: 'broken', why: said.trim() || `the schedule's process exited with code ${code}` }
+    : { kind: 'broken', why: child.output.trim() || `the schedule's process exited with code ${code}` }
 }

@@ -1,19 +1,18 @@
 import './timers.js'
 import { join } from 'node:path'
 import { HistoryFile } from '../../explore/client/history-file.js'
-import type { Word } from '../../explore/client/protocol.js'
+import { reportStatus } from '../../explore/run/client-process.js'
 import { reportUnhandled } from '../../explore/client/reports.js'
-import { readLines, writeLine } from '../../pod/lines.js'
+import { readLines } from '../../pod/lines.js'
 import type { Observation } from '../record.js'
 import { Application } from './application.js'
 import { Monitor } from './monitor.js'
-import type { AppOrder, AppSettings } from './protocol.js'
+import type { AppRequest, AppSettings } from './protocol.js'
 
 const settings = JSON.parse(process.argv[2] ?? '') as AppSettings
 const history = new HistoryFile(join(settings.folder, 'history.jsonl'))
 const observations = new HistoryFile<Observation>(join(settings.folder, 'observations.jsonl'))
 const write = history.write.bind(history)
-const say = (word: Word['word']): void => writeLine(process.stdout, { word } satisfies Word)
 
 const monitor = new Monitor((observation) => {
   observations.write(observation)
@@ -23,16 +22,16 @@ const monitor = new Monitor((observation) => {
 const application = new Application(settings, monitor, write)
 // This comes after the clients are created, so that an invalid option ends the process with its message.
 reportUnhandled(write)
-say('started')
+reportStatus('started')
 
-const obey = async ({ order }: AppOrder): Promise<void> => {
-  if (order === 'measure') return monitor.measure()
-  if (order === 'large-value') return application.moveLargeValue()
+const handle = async ({ type }: AppRequest): Promise<void> => {
+  if (type === 'measure') return monitor.measure()
+  if (type === 'large-value') return application.moveLargeValue()
   await application.close()
   history.close()
   observations.close()
-  say('closed')
+  reportStatus('closed')
   process.stdin.destroy()
 }
 
-readLines(process.stdin, (order) => void obey(order as AppOrder))
+readLines(process.stdin, (request) => void handle(request as AppRequest))

@@ -11,7 +11,7 @@ export interface AppSettings {
   readonly cacheTimeoutMs: number
 }
 
-/** A line on its standard input. The process answers `stop` with the word `closed`. */
-export interface AppOrder {
-  readonly order: 'measure' | 'large-value' | 'stop'
+/** A line on its standard input. The process answers `stop` with the status `closed`. */
+export interface AppRequest {
+  readonly type: 'measure' | 'large-value' | 'stop'
 }

@@ -1,26 +1,25 @@
 import { open } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { ClientProcess } from '../../explore/run/client-process.js'
-import type { AppOrder, AppSettings } from '../app/protocol.js'
+import { WorkloadProcess } from '../../explore/run/client-process.js'
+import type { AppRequest, AppSettings } from '../app/protocol.js'
 import type { Observation } from '../record.js'
 
-const PROGRAM = fileURLToPath(new URL('../app/main.js', import.meta.url))
+const PROGRAM = new URL('../app/main.js', import.meta.url)
 
 /** A process of the application, and what it has observed so far. */
-export class AppProcess extends ClientProcess<AppSettings, AppOrder> {
+export class AppProcess extends WorkloadProcess<AppSettings, AppRequest> {
   readonly observations: Observation[] = []
   readonly #path: string
   #position = 0
 
   constructor(settings: AppSettings, env: Readonly<Record<string, string>>) {
-    super(settings, env, PROGRAM)
+    super(PROGRAM, settings, env)
     this.#path = join(settings.folder, 'observations.jsonl')
   }
 
   /** Reads only the new lines, because this process also runs the network and must not pause for long. */
   async read(): Promise<void> {
-    this.throwIfGone()
+    this.throwIfExited()
     await using file = await open(this.#path)
     const { size } = await file.stat()
     const { buffer, bytesRead } = await file.read(Buffer.alloc(size - this.#position), { position: this.#position })

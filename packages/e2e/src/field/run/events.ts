@@ -135,7 +135,7 @@ const LARGE_VALUE_MS = 90_000
 const largeValue = async (stage: FieldStage): Promise<undefined> => {
   const period = { from: monotonicNow(), until: Infinity }
   const apps = Object.values(stage.apps)
-  for (const app of apps) app.order({ order: 'large-value' })
+  for (const app of apps) app.send({ type: 'large-value' })
   const isDone = (): boolean =>
     apps.every((app) => observedIn(app.observations, 'operation', period).some((one) => one.traffic === 'large-delete'))
   await observeUntil(stage, isDone, LARGE_VALUE_MS)

@@ -4,7 +4,6 @@ import { HarnessError } from '../../errors.js'
 import { settle } from '../../explore/faults/settle.js'
 import { EvidenceLog, saveServerLogs } from '../../explore/run/log.js'
 import { heal } from '../../explore/run/mend.js'
-import { endClient } from '../../explore/run/play.js'
 import { sampleNodes } from '../../explore/run/sampler.js'
 import { TESTED } from '../checks/check.js'
 import { stuckIn } from '../checks/served.js'
@@ -97,7 +96,7 @@ export const play = async (
   try {
     const evidence = await playRounds(run, { cluster, resolver, network, place, apps, log, signal }, onRound)
     log.add(await heal(cluster, signal))
-    const exits = await Promise.all(TESTED.map((role) => endClient(apps[role], signal)))
+    const exits = await Promise.all(TESTED.map((role) => apps[role].stop(signal)))
     // The processes share this log and the judge reads the first exit in it, so a bad one goes first.
     log.add(exits.find(({ by, code }) => by === 'player' || code !== 0) ?? (exits[0] as (typeof exits)[number]))
     await saveContents(report, cluster)

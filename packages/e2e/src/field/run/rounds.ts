@@ -50,11 +50,11 @@ export const playStart = async (stage: FieldStage, quietMs: number): Promise<Rou
   const from = monotonicNow()
   const names = [...cluster.nodes, ...cluster.sentinels].map(({ host }) => host)
   await resolver.set(names, COLD_LOOKUP)
-  await Promise.all(ROLES.map((role) => apps[role].hears('started', RECOVERY_MS, 1, signal)))
+  await Promise.all(ROLES.map((role) => apps[role].waitFor('started', RECOVERY_MS, 1, signal)))
   await sleep(2 * COLD_LOOKUP.delayMs, undefined, { signal })
   await resolver.set(names, { delayMs: network.lookupMs, fails: false })
   await observeUntil(stage, () => isWorking(stage, from), RECOVERY_MS)
-  for (const role of TESTED) apps[role].order({ order: 'measure' })
+  for (const role of TESTED) apps[role].send({ type: 'measure' })
   return { name: 'start', fault: 'none', from, ...(await stayQuiet(stage, quietMs)) }
 }
 
