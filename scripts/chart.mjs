@@ -14,7 +14,7 @@ rmSync(folder, { recursive: true, force: true })
 renameSync(fresh, folder)
 
 // Users copy examples/compose to their machines, so it has its own copy of the scripts too.
-const { copyScripts, shippedScripts } = await import('../packages/e2e/dist/drivers/local/server-scripts.js')
+const { copyScripts, shippedScripts } = await import('../packages/e2e/dist/clusters/local/server-scripts.js')
 const scripts = join(root, 'examples/compose/scripts')
 rmSync(scripts, { recursive: true, force: true })
 await copyScripts(shippedScripts(), scripts)

@@ -1,42 +1,40 @@
 // Exports that the main entry point keeps for compatibility. No module imported here may load an optional peer
 // dependency at import time.
-import type { KindCluster } from './drivers/kind/cluster.js'
-import type { KindOptions } from './drivers/kind/start.js'
+import type { KindCluster } from './clusters/kind/cluster.js'
+import type { KindOptions } from './clusters/kind/start.js'
 
+export {
+  /** @deprecated It is an internal helper. */
+  type UntilOptions,
+  /** @deprecated Use the polling helper of your test runner, such as `vi.waitUntil`. */
+  until,
+} from './base/wait.js'
 export {
   /** @deprecated Use `judge(...).figures`. */
   figuresOf,
-} from './checks/judge.js'
+} from './checks/writers/judge.js'
 export {
   /** @deprecated Use `Figures`. */
   type Account,
   /** @deprecated Use `judge(...).figures` and `judge(...).lost`. */
   accountFor,
-} from './checks/lost-writes.js'
+} from './checks/writers/lost-writes.js'
 export {
   /** @deprecated Use `Figures`. */
   type Gap,
   /** @deprecated Use `judge(...).figures.longestGapMs`. */
   longestGap,
-} from './checks/unavailability.js'
+} from './checks/writers/unavailability.js'
 export {
   /** @deprecated Open the client inside `place.run()`. */
   placed,
 } from './clients/placed.js'
 export {
-  /** @deprecated It is an internal helper. */
-  type MasterSwitch,
-  /** @deprecated Filter `cluster.events.all` with `isPromotion`. */
-  switchesOf,
-  /** @deprecated It is an internal helper. */
-  type TimedSwitch,
-} from './cluster/master.js'
-export {
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   type KubernetesApi,
   /** @deprecated Use `cluster.namespace.api`. */
   openApi,
-} from './drivers/kind/api.js'
+} from './clusters/kind/api.js'
 export type {
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   ClientPod,
@@ -46,43 +44,45 @@ export type {
   KindWriters,
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   KindWritersOptions,
-} from './drivers/kind/client-pod.js'
+} from './clusters/kind/client-pod.js'
 export type {
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   KindCluster,
-} from './drivers/kind/cluster.js'
+} from './clusters/kind/cluster.js'
 export type {
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   ExecOptions,
-} from './drivers/kind/exec.js'
+} from './clusters/kind/exec.js'
+export type {
+  /** @deprecated Import it from `@switchmaster/e2e/kind`. */
+  KubernetesFaults,
+} from './clusters/kind/faults/kubernetes-faults.js'
 export type {
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   PodIsolation,
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   Pods,
-} from './drivers/kind/faults/network.js'
+} from './clusters/kind/faults/network.js'
+export {
+  /** @deprecated Use `cluster.faults.deletePods()`. */
+  outage,
+} from './clusters/kind/faults/outage.js'
 export type {
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   DeleteOptions,
-} from './drivers/kind/faults/pods.js'
+} from './clusters/kind/faults/pods.js'
 export type {
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   Workload,
-} from './drivers/kind/faults/workloads.js'
-export type {
-  /** @deprecated Import it from `@switchmaster/e2e/kind`. */
-  KubernetesFaults,
-} from './drivers/kind/kubernetes-faults.js'
+} from './clusters/kind/faults/workloads.js'
 export {
   /** @deprecated Use `node.kubernetesNode`. */
   machineOf,
   /** @deprecated It is an internal helper. */
   masterOnWorker,
-} from './drivers/kind/machines.js'
-export {
   /** @deprecated It is an internal helper. */
   moveMaster,
-} from './drivers/kind/move-master.js'
+} from './clusters/kind/machines.js'
 export {
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   KindNamespace,
@@ -92,23 +92,19 @@ export {
   type NamespaceOptions,
   /** @deprecated Use `cluster.namespace`. */
   openNamespace,
-} from './drivers/kind/namespace.js'
+} from './clusters/kind/namespace.js'
 export type {
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   KindNode,
-} from './drivers/kind/node.js'
-export {
-  /** @deprecated Use `cluster.faults.deletePods()`. */
-  outage,
-} from './drivers/kind/outage.js'
+} from './clusters/kind/node.js'
 export type {
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   Ran,
-} from './drivers/kind/run.js'
+} from './clusters/kind/run-tool.js'
 export type {
   /** @deprecated Import it from `@switchmaster/e2e/kind`. */
   KindOptions,
-} from './drivers/kind/start.js'
+} from './clusters/kind/start.js'
 export {
   /** @deprecated It is an internal helper. */
   type Deed,
@@ -120,16 +116,18 @@ export {
   masterKilled,
   /** @deprecated Use `cluster.faults.deletePods(node)`. */
   replacePod,
-} from './drivers/kind/under-writers.js'
+} from './clusters/kind/under-writers.js'
 export {
   /** @deprecated It is an internal helper. */
-  type UntilOptions,
-  /** @deprecated Use the polling helper of your test runner, such as `vi.waitUntil`. */
-  until,
-} from './until.js'
+  type MasterSwitch,
+  /** @deprecated Filter `cluster.events.all` with `isPromotion`. */
+  switchesOf,
+  /** @deprecated It is an internal helper. */
+  type TimedSwitch,
+} from './clusters/master.js'
 
 /** @deprecated Import it from `@switchmaster/e2e/kind`. */
 export const startKind = async (options: KindOptions): Promise<KindCluster> => {
-  const driver = await import('./drivers/kind/start.js')
+  const driver = await import('./clusters/kind/start.js')
   return driver.startKind(options)
 }

@@ -1,6 +1,8 @@
-export type { Check, Evidence } from './checks/evidence.js'
-export { type Expectations, type Figures, judge, type RunName, type Verdict } from './checks/judge.js'
-export type { CheckId } from './checks/names.js'
+export { HarnessError, type HarnessErrorCode } from './base/errors.js'
+export type { WaitOptions } from './base/wait.js'
+export type { Check, Evidence } from './checks/writers/evidence.js'
+export { type Expectations, type Figures, judge, type RunName, type Verdict } from './checks/writers/judge.js'
+export type { CheckId } from './checks/writers/names.js'
 export type { ClientAdapter, ClientTarget, TrafficClient } from './clients/adapter.js'
 export { ioredis, ioredisFailoverDetector } from './clients/ioredis.js'
 export { iovalkey, iovalkeyFailoverDetector } from './clients/iovalkey.js'
@@ -20,7 +22,7 @@ export type {
   KillSignal,
   NodeKind,
   NodeState,
-} from './cluster/cluster.js'
+} from './clusters/cluster.js'
 export {
   type ClusterEvent,
   EventLog,
@@ -30,15 +32,13 @@ export {
   isPromotion,
   published,
   type SentinelEvent,
-} from './cluster/events.js'
-export type { ClientPlace, Endpoint, Endpoints, IsolateOptions, NetworkFaults } from './cluster/network.js'
+} from './clusters/events.js'
+export type { LocalCluster } from './clusters/local/cluster.js'
+export type { LocalOptions } from './clusters/local/options.js'
+export type { LocalNode } from './clusters/local/server-process.js'
+export { startLocal } from './clusters/local/start.js'
+export type { ClientPlace, Endpoint, Endpoints, IsolateOptions, NetworkFaults } from './clusters/network.js'
 export * from './deprecated.js'
-export type { LocalCluster } from './drivers/local/cluster.js'
-export type { LocalOptions } from './drivers/local/options.js'
-export type { LocalNode } from './drivers/local/process.js'
-export { startLocal } from './drivers/local/start.js'
-export { HarnessError, type HarnessErrorCode } from './errors.js'
-export { type FinalState, readFinalState } from './traffic/final-state.js'
-export type { History, Op, Outcome } from './traffic/history.js'
-export { startWriters, type Writers, type WritersOptions } from './traffic/writers.js'
-export type { WaitOptions } from './until.js'
+export { type FinalState, readFinalState } from './workloads/writers/final-state.js'
+export type { History, Op, Outcome } from './workloads/writers/history.js'
+export { startWriters, type Writers, type WritersOptions } from './workloads/writers/writers.js'

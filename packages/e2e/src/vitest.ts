@@ -1,7 +1,7 @@
 import { test as base, type TestAPI } from 'vitest'
-import type { LocalCluster } from './drivers/local/cluster.js'
-import type { LocalOptions } from './drivers/local/options.js'
-import { startLocal } from './drivers/local/start.js'
+import type { LocalCluster } from './clusters/local/cluster.js'
+import type { LocalOptions } from './clusters/local/options.js'
+import { startLocal } from './clusters/local/start.js'
 
 /** The fixtures that {@link test} provides. */
 export interface RedisFixtures {

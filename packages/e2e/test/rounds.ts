@@ -1,4 +1,4 @@
-import { HarnessError } from '../src/errors.js'
+import { HarnessError } from '../src/base/errors.js'
 
 /** Whether `ROUNDS=all` is set. Whatever else is set is refused: few rounds would be taken for all of them. */
 export const wantsAll = ({ ROUNDS }: NodeJS.ProcessEnv): boolean => {

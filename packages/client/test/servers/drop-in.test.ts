@@ -1,8 +1,8 @@
 import { type Options, Redis } from '@switchmaster/client'
 import { Redis as IORedis } from 'ioredis'
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest'
+import { until } from '../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../e2e/src/index.js'
-import { until } from '../../../e2e/src/until.js'
 import { connectionsOf, cutOff, optionsFor, placeOf, reached } from './support.js'
 
 let cluster: LocalCluster

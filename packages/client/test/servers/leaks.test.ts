@@ -5,8 +5,8 @@ import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import type { Options } from '@switchmaster/client'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../e2e/src/index.js'
-import { until } from '../../../e2e/src/until.js'
 import { connectionsOf, deadPort, next, optionsFor, within } from './support.js'
 
 interface Closed {

@@ -1,7 +1,7 @@
 import { type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { until } from '../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../e2e/src/index.js'
-import { until } from '../../../e2e/src/until.js'
 import { Relays } from './relay.js'
 import { connectionsOf, errorsOf, optionsFor, within } from './support.js'
 

@@ -1,8 +1,8 @@
 import { stripTypeScriptTypes } from 'node:module'
 import { Redis } from '@switchmaster/client'
 import { expect, it } from 'vitest'
+import { until } from '../../../e2e/src/base/wait.js'
 import { type LocalNode, startLocal } from '../../../e2e/src/index.js'
-import { until } from '../../../e2e/src/until.js'
 import { blockWith } from '../../../e2e/test/local/typed.js'
 import { errorsOf, optionsFor, reached, told } from './support.js'
 

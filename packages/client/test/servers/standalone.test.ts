@@ -1,7 +1,7 @@
 import { createPool, type Options, Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
+import { until } from '../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../e2e/src/index.js'
-import { until } from '../../../e2e/src/until.js'
 import { Relay } from './relay.js'
 import { codeOf, connectionsOf, cutOff, errorsOf, next, optionsFor, placeOf } from './support.js'
 

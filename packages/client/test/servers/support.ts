@@ -1,8 +1,8 @@
 import type { EventEmitter } from 'node:events'
 import { createServer } from 'node:net'
 import { type Options, type Redis, SwitchmasterError, type TopologyEvents } from '@switchmaster/client'
+import { until } from '../../../e2e/src/base/wait.js'
 import type { ClusterNode, LocalCluster, LocalNode } from '../../../e2e/src/index.js'
-import { until } from '../../../e2e/src/until.js'
 
 interface Place {
   readonly host: string

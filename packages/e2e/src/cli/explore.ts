@@ -1,5 +1,5 @@
-import { explore } from '../explore/explore.js'
-import { type ExploreOptions, readOptions, USAGE } from '../explore/options.js'
+import { explore } from '../suites/explore/explore.js'
+import { type ExploreOptions, readOptions, USAGE } from '../suites/explore/options.js'
 import type { Program } from '../terminal/program.js'
 
 /** The command that plays random schedules. */

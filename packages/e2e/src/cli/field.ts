@@ -1,5 +1,5 @@
-import { field } from '../field/field.js'
-import { type FieldOptions, readOptions, USAGE } from '../field/options.js'
+import { field } from '../suites/field/field.js'
+import { type FieldOptions, readOptions, USAGE } from '../suites/field/options.js'
 import type { Program } from '../terminal/program.js'
 
 /** The command that runs the field test. */

@@ -1,11 +1,11 @@
 import { ADAPTERS } from '../clients/known.js'
-import { FOREIGN } from '../program/foreign.js'
-import { SCENARIOS } from '../scenarios/catalogue.js'
-import { KIND_SCENARIOS } from '../scenarios/kind/catalogue.js'
-import { CORE, KIND_CORE } from '../scenarios/sets.js'
+import { FOREIGN } from '../clients/program/foreign.js'
+import { KIND_SCENARIOS } from '../suites/scenarios/catalogue/kind.js'
+import { SCENARIOS } from '../suites/scenarios/catalogue/local.js'
+import { CORE, KIND_CORE } from '../suites/scenarios/catalogue/sets.js'
 import { commandLine } from '../terminal/command-line.js'
+import { paint } from '../terminal/format.js'
 import type { Program } from '../terminal/program.js'
-import { paint } from '../terminal/style.js'
 
 const COMMAND_LINE = commandLine('switchmaster-e2e list', (command) =>
   command.description('Lists the scenarios and the built-in clients.'),

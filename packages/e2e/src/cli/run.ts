@@ -1,16 +1,15 @@
 import { join } from 'node:path'
-import { loadKindPeers } from '../drivers/kind/peers.js'
-import { clientCommand } from '../program/command.js'
-import { commandInPod } from '../run/kind/client-command.js'
-import type { KindWish } from '../run/kind/on-kind.js'
-import { onProcesses } from '../run/local-site.js'
-import { compareFolder } from '../run/report-folder.js'
-import { type Runs, runAll } from '../run/run-all.js'
-import type { Playable } from '../run/site.js'
-import type { Scenario } from '../scenarios/scenario.js'
-import { kindScenariosNamed, scenariosNamed } from '../scenarios/sets.js'
-import { wholeNumber } from '../terminal/arguments.js'
-import { commandLine, repeatable } from '../terminal/command-line.js'
+import { clientCommand } from '../clients/program/command.js'
+import { loadKindPeers } from '../clusters/kind/peers.js'
+import { kindScenariosNamed, scenariosNamed } from '../suites/scenarios/catalogue/sets.js'
+import type { RunnableScenario } from '../suites/scenarios/environment.js'
+import { commandInPod } from '../suites/scenarios/kind/client-command.js'
+import type { KindRunOptions } from '../suites/scenarios/kind/on-kind.js'
+import { onProcesses } from '../suites/scenarios/local/environment.js'
+import { compareFolder } from '../suites/scenarios/report-folder.js'
+import { type Runs, runAll } from '../suites/scenarios/run-all.js'
+import type { Scenario } from '../suites/scenarios/scenario.js'
+import { commandLine, repeatable, wholeNumber } from '../terminal/command-line.js'
 import { printableLine } from '../terminal/escape.js'
 import type { Program } from '../terminal/program.js'
 
@@ -50,7 +49,7 @@ const COMMAND_LINE = commandLine<Values>('switchmaster-e2e run', (command) =>
 export interface RunOptions extends Omit<Runs, 'scenarios'> {
   readonly on:
     | { readonly driver: 'local'; readonly scenarios: readonly Scenario[] }
-    | ({ readonly driver: 'kind' } & KindWish)
+    | ({ readonly driver: 'kind' } & KindRunOptions)
 }
 
 const DRIVERS = ['local', 'kind']
@@ -88,13 +87,13 @@ export const readOptions = (args: readonly string[]): RunOptions | undefined => 
 }
 
 /** What drives Kubernetes comes only where it is asked for. */
-const loadKind = async (): Promise<typeof import('../run/kind/on-kind.js')> => {
+const loadKind = async (): Promise<typeof import('../suites/scenarios/kind/on-kind.js')> => {
   await loadKindPeers()
-  return import('../run/kind/on-kind.js')
+  return import('../suites/scenarios/kind/on-kind.js')
 }
 
 const action = async ({ on, ...runs }: RunOptions, signal: AbortSignal): Promise<void> => {
-  const play = (scenarios: readonly Playable[]): Promise<boolean> => runAll({ ...runs, scenarios }, signal)
+  const play = (scenarios: readonly RunnableScenario[]): Promise<boolean> => runAll({ ...runs, scenarios }, signal)
   const isClean =
     on.driver === 'local' ? await play(on.scenarios.map(onProcesses)) : await (await loadKind()).onKind(on, play)
   if (!isClean) process.exitCode = 1

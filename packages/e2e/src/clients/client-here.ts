@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module'
 import { dirname, sep } from 'node:path'
 import * as shared from '@switchmaster/client'
-import { sourceAddress } from './source-address.js'
+import { sourceAddress } from '../clusters/local/network/source-address.js'
 
 type Client = typeof shared
 

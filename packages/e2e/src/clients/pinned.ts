@@ -1,6 +1,6 @@
 import { Redis } from 'ioredis'
-import { openLink } from '../cluster/link.js'
-import { HarnessError } from '../errors.js'
+import { HarnessError } from '../base/errors.js'
+import { openLink } from '../clusters/link.js'
 import { type ClientAdapter, observed, type TrafficClient } from './adapter.js'
 import { type IoredisOptions, trafficOf } from './ioredis.js'
 import { type ClientSettings, settingsFrom, userOf } from './settings.js'

@@ -1,4 +1,4 @@
-import type { ClientPlace } from '../cluster/network.js'
+import type { ClientPlace } from '../clusters/network.js'
 import type { ClientAdapter } from './adapter.js'
 
 /**

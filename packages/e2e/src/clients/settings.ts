@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { HarnessError } from '../errors.js'
-import { decodeText } from '../text-file.js'
+import { HarnessError } from '../base/errors.js'
+import { decodeText } from '../base/text-file.js'
 
 /** What the environment of a cluster says, for clients that do not read it themselves. */
 export interface ClientSettings {

@@ -1,7 +1,7 @@
-import type { Cluster, ClusterNode } from '../cluster/cluster.js'
-import { isPromotion } from '../cluster/events.js'
-import type { Endpoint, NetworkFaults } from '../cluster/network.js'
-import type { WaitOptions } from '../until.js'
+import type { WaitOptions } from '../base/wait.js'
+import type { Cluster, ClusterNode } from '../clusters/cluster.js'
+import { isPromotion } from '../clusters/events.js'
+import type { Endpoint, NetworkFaults } from '../clusters/network.js'
 
 /** A fault that causes a failover. Both functions receive the node that was the master before the fault. */
 export interface MasterFault<C extends Cluster = Cluster> {

@@ -1,4 +1,4 @@
-import { HarnessError } from '../errors.js'
+import { HarnessError } from '../base/errors.js'
 import type { Response, RpcMethods } from './rpc-server.js'
 import { nodeCommand, Subprocess, type SubprocessOptions } from './subprocess.js'
 

@@ -1,7 +1,7 @@
 import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
-import { Reaper } from '../drivers/local/reaper.js'
+import { Reaper } from './reaper.js'
 
 /** A program and its arguments. */
 export type Command = readonly [file: string, ...args: string[]]
@@ -140,3 +140,7 @@ export const killAll = (children: readonly Disposable[]): Disposable => ({
     for (const child of children) child[Symbol.dispose]()
   },
 })
+
+/** An environment without what it says about some Redis: a client under test is told of its own cluster alone. */
+export const withoutRedis = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
+  Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith('REDIS_')))

@@ -63,3 +63,21 @@ export const commandLine = <Values>(name: string, define: (command: Command) => 
   }
   return { usage: create().helpInformation(), parse }
 }
+
+/** A number of the command line, from 1 up. */
+export const wholeNumber = (name: string, text: string): number => {
+  const number = Number(text)
+  if (Number.isInteger(number) && number >= 1) return number
+  throw new Error(`Expected --${name} to be a whole number from 1 up, got ${text}.`)
+}
+
+/** The items of a flag's value, separated by commas. */
+export const listOf = (text: string): readonly string[] => text.split(',').map((item) => item.trim())
+
+/** Reads one part of `--seeds`: a number, or a range A-B. */
+export const readRange = (text: string): readonly number[] => {
+  const [first = '', last = first, ...more] = text.split('-')
+  const [from, to] = [wholeNumber('seeds', first), wholeNumber('seeds', last)]
+  if (from <= to && more.length === 0) return Array.from({ length: to - from + 1 }, (_, index) => from + index)
+  throw new Error(`Expected --seeds to be A-B with A below B, got ${text}.`)
+}

@@ -1,7 +1,7 @@
-import { messageOf } from '../errors.js'
+import { messageOf } from '../base/errors.js'
 import { printable } from './escape.js'
-import { fit } from './fit.js'
 import { listenForInterrupt } from './interrupt.js'
+import { fit } from './wrap.js'
 
 /** A command: how it is called, and what it does. */
 export interface Program<Options> {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { controlPlane, machineOf, onWorkers } from '../../src/drivers/kind/machines.js'
+import { until } from '../../src/base/wait.js'
+import { controlPlane, machineOf, onWorkers } from '../../src/clusters/kind/machines.js'
 import { HarnessError, type KindNode } from '../../src/kind.js'
-import { until } from '../../src/until.js'
 import { sharedCluster } from './kind.js'
 
 const shared = sharedCluster('faults', { hint: 'faults' })

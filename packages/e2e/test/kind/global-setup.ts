@@ -1,10 +1,10 @@
 import { fileURLToPath } from 'node:url'
 import type { TestProject } from 'vitest/node'
-import { closeKind, isOurs, isThere } from '../../src/drivers/kind/lifecycle.js'
-import { printed, withProgress } from '../../src/drivers/kind/progress.js'
-import { ClusterReaper } from '../../src/drivers/kind/reaper.js'
-import { output } from '../../src/drivers/kind/run.js'
-import { resolveKindSettings } from '../../src/drivers/kind/settings.js'
+import { closeKind, isOurs, isThere } from '../../src/clusters/kind/lifecycle.js'
+import { printed, withProgress } from '../../src/clusters/kind/progress.js'
+import { ClusterReaper } from '../../src/clusters/kind/reaper.js'
+import { output } from '../../src/clusters/kind/run-tool.js'
+import { resolveKindSettings } from '../../src/clusters/kind/settings.js'
 import { wantsAll } from '../rounds.js'
 
 declare module 'vitest' {

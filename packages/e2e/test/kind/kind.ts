@@ -1,7 +1,7 @@
 import { afterAll, afterEach, test as base, beforeAll, inject } from 'vitest'
-import { printed } from '../../src/drivers/kind/progress.js'
-import { type ReportSubject, report } from '../../src/drivers/kind/report.js'
-import { messageOf } from '../../src/errors.js'
+import { messageOf } from '../../src/base/errors.js'
+import { printed } from '../../src/clusters/kind/progress.js'
+import { type ReportSubject, report } from '../../src/clusters/kind/report.js'
 import { type KindCluster, type KindOptions, startKind } from '../../src/kind.js'
 
 /** Where a cluster is. */

@@ -1,8 +1,7 @@
 import { expect, inject, test } from 'vitest'
-import { found, openApi } from '../../src/drivers/kind/api.js'
-import { openNamespace } from '../../src/drivers/kind/namespace.js'
-import { podProblem } from '../../src/drivers/kind/pod-state.js'
-import { until } from '../../src/until.js'
+import { until } from '../../src/base/wait.js'
+import { found, openApi } from '../../src/clusters/kind/api.js'
+import { openNamespace, podProblem } from '../../src/clusters/kind/namespace.js'
 
 const kubeconfig = inject('kubeconfig')
 const api = openApi(kubeconfig)

@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { until } from '../../src/until.js'
+import { until } from '../../src/base/wait.js'
 import { test } from '../../src/vitest.js'
 
 // Without the wait for it a replica lacks the first second in one start of three.

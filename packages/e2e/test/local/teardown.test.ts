@@ -4,8 +4,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
+import { until } from '../../src/base/wait.js'
 import { startLocal } from '../../src/index.js'
-import { until } from '../../src/until.js'
 
 /** A process that has ended and that nobody has asked about still has its id: in a container often for ever. */
 const isZombie = (pid: number): boolean => {

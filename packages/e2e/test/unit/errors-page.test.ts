@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import type { HarnessErrorCode } from '../../src/errors.js'
+import type { HarnessErrorCode } from '../../src/base/errors.js'
 
 // Does not compile while a code is missing here.
 const CODES = Object.keys({

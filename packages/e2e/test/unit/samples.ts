@@ -1,4 +1,4 @@
-import type { NodeSample } from '../../src/cluster/sample.js'
+import type { NodeSample } from '../../src/clusters/sample.js'
 
 /** What a data node said of itself at a moment. */
 export const sample = (node: string, at: number, role: NodeSample['role'] = 'master'): NodeSample => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { until } from '../../../e2e/src/until.js'
+import { until } from '../../../e2e/src/base/wait.js'
 import { ScriptedCluster } from './scripted-cluster.js'
 
 test('a master that crashes is replaced without the kubelet, and its container ends as the server did', async () => {

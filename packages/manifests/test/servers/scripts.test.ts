@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { until } from '../../../e2e/src/base/wait.js'
 import { startWriters, switchmaster } from '../../../e2e/src/index.js'
-import { until } from '../../../e2e/src/until.js'
 import { ScriptedCluster } from './scripted-cluster.js'
 import type { ScriptedPod } from './scripted-pod.js'
 

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { Link } from '../../../e2e/src/cluster/link.js'
+import { Link } from '../../../e2e/src/clusters/link.js'
 import { type Outcome, runScript } from './run-script.js'
 import { BASE, ScriptedCluster } from './scripted-cluster.js'
 import type { ScriptedPod } from './scripted-pod.js'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { until } from '../../../e2e/src/until.js'
+import { until } from '../../../e2e/src/base/wait.js'
 import { BACKWARDS, PRINTABLE } from '../printable.js'
 import { ScriptedCluster } from './scripted-cluster.js'
 import type { ScriptedPod } from './scripted-pod.js'

@@ -1,4 +1,4 @@
-import { until } from '../../../e2e/src/until.js'
+import { until } from '../../../e2e/src/base/wait.js'
 import type { ScriptedPod } from './scripted-pod.js'
 
 const WAITS = /WAITING: .*(refused by|a different port|the Service ports|the running pods know)/

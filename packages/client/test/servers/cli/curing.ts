@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
+import { until } from '../../../../e2e/src/base/wait.js'
 import type { LocalCluster, LocalNode } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { diagnosis, switchmaster } from './switchmaster.js'
 
 interface Finding {

@@ -3,8 +3,8 @@ import { createRequire } from 'node:module'
 import { connect, type Socket } from 'node:net'
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { diagnosis, switchmaster } from './switchmaster.js'
 
 const HEALTHY = { appendonly: 'yes', 'min-replicas-to-write': '1' }

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, published, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { loneMaster } from './lone-master.js'
 import { diagnosis } from './switchmaster.js'
 

@@ -1,7 +1,7 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import xterm from '@xterm/headless'
-import { until } from '../../../../e2e/src/until.js'
+import { until } from '../../../../e2e/src/base/wait.js'
 
 interface Size {
   readonly columns: number

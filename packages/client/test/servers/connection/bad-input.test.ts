@@ -2,8 +2,8 @@ import { createServer as createHttpServer } from 'node:http'
 import { createServer, type Server } from 'node:net'
 import { type ErrorCode, type Options, Redis, SwitchmasterError } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { codeOf, deadPort, errorsOf, next, optionsFor, placeOf, reached, rejection, watchUncaught } from '../support.js'
 
 let cluster: LocalCluster

@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { codeOf, deadPort, errorsOf, next, optionsFor, placeOf, reached, rejection, watchUncaught } from '../support.js'
 
 const nobody = async () => ({ sentinels: [{ host: '127.0.0.1', port: await deadPort() }], name: 'mymaster' })

@@ -4,9 +4,9 @@ import { dirname, join } from 'node:path'
 import { checkServerIdentity, type PeerCertificate } from 'node:tls'
 import { type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { certify, makeCertificates } from '../../../../e2e/src/drivers/certificates.js'
+import { until } from '../../../../e2e/src/base/wait.js'
+import { certify, makeCertificates } from '../../../../e2e/src/clusters/certificates.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { codeOf, deadPort, errorsOf, failOver, optionsFor, placeOf, reached, rejection } from '../support.js'
 
 let cluster: LocalCluster

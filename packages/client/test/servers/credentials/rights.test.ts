@@ -1,7 +1,7 @@
 import { type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { switchmaster } from '../cli/switchmaster.js'
 import { measured, namesOf, readsDuring } from '../reads/support.js'
 import { codeOf, errorsOf, next, optionsFor, placeOf, reached, rejection, told } from '../support.js'

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Redis } from '@switchmaster/client'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { codeOf, cutOff, errorsOf, next, reached } from '../support.js'
 
 let cluster: LocalCluster

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Options, Redis } from '@switchmaster/client'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { connectionsOf, errorsOf, optionsFor, reached, told } from '../support.js'
 
 let cluster: LocalCluster

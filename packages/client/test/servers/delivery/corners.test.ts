@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { errorsOf, failOver, nodeOf, optionsFor, reached, rejection, within } from '../support.js'
 import { holdFailover, PATIENT, replicated } from './staged.js'
 

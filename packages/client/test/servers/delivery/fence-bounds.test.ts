@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { codeOf, errorsOf, nodeOf, optionsFor, reached, rejection, within } from '../support.js'
 import { fenced, holdFailover, PATIENT, ready, released, valueOn } from './staged.js'
 

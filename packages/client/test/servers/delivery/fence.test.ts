@@ -1,8 +1,8 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { optionsFor, reached, within } from '../support.js'
 import { holdFailover, PATIENT, ready, released, valueOn } from './staged.js'
 

@@ -1,6 +1,6 @@
 import type { Redis } from '@switchmaster/client'
+import { until } from '../../../../e2e/src/base/wait.js'
 import type { LocalCluster } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { codeOf, within } from '../support.js'
 
 /** What a program does while its master is replaced, and what becomes of it. */

@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { errorsOf, optionsFor, placeOf, reached, rejection, within } from '../support.js'
 
 let cluster: LocalCluster

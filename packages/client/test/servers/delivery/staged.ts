@@ -1,6 +1,6 @@
 import type { Redis } from '@switchmaster/client'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { isPromotion, type LocalCluster, type LocalNode } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { within } from '../support.js'
 
 /**

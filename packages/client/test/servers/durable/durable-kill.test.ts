@@ -1,9 +1,9 @@
 import { Redis } from '@switchmaster/client'
 import { expect, it } from 'vitest'
-import { accountFor } from '../../../../e2e/src/checks/lost-writes.js'
-import { longestGap } from '../../../../e2e/src/checks/unavailability.js'
+import { until } from '../../../../e2e/src/base/wait.js'
+import { accountFor } from '../../../../e2e/src/checks/writers/lost-writes.js'
+import { longestGap } from '../../../../e2e/src/checks/writers/unavailability.js'
 import { isPromotion, type LocalNode, readFinalState, startLocal, startWriters } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { atNight } from '../../../../e2e/test/rounds.js'
 import { errorsOf, optionsFor, told } from '../support.js'
 

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { DurabilityError, Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { codeOf, connectionsOf, errorsOf, next, optionsFor, rejection, watchUncaught } from '../support.js'
 
 let cluster: LocalCluster

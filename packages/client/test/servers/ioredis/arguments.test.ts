@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { optionsFor } from '../support.js'
 
 /** The copy that the client builds on. */

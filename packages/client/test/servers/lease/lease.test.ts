@@ -1,9 +1,9 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { type Options, Redis } from '@switchmaster/client'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { clientHere } from '../../../../e2e/src/clients/client-here.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { atNight } from '../../../../e2e/test/rounds.js'
 import { codeOf, errorsOf, optionsFor, told } from '../support.js'
 

@@ -1,9 +1,9 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import type { Options, WritesLostEvent } from '@switchmaster/client'
 import { expect } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { clientHere } from '../../../../e2e/src/clients/client-here.js'
 import type { LocalCluster } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 
 /** Longer than a report waits for the last sample of the old master. */
 const REPORT_MS = 600

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { optionsFor, told } from '../support.js'
 import { cutReplication, fillQueues, mixedWrites } from './mixed-writes.js'
 

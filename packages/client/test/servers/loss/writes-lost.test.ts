@@ -1,9 +1,9 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { type Options, Redis, type WritesLostEvent } from '@switchmaster/client'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { clientHere } from '../../../../e2e/src/clients/client-here.js'
 import { isPromotion, type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { connectionsOf, errorsOf, failOver, next, optionsFor, placeOf } from '../support.js'
 
 /** Longer than a report waits for the last sample of the old master. */

@@ -1,7 +1,7 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { type CommandTimeoutError, logTo, Redis, type Stats } from '@switchmaster/client'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import type { Report } from '../../../src/cli/status/report.js'
 import { switchmaster } from '../cli/switchmaster.js'
 import { errorsOf, optionsFor } from '../support.js'

@@ -1,7 +1,7 @@
 import type { Options } from '@switchmaster/client'
 import { Redis as IORedis } from 'ioredis'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { plain } from '../../../../e2e/src/differential/compare.js'
+import { plain } from '../../../../e2e/src/suites/differential/checks/compare.js'
 import { Stage } from './stage.js'
 
 let stage: Stage

@@ -1,6 +1,6 @@
 import { type Options, Redis } from '@switchmaster/client'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { Relays } from '../relay.js'
 import { errorsOf, optionsFor, reached, within } from '../support.js'
 

@@ -1,8 +1,8 @@
 import { Redis } from '@switchmaster/client'
 import { Redis as IORedis } from 'ioredis'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import {
   codeOf,
   connectionsOf,

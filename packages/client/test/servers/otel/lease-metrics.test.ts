@@ -3,8 +3,8 @@ import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics'
 import { Redis } from '@switchmaster/client'
 import { recordMetrics } from '@switchmaster/client/otel'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { errorsOf, optionsFor } from '../support.js'
 
 class Reader extends MetricReader {

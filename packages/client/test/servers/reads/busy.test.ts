@@ -1,8 +1,8 @@
 import { Redis } from '@switchmaster/client'
 import { Redis as IORedis } from 'ioredis'
 import { expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { replicated } from '../delivery/staged.js'
 import { errorsOf, optionsFor, placeOf } from '../support.js'
 

@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { isPromotion, type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { replicated } from '../delivery/staged.js'
 import { codeOf, errorsOf, failOver, optionsFor, reached, rejection } from '../support.js'
 import { measured, readsDuring, startReaders } from './support.js'

@@ -1,8 +1,8 @@
 import { createPool, Redis } from '@switchmaster/client'
 import { Redis as IORedis } from 'ioredis'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { holdFailover, PATIENT, ready } from '../delivery/staged.js'
 import {
   codeOf,

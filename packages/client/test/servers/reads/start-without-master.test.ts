@@ -1,7 +1,7 @@
 import { type Options, Redis } from '@switchmaster/client'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { replicated } from '../delivery/staged.js'
 import { Relays } from '../relay.js'
 import { codeOf, errorsOf, optionsFor, reached, rejection, within } from '../support.js'

@@ -1,7 +1,7 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import type { Redis } from '@switchmaster/client'
+import { until } from '../../../../e2e/src/base/wait.js'
 import type { LocalCluster, LocalNode } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 
 /** How many GETs each node has answered while `action` ran: `{ 'redis-1': 100 }`. */
 export const readsDuring = async (cluster: LocalCluster, action: () => Promise<unknown>): Promise<object> => {

@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { replicated } from '../delivery/staged.js'
 import { connectionsOf, optionsFor, reached } from '../support.js'
 import { measured, namesOf, readsDuring } from './support.js'

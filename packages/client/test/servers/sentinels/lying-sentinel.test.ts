@@ -1,8 +1,8 @@
 import { Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
-import { type Distortion, Liar } from '../../../../e2e/src/explore/faults/liar.js'
+import { until } from '../../../../e2e/src/base/wait.js'
+import { type Distortion, LyingSentinel } from '../../../../e2e/src/faults/lying-sentinel.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { errorsOf, optionsFor, placeOf, told } from '../support.js'
 
 let cluster: LocalCluster
@@ -12,13 +12,13 @@ beforeAll(async () => {
 })
 afterAll(() => cluster?.close())
 
-let liar: Liar
+let liar: LyingSentinel
 let redis: Redis
 /** Two sentinels are heard as they are, the third through somebody who can change what it says. */
 beforeEach(async () => {
   const [first, second, third] = cluster.sentinels
   if (!first || !second || !third) throw new Error('Expected three sentinels.')
-  liar = await Liar.open(third)
+  liar = await LyingSentinel.open(third)
   const [host = '', port] = liar.address.split(':')
   const place = { host, port: Number(port) }
   const natMap = { [`${third.host}:${third.port}`]: place }

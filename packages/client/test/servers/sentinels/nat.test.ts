@@ -1,8 +1,8 @@
 import type { Options } from '@switchmaster/client'
 import { Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type ClusterNode, type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { Relay } from '../relay.js'
 import { codeOf, errorsOf, optionsFor, placeOf, reached, rejection, watchUncaught } from '../support.js'
 

@@ -3,8 +3,8 @@ import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { Redis, type SwitchoverProgress, SwitchoverRefusedError } from '@switchmaster/client'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { codeOf, errorsOf, optionsFor, placeOf, rejection } from '../support.js'
 
 let cluster: LocalCluster

@@ -1,8 +1,8 @@
 import { Redis, type SwitchoverOptions, type SwitchoverProgress } from '@switchmaster/client'
 import { Redis as Plain } from 'ioredis'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { codeOf, errorsOf, optionsFor, placeOf, rejection } from '../support.js'
 
 let cluster: LocalCluster

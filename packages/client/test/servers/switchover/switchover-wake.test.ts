@@ -1,7 +1,7 @@
 import { Redis, SwitchoverRefusedError } from '@switchmaster/client'
 import { expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { errorsOf, failOver, optionsFor, placeOf, rejection } from '../support.js'
 
 const IDS = Array.from({ length: 100 }, (_, id) => String(id))

@@ -1,7 +1,7 @@
 import { Redis, type Switchover } from '@switchmaster/client'
 import { expect, it } from 'vitest'
-import { accountFor } from '../../../../e2e/src/checks/lost-writes.js'
-import { longestGap } from '../../../../e2e/src/checks/unavailability.js'
+import { accountFor } from '../../../../e2e/src/checks/writers/lost-writes.js'
+import { longestGap } from '../../../../e2e/src/checks/writers/unavailability.js'
 import {
   type ClientAdapter,
   type History,

@@ -1,7 +1,8 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
 import { expect, it } from 'vitest'
-import { accountFor } from '../../../../e2e/src/checks/lost-writes.js'
+import { until } from '../../../../e2e/src/base/wait.js'
+import { accountFor } from '../../../../e2e/src/checks/writers/lost-writes.js'
 import {
   type LocalCluster,
   type LocalNode,
@@ -10,7 +11,6 @@ import {
   startLocal,
   startWriters,
 } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { ready } from '../delivery/staged.js'
 import { errorsOf, optionsFor } from '../support.js'
 

@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { isPromotion, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { Relay } from '../relay.js'
 import { codeOf, errorsOf, optionsFor, placeOf } from '../support.js'
 

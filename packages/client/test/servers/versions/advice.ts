@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect } from 'vitest'
-import { until } from '../../../../e2e/src/until.js'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { switchmaster } from '../cli/switchmaster.js'
 
 type Env = Readonly<Record<string, string>>

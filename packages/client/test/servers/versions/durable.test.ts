@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { errorsOf, optionsFor, rejection } from '../support.js'
 
 // What WAIT covers differs between versions, and so does the way in which durable() makes it cover everything.

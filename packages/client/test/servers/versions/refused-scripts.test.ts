@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { until } from '../../../../e2e/src/until.js'
 import { PATIENT } from '../delivery/staged.js'
 import { deadPort, errorsOf, optionsFor, within } from '../support.js'
 

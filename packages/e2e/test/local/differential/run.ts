@@ -7,7 +7,7 @@ const PACKAGES = fileURLToPath(new URL('../../../../', import.meta.url))
 /** Runs the built differential test, from the workspace or from a copy of its packages. */
 export const runDifferential = (args: readonly string[], signal: AbortSignal, packages = PACKAGES, env = {}) =>
   new Promise<{ code: unknown; output: string }>((resolve) => {
-    const main = join(packages, 'e2e/dist/differential/main.js')
+    const main = join(packages, 'e2e/dist/suites/differential/main.js')
     execFile(process.execPath, [main, ...args], { signal, env: { ...process.env, ...env } }, (error, stdout, stderr) =>
       resolve({ code: error?.code ?? 0, output: stdout + stderr }),
     )

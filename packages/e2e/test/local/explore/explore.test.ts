@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { drawPlan } from '../../../src/explore/plan/draw.js'
-import type { Plan } from '../../../src/explore/plan/plan.js'
+import { drawPlan } from '../../../src/suites/explore/plan/draw.js'
+import type { Plan } from '../../../src/suites/explore/plan/plan.js'
 import { explore, report } from './explore.js'
 import { LOST_REPLIES } from './planted/plans.js'
 

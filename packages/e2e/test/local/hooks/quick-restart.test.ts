@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
 import { expect, onTestFinished, test } from 'vitest'
-import { resolveLocalOptions } from '../../../src/drivers/local/options.js'
-import { startWithSettings } from '../../../src/drivers/local/start.js'
-import { settle } from '../../../src/explore/faults/settle.js'
-import { until } from '../../../src/until.js'
+import { until } from '../../../src/base/wait.js'
+import { resolveLocalOptions } from '../../../src/clusters/local/options.js'
+import { startWithSettings } from '../../../src/clusters/local/start.js'
+import { waitUntilInSync } from '../../../src/faults/recovery.js'
 import { atNight, eachRound } from '../../rounds.js'
 
 const CONF = readFileSync(new URL('../../../../../examples/compose/redis.conf', import.meta.url), 'utf8')
@@ -59,7 +59,7 @@ const lostInRestart = async (
   await until(() => acknowledged.length >= wanted || undefined, { timeoutMs: 60_000, what: 'the writes to resume' })
   isWriting = false
   await Promise.all(writing)
-  await settle({ cluster, over: signal })
+  await waitUntilInSync({ cluster, over: signal })
   const kept = new Set((await cluster.command(cluster.master, 'LRANGE', 'orders', 0, -1)) as string[])
   return acknowledged.filter((value) => !kept.has(value))
 }

@@ -2,8 +2,9 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { until } from '../../../src/base/wait.js'
 import { placed } from '../../../src/clients/placed.js'
-import { requireAddress } from '../../../src/drivers/local/network/addresses.js'
+import { requireAddress } from '../../../src/clusters/local/network/addresses.js'
 import {
   type ClientAdapter,
   type ClientPlace,
@@ -14,7 +15,6 @@ import {
   startLocal,
   switchmaster,
 } from '../../../src/index.js'
-import { until } from '../../../src/until.js'
 
 const sourcesOf = async (cluster: LocalCluster, node: LocalNode): Promise<readonly string[]> =>
   [...String(await cluster.command(node, 'CLIENT', 'LIST')).matchAll(/ addr=([\d.]+):/g)].map((match) =>

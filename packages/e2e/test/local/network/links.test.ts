@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { Fault } from '../../../src/drivers/local/network/faults.js'
+import type { Fault } from '../../../src/clusters/local/network/faults.js'
 import { Wire } from './wire.js'
 
 let wire: Wire

@@ -1,8 +1,8 @@
 import { createPool, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { codeOf, errorsOf, failOver, optionsFor, told } from '../../../../client/test/servers/support.js'
+import { until } from '../../../src/base/wait.js'
 import { type ClientPlace, type LocalCluster, startLocal } from '../../../src/index.js'
-import { until } from '../../../src/until.js'
 
 const ELSEWHERE = { name: 'elsewhere' } as ClientPlace
 

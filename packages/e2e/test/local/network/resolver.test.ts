@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
-import { hostNameOf, Resolver } from '../../../src/drivers/local/network/resolver.js'
+import { hostNameOf, Resolver } from '../../../src/clusters/local/network/resolver.js'
 
 const LOOK_UP = `
   const since = performance.now()

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { connect, createConnection, createServer, type Server, Socket } from 'node:net'
 import { setTimeout as elapse } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { connectingFrom } from '../../../src/clients/source-address.js'
+import { connectingFrom } from '../../../src/clusters/local/network/source-address.js'
 
 const HOST = '127.0.0.1'
 const SOURCE = '127.20.0.1'

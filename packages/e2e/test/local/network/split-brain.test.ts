@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { placed } from '../../../src/clients/placed.js'
-import { switchesOf } from '../../../src/cluster/master.js'
+import { switchesOf } from '../../../src/clusters/master.js'
 import { isPromotion, readFinalState, startLocal, startWriters, switchmaster } from '../../../src/index.js'
 
 const downAfterMs = 1_500

@@ -1,9 +1,9 @@
 import { once } from 'node:events'
 import { connect, createServer, type Server, type Socket } from 'node:net'
-import { connectingFrom } from '../../../src/clients/source-address.js'
-import type { Address } from '../../../src/drivers/local/config.js'
-import { Network } from '../../../src/drivers/local/network/network.js'
-import { until } from '../../../src/until.js'
+import { until } from '../../../src/base/wait.js'
+import type { Address } from '../../../src/clusters/local/config.js'
+import { Network } from '../../../src/clusters/local/network/network.js'
+import { connectingFrom } from '../../../src/clusters/local/network/source-address.js'
 
 const LIMIT_MS = 5_000
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { ClientProgram } from '../../../src/program/client-program.js'
+import { ClientProgram } from '../../../src/clients/program/client-program.js'
 
 const HELLO = `console.log('{"hello":"bad","protocol":1}')`
 /** Runs `code` with each request, as `r`, and `say` to answer. */

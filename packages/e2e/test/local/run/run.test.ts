@@ -3,14 +3,14 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { ScenarioVerdict } from '../../../dist/checks/scenario/record.js'
 // As it is built: clients are programs of the package, which Node.js starts as they are.
-import { clientCommand } from '../../../dist/program/command.js'
-import type { RunVerdict } from '../../../dist/results/record.js'
-import { onProcesses } from '../../../dist/run/local-site.js'
-import { runScenario } from '../../../dist/run/run-scenario.js'
-import type { Scenario } from '../../../dist/scenarios/scenario.js'
-import { scenariosNamed } from '../../../dist/scenarios/sets.js'
-import { until } from '../../../src/until.js'
+import { clientCommand } from '../../../dist/clients/program/command.js'
+import { scenariosNamed } from '../../../dist/suites/scenarios/catalogue/sets.js'
+import { onProcesses } from '../../../dist/suites/scenarios/local/environment.js'
+import { runScenario } from '../../../dist/suites/scenarios/run-scenario.js'
+import type { Scenario } from '../../../dist/suites/scenarios/scenario.js'
+import { until } from '../../../src/base/wait.js'
 
 let report: string
 beforeAll(async () => {
@@ -20,10 +20,10 @@ afterAll(() => rm(report, { recursive: true }))
 
 const only = (name: string): Scenario => scenariosNamed([name])[0] as Scenario
 
-const run = (scenario: Scenario, client: string, folder: string): Promise<RunVerdict> =>
+const run = (scenario: Scenario, client: string, folder: string): Promise<ScenarioVerdict> =>
   runScenario(onProcesses(scenario), clientCommand(client), join(report, folder), new AbortController().signal)
 
-const found = ({ checks }: RunVerdict): readonly string[] =>
+const found = ({ checks }: ScenarioVerdict): readonly string[] =>
   checks.filter(({ passed }) => !passed).map(({ name }) => name)
 
 test('a client that survives the death of its master passes, and the run leaves all there is to know', async () => {

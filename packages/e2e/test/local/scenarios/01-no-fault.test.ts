@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { ClusterNode, LocalCluster } from '../../../src/index.js'
 import { percentile } from '../../figures.js'
 import { NOISE_MS } from './budgets.js'
-import { openStage } from './stage.js'
+import { openFixture } from './fixture.js'
 
 const TRAFFIC_MS = 10_000
 
@@ -16,8 +16,8 @@ const accepted = async (cluster: LocalCluster, node: ClusterNode): Promise<numbe
 }
 
 test('1: without a fault nothing happens: no error, no switch, not one connection more', async () => {
-  await using stage = await openStage()
-  const { cluster, redis, writers } = stage
+  await using fixture = await openFixture()
+  const { cluster, redis, writers } = fixture
   const everybody = [...cluster.nodes, ...cluster.sentinels]
   const count = () => Promise.all(everybody.map((node) => accepted(cluster, node)))
   // The first time opens the harness' own connections.
@@ -29,14 +29,14 @@ test('1: without a fault nothing happens: no error, no switch, not one connectio
   const latencies = writers.ops.slice(first).map(({ tInvoke, tDone }) => tDone - tInvoke)
   // Under way to the master and to each sentinel.
   const own = 1 + redis.topology.sentinels.length
-  const { evidence } = await stage.end({
+  const { evidence } = await fixture.end({
     scenario: '1, no fault',
     extra: [`p99 ${percentile(latencies, 0.99).toFixed(1)} ms`, `${before.sockets} sockets`],
     expected: { switches: 0, maxLost: 0, maxUncertain: 0, executedOnce: true, maxGapMs: NOISE_MS },
   })
   expect(evidence.history.ops.filter(({ outcome }) => outcome !== 'ok')).toEqual([])
-  expect(stage.errors).toEqual([])
+  expect(fixture.errors).toEqual([])
   // Lost once: when it was closed.
-  expect(stage.losses()).toBe(1)
+  expect(fixture.losses()).toBe(1)
   expect(before.sockets - sockets()).toBe(own)
 })

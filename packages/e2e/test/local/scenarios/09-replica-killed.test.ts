@@ -1,14 +1,14 @@
 import { Redis } from '@switchmaster/client'
 import { expect, test } from 'vitest'
 import { nodeOf, optionsFor } from '../../../../client/test/servers/support.js'
+import { until } from '../../../src/base/wait.js'
 import type { LocalNode } from '../../../src/index.js'
-import { until } from '../../../src/until.js'
 import { AFTER_DEATH_MS, FIRST_RETRY_MS, NOISE_MS } from './budgets.js'
-import { openStage, PLENTY, timed } from './stage.js'
+import { openFixture, PLENTY, timed } from './fixture.js'
 
 test('9: a replica is killed: writes go on as before, reads move to another replica', async () => {
-  await using stage = await openStage()
-  const { cluster, redis, writers } = stage
+  await using fixture = await openFixture()
+  const { cluster, redis, writers } = fixture
   const [victim, other] = cluster.replicas as [LocalNode, LocalNode]
   const preferredSlaves = { ip: victim.host, port: String(victim.port) }
   await using reader = new Redis(optionsFor(cluster, { role: 'slave', preferredSlaves }))
@@ -23,13 +23,13 @@ test('9: a replica is killed: writes go on as before, reads move to another repl
   const down = () => redis.topology.replicas.some(({ port, status }) => port === victim.port && status === 'down')
   await until(() => down() || undefined, { timeoutMs: AFTER_DEATH_MS, what: 'the topology to know of it' })
   await writers.acknowledge(PLENTY)
-  expect(stage.losses()).toBe(0)
-  await stage.end({
+  expect(fixture.losses()).toBe(0)
+  await fixture.end({
     scenario: '9, replica killed',
     heal: () => cluster.start(victim),
     extra: [`the reader moved in ${Math.round(moveMs)} ms`],
     expected: { switches: 0, maxLost: 0, maxUncertain: 0, executedOnce: true, maxGapMs: NOISE_MS },
   })
-  expect(stage.errors).toEqual([])
-  expect(stage.tale).toEqual(['discovered'])
+  expect(fixture.errors).toEqual([])
+  expect(fixture.topologyEvents).toEqual(['discovered'])
 })

@@ -1,16 +1,16 @@
 import { Redis } from '@switchmaster/client'
 import { expect, test } from 'vitest'
 import { codeOf, optionsFor, rejection } from '../../../../client/test/servers/support.js'
-import { until } from '../../../src/until.js'
+import { until } from '../../../src/base/wait.js'
 import { ACCEPTED_BY_REPLICAS_MS, AFTER_DEATH_MS, NOISE_MS } from './budgets.js'
+import { openFixture, PLENTY, timed } from './fixture.js'
 import { FENCE_TIMEOUT_MS } from './promises.js'
-import { openStage, PLENTY, timed } from './stage.js'
 
 const DISCOVERY_TIMEOUT_MS = 500
 
 test('10: all replicas are killed: writes go on, and who wants a replica is told that there is none', async () => {
-  await using stage = await openStage()
-  const { cluster, redis, writers } = stage
+  await using fixture = await openFixture()
+  const { cluster, redis, writers } = fixture
   const { replicas } = cluster
   await Promise.all(replicas.map((replica) => cluster.kill(replica)))
   await writers.acknowledge(PLENTY)
@@ -24,22 +24,22 @@ test('10: all replicas are killed: writes go on, and who wants a replica is told
   })
   expect(toldMs).toBeLessThanOrEqual(DISCOVERY_TIMEOUT_MS + NOISE_MS)
   await writers.acknowledge(PLENTY)
-  expect(stage.losses()).toBe(0)
-  expect(stage.errors).toEqual([])
-  await stage.end({
+  expect(fixture.losses()).toBe(0)
+  expect(fixture.errors).toEqual([])
+  await fixture.end({
     scenario: '10, all replicas killed',
     heal: () => Promise.all(replicas.map((replica) => cluster.start(replica))),
     extra: [`a reader was told after ${Math.round(toldMs)} ms`],
     expected: { switches: 0, maxLost: 0, maxUncertain: 0, executedOnce: true, maxGapMs: NOISE_MS },
   })
-  expect(stage.tale).toEqual(['discovered'])
+  expect(fixture.topologyEvents).toEqual(['discovered'])
 })
 
 test('10: all replicas are killed, and min-replicas-to-write lets nothing be written that could be lost', async () => {
-  await using stage = await openStage({
+  await using fixture = await openFixture({
     cluster: { config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' } },
   })
-  const { cluster, writers } = stage
+  const { cluster, writers } = fixture
   const { replicas } = cluster
   const killedAt = performance.now()
   await Promise.all(replicas.map((replica) => cluster.kill(replica)))
@@ -52,8 +52,8 @@ test('10: all replicas are killed, and min-replicas-to-write lets nothing be wri
   const backMs =
     (writers.ops.find(({ tDone, outcome }) => tDone > since && outcome === 'ok')?.tDone ?? Infinity) - since
   expect(backMs).toBeLessThanOrEqual(ACCEPTED_BY_REPLICAS_MS)
-  expect(stage.losses()).toBe(0)
-  const { evidence } = await stage.end({
+  expect(fixture.losses()).toBe(0)
+  const { evidence } = await fixture.end({
     scenario: '10, all replicas killed, with min-replicas-to-write 1',
     extra: [
       `refused after ${Math.round(first.tDone - killedAt)} ms`,

@@ -3,14 +3,14 @@ import { expect, test } from 'vitest'
 import { codeOf, optionsFor, rejection } from '../../../../client/test/servers/support.js'
 import { isPromotion, published } from '../../../src/index.js'
 import { AFTER_DEATH_MS, LONGEST_BACK_OFF_MS, NOISE_MS } from './budgets.js'
-import { openStage, PLENTY, timed, WRITERS } from './stage.js'
+import { openFixture, PLENTY, timed, WRITERS } from './fixture.js'
 
 test('11: the master is killed and no replica may take over: no switch, a typed error, and all is well when it is back', async () => {
-  await using stage = await openStage({
+  await using fixture = await openFixture({
     // It has to come back with what it had acknowledged: nobody else has been allowed to keep it.
     cluster: { config: { 'replica-priority': '0', appendonly: 'yes', appendfsync: 'always' } },
   })
-  const { cluster, redis, writers } = stage
+  const { cluster, redis, writers } = fixture
   const { master } = cluster
   await using impatient = new Redis(optionsFor(cluster, { maxRetriesPerRequest: 1 }))
   impatient.on('error', () => {})
@@ -28,7 +28,7 @@ test('11: the master is killed and no replica may take over: no switch, a typed 
   expect(toldMs).toBeLessThanOrEqual(50 + 200 + 100 + 200 + NOISE_MS)
   await cluster.events.waitFor(published('-failover-abort-no-good-slave'), {
     since,
-    timeoutMs: stage.allowing(AFTER_DEATH_MS),
+    timeoutMs: fixture.allowing(AFTER_DEATH_MS),
   })
   expect(cluster.events.first(isPromotion, since)).toBeUndefined()
   expect(redis.topology.master).toEqual({ host: master.host, port: master.port })
@@ -36,7 +36,7 @@ test('11: the master is killed and no replica may take over: no switch, a typed 
   const restartedAt = performance.now()
   await cluster.start(master)
   const backMs = await timed(() => writers.acknowledge(PLENTY, { timeoutMs: LONGEST_BACK_OFF_MS + NOISE_MS }))
-  await stage.end({
+  await fixture.end({
     scenario: '11, nobody to promote',
     extra: [
       `an impatient client was told after ${Math.round(toldMs)} ms`,
@@ -44,6 +44,6 @@ test('11: the master is killed and no replica may take over: no switch, a typed 
     ],
     expected: { switches: 0, maxLost: 0, maxUncertain: WRITERS, executedOnce: true },
   })
-  expect(stage.tale.filter((event) => event === 'switched')).toEqual([])
-  expect(stage.tale).toContain('aborted')
+  expect(fixture.topologyEvents.filter((event) => event === 'switched')).toEqual([])
+  expect(fixture.topologyEvents).toContain('aborted')
 })

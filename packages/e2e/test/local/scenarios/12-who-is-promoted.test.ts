@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { until } from '../../../src/base/wait.js'
 import { isPromotion, type LocalCluster, type LocalNode, startLocal } from '../../../src/index.js'
-import { until } from '../../../src/until.js'
 import { AFTER_DEATH_MS, FIRST_ACK_MS, NOISE_MS } from './budgets.js'
+import { PLENTY, USUAL, WRITERS } from './fixture.js'
 import { openSide, type Side } from './side.js'
-import { PLENTY, USUAL, WRITERS } from './stage.js'
 
 /** Often enough for the sentinels to know of a change at once: how long it takes them is not what is measured. */
 const INFO_PERIOD_MS = 100

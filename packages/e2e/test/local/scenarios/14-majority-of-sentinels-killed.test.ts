@@ -1,13 +1,13 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { expect, test } from 'vitest'
+import { until } from '../../../src/base/wait.js'
 import { isPromotion, type LocalNode, published } from '../../../src/index.js'
-import { until } from '../../../src/until.js'
 import { AFTER_DEATH_MS, FIRST_ACK_MS, NOISE_MS, PING_PERIOD_MS } from './budgets.js'
-import { openStage, PLENTY, timed, WRITERS } from './stage.js'
+import { openFixture, PLENTY, timed, WRITERS } from './fixture.js'
 
 test('14: two of three sentinels and the master are killed: no switch until the sentinels are back', async () => {
-  await using stage = await openStage()
-  const { cluster, redis, writers } = stage
+  await using fixture = await openFixture()
+  const { cluster, redis, writers } = fixture
   const [, second, third] = cluster.sentinels as [LocalNode, LocalNode, LocalNode]
   const old = cluster.master
   await Promise.all([cluster.kill(second), cluster.kill(third)])
@@ -28,10 +28,10 @@ test('14: two of three sentinels and the master are killed: no switch until the 
       what: 'the topology to have its quorum back',
     }),
   )
-  const [announced] = await Promise.all([stage.promotion(restartedAt), quorumMs])
+  const [announced] = await Promise.all([fixture.promotion(restartedAt), quorumMs])
   await writers.acknowledge(PLENTY)
   const recoveryMs = announced.at - restartedAt
-  await stage.end({
+  await fixture.end({
     scenario: '14, majority of sentinels killed',
     heal: () => cluster.start(old),
     extra: [
@@ -50,10 +50,10 @@ test('14: two of three sentinels and the master are killed: no switch until the 
     },
   })
   // The links of a restarted sentinel are young, so that it tries the dead master again a ping period later.
-  expect(recoveryMs).toBeLessThanOrEqual(stage.allowing(AFTER_DEATH_MS + PING_PERIOD_MS))
+  expect(recoveryMs).toBeLessThanOrEqual(fixture.allowing(AFTER_DEATH_MS + PING_PERIOD_MS))
   // The restarted ones may have settled it between themselves before the client was connected to either of them: what
   // it has heard of the failover on the way varies, where it led to does not.
-  expect(stage.tale.slice(0, 2)).toEqual(['discovered', 'quorum-lost'])
-  expect(stage.tale.filter((event) => event === 'switched')).toHaveLength(1)
-  expect(stage.tale).not.toContain('aborted')
+  expect(fixture.topologyEvents.slice(0, 2)).toEqual(['discovered', 'quorum-lost'])
+  expect(fixture.topologyEvents.filter((event) => event === 'switched')).toHaveLength(1)
+  expect(fixture.topologyEvents).not.toContain('aborted')
 })

@@ -2,12 +2,12 @@ import { setTimeout as elapse } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { isPromotion, published } from '../../../src/index.js'
 import { AFTER_DEATH_MS, FIRST_ACK_MS, TICK_MS } from './budgets.js'
-import { openStage, PLENTY, WRITERS } from './stage.js'
-import { ONE_FAILOVER } from './tale.js'
+import { openFixture, PLENTY, WRITERS } from './fixture.js'
+import { ONE_FAILOVER } from './topology-events.js'
 
 test('15: a quorum of more than all sentinels never fails over, a quorum of all does', async () => {
-  await using stage = await openStage()
-  const { cluster, writers } = stage
+  await using fixture = await openFixture()
+  const { cluster, writers } = fixture
   const { masterName, sentinels } = cluster
   const setQuorum = (quorum: number) =>
     Promise.all(sentinels.map((sentinel) => cluster.command(sentinel, 'SENTINEL', 'SET', masterName, 'quorum', quorum)))
@@ -26,10 +26,10 @@ test('15: a quorum of more than all sentinels never fails over, a quorum of all 
 
   const allowedAt = performance.now()
   await setQuorum(sentinels.length)
-  const announced = await stage.promotion(allowedAt)
+  const announced = await fixture.promotion(allowedAt)
   await writers.acknowledge(PLENTY)
   const promotedMs = announced.at - allowedAt
-  await stage.end({
+  await fixture.end({
     scenario: '15, quorum',
     heal: () => cluster.start(old),
     extra: [`${Math.round(promotedMs)} ms after the quorum was all of them`],
@@ -44,9 +44,11 @@ test('15: a quorum of more than all sentinels never fails over, a quorum of all 
     },
   })
   // They are asked for their opinion once a second, and an opinion older than 5 s does not count.
-  expect(promotedMs).toBeLessThanOrEqual(stage.allowing(AFTER_DEATH_MS + TICK_MS))
+  expect(promotedMs).toBeLessThanOrEqual(fixture.allowing(AFTER_DEATH_MS + TICK_MS))
   // With a quorum of all, each of them has to vote for the same one: where two stand for election, it is held again.
   const again = cluster.events.first(published('-failover-abort-not-elected', '-odown'), allowedAt)
-  const tale = stage.tale.filter((event, i, all) => event !== 'aborted' && all[i + 1] !== 'aborted')
-  expect(again ? tale : stage.tale).toEqual(ONE_FAILOVER)
+  const topologyEvents = fixture.topologyEvents.filter(
+    (event, i, all) => event !== 'aborted' && all[i + 1] !== 'aborted',
+  )
+  expect(again ? topologyEvents : fixture.topologyEvents).toEqual(ONE_FAILOVER)
 })

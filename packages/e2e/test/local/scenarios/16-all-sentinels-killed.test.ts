@@ -1,15 +1,15 @@
 import { Redis } from '@switchmaster/client'
 import { expect, test } from 'vitest'
 import { codeOf, cutOff, optionsFor, reached, rejection } from '../../../../client/test/servers/support.js'
-import { until } from '../../../src/until.js'
+import { until } from '../../../src/base/wait.js'
 import { FIRST_RETRY_MS, LINK_BACK_MS, NOISE_MS } from './budgets.js'
-import { openStage, PLENTY, timed } from './stage.js'
+import { openFixture, PLENTY, timed } from './fixture.js'
 
 const DISCOVERY_TIMEOUT_MS = 500
 
 test('16: all sentinels are killed: who has a master keeps it, who has none is told so in time', async () => {
-  await using stage = await openStage()
-  const { cluster, redis, writers } = stage
+  await using fixture = await openFixture()
+  const { cluster, redis, writers } = fixture
   await using neighbour = new Redis(optionsFor(cluster))
   neighbour.on('error', () => {})
   await neighbour.ping()
@@ -37,8 +37,8 @@ test('16: all sentinels are killed: who has a master keeps it, who has none is t
   await writers.acknowledge(PLENTY)
   const held = () => redis.topology.quorum.status === 'held' || undefined
   await until(held, { timeoutMs: LINK_BACK_MS, what: 'the topology to have its quorum back' })
-  expect(stage.losses()).toBe(0)
-  await stage.end({
+  expect(fixture.losses()).toBe(0)
+  await fixture.end({
     scenario: '16, all sentinels killed',
     extra: [
       `a lost connection was back after ${Math.round(reopenMs)} ms`,
@@ -47,6 +47,6 @@ test('16: all sentinels are killed: who has a master keeps it, who has none is t
     ],
     expected: { switches: 0, maxLost: 0, maxUncertain: 0, executedOnce: true, maxGapMs: NOISE_MS },
   })
-  expect(stage.errors).toEqual([])
-  expect(stage.tale).toEqual(['discovered', 'quorum-lost', 'quorum-restored'])
+  expect(fixture.errors).toEqual([])
+  expect(fixture.topologyEvents).toEqual(['discovered', 'quorum-lost', 'quorum-restored'])
 })

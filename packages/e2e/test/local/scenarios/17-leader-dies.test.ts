@@ -1,19 +1,19 @@
 import type { Options } from '@switchmaster/client'
 import { expect, test } from 'vitest'
-import { accountFor } from '../../../src/checks/lost-writes.js'
+import { until } from '../../../src/base/wait.js'
+import { accountFor } from '../../../src/checks/writers/lost-writes.js'
 import { isPromotion, type LocalCluster, type LocalNode, type Op, published } from '../../../src/index.js'
-import { until } from '../../../src/until.js'
 import { atNight } from '../../rounds.js'
 import { AFTER_DEATH_MS, AFTER_REQUEST_MS, LINK_BACK_MS, LONGEST_BACK_OFF_MS, NOISE_MS, TICK_MS } from './budgets.js'
+import { addressOf, openFixture, PLENTY, roleOf, type ScenarioFixture, WRITERS } from './fixture.js'
 import { CONFIRM_TIMEOUT_MS, FENCE_TIMEOUT_MS } from './promises.js'
-import { addressOf, openStage, PLENTY, roleOf, type Stage, WRITERS } from './stage.js'
 
 /** Short, because the second election waits for two of them, and for a second that is left to chance. */
 const FAILOVER_TIMEOUT_MS = 2_000
 const NEXT_ELECTION_MS = 2 * FAILOVER_TIMEOUT_MS + 1_000
 
-const openWith = (client: Options = {}): Promise<Stage> =>
-  openStage({ cluster: { failoverTimeoutMs: FAILOVER_TIMEOUT_MS, network: 'proxied' }, client })
+const openWith = (client: Options = {}): Promise<ScenarioFixture> =>
+  openFixture({ cluster: { failoverTimeoutMs: FAILOVER_TIMEOUT_MS, network: 'proxied' }, client })
 
 /** What a candidate has acknowledged that nobody has confirmed: no longer than until the leader's death is noticed. */
 const unconfirmed = (ops: readonly Op[], candidate: LocalNode, deathAt: number): readonly Op[] =>
@@ -29,8 +29,8 @@ const chosen = async (cluster: LocalCluster, since: number): Promise<{ at: numbe
 test.each([...atNight('crash-after-election'), 'crash-after-promotion'])(
   '17: the master dies, and the leader of the failover, %s: another sentinel ends it',
   async (failure) => {
-    await using stage = await openWith()
-    const { cluster, writers } = stage
+    await using fixture = await openWith()
+    const { cluster, writers } = fixture
     const simulate = (what: string) =>
       Promise.all(
         cluster.sentinels
@@ -44,7 +44,7 @@ test.each([...atNight('crash-after-election'), 'crash-after-promotion'])(
     const isCrash = (node: LocalNode) =>
       cluster.events.first((event) => event.kind === 'exit' && event.node === node.name)
     const leader = await until(() => cluster.sentinels.find(isCrash), {
-      timeoutMs: stage.allowing(AFTER_DEATH_MS),
+      timeoutMs: fixture.allowing(AFTER_DEATH_MS),
       what: 'the leader to crash',
     })
     const crashedAt = isCrash(leader)?.at ?? Number.NaN
@@ -53,7 +53,7 @@ test.each([...atNight('crash-after-election'), 'crash-after-promotion'])(
     const since = crashedAt + TICK_MS
     const announced = await cluster.events.waitFor(isPromotion, { since, timeoutMs: 2 * NEXT_ELECTION_MS })
     await writers.acknowledge(PLENTY, { timeoutMs: LINK_BACK_MS + LONGEST_BACK_OFF_MS })
-    const { evidence } = await stage.end({
+    const { evidence } = await fixture.end({
       scenario: `17, leader dies, ${failure}`,
       heal: () => Promise.all([cluster.start(leader), cluster.start(old)]),
       extra: [
@@ -63,7 +63,7 @@ test.each([...atNight('crash-after-election'), 'crash-after-promotion'])(
       // At the death of the master, and at each going over from a candidate.
       expected: { maxUncertain: 3 * WRITERS, executedOnce: true, maxStaleAckMs: 0 },
     })
-    expect(announced.at - crashedAt).toBeLessThanOrEqual(stage.allowing(NEXT_ELECTION_MS + AFTER_REQUEST_MS))
+    expect(announced.at - crashedAt).toBeLessThanOrEqual(fixture.allowing(NEXT_ELECTION_MS + AFTER_REQUEST_MS))
     const { lost } = accountFor(evidence.history, evidence.final)
     const early = new Set(cluster.nodes.flatMap((node) => unconfirmed(lost, node, crashedAt)))
     const byOld = lost.filter(({ server }) => server === addressOf(old))
@@ -76,8 +76,8 @@ test.each([...atNight('crash-after-election'), 'crash-after-promotion'])(
 )
 
 test('17: the leader of a planned failover is killed before it has promoted anybody: the master stays', async () => {
-  await using stage = await openWith()
-  const { cluster, writers } = stage
+  await using fixture = await openWith()
+  const { cluster, writers } = fixture
   const [leader] = cluster.sentinels as [LocalNode]
   const old = cluster.master
   const since = performance.now()
@@ -86,7 +86,7 @@ test('17: the leader of a planned failover is killed before it has promoted anyb
   await cluster.kill(leader)
   await writers.acknowledge(PLENTY)
   expect(await roleOf(cluster, candidate)).toBe('slave')
-  const { evidence } = await stage.end({
+  const { evidence } = await fixture.end({
     scenario: '17, leader of a planned failover killed before it has promoted anybody',
     heal: () => cluster.start(leader),
     expected: {
@@ -100,15 +100,15 @@ test('17: the leader of a planned failover is killed before it has promoted anyb
   })
   expect(new Set(evidence.history.ops.map(({ server }) => server))).toEqual(new Set([addressOf(old)]))
   // Whether the client has heard of the candidate depends on what arrived first, that or the end of the connection.
-  expect(stage.tale.filter((event) => event === 'candidate-selected').length).toBeLessThanOrEqual(1)
-  expect(stage.tale).not.toContain('switched')
+  expect(fixture.topologyEvents.filter((event) => event === 'candidate-selected').length).toBeLessThanOrEqual(1)
+  expect(fixture.topologyEvents).not.toContain('switched')
 })
 
 test.each([['killed', 'early'], ...atNight(['killed', 'confirmed']), ['made to forget', 'early']] as const)(
   "17: the leader of a planned failover is %s before it knows that it has promoted somebody, promote: '%s'",
   async (fate, promote) => {
-    await using stage = await openWith({ failover: { promote } })
-    const { cluster, redis, writers } = stage
+    await using fixture = await openWith({ failover: { promote } })
+    const { cluster, redis, writers } = fixture
     const [leader] = cluster.sentinels as [LocalNode]
     const old = cluster.master
     const rolledBack: number[] = []
@@ -139,7 +139,7 @@ test.each([['killed', 'early'], ...atNight(['killed', 'confirmed']), ['made to f
     await writers.acknowledge(PLENTY)
     // Nobody has confirmed it, so that the sentinels that are left are going to turn it back.
     expect(await roleOf(cluster, candidate)).toBe('master')
-    const { evidence } = await stage.end({
+    const { evidence } = await fixture.end({
       scenario: `17, leader of a planned failover ${fate} before it knows, promote: '${promote}'`,
       heal: () => cluster.heal(),
       extra: [rolledBack[0] ? `rolled back ${Math.round(rolledBack[0] - at)} ms after the choice` : 'never left'],

@@ -2,10 +2,10 @@ import { Redis } from '@switchmaster/client'
 import { Redis as IORedis } from 'ioredis'
 import { expect, test } from 'vitest'
 import { nodeOf, optionsFor, placeOf } from '../../../../client/test/servers/support.js'
+import { until } from '../../../src/base/wait.js'
 import type { ClusterNode, LocalCluster, LocalNode } from '../../../src/index.js'
-import { until } from '../../../src/until.js'
 import { FIRST_ACK_MS, INFO_PERIOD_MS, LINK_BACK_MS, NOISE_MS, PING_PERIOD_MS, TICK_MS } from './budgets.js'
-import { addressOf, openStage, PLENTY, roleOf } from './stage.js'
+import { addressOf, openFixture, PLENTY, roleOf } from './fixture.js'
 
 const masterOf = async (cluster: LocalCluster, sentinel: ClusterNode): Promise<string> =>
   ((await cluster.command(sentinel, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', cluster.masterName)) as string[]).join(':')
@@ -24,8 +24,8 @@ const publishEvery = (cluster: LocalCluster, sentinels: readonly ClusterNode[], 
 const NEVER_MS = 3_600_000
 
 test('18: a sentinel that has slept through the failover is asked first, and is not believed', async () => {
-  await using stage = await openStage({ seeds: ({ sentinels }) => sentinels.slice(1) })
-  const { cluster, redis, writers } = stage
+  await using fixture = await openFixture({ seeds: ({ sentinels }) => sentinels.slice(1) })
+  const { cluster, redis, writers } = fixture
   const [stale, ...fresh] = cluster.sentinels as [LocalNode, LocalNode, LocalNode]
   const old = cluster.master
   await cluster.kill(stale)
@@ -34,7 +34,7 @@ test('18: a sentinel that has slept through the failover is asked first, and is 
   await publishEvery(cluster, fresh, NEVER_MS)
   const since = performance.now()
   await cluster.failover({ via: fresh[0] })
-  await stage.promotion(since)
+  await fixture.promotion(since)
   await writers.acknowledge(PLENTY)
   const { master } = cluster
   await Promise.all(fresh.map((sentinel) => knows(cluster, sentinel, master, INFO_PERIOD_MS)))
@@ -72,7 +72,7 @@ test('18: a sentinel that has slept through the failover is asked first, and is 
   await writers.acknowledge(PLENTY)
   expect(nodeOf(cluster, redis)).toBe(master)
 
-  await stage.end({
+  await fixture.end({
     scenario: '18, stale sentinel first',
     extra: [`newcomers wrote to the right master after ${connectMs.join(' and ')} ms`],
     heal: async () => {

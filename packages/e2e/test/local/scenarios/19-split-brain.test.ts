@@ -1,8 +1,8 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { type Account, accountFor } from '../../../src/checks/lost-writes.js'
+import { until } from '../../../src/base/wait.js'
+import { type Account, accountFor } from '../../../src/checks/writers/lost-writes.js'
 import { type History, isPromotion, judge, published, readFinalState, startLocal } from '../../../src/index.js'
-import { until } from '../../../src/until.js'
 import { figuresLine } from '../../figures.js'
 import { wantsAll } from '../../rounds.js'
 import {
@@ -14,9 +14,9 @@ import {
   PING_PERIOD_MS,
   TICK_MS,
 } from './budgets.js'
+import { addressOf, KEY, PLENTY, USUAL } from './fixture.js'
 import { HELD_WHEN_CUT_OFF_MS, lossUnderLease, lossWhileCutOff, outside, type Span } from './promises.js'
 import { openSide, together } from './side.js'
-import { addressOf, KEY, PLENTY, USUAL } from './stage.js'
 
 const WRITERS_PER_SIDE = 10
 

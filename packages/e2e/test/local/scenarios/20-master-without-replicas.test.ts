@@ -1,10 +1,10 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { expect, test } from 'vitest'
+import { until } from '../../../src/base/wait.js'
 import type { LocalCluster, LocalNode } from '../../../src/index.js'
-import { until } from '../../../src/until.js'
 import { ACCEPTED_BY_REPLICAS_MS, DOWN_AFTER_MS, FENCED_BY_REPLICAS_MS, NOISE_MS } from './budgets.js'
+import { openFixture, PLENTY } from './fixture.js'
 import { FENCE_TIMEOUT_MS } from './promises.js'
-import { openStage, PLENTY } from './stage.js'
 
 /** Long enough for sentinels to act, if there were anything for them to act on. */
 const WATCH_MS = 2 * DOWN_AFTER_MS
@@ -31,10 +31,10 @@ const allLinked = (cluster: LocalCluster): Promise<number> =>
   )
 
 test('20: the links to the replicas break: nobody is promoted, and the replicas catch up with what they missed', async () => {
-  await using stage = await openStage({
+  await using fixture = await openFixture({
     cluster: { network: 'proxied' },
   })
-  const { cluster, writers } = stage
+  const { cluster, writers } = fixture
   const { master } = cluster
   const before = await resyncs(cluster, master)
   await cluster.isolate(master, { from: cluster.replicas, how: 'reset' })
@@ -45,22 +45,22 @@ test('20: the links to the replicas break: nobody is promoted, and the replicas 
   const relinkMs = (await allLinked(cluster)) - healedAt
   await writers.acknowledge(PLENTY)
   const after = await resyncs(cluster, master)
-  expect(stage.losses()).toBe(0)
-  await stage.end({
+  expect(fixture.losses()).toBe(0)
+  await fixture.end({
     scenario: '20, replicas cut off from their master',
     extra: [`linked again after ${Math.round(relinkMs)} ms`, `${after.partial - before.partial} partial resyncs`],
     expected: { switches: 0, maxLost: 0, maxUncertain: 0, executedOnce: true, maxGapMs: NOISE_MS },
   })
   expect(after).toEqual({ full: before.full, partial: before.partial + cluster.replicas.length })
   expect(relinkMs).toBeLessThanOrEqual(RELINK_MS)
-  expect(stage.tale).toEqual(['discovered'])
+  expect(fixture.topologyEvents).toEqual(['discovered'])
 })
 
 test('20: the replicas are silent, and min-replicas-to-write refuses what could be lost', async () => {
-  await using stage = await openStage({
+  await using fixture = await openFixture({
     cluster: { network: 'proxied', config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' } },
   })
-  const { cluster, writers } = stage
+  const { cluster, writers } = fixture
   const { master } = cluster
   const before = await resyncs(cluster, master)
   const cutAt = performance.now()
@@ -75,8 +75,8 @@ test('20: the replicas are silent, and min-replicas-to-write refuses what could 
   await cluster.heal()
   await writers.acknowledge(PLENTY)
   const firstAck = writers.ops.find(({ outcome, tDone }) => outcome === 'ok' && tDone > healedAt)?.tDone ?? Infinity
-  expect(stage.losses()).toBe(0)
-  const { evidence } = await stage.end({
+  expect(fixture.losses()).toBe(0)
+  const { evidence } = await fixture.end({
     scenario: '20, replicas silent, with min-replicas-to-write 1',
     extra: [
       `refused after ${Math.round(first.tDone - cutAt)} ms`,
@@ -90,5 +90,5 @@ test('20: the replicas are silent, and min-replicas-to-write refuses what could 
   expect(new Set(errors)).toEqual(new Set(['NOREPLICAS']))
   // What was held up arrives late, on the connections there are: nothing has to be copied.
   expect(await resyncs(cluster, master)).toEqual(before)
-  expect(stage.tale).toEqual(['discovered'])
+  expect(fixture.topologyEvents).toEqual(['discovered'])
 })

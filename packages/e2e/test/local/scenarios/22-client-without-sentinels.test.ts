@@ -1,12 +1,12 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { expect, test } from 'vitest'
+import { until } from '../../../src/base/wait.js'
 import { isPromotion, judge, readFinalState, startLocal } from '../../../src/index.js'
-import { until } from '../../../src/until.js'
 import { figuresLine } from '../../figures.js'
 import { AFTER_DEATH_MS, LINK_BACK_MS, LINK_LOST_MS, PING_PERIOD_MS, TICK_MS } from './budgets.js'
+import { addressOf, KEY, PLENTY, USUAL, WRITERS } from './fixture.js'
 import { openSide } from './side.js'
-import { addressOf, KEY, PLENTY, USUAL, WRITERS } from './stage.js'
-import { listenTo } from './tale.js'
+import { listenTo } from './topology-events.js'
 
 /** Long enough for a client to do something about a dead master, if it knew of another. */
 const WATCH_MS = 1_000
@@ -14,7 +14,7 @@ const WATCH_MS = 1_000
 test('22: a client that hears no sentinel keeps its master, and follows once it hears them again', async () => {
   await using cluster = await startLocal({ ...USUAL, network: 'proxied' })
   await using a = await openSide(cluster, 'A', WRITERS, PLENTY)
-  const tale = listenTo(a.redis)
+  const topologyEvents = listenTo(a.redis)
   await elapse(PING_PERIOD_MS)
   const cutAt = performance.now()
   await cluster.isolate(a.place, { from: cluster.sentinels })
@@ -51,7 +51,10 @@ test('22: a client that hears no sentinel keeps its master, and follows once it 
   )
   expect(verdict.checks.filter((check) => !check.passed)).toEqual([])
   expect(followMs).toBeLessThanOrEqual(LINK_BACK_MS)
-  expect(tale.filter((event) => event === 'quorum-lost' || event === 'switched')).toEqual(['quorum-lost', 'switched'])
+  expect(topologyEvents.filter((event) => event === 'quorum-lost' || event === 'switched')).toEqual([
+    'quorum-lost',
+    'switched',
+  ])
 })
 
 test('22: a client that was cut off from everybody while the master was replaced never goes back to the old one', async () => {

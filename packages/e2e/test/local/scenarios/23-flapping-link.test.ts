@@ -1,13 +1,13 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { accountFor } from '../../../src/checks/lost-writes.js'
+import { accountFor } from '../../../src/checks/writers/lost-writes.js'
 import { judge, readFinalState, startLocal } from '../../../src/index.js'
 import { figuresLine } from '../../figures.js'
 import { LONGEST_BACK_OFF_MS, NOISE_MS, PING_PERIOD_MS } from './budgets.js'
+import { KEY, PLENTY, USUAL, WRITERS } from './fixture.js'
 import { fateOfInFlight } from './promises.js'
 import { openSide } from './side.js'
-import { KEY, PLENTY, USUAL, WRITERS } from './stage.js'
-import { listenTo } from './tale.js'
+import { listenTo } from './topology-events.js'
 
 const ROUNDS = 10
 const CUT_MS = 200
@@ -23,7 +23,7 @@ test('23: a link that comes and goes makes no storm, and nobody is promoted', as
   // The sentinels are cut off from nobody: a master that has no time to answer one of them is another matter.
   await using cluster = await startLocal({ ...USUAL, downAfterMs: 20_000, network: 'proxied' })
   await using a = await openSide(cluster, 'A', WRITERS, PLENTY)
-  const tale = listenTo(a.redis)
+  const topologyEvents = listenTo(a.redis)
   await elapse(PING_PERIOD_MS)
   const { master } = cluster
   const before = cluster.dialled(a.place, master)
@@ -68,5 +68,5 @@ test('23: a link that comes and goes makes no storm, and nobody is promoted', as
   expect(dials).toBeLessThanOrEqual(mostDials)
   // The sentinels are no part of it.
   expect(cluster.sentinels.map((sentinel) => cluster.dialled(a.place, sentinel))).toEqual(sentinelsBefore)
-  expect(tale).toEqual([])
+  expect(topologyEvents).toEqual([])
 })

@@ -1,13 +1,13 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { accountFor } from '../../../src/checks/lost-writes.js'
+import { accountFor } from '../../../src/checks/writers/lost-writes.js'
 import { judge, readFinalState, startLocal } from '../../../src/index.js'
 import { figuresLine, percentile } from '../../figures.js'
 import { NOISE_MS, PING_PERIOD_MS } from './budgets.js'
+import { KEY, PLENTY, USUAL, WRITERS } from './fixture.js'
 import { fateOfInFlight } from './promises.js'
 import { openSide } from './side.js'
-import { KEY, PLENTY, USUAL, WRITERS } from './stage.js'
-import { listenTo } from './tale.js'
+import { listenTo } from './topology-events.js'
 
 const LATENCY_MS = 100
 const JITTER_MS = 50
@@ -26,7 +26,7 @@ const BACK_OFF_MS = 50
 test('24: a slow network that breaks connections now and then loses nothing, and nobody is promoted', async () => {
   await using cluster = await startLocal({ ...USUAL, network: 'proxied' })
   await using a = await openSide(cluster, 'A', WRITERS, PLENTY)
-  const tale = listenTo(a.redis)
+  const topologyEvents = listenTo(a.redis)
   await elapse(PING_PERIOD_MS)
   const everybody = [...cluster.nodes, ...cluster.sentinels, a.place]
   const since = performance.now()
@@ -67,5 +67,5 @@ test('24: a slow network that breaks connections now and then loses nothing, and
   expect(accountFor(history, evidence.final).repeated.length).toBeLessThanOrEqual(fate.repeated)
   expect(percentile(latencies, 0.5)).toBeGreaterThan(2 * (LATENCY_MS - JITTER_MS))
   expect(Math.max(...comeBacks)).toBeLessThanOrEqual(comeBackMs)
-  expect(tale).toEqual([])
+  expect(topologyEvents).toEqual([])
 })

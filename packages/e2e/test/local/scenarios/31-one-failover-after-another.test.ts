@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { nodeOf } from '../../../../client/test/servers/support.js'
 import { AFTER_REQUEST_MS, FIRST_ACK_MS } from './budgets.js'
-import { openStage, PLENTY } from './stage.js'
+import { openFixture, PLENTY } from './fixture.js'
 
 /** How many; the whole of the scenario is `FAILOVERS=20`. */
 const FAILOVERS = Number(process.env.FAILOVERS ?? 4)
@@ -13,8 +13,8 @@ const sockets = (): number => process.getActiveResourcesInfo().filter((name) => 
 test(`31: ${FAILOVERS} failovers, one after the other: nothing is lost, nothing is left behind`, {
   timeout: FAILOVERS * EACH_MS + 60_000,
 }, async () => {
-  await using stage = await openStage()
-  const { cluster, redis, writers } = stage
+  await using fixture = await openFixture()
+  const { cluster, redis, writers } = fixture
   const held = () => ({
     sockets: sockets(),
     listeners: redis.eventNames().flatMap((name) => redis.listeners(name)).length,
@@ -24,7 +24,7 @@ test(`31: ${FAILOVERS} failovers, one after the other: nothing is lost, nothing 
   for (let round = 0; round < FAILOVERS; round++) {
     const since = performance.now()
     await cluster.failover()
-    const announced = await stage.promotion(since)
+    const announced = await fixture.promotion(since)
     expect(announced.at - since).toBeLessThanOrEqual(AFTER_REQUEST_MS)
     await cluster.waitHealthy({ hurry: true, timeoutMs: EACH_MS })
     await writers.acknowledge(PLENTY)
@@ -32,8 +32,8 @@ test(`31: ${FAILOVERS} failovers, one after the other: nothing is lost, nothing 
     before ??= held()
   }
   expect(held()).toEqual(before)
-  expect(stage.tale.filter((event) => event === 'switched')).toHaveLength(FAILOVERS)
-  await stage.end({
+  expect(fixture.topologyEvents.filter((event) => event === 'switched')).toHaveLength(FAILOVERS)
+  await fixture.end({
     scenario: `31, ${FAILOVERS} failovers`,
     expected: {
       switches: FAILOVERS,

@@ -1,6 +1,6 @@
-import { AFTER_DEATH_MS, DOWN_AFTER_MS, NOISE_MS } from '../../../src/scenarios/budgets.js'
+import { AFTER_DEATH_MS, DOWN_AFTER_MS, NOISE_MS } from '../../../src/suites/scenarios/catalogue/budgets.js'
 
-export * from '../../../src/scenarios/budgets.js'
+export * from '../../../src/suites/scenarios/catalogue/budgets.js'
 
 /** From the request for a planned failover to the announcement: nobody has to notice anything. */
 export const AFTER_REQUEST_MS: number = AFTER_DEATH_MS - DOWN_AFTER_MS

@@ -1,6 +1,6 @@
 import type { Expectations } from '../../../src/index.js'
 import { FIRST_ACK_MS } from './budgets.js'
-import { WRITERS } from './stage.js'
+import { WRITERS } from './fixture.js'
 
 /** A master that answers to the end is replaced: nothing is lost or left open, and writes wait for a moment at most. */
 export const LEFT_IN_TIME: Expectations = {

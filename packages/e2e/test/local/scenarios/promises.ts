@@ -1,4 +1,4 @@
-import { LEASE_MS } from '../../../src/explore/judge/loss-rules/limits.js'
+import { LEASE_MS } from '../../../src/checks/mixed/loss-rules/limits.js'
 import type { Op } from '../../../src/index.js'
 import { DOWN_AFTER_MS, LINK_BACK_MS, NOISE_MS, TICK_MS } from './budgets.js'
 

@@ -11,7 +11,7 @@ import {
   startWriters,
   type Writers,
 } from '../../../src/index.js'
-import { KEY } from './stage.js'
+import { KEY } from './fixture.js'
 
 /** A client of ours at a place, with writers at work on it. */
 export interface Side extends AsyncDisposable {

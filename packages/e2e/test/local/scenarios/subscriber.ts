@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { optionsFor, within } from '../../../../client/test/servers/support.js'
+import { until } from '../../../src/base/wait.js'
 import type { LocalCluster } from '../../../src/index.js'
-import { until } from '../../../src/until.js'
 import { NOISE_MS } from './budgets.js'
 
 const CHANNEL = 'news'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { readOptions as readComparison } from '../../../src/cli/compare.js'
 import { readOptions as readRun } from '../../../src/cli/run.js'
-import { CORE } from '../../../src/scenarios/sets.js'
+import { CORE } from '../../../src/suites/scenarios/catalogue/sets.js'
 
 const namesOf = (list: readonly { readonly name: string }[] = []): readonly string[] => list.map(({ name }) => name)
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { until } from '../../../../e2e/src/until.js'
+import { until } from '../../../../e2e/src/base/wait.js'
 import { startClassic } from './classic.js'
 
 test('of two sentinels in the same seat one gives way, and takes the seat that is free', async () => {

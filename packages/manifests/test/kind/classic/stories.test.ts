@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { longestGap } from '../../../../e2e/src/checks/unavailability.js'
+import { longestGap } from '../../../../e2e/src/checks/writers/unavailability.js'
 import { wantsAll } from '../../../../e2e/test/rounds.js'
 import { type Classic, startClassic } from './classic.js'
 

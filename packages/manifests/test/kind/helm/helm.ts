@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { KindNamespace } from '../../../../e2e/src/drivers/kind/namespace.js'
-import { output, run } from '../../../../e2e/src/drivers/kind/run.js'
+import type { KindNamespace } from '../../../../e2e/src/clusters/kind/namespace.js'
+import { output, run } from '../../../../e2e/src/clusters/kind/run-tool.js'
 
 /** The root of the repository. */
 export const ROOT = fileURLToPath(new URL('../../../../../', import.meta.url))

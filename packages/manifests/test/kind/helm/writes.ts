@@ -1,10 +1,10 @@
 import { expect, inject } from 'vitest'
-import { accountFor } from '../../../../e2e/src/checks/lost-writes.js'
-import { provideAgentImage } from '../../../../e2e/src/drivers/kind/agent/image.js'
-import { ClientPod } from '../../../../e2e/src/drivers/kind/client-pod.js'
-import { controlPlane } from '../../../../e2e/src/drivers/kind/machines.js'
-import type { KindNamespace } from '../../../../e2e/src/drivers/kind/namespace.js'
-import { printed } from '../../../../e2e/src/drivers/kind/progress.js'
+import { accountFor } from '../../../../e2e/src/checks/writers/lost-writes.js'
+import { provideAgentImage } from '../../../../e2e/src/clusters/kind/agent/image.js'
+import { ClientPod } from '../../../../e2e/src/clusters/kind/client-pod.js'
+import { controlPlane } from '../../../../e2e/src/clusters/kind/machines.js'
+import type { KindNamespace } from '../../../../e2e/src/clusters/kind/namespace.js'
+import { printed } from '../../../../e2e/src/clusters/kind/progress.js'
 import type { Ask } from '../overlays/stored-data.js'
 
 /** A cluster that Helm has installed, with three Redis pods. */

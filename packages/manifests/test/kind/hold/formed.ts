@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { watchedBy } from '../../../../e2e/src/drivers/kind/watched-by.js'
+import { watchedBy } from '../../../../e2e/src/clusters/kind/watched-by.js'
 import type { KindCluster } from '../../../../e2e/src/kind.js'
 import { mastersOf, nobodySpins } from './state.js'
 

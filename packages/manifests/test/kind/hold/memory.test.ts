@@ -1,7 +1,7 @@
 import { totalmem } from 'node:os'
 import { expect } from 'vitest'
+import { until } from '../../../../e2e/src/base/wait.js'
 import type { KindCluster } from '../../../../e2e/src/kind.js'
-import { until } from '../../../../e2e/src/until.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
 import { infoIn } from './readings.js'
 

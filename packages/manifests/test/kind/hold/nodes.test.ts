@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { masterOnWorker } from '../../../../e2e/src/drivers/kind/machines.js'
+import { masterOnWorker } from '../../../../e2e/src/clusters/kind/machines.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
 import { atNight, eachRound } from '../../../../e2e/test/rounds.js'
 import { mastersOf } from './state.js'

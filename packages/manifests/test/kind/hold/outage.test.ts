@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { outage } from '../../../../e2e/src/drivers/kind/outage.js'
+import { outage } from '../../../../e2e/src/clusters/kind/faults/outage.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
 import { eachRound, rounds } from '../../../../e2e/test/rounds.js'
 import { expectFormed } from './formed.js'

@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { amidWrites } from '../../../../e2e/src/drivers/kind/under-writers.js'
+import { amidWrites } from '../../../../e2e/src/clusters/kind/under-writers.js'
 import { isPromotion } from '../../../../e2e/src/kind.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
 import { eachRound } from '../../../../e2e/test/rounds.js'

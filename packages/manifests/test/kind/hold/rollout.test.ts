@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import { moveMaster } from '../../../../e2e/src/drivers/kind/move-master.js'
-import { watchedBy } from '../../../../e2e/src/drivers/kind/watched-by.js'
+import { moveMaster } from '../../../../e2e/src/clusters/kind/machines.js'
+import { watchedBy } from '../../../../e2e/src/clusters/kind/watched-by.js'
 import { type EventMatch, published } from '../../../../e2e/src/kind.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
 import { eachRound } from '../../../../e2e/test/rounds.js'

@@ -1,9 +1,9 @@
 import { expect } from 'vitest'
-import { figuresOf } from '../../../../e2e/src/checks/judge.js'
-import { masterOnFifthPod, scaleTo, untilForgotten } from '../../../../e2e/src/drivers/kind/scale-down.js'
-import { amidWrites, masterKilled, replacePod } from '../../../../e2e/src/drivers/kind/under-writers.js'
+import { figuresOf } from '../../../../e2e/src/checks/writers/judge.js'
+import { masterOnFifthPod, scaleTo, untilForgotten } from '../../../../e2e/src/clusters/kind/faults/scale-down.js'
+import { amidWrites, masterKilled, replacePod } from '../../../../e2e/src/clusters/kind/under-writers.js'
 import type { KindCluster } from '../../../../e2e/src/kind.js'
-import { readFinalState } from '../../../../e2e/src/traffic/final-state.js'
+import { readFinalState } from '../../../../e2e/src/workloads/writers/final-state.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
 import { rounds } from '../../../../e2e/test/rounds.js'
 

@@ -1,6 +1,6 @@
-import { switchesOf } from '../../../../e2e/src/cluster/master.js'
+import { until } from '../../../../e2e/src/base/wait.js'
+import { switchesOf } from '../../../../e2e/src/clusters/master.js'
 import type { ClusterNode, KindCluster } from '../../../../e2e/src/kind.js'
-import { until } from '../../../../e2e/src/until.js'
 import { type Info, infoIn, spinIn, tiltIn } from './readings.js'
 
 const info = async (cluster: KindCluster, node: ClusterNode, section: string): Promise<Info> =>

@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { type Deed, evidenceUnderWriters } from '../../../../e2e/src/drivers/kind/under-writers.js'
+import { type Deed, evidenceUnderWriters } from '../../../../e2e/src/clusters/kind/under-writers.js'
 import { type Expectations, judge, type KindCluster, type Verdict } from '../../../../e2e/src/kind.js'
 import { figuresLine } from '../../../../e2e/test/figures.js'
 

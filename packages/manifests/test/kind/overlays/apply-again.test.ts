@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url'
 import { expect, inject, test } from 'vitest'
-import { openApi } from '../../../../e2e/src/drivers/kind/api.js'
-import { openNamespace } from '../../../../e2e/src/drivers/kind/namespace.js'
-import { run } from '../../../../e2e/src/drivers/kind/run.js'
+import { openApi } from '../../../../e2e/src/clusters/kind/api.js'
+import { openNamespace } from '../../../../e2e/src/clusters/kind/namespace.js'
+import { run } from '../../../../e2e/src/clusters/kind/run-tool.js'
 
 const FOLDER = fileURLToPath(new URL('../../../kustomize/overlays/kind', import.meta.url))
 

@@ -1,8 +1,8 @@
 import { KubeConfig } from '@kubernetes/client-node'
 import { apply } from '@switchmaster/manifests'
 import { expect, inject, test } from 'vitest'
-import { openApi } from '../../../../e2e/src/drivers/kind/api.js'
-import { openNamespace } from '../../../../e2e/src/drivers/kind/namespace.js'
+import { openApi } from '../../../../e2e/src/clusters/kind/api.js'
+import { openNamespace } from '../../../../e2e/src/clusters/kind/namespace.js'
 
 const kubeconfig = inject('kubeconfig')
 const kubeConfig = new KubeConfig()

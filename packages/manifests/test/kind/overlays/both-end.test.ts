@@ -1,5 +1,5 @@
 import { setTimeout as elapse } from 'node:timers/promises'
-import { moveMaster } from '../../../../e2e/src/drivers/kind/move-master.js'
+import { moveMaster } from '../../../../e2e/src/clusters/kind/machines.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
 import { underWriters } from '../hold/under-writers.js'
 

@@ -1,9 +1,9 @@
 import { setTimeout as elapse } from 'node:timers/promises'
 import { expect } from 'vitest'
-import { figuresOf } from '../../../../e2e/src/checks/judge.js'
-import { switchesOf } from '../../../../e2e/src/cluster/master.js'
+import { figuresOf } from '../../../../e2e/src/checks/writers/judge.js'
+import { switchesOf } from '../../../../e2e/src/clusters/master.js'
 import { published } from '../../../../e2e/src/kind.js'
-import { readFinalState } from '../../../../e2e/src/traffic/final-state.js'
+import { readFinalState } from '../../../../e2e/src/workloads/writers/final-state.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
 
 const MINUTES = Number(process.env.MINUTES || 10)

@@ -1,8 +1,8 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { makeCertificates, shorten } from '../../../../e2e/src/drivers/certificates.js'
-import type { PemTexts } from '../../../../e2e/src/drivers/kind/access.js'
+import { makeCertificates, shorten } from '../../../../e2e/src/clusters/certificates.js'
+import type { PemTexts } from '../../../../e2e/src/clusters/kind/access.js'
 import type { KindOptions } from '../../../../e2e/src/kind.js'
 
 const inFolder = async <T>(use: (folder: string) => Promise<T>): Promise<T> => {

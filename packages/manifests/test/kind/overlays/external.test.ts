@@ -2,8 +2,8 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, inject, test } from 'vitest'
 import { Redis } from '../../../../client/dist/import.mjs'
-import { openApi } from '../../../../e2e/src/drivers/kind/api.js'
-import { openNamespace } from '../../../../e2e/src/drivers/kind/namespace.js'
+import { openApi } from '../../../../e2e/src/clusters/kind/api.js'
+import { openNamespace } from '../../../../e2e/src/clusters/kind/namespace.js'
 import { allReady, inOwnFolder } from './own-kustomization.js'
 
 const kustomization = (kustomize: string): string => `

@@ -1,9 +1,9 @@
 import { KubeConfig } from '@kubernetes/client-node'
 import { apply } from '@switchmaster/manifests'
 import { expect, inject, test } from 'vitest'
-import { openApi } from '../../../../e2e/src/drivers/kind/api.js'
-import { openNamespace } from '../../../../e2e/src/drivers/kind/namespace.js'
-import { run } from '../../../../e2e/src/drivers/kind/run.js'
+import { openApi } from '../../../../e2e/src/clusters/kind/api.js'
+import { openNamespace } from '../../../../e2e/src/clusters/kind/namespace.js'
+import { run } from '../../../../e2e/src/clusters/kind/run-tool.js'
 import { LOADER } from './loader-program.js'
 
 const kubeconfig = inject('kubeconfig')

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll } from 'vitest'
-import { onNode } from '../../../../e2e/src/drivers/kind/kubernetes-node.js'
-import { closeKind, openKind } from '../../../../e2e/src/drivers/kind/lifecycle.js'
-import { printed } from '../../../../e2e/src/drivers/kind/progress.js'
-import { ClusterReaper } from '../../../../e2e/src/drivers/kind/reaper.js'
-import { type KindSettings, resolveKindSettings } from '../../../../e2e/src/drivers/kind/settings.js'
+import { onNode } from '../../../../e2e/src/clusters/kind/kubernetes-node.js'
+import { closeKind, openKind } from '../../../../e2e/src/clusters/kind/lifecycle.js'
+import { printed } from '../../../../e2e/src/clusters/kind/progress.js'
+import { ClusterReaper } from '../../../../e2e/src/clusters/kind/reaper.js'
+import { type KindSettings, resolveKindSettings } from '../../../../e2e/src/clusters/kind/settings.js'
 import type { Place } from '../../../../e2e/test/kind/kind.js'
 
 /**

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { KindNamespace } from '../../../../e2e/src/drivers/kind/namespace.js'
+import type { KindNamespace } from '../../../../e2e/src/clusters/kind/namespace.js'
 
 const KUSTOMIZE = fileURLToPath(new URL('../../../kustomize/', import.meta.url))
 

@@ -1,6 +1,6 @@
 import { render } from '@switchmaster/manifests'
 import { expect } from 'vitest'
-import { moveMaster } from '../../../../e2e/src/drivers/kind/move-master.js'
+import { moveMaster } from '../../../../e2e/src/clusters/kind/machines.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
 import { OF_SHOP, REDIS_CONF } from '../../own-settings.js'
 import { underWriters } from '../hold/under-writers.js'

@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process'
 import { delimiter } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, inject, test } from 'vitest'
-import { openApi } from '../../../../e2e/src/drivers/kind/api.js'
-import { openNamespace } from '../../../../e2e/src/drivers/kind/namespace.js'
-import { output } from '../../../../e2e/src/drivers/kind/run.js'
+import { openApi } from '../../../../e2e/src/clusters/kind/api.js'
+import { openNamespace } from '../../../../e2e/src/clusters/kind/namespace.js'
+import { output } from '../../../../e2e/src/clusters/kind/run-tool.js'
 import { LOADER } from './loader-program.js'
 
 const kubeconfig = inject('kubeconfig')

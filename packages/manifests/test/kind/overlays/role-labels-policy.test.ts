@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { expect, inject, test } from 'vitest'
-import { run } from '../../../../e2e/src/drivers/kind/run.js'
-import { until } from '../../../../e2e/src/until.js'
+import { until } from '../../../../e2e/src/base/wait.js'
+import { run } from '../../../../e2e/src/clusters/kind/run-tool.js'
 
 const POLICY = fileURLToPath(new URL('../../../kustomize/components/role-labels/only-labels.yaml', import.meta.url))
 const SPACE = 'role-labels-policy'

@@ -1,6 +1,6 @@
 import type { V1Secret } from '@kubernetes/client-node'
-import type { KindNamespace } from '../../../../e2e/src/drivers/kind/namespace.js'
-import { until } from '../../../../e2e/src/until.js'
+import { until } from '../../../../e2e/src/base/wait.js'
+import type { KindNamespace } from '../../../../e2e/src/clusters/kind/namespace.js'
 
 /** As the component backup-s3 has it, so that the nodes need one image and no more. */
 const IMAGE = 'rclone/rclone:1.75'

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import type { KindNode } from '../../../../e2e/src/drivers/kind/node.js'
-import { until } from '../../../../e2e/src/until.js'
+import { until } from '../../../../e2e/src/base/wait.js'
+import type { KindNode } from '../../../../e2e/src/clusters/kind/node.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
 import { infoIn } from '../hold/readings.js'
 

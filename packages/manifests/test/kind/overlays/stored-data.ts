@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { output } from '../../../../e2e/src/drivers/kind/run.js'
+import { output } from '../../../../e2e/src/clusters/kind/run-tool.js'
 
 /** Sends one command to a server and resolves with its reply. */
 export type Ask = (command: string, ...args: (string | number)[]) => Promise<unknown>

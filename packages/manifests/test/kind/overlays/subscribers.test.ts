@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { masterDeleted } from '../../../../e2e/src/drivers/kind/under-writers.js'
+import { masterDeleted } from '../../../../e2e/src/clusters/kind/under-writers.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
 
 /** Publishes with plain ioredis until the key `stop` exists, and prints what its subscriber has received. */

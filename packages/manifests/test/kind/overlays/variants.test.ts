@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { masterDeleted } from '../../../../e2e/src/drivers/kind/under-writers.js'
+import { masterDeleted } from '../../../../e2e/src/clusters/kind/under-writers.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
 import { fill, kept } from '../hold/state.js'
 import { underWriters } from '../hold/under-writers.js'

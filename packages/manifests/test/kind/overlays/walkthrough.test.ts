@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, inject, test } from 'vitest'
-import { openApi } from '../../../../e2e/src/drivers/kind/api.js'
-import { openNamespace } from '../../../../e2e/src/drivers/kind/namespace.js'
-import { output, run } from '../../../../e2e/src/drivers/kind/run.js'
+import { openApi } from '../../../../e2e/src/clusters/kind/api.js'
+import { openNamespace } from '../../../../e2e/src/clusters/kind/namespace.js'
+import { output, run } from '../../../../e2e/src/clusters/kind/run-tool.js'
 
 const REPOSITORY = fileURLToPath(new URL('../../../../../', import.meta.url))
 

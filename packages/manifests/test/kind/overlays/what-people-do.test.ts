@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { accountFor } from '../../../../e2e/src/checks/lost-writes.js'
+import { accountFor } from '../../../../e2e/src/checks/writers/lost-writes.js'
 import type { FinalState, KindCluster } from '../../../../e2e/src/kind.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
 

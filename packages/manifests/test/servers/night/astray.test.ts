@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { freePorts } from '../../../../e2e/src/drivers/local/ports.js'
+import { freePorts } from '../../../../e2e/src/clusters/local/ports.js'
 import { ScriptedCluster } from '../scripted-cluster.js'
 import type { ScriptedPod } from '../scripted-pod.js'
 

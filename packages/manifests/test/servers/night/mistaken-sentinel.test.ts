@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { freePorts } from '../../../../e2e/src/drivers/local/ports.js'
-import { until } from '../../../../e2e/src/until.js'
+import { until } from '../../../../e2e/src/base/wait.js'
+import { freePorts } from '../../../../e2e/src/clusters/local/ports.js'
 import { ScriptedCluster } from '../scripted-cluster.js'
 import type { ScriptedPod } from '../scripted-pod.js'
 

@@ -1,8 +1,8 @@
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { findRedisServer } from '../../../../e2e/src/drivers/local/binary.js'
-import { until } from '../../../../e2e/src/until.js'
+import { until } from '../../../../e2e/src/base/wait.js'
+import { findRedisServer } from '../../../../e2e/src/clusters/local/binary.js'
 import { ScriptedCluster } from '../scripted-cluster.js'
 import type { ScriptedPod } from '../scripted-pod.js'
 

@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process'
-import { freePorts } from '../../../../e2e/src/drivers/local/ports.js'
+import { freePorts } from '../../../../e2e/src/clusters/local/ports.js'
 
 /** The first of these programs that is installed. */
 export const findProgram = (...names: string[]): string | undefined =>

@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect } from 'vitest'
-import { openLink } from '../../../../e2e/src/cluster/link.js'
-import type { ServerProcess } from '../../../../e2e/src/drivers/local/process.js'
+import { openLink } from '../../../../e2e/src/clusters/link.js'
+import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
 import { type LocalCluster, type LocalNode, type LocalOptions, startLocal } from '../../../../e2e/src/index.js'
 
 export const SOON = { timeout: 30_000 }

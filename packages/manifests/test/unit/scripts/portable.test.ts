@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { copyScripts } from '../../../../e2e/src/drivers/local/server-scripts.js'
+import { copyScripts } from '../../../../e2e/src/clusters/local/server-scripts.js'
 import { SCRIPTS, SHELLS, shell } from './shells.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'portable-'))

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { openLink } from '../../../../../e2e/src/cluster/link.js'
-import { messageOf } from '../../../../../e2e/src/errors.js'
+import { messageOf } from '../../../../../e2e/src/base/errors.js'
+import { openLink } from '../../../../../e2e/src/clusters/link.js'
 import type { Servers } from '../servers.js'
 import type { Observed } from './judge.js'
 import { type Layout, MAX_LAG_SECONDS } from './layout.js'

@@ -1,4 +1,4 @@
-import type { Random } from '../../../../../e2e/src/explore/plan/random.js'
+import type { Random } from '../../../../../e2e/src/base/random.js'
 import type { Layout } from './layout.js'
 
 const PERSISTENCE = {

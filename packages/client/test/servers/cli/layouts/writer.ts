@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
-import type { ServerProcess } from '../../../../../e2e/src/drivers/local/process.js'
+import type { ServerProcess } from '../../../../../e2e/src/clusters/local/server-process.js'
 import { MASTER_NAME, type Servers } from '../servers.js'
 import type { Losses } from './judge.js'
 import type { Layout } from './layout.js'

@@ -1,8 +1,8 @@
 import dns from 'node:dns'
 import { logTo, Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest'
+import { until } from '../../../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../../../e2e/src/index.js'
-import { until } from '../../../../../e2e/src/until.js'
 import { Relay, Relays } from '../../relay.js'
 import { deadPort, errorsOf, next, optionsFor, placeOf, rejection, told } from '../../support.js'
 

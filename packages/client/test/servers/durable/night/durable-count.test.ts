@@ -1,7 +1,7 @@
 import { type Options, Redis } from '@switchmaster/client'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { until } from '../../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, type LocalOptions, startLocal } from '../../../../../e2e/src/index.js'
-import { until } from '../../../../../e2e/src/until.js'
 import { ready } from '../../delivery/staged.js'
 import { result, Stage } from '../../once/stage.js'
 import { deadPort, errorsOf, optionsFor, rejection } from '../../support.js'

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { setTimeout as elapse } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
 import { expect, test } from 'vitest'
+import { until } from '../../../../../e2e/src/base/wait.js'
 import {
   type ClusterNode,
   isPromotion,
@@ -10,7 +11,6 @@ import {
   type LocalNode,
   startLocal,
 } from '../../../../../e2e/src/index.js'
-import { until } from '../../../../../e2e/src/until.js'
 import { failOver, optionsFor, told } from '../../support.js'
 import { cutReplication, fillQueues, mixedWrites } from '../mixed-writes.js'
 

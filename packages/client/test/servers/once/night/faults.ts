@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { published } from '../../../../../e2e/src/cluster/events.js'
-import { settle } from '../../../../../e2e/src/explore/faults/settle.js'
+import { published } from '../../../../../e2e/src/clusters/events.js'
+import { waitUntilInSync } from '../../../../../e2e/src/faults/recovery.js'
 import type { Endpoints, IsolateOptions, LocalCluster } from '../../../../../e2e/src/index.js'
 
 /** Short timings, so that 50 failovers take minutes. */
@@ -30,7 +30,7 @@ export const killMaster = async (
   await replaced(cluster, since)
   await resumed()
   await cluster.start(master)
-  await settle({ cluster, over: signal })
+  await waitUntilInSync({ cluster, over: signal })
 }
 
 /** Loses the master's replies for a moment, and then resets the connections. Resolves with `inFlight()` at that time. */
@@ -62,7 +62,7 @@ export const partition = async (
   await replaced(cluster, since)
   await sleep(SPLIT_MS, undefined, { signal })
   heal()
-  await settle({ cluster, over: signal })
+  await waitUntilInSync({ cluster, over: signal })
 }
 
 /** What a caller knows of a call. */

@@ -1,7 +1,7 @@
 import { Redis } from '@switchmaster/client'
 import { expect, it } from 'vitest'
+import { until } from '../../../../../e2e/src/base/wait.js'
 import { startLocal } from '../../../../../e2e/src/index.js'
-import { until } from '../../../../../e2e/src/until.js'
 import { next, optionsFor } from '../../support.js'
 
 const CLIENTS = 10_000

@@ -1,5 +1,5 @@
-import type { Mode } from '../../../../src/differential/draw.js'
-import type { FaultKind } from '../../../../src/differential/moments.js'
+import type { Mode } from '../../../../src/suites/differential/draw.js'
+import type { FaultKind } from '../../../../src/suites/differential/moments.js'
 import type { Defect } from '../../explore/planted/defects.js'
 
 const STALE_READ = /^ {2}at +reply.*(get|exists|range|smembers|bitcount).*\n {2}client +(?!.*error)/im

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { COMBINATIONS } from '../../../../src/differential/harm/draw.js'
+import { COMBINATIONS } from '../../../../src/suites/differential/harm/draw.js'
 import { runDifferential } from '../run.js'
 
 test('the default client does no harm with any habit, layout and user', { timeout: 30 * 60_000 }, async ({

@@ -1,4 +1,4 @@
-import type { ScheduleClass } from '../../../../src/explore/record.js'
+import type { ScheduleClass } from '../../../../src/recording/format.js'
 
 /** A fault that a client could have, planted in a copy of the built one. */
 export interface Defect {

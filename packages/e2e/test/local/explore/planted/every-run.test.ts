@@ -2,8 +2,8 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import type { Plan } from '../../../../src/explore/plan/plan.js'
-import type { Result } from '../../../../src/explore/result.js'
+import type { Plan } from '../../../../src/suites/explore/plan/plan.js'
+import type { Result } from '../../../../src/suites/explore/result.js'
 import { copyWith } from './copy.js'
 import type { Defect } from './defects.js'
 import { PLANNED_DEFECTS } from './plans.js'
@@ -14,7 +14,7 @@ const RUNS = 5
 const run = async (changes: Defect['changes'], plan: Plan, times: number, signal: AbortSignal): Promise<Result[]> => {
   const copy = await copyWith({ changes })
   onTestFinished(() => rm(copy, { recursive: true }))
-  const { playAndJudge } = await import(pathToFileURL(join(copy, 'e2e/dist/explore/result.js')).href)
+  const { playAndJudge } = await import(pathToFileURL(join(copy, 'e2e/dist/suites/explore/result.js')).href)
   const results: Result[] = []
   while (results.length < times) results.push(await playAndJudge(plan, join(copy, `run-${results.length}`), signal))
   return results

@@ -1,6 +1,6 @@
-import { DEFAULT_CLIENT } from '../../../../src/explore/plan/default-client.js'
-import type { Fault } from '../../../../src/explore/plan/fault.js'
-import type { Plan, Step } from '../../../../src/explore/plan/plan.js'
+import type { Fault } from '../../../../src/faults/fault.js'
+import { DEFAULT_CLIENT } from '../../../../src/recording/client-options.js'
+import type { Plan, Step } from '../../../../src/suites/explore/plan/plan.js'
 import type { Defect } from './defects.js'
 
 /** A defect with a plan that has to reveal it in every run. */

@@ -2,21 +2,21 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
-import { classOf, drawPlan } from '../../../../src/explore/plan/draw.js'
+import { classOf, drawPlan } from '../../../../src/suites/explore/plan/draw.js'
 import { copyWith } from './copy.js'
 import { DEFECTS, type Defect } from './defects.js'
 
 /** How many schedules of its class a defect may outlast. */
 const SCHEDULES = 30
 
-type Result = typeof import('../../../../src/explore/result.js')
+type Result = typeof import('../../../../src/suites/explore/result.js')
 
 const seedsFor = (defect: Defect): readonly number[] =>
   Array.from({ length: SCHEDULES * 5 }, (_, index) => index + 1).filter((seed) => classOf(seed) === defect.class)
 
 /** The first seed whose schedule shows the defect. */
 const firstThatFinds = async (defect: Defect, copy: string, signal: AbortSignal): Promise<number | undefined> => {
-  const { playAndJudge } = (await import(pathToFileURL(join(copy, 'e2e/dist/explore/result.js')).href)) as Result
+  const { playAndJudge } = (await import(pathToFileURL(join(copy, 'e2e/dist/suites/explore/result.js')).href)) as Result
   for (const seed of seedsFor(defect)) {
     const result = await playAndJudge(drawPlan(seed), join(copy, `seed-${seed}`), signal)
     if (result.outcome === 'wrong' && result.verdict.failures.some((failure) => defect.found.test(failure))) return seed

@@ -2,15 +2,15 @@ import { rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
-import { copyScripts, HOOK, SUPERVISOR, shippedScripts } from '../../../../src/drivers/local/server-scripts.js'
-import type { RuleId } from '../../../../src/explore/judge/verdict.js'
-import { DEFAULT_CLIENT } from '../../../../src/explore/plan/default-client.js'
-import { drawPlanWithHooks } from '../../../../src/explore/plan/draw.js'
-import { withDurability } from '../../../../src/explore/plan/durable.js'
-import type { Fault } from '../../../../src/explore/plan/fault.js'
+import type { RuleId } from '../../../../src/checks/mixed/verdict.js'
+import { copyScripts, HOOK, SUPERVISOR, shippedScripts } from '../../../../src/clusters/local/server-scripts.js'
+import type { Fault } from '../../../../src/faults/fault.js'
+import { DEFAULT_CLIENT } from '../../../../src/recording/client-options.js'
+import { drawPlanWithHooks } from '../../../../src/suites/explore/plan/draw.js'
+import { withDurability } from '../../../../src/suites/explore/plan/durable.js'
 import { copyWith } from './copy.js'
 
-type Result = typeof import('../../../../src/explore/result.js')
+type Result = typeof import('../../../../src/suites/explore/result.js')
 
 interface ScriptDefect {
   readonly name: string
@@ -80,7 +80,9 @@ test.for(DEFECTS)(
       join(scripts, defect.file),
       `#!/bin/sh\noriginal() { '${scripts}/original' "$@"; }\n${defect.text}\n`,
     )
-    const { playAndJudge } = (await import(pathToFileURL(join(copy, 'e2e/dist/explore/result.js')).href)) as Result
+    const { playAndJudge } = (await import(
+      pathToFileURL(join(copy, 'e2e/dist/suites/explore/result.js')).href
+    )) as Result
     const steps = defect.faults.map((fault, index) => ({ atMs: 1000 + 100 * index, fault }))
     const result = await playAndJudge({ ...BASE, steps, lastsMs: 5000 }, join(copy, 'run'), signal)
     expect(result).toMatchObject({ verdict: { broken: expect.arrayContaining([defect.rule]) } })

@@ -1,4 +1,4 @@
-import type { EventName } from '../../../../src/field/plan.js'
+import type { EventName } from '../../../../src/suites/field/plan.js'
 import type { Defect } from '../../explore/planted/defects.js'
 
 interface FieldDefect extends Omit<Defect, 'class'> {

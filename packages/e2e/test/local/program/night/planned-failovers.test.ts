@@ -2,13 +2,13 @@ import { exec } from 'node:child_process'
 import { promisify } from 'node:util'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
 // The programs of the Node.js clients exist only in the build.
-import { clientCommand } from '../../../../dist/program/command.js'
-import { accountFor } from '../../../../src/checks/lost-writes.js'
-import { longestGap } from '../../../../src/checks/unavailability.js'
-import { switchesOf } from '../../../../src/cluster/master.js'
+import { clientCommand } from '../../../../dist/clients/program/command.js'
+import { accountFor } from '../../../../src/checks/writers/lost-writes.js'
+import { longestGap } from '../../../../src/checks/writers/unavailability.js'
+import { ClientProgram } from '../../../../src/clients/program/client-program.js'
+import { FOREIGN, isSetUp } from '../../../../src/clients/program/foreign.js'
+import { switchesOf } from '../../../../src/clusters/master.js'
 import { type History, isPromotion, readFinalState, startLocal, startWriters } from '../../../../src/index.js'
-import { ClientProgram } from '../../../../src/program/client-program.js'
-import { FOREIGN, isSetUp } from '../../../../src/program/foreign.js'
 
 const CLIENTS = ['ioredis', 'node-redis', 'redis-py', 'go-redis']
 const WRITERS = 5

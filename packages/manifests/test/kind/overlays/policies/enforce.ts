@@ -1,7 +1,7 @@
-import { EventLog } from '../../../../../e2e/src/cluster/events.js'
-import { onNode } from '../../../../../e2e/src/drivers/kind/kubernetes-node.js'
-import type { KindNamespace } from '../../../../../e2e/src/drivers/kind/namespace.js'
-import { PodWatch } from '../../../../../e2e/src/drivers/kind/pod-watch.js'
+import { EventLog } from '../../../../../e2e/src/clusters/events.js'
+import { onNode } from '../../../../../e2e/src/clusters/kind/kubernetes-node.js'
+import type { KindNamespace } from '../../../../../e2e/src/clusters/kind/namespace.js'
+import { PodWatch } from '../../../../../e2e/src/clusters/kind/pod-watch.js'
 import { CHAINS, type Policy, policyRules } from './rules.js'
 
 const each = (step: string): string => `for chain in ${CHAINS.join(' ')}; do ${step}; done\n`

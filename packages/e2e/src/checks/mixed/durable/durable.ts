@@ -1,0 +1,89 @@
+import type { Call, Durability, Settlement } from '../../../recording/format.js'
+import type { Acknowledged, Recording } from '../../../recording/read.js'
+import { order } from '../consistency.js'
+import { executionsIn } from '../executions.js'
+import { describeWrite, droppedElements } from '../loss-rules/missing.js'
+import { unreported } from '../loss-rules/reported.js'
+import { heardIn } from '../messages.js'
+import type { DurableFigures, Violations } from '../verdict.js'
+import { hasOneFaultAtATime, recoveredAt } from './conditions.js'
+import { staleReads, wrongReplies } from './replies.js'
+
+type Rejected = Call & { readonly settled: Extract<Settlement, { how: 'rejected' }> }
+
+const isRejected = (call: Call): call is Rejected => call.settled.how === 'rejected'
+
+/** Node.js rounds the start of a timer down to a whole millisecond. */
+const TIMER_ROUNDING_MS = 1
+
+/** The outcome `executed` promises as much as a reply. */
+const asAcknowledged = (call: Rejected): Acknowledged => ({
+  ...call,
+  settled: { how: 'acknowledged', at: call.settled.at, answer: null, server: call.settled.code },
+})
+
+/** A message leaves nothing in the data, and the subscribers of a lost server may have received it. */
+const isUncertainMessage = ({ traffic, settled }: Rejected): boolean =>
+  traffic === 'publish' && settled.code === 'UNCERTAIN_WRITE'
+
+const isUncertainWrite = (call: Rejected): boolean =>
+  call.settled.outcome === 'unknown' && call.traffic !== 'read' && !isUncertainMessage(call)
+
+/** A call may end uncertain, or at its limit, only if it waited for as long as it could and the cluster had not recovered. */
+const givenUp = (recording: Recording, rejected: readonly Rejected[], { timeoutMs }: Durability): readonly string[] => {
+  const recovered = recoveredAt(recording)
+  const closedAt = recording.reports.find((report) => report.kind === 'closed')?.issuedAt ?? Infinity
+  return rejected.flatMap((call) => {
+    const { traffic, id, issuedAt, settled } = call
+    const limit = issuedAt + timeoutMs - TIMER_ROUNDING_MS
+    const hasWaited = settled.at >= Math.min(limit, closedAt)
+    if (settled.outcome === 'executed' || !(hasWaited || isUncertainWrite(call))) return []
+    if (hasWaited && recovered > limit) return []
+    const what = settled.outcome === 'unknown' ? 'uncertain' : 'timed out'
+    const why = hasWaited
+      ? `although the cluster had recovered after ${Math.round(recovered - issuedAt)} ms`
+      : 'before its limit'
+    return [`${what}: ${traffic} ${id} (${settled.code}) after ${Math.round(settled.at - issuedAt)} ms, ${why}`]
+  })
+}
+
+/** The additional rules for clients with `resend: 'once'` and `durable`, by name, and what they counted. */
+export const judgeDurable = (
+  recording: Recording,
+  durability: Durability,
+  missing: readonly Acknowledged[],
+): { readonly rules: Violations; readonly figures: DurableFigures } => {
+  const mayLose = durability.replicas !== 'all' && !hasOneFaultAtATime(recording)
+  const executions = executionsIn(recording)
+  const rejected = recording.calls.filter(isRejected)
+  const executed = rejected.filter(({ settled }) => settled.outcome === 'executed').map(asAcknowledged)
+  const lost = [...missing, ...executed.filter((call) => executions(call) === 0)]
+  const heard = heardIn(recording)
+  const inOrder = { ...recording, calls: [...recording.calls, ...executed] }
+  return {
+    rules: {
+      durableLosses: mayLose
+        ? unreported(recording, lost)
+        : lost.map((call) => `durable write lost: ${describeWrite(call)}`),
+      droppedElements: mayLose
+        ? []
+        : droppedElements(recording).map(
+            ({ value }) => `queue element ${value} was popped, but no consumer received it`,
+          ),
+      givenUp: givenUp(recording, rejected, durability),
+      wrongReplies: wrongReplies(recording),
+      staleReads: mayLose ? [] : staleReads(recording),
+      executedOrder: executed.length > 0 ? order(inOrder) : [],
+    },
+    figures: {
+      mayLose,
+      repeated: recording.calls.filter((call) => (executions(call) ?? 0) > 1).length,
+      executed: executed.length,
+      notExecuted: rejected.filter(({ settled }) => settled.outcome === 'not-executed' && settled.code !== 'CHANGED')
+        .length,
+      uncertain: rejected.filter(isUncertainWrite).length,
+      uncertainMessages: rejected.filter(isUncertainMessage).length,
+      repeatedMessages: heard.length - new Set(heard).size,
+    },
+  }
+}

@@ -1,0 +1,15 @@
+import type { ClientOptions, Durability } from './format.js'
+
+/** The client's defaults. A plan spells them out, so that it keeps its meaning when a default changes. */
+export const DEFAULT_CLIENT: ClientOptions = {
+  failover: { promote: 'early', fence: 'writes', isolation: 'lease' },
+  resend: 'safe',
+  joinWrites: true,
+  enableAutoPipelining: false,
+}
+
+/** What `durable: true` means, as the client's documentation states it. */
+export const DEFAULT_DURABILITY: Durability = { replicas: 1, timeoutMs: 30_000 }
+
+export const durabilityOf = ({ durable }: ClientOptions): Durability | undefined =>
+  durable === true ? DEFAULT_DURABILITY : durable

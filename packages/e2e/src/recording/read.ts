@@ -1,0 +1,46 @@
+import { join } from 'node:path'
+import { readJsonLines } from '../base/json-lines.js'
+import { arrayOf, including, oneOf, optional, readJson, string } from '../base/schema.js'
+import type { Call, EvidenceLine, FinalContents, HistoryLine, Run, Settlement } from './format.js'
+import { CLASSES_WITH_HOOKS } from './format.js'
+import { CLIENT, CLUSTER } from './schemas.js'
+
+/** Everything that is known of a schedule that was played. */
+export interface Recording {
+  readonly run: Run
+  readonly calls: readonly Call[]
+  /** What else the client's process wrote down. */
+  readonly reports: readonly Exclude<HistoryLine, Call>[]
+  readonly evidence: readonly EvidenceLine[]
+  readonly final: FinalContents
+}
+
+/** A call that was answered without an error. */
+export type Acknowledged = Call & { readonly settled: Extract<Settlement, { how: 'acknowledged' }> }
+
+export const isAcknowledged = (call: Call): call is Acknowledged => call.settled.how === 'acknowledged'
+
+/** A rule: what is wrong with a schedule, one line each, and nothing where it has been kept. */
+export type Rule = (recording: Recording) => readonly string[]
+
+const SERVERS = arrayOf(including({ name: string }))
+const RUN = including({
+  class: oneOf(...CLASSES_WITH_HOOKS),
+  client: CLIENT,
+  cluster: optional(CLUSTER),
+  nodes: SERVERS,
+  sentinels: SERVERS,
+})
+const FINAL = including({ master: string, contents: including({}) })
+
+/** Reads the folder that a runner has left. */
+export const readRecording = async (folder: string): Promise<Recording> => {
+  const history = await readJsonLines<HistoryLine>(join(folder, 'history.jsonl'))
+  return {
+    run: await readJson<Run>(join(folder, 'run.json'), RUN),
+    calls: history.filter((line) => line.kind === 'call').sort((one, other) => one.id - other.id),
+    reports: history.filter((line) => line.kind !== 'call'),
+    evidence: await readJsonLines<EvidenceLine>(join(folder, 'events.jsonl')),
+    final: await readJson<FinalContents>(join(folder, 'final.json'), FINAL),
+  }
+}

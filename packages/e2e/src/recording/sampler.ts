@@ -1,0 +1,56 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { monotonicNow } from '../base/clock.js'
+import type { Cluster, ClusterNode } from '../clusters/cluster.js'
+import type { NodeSample } from '../clusters/sample.js'
+
+const EVERY_MS = 50
+
+const fieldsOf = (info: string): ReadonlyMap<string, string> =>
+  new Map(info.split('\r\n').map((line) => line.split(/:(.*)/s, 2) as [string, string]))
+
+/** Reads what INFO says. */
+const readSample = (node: string, askedAt: number, at: number, info: string): NodeSample => {
+  const fields = fieldsOf(info)
+  const field = (name: string): string => fields.get(name) ?? ''
+  const role = field('role') === 'master' ? 'master' : 'slave'
+  return {
+    kind: 'sample',
+    askedAt,
+    at,
+    node,
+    runId: field('run_id'),
+    role,
+    replid: field('master_replid'),
+    replid2: field('master_replid2'),
+    secondOffset: Number(field('second_repl_offset')),
+    offset: Number(field('master_repl_offset')),
+    ...(role === 'slave'
+      ? { follows: `${field('master_host')}:${field('master_port')}`, linked: field('master_link_status') === 'up' }
+      : {}),
+  }
+}
+
+const watch = async (
+  cluster: Cluster,
+  node: ClusterNode,
+  tell: (sample: NodeSample) => void,
+  signal: AbortSignal,
+): Promise<void> => {
+  while (!signal.aborted) {
+    if (node.state === 'running') {
+      const askedAt = monotonicNow()
+      const info = await cluster.command(node, 'INFO').catch(() => undefined)
+      if (info !== undefined) tell(readSample(node.name, askedAt, monotonicNow(), String(info)))
+    }
+    await sleep(EVERY_MS, undefined, { signal }).catch(() => {})
+  }
+}
+
+/** Looks at every data node all the time, each on its own: one that hangs must not hide the others. */
+export const sampleNodes = async (
+  cluster: Cluster,
+  tell: (sample: NodeSample) => void,
+  signal: AbortSignal,
+): Promise<void> => {
+  await Promise.all(cluster.nodes.map((node) => watch(cluster, node, tell, signal)))
+}

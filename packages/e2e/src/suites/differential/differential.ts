@@ -1,0 +1,72 @@
+import { draw, hasFaults } from './draw.js'
+import { type Caught, totalOf } from './faults.js'
+import { testForHarm } from './harm/harm.js'
+import { FAULT_KINDS, type FaultKind, isFault } from './moments.js'
+import type { DifferentialOptions } from './options.js'
+import {
+  describeCaught,
+  describeCoverage,
+  describeDifference,
+  describeProgram,
+  hasMetSwitch,
+  isProof,
+  print,
+} from './report.js'
+import { DifferentialRunner, type ProgramVerdict } from './runner.js'
+import { shrink } from './shrink.js'
+
+/** How many failures of one run are shrunk. The others are printed with their first difference only. */
+const SHRUNK_FAILURES = 3
+
+/** Runs the seeds and prints the result. Resolves with whether the run has passed. */
+export const differential = async (options: DifferentialOptions, signal: AbortSignal): Promise<boolean> => {
+  const { seeds, mode, jobs, shrinkSeconds, hasHooks } = options
+  if (mode === 'harm') return testForHarm(options, signal)
+  await using runner = await DifferentialRunner.start(mode, hasHooks, signal)
+  const verdicts = new Map<number, ProgramVerdict>()
+  const draws = seeds.map((seed) => ({ seed, drawn: draw(seed, mode) }))
+  const catches = new Map<FaultKind, Caught>()
+  let switches = 0
+  for (const kind of ['switchover', 'failover', ...FAULT_KINDS] as const) {
+    const waiting = draws.filter(({ drawn }) => drawn.kind === kind)
+    while (waiting.length > 0) {
+      signal.throwIfAborted()
+      const round = waiting.splice(0, jobs)
+      const { verdicts: results, caught } = await runner.run(
+        kind,
+        round.map(({ drawn }) => drawn),
+      )
+      if (caught && isFault(kind)) catches.set(kind, totalOf([caught, catches.get(kind) ?? totalOf([])]))
+      for (const [index, { seed }] of round.entries()) {
+        const verdict = results[index] as ProgramVerdict
+        verdicts.set(seed, verdict)
+        if (verdict.difference) print(describeDifference(seed, verdict))
+      }
+      print(`${caught ? 'fault' : 'switch'} ${++switches} (${kind}): ${verdicts.size} of ${seeds.length} seeds done`)
+    }
+  }
+  const failures = [...verdicts].filter(([, { difference }]) => difference)
+  for (const [seed, failure] of failures.slice(0, shrinkSeconds > 0 ? SHRUNK_FAILURES : 0)) {
+    const smallest = await shrink(runner, failure, shrinkSeconds * 1000, signal)
+    print(`\nShrunk from ${failure.program.steps.length} steps to ${smallest.program.steps.length}:`)
+    print(`${describeDifference(seed, smallest)}\n${describeProgram(smallest)}`)
+  }
+  const scripts = hasHooks ? ' with the server scripts' : ''
+  const all = [...verdicts.values()]
+  print(
+    `\n${all.length - failures.length} of ${all.length} seeds equal on ${runner.server}${scripts}.\n${describeCoverage(all)}`,
+  )
+  for (const [kind, caught] of catches) print(describeCaught(kind, caught))
+  if (failures.length > 0) print(`Seeds that differ: ${failures.map(([seed]) => seed).join(',')}`)
+  const hasMet = hasFaults(mode) ? [...catches].every((each) => isProof(...each)) : all.some(hasMetSwitch)
+  if (!hasMet && !hasFaults(mode)) print('No command ran during a switch, so this run proves nothing. Run more seeds.')
+  const hits = all.reduce((sum, { cacheHits }) => sum + cacheHits, 0)
+  const hasCache = all.some(({ program }) => program.options.cache)
+  if (hasCache)
+    print(
+      hits > 0
+        ? `${hits} reads were served from the cache.`
+        : 'No read was served from the cache, so this run proves nothing.',
+    )
+  return failures.length === 0 && hasMet && (!hasCache || hits > 0)
+}

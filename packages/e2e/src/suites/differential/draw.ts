@@ -1,0 +1,205 @@
+import fc from 'fast-check'
+import type { Action } from './actions/action.js'
+import { CACHE_ACTIONS } from './actions/cache.js'
+import { CLIENT_ACTIONS, closing } from './actions/client.js'
+import { CONNECTION_ACTIONS, collectMessages } from './actions/connection.js'
+import { awaitAbandoned, BATCH_ACTIONS, FAULT_ACTIONS, loseScripts } from './actions/fault.js'
+import { MIXED_ACTIONS } from './actions/mixed.js'
+import { FAULT_KINDS, isFault, type Kind, MOMENTS } from './moments.js'
+import { Program } from './program.js'
+import type { ProgramOptions } from './side.js'
+
+type Commands = Iterable<fc.Command<Program, undefined>>
+
+/** Optional features of the client that a run turns on for all its programs, or combines at random. */
+export const MODES = ['default', 'durable', 'cache', 'faults', 'combined', 'combined-faults'] as const
+
+export type Mode = (typeof MODES)[number]
+
+/** Whether a mode has faults in place of the planned failover. */
+export const hasFaults = (mode: Mode): boolean => mode === 'faults' || mode === 'combined-faults'
+
+/** What a seed has drawn. fast-check keeps what it needs for shrinking beside each value. */
+export interface Draw {
+  readonly kind: Kind
+  readonly mode: Mode
+  readonly options: fc.Value<ProgramOptions>
+  readonly commands: fc.Value<Commands>
+}
+
+/** The first choice of each option is its default, which shrinking moves towards. */
+const OPTIONS = {
+  protocol: fc.constantFrom(3, 2),
+  db: fc.constantFrom(0, 0, 1),
+  keyPrefix: fc.constantFrom('', '', 'app:'),
+  enableAutoPipelining: fc.constantFrom(false, false, true),
+  lazyConnect: fc.constantFrom(false, false, true),
+  enableOfflineQueue: fc.constantFrom(true, true, true, false),
+  readFrom: fc.constantFrom(
+    'master',
+    'master',
+    'master',
+    'master',
+    'replicaPreferred',
+    'replica',
+    'nearest',
+    'masterPreferred',
+  ),
+  resend: fc.constantFrom('safe', 'safe', 'all', 'none'),
+  unaware: fc.constantFrom(false, false, true),
+}
+
+const { resend: _, ...WITHOUT_RESEND } = OPTIONS
+
+const FAULT_OPTIONS = {
+  ...WITHOUT_RESEND,
+  // Without an offline queue, the application asks for an error whenever there is no connection.
+  enableOfflineQueue: fc.constant(true),
+  stringNumbers: fc.constantFrom(false, false, true),
+  replyMapping: fc.constantFrom('legacy', 'resp3'),
+}
+
+/** A cache needs RESP3, and its reads go to the master. */
+const CACHE = {
+  protocol: 3,
+  readFrom: 'master',
+  cache: { maxEntries: 1000, maxBytes: 2 ** 20, ttlMs: 60_000 },
+} as const
+
+type Features = fc.Arbitrary<Partial<ProgramOptions>>
+
+const anyWriteOption: Features = fc.constantFrom(
+  {},
+  { resend: 'once' },
+  { resend: 'once' },
+  { durable: true },
+  { durable: true },
+  { durable: { replicas: 'majority' } },
+  { durable: { replicas: 'all' } },
+)
+const anyCache: Features = fc.constantFrom({}, CACHE)
+const anyTimeout: Features = fc.constantFrom({}, { commandTimeout: 300_000 })
+
+const combining = (base: fc.Arbitrary<ProgramOptions>, ...features: Features[]): fc.Arbitrary<ProgramOptions> =>
+  fc.tuple(base, ...features).map((parts) => Object.assign({}, ...parts))
+
+export const anyOptions = (mode: Mode): fc.Arbitrary<ProgramOptions> => {
+  if (mode === 'faults') return fc.record(FAULT_OPTIONS)
+  if (mode === 'combined-faults') return combining(fc.record(FAULT_OPTIONS), anyCache, anyTimeout)
+  if (mode !== 'combined') return fc.record(OPTIONS)
+  return combining(fc.record({ ...FAULT_OPTIONS, ...WITHOUT_RESEND }), anyWriteOption, anyCache, anyTimeout)
+}
+
+const ACTIONS = [...CLIENT_ACTIONS, ...CONNECTION_ACTIONS, { arbitrary: closing, weight: 1 }]
+
+/** Each of these actions has many steps and awaits them, so at their full weight little else would meet the switch. */
+const FEW_CACHE_ACTIONS = CACHE_ACTIONS.map((each) => ({ ...each, weight: 3 }))
+
+const FURTHER_ACTIONS: Readonly<Record<Mode, readonly fc.WeightedArbitrary<Action>[]>> = {
+  default: [],
+  durable: [],
+  cache: CACHE_ACTIONS,
+  faults: FAULT_ACTIONS,
+  combined: [...MIXED_ACTIONS, ...FEW_CACHE_ACTIONS, ...BATCH_ACTIONS],
+  'combined-faults': [...MIXED_ACTIONS, ...FEW_CACHE_ACTIONS, ...FAULT_ACTIONS],
+}
+
+const anyCommands = (mode: Mode): fc.Arbitrary<Commands> =>
+  fc.commands([fc.oneof(...ACTIONS, ...FURTHER_ACTIONS[mode])], {
+    maxCommands: 100,
+    size: 'max',
+    disableReplayLog: true,
+  })
+
+/** Like `fc.sample`, but keeps the context for shrinking. */
+const generate = <T>(arbitrary: fc.Arbitrary<T>, seed: number): fc.Value<T> => {
+  class WithContext extends fc.Arbitrary<fc.Value<T>> {
+    generate(random: fc.Random): fc.Value<fc.Value<T>> {
+      return new fc.Value(arbitrary.generate(random, undefined), undefined)
+    }
+    canShrinkWithoutContext(_: unknown): _ is fc.Value<T> {
+      return false
+    }
+    shrink(): fc.Stream<fc.Value<fc.Value<T>>> {
+      return fc.Stream.nil()
+    }
+  }
+  return fc.sample(new WithContext(), { seed, numRuns: 1 })[0] as fc.Value<T>
+}
+
+/** What a seed runs through. Every third planned failover is `SENTINEL FAILOVER`, and the faults take turns. */
+export const kindOf = (seed: number, mode: Mode): Kind => {
+  if (hasFaults(mode)) return FAULT_KINDS[seed % FAULT_KINDS.length] as Kind
+  return seed % 3 === 0 ? 'failover' : 'switchover'
+}
+
+/** Draws the program of a seed. */
+export const draw = (seed: number, mode: Mode = 'default'): Draw => ({
+  mode,
+  kind: kindOf(seed, mode),
+  options: generate(anyOptions(mode), seed),
+  commands: generate(anyCommands(mode), -seed),
+})
+
+/** fast-check wraps each command, to note whether it has run. */
+const momentOf = (wrapper: fc.Command<Program, undefined>): number =>
+  MOMENTS.indexOf((Reflect.get(wrapper, 'cmd') as Action).moment)
+
+/** The options of a mode. With `durable`, the drawn retry policy has no use, so it chooses the number of replicas. */
+const optionsOf = (mode: Mode, { resend, protocol }: ProgramOptions): Partial<ProgramOptions> => {
+  if (mode === 'default') return {}
+  const mapping = protocol === 2 ? ({ replyMapping: 'legacy' } as const) : {}
+  if (hasFaults(mode)) return { durable: true, ...mapping }
+  if (mode === 'combined') return mapping
+  if (mode === 'cache') return CACHE
+  return { resend: 'once', durable: { replicas: resend === 'safe' ? 1 : resend === 'all' ? 'all' : 'majority' } }
+}
+
+/** Turns a draw into steps, for a server of the given version. */
+export const compile = ({ kind, mode, options, commands }: Draw, namespace: string, version: number): Program => {
+  // Only switchover() stops the old master, so only there is it safe for a client to ignore the sentinels' news.
+  const unaware = options.value_.unaware && kind === 'switchover'
+  const settings = { ...options.value_, ...optionsOf(mode, options.value_), unaware }
+  const program = new Program(settings, namespace, version, isFault(kind) ? kind : undefined)
+  if (kind === 'flush') loseScripts(program)
+  const inOrder = [...commands.value_].sort((one, other) => momentOf(one) - momentOf(other))
+  fc.modelRun(() => ({ model: program, real: undefined }), inOrder)
+  program.advanceTo('healthy')
+  collectMessages(program)
+  if (program.fault) awaitAbandoned(program)
+  return program
+}
+
+const MOST_CANDIDATES = 1500
+
+/** Simpler variants of a draw that has been compiled. */
+export const simplerThan = (drawn: Draw): readonly Draw[] => [
+  ...[...anyOptions(drawn.mode).shrink(drawn.options.value_, drawn.options.context)].map((options) => ({
+    ...drawn,
+    options,
+  })),
+  ...[...anyCommands(drawn.mode).shrink(drawn.commands.value_, drawn.commands.context).take(MOST_CANDIDATES)].map(
+    (commands) => ({
+      ...drawn,
+      commands,
+    }),
+  ),
+]
+
+const DEFAULTS: ProgramOptions = {
+  protocol: 3,
+  db: 0,
+  keyPrefix: '',
+  enableAutoPipelining: false,
+  lazyConnect: false,
+  enableOfflineQueue: true,
+  readFrom: 'master',
+  resend: 'safe',
+  stringNumbers: false,
+  replyMapping: 'legacy',
+  unaware: false,
+}
+
+/** The options of a program that differ from the defaults. */
+export const unusualOptions = ({ options }: Program): Partial<ProgramOptions> =>
+  Object.fromEntries(Object.entries(options).filter(([name, value]) => Reflect.get(DEFAULTS, name) !== value))

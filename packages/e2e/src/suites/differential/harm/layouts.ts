@@ -1,0 +1,99 @@
+import type { ClusterNode } from '../../../clusters/cluster.js'
+import type { LocalCluster } from '../../../clusters/local/cluster.js'
+import type { LocalOptions } from '../../../clusters/local/options.js'
+import { CALM_DOWN_AFTER_MS } from '../faults.js'
+
+/** A cluster whose master is healthy, whatever else it lacks. */
+export interface Layout {
+  readonly name: string
+  readonly servers: LocalOptions
+  /** The services reach the sentinels only through one load-balanced address. */
+  readonly isBalanced?: true
+  /** What happens before the services start. */
+  readonly before?: (cluster: LocalCluster) => Promise<void>
+  /** What happens once they have connected and written. */
+  readonly event?: (cluster: LocalCluster) => Promise<void>
+  readonly replacesMaster?: true
+  /** For how long the services then write steadily, because a hold can begin some time after its cause. */
+  readonly steadyMs: number
+}
+
+const downAfterMs = 2000
+
+/** Waits until each running sentinel has sent an event about a server. */
+const announced = async (
+  cluster: LocalCluster,
+  channel: string,
+  { host, port }: ClusterNode,
+  since: number,
+): Promise<void> => {
+  for (const { name } of cluster.sentinels.filter(({ state }) => state === 'running')) {
+    await cluster.events.waitFor(
+      (event) =>
+        event.kind === 'sentinel' &&
+        event.sentinel === name &&
+        event.channel === channel &&
+        event.payload.includes(`${host} ${port} `),
+      { since, timeoutMs: 60_000 },
+    )
+  }
+}
+
+/** Leaves entries of dead servers in the sentinels, as replaced pods do. */
+const makeStale = async (cluster: LocalCluster, servers: readonly ClusterNode[]): Promise<void> => {
+  const since = performance.now()
+  await Promise.all(servers.map((server) => cluster.kill(server)))
+  for (const server of servers) await announced(cluster, '+sdown', server, since)
+}
+
+const crashMaster = async (cluster: LocalCluster): Promise<void> => {
+  const [{ master }, since] = [cluster, performance.now()]
+  await cluster.kill(master)
+  await announced(cluster, '+switch-master', master, since)
+}
+
+const TWO_HOSTS: LocalOptions = { replicas: 1, sentinels: 2, quorum: 2, downAfterMs }
+
+const standbyOf = ({ replicas, sentinels }: LocalCluster): readonly ClusterNode[] => [
+  ...replicas,
+  ...sentinels.slice(1),
+]
+
+export const LAYOUTS: readonly Layout[] = [
+  { name: 'complete', servers: { downAfterMs: CALM_DOWN_AFTER_MS }, steadyMs: 500 },
+  {
+    name: 'balanced-crash',
+    servers: { downAfterMs, failoverTimeoutMs: 5000 },
+    isBalanced: true,
+    event: crashMaster,
+    replacesMaster: true,
+    steadyMs: 5000,
+  },
+  {
+    name: 'balanced-stale',
+    servers: { downAfterMs },
+    isBalanced: true,
+    before: (cluster) => makeStale(cluster, cluster.replicas.slice(1)),
+    steadyMs: 1500,
+  },
+  {
+    name: 'standby-stops',
+    servers: TWO_HOSTS,
+    event: async (cluster) => {
+      await Promise.all(standbyOf(cluster).map((server) => cluster.stop(server)))
+    },
+    steadyMs: downAfterMs + 1000,
+  },
+  {
+    name: 'standby-gone',
+    servers: TWO_HOSTS,
+    before: (cluster) => makeStale(cluster, standbyOf(cluster)),
+    steadyMs: 1500,
+  },
+  {
+    name: 'stale-sentinels',
+    servers: { sentinels: 6, quorum: 2, downAfterMs },
+    before: (cluster) => makeStale(cluster, [...cluster.replicas.slice(1), ...cluster.sentinels.slice(3)]),
+    steadyMs: 1500,
+  },
+]

@@ -1,0 +1,75 @@
+import { Option } from 'commander'
+import { HarnessError } from '../../base/errors.js'
+import { commandLine, readRange, wholeNumber } from '../../terminal/command-line.js'
+import { hasFaults, MODES, type Mode } from './draw.js'
+
+interface Values {
+  readonly seeds?: string
+  readonly mode: Mode | 'harm'
+  readonly jobs?: string
+  readonly shrinkSeconds: string
+  readonly shrink: boolean
+  readonly control?: true
+  readonly hooks?: true
+}
+
+const COMMAND_LINE = commandLine<Values>('npm run differential --', (command) =>
+  command
+    .description(
+      'Runs random programs on the client through planned failovers or faults, and on plain ioredis against a master ' +
+        'that never changes. Every reply, every error and the final data must be equal. REDIS_SERVER_BIN selects the server.',
+    )
+    .option('--seeds <a-b>', 'the programs to run: 17, 1-20 or 3,7,10-12 (default: 60 from a random start)')
+    .addOption(
+      new Option(
+        '--mode <name>',
+        'the client option to turn on, or a random combination; faults is durable: true through crashes and cuts; ' +
+          'harm is the default client in services that stall, with a healthy master',
+      )
+        .choices([...MODES, 'harm'])
+        .default('default'),
+    )
+    .option('--jobs <n>', 'number of programs that run through the same failover (default: 20), fault or layout (10)')
+    .option('--hooks', 'run the servers with the server scripts (Linux; not with --mode harm)')
+    .option('--control', "with --mode harm, turn the write lease off (isolation: 'serve')")
+    .option('--shrink-seconds <n>', 'how long to shrink each of the first three failures', '60')
+    .addOption(new Option('--shrink').default(true).hideHelp())
+    .option('--no-shrink', 'print only the first difference of each failure'),
+)
+
+export const USAGE: string = COMMAND_LINE.usage
+
+export interface DifferentialOptions {
+  readonly seeds: readonly number[]
+  readonly mode: Mode | 'harm'
+  readonly jobs: number
+  /** 0 turns shrinking off. */
+  readonly shrinkSeconds: number
+  /** Whether the mode `harm` runs without the write lease. */
+  readonly isControl: boolean
+  /** Whether the cluster under test runs the server scripts. The reference never does. */
+  readonly hasHooks: boolean
+}
+
+/** Reads the command line. Returns `undefined` for `--help`, and throws on bad input. */
+export const readOptions = (args: readonly string[]): DifferentialOptions | undefined => {
+  const first = 1 + Math.floor(Math.random() * 1_000_000)
+  const parsed = COMMAND_LINE.parse(args)
+  if (parsed === undefined) return undefined
+  const { values } = parsed
+  if (values.control && values.mode !== 'harm')
+    throw new HarnessError('OPTIONS_INVALID', '--control needs --mode harm.')
+  if (values.hooks && values.mode === 'harm')
+    throw new HarnessError(
+      'OPTIONS_INVALID',
+      '--hooks cannot be used with --mode harm, whose layouts define their own servers.',
+    )
+  return {
+    seeds: [...new Set((values.seeds ?? `${first}-${first + 59}`).split(',').flatMap(readRange))],
+    mode: values.mode,
+    jobs: wholeNumber('jobs', values.jobs ?? (values.mode === 'harm' || hasFaults(values.mode) ? '10' : '20')),
+    shrinkSeconds: values.shrink ? wholeNumber('shrink-seconds', values.shrinkSeconds) : 0,
+    isControl: values.control === true,
+    hasHooks: values.hooks === true,
+  }
+}

@@ -1,0 +1,83 @@
+import { rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { ScheduleVerdict } from '../../checks/mixed/verdict.js'
+import { DEFAULT_CLIENT } from '../../recording/client-options.js'
+import { openScreen } from '../../terminal/screen.js'
+import type { ExploreOptions } from './options.js'
+import { drawPlan, drawPlanWithHooks } from './plan/draw.js'
+import { withDurability } from './plan/durable.js'
+import type { Plan } from './plan/plan.js'
+import { readPlan } from './plan/read-plan.js'
+import { Progress } from './progress.js'
+import { playAndJudge } from './result.js'
+import { shrink } from './shrink.js'
+
+/** What is to be played: each plan with the name of its folder. */
+const plansOf = async ({ choice }: ExploreOptions): Promise<readonly (readonly [string, Plan])[]> => {
+  if (choice.from === 'seeds') {
+    const { seeds, hasDefaultOptions, hasHooks, durable } = choice
+    return seeds.map((seed) => {
+      const plan = {
+        ...(hasHooks ? drawPlanWithHooks : drawPlan)(seed),
+        ...(hasDefaultOptions && { client: DEFAULT_CLIENT }),
+      }
+      const name = `seed-${seed}${hasHooks ? '-hooks' : ''}${hasDefaultOptions ? '-default' : ''}`
+      return durable ? [`${name}-durable-${durable}`, withDurability(plan, durable)] : [name, plan]
+    })
+  }
+  const plan = await readPlan(choice.file)
+  return Array.from({ length: choice.times }, (_, index) => [`seed-${plan.seed}-${index + 1}`, plan])
+}
+
+/**
+ * Finds the faults that it takes to break one of the same rules, and leaves them beside the evidence as a plan of its own:
+ * the smallest so far, where it is told to stop.
+ */
+const keepShrunk = async (
+  plan: Plan,
+  { broken }: ScheduleVerdict,
+  folder: string,
+  signal: AbortSignal,
+): Promise<Plan> => {
+  const smaller = join(folder, 'smaller')
+  const keep = (smallest: Plan): Promise<void> =>
+    writeFile(join(folder, 'shrunk.json'), `${JSON.stringify(smallest, null, 2)}\n`)
+  try {
+    await keep(plan)
+    return await shrink(plan, async (candidate) => {
+      const result = await playAndJudge(candidate, smaller, signal)
+      const isAlike = result.outcome === 'wrong' && result.verdict.broken.some((rule) => broken.includes(rule))
+      if (isAlike) await keep(candidate)
+      return isAlike
+    })
+  } finally {
+    await rm(smaller, { recursive: true, force: true })
+  }
+}
+
+/** Plays all schedules, several at a time; resolves with whether all were right. What failed stays in its folder. */
+export const explore = async (options: ExploreOptions, signal: AbortSignal): Promise<boolean> => {
+  const plans = await plansOf(options)
+  const progress = new Progress(openScreen(process.stdout, process.env), plans.length)
+  const playOne = async (plan: Plan, folder: string): Promise<void> => {
+    progress.begins(plan)
+    const result = await playAndJudge(plan, folder, signal).catch(async (error) => {
+      // Broken off: half a schedule proves nothing.
+      await rm(folder, { recursive: true, force: true })
+      throw error
+    })
+    progress.ends(plan, result, folder)
+    if (result.outcome === 'right') await rm(folder, { recursive: true, force: true })
+    if (result.outcome === 'wrong' && options.shrink && plan.steps.length > 1) {
+      progress.shrunk(plan, await keepShrunk(plan, result.verdict, folder, signal))
+    }
+  }
+  const waiting = plans.values()
+  const work = async (): Promise<void> => {
+    for (const [name, plan] of waiting) await playOne(plan, join(options.report, name))
+  }
+  const workers = await Promise.allSettled(Array.from({ length: options.jobs }, work))
+  progress.summary()
+  for (const worker of workers) if (worker.status === 'rejected') throw worker.reason
+  return progress.isClean
+}

@@ -1,0 +1,112 @@
+import { Option } from 'commander'
+import { CLASSES_WITH_HOOKS, type ScheduleClass } from '../../recording/format.js'
+import { commandLine, readRange, repeatable, wholeNumber } from '../../terminal/command-line.js'
+import { classOf, classWithHooksOf, FIRST_SEED_OF_ALL_CLASSES, FIRST_SEEDS } from './plan/draw.js'
+import type { DurableChoice } from './plan/durable.js'
+
+interface Values extends Partial<Readonly<Record<'times' | 'seeds' | 'plan' | 'durable', string>>> {
+  readonly class?: readonly string[]
+  readonly defaultOptions?: boolean
+  readonly hooks?: boolean
+  readonly jobs: string
+  readonly report: string
+  readonly shrink: boolean
+}
+
+const COMMAND_LINE = commandLine<Values>('switchmaster-e2e explore', (command) =>
+  command
+    .description(
+      'Runs random fault schedules on real Redis and Sentinel processes while a client sends mixed traffic. Every lost ' +
+        'write must be reported, and must lie within the documented loss window of a fault. A seed always generates the ' +
+        'same plan.',
+    )
+    .option('--times <n>', 'number of schedules to run (default: 20)')
+    .option('--seeds <a-b>', 'run only these seeds: 17, 1-20 or 3,7,10-12')
+    .addOption(repeatable('--class <name>', `run only this class: ${CLASSES_WITH_HOOKS.join(', ')}`))
+    .option('--default-options', 'give the client its default options instead of random ones')
+    .option('--hooks', 'run the servers with the failover hook and the supervisor, and add the class scripts')
+    .option('--durable <replicas>', 'give the clients durable with all replicas or 1; true runs one fault at a time')
+    .option('--plan <file>', 'run a saved plan.json, once or as often as --times specifies')
+    .option('--jobs <n>', 'number of schedules to run in parallel', '1')
+    .option('--report <dir>', 'folder for the failed schedules', 'explore-report')
+    .addOption(new Option('--shrink').default(true).hideHelp())
+    .option('--no-shrink', 'do not reduce a failed schedule to the faults that reproduce it'),
+)
+
+export const USAGE: string = COMMAND_LINE.usage
+
+/** What to play. */
+type Choice =
+  | {
+      readonly from: 'seeds'
+      readonly seeds: readonly number[]
+      readonly hasDefaultOptions: boolean
+      readonly hasHooks: boolean
+      readonly durable?: DurableChoice
+    }
+  | { readonly from: 'file'; readonly file: string; readonly times: number }
+
+export interface ExploreOptions {
+  readonly choice: Choice
+  readonly jobs: number
+  readonly report: string
+  readonly shrink: boolean
+}
+
+const readClass = (name: string): ScheduleClass => {
+  const known = CLASSES_WITH_HOOKS.find((candidate) => candidate === name)
+  if (known) return known
+  throw new Error(`Expected --class to be ${CLASSES_WITH_HOOKS.join(', ')}, got ${name}.`)
+}
+
+const readDurable = (text: string): DurableChoice => {
+  if (text === 'all') return text
+  if (text === '1') return 1
+  if (text === 'true') return true
+  throw new Error(`Expected --durable to be true, all or 1, got ${text}.`)
+}
+
+/** So many seeds from `first` on that are wanted. */
+const seedsFrom = (first: number, times: number, isWanted: (seed: number) => boolean): readonly number[] => {
+  const seeds: number[] = []
+  for (let seed = first; seeds.length < times; seed++) if (isWanted(seed)) seeds.push(seed)
+  return seeds
+}
+
+/** Where the seeds begin that nobody has chosen: elsewhere each time, so that every run finds something new. */
+const anywhere = (): number => FIRST_SEED_OF_ALL_CLASSES + Math.floor(Math.random() * 1_000_000)
+
+/** Reads the command line; `undefined` where help is asked for. Throws what is to be said to whoever wrote it. */
+export const readOptions = (args: readonly string[], start: () => number = anywhere): ExploreOptions | undefined => {
+  const parsed = COMMAND_LINE.parse(args)
+  if (parsed === undefined) return undefined
+  const { values } = parsed
+  const { plan, report, shrink } = values
+  const shared = { jobs: wholeNumber('jobs', values.jobs), report, shrink }
+  const times = values.times === undefined ? undefined : wholeNumber('times', values.times)
+  if (plan !== undefined && (values.seeds ?? values.class) !== undefined) {
+    throw new Error('--plan already specifies the schedule: leave out --seeds and --class.')
+  }
+  if (plan !== undefined && (values.durable ?? values.defaultOptions) !== undefined) {
+    throw new Error("--plan already specifies the client's options: leave out --durable and --default-options.")
+  }
+  const hasHooks = values.hooks === true
+  if (plan !== undefined && hasHooks)
+    throw new Error('--plan already specifies the cluster: leave out --hooks, and set cluster.hooks in the file.')
+  if (values.class?.includes('scripts') && !hasHooks) throw new Error('The class scripts needs --hooks.')
+  if (plan !== undefined) return { ...shared, choice: { from: 'file', file: plan, times: times ?? 1 } }
+  const classes = values.class?.map(readClass) ?? CLASSES_WITH_HOOKS
+  const isWanted = (seed: number): boolean => classes.includes(hasHooks ? classWithHooksOf(seed) : classOf(seed))
+  const named = values.seeds?.split(',').flatMap(readRange)
+  const seeds = named?.filter(isWanted).slice(0, times) ?? seedsFrom(start(), times ?? 20, isWanted)
+  if (seeds.length === 0) {
+    const later = classes.filter((kind) => kind in FIRST_SEEDS)
+    const hint = later.map((kind) => ` The seeds of ${kind} start above ${FIRST_SEEDS[kind]}.`).join('')
+    throw new Error(`None of the seeds ${values.seeds} is of the class ${classes.join(' or ')}.${hint}`)
+  }
+  const durable = values.durable === undefined ? {} : { durable: readDurable(values.durable) }
+  return {
+    ...shared,
+    choice: { from: 'seeds', seeds, hasDefaultOptions: values.defaultOptions === true, hasHooks, ...durable },
+  }
+}

@@ -1,0 +1,22 @@
+import type { Fault } from '../../../faults/fault.js'
+import type { ClientOptions, ClusterSettings, ScheduleClass } from '../../../recording/format.js'
+
+/** One fault, and when it is injected: milliseconds after the traffic has begun, not counting `settle` steps. */
+export interface Step {
+  readonly atMs: number
+  readonly fault: Fault
+}
+
+/** Everything that a schedule decides beforehand: the same for the same seed. */
+export interface Plan {
+  readonly seed: number
+  readonly class: ScheduleClass
+  readonly client: ClientOptions
+  /** What the client finds the sentinels by: a list of all, or the address of a Service that leads to one of them. */
+  readonly finds: 'sentinels' | 'service'
+  readonly cluster: ClusterSettings
+  /** In the order of their times. */
+  readonly steps: readonly Step[]
+  /** From then on nothing new goes wrong, and what is still broken is healed. */
+  readonly lastsMs: number
+}

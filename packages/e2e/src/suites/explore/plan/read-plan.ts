@@ -1,0 +1,123 @@
+import {
+  arrayOf,
+  boolean,
+  byKind,
+  exactly,
+  type Fields,
+  including,
+  integer,
+  matching,
+  oneOf,
+  optional,
+  type Schema,
+  string,
+  validate,
+} from '../../../base/schema.js'
+import { parseJson, readText } from '../../../base/text-file.js'
+import { FAILOVER_STEPS, type FaultKind, type FaultOf, needsHooks } from '../../../faults/fault.js'
+import { CLASSES_WITH_HOOKS, type ClusterSettings } from '../../../recording/format.js'
+import { CLIENT, CLUSTER, MAX_TIMER_MS } from '../../../recording/schemas.js'
+import type { Plan, Step } from './plan.js'
+
+/** The runner is killed after this long. */
+const LONGEST_PLAN_MS = 240_000
+/** The client's journal has to hold every write of a schedule. */
+const LARGEST_BATCH = 300_000
+
+const milliseconds = (max: number): Schema =>
+  matching(
+    `a number of milliseconds from 0 to ${max}`,
+    (value) => typeof value === 'number' && value >= 0 && value <= max,
+  )
+
+const numbered = (prefix: string, length: number): string[] =>
+  Array.from({ length }, (_, index) => `${prefix}-${index}`)
+
+const faultIn = (cluster: ClusterSettings): Schema => {
+  const replicas = numbered('replica', cluster.replicas)
+  const sentinels = numbered('sentinel', cluster.sentinels)
+  const servers = ['master', 'former', 'candidate', 'leader', ...replicas, ...sentinels]
+  const sentinel = oneOf(...sentinels)
+  const target = oneOf(...servers)
+  const end = oneOf('client', ...servers)
+  const forMs = milliseconds(MAX_TIMER_MS)
+  const withScripts = optional(boolean)
+  const kinds: { readonly [Kind in FaultKind]: Fields<Omit<FaultOf<Kind>, 'kind'>> } = {
+    failover: { by: sentinel },
+    switchover: { by: oneOf('client', 'operator') },
+    kill: { target, signal: oneOf('SIGKILL', 'SIGTERM'), backAfterMs: forMs, withScripts },
+    'kill-leader': { step: oneOf(...FAILOVER_STEPS), afterMs: forMs, backAfterMs: forMs, withScripts },
+    'kill-scripts': { target, afterMs: forMs },
+    'freeze-scripts': { target, afterMs: forMs, forMs },
+    'delay-hook': { afterMs: forMs },
+    'repeat-hook': { afterMs: forMs },
+    freeze: { target: end, forMs },
+    block: { forMs },
+    busy: { turnsMs: arrayOf(milliseconds(LONGEST_PLAN_MS)) },
+    'slow-script': { forMs: milliseconds(LONGEST_PLAN_MS) },
+    batch: { writes: integer(1, LARGEST_BATCH), as: oneOf('commands', 'pipeline', 'transaction') },
+    settle: {},
+    cut: {
+      one: end,
+      other: oneOf('client', 'everybody', 'servers', 'replicas', ...servers),
+      how: oneOf('drop', 'reset'),
+      forMs,
+    },
+    delay: { one: end, other: end, ms: forMs, forMs },
+    reset: { one: end, other: end },
+    blackhole: { one: end, other: end, forMs },
+    set: { target, name: string, value: string, forMs },
+    'fail-disk': { target, forMs },
+    disconnect: { target },
+    script: { target },
+    'reset-sentinel': { sentinel },
+    'forget-master': { sentinel, forMs },
+    'set-sentinels': { name: oneOf('quorum', 'down-after-milliseconds'), value: integer(1, MAX_TIMER_MS), forMs },
+    'crash-leader': {},
+    raise: { target: oneOf(...replicas) },
+    'rotate-password': {},
+    lie: { what: oneOf('another-master', 'high-epoch', 'flood'), forMs },
+  }
+  return byKind(kinds)
+}
+
+const planOn = (cluster: ClusterSettings): Schema =>
+  exactly<Plan>({
+    seed: integer(0, Number.MAX_SAFE_INTEGER),
+    class: oneOf(...CLASSES_WITH_HOOKS),
+    client: CLIENT,
+    finds: oneOf('sentinels', 'service'),
+    cluster: CLUSTER,
+    steps: arrayOf(exactly<Step>({ atMs: milliseconds(LONGEST_PLAN_MS), fault: faultIn(cluster) })),
+    lastsMs: milliseconds(LONGEST_PLAN_MS),
+  })
+
+/** Finds steps that are well-formed but would not be played as written, or that break a precondition of the client's options. */
+const contradictions = ({ steps, lastsMs, client, cluster }: Plan): readonly string[] =>
+  steps.flatMap(({ atMs, fault }, index) => [
+    ...(atMs < (steps[index - 1]?.atMs ?? 0)
+      ? [`steps[${index}].atMs is before the previous step: order the steps by time`]
+      : []),
+    ...(atMs > lastsMs ? [`steps[${index}].atMs is after the end of the plan: raise lastsMs`] : []),
+    ...('one' in fault && fault.one === fault.other
+      ? [`steps[${index}].fault has ${fault.one} at both ends of a link`]
+      : []),
+    ...(needsHooks(fault) && !cluster.hooks
+      ? [`steps[${index}].fault needs the server scripts: set cluster.hooks`]
+      : []),
+    ...(client.durable && !cluster.persists && fault.kind === 'kill' && !/^(sentinel|leader)/.test(fault.target)
+      ? [`steps[${index}].fault restarts a data node empty, which no durable write survives: set cluster.persists`]
+      : []),
+  ])
+
+/** Returns a value as a plan, or throws `OPTIONS_INVALID` with what is wrong in it. */
+export const checkPlan = (value: unknown, where: string): Plan => {
+  // The size of the cluster decides which targets exist, so it is checked first.
+  const { cluster } = validate<Pick<Plan, 'cluster'>>(value, including({ cluster: CLUSTER }), where)
+  const plan = validate<Plan>(value, planOn(cluster), where)
+  const ofDisk = cluster.slowDisk && !cluster.persists ? ['cluster.slowDisk has no effect: set cluster.persists'] : []
+  return validate<Plan>(plan, () => [...ofDisk, ...contradictions(plan)], where)
+}
+
+/** Reads a plan file, which a user may have edited. */
+export const readPlan = async (file: string): Promise<Plan> => checkPlan(parseJson(await readText(file), file), file)

@@ -1,0 +1,26 @@
+import { monotonicNow } from '../../base/clock.js'
+import type { StallReport } from '../../recording/format.js'
+
+const LOOK_MS = 20
+/** A turn of the event loop that takes longer is told. */
+const STALL_MS = 100
+
+const cpuMsSoFar = (): number => {
+  // Early releases of Node.js 22 can only measure the whole process.
+  const { user, system } = process.threadCpuUsage?.() ?? process.cpuUsage()
+  return (user + system) / 1000
+}
+
+/** Tells when this process stood still: stopped, blocked, or without a processor. The returned function ends that. */
+export const watchForStalls = (tell: (report: StallReport) => void): (() => void) => {
+  let last = monotonicNow()
+  let lastCpuMs = cpuMsSoFar()
+  const look = (): void => {
+    const [at, cpuMs] = [monotonicNow(), cpuMsSoFar()]
+    if (at - last > LOOK_MS + STALL_MS) tell({ kind: 'stall', from: last, at, cpuMs: cpuMs - lastCpuMs })
+    last = at
+    lastCpuMs = cpuMs
+  }
+  const timer = setInterval(look, LOOK_MS).unref()
+  return () => clearInterval(timer)
+}

@@ -1,0 +1,122 @@
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
+import { createPool, type Pool, Redis } from '@switchmaster/client'
+import { monotonicNow } from '../../base/clock.js'
+import { messageOf } from '../../base/errors.js'
+import type { Load } from '../../faults/fault.js'
+import { durabilityOf } from '../../recording/client-options.js'
+import type { ClientOptions, Durability, HistoryLine } from '../../recording/format.js'
+import { reportGaps, reportLosses, reportTopology } from './client-events.js'
+import type { SwitchmasterWorkerContext } from './context.js'
+import { openResources, watchListeners } from './leaks.js'
+import { Ledger } from './ledger.js'
+import type { WorkloadRequest } from './protocol.js'
+import { watchForStalls } from './stalls.js'
+import { runLoad } from './workers/load.js'
+import { ALL_TRAFFIC, runAllWorkers } from './workers/run.js'
+
+const LOOK_MS = 20
+/** What is under way when the traffic ends has this long; what is left then has no end. */
+const SETTLE_MS = 20_000
+/** What `close()` lets go of, Node frees in one of its next turns. */
+const FREE_MS = 200
+/** The journal holds every write of a schedule, so that a report lists all of its commands. */
+const REPORTING = { reportLoss: true, journal: { maxCommands: 2_000_000, maxBytes: 2 ** 30 } }
+
+/** The program under test: one client as a service would have it, its pool and its subscribers, under all its traffic. */
+export class MixedWorkload {
+  readonly #write: (line: HistoryLine) => void
+  readonly #ledger: Ledger
+  readonly #stop = new AbortController()
+  readonly #leftListeners: () => readonly string[]
+  readonly #endReports: readonly (() => void)[]
+  readonly #redis: Redis
+  readonly #pool: Pool
+  readonly #durability: Durability
+  readonly #pauses = new Set<object>()
+  readonly #others: Redis[] = []
+  readonly #traffic: Promise<void>
+  /** Those that were asked for; they have connections of their own, which end with them. */
+  readonly #switchovers: Promise<void>[] = []
+  readonly #loads: Promise<unknown>[] = []
+  #hasHeard = false
+
+  constructor(drawn: ClientOptions, write: (line: HistoryLine) => void) {
+    const options = { ...drawn, failover: { ...drawn.failover, ...REPORTING } }
+    this.#write = write
+    this.#durability = durabilityOf(drawn) ?? { replicas: 1, timeoutMs: 500 }
+    this.#ledger = new Ledger(write)
+    const leftOnProcess = watchListeners({ process })
+    this.#redis = new Redis(options)
+    this.#redis.on('error', () => {})
+    this.#pool = createPool({ ...options, pool: { max: 4 } })
+    const { topology } = this.#redis
+    const leftOnTopology = watchListeners({ topology })
+    this.#leftListeners = () => [...leftOnProcess(), ...leftOnTopology()]
+    this.#endReports = [reportTopology(topology, write), reportLosses(write), reportGaps(write), watchForStalls(write)]
+    this.#traffic = runAllWorkers(this.#context(), this.#stop.signal)
+  }
+
+  /** Resolves when every kind of traffic has been acknowledged once. */
+  async started(): Promise<void> {
+    while (!ALL_TRAFFIC.every((kind) => this.#ledger.acknowledged.has(kind))) await sleep(LOOK_MS)
+  }
+
+  load(load: Load): void {
+    this.#loads.push(runLoad(this.#context(), load))
+  }
+
+  switchover(request: Extract<WorkloadRequest, { type: 'switchover' }>): Promise<void> {
+    const switchover = this.#switchover(request)
+    this.#switchovers.push(switchover)
+    return switchover
+  }
+
+  async #switchover({ timeoutMs, to }: Extract<WorkloadRequest, { type: 'switchover' }>): Promise<void> {
+    const issuedAt = monotonicNow()
+    const result = await this.#redis.switchover({ timeoutMs, ...(to === undefined ? {} : { to }) }).then(
+      (done) => ({ to: `${done.to.host}:${done.to.port}` }),
+      (error) => ({ code: String(error.code ?? error.name), message: messageOf(error) }),
+    )
+    this.#write({ kind: 'switchover', issuedAt, at: monotonicNow(), timeoutMs, result })
+  }
+
+  /** Ends the traffic, closes every client, and writes down what is left of them. */
+  async close(): Promise<void> {
+    this.#stop.abort()
+    await Promise.all(this.#switchovers)
+    await Promise.race([Promise.all([this.#traffic, ...this.#loads]), sleep(SETTLE_MS, undefined, { ref: false })])
+    const issuedAt = monotonicNow()
+    const clients = [this.#pool, ...this.#others, this.#redis]
+    await Promise.all(clients.map((client) => client.close()))
+    const at = monotonicNow()
+    // A report that close() has flushed is published in a later tick.
+    await nextTurn()
+    for (const end of this.#endReports) end()
+    await sleep(FREE_MS)
+    this.#ledger.close()
+    this.#write({ kind: 'closed', issuedAt, at, resources: openResources(), listeners: this.#leftListeners() })
+  }
+
+  #context(): SwitchmasterWorkerContext {
+    return {
+      redis: this.#redis,
+      pool: this.#pool,
+      ledger: this.#ledger,
+      channel: 'news',
+      durability: this.#durability,
+      pauses: this.#pauses,
+      open: () => {
+        const redis = this.#redis.duplicate() as Redis
+        redis.on('error', () => {})
+        this.#others.push(redis)
+        return redis
+      },
+      hear: (message) => {
+        const at = monotonicNow()
+        if (!this.#hasHeard) this.#write({ kind: 'message-gap', at, reason: 'start', since: 0, until: at })
+        this.#hasHeard = true
+        this.#write({ kind: 'message', at, ...message })
+      },
+    }
+  }
+}

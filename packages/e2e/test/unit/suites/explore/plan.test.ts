@@ -1,0 +1,104 @@
+import { createHash } from 'node:crypto'
+import { expect, it } from 'vitest'
+import type { Fault } from '../../../../src/faults/fault.js'
+import { CLASSES } from '../../../../src/recording/format.js'
+import { describePlan } from '../../../../src/suites/explore/plan/describe.js'
+import { classOf, drawPlan, FIRST_SEED_OF_ALL_CLASSES } from '../../../../src/suites/explore/plan/draw.js'
+import type { Plan } from '../../../../src/suites/explore/plan/plan.js'
+import { checkPlan } from '../../../../src/suites/explore/plan/read-plan.js'
+import { roundsOf } from '../../../../src/suites/explore/run-plan.js'
+
+const plans: readonly Plan[] = Array.from({ length: 1_000 }, (_, index) => drawPlan(index + 1))
+
+const faultsOf = (kind: Plan['class']): readonly Fault[] =>
+  plans.filter((plan) => plan.class === kind).flatMap(({ steps }) => steps.map(({ fault }) => fault))
+
+it('a seed always makes the same plan, and another one a different plan', () => {
+  for (const plan of plans.slice(0, 50)) expect(drawPlan(plan.seed)).toEqual(plan)
+  expect(new Set(plans.map(({ steps }) => JSON.stringify(steps))).size).toBeGreaterThan(990)
+})
+
+it('the classes take turns, so that any few seeds in a row have all of them', () => {
+  for (const first of [0, 17, 123_456].map((offset) => FIRST_SEED_OF_ALL_CLASSES + offset)) {
+    expect(new Set(CLASSES.map((_, index) => classOf(first + index)))).toEqual(new Set(CLASSES))
+  }
+})
+
+it('steps are in the order of their times, and over before the schedule is', () => {
+  for (const { steps, lastsMs } of plans) {
+    const times = steps.map(({ atMs }) => atMs)
+    expect(times).toEqual([...times].sort((a, b) => a - b))
+    expect(times.at(-1)).toBeLessThan(lastsMs)
+    expect(lastsMs).toBeLessThanOrEqual(12_000)
+  }
+})
+
+it('a planned schedule leaves every data node alone', () => {
+  const servers = faultsOf('planned').flatMap((fault) => ('target' in fault ? [fault.target] : []))
+  expect(servers.filter((target) => !/^(sentinel-\d|leader|client)$/.test(target))).toEqual([])
+})
+
+it('a schedule of replicas leaves masters alone', () => {
+  const servers = faultsOf('replicas').flatMap((fault) => ('target' in fault ? [fault.target] : []))
+  expect(servers).not.toContain('master')
+  expect(servers).toContain('candidate')
+})
+
+it('failovers meet in the same second, and come in the wake of each other', () => {
+  const pauses = plans.flatMap(({ steps }) => {
+    const times = steps.filter(({ fault }) => /over$/.test(fault.kind)).map(({ atMs }) => atMs)
+    return times.slice(1).map((time, index) => time - (times[index] as number))
+  })
+  expect(pauses.filter((pause) => pause < 1_000).length).toBeGreaterThan(20)
+  expect(pauses.filter((pause) => pause > 1_000 && pause < 10_000).length).toBeGreaterThan(100)
+})
+
+it('a plan is printed with a line for each fault', () => {
+  for (const plan of plans.slice(0, 50)) expect(describePlan(plan)).toHaveLength(2 + plan.steps.length)
+})
+
+it('the seeds 1 to 1000 have the plans that 8d0a972 drew for them', () => {
+  expect(createHash('sha256').update(JSON.stringify(plans)).digest('hex')).toBe(
+    'db91b54ae9434c556bfff055018bbc75ef25080e59bf6a830a2cb3054111d284',
+  )
+})
+
+it('a healthy schedule stresses only the client, and settles the cluster between its failovers', () => {
+  const healthy = plans
+    .map(({ seed }) => drawPlan(FIRST_SEED_OF_ALL_CLASSES + seed))
+    .filter((plan) => plan.class === 'healthy')
+  const faults = healthy.flatMap(({ steps }) => steps.map(({ fault }) => fault))
+  expect(new Set(faults.map(({ kind }) => kind))).toEqual(
+    new Set(['failover', 'switchover', 'settle', 'block', 'freeze', 'busy', 'slow-script', 'batch']),
+  )
+  expect(faults.filter((fault) => 'target' in fault && fault.target !== 'client')).toEqual([])
+  expect(Math.max(...faults.map((fault) => ('writes' in fault ? fault.writes : 0)))).toBe(300_000)
+  for (const plan of healthy) {
+    expect(checkPlan(plan, 'The plan')).toEqual(plan)
+    for (const { steps } of roundsOf(plan)) {
+      expect(steps.filter(({ fault }) => /over$/.test(fault.kind))).toHaveLength(1)
+      expect(steps[0]?.atMs).toBeGreaterThanOrEqual(200)
+    }
+  }
+})
+
+it('lossy schedules are valid, with and without an append-only file, and smaller seeds have none', () => {
+  const lossy = plans
+    .map(({ seed }) => drawPlan(FIRST_SEED_OF_ALL_CLASSES + seed))
+    .filter((plan) => plan.class === 'lossy')
+  for (const plan of lossy) expect(checkPlan(plan, 'The plan')).toEqual(plan)
+  expect(new Set(lossy.map(({ cluster }) => cluster.persists)).size).toBe(2)
+  expect([10_000_000, 10_000_001, 19_999_999].map(classOf)).toEqual(['hostile', 'healthy', 'replicas'])
+})
+
+it('isolated schedules are valid, and most new seeds have the lease', () => {
+  const newer = plans.map(({ seed }) => drawPlan(FIRST_SEED_OF_ALL_CLASSES + seed))
+  const isolated = newer.filter((plan) => plan.class === 'isolated')
+  for (const plan of isolated) expect(checkPlan(plan, 'The plan')).toEqual(plan)
+  const sides = isolated.map(({ steps }) => new Set(steps.flatMap(({ fault }) => ('one' in fault ? fault.one : []))))
+  expect(sides).toContainEqual(new Set(['master', 'client']))
+  expect(sides).toContainEqual(new Set(['master', 'client', 'replica-0', 'sentinel-0']))
+  const byIsolation = Map.groupBy(newer, ({ client }) => client.failover.isolation)
+  expect(byIsolation.size).toBe(3)
+  expect(byIsolation.get('lease')?.length).toBeGreaterThan(600)
+})

@@ -1,0 +1,79 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { readOptions } from '../../../../src/suites/explore/options.js'
+import { drawPlan, drawPlanWithHooks } from '../../../../src/suites/explore/plan/draw.js'
+import { checkPlan, readPlan } from '../../../../src/suites/explore/plan/read-plan.js'
+
+/** In the format of the first release. */
+const PLAN = {
+  seed: 5,
+  class: 'crash',
+  client: {
+    failover: { promote: 'early', fence: 'writes', isolation: 'serve' },
+    resend: 'safe',
+    joinWrites: true,
+    enableAutoPipelining: false,
+  },
+  finds: 'sentinels',
+  cluster: { replicas: 2, sentinels: 3, downAfterMs: 1000, failoverTimeoutMs: 4000, persists: true },
+  steps: [{ atMs: 500, fault: { kind: 'kill', target: 'master', signal: 'SIGKILL', backAfterMs: 100 } }],
+  lastsMs: 2000,
+}
+
+const withFault = (fault: unknown) => ({ ...PLAN, steps: [{ atMs: 500, fault }] })
+const block = { kind: 'block', forMs: 1 }
+
+test.each([drawPlan, (seed: number) => drawPlanWithHooks(30_000_000 + seed)])(
+  'every plan that is drawn is valid: %#',
+  (draw) => {
+    for (let seed = 1; seed <= 1000; seed++) {
+      const plan = JSON.parse(JSON.stringify(draw(seed)))
+      expect(checkPlan(plan, 'plan.json')).toBe(plan)
+    }
+  },
+)
+
+test.each([
+  [[], 'expected the content to be an object'],
+  [withFault({ kind: 'Kill' }), 'expected steps[0].fault.kind to be one of failover, switchover, kill'],
+  [withFault({ kind: 'constructor' }), 'steps[0].fault.kind'],
+  [
+    withFault({ kind: 'script', target: 'replica-2' }),
+    'replica-1, sentinel-0, sentinel-1, sentinel-2, got "replica-2"',
+  ],
+  [withFault({ kind: 'failover', by: 'master' }), 'steps[0].fault.by'],
+  [withFault({ kind: 'block', forMS: 1 }), 'unknown key steps[0].fault.forMS: the keys are kind, forMs'],
+  [withFault({ kind: 'block', forMs: '1s' }), 'steps[0].fault.forMs to be a number of milliseconds'],
+  [withFault({ kind: 'block', forMs: -1 }), 'got -1'],
+  [withFault({ kind: 'reset', one: 'master', other: 'master' }), 'master at both ends'],
+  [withFault({ kind: 'delay-hook', afterMs: 1 }), 'set cluster.hooks'],
+  [{ ...PLAN, seed: '../../x' }, 'expected seed to be an integer'],
+  [{ ...PLAN, lastsMs: undefined }, 'got nothing'],
+  [{ ...PLAN, client: { ...PLAN.client, resend: 'never' } }, 'client.resend'],
+  [{ ...PLAN, cluster: { ...PLAN.cluster, sentinels: 0 } }, 'cluster.sentinels'],
+  [{ ...PLAN, lastsMs: 400 }, 'steps[0].atMs is after the end'],
+  [{ ...PLAN, steps: [900, 100].map((atMs) => ({ atMs, fault: block })) }, 'steps[1].atMs is before the previous step'],
+])('an edited plan is refused with the path of the mistake: %#', (plan, problem) => {
+  expect(() => checkPlan(plan, 'plan.json')).toThrow(problem)
+})
+
+test('a plan file may have a byte order mark, and a broken one is named', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'plan-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const read = (content: Buffer | string) => {
+    writeFileSync(join(folder, 'plan.json'), content)
+    return readPlan(join(folder, 'plan.json'))
+  }
+  const text = `\uFEFF${JSON.stringify(PLAN)}\r\n`
+  for (const content of [text, Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()]) {
+    expect(await read(content)).toEqual(PLAN)
+  }
+  await expect(read(Buffer.from('{}', 'utf16le'))).rejects.toThrow('plan.json is not UTF-8 text')
+  await expect(read('{"seed": 5,}')).rejects.toThrow('plan.json is not valid JSON')
+})
+
+test('flags that --plan would ignore are refused', () => {
+  expect(() => readOptions(['--plan', 'plan.json', '--seeds', '3'])).toThrow('leave out --seeds')
+})
