@@ -16,6 +16,8 @@ export interface Architecture {
   readonly upwards: (imports: readonly Import[]) => readonly Import[]
 }
 
+export function importsOf(name: string): Pick<Architecture, 'sources' | 'imports'>
+
 export function architectureOf(name: 'client' | 'e2e'): Architecture
 
 export function circlesIn(imports: readonly Import[]): readonly string[]

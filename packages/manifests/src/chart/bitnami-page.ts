@@ -1,7 +1,7 @@
 import type { Json } from '../kustomize/json.js'
 import { toYaml } from '../yaml.js'
 import { ANY, REFUSED, RENAMED } from './bitnami-values.js'
-import type { ChartValue } from './values.js'
+import type { ChartValue } from './chart-value.js'
 
 /** Values of this chart that bitnami's does not have. Every other value has the same name and meaning in both. */
 export const OWN_VALUES: RegExp =

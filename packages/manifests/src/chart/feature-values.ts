@@ -1,6 +1,5 @@
 import type { ImageParts } from '../kustomize/images.js'
-import { imageValues, OBJECT_NAME, SIZE } from './value-forms.js'
-import type { ChartValue } from './values.js'
+import { type ChartValue, imageValues, OBJECT_NAME, SIZE } from './chart-value.js'
 
 const OBJECTS = { items: { type: 'object' } }
 const LABELS = { initially: {}, map: 'labels', templated: true } as const

@@ -2,10 +2,10 @@ import { nameHash } from '../kustomize/hash.js'
 import { isObject, type Json, type JsonObject } from '../kustomize/json.js'
 import { idOf } from '../kustomize/resource.js'
 import { INSTANCE, NAME } from '../options/own-labels.js'
+import type { ChartValue } from './chart-value.js'
 import { block, inline, optional, optionalText, optionalYaml, spread, template } from './marks.js'
 import { mapObjects, mapStrings, objectAt, putAt, valueAt } from './places.js'
 import { openPod } from './pod-openings.js'
-import type { ChartValue } from './values.js'
 
 /** The objects are rendered with these placeholders, which are then replaced by templates. */
 export const RELEASE = 'name-of-release'

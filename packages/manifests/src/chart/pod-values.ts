@@ -1,5 +1,4 @@
-import { OBJECT_NAME } from './value-forms.js'
-import type { ChartValue } from './values.js'
+import { type ChartValue, OBJECT_NAME } from './chart-value.js'
 
 const OBJECTS = { items: { type: 'object' } }
 const NAMED = { items: { type: 'object', required: ['name'] } }

@@ -1,5 +1,4 @@
-import { OBJECT_NAME } from './value-forms.js'
-import type { ChartValue } from './values.js'
+import { type ChartValue, OBJECT_NAME } from './chart-value.js'
 
 const PASSWORD = { pattern: '^[ -~]{0,512}$', otherwise: 'use up to 512 printable ASCII characters' }
 const KEY_FORM = { pattern: '^[-._a-zA-Z0-9]*$', otherwise: 'use letters, digits, dashes, dots and underscores' }

@@ -1,8 +1,8 @@
 import { isObject, type Json, type JsonObject } from '../kustomize/json.js'
 import { idOf } from '../kustomize/resource.js'
 import { toYaml } from '../yaml.js'
+import type { ChartValue } from './chart-value.js'
 import { valueAt } from './places.js'
-import type { ChartValue } from './values.js'
 
 /** A value with its default. */
 export interface SettledValue extends ChartValue {

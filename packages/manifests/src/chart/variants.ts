@@ -2,10 +2,10 @@ import type { Files } from '../kustomize/files.js'
 import { type JsonObject, sameJson } from '../kustomize/json.js'
 import { excludesOf } from '../options/overlays.js'
 import { renderFiles } from '../render/render.js'
+import type { ChartValue } from './chart-value.js'
 import { NAMESPACE, open, RELEASE } from './openings.js'
 import type { Variant } from './superpose.js'
 import { IMPLIES, SWITCHES } from './switches.js'
-import type { ChartValue } from './values.js'
 
 /** One object of the manifests under every set of switches that changes it. */
 export interface ChartObject {

@@ -1,7 +1,27 @@
 import type { ImageParts } from '../kustomize/images.js'
+import type { Json, JsonObject } from '../kustomize/json.js'
 import { DIGEST, QUANTITY } from '../options/checks.js'
 import { SUBDOMAIN } from '../options/kubernetes-names.js'
-import type { ChartValue } from './values.js'
+
+/** A value of the chart. */
+export interface ChartValue {
+  /** For example `replica.replicaCount`. */
+  readonly path: string
+  /** The comment in values.yaml and the description in the schema. */
+  readonly description: string
+  /** The places in the manifests that it fills. The content of the first place is its default. */
+  readonly at?: readonly string[]
+  /** The default if the manifests have none. */
+  readonly initially?: Json
+  /** JSON Schema keywords beyond the type of the default. */
+  readonly allows?: JsonObject
+  /** A pattern for its text, and the advice for a mismatch. A schema error would show only the pattern. */
+  readonly form?: { readonly pattern: string; readonly otherwise: string }
+  /** Whether its strings may be Helm templates. */
+  readonly templated?: true
+  /** Whether it is a map of labels or annotations, whose values Kubernetes accepts only as strings. */
+  readonly map?: 'labels' | 'annotations'
+}
 
 type Form = NonNullable<ChartValue['form']>
 
