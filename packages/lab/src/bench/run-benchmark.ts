@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises'
 import { runProgram } from '@switchmaster/e2e/internal'
 import type { Benchmark, Sample } from './benchmark.js'
+import type { CommonOptions } from './common-options.js'
 import { figuresOf } from './figures.js'
-import type { Orders } from './orders.js'
 import { report } from './report.js'
 
 /** What came of a benchmark. */
@@ -17,11 +17,11 @@ export interface Results {
 }
 
 /** A benchmark as a command. */
-interface BenchmarkProgram<Told extends Orders<string>> extends Benchmark {
+interface BenchmarkProgram<Options extends CommonOptions<string>> extends Benchmark {
   readonly usage: string
   /** `undefined` where help is asked for. */
-  readonly readOptions: (args: readonly string[]) => Told | undefined
-  readonly measure: (told: Told, say: (line: string) => void, signal: AbortSignal) => Promise<Results>
+  readonly readOptions: (args: readonly string[]) => Options | undefined
+  readonly measure: (options: Options, say: (line: string) => void, signal: AbortSignal) => Promise<Results>
 }
 
 /** One line for each run and figure keeps a file small enough to commit. */
@@ -35,14 +35,16 @@ const toJson = (results: object): string => {
 }
 
 /** Measures, prints the figures, keeps them where that is asked for, and ends the process. */
-export const runBenchmark = async <Told extends Orders<string>>(program: BenchmarkProgram<Told>): Promise<never> => {
+export const runBenchmark = async <Options extends CommonOptions<string>>(
+  program: BenchmarkProgram<Options>,
+): Promise<never> => {
   const say = (line: string): void => void process.stderr.write(`${line}\n`)
-  const action = async (told: Told, signal: AbortSignal): Promise<void> => {
-    const { where, samples, below = [], details } = await program.measure(told, say, signal)
+  const action = async (options: Options, signal: AbortSignal): Promise<void> => {
+    const { where, samples, below = [], details } = await program.measure(options, say, signal)
     const figures = figuresOf(samples, program)
     const blocks = [where, report(figures, program.metrics), ...below].filter((lines) => lines.length > 0)
     process.stdout.write(`${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`)
-    const { json, ...plan } = told
+    const { json, ...plan } = options
     if (json) await writeFile(json, toJson({ ...plan, ...details, figures }))
   }
   const { usage, readOptions } = program

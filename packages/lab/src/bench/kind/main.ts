@@ -10,15 +10,15 @@ import {
   resolveKindSettings,
   withProgress,
 } from '@switchmaster/e2e/internal/kind'
+import type { CommonOptions } from '../common-options.js'
 import { thisMachine } from '../machine.js'
-import type { Orders } from '../orders.js'
 import { type Results, runBenchmark } from '../run-benchmark.js'
 import { measureAll } from './bench.js'
 import { CLUSTER_ON_KIND, type Kind } from './metrics.js'
 import { readOptions, USAGE } from './options.js'
 
 const measure = async (
-  { runs, kinds }: Orders<Kind>,
+  { runs, kinds }: CommonOptions<Kind>,
   say: (line: string) => void,
   signal: AbortSignal,
 ): Promise<Results> => {

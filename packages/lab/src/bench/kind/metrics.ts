@@ -1,5 +1,5 @@
 import type { Benchmark, Metric } from '../benchmark.js'
-import type { ScenarioSet } from '../orders.js'
+import type { ScenarioSet } from '../common-options.js'
 
 /** What can be measured on Kubernetes. */
 export const KINDS = [

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { MEASURING, type Orders, ordersOf } from '../orders.js'
+import { COMMON_FLAGS, type CommonOptions, readCommonOptions } from '../common-options.js'
 import { KIND_SETS, KINDS, type Kind } from './metrics.js'
 
 export const USAGE: string = `Usage: npm run bench:kind [-- OPTIONS]
@@ -14,7 +14,7 @@ KEEP_CLUSTER select the kind cluster, as in npm run test:kind.
 `
 
 /** Reads the command line; `undefined` where help is asked for. Throws what is to be said to whoever wrote it. */
-export const readOptions = (args: readonly string[]): Orders<Kind> | undefined => {
-  const { values } = parseArgs({ args: [...args], options: MEASURING })
-  return values.help ? undefined : ordersOf(values, KINDS, KIND_SETS)
+export const readOptions = (args: readonly string[]): CommonOptions<Kind> | undefined => {
+  const { values } = parseArgs({ args: [...args], options: COMMON_FLAGS })
+  return values.help ? undefined : readCommonOptions(values, KINDS, KIND_SETS)
 }

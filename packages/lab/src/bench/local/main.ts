@@ -2,19 +2,19 @@
 import { WRITERS } from '@switchmaster/e2e/internal'
 import { DOWN_AFTER_MS } from '../../recommended.js'
 import { type Results, runBenchmark } from '../run-benchmark.js'
-import { measureAll, remarksOf, samplesOf, unhandledRejectionsOf } from './bench.js'
-import { CLIENTS_COMPARED } from './metrics.js'
+import { readEnvironment } from './environment.js'
+import { CLIENTS_COMPARED } from './jobs/metrics.js'
+import { measureAll, remarksOf, samplesOf, unhandledRejectionsOf } from './jobs/run-jobs.js'
+import { estimate, schedule } from './jobs/schedule.js'
+import { showTable } from './measuring/result-table.js'
 import { type BenchOptions, readOptions, USAGE } from './options.js'
-import { showTable } from './result-table.js'
-import { estimate, schedule } from './schedule.js'
-import { surroundings } from './surroundings.js'
-import { comparisonTable, ratesTable, throughputCases } from './throughput-report.js'
+import { comparisonTable, ratesTable, throughputCases } from './speed/throughput-report.js'
 
 const measure = async (plan: BenchOptions, say: (line: string) => void, signal: AbortSignal): Promise<Results> => {
   const jobs = schedule(plan)
   const minutes = Math.max(1, Math.round(estimate(jobs) / 60))
   say(`Measurements: ${jobs.length}. Estimated time: ${minutes} ${minutes === 1 ? 'minute' : 'minutes'}.`)
-  const where = await surroundings()
+  const where = await readEnvironment()
   const all = await measureAll(jobs, say, signal)
   const throughput = throughputCases(all)
   const names = Object.entries(where.clients).map(([name, version]) => `${name} ${version}`)

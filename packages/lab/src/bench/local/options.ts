@@ -1,11 +1,11 @@
 import { parseArgs } from 'node:util'
 import { wholeNumber } from '@switchmaster/e2e/internal'
-import { MEASURING, type Orders, ordersOf } from '../orders.js'
-import { CLIENTS, clientCalled, KNOWN } from './clients.js'
-import { PEERS, peerCalled } from './contestants.js'
-import { KINDS, type Kind, SETS } from './job.js'
-import type { Plan } from './schedule.js'
-import { ROWS, rowCalled } from './throughput-rows.js'
+import { COMMON_FLAGS, type CommonOptions, readCommonOptions } from '../common-options.js'
+import { KINDS, type Kind, SETS } from './jobs/job.js'
+import type { Plan } from './jobs/schedule.js'
+import { CLIENTS, clientCalled, KNOWN } from './setup/clients.js'
+import { PEERS, peerCalled } from './speed/contestants.js'
+import { ROWS, rowCalled } from './speed/throughput-rows.js'
 
 export const USAGE: string = `Usage: npm run bench [-- OPTIONS]
 
@@ -23,14 +23,14 @@ Compares Redis clients on a local Redis Sentinel cluster.
 `
 
 /** What to measure, and where to keep it. */
-export interface BenchOptions extends Orders<Kind>, Plan {}
+export interface BenchOptions extends CommonOptions<Kind>, Plan {}
 
 /** Reads the command line; `undefined` where help is asked for. Throws what is to be said to whoever wrote it. */
 export const readOptions = (args: readonly string[]): BenchOptions | undefined => {
   const { values } = parseArgs({
     args: [...args],
     options: {
-      ...MEASURING,
+      ...COMMON_FLAGS,
       client: { type: 'string', multiple: true },
       rounds: { type: 'string' },
       row: { type: 'string', multiple: true },
@@ -41,7 +41,7 @@ export const readOptions = (args: readonly string[]): BenchOptions | undefined =
   if (values.help) return undefined
   const only = values.only ?? (values.row || values.peer ? ['throughput'] : undefined)
   return {
-    ...ordersOf({ ...values, ...(only && { only }) }, KINDS, SETS),
+    ...readCommonOptions({ ...values, ...(only && { only }) }, KINDS, SETS),
     ...(values.rounds !== undefined && { rounds: wholeNumber('rounds', values.rounds) }),
     ...(values.row && { rows: values.row.map((name) => rowCalled(name).name) }),
     ...(values.peer && { peers: values.peer.map(peerCalled) }),

@@ -1,10 +1,10 @@
 import { count, element, escaped } from '@switchmaster/e2e/internal'
-import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
-import { CONTESTANT_LABELS, PEERS } from '../local/contestants.js'
 import { TIMELINE } from '../local/faults/impact.js'
 import { scenarioOf } from '../local/faults/scenarios.js'
-import { medianTurn, throughputCases } from '../local/throughput-report.js'
-import { rowCalled } from '../local/throughput-rows.js'
+import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/setup/clients.js'
+import { CONTESTANT_LABELS, PEERS } from '../local/speed/contestants.js'
+import { medianTurn, throughputCases } from '../local/speed/throughput-report.js'
+import { rowCalled } from '../local/speed/throughput-rows.js'
 import { type Figures, figureOf, type LocalResults, labelOf, show } from './results.js'
 
 /** A narrow picture keeps its text readable on a phone. */

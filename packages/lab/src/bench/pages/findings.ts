@@ -1,10 +1,11 @@
 // The sentences in this file describe the committed run, so read them again after a new one.
-import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
+
 import { type FaultKind, PUBLISHED_FAULTS } from '../local/faults/scenarios.js'
-import { ratioOf } from '../local/interleave.js'
-import type { ThroughputCase } from '../local/throughput.js'
-import { compare, throughputCases } from '../local/throughput-report.js'
-import { DEFAULTS, type Row, rowCalled } from '../local/throughput-rows.js'
+import { ratioOf } from '../local/measuring/interleave.js'
+import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/setup/clients.js'
+import type { ThroughputCase } from '../local/speed/throughput.js'
+import { compare, throughputCases } from '../local/speed/throughput-report.js'
+import { DEFAULTS, type Row, rowCalled } from '../local/speed/throughput-rows.js'
 import { paragraph, range } from './prose.js'
 import { faultsOf, figureOf, type ResultSets, show } from './results.js'
 import { headlineTable } from './tables.js'

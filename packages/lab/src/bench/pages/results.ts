@@ -2,10 +2,10 @@ import { duration } from '@switchmaster/e2e/internal'
 import type { Metric } from '../benchmark.js'
 import type { Figure } from '../figures.js'
 import type { KindSetName } from '../kind/metrics.js'
-import type { Run } from '../local/bench.js'
-import { DURABLE, FENCED, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
-import type { SetName } from '../local/job.js'
-import type { Surroundings } from '../local/surroundings.js'
+import type { Environment } from '../local/environment.js'
+import type { SetName } from '../local/jobs/job.js'
+import type { Run } from '../local/jobs/run-jobs.js'
+import { DURABLE, FENCED, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/setup/clients.js'
 import type { Machine } from '../machine.js'
 import { showValue } from '../show-value.js'
 
@@ -18,7 +18,7 @@ export interface Results extends Figures {
   readonly runs: number
 }
 
-export interface LocalResults extends Results, Surroundings {
+export interface LocalResults extends Results, Environment {
   readonly all: readonly Run[]
 }
 

@@ -1,8 +1,8 @@
 import type { Metric } from '../benchmark.js'
-import { DURABLE, OURS, PACKAGES, POLLING, TUNED, WITH_WAIT } from '../local/clients.js'
 import type { FaultKind } from '../local/faults/scenarios.js'
-import { SETS } from '../local/job.js'
-import { markdownTable } from '../local/result-table.js'
+import { SETS } from '../local/jobs/job.js'
+import { markdownTable } from '../local/measuring/result-table.js'
+import { DURABLE, OURS, PACKAGES, POLLING, TUNED, WITH_WAIT } from '../local/setup/clients.js'
 import {
   clientsOf,
   type Figures,

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { expect, it } from 'vitest'
-import { startDelayRelay } from '../../../src/bench/local/delay-relay.js'
+import { startDelayRelay } from '../../../src/bench/local/durable/delay-relay.js'
 
 it('delays both directions, and keeps the order', async () => {
   await using echo = createServer((socket) => socket.on('error', () => {}).pipe(socket))

@@ -1,8 +1,14 @@
 import { startLocal } from '@switchmaster/e2e'
 import { Redis } from 'ioredis'
 import { afterAll, expect, it } from 'vitest'
-import { type Driver, ioredisDriver } from '../../../src/bench/local/drivers.js'
-import { dataCommands, KEY_PREFIX, verify, WORKLOADS, type WorkloadName } from '../../../src/bench/local/workloads.js'
+import { ioredisDriver } from '../../../src/bench/local/speed/drivers.js'
+import {
+  dataCommands,
+  KEY_PREFIX,
+  verify,
+  WORKLOADS,
+  type WorkloadName,
+} from '../../../src/bench/local/speed/workloads.js'
 
 const cluster = await startLocal({ replicas: 0, sentinels: 1 })
 const redis = new Redis({ host: cluster.master.host, port: cluster.master.port })

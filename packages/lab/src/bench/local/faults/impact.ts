@@ -1,7 +1,6 @@
 import type { History, Op } from '@switchmaster/e2e'
-import type { Account } from '@switchmaster/e2e/internal'
+import { type Account, type Gap, longestGap } from '@switchmaster/e2e/internal'
 import { DOWN_AFTER_MS } from '../../../recommended.js'
-import { longestGapBetween } from '../gap.js'
 import type { Fault } from './scenarios.js'
 
 /** One client's writes through one fault. */
@@ -25,6 +24,13 @@ const keptIn = ({ history, account }: Observation): readonly Op[] => {
 const spanOf = (ops: readonly Op[]): number => {
   const times = ops.map(({ tDone }) => tDone).sort((a, b) => a - b)
   return (times.at(-1) ?? 0) - (times[0] ?? 0)
+}
+
+/** The longest time without an acknowledgement between two moments. */
+const longestGapBetween = ({ ops }: History, startedAt: number, stoppedAt: number): number => {
+  const then = ops.filter(({ tDone }) => tDone >= startedAt && tDone <= stoppedAt)
+  const { from, to }: Gap = longestGap({ startedAt, stoppedAt, ops: then })
+  return to - from
 }
 
 /** What a fault cost a client, by the last part of each metric's name. */

@@ -3,14 +3,13 @@ import { Redis } from '@switchmaster/client'
 import { isPromotion, type LocalCluster, published, readFinalState } from '@switchmaster/e2e'
 import { accountFor, monotonicNow } from '@switchmaster/e2e/internal'
 import { MIN_REPLICAS, SCRIPTS } from '../../../recommended.js'
-import { BOUND_MS } from '../../benchmark.js'
-import type { Findings } from '../job.js'
-import { watchForPromotion } from '../promotion-prober.js'
-import { endAll, startSubprocess } from '../subprocess.js'
-import { sentinelOptions, startCluster, targetOf } from '../target.js'
-import { describeTwice, promotedSince } from '../twice-promoted.js'
-import { impactOf, TIMELINE, timelineOf } from './impact.js'
+import { BOUND_MS, type Sample } from '../../benchmark.js'
+import { sentinelOptions, startCluster, targetOf } from '../setup/cluster.js'
+import { endAll, startSubprocess } from '../setup/subprocess.js'
+import { impactOf, TIMELINE, type Timeline, timelineOf } from './impact.js'
+import { watchForPromotion } from './promotion-prober.js'
 import { FAULT_MS, type FaultKind, type Scenario, scenarioOf } from './scenarios.js'
+import { describeTwice, promotedSince } from './twice-promoted.js'
 import type { WriterApi } from './writer-process.js'
 
 const WRITER = new URL('./writer-process.js', import.meta.url)
@@ -21,6 +20,15 @@ const RECOVERED_WRITES = 800
 const PING_PERIOD_MS = 1_000
 /** By this time a leader has promoted a replica, and has usually not announced it yet. */
 const LEADER_DEATH_MS = 600
+
+export interface FaultResult {
+  readonly samples: readonly Sample[]
+  /** What was unusual about the run. It counts like any other. */
+  readonly remark?: string
+  readonly timelines?: Readonly<Record<string, Timeline>>
+  /** The unhandled rejections of clients that ran in their own processes. */
+  readonly unhandledByClient?: Readonly<Record<string, number>>
+}
 
 /** Causes the fault and ends it. Returns its start and, if that was polled, the time of the promotion. */
 const inflict = async (
@@ -98,7 +106,7 @@ export const measureFault = async (
   clients: readonly string[],
   run: number,
   signal: AbortSignal,
-): Promise<Findings> => {
+): Promise<FaultResult> => {
   const scenario = scenarioOf(kind)
   const { fault, minReplicas, lagMs, scripts } = scenario
   const network = fault === 'partition' || lagMs ? 'proxied' : 'direct'

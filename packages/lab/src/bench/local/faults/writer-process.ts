@@ -1,7 +1,7 @@
 import { type ClientTarget, type History, startWriters, type Writers } from '@switchmaster/e2e'
 import { inSharedTime } from '@switchmaster/e2e/internal'
-import { clientCalled } from '../clients.js'
-import { serve } from '../subprocess.js'
+import { clientCalled } from '../setup/clients.js'
+import { serve } from '../setup/subprocess.js'
 import { REST_MS } from './scenarios.js'
 
 const WARM_UP_WRITES = 200

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { type FleetSample, fleetTable } from '../../../../src/bench/local/fleet/fleet-table.js'
-import { usageBetween } from '../../../../src/bench/local/fleet/usage.js'
-import { verdictOn } from '../../../../src/bench/local/result-table.js'
+import { verdictOn } from '../../../../src/bench/local/measuring/result-table.js'
+import { usageBetween } from '../../../../src/bench/local/measuring/server-usage.js'
+import { type FleetSample, fleetTable } from '../../../../src/bench/local/overhead/fleet-table.js'
 
 const reading = (at: number, commands: number, bytes: number, seconds: number) => ({
   at,

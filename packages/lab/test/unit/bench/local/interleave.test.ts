@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import type { Sample } from '../../../../src/bench/local/closed-loop.js'
-import { interleave, orderOf, ratioOf } from '../../../../src/bench/local/interleave.js'
-import { showRatio, showTable, verdictOn } from '../../../../src/bench/local/result-table.js'
+import type { LoadSample } from '../../../../src/bench/local/measuring/closed-loop.js'
+import { interleave, orderOf, ratioOf } from '../../../../src/bench/local/measuring/interleave.js'
+import { showRatio, showTable, verdictOn } from '../../../../src/bench/local/measuring/result-table.js'
 import { estimateOf } from '../../../../src/bench/statistics.js'
 
-const rates = (...values: number[]): Sample[] =>
+const rates = (...values: number[]): LoadSample[] =>
   values.map((opsPerSecond) => ({ operations: 1, opsPerSecond, cpuPerOpUs: 1, p50Ms: 1, p99Ms: 1 }))
 
 describe('clients that take turns', () => {

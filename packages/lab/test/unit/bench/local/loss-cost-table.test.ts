@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { lossCostTable, type Pair } from '../../../../src/bench/local/loss-cost-table.js'
-import { verdictOn } from '../../../../src/bench/local/result-table.js'
+import { verdictOn } from '../../../../src/bench/local/measuring/result-table.js'
+import { lossCostTable, type Pair } from '../../../../src/bench/local/overhead/loss-cost-table.js'
 
 const sample = (opsPerSecond: number, serverCpuPerOpUs: number) => ({
   operations: 1,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { startAlarm } from '../../../../src/bench/local/alarm.js'
-import { callAtRate } from '../../../../src/bench/local/open-loop.js'
+import { startAlarm } from '../../../../src/bench/local/measuring/alarm.js'
+import { callAtRate } from '../../../../src/bench/local/measuring/open-loop.js'
 
 const LOAD = { perSecond: 1000, durationMs: 20, drainMs: 30 }
 

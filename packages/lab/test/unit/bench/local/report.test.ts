@@ -1,9 +1,9 @@
 import { stripVTControlCharacters } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { type Figure, figuresOf as figuresFrom } from '../../../../src/bench/figures.js'
-import { type Run, remarksOf, samplesOf, unhandledRejectionsOf } from '../../../../src/bench/local/bench.js'
-import { DURABLE, OURS, PLAIN } from '../../../../src/bench/local/clients.js'
-import { CLIENTS_COMPARED } from '../../../../src/bench/local/metrics.js'
+import { CLIENTS_COMPARED } from '../../../../src/bench/local/jobs/metrics.js'
+import { type Run, remarksOf, samplesOf, unhandledRejectionsOf } from '../../../../src/bench/local/jobs/run-jobs.js'
+import { DURABLE, OURS, PLAIN } from '../../../../src/bench/local/setup/clients.js'
 import { report as reportOn } from '../../../../src/bench/report.js'
 import { showValue } from '../../../../src/bench/show-value.js'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Kind } from '../../../../src/bench/local/job.js'
-import { estimate, type Plan, schedule } from '../../../../src/bench/local/schedule.js'
+import type { Kind } from '../../../../src/bench/local/jobs/job.js'
+import { estimate, type Plan, schedule } from '../../../../src/bench/local/jobs/schedule.js'
 
 const CLIENTS = ['switchmaster', 'ioredis', 'node-redis']
 

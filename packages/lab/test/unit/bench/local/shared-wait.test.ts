@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { waitOneAtATime, waitPerTick } from '../../../../src/bench/local/shared-wait.js'
+import { waitOneAtATime, waitPerTick } from '../../../../src/bench/local/durable/shared-wait.js'
 
 const waiter = () => {
   const replies: ((count: number) => void)[] = []

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { verdictOn } from '../../../../src/bench/local/result-table.js'
-import type { ThroughputCase, Turn } from '../../../../src/bench/local/throughput.js'
-import { compare, comparisonTable, ratesTable, throughputCases } from '../../../../src/bench/local/throughput-report.js'
+import { verdictOn } from '../../../../src/bench/local/measuring/result-table.js'
+import type { ThroughputCase, Turn } from '../../../../src/bench/local/speed/throughput.js'
+import {
+  compare,
+  comparisonTable,
+  ratesTable,
+  throughputCases,
+} from '../../../../src/bench/local/speed/throughput-report.js'
 
 const turns = (rates: readonly number[], cpuPerOpUs: number, shares: Partial<Turn> = {}): Turn[] =>
   rates.map((thousands) => ({

@@ -1,0 +1,86 @@
+import type { Sample } from '../../benchmark.js'
+import type { ScenarioSet } from '../../common-options.js'
+import type { FaultResult } from '../faults/measure-fault.js'
+import { FAULT_KINDS, type FaultKind, PUBLISHED_FAULTS, SCRIPT_FAULTS, scenarioOf } from '../faults/scenarios.js'
+import type { ResultTable } from '../measuring/result-table.js'
+import type { ThroughputCase } from '../speed/throughput.js'
+import type { Selection } from '../speed/throughput-rows.js'
+
+const OTHER_KINDS = [
+  'held',
+  'scaling',
+  'frozen-sentinel',
+  'connections',
+  'reads',
+  'staleness',
+  'replica-kill',
+  'throughput',
+  'latency',
+  'pending-memory',
+  'loss-cost',
+  'fleet',
+  'exactly-once',
+  'mixed',
+  'cache',
+  'cached-service',
+  'import',
+  'memory',
+  'soak',
+] as const
+export type Kind = FaultKind | (typeof OTHER_KINDS)[number]
+
+/** What can be measured. */
+export const KINDS: readonly Kind[] = [...FAULT_KINDS, ...OTHER_KINDS]
+
+const LOSS_KINDS: readonly FaultKind[] = PUBLISHED_FAULTS.filter((kind) => {
+  const { fault, lagMs } = scenarioOf(kind)
+  return fault === 'partition' || lagMs !== undefined
+})
+
+/** The scenarios of docs/benchmark-details.md. Each set has its own result file, so that it can be measured alone. */
+export const SETS: Readonly<Record<SetName, ScenarioSet<Kind>>> = {
+  published: {
+    file: 'docs/benchmarks/local.json',
+    kinds: [
+      ...PUBLISHED_FAULTS.filter((kind) => !LOSS_KINDS.includes(kind)),
+      'cache',
+      'cached-service',
+      'replica-kill',
+    ],
+  },
+  speed: { file: 'docs/benchmarks/speed.json', kinds: ['throughput', 'latency', 'pending-memory', 'import', 'memory'] },
+  losses: { file: 'docs/benchmarks/losses.json', kinds: LOSS_KINDS },
+  overhead: { file: 'docs/benchmarks/overhead.json', kinds: ['loss-cost', 'fleet'] },
+  durable: { file: 'docs/benchmarks/durable.json', kinds: ['exactly-once', 'mixed'] },
+  scripts: { file: 'docs/benchmarks/scripts.json', kinds: SCRIPT_FAULTS },
+}
+
+export type SetName = 'published' | 'speed' | 'losses' | 'overhead' | 'durable' | 'scripts'
+
+/** One piece of work for a process of its own. */
+export interface Job extends Selection {
+  readonly kind: Kind
+  /** The clients to measure: one after the other, or at the same time where they do not disturb each other. */
+  readonly clients: readonly string[]
+  /** The number of the run, from 0: what is varied from run to run goes by it. */
+  readonly run: number
+  /** How many failovers there are in it, where it is about many. */
+  readonly failovers?: number
+  /** How often each client is measured in each case, where the clients take turns. */
+  readonly rounds?: number
+}
+
+/** What was measured. */
+export interface Measurements extends Partial<FaultResult> {
+  readonly samples: readonly Sample[]
+  readonly throughput?: readonly ThroughputCase[]
+  readonly table?: ResultTable
+  /** What the samples were made of, to be kept with them. */
+  readonly details?: unknown
+}
+
+/** What came out of a job. */
+export interface JobResult extends Measurements {
+  /** Rejections that a client has left to nobody. */
+  readonly unhandledRejections: number
+}

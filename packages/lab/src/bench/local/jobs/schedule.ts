@@ -1,0 +1,138 @@
+import { isFaultKind, scenarioOf } from '../faults/scenarios.js'
+import { FENCED, OURS, PACKAGES, READS_FROM_REPLICAS } from '../setup/clients.js'
+import { type Selection, selectedRows } from '../speed/throughput-rows.js'
+import type { Job, Kind } from './job.js'
+
+/** What is to be done. */
+export interface Plan extends Selection {
+  readonly kinds: readonly Kind[]
+  readonly clients: readonly string[]
+  readonly runs: number
+  /** Replaces the number of rounds that each run adds, where the clients take turns. */
+  readonly rounds?: number
+  /** How many failovers a cluster goes through where it is about many. */
+  readonly failovers: number
+}
+
+const rotate = <T>(list: readonly T[], by: number): readonly T[] => {
+  const at = list.length === 0 ? 0 : by % list.length
+  return [...list.slice(at), ...list.slice(0, at)]
+}
+
+/** Kinds in which the clients take turns, with the number of rounds that each run adds. */
+const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
+  throughput: 5,
+  latency: 3,
+  'pending-memory': 1,
+  import: 4,
+  'loss-cost': 4,
+  fleet: 4,
+  'exactly-once': 3,
+  mixed: 1,
+  cache: 5,
+  'cached-service': 5,
+}
+
+/** Those of the clients that a kind is about. */
+const participants = (kind: Kind, clients: readonly string[]): readonly string[] => {
+  // Fencing loses less than the default only in a partition that outlasts the lease's timeout.
+  if (kind === 'partition-long' && clients.includes(OURS)) return [...new Set([FENCED, ...clients])]
+  if (isFaultKind(kind)) return clients
+  switch (kind) {
+    case 'memory':
+    case 'held':
+    case 'scaling':
+    case 'throughput':
+    case 'latency':
+    case 'pending-memory':
+    case 'loss-cost':
+    case 'fleet':
+    case 'exactly-once':
+    case 'mixed':
+    case 'cache':
+    case 'cached-service':
+      return clients.filter((name) => name === OURS)
+    case 'reads':
+    case 'staleness':
+    case 'replica-kill':
+      return clients.filter((name) => READS_FROM_REPLICAS.includes(name))
+    case 'import':
+      return clients.filter((name) => name in PACKAGES)
+    case 'frozen-sentinel':
+    case 'connections':
+    case 'soak':
+      return clients
+    default:
+      return kind satisfies never
+  }
+}
+
+/** All jobs: run by run, and each time another client goes first, so that noise hits all alike. */
+export const schedule = ({ kinds, clients, runs, rounds: ownRounds, failovers, rows, peers }: Plan): readonly Job[] =>
+  Array.from({ length: runs }, (_, run) => run).flatMap((run) =>
+    kinds.flatMap((kind): readonly Job[] => {
+      const order = rotate(participants(kind, clients), run)
+      const rounds = ROUNDS_PER_RUN[kind] && (ownRounds ?? ROUNDS_PER_RUN[kind])
+      const repeatsItself = (rounds !== undefined && kind !== 'throughput') || kind === 'soak'
+      if (order.length === 0 || (repeatsItself && run > 0)) return []
+      if (kind === 'soak') return [{ kind, clients: order, run, failovers }]
+      if (rounds === undefined) return [{ kind, clients: order, run }]
+      if (repeatsItself) return [{ kind, clients: order, run, rounds: rounds * runs }]
+      return [{ kind, clients: order, run, rounds, ...(rows && { rows }), ...(peers && { peers }) }]
+    }),
+  )
+
+/** The turns of our client and its peers in one round of all selected rows. */
+const throughputTurns = (only: Selection): number =>
+  selectedRows(only).reduce((sum, { setup }) => sum + 1 + (only.peers ?? setup.peers).length, 0)
+
+/** The usual duration of a job. */
+const secondsFor = (job: Job): number => {
+  const { kind, clients, failovers = 0, rounds = 0 } = job
+  if (isFaultKind(kind)) return scenarioOf(kind).seconds
+  switch (kind) {
+    case 'memory':
+      return 6
+    case 'held':
+      return 4
+    case 'scaling':
+      return 25
+    case 'frozen-sentinel':
+      return 12
+    case 'connections':
+      return 3 * clients.length
+    case 'reads':
+      return 20 + 15 * clients.length
+    case 'staleness':
+      return 15 + 4 * clients.length
+    case 'replica-kill':
+      return 5 * clients.length
+    case 'throughput':
+      return 3 + throughputTurns(job) * (0.2 + 0.082 * (rounds + 1))
+    case 'latency':
+      return 8 + 3.7 * rounds
+    case 'pending-memory':
+      return 5 + 0.6 * rounds
+    case 'loss-cost':
+      return 5 + 11.5 * rounds
+    case 'fleet':
+      return 15 + 6 * rounds
+    case 'exactly-once':
+      return 5 + 3.2 * rounds
+    case 'mixed':
+      return 35 + 25 * rounds
+    case 'cache':
+      return 5 + 0.7 * rounds
+    case 'cached-service':
+      return 25 + 1.7 * rounds
+    case 'import':
+      return 1 + rounds
+    case 'soak':
+      return 10 + 3 * failovers
+    default:
+      return kind satisfies never
+  }
+}
+
+/** About how many seconds these jobs take. */
+export const estimate = (jobs: readonly Job[]): number => jobs.reduce((sum, job) => sum + secondsFor(job), 0)

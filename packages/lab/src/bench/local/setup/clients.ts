@@ -1,0 +1,113 @@
+import { createRequire } from 'node:module'
+import {
+  type ClientAdapter,
+  ioredis,
+  ioredisFailoverDetector,
+  iovalkey,
+  iovalkeyFailoverDetector,
+  nodeRedis,
+  switchmaster,
+  switchmasterDurable,
+  switchmasterIsolationFence,
+} from '@switchmaster/e2e'
+import { nodeRedisWith, sentinelOptions, settingsFrom, switchmasterWith, trafficOf } from '@switchmaster/e2e/internal'
+import { TUNED_IOREDIS, TUNED_NODE_REDIS } from './peer-options.js'
+
+const require = createRequire(import.meta.url)
+
+/**
+ * ioredis or its fork in its best configuration. Their `failoverDetector` closes the client for good if Sentinel announces
+ * the new master while the client is asking for it, which frequent retries make likely, so this client connects again.
+ */
+const tuned = (library: 'ioredis' | 'iovalkey'): ClientAdapter => ({
+  name: `${library}-tuned`,
+  open: ({ env, key }) => {
+    const { Redis } = require(library) as typeof import('ioredis')
+    const redis = new Redis({ ...sentinelOptions(settingsFrom(env)), ...TUNED_IOREDIS })
+    const reconnect = (): void => void redis.connect().catch(() => {})
+    redis.on('end', reconnect)
+    return trafficOf(redis, key, async () => redis.off('end', reconnect).disconnect())
+  },
+})
+
+const durableTrue = switchmasterWith('switchmaster-durable-true', { durable: true })
+const ioredisTuned = tuned('ioredis')
+const iovalkeyTuned = tuned('iovalkey')
+const nodeRedisTuned = nodeRedisWith('node-redis-tuned', TUNED_NODE_REDIS)
+
+/** The peer of `durable: true`: it follows each write with `WAIT`. */
+const ioredisWait: ClientAdapter = {
+  name: 'ioredis-wait',
+  open: (target) => {
+    const traffic = ioredisTuned.open(target)
+    return { ...traffic, write: async (id) => void (await traffic.durable?.(id)) }
+  },
+}
+
+/** The clients that are measured by default. */
+export const CLIENTS: readonly ClientAdapter[] = [
+  switchmaster,
+  durableTrue,
+  ioredis,
+  ioredisTuned,
+  ioredisWait,
+  iovalkeyTuned,
+  nodeRedis,
+  nodeRedisTuned,
+]
+
+/** The clients that `--client` accepts. */
+export const KNOWN: readonly ClientAdapter[] = [
+  ...CLIENTS,
+  ioredisFailoverDetector,
+  iovalkey,
+  iovalkeyFailoverDetector,
+  switchmasterIsolationFence,
+  switchmasterDurable,
+]
+
+/** ioredis in its best configuration. */
+export const TUNED: string = ioredisTuned.name
+
+/** Tuned ioredis with `WAIT` after each write. */
+export const WITH_WAIT: string = ioredisWait.name
+
+/** node-redis in the configuration that loses the fewest writes. */
+export const POLLING: string = nodeRedisTuned.name
+
+/** The one that does not write while it is cut off. */
+export const FENCED: string = switchmasterIsolationFence.name
+
+/** The one that waits for a replica. */
+export const DURABLE: string = durableTrue.name
+
+/** Ours as it comes. */
+export const OURS: string = switchmaster.name
+
+/** ioredis as it comes. */
+export const PLAIN: string = ioredis.name
+
+/** Those that read from replicas and from the master as one client. */
+export const READS_FROM_REPLICAS: readonly string[] = [OURS, nodeRedis.name, nodeRedisTuned.name]
+
+/** The clients whose import is measured, with their packages. */
+export const PACKAGES: Readonly<Record<string, string>> = {
+  [switchmaster.name]: '@switchmaster/client',
+  [ioredis.name]: 'ioredis',
+  [iovalkeyFailoverDetector.name]: 'iovalkey',
+  [iovalkeyTuned.name]: 'iovalkey',
+  [nodeRedis.name]: 'redis',
+}
+
+export const clientCalled = (name: string): ClientAdapter => {
+  const client = KNOWN.find((candidate) => candidate.name === name)
+  if (client) return client
+  throw new Error(`Unknown client ${name}. Choose from: ${KNOWN.map((known) => known.name).join(', ')}.`)
+}
+
+/** The versions of the packages that are compared. */
+export const versions = (): Readonly<Record<string, string>> => ({
+  ioredis: require('ioredis/package.json').version,
+  iovalkey: require('iovalkey/package.json').version,
+  'node-redis': require('redis/package.json').version,
+})
