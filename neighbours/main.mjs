@@ -15,12 +15,19 @@ const { values } = parseArgs({
     together: { type: 'string', default: '3' },
     client: { type: 'string', default: CLIENTS, multiple: true },
     ours: { type: 'boolean' },
+    durable: { type: 'boolean' },
+    hooks: { type: 'boolean' },
   },
 })
 const clients = values.ours ? ['@switchmaster/client'] : values.client
 const unknown = clients.find((client) => !CLIENTS.includes(client))
 if (unknown) throw new Error(`Expected --client to be one of ${CLIENTS.join(', ')}, got ${unknown}.`)
 const times = Number(values.times)
+const { durable, hooks } = values
+// With the server scripts, the two planned failovers are the same fault.
+const selectedFaults = new Set(
+  values.fault.map((fault) => (hooks && fault === 'planned failover' ? 'failover with the hook' : fault)),
+)
 
 const show = ({ end, done, lost, twice, rejected, longestMs, defects }) => {
   if (end !== 'works') return end
@@ -34,13 +41,13 @@ console.log(`|---|---|${clients.map(() => '---|').join('')}`)
 const neighbours = neighboursNamed(values.only)
 while (neighbours.length > 0) {
   const together = neighbours.splice(0, Number(values.together))
-  for (const fault of values.fault) {
-    const { figures, promotionMs } = await round({ neighbours: together, fault, times, clients })
+  for (const fault of selectedFaults) {
+    const { figures, promotionMs } = await round({ neighbours: together, fault, times, clients, durable, hooks })
     for (const [i, { title }] of together.entries()) {
       console.log(`| ${title} | ${fault} | ${figures[i].map(show).join(' | ')} |`)
       const plain = figures[i][clients.indexOf('ioredis')]
       for (const [column, ours] of figures[i].entries()) {
-        const worse = ours !== plain && isWorse({ client: clients[column], fault, promotionMs, ours, plain })
+        const worse = ours !== plain && isWorse({ client: clients[column], fault, durable, promotionMs, ours, plain })
         if (!worse) continue
         console.error(`${title}, ${fault}, ${clients[column]}: ${worse}`, ours.written ?? ours.rejected ?? '')
         process.exitCode = 1
@@ -49,4 +56,4 @@ while (neighbours.length > 0) {
   }
 }
 
-if (!values.only && !(await trySnippets())) process.exitCode = 1
+if (!values.only && !durable && !hooks && !(await trySnippets())) process.exitCode = 1

@@ -1,10 +1,12 @@
 import { fork } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+// This is `@switchmaster/e2e/internal/child`, which loads neither the harness nor a client.
+import { serveRpc } from '../packages/e2e/dist/processes/rpc-server.js'
 
 /** A program as people write it, with one neighbour and one client. An unhandled rejection ends it, as it would theirs. */
 
-const { name, library, program, client, sentinels } = JSON.parse(process.argv[2])
+const { name, library, program, client, sentinels, durable } = JSON.parse(process.argv[2])
 
 // With `register` and with `ioredis` the program is the same, and knows nothing of Switchmaster. Only NODE_OPTIONS differs.
 const isUnmodified = client !== '@switchmaster/client'
@@ -13,8 +15,11 @@ const { Redis } = await import(isUnmodified ? 'ioredis' : client)
 /** What an unmodified program passes to a library that can make its own connections. */
 const options = isUnmodified ? { sentinels, name: 'mymaster' } : undefined
 
+/** `durable` needs `resend: 'once'`, so it overrides a program's own choice. `register` gets it from the environment. */
+const durability = durable && !isUnmodified ? { durable, resend: 'once' } : {}
+
 const connect = (more = {}) => {
-  const redis = new Redis({ sentinels, name: 'mymaster', ...more })
+  const redis = new Redis({ sentinels, name: 'mymaster', ...more, ...durability })
   redis.on('error', () => {})
   return redis
 }
@@ -116,14 +121,16 @@ const succeeds = (id) =>
 while (!(await succeeds(nextId++)));
 last = moment()
 for (let i = 0; i < 4; i++) void worker()
-process.send('working')
 
-process.once('message', async () => {
+async function stop() {
   const alive = await works()
   stopped = true
   const figures = alive ? { end: 'works', ...(await compare()) } : { end: 'hangs' }
   // Messages arrive in order, so one that a later message has overtaken never will.
   const missing = [...overdue].filter((id) => id < done.at(-1))
   if (missing.length > 0) rejected['not arrived'] = missing.length
-  process.send({ ...figures, done: done.length, ...longest, rejected }, () => process.exit())
-})
+  return { ...figures, done: done.length, ...longest, rejected }
+}
+
+// Node.js queues the parent's calls until this line, so `ready` resolves when the workers are running.
+serveRpc({ ready() {}, stop })

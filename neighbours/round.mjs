@@ -1,10 +1,8 @@
-import { fork } from 'node:child_process'
-import { dirname } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { Redis } from '@switchmaster/client'
-import { isPromotion, startLocal } from '../packages/e2e/dist/index.js'
+import { startLocal } from '../packages/e2e/dist/index.js'
+import { causeFailover, killMaster, plannedFailover, RpcProcess } from '../packages/e2e/dist/internal.js'
 
-const program = fileURLToPath(new URL('program.mjs', import.meta.url))
+const PROGRAM = new URL('program.mjs', import.meta.url)
 
 const REGISTER = '--require @switchmaster/client/register'
 
@@ -20,20 +18,21 @@ async function switchover(cluster) {
 }
 
 export const faults = {
-  'switchover()': switchover,
-  'planned failover': (cluster) => cluster.failover(),
-  'failover with the hook': (cluster) => cluster.failover(),
-  'kill -9': (cluster) => cluster.kill(cluster.master, 'SIGKILL'),
+  'switchover()': { inject: switchover },
+  'planned failover': plannedFailover(),
+  'failover with the hook': plannedFailover(),
+  'kill -9': killMaster,
 }
 
-/** Breaks a cluster, mends it, and returns how long there was no new master. */
-async function strike(cluster, fault, hurry) {
-  const { master } = cluster
-  const since = performance.now()
-  await faults[fault](cluster)
-  await cluster.events.waitFor(isPromotion, { since })
-  const promotionMs = performance.now() - since
-  if (fault === 'kill -9') await cluster.start(master)
+/** Causes a failover, waits for a healthy cluster, and returns how long there was no new master. */
+async function failOver(cluster, fault, hurry) {
+  let promotionMs
+  await causeFailover(cluster, faults[fault], {
+    // A switchover can end after the announcement, so `promotedAt` would be too early.
+    beforeHeal: async ({ injectedAt }) => {
+      promotionMs = performance.now() - injectedAt
+    },
+  })
   await cluster.waitHealthy({ timeoutMs: 60_000, hurry })
   return promotionMs
 }
@@ -42,47 +41,41 @@ async function strike(cluster, fault, hurry) {
  * Takes neighbours with each of the clients, side by side on one cluster, through a fault as many times as asked for.
  * Returns the figures of each neighbour, by client, and the longest time without a new master.
  */
-export async function round({ neighbours, fault, times, clients }) {
+export async function round({ neighbours, fault, times, clients, durable, hooks }) {
   // The hook's pause is shorter than down-after, so it gets the recommended value.
-  const servers = fault === 'failover with the hook' ? { hooks: true, downAfterMs: 2500 } : { downAfterMs: 1500 }
+  const servers =
+    hooks || fault === 'failover with the hook' ? { hooks: true, downAfterMs: 2500 } : { downAfterMs: 1500 }
   const cluster = await startLocal({ replicas: 2, sentinels: 3, ...servers })
   const sentinels = sentinelsOf(cluster)
-  const programs = neighbours.map((neighbour) => clients.map((client) => begin({ ...neighbour, client, sentinels })))
+  const programs = neighbours.map((neighbour) =>
+    clients.map((client) => startProgram({ ...neighbour, client, sentinels, durable })),
+  )
   const all = programs.flat()
   // Between faults, or where no other client is to lose what Sentinel's own pace costs it, nobody has to wait for it.
   const hurry = times > 1 || !clients.includes('ioredis')
   try {
-    await Promise.all(all.map((child) => told(child)))
+    // A program that dies here is reported when it is stopped.
+    await Promise.allSettled(all.map((child) => child.call('ready')))
     let promotionMs = 0
-    for (let i = 0; i < times; i++) promotionMs = Math.max(promotionMs, await strike(cluster, fault, hurry))
-    const figures = await Promise.all(programs.map((pair) => Promise.all(pair.map((child) => told(child, 'stop')))))
+    for (let i = 0; i < times; i++) promotionMs = Math.max(promotionMs, await failOver(cluster, fault, hurry))
+    const figures = await Promise.all(programs.map((pair) => Promise.all(pair.map(stopProgram))))
     return { figures, promotionMs }
   } finally {
-    for (const child of all) child.kill('SIGKILL')
+    for (const child of all) child.kill()
     await cluster.close()
   }
 }
 
-/** Starts a program. What it writes is kept for the case that it dies: most of it tells that the master is gone. */
-function begin(task) {
-  const env = { ...process.env, ...(task.client === 'register' && { NODE_OPTIONS: REGISTER }) }
-  const child = fork(program, [JSON.stringify(task)], { silent: true, cwd: dirname(program), env })
-  child.written = ''
-  for (const stream of [child.stdout, child.stderr]) {
-    stream.setEncoding('utf8').on('data', (text) => {
-      child.written = (child.written + text).slice(-2000)
-    })
-  }
-  return child
+/** The program's output is shown only if it dies, because most of it says that the master is gone. */
+function startProgram(task) {
+  const register = { NODE_OPTIONS: REGISTER, ...(task.durable && { SWITCHMASTER_DURABLE: 'true' }) }
+  const env = { ...process.env, ...(task.client === 'register' && register) }
+  return new RpcProcess(PROGRAM, { args: [JSON.stringify(task)], cwd: import.meta.dirname, env })
 }
 
-/** The next thing that a program tells, after it was asked; `died` where it has ended instead. */
-function told(child, question) {
-  const died = () => ({ end: 'died', written: child.written })
-  if (child.exitCode !== null) return Promise.resolve(died())
-  return new Promise((resolve) => {
-    child.once('message', resolve)
-    child.once('close', () => resolve(died()))
-    if (question) child.send(question)
-  })
-}
+/** Returns the program's figures, or the reason why it has died. */
+const stopProgram = (child) =>
+  child
+    .call('stop')
+    .catch(({ message }) => ({ end: 'died', written: message }))
+    .finally(() => child.kill())

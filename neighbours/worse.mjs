@@ -4,12 +4,13 @@ const REFUSED_BY_NESTJS = 'Error: Connection lost. Trying to reconnect...'
 /**
  * Why a row may not stand: in no respect may a program be worse off than with ioredis. Writes whose fate is unknown are
  * told by a rejection, which is the client's contract and no fault; replication may cost a master that is killed its last
- * writes with any client. Nor can anybody write before there is a new master: who was answered sooner has written to the
- * old one, and lost it.
+ * writes unless the client is durable. Nor can anybody write before there is a new master: who was answered sooner has
+ * written to the old one, and lost it.
  */
-export function isWorse({ client, fault, promotionMs, ours, plain }) {
+export function isWorse({ client, fault, durable, promotionMs, ours, plain }) {
   if (ours.end !== 'works') return `the program ${ours.end}`
   if (fault !== 'kill -9' && ours.lost > 0) return `${ours.lost} lost in a planned failover`
+  if (durable && ours.lost > 0) return `${ours.lost} lost by a durable client`
   const rejections = Object.keys(ours.rejected).filter((why) => client !== 'register' || why !== REFUSED_BY_NESTJS)
   if (fault === 'switchover()' && rejections.length > 0) return 'work was rejected in a switchover'
   if (fault === 'failover with the hook' && ours.rejected['not arrived']) return 'messages were lost'
