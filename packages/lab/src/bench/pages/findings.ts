@@ -7,7 +7,7 @@ import type { ThroughputCase } from '../local/speed/throughput.js'
 import { compare, throughputCases } from '../local/speed/throughput-report.js'
 import { DEFAULTS, type Row, rowCalled } from '../local/speed/throughput-rows.js'
 import { paragraph, range } from './prose.js'
-import { faultsOf, figureOf, type ResultSets, show } from './results.js'
+import { columnOf, faultsOf, figureOf, type ResultSets, show } from './results.js'
 import { headlineTable } from './tables.js'
 
 const isUnderLoad = ({ setup, inFlight }: Row): boolean => setup === DEFAULTS && inFlight >= 64
@@ -39,15 +39,44 @@ const againstIoredis = (sets: ResultSets, ...groups: Group[]): string =>
   )
 
 /** The number of runs of each fault. */
-const faultRuns = ({ published, losses }: ResultSets): string =>
-  [...new Set([published.runs, losses.runs])].sort((a, b) => a - b).join(' or ')
+const faultRuns = ({ published, losses, scripts }: ResultSets): string =>
+  [...new Set([published.runs, losses.runs, scripts.runs])].sort((a, b) => a - b).join(' or ')
 
-/** The table and the sentence on speed of the front pages. */
+const downtimeWithScripts = ({ scripts }: ResultSets, kind: FaultKind, client: string): string =>
+  show(figureOf(scripts, `${kind}-downtime`, client).median, 'ms')
+
+/** Compares `durable: true` with our default, row by row, in both tables of the set `durable`. */
+const durableCost = ({ durable }: ResultSets): string => {
+  const rates = (client: string): number[] => columnOf(durable, 'exactly-once', client).map(Number.parseFloat)
+  const clients = columnOf(durable, 'mixed', 'Client')
+  const latencies = (client: string): number[] =>
+    columnOf(durable, 'mixed', 'Median (ms)')
+      .filter((_, row) => clients[row] === client)
+      .map(Number)
+  const againstDefault = (valuesOf: (client: string) => number[]): string => {
+    const reference = valuesOf('Switchmaster')
+    return range(
+      valuesOf('`durable: true`').map((value, row) => value / (reference[row] ?? Number.NaN)),
+      1,
+    )
+  }
+  return `\`durable\` has ${againstDefault(rates)} times the default's throughput for simple writes, and ${againstDefault(latencies)} times its
+    median latency in mixed workloads with 2\u00a0ms round trips.`
+}
+
+/** The table and the sentences below it on the front pages. */
 export const headline = (sets: ResultSets): string =>
-  `${headlineTable(faultsOf(sets), faultRuns(sets))}\n\n${paragraph(
-    `Without \`durable\`, and with 64 or more small commands in flight, Switchmaster is ${againstIoredis(sets, 'reads', 'writes')} times as fast as ioredis with auto-pipelining, and
-    ${againstFastest(sets, 'reads', 'writes')} times as fast as the fastest other client, node-redis.`,
-  )}`
+  [
+    headlineTable(sets),
+    paragraph(
+      `These are medians of ${faultRuns(sets)} runs; the last two faults ran only on plain servers. The crash kills the Redis process. If its
+      supervisor script dies too, as with a whole machine, Switchmaster's downtime is ${downtimeWithScripts(sets, 'kill-supervisor-scripts', OURS)}.`,
+    ),
+    paragraph(
+      `With 64 or more small commands in flight, the default is ${againstIoredis(sets, 'reads', 'writes')} times as fast as ioredis with auto-pipelining, and
+      ${againstFastest(sets, 'reads', 'writes')} times as fast as the fastest other client. ${durableCost(sets)}`,
+    ),
+  ].join('\n\n')
 
 export const findings = (sets: ResultSets): string => {
   const faults = faultsOf(sets)
@@ -65,16 +94,20 @@ export const findings = (sets: ResultSets): string => {
     'partition-min-replicas',
   ] as const
   const items = [
-    `**Only Switchmaster loses nothing in every planned failover.** It kept every write in ${lossless([planned], OURS)}, tuned node-redis
+    `**On plain servers, only Switchmaster loses nothing in every planned failover.** It kept every write in ${lossless([planned], OURS)}, tuned node-redis
     in ${lossless([planned], POLLING)}, and tuned ioredis in ${lossless([planned], TUNED)}. A [switchover](#switchover) protects every client.`,
     `**With \`durable: true\`, no fault lost a write.** It kept every write in ${lossless(PUBLISHED_FAULTS, DURABLE)}, including those with Redis'
     default settings. In a crash with lagging replicas, the default lost ${lost(lagging, OURS)} writes, and tuned ioredis
-    ${lost(lagging, TUNED)}. ioredis with \`WAIT\` lost ${lost(lagging, WITH_WAIT)} there, but ${lost(planned, WITH_WAIT)} in a planned failover.`,
+    ${lost(lagging, TUNED)}. ioredis with \`WAIT\` lost ${lost(lagging, WITH_WAIT)} there, but ${lost(planned, WITH_WAIT)} in a planned failover.
+    ${durableCost(sets)}`,
     `**By default, a partition loses about a quarter of a second of writes.** In 8\u00a0s, Switchmaster lost ${lost(partition, OURS)} writes and
     tuned ioredis ${lost(partition, TUNED)}. Tuned node-redis lost the fewest of the three, ${lost(partition, POLLING)}.`,
-    `**After a crash, the downtime is Sentinel's.** Writes resumed after ${time('kill-min-replicas-downtime', OURS)}, against
+    `**After a crash on plain servers, the downtime is Sentinel's.** Writes resumed after ${time('kill-min-replicas-downtime', OURS)}, against
     ${time('kill-min-replicas-downtime', TUNED)} with tuned ioredis, ${time('kill-min-replicas-downtime', PLAIN)} with its defaults, and
     ${time('kill-min-replicas-downtime', POLLING)} with tuned node-redis.`,
+    `**With the server scripts, no client lost a write in a planned failover, and Switchmaster resumes first.** Its downtime was
+    ${downtimeWithScripts(sets, 'planned-scripts', OURS)} there and ${downtimeWithScripts(sets, 'kill-scripts', OURS)} after a crash of the Redis process, against
+    ${downtimeWithScripts(sets, 'planned-scripts', TUNED)} and ${downtimeWithScripts(sets, 'kill-scripts', TUNED)} with tuned ioredis on the same servers.`,
     `**Throughput is about level with the fastest other client, and higher for hashes and pipelines.** With 64 to 512 commands in flight, throughput
     is ${againstFastest(sets, 'reads')} times the fastest peer's for reads and pipelines, and
     ${againstFastest(sets, 'writes')} times for writes, scripts and transactions. It is ${againstFastest(sets, 'largeOrFew')} times

@@ -3,7 +3,7 @@ import type { Metric } from '../benchmark.js'
 import type { Figure } from '../figures.js'
 import type { KindSetName } from '../kind/metrics.js'
 import type { Environment } from '../local/environment.js'
-import type { SetName } from '../local/jobs/job.js'
+import type { Kind, SetName } from '../local/jobs/job.js'
 import type { Run } from '../local/jobs/run-jobs.js'
 import { DURABLE, FENCED, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/setup/clients.js'
 import type { Machine } from '../machine.js'
@@ -63,6 +63,14 @@ export const figureOf = ({ figures }: Figures, metric: string, client?: string):
   const figure = figures.find((one) => one.metric === metric && one.client === client)
   if (figure) return figure
   throw new Error(`The result file has no ${metric}${client ? ` for ${client}` : ''}. Run its whole set of scenarios.`)
+}
+
+/** The cells of one column in the stored table of a scenario. */
+export const columnOf = ({ all }: LocalResults, kind: Kind, heading: string): readonly string[] => {
+  const table = all.find((run) => run.kind === kind)?.table
+  const index = table?.headings.indexOf(heading) ?? -1
+  if (!table || index < 0) throw new Error(`The result file has no column ${heading} for ${kind}.`)
+  return table.rows.map((row) => row[index] ?? '')
 }
 
 /** A value with no-break spaces, so that a narrow table keeps it on one line. */

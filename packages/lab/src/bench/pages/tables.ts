@@ -6,10 +6,12 @@ import { DURABLE, OURS, PACKAGES, POLLING, TUNED, WITH_WAIT } from '../local/set
 import {
   clientsOf,
   type Figures,
+  faultsOf,
   figureOf,
   type KindResultSets,
   labelOf,
   medianAndWorst,
+  type ResultSets,
   type Results,
   show,
 } from './results.js'
@@ -52,19 +54,27 @@ export const memoryTable = (results: Results): string =>
     (client) => `\`${PACKAGES[client]}\``,
   )
 
+/** A column of the headline. Not every fault is measured with the server scripts. */
+type HeadlineColumn = readonly [...Column, metricWithScripts?: string]
+
+const HEADLINE_COLUMNS: readonly HeadlineColumn[] = [
+  ['Writes lost in a planned failover', 'planned-min-replicas-lost', 'count', 'planned-scripts-lost'],
+  ['Downtime in a crash', 'kill-min-replicas-downtime', 'ms', 'kill-scripts-downtime'],
+  ['Lost in a crash, replicas 500\u00a0ms behind', 'kill-lagging-min-replicas-lost', 'count'],
+  ['Lost in a partition of 8\u00a0s', 'partition-min-replicas-lost', 'count'],
+]
+
 /** Each peer appears only in its best configurations, and the servers have the recommended settings. */
-export const headlineTable = (results: Figures, runs: string): string => {
-  const columns: readonly Column[] = [
-    ['Writes lost in a planned failover', 'planned-min-replicas-lost', 'count'],
-    ['Lost in a crash', 'kill-lagging-min-replicas-lost', 'count'],
-    ['Lost in a partition of 8\u00a0s', 'partition-min-replicas-lost', 'count'],
-    ['Downtime in a crash', 'kill-lagging-min-replicas-downtime', 'ms'],
-  ]
+export const headlineTable = (sets: ResultSets): string => {
+  const cell = (client: string, [, metric, unit, withScripts]: HeadlineColumn): string => {
+    const plain = show(figureOf(faultsOf(sets), metric, client).median, unit)
+    return withScripts ? `${plain} → ${show(figureOf(sets.scripts, withScripts, client).median, unit)}` : plain
+  }
   return markdownTable(
-    [`Median of ${runs} runs`, ...columns.map(([heading]) => heading)],
+    ['Plain servers → with the scripts', ...HEADLINE_COLUMNS.map(([heading]) => heading)],
     [OURS, DURABLE, TUNED, WITH_WAIT, POLLING].map((client) => [
       labelOf(client),
-      ...columns.map(([, metric, unit]) => show(figureOf(results, metric, client).median, unit)),
+      ...HEADLINE_COLUMNS.map((column) => cell(client, column)),
     ]),
   )
 }

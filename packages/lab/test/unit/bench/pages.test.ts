@@ -4,11 +4,11 @@ import { expect, it } from 'vitest'
 import { KIND_SETS } from '../../../src/bench/kind/metrics.js'
 import { PUBLISHED_FAULTS } from '../../../src/bench/local/faults/scenarios.js'
 import { SETS } from '../../../src/bench/local/jobs/job.js'
-import { DURABLE, OURS } from '../../../src/bench/local/setup/clients.js'
+import { CLIENTS, DURABLE, OURS } from '../../../src/bench/local/setup/clients.js'
 import { throughputCases } from '../../../src/bench/local/speed/throughput-report.js'
 import { ROWS } from '../../../src/bench/local/speed/throughput-rows.js'
 import { failoverChart, plannedFailoverPicture, throughputChart } from '../../../src/bench/pages/charts.js'
-import { faultsOf, type KindResultSets, type ResultSets } from '../../../src/bench/pages/results.js'
+import { faultsOf, figureOf, type KindResultSets, type ResultSets } from '../../../src/bench/pages/results.js'
 import { fillPage, sectionsOf } from '../../../src/bench/pages/sections.js'
 import { DOWN_AFTER_MS } from '../../../src/recommended.js'
 
@@ -49,6 +49,18 @@ it('supports the claims that only Switchmaster is lossless in planned failovers,
   }
   const durable = figures.filter(({ metric, client }) => /-(lost|repeated)$/.test(metric) && client === DURABLE)
   expect(durable.map(({ worst }) => worst)).toEqual(Array(2 * PUBLISHED_FAULTS.length).fill(0))
+})
+
+it('supports the claims that the server scripts help every client, and that Switchmaster then resumes first', () => {
+  const downtime = (kind: string, client: string, results = faultsOf(sets)): number =>
+    figureOf(results, `${kind}-downtime`, client).median ?? Number.POSITIVE_INFINITY
+  for (const { name } of CLIENTS) {
+    expect(figureOf(sets.scripts, 'planned-scripts-lost', name).worst, name).toBe(0)
+    expect(downtime('kill-scripts', name, sets.scripts), name).toBeLessThan(downtime('kill-min-replicas', name))
+    if (name === OURS || name === DURABLE) continue
+    for (const kind of ['planned-scripts', 'kill-scripts'])
+      expect(downtime(kind, OURS, sets.scripts), name).toBeLessThan(downtime(kind, name, sets.scripts))
+  }
 })
 
 it('shows every section, and refuses an unknown one', () => {
