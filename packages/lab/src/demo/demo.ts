@@ -1,8 +1,9 @@
 import { createRequire } from 'node:module'
 import { type LocalCluster, startLocal } from '@switchmaster/e2e'
-import { duration, paint, type Screen, WRITERS, wrap } from '@switchmaster/e2e/internal'
+import { duration, paint, WRITERS, wrap } from '@switchmaster/e2e/internal'
 import { DOWN_AFTER_MS, MIN_REPLICAS } from '../recommended.js'
 import { FAULTS, type Fault } from './faults.js'
+import type { DemoOptions } from './options.js'
 import { type RoundResult, runRound } from './round.js'
 import { legend } from './strip.js'
 import { conclusion, type Round, summary } from './summary.js'
@@ -12,14 +13,6 @@ const IOREDIS: string = createRequire(import.meta.url)('ioredis/package.json').v
 const SETTINGS = Object.entries({ 'down-after-milliseconds': DOWN_AFTER_MS, ...MIN_REPLICAS.config }).map((setting) =>
   setting.join(' '),
 )
-
-/** How to show it. */
-export interface DemoOptions {
-  readonly screen: Screen
-  readonly unicode: boolean
-  readonly observeAtMostMs: number
-  readonly signal: AbortSignal
-}
 
 const start = async ({ screen, signal }: DemoOptions, network: 'direct' | 'proxied'): Promise<LocalCluster> => {
   screen.live(paint('dim', 'starting 1 master, 2 replicas and 3 sentinels ...'))

@@ -5,7 +5,7 @@ import type { Contender } from './contender.js'
 import type { Fault } from './faults.js'
 import type { Feed } from './feed.js'
 import { type NameOf, narrateSentinel } from './narrate.js'
-import type { Stage } from './stage.js'
+import type { RoundOptions } from './options.js'
 
 /** How long to go on after all clients have come back. */
 const EPILOGUE_MS = 400
@@ -21,16 +21,21 @@ export const whereItIs = (ops: readonly Op[], master: string, replaced: boolean,
   return `still writes to ${master}, which has ${replaced ? 'been replaced' : 'not been replaced yet'}`
 }
 
-/** Inflicts a fault and tells what comes of it, until all clients write to the new master or the time is up. */
+/** Injects a fault and tells what comes of it, until all clients write to the new master or the time is up. */
 export const observe = async (
   fault: Fault,
-  { stage, contenders, feed, nameOf }: { stage: Stage; contenders: readonly Contender[]; feed: Feed; nameOf: NameOf },
+  {
+    options,
+    contenders,
+    feed,
+    nameOf,
+  }: { options: RoundOptions; contenders: readonly Contender[]; feed: Feed; nameOf: NameOf },
 ): Promise<void> => {
-  const { cluster, signal, observeAtMostMs } = stage
+  const { cluster, signal, observeAtMostMs } = options
   const { master, events } = cluster
   const observeMs = Math.min(fault.observeMs, observeAtMostMs)
   const faultAt = performance.now()
-  feed.begin(faultAt, `${fault.deed} (${master.name} is the master)`)
+  feed.begin(faultAt, `${fault.action} (${master.name} is the master)`)
   const unlisten = events.listen((event) => {
     const text = narrateSentinel(event, nameOf)
     if (text) feed.sayOnce(event.at, 'sentinels', text)
@@ -43,7 +48,7 @@ export const observe = async (
       feed.say(at, contender.label, `writes to the new master, ${when}`)
     }
   }
-  await fault.inflict(cluster, master, signal)
+  await fault.inject(cluster, master, signal)
   if (fault.partitionMs) feed.say(performance.now(), 'fault', 'the network is restored')
   const bound = AbortSignal.any([signal, AbortSignal.timeout(observeMs)])
   await Promise.all(contenders.map((contender) => contender.settled(bound))).catch(() => signal.throwIfAborted())

@@ -6,10 +6,10 @@ import { Feed } from './feed.js'
 import { lineUp } from './line-up.js'
 import { type NameOf, narrateTopology } from './narrate.js'
 import { observe } from './observe.js'
+import type { RoundOptions } from './options.js'
 import { type Outcome, outcomeOf } from './outcome.js'
 import { LEAD_MS } from './picture.js'
 import { type Bounds, showBounds } from './reports.js'
-import type { Stage } from './stage.js'
 import { Watch } from './watch.js'
 
 /** What a fault meant to each client, and the losses that the clients reported. */
@@ -19,8 +19,8 @@ export interface RoundResult {
 }
 
 /** Lets the clients go through a fault together, and says what it meant to each of them. */
-export const runRound = async (fault: Fault, stage: Stage): Promise<RoundResult> => {
-  const { cluster, screen, signal } = stage
+export const runRound = async (fault: Fault, options: RoundOptions): Promise<RoundResult> => {
+  const { cluster, screen, signal } = options
   const { master } = cluster
   const feed = new Feed(screen)
   const nameOf: NameOf = (address) =>
@@ -40,9 +40,9 @@ export const runRound = async (fault: Fault, stage: Stage): Promise<RoundResult>
   }
   using _narration = narrateTopology(topology, nameOf, (text) => feed.say(performance.now(), 'topology', text))
   using watch = new Watch(
-    stage,
+    options,
     contenders,
-    Math.min(fault.observeMs, stage.observeAtMostMs) + (fault.partitionMs ?? 0),
+    Math.min(fault.observeMs, options.observeAtMostMs) + (fault.partitionMs ?? 0),
   )
 
   watch.phase = `warming up with ${WRITERS} writers per client`
@@ -52,12 +52,12 @@ export const runRound = async (fault: Fault, stage: Stage): Promise<RoundResult>
   watch.phase = 'waiting until the clients write to the new master'
   watch.begin()
   const faultAt = performance.now()
-  await observe(fault, { stage, contenders, feed, nameOf })
+  await observe(fault, { options, contenders, feed, nameOf })
 
   watch.freeze()
   watch.phase = 'waiting for the cluster to recover'
   const histories = await Promise.all(contenders.map((contender) => contender.stop()))
-  await fault.undo(cluster, master)
+  await fault.heal?.(cluster, master)
   await cluster.waitHealthy({ hurry: true, signal })
 
   watch.phase = 'reading the data back'

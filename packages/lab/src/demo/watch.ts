@@ -1,8 +1,8 @@
 import { paint } from '@switchmaster/e2e/internal'
 import type { Contender } from './contender.js'
+import type { DemoOptions } from './options.js'
 import type { Outcome } from './outcome.js'
 import { type Frame, frameFor, picture } from './picture.js'
-import type { Stage } from './stage.js'
 
 const FRAMES = { unicode: '⠋⠙⠹⠸⠼⠴⠦⠧⠇⠏', ascii: '|/-\\' }
 
@@ -18,15 +18,15 @@ const EVERY_MS = 200
 export class Watch implements Disposable {
   /** What is being waited for. */
   phase = ''
-  readonly #stage: Stage
+  readonly #options: DemoOptions
   readonly #contenders: readonly Contender[]
   readonly #observeMs: number
   readonly #timer: NodeJS.Timeout
   #frame: Frame | undefined
   #until: number | undefined
 
-  constructor(stage: Stage, contenders: readonly Contender[], observeMs: number) {
-    this.#stage = stage
+  constructor(options: DemoOptions, contenders: readonly Contender[], observeMs: number) {
+    this.#options = options
     this.#contenders = contenders
     this.#observeMs = observeMs
     this.#timer = setInterval(() => this.#draw(), EVERY_MS)
@@ -34,7 +34,7 @@ export class Watch implements Disposable {
 
   /** The fault is inflicted: from here on there is something to draw. */
   begin(): void {
-    this.#frame = frameFor(performance.now(), this.#observeMs, this.#stage.screen.width)
+    this.#frame = frameFor(performance.now(), this.#observeMs, this.#options.screen.width)
   }
 
   /** The picture stays as it is; only the phase goes on changing. */
@@ -44,18 +44,18 @@ export class Watch implements Disposable {
 
   /** Leaves the picture behind, with what is lost in it. */
   end(outcomes: readonly Outcome[]): void {
-    this.#stage.screen.live()
-    this.#stage.screen.print('', ...this.#picture(outcomes))
+    this.#options.screen.live()
+    this.#options.screen.print('', ...this.#picture(outcomes))
     this[Symbol.dispose]()
   }
 
   [Symbol.dispose](): void {
     clearInterval(this.#timer)
-    this.#stage.screen.live()
+    this.#options.screen.live()
   }
 
   #draw(): void {
-    const { screen, unicode } = this.#stage
+    const { screen, unicode } = this.#options
     const now = performance.now()
     const since = this.#frame ? `${((now - this.#frame.zero) / 1000).toFixed(1)} s  ` : ''
     const progress = `${spinner(unicode, now)} ${since}${this.phase}`.slice(0, screen.width)
@@ -65,6 +65,6 @@ export class Watch implements Disposable {
   #picture(outcomes: readonly Outcome[] = []): readonly string[] {
     if (!this.#frame) return []
     const lines = this.#contenders.map(({ label, ops }, index) => ({ label, ops, lost: outcomes[index]?.lost }))
-    return picture(lines, this.#frame, { until: this.#until ?? performance.now(), unicode: this.#stage.unicode })
+    return picture(lines, this.#frame, { until: this.#until ?? performance.now(), unicode: this.#options.unicode })
   }
 }

@@ -1,10 +1,10 @@
 import { Redis } from '@switchmaster/client'
+import { serveRpc } from '@switchmaster/e2e/internal/child'
 import { type ConnectionOptions, Queue } from 'bullmq'
 import { Redis as IORedis } from 'ioredis'
 import { startAlarm } from '../measuring/alarm.js'
 import { callAtRate, type OpenLoad, type OpenSample } from '../measuring/open-loop.js'
 import type { SentinelOptions } from '../setup/cluster.js'
-import { serve } from '../setup/subprocess.js'
 import { type Service, WORKLOADS, type WorkloadName } from './mixed-workloads.js'
 import { type Wait, waitOneAtATime, waitPerTick } from './shared-wait.js'
 
@@ -43,7 +43,7 @@ const alarm = startAlarm()
 let open: () => Promise<Service>
 let service: Service
 
-serve({
+serveRpc({
   async connect(contestant, target) {
     open = () => openService(SETUPS[contestant], target)
     service = await open()

@@ -1,5 +1,5 @@
 import { type LocalCluster, startLocal } from '@switchmaster/e2e'
-import { count, until } from '@switchmaster/e2e/internal'
+import { count, killAll, type RpcProcess, until } from '@switchmaster/e2e/internal'
 import { Redis as IORedis } from 'ioredis'
 import { estimateOf, medianOf } from '../../statistics.js'
 import { callInLoop } from '../measuring/closed-loop.js'
@@ -7,7 +7,7 @@ import { interleave, ratioOf } from '../measuring/interleave.js'
 import type { OpenSample } from '../measuring/open-loop.js'
 import { type RatioGoal, type ResultTable, showRate, showRatio } from '../measuring/result-table.js'
 import { type Address, sentinelOptions } from '../setup/cluster.js'
-import { endAll, type Subprocess, startSubprocess } from '../setup/subprocess.js'
+import { startClientProcess } from '../setup/start-client.js'
 import { startDelayRelay } from './delay-relay.js'
 import type { Contestant, MixedApi } from './mixed-process.js'
 import { loadData, WORKLOADS, type WorkloadName } from './mixed-workloads.js'
@@ -117,9 +117,9 @@ export const measureMixed = async (rounds: number): Promise<ResultTable> => {
   using relay = await startDelayRelay(cluster.master, await calibratedDelayMs(cluster.master))
   await routeThrough(cluster, relay)
   const roundTripMs = await addedMs(relay, cluster.master)
-  const entries = CONTESTANTS.map((name) => [name, startSubprocess<MixedApi>(PROCESS)])
-  const children: Record<Contestant, Subprocess<MixedApi>> = Object.fromEntries(entries)
-  using _children = endAll(Object.values(children))
+  const entries = CONTESTANTS.map((name) => [name, startClientProcess<MixedApi>(PROCESS)])
+  const children: Record<Contestant, RpcProcess<MixedApi>> = Object.fromEntries(entries)
+  using _children = killAll(Object.values(children))
   const master = new IORedis({ host: cluster.master.host, port: cluster.master.port })
   const rows: (readonly string[])[] = []
   const targets: RatioGoal[] = []
@@ -128,7 +128,7 @@ export const measureMixed = async (rounds: number): Promise<ResultTable> => {
     for (const name of CONTESTANTS) await children[name].call('connect', name, sentinelOptions(cluster))
     for (const workload of Object.keys(WORKLOADS) as WorkloadName[]) {
       const load = { perSecond: WORKLOADS[workload].perSecond, durationMs: DURATION_MS, drainMs: MAX_DRAIN_MS }
-      const samples = await interleave(children, rounds, async (child: Subprocess<MixedApi>): Promise<MixedSample> => {
+      const samples = await interleave(children, rounds, async (child: RpcProcess<MixedApi>): Promise<MixedSample> => {
         const before = await offsetOf(master)
         const sample = await child.call('run', workload, load)
         return { ...sample, replicatedBytesPerOp: ((await offsetOf(master)) - before) / sample.operations }

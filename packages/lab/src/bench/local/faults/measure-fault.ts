@@ -1,11 +1,21 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
-import { isPromotion, type LocalCluster, published, readFinalState } from '@switchmaster/e2e'
-import { accountFor, monotonicNow } from '@switchmaster/e2e/internal'
+import { type ClusterNode, type LocalCluster, published, readFinalState } from '@switchmaster/e2e'
+import {
+  accountFor,
+  causeFailover,
+  freezeMaster,
+  isolateMaster,
+  killAll,
+  killMaster,
+  type MasterFault,
+  monotonicNow,
+  plannedFailover,
+} from '@switchmaster/e2e/internal'
 import { MIN_REPLICAS, SCRIPTS } from '../../../recommended.js'
 import { BOUND_MS, type Sample } from '../../benchmark.js'
 import { sentinelOptions, startCluster, targetOf } from '../setup/cluster.js'
-import { endAll, startSubprocess } from '../setup/subprocess.js'
+import { startClientProcess } from '../setup/start-client.js'
 import { impactOf, TIMELINE, type Timeline, timelineOf } from './impact.js'
 import { watchForPromotion } from './promotion-prober.js'
 import { FAULT_MS, type FaultKind, type Scenario, scenarioOf } from './scenarios.js'
@@ -30,57 +40,83 @@ export interface FaultResult {
   readonly unhandledByClient?: Readonly<Record<string, number>>
 }
 
+const switchover: MasterFault<LocalCluster> = {
+  async inject(cluster, _master, signal) {
+    await using admin = new Redis(sentinelOptions(cluster))
+    admin.on('error', () => {})
+    await admin.switchover({ ...(signal && { signal }) })
+  },
+}
+
+const faultOf = async (
+  { fault, keepsReplica, alsoKills }: Scenario,
+  cluster: LocalCluster,
+  leader: ClusterNode | undefined,
+): Promise<MasterFault<LocalCluster>> => {
+  switch (fault) {
+    case 'planned':
+      return plannedFailover(leader)
+    case 'switchover':
+      return switchover
+    case 'pause':
+      return freezeMaster
+    case 'partition':
+      return isolateMaster(await cluster.place(PLACE), ...cluster.replicas.slice(0, keepsReplica ? 1 : 0))
+    case 'kill':
+      // This fault has no `heal`, because the master stays down until the writers have stopped.
+      return { inject: alsoKills === 'supervisor' ? (_, master) => cluster.killWithScripts(master) : killMaster.inject }
+    default:
+      return fault satisfies never
+  }
+}
+
 /** Causes the fault and ends it. Returns its start and, if that was polled, the time of the promotion. */
-const inflict = async (
-  { fault, keepsReplica, durationMs = FAULT_MS, lagMs, scripts, alsoKills }: Scenario,
+const runFault = async (
+  scenario: Scenario,
   cluster: LocalCluster,
   run: number,
   signal: AbortSignal,
 ): Promise<{ readonly since: number; readonly promotedAt: number | undefined }> => {
+  const { keepsReplica, durationMs = FAULT_MS, lagMs, scripts, alsoKills } = scenario
   const { master, sentinels, replicas } = cluster
+  const leader = sentinels[run % sentinels.length]
+  const fault = await faultOf(scenario, cluster, leader)
   const leadMs = TIMELINE.leadMs + Math.random() * PING_PERIOD_MS
-  const isProbed = (fault === 'kill' || fault === 'pause') && !lagMs && !scripts
+  const isProbed = (scenario.fault === 'kill' || scenario.fault === 'pause') && !lagMs && !scripts
   await using prober = isProbed ? watchForPromotion(replicas, leadMs + FAULT_MS) : undefined
   if (lagMs) await cluster.delay(master, replicas, lagMs)
   await sleep(leadMs, undefined, { signal })
   const since = performance.now()
-  if (fault === 'planned') {
-    const via = sentinels[run % sentinels.length]
-    await cluster.failover({ signal, ...(via && { via }) })
-    if (via && alsoKills === 'leader') {
-      await sleep(LEADER_DEATH_MS, undefined, { signal })
-      await cluster.killWithScripts(via)
-      // The run counts even if the other sentinels undo the promotion instead of announcing it.
-      await cluster.events
-        .waitFor(published('+switch-master'), { since, timeoutMs: BOUND_MS, signal })
-        .catch(() => signal.throwIfAborted())
-      return { since, promotedAt: undefined }
-    }
-  } else if (fault === 'switchover') {
-    await using admin = new Redis(sentinelOptions(cluster))
-    admin.on('error', () => {})
-    await admin.switchover({ signal })
-  } else if (fault === 'partition')
-    await cluster.isolate([master, await cluster.place(PLACE), ...replicas.slice(0, keepsReplica ? 1 : 0)])
-  else if (alsoKills === 'supervisor') await cluster.killWithScripts(master)
-  else await cluster[fault](master)
-  if (lagMs) {
-    // The proxy would still deliver the backlog, which a real master takes with it.
-    await cluster.reset(master, replicas)
-    await cluster.heal()
+  if (leader && alsoKills === 'leader') {
+    await fault.inject(cluster, master, signal)
+    await sleep(LEADER_DEATH_MS, undefined, { signal })
+    await cluster.killWithScripts(leader)
+    // The run counts even if the other sentinels undo the promotion instead of announcing it.
+    await cluster.events
+      .waitFor(published('+switch-master'), { since, timeoutMs: BOUND_MS, signal })
+      .catch(() => signal.throwIfAborted())
+    return { since, promotedAt: undefined }
   }
 
-  const promotion = await prober?.promoted(signal)
-  await cluster.events.waitFor(isPromotion, { since, timeoutMs: FAULT_MS, signal })
-  await prober?.[Symbol.asyncDispose]()
-  if (fault === 'pause' || fault === 'partition') {
-    await sleep(Math.max(0, since + durationMs - performance.now()), undefined, { signal })
-    await (fault === 'pause' ? cluster.resume(master) : cluster.heal())
+  let promotedAt: number | undefined
+  const inject = async (): Promise<void> => {
+    await fault.inject(cluster, master, signal)
+    if (lagMs) {
+      // The proxy would still deliver the backlog, which a real master takes with it.
+      await cluster.reset(master, replicas)
+      await cluster.heal()
+    }
+    promotedAt = (await prober?.promoted(signal))?.at
   }
+  const beforeHeal = async (): Promise<void> => {
+    await prober?.[Symbol.asyncDispose]()
+    if (fault.heal) await sleep(Math.max(0, since + durationMs - performance.now()), undefined, { signal })
+  }
+  await causeFailover(cluster, { ...fault, inject }, { timeoutMs: FAULT_MS, signal, beforeHeal })
   // Sentinel repoints a replica that has missed the failover only after `failover-timeout`.
   if (keepsReplica && replicas[0])
     await cluster.command(replicas[0], 'REPLICAOF', cluster.master.host, cluster.master.port)
-  return { since, promotedAt: promotion?.at }
+  return { since, promotedAt }
 }
 
 /** Waits until every client writes to the new master, or until the time is up. */
@@ -112,11 +148,11 @@ export const measureFault = async (
   const network = fault === 'partition' || lagMs ? 'proxied' : 'direct'
   await using cluster = await startCluster({ network, ...(minReplicas && MIN_REPLICAS), ...(scripts && SCRIPTS) })
   const place = network === 'proxied' ? await cluster.place(PLACE) : undefined
-  const writers = clients.map((client) => ({ client, child: startSubprocess<WriterApi>(WRITER, place?.childEnv) }))
-  using children = endAll(writers.map(({ child }) => child))
+  const writers = clients.map((client) => ({ client, child: startClientProcess<WriterApi>(WRITER, place?.childEnv) }))
+  using children = killAll(writers.map(({ child }) => child))
   await Promise.all(writers.map(({ client, child }) => child.call('start', client, targetOf(cluster, client))))
 
-  const { since, promotedAt } = await inflict(scenario, cluster, run, signal)
+  const { since, promotedAt } = await runFault(scenario, cluster, run, signal)
   await untilRecovered(cluster, clients, since, signal)
   const stopped = await Promise.all(
     writers.map(async ({ client, child }) => ({ client, ...(await child.call('stop')) })),

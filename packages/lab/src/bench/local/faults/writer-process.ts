@@ -1,7 +1,7 @@
 import { type ClientTarget, type History, startWriters, type Writers } from '@switchmaster/e2e'
 import { inSharedTime } from '@switchmaster/e2e/internal'
+import { serveRpc } from '@switchmaster/e2e/internal/child'
 import { clientCalled } from '../setup/clients.js'
-import { serve } from '../setup/subprocess.js'
 import { REST_MS } from './scenarios.js'
 
 const WARM_UP_WRITES = 200
@@ -16,7 +16,7 @@ let writers: Writers
 let unhandledRejections = 0
 process.on('unhandledRejection', () => unhandledRejections++)
 
-serve({
+serveRpc({
   async start(client, target) {
     const traffic = clientCalled(client).open(target)
     await traffic.ready()

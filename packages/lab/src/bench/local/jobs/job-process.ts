@@ -1,4 +1,5 @@
-import { listenForInterrupt, messageOf } from '@switchmaster/e2e/internal'
+import { listenForInterrupt } from '@switchmaster/e2e/internal'
+import { serveRpc } from '@switchmaster/e2e/internal/child'
 import { measureCache } from '../cache/cache.js'
 import { measureCachedService } from '../cache/cached-service.js'
 import { measureExactlyOnce } from '../durable/exactly-once.js'
@@ -21,6 +22,10 @@ import { measureMemory, measurePendingMemory } from '../speed/memory.js'
 import { measureScaling } from '../speed/scaling.js'
 import { measureThroughput } from '../speed/throughput.js'
 import type { Job, JobResult, Measurements } from './job.js'
+
+export type JobApi = {
+  run(job: Job): Promise<JobResult>
+}
 
 const interrupt = listenForInterrupt()
 const { signal } = interrupt
@@ -83,15 +88,13 @@ let unhandledRejections = 0
 process.on('unhandledRejection', () => {
   unhandledRejections++
 })
-// Whoever started this is gone: so is the point of it. The servers go with this process.
-process.on('disconnect', () => process.exit(1))
 
-process.once('message', async (job: Job) => {
-  try {
-    const result: JobResult = { ...(await perform(job)), unhandledRejections }
-    process.send?.(result, () => process.exit(0))
-  } catch (error) {
-    if (interrupt.exitCode === undefined) process.stderr.write(`${messageOf(error)}\n`)
-    process.exit(interrupt.exitCode ?? 1)
-  }
-})
+serveRpc({
+  async run(job) {
+    try {
+      return { ...(await perform(job)), unhandledRejections }
+    } finally {
+      if (interrupt.exitCode !== undefined) process.exit(interrupt.exitCode)
+    }
+  },
+} satisfies JobApi)

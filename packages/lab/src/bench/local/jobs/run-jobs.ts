@@ -1,10 +1,10 @@
-import { fork } from 'node:child_process'
 import { loadavg } from 'node:os'
-import { fileURLToPath } from 'node:url'
+import { abortable, messageOf, RpcProcess } from '@switchmaster/e2e/internal'
 import type { Sample } from '../../benchmark.js'
 import { inWords } from '../../show-value.js'
 import { isFaultKind } from '../faults/scenarios.js'
 import type { Job, JobResult } from './job.js'
+import type { JobApi } from './job-process.js'
 import { CLIENTS_COMPARED } from './metrics.js'
 
 /** How often a job that failed is tried anew. */
@@ -18,37 +18,25 @@ export interface Run extends Job, JobResult {
   readonly failedAttempts?: number
 }
 
-const MEASURE = fileURLToPath(new URL('./job-process.js', import.meta.url))
+const PROCESS = new URL('./job-process.js', import.meta.url)
 
-/** What a job that is cut short gets to put its cluster away. Without it the servers go a moment later. */
-const TIDY_UP_MS = 3_000
+/** An interrupted job has this long to stop its cluster. After that, the harness kills the servers. */
+const SHUTDOWN_MS = 3_000
 
-/**
- * Performs a job in a process of its own: what one client leaves behind, or breaks, must not be measured with the next.
- * `undefined` where it failed; it has then said why on standard error.
- */
-const runJob = (job: Job, signal: AbortSignal): Promise<JobResult | undefined> =>
-  new Promise((resolve, reject) => {
-    const child = fork(MEASURE)
-    let result: JobResult | undefined
-    let deadline: NodeJS.Timeout | undefined
-    const stop = () => {
-      child.kill('SIGTERM')
-      deadline = setTimeout(() => child.kill('SIGKILL'), TIDY_UP_MS)
-    }
-    signal.addEventListener('abort', stop, { once: true })
-    child.once('message', (message) => {
-      result = message as JobResult
-    })
-    child.once('error', reject)
-    child.once('exit', () => {
-      signal.removeEventListener('abort', stop)
-      clearTimeout(deadline)
-      if (signal.aborted) reject(signal.reason)
-      else resolve(result)
-    })
-    child.send(job)
-  })
+/** Runs a job in its own process, so that it cannot affect the next one. Returns `undefined` if it has failed. */
+const runJob = async (job: Job, say: (line: string) => void, signal: AbortSignal): Promise<JobResult | undefined> => {
+  const child = new RpcProcess<JobApi>(PROCESS, { inheritOutput: true })
+  try {
+    return await abortable(child.call('run', job), signal)
+  } catch (error) {
+    signal.throwIfAborted()
+    say(messageOf(error))
+    return undefined
+  } finally {
+    child.kill(signal.aborted ? 'SIGTERM' : 'SIGKILL')
+    await child.waitOrKill(SHUTDOWN_MS)
+  }
+}
 
 const attempt = async (
   job: Job,
@@ -56,7 +44,7 @@ const attempt = async (
   signal: AbortSignal,
 ): Promise<JobResult & Pick<Run, 'failedAttempts'>> => {
   for (let left = ATTEMPTS; left > 0; left--) {
-    const result = await runJob(job, signal)
+    const result = await runJob(job, say, signal)
     if (result) return { ...result, failedAttempts: ATTEMPTS - left }
     say(`  ${job.kind} with ${job.clients.join(', ')} failed${left > 1 ? '; retrying' : ''}`)
   }

@@ -1,9 +1,9 @@
 import { createRequire } from 'node:module'
 import { dirname } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { serveRpc } from '@switchmaster/e2e/internal/child'
 import { Redis as IORedis } from 'ioredis'
 import type { SentinelOptions } from '../setup/cluster.js'
-import { serve } from '../setup/subprocess.js'
 import type { Contestant } from './fleet-table.js'
 
 export type ServicesApi = {
@@ -46,7 +46,7 @@ const scheduleSecond = (perSecond: number): void => {
   timers.push(setTimeout(scheduleSecond, 1000, perSecond))
 }
 
-serve({
+serveRpc({
   async connect(contestant, target, services) {
     while (clients.length < services) {
       const redis = open(contestant, target)

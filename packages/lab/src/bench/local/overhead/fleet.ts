@@ -5,7 +5,7 @@ import { interleave } from '../measuring/interleave.js'
 import type { ResultTable } from '../measuring/result-table.js'
 import { readUsage, type Usage, usageBetween } from '../measuring/server-usage.js'
 import { type Address, sentinelOptions, startCluster } from '../setup/cluster.js'
-import { startSubprocess } from '../setup/subprocess.js'
+import { startClientProcess } from '../setup/start-client.js'
 import type { ServicesApi } from './fleet-process.js'
 import { CONTESTANTS, type Contestant, type FleetCase, type FleetSample, fleetTable } from './fleet-table.js'
 
@@ -37,7 +37,7 @@ const openMeter = ({ host, port }: Address, stack: AsyncDisposableStack): ((ms: 
 const startFleet = async (contestant: Contestant, stack: AsyncDisposableStack): Promise<Fleet> => {
   const cluster = stack.use(await startCluster())
   const target = sentinelOptions(cluster)
-  const children = Array.from({ length: PROCESSES }, () => stack.use(startSubprocess<ServicesApi>(PROCESS)))
+  const children = Array.from({ length: PROCESSES }, () => stack.use(startClientProcess<ServicesApi>(PROCESS)))
   await Promise.all(children.map((child) => child.call('connect', contestant, target, SERVICES / PROCESSES)))
   const measureMaster = openMeter(cluster.master, stack)
   const measureSentinel = openMeter(target.sentinels[0] as Address, stack)

@@ -1,10 +1,11 @@
 import { execFileSync } from 'node:child_process'
 import type { Options } from '@switchmaster/client'
 import { type LocalCluster, startLocal } from '@switchmaster/e2e'
+import { killAll } from '@switchmaster/e2e/internal'
 import type { ResultTable } from '../measuring/result-table.js'
 import { type ServerSample, withServerCpu } from '../measuring/server-usage.js'
 import { sentinelOptions } from '../setup/cluster.js'
-import { endAll, startSubprocess } from '../setup/subprocess.js'
+import { startClientProcess } from '../setup/start-client.js'
 import type { ThroughputApi } from '../speed/throughput-process.js'
 import { type CostCase, lossCostTable, type Pair, type Variant } from './loss-cost-table.js'
 
@@ -46,8 +47,8 @@ const pinToOneCore = (): void => {
 
 /** Runs new client processes at the same time. Returns the samples of all sides for each of {@link DEPTHS}. */
 const measureTogether = async (sides: readonly Side[]): Promise<ServerSample[][]> => {
-  const clients = sides.map((side) => ({ ...side, child: startSubprocess<ThroughputApi>(PROCESS) }))
-  using _children = endAll(clients.map(({ child }) => child))
+  const clients = sides.map((side) => ({ ...side, child: startClientProcess<ThroughputApi>(PROCESS) }))
+  using _children = killAll(clients.map(({ child }) => child))
   await Promise.all(
     clients.map(({ child, cluster, options }) => {
       const { host, port } = cluster.master

@@ -1,17 +1,17 @@
-import { type ChildProcess, fork } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import type { ClientAdapter, LocalCluster, LocalNode } from '@switchmaster/e2e'
+import { killAll } from '@switchmaster/e2e/internal'
 import type { Sample } from '../../benchmark.js'
 import { startCluster } from '../setup/cluster.js'
-import type { Reading } from './reader-process.js'
+import { startClientProcess } from '../setup/start-client.js'
+import type { ReaderApi } from './reader-process.js'
 import { placeOf } from './readers.js'
 
 /** The reads that are shared by one, two or three nodes. */
 export const READS = 2_000
 /** Who reads them. */
 export const READERS = { processes: 4, callers: 32 } as const
-const PROCESS = fileURLToPath(new URL('./reader-process.js', import.meta.url))
+const PROCESS = new URL('./reader-process.js', import.meta.url)
 const KEY = 'bits'
 /** A tenth of a millisecond or so to count. */
 const BYTES = 500_000
@@ -42,31 +42,17 @@ const limitProcessors = (cluster: LocalCluster): AsyncDisposable => {
   }
 }
 
-const done = (child: ChildProcess): Promise<unknown> =>
-  new Promise((resolve, reject) => {
-    child.once('message', resolve)
-    child.once('exit', (code) => reject(new Error(`A reader process exited with status ${code}.`)))
-  })
-
-/** By several processes at once, so that no client is the limit. The first time is for getting ready. */
+/** Several processes read at once, so that no client is the limit. The first pass is a warm-up. */
 const measure = async (client: string, cluster: LocalCluster): Promise<number> => {
-  const children = Array.from({ length: READERS.processes }, () => fork(PROCESS))
-  const readAll = (message: Reading | 'again') =>
-    Promise.all(
-      children.map((child) => {
-        child.send(message)
-        return done(child)
-      }),
-    )
-  try {
-    const reads = READS / READERS.processes
-    await readAll({ client, cluster: placeOf(cluster), key: KEY, reads, callers: READERS.callers })
-    const since = performance.now()
-    await readAll('again')
-    return performance.now() - since
-  } finally {
-    for (const child of children) child.kill('SIGKILL')
-  }
+  const children = Array.from({ length: READERS.processes }, () => startClientProcess<ReaderApi>(PROCESS))
+  using _children = killAll(children)
+  const readAll = (): Promise<unknown> =>
+    Promise.all(children.map((child) => child.call('read', KEY, READS / READERS.processes, READERS.callers)))
+  await Promise.all(children.map((child) => child.call('connect', client, placeOf(cluster))))
+  await readAll()
+  const since = performance.now()
+  await readAll()
+  return performance.now() - since
 }
 
 /** The time that many reads take where one, two and three nodes can answer them. */

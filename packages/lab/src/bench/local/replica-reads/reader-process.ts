@@ -1,26 +1,23 @@
-import { openReader, type ReadersCluster } from './readers.js'
+import { serveRpc } from '@switchmaster/e2e/internal/child'
+import { openReader, type Reader, type ReadersCluster } from './readers.js'
 
-/** What one of the processes that read at the same time has to do, each time that it is told to. */
-export interface Reading {
-  readonly client: string
-  readonly cluster: ReadersCluster
-  readonly key: string
-  readonly reads: number
-  /** Each waits for its answer before it asks again. */
-  readonly callers: number
+export type ReaderApi = {
+  connect(client: string, cluster: ReadersCluster): Promise<void>
+  /** The callers share the reads. Each waits for its reply before it reads again. */
+  read(key: string, reads: number, callers: number): Promise<void>
 }
 
-process.on('disconnect', () => process.exit(0))
-process.once('message', async ({ client, cluster, key, reads, callers }: Reading) => {
-  const reader = await openReader(client, cluster)
-  const readAll = async (): Promise<void> => {
+let reader: Reader
+
+serveRpc({
+  async connect(client, cluster) {
+    reader = await openReader(client, cluster)
+  },
+  async read(key, reads, callers) {
     let left = reads
     const caller = async (): Promise<void> => {
       while (left-- > 0) await reader.bitcount(key)
     }
     await Promise.all(Array.from({ length: callers }, caller))
-    process.send?.('done')
-  }
-  process.on('message', readAll)
-  await readAll()
-})
+  },
+} satisfies ReaderApi)

@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { TrafficClient } from '@switchmaster/e2e'
 import type { Emitter } from '@switchmaster/e2e/internal'
+import { serveRpc } from '@switchmaster/e2e/internal/child'
 import { clientCalled } from '../setup/clients.js'
 
-// The process that the clients live in, and nothing else that could grow: what the harness remembers is elsewhere.
+// Only the clients run in this process, because the event log of the cluster would look like a leak.
 
-/** What a process takes, once everything that is garbage has been collected. */
+/** The resources that the process holds after a garbage collection. */
 export interface Footprint {
   readonly heapUsed: number
   readonly rss: number
@@ -16,11 +17,11 @@ export interface Footprint {
   readonly listeners: number
 }
 
-/** What a process is told that is to be measured. */
-export type Order =
-  | { readonly type: 'open'; readonly client: string; readonly env: Readonly<Record<string, string>> }
-  /** To be answered with a {@link Footprint} once every client has written. */
-  | { readonly type: 'measure' }
+export type SoakApi = {
+  start(client: string, env: Readonly<Record<string, string>>): void
+  /** Resolves only after every client has completed a write. */
+  measure(): Promise<Footprint>
+}
 
 const CLIENTS = 3
 const REST_MS = 20
@@ -64,10 +65,12 @@ const measure = async (): Promise<Footprint> => {
 }
 
 process.on('unhandledRejection', () => {})
-process.on('disconnect', () => process.exit(0))
-process.on('message', async (order: Order) => {
-  if (order.type === 'measure') return void process.send?.(await measure())
-  const adapter = clientCalled(order.client)
-  for (let n = 0; n < CLIENTS; n++) clients.push(adapter.open({ env: order.env, key: `soak:${adapter.name}:${n}` }))
-  for (const client of clients) void keepWriting(client)
-})
+
+serveRpc({
+  start(name, env) {
+    const adapter = clientCalled(name)
+    for (let n = 0; n < CLIENTS; n++) clients.push(adapter.open({ env, key: `soak:${name}:${n}` }))
+    for (const client of clients) void keepWriting(client)
+  },
+  measure,
+} satisfies SoakApi)

@@ -1,13 +1,19 @@
-import { type ChildProcess, fork } from 'node:child_process'
-import { once } from 'node:events'
-import { fileURLToPath } from 'node:url'
-import { type ClientAdapter, isPromotion, type LocalCluster } from '@switchmaster/e2e'
+import type { ClientAdapter, LocalCluster } from '@switchmaster/e2e'
+import {
+  abortable,
+  causeFailover,
+  killAll,
+  killMaster,
+  plannedFailover,
+  type RpcProcess,
+} from '@switchmaster/e2e/internal'
 import type { Sample } from '../../benchmark.js'
 import { driftOf, slopeOf } from '../../statistics.js'
 import { startCluster, targetOf } from '../setup/cluster.js'
-import type { Footprint, Order } from './soak-process.js'
+import { startClientProcess } from '../setup/start-client.js'
+import type { Footprint, SoakApi } from './soak-process.js'
 
-const PROCESS = fileURLToPath(new URL('./soak-process.js', import.meta.url))
+const PROCESS = new URL('./soak-process.js', import.meta.url)
 /** So many measurements, whatever the number of failovers. */
 const MEASUREMENTS = 30
 /**
@@ -23,38 +29,30 @@ const KILL_EVERY = 5
 
 interface SoakClient {
   readonly name: string
-  readonly child: ChildProcess
+  readonly child: RpcProcess<SoakApi>
   readonly footprints: { readonly failovers: number; readonly footprint: Footprint }[]
   /** After so many failovers it had not written anything for a long time. It is not asked again. */
   stuckAfter?: number
 }
 
-const tell = (child: ChildProcess, order: Order): void => void child.send(order)
-
 const failOver = async (cluster: LocalCluster, turn: number, signal: AbortSignal): Promise<void> => {
-  const { master, sentinels } = cluster
-  const since = performance.now()
-  const via = sentinels[turn % sentinels.length]
-  const isKill = turn % KILL_EVERY === 0
-  if (isKill) await cluster.kill(master)
-  else await cluster.failover({ signal, ...(via ? { via } : {}) })
-  await cluster.events.waitFor(isPromotion, { since, timeoutMs: PROMOTION_TIMEOUT_MS, signal })
-  if (isKill) await cluster.start(master)
+  const { sentinels } = cluster
+  const fault = turn % KILL_EVERY === 0 ? killMaster : plannedFailover(sentinels[turn % sentinels.length])
+  await causeFailover(cluster, fault, { timeoutMs: PROMOTION_TIMEOUT_MS, signal })
   // Between the failovers the sentinels look more often than usual. No client notices, and it saves ten seconds each.
   await cluster.waitHealthy({ hurry: true, signal })
 }
 
-const measure = async (patient: SoakClient, failovers: number, signal: AbortSignal): Promise<void> => {
-  const { name, child, footprints } = patient
-  if (patient.stuckAfter !== undefined) return
-  tell(child, { type: 'measure' })
+const measure = async (client: SoakClient, failovers: number, signal: AbortSignal): Promise<void> => {
+  const { name, child, footprints } = client
+  if (client.stuckAfter !== undefined) return
   const limit = AbortSignal.timeout(MEASURE_TIMEOUT_MS)
   try {
-    const [footprint] = (await once(child, 'message', { signal: AbortSignal.any([signal, limit]) })) as [Footprint]
+    const footprint = await abortable(child.call('measure'), AbortSignal.any([signal, limit]))
     footprints.push({ failovers, footprint })
   } catch (error) {
-    if (!limit.aborted) throw error
-    patient.stuckAfter = failovers
+    if (signal.aborted || !(limit.aborted || child.hasExited)) throw error
+    client.stuckAfter = failovers
     process.stderr.write(`  soak: ${name} has stopped writing\n`)
   }
 }
@@ -81,28 +79,24 @@ const samplesOf = ({ name, footprints, stuckAfter }: SoakClient, failovers: numb
 
 /** Takes a cluster through many failovers, with each client in a process of its own, and measures what they keep. */
 export const measureSoak = async (
-  clients: readonly ClientAdapter[],
+  adapters: readonly ClientAdapter[],
   failovers: number,
   signal: AbortSignal,
 ): Promise<{ readonly samples: readonly Sample[]; readonly details: unknown }> => {
   // The recommended down-after would only make hundreds of failovers take longer.
   await using cluster = await startCluster({ downAfterMs: 1_000 })
-  const patients = clients.map(
-    ({ name }): SoakClient => ({ name, child: fork(PROCESS, { execArgv: ['--expose-gc'] }), footprints: [] }),
+  const clients = adapters.map(
+    ({ name }): SoakClient => ({ name, child: startClientProcess<SoakApi>(PROCESS), footprints: [] }),
   )
-  await using _patients = {
-    [Symbol.asyncDispose]: async () => {
-      for (const { child } of patients) child.kill('SIGKILL')
-    },
-  }
-  for (const { name, child } of patients) tell(child, { type: 'open', client: name, env: targetOf(cluster, '').env })
+  using _children = killAll(clients.map(({ child }) => child))
+  await Promise.all(clients.map(({ name, child }) => child.call('start', name, targetOf(cluster, '').env)))
   const step = Math.max(1, Math.floor(failovers / MEASUREMENTS))
   for (let done = 1; done <= failovers; done++) {
     await failOver(cluster, done, signal)
     if (done % step !== 0) continue
-    await Promise.all(patients.map((patient) => measure(patient, done, signal)))
+    await Promise.all(clients.map((client) => measure(client, done, signal)))
     process.stderr.write(`  soak: ${done} of ${failovers} failovers\n`)
   }
-  const footprints = Object.fromEntries(patients.map((patient) => [patient.name, patient.footprints]))
-  return { samples: patients.flatMap((patient) => samplesOf(patient, failovers)), details: footprints }
+  const footprints = Object.fromEntries(clients.map((client) => [client.name, client.footprints]))
+  return { samples: clients.flatMap((client) => samplesOf(client, failovers)), details: footprints }
 }

@@ -1,12 +1,13 @@
 import type { Options } from '@switchmaster/client'
+import { type RpcProcess } from '@switchmaster/e2e/internal'
 import { Redis as IORedis } from 'ioredis'
 import { sentinelOptions, startCluster } from '../setup/cluster.js'
-import { type Subprocess, startSubprocess } from '../setup/subprocess.js'
+import { startClientProcess } from '../setup/start-client.js'
 import type { Contestant } from './contestants.js'
 import type { ThroughputApi } from './throughput-process.js'
 import { dataCommands, WORKLOADS, type WorkloadName } from './workloads.js'
 
-export type ClientProcess = Subprocess<ThroughputApi>
+export type ClientProcess = RpcProcess<ThroughputApi>
 
 /** A master with two replicas and the data of the workloads. */
 export interface SeededCluster extends AsyncDisposable {
@@ -51,7 +52,7 @@ export const startSeededCluster = async (): Promise<SeededCluster> => {
     master,
     replicated,
     async startClient(contestant, workloads, options = {}) {
-      const child = startSubprocess<ThroughputApi>(PROCESS)
+      const child = startClientProcess<ThroughputApi>(PROCESS)
       await child.call('connect', contestant, { host, port, ...sentinelOptions(cluster), options })
       for (const workload of workloads) await warmUp(child, workload, EACH_WORKLOAD)
       // Each new kind of command makes V8 discard code that all of them share, so the longest warm-up comes last.

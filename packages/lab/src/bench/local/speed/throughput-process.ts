@@ -1,7 +1,7 @@
+import { serveRpc } from '@switchmaster/e2e/internal/child'
 import type { Alarm } from '../measuring/alarm.js'
 import { callInLoop, type LoadSample } from '../measuring/closed-loop.js'
 import type { OpenLoad, OpenSample } from '../measuring/open-loop.js'
-import { serve } from '../setup/subprocess.js'
 import type { Contestant } from './contestants.js'
 import { type DriverOptions, openDriver } from './drivers.js'
 import { RawSocket } from './raw-socket.js'
@@ -26,7 +26,7 @@ let prefix: string | undefined
 let alarm: Alarm | undefined
 let pending: Promise<unknown>[] = []
 
-serve({
+serveRpc({
   async connect(contestant, target) {
     prefix = target.options?.keyPrefix
     if (contestant === 'raw-socket') rawSocket = await RawSocket.connect(target.host, target.port)

@@ -1,13 +1,15 @@
 import type { LocalCluster } from '@switchmaster/e2e'
 import type { Screen } from '@switchmaster/e2e/internal'
 
-/** Where the demo plays. */
-export interface Stage {
-  readonly cluster: LocalCluster
+export interface DemoOptions {
   readonly screen: Screen
   /** Whether the terminal shows more than ASCII. */
   readonly unicode: boolean
-  /** Cuts every observation short, in milliseconds. */
+  /** The limit on the observation of each fault. */
   readonly observeAtMostMs: number
   readonly signal: AbortSignal
+}
+
+export interface RoundOptions extends DemoOptions {
+  readonly cluster: LocalCluster
 }
