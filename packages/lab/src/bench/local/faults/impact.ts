@@ -27,7 +27,7 @@ const spanOf = (ops: readonly Op[]): number => {
 }
 
 /** The longest time without an acknowledgement between two moments. */
-const longestGapBetween = ({ ops }: History, startedAt: number, stoppedAt: number): number => {
+export const longestGapBetween = ({ ops }: History, startedAt: number, stoppedAt: number): number => {
   const then = ops.filter(({ tDone }) => tDone >= startedAt && tDone <= stoppedAt)
   const { from, to }: Gap = longestGap({ startedAt, stoppedAt, ops: then })
   return to - from

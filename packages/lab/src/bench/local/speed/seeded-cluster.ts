@@ -1,5 +1,5 @@
 import type { Options } from '@switchmaster/client'
-import { type RpcProcess } from '@switchmaster/e2e/internal'
+import type { RpcProcess } from '@switchmaster/e2e/internal'
 import { Redis as IORedis } from 'ioredis'
 import { sentinelOptions, startCluster } from '../setup/cluster.js'
 import { startClientProcess } from '../setup/start-client.js'

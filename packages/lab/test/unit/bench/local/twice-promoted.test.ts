@@ -1,7 +1,7 @@
 import type { ClusterEvent, Op } from '@switchmaster/e2e'
 import { describe, expect, it } from 'vitest'
+import { longestGapBetween } from '../../../../src/bench/local/faults/impact.js'
 import { describeTwice, promotedSince } from '../../../../src/bench/local/faults/twice-promoted.js'
-import { longestGapBetween } from '../../../../src/bench/local/gap.js'
 
 const switched = (at: number, from: number, to: number): ClusterEvent => ({
   kind: 'sentinel',
