@@ -32,7 +32,7 @@ export const LEASE_TIMEOUT_MS = 15_000
 
 const seconds = (ms: number): string => `${ms / 1000} s`
 
-/** The loss window of each fault, as the table in the client's docs/edge-cases.md states it. A test compares the two. */
+/** The loss window of each fault, as the client's docs/failover-reference.md states it. A test compares the two. */
 export const STATED_WINDOWS: Readonly<Record<Cause, string>> = {
   'master crash': `The last ${seconds(REPLICATION_LAG_MS)} before the crash`,
   'master restart without persistence': 'All data',
