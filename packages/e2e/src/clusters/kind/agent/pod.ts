@@ -33,6 +33,8 @@ export const agentPod = ({ name, image, node, labels = {}, env = [], command }: 
         image,
         imagePullPolicy: 'IfNotPresent',
         env: [...env],
+        // A pod without a request gets almost no CPU on a busy node, and its stalls would be measured as downtime.
+        resources: { requests: { cpu: '100m' } },
         ...(command && { command: [...command] }),
         securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
       },
