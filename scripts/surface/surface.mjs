@@ -94,19 +94,22 @@ const clientNamesOf = (folder, code) => [
   ),
 ]
 
-/** The types of what is printed or stored as JSON, where no entry point exports them. Their keys and identifiers are public. */
+/**
+ * The types of what is printed or stored as JSON, where no entry point exports them. Their keys and identifiers are public. Each has
+ * a name in the snapshots, which stays when its module moves.
+ */
 const JSON_OUTPUTS = {
-  'cli/status/report': 'Report',
-  'cli/doctor/check': 'Finding',
-  'results/record': 'RunVerdict',
-  'explore/judge/verdict': 'Verdict',
+  'cli/status/report': { type: 'Report' },
+  'cli/doctor/check': { type: 'Finding' },
+  'results/record': { type: 'ScenarioVerdict', module: 'checks/scenario/record' },
+  'explore/judge/verdict': { type: 'ScheduleVerdict', module: 'checks/mixed/verdict' },
 }
 
 const jsonOutputsOf = (folder) =>
-  Object.entries(JSON_OUTPUTS).flatMap(([module, type]) => {
+  Object.entries(JSON_OUTPUTS).flatMap(([name, { type, module = name }]) => {
     const file = join(folder, `dist/${module}.d.ts`)
     if (!existsSync(file)) return []
-    return membersOf(file, type).map((line) => line.replace(`type ${type}.`, `json ${module} `))
+    return membersOf(file, type).map((line) => line.replace(`type ${type}.`, `json ${name} `))
   })
 
 /** These variables are derived from the names of the options. */

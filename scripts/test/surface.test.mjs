@@ -36,7 +36,7 @@ const packageWith = (word, moreTypes = '') => {
       export interface Options { timing?: Timing }
       export type ErrorCode = 'KEPT' | '${word}'
       export { ${moreTypes} }`,
-    'dist/results/record.d.ts': `export interface RunVerdict { checks: { id: 'kept' | '${word}' }[] }`,
+    'dist/checks/scenario/record.d.ts': `export interface ScenarioVerdict { checks: { id: 'kept' | '${word}' }[] }`,
     'dist/cli.js': `console.log('  ${word}  a command\\n  --${word}  a flag')`,
     'dist/chart/values.js': `export const valuesOf = () => [{ path: 'auth.${word}' }]`,
     'src/index.ts': `env.${variable}; meter.createCounter('switchmaster.${word}'); client.emit('${word}', 1)`,
