@@ -11,9 +11,9 @@ import { rolledOut } from './rollout.js'
 import { output, type Ran } from './run-tool.js'
 
 /** Whether a pod takes traffic. One that is being deleted does not count. */
-export const isReady = ({ metadata, status }: V1Pod): boolean =>
-  metadata?.deletionTimestamp === undefined &&
-  (status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false)
+export const isReady = (pod: V1Pod): boolean =>
+  pod.metadata?.deletionTimestamp === undefined &&
+  (pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false)
 
 const problemOf = ({ name, state, ready, restartCount }: V1ContainerStatus): string => {
   if (state?.waiting) return `${name} is waiting: ${state.waiting.reason} ${state.waiting.message ?? ''}`.trim()
