@@ -90,7 +90,7 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
       answer,
       signal,
       (given, error) => delivery?.giveUp(given, error) ?? false,
-      () => delivery?.waits.stats?.message,
+      () => delivery?.waits.message,
     )
   }
 

@@ -49,6 +49,7 @@ export class WaitMonitor {
   #oldest: { readonly command: WeakRef<Sendable>; readonly since: number } | undefined
   #stall: Stall | undefined
   #hasConnected = false
+  #statsOfTick: WaitingStats | null | undefined
 
   constructor(sources: WaitSources, clock: Clock) {
     this.#sources = sources
@@ -61,6 +62,17 @@ export class WaitMonitor {
     if (stall && now - stall.seenAt < LINGER_MS) return { ...stall.wait, durationMs: Math.round(now - stall.since) }
     const write = this.#oldestWrite()
     return write && historyOf(write).isUnsent ? { ...this.explain(write), durationMs: 0 } : null
+  }
+
+  /** Why writes wait, if they do. Thousands of commands can be aborted in one tick, so they share one scan of the queues. */
+  get message(): string | undefined {
+    if (this.#statsOfTick === undefined) {
+      this.#statsOfTick = this.stats
+      void Promise.resolve().then(() => {
+        this.#statsOfTick = undefined
+      })
+    }
+    return this.#statsOfTick?.message
   }
 
   /** Says why a command waits or, without one, why the next write would. */

@@ -110,6 +110,14 @@ it('a signal gives up what is held, or queued, for good, and only the answer to 
   expect(await redis.mget('queued', 'sent', 'held')).toEqual([null, '1', null])
 })
 
+it('thousands of writes that are aborted in one tick share their explanation', async () => {
+  await using redis = new Redis(optionsFor(cluster))
+  const controllers = Array.from({ length: 3000 }, () => new AbortController())
+  const messages = controllers.map(({ signal }) => redis.abortable(redis.incr('n'), signal).catch(String))
+  for (const controller of controllers) controller.abort()
+  expect([...new Set(await Promise.all(messages))]).toEqual([expect.stringContaining('writes are waiting for')])
+})
+
 it('close() while writes are held ends the client in time, and tells each of them that it was not made', async () => {
   const redis = new Redis(optionsFor(cluster, { failover: PATIENT }))
   const errors = errorsOf(redis)
