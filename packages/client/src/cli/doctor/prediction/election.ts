@@ -32,6 +32,9 @@ const wouldVote = ({ sentinels }: Observation, peer: Fields, master: Address): b
   return sameAddress(seen.watches?.master, master) && !seen.peerUsers?.some(({ denied }) => denied.length > 0)
 }
 
+/** A leader needs both the quorum and a majority of the sentinels that it knows. */
+export const votesNeeded = (quorum: number, known: number): number => Math.max(quorum, majorityOf(known))
+
 /** The sentinels that remain, each with the votes that it could get. */
 export const contendersOf = (observation: Observation, master: Address, isLost: IsLost): Contender[] => {
   const remaining = watching(observation).filter((one) => !isLost(one) && sameAddress(one.says.master, master))
@@ -48,7 +51,7 @@ export const contendersOf = (observation: Observation, master: Address, isLost: 
       port,
       says,
       votes: peers.length + 1,
-      needed: Math.max(quorum, majorityOf(says.sentinels.length + 1)),
+      needed: votesNeeded(quorum, says.sentinels.length + 1),
       detectionMs: Math.max(downAfterOf(says), peerTimes[quorum - 2] ?? 0),
     }
   })

@@ -2,7 +2,7 @@ import { priorityAllowsPromotion } from '../../../replication/promotable.js'
 import { type Observation, watching } from '../../cluster/observation.js'
 import { majorityOf, standingOf } from '../../cluster/standing.js'
 import { followersOf, type Master, priorityAt } from './durability.js'
-import type { IsLost } from './election.js'
+import { type IsLost, votesNeeded } from './election.js'
 import type { Obstacle } from './obstacle.js'
 
 /** Why the client holds the writes that its master would accept. Without `waivedAfterMs`, it does until the servers return. */
@@ -27,7 +27,7 @@ export const holdAfter = (observation: Observation, master: Master, isLost: IsLo
   const losesSuccessor = followersOf(observation, master).some(
     (replica) => isLost(replica) && priorityAllowsPromotion(priorityAt(observation, replica, isLost)),
   )
-  const enough = Math.max(quorum, majorityOf(known))
+  const enough = votesNeeded(quorum, known)
   const isOff = master.word.examined?.probe?.mayWait === false
   if (isOff || !losesSuccessor || known - remaining < enough) return undefined
   // A process counts a sentinel that is already down only if it has once reached it.
