@@ -53,7 +53,7 @@ const findProblems = async (cluster: LocalCluster): Promise<readonly string[]> =
   return problemsOf(await observe(ask, [...cluster.nodes, ...cluster.sentinels], cluster.masterName))
 }
 
-/** Waits for the cluster to heal; nobody helps it, but its sentinels look more often. */
+/** Waits for the cluster to recover by itself. The harness only makes the sentinels poll more often. */
 export const waitForRecovery = async (cluster: LocalCluster, signal: AbortSignal): Promise<HealthReport> => {
   const since = monotonicNow()
   try {

@@ -6,7 +6,7 @@ import { fit } from './wrap.js'
 /** A command: how it is called, and what it does. */
 export interface Program<Options> {
   readonly usage: string
-  /** Reads the command line; `undefined` where help is asked for. Throws what is to be said to whoever wrote it. */
+  /** Reads the command line; `undefined` where help is asked for. Invalid input throws a message for the user. */
   readonly readOptions: (args: readonly string[]) => Options | undefined
   readonly action: (options: Options, signal: AbortSignal) => Promise<void>
   /** What is said to have failed. */

@@ -21,7 +21,7 @@ export interface ScenarioSet<Kind extends string> {
   readonly kinds: readonly Kind[]
 }
 
-/** Reads what `COMMON_FLAGS` names. Throws what is to be said to whoever wrote it. */
+/** Reads what `COMMON_FLAGS` names. Invalid input throws a message for the user. */
 export const readCommonOptions = <Kind extends string>(
   { runs, only, json }: { readonly runs: string; readonly only?: readonly string[]; readonly json?: string },
   kinds: readonly Kind[],

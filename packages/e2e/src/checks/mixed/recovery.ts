@@ -13,8 +13,8 @@ const namesIt = ({ channel, payload }: SentinelEvent, address: string): boolean 
 }
 
 /**
- * Nodes that no sentinel knows any more. A sentinel learns of replicas from their master alone: when all were made to
- * forget one (`SENTINEL REMOVE`, `RESET`) that followed nobody at the time, nothing ever makes it a replica again.
+ * Returns the nodes that no sentinel knows any more. Sentinels discover replicas only through the master, so a node that
+ * was not replicating during `SENTINEL REMOVE` or `RESET` on all of them is never reconfigured.
  */
 const unknownNodes = ({ run, evidence }: Recording): readonly string[] => {
   const told = evidence.filter((line): line is SentinelEvent => line.kind === 'sentinel')

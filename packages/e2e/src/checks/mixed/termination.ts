@@ -20,7 +20,7 @@ export const settled: Rule = ({ calls, reports }: Recording) => {
   })
 }
 
-/** The client leaves no rejection to nobody, and throws nothing out of its own callbacks. */
+/** The client causes no unhandled rejection and no uncaught exception. */
 export const unhandled: Rule = ({ reports }) =>
   reports.flatMap((report) => (report.kind === 'unhandled' ? [`unhandled: ${report.message}`] : []))
 

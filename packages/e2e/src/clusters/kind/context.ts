@@ -12,7 +12,7 @@ export class Undo {
     if (!this.#steps.has(what)) this.#steps.set(what, step)
   }
 
-  /** Puts one thing right, where it is wrong. What fails is tried again by whoever undoes all of it. */
+  /** Reverts one fault, if it is active. A step that fails stays registered, so that the final cleanup retries it. */
   async undo(what: string): Promise<void> {
     await this.#steps.get(what)?.()
     this.#steps.delete(what)

@@ -76,7 +76,7 @@ const seedsFrom = (first: number, times: number, isWanted: (seed: number) => boo
 /** Where the seeds begin that nobody has chosen: elsewhere each time, so that every run finds something new. */
 const anywhere = (): number => FIRST_SEED_OF_ALL_CLASSES + Math.floor(Math.random() * 1_000_000)
 
-/** Reads the command line; `undefined` where help is asked for. Throws what is to be said to whoever wrote it. */
+/** Reads the command line; `undefined` where help is asked for. Invalid input throws a message for the user. */
 export const readOptions = (args: readonly string[], start: () => number = anywhere): ExploreOptions | undefined => {
   const parsed = COMMAND_LINE.parse(args)
   if (parsed === undefined) return undefined

@@ -13,7 +13,7 @@ KEEP_CLUSTER select the kind cluster, as in npm run test:kind.
   --json FILE  also write every measured value to this file
 `
 
-/** Reads the command line; `undefined` where help is asked for. Throws what is to be said to whoever wrote it. */
+/** Reads the command line; `undefined` where help is asked for. Invalid input throws a message for the user. */
 export const readOptions = (args: readonly string[]): CommonOptions<Kind> | undefined => {
   const { values } = parseArgs({ args: [...args], options: COMMON_FLAGS })
   return values.help ? undefined : readCommonOptions(values, KINDS, KIND_SETS)

@@ -25,7 +25,7 @@ Compares Redis clients on a local Redis Sentinel cluster.
 /** What to measure, and where to keep it. */
 export interface BenchOptions extends CommonOptions<Kind>, Plan {}
 
-/** Reads the command line; `undefined` where help is asked for. Throws what is to be said to whoever wrote it. */
+/** Reads the command line; `undefined` where help is asked for. Invalid input throws a message for the user. */
 export const readOptions = (args: readonly string[]): BenchOptions | undefined => {
   const { values } = parseArgs({
     args: [...args],
