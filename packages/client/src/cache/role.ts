@@ -3,7 +3,7 @@ import { namedKeys } from '../commands/keys.js'
 import { scriptReceives, writesOnlyDeclaredKeys } from '../commands/script-keys.js'
 import { type CacheRole, specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
-import { LoadedScripts, sourceOf } from '../server/loaded-scripts.js'
+import { LoadedScripts, sourceLoadedBy, sourceOf } from '../server/loaded-scripts.js'
 import { transactionOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 
@@ -12,15 +12,15 @@ const TRACKING_SUBCOMMANDS = /^(?:tracking|caching|reply)$/i
 /** A client without sentinels keeps no scripts. A hash stands for the same source on every server, so one list serves all. */
 const withoutSentinels = new LoadedScripts()
 
-const remember = ({ args }: Sendable, name: string): void => {
-  const source = name === 'eval' ? args[0] : name === 'script' && /^load$/i.test(String(args[0])) ? args[1] : undefined
+const remember = (command: Sendable): void => {
+  const source = sourceLoadedBy(command)
   if (typeof source === 'string') withoutSentinels.evaluated(source)
 }
 
 /** An unknown command is a barrier, so a module or a later server cannot hide a write. */
 export const roleOf = (command: Sendable, facts: MasterFacts | undefined): CacheRole => {
   const { cache, name, isModule, runsScript } = specOf(command)
-  if (facts === undefined) remember(command, name)
+  if (facts === undefined) remember(command)
   if (cache !== undefined) return cache
   if (runsScript) {
     const source = sourceOf(command, facts?.scripts ?? withoutSentinels)

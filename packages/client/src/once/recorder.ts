@@ -10,7 +10,7 @@ import { definedScriptOf } from '../ioredis/scripts.js'
 import type { Data } from '../ioredis/stage.js'
 import { abilitiesOf, serverOf } from '../server/description.js'
 import { encodeWord } from '../server/exchange.js'
-import { sourceOf } from '../server/loaded-scripts.js'
+import { isEval, sourceLoadedBy, sourceOf } from '../server/loaded-scripts.js'
 import type { UserPermissions } from '../server/permissions.js'
 import { databaseOf } from '../session/session.js'
 import { membershipOf } from '../session/transactions.js'
@@ -119,18 +119,6 @@ const formOf = (command: Call): (Call & { readonly isPerKey?: boolean }) | undef
 
 const hasValidKeys = ({ args }: Call): boolean =>
   /^(?:0|[1-9]\d*)$/.test(String(args[1])) && Number(args[1]) <= args.length - 2
-
-const isEval = (command: Sendable): boolean => specOf(command).name === 'eval' && !definedScriptOf(command)
-
-/** The source that a command puts into the server's script cache. */
-const sourceLoadedBy = (command: Sendable): unknown => {
-  const [first, second] = command.args
-  return isEval(command)
-    ? first
-    : specOf(command).name === 'script' && /^load$/i.test(String(first))
-      ? second
-      : undefined
-}
 
 /** The bytes of replies with the storage `ifSmall` that one batch may replicate. */
 const roomFor = (entries: readonly Entry[]): number => {

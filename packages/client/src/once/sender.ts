@@ -202,7 +202,7 @@ export class Sender {
   /** Sends a write without a batch. Nothing else may be outstanding, or be sent before its reply. */
   sendAlone(entry: Entry): void {
     const { command, kind } = entry
-    const { marker, connector, wire, recorder, rounds } = this.#parts
+    const { marker, wire, recorder, rounds } = this.#parts
     const { runsScript } = specOf(command)
     this.begin([entry], 'alone')
     if (kind === 'blocking') {
@@ -217,7 +217,7 @@ export class Sender {
         recorder.evaluating(command)
         this.addTrailer(entry)
         if (changesMarker(entry)) this.chain.markerReplaced()
-      } else if (runsScript && scriptMayHavePublished(command, reply, connector.watch.facts.scripts))
+      } else if (runsScript && scriptMayHavePublished(command, reply, recorder.scriptOf(command)?.source))
         this.reject(entry, withOutcome(reply, true))
       else {
         if (entry.restriction !== 'no-marker') entry.restriction = 'marker-only'

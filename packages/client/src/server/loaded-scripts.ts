@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
-import { definedSourceOf } from '../ioredis/scripts.js'
+import { definedScriptOf, definedSourceOf } from '../ioredis/scripts.js'
 
 /** A program that builds a new script for each call must not fill the heap, or make every connection slow to open. */
 const MAX_LOADED = 1000
@@ -12,6 +12,8 @@ const MAX_EVALUATED_LENGTH = 65_536
 const MAX_BYTES = 8 * 1024 * 1024
 
 const SHA_LENGTH = 40
+
+const shaOf = (source: string): string => createHash('sha1').update(source).digest('hex')
 
 /** Scripts by their SHA-1. Beyond the limits, the one that has been unused for longest is forgotten. */
 class RecentScripts {
@@ -56,7 +58,7 @@ class RecentScripts {
   #insert(source: string): void {
     const bytes = Buffer.byteLength(source)
     if (bytes > MAX_BYTES) return
-    const sha = createHash('sha1').update(source).digest('hex')
+    const sha = shaOf(source)
     this.#sources.set(sha, source)
     this.#shas.set(source, sha)
     this.#bytes += bytes
@@ -117,11 +119,51 @@ export class LoadedScripts {
   }
 }
 
+export type ScriptSources = Pick<LoadedScripts, 'sourceOf'>
+
+/**
+ * Adds the sources of unsettled commands to the loaded scripts, which get a source only when its command settles. An EVALSHA
+ * can have its reply before that.
+ */
+export class PendingScripts implements ScriptSources {
+  readonly #loaded: ScriptSources
+  readonly #sources = new Map<string, string>()
+  /** Hashing waits until a source is missing, which is rare. */
+  readonly #unhashed = new Set<string>()
+
+  constructor(loaded: ScriptSources) {
+    this.#loaded = loaded
+  }
+
+  add(command: Sendable): void {
+    const source = textOf(sourceLoadedBy(command))
+    if (source !== undefined) this.#unhashed.add(source)
+  }
+
+  sourceOf(sha: string): string | undefined {
+    const loaded = this.#loaded.sourceOf(sha)
+    if (loaded !== undefined) return loaded
+    for (const source of this.#unhashed) this.#sources.set(shaOf(source), source)
+    this.#unhashed.clear()
+    return this.#sources.get(sha.toLowerCase())
+  }
+}
+
+/** Whether the application has called EVAL itself, and not through `defineCommand`. */
+export const isEval = (command: Sendable): boolean => specOf(command).name === 'eval' && !definedScriptOf(command)
+
+/** The source that a command puts into the server's script cache. */
+export const sourceLoadedBy = (command: Sendable): unknown => {
+  const [first, second] = command.args
+  if (isEval(command)) return first
+  return specOf(command).name === 'script' && /^load$/i.test(String(first)) ? second : undefined
+}
+
 const textOf = (source: unknown): string | undefined =>
   typeof source === 'string' ? source : Buffer.isBuffer(source) && isUtf8(source) ? String(source) : undefined
 
 /** The source of the script that EVAL, EVALSHA or a read-only variant runs, if this process knows it. */
-export const sourceOf = (command: Sendable, scripts: LoadedScripts): string | undefined => {
+export const sourceOf = (command: Sendable, scripts: ScriptSources): string | undefined => {
   const defined = definedSourceOf(command)
   const script = textOf(defined ? defined.lua : command.args[0])
   const { name } = specOf(command)

@@ -1,7 +1,7 @@
 import { isNoScript, mayPublish } from '../../commands/scripts.js'
 import { specOf } from '../../commands/spec.js'
 import type { Sendable } from '../../ioredis/command.js'
-import { type LoadedScripts, sourceOf } from '../../server/loaded-scripts.js'
+import { type ScriptSources, sourceOf } from '../../server/loaded-scripts.js'
 import { failedLineOf, precedesScripts, type Refusal, refusalOf } from './refusal.js'
 import { mayPublishBefore } from './script-order.js'
 import type { Group } from './tail.js'
@@ -11,17 +11,13 @@ const startsUnchecked = (command: Sendable, source: string | undefined): boolean
   specOf(command).runsScript && specOf(command).name !== 'fcall' && !source?.startsWith('#!')
 
 /** Whether a command is a script that names PUBLISH, and that a node runs although it refuses writes. */
-export const isPublishingScript = (command: Sendable, scripts: LoadedScripts): boolean => {
-  if (!specOf(command).runsScript) return false
-  const source = sourceOf(command, scripts)
-  return startsUnchecked(command, source) && mayPublish(command, source ?? '')
-}
+export const isPublishingScript = (command: Sendable, source: string | undefined): boolean =>
+  startsUnchecked(command, source) && mayPublish(command, source ?? '')
 
 /** Whether one script may have published on a node that was refusing writes. */
-export const scriptMayHavePublished = (command: Sendable, reply: unknown, scripts: LoadedScripts): boolean => {
+export const scriptMayHavePublished = (command: Sendable, reply: unknown, source: string | undefined): boolean => {
   if (isNoScript(reply)) return false
-  if (!(reply instanceof Error && refusalOf(reply))) return isPublishingScript(command, scripts)
-  const source = sourceOf(command, scripts)
+  if (!(reply instanceof Error && refusalOf(reply))) return isPublishingScript(command, source)
   if (precedesScripts(reply) || !startsUnchecked(command, source) || !mayPublish(command, source)) return false
   const line = failedLineOf(reply)
   const isNamedInArguments = mayPublish(command, '')
@@ -32,17 +28,17 @@ export const scriptMayHavePublished = (command: Sendable, reply: unknown, script
 export const mayHavePublished = (
   { entries, transaction }: Group,
   refusal: Refusal,
-  scripts: LoadedScripts,
+  scripts: ScriptSources,
 ): boolean => {
   const { item, reply } = entries.at(-1) ?? {}
   if (!item || !reply) return false
   const result = 'error' in reply ? reply.error : reply.value
-  if (!transaction) return scriptMayHavePublished(item.command, result, scripts)
+  if (!transaction) return scriptMayHavePublished(item.command, result, sourceOf(item.command, scripts))
   // A transaction has run only if EXEC has replied with a list.
   if (!Array.isArray(result)) return false
   return transaction.commands.slice(1, -1).some((member, i) => {
     // A master passes a message on to its replicas, whose subscribers the reply does not count.
     if (specOf(member).publishes) return refusal === 'not-now' || Number(result[i]) > 0
-    return specOf(member).runsScript && scriptMayHavePublished(member, result[i], scripts)
+    return specOf(member).runsScript && scriptMayHavePublished(member, result[i], sourceOf(member, scripts))
   })
 }

@@ -5,7 +5,7 @@ import { specOf } from '../../commands/spec.js'
 import { detach, type Item, type Sendable } from '../../ioredis/command.js'
 import type { Queues } from '../../ioredis/queues.js'
 import { serverOf } from '../../server/description.js'
-import { type LoadedScripts, sourceOf } from '../../server/loaded-scripts.js'
+import { type ScriptSources, sourceOf } from '../../server/loaded-scripts.js'
 import { membershipOf, transactionOf } from '../../session/transactions.js'
 import type { ReplyTiming } from '../changeover.js'
 import { lostError, ranOnReplica, transactionLost, unprovenWrite, withOutcome } from '../errors.js'
@@ -91,11 +91,7 @@ export class Retries {
 
   /** Takes an error reply. Returns whether the reply is withheld. */
   errorReply(item: Item, error: Error): boolean {
-    return this.#withholds(
-      item,
-      { error },
-      refusalInError(item.command, error, this.#parts.connector.watch.facts.scripts),
-    )
+    return this.#withholds(item, { error }, refusalInError(item.command, error, this.#scripts))
   }
 
   /** Takes a successful reply of a command that is examined. Returns whether the reply is withheld. */
@@ -108,7 +104,7 @@ export class Retries {
   /** Tells for each command without a reply whether the refusals so far prove that it was not executed. */
   provesUnexecuted(isReplaced: boolean): (command: Sendable) => boolean {
     const unexecuted = new Set<Sendable>()
-    const mayPublish = (command: Sendable) => isPublishingScript(command, this.#parts.connector.watch.facts.scripts)
+    const mayPublish = (command: Sendable) => isPublishingScript(command, sourceOf(command, this.#scripts))
     let hasStoppedReading = false
     let isClosedToWrites = false
     for (const group of this.tail?.groups ?? []) {
@@ -141,6 +137,10 @@ export class Retries {
     this.#collector?.survival.abort()
   }
 
+  get #scripts(): ScriptSources {
+    return this.#collector?.tail.scripts ?? this.#parts.connector.watch.facts.scripts
+  }
+
   #withholds(item: Item, reply: NonNullable<Entry['reply']>, refused: Refused | undefined, isLate = false): boolean {
     const { connector, redis } = this.#parts
     const { command } = item
@@ -169,9 +169,8 @@ export class Retries {
 
   async #finish({ tail, check, survival, passedOn }: Collector): Promise<void> {
     const { requeue, changed } = this.#parts
-    const { groups } = tail
+    const { groups, scripts } = tail
     const refusal = groups.map(certainRefusalOf).findLast(Boolean)?.refusal
-    const { scripts } = this.#parts.connector.watch.facts
     const units = groups.map((group): Unit => {
       const unit = this.#unitOf(group, passedOn)
       if (!refusal || unit.impact !== 'script' || !mayHavePublished(group, refusal, scripts)) return unit
@@ -203,7 +202,7 @@ export class Retries {
   #unitOf(group: Group, passedOn: ReadonlySet<Refused>): Unit {
     const { entries, transaction } = group
     const impact = impactOf(group, this.#parts.connector.watch.facts.commands)
-    const keys = () => keysOfGroup(group, this.#parts.connector.watch.facts.scripts)
+    const keys = () => keysOfGroup(group, this.#scripts)
     const refused = certainRefusalOf(group)
     if (refused) {
       const mayRetry = this.#mayRetry(group, refused) && !passedOn.has(refused)
@@ -282,7 +281,7 @@ const leaderOf = ({ entries, transaction }: Group): Sendable =>
   transaction?.commands[0] ?? (entries[0] as Entry).item.command
 
 /** The refusal in an error reply. A script that the server has started can have written, and then returned that text. */
-const refusalInError = (command: Sendable, error: Error, scripts: LoadedScripts): Refused | undefined => {
+const refusalInError = (command: Sendable, error: Error, scripts: ScriptSources): Refused | undefined => {
   const cause = causeOf(error)
   const refusal = refusalOf(cause)
   const mayHaveStarted = specOf(command).runsScript && membershipOf(command) === undefined
@@ -318,7 +317,7 @@ const refusalInValue = (command: Sendable, value: unknown, isFailingOver: boolea
  * suspected refusals, and the next master the late writes.
  */
 class Collector {
-  readonly tail = new Tail()
+  readonly tail: Tail
   readonly check: NodeCheck
   readonly survival: SurvivalCheck
   /** The refusals that `reconnectOnError` wants the caller to see. */
@@ -334,8 +333,9 @@ class Collector {
   readonly #cleared = Promise.withResolvers<'cleared'>()
 
   constructor(head: Item, parts: RetriesParts) {
-    const { redis } = parts
+    const { redis, connector } = parts
     this.#parts = parts
+    this.tail = new Tail(connector.watch.facts.scripts)
     this.check = nodeCheck(parts, () => !this.tail.isCutOff && redis.socket?.writable === true)
     this.survival = new SurvivalCheck(parts)
     for (const item of [head, ...redis.queues.in('in-flight')]) {

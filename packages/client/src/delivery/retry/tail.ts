@@ -3,9 +3,9 @@ import type { CommandTable } from '../../commands/command-table.js'
 import { type Keys, unionOf } from '../../commands/keys.js'
 import { specOf } from '../../commands/spec.js'
 import type { Item, Sendable } from '../../ioredis/command.js'
-import { type LoadedScripts, sourceOf } from '../../server/loaded-scripts.js'
+import { PendingScripts, type ScriptSources, sourceOf } from '../../server/loaded-scripts.js'
 import { keysUsedBy } from '../../session/ordering.js'
-import { membershipOf, type Transaction, transactionOf } from '../../session/transactions.js'
+import { membershipOf, membersOf, type Transaction, transactionOf } from '../../session/transactions.js'
 import { IMPACTS, type Impact } from './plan.js'
 import type { Refusal } from './refusal.js'
 
@@ -51,8 +51,16 @@ export class Tail {
   readonly #entries = new Map<Sendable, Entry>()
   /** Whether its connection is gone, so that no more replies can arrive. */
   isCutOff = false
+  readonly scripts: PendingScripts
+
+  constructor(loaded: ScriptSources) {
+    this.scripts = new PendingScripts(loaded)
+  }
 
   add(item: Item): Entry {
+    // The earlier commands of a transaction may have had their replies before the tail began.
+    const isEnd = specOf(item.command).control === 'end'
+    for (const command of isEnd ? membersOf(item.command) : [item.command]) this.scripts.add(command)
     const entry = this.#entries.get(item.command) ?? { item }
     this.#entries.set(item.command, entry)
     return entry
@@ -136,5 +144,5 @@ export const acknowledgesWrite = (command: Sendable, reply: unknown, table: Comm
   return commands.some((member) => ['script', 'write'].includes(impactOfCommand(member, table)))
 }
 
-export const keysOfGroup = (group: Group, scripts: LoadedScripts): Keys =>
+export const keysOfGroup = (group: Group, scripts: ScriptSources): Keys =>
   unionOf(commandsOf(group).map((command) => keysUsedBy(command, (script) => sourceOf(script, scripts))))

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { Redis } from '@switchmaster/client'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { until } from '../../../../e2e/src/base/wait.js'
@@ -62,6 +63,26 @@ it('a script that a demoted master refuses is run once there is a master', async
     await refused(redis)
   })
   expect(await within(5000, 'the script', refusal as Promise<number>)).toBe(2)
+})
+
+const BUMP = "return redis.call('INCR', KEYS[1])"
+const BUMP_SHA = createHash('sha1').update(BUMP).digest('hex')
+
+it.each([
+  ['EVAL', (redis: Redis) => redis.eval(BUMP, 1, 'other')],
+  ['SCRIPT LOAD', (redis: Redis) => Promise.all([redis.incr('other'), redis.script('LOAD', BUMP)])],
+  ['a transaction', (redis: Redis) => redis.multi().eval(BUMP, 1, 'other').exec()],
+])('a refused EVALSHA is retried if %s has sent its source and has no result yet', async (_, sendSource) => {
+  await using redis = new Redis(optionsFor(cluster, { retryStrategy: () => 50 }))
+  errorsOf(redis)
+  await reached(redis, 'ready')
+  let results: Promise<PromiseSettledResult<unknown>[]> | undefined
+  await demoted(cluster.master, async () => {
+    results = Promise.allSettled([sendSource(redis), redis.evalsha(BUMP_SHA, 1, 'counter')])
+    await refused(redis)
+  })
+  expect(await results).toMatchObject([{ status: 'fulfilled' }, { status: 'fulfilled', value: 1 }])
+  expect(await redis.mget('other', 'counter')).toEqual(['1', '1'])
 })
 
 it('a transaction that a demoted master refuses is done whole, and once, as soon as there is a master', async () => {
