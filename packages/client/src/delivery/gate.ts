@@ -259,6 +259,8 @@ export class Gate {
     // The connection is about to be closed, and would lose the reply.
     if (type === 'leaving' || type === 'moving' || isCollecting()) return false
     if (type === 'refused' && redis.status !== 'ready') return false
+    // The old connection can end before the promotion is known, and ioredis would then reject the command.
+    if (type === 'fenced' && !redis.isWritable && redis.options.enableOfflineQueue === false) return false
     if ((type === 'fenced' || type === 'overdue') && failover.fence === 'all' && !subscribes) return false
     // A pipeline or a transaction waits whole or not at all.
     if (stream !== undefined || membershipOf(command)) return false

@@ -42,6 +42,18 @@ describe("fence: 'writes'", () => {
     },
   )
 
+  it('without an offline queue, a read waits if the old connection has ended before the promotion is known', () => {
+    const place = new Place()
+    place.redis.options.enableOfflineQueue = false
+    place.gate.update(FENCED)
+    place.issue('get a')
+    place.redis.status = 'connecting'
+    place.gate.update({ ...FENCED, connection: 'none' })
+    for (const line of ['get b', 'ping']) place.issue(line)
+    expect(place.sent).toEqual(['get a'])
+    expect(place.ready(CALM)).toEqual(['0: get b', '0: ping'])
+  })
+
   it('PUBLISH holds up no read', () => {
     const place = new Place()
     place.gate.update(FENCED)
