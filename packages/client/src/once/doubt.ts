@@ -1,6 +1,7 @@
 import { hasInvalidTimeout } from '../commands/blocking.js'
 import { withoutExpiry } from '../commands/effects.js'
 import { type Call, specOf } from '../commands/spec.js'
+import { refusalOf } from '../delivery/retry/refusal.js'
 import type { Sendable } from '../ioredis/command.js'
 import { definedScriptOf } from '../ioredis/scripts.js'
 import { hasAll, isSuccessor, type ReplicationInfo } from '../server/replication.js'
@@ -37,10 +38,14 @@ const isRepeatable = ({ kind, route, call }: Entry): boolean =>
 /** A write has a ticket unless it has had no effect. What a read has seen, the next master may lack. */
 const isFinal = (entry: Entry): boolean => entry.ticket === 0 && (entry.kind === 'message' || !isRepeatable(entry))
 
+/** The refusal of a read says nothing about the next master, which would seem to have refused it. */
+const hasResult = ({ hasReply, state, kind, reply }: Entry): boolean =>
+  hasReply && state !== 'incomplete' && !(kind === 'read' && reply instanceof Error && refusalOf(reply))
+
 /** The doubt about an entry of a connection that is lost. `earlier` is the one that it had when it was queued there. */
 export const doubtOf = (entry: Entry, earlier: Doubt | undefined, history: string | undefined): Doubt => ({
   position: entry.position,
-  reply: entry.hasReply && entry.state !== 'incomplete' ? { value: entry.reply, isFinal: isFinal(entry) } : undefined,
+  reply: hasResult(entry) ? { value: entry.reply, isFinal: isFinal(entry) } : undefined,
   history,
   isForked: earlier !== undefined && (earlier.isForked || !isSameHistory(earlier, history)),
   unbatched: entry.unbatched,

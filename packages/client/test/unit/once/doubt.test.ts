@@ -125,3 +125,16 @@ describe('a call that only shows data, and whose reply is lost', () => {
     expect(verdicts).toEqual(['executed', 'repeat', 'executed', 'stored'])
   })
 })
+
+describe('a read that has passed a waiting write, and so has no position', () => {
+  it.each([
+    ["MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.", 'send'],
+    ['LOADING Redis is loading the dataset in memory', 'send'],
+    ['WRONGTYPE Operation', 'Error: WRONGTYPE Operation'],
+  ])('is judged after the reply %s as %s', (message, expected) => {
+    const read = Object.assign(entryOf('get a', 'read'), { position: 0 })
+    read.markSent('plain')
+    read.setReply(new Error(message))
+    expect(verdict(read, 4)).toBe(expected)
+  })
+})
