@@ -132,7 +132,7 @@ export interface Call {
 }
 
 /** A numbered message that a subscriber received. */
-export interface Message {
+export interface ReceivedMessage {
   readonly kind: 'message'
   readonly at: number
   readonly channel: string
@@ -216,7 +216,7 @@ export interface LossReport {
 export type HistoryLine =
   | Call
   | LossReport
-  | Message
+  | ReceivedMessage
   | MessageGap
   | TopologyReport
   | UnhandledReport

@@ -130,16 +130,16 @@ describe('the Helm values', () => {
 // These tests mostly wait for the page's own timeouts.
 describe.concurrent('the code', () => {
   it('of the data reports a write as not stored if no master replies within its timeout', async () => {
-    await using stage = await start('Data that must not be lost')
-    const { cluster, page } = stage
+    await using fixture = await start('Data that must not be lost')
+    const { cluster, page } = fixture
     await page.credit('ada', 'p-1', 1)
     await Promise.all([next(page.redis, 'close'), ...cluster.nodes.map((node) => cluster.kill(node))])
     expect(await within(20_000, 'the timeout', page.credit('ada', 'p-2', 1))).toEqual({ status: 'not-stored' })
   })
 
   it('of the cache answers from the source while there is no master, and caches again afterwards', async () => {
-    await using stage = await start('Cache')
-    const { cluster, page } = stage
+    await using fixture = await start('Cache')
+    const { cluster, page } = fixture
     const lookUp = (source: string) => page.cached('product:1', async () => source)
     await reached(page.redis, 'ready')
     expect(await lookUp('first')).toBe('first')
@@ -158,11 +158,11 @@ describe.concurrent('the code', () => {
   })
 
   it('of the queue accepts a job whose reply a crash has lost, and its worker continues', async () => {
-    await using stage = await start('Job queue')
-    const { cluster, relays, page } = stage
+    await using fixture = await start('Job queue')
+    const { cluster, relays, page } = fixture
     const done = new Set<string>()
     const send = async ({ id }: { id: string }) => void done.add(id)
-    const worker = await stage.inEnvironment(() => page.startWorker(send))
+    const worker = await fixture.inEnvironment(() => page.startWorker(send))
     try {
       const clients = async () => String(await cluster.command(cluster.master, 'CLIENT', 'LIST'))
       await vi.waitUntil(async () => (await clients()).includes('cmd=bzpopmin'), SOON)
@@ -178,8 +178,8 @@ describe.concurrent('the code', () => {
   })
 
   it('of the queue accepts no job without a replica, adds a retried job once, and throws if Redis is full', async () => {
-    await using stage = await start('Job queue')
-    const { cluster, page } = stage
+    await using fixture = await start('Job queue')
+    const { cluster, page } = fixture
     expect(await page.enqueue('first', {})).toBe('accepted')
     for (const node of replicasOf(cluster)) await cluster.pause(node)
     expect(await page.enqueue('second', {})).toBe('try-again')
@@ -192,8 +192,8 @@ describe.concurrent('the code', () => {
   })
 
   it('of the data stores each write once through a crash, also if its reply cannot be kept', async () => {
-    await using stage = await start('Data that must not be lost')
-    const { cluster, relays, page } = stage
+    await using fixture = await start('Data that must not be lost')
+    const { cluster, relays, page } = fixture
     expect(await page.credit('ada', 'p-1', 500)).toEqual({ status: 'stored', reply: '500' })
     relays.of(cluster.master).deafen()
     const writes = Promise.all([
@@ -213,8 +213,8 @@ describe.concurrent('the code', () => {
   })
 
   it('of the data tells an unconfirmed write from an unsent one, and credits both once when they are repeated', async () => {
-    await using stage = await start('Data that must not be lost')
-    const { cluster, page } = stage
+    await using fixture = await start('Data that must not be lost')
+    const { cluster, page } = fixture
     const onMaster = async (...command: [string, string]) => String(await cluster.command(cluster.master, ...command))
     await page.credit('ada', 'p-1', 1)
     for (const node of replicasOf(cluster)) await cluster.pause(node)

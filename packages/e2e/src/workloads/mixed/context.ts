@@ -1,5 +1,5 @@
 import type { Pool, Redis } from '@switchmaster/client'
-import type { Durability, Message } from '../../recording/format.js'
+import type { Durability, ReceivedMessage } from '../../recording/format.js'
 import type { Ledger } from './ledger.js'
 
 /** The client and the ledger that all workers share. */
@@ -12,7 +12,7 @@ export interface WorkerContext {
   readonly pauses: Set<object>
   /** A connection of its own, for what blocks or subscribes. Closed with the others. */
   open(): Redis
-  hear(message: Omit<Message, 'kind' | 'at'>): void
+  hear(message: Omit<ReceivedMessage, 'kind' | 'at'>): void
 }
 
 /** Adds what plain ioredis does not have. */

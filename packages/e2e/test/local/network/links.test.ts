@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { Fault } from '../../../src/clusters/local/network/faults.js'
+import type { NetworkFault } from '../../../src/clusters/local/network/faults.js'
 import { Wire } from './wire.js'
 
 let wire: Wire
@@ -8,7 +8,7 @@ beforeEach(async () => {
 })
 afterEach(() => wire[Symbol.asyncDispose]())
 
-type Isolation = Extract<Fault, { type: 'isolation' }>
+type Isolation = Extract<NetworkFault, { type: 'isolation' }>
 
 /** Cuts x off from a, unless told otherwise; returns what ends it. */
 const isolate = (more: Partial<Isolation> = {}): (() => void) =>

@@ -64,7 +64,7 @@ interface Ending {
 }
 
 /** Where to begin. */
-export interface StageOptions {
+export interface FixtureOptions {
   /** What is different about the cluster. */
   readonly cluster?: LocalOptions
   /** What is different about the client. */
@@ -89,7 +89,7 @@ export const openFixture = async ({
   client: more,
   seeds,
   watch,
-}: StageOptions = {}): Promise<ScenarioFixture> => {
+}: FixtureOptions = {}): Promise<ScenarioFixture> => {
   const cluster = await startLocal({ ...USUAL, ...options })
   const sentinels = (seeds?.(cluster) ?? cluster.sentinels).map(placeOf)
   const redis = new Redis(optionsFor(cluster, { sentinels, ...more }))

@@ -3,7 +3,7 @@ import { HarnessError } from '../../../base/errors.js'
 import { readLines, writeLine } from '../../../base/json-lines.js'
 import type { KubernetesApi } from '../api.js'
 import type { ExecTarget } from '../exec.js'
-import type { Message, OperationName, Operations, PublishedEvent } from '../in-pod/protocol.js'
+import type { AgentMessage, OperationName, Operations, PublishedEvent } from '../in-pod/protocol.js'
 import { kubernetesClient } from '../peers.js'
 
 /** Where the agent is in its image. */
@@ -42,7 +42,7 @@ export class Channel {
     const { namespace, pod, container } = target
     const channel = new Channel(pod, listener)
     const stdout = new PassThrough()
-    readLines(stdout, (message) => channel.#take(message as Message))
+    readLines(stdout, (message) => channel.#take(message as AgentMessage))
     const { Exec } = kubernetesClient()
     const socket = await new Exec(kubeConfig).exec(
       namespace,
@@ -96,7 +96,7 @@ export class Channel {
     this.#listener.onClose()
   }
 
-  #take(message: Message): void {
+  #take(message: AgentMessage): void {
     // What arrives after the end is heard once more over the next connection.
     if (this.#closed) return
     switch (message.kind) {

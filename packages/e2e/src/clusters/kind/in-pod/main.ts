@@ -3,7 +3,7 @@ import { createServer, type Socket } from 'node:net'
 import { monotonicNow } from '../../../base/clock.js'
 import { messageOf } from '../../../base/errors.js'
 import { readLines, writeLine } from '../../../base/json-lines.js'
-import { type Message, type OperationName, type Operations, type Request, SOCKET } from './protocol.js'
+import { type AgentMessage, type OperationName, type Operations, type Request, SOCKET } from './protocol.js'
 import { Watch } from './watch.js'
 import { Writing } from './writing.js'
 
@@ -12,7 +12,7 @@ const told = new Map<Socket, number>()
 const watch = new Watch(() => tell())
 const writing = new Writing()
 
-const say = (socket: Socket, message: Message): void => writeLine(socket, message)
+const say = (socket: Socket, message: AgentMessage): void => writeLine(socket, message)
 
 const tell = (): void => {
   for (const [socket, from] of told) {

@@ -75,7 +75,7 @@ export interface Request {
 }
 
 /** From an agent to the harness. */
-export type Message =
+export type AgentMessage =
   | { readonly kind: 'answer'; readonly id: number; readonly answer: unknown }
   | { readonly kind: 'refusal'; readonly id: number; readonly message: string }
   | { readonly kind: 'event'; readonly event: PublishedEvent }

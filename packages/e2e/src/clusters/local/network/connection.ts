@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net'
 import type { Address } from '../config.js'
-import { type Admission, admission, type Fault, passage } from './faults.js'
+import { type Admission, admission, type NetworkFault, passage } from './faults.js'
 import { Lane } from './lane.js'
 
 /** Who wants to speak with whom. */
@@ -21,11 +21,11 @@ type State =
 export class Connection {
   readonly route: Route
   readonly #socket: Socket
-  readonly #faults: () => readonly Fault[]
+  readonly #faults: () => readonly NetworkFault[]
   readonly #closed: () => void
   #state: State = { type: 'held', unsent: [] }
 
-  constructor(route: Route, socket: Socket, faults: () => readonly Fault[], closed: () => void) {
+  constructor(route: Route, socket: Socket, faults: () => readonly NetworkFault[], closed: () => void) {
     this.route = route
     this.#socket = socket
     this.#faults = faults

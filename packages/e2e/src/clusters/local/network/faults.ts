@@ -1,5 +1,5 @@
 /** Something that is wrong with the network, in the names of the endpoints that it concerns. */
-export type Fault =
+export type NetworkFault =
   | {
       readonly type: 'isolation'
       readonly group: ReadonlySet<string>
@@ -31,7 +31,7 @@ export type Admission = 'open' | 'hold' | 'reset'
 
 const AT_ONCE = { type: 'pass', ms: 0, jitterMs: 0 } as const
 
-const isCut = (faults: readonly Fault[], how: 'drop' | 'reset', from: string, to: string): boolean =>
+const isCut = (faults: readonly NetworkFault[], how: 'drop' | 'reset', from: string, to: string): boolean =>
   faults.some((fault) => {
     if (fault.type !== 'isolation' || fault.how !== how) return false
     const inside = (name: string): boolean => fault.group.has(name)
@@ -43,7 +43,7 @@ const isCut = (faults: readonly Fault[], how: 'drop' | 'reset', from: string, to
   })
 
 /** Whether bytes get from one endpoint to another, and how late. */
-export const passage = (faults: readonly Fault[], from: string, to: string): Passage => {
+export const passage = (faults: readonly NetworkFault[], from: string, to: string): Passage => {
   // A script's connection to its own server does not leave the machine.
   if (from === to) return AT_ONCE
   if (isCut(faults, 'drop', from, to)) return { type: 'drop' }
@@ -57,7 +57,7 @@ export const passage = (faults: readonly Fault[], from: string, to: string): Pas
 }
 
 /** What becomes of a connection, new or old. Its handshake goes both ways: it takes only one that is cut to stop it. */
-export const admission = (faults: readonly Fault[], dialler: string, target: string): Admission => {
+export const admission = (faults: readonly NetworkFault[], dialler: string, target: string): Admission => {
   if (isCut(faults, 'reset', dialler, target)) return 'reset'
   return isCut(faults, 'drop', dialler, target) || isCut(faults, 'drop', target, dialler) ? 'hold' : 'open'
 }

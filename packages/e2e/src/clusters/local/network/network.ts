@@ -3,7 +3,7 @@ import { HarnessError } from '../../../base/errors.js'
 import type { Address } from '../config.js'
 import { Addresses, MAX_PLACES, requireAddress } from './addresses.js'
 import { Connection } from './connection.js'
-import type { Fault } from './faults.js'
+import type { NetworkFault } from './faults.js'
 import { Front } from './front.js'
 
 /** The name of everybody who is at no place. */
@@ -28,7 +28,7 @@ export class Network {
   readonly #names = new Map<string, string>()
   readonly #upstreams = new Map<string, Address>()
   readonly #dialled = new Map<string, number>()
-  #faults: readonly Fault[] = []
+  #faults: readonly NetworkFault[] = []
   #servers = 0
   #places = 0
 
@@ -80,7 +80,7 @@ export class Network {
   }
 
   /** The returned function ends this fault alone. */
-  add(fault: Fault): () => void {
+  add(fault: NetworkFault): () => void {
     this.#change([...this.#faults, fault])
     return () => this.#change(this.#faults.filter((other) => other !== fault))
   }
@@ -140,13 +140,13 @@ export class Network {
     const pair = `${dialler} ${target}`
     this.#dialled.set(pair, (this.#dialled.get(pair) ?? 0) + 1)
     const route = { dialler, source: known === undefined ? undefined : source, target, upstream }
-    const faults = (): readonly Fault[] => this.#faults
+    const faults = (): readonly NetworkFault[] => this.#faults
     const connection = new Connection(route, socket, faults, () => this.#connections.delete(connection))
     this.#connections.add(connection)
     connection.update()
   }
 
-  #change(faults: readonly Fault[]): void {
+  #change(faults: readonly NetworkFault[]): void {
     this.#faults = faults
     for (const connection of [...this.#connections]) connection.update()
   }

@@ -1,6 +1,6 @@
 import { duration } from '../../../terminal/format.js'
 import { FLOWS, type Observation, type Period } from '../record.js'
-import { type Check, observedIn, tally } from './check.js'
+import { observedIn, type RoundCheck, tally } from './check.js'
 
 /** A shorter time without a success is the traffic's own pace. */
 const MIN_OUTAGE_MS = 1500
@@ -40,7 +40,7 @@ const latenessOf = ({ from, until }: Period, baselineGaps: readonly Period[]): n
 }
 
 /** With default options, the client rejects no more commands than ioredis, apart from `UNCERTAIN_WRITE`, and resumes no later. */
-export const baseline: Check = ({ observations, hasDefaultOptions, rounds }, round) => {
+export const baseline: RoundCheck = ({ observations, hasDefaultOptions, rounds }, round) => {
   if (!hasDefaultOptions) return []
   const ours = rejectionsIn(observations.default, round).filter((error) => error !== 'UNCERTAIN_WRITE')
   const theirs = rejectionsIn(observations.ioredis, round)

@@ -1,7 +1,7 @@
 import { type FieldEvidence, type Observation, type Period, ROLES, type Role, type Round } from '../record.js'
 
 /** Returns what is wrong in one round, one line each. */
-export type Check = (evidence: FieldEvidence, round: Round) => readonly string[]
+export type RoundCheck = (evidence: FieldEvidence, round: Round) => readonly string[]
 
 /** The processes that use the client under test. */
 export const TESTED: readonly Role[] = ROLES.filter((role) => role !== 'ioredis')

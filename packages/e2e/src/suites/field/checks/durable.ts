@@ -1,5 +1,5 @@
 import type { Operation, Round } from '../record.js'
-import { type Check, observedIn, TESTED, tally } from './check.js'
+import { observedIn, type RoundCheck, TESTED, tally } from './check.js'
 
 /** The documented rejections after a lost connection, by kind of traffic. */
 const UNAVOIDABLE: Readonly<Record<string, string>> = {
@@ -16,7 +16,7 @@ const isUnavoidable = ({ fault, quietFrom }: Round, { at, traffic, error }: Oper
  * Every event ends within a durable client's limit, so it only delays commands. The explorer's judge cannot require this,
  * because it excuses a timeout before the cluster's last recovery, and does not see all of the traffic.
  */
-export const durable: Check = ({ observations, isDurable }, round) =>
+export const durable: RoundCheck = ({ observations, isDurable }, round) =>
   (isDurable ? TESTED : []).flatMap((role) => {
     const rejected = observedIn(observations[role], 'operation', round)
       .filter((operation) => operation.error !== undefined && !isUnavoidable(round, operation))

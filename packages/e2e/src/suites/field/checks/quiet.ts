@@ -1,5 +1,5 @@
 import type { FieldEvidence, Incident, Round } from '../record.js'
-import { type Check, observedIn, quietPartOf, TESTED, tally } from './check.js'
+import { observedIn, quietPartOf, type RoundCheck, TESTED, tally } from './check.js'
 
 /**
  * A large value keeps the replicas behind for seconds. A durable client then asks the master on a temporary connection
@@ -12,7 +12,7 @@ const isDueToLag = ({ rounds, isDurable }: FieldEvidence, round: Round, incident
 }
 
 /** Without a fault, no connection closes, no `error` is emitted, no warning is logged and the lease holds no write. */
-export const quiet: Check = (evidence, round) =>
+export const quiet: RoundCheck = (evidence, round) =>
   TESTED.flatMap((role) => {
     const period = round.fault === 'none' ? round : quietPartOf(round)
     const texts = observedIn(evidence.observations[role], 'incident', period)

@@ -1,5 +1,5 @@
 import type { FieldEvidence, Observation, Resources, Round } from '../record.js'
-import { type Check, observedIn, quietPartOf, TESTED } from './check.js'
+import { observedIn, quietPartOf, type RoundCheck, TESTED } from './check.js'
 
 const MIB = 2 ** 20
 
@@ -55,7 +55,7 @@ const keptDuring = (samples: readonly Resources[], before: Level): readonly stri
 }
 
 /** The heap, sockets, timers and pending look-ups return to the level that they had after the start. */
-export const resources: Check = ({ observations, rounds }, round) =>
+export const resources: RoundCheck = ({ observations, rounds }, round) =>
   TESTED.flatMap((role) => {
     const samples = observedIn(observations[role], 'resources', quietPartOf(round))
     if (samples.length === 0) return [`${role}: no resources were recorded`]

@@ -1,5 +1,5 @@
 import { duration } from '../../../terminal/format.js'
-import { type Check, observedIn, TESTED } from './check.js'
+import { observedIn, type RoundCheck, TESTED } from './check.js'
 
 /** A look-up that waits for a thread waits for seconds, and a busy machine adds much less than this. */
 const MAX_LOOKUP_MS = 1000
@@ -8,7 +8,7 @@ const MAX_LOOKUP_MS = 1000
 const MAX_TURN_CPU_MS = 250
 
 /** The application's own look-ups and its event loop are not held up. */
-export const responsive: Check = ({ observations }, round) =>
+export const responsive: RoundCheck = ({ observations }, round) =>
   TESTED.flatMap((role) => {
     const lookups = observedIn(observations[role], 'lookup', round)
     const lookupMs = Math.max(...lookups.map(({ tookMs }) => tookMs))

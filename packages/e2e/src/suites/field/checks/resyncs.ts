@@ -1,5 +1,5 @@
 import { duration } from '../../../terminal/format.js'
-import type { Check } from './check.js'
+import type { RoundCheck } from './check.js'
 
 const MIN_RESYNC_MS = 10_000
 
@@ -16,7 +16,7 @@ export const resyncsIn = (log: string): readonly number[] => {
 }
 
 /** The hook pauses the old master before the promotion, so every node can continue from the new master's history. */
-export const resyncs: Check = ({ hasHooks }, { fault, fullResyncs = 0 }) =>
+export const resyncs: RoundCheck = ({ hasHooks }, { fault, fullResyncs = 0 }) =>
   hasHooks && fault === 'planned' && fullResyncs > 0 ? [`a planned failover needed ${fullResyncs} full resyncs`] : []
 
 /** A run whose resyncs were all short has not tested what it claims. A replica that joins another's sync waits less. */

@@ -1,6 +1,6 @@
 import { type Observation, type Period, STEADY_TRAFFIC } from '../record.js'
 import { rejectionsIn } from './baseline.js'
-import { type Check, observedIn, quietPartOf, TESTED, tally } from './check.js'
+import { observedIn, quietPartOf, type RoundCheck, TESTED, tally } from './check.js'
 
 /** The kinds of traffic that had no success in a period. */
 export const stuckIn = (observations: readonly Observation[], period: Period): readonly string[] => {
@@ -12,7 +12,7 @@ export const stuckIn = (observations: readonly Observation[], period: Period): r
  * Covers the promises for the traffic that the explorer's judge does not see: nothing stays stuck, no reply is wrong, and
  * only an unplanned fault rejects a command. The `caching` process sets a timeout unless it is durable, so it may reject.
  */
-export const served: Check = ({ observations }, round) => {
+export const served: RoundCheck = ({ observations }, round) => {
   const mayNotReject = round.fault === 'unplanned' ? quietPartOf(round) : round
   const rejected = rejectionsIn(observations.default, mayNotReject)
   const perProcess = TESTED.flatMap((role) => {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { Addresses } from '../../../../../src/clusters/local/network/addresses.js'
-import { admission, type Fault, passage } from '../../../../../src/clusters/local/network/faults.js'
+import { admission, type NetworkFault, passage } from '../../../../../src/clusters/local/network/faults.js'
 
-type Isolation = Extract<Fault, { type: 'isolation' }>
+type Isolation = Extract<NetworkFault, { type: 'isolation' }>
 
-const isolation = (more: Partial<Isolation> = {}): Fault => ({
+const isolation = (more: Partial<Isolation> = {}): NetworkFault => ({
   type: 'isolation',
   group: new Set(['a', 'b']),
   from: 'everybody-else',
@@ -13,7 +13,7 @@ const isolation = (more: Partial<Isolation> = {}): Fault => ({
   ...more,
 })
 
-const delay = (from: string, to: string, ms: number): Fault => ({
+const delay = (from: string, to: string, ms: number): NetworkFault => ({
   type: 'delay',
   from: new Set([from]),
   to: new Set([to]),
@@ -22,7 +22,7 @@ const delay = (from: string, to: string, ms: number): Fault => ({
 })
 
 /** Which of the ways between a, b (the group), x and y are cut. */
-const cut = (...faults: Fault[]): string[] => {
+const cut = (...faults: NetworkFault[]): string[] => {
   const names = ['a', 'b', 'x', 'y']
   const ways = names.flatMap((from) => names.filter((to) => to !== from).map((to) => [from, to] as const))
   return ways.filter(([from, to]) => passage(faults, from, to).type === 'drop').map(([from, to]) => from + to)
