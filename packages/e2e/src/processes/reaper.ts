@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import { CleanupShell } from './cleanup-shell.js'
 
 /**
  * Reads `+pid` and `-pid` from its standard input. The end of the input means that the process at the other end is
@@ -29,30 +29,12 @@ tries=0
 until rm -rf -- "$1" 2>/dev/null || [ $tries -ge 10 ]; do tries=$((tries + 1)); sleep 1; done
 `
 
-/**
- * Outlives its parent by a moment to clean up after it: kills its processes and removes the folder once the parent is
- * gone, even when that was killed by SIGKILL. It does so because the kernel closes the parent's end of a pipe, so
- * there is nothing to install in the parent: no exit hook, no signal handler.
- */
+/** Kills the watched processes and removes a folder when this process ends, even by SIGKILL. */
 export class Reaper {
-  readonly #shell: ChildProcess
-  readonly #gone: Promise<void>
+  readonly #shell: CleanupShell
 
-  /** @param folder what to remove, if there is something */
   constructor(folder?: string) {
-    // A session of its own: Ctrl-C in a terminal goes to the whole foreground group, and must not reach the reaper.
-    const args = ['-c', SCRIPT, 'switchmaster-reaper', ...(folder === undefined ? [] : [folder])]
-    this.#shell = spawn('/bin/sh', args, {
-      stdio: ['pipe', 'ignore', 'ignore'],
-      detached: true,
-      cwd: '/',
-    })
-    this.#gone = new Promise((resolve) => {
-      this.#shell.once('exit', () => resolve())
-      this.#shell.once('error', () => resolve())
-    })
-    this.#shell.stdin?.on('error', () => {})
-    this.#shell.unref()
+    this.#shell = new CleanupShell(SCRIPT, ['switchmaster-reaper', ...(folder === undefined ? [] : [folder])], 'ignore')
   }
 
   get pid(): number | undefined {
@@ -60,18 +42,16 @@ export class Reaper {
   }
 
   watch(pid: number): void {
-    this.#shell.stdin?.write(`+${pid}\n`)
+    this.#shell.writeLine(`+${pid}`)
   }
 
-  /** To be called as soon as a process has ended, because the kernel may give its id to another. */
+  /** Call this as soon as a process has ended, because the kernel may give its ID to another. */
   forget(pid: number): void {
-    this.#shell.stdin?.write(`-${pid}\n`)
+    this.#shell.writeLine(`-${pid}`)
   }
 
-  /** Kills what is left on the list, removes the folder, and ends. */
-  async close(): Promise<void> {
-    this.#shell.stdin?.end()
-    this.#shell.ref()
-    await this.#gone
+  /** Kills the processes that are still watched, and removes the folder. */
+  close(): Promise<void> {
+    return this.#shell.close()
   }
 }

@@ -1,8 +1,8 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import { CleanupShell } from '../../processes/cleanup-shell.js'
 
 /**
- * Waits for a line, which says that the cluster has been seen to. The end of the input without one means that the process
- * at the other end is gone, however it went. The cluster may be in the making then: its nodes are there a moment later.
+ * A line on the input means that the run has cleaned up itself. Without one, the run was interrupted, perhaps while it was
+ * creating the cluster, so the script gives the nodes a second to appear.
  */
 const SCRIPT = `
 trap '' INT TERM HUP
@@ -17,32 +17,19 @@ else
 fi
 `
 
-/**
- * Outlives the run by a moment to see to its kind cluster when the run could not: vitest answers Ctrl-C by ending on the
- * spot, without any teardown. As the reaper of the local driver, it needs nothing but that the kernel closes the run's
- * end of a pipe.
- */
+/** Deletes the kind cluster of an interrupted run, because vitest exits on Ctrl-C without any teardown. */
 export class ClusterReaper {
-  readonly #shell: ChildProcess
-  readonly #gone: Promise<void>
+  readonly #shell: CleanupShell
 
-  /** @param ours whether the cluster is to be deleted; else it is only told of */
+  /** A cluster that is not `ours` is only reported. */
   constructor({ name, kubeconfig }: { readonly name: string; readonly kubeconfig: string }, ours: boolean) {
-    const args = ['-c', SCRIPT, 'switchmaster-kind-reaper', name, kubeconfig, ours ? 'ours' : 'theirs']
-    // A session of its own: no Ctrl-C reaches it, and no end of the group that the run is in.
-    this.#shell = spawn('/bin/sh', args, { stdio: ['pipe', 'inherit', 'inherit'], detached: true, cwd: '/' })
-    this.#gone = new Promise((resolve) => {
-      this.#shell.once('exit', () => resolve())
-      this.#shell.once('error', () => resolve())
-    })
-    this.#shell.stdin?.on('error', () => {})
-    this.#shell.unref()
+    const args = ['switchmaster-kind-reaper', name, kubeconfig, ours ? 'ours' : 'theirs']
+    this.#shell = new CleanupShell(SCRIPT, args, 'inherit')
   }
 
-  /** Ends it: the cluster has been seen to. */
-  async close(): Promise<void> {
-    this.#shell.stdin?.end('over\n')
-    this.#shell.ref()
-    await this.#gone
+  /** Ends the script without touching the cluster. */
+  close(): Promise<void> {
+    this.#shell.writeLine('over')
+    return this.#shell.close()
   }
 }
