@@ -116,3 +116,13 @@ export const explainWait = (facts: WaitFacts): Wait => {
     return wait('blocking-command', `${blockedBy.toUpperCase()}, which blocks the connection to ${server}`, ...outlook)
   return forReply
 }
+
+/** Whether durable writes wait although all replicas are up, as they do behind a large value or at a slow start. */
+export const isSlowConfirmation = (facts: WaitFacts): boolean => {
+  const { cluster, refusal, shortage, hold } = facts
+  if (cluster === undefined || cluster.isResyncing || refusal || shortage?.reason) return false
+  const { up, known } = cluster.replicas
+  if (up < known || up < (shortage?.required ?? 0)) return false
+  const { reason } = explainWait(facts)
+  return reason === 'replicas' || (reason === 'earlier-commands' && hold === 'backlog')
+}

@@ -1,5 +1,5 @@
 import type { Clock } from '../base/clock.js'
-import { explainWait, type Wait } from '../base/wait-reason.js'
+import { explainWait, isSlowConfirmation, type Wait } from '../base/wait-reason.js'
 import { blocks } from '../commands/blocking.js'
 import { UNKNOWN_TABLE } from '../commands/command-table.js'
 import { specOf } from '../commands/spec.js'
@@ -155,12 +155,14 @@ export class WaitMonitor {
     // Once its obstacle has gone, every write waits for its reply for a moment.
     if (wait.reason === 'reply' && before && before.wait.reason !== 'reply') return
     if (isUrgent || (samples >= REPORT_AFTER_SAMPLES && now - since >= REPORT_AFTER_MS))
-      this.#outage.waiting(this, since, now, { ...wait, isOnlySlow: this.#isOnlySlow(wait) })
+      this.#outage.waiting(this, since, now, { ...wait, isOnlySlow: this.#isOnlySlow(wait, isUrgent || awaits !== undefined) })
   }
 
-  #isOnlySlow({ reason }: Wait): boolean {
+  #isOnlySlow({ reason }: Wait, hasRejected: boolean): boolean {
     const { lastError, watch } = this.#sources.connector
-    return !lastError && !watch.isMasterSuspected && (reason === 'reply' || !this.#hasConnected)
+    if (lastError || watch.isMasterSuspected) return false
+    if (reason === 'reply' || !this.#hasConnected) return true
+    return !hasRejected && isSlowConfirmation(gatherWaitFacts(this.#sources, this.#oldest?.command.deref()))
   }
 
   #succeeded(): void {

@@ -4,7 +4,7 @@ import type { Wait, WaitReason } from '../base/wait-reason.js'
 /** What is published when writes have waited for a reason that is new in this outage. */
 export interface WritesWaitingMessage extends Wait {
   readonly masterName: string
-  /** Nothing is known to have failed: the first connection or a reply is only slow. */
+  /** Nothing is known to have failed: the first connection, a reply or the replicas' confirmation is only slow. */
   readonly isOnlySlow?: boolean
 }
 
@@ -27,7 +27,8 @@ export class WriteOutage {
   readonly #masterName: string
   /** The affected clients, each with the time at which it was last seen waiting. */
   readonly #clients = new Map<object, number>()
-  readonly #reported = new Set<WaitReason>()
+  /** A reason that was only slow is reported once more when something is known to have failed. */
+  readonly #reported = new Map<WaitReason, 'slow' | 'failed'>()
   #since = Number.POSITIVE_INFINITY
   /** When an affected client last wrote, unless another has been seen waiting since. */
   #succeededAt: number | undefined
@@ -47,8 +48,10 @@ export class WriteOutage {
     this.#clients.set(client, now)
     this.#since = Math.min(this.#since, since)
     this.#succeededAt = undefined
-    if (wait === undefined || this.#reported.has(wait.reason)) return
-    this.#reported.add(wait.reason)
+    if (wait === undefined) return
+    const [before, level] = [this.#reported.get(wait.reason), wait.isOnlySlow ? 'slow' : 'failed'] as const
+    if (before === level || before === 'failed') return
+    this.#reported.set(wait.reason, level)
     waitingChannel.publish({ masterName: this.#masterName, ...wait } satisfies WritesWaitingMessage)
   }
 

@@ -118,3 +118,16 @@ it('a pool that an outage has filled names the outage, and does not advise a lar
     { code: 'POOL_EXHAUSTED', message },
   ])
 })
+
+it('a slow confirmation of a durable write is logged as information, and as a warning once the write times out', async () => {
+  const levels: string[] = []
+  const note = (level: string) => (line: string) => line.includes('waiting for replicas') && levels.push(level)
+  onTestFinished(logTo({ info: note('info'), warn: note('warn') }))
+  const redis = await connect(optionsFor(cluster, { durable: true, commandTimeout: 4000 }))
+  await redis.incr('n')
+  const [replica] = cluster.replicas
+  await cluster.pause(replica)
+  onTestFinished(() => cluster.resume(replica))
+  expect(await rejection(redis.incr('n'))).toMatchObject(timedOut('replicas', '0 of 1 required'))
+  expect(levels).toEqual(['info', 'warn'])
+})

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { explainWait, type WaitFacts, type WaitReason } from '../../../src/base/wait-reason.js'
+import { explainWait, isSlowConfirmation, type WaitFacts, type WaitReason } from '../../../src/base/wait-reason.js'
 
 const node = { host: 'a', port: 1 }
 const cluster = {
@@ -28,4 +28,19 @@ it.each<[Partial<WaitFacts>, WaitReason, RegExp]>([
     reason,
     message: expect.stringMatching(text),
   })
+})
+
+it.each<[Partial<WaitFacts>, boolean]>([
+  [{ shortage }, true],
+  [{ isConfirming: true }, true],
+  [{ hold: 'backlog' }, true],
+  [{ hold: 'transaction' }, false],
+  [{ hold: 'lease', shortage }, false],
+  [{ refusal: 'NOREPLICAS' }, false],
+  [{ shortage: { required: 3, reached: 2 } }, false],
+  [{ shortage: { ...shortage, reason: 'a sentinel may be about to replace the master' } }, false],
+  [{ shortage, cluster: { ...cluster, isResyncing: true } }, false],
+  [{ isConfirming: true, cluster: { ...cluster, replicas: { up: 1, known: 2 } } }, false],
+])('a wait with %j counts as a slow confirmation: %s', (facts, expected) => {
+  expect(isSlowConfirmation({ isConnected: true, node, cluster, ...facts })).toBe(expected)
 })

@@ -36,3 +36,11 @@ it('does not wait for a client that has stopped writing', () => {
   outage.review(2000)
   expect(heard).toEqual(['replicas', 1100])
 })
+
+it('reports a slow wait once more when it turns out to be a failure', () => {
+  const heard: unknown[] = []
+  onTestFinished(listen({ 'writes-waiting': ({ isOnlySlow }) => heard.push(isOnlySlow) }))
+  const outage = new WriteOutage('mymaster')
+  for (const isOnlySlow of [true, true, false, false, true]) outage.waiting(one, 0, 1000, { ...wait, isOnlySlow })
+  expect(heard).toEqual([true, false])
+})
