@@ -155,7 +155,10 @@ export class WaitMonitor {
     // Once its obstacle has gone, every write waits for its reply for a moment.
     if (wait.reason === 'reply' && before && before.wait.reason !== 'reply') return
     if (isUrgent || (samples >= REPORT_AFTER_SAMPLES && now - since >= REPORT_AFTER_MS))
-      this.#outage.waiting(this, since, now, { ...wait, isOnlySlow: this.#isOnlySlow(wait, isUrgent || awaits !== undefined) })
+      this.#outage.waiting(this, since, now, {
+        ...wait,
+        isOnlySlow: this.#isOnlySlow(wait, isUrgent || awaits !== undefined),
+      })
   }
 
   #isOnlySlow({ reason }: Wait, hasRejected: boolean): boolean {

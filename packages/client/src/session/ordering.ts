@@ -9,22 +9,24 @@ export type SourceLookup = (command: Sendable) => string | undefined
 
 const isScript = (command: Sendable): boolean => specOf(command).runsScript || specOf(command).runsReadOnlyScript
 
-const keysReachedBy = (command: Sendable, sourceOf: SourceLookup, declaresAll: (source: string) => boolean): Keys => {
+const keysReachedBy = (command: Sendable, sourceOf: SourceLookup, access: 'use' | 'change'): Keys => {
+  const { name } = specOf(command)
   // EXEC stands for its whole transaction, whose other commands can have their replies long before it.
-  if (specOf(command).name === 'exec')
-    return unionOf(membersOf(command).map((member) => keysReachedBy(member, sourceOf, declaresAll)))
+  if (name === 'exec') return unionOf(membersOf(command).map((member) => keysReachedBy(member, sourceOf, access)))
+  // SORT can read any key through its patterns, but writes only the one that is among its arguments.
+  if (name === 'sort' && access === 'change') return command.args.map(String)
   if (!isScript(command)) return keysOf(command)
   const source = sourceOf(command)
+  const declaresAll = access === 'use' ? usesOnlyDeclaredKeys : writesOnlyDeclaredKeys
   return source !== undefined && declaresAll(source) ? keysOf(command) : 'any'
 }
 
 /** The keys that a command can read or write, including those that it does not name. */
-export const keysUsedBy = (command: Sendable, sourceOf: SourceLookup): Keys =>
-  keysReachedBy(command, sourceOf, usesOnlyDeclaredKeys)
+export const keysUsedBy = (command: Sendable, sourceOf: SourceLookup): Keys => keysReachedBy(command, sourceOf, 'use')
 
 /** The keys that a write can change, including those that it does not name. */
 export const keysChangedBy = (command: Sendable, sourceOf: SourceLookup): Keys =>
-  keysReachedBy(command, sourceOf, writesOnlyDeclaredKeys)
+  keysReachedBy(command, sourceOf, 'change')
 
 /** Decides which reads may overtake the commands that wait: those whose replies cannot depend on any of them. */
 export class ReadBarrier {

@@ -54,6 +54,13 @@ describe("fence: 'writes'", () => {
     expect(place.ready(CALM)).toEqual(['0: get b', '0: ping'])
   })
 
+  it('a held SORT holds up the reads of its destination, and no read of a key that its pattern may match', () => {
+    const place = new Place()
+    place.gate.update(FENCED)
+    for (const line of ['sort l BY weight:* STORE to', 'get weight:1', 'llen to']) place.issue(line)
+    expect(place.sent).toEqual(['get weight:1'])
+  })
+
   it('PUBLISH holds up no read', () => {
     const place = new Place()
     place.gate.update(FENCED)
