@@ -1,3 +1,4 @@
+import { messageOf } from '../../base/errors.js'
 import { draw, hasFaults } from './draw.js'
 import { type Caught, totalOf } from './faults.js'
 import { testForHarm } from './harm/harm.js'
@@ -47,7 +48,12 @@ export const differential = async (options: DifferentialOptions, signal: AbortSi
   }
   const failures = [...verdicts].filter(([, { difference }]) => difference)
   for (const [seed, failure] of failures.slice(0, shrinkSeconds > 0 ? SHRUNK_FAILURES : 0)) {
-    const smallest = await shrink(runner, failure, shrinkSeconds * 1000, signal)
+    // Shrinking runs more programs at once and can overload the machine, which must not cost the summary.
+    const smallest = await shrink(runner, failure, shrinkSeconds * 1000, signal).catch((error: unknown) => {
+      signal.throwIfAborted()
+      print(`\nSeed ${seed} could not be shrunk: ${messageOf(error)}`)
+    })
+    if (!smallest) break
     print(`\nShrunk from ${failure.program.steps.length} steps to ${smallest.program.steps.length}:`)
     print(`${describeDifference(seed, smallest)}\n${describeProgram(smallest)}`)
   }
