@@ -23,7 +23,8 @@ const onProcesses = (groupOrder: number) =>
 const alone = (groupOrder: number) => ({ ...onProcesses(groupOrder), fileParallelism: false })
 
 const projects: NonNullable<TestProjectInlineConfiguration['test']>[] = [
-  { name: 'unit', include: files.unit, exclude: files.slow, ...withoutServers },
+  // Sharing workers between files more than halves the time.
+  { name: 'unit', include: files.unit, exclude: files.slow, isolate: isNight, ...withoutServers },
   {
     name: 'slow',
     include: files.slow,
