@@ -25,18 +25,22 @@ test('the master is moved to a pod by name: nothing is lost', async () => {
   }
 })
 
-test('all redis pods are restarted one after the other, the master last: nothing is lost, and one switchover', {
-  timeout: 600_000,
-}, async () => {
-  await moveMaster(cluster(), 'redis-0')
-  await cluster().waitHealthy()
-  await underWriters(cluster(), {
-    scenario: 'rolling restart',
-    expected: { maxLost: 0, switches: 1 },
-    doing: (it) => it.rollingRestart('redis'),
-  })
-  await nobodySpins(cluster())
-})
+test.for(eachRound(0, 1))(
+  'all redis pods are restarted one after the other, the master last: nothing is lost, and one switchover',
+  {
+    timeout: 600_000,
+  },
+  async () => {
+    await moveMaster(cluster(), 'redis-0')
+    await cluster().waitHealthy()
+    await underWriters(cluster(), {
+      scenario: 'rolling restart',
+      expected: { maxLost: 0, switches: 1 },
+      doing: (it) => it.rollingRestart('redis'),
+    })
+    await nobodySpins(cluster())
+  },
+)
 
 test.for(eachRound(0, 1))(
   'all sentinels are restarted one after the other: no failover, and three of them',
