@@ -104,6 +104,11 @@ export class WaitMonitor {
     this.#waiting(wait, this.#clock.now() - ms, { isUrgent: wait.reason !== 'reply' || ms >= REPORT_AFTER_MS })
   }
 
+  /** A command has reached the time limit of `durable` or `resend: 'once'`, so the wait is no longer only slow. */
+  expired(): void {
+    if (this.#stall) this.#waiting(this.#stall.wait, this.#stall.since, { isUrgent: true })
+  }
+
   /** If a write has waited for the new connection, its success is reported however short the wait was. */
   reconnected(outageMs: number): void {
     if (this.#oldestWrite() === undefined) return

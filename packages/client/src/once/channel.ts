@@ -522,7 +522,7 @@ export class Channel {
     if (behindSince === undefined || entry.since < behindSince || entry.earlier || !isWrite(entry)) return false
     const now = clock.now()
     const isOverdue = now - entry.since >= doubtMs
-    if (isOverdue) this.#sender.reject(entry, fallenBehind(now - behindSince))
+    if (isOverdue) this.#rejectExpired(entry, fallenBehind(now - behindSince))
     return isOverdue
   }
 
@@ -540,8 +540,13 @@ export class Channel {
       if (waited < Math.min(doubtMs, waitMs)) return
       const isHeld = entry.hasReply ? entry.ticket > releasable : entry.isWaiting && isWrite(entry)
       if (isHeld && waited >= (mayHaveBeenExecuted(entry) ? doubtMs : waitMs))
-        this.#sender.reject(entry, this.#expiryError(entry))
+        this.#rejectExpired(entry, this.#expiryError(entry))
     }
+  }
+
+  #rejectExpired(entry: Entry, error: Error): void {
+    this.#parts.delivery.waits.expired()
+    this.#sender.reject(entry, error)
   }
 
   #expiryError(entry: Entry): Error {

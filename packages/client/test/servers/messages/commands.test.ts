@@ -131,3 +131,16 @@ it('a slow confirmation of a durable write is logged as information, and as a wa
   expect(await rejection(redis.incr('n'))).toMatchObject(timedOut('replicas', '0 of 1 required'))
   expect(levels).toEqual(['info', 'warn'])
 })
+
+it('a slow confirmation of a durable write is logged as a warning once the limit of durable has passed', async () => {
+  const levels: string[] = []
+  const note = (level: string) => (line: string) => line.includes('waiting for replicas') && levels.push(level)
+  onTestFinished(logTo({ info: note('info'), warn: note('warn') }))
+  const redis = await connect(optionsFor(cluster, { durable: { timeoutMs: 3000 }, commandTimeout: 0 }))
+  await redis.incr('n')
+  const [replica] = cluster.replicas
+  await cluster.pause(replica)
+  onTestFinished(() => cluster.resume(replica))
+  expect(await rejection(redis.incr('n'))).toMatchObject({ code: 'DURABILITY_NOT_REACHED' })
+  expect(levels).toEqual(['info', 'warn'])
+})
