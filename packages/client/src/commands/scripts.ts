@@ -7,6 +7,10 @@ export const isNoScript = (reply: unknown): boolean => reply instanceof Error &&
 export const needsWrites = ({ message }: Error): boolean =>
   /(?:^|-)READONLY |Write commands are not allowed from read-only scripts|script with write flag/.test(message)
 
+/** Whether the call of a script or function has as many keys as it announces. The server runs no other. */
+export const hasValidKeys = ({ args }: Call): boolean =>
+  /^(?:0|[1-9]\d*)$/.test(String(args[1])) && Number(args[1]) <= args.length - 2
+
 /** Whether a call of SCRIPT can be repeated at any time with the same effect. */
 export const isScriptQuery = ({ args }: Call): boolean => /^(?:load|exists)$/i.test(String(args[0]))
 

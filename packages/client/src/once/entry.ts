@@ -1,7 +1,7 @@
 import { SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
 import type { Keys } from '../commands/keys.js'
-import { isScriptQuery } from '../commands/scripts.js'
+import { hasValidKeys, isScriptQuery } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { releaseValues, type Sendable } from '../ioredis/command.js'
 import type { Data } from '../ioredis/stage.js'
@@ -217,7 +217,7 @@ export const isExec = (command: Sendable): boolean => specOf(command).name === '
 /** The kind that a command has outside a transaction. */
 export const kindOf = (command: Sendable, { commands: table, scripts }: MasterFacts): Exclude<Kind, 'member'> => {
   const { name, batching, occupiesConnection, mayBlock, publishes, isHarmless, runsScript } = specOf(command)
-  if (runsScript && onlyReads(sourceOf(command, scripts), table)) return 'read'
+  if (runsScript && (!hasValidKeys(command) || onlyReads(sourceOf(command, scripts), table))) return 'read'
   // The server rejects such a command at once, so it changes nothing.
   if (batching === undefined && (mayBlock || !occupiesConnection) && table.fitsArity(command) === false) return 'read'
   if (name === 'script') return isScriptQuery(command) ? 'read' : 'direct'

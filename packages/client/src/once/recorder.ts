@@ -1,6 +1,6 @@
 import { blocks, hasInvalidTimeout, withoutBlocking } from '../commands/blocking.js'
 import { isIdempotent } from '../commands/idempotent.js'
-import { isNoScript, isScriptQuery } from '../commands/scripts.js'
+import { hasValidKeys, isNoScript, isScriptQuery } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import { causeOf } from '../delivery/retry/refusal.js'
@@ -116,9 +116,6 @@ const formOf = (command: Call): (Call & { readonly isPerKey?: boolean }) | undef
   if (name.startsWith('bitfield')) return withHalves(command)
   return name.startsWith('sort') && mayBeUnsorted(command) ? undefined : command
 }
-
-const hasValidKeys = ({ args }: Call): boolean =>
-  /^(?:0|[1-9]\d*)$/.test(String(args[1])) && Number(args[1]) <= args.length - 2
 
 /** The bytes of replies with the storage `ifSmall` that one batch may replicate. */
 const roomFor = (entries: readonly Entry[]): number => {
@@ -277,7 +274,7 @@ export class Recorder {
     if (asksCache && !this.scriptOf(command)) this.#lastByHash = entry.sequence
     if (!script || (kind === 'read' && this.#loaded.has(script))) this.#wire.add(data)
     else {
-      if (kind === 'read') this.#loaded.add(script)
+      if (kind === 'read' && hasValidKeys(command)) this.#loaded.add(script)
       this.#wire.add(`*${call.args.length + 1}\r\n${EVAL}${encodeWord(script.source)}`)
       this.#wire.add(afterScript(entry))
     }

@@ -1,5 +1,6 @@
 import { KeySet, type Keys, keysOf, unionOf } from '../commands/keys.js'
 import { usesOnlyDeclaredKeys, writesOnlyDeclaredKeys } from '../commands/script-keys.js'
+import { hasValidKeys } from '../commands/scripts.js'
 import { specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
 import { membersOf } from './transactions.js'
@@ -16,6 +17,7 @@ const keysReachedBy = (command: Sendable, sourceOf: SourceLookup, access: 'use' 
   // SORT can read any key through its patterns, but writes only the one that is among its arguments.
   if (name === 'sort' && access === 'change') return command.args.map(String)
   if (!isScript(command)) return keysOf(command)
+  if (!hasValidKeys(command)) return []
   const source = sourceOf(command)
   const declaresAll = access === 'use' ? usesOnlyDeclaredKeys : writesOnlyDeclaredKeys
   return source !== undefined && declaresAll(source) ? keysOf(command) : 'any'

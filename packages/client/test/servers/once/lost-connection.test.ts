@@ -221,6 +221,27 @@ describe('after a lost connection', () => {
     expect(await answers).toEqual(['old', 'OK'])
   })
 
+  it.each([
+    'set k',
+    'incr k 1',
+    'get k k',
+    'eval return(1) 2 k',
+    'eval return(1) -1 k',
+    "eval return(redis.call('incr',KEYS[1])) 2 k",
+    'fcall f 2 k',
+  ])('the malformed %s keeps its error although a later write removes its key', async (line) => {
+    const redis = await stage.client()
+    await redis.set('k', 1)
+    const [name, ...args] = line.split(' ') as [string, ...string[]]
+    const { relay } = stage
+    relay.deafen()
+    const answers = results([redis.call(name, ...args), redis.del('k')])
+    await stage.until('the removal', async () => (await stage.ask('EXISTS', 'k')) === 0)
+    relay.cut()
+    relay.hear()
+    expect(await answers).toEqual(['ERR', 1])
+  })
+
   it('a transaction keeps its replies beside commands that a script cannot run', async () => {
     const redis = await stage.client()
     const lua = `${INCREMENT} -- loaded`
