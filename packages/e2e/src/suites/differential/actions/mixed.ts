@@ -168,14 +168,20 @@ const changedByOther = action(
     program.barrier()
     program.advanceBy(gap)
     // Plain ioredis does not follow the master, so a duplicate stands in for it during the switch or fault.
-    const name = program.isCalm ? program.unique('bystander') : 'writer'
-    program.open(name, program.isCalm ? { isBystander: true } : undefined)
+    const isBystander = program.isCalm
+    const name = isBystander ? program.unique('bystander') : 'writer'
+    program.open(name, isBystander ? { isBystander } : undefined)
     const { keyPrefix } = program.options
     const calls = [write('select', program.db), ...keys.map((key) => write('eval', SET_UNDECLARED, 0, keyPrefix + key))]
     program.add({
       text: `await ${name}${calls.map(showCall).join('')}`,
       awaits: 'itself',
-      run: (side) => Promise.allSettled(calls.map((call) => invoke(side.connection(name), call))),
+      run: async (side) => {
+        const replies = await Promise.allSettled(calls.map((call) => invoke(side.connection(name), call)))
+        // A bystander would stay on the old master, and could emit `error` when the server scripts disconnect it.
+        if (isBystander) side.release(name)
+        return replies
+      },
     })
     // The invalidations arrive before the reply to a later command.
     if (program.isCalm) program.add({ text: 'await redis.ping()', awaits: 'itself', run: (side) => side.redis.ping() })
