@@ -34,6 +34,12 @@ interface Attempt extends Demand {
   readonly reject: (error: Error) => void
 }
 
+/** A probe on the second connection. It is sent only if the probe on the main connection has no reply for one of its writes. */
+interface BackupProbe {
+  readonly probe: OffsetProbe
+  readonly mainProbes: Set<OffsetProbe | undefined>
+}
+
 /** A WAIT that fails, or is cut short by a failover, is sent again, but not for ever. */
 const MAX_WAITS = 3
 
@@ -64,7 +70,7 @@ export class DurableWrites implements SideConnections {
   readonly #connections = new Map<ReplicaCount, WaitConnection>()
   /** The probe that follows the writes of this tick. */
   #probe: OffsetProbe | undefined
-  readonly #backupProbes = new Map<ReplicaCount, OffsetProbe>()
+  readonly #backupProbes = new Map<ReplicaCount, BackupProbe>()
   #pending = 0
   /** The replicas of the call whose command is being built. */
   #calling: ReplicaCount = 1
@@ -221,15 +227,16 @@ export class DurableWrites implements SideConnections {
   }
 
   /** A probe on the second connection, behind the writes that were answered in this tick. */
-  #joinBackupProbe(replicas: ReplicaCount): OffsetProbe {
+  #joinBackupProbe(replicas: ReplicaCount, main: OffsetProbe | undefined): OffsetProbe {
     const joined = this.#backupProbes.get(replicas)
-    if (joined) return joined
-    const probe = new OffsetProbe()
-    this.#backupProbes.set(replicas, probe)
+    const { probe, mainProbes } = joined ?? { probe: new OffsetProbe(), mainProbes: new Set() }
+    mainProbes.add(main)
+    if (joined) return probe
+    this.#backupProbes.set(replicas, { probe, mainProbes })
     nextTick(() => {
       this.#backupProbes.delete(replicas)
       const second = this.#connections.get(replicas)
-      if (second) probe.send(second.connection.redis)
+      if (second && [...mainProbes].some((each) => !each?.hasReply)) probe.send(second.connection.redis)
     })
     return probe
   }
@@ -249,10 +256,11 @@ export class DurableWrites implements SideConnections {
   ): Promise<void> {
     const { replicas, timeoutMs } = demand
     const server = serverOf(socket)
-    // The probe on the main connection may have been left out, or held by the fence.
-    const backup = !probe?.wasSent || this.#isFailingOver({ server }) ? this.#joinBackupProbe(replicas) : undefined
-    const points = [probe?.after(socket), backup?.after(socket)]
-    const point = () => points[0]?.() ?? points[1]?.()
+    // The probe on the main connection may have been left out, or wait behind a later write that the fence or a pause holds.
+    const backup = this.#joinBackupProbe(replicas, this.#isFailingOver({ server }) ? undefined : probe)
+    const points = [probe?.after(socket), backup.after(socket)]
+    // Both offsets cover the write, and the successor is more likely to have the lower one.
+    const point = () => points.flatMap((each) => each?.() ?? []).sort((a, b) => a.offset - b.offset)[0]
     const verdictOn = (result: WaitResult) => {
       const write: ExecutedWrite = { server, point, isConnectionIntact: !socket?.destroyed || !this.#session.isOpen }
       return judge(write, result, this.#isFailingOver(write))
@@ -293,13 +301,15 @@ export class DurableWrites implements SideConnections {
  * replaced before WAIT has answered, to tell whether the successor has these writes.
  */
 class OffsetProbe {
-  wasSent = false
   #reply: { readonly socket: object | undefined; readonly text: string } | undefined
+
+  get hasReply(): boolean {
+    return this.#reply !== undefined
+  }
 
   send(redis: Adapter): void {
     // The handshake has shown that this user may not call INFO.
     if (redis.status === 'ready' && serverOf(redis.socket)?.runId === undefined) return
-    this.wasSent = true
     const received = (reply: unknown): void => {
       this.#reply = { socket: redis.socket, text: String(reply) }
     }
@@ -308,7 +318,7 @@ class OffsetProbe {
 
   /** To be called when a write is answered on `socket`. Only a later reply of the same server covers that write. */
   after(socket: object | undefined): () => HistoryPoint | undefined {
-    const hasOvertaken = this.#reply !== undefined
+    const hasOvertaken = this.hasReply
     return () => {
       const runId = serverOf(socket)?.runId
       if (hasOvertaken || !this.#reply || !runId || serverOf(this.#reply.socket)?.runId !== runId) return undefined
