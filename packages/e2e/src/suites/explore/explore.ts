@@ -55,6 +55,10 @@ const keepShrunk = async (
   }
 }
 
+/** Such a batch takes the client many seconds of CPU time, and would outlast the workload's time limits beside other schedules. */
+const needsProcessor = ({ steps }: Plan): boolean =>
+  steps.some(({ fault }) => fault.kind === 'batch' && fault.writes > 100_000)
+
 /** Plays all schedules, several at a time; resolves with whether all were right. What failed stays in its folder. */
 export const explore = async (options: ExploreOptions, signal: AbortSignal): Promise<boolean> => {
   const plans = await plansOf(options)
@@ -72,11 +76,13 @@ export const explore = async (options: ExploreOptions, signal: AbortSignal): Pro
       progress.shrunk(plan, await keepShrunk(plan, result.verdict, folder, signal))
     }
   }
-  const waiting = plans.values()
-  const work = async (): Promise<void> => {
+  const work = async (waiting: Iterable<readonly [string, Plan]>): Promise<void> => {
     for (const [name, plan] of waiting) await playOne(plan, join(options.report, name))
   }
-  const workers = await Promise.allSettled(Array.from({ length: options.jobs }, work))
+  const parallel = plans.filter(([, plan]) => !needsProcessor(plan)).values()
+  const workers = await Promise.allSettled(Array.from({ length: options.jobs }, () => work(parallel)))
+  if (workers.every(({ status }) => status === 'fulfilled'))
+    workers.push(...(await Promise.allSettled([work(plans.filter(([, plan]) => needsProcessor(plan)))])))
   progress.summary()
   for (const worker of workers) if (worker.status === 'rejected') throw worker.reason
   return progress.isClean
