@@ -310,7 +310,10 @@ export class Delivery implements Stage {
   #takenBack(items: readonly Item[]): void {
     this.#unwritten(items)
     this.#writer.takenBack(items)
-    for (const { command } of items) this.#retries.tail?.remove(command)
+    for (const { command } of items) {
+      this.#retries.tail?.remove(command)
+      if (historyOf(command).closesGate) command.reject(new Error('The master is being replaced'))
+    }
     // A command that has timed out may have lost its values.
     this.gate.putBack(stillNeeded(items))
     for (const { command } of items) record(command, { isRetry: true })

@@ -16,6 +16,8 @@ interface History {
   isRetry?: true
   /** This client has made it for one connection. It has no caller, and is retried only with a transaction. */
   isInternal?: true
+  /** The gate stays closed until it is settled, so the gate must never hold it. */
+  closesGate?: true
   /** Even a successful reply has to be examined before its caller sees it. */
   isExamined?: true
   /** The server has replied to it with an error. */

@@ -2,7 +2,7 @@ import { within } from '../../base/within.js'
 import { PROBE_KEY } from '../../connection/liveness.js'
 import type { Sendable } from '../../ioredis/command.js'
 import { askOnce } from '../../server/role.js'
-import { internalCommand } from '../history.js'
+import { internalCommand, record } from '../history.js'
 import type { DeliveryOptions } from '../options.js'
 import { type Refusal, refusalOf } from './refusal.js'
 
@@ -39,7 +39,7 @@ export const nodeCheck = ({ connector, clock, write }: NodeCheckParts, isConnect
   /** Resolves with the error of a command that changes nothing. */
   const errorOf = async (name: string, args: readonly unknown[]): Promise<Error | undefined> => {
     if (!isConnected()) return undefined
-    const probe = internalCommand(name, args)
+    const probe = record(internalCommand(name, args), { closesGate: true })
     write(probe)
     return probe.promise.then(
       () => undefined,

@@ -155,6 +155,30 @@ describe('NOREPLICAS', () => {
     expect(client.written()).toEqual(['eval x 0'])
   })
 
+  it('a check of the node that a failover takes back does not hold the writes for ever', async () => {
+    const client = refusing()
+    client.issue('eval x 0')
+    await client.reply(noReplicas())
+    await client.reply(noReplicas())
+    expect(await client.later()).toEqual([expect.stringMatching(/^eval #!lua/)])
+    client.fence()
+    client.delivery.changeover.takenBack(1)
+    await settle()
+    client.fence(false)
+    expect(client.written()).toEqual(['eval x 0'])
+  })
+
+  it('a check of the node that a failover takes back does not withhold the replies for ever', async () => {
+    const client = refusing()
+    const commands = client.issue('set a 1', 'eval x 0')
+    await client.reply(noReplicas(), 7)
+    expect(client.written().at(-1)).toMatch(/^eval #!lua/)
+    client.fence()
+    client.delivery.changeover.takenBack(1)
+    await settle()
+    expect(await resultsOf(commands)).toEqual(['NOREPLICAS', 7])
+  })
+
   it('nothing is tried during a failover', async () => {
     const client = refusing()
     client.issue('set a 1')
