@@ -256,8 +256,9 @@ export class DurableWrites implements SideConnections {
   ): Promise<void> {
     const { replicas, timeoutMs } = demand
     const server = serverOf(socket)
-    // The probe on the main connection may have been left out, or wait behind a later write that the fence or a pause holds.
-    const backup = this.#joinBackupProbe(replicas, this.#isFailingOver({ server }) ? undefined : probe)
+    // The probe on the main connection may have been left out or overtaken the write, or wait behind a write that is held.
+    const isUseless = probe?.hasReply || this.#isFailingOver({ server })
+    const backup = this.#joinBackupProbe(replicas, isUseless ? undefined : probe)
     const points = [probe?.after(socket), backup.after(socket)]
     // Both offsets cover the write, and the successor is more likely to have the lower one.
     const point = () => points.flatMap((each) => each?.() ?? []).sort((a, b) => a.offset - b.offset)[0]
