@@ -90,6 +90,7 @@ export class Delivery implements Stage {
       requeue: (items) => this.#requeue(items),
       reject: this.reject,
       onRefusal: (command, refused) => this.#refused(command, refused),
+      onSuspicion: () => this.#interruptBlockingRead(),
       onUnproven: () => this.changeover.unblock(),
     })
     this.changeover = new Changeover({
@@ -283,17 +284,21 @@ export class Delivery implements Stage {
 
   /** Returns whether the command may be retried. */
   #refused(command: Sendable, { refusal, cause }: Refused): boolean {
-    const { options, queues } = this.#options.redis
+    const { options } = this.#options.redis
     const isConnected = this.#retries.tail !== undefined
-    const last = queues.inFlight.peekBack()
     this.tally.count('refused', command)
     if (refusal === 'moved' && isConnected) this.changeover.refused()
-    // A read that blocks behind the refused command would put its retry off for as long as it blocks.
-    else if (isConnected && last && isBlockingRead(last.command)) this.changeover.reconnect()
+    else if (isConnected) this.#interruptBlockingRead()
     const wish = options.reconnectOnError?.(cause)
     if (wish !== true && wish !== 1) return true
     if (isConnected) this.changeover.reconnect()
     return false
+  }
+
+  /** A read that blocks behind a refused command would put off its check and its retry for as long as it blocks. */
+  #interruptBlockingRead(): void {
+    const last = this.#options.redis.queues.inFlight.peekBack()
+    if (last && isBlockingRead(last.command)) this.changeover.reconnect()
   }
 
   #requeue(items: readonly Item[]): void {

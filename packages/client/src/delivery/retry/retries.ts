@@ -51,6 +51,8 @@ export interface RetriesParts extends DeliveryOptions {
   readonly changed: () => void
   /** Called for each refusal. Returns whether the application allows a retry. */
   readonly onRefusal: (command: Sendable, refused: Refused) => boolean
+  /** Called before the node is asked on this connection whether it lacks replicas. */
+  readonly onSuspicion: () => void
   /** Called when a late write cannot be proven to outlast the failover. */
   readonly onUnproven: () => void
   /** Puts commands ahead of everything that is held. */
@@ -353,7 +355,9 @@ class Collector {
     if (isUnproven && this.#late.push(entry) === 1) this.#checks = this.#checks.then(() => this.#prove())
     if (refused === undefined) return
     this.#hasRefusal = true
-    if (refused.certainty === 'certain' || this.#confirmed.has(refused.refusal)) this.#confirm(entry, refused)
+    const isCertain = refused.certainty === 'certain' || this.#confirmed.has(refused.refusal)
+    if (!isCertain && refused.refusal === 'not-now') this.#parts.onSuspicion()
+    if (isCertain) this.#confirm(entry, refused)
     else if (this.#suspected.push(entry) === 1) this.#checks = this.#checks.then(() => this.#check())
   }
 
@@ -433,6 +437,7 @@ const settle = (
 ): Item[] => {
   const waiting = group.entries.filter(({ item }) => !item.command.isSettled)
   if (action === 'retry') {
+    for (const { item } of waiting) if (isDisposable(item.command)) item.command.reject(new Error('Not retried'))
     const again = waiting.flatMap(({ item }) => (isDisposable(item.command) ? [] : detach(item)))
     for (const { command } of isUnproven(group) && !certainRefusalOf(group) ? again : []) {
       record(command, { mayHaveRun: true })

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { internalCommand } from '../../../src/delivery/history.js'
 import type { Item, Sendable } from '../../../src/ioredis/command.js'
 import { deliver, noReplicas, readonly, resultsOf } from './deliver.js'
 import { outcomeOf } from './fake.js'
@@ -25,6 +26,27 @@ describe('a blocking read', () => {
     client.reconnect()
     expect(client.written()).toEqual(['set out 1', XREAD])
   })
+
+  it('does not withhold the error of a function ahead of it, whose refusal the node would have to confirm', async () => {
+    const client = deliver()
+    const commands = client.issue('fcall f 0', XREAD)
+    await client.reply(noReplicas())
+    expect(client.connector.drops).toBe(1)
+    await client.lose()
+    client.written()
+    client.reconnect()
+    expect(client.written()).toEqual([XREAD])
+    expect(await resultsOf(commands)).toEqual(['NOREPLICAS', 'pending'])
+  })
+})
+
+it('an internal command behind a refused write is rejected instead of retried, so that its sender does not wait', async () => {
+  const client = deliver()
+  client.issue('set a 1')
+  const ping = internalCommand('ping')
+  client.redis.adapter.sendCommand(ping)
+  await client.reply(noReplicas(), 'PONG')
+  expect(await resultsOf([ping])).toEqual(['Not'])
 })
 
 describe('a transaction', () => {
