@@ -54,7 +54,8 @@ it('a leader that crashes between its election and its choice holds up no write'
   await ready(cluster)
   const [leader] = cluster.sentinels as [LocalNode]
   await cluster.command(leader, 'SENTINEL', 'SIMULATE-FAILURE', 'crash-after-election')
-  await cluster.failover({ via: leader })
+  // The sentinel can crash before it has sent its reply.
+  await cluster.command(leader, 'SENTINEL', 'FAILOVER', cluster.masterName).catch(() => {})
   await until(() => leader.state === 'stopped' || undefined, { timeoutMs: 5000, what: 'the leader to crash' })
   for (let i = 0; i < 20; i++) expect(await within(5000, 'a write', redis.set('key', i))).toBe('OK')
 })
