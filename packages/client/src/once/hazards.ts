@@ -25,6 +25,9 @@ const OVERDUE_FACTOR = 2
 
 const isDestructive = ({ effect }: Change): boolean => effect === 'overwrites' || effect === 'removes'
 
+/** SCAN returns no values, and promises nothing about a key that is removed during the iteration. */
+const toleratesWrites = ({ command }: Entry): boolean => specOf(command).name === 'scan'
+
 /** For each key, the highest number that it was added with. Numbers must be added in ascending order. */
 class KeyIndex {
   readonly #byKey = new Map<string, number>()
@@ -154,7 +157,8 @@ export class Hazards {
     const [found, index] = [new Map<Entry, number>(), new KeyIndex()]
     const positions: number[] = []
     for (let entry = this.#backlog.last; entry; entry = entry.previous) {
-      const position = positions.length > 0 ? positions[index.highest(this.#keysReadBy(entry)) - 1] : undefined
+      const isAtRisk = positions.length > 0 && !toleratesWrites(entry)
+      const position = isAtRisk ? positions[index.highest(this.#keysReadBy(entry)) - 1] : undefined
       if (position !== undefined) found.set(entry, position)
       if (entry.position === 0) continue
       for (const { keys } of this.#changesOf(entry).filter(isDestructive))

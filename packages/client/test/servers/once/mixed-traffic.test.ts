@@ -105,6 +105,18 @@ describe('a read whose reply is lost', () => {
     expect(await stage.delayRequests(() => results([redis.get('k'), redis.del('k')]))).toEqual(['v', 1])
   })
 
+  it('is sent again behind any write if it is a SCAN, whereas an HSCAN is rejected', async () => {
+    const redis = await stage.clientWithout(['-@scripting'])
+    await Promise.all([redis.set('k', 'old'), redis.hset('h', 'field', 'old')])
+    const issue = () => [
+      redis.scan(0, 'MATCH', 'k', 'COUNT', 1000),
+      redis.hscan('h', 0),
+      redis.set('k', 'new'),
+      redis.del('h'),
+    ]
+    expect(await lose(redis, issue)).toEqual([['0', ['k']], OVERWRITTEN, 'OK', EXECUTED])
+  })
+
   it('holds back a write that is issued while it is overdue', async () => {
     const redis = await stage.client()
     await redis.set('k', LARGE)
