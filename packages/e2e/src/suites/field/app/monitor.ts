@@ -14,6 +14,9 @@ import { countTimers } from './timers.js'
 const SAMPLE_MS = 2000
 const LOOKUP_MS = 1000
 
+/** The timers of commands in flight come and go, so a sample has the lowest of many counts. */
+const TIMER_COUNT_MS = 50
+
 /** Stands for another service that the application calls. Nothing connects to it. */
 const OWN_NAME = hostNameOf('127.0.0.1')
 
@@ -34,6 +37,7 @@ export class Monitor {
   readonly #disconnected = new WeakSet<Socket>()
   #sockets = 0
   #unsettledBytes = 0
+  #fewestTimers = Infinity
   #lookupSince: number | undefined
 
   constructor(write: (observation: Observation) => void) {
@@ -47,6 +51,7 @@ export class Monitor {
   /** Starts the periodic measurements. Their timers do not keep the process alive. */
   measure(): void {
     setInterval(() => this.#sample(), SAMPLE_MS).unref()
+    setInterval(() => this.#countTimers(), TIMER_COUNT_MS).unref()
     setInterval(() => this.#lookUp(), LOOKUP_MS).unref()
     watchForStalls(this.#write)
   }
@@ -105,8 +110,14 @@ export class Monitor {
     })
   }
 
+  #countTimers(): void {
+    this.#fewestTimers = Math.min(this.#fewestTimers, countTimers())
+  }
+
   #sample(): void {
-    const timers = countTimers()
+    this.#countTimers()
+    const timers = this.#fewestTimers
+    this.#fewestTimers = Infinity
     collectGarbage()
     const { heapUsed, external } = process.memoryUsage()
     const lookups = process.getActiveResourcesInfo().filter((name) => name === 'GetAddrInfoReqWrap').length
