@@ -65,6 +65,10 @@ export class Progress {
   }
 
   shrunk(plan: Plan, smallest: Plan): void {
+    if (smallest.steps.length === plan.steps.length) {
+      this.#screen.print(`seed ${plan.seed}  did not reproduce with fewer faults`)
+      return
+    }
     this.#screen.print(
       `seed ${plan.seed}  reproduces with ${smallest.steps.length} of ${plan.steps.length} faults:`,
       ...smallest.steps.map(
