@@ -63,7 +63,8 @@ export const paired = [
   `${CLIENT}/session/{session-answers,subscriptions}.test.ts`,
   `${CLIENT}/switchover/switchover-{safety,wake}.test.ts`,
   `${CLIENT}/topology/{quarantine,unused}.test.ts`,
-  `${MANIFESTS}/{crash,external,fallback,handover,operator,restore,slow-peers,straggler,strangers,wake}.test.ts`,
+  `${MANIFESTS}/{crash,external,fallback,handover,operator,persistence,restore}.test.ts`,
+  `${MANIFESTS}/{slow-peers,status,straggler,strangers,wake}.test.ts`,
   `${HARNESS}/{secure,teardown}.test.ts`,
 ]
 
@@ -72,7 +73,7 @@ export const localAtNight = [
   `${HARNESS}/explore/planted/**`,
   'packages/*/test/{local,servers}/**/night/**',
   `${CLIENT}/cli/{doctor-*,failing,on-call,operator,pages}.test.ts`,
-  `${HARNESS}/{npm,start-page}.test.ts`,
+  `${HARNESS}/{configurations-page,npm,start-page}.test.ts`,
   // These test the harness and the demo. The other tests use the same drivers and checkers.
   `${HARNESS}/{driver,planted-fault,run/run,explore/explore,network/split-brain}.test.ts`,
   'packages/lab/test/local/demo.test.ts',
@@ -102,7 +103,7 @@ export const kindAtNight = [
   'packages/manifests/test/kind/overlays/**',
   'packages/manifests/test/kind/helm/**',
   'packages/manifests/test/kind/classic/{images,same-seat,stories}.test.ts',
-  'packages/manifests/test/kind/hold/{cold-start,dns,images,memory,neighbours,scale-down,sentinels,size}.test.ts',
+  'packages/manifests/test/kind/hold/{cold-start,dns,images,memory,neighbours,nodes,scale-down,sentinels,size}.test.ts',
   'packages/manifests/test/kind/loader.test.ts',
   'packages/e2e/test/kind/{driver,faults,foreign}.test.ts',
 ]
