@@ -1,3 +1,4 @@
+import { afterReading } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
 import type { Limit } from '../base/within.js'
 import { blocks } from '../commands/blocking.js'
@@ -288,7 +289,7 @@ export class Changeover implements Owner {
     // The connection must be gone before the gate stops holding writes, which would otherwise go to the old master.
     const limitMs = Math.min(connector.watch.withLatency(DRAIN_MS), failover.fenceTimeoutMs / 2)
     const { promise, resolve } = Promise.withResolvers<void>()
-    const cancel = clock.after(share * limitMs, resolve)
+    const cancel = afterReading(clock, share * limitMs, resolve)
     // This function outlives the drain, so no closure here may refer to `last`.
     this.#stopDraining = () => {
       cancel()

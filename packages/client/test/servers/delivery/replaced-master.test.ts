@@ -100,3 +100,25 @@ it('late replies of a switchover are delivered, because the new master has their
   expect(new Set(await Promise.all(replies))).toEqual(new Set(['0']))
   expect(Number(await redis.get('count'))).toBe(replies.length / 2)
 })
+
+it('a paused write is retried although the process stalls while the old master closes the connection', async () => {
+  await using redis = await client()
+  await ready(cluster)
+  const old = cluster.master as LocalNode
+  const pid = old.pid as number
+  await cluster.command(old, 'CLIENT', 'PAUSE', 20_000, 'WRITE')
+  const reply = outcome(redis.incr('paused'))
+  // The server is stopped until the stall, so that its end of the connection cannot be read earlier.
+  const end = redis.stream.end.bind(redis.stream)
+  const stall = () => {
+    process.kill(pid, 'SIGCONT')
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 600)
+  }
+  redis.stream.end = () => {
+    process.kill(pid, 'SIGSTOP')
+    return end(() => setImmediate(stall))
+  }
+  await cluster.failover()
+  expect(await reply).toBe('1')
+  await cluster.command(old, 'CLIENT', 'UNPAUSE')
+})
