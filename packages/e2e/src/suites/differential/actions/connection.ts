@@ -21,12 +21,7 @@ const durable = action({ draw: anyWrite }, (program, { draw }) => {
 const readFixed = action({ nodes: fc.option(anyNodes, { freq: 3 }) }, (program, { nodes }) => {
   const get = method('get', fixedKey(program.namespace))
   if (nodes === null) issue(program, get)
-  else {
-    program.add({
-      text: `redis.from('${nodes}')${showCall(get)}`,
-      run: (side) => invoke(side.from('redis', nodes), get),
-    })
-  }
+  else program.add(stepOf(get, 'redis', [`redis.from('${nodes}')`, (side) => side.from('redis', nodes)]))
 })
 
 // Each of these keys is written once: a replica could otherwise answer with a later write.

@@ -15,7 +15,7 @@ import {
   showCall,
   styled,
 } from './calls.js'
-import { batch, chain, DATABASES, issue, issueExactly } from './client.js'
+import { batch, chain, DATABASES, issue, issueExactly, stepOf } from './client.js'
 import { wake } from './consumer.js'
 import { anyEdge, edgeCallOf } from './edge-calls.js'
 
@@ -133,7 +133,7 @@ const giveUp = action(
 /** Calls a script that the servers have, and whose source the client has never seen. */
 const foreignScript = action({}, (program) => {
   const key = program.unique(`${program.namespace}redis:foreign`)
-  const step = on('redis', method('evalsha', sha1(FOREIGN_SCRIPT), 1, key))
+  const step = stepOf({ ...method('evalsha', sha1(FOREIGN_SCRIPT), 1, key), loss: 'uncertain' })
   program.add(mayBeUncertain(step, (data) => hasKey(data, key)))
 })
 
