@@ -253,13 +253,15 @@ export class Delivery implements Stage {
   }
 
   #examine(item: Item, value: unknown, next: Deliver): void {
-    if (this.#retries.valueReply(item, value, this.changeover.replyTiming)) return
+    const { hasDoubtfulReplies } = this.#options.policy
+    // A policy that has released a reply has finished with it. A retry from here would execute the command again.
+    if (this.#retries.valueReply(item, value, hasDoubtfulReplies ? this.changeover.replyTiming : 'steady')) return
     const { command } = item
     const transaction = transactionOf(command)
     if (transaction && Array.isArray(value)) this.#writer.scripts.executed(transaction, value)
     // The key may be missing only because the first attempt has made it expire.
     const isAmbiguous = specOf(command).setsExpiry && mayHaveRun(command) && String(value) === '0'
-    if (isAmbiguous && this.#options.policy.hasDoubtfulReplies) this.reject(command, expiryUncertain(command.name))
+    if (isAmbiguous && hasDoubtfulReplies) this.reject(command, expiryUncertain(command.name))
     else this.#deliver(item, value, next)
   }
 

@@ -122,3 +122,19 @@ it('a paused write is retried although the process stalls while the old master c
   expect(await reply).toBe('1')
   await cluster.command(old, 'CLIENT', 'UNPAUSE')
 })
+
+it('an exactly-once client does not judge a late reply by the offset of the old master', async () => {
+  await using redis = await client({ resend: 'once' })
+  await using unfenced = await client({ failover: { fence: 'off' } })
+  await ready(cluster)
+  const transaction = redis
+    .multi()
+    .eval(`${SLOW} return 1`, 0, 450)
+    .exec()
+    .catch(({ code }) => code)
+  const failover = cluster.failover()
+  // This write follows the script, and takes the old master's offset past that of the new one.
+  await elapse(20)
+  await Promise.all([outcome(unfenced.incr('ahead')), failover])
+  expect(await transaction).toEqual([[null, 1]])
+})
