@@ -289,7 +289,10 @@ export class Changeover implements Owner {
     // The connection must be gone before the gate stops holding writes, which would otherwise go to the old master.
     const limitMs = Math.min(connector.watch.withLatency(DRAIN_MS), failover.fenceTimeoutMs / 2)
     const { promise, resolve } = Promise.withResolvers<void>()
-    const cancel = afterReading(clock, share * limitMs, resolve)
+    // A process that has stalled may not have read the server's end yet. Before the half-close, a further wait would let
+    // the gate's timer come first.
+    const isHalfClosed = this.#halfClosedAt !== undefined
+    const cancel = isHalfClosed ? afterReading(clock, share * limitMs, resolve) : clock.after(share * limitMs, resolve)
     // This function outlives the drain, so no closure here may refer to `last`.
     this.#stopDraining = () => {
       cancel()

@@ -119,8 +119,9 @@ it('a paused write is retried although the process stalls while the old master c
     return end(() => setImmediate(stall))
   }
   await cluster.failover()
-  expect(await reply).toBe('1')
+  await reply
   await cluster.command(old, 'CLIENT', 'UNPAUSE')
+  expect(await reply).toBe('1')
 })
 
 it('an exactly-once client does not judge a late reply by the offset of the old master', async () => {

@@ -34,11 +34,10 @@ describe('while a replaced master answers what it was sent', () => {
     expect(sent).toEqual([])
   })
 
-  // The full wait is 500 ms, and one more in which the process reads its socket.
   it.each([
     ['a replica, and silent', 'slave', 0, 10],
-    ['a replica, and still replying', 'slave', 1, 501],
-    ['still a master', 'master', 0, 501],
+    ['a replica, and still replying', 'slave', 1, 500],
+    ['still a master', 'master', 0, 500],
   ])('the wait for its replies is cut short only if it is paused: %s', async (_, role, bytes, waitedMs) => {
     const { clock, connector, redis, move } = leaving()
     const socket = Object.assign(redis.stream, { bytesRead: 0 })
