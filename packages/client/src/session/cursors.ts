@@ -73,14 +73,18 @@ export class Cursors {
     if (settings.restarts && !isInPipeline) observeInExec(command, observer)
   }
 
-  #rejecter(command: Sendable, { open }: ScanSettings): PageObserver {
+  #rejecter(command: Sendable, { open, storesReplies }: ScanSettings): PageObserver {
     const [scan, given] = [scanId(command), String(command.args[cursorIndex(command.name)])]
     let server: Server | undefined
+    let firstServer: Server | undefined
     return {
       sending: () => {
         server = serverOf(this.#redis.socket)
+        if (this.#redis.isWritable) firstServer ??= server
       },
       received: ([next]) => {
+        // A first page may be the stored reply of the earlier server. A later page has that server's cursor, and is rejected.
+        if (storesReplies && given === START) server = firstServer ?? server
         if (server === undefined) return
         const issuer = given === START ? server : open.redeem(scan, given, server)
         if (issuer && !isSameProcess(issuer, server)) throw cursorInvalid(command.name, issuer)

@@ -78,6 +78,20 @@ it('delivers the real reply of a write that the next master has inherited', asyn
   expect([await answers, await redis.get('n')]).toEqual([['41', 42, '42', 43], '43'])
 })
 
+it('rejects the cursor of a first SCAN page that the next master has inherited', async () => {
+  const { cluster } = stage
+  const redis = await stage.client()
+  await redis.mset(Array.from({ length: 200 }, (_, i) => [`k${i}`, '']).flat())
+  const meanwhile = async () => {
+    for (const node of cluster.replicas)
+      await stage.until('the replica', async () => (await valueOn(cluster, node, 'k0')) === 'new')
+    await Promise.all([next(redis.topology, 'switched'), cluster.failover()])
+  }
+  const issue = () => Promise.all([redis.scan(0, 'COUNT', 5), redis.set('k0', 'new')])
+  const [[cursor]] = await stage.loseReplies(issue, { meanwhile })
+  await expect(redis.scan(cursor)).rejects.toMatchObject({ code: 'CURSOR_INVALID' })
+})
+
 it('executes a write again that no replica had, and acknowledges it only then', async () => {
   const { cluster } = stage
   const redis = await stage.client({ durable: { replicas: 1 } })
