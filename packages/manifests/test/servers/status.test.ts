@@ -150,6 +150,8 @@ describe('status and the Helm test', () => {
   })
 
   test('status fails if a pod does not reply', async () => {
+    // The replica stays stopped for longer than min-replicas-max-lag, and the next test needs it as the only good one.
+    onTestFinished(() => expect.poll(() => master.ask('INFO', 'replication'), SOON).not.toMatch(/lag=(?![01]\r)/))
     using _stopped = replicas[0].stop()
     expect(await status()).toEqual({ code: 1, output: expect.stringContaining(`${replicas[0].name} does not reply`) })
   })
