@@ -309,7 +309,9 @@ export class Recorder {
     const words = members.reduce((sum, { command }) => sum + command.args.length + 1, 0)
     const bytes = members.reduce((sum, { data }) => sum + data.length, 0)
     const isSmall = words <= MAX_TRANSACTION_WORDS && bytes <= MAX_TRANSACTION_BYTES
-    return this.isEnabled && this.mayStandIn && isSmall && members.every(fits)
+    // Only a command that runs in a script can update the marker.
+    const isMarked = members.some((entry) => this.accepts(entry))
+    return this.isEnabled && this.mayStandIn && isSmall && isMarked && members.every(fits)
   }
 
   /** Whether a command neither reads nor changes data, so that it can be sent again for its reply. */

@@ -413,7 +413,8 @@ export class Sender {
         this.reject(entry, readOverwritten(command.name))
         break
       case 'executed':
-        entry.setReply(GONE, ticket)
+        if (kind === 'member') this.#setStoredResults(entry, [], ticket)
+        else entry.setReply(GONE, ticket)
         break
       case 'read-again': {
         entry.setReply(GONE, ticket)

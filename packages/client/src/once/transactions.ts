@@ -141,6 +141,8 @@ export class Transactions {
     const unit = { pending, members, kinds, isWatched: isWatched && session.isWatchedOnServer }
     const writes = members.some(({ command }, at) => {
       if (kinds[at] === 'read' || kinds[at] === 'message') return false
+      // A master that refuses writes refuses a pop before it looks at its timeout.
+      if (kinds[at] === 'blocking') return true
       return changesData(facts.commands, command) && !recorder.isStateless(command)
     })
     if (open?.isDoomed) this.#sendUnmarked({ ...unit, members: [] }, 'plain', INVALID)

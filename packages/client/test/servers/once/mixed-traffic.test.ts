@@ -285,6 +285,30 @@ it('a pop with an invalid timeout gets its own error from a master that has refu
   expect(await answer).toBe('ERR')
 })
 
+describe.each([
+  ['alone', (multi) => multi, ['ERR']],
+  ['beside a PING', (multi) => multi.ping(), ['ERR', 'PONG']],
+  ['beside a read', (multi) => multi.exists('q'), ['ERR', 0]],
+])('a transaction whose pop has an invalid timeout, %s,', (_, addRest, expected) => {
+  const transaction = (redis) => piped(addRest(redis.multi().blpop('q', -1)))
+
+  it('waits for a master that refuses writes, with a write behind it', async () => {
+    const redis = await stage.client({ failover: { fenceTimeoutMs: 30_000 } })
+    await stage.ask('CONFIG', 'RESETSTAT')
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 5)
+    const answers = results([transaction(redis), redis.rpush('q', 'a')])
+    await stage.until('the refusal', async () => String(await stage.ask('INFO', 'errorstats')).includes('NOREPLICAS'))
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
+    expect(await answers).toEqual([expected, 1])
+  })
+
+  it('keeps its replies when the connection is lost', async () => {
+    const redis = await stage.client()
+    expect(await stage.loseReplies(() => transaction(redis))).toEqual(expected)
+    expect(await redis.incr('n')).toBe(1)
+  })
+})
+
 it('a read that a script would put in order is sent as it is', async () => {
   const redis = await stage.client()
   await redis.sadd('s', 'z', 'm', 'a')
