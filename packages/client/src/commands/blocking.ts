@@ -88,8 +88,11 @@ export const withoutBlocking = (call: Call): (Call & { readonly isPerKey: boolea
   }
 }
 
-/** Whether every server rejects the timeout of a blocking command: it is negative, or no number at all. */
+/**
+ * Whether every server rejects the timeout of a blocking command: it is negative, or no number at all. A server rounds
+ * a negative fraction of a millisecond to 0.
+ */
 export const hasInvalidTimeout = (call: Call): boolean => {
   const place = timeoutAt(call)
-  return place !== undefined && /^-[1-9]|^\D*$/.test(String(call.args[place.index]))
+  return place !== undefined && /^-[1-9](?!.*e-)|^\D*$/i.test(String(call.args[place.index]))
 }

@@ -1,6 +1,6 @@
 import { Redis as IORedis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
-import { shorten } from '../../../src/commands/blocking.js'
+import { hasInvalidTimeout, shorten } from '../../../src/commands/blocking.js'
 import { specOf } from '../../../src/commands/spec.js'
 import type { Sendable } from '../../../src/ioredis/command.js'
 
@@ -68,4 +68,15 @@ it('every command that ioredis knows to block has a place for its timeout', () =
     expect([name, after(1000, name, ...args)]).not.toEqual([name, args.join(' ')])
   }
   expect(specOf({ name: 'get' }).mayBlock).toBe(false)
+})
+
+it.each([
+  [-1, true],
+  ['-1e3', true],
+  ['soon', true],
+  [0, false],
+  [-1e-7, false],
+  ['-1E-4', false],
+])('the timeout %j is certainly invalid: %s', (timeout, expected) => {
+  expect(hasInvalidTimeout({ name: 'blpop', args: ['q', timeout] })).toBe(expected)
 })
