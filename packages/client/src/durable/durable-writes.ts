@@ -2,6 +2,7 @@ import { sameAddress } from '../base/address.js'
 import { afterReading, type Clock, nextTick, systemClock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { blockingMs, blocks } from '../commands/blocking.js'
+import type { TopologyConnector } from '../connection/connector.js'
 import { record } from '../delivery/history.js'
 import { type Adapter, connectionClosed } from '../ioredis/adapter.js'
 import { ownCommand, type Sendable } from '../ioredis/command.js'
@@ -11,7 +12,7 @@ import { type ReplicaCount, resolveDurable } from '../options/once.js'
 import { STANDALONE_HINT } from '../options/standalone.js'
 import type { Options } from '../options/types.js'
 import { ReplicaCounter } from '../replication/replica-counter.js'
-import { serverOf } from '../server/description.js'
+import { type ServerDescription, serverOf } from '../server/description.js'
 import { type HistoryPoint, parseReplication } from '../server/replication.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
@@ -34,7 +35,7 @@ interface Attempt extends Demand {
   readonly reject: (error: Error) => void
 }
 
-/** A probe on the second connection. It is sent only if the probe on the main connection has no reply for one of its writes. */
+/** A probe on another connection. It is sent only if the probe on the main connection has no reply for one of its writes. */
 interface BackupProbe {
   readonly probe: OffsetProbe
   readonly mainProbes: Set<OffsetProbe | undefined>
@@ -226,7 +227,7 @@ export class DurableWrites implements SideConnections {
     return this.#probe
   }
 
-  /** A probe on the second connection, behind the writes that were answered in this tick. */
+  /** A probe on another connection, behind the writes that were answered in this tick. */
   #joinBackupProbe(replicas: ReplicaCount, main: OffsetProbe | undefined): OffsetProbe {
     const joined = this.#backupProbes.get(replicas)
     const { probe, mainProbes } = joined ?? { probe: new OffsetProbe(), mainProbes: new Set() }
@@ -235,8 +236,12 @@ export class DurableWrites implements SideConnections {
     this.#backupProbes.set(replicas, { probe, mainProbes })
     nextTick(() => {
       this.#backupProbes.delete(replicas)
-      const second = this.#connections.get(replicas)
-      if (second && [...mainProbes].some((each) => !each?.hasReply)) probe.send(second.connection.redis)
+      const second = this.#connections.get(replicas)?.connection.redis
+      const { redis, connector } = this.parent
+      if (second === undefined || [...mainProbes].every((each) => each?.hasReply)) return
+      // A connection that is still being opened may reach only the next master.
+      if (connector && second.status !== 'ready') probe.inspect(connector, serverOf(redis.socket))
+      else probe.send(second)
     })
     return probe
   }
@@ -302,7 +307,7 @@ export class DurableWrites implements SideConnections {
  * replaced before WAIT has answered, to tell whether the successor has these writes.
  */
 class OffsetProbe {
-  #reply: { readonly socket: object | undefined; readonly text: string } | undefined
+  #reply: { readonly runId: string | undefined; readonly text: string } | undefined
 
   get hasReply(): boolean {
     return this.#reply !== undefined
@@ -312,9 +317,19 @@ class OffsetProbe {
     // The handshake has shown that this user may not call INFO.
     if (redis.status === 'ready' && serverOf(redis.socket)?.runId === undefined) return
     const received = (reply: unknown): void => {
-      this.#reply = { socket: redis.socket, text: String(reply) }
+      this.#reply = { runId: serverOf(redis.socket)?.runId, text: String(reply) }
     }
     redis.send(ownCommand('info', ['replication'])).then(received, () => {})
+  }
+
+  /** Asks the server without a connection of the client. */
+  inspect(connector: TopologyConnector, server: ServerDescription | undefined): void {
+    if (server?.runId === undefined) return
+    const asked = connector.watch.inspector.ask(connector.endpoint(server.address), [['INFO', 'replication']])
+    void asked.then((inspection) => {
+      const text = inspection?.replies[0]
+      if (text !== undefined && !(text instanceof Error)) this.#reply = { runId: inspection?.runId, text: String(text) }
+    })
   }
 
   /** To be called when a write is answered on `socket`. Only a later reply of the same server covers that write. */
@@ -322,7 +337,7 @@ class OffsetProbe {
     const hasOvertaken = this.hasReply
     return () => {
       const runId = serverOf(socket)?.runId
-      if (hasOvertaken || !this.#reply || !runId || serverOf(this.#reply.socket)?.runId !== runId) return undefined
+      if (hasOvertaken || !this.#reply || !runId || this.#reply.runId !== runId) return undefined
       const info = parseReplication(this.#reply.text)
       // A demoted master that has joined its successor counts in the successor's history.
       return info.role === 'master' || info.history === serverOf(socket)?.replication?.history ? info : undefined

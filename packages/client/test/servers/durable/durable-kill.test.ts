@@ -78,24 +78,35 @@ it('a master that has been replaced vouches for nothing, though a replica that s
   await expect(writing).rejects.toMatchObject({ code: 'DURABILITY_NOT_REACHED', reached: undefined })
 })
 
-it.each([{}, { resend: 'once' }] as const)(
-  'durable() follows a master whose pause holds the later writes of its tick, with %j',
-  async (options) => {
+it.each([
+  [{}, 'ready'],
+  [{ resend: 'once' }, 'ready'],
+  [{ resend: 'once' }, 'being opened'],
+] as const)(
+  'durable() follows a master whose pause holds the later writes of its tick, with %j and its second connection %s',
+  async (options, second) => {
     await using cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 30_000 })
     const { master } = cluster
     const [[replica], [sentinel]] = [cluster.replicas as [LocalNode], cluster.sentinels as [LocalNode]]
     await using redis = new Redis(optionsFor(cluster, options))
     errorsOf(redis)
     const durable = redis.durable({ replicas: 1, timeoutMs: 20_000 })
-    await durable.set('warm', 'up')
+    await (second === 'ready' ? durable : redis).set('warm', 'up')
     // The failover hook pauses the master before the sentinels announce anything.
     const written = durable.incr('n').catch((error: unknown) => error)
     const paused = redis.call('CLIENT', 'PAUSE', 10_000, 'WRITE')
     redis.set('later', 1).catch(() => {})
     await paused
     await until(async () => (await cluster.command(replica, 'GET', 'n')) ?? undefined, { timeoutMs: 5000, what: 'n' })
+    // The test is faster than a real failover, so it spares a new connection that may be about to ask for the offset.
+    const bothPaused = async () => {
+      const ids = String(await cluster.command(master, 'CLIENT', 'LIST')).match(/(?<=^id=)\d+(?= .* flags=\w*b)/gm)
+      return ids?.length === 2 ? ids.map((id) => ['ID', id]) : undefined
+    }
+    const filters =
+      second === 'ready' ? [['TYPE', 'normal']] : await until(bothPaused, { timeoutMs: 5000, what: 'both to wait' })
     await cluster.command(master, 'REPLICAOF', replica.host, replica.port)
-    await cluster.command(master, 'CLIENT', 'KILL', 'TYPE', 'normal')
+    for (const filter of filters) await cluster.command(master, 'CLIENT', 'KILL', ...filter)
     await cluster.command(master, 'CLIENT', 'UNPAUSE')
     await cluster.command(sentinel, 'SENTINEL', 'FAILOVER', cluster.masterName)
     expect(await written).toBe(1)
