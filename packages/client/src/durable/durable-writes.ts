@@ -241,7 +241,7 @@ export class DurableWrites implements SideConnections {
       if (second === undefined || [...mainProbes].every((each) => each?.hasReply)) return
       // A connection that is still being opened may reach only the next master.
       if (connector && second.status !== 'ready') probe.inspect(connector, serverOf(redis.socket))
-      else probe.send(second)
+      probe.send(second)
     })
     return probe
   }
@@ -317,18 +317,18 @@ class OffsetProbe {
     // The handshake has shown that this user may not call INFO.
     if (redis.status === 'ready' && serverOf(redis.socket)?.runId === undefined) return
     const received = (reply: unknown): void => {
-      this.#reply = { runId: serverOf(redis.socket)?.runId, text: String(reply) }
+      this.#reply ??= { runId: serverOf(redis.socket)?.runId, text: String(reply) }
     }
     redis.send(ownCommand('info', ['replication'])).then(received, () => {})
   }
 
-  /** Asks the server without a connection of the client. */
+  /** Asks on the inspector's connection. If the probe is also sent on another one, the first reply counts. */
   inspect(connector: TopologyConnector, server: ServerDescription | undefined): void {
     if (server?.runId === undefined) return
     const asked = connector.watch.inspector.ask(connector.endpoint(server.address), [['INFO', 'replication']])
     void asked.then((inspection) => {
       const text = inspection?.replies[0]
-      if (text !== undefined && !(text instanceof Error)) this.#reply = { runId: inspection?.runId, text: String(text) }
+      if (inspection && !(text instanceof Error)) this.#reply ??= { runId: inspection.runId, text: String(text) }
     })
   }
 
