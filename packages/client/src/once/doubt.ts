@@ -23,7 +23,7 @@ export type Verdict =
   | { readonly type: 'stored'; readonly value: unknown }
   /** It is in this history, and its reply is gone. */
   | { readonly type: 'executed' }
-  | { readonly type: 'unknown'; readonly because: 'marker-missing' | 'unbatched' | 'unknown-script' }
+  | { readonly type: 'unknown'; readonly because: 'marker-missing' | 'unbatched' | 'unknown-script' | 'overtaken' }
 
 const SEND: Verdict = { type: 'send' }
 
@@ -75,6 +75,7 @@ export const judge = (
   const trusted = isSame || !doubt.isForked ? kept : undefined
   const isExecuted = progress.type === 'known' && progress.done >= doubt.position
   const isUnknown = progress.type === 'missing' && progress.upTo >= doubt.position
+  if (isExecuted && doubt.mayBeOvertaken) return { type: 'unknown', because: 'overtaken' }
   const found = isExecuted ? (trusted ?? storedReply(command, doubt.position, progress)) : undefined
   // The marker shows that a pop which had to wait has taken nothing.
   if (kind === 'blocking' && found?.type === 'stored' && found.value === null) return { type: 'repeat' }

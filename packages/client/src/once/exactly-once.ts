@@ -185,18 +185,21 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     const { redis, connector, delivery } = this.#parts
     const isOvertaken = channel?.mayBeOvertaken && !isRestUnexecuted
     const overwritten = channel?.hazards.overwrittenAt()
+    const history = channel?.server?.history
     for (const entry of channel?.backlog ?? []) {
       const { kind, route, hasReply, earlier } = entry
       const command: Doubted = entry.command
-      if (isOvertaken && entry.isWaiting && entry.position > 0 && kind !== 'read') {
-        states.set(command, 'untracked')
+      if (isOvertaken && entry.state === 'queued' && entry.position > 0 && kind !== 'read') {
+        command.doubt = { ...doubtOf(entry, earlier, history), mayBeOvertaken: true }
+        this.#marker.isContested = true
+        states.set(command, 'tracked')
         continue
       }
       const isSent = route !== undefined && (hasReply || !isRestUnexecuted)
       // XREAD from `$` would skip the entries that have been added since.
       const isTracked = entry.unbatched ? hasReply || kind === 'blocking' : latestEntryIds(command).length === 0
       if (kind !== 'member' || isExec(command) || entry.reply instanceof Error) {
-        const doubt = isSent && isTracked ? doubtOf(entry, earlier, channel?.server?.history) : earlier
+        const doubt = isSent && isTracked ? doubtOf(entry, earlier, history) : earlier
         const positions = [overwritten?.get(entry), earlier?.overwrittenAt].filter((each) => each !== undefined)
         command.doubt = doubt && positions.length > 0 ? { ...doubt, overwrittenAt: Math.min(...positions) } : doubt
       }

@@ -26,6 +26,7 @@ export class Relay implements AsyncDisposable {
   readonly #sockets = new Set<Socket>()
   #isDeaf = false
   #deafensAt: RegExp | undefined
+  #lastReply: RegExp | undefined
   readonly #links = new Map<Socket, Socket>()
 
   private constructor(targets: readonly Place[]) {
@@ -42,8 +43,11 @@ export class Relay implements AsyncDisposable {
       this.#links.set(from, to)
       to.on('data', (data) => {
         if (this.#isDeaf) return
-        if (latencyMs > 0) setTimeout(() => from.write(data), latencyMs)
-        else from.write(data)
+        const last = this.#lastReply?.exec(data.toString('latin1'))
+        const passed = last ? data.subarray(0, last.index + last[0].length) : data
+        if (last) this.deafen()
+        if (latencyMs > 0) setTimeout(() => from.write(passed), latencyMs)
+        else from.write(passed)
       })
       for (const [socket, other] of [
         [from, to],
@@ -83,8 +87,14 @@ export class Relay implements AsyncDisposable {
     this.#deafensAt = request
   }
 
+  /** Passes replies on up to the end of the first match, and swallows the rest. */
+  deafenAfter(reply: RegExp): void {
+    this.#lastReply = reply
+  }
+
   hear(): void {
     this.#isDeaf = false
+    this.#lastReply = undefined
   }
 
   /**

@@ -108,6 +108,29 @@ describe('after a lost connection', () => {
     expect(await bump()).toBe(3)
   })
 
+  it.each([{}, { durable: true }])(
+    'the writes around a transaction behind a failed batch run once with %j',
+    async (options) => {
+      const redis = await stage.client(options)
+      const { relay } = stage
+      await redis.incr('n')
+      await stage.ask('SCRIPT', 'FLUSH')
+      relay.sent = ''
+      relay.deafenAfter(/-NOSCRIPT .*\r\n/)
+      // A script cannot take this many arguments, so the transaction is sent inside MULTI.
+      const transaction = () =>
+        redis
+          .multi()
+          .incr('n')
+          .rpush('list', ...Array(7000).fill('x'))
+      const answers = results([redis.incr('n'), piped(transaction()), redis.incr('n')])
+      await stage.until('the client to reset its marker', () => relay.sent.includes('zscore'))
+      relay.cut()
+      relay.hear()
+      expect(await answers).toEqual([2, [3, 7000], 4])
+    },
+  )
+
   it('a write has run once in the selected database, under keyPrefix', async () => {
     const redis = await stage.client({ keyPrefix: 'app:', db: 1 })
     await redis.select(2)

@@ -36,6 +36,11 @@ describe('a write in doubt', () => {
     expect(verdict(entryOf('incr n'), score)).toBe(expected)
   })
 
+  it('is sent again behind a failed batch only if the marker has not reached it', () => {
+    const verdicts = [4, 5, 9].map((score) => verdict(entryOf('set k v'), score, { mayBeOvertaken: true }))
+    expect(verdicts).toEqual(['send', 'unknown', 'unknown'])
+  })
+
   it('gets its own reply only from a history that has that execution', () => {
     const entry = entryOf('incr n')
     const forked = { ...KEPT, isForked: true }
