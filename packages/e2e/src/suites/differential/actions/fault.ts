@@ -82,14 +82,15 @@ const slowThenExpiring = action({ slow: fc.constantFrom('script', 'write', 'read
   if (program.version < 7 && !program.isCalm) return
   const key = program.unique(`${program.namespace}redis:slow`)
   const [first, second] = [`${key}:first`, `${key}:second`]
-  const lcs = program.version < 7 ? undefined : { ...method('lcs', key, key, 'LEN'), isRead: true }
+  // The read names the first key, because it could otherwise overtake that write while the master refuses it.
+  const lcs = program.version < 7 ? undefined : { ...method('lcs', key, first, 'LEN'), isRead: true }
   const [setUp, work] =
     slow === 'write'
       ? [method('eval', FILL, 1, key), method('sort', key, 'BY', `${key}:*`, 'ALPHA', 'STORE', key)]
       : [method('setrange', key, 1500, 'x'), (slow === 'read' && lcs) || method('eval', 'for i = 1, 2e6 do end', 0)]
   const calls = [
     setUp,
-    method('set', first, 'a', 'PX', 1_000_000),
+    method('set', first, 'a'.repeat(1500), 'PX', 1_000_000),
     work,
     method('set', second, 'a', 'PX', 1_000_000),
     method('eval', EXPIRES_LATER, 2, first, second),
