@@ -6,6 +6,7 @@ import { effectOf, showsData } from '../commands/effects.js'
 import { specOf } from '../commands/spec.js'
 import { heldTooMuch, promotionPending, withOutcome } from '../delivery/errors.js'
 import type { PolicyWaitFacts } from '../delivery/options.js'
+import { endsConnection } from '../delivery/retry/refusal.js'
 import { notAcknowledging, notReached } from '../durable/errors.js'
 import type { Item, Sendable } from '../ioredis/command.js'
 import { transformed } from '../ioredis/results.js'
@@ -109,6 +110,16 @@ export class Channel {
 
   get isResetting(): boolean {
     return this.#sender.chain.isResetting
+  }
+
+  /** Passes a reply to the wire, and returns whether that has requested it. */
+  receive(reply: unknown): boolean {
+    // A demoted master closes a blocked connection after this error, so the rest of a round never gets its replies.
+    const isDemoted =
+      reply instanceof Error && endsConnection(reply) && (this.#parts.rounds.owed > 0 || this.#sender.isBlocked)
+    const isRequested = this.wire.receive(reply)
+    if (isDemoted) this.#sender.refused(reply)
+    return isRequested
   }
 
   /** Sends and delivers what it can. A process that has stalled first reads whether this master is being replaced. */

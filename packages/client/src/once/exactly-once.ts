@@ -125,7 +125,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   }
 
   receive(reply: unknown): boolean {
-    return this.#channel?.wire.receive(reply) ?? false
+    return this.#channel?.receive(reply) ?? false
   }
 
   /** A pipeline can have been sent in part, and ioredis would reject the rest. */

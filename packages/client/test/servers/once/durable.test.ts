@@ -43,6 +43,22 @@ it('counts replicas, and tells an executed write from one that it has kept back'
   expect(await all.incr('n')).toBe(4)
 })
 
+it('holds writes without an offline queue when a demotion ends its WAIT', async () => {
+  const { cluster } = stage
+  const redis = await stage.client({ durable: true, enableOfflineQueue: false })
+  await redis.incr('n')
+  for (const replica of cluster.replicas) await cluster.pause(replica)
+  const first = result(redis.incr('n'))
+  await stage.blocked()
+  const closed = next(redis, 'close')
+  await stage.ask('REPLICAOF', '127.0.0.1', 0)
+  await closed
+  const second = result(redis.incr('n'))
+  await stage.ask('REPLICAOF', 'NO', 'ONE')
+  for (const replica of cluster.replicas) await cluster.resume(replica)
+  expect([await first, await second]).toEqual([2, 3])
+})
+
 it('confirms a burst in two groups, and sends both at disconnect()', async () => {
   // A process that has stalled for 25 ms sends nothing in the middle of a burst.
   using _neverStalls = vi.spyOn(reading, 'isRecent', 'get').mockReturnValue(true)
