@@ -43,15 +43,25 @@ const hasResult = ({ hasReply, state, kind, reply }: Entry): boolean =>
   hasReply && state !== 'incomplete' && !(kind === 'read' && reply instanceof Error && refusalOf(reply))
 
 /** The doubt about an entry of a connection that is lost. `earlier` is the one that it had when it was queued there. */
-export const doubtOf = (entry: Entry, earlier: Doubt | undefined, history: string | undefined): Doubt => ({
-  position: entry.position,
-  reply: hasResult(entry) ? { value: entry.reply, isFinal: isFinal(entry) } : undefined,
-  history,
-  isForked: earlier !== undefined && (earlier.isForked || !isSameHistory(earlier, history)),
-  unbatched: entry.unbatched,
-  isStored: entry.isStored,
-  isRepeatable: isRepeatable(entry),
-})
+export const doubtOf = (
+  entry: Entry,
+  earlier: Doubt | undefined,
+  history: string | undefined,
+  mayBeOvertaken = false,
+): Doubt => {
+  const isForked = earlier !== undefined && (earlier.isForked || !isSameHistory(earlier, history))
+  return {
+    position: entry.position,
+    reply: hasResult(entry) ? { value: entry.reply, isFinal: isFinal(entry) } : undefined,
+    history,
+    isForked,
+    unbatched: entry.unbatched,
+    // The earlier master returns if the promotion is undone.
+    mayBeOvertaken: mayBeOvertaken || (isForked && earlier.mayBeOvertaken),
+    isStored: entry.isStored,
+    isRepeatable: isRepeatable(entry),
+  }
+}
 
 /** Whether the offset behind an unbatched write shows that this master has it. */
 const hasInherited = ({ history, unbatched }: Doubt, server: ReplicationInfo | undefined): boolean => {
@@ -75,7 +85,7 @@ export const judge = (
   const trusted = isSame || !doubt.isForked ? kept : undefined
   const isExecuted = progress.type === 'known' && progress.done >= doubt.position
   const isUnknown = progress.type === 'missing' && progress.upTo >= doubt.position
-  if (isExecuted && doubt.mayBeOvertaken) return { type: 'unknown', because: 'overtaken' }
+  if (isExecuted && doubt.mayBeOvertaken && !doubt.isRepeatable) return { type: 'unknown', because: 'overtaken' }
   const found = isExecuted ? (trusted ?? storedReply(command, doubt.position, progress)) : undefined
   // The marker shows that a pop which had to wait has taken nothing.
   if (kind === 'blocking' && found?.type === 'stored' && found.value === null) return { type: 'repeat' }

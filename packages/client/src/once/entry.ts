@@ -74,7 +74,7 @@ export interface Doubt {
   /** The position of the first later write that was sent, and that may have overwritten or removed what it has read. */
   readonly overwrittenAt?: number | undefined
   /** Whether a later batch may have run although its own has failed, so that the marker can have skipped its position. */
-  readonly mayBeOvertaken?: boolean
+  readonly mayBeOvertaken: boolean
   /** Whether the server was asked to store its reply. */
   readonly isStored: boolean
   /** Whether it changes no data. */

@@ -183,28 +183,24 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     this.#release()
     this.#firstReset?.resolve()
     const { redis, connector, delivery } = this.#parts
-    const isOvertaken = channel?.mayBeOvertaken && !isRestUnexecuted
+    const isOvertaken = channel?.mayBeOvertaken === true && !isRestUnexecuted
     const overwritten = channel?.hazards.overwrittenAt()
     const history = channel?.server?.history
     for (const entry of channel?.backlog ?? []) {
       const { kind, route, hasReply, earlier } = entry
       const command: Doubted = entry.command
-      if (isOvertaken && entry.state === 'queued' && entry.position > 0 && kind !== 'read') {
-        command.doubt = { ...doubtOf(entry, earlier, history), mayBeOvertaken: true }
-        this.#marker.isContested = true
-        states.set(command, 'tracked')
-        continue
-      }
-      const isSent = route !== undefined && (hasReply || !isRestUnexecuted)
+      // Such an entry has been sent and queued again, and only the lost replies would have shown whether it has run.
+      const isRewound = isOvertaken && entry.state === 'queued' && entry.position > 0
+      const isSent = isRewound || (route !== undefined && (hasReply || !isRestUnexecuted))
       // XREAD from `$` would skip the entries that have been added since.
       const isTracked = entry.unbatched ? hasReply || kind === 'blocking' : latestEntryIds(command).length === 0
       if (kind !== 'member' || isExec(command) || entry.reply instanceof Error) {
-        const doubt = isSent && isTracked ? doubtOf(entry, earlier, history) : earlier
+        const doubt = isSent && isTracked ? doubtOf(entry, earlier, history, isRewound) : earlier
         const positions = [overwritten?.get(entry), earlier?.overwrittenAt].filter((each) => each !== undefined)
         command.doubt = doubt && positions.length > 0 ? { ...doubt, overwrittenAt: Math.min(...positions) } : doubt
       }
       if (isSent && !hasReply) {
-        this.#marker.isContested ||= route === 'multi' || route === 'alone'
+        this.#marker.isContested ||= isRewound || route === 'multi' || route === 'alone'
         if (entry.unbatched) this.#oldConnections.lost()
         if (kind === 'read' && isTracked && blocks(command)) delivery().tally.count('resent', command)
       }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { createPool } from '@switchmaster/client'
+import { createPool, type Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { EXECUTED, piped, result, results, Stage, UNKNOWN } from './stage.js'
 
@@ -11,6 +11,26 @@ afterEach(() => stage.reset())
 afterAll(() => stage?.close())
 
 const INCREMENT = "return redis.call('INCR', KEYS[1])"
+
+/** A script cannot take this many arguments, so the transaction is sent inside MULTI. */
+const largeTransaction = (redis: Redis) =>
+  redis
+    .multi()
+    .incr('n')
+    .rpush('list', ...Array(7000).fill('x'))
+
+/** The client reads that the first batch has failed, and the connection is lost before the other replies. */
+const loseAfterFailedBatch = async (issue: () => Array<Promise<unknown>>): Promise<unknown[]> => {
+  const { relay } = stage
+  await stage.ask('SCRIPT', 'FLUSH')
+  relay.sent = ''
+  relay.deafenAfter(/-NOSCRIPT .*\r\n/)
+  const answers = results(issue())
+  await stage.until('the client to reset its marker', () => relay.sent.includes('zscore'))
+  relay.cut()
+  relay.hear()
+  return answers
+}
 
 describe.each([2, 3] as const)("resend: 'once' on RESP%i", (protocol) => {
   it('does not repeat what was executed, and has its replies', async () => {
@@ -112,24 +132,33 @@ describe('after a lost connection', () => {
     'the writes around a transaction behind a failed batch run once with %j',
     async (options) => {
       const redis = await stage.client(options)
-      const { relay } = stage
       await redis.incr('n')
-      await stage.ask('SCRIPT', 'FLUSH')
-      relay.sent = ''
-      relay.deafenAfter(/-NOSCRIPT .*\r\n/)
-      // A script cannot take this many arguments, so the transaction is sent inside MULTI.
-      const transaction = () =>
-        redis
-          .multi()
-          .incr('n')
-          .rpush('list', ...Array(7000).fill('x'))
-      const answers = results([redis.incr('n'), piped(transaction()), redis.incr('n')])
-      await stage.until('the client to reset its marker', () => relay.sent.includes('zscore'))
-      relay.cut()
-      relay.hear()
-      expect(await answers).toEqual([2, [3, 7000], 4])
+      const answers = await loseAfterFailedBatch(() => [
+        redis.incr('n'),
+        piped(largeTransaction(redis)),
+        redis.incr('n'),
+      ])
+      expect(answers).toEqual([2, [3, 7000], 4])
     },
   )
+
+  it('a read behind a failed batch does not move the marker past the writes behind it', async () => {
+    const redis = await stage.client()
+    await redis.incr('n')
+    const [marker = ''] = await stage.markers()
+    const position = async () => Number(await stage.ask('ZSCORE', marker, 'done'))
+    const before = await position()
+    const answers = await loseAfterFailedBatch(() => [
+      redis.incr('n'),
+      redis.get('k'),
+      redis.set('k', 'v'),
+      piped(largeTransaction(redis)),
+    ])
+    expect(answers).toEqual([2, null, 'OK', [3, 7000]])
+    await redis.incr('n')
+    // Each of the six commands and EXEC has taken one position. At another loss, a read with a new one would hide the writes.
+    expect(await position()).toBe(before + 7)
+  })
 
   it('a write has run once in the selected database, under keyPrefix', async () => {
     const redis = await stage.client({ keyPrefix: 'app:', db: 1 })

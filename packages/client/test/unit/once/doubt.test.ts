@@ -41,6 +41,13 @@ describe('a write in doubt', () => {
     expect(verdicts).toEqual(['send', 'unknown', 'unknown'])
   })
 
+  it('may have been overtaken for as long as that master can return', () => {
+    const entry = entryOf('set k v')
+    const earlier = doubtOf(entry, undefined, 'a', true)
+    const verdicts = ['a', 'b'].map((history) => verdict(entry, 5, doubtOf(entry, earlier, history), 'a'))
+    expect(verdicts).toEqual(['OK', 'unknown'])
+  })
+
   it('gets its own reply only from a history that has that execution', () => {
     const entry = entryOf('incr n')
     const forked = { ...KEPT, isForked: true }
