@@ -85,7 +85,8 @@ export const judge = (
   const trusted = isSame || !doubt.isForked ? kept : undefined
   const isExecuted = progress.type === 'known' && progress.done >= doubt.position
   const isUnknown = progress.type === 'missing' && progress.upTo >= doubt.position
-  if (isExecuted && doubt.mayBeOvertaken && !doubt.isRepeatable) return { type: 'unknown', because: 'overtaken' }
+  const isProven = doubt.isRepeatable || (isSame && kept !== undefined)
+  if (isExecuted && doubt.mayBeOvertaken && !isProven) return { type: 'unknown', because: 'overtaken' }
   const found = isExecuted ? (trusted ?? storedReply(command, doubt.position, progress)) : undefined
   // The marker shows that a pop which had to wait has taken nothing.
   if (kind === 'blocking' && found?.type === 'stored' && found.value === null) return { type: 'repeat' }

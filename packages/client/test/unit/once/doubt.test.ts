@@ -46,6 +46,7 @@ describe('a write in doubt', () => {
     const earlier = doubtOf(entry, undefined, 'a', true)
     const verdicts = ['a', 'b'].map((history) => verdict(entry, 5, doubtOf(entry, earlier, history), 'a'))
     expect(verdicts).toEqual(['OK', 'unknown'])
+    expect(verdict(entry, 5, { ...doubtOf(entry, earlier, 'b'), ...KEPT }, 'b')).toBe('7')
   })
 
   it('gets its own reply only from a history that has that execution', () => {
