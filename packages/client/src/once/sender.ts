@@ -84,7 +84,8 @@ export class Sender {
 
   /**
    * Whether entries that are queued again may have run all the same. A transaction runs behind a failed batch if the server
-   * refuses only its check of the link, and so do the batches behind it. Only their replies show that.
+   * refuses only its check of the link, and so do the batches behind it. Only their replies show that, and
+   * no write is sent without the marker until then.
    */
   get mayBeOvertaken(): boolean {
     const [oldest] = this.#batches
@@ -103,7 +104,7 @@ export class Sender {
 
   /** Whether a write may be sent without the marker, once it is the first entry. */
   get allowsUnmarkedWrite(): boolean {
-    return this.#parts.obstacles.mayWrite && !this.#parts.rounds.shortage
+    return this.#parts.obstacles.mayWrite && !this.#parts.rounds.shortage && !this.mayBeOvertaken
   }
 
   /** Whether a batch may be sent. One that `writes` also waits until the replicas have the earlier ones. */
@@ -231,6 +232,7 @@ export class Sender {
    * be refused after its message, and could not be retried.
    */
   tryUnmarked(entry: Entry): void {
+    if (this.mayBeOvertaken) return
     const { command, call } = entry
     const { connector, recorder, wire, backlog } = this.#parts
     const { commands } = connector.watch.facts

@@ -25,6 +25,10 @@ const playAll = (): void => {
     }
   })
 
+  it('a write that a full master has refused does not run behind the transaction that has overtaken it', async () => {
+    expect((await play(598)).violation).toBeUndefined()
+  })
+
   it('the programs meet every fault, route and state', () => {
     expect(EXPECTED.filter((event) => !seen.has(event))).toEqual([])
   })
