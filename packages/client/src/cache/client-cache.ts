@@ -1,4 +1,5 @@
 import { blocks } from '../commands/blocking.js'
+import { effectOf, isDestructive } from '../commands/effects.js'
 import { type CacheRole, specOf } from '../commands/spec.js'
 import type { Sender } from '../connection/process-writes.js'
 import type { CacheStats } from '../delivery/tally.js'
@@ -11,6 +12,7 @@ import { transactionOf } from '../session/transactions.js'
 import { CacheConnection, type ConnectionParts } from './connection.js'
 import { Counters } from './counters.js'
 import type { Fill } from './fill.js'
+import type { KeyEvent } from './mget.js'
 import { Pacer } from './pacer.js'
 import { type Read, Reader } from './reader.js'
 import { changedKeysOf, hasReceived, roleOf } from './role.js'
@@ -78,14 +80,15 @@ export class ClientCache implements Stage {
     this.#next = next
     if (command.isQuery) return next(command, stream)
     const role = roleOf(command, this.#parts.connector?.watch.facts)
+    const isNew = command.fill === undefined
+    command.fill ??= null
     if (role === 'reads-key' || role === 'reads-keys') {
-      const isNew = command.fill === undefined
-      command.fill ??= null
       if (stream === undefined && !isNew) return this.reader.resend(command)
       if (stream === undefined && this.#mayAnswer(command)) return this.reader.read(command, role === 'reads-keys')
     }
     this.reader.sendWaiting()
-    this.#observe(command, role, stream)
+    // A write that ioredis sends again has been issued before the MGETs that are watching by now, or is on their record.
+    this.#observe(command, role, stream, isNew ? this.#eventOf(command, role) : undefined)
     return next(command, stream)
   }
 
@@ -118,23 +121,29 @@ export class ClientCache implements Stage {
   }
 
   /** The client's own writes take effect here when they are issued: the server's invalidation comes after their reply. */
-  #observe(command: Read, role: CacheRole, stream: unknown): void {
+  #observe(command: Read, role: CacheRole, stream: unknown, event: KeyEvent | undefined): void {
     const connection = this.#connection
     const { control, mayBlock, waitsForReplicas, name } = specOf(command)
-    if (role === 'writes-keys' || role === 'writes-arguments')
-      this.#invalidate(changedKeysOf(command, role), 'writtenAt')
+    if (role === 'writes-keys' || role === 'writes-arguments') this.#invalidate(changedKeysOf(command, role), event)
     else if (role === 'barrier' || (control === 'end' && this.#hasQueuedBarrier)) {
       this.#hasQueuedBarrier = control !== 'end' && transactionOf(command) !== undefined
-      this.reader.watches.record('writtenAt', null)
+      if (event) this.reader.watches.record(event, null)
       connection.barrier(command)
     } else if (role === 'ends-tracking') connection.endsTracking(command)
-    else if (role === 'flush' && !this.#parts.redis.isHandshake(command, stream)) this.#invalidate(null, 'writtenAt')
+    else if (role === 'flush' && !this.#parts.redis.isHandshake(command, stream)) this.#invalidate(null, event)
     else if (role === 'flush' && name === 'hello') connection.greeting(command)
     // A later read sees what other clients write while this command waits. Its own reply follows their invalidations.
     if ((mayBlock || waitsForReplicas) && blocks(command) && transactionOf(command) === undefined) {
       connection.barriers.count++
       command.stamp = connection.stamp(this.#parts.clock.now())
     }
+  }
+
+  /** What a command does to the watched keys that it can change. */
+  #eventOf(command: Sendable, role: CacheRole): KeyEvent | undefined {
+    if (this.reader.watches.isEmpty) return undefined
+    const namesKeys = role === 'writes-keys' || role === 'writes-arguments'
+    return namesKeys && !isDestructive(effectOf(command)) ? 'extendedAt' : 'overwrittenAt'
   }
 
   /** A client of this process is about to get a reply. This client's own replies follow the invalidations before them. */
@@ -172,7 +181,7 @@ export class ClientCache implements Stage {
     return ours !== undefined && theirs !== undefined && ours !== theirs
   }
 
-  #invalidate(keys: readonly unknown[] | null, event?: 'invalidatedAt' | 'writtenAt'): void {
+  #invalidate(keys: readonly unknown[] | null, event?: KeyEvent): void {
     const store = this.#store
     const { watches } = this.reader
     if (store.size === 0 && watches.isEmpty) return

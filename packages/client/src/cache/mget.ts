@@ -5,11 +5,12 @@ import { type Fill, OTHER_TYPE } from './fill.js'
 import type { Entry } from './store.js'
 import { unpack } from './values.js'
 
-/** When a key was last invalidated by the server, and last written by this client, as numbers of events. */
-interface Watch {
+/** The server invalidates a key. This client either overwrites it, or at most adds to it. */
+export type KeyEvent = 'invalidatedAt' | 'overwrittenAt' | 'extendedAt'
+
+/** When each event last happened to a key, as numbers of events. */
+interface Watch extends Record<KeyEvent, number> {
   readers: number
-  invalidatedAt: number
-  writtenAt: number
 }
 
 /** Records what happens to the keys of the MGETs whose replies are being assembled. */
@@ -26,7 +27,7 @@ export class KeyWatches {
     const watches = keys.map((key) => {
       let watch = this.#watches.get(key)
       if (watch === undefined) {
-        watch = { readers: 0, invalidatedAt: 0, writtenAt: 0 }
+        watch = { readers: 0, invalidatedAt: 0, overwrittenAt: 0, extendedAt: 0 }
         this.#watches.set(key, watch)
       }
       watch.readers++
@@ -40,7 +41,7 @@ export class KeyWatches {
   }
 
   /** `null` stands for every key. */
-  record(event: 'invalidatedAt' | 'writtenAt', key: string | null): void {
+  record(event: KeyEvent, key: string | null): void {
     for (const watch of key === null ? this.#watches.values() : [this.#watches.get(key)])
       if (watch) watch[event] = ++this.#events
   }
@@ -110,9 +111,11 @@ export class Assembly {
   }
 
   /** Whether a new request could see a later write of this client. */
-  get isOverwritten(): boolean {
+  seesLaterWrite({ ignoresAdditions }: { readonly ignoresAdditions: boolean }): boolean {
     const { watches, since } = this.#watched
-    return watches.some(({ writtenAt }) => writtenAt > since)
+    return watches.some(
+      ({ overwrittenAt, extendedAt }) => overwrittenAt > since || (!ignoresAdditions && extendedAt > since),
+    )
   }
 
   /** The whole reply, or the error of a request that the MGET has followed. */

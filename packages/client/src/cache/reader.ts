@@ -1,5 +1,6 @@
 import type { Clock } from '../base/clock.js'
 import { type Context, currentContext } from '../base/context.js'
+import { SwitchmasterError } from '../base/errors.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import { encodingOf, partOf, type Sendable } from '../ioredis/command.js'
 import type { Send } from '../ioredis/stage.js'
@@ -18,7 +19,7 @@ import { isByKey, nameOf, signatureOf, unpack } from './values.js'
 /** A command as the cache sees it. */
 export interface Read extends Sendable {
   readonly route?: { readonly demand: object }
-  /** Set when the cache first sees a read, which passes again whenever ioredis sends a queue. */
+  /** Set when the cache first sees a command, which passes again whenever ioredis sends a queue. */
   fill?: Fill | null
   /** A read that waits for a connection will follow this fill, if that is in flight by then. */
   leader?: Fill | undefined
@@ -238,7 +239,9 @@ export class Reader {
   #assemble(command: Read, assembly: Assembly): unknown {
     const reply = assembly.complete()
     const { session } = this.#parts
-    const isInOrder = !assembly.isOverwritten && databaseOf(command) === session.database.index
+    // A read whose reply is lost may see later additions. The request that it has followed can have failed for another key.
+    const ignoresAdditions = reply instanceof SwitchmasterError && reply.code === 'REPLY_LOST'
+    const isInOrder = !assembly.seesLaterWrite({ ignoresAdditions }) && databaseOf(command) === session.database.index
     const mayRepeat = isInOrder && session.executesCommands && session.isOpen && !session.isBlocked
     return mayRepeat && (reply instanceof Error || assembly.isTorn) ? undefined : reply
   }

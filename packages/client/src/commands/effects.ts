@@ -40,6 +40,9 @@ export const effectOf = (call: Call): Effect => {
   }
 }
 
+/** Whether a write can take away what an earlier read has seen. */
+export const isDestructive = (effect: Effect): boolean => effect === 'overwrites' || effect === 'removes'
+
 /** Whether the reply of a write shows data that stays where it is, as the reply of a read does. */
 export const showsData = (call: Call): boolean => {
   const { returnsData, name } = specOf(call)

@@ -1,5 +1,5 @@
 import type { Clock } from '../base/clock.js'
-import { effectOf } from '../commands/effects.js'
+import { effectOf, isDestructive } from '../commands/effects.js'
 import { KeySet, type Keys } from '../commands/keys.js'
 import { type Effect, specOf } from '../commands/spec.js'
 import { isDisposable } from '../delivery/history.js'
@@ -22,8 +22,6 @@ export type Hazard = 'extended' | 'overwritten'
 
 /** A reply is overdue once it has taken this many times as long as the last one. */
 const OVERDUE_FACTOR = 2
-
-const isDestructive = ({ effect }: Change): boolean => effect === 'overwrites' || effect === 'removes'
 
 /** SCAN returns no values, and promises nothing about a key that is removed during the iteration. */
 const toleratesWrites = ({ command }: Entry): boolean => specOf(command).name === 'scan'
@@ -141,7 +139,7 @@ export class Hazards {
     const [oldest, newest] = [this.#exposed[0], this.#exposed.at(-1)] as [Exposed, Exposed]
     const isOverdue = this.#clock.now() - oldest.sentAt > OVERDUE_FACTOR * this.#usualMs
     const from = isOverdue ? 0 : write.since
-    const changes = newest.sentAt >= from ? this.#changesOf(write).filter(isDestructive) : []
+    const changes = newest.sentAt >= from ? this.#changesOf(write).filter(({ effect }) => isDestructive(effect)) : []
     if (changes.length === 0) return false
     if (this.#exposedKeys === undefined) {
       this.#exposedKeys = new KeyIndex()
@@ -161,7 +159,7 @@ export class Hazards {
       const position = isAtRisk ? positions[index.highest(this.#keysReadBy(entry)) - 1] : undefined
       if (position !== undefined) found.set(entry, position)
       if (entry.position === 0) continue
-      for (const { keys } of this.#changesOf(entry).filter(isDestructive))
+      for (const { keys } of this.#changesOf(entry).filter(({ effect }) => isDestructive(effect)))
         index.add(keys, positions.push(entry.position))
     }
     return found
@@ -178,7 +176,7 @@ export class Hazards {
     if (lookahead.upTo === added) return lookahead
     for (const entry of this.#backlog.after(lookahead.upTo)) {
       for (const change of this.#changesOf(entry)) {
-        const index = isDestructive(change) ? lookahead.overwritten : lookahead.extended
+        const index = isDestructive(change.effect) ? lookahead.overwritten : lookahead.extended
         if (change.effect !== 'none') index.add(change.keys, entry.sequence)
       }
     }

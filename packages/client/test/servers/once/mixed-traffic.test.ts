@@ -348,6 +348,22 @@ it('reads between the writes of a client with a cache are invalidated', async ()
   await stage.until('the new values', async () => String(await redis.mget('a', 'b')) === 'new,new')
 })
 
+it.each([
+  ['NX', ['new', null]],
+  ['XX', OVERWRITTEN],
+])('an MGET that shares a rejected request is judged by its own keys, before SET %s', async (condition, expected) => {
+  const redis = await stage.client({ cache: true })
+  await redis.set('a', 'x'.repeat(2 ** 21))
+  await redis.get('warm')
+  const answers = await lose(redis, () => [
+    redis.mget('a', 'b'),
+    redis.set('a', 'new'),
+    redis.mget('a', 'b'),
+    redis.call('set', 'a', 'later', condition),
+  ])
+  expect([answers[0], answers[2]]).toEqual([OVERWRITTEN, expected])
+})
+
 const MAX_HELD = 20
 
 it.each([
