@@ -88,7 +88,9 @@ export class ClientCache implements Stage {
     }
     this.reader.sendWaiting()
     // A write that ioredis sends again has been issued before the MGETs that are watching by now, or is on their record.
-    this.#observe(command, role, stream, isNew ? this.#eventOf(command, role) : undefined)
+    // The application can execute a pipeline again, which issues the same commands anew.
+    const isIssued = isNew || stream !== undefined
+    this.#observe(command, role, stream, isIssued ? this.#eventOf(command, role) : undefined)
     return next(command, stream)
   }
 

@@ -81,6 +81,18 @@ describe.each(['sentinel', 'plain', 'durable'])('a %s client with a cache', (kin
     }
   })
 
+  it('does not repeat an MGET behind a pipeline that is executed again', async () => {
+    await using redis = await open()
+    const pipeline = redis.pipeline().set('n', 'later')
+    for (let round = 0; round < 100; round++) {
+      await redis.set('n', 'earlier')
+      await redis.get('a')
+      const changed = other.incr('a')
+      const [[, n]] = await Promise.all([redis.mget('a', 'n'), pipeline.exec(), changed])
+      expect(n).toBe('earlier')
+    }
+  })
+
   it('fetches the missing key of an MGET between two writes on the same connection', async () => {
     await other.mset({ 'app:hot': 'H', 'app:cold': 'C' })
     await using redis = await open({ keyPrefix: 'app:' })
