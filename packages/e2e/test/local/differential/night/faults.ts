@@ -124,7 +124,7 @@ export const FAULTS: readonly Fault[] = [
     changes: [
       {
         file: 'cache/client-cache.js',
-        replace: "this.#invalidate((0, role_js_1.changedKeysOf)(command, role), event);",
+        replace: 'this.#invalidate((0, role_js_1.changedKeysOf)(command, role), event);',
         by: ';',
       },
     ],
