@@ -87,8 +87,8 @@ export class ClientCache implements Stage {
       if (stream === undefined && this.#mayAnswer(command)) return this.reader.read(command, role === 'reads-keys')
     }
     this.reader.sendWaiting()
-    // A write that ioredis sends again has been issued before the MGETs that are watching by now, or is on their record.
-    // The application can execute a pipeline again, which issues the same commands anew.
+    // A retry is not recorded, because an earlier write would then count as one that follows a pending MGET.
+    // A pipeline's commands are always recorded, because a second exec() reuses the same command objects.
     const isIssued = isNew || stream !== undefined
     this.#observe(command, role, stream, isIssued ? this.#eventOf(command, role) : undefined)
     return next(command, stream)
