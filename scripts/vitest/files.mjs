@@ -55,7 +55,7 @@ export const paired = [
   `${CLIENT}/credentials/{application-user,certificates,credentials,rights,rotation}.test.ts`,
   `${CLIENT}/credentials/sentinel-{auth,credentials}.test.ts`,
   `${CLIENT}/delivery/{corners,ordered-retry,readonly,refused-transactions,resend}.test.ts`,
-  `${CLIENT}/once/{batches,lost-connection,mixed-traffic,replies,unobservable}.test.ts`,
+  `${CLIENT}/once/{batches,lost-connection,mixed-traffic,overtaken,replies,unobservable}.test.ts`,
   `${CLIENT}/options/connection-options.test.ts`,
   `${CLIENT}/promotion/unheard-sentinel.test.ts`,
   `${CLIENT}/pubsub/handover.test.ts`,

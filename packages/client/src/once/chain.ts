@@ -2,6 +2,7 @@ import { type MarkerProgress, progressOf } from '../writes/marker-evidence.js'
 import { warnOfUnkeptReplies } from './errors.js'
 import { encode, isError, type Progress, readProgress } from './marker.js'
 import type { ConnectionParts } from './parts.js'
+import { isStoredAs, type Receipt } from './receipts.js'
 
 /** What the marker showed at its last reset. `ticket` covers all of that. */
 export interface Link {
@@ -107,6 +108,11 @@ export class Chain {
     wire.request(commands.join(''), commands.length, (all) => {
       replies = all
     })
+    const receipts: Receipt[] = []
+    for (const receipt of marker.receipts.inDoubt(marker.delivered))
+      wire.request(encode('zscore', marker.key, receipt.member), 1, ([score]) => {
+        if (isStoredAs(receipt, score)) receipts.push(receipt)
+      })
     recorder.recall(permissions, (stored, scriptError) => {
       const error = replies.find(isError)
       this.#isPermitted ||= checks.length > 0 && !error
@@ -117,7 +123,7 @@ export class Chain {
       if (error) this.break()
       else {
         if (wasMissing && !isFirst) ticket = rounds.issueBarrier()
-        const progress = readProgress(replies.at(-1), stored)
+        const progress = readProgress(replies.at(-1), stored, receipts)
         this.#ticket = ticket
         this.#state = { type: 'linked', progress, ticket }
         this.marked = progress.type === 'known' ? progress.done : 0

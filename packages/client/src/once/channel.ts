@@ -244,7 +244,7 @@ export class Channel {
     // Direct commands have left the backlog, but are still first in ioredis' queue.
     if (this.#direct?.isRunning) return false
     for (let entry = first; entry?.state === 'replied' && entry.ticket <= releasable; entry = backlog.first) {
-      if (entry.route === 'script' || entry.isStored) this.#dropLater(entry.position)
+      if (entry.route === 'script' || entry.hasReceipt || entry.isStored) this.#dropLater(entry.position)
       this.#pass(entry)
     }
     return backlog.first !== first

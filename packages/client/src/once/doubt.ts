@@ -72,7 +72,8 @@ const hasInherited = ({ history, unbatched }: Doubt, server: ReplicationInfo | u
 
 /**
  * Decides on a command by the marker of the current master. Writes keep their positions and are executed in order, so
- * a history that has one of them has every earlier one that is still in doubt.
+ * a history that has one of them has every earlier one that is still in doubt. A write that may have been overtaken needs
+ * proof of its own.
  */
 export const judge = (
   { command, kind }: Pick<Entry, 'command' | 'kind'>,
@@ -85,8 +86,9 @@ export const judge = (
   const trusted = isSame || !doubt.isForked ? kept : undefined
   const isExecuted = progress.type === 'known' && progress.done >= doubt.position
   const isUnknown = progress.type === 'missing' && progress.upTo >= doubt.position
-  const isProven = doubt.isRepeatable || (isSame && kept !== undefined)
-  if (isExecuted && doubt.mayBeOvertaken && !isProven) return { type: 'unknown', because: 'overtaken' }
+  const needsProof = doubt.mayBeOvertaken && !doubt.isRepeatable && !(isSame && kept)
+  if (isExecuted && needsProof && !positionsOf(command, doubt.position).some((each) => progress.proven.has(each)))
+    return { type: 'unknown', because: 'overtaken' }
   const found = isExecuted ? (trusted ?? storedReply(command, doubt.position, progress)) : undefined
   // The marker shows that a pop which had to wait has taken nothing.
   if (kind === 'blocking' && found?.type === 'stored' && found.value === null) return { type: 'repeat' }
@@ -113,13 +115,15 @@ export const judge = (
 }
 
 /** The commands of a transaction have the positions up to that of its EXEC. */
+const positionsOf = (command: Sendable, position: number): readonly number[] =>
+  transactionOf(command) ? membersOf(command).map((_, index, { length }) => position - length + 1 + index) : [position]
+
 const storedReply = (command: Sendable, position: number, progress: Progress): Verdict | undefined => {
   if (progress.type !== 'known') return undefined
-  const members = transactionOf(command) && membersOf(command)
-  const positions = members?.map((_, index) => position - members.length + 1 + index) ?? [position]
+  const positions = positionsOf(command, position)
   if (!positions.some((each) => progress.replies.has(each))) return undefined
   const values = positions.map((each) => progress.replies.get(each))
-  return { type: 'stored', value: members ? values : values[0] }
+  return { type: 'stored', value: transactionOf(command) ? values : values[0] }
 }
 
 /** Whether the application itself has called EVALSHA, whose reply can be NOSCRIPT. A defined script is then sent in full. */

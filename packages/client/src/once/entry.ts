@@ -121,6 +121,8 @@ export class Entry {
   /** Defined on the route `alone`. */
   unbatched: Unbatched | undefined
   reply: unknown
+  /** Whether a receipt was issued for it. That keeps its name until the delivery, even if the transaction has failed. */
+  hasReceipt = false
   /** The write that the replicas must acknowledge before the reply is delivered; 0 if the reply depends on none. */
   ticket = 0
   /** What is known from an earlier connection. It is kept for the case that this connection is lost as well. */
@@ -161,6 +163,7 @@ export class Entry {
   markSent(route: Route): void {
     this.state = 'sent'
     this.route = route
+    this.hasReceipt ||= route === 'multi'
     this.unbatched = undefined
   }
 

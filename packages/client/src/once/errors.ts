@@ -40,7 +40,7 @@ const REASONS: Readonly<Record<Extract<Verdict, { type: 'unknown' }>['because'],
   'marker-missing': "the client's marker key is missing on the master (evicted, flushed, expired or not replicated)",
   unbatched: 'it had to be sent outside a batch, so the marker does not show whether this master has it',
   'unknown-script': 'the client cannot tell whether the server had that script',
-  overtaken: 'the server has run a batch behind a failed one, so the marker does not show which commands it has',
+  overtaken: 'a later transaction has run, but the marker has no proof that this command has run too',
 }
 
 export const undecided = (name: string, because: keyof typeof REASONS): SwitchmasterError =>

@@ -186,7 +186,11 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     const isOvertaken = channel?.mayBeOvertaken === true && !isRestUnexecuted
     const overwritten = channel?.hazards.overwrittenAt()
     const history = channel?.server?.history
-    for (const entry of channel?.backlog ?? []) {
+    const entries = [...(channel?.backlog ?? [])]
+    // A transaction can run behind a failed batch: see `Marker.opening()`.
+    const lastMulti = entries.findLastIndex(({ route }) => route === 'multi')
+    this.#marker.receipts.connectionLost()
+    for (const [index, entry] of entries.entries()) {
       const { kind, route, hasReply, earlier } = entry
       const command: Doubted = entry.command
       // Such an entry has been sent and queued again, and only the lost replies would have shown whether it has run.
@@ -195,7 +199,8 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       // XREAD from `$` would skip the entries that have been added since.
       const isTracked = entry.unbatched ? hasReply || kind === 'blocking' : latestEntryIds(command).length === 0
       if (kind !== 'member' || isExec(command) || entry.reply instanceof Error) {
-        const doubt = isSent && isTracked ? doubtOf(entry, earlier, history, isRewound) : earlier
+        const mayBeOvertaken = isRewound || (!hasReply && index < lastMulti)
+        const doubt = isSent && isTracked ? doubtOf(entry, earlier, history, mayBeOvertaken) : earlier
         const positions = [overwritten?.get(entry), earlier?.overwrittenAt].filter((each) => each !== undefined)
         command.doubt = doubt && positions.length > 0 ? { ...doubt, overwrittenAt: Math.min(...positions) } : doubt
       }

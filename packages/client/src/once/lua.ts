@@ -16,6 +16,9 @@ export const RECORDS: number = 1e15
 /** The score of the record that ends at a position. Printing a number of that size would take several times as long. */
 export const scoreOf = (position: number): string => `1${`${position}`.padStart(15, '0')}`
 
+/** A receipt's name begins with this, and no record does. */
+export const RECEIPT = 'ran:'
+
 /** A larger reply is not stored. */
 export const MAX_REPLY_BYTES: number = 2 ** 20
 
@@ -208,16 +211,20 @@ export const COLLECT_GARBAGE = 'collectgarbage()'
 
 /**
  * Drops the delivered replies from a marker if it is given their score. Otherwise it returns all, each after its position. A
- * position alone is that of a script that wrote nothing.
+ * position alone is that of a script that wrote nothing. `{first, last, 'ran'}` gives the positions that a record covers.
  */
 export const RECALL: Lua = luaOf(`
 local key, drop = ARGV[1], ARGV[2]
 if drop then return redis.call('zremrangebyscore', key, '${RECORDS}', drop) end
 local found = {}
 for _, record in ipairs(redis.call('zrangebyscore', key, '${RECORDS}', '+inf')) do
-  local score, count, replies, unchanged = cmsgpack.unpack(record)
-  for i, reply in pairs(replies) do found[#found + 1] = {score - ${RECORDS} - count + i, reply} end
-  for _, i in ipairs(unchanged or {}) do found[#found + 1] = {score - ${RECORDS} - count + i} end
+  if record:sub(1, ${RECEIPT.length}) ~= '${RECEIPT}' then
+    local score, count, replies, unchanged = cmsgpack.unpack(record)
+    local before = score - ${RECORDS} - count
+    found[#found + 1] = {before + 1, before + count, 'ran'}
+    for i, reply in pairs(replies) do found[#found + 1] = {before + i, reply} end
+    for _, i in ipairs(unchanged or {}) do found[#found + 1] = {before + i} end
+  end
 end
 local empty = redis.call('zscore', key, 'empty')
 if empty then found[#found + 1] = {tonumber(empty), false} end

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
 import { encodeCommand, encodeWord } from '../server/exchange.js'
 import { scoreOf } from './lua.js'
+import { type Receipt, Receipts } from './receipts.js'
 
 export const encode = (...words: ReadonlyArray<string | number>): string => encodeCommand(words.map(String))
 
@@ -28,6 +29,7 @@ export const OPENING_REPLIES = 4
  * - `empty`: the position of the last blocking pop that is known to have taken nothing.
  * - a record of replies for each batch that a script has run, until the client has delivered them. A second record with the
  *   same score has the replies that are not replicated.
+ * - a {@link Receipt} for each batch that has run as a transaction.
  *
  * The link makes a batch fail if its predecessor has failed, so that writes stay in order. A new connection sets a new
  * link, which makes every delayed batch of an old connection fail.
@@ -35,6 +37,7 @@ export const OPENING_REPLIES = 4
 export class Marker {
   readonly key: string
   readonly ttlMs: number
+  readonly receipts: Receipts = new Receipts()
   /** The databases in which the key may exist. */
   readonly databases: Set<number> = new Set()
   /** Whether a lost connection may still deliver a transaction, which would create a deleted key again without an expiry. */
@@ -45,7 +48,7 @@ export class Marker {
   delivered = 0
   readonly #watch: string
   readonly #setOne: string
-  readonly #setTwo: string
+  readonly #setThree: string
   #position = 0
   #link = 0
   #highestLink = 0
@@ -56,7 +59,7 @@ export class Marker {
     this.ttlMs = ttlMs
     this.#watch = encode('watch', this.key)
     this.#setOne = `*4\r\n${encodeWord('zadd')}${encodeWord(this.key)}`
-    this.#setTwo = `*6\r\n${encodeWord('zadd')}${encodeWord(this.key)}`
+    this.#setThree = `*8\r\n${encodeWord('zadd')}${encodeWord(this.key)}`
   }
 
   /** Reserves positions, and returns the last of them. */
@@ -108,13 +111,16 @@ export class Marker {
   }
 
   /**
-   * The start of a batch that is a transaction, and whose last write has this position. ZADD modifies the key only if the
-   * link differs from the expected one, and WATCH then aborts the transaction.
+   * The start of a batch that is a transaction, and has these positions. ZADD modifies the key only if the link differs
+   * from the expected one, and WATCH then aborts the transaction. If the server refuses only that ZADD, the transaction runs
+   * even behind a failed batch, so `done` does not prove that the batches before it have run.
    */
-  opening(position: number): string {
+  opening(first: number, last: number): string {
+    const { member } = this.receipts.issue(first, last, this.delivered)
+    const receipt = encodeAscii(scoreOf(last)) + encodeAscii(member)
     const link = this.nextLink()
     const check = `${this.#watch}${this.#setOne}${encodeNumber(link)}${LINK}`
-    return `${check}${MULTI}${this.#setTwo}${encodeNumber(link + 1)}${LINK}${encodeNumber(position)}${DONE}`
+    return `${check}${MULTI}${this.#setThree}${receipt}${encodeNumber(link + 1)}${LINK}${encodeNumber(last)}${DONE}`
   }
 
   /**
@@ -150,20 +156,27 @@ export type Progress =
       readonly replies: ReadonlyMap<number, unknown>
       /** The positions of the scripts that are known to have written nothing. */
       readonly unchanged: ReadonlySet<number>
+      /** The positions for which the marker has a record or a receipt. */
+      readonly proven: ReadonlySet<number>
     }
   | { readonly type: 'missing'; readonly upTo: number }
 
-/** `stored` is the reply of the script that recalls the stored replies. */
-export const readProgress = (score: unknown, stored?: unknown): Progress => {
+/** `stored` is the reply of the script that recalls the stored replies, and `receipts` are those that the marker has. */
+export const readProgress = (score: unknown, stored?: unknown, receipts: readonly Receipt[] = []): Progress => {
   // The key can be deleted between the commands of a reset.
   const done = score === null ? Number.NEGATIVE_INFINITY : Number(String(score))
   if (done < 0) return { type: 'missing', upTo: -done }
-  const [replies, unchanged] = [new Map<number, unknown>(), new Set<number>()]
+  const [replies, unchanged, proven] = [new Map<number, unknown>(), new Set<number>(), new Set<number>()]
+  const prove = (first: number, last: number): void => {
+    for (let position = first; position <= last; position++) proven.add(position)
+  }
+  for (const { first, last } of receipts) prove(first, last)
   for (const found of Array.isArray(stored) ? (stored as unknown[][]) : []) {
-    if (found.length > 1) replies.set(Number(found[0]), found[1])
+    if (found.length > 2) prove(Number(found[0]), Number(found[1]))
+    else if (found.length > 1) replies.set(Number(found[0]), found[1])
     else unchanged.add(Number(found[0]))
   }
-  return { type: 'known', done, replies, unchanged }
+  return { type: 'known', done, replies, unchanged, proven }
 }
 
 /**

@@ -169,6 +169,8 @@ export class Recorder {
   #loaded = new WeakSet<Lua>()
   /** The scripts that the application has loaded or run by EVAL, which it may call by their hash before it has the reply. */
   readonly #evaluated = new Map<string, AppScript>()
+  /** A user without scripts need not have the permission to drop receipts. */
+  #mayDrop = true
   #pinned = 0
   /** The sequence number of the last command whose reply depends on the server's script cache. */
   #lastByHash = 0
@@ -206,10 +208,13 @@ export class Recorder {
     })
   }
 
-  /** Drops the replies that have been delivered since the last batch. */
+  /** Drops the records and receipts whose commands have been delivered since the last batch. */
   drop(): void {
     const score = this.#marker.takeDroppable()
-    if (this.isEnabled && score) this.#wire.request(encode('zremrangebyscore', this.#marker.key, RECORDS, score), 1)
+    if (!score || !(this.isEnabled || this.#mayDrop)) return
+    this.#wire.request(encode('zremrangebyscore', this.#marker.key, RECORDS, score), 1, ([reply]) => {
+      this.#mayDrop = !isError(reply) || isTemporary(reply)
+    })
   }
 
   // Scripts of the application

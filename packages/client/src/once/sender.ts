@@ -193,7 +193,7 @@ export class Sender {
     this.#batches.push(epoch)
     if (route === 'script') recorder.send(recording, done)
     else {
-      wire.add(marker.opening(position))
+      wire.add(marker.opening(sent[0]?.position || position, position))
       for (const entry of entries) recorder.addUnscripted(entry)
       this.#multiEpoch = epoch
       wire.request(EXEC, OPENING_REPLIES + entries.length + 1, (replies) => done(readOutcome(replies), replies))

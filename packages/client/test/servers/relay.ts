@@ -99,9 +99,10 @@ export class Relay implements AsyncDisposable {
 
   /**
    * Keeps back what the open connections send from now on. `abandon` closes them towards the client only, and `release`
-   * then passes it all on and resolves when the server has handled it.
+   * then passes it all on and resolves when the server has handled it. `passUntil` passes on only what precedes the last
+   * occurrence of a text.
    */
-  delay(): { readonly held: () => string; abandon(): void; release(): Promise<void> } {
+  delay(): { readonly held: () => string; passUntil(text: string): void; abandon(): void; release(): Promise<void> } {
     const links = [...this.#links].map(([from, to]) => {
       const chunks: Buffer[] = []
       from
@@ -113,6 +114,14 @@ export class Relay implements AsyncDisposable {
     })
     return {
       held: () => links.map(({ chunks }) => chunks.join('')).join(''),
+      passUntil: (text) => {
+        for (const { to, chunks } of links) {
+          const held = Buffer.concat(chunks.splice(0))
+          const end = Math.max(0, held.lastIndexOf(text))
+          to.write(held.subarray(0, end))
+          chunks.push(held.subarray(end))
+        }
+      },
       abandon: () => {
         for (const { from } of links) from.destroy()
       },

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { createPool, type Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { EXECUTED, piped, result, results, Stage, UNKNOWN } from './stage.js'
+import { EXECUTED, MANY_VALUES, piped, result, results, Stage, UNKNOWN } from './stage.js'
 
 let stage: Stage
 beforeAll(async () => {
@@ -12,12 +12,11 @@ afterAll(() => stage?.close())
 
 const INCREMENT = "return redis.call('INCR', KEYS[1])"
 
-/** A script cannot take this many arguments, so the transaction is sent inside MULTI. */
 const largeTransaction = (redis: Redis) =>
   redis
     .multi()
     .incr('n')
-    .rpush('list', ...Array(7000).fill('x'))
+    .rpush('list', ...MANY_VALUES)
 
 /** The client reads that the first batch has failed, and the connection is lost before the other replies. */
 const loseAfterFailedBatch = async (issue: () => Array<Promise<unknown>>): Promise<unknown[]> => {
@@ -63,7 +62,7 @@ describe.each([2, 3] as const)("resend: 'once' on RESP%i", (protocol) => {
 describe('after a lost connection', () => {
   it('an executed write whose reply cannot be stored is not retryable', async () => {
     const redis = await stage.client()
-    const error = await stage.loseReplies(() => redis.rpush('list', ...Array(7000).fill('x')).catch((error) => error))
+    const error = await stage.loseReplies(() => redis.rpush('list', ...MANY_VALUES).catch((error) => error))
     expect(error).toMatchObject({ code: 'REPLY_LOST', outcome: 'executed', retryable: false })
   })
 

@@ -15,6 +15,9 @@ export const results = (answers: Array<Promise<unknown>>): Promise<unknown[]> =>
 export const piped = async (pipeline: ReturnType<Redis['pipeline']>): Promise<unknown[]> =>
   ((await pipeline.exec()) ?? []).map(([error, value]) => (error ? describe(error) : value))
 
+/** A script cannot take this many arguments, so a transaction with them is sent inside MULTI. */
+export const MANY_VALUES = Array(7000).fill('x')
+
 export const EXECUTED = 'REPLY_LOST executed'
 export const UNKNOWN = 'UNCERTAIN_WRITE unknown'
 

@@ -6,7 +6,7 @@ export class MarkerModel {
   /** Increases with each change, for WATCH. */
   version = 0
   readonly #scores = new Map<string, number>()
-  /** An item of a record is a position with its reply, or the position of a script that wrote nothing. */
+  /** An item of a record is a position with its reply, the position of a script that wrote nothing, or the record's range. */
   #records: Array<{ readonly score: number; readonly items: readonly Reply[] }> = []
 
   /** Executes a command whose key is the marker. */
@@ -17,7 +17,9 @@ export class MarkerModel {
     if (name === 'del') this.#scores.clear()
     if (name !== 'pexpire')
       this.#records = this.#records.filter(({ score }) => name !== 'del' && score > Number(args[1]))
-    const changes = name === 'zremrangebyscore' ? length - this.#records.length : Number(exists)
+    const receipts = [...this.#scores].filter(([, score]) => score >= RECORDS && score <= Number(args[1]))
+    for (const [member] of receipts) this.#scores.delete(member)
+    const changes = name === 'zremrangebyscore' ? length - this.#records.length + receipts.length : Number(exists)
     this.version += changes
     return changes
   }

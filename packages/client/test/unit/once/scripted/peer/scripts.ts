@@ -90,7 +90,8 @@ const runMarked = (steps: readonly Step[], args: Words, context: ScriptContext):
   const left = steps.length - replies.length
   const update = context.call(['zadd', key, 'gt', left > 0 ? link : nextLink, 'link', `${Number(done) - left}`, 'done'])
   if (update instanceof Error) return [...replies, update]
-  context.marker.record(Number(score) - left, items)
+  const last = Number(score) - left - RECORDS
+  context.marker.record(RECORDS + last, [[last - replies.length + 1, last, 'ran'], ...items])
   const drop = /drop=(\d+)/.exec(options)?.[1]
   if (drop) context.call(['zremrangebyscore', key, `${RECORDS}`, drop])
   return [...replies, steps.some(({ isUnchanged }) => isUnchanged) ? -1 : 1]
