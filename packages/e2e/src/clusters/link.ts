@@ -10,6 +10,10 @@ const REPLY_TIMEOUT_MS = 1_000
 export const isReplyTimeout = (error: unknown): boolean =>
   error instanceof Error && error.message === 'Command timed out'
 
+/** Whether the server closed a connection that it had accepted. On kind, only an error's message reaches the harness. */
+export const isDisconnect = (error: unknown): boolean =>
+  error instanceof Error && /^Connection is closed\.$|\b(?:ECONNRESET|EPIPE)\b/.test(error.message)
+
 /**
  * Switchmaster watches the tracing of `connect()` for plain ioredis clients of its sentinels. It would blame an application
  * in the test's process for the harness's connections.

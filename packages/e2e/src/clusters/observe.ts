@@ -13,6 +13,10 @@ const fields = (reply: unknown): Record<string, string> => {
   return entries
 }
 
+/** The fields of a reply to INFO, by name. */
+export const parseInfo = (info: string): ReadonlyMap<string, string> =>
+  new Map(info.split('\r\n').map((line) => line.split(/:(.*)/s, 2) as [string, string]))
+
 const viewData = async (ask: Ask, node: ClusterNode): Promise<DataNodeView> => {
   const base = { name: node.name, address: `${node.host}:${node.port}` }
   const [role, host, port, state] = (await ask(node, 'ROLE')) as [string, string, number, string]

@@ -1,16 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { monotonicNow } from '../base/clock.js'
 import type { Cluster, ClusterNode } from '../clusters/cluster.js'
+import { parseInfo } from '../clusters/observe.js'
 import type { NodeSample } from '../clusters/sample.js'
 
 const EVERY_MS = 50
 
-const fieldsOf = (info: string): ReadonlyMap<string, string> =>
-  new Map(info.split('\r\n').map((line) => line.split(/:(.*)/s, 2) as [string, string]))
-
 /** Reads what INFO says. */
 const readSample = (node: string, askedAt: number, at: number, info: string): NodeSample => {
-  const fields = fieldsOf(info)
+  const fields = parseInfo(info)
   const field = (name: string): string => fields.get(name) ?? ''
   const role = field('role') === 'master' ? 'master' : 'slave'
   return {

@@ -1,7 +1,8 @@
 import { HarnessError } from '../../base/errors.js'
 import { until } from '../../base/wait.js'
 import type { Cluster, ClusterNode } from '../../clusters/cluster.js'
-import { isReplyTimeout } from '../../clusters/link.js'
+import { isDisconnect, isReplyTimeout } from '../../clusters/link.js'
+import { parseInfo } from '../../clusters/observe.js'
 
 /** The ids present after the cluster recovered. An id appears once for each time its write was executed. */
 export interface FinalState {
@@ -24,17 +25,25 @@ const PAGE = 10_000
 /** A busy machine can delay a reply beyond the second that the harness allows while it polls. */
 const READ_TIMEOUT_MS = 10_000
 
+/**
+ * A former master's clients can be disconnected when the cluster is already healthy: by the switchover, and by the failover
+ * hook of each sentinel.
+ */
+const MAX_DISCONNECTS = 4
+
 type Servers = Pick<Cluster, 'command'>
 
-/** Repeats a read whose reply is late. Any other error is passed on at once, so that a crash is not hidden. */
-const withLongerTimeout = (cluster: Cluster): Servers => ({
+/** Repeats a read whose reply is late or whose connection was closed. Any other error is passed on at once. */
+const withRetries = (cluster: Cluster): Servers => ({
   async command(node, name, ...args) {
     const deadline = performance.now() + READ_TIMEOUT_MS
+    let disconnects = 0
     while (performance.now() < deadline) {
       try {
         return await cluster.command(node, name, ...args)
       } catch (error) {
-        if (!isReplyTimeout(error)) throw error
+        const mayRetry = isReplyTimeout(error) || (isDisconnect(error) && ++disconnects <= MAX_DISCONNECTS)
+        if (!mayRetry) throw error
       }
     }
     throw new HarnessError('TIMED_OUT', `${node.name} did not reply to ${name} within ${READ_TIMEOUT_MS} ms.`)
@@ -73,6 +82,9 @@ const letReplicasCatchUp = async (
   return still
 }
 
+const runIdsOf = (cluster: Servers, nodes: readonly ClusterNode[]): Promise<readonly (string | undefined)[]> =>
+  Promise.all(nodes.map(async (node) => parseInfo(String(await cluster.command(node, 'INFO', 'server'))).get('run_id')))
+
 const digestsOf = async (cluster: Servers, nodes: readonly ClusterNode[]): Promise<FinalState['digests']> => {
   const digest = async (node: ClusterNode) => [node.name, String(await cluster.command(node, 'DEBUG', 'DIGEST'))]
   return Promise.all(nodes.map(digest)).then(Object.fromEntries, () => undefined)
@@ -85,9 +97,14 @@ const digestsOf = async (cluster: Servers, nodes: readonly ClusterNode[]): Promi
 export const readFinalState = async (cluster: Cluster, key: string): Promise<FinalState> => {
   const master = await cluster.findMaster()
   const running = cluster.nodes.filter((node) => node.state === 'running')
-  const servers = withLongerTimeout(cluster)
+  const servers = withRetries(cluster)
+  const runIdsBefore = await runIdsOf(servers, running)
   const behind = await letReplicasCatchUp(servers, master, running)
   const lists = await Promise.all(running.map((node) => readList(servers, node, key)))
+  // A retry must not hide a crash that was followed by a quick restart.
+  const runIdsAfter = await runIdsOf(servers, running)
+  const restarted = running.find((_, index) => runIdsAfter[index] !== runIdsBefore[index])
+  if (restarted) throw new HarnessError('NODE_STATE', `${restarted.name} restarted while its data was being read.`)
   const byNode = Object.fromEntries(running.map((node, index) => [node.name, lists[index] as readonly string[]]))
   const survivors = byNode[master.name]
   if (survivors === undefined) throw new HarnessError('NO_MASTER', `The master ${master.name} is not running.`)
