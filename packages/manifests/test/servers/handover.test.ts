@@ -55,7 +55,7 @@ test('a master at maxmemory hands over with all its data', async () => {
   await master.ask('CONFIG', 'SET', 'maxmemory', '1')
   await expect(master.ask('SET', 'more', 'no')).rejects.toThrow('OOM')
   expect((await master.preStop()).output).toContain('switched over to')
-  await master.ask('CONFIG', 'SET', 'maxmemory', '0')
+  await master.askAfterFailover('CONFIG', 'SET', 'maxmemory', '0')
   master = await cluster.master()
   expect(await master.ask('GET', 'kept')).toBe('yes')
 })

@@ -196,7 +196,9 @@ export class ScriptedCluster implements AsyncDisposable {
 
   /** Who says that it is master; there has to be one and no more. */
   async master(): Promise<ScriptedPod> {
-    const roles = await Promise.all(this.nodes.map(async (node) => ((await node.ask('ROLE')) as [string])[0]))
+    const roles = await Promise.all(
+      this.nodes.map(async (node) => ((await node.askAfterFailover('ROLE')) as [string])[0]),
+    )
     const [master, ...more] = this.nodes.filter((_, index) => roles[index] === 'master')
     if (!master || more.length > 0) throw new Error(`roles: ${roles.join(', ')}`)
     return master

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as elapse } from 'node:timers/promises'
 import { until } from '../../../e2e/src/base/wait.js'
 import type { ClusterNode, NodeKind, NodeState } from '../../../e2e/src/clusters/cluster.js'
-import { Link } from '../../../e2e/src/clusters/link.js'
+import { isDisconnect, Link } from '../../../e2e/src/clusters/link.js'
 import type { Reaper } from '../../../e2e/src/processes/reaper.js'
 import { type Outcome, runScript } from './run-script.js'
 
@@ -73,6 +73,14 @@ export class ScriptedPod implements ClusterNode {
 
   async ask(command: string, ...args: (string | number)[]): Promise<unknown> {
     return this.#reach().ask(command, ...args)
+  }
+
+  /** Sends an idempotent command to a node that may be a former master, whose clients the failover hook has yet to disconnect. */
+  askAfterFailover(command: string, ...args: (string | number)[]): Promise<unknown> {
+    return this.ask(command, ...args).catch((error) => {
+      if (!isDisconnect(error)) throw error
+      return this.ask(command, ...args)
+    })
   }
 
   /** A field of the server's INFO. */
@@ -144,7 +152,7 @@ export class ScriptedPod implements ClusterNode {
   /** Runs the preStop hook of a pod that the test goes on using. The hook makes it ineligible, which only its restart would undo. */
   async preStop(): Promise<Outcome> {
     const outcome = await this.run('prestop.sh')
-    await this.ask('CONFIG', 'SET', 'replica-priority', 100)
+    await this.askAfterFailover('CONFIG', 'SET', 'replica-priority', 100)
     return outcome
   }
 

@@ -49,7 +49,9 @@ describe.each(['false', 'true'])('in the wake of a plain failover, with failover
     // The hook may demote it before its own monitor does.
     if (hook === 'false') expect(former.output()).toContain(`promoted 127.0.0.1:${promoted.port}: becoming its replica`)
     expect(await cluster.healthy()).toBe(promoted)
-    expect(await former.ask('GET', 'written')).toBe('since')
+    expect(await promoted.ask('GET', 'written')).toBe('since')
+    // The former master applies what it has received only when the hook's pause ends, which can be after the sentinels agree.
+    await expect.poll(() => former.ask('GET', 'written'), { timeout: 5_000 }).toBe('since')
   })
 
   test('the former master hands nothing over when its pod ends', async () => {
@@ -59,7 +61,7 @@ describe.each(['false', 'true'])('in the wake of a plain failover, with failover
     await former.kill()
     former.start()
     expect(await cluster.healthy()).toBe(promoted)
-    expect(await former.ask('GET', 'written')).toBe('then')
+    expect(await former.askAfterFailover('GET', 'written')).toBe('then')
   })
 
   test('a switchover waits until there is one master, and goes to none that lacks anything', async () => {

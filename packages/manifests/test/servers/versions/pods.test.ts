@@ -29,5 +29,5 @@ test('the pod scripts start a cluster that doctor finds healthy, hand over in pr
   await second.kill()
   second.start()
   expect(await cluster.healthy(60_000)).not.toBe(second)
-  for (const node of cluster.nodes) expect(await node.ask('GET', 'key'), node.name).toBe('kept')
+  for (const node of cluster.nodes) expect(await node.askAfterFailover('GET', 'key'), node.name).toBe('kept')
 }, 180_000)
