@@ -28,6 +28,9 @@ await_departures() { sleep 0.3; }
 # it demotes itself, and a client that treats READONLY like any other error would stay for ever.
 disconnect_clients() { "$@" CLIENT KILL TYPE normal && "$@" CLIENT KILL TYPE pubsub; } >/dev/null
 
+# This awk condition matches the CLIENT LIST line of a subscriber whose last command belongs to its subscriptions.
+ONLY_LISTENS='(/ flags=[a-zA-Z]*P/ && / cmd=([a-z]*subscribe|ping) /)'
+
 # drain_clients ASK...: does the same for a demoted master, ends its pause, and loses no message. The publishers go first. The
 # subscribers get their messages through replication, and stay while they move.
 drain_clients() {
@@ -35,7 +38,7 @@ drain_clients() {
   # A replica executes PUBLISH, and a publisher that lost the reply would send its message again.
   pause_writes 1000 "$@"
   # A RESP3 subscriber can send other commands too, and then needs the new master at once.
-  writers=$(list_subscribers "$@" | awk '/^id=/ && !/ cmd=([a-z]*subscribe|ping) / { print "CLIENT KILL ID", substr($1, 4) }')
+  writers=$(list_subscribers "$@" | awk '/^id=/ && !'"$ONLY_LISTENS"' { print "CLIENT KILL ID", substr($1, 4) }')
   [ -z "$writers" ] || echo "$writers" | "$@"
   "$@" CLIENT KILL TYPE normal
   drain_subscribers "$@"
@@ -63,6 +66,8 @@ await_subscribers() {
   local began subscribers channel=__switchmaster__:handover
   read_clock && began=$REPLY
   while subscribers=$(list_subscribers "$@") && [ -n "$subscribers" ] && is_before $((began + 15000)); do
+    # A node that is master again has new publishers, and its next handover must not be told that they are gone.
+    is_replica "$@" || break
     # Without the permission to count them, any subscriber may be in a handover.
     if [ "$("$@" PUBSUB NUMSUB "$channel" | tail -n 1)" != 0 ]; then
       "$@" PUBLISH "$channel" ''

@@ -36,6 +36,7 @@ export const hasClients = (list: unknown): boolean => clientsIn(list).length > 1
 export const drainClients = async (pause: WritePause, clock: Clock, deadline: number): Promise<void> => {
   // The failover hook closes this connection too when it takes the same steps.
   const ask = (...commands: string[][]): Promise<unknown[]> => pause.tell(commands).catch(() => pause.tell(commands))
+  const isReplica = async (): Promise<boolean> => String(await ask(['INFO', 'replication'])).includes('role:slave')
   // Closing a connection with a write in flight would turn a refusal, which is retried, into an unknown outcome.
   for (const end = clock.now() + CLIENTS_MS; clock.now() < end; await sleep(clock, POLL_MS))
     if (!hasClients(await ask(['CLIENT', 'LIST', 'TYPE', 'normal']))) break
@@ -52,6 +53,8 @@ export const drainClients = async (pause: WritePause, clock: Clock, deadline: nu
   while (clock.now() < Math.min(deadline, startedAt + HANDOVER_MS)) {
     const subscribers = clientsIn(await ask(LIST_SUBSCRIBERS))
     if (subscribers.length === 0) break
+    // A node that is master again has new publishers, and its next handover must not be told that they are gone.
+    if (!(await isReplica())) break
     // Without the permission to count them, any subscriber may be in a handover.
     const [count] = await ask(['PUBSUB', 'NUMSUB', HANDOVER_CHANNEL])
     if (!Array.isArray(count) || count[1] !== 0) await ask(['PUBLISH', HANDOVER_CHANNEL, ''])
@@ -59,7 +62,7 @@ export const drainClients = async (pause: WritePause, clock: Clock, deadline: nu
     await sleep(clock, 5 * POLL_MS)
   }
   // Another failover may have promoted the node meanwhile.
-  if (String(await ask(['INFO', 'replication'])).includes('role:slave')) await ask(KILL_SUBSCRIBERS)
+  if (await isReplica()) await ask(KILL_SUBSCRIBERS)
 }
 
 /**

@@ -1,12 +1,30 @@
+import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { expect, it } from 'vitest'
-import { type LocalNode, type LocalOptions, startLocal } from '../../../../e2e/src/index.js'
-import { connectionsOf, errorsOf, next } from '../support.js'
+import { Redis as Ioredis } from 'ioredis'
+import { expect, it, onTestFinished } from 'vitest'
+import { type LocalCluster, type LocalNode, type LocalOptions, startLocal } from '../../../../e2e/src/index.js'
+import { HANDOVER_CHANNEL } from '../../../src/pubsub/channels.js'
+import { connectionsOf, errorsOf, next, placeOf } from '../support.js'
 import { connect, publishDuring, SOON, subscribe, vacated } from './support.js'
 
 const start = (options: LocalOptions = {}) => startLocal({ replicas: 1, sentinels: 1, downAfterMs: 60_000, ...options })
 
 const reasonsOf = ({ gaps }: Awaited<ReturnType<typeof subscribe>>) => gaps.map(({ reason }) => reason)
+
+/** Requests a failover, and waits until the only sentinel's hook has drained the old master. */
+const failOverWithHook = async (cluster: LocalCluster) => {
+  await cluster.command(cluster.master, 'CLIENT', 'PAUSE', 30_000, 'WRITE')
+  await cluster.failover()
+  await expect.poll(() => cluster.sentinels[0]?.log(), SOON).toContain('disconnected the clients')
+}
+
+/** Returns a plain RESP3 connection that gets a drain's announcements, and never leaves by itself. */
+const joinHandoverChannel = async (node: LocalNode) => {
+  const redis = new Ioredis({ ...placeOf(node), protocol: 3, retryStrategy: null })
+  onTestFinished(() => redis.disconnect())
+  await redis.subscribe(HANDOVER_CHANNEL)
+  return redis
+}
 
 it('subscriptions that change during a switchover get what they would on one server', async () => {
   await using cluster = await start()
@@ -91,6 +109,41 @@ it('a switchover waits for a subscriber with a backlog', async () => {
   socket.resume()
   await Promise.all([switchover, redis.ping()])
   expect([messages.length, gaps]).toEqual([3000, []])
+})
+
+it.each([
+  ['a switchover', false],
+  ['the hook', true],
+])('%s stops announcing that the publishers are gone once the node is master again', async (_, hooks) => {
+  await using cluster = await start({ hooks })
+  const old = cluster.master
+  const subscriber = await joinHandoverChannel(old)
+  let announcements = 0
+  const promote = async () => {
+    await once(subscriber, 'message')
+    await cluster.command(old, 'REPLICAOF', 'NO', 'ONE')
+    await subscriber.ping()
+    subscriber.on('message', () => announcements++)
+  }
+  await Promise.all([promote(), hooks ? failOverWithHook(cluster) : connect(cluster).switchover()])
+  // One announcement can follow a check of the role from before the promotion.
+  expect(announcements).toBeLessThanOrEqual(1)
+  expect(await cluster.command(old, 'PUBLISH', HANDOVER_CHANNEL, '')).toBe(1)
+})
+
+it("a standby's hook disconnects a subscriber that also publishes, before it announces anything", async () => {
+  await using cluster = await start({ hooks: true })
+  const [old, promoted] = [cluster.master, cluster.replicas[0] as LocalNode]
+  await failOverWithHook(cluster)
+  // To a standby, a connection of this age is one that the leader's hook has failed to close.
+  const publisher = await joinHandoverChannel(old)
+  await expect.poll(() => publisher.client('INFO'), SOON).not.toMatch(/ age=[01] /)
+  await publisher.publish('news', 'on the replica')
+  const firstEvent = Promise.race(['message', 'end'].map((event) => once(publisher, event).then(() => event)))
+  const note = `switchmaster-failover,1,${old.host}:${old.port},${promoted.host}:${promoted.port}`
+  const enlist = ['SET', cluster.masterName, 'rename-command', note, note]
+  await cluster.command(cluster.sentinels[0] as LocalNode, 'SENTINEL', ...enlist)
+  expect(await firstEvent).toBe('end')
 })
 
 it('a user without a permission moves, and is told; so is a subscriber of keyspace notifications', async () => {

@@ -293,12 +293,13 @@ finish() {
 
 unpause_if_demoted() { ! is_replica ask_node "$old_master" || ask_node "$old_master" CLIENT UNPAUSE >/dev/null; }
 
-# has_clients_older_than SECONDS: tells a standby whether the leader has disconnected them, apart from the subscribers. It assumes not
-# if it cannot find out.
+# has_clients_older_than SECONDS: tells a standby whether the leader has disconnected them, apart from those that only listen. It
+# assumes not if it cannot find out.
 has_clients_older_than() {
   [ "$1" = 0 ] || ask_node "$old_master" CLIENT LIST | awk -v seconds="$1" '
     /^id=/ { listed = 1 }
-    !/ name=sentinel-| flags=[a-zA-Z]*[MSP]/ && match($0, / age=[0-9]+/) && substr($0, RSTART + 5, RLENGTH - 5) + 0 >= seconds + 0 { found = 1 }
+    / name=sentinel-| flags=[a-zA-Z]*[MS]/ || '"$ONLY_LISTENS"' { next }
+    match($0, / age=[0-9]+/) && substr($0, RSTART + 5, RLENGTH - 5) + 0 >= seconds + 0 { found = 1 }
     END { exit listed && !found }'
 }
 
