@@ -285,14 +285,16 @@ export class Changeover implements Owner {
 
   /** Resolves when `last` has its reply, when the connection has ended, or after this share of the time for draining. */
   #drain(share: number, last?: Item): Promise<void> {
-    const { clock, failover, redis, connector } = this.#parts
+    const { clock, failover, redis, connector, reading } = this.#parts
     // The connection must be gone before the gate stops holding writes, which would otherwise go to the old master.
     const limitMs = Math.min(connector.watch.withLatency(DRAIN_MS), failover.fenceTimeoutMs / 2)
     const { promise, resolve } = Promise.withResolvers<void>()
-    // A process that has stalled may not have read the server's end yet. Before the half-close, a further wait would let
-    // the gate's timer come first.
+    // A process that has stalled may not have read the server's end yet, or may hold its last replies until it has read the
+    // sentinels' messages. Before the half-close, a further wait would let the gate's timer come first.
     const isHalfClosed = this.#halfClosedAt !== undefined
-    const cancel = isHalfClosed ? afterReading(clock, share * limitMs, resolve) : clock.after(share * limitMs, resolve)
+    const cancel = isHalfClosed
+      ? afterReading(clock, share * limitMs, () => reading.whenRecent(resolve))
+      : clock.after(share * limitMs, resolve)
     // This function outlives the drain, so no closure here may refer to `last`.
     this.#stopDraining = () => {
       cancel()

@@ -124,6 +124,33 @@ it('a paused write is retried although the process stalls while the old master c
   expect(await reply).toBe('1')
 })
 
+it('a busy process reads the replies that wait for a silent sentinel before it drops the connection', async () => {
+  await using own = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 20_000 })
+  await using redis = new Redis(optionsFor(own))
+  await reached(redis, 'ready')
+  const [old, promoted, sentinel] = [own.master, own.replicas[0] as LocalNode, own.sentinels[0] as LocalNode]
+  const operator = connect({ host: old.host, port: old.port })
+  await once(operator, 'connect')
+  await own.command(old, 'CLIENT', 'PAUSE', 20_000, 'WRITE')
+  // Replies wait for the sentinels only while a script is in flight.
+  const replies = [redis.incr('count'), redis.eval("return redis.call('INCR', KEYS[1])", 1, 'count')].map(outcome)
+  const { stream } = redis
+  const end = stream.end.bind(stream)
+  const stayBusy = () => {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50)
+    if (!stream.destroyed) setImmediate(stayBusy)
+  }
+  stream.end = () => {
+    process.kill(sentinel.pid as number, 'SIGSTOP')
+    stream.once('close', () => process.kill(sentinel.pid as number, 'SIGCONT'))
+    operator.resume().end(`REPLICAOF ${promoted.host} ${promoted.port}\r\nCLIENT UNPAUSE\r\n`)
+    stayBusy()
+    return end()
+  }
+  await own.failover()
+  expect(await Promise.all(replies)).toEqual(['1', '2'])
+})
+
 it('an exactly-once client does not judge a late reply by the offset of the old master', async () => {
   await using redis = await client({ resend: 'once' })
   await using unfenced = await client({ failover: { fence: 'off' } })
