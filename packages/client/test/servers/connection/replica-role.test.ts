@@ -129,19 +129,21 @@ it('a client whose replica is promoted moves to one that is a replica', async ()
       timeoutMs: 10_000,
       what: `${sentinel.name} to know the priority`,
     })
+    // A sentinel promotes no replica whose INFO is three periods old, and polls only once a second during a failover.
+    await cluster.command(sentinel, 'SENTINEL', 'DEBUG', 'INFO-PERIOD', 10_000)
   }
   const before = cluster.master
   const since = performance.now()
   await cluster.failover()
+  await cluster.events.waitFor(isPromotion, { since })
+  expect(cluster.master).toBe(chosen)
   const node = await until(
     () => {
       const now = nodeOf(cluster, redis)
       return redis.status === 'ready' && now !== chosen ? now : undefined
     },
-    { timeoutMs: 10_000, what: 'the client to leave the new master' },
+    { timeoutMs: since + 10_000 - performance.now(), what: 'the client to leave the new master' },
   )
-  await cluster.events.waitFor(isPromotion, { since })
-  expect(cluster.master).toBe(chosen)
   expect([other, before]).toContain(node)
   expect(await redis.call('ROLE')).toContain('slave')
   const names = (await connectionsOf(cluster, chosen)).filter(({ 'lib-name': library }) => library === 'ioredis')
