@@ -14,7 +14,10 @@ import { countTimers } from './timers.js'
 const SAMPLE_MS = 2000
 const LOOKUP_MS = 1000
 
-/** The timers of commands in flight come and go, so a sample has the lowest of many counts. */
+/**
+ * A sample has the median of many counts. Several timers of each client restart with its next command, so the lowest count
+ * would depend on how many of them happen to be between two commands at once.
+ */
 const TIMER_COUNT_MS = 50
 
 /** Stands for another service that the application calls. Nothing connects to it. */
@@ -35,9 +38,9 @@ const compiledBytes = (): number =>
 export class Monitor {
   readonly #write: (observation: Observation) => void
   readonly #disconnected = new WeakSet<Socket>()
+  readonly #timerCounts: number[] = []
   #sockets = 0
   #unsettledBytes = 0
-  #fewestTimers = Infinity
   #lookupSince: number | undefined
 
   constructor(write: (observation: Observation) => void) {
@@ -111,13 +114,13 @@ export class Monitor {
   }
 
   #countTimers(): void {
-    this.#fewestTimers = Math.min(this.#fewestTimers, countTimers())
+    this.#timerCounts.push(countTimers())
   }
 
   #sample(): void {
     this.#countTimers()
-    const timers = this.#fewestTimers
-    this.#fewestTimers = Infinity
+    const counts = this.#timerCounts.splice(0).sort((a, b) => a - b)
+    const timers = counts[Math.floor(counts.length / 2)] as number
     collectGarbage()
     const { heapUsed, external } = process.memoryUsage()
     const lookups = process.getActiveResourcesInfo().filter((name) => name === 'GetAddrInfoReqWrap').length

@@ -6,7 +6,7 @@ interface FieldDefect extends Omit<Defect, 'class'> {
   readonly event: EventName
 }
 
-/** Faults that the client once had, and that no test on plain loopback finds. */
+/** Faults that only show in a running application. */
 export const FIELD_DEFECTS: readonly FieldDefect[] = [
   {
     name: 'each connection attempt starts its own look-up',
@@ -31,5 +31,17 @@ export const FIELD_DEFECTS: readonly FieldDefect[] = [
     event: 'outage',
     found: /FAIL resources: caching: .* kept for commands that have settled/,
     changes: [{ file: 'delivery/unsent.js', replace: 'sweepSoon() {', by: 'sweepSoon() { return;' }],
+  },
+  {
+    name: 'each lost connection leaves a timer behind',
+    event: 'reset',
+    found: /FAIL resources: default: \d+ timers instead of/,
+    changes: [
+      {
+        file: 'connection/connector.js',
+        replace: '#lost(socket) {',
+        by: '#lost(socket) { setInterval(() => {}, 1000).unref();',
+      },
+    ],
   },
 ]
