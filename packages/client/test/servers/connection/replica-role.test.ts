@@ -1,6 +1,7 @@
 import { type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { until } from '../../../../e2e/src/base/wait.js'
+import { setTempo } from '../../../../e2e/src/clusters/wait-healthy.js'
 import { isPromotion, type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
 import { codeOf, connectionsOf, errorsOf, nodeOf, optionsFor, reached, rejection } from '../support.js'
 
@@ -130,7 +131,7 @@ it('a client whose replica is promoted moves to one that is a replica', async ()
       what: `${sentinel.name} to know the priority`,
     })
     // A sentinel promotes no replica whose INFO is three periods old, and polls only once a second during a failover.
-    await cluster.command(sentinel, 'SENTINEL', 'DEBUG', 'INFO-PERIOD', 10_000)
+    await setTempo(cluster.command.bind(cluster), [sentinel], 'normal')
   }
   const before = cluster.master
   const since = performance.now()

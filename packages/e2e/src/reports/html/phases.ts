@@ -1,3 +1,4 @@
+import { percentile } from '../../base/percentile.js'
 import { evidenceOf } from '../../checks/scenario/judge-run.js'
 import type { ScenarioRecording } from '../../checks/scenario/record.js'
 import { accountFor } from '../../checks/writers/lost-writes.js'
@@ -15,9 +16,6 @@ export interface Phase {
   readonly notAcknowledged: number
   readonly lost: number
 }
-
-const percentile = (sorted: readonly number[], share: number): number | null =>
-  sorted[Math.floor(sorted.length * share)] ?? null
 
 /**
  * A run before the fault, during its consequences and after them: they last until the longest time without an

@@ -6,6 +6,7 @@ import { runInNewContext } from 'node:vm'
 import { logTo } from '@switchmaster/client'
 import { monotonicNow } from '../../../base/clock.js'
 import { messageOf } from '../../../base/errors.js'
+import { percentile } from '../../../base/percentile.js'
 import { hostNameOf } from '../../../clusters/local/network/resolver.js'
 import { watchForStalls } from '../../../workloads/mixed/stalls.js'
 import type { Incident, Observation } from '../record.js'
@@ -120,7 +121,7 @@ export class Monitor {
   #sample(): void {
     this.#countTimers()
     const counts = this.#timerCounts.splice(0).sort((a, b) => a - b)
-    const timers = counts[Math.floor(counts.length / 2)] as number
+    const timers = percentile(counts, 0.5) as number
     collectGarbage()
     const { heapUsed, external } = process.memoryUsage()
     const lookups = process.getActiveResourcesInfo().filter((name) => name === 'GetAddrInfoReqWrap').length
