@@ -18,9 +18,20 @@ const field =
 
 /** Each suite returns its commands, as an npm script with arguments. */
 const SUITES = {
-  explorer: ({ isDurable, seeds, report }) => [
-    ['e2e', 'explore', ...seeds(60), '--jobs', '3', '--report', report, ...(isDurable ? ['--durable', 'true'] : [])],
-  ],
+  explorer: ({ isDurable, seeds, report }) => {
+    const explore = (count, ...flags) => [
+      'e2e',
+      'explore',
+      ...seeds(count),
+      '--jobs',
+      '3',
+      '--report',
+      report,
+      ...flags,
+    ]
+    // A seed also draws the client's options, and only about one in nine draws the defaults.
+    return isDurable ? [explore(60, '--durable', 'true')] : [explore(60), explore(30, '--default-options')]
+  },
   differential: ({ isDurable, hasScripts, seeds }) => {
     const modes = isDurable ? ['durable', 'faults', 'combined-faults'] : ['default', 'combined']
     const commands = modes.map((mode) => ['differential', '--mode', mode, ...seeds(100)])

@@ -25,6 +25,14 @@ it("a part's commands have the client and the servers of its name", () => {
   }
 })
 
+it('the fault fuzzer runs default clients with random options and with the defaults', () => {
+  const { parts } = readOptions(['explorer-default'])
+  expect(parts.map(({ commands }) => commands.map((command) => command.includes('--default-options')))).toEqual([
+    [false, true],
+    [false, true],
+  ])
+})
+
 it('each check has new seeds, and --seed repeats a part alone', () => {
   const { seed, parts } = readOptions([])
   expect(readOptions([]).parts[5]).not.toEqual(parts[5])
