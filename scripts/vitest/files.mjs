@@ -45,27 +45,29 @@ export const failover = [
  * bound on a duration, runs no writers at full speed, and writes nothing into the checkout.
  */
 export const paired = [
-  `${CLIENT}/{drop-in,readiness}.test.ts`,
-  `${CLIENT}/cache/{connection,replies}.test.ts`,
-  `${CLIENT}/cli/{conf-files,diagnosis,switchover,watch}.test.ts`,
+  `${CLIENT}/{drop-in,readiness,standalone}.test.ts`,
+  `${CLIENT}/cache/{announcements,connection,replies}.test.ts`,
+  `${CLIENT}/cli/{conf-files,diagnosis,refused-writes,switchover,watch}.test.ts`,
   `${CLIENT}/cli/layouts/*.test.ts`,
   `${CLIENT}/commands/command-table.test.ts`,
   `${CLIENT}/connection/{retries,tls}.test.ts`,
   `${CLIENT}/connection/networks/*.test.ts`,
   `${CLIENT}/credentials/{application-user,certificates,credentials,rights,rotation}.test.ts`,
   `${CLIENT}/credentials/sentinel-{auth,credentials}.test.ts`,
-  `${CLIENT}/delivery/{corners,ordered-retry,readonly,refused-transactions,resend}.test.ts`,
+  `${CLIENT}/delivery/{corners,ordered-retry,readonly,refusals,refused-transactions,resend}.test.ts`,
+  `${CLIENT}/messages/commands.test.ts`,
   `${CLIENT}/once/{batches,lost-connection,mixed-traffic,overtaken,replies,unobservable}.test.ts`,
   `${CLIENT}/options/connection-options.test.ts`,
   `${CLIENT}/promotion/unheard-sentinel.test.ts`,
   `${CLIENT}/pubsub/handover.test.ts`,
+  `${CLIENT}/reads/{scans,scripts,start-without-master}.test.ts`,
   `${CLIENT}/sentinels/{lying-sentinel,nat}.test.ts`,
   `${CLIENT}/session/{session-answers,subscriptions}.test.ts`,
   `${CLIENT}/switchover/switchover-{safety,wake}.test.ts`,
   `${CLIENT}/topology/{quarantine,unused}.test.ts`,
   `${MANIFESTS}/{crash,external,fallback,handover,operator,persistence,restore}.test.ts`,
   `${MANIFESTS}/{slow-peers,status,straggler,strangers,wake}.test.ts`,
-  `${HARNESS}/{secure,teardown}.test.ts`,
+  `${HARNESS}/{deprecated,final-state,secure,teardown}.test.ts`,
 ]
 
 /** Long rounds on real processes, which run only with ROUNDS=all. */
