@@ -13,6 +13,17 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # This is a job of its own, so that a package over its size limit does not keep the tests from running.
+  check:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npm run check
+
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 75
@@ -29,7 +40,6 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: ${{ matrix.node }}
-      - run: npm run check
       - run: npm run site
         if: matrix.node == 24
       - run: npm run release -- --dry-run
