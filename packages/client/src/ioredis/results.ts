@@ -42,7 +42,8 @@ export const delayReply = (command: Sendable, until: () => Promise<void> | undef
   const { resolve } = command
   command.resolve = shortLived((reply: unknown) => {
     const waiting = until()
-    if (waiting) void waiting.then(() => resolve.call(command, reply))
+    // `resolve` returns the command's promise. After a timeout, returning that would be an unhandled rejection.
+    if (waiting) void waiting.then(() => void resolve.call(command, reply))
     else resolve.call(command, reply)
   })
 }

@@ -1,9 +1,10 @@
+import { setImmediate } from 'node:timers/promises'
 import { Redis as IORedis } from 'ioredis'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import type { Sendable } from '../../../src/ioredis/command.js'
-import { copyOf, prepareWrite } from '../../../src/ioredis/command.js'
+import { copyOf, ownCommand, prepareWrite } from '../../../src/ioredis/command.js'
 import { commandsOf } from '../../../src/ioredis/pipeline.js'
-import { onResult, onSettled } from '../../../src/ioredis/results.js'
+import { delayReply, onResult, onSettled } from '../../../src/ioredis/results.js'
 import { definedScriptOf } from '../../../src/ioredis/scripts.js'
 
 const LUA = 'return 1'
@@ -56,4 +57,20 @@ it('every listener gets the result before the caller does, and a reply that arri
     ['settled', 'Command timed out'],
     ['result', 1, true],
   ])
+})
+
+it.each([
+  ['ioredis', () => commands()[3]],
+  ['the client', () => ownCommand('ping', [])],
+])('a delayed reply to a command of %s that has timed out causes no unhandled rejection', async (_, create) => {
+  const unhandled = vi.fn()
+  process.on('unhandledRejection', unhandled)
+  onTestFinished(() => void process.off('unhandledRejection', unhandled))
+  const command = create()
+  delayReply(command, () => Promise.resolve())
+  command.reject(new Error('Command timed out'))
+  await expect(command.promise).rejects.toThrow('Command timed out')
+  command.resolve(1)
+  await setImmediate()
+  expect(unhandled).not.toHaveBeenCalled()
 })
