@@ -2381,6 +2381,7 @@ directives:
   ofModules: \.|^(search|ts|bf|cf|json|vset)-
 hashedConfigMaps:
   - redis-config
+  - redis-core-scripts
   - redis-scripts
   - redis-haproxy
   - redis-role-labels

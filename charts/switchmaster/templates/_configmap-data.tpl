@@ -27,14 +27,17 @@ yield-seconds: "45"
 {{- end }}
 {{- end }}
 
-{{- define "switchmaster.data.redis-scripts" }}
-bootstrap.sh: {{ .Files.Get "files/base/scripts/bootstrap.sh" | toJson }}
+{{- define "switchmaster.data.redis-core-scripts" }}
 core-data.sh: {{ .Files.Get "files/base/scripts/core-data.sh" | toJson }}
 core-discovery.sh: {{ .Files.Get "files/base/scripts/core-discovery.sh" | toJson }}
 core-failover.sh: {{ .Files.Get "files/base/scripts/core-failover.sh" | toJson }}
 core-startup.sh: {{ .Files.Get "files/base/scripts/core-startup.sh" | toJson }}
 core-switchover.sh: {{ .Files.Get "files/base/scripts/core-switchover.sh" | toJson }}
 core.sh: {{ .Files.Get "files/base/scripts/core.sh" | toJson }}
+{{- end }}
+
+{{- define "switchmaster.data.redis-scripts" }}
+bootstrap.sh: {{ .Files.Get "files/base/scripts/bootstrap.sh" | toJson }}
 credentials.sh: {{ .Files.Get "files/base/scripts/credentials.sh" | toJson }}
 exporter-password.sh: {{ .Files.Get "files/base/scripts/exporter-password.sh" | toJson }}
 failover-hook.sh: {{ .Files.Get "files/base/scripts/failover-hook.sh" | toJson }}
@@ -54,7 +57,6 @@ sentinel-prestop.sh: {{ .Files.Get "files/base/scripts/sentinel-prestop.sh" | to
 sentinel-start.sh: {{ .Files.Get "files/base/scripts/sentinel-start.sh" | toJson }}
 sentinel-state.sh: {{ .Files.Get "files/base/scripts/sentinel-state.sh" | toJson }}
 status.sh: {{ .Files.Get "files/base/scripts/status.sh" | toJson }}
-supervise.sh: {{ .Files.Get "files/base/scripts/supervise.sh" | toJson }}
 switchmaster.sh: {{ .Files.Get "files/base/scripts/switchmaster.sh" | toJson }}
 write-probe.sh: {{ .Files.Get "files/base/scripts/write-probe.sh" | toJson }}
 {{- end }}

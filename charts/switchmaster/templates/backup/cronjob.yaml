@@ -110,8 +110,12 @@ spec:
               configMap:
                 name: {{ include "switchmaster.hashedName" (list . "redis-backup") }}
             - name: scripts
-              configMap:
-                name: {{ include "switchmaster.hashedName" (list . "redis-scripts") }}
+              projected:
+                sources:
+                  - configMap:
+                      name: {{ include "switchmaster.hashedName" (list . "redis-core-scripts") }}
+                  - configMap:
+                      name: {{ include "switchmaster.hashedName" (list . "redis-scripts") }}
             - name: config
               configMap:
                 name: {{ include "switchmaster.hashedName" (list . "redis-config") }}
@@ -249,8 +253,12 @@ spec:
               configMap:
                 name: {{ include "switchmaster.hashedName" (list . "redis-backup") }}
             - name: scripts
-              configMap:
-                name: {{ include "switchmaster.hashedName" (list . "redis-scripts") }}
+              projected:
+                sources:
+                  - configMap:
+                      name: {{ include "switchmaster.hashedName" (list . "redis-core-scripts") }}
+                  - configMap:
+                      name: {{ include "switchmaster.hashedName" (list . "redis-scripts") }}
             - name: config
               configMap:
                 name: {{ include "switchmaster.hashedName" (list . "redis-config") }}

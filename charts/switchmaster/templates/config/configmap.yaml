@@ -20,6 +20,21 @@ data: {{- include "switchmaster.data.redis-config" . | fromYaml | toYaml | ninde
 apiVersion: v1
 kind: ConfigMap
 metadata:
+  name: {{ include "switchmaster.hashedName" (list . "redis-core-scripts") }}
+  namespace: {{ include "switchmaster.namespace" . | quote }}
+  labels:
+    app.kubernetes.io/instance: {{ $name | quote }}
+    {{- with .Values.commonLabels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+  {{- with include "switchmaster.hashedAnnotations" . }}
+  annotations: {{- . | nindent 4 }}
+  {{- end }}
+data: {{- include "switchmaster.data.redis-core-scripts" . | fromYaml | toYaml | nindent 2 }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
   name: {{ include "switchmaster.hashedName" (list . "redis-scripts") }}
   namespace: {{ include "switchmaster.namespace" . | quote }}
   labels:

@@ -197,8 +197,12 @@ spec:
         {{- end }}
         - { name: run, emptyDir: { medium: Memory, sizeLimit: 64Mi } }
         - name: scripts
-          configMap:
-            name: {{ include "switchmaster.hashedName" (list . "redis-scripts") }}
+          projected:
+            sources:
+              - configMap:
+                  name: {{ include "switchmaster.hashedName" (list . "redis-core-scripts") }}
+              - configMap:
+                  name: {{ include "switchmaster.hashedName" (list . "redis-scripts") }}
         - name: config
           projected:
             sources:

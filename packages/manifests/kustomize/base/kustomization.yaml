@@ -24,15 +24,20 @@ configMapGenerator:
     files:
       - defaults.conf
       - sentinel.conf
-  - name: redis-scripts
+  # The scripts take two ConfigMaps, because `kubectl apply` copies each object into an annotation of at most 256 KiB. Pods mount
+  # both in one folder. redis-scripts comes last there, so a file that you merge into it replaces a core script of the same name.
+  # No pod runs supervise*.sh.
+  - name: redis-core-scripts
     files:
-      - scripts/bootstrap.sh
       - scripts/core-data.sh
       - scripts/core-discovery.sh
       - scripts/core-failover.sh
       - scripts/core-startup.sh
       - scripts/core-switchover.sh
       - scripts/core.sh
+  - name: redis-scripts
+    files:
+      - scripts/bootstrap.sh
       - scripts/credentials.sh
       - scripts/exporter-password.sh
       - scripts/failover-hook.sh
@@ -52,6 +57,5 @@ configMapGenerator:
       - scripts/sentinel-start.sh
       - scripts/sentinel-state.sh
       - scripts/status.sh
-      - scripts/supervise.sh
       - scripts/switchmaster.sh
       - scripts/write-probe.sh

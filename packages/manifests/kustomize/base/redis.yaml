@@ -91,7 +91,9 @@ spec:
       volumes:
         # In memory, as passwords and keys are in there.
         - { name: run, emptyDir: { medium: Memory, sizeLimit: 64Mi } }
-        - { name: scripts, configMap: { name: redis-scripts } }
+        - name: scripts
+          projected:
+            sources: [{ configMap: { name: redis-core-scripts } }, { configMap: { name: redis-scripts } }]
         - name: config
           projected:
             sources: [{ configMap: { name: redis-config } }, { configMap: { name: redis-switches, optional: true } }]

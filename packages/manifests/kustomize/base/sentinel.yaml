@@ -100,7 +100,10 @@ spec:
         # In memory, as passwords and keys are in there.
         - { name: run, emptyDir: { medium: Memory, sizeLimit: 64Mi } }
         # Sentinel executes failover-hook.sh directly. 365 is 0555.
-        - { name: scripts, configMap: { name: redis-scripts, defaultMode: 365 } }
+        - name: scripts
+          projected:
+            defaultMode: 365
+            sources: [{ configMap: { name: redis-core-scripts } }, { configMap: { name: redis-scripts } }]
         - name: config
           projected:
             sources: [{ configMap: { name: redis-config } }, { configMap: { name: redis-switches, optional: true } }]

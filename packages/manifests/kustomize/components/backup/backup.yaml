@@ -57,7 +57,9 @@ spec:
             - { name: backup, persistentVolumeClaim: { claimName: redis-backup } }
             - { name: run, emptyDir: { medium: Memory, sizeLimit: 64Mi } }
             - { name: backup-scripts, configMap: { name: redis-backup } }
-            - { name: scripts, configMap: { name: redis-scripts } }
+            - name: scripts
+              projected:
+                sources: [{ configMap: { name: redis-core-scripts } }, { configMap: { name: redis-scripts } }]
             - { name: config, configMap: { name: redis-config } }
             - { name: auth, secret: { secretName: redis-auth, optional: true, defaultMode: 288 } }
             # Where it is, the servers speak TLS.

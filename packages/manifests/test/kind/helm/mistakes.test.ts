@@ -56,7 +56,7 @@ test.for(HELMS)(
     })
     expect(await (await masterOf(cluster))('GET', 'key')).toBe('kept')
     await upgrade('maxmemory-samples 7')
-    expect(await configMapsIn(space)).toHaveLength(3)
+    expect(await configMapsIn(space)).toHaveLength(4)
     await upgrade('maxmemory-samples 8')
     // The second rollback returns to the upgrade.
     for (const _ of ['back', 'forth']) await helm('rollback', 'orders')

@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { SWITCHES } from '../../../src/chart/switches.js'
 import { losesData } from '../../../src/cluster/data-formats.js'
@@ -7,6 +8,7 @@ import type { RenderOptions } from '../../../src/options/options.js'
 import { excludesOf, knownOverlays } from '../../../src/options/overlays.js'
 import { manifestsFolder, readFolder } from '../../../src/render/manifests-folder.js'
 import { render, renderFiles } from '../../../src/render/render.js'
+import { toYaml } from '../../../src/yaml.js'
 import { CHART, find, folderWith, HELMS, helmMissing, objectsOf, runHelm } from './helm.js'
 
 /** The chart's values for each overlay. */
@@ -92,6 +94,17 @@ it('the chart has a value for every overlay', () => {
 describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
   it.for(HELMS)('passes the lint of %s', async (helm) => {
     expect(await runHelm({ auth: OPEN }, { helm, command: ['lint', '--strict'] })).toContain('0 chart(s) failed')
+  })
+
+  it("fits into Helm's release Secret, with the ConfigMaps of three earlier revisions", async () => {
+    const objects = await objectsOf(
+      Object.assign({ auth: OPEN }, ...allBut('tls', 'external').map((name) => SWITCHED[name])),
+    )
+    const earlier = Array(3).fill(objects.filter(({ kind }) => kind === 'ConfigMap'))
+    // Helm stores the chart's files in base64 beside the manifest, compresses all that, and encodes it again.
+    const files = [...readFolder(CHART)].map(([name, text]) => [name, Buffer.from(text).toString('base64')])
+    const manifest = [...objects, ...earlier.flat()].map((object) => toYaml(object)).join('---\n')
+    expect(gzipSync(JSON.stringify({ files, manifest })).toString('base64').length).toBeLessThan(1024 * 1024)
   })
 
   it('runs the test pod and the Job that binds the backup claim as a user that the namespace allows', async () => {

@@ -187,18 +187,23 @@ describe.skipIf(helmMissing)('an upgrade of a running release', { timeout: 60_00
   })
 
   it.for([
-    { rollout: 'a finished', updateRevision: 'a', kept: ['scripts-bbbbbbbbbb'], previous: /\nhz 30$/ },
+    {
+      rollout: 'a finished',
+      updateRevision: 'a',
+      kept: ['core-scripts-ffffffffff', 'scripts-bbbbbbbbbb'],
+      previous: /\nhz 30$/,
+    },
     {
       rollout: 'a reverted',
       updateRevision: 'a',
       scripts: 'orders-redis-scripts-eeeeeeeeee',
-      kept: ['scripts-bbbbbbbbbb', 'scripts-eeeeeeeeee'],
+      kept: ['core-scripts-ffffffffff', 'scripts-bbbbbbbbbb', 'scripts-eeeeeeeeee'],
       previous: /\nhz 30$/,
     },
     {
       rollout: 'a stuck',
       updateRevision: 'b',
-      kept: ['config-aaaaaaaaaa', 'scripts-bbbbbbbbbb', 'scripts-eeeeeeeeee'],
+      kept: ['config-aaaaaaaaaa', 'core-scripts-ffffffffff', 'scripts-bbbbbbbbbb', 'scripts-eeeeeeeeee'],
       previous: /^hz 20$/,
     },
   ])('keeps what pods may still need after $rollout rollout', async ({ kept, previous, rollout: _, ...live }) => {
@@ -218,6 +223,7 @@ describe.skipIf(helmMissing)('an upgrade of a running release', { timeout: 60_00
     store('orders-redis-config-aaaaaaaaaa', { ...OWNER, 'switchmaster.dev/superseded': 'true' })
     store('orders-redis-scripts-eeeeeeeeee', { ...OWNER, 'switchmaster.dev/superseded': 'true' })
     store('orders-redis-scripts-bbbbbbbbbb', OWNER)
+    store('orders-redis-core-scripts-ffffffffff', OWNER)
     store('orders-redis-scripts-cccccccccc', {})
     store('orders-extra-dddddddddd', OWNER)
 

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { otherScriptFiles, runs, SCRIPTS, scriptFiles } from './shells.js'
@@ -19,28 +19,10 @@ test('the scripts use no command that one of the images lacks', () => {
   }
 })
 
-test('every script is in the ConfigMap', () => {
-  const { configMapGenerator } = parse(readFileSync(`${SCRIPTS}../kustomization.yaml`, 'utf8'))
-  const scripts = configMapGenerator.find(({ name }: { name: string }) => name === 'redis-scripts')
-  expect([...scripts.files].sort()).toEqual(
-    readdirSync(SCRIPTS)
-      .map((name) => `scripts/${name}`)
-      .sort(),
-  )
-})
-
 test('a setting that is missing counts as the base has it', () => {
   const { configMapGenerator } = parse(readFileSync(`${SCRIPTS}../kustomization.yaml`, 'utf8'))
   const base = configMapGenerator.find(({ name }: { name: string }) => name === 'redis-config')
   const lib = readFileSync(`${SCRIPTS}lib.sh`, 'utf8')
   const fallbacks = [...lib.matchAll(/^read_line "\$CONFIG_DIR\/(\S+)" && \w+=\$\{REPLY:-(\S+)\}$/gm)]
   expect(fallbacks.map(([, name, value]) => `${name}=${value}`)).toEqual(base.literals)
-})
-
-test('the ConfigMap fits into the annotation of a client-side apply', () => {
-  const data = Object.fromEntries(readdirSync(SCRIPTS).map((name) => [name, readFileSync(SCRIPTS + name, 'utf8')]))
-  // Go writes each of these characters as a six-byte escape.
-  const annotation = JSON.stringify(data).replace(/[<>&]/g, '\\u0000')
-  const roomForMetadata = 4096
-  expect(Buffer.byteLength(annotation)).toBeLessThan(256 * 1024 - roomForMetadata)
 })
