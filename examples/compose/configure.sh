@@ -1,61 +1,223 @@
 #!/bin/sh
 # Usage: configure.sh redis|sentinel FILE
 #
-# Writes the file that a server starts with, from redis.conf or sentinel.conf beside this script and the passwords.
-# Servers store their state in that file. The state is kept and all else is replaced, so a restart applies changed settings.
+# Creates or updates the file that a server starts with. The inputs are redis.conf or sentinel.conf beside this script, the files
+# that it includes, the passwords, and FAILOVER_HOOK (false leaves out the hook).
+# FILE also holds what the server and its operator have saved, so a directive is replaced only if its input has changed. Comments in
+# FILE record the inputs' checksums, so one rename updates both. Without that record, every input counts as changed.
 # MASTER ("IP PORT") matters only at the first start. On the first master, it is unset or equals SWITCHMASTER_ADDRESS.
-# FAILOVER_HOOK=false leaves out the failover hook.
 set -eu
 kind=$1 file=$2
 folder=$(cd "$(dirname "$0")" && pwd)
+version=$("${SWITCHMASTER_SERVER:-redis-server}" --version 2>/dev/null || valkey-server --version 2>/dev/null || :)
+log_prefix="$(date -u +%Y-%m-%dT%H:%M:%SZ) switchmaster configure:"
 
+log() { printf '%s\n' "$log_prefix $*" >&2; }
+fail() { log "ERROR: $*" && exit 2; }
 quoted() { printf '"%s"' "$(printf %s "$1" | sed 's/[\\"]/\\&/g')"; }
 
-is_first_master() { case ${SWITCHMASTER_ADDRESS:-} in "${MASTER% *}" | "${MASTER% *}:${MASTER#* }") ;; *) return 1 ;; esac; }
+# with_includes FILE DEPTH: prints it with the files that it includes. A server would copy their values into its own file, where
+# they would override later edits, and declare each user twice.
+with_includes() {
+  { [ -f "$1" ] && [ -r "$1" ]; } || fail "cannot read $1."
+  [ "$2" -lt 10 ] || fail "the includes of $1 form a loop."
+  { tr -d '\r' <"$1" && echo; } | while IFS=' 	' read -r name value; do
+    printf '%s %s\n' "$name" "$value"
+    value=${value#[\"\']} && value=${value%[\"\']}
+    case $name in
+      [Dd][Ii][Rr]) cd "$value" || fail "cannot enter the dir that $1 names." ;;
+      [Ii][Nn][Cc][Ll][Uu][Dd][Ee])
+        IFS=''
+        for path in $value; do
+          case $path in *[*?[]*) [ -e "$path" ] || continue ;; esac
+          with_includes "$path" $(($2 + 1)) || exit
+        done
+        ;;
+    esac
+  done
+}
 
-state() {
-  if [ -s "$file" ]; then
-    sed -En '/^(replicaof|sentinel (monitor|myid|(current|config|leader)-epoch|known-(replica|sentinel))) /p' "$file"
-  elif [ "$kind" = sentinel ]; then
+first_role() {
+  if [ "$kind" = sentinel ]; then
     echo "sentinel monitor mymaster $MASTER 2"
-  elif [ -n "${MASTER:-}" ] && ! is_first_master; then
-    echo "replicaof $MASTER"
+  elif [ -n "${MASTER:-}" ]; then
+    case ${SWITCHMASTER_ADDRESS:-} in "${MASTER% *}" | "${MASTER% *}:${MASTER#* }") ;; *) echo "replicaof $MASTER" ;; esac
   fi
 }
 
 hook() {
   case ${FAILOVER_HOOK:-true} in
     true) ;;
-    false) return ;;
-    *) echo "FAILOVER_HOOK is '$FAILOVER_HOOK'. Set it to true or false." >&2 && exit 2 ;;
+    false) return 0 ;;
+    *) fail "FAILOVER_HOOK is '$FAILOVER_HOOK'. Set it to true or false." ;;
   esac
-  if grep -qiE '^ *sentinel +notification-script' "$folder/sentinel.conf"; then
-    echo 'WARNING: no failover hook, because sentinel.conf names a script. Move that to SWITCHMASTER_NOTIFICATION_SCRIPT.' >&2
+  if printf '%s\n' "$template" | grep -qiE '^sentinel notification-script[[:space:]]+"?mymaster"?[[:space:]]'; then
+    log 'WARNING: no failover hook, because sentinel.conf names a script. Move that to SWITCHMASTER_NOTIFICATION_SCRIPT.'
   elif [ -x "$folder/scripts/failover-hook.sh" ]; then
     printf 'sentinel notification-script mymaster %s\n' "$(quoted "$folder/scripts/failover-hook.sh")"
   else
-    echo "WARNING: no failover hook, because $folder/scripts/failover-hook.sh is missing or not executable." >&2
+    log "WARNING: no failover hook, because $folder/scripts/failover-hook.sh is missing or not executable."
   fi
 }
 
-# Redis 6.2 lacks this setting.
-reboot_period() {
-  case $("${SWITCHMASTER_SERVER:-redis-server}" --version 2>/dev/null) in *' v=6.'*) return ;; esac
-  echo 'sentinel master-reboot-down-after-period mymaster 10000'
+print_inputs() {
+  if [ "$kind" = sentinel ]; then
+    hook
+    # Redis 6.2 lacks this setting.
+    case $version in *' v=6.'*) ;; *) echo 'sentinel master-reboot-down-after-period mymaster 10000' ;; esac
+    printf '%s\n' "$template" "sentinel auth-pass mymaster $password" "requirepass $sentinel_password"
+  else
+    printf '%s\n' "$template" "requirepass $password" "masterauth $password"
+  fi
+}
+
+# merge: reads the inputs, a line "---" and the saved file, and prints the new file.
+merge() {
+  VERSION=${version%% sha=*} LOG_PREFIX=$log_prefix LC_ALL=C awk -v is_new="$is_new" '
+    function report(text) { if (!is_new) print ENVIRON["LOG_PREFIX"], text | "cat >&2" }
+    function bare(text) { gsub(/^["\047]|["\047]$/, "", text); return text }
+    function take_word(word) { match(value, /^[^ \t]*/); word = substr(value, 1, RLENGTH); sub(/^[^ \t]*[ \t]*/, "", value); return bare(word) }
+    function checksum(text, sum, i) {
+      for (i = 1; i <= length(text); i++) sum = (sum * 257 + code[substr(text, i, 1)]) % 1099511627689
+      return sprintf("%.0f", sum)
+    }
+
+    # Of the aliases of a directive, this returns one that every supported server knows.
+    function common_name(word) {
+      word = tolower(word)
+      sub(/slave/, "replica", word)
+      if (word ~ /^primary(auth|user|-reboot)/) sub(/primary/, "master", word)
+      if (word ~ /^(hash|list|zset)-max-/) sub(/listpack/, "ziplist", word)
+      return word == "busy-reply-threshold" ? "lua-time-limit" : word
+    }
+
+    # This sets name, master, key and value. The lines with one key, such as "save" or "user alice", are replaced together.
+    function parse(line) {
+      value = line; master = ""
+      gsub(/^[ \t]+|[ \t\r]+$/, "", value)
+      key = name = value ~ /^#/ ? "" : common_name(take_word())
+      if (name == "sentinel") {
+        name = common_name(take_word())
+        if (name !~ /^(announce-|resolve-|deny-|sentinel-|myid|current-epoch)/) master = take_word()
+        key = "sentinel " name (master == "" ? "" : " " master)
+      }
+      if (name ~ /^(user|include|loadmodule)$/) key = key " " take_word()
+      if (name ~ /^(client-output-buffer-limit|rename-command)$/) key = key " " common_name(take_word())
+    }
+
+    # This sets replaced[id] if the input takes the place of the saved lines.
+    function decide(id, change) {
+      if (applied[id] == (id in wanted ? checksum(wanted[id]) : "")) return
+      if (!is_new && (id == "replicaof" || (id ~ /^sentinel monitor / && id in saved && id in wanted)))
+        return report("kept the saved state instead of the input for " id ", because the sentinels choose the master")
+      change = !(id in saved) ? "added" : !(id in wanted) ? "removed" : saved[id] != wanted[id] ? "replaced" : ""
+      if (change == "" && last_server == "") return
+      replaced[id] = 1
+      if (change == "" || (id ~ /^include / && id in wanted) || !(id in saved || id in wanted)) return
+      if (id ~ /pass|auth|user|secret|token|rename-command|loadmodule/) report(change " " id)
+      else report(change " " id ":" (id in saved ? saved[id] : " unset") " ->" (id in wanted ? wanted[id] : " unset"))
+    }
+    function will_have(id) { return id in replaced ? id in wanted : id in saved }
+
+    # A server saves some lines in a form that other servers refuse.
+    function for_other_server(line, words, count, i) {
+      if (key " " value == "latency-tracking-info-percentiles 50 99 99.9") return ""
+      if (name == "master-reboot-down-after-period" && ENVIRON["VERSION"] ~ / v=6\./) return drop("Redis 6.2 lacks it")
+      if (name == "user") sub(/ alldbs /, " ", line)
+      if (name ~ /^master|ziplist|^lua-time-limit/) line = key " " value
+      if (name == "save" && (count = split(value, words)) > 2)
+        for (i = 1; i < count; i += 2) line = (i > 1 ? line "\n" : "") "save " words[i] " " words[i + 1]
+      return line
+    }
+    function drop(reason) { report("left out " key ": " reason); return "" }
+
+    # This returns a saved line, changed only if it would prevent the start or override a new password.
+    function kept(line) {
+      # The entry point of the Redis 8 image loads these, with this spelling, and a module cannot be loaded twice.
+      if (index(key, "loadmodule /usr/local/lib/redis/modules//") == 1) return drop("the image loads its own modules")
+      if (name == "user" && will_have("aclfile")) {
+        report("WARNING: turned " key " into a comment. Declare it in the aclfile instead.")
+        return "# " line
+      }
+      if (key == "user default" && "requirepass" in replaced && !(key in wanted)) {
+        gsub(/ (#[0-9a-f]+|nopass|resetpass|">([^"\\]|\\.)*")/, "", line)
+        line = line " resetpass " (password == "" ? "nopass" : "\">" password "\"")
+      }
+      # Some versions of Sentinel save a password without quotes, whatever it contains.
+      if (line == key " " ENVIRON["REDIS_PASSWORD"] && name == "auth-pass") return with_quotes(ENVIRON["REDIS_PASSWORD"])
+      if (name ~ /^(auth|sentinel)-pass$/ && value !~ /^("([^"\\]|\\.)*"|\047.*\047)$/) return with_quotes(value)
+      return last_server == server ? line : for_other_server(line)
+    }
+    function with_quotes(text) {
+      if (text ~ /^[^ \t"\047]+$/) return key " " text
+      gsub(/["\\]/, "\\\\&", text)
+      return key " \"" text "\""
+    }
+
+    # Without a record, a line that has been removed from the inputs looks like one that the operator has saved.
+    function adopt(id, path) {
+      path = id == "aclfile" ? substr(saved[id], 2) : id ~ /^(include|loadmodule) / ? substr(id, index(id, " ") + 1) : ""
+      if (path ~ /^\/[^*?[]*$/ && (getline <path) < 0) applied[id] = "unknown"
+      else if (id !~ /^(dir|replicaof|user default)?$|^latency-tracking-info|-epoch| (myid|monitor|known-)|modules\/\//)
+        report("kept " id ", which is not among the inputs")
+    }
+    function emit(line) {
+      if (master != "" && !will_have("sentinel monitor " master)) drop("this master is not monitored")
+      else if (line != "") print line
+    }
+
+    BEGIN {
+      for (i = 1; i < 256; i++) code[sprintf("%c", i)] = i
+      server = checksum(ENVIRON["VERSION"])
+    }
+    $0 == "---" && !in_file { in_file = 1; next }
+    in_file && /^# configure\.sh ran for server / { last_server = $6 ""; next }
+    in_file && /^# configure\.sh applied / { sum = $4 ""; sub(/^[^0-9]*[0-9]+ /, ""); sub(/\r$/, ""); applied[$0] = sum; next }
+    { parse($0) }
+    in_file { lines[++line_count] = $0; saved[key] = saved[key] " " bare(value); next }
+    key == "requirepass" { password = bare(value) }
+    key != "" {
+      if (!(key in wanted)) keys[++key_count] = key
+      inputs[++input_count] = $0
+      wanted[key] = wanted[key] " " bare(value)
+    }
+    END {
+      # SENTINEL SET cannot bring back a script after SENTINEL REMOVE, and a file without a record may have the hook.
+      hook = "sentinel notification-script mymaster"
+      if (!(hook in saved) || (last_server == "" && saved[hook] ~ /failover-hook\.sh$/)) applied[hook] = "unknown"
+      if (last_server == "") for (key in saved) if (!(key in wanted || key in applied)) adopt(key)
+      for (key in applied) if (!(key in wanted)) decide(key)
+      print "# configure.sh ran for server", server
+      for (i = 1; i <= key_count; i++) {
+        decide(keys[i])
+        print "# configure.sh applied", checksum(wanted[keys[i]]), keys[i]
+      }
+      if ("requirepass" in replaced && (will_have("aclfile") || "user default" in wanted))
+        report("WARNING: your aclfile or \"user default\" line overrides requirepass. Change the password there too.")
+      for (i = 1; i <= line_count; i++) {
+        parse(lines[i])
+        if (key == "") print lines[i]
+        else if (!(key in replaced) && !(name == "include" && key in wanted)) emit(kept(lines[i]))
+      }
+      for (i = 1; i <= input_count; i++) {
+        parse(inputs[i])
+        if (key in replaced && name != "include") emit(inputs[i])
+      }
+      close("cat >&2")
+    }'
 }
 
 password=$(quoted "$REDIS_PASSWORD")
 sentinel_password=$(quoted "$REDIS_SENTINEL_PASSWORD")
+template=$(with_includes "$folder/$kind.conf" 0)
+inputs=$(print_inputs)
+if [ -s "$file" ]; then is_new=0 saved=$(cat "$file"); else is_new=1 saved=$(first_role); fi
+merged=$(printf '%s\n' "$inputs" --- "$saved" | merge)
+[ "$merged" != "$saved" ] || exit 0
+
 umask 077
-{
-  [ "$kind" != sentinel ] || { reboot_period; hook; }
-  cat "$folder/$kind.conf"
-  echo
-  state
-  if [ "$kind" = sentinel ]; then
-    printf 'sentinel auth-pass mymaster %s\nrequirepass %s\n' "$password" "$sentinel_password"
-  else
-    printf 'requirepass %s\nmasterauth %s\n' "$password" "$password"
-  fi
-} >"$file.new"
-mv "$file.new" "$file"
+if ! { printf '%s\n' "$merged" >"$file.new" && sync "$file.new" && mv "$file.new" "$file"; }; then
+  rm -f "$file.new"
+  [ -s "$file" ] || fail "cannot write $file."
+  log "WARNING: cannot write $file, so the server starts without these changes. Check the disk, and restart it."
+fi

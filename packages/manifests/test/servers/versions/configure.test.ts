@@ -1,0 +1,162 @@
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { Servers } from '../../../../client/test/servers/cli/servers.js'
+import { ADMIN, PASSWORD, startConfigured } from '../portable/configured.js'
+
+const read = (file: string) => readFileSync(file, 'utf8')
+const edit = (file: string, from: string | RegExp, to: string) => writeFileSync(file, read(file).replace(from, to))
+const removeRecord = (file: string) => edit(file, /^# configure\.sh .*\n/gm, '')
+
+test('a node keeps saved settings, users and edits until their input changes', async () => {
+  await using servers = new Servers()
+  const node = await startConfigured(servers, 'redis')
+  await node.ask('ACL SETUSER program on >secret')
+  await node.ask('CONFIG SET maxmemory 500000000')
+  await node.ask('CONFIG SET min-replicas-max-lag 7')
+  await node.ask('REPLICAOF NO ONE')
+  await node.ask('CONFIG REWRITE')
+  edit(node.file, /everysec/g, 'always')
+  appendFileSync(node.file, 'client-output-buffer-limit pubsub 3 2 1\n')
+  const saved = read(node.file)
+  expect(await node.restart()).toBe('')
+  expect(read(node.file)).toBe(saved)
+
+  edit(node.template, 'min-replicas-max-lag 3', 'MIN-SLAVES-MAX-LAG 5\r')
+  edit(node.template, /^(save 300|tcp-keepalive) .*/gm, '')
+  appendFileSync(node.template, `client-output-buffer-limit slave 0 0 0\nreplicaof ${node.env.MASTER}`)
+  expect(await node.restart()).toMatch(/^\d{4}-\d\d-\d\d.* replaced min-replicas-max-lag: 7 -> 5$/m)
+  const names = ['min-replicas-max-lag', 'save', 'tcp-keepalive', 'maxmemory', 'appendfsync']
+  expect(await Promise.all(names.map(node.setting))).toEqual(['5', '3600 1 60 10000', '300', '500000000', 'always'])
+  expect(await node.setting('client-output-buffer-limit')).toMatch(/(slave|replica) 0 0 0 pubsub 3 2 1/)
+  expect(await node.ask('ROLE')).toContain('master')
+  expect(await node.accepts('program', 'secret')).toBe(true)
+})
+
+test.each(['redis', 'sentinel'] as const)('%s keeps a changed password until its variable changes', async (kind) => {
+  await using servers = new Servers()
+  const server = await startConfigured(servers, kind)
+  await server.ask('ACL SETUSER default -subscribe')
+  await server.ask(kind === 'redis' ? 'CONFIG SET requirepass secret-1' : 'ACL SETUSER default resetpass >secret-1')
+  await server.ask(kind === 'redis' ? 'CONFIG REWRITE' : 'SENTINEL FLUSHCONFIG')
+  await server.restart()
+  let previous = 'secret-1'
+  for (const next of [`secret-2 ${PASSWORD}`, 'secret-3']) {
+    expect(await server.accepts('default', previous)).toBe(true)
+    Object.assign(server.env, { REDIS_PASSWORD: next, REDIS_SENTINEL_PASSWORD: next })
+    const log = await server.restart()
+    expect(log).toContain('replaced requirepass')
+    expect(log).not.toContain('secret')
+    expect(await server.accepts('default', previous)).toBe(false)
+    previous = next
+  }
+  expect(read(server.file)).not.toMatch(/secret-[12]/)
+  expect(String(await server.ask('ACL GETUSER default'))).toContain('-subscribe')
+})
+
+test('a sentinel keeps its settings, users and other masters, and follows FAILOVER_HOOK', async () => {
+  await using servers = new Servers()
+  const sentinel = await startConfigured(servers, 'sentinel')
+  const settingsOf = async (name: string) => String(await sentinel.ask(`SENTINEL MASTER ${name}`))
+  await sentinel.ask('ACL SETUSER program on >secret')
+  await sentinel.ask('SENTINEL SET mymaster down-after-milliseconds 7000 quorum 3')
+  await sentinel.ask(`SENTINEL MONITOR orders ${sentinel.env.MASTER} 2`)
+  await sentinel.ask('SENTINEL SET orders auth-pass it\'s"a\\b failover-timeout 4000')
+  const passwords = () =>
+    read(sentinel.file)
+      .match(/^sentinel auth-pass .*/gm)
+      ?.sort()
+  const before = passwords()
+  edit(sentinel.template, 'failover-timeout mymaster 10000', 'failover-timeout mymaster 20000')
+  for (const hasHook of [false, true]) {
+    sentinel.env.FAILOVER_HOOK = String(hasHook)
+    await sentinel.restart()
+    expect((await settingsOf('mymaster')).includes('failover-hook.sh')).toBe(hasHook)
+  }
+  expect(await settingsOf('mymaster')).toMatch(/down-after-milliseconds,7000,.*quorum,3,failover-timeout,20000,/)
+  expect(await settingsOf('orders')).toContain('failover-timeout,4000,')
+  expect(await sentinel.accepts('program', 'secret')).toBe(true)
+  await sentinel.ask('SENTINEL FLUSHCONFIG')
+  expect(passwords()).toEqual(before)
+
+  await sentinel.ask('SENTINEL REMOVE mymaster')
+  sentinel.env.REDIS_PASSWORD = 'new'
+  expect(await sentinel.restart()).toContain('auth-pass mymaster: this master is not monitored')
+  await sentinel.ask(`SENTINEL MONITOR mymaster ${sentinel.env.MASTER} 2`)
+  await sentinel.restart()
+  expect(await settingsOf('mymaster')).toContain('failover-hook.sh')
+})
+
+test('included files apply after a rewrite, and users can move to an aclfile', async () => {
+  await using servers = new Servers()
+  const node = await startConfigured(servers, 'redis')
+  appendFileSync(node.template, `include "${servers.folder}/my *.conf"\n`)
+  for (const hz of ['20', '30']) {
+    writeFileSync(join(servers.folder, 'my own.conf'), `user included on >secret\nhz ${hz}`)
+    await node.restart()
+    expect(await node.setting('hz')).toBe(hz)
+    await node.ask('ACL SETUSER program on >secret')
+    await node.ask('CONFIG REWRITE')
+  }
+  writeFileSync(join(servers.folder, 'users.acl'), `${ADMIN}\n`)
+  writeFileSync(join(servers.folder, 'my own.conf'), `aclfile ${servers.folder}/users.acl`)
+  edit(node.template, ADMIN, '')
+  expect(await node.restart()).toContain('turned user program into a comment')
+  await node.ask('ACL SETUSER program on >secret')
+  await node.ask('ACL SAVE')
+  node.env.REDIS_PASSWORD = 'new'
+  expect(await node.restart()).toContain('overrides requirepass')
+  expect(await node.accepts('program', 'secret')).toBe(true)
+})
+
+test.each([
+  [
+    'redis',
+    'loadmodule /usr/local/lib/redis/modules//rejson.so\nprimaryauth x\nsave 9 1 8 2\nhash-max-listpack-value 9',
+  ],
+  ['sentinel', 'sentinel primary-reboot-down-after-period mymaster 10000'],
+] as const)('%s starts with the lines that another image has saved', async (kind, lines) => {
+  await using servers = new Servers()
+  const server = await startConfigured(servers, kind)
+  await server.restart(() => {
+    edit(server.file, /ran for server \d+/, 'ran for server 1')
+    appendFileSync(server.file, `${lines}\nlatency-tracking-info-percentiles 50 99 99.9\n`)
+    appendFileSync(server.file, 'user program on sanitize-payload >secret ~* resetchannels alldbs +@all\n')
+  })
+  expect(await server.accepts('program', 'secret')).toBe(true)
+})
+
+test.each(['redis', 'sentinel'] as const)(
+  'a %s file without a record gets all inputs, and keeps the rest',
+  async (kind) => {
+    await using servers = new Servers()
+    const server = await startConfigured(servers, kind)
+    await server.ask('ACL SETUSER program on >secret')
+    await server.ask(kind === 'redis' ? 'CONFIG REWRITE' : 'SENTINEL FLUSHCONFIG')
+    Object.assign(server.env, { REDIS_PASSWORD: 'new', REDIS_SENTINEL_PASSWORD: 'new', FAILOVER_HOOK: 'false' })
+    const log = await server.restart(() => {
+      removeRecord(server.file)
+      appendFileSync(server.file, `include ${servers.folder}/deleted.conf\n`)
+    })
+    expect(log).toContain('kept user program')
+    expect(log).toContain('removed include')
+    expect(await server.accepts('program', 'secret')).toBe(true)
+    expect(await server.accepts('default', 'new')).toBe(true)
+    expect(read(server.file)).toContain(server.env.MASTER)
+    expect(read(server.file)).not.toContain('failover-hook.sh')
+  },
+)
+
+test('a failed write leaves the file whole, and the next start applies the change', async () => {
+  await using servers = new Servers()
+  const node = await startConfigured(servers, 'redis')
+  const fullDisk = 'trap "" XFSZ; ulimit -f 1'
+  const before = read(node.file)
+  expect(node.configure(fullDisk)).toBe('')
+  appendFileSync(node.template, 'hz 20\n')
+  expect(node.configure(fullDisk)).toContain('starts without these changes')
+  expect(read(node.file)).toBe(before)
+  writeFileSync(`${node.file}.new`, 'left by a killed run')
+  await node.restart()
+  expect(await node.setting('hz')).toBe('20')
+})
