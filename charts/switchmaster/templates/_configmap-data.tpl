@@ -31,6 +31,7 @@ yield-seconds: "45"
 core-data.sh: {{ .Files.Get "files/base/scripts/core-data.sh" | toJson }}
 core-discovery.sh: {{ .Files.Get "files/base/scripts/core-discovery.sh" | toJson }}
 core-failover.sh: {{ .Files.Get "files/base/scripts/core-failover.sh" | toJson }}
+core-persistence.sh: {{ .Files.Get "files/base/scripts/core-persistence.sh" | toJson }}
 core-startup.sh: {{ .Files.Get "files/base/scripts/core-startup.sh" | toJson }}
 core-switchover.sh: {{ .Files.Get "files/base/scripts/core-switchover.sh" | toJson }}
 core.sh: {{ .Files.Get "files/base/scripts/core.sh" | toJson }}

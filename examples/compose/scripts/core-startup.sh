@@ -8,6 +8,8 @@ startup_yield_seconds=0
 startup_await_seconds=0
 # Since when the sentinels have reported a master, and since when the data has been without one, as Unix times.
 startup_named_since=0 startup_away_since=0
+# When this node may request another failover.
+startup_ask_again_at=''
 # The server's process, its exit code, and whether a signal has asked it to stop.
 server_pid='' server_exit_code=0 server_stopping=''
 
@@ -22,21 +24,16 @@ reset_startup_timers() {
 }
 
 # self_facts: prints what this node knows without asking:
-#   self NAME ADDRESS data|damaged|blank SECONDS-SINCE-IT-WAS-LAST-ALIVE SECONDS-SINCE-A-MASTER-IS-NAMED
+#   self NAME ADDRESS data|incomplete|damaged|blank SECONDS-SINCE-IT-WAS-LAST-ALIVE SECONDS-SINCE-A-MASTER-IS-NAMED
+#   persistence aof|rdb|none
 #   outlived ADDRESS    the master that this node has seen fail, if any
 #   limits SENTINELS NODES SECONDS-TO-YIELD SECONDS-TO-AWAIT-ABSENT-NODES
 #   spare NAME          for each node beyond the configured number
 self_facts() {
-  local data now name
-  if ! has_data; then
-    data=blank
-  elif is_damaged; then
-    data=damaged
-  else
-    data=data
-  fi
+  local now name
   now=$(date +%s)
-  echo "self $SELF $(address_of "$SELF") $data $((now - startup_away_since)) $((now - startup_named_since))"
+  echo "self $SELF $(address_of "$SELF") $(data_state) $((now - startup_away_since)) $((now - startup_named_since))"
+  echo "persistence ${data_persistence:-}"
   [ ! -f "$STATE_DIR/outlived" ] || echo "outlived $(cat "$STATE_DIR/outlived")"
   echo "limits $SENTINELS $REPLICAS $startup_yield_seconds $startup_await_seconds"
   for name in $(redis_names); do ! is_spare "$name" || echo "spare $name"; done
@@ -45,8 +42,20 @@ self_facts() {
 # verdict_of FACTS: prints the verdict for the facts of the other servers.
 verdict_of() { { self_facts; echo "$1"; } | decide; }
 
+# These awk functions predict which replica Sentinel would promote: the lowest priority above 0, and then the highest offset. The choice
+# is worse than this node if it is not current, or if it lacks writes that another candidate has, and this node has them in an AOF.
+SENTINEL_CHOICE='
+  function consider(name, priority, offset, is_current) {
+    if (!priority) return
+    if (offset > highest_offset) highest_offset = offset
+    if (choice != "" && (priority != choice_priority ? priority > choice_priority : offset != choice_offset ? offset < choice_offset : !is_current)) return
+    choice = name; choice_priority = priority; choice_offset = offset; choice_is_current = is_current
+  }
+  function choice_is_worse(has_aof) { return choice != "" && (!choice_is_current || (has_aof && choice_offset < highest_offset)) }'
+
 # decide: reads facts and prints one verdict, without side effects. It expects self_facts, then the sentinels' facts, and then, once
-# the other nodes were asked, the line "asked peers" and their facts. A node that waits may be listed as "board NAME ADDRESS data|blank".
+# the other nodes were asked, the line "asked peers" and their facts. A node that waits may be listed as
+# "board NAME ADDRESS data|incomplete|blank". The line "promotable" says that Sentinel could promote this node even if it is empty.
 #   board REASON     No majority of the sentinels reports a master. Do not listen, and show them what this node has.
 #   peers REASON     Ask the other nodes first.
 #   follow ADDRESS   Start as its replica, which is eligible for promotion once it is in sync.
@@ -57,14 +66,21 @@ verdict_of() { { self_facts; echo "$1"; } | decide; }
 # A majority of the sentinels decides. A node never appoints itself, and silence never counts as a reply. A node that a running peer
 # refuses must wait: no peer could replicate what it accepted as master, and it could not replicate either.
 decide() {
-  awk '
+  awk "$SENTINEL_CHOICE"'
     # The configured number may lag behind a scaling. A spare node can prove that there is data, but not that there is none.
     function counts(name) { return !(name in spare) }
     function reason() { sub(/^.* refuses /, ""); return " (" $0 ")" }
     function host(address) { sub(/:[0-9]+$/, "", address); return address }
     function heard(name) { if (counts(name) && !(name in answered)) { answered[name] = 1; seen++ } }
     { kind = $1; name = $2; state = kind == "sentinel" ? $3 : $4 }
-    kind == "self" { me = name; address = $3; known[address]; hosts[host(address)]; blank = state != "data"; damaged = state == "damaged"; away = $5; waited = $6 }
+    kind == "self" {
+      me = name; address = $3; away = $5; waited = $6
+      known[address]; hosts[host(address)]
+      damaged = state == "damaged"; blank = damaged || state == "blank"; incomplete = state == "incomplete"
+    }
+    kind == "persistence" { has_aof = $2 == "aof"; is_cache = $2 == "none" }
+    kind == "promotable" { promotable = 1 }
+    kind == "rank" { priority_of[name] = $3 + 0; offset_of[name] = $4 + 0 }
     kind == "spare" { spare[name] }
     kind == "asked" { asked = 1 }
     kind == "outlived" { gone = $2 }
@@ -84,7 +100,11 @@ decide() {
       heard(name)
       if (keys > 0) rich = rich " " name
       # The sentinels promote an empty replica like any other. A pod without data does not know how long it was away.
-      if (link == "down" && (blank || uptime > away + 1)) outlived = outlived " " name
+      kept_running = link == "down" && (blank || uptime > away + 1)
+      # Incomplete files are older than those of a replica that has restarted too.
+      is_newer = kept_running || (incomplete && link != "stale" && keys > 0)
+      if (is_newer) outlived = outlived " " name
+      if (role == "slave") current[name] = is_newer || link == "up"
       if (role == "master") promoted = promoted " " name
       if (its_master == address) follows_me[peer]
       if (link == "up" && its_master == address) linked = linked " " name
@@ -94,9 +114,11 @@ decide() {
     kind == "sentinel" && state == "refuses" { closed = closed " " name; why = reason() }
     kind == "redis" && state == "refuses" { strangers = strangers " " name; why = reason() }
     # A peer that does not listen yet shows on its board what it has.
-    kind == "board" && name != me && (state == "data" || state == "blank") {
+    kind == "board" && name != me && state != "silent" {
       heard(name)
-      if (state == "data") rich = rich " " name
+      board[$3] = state
+      if (state != "blank") rich = rich " " name
+      if (state == "data") complete = complete " " name
     }
     END {
       if (answers < int(sentinels / 2) + 1) {
@@ -120,9 +142,12 @@ decide() {
       # If the master is gone, a node that its peers refuse must not be available for promotion.
       if (named != address && strangers != "" && !(named in served)) { print "wait refused by" strangers why; exit }
       # All nodes have stopped, and the master stopped last. A node that listens before the master is back could be promoted.
-      if (named != address && !blank && !(named in served) && witness == "" && gone != named && waited < await_for) {
-        print "wait the master", named, "is unreachable and may have the newest data"
-        exit
+      if (named != address && (!blank || promotable) && !(named in served) && witness == "" && gone != named) {
+        if (!blank && !incomplete && !is_cache) limit = board[named] == "blank" || board[named] == "incomplete" ? 0 : await_for
+        # A node without complete data leaves the promotion to one that has it.
+        else if (rich != "") limit = await_for + yield_for
+        else limit = is_cache && board[named] == "" ? 3 : await_for
+        if (waited < limit) { print "wait the master", named, "is unreachable and may have the newest data"; exit }
       }
       # A resync replaces damaged files. Without a master they may be the only copy, so an operator has to look at them.
       if (named != address && damaged && !(named in served)) {
@@ -144,20 +169,34 @@ decide() {
       lack = damaged ? "the data files of this pod cannot be loaded" : "this pod is empty"
       if (blank && rich != "") { print "yield", lack ", and there is data in" rich; exit }
       if (damaged) { print "wait", lack ", and no reachable pod has data"; exit }
+      for (name in current) consider(name, name in priority_of ? priority_of[name] : 100, offset_of[name] + 0, current[name])
+      if (incomplete && complete != "" && waited < await_for) { print "wait the files of this pod are incomplete, and there is data in" complete; exit }
+      # Any delay would let the sentinels promote that replica.
+      if (!blank && !slow && choice_is_worse(has_aof && !incomplete)) {
+        print "serve elected by the sentinels, and", (outlived == "" ? "no reachable pod has newer data" : "they would promote " choice ", which has less data")
+        exit
+      }
       # The previous process at this address has not ended yet.
       if (linked != "" && waited < yield_for) { print "wait replicas are still connected to the previous process of this pod:" linked; exit }
       # Replicas that kept running may have a newer history than this disk, so one of them should be promoted.
-      if (outlived != "" && waited < yield_for) { print "yield newer data may exist on" outlived; exit }
+      can_yield = outlived != "" && choice != "" && !choice_is_worse(has_aof && !blank && !incomplete)
+      if (can_yield && waited < yield_for + (incomplete ? await_for : 0)) { print "yield newer data may exist on" outlived; exit }
+      if (incomplete && present < pods && waited < await_for + 3) {
+        print "wait the files of this pod are incomplete, and only", present, "of", pods, "pods have reported their state"
+        exit
+      }
       if (blank) {
+        # In a cache, a node that has stopped has no data to wait for.
+        has_waited = (present >= majority && waited >= await_for) || (is_cache && waited >= 3 && !slow && (present >= majority || silent == ""))
         if (present >= pods) print "serve elected by the sentinels, and all", pods, "pods are empty"
-        else if (present >= majority && waited >= await_for) print "serve elected by the sentinels, and all", present, "reachable pods are empty"
+        else if (has_waited) print "serve elected by the sentinels, and all", present, "reachable pods are empty"
         else print "wait this pod is empty, and only", present, "of", pods, "pods have reported their state"
         exit
       }
       # Silence may be a dead connection or an overloaded machine, so ask three times over new connections. A peer that a
       # sentinel still reaches is slow and not gone, and gets as long as one that is known to have newer data.
       if (silent != "" && waited < (slow ? yield_for : 3)) { print "wait no reply yet from" silent ", which may have newer data"; exit }
-      print "serve elected by the sentinels, and " (outlived == "" ? "no reachable pod has newer data" : "no replica was promoted within " waited " s")
+      print "serve elected by the sentinels, and " (outlived == "" ? "no reachable pod has newer data" : can_yield ? "no replica was promoted within " waited " s" : "no current replica can be promoted")
     }'
 }
 
@@ -174,6 +213,7 @@ request_failover() {
 # this skips the survey that a start needs.
 report_crash() {
   log "the server exited with code $server_exit_code"
+  read_saved_time "${data_persistence:-}"
   request_when_safe 1
 }
 
@@ -186,10 +226,15 @@ request_when_safe() {
   while choice=$(failover_facts | choose_failover_sentinel "$1") && [ "$choice" = too-early ] && [ "$(date +%s)" -le "$deadline" ]; do sleep 0.05; done
   case $choice in
     no-sentinel) log_once 'WAITING: no sentinel can run a failover (no quorum, or TILT mode)' ;;
-    no-replicas) log 'no failover requested: the sentinels list no running replica of this node' ;;
+    no-replicas) log 'no failover requested: the sentinels list no running replica of this node that replies and can be promoted' ;;
+    worse\ *) log "no failover requested: the sentinels would promote ${choice#* }, which has less data than this node" ;;
     too-early) log 'no failover requested: no sentinel is sure to choose the replica with the most data' ;;
-    under-way) delay_next_request 2; extend_yield ;;
-    ask\ *) send_failover_request "${choice#ask }" ;;
+    under-way)
+      log 'no failover requested: a sentinel already runs one'
+      delay_next_request 2
+      extend_yield
+      ;;
+    ask\ *) send_failover_request "${choice#ask }" "$(address_of "$SELF")" ;;
   esac
 }
 
@@ -212,7 +257,7 @@ failover_facts() (
     asked="$asked $address"
     replication_of "$address" | awk -v address="$address" -v self="$own" -v stale_after="$(stale_after)" "$READ_INFO$LINK_STATE"'
       END {
-        link = link_state(info["master_link_status"], info["master_link_down_since_seconds"])
+        link = link_state()
         if (info["master_host"] ":" info["master_port"] == self) print "offset", address, link, info["slave_repl_offset"], info["slave_priority"]
       }' &
   done
@@ -224,10 +269,11 @@ failover_facts() (
 #   ask NAME
 #   under-way    A sentinel leads a failover, and a request to another one would begin a second.
 #   too-early    No sentinel is sure to choose the replica with the most data. It chooses by the offsets that it saw last.
-#   no-replicas  Only with the argument 1: no running replica has replicated from this node lately.
+#   no-replicas  Only with the argument 1: no running replica that can be promoted has replicated from this node lately.
+#   worse ADDRESS  Only with the argument 1: the sentinels would promote this replica, which has less data than this node.
 #   no-sentinel  No sentinel can run a failover.
 choose_failover_sentinel() {
-  awk -v only_with_replicas="${1:-0}" '
+  awk -v only_with_replicas="${1:-0}" -v persistence="${data_persistence:-}" "$SENTINEL_CHOICE"'
     function is_sure(i, field, address, has_best, sees_best, has_other, misleads) {
       for (i = 5; i <= NF; i++) {
         split($i, field, ","); address = field[1]; priority = field[2] + 0; seen = field[3] + 0; age = field[4] + 0
@@ -247,21 +293,31 @@ choose_failover_sentinel() {
     }
     $1 == "offset" {
       link = $3; eligible = $5 > 0
-      if (link == "up" || link == "down") has_replicas = 1
+      is_current = link == "up" || link == "down"
+      if (is_current) has_replicas = 1
+      consider($2, $5 + 0, $4 + 0, is_current)
       if ((link == "down" || link == "stale") && eligible) { offset[$2] = $4 + 0; if ($4 + 0 > most) most = $4 + 0 }
       next
     }
     { sentinel = $1; fitness = $2; activity = $3; linked = $4 }
     activity == "leads" { led = 1 }
     fitness == "fit" { fit = 1; if (name == "" && is_sure()) name = sentinel }
-    END { print (only_with_replicas && !has_replicas ? "no-replicas" : led ? "under-way" : name != "" ? "ask " name : fit ? "too-early" : "no-sentinel") }'
+    END {
+      if (only_with_replicas && (!has_replicas || choice == "")) print "no-replicas"
+      # The offset of a replica that is still connected is not final.
+      else if (only_with_replicas && choice_is_worse(persistence == "aof" && choice in offset)) print "worse", choice
+      else print (led ? "under-way" : name != "" ? "ask " name : fit ? "too-early" : "no-sentinel")
+    }'
 }
 
-# send_failover_request SENTINEL-NAME
+# send_failover_request SENTINEL-NAME MASTER-ADDRESS
 send_failover_request() {
   local answer
   # If a server was silent, the replies of the others are seconds old by now.
-  ask_sentinel "$1" SENTINEL MASTER "$MASTER_NAME" | no_election_is_near "$(address_of "$SELF")" || return 0
+  if ! ask_sentinel "$1" SENTINEL MASTER "$MASTER_NAME" | no_election_is_near "$2"; then
+    log "no failover requested: $1 no longer reports $2 as master, or the sentinels are about to hold their own election"
+    return 0
+  fi
   answer=$(ask_sentinel "$1" SENTINEL FAILOVER "$MASTER_NAME")
   log "asked $1 for a failover: ${answer:-no reply}"
   case $answer in
@@ -281,9 +337,13 @@ no_election_is_near() {
     }'
 }
 
-# The time of the next request is in a file, so that it survives a restart of this script.
-may_request_failover() { read_line "$RUN_DIR/ask-again-at" && [ "$(date +%s)" -ge "${REPLY:-0}" ]; }
-delay_next_request() { echo $(($(date +%s) + $1)) >"$RUN_DIR/ask-again-at"; }
+# The time of the next request is also in a file, so that it survives a restart of this script unless the disk is full.
+may_request_failover() { read_line "$RUN_DIR/ask-again-at" && [ "$(date +%s)" -ge "${startup_ask_again_at:-${REPLY:-0}}" ]; }
+
+delay_next_request() {
+  startup_ask_again_at=$(($(date +%s) + $1))
+  { echo "$startup_ask_again_at" >"$RUN_DIR/ask-again-at"; } 2>/dev/null || :
+}
 
 # --- Running the server ---
 # The server is a child of this shell, which is therefore the first to know of a crash. A restart from outside takes a second or two,

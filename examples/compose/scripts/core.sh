@@ -4,7 +4,7 @@
 # The files named core*.sh do not need Kubernetes. They reach the servers through functions that a platform defines: lib.sh in a
 # pod, and host.sh on any other machine.
 
-log() { printf '%s\n' "$(date -u +%H:%M:%S) switchmaster ${LOG_NAME:-}: $*"; }
+log() { printf '%s\n' "$(date -u +%Y-%m-%dT%H:%M:%SZ) switchmaster ${LOG_NAME:-}: $*"; }
 
 last_logged=''
 
@@ -84,6 +84,16 @@ explain_hang_up() {
   esac
 }
 
+# expect_ok ACTION ASK... COMMAND...: succeeds if the reply is OK or a number, and otherwise logs it.
+expect_ok() {
+  local action="$1" reply
+  shift
+  reply=$("$@")
+  case $reply in OK* | [0-9]*) return 0 ;; esac
+  log_once "WARNING: could not $action: ${reply:-no reply}"
+  return 1
+}
+
 # This awk prelude reads the fields of INFO into the array `info`.
 # shellcheck disable=SC2016,SC2034 # awk's variables, for the other scripts
 READ_INFO='{ sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }'
@@ -106,9 +116,10 @@ NEWLINE='
 '
 conf_lines=''
 
-# load_conf FILE: reads a server's configuration for conf_value. Of a sentinel's masters, only MASTER_NAME is kept.
+# load_conf FILE: reads a server's configuration for conf_value. Of a sentinel's masters, only MASTER_NAME is kept. As in the
+# server, a relative path starts at the latest dir. An include that cannot be read becomes the directive "unreadable".
 load_conf() {
-  conf_lines=$NEWLINE$(CONF_FILE=$1 MASTER_NAME=${MASTER_NAME:-} LC_ALL=C awk '
+  conf_lines=$NEWLINE$(CONF_FILE=$1 CONF_FOLDER=$PWD MASTER_NAME=${MASTER_NAME:-} LC_ALL=C awk '
     function hex(digit) { return index("0123456789abcdef", tolower(digit)) - 1 }
     function unquote(text, result, escape) {
       if (text ~ /^\047.*\047$/) { text = substr(text, 2, length(text) - 2); gsub(/\\\047/, "\047", text); return text }
@@ -125,8 +136,20 @@ load_conf() {
       return result text
     }
     function take_word(word) { word = unquote($1); sub(/^[ \t]*[^ \t]+[ \t]*/, ""); return word }
-    function load(file, depth, name) {
-      while ((getline <file) > 0) {
+    function absolute(path) { return path ~ /^\// ? path : folder "/" path }
+    function include(pattern, command, file, files, count, i) {
+      if (pattern !~ /[*?[]/) return load(absolute(pattern))
+      pattern = absolute(pattern)
+      gsub(/\047/, "\047\"\047\"\047", pattern)
+      command = "IFS=; pattern=\047" pattern "\047; for file in $pattern; do [ ! -f \"$file\" ] || printf \"%s\\n\" \"$file\"; done"
+      while ((command | getline file) > 0) files[++count] = file
+      close(command)
+      for (i = 1; i <= count; i++) load(files[i])
+    }
+    function load(file, name, status) {
+      if (file in is_open) { print "unreadable", file; return }
+      is_open[file]
+      while ((status = getline <file) > 0) {
         sub(/[ \t\r]+$/, "")
         if (!NF || $1 ~ /^#/) continue
         name = tolower(take_word())
@@ -136,22 +159,24 @@ load_conf() {
         }
         sub(/^slave/, "replica", name)
         sub(/^primary/, "master", name)
-        if (name != "include") print name, unquote($0)
-        else if (depth < 5) load(unquote($0), depth + 1)
+        if (name == "include") include(unquote($0))
+        else if (name == "dir") print name, (folder = absolute(unquote($0)))
+        else print name, unquote($0)
       }
+      if (status < 0) print "unreadable", file
       close(file)
+      delete is_open[file]
     }
-    BEGIN { load(ENVIRON["CONF_FILE"], 0) }')
+    BEGIN { folder = ENVIRON["CONF_FOLDER"]; load(ENVIRON["CONF_FILE"]) }')
 }
 
 # conf_value NAME [DEFAULT]: sets REPLY to the last value of a directive. Fails if the result is empty.
 conf_value() {
   local rest="$conf_lines"
-  REPLY=''
+  REPLY=${2:-}
   while case $rest in *"$NEWLINE$1 "*) ;; *) false ;; esac do
     rest=${rest#*"$NEWLINE$1 "}
     REPLY=${rest%%"$NEWLINE"*}
   done
-  REPLY=${REPLY:-${2:-}}
   [ -n "$REPLY" ]
 }

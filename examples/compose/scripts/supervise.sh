@@ -15,6 +15,9 @@ LOG_NAME=supervisor
 . "$SCRIPTS/core-data.sh"
 . "$SCRIPTS/core-startup.sh"
 . "$SCRIPTS/core-switchover.sh"
+. "$SCRIPTS/supervise-conf.sh"
+. "$SCRIPTS/supervise-role.sh"
+. "$SCRIPTS/supervise-checks.sh"
 
 # The service manager allows a minute, and after a failed switchover the server needs up to 20 s to stop.
 SWITCHOVER_SECONDS=35
@@ -25,8 +28,7 @@ MASTER_NAME=${REDIS_SENTINEL_MASTER_NAME:-mymaster}
 # The scripts derive their own waits from these two. They request failovers, so they do not depend on the sentinels' values.
 DOWN_AFTER_MS=2500 FAILOVER_TIMEOUT_MS=10000
 
-# The addresses of the sentinels and of the data nodes, whether a sentinel lists this node, and the sentinels' latest facts.
-cluster_sentinels='' cluster_nodes='' cluster_lists_self='' cluster_facts=''
+cluster_sentinels=''
 
 # --- The rest of the platform ---
 
@@ -39,27 +41,11 @@ setting() { echo "$2"; }
 # The announced address may not lead back to this machine.
 ask_redis() { if [ "$1" != "$SELF" ]; then ask_node "$@"; else shift && ask_node "$host_address" "$@"; fi; }
 
-# The files can have any name here.
-has_data() {
-  local file
-  for file in 'dbfilename dump.rdb' 'appendfilename appendonly.aof' 'appenddirname appendonlydir'; do
-    conf_value "${file% *}" "${file#* }"
-    [ ! -e "$DATA_DIR/$REPLY" ] || return 0
-  done
-  return 1
-}
+# A snapshot or an AOF that the server would not load is no data.
+has_data() { is_damaged || has_files "$data_persistence"; }
 
-# No monitor records when the server was last alive. So every replica that was connected and has not restarted counts as newer,
-# unless record_saved_time shows otherwise.
+# No monitor records when the server was last alive. So every replica that has not restarted counts as newer, unless it is stale.
 seconds_away() { echo -3; }
-
-# record_saved_time: after the server's exit, records until when its files certainly have every write. An AOF lags by up to 2 s.
-record_saved_time() {
-  local aof rdb
-  aof=$(aof_time) rdb=$(rdb_time)
-  gather_stale_before=$(((aof > rdb ? aof : rdb) - 3))
-  echo "$gather_stale_before" >"$STATE_DIR/saved-until"
-}
 
 # --- Settings ---
 
@@ -76,17 +62,34 @@ parse_address() {
   case ${REPLY%:*} in '' | *[!0-9A-Za-z._:-]*) return 1 ;; esac
 }
 
+# conf_password: sets REPLY to the default user's password. With an aclfile, only masterauth shows it.
+conf_password() { conf_value requirepass || { conf_value aclfile && ! conf_value masteruser && conf_value masterauth; } || { REPLY='' && false; }; }
+
+# refresh_password self|peers: adopts the password of the loaded configuration if it has changed and such a node accepts it. An
+# edit of the file applies only to the next server, but CONFIG SET and CONFIG REWRITE apply to the running ones.
+refresh_password() {
+  local previous="$host_node_password"
+  conf_password || [ -z "${REDIS_PASSWORD:-}" ] || return 0
+  [ -z "$host_node_user" ] && [ "$REPLY" != "$previous" ] || return 0
+  host_node_password=$REPLY
+  if [ "$1" = self ]; then redis_fact "$SELF"; else discover_nodes && gather peers; fi | grep -q ' serves ' ||
+    { host_node_password=$previous && return; }
+  log "using the changed password from $CONF"
+}
+
 read_settings() {
   local entry
-  { [ -f "$CONF" ] && [ -r "$CONF" ] && [ -w "$CONF" ]; } || fail "$CONF must be a readable and writable file, because it stores the node's role."
+  { [ -f "$CONF" ] && [ -r "$CONF" ]; } || fail "$CONF is not a readable file."
   command -v "$SERVER" >/dev/null || fail 'found no redis-server or valkey-server. Put it on the PATH, or set SWITCHMASTER_SERVER.'
   command -v "$CLI" >/dev/null || fail 'found no redis-cli or valkey-cli. Put it on the PATH, or set SWITCHMASTER_CLI.'
   load_conf "$CONF"
   use_conf 6379
-  conf_value dir .
-  DATA_DIR=$REPLY STATE_DIR=$REPLY/.switchmaster
+  # The server would not start either.
+  ! conf_value unreadable || fail "cannot read $REPLY, which $CONF includes."
+  use_data_settings
+  DATA_DIR=$data_folder STATE_DIR=$data_folder/.switchmaster
   [ -d "$DATA_DIR" ] || fail "the data folder $DATA_DIR does not exist."
-  conf_value requirepass
+  conf_password
   host_node_user=${REDIS_USERNAME:-} host_node_password=${REDIS_PASSWORD:-$REPLY}
   host_sentinel_user=${REDIS_SENTINEL_USERNAME:-} host_sentinel_password=${REDIS_SENTINEL_PASSWORD:-}
 
@@ -104,174 +107,100 @@ read_settings() {
   SELF=$REPLY
 }
 
-# set_directive NAME [VALUE]: replaces or removes its lines. Appending would not do: after "replicaof HOST PORT", the line
-# "replicaof no one" makes a server replicate from itself.
-set_directive() {
-  local file
-  file=$(readlink -f "$CONF")
-  {
-    cp -p "$file" "$file.new" && awk -v name="$1" -v value="${2:-}" '
-      { directive = tolower($1); sub(/slave/, "replica", directive) }
-      directive != name
-      END { if (value != "") print name, value }' "$file" >"$file.new" && sync "$file.new" && mv "$file.new" "$file"
-  } || fail "cannot replace $file. Its folder must be writable."
-  load_conf "$CONF"
-  conf_value "$1"
-  [ "$REPLY" = "${2:-}" ] || fail "remove $1 from the files that $CONF includes."
+# --- A backup on a former master ---
+# A master that stops hands its role over. A backup that an operator then puts in its place would be overwritten by the resync.
+
+# list_data_files: the first line tells this folder from a copy of it, in which all files may have new times.
+list_data_files() { stat -c %i "$STATE_DIR" && { stat_files '%s %Y' aof; stat_files '%s %Y' rdb; }; }
+
+# files_were_replaced: succeeds if the node last stopped cleanly as master, and has a data file that it did not leave.
+files_were_replaced() {
+  read_line "$STATE_DIR/master-files"
+  [ "$REPLY" = "$(stat -c %i "$STATE_DIR" 2>&1)" ] && list_data_files | grep -qvxFf "$STATE_DIR/master-files"
 }
 
 # --- Starting ---
 
-# discover_nodes: asks the sentinels, and sets the cluster_ variables.
-discover_nodes() {
-  cluster_facts=$(gather sentinels)
-  cluster_nodes=$(echo "$cluster_facts" | awk '
-    { address = $1 == "replica" ? $2 : $3 == "names" ? $4 : "" }
-    address != "" && !seen[address]++ { printf " %s", address }')
-  case "$cluster_nodes " in *" $SELF "*) cluster_lists_self=yes ;; *) cluster_lists_self='' cluster_nodes="$cluster_nodes $SELF" ;; esac
-  # shellcheck disable=SC2086 # a list of addresses
-  set -- $cluster_nodes
-  REPLICAS=$#
-}
-
-# current_verdict CONFIGURED-MASTER: prints that of decide, or "configured REASON" if the file's role applies.
-current_verdict() {
-  local verdict
-  discover_nodes
-  verdict=$(verdict_of "$cluster_facts$NEWLINE$(echo 'asked peers' && gather peers)" | sed 's/ pod\(s\{0,1\}[ ,:]\)/ node\1/g; s/ pod$/ node/')
-  case $verdict in
-    board\ *)
-      if [ ! -f "$STATE_DIR/started" ] && ! has_data; then
-        verdict='configured this is the first start'
-      elif [ -n "$1" ] && node_replies "$1"; then
-        verdict="configured its master replies, although ${verdict#board }"
-      fi
-      ;;
-    follow\ * | inherit\ *)
-      # With a mistake in its own address, a master would become a replica of itself.
-      [ -n "$cluster_lists_self" ] || [ "${verdict#* }" = "$1" ] || node_replies "${verdict#* }" ||
-        verdict="wait the master ${verdict#* } is down, and no sentinel lists $SELF: check SWITCHMASTER_ADDRESS"
-      ;;
-    serve\ *) may_request_failover || verdict='wait the failover that this node requested has not finished' ;;
-  esac
-  echo "$verdict"
-}
-
-# choose_role: waits until the server may listen, and saves its role in the configuration file.
-choose_role() {
-  local configured='' verdict master deadline
-  conf_value replicaof 'no one'
-  case $REPLY in [Nn][Oo]\ [Oo][Nn][Ee]) ;; *) configured=${REPLY%% *}:${REPLY##* } ;; esac
-  reset_startup_timers
-  read_line "$STATE_DIR/saved-until"
-  gather_stale_before=$REPLY
-  deadline=$((startup_named_since + startup_await_seconds + 3))
-  while :; do
-    verdict=$(current_verdict "$configured")
-    # A failover may have begun between the replies.
-    case $verdict in serve\ *) verdict=$(current_verdict "$configured") ;; esac
-    case $verdict in
-      serve\ *) master='' && log "starting as master: ${verdict#* }" && break ;;
-      follow\ * | inherit\ *) master=${verdict#* } && log "starting as a replica of $master" && break ;;
-      configured\ *) log "starting as configured: ${verdict#* }" && return ;;
-      yield\ *) request_failover "${verdict#* }" ;;
-      *)
-        # A former master waits without a limit if it would contradict the sentinels, or empty the replicas.
-        if [ "$(date +%s)" -ge "$deadline" ] && { [ -n "$configured" ] || { [ "${verdict%% *}" = board ] && has_data; }; }; then
-          log "WARNING: starting as configured after $startup_await_seconds s, although ${verdict#* }"
-          return
-        fi
-        log_once "WAITING: ${verdict#* }"
-        case $verdict in board\ *) startup_named_since=$(date +%s) ;; esac
-        ;;
-    esac
-    sleep 0.3
-  done
-  [ "$master" != "$configured" ] || return 0
-  if [ -n "$master" ]; then set_directive replicaof "${master%:*} ${master##*:}"; else set_directive replicaof; fi
-}
-
-# check_membership: a first start does not wait for the sentinels, so a mistake in the settings would show only after a crash.
-check_membership() {
-  local seconds=0
-  while [ "$((seconds += 1))" -le 30 ]; do
-    sleep 1
-    kill -0 "$server_pid" 2>/dev/null || return 0
-  done
-  discover_nodes
-  if [ -z "$(named_master)" ]; then
-    log "WARNING: no majority of the sentinels reports $MASTER_NAME. Check REDIS_SENTINELS and REDIS_SENTINEL_*:$NEWLINE$cluster_facts"
-  elif [ -z "$cluster_lists_self" ]; then
-    log "WARNING: no sentinel lists $SELF. Check SWITCHMASTER_ADDRESS:$NEWLINE$cluster_facts"
-  fi
-  case $(redis_fact "$SELF") in *' refuses '*) log 'WARNING: the server refuses the supervisor. Check REDIS_USERNAME and REDIS_PASSWORD' ;; esac
+# prepare_start: returns when the server may listen in the role of role_master.
+prepare_start() {
+  local is_restore=''
+  undo_temporary_settings
+  [ -w "$CONF" ] || log "WARNING: $CONF is not writable, so this node cannot restart as master after its promotion"
+  ! includes_role || log "WARNING: an included file has replicaof, so this node cannot restart as master after its promotion. Move the line to $CONF"
+  if files_were_replaced; then is_restore=yes; else rm -f "$STATE_DIR/master-files"; fi
+  # This can take long, and the role must be decided just before the server listens.
+  convert_persistence "$CONF" || data_damage=${data_damage:-the conversion failed}
+  # The operator prefers these files to whatever a replica has, so all replicas count as stale.
+  [ -z "$is_restore" ] || data_saved_until=$(($(date +%s) + 3))
+  choose_role
+  [ -n "$role_master" ] || ! is_damaged || fail "not started, because it would be a master without its data: $data_damage"
+  [ -z "$role_master" ] || [ -z "$is_restore" ] ||
+    fail "not started, because the data files were replaced after this node stopped as master, and a resync from $role_master would" \
+      'overwrite them. To restore a backup, stop the replicas and then the master, and put it on the master.' \
+      "To start this node as a replica, delete $STATE_DIR/master-files."
+  [ "$role_master" = "$role_configured" ] || set_directive replicaof "${role_master:+${role_master%:*} ${role_master##*:}}"
+  touch "$STATE_DIR/started"
+  rm -f "$STATE_DIR/master-files" "$STATE_DIR/saved-until"
 }
 
 # --- Stopping ---
-# A stopping node withdraws from promotion and may refuse writes. A failover can save those settings in the configuration file.
-
-# remember_settings: records "NAME VALUE-WHILE-STOPPING VALUE-BEFORE" for each.
-remember_settings() {
-  local priority lag
-  load_conf "$CONF"
-  conf_value replica-priority 100
-  priority=$REPLY
-  conf_value min-replicas-max-lag || conf_value min-slaves-max-lag 10
-  lag=$REPLY
-  conf_value min-replicas-to-write || conf_value min-slaves-to-write 0
-  write_state stopping "replica-priority 0 $priority${NEWLINE}min-replicas-max-lag 3 $lag${NEWLINE}min-replicas-to-write 1000 $REPLY"
-}
-
-restore_settings() {
-  local name temporary original
-  [ -f "$STATE_DIR/stopping" ] || return 0
-  load_conf "$CONF"
-  while read -r name temporary original; do
-    conf_value "$name"
-    [ "$REPLY" != "$temporary" ] || [ "$original" = "$temporary" ] || set_directive "$name" "$original"
-  done <"$STATE_DIR/stopping"
-  rm -f "$STATE_DIR/stopping"
-}
 
 stop_server() {
   # A second signal stops the server without waiting for the switchover.
   trap 'kill $server_pid 2>/dev/null' TERM INT
-  if remember_settings; then
-    discover_nodes
+  remember_conf
+  discover_nodes
+  if [ -n "$cluster_lists_self" ] || [ -z "$(named_master)" ]; then
     prepare_shutdown "$SWITCHOVER_SECONDS"
   else
-    log "no switchover: cannot write to $STATE_DIR"
+    log "no switchover: no sentinel lists $SELF under $MASTER_NAME"
   fi
-  record_aof_before_stop
+  track_source_before_stop
+  # The final snapshot can outlast the service manager's patience.
+  restore_conf
   kill "$server_pid" 2>/dev/null
+  await_server_exit
+  ! restore_conf || rm -f "$STATE_DIR/stopping"
 }
 
 [ $# = 1 ] || fail 'usage: supervise.sh /path/to/redis.conf'
 read_settings
 ! node_replies "$host_address" || fail "a server is already running at $host_address. Stop it first."
-RUN_DIR=$(mktemp -d) || fail 'cannot create a temporary folder. Set TMPDIR.'
+mkdir -p "$STATE_DIR" || log "WARNING: cannot write to $DATA_DIR"
+RUN_DIR=$(mktemp -d || mktemp -d -p /dev/shm) || fail 'cannot create a temporary folder. Set TMPDIR.'
 trap 'rm -rf "$RUN_DIR"' EXIT
 trap 'stop_offline_server; log "terminated before the server started"; exit 0' TERM INT
-mkdir -p "$STATE_DIR" || fail "cannot write to $DATA_DIR."
-restore_settings
-# This can take long, and the role must be decided just before the server listens.
-convert_persistence "$CONF" || exit 1
-choose_role
-touch "$STATE_DIR/started"
-rm -f "$STATE_DIR/saved-until"
+prepare_start
 
-start_server "$CONF" --daemonize no
+# The file may not have taken the role, as on a full disk.
+configured_master
+set -- --daemonize no
+if [ "$REPLY" != "$role_master" ] && [ -n "$role_master" ]; then
+  set -- "$@" --replicaof "${role_master%:*}" "${role_master##*:}"
+elif [ "$REPLY" != "$role_master" ]; then
+  log "WARNING: starting as a replica of $REPLY instead, because that replicaof line cannot be removed"
+fi
+start_server "$CONF" "$@"
 trap 'server_stopping=yes' TERM INT
-check_membership &
+check_until_ok 3 access &
+check_until_ok 30 membership &
+if [ -n "$role_master" ] && [ "$role_board_shown_at" != 0 ]; then replace_absent_master & fi
 [ -n "$server_stopping" ] || wait "$server_pid"
 server_exit_code=$?
+
+load_conf "$CONF"
+configured_master
+role_master=$REPLY
 if [ -n "$server_stopping" ]; then
+  refresh_password self
   stop_server
-  await_server_exit
-  record_saved_time
-  restore_settings
 else
-  record_saved_time
+  refresh_password peers
   report_crash
 fi
+case $role_master/$server_exit_code in
+  /0) write_state master-files "$(list_data_files)" ;;
+  # The server gave up by itself, as it does at files that it cannot load. Replicas that wait for it would do so in vain.
+  /1) role_board_shown_at=0 && show_board incomplete && sleep 2 ;;
+esac
 exit "$server_exit_code"

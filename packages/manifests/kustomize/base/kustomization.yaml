@@ -32,6 +32,7 @@ configMapGenerator:
       - scripts/core-data.sh
       - scripts/core-discovery.sh
       - scripts/core-failover.sh
+      - scripts/core-persistence.sh
       - scripts/core-startup.sh
       - scripts/core-switchover.sh
       - scripts/core.sh

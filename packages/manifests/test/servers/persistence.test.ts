@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { SCRIPTS, SHELLS } from '../unit/scripts/shells.js'
 
-/** `serve` starts a server on the files as they are, and `crash` kills it. `age` dates the AOF back instead of waiting. */
+/** `serve` starts a server on the files as they are, and `crash` kills it. `age` dates the AOF back, as unpacking a backup does. */
 const HELPERS = `set -u
   . "$SCRIPTS/core.sh"; . "$SCRIPTS/core-data.sh"
   RUN_DIR=$PWD STATE_DIR=$PWD/state SELF=self
@@ -23,9 +23,11 @@ const HELPERS = `set -u
 const FILES = 'dir "my data"\ndbfilename snapshot\nappendfilename log\nrename-command SET PUT\n'
 const ACCESS = 'requirepass secret\naclfile missing.acl\ntls-port 1\nreplicaof 127.0.0.1 1\nrename-command CONFIG ""\n'
 const ONLY_RDB = 'serve no; send PUT key new; send SAVE; crash'
-const STALE_RDB = 'serve yes; send PUT key old; send SAVE; send PUT key new; crash'
+const STALE_RDB = 'convert yes; serve yes; send PUT key old; send SAVE; send PUT key new; crash'
 const STALE_AOF =
-  'convert yes; serve yes; send PUT key old; send CONFIG SET appendonly no; send PUT key new; record_aof_before_stop; send SAVE; crash; age'
+  'convert yes; serve yes; send PUT key old; send CONFIG SET appendonly no; send PUT key new; track_source_before_stop; send SAVE; crash'
+const BACKUP = `convert yes; serve yes; send PUT key new; send SAVE; cp my*/snapshot backup; cp backup 'my data/copy'
+  send PUT key mistake; crash; show yes >/dev/null`
 
 let folder: string
 beforeEach(() => {
@@ -52,15 +54,19 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   test.each([
     ['only an RDB file', 'yes', ONLY_RDB],
     ['an AOF that CONFIG SET turned off', 'yes', STALE_AOF],
-    ['an unfinished AOF', 'yes', `${ONLY_RDB}; (cd my*; mkdir -p parts .converting/parts; : >log)`],
+    ['an unfinished AOF', 'yes', `convert no; ${ONLY_RDB}; (cd my*; mkdir -p parts .converting/parts; : >log)`],
     [
       'a conversion that was interrupted',
       'yes',
       `${STALE_AOF}; (mv() { command mv "$@"; exit; }; convert yes) >/dev/null`,
     ],
-    ['only an AOF', 'no', 'serve yes; send PUT key new; crash'],
+    ['only an AOF', 'no', 'convert yes; serve yes; send PUT key new; crash'],
     ['an older RDB file', 'no', STALE_RDB],
-    ["Redis 6.2's single file", 'no', String.raw`printf '%s\r\n' '*3' '$3' PUT '$3' key '$3' new >'my data/log'`],
+    [
+      "Redis 6.2's single file",
+      'no',
+      String.raw`convert yes; printf '%s\r\n' '*3' '$3' PUT '$3' key '$3' new >'my data/log'`,
+    ],
   ])('with %s, appendonly %s converts the data once', async (_, setting, before) => {
     const output = await run(`${before}; convert ${setting} && convert ${setting} && show ${setting}`)
     expect(output.match(/converting|value=.*/g)).toEqual(['converting', 'value=new'])
@@ -69,9 +75,14 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test.each([
     ['a snapshot that ended after the last write', 'yes', `${STALE_RDB}; touch -t 203701010000 my*/snapshot`],
-    ['a clean stop', 'yes', 'serve yes; send PUT key new; record_aof_before_stop; send SAVE; crash; age'],
+    ['a clean stop', 'yes', 'serve yes; send PUT key new; track_source_before_stop; send SAVE; crash; age'],
     ['a clock that was set back', 'yes', `${STALE_RDB}; convert yes; age`],
     ['an older AOF', 'no', STALE_AOF],
+    ['a crash that followed CONFIG SET', 'no', STALE_AOF.replace('track_source_before_stop;', '')],
+    ['a restore of an older AOF', 'yes', `${STALE_RDB}; age`],
+    ['a restore of a snapshot', 'no', `${BACKUP}; cp backup 'my data/snapshot'`],
+    ['a restore that keeps the date', 'no', `${BACKUP}; touch -t 202001010000 backup; mv backup 'my data/snapshot'`],
+    ['a restore by another dbfilename', 'no', `${BACKUP}; echo 'dbfilename copy' >>files.conf`],
   ])('after %s, appendonly %s converts nothing', async (_, setting, before) => {
     const output = await run(`${before}; convert ${setting} && show ${setting}`)
     expect(output.match(/converting|value=.*/g)).toEqual(['value=new'])
@@ -82,10 +93,28 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['yes', 'no'],
   ])('a failed write from appendonly %s to %s is reported, and the next attempt has the data', async (from, to) => {
     const output =
-      await run(`serve ${from}; send PUT key new; send SETRANGE big 9000000 x; [ ${from} = yes ] || send SAVE; crash
+      await run(`convert ${from}; serve ${from}; send PUT key new; send SETRANGE big 9000000 x; [ ${from} = yes ] || send SAVE; crash
       (trap '' XFSZ; ulimit -f 32; convert ${to}) || echo refused
       convert ${to} && show ${to}`)
     expect(output).toMatch(/ERROR: cannot convert .*File too large.*\nrefused\n[\s\S]*value=new/)
+  })
+
+  test('every file that a conversion replaces is kept', async () => {
+    const output = await run(`${STALE_RDB}; cp my*/snapshot before; convert no; convert yes
+      cmp before my*/superseded/*/snapshot && ls my*/superseded | wc -l`)
+    expect(output).toMatch(/kept in.*kept in.*\n2\n$/s)
+  })
+
+  test.each([
+    ['the first rewrite', 'send CONFIG SET appendonly no; send SAVE', 'CONFIG SET appendonly yes', 'yes'],
+    ['a later rewrite', 'send SAVE', 'BGREWRITEAOF', ''],
+  ])('a crash during %s leaves files that are judged correctly', async (_, before, rewrite, isIncomplete) => {
+    const output = await run(`convert yes; serve yes; send PUT key new; ${before}
+      send CONFIG SET rdb-key-save-delay 60000000; send ${rewrite}
+      timeout 20 sh -c 'until [ -e my*/temp-rewriteaof-* ]; do sleep 0.05; done'
+      send PUT key newest; child=$(sed -n 's/.*rewriting started by pid //p' offline.log | tail -n 1); crash; kill -9 "$child"
+      convert yes; echo "incomplete=$data_incomplete"`)
+    expect(output).toContain(`incomplete=${isIncomplete}\n`)
   })
 
   test('a new file name that would hide the data is refused', async () => {

@@ -14,10 +14,8 @@ pause_writes() {
 repoint() {
   local master="$1"
   shift
-  case $("$@" "${REPLICAOF_COMMAND:-REPLICAOF}" "${master%:*}" "${master##*:}") in
-    OK*) "$@" CONFIG REWRITE >/dev/null || : ;;
-    *) return 1 ;;
-  esac
+  expect_ok "make a node a replica of $master" "$@" "${REPLICAOF_COMMAND:-REPLICAOF}" "${master%:*}" "${master##*:}" || return 1
+  expect_ok "save that a node is a replica of $master" ask_twice "$@" CONFIG REWRITE || :
 }
 
 # await_departures: gives the announcement of a new master the time to reach every sentinel, and the clients that follow them the
@@ -26,7 +24,17 @@ await_departures() { sleep 0.3; }
 
 # disconnect_clients ASK...: makes the clients of a replaced master look for the new one. Sentinel does this only for a server that
 # it demotes itself, and a client that treats READONLY like any other error would stay for ever.
-disconnect_clients() { "$@" CLIENT KILL TYPE normal && "$@" CLIENT KILL TYPE pubsub; } >/dev/null
+disconnect_clients() { kill_clients normal "$@" && kill_clients pubsub "$@"; }
+
+# kill_clients TYPE ASK...
+kill_clients() {
+  local type="$1"
+  shift
+  expect_ok "disconnect the old master's $type clients" ask_twice "$@" CLIENT KILL TYPE "$type"
+}
+
+# unpause ASK...
+unpause() { expect_ok "end the old master's pause" ask_twice "$@" CLIENT UNPAUSE; }
 
 # This awk condition matches the CLIENT LIST line of a subscriber whose last command belongs to its subscriptions.
 ONLY_LISTENS='(/ flags=[a-zA-Z]*P/ && / cmd=([a-z]*subscribe|ping) /)'
@@ -36,22 +44,22 @@ ONLY_LISTENS='(/ flags=[a-zA-Z]*P/ && / cmd=([a-z]*subscribe|ping) /)'
 drain_clients() {
   local writers
   # A replica executes PUBLISH, and a publisher that lost the reply would send its message again.
-  pause_writes 1000 "$@"
+  expect_ok "pause the old master's publishers" pause_writes 1000 ask_twice "$@"
   # A RESP3 subscriber can send other commands too, and then needs the new master at once.
   writers=$(list_subscribers "$@" | awk '/^id=/ && !'"$ONLY_LISTENS"' { print "CLIENT KILL ID", substr($1, 4) }')
-  [ -z "$writers" ] || echo "$writers" | "$@"
-  "$@" CLIENT KILL TYPE normal
+  [ -z "$writers" ] || echo "$writers" | expect_ok 'disconnect the subscribers that also write' "$@"
+  kill_clients normal "$@"
   drain_subscribers "$@"
-} >/dev/null
+}
 
 # drain_subscribers ASK...: the steps after the publishers have been disconnected.
 drain_subscribers() {
   is_replica "$@" || return 0
-  "$@" CLIENT UNPAUSE
+  unpause "$@"
   await_subscribers "$@"
   # Another failover may have promoted the node meanwhile.
-  ! is_replica "$@" || "$@" CLIENT KILL TYPE pubsub
-} >/dev/null
+  ! is_replica "$@" || kill_clients pubsub "$@"
+}
 
 # ask_twice ASK... COMMAND...: a hook and a switchover drain the same node, and one can close the connection of the other.
 ask_twice() { "$@" || "$@"; }
@@ -70,7 +78,7 @@ await_subscribers() {
     is_replica "$@" || break
     # Without the permission to count them, any subscriber may be in a handover.
     if [ "$("$@" PUBSUB NUMSUB "$channel" | tail -n 1)" != 0 ]; then
-      "$@" PUBLISH "$channel" ''
+      expect_ok 'tell the subscribers that the publishers are gone' "$@" PUBLISH "$channel" ''
       sleep 0.2
     else
       case $subscribers in *' omem='[1-9]*) ;; *) is_before $((began + 5000)) || break ;; esac

@@ -34,7 +34,6 @@ while server_is_running; do
   forbid_promotion_if_stale
   [ -n "$monitor_eligible" ] || allow_promotion_if_synced
   record_synced
-  [ "$node_persisted" != aof ] || record_aof_time $((monitor_now - 1))
   record_role_and_epoch
   is_starting || repair_role
 done

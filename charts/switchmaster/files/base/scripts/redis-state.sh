@@ -6,7 +6,8 @@
 node_role=''            # master, slave, or nothing without a reply.
 node_loading=0          # 1 while it loads its data.
 node_has_keys=''        # Set unless it is empty.
-node_persisted=''       # Set unless an AOF rewrite is pending or has failed. It is "aof" if the AOF is on and complete.
+node_persisted=''       # Set unless an AOF rewrite is pending or has failed.
+node_aof_enabled=''     # 1 if appendonly is on, and 0 if it is off.
 node_replid=''          # Its replication id.
 node_master=''          # A replica's master, as an address.
 node_link=''            # A replica's link: up or down.
@@ -48,7 +49,7 @@ poll_server() {
   fields=$(ask_self INFO | summarize_info "$node_replica_offsets")
   # Without any output, as when the pod is out of memory, the server counts as silent.
   IFS='|' read -r node_role node_loading node_has_keys node_persisted node_replid node_master node_link node_down_for node_offset \
-    node_priority node_replica_count node_replicas node_replica_offsets <<END
+    node_priority node_replica_count node_replicas node_replica_offsets node_aof_enabled <<END
 ${fields:-|0||||||-1|0||0||$node_replica_offsets}
 END
 }
@@ -71,10 +72,10 @@ summarize_info() {
     /^aof_rewrite_(in_progress|scheduled):1/ || (field == "aof_last_bgrewrite_status" && value != "ok") { rewriting = 1 }
     END {
       if (NR && !(info["aof_enabled"] == 1 && rewriting)) persisted = "yes"
-      if (persisted && info["aof_enabled"] == 1 && info["aof_last_write_status"] == "ok") persisted = "aof"
       for (replica in seen_at) offsets = offsets replica "=" seen_at[replica] " "
       print info["role"], info["loading"], has_keys, persisted, info["master_replid"], master, info["master_link_status"],
-        info["master_link_down_since_seconds"], info["slave_repl_offset"], info["slave_priority"], count + 0, replicas " ", offsets
+        info["master_link_down_since_seconds"], info["slave_repl_offset"], info["slave_priority"], count + 0, replicas " ", offsets,
+        info["aof_enabled"]
     }'
 }
 
@@ -105,9 +106,10 @@ sentinels_have_connected() {
   [ "$(ask_self CLIENT LIST | grep -c ' name=sentinel-[0-9a-f]*-cmd ')" -ge "$(majority)" ] && monitor_discovered=yes
 }
 
-# record_synced: records that the dataset is on disk too. Redis writes its AOF only after it has loaded a full resync, and would
+# record_synced: records that the dataset is on disk too, and where. Redis writes its AOF only after it has loaded a full resync, and would
 # restart empty if it died before that.
 record_synced() {
+  track_source "$node_aof_enabled"
   ! has_current_data || [ ! -f "$STATE_DIR/outlived" ] || rm -f "$STATE_DIR/outlived"
   [ -n "$monitor_eligible" ] && [ -n "$node_persisted" ] && [ ! -f "$STATE_DIR/synced" ] || return 0
   write_state synced "from ${node_master:-itself}"
@@ -151,7 +153,8 @@ allow_promotion_if_synced() {
   fi
   [ -n "$monitor_eligible" ] || return 0
   if [ "$node_priority" != 100 ]; then
-    ask_self CONFIG SET replica-priority 100 >/dev/null
+    # The next poll tries again.
+    set_priority "$SELF" 100 || { monitor_eligible='' && return; }
     log "in sync: this pod is eligible for promotion"
   fi
 }
@@ -167,8 +170,9 @@ forbid_promotion_if_stale() {
     [ -f "$STATE_DIR/synced" ] || return 0
   fi
   redis_fact "$(name_of "$node_master")" | grep -q ' serves master [1-9]' || return 0
-  ask_self CONFIG SET replica-priority 0 >/dev/null
+  # A request without a reply may still have run, so the priority must be raised after the sync in either case.
   monitor_eligible='' monitor_sync_goal=''
+  set_priority "$SELF" 0 || return 0
   if [ -n "$node_has_keys" ]; then
     log "not yet replicating from $node_master: this pod is not eligible for promotion until it does"
   else
@@ -215,7 +219,7 @@ step_down() {
     [ "${replica%=*}" = "$1" ] || continue
     if replication_of "$1" | continues_history "$node_replid" "${replica#*=}"; then
       log "the sentinels promoted $1: becoming its replica"
-      ask_self REPLICAOF "${1%:*}" "${1##*:}" >/dev/null
+      replicate_from "$1"
       monitor_stepped_down=yes
       return
     fi
@@ -223,6 +227,9 @@ step_down() {
   log_once "the sentinels promoted $1, which may lack writes that this pod has: rejecting further writes"
   refuse_writes
 }
+
+# replicate_from ADDRESS: if this fails, the next poll finds the same state and tries again.
+replicate_from() { expect_ok "become a replica of $1" ask_self REPLICAOF "${1%:*}" "${1##*:}"; }
 
 # finish_demotion: closes the clients' connections, as the sentinels would, so that they look up the master again. This comes one poll
 # after step_down, so that a waiting write first gets a definite reply.
@@ -269,7 +276,7 @@ repair_role() {
     track_fault superseded
     [ "$monitor_fault_seconds" -lt 15 ] || {
       log "a majority of the sentinels reports $named as master: becoming its replica"
-      ask_self REPLICAOF "${named%:*}" "${named##*:}" >/dev/null
+      replicate_from "$named"
     }
   elif [ "$node_role" = slave ] && [ "$named" = "$here" ]; then
     # The server replies, so no failover begins, but it is a replica, so no client can write.
@@ -280,7 +287,7 @@ repair_role() {
     track_fault astray
     [ "$monitor_fault_seconds" -lt $((FAILOVER_TIMEOUT_MS / 1000 + 5)) ] || {
       log "replicating from $node_master, but a majority of the sentinels reports $named as master: switching to it"
-      ask_self REPLICAOF "${named%:*}" "${named##*:}" >/dev/null
+      replicate_from "$named"
     }
   elif [ "$node_role" = slave ] && [ -n "$named" ] && [ "$node_down_for" -gt "$MAX_LINK_DOWN_SECONDS" ] && ! node_replies "$named"; then
     # Sentinels promote no replica whose link has been down for longer than ten times down-after and the master's
@@ -313,7 +320,7 @@ track_fault() {
 # restart_server REASON: shuts the server down. The container then restarts, and redis-start.sh decides its role again.
 restart_server() {
   log "restarting the server: $*"
-  record_aof_before_stop
+  track_source_before_stop
   # With SIGTERM, a failed shutdown would go unnoticed.
   ASK_TIMEOUT=15 ask_self SHUTDOWN
   sleep 1

@@ -13,9 +13,9 @@ refresh_sentinel_links() {
     sleep 1
   done
   sleep "$(setting cure-after-seconds 10)"
-  await_own_second
-  while is_switchover_target; do await_own_second; done
-  ! server_is_running || close_sentinel_links
+  while await_own_second && server_is_running; do
+    if ! is_switchover_target && close_sentinel_links; then return; fi
+  done
 }
 
 # service_reaches_self: succeeds if the server behind this pod's Service is the one in this pod.
@@ -39,9 +39,10 @@ is_switchover_target() { [ "$SELF_KIND" = redis ] && [ "$(ask_self CONFIG GET re
 
 close_sentinel_links() {
   local ids id
-  ids=$(ask_self CLIENT LIST | sentinel_links)
+  ids=$(ask_self CLIENT LIST) || return
+  ids=$(printf '%s\n' "$ids" | sentinel_links)
   [ -n "$ids" ] || return 0
-  for id in $ids; do echo "CLIENT KILL ID $id"; done | ask_self >/dev/null
+  for id in $ids; do echo "CLIENT KILL ID $id"; done | expect_ok "close the sentinels' connections" ask_self || return
   log "closed $(echo "$ids" | wc -l) sentinel connections once after startup, to prevent a busy loop in Sentinel"
 }
 

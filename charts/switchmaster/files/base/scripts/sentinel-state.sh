@@ -38,13 +38,13 @@ choose_first_master() {
       if (role == "master" && running == "") running = address
       if (keys > 0) { data++; claims[claim]++ }
     }
-    kind == "board" && (state == "data" || state == "blank") {
+    kind == "board" && state != "silent" {
       heard(name)
-      if (state == "data") {
+      if (state != "blank") {
         its_epoch = $5; role = $6; last_alive = $7
         data++
-        # The later epoch wins, then the master, then the pod that was alive last, then the lower name.
-        rank = sprintf("%012d %d %012d", its_epoch, role == "master", last_alive)
+        # Complete files win, then the later epoch, then the master, then the pod that was alive last, then the lower name.
+        rank = sprintf("%d %012d %d %012d", state == "data", its_epoch, role == "master", last_alive)
         if (best == "" || rank > best_rank || (rank == best_rank && name < best)) { best = name; best_rank = rank; best_address = address }
       }
     }
@@ -271,7 +271,7 @@ forget_removed_pods() {
   removed=$(removed_pods)
   [ -n "$removed" ] && may_reset || return 0
   log "forgetting the removed pods:$removed"
-  ask_self SENTINEL RESET "$MASTER_NAME" >/dev/null
+  expect_ok 'reset the sentinel' ask_self SENTINEL RESET "$MASTER_NAME"
 }
 
 # removed_pods: prints the replicas beyond the configured number that have been down for longer than a failover may take.

@@ -29,8 +29,8 @@ print_status() {
 # pod_reports: prints the fact of every pod. Services that have no pod yet are there to be scaled up to, and are left out.
 pod_reports() {
   # The plugin passes the number that the API server has, because a pod sees a changed switch up to a minute later.
-  gather 'all_sentinels all_nodes' | sort | awk -v pods="${EXPECTED_REDIS_PODS:-$REPLICAS}" '
-    $1 != "replica" && !($1 == "redis" && ($4 == "silent" || $4 == "absent") && substr($2, 7) + 0 >= pods)'
+  gather 'all_sentinels all_nodes' | awk -v pods="${EXPECTED_REDIS_PODS:-$REPLICAS}" '
+    $1 != "replica" && $1 != "rank" && !($1 == "redis" && ($4 == "silent" || $4 == "absent") && substr($2, 7) + 0 >= pods)'
 }
 
 # master_problems: asks the master that the sentinels report. In a joined cluster it may be none of these pods.

@@ -67,9 +67,10 @@ switch_over_to() {
     return 1
   fi
   trap 'restore_priority; exit 130' HUP INT TERM
-  ask_redis "$target_pod" CONFIG SET replica-priority 1 >/dev/null
   result=1
-  if ! await_priority_seen "$target_pod"; then
+  if ! set_target_priority 1; then
+    log "no switchover: $target_pod did not accept its new priority"
+  elif ! await_priority_seen "$target_pod"; then
     log "no switchover: not every sentinel reaches $target_pod and has seen its new priority"
   elif switch_over "$old_name" "$(address_of "$target_pod")"; then
     # A sentinel passes over a replica whose connection it has lost at that moment.
@@ -79,14 +80,20 @@ switch_over_to() {
       log "the sentinels promoted $switch_new instead of $target_pod: retry the switchover"
     fi
   fi
-  restore_priority
+  restore_priority || result=1
   trap - HUP INT TERM
   return $result
 }
 
 target_is_eligible() { [ "$(ask_redis "$target_pod" CONFIG GET replica-priority | tail -n 1)" = 100 ]; }
 
-restore_priority() { ask_redis "$target_pod" CONFIG SET replica-priority 100 >/dev/null; }
+set_target_priority() { begin_step && retry_step 30 10 set_priority "$target_pod" "$1"; }
+
+restore_priority() {
+  set_target_priority 100 && return
+  log "ERROR: $target_pod may still be preferred for promotion. Run CONFIG SET replica-priority 100 on it, or restart it"
+  return 1
+}
 
 # await_priority_seen NAME: waits until every sentinel is connected to the pod and has seen its priority, because any of them may run
 # the failover. They poll a replica once a second (monitor-sentinel.sh).

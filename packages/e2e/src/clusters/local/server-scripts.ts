@@ -18,7 +18,7 @@ export const shippedScripts = (): string =>
 /** The folder with a cluster's own copy of the scripts. */
 export const scriptsIn = (clusterFolder: string): string => join(clusterFolder, 'scripts')
 
-const isPortable = (name: string): boolean => [HOOK, SUPERVISOR, 'host.sh'].includes(name) || /^core.*\.sh$/.test(name)
+const isPortable = (name: string): boolean => [HOOK, 'host.sh'].includes(name) || /^(core|supervise).*\.sh$/.test(name)
 
 /** Copies the scripts that need no Kubernetes. It makes them executable, because a package does not keep file modes. */
 export const copyScripts = async (from: string, to: string): Promise<void> => {

@@ -16,8 +16,6 @@ bootstrap_verdict=''
 check_environment() {
   local time
   mkdir -p "$RUN_DIR" "$STATE_DIR" || exit_with_error "cannot write to $DATA_DIR or $RUN_DIR. Check that the volume is mounted and writable for user $(id -u)."
-  # The previous container of this pod may have left unfinished requests.
-  rm -rf "$RUN_DIR"/facts.*
   [ -n "$SERVER" ] || exit_with_error "this image has neither redis-server nor valkey-server on its PATH. Use redis:7.0 or later, or valkey/valkey:8."
   [ -n "$CLI" ] || exit_with_error "this image has neither redis-cli nor valkey-cli on its PATH. Use redis:7.0 or later, or valkey/valkey:8."
   case $("$SERVER" --version 2>/dev/null) in
@@ -94,7 +92,7 @@ why_address_is_outdated() {
 # The board is a second, empty Redis server, on which a pod that must not listen yet shows what data it has. Sentinels without state
 # read the boards to choose a master. It has its own port, because any server on the real port would be taken for the master, and an
 # empty master wipes its replicas. Its fact is:
-#   board NAME ADDRESS silent | data|blank EPOCH ROLE LAST-ALIVE MASTER-ADDRESS
+#   board NAME ADDRESS silent | data|incomplete|blank EPOCH ROLE LAST-ALIVE MASTER-ADDRESS
 
 start_board() {
   local folder secret
@@ -115,20 +113,22 @@ start_board() {
   board_pid=$!
 }
 
-# write_board: copies the pod's recorded state to the board, unless that is done.
-write_board() {
+# show_board: starts the board and copies the pod's recorded state to it, unless that is done.
+show_board() {
+  start_board
   [ -z "$board_written" ] || return 0
   [ "$(ask_node "127.0.0.1:$(board_port_of "$SELF")" SET board "$(board_text)")" != OK ] || board_written=yes
 }
 
 board_text() {
-  local last
-  if has_data; then
+  local last state
+  state=$(board_state)
+  if [ "$state" != blank ]; then
     last='0 slave -'
     [ ! -f "$STATE_DIR/last" ] || last=$(cat "$STATE_DIR/last")
     # shellcheck disable=SC2086 # three words
     set -- $last
-    echo "data $1 $2 $(last_alive) $3"
+    echo "$state $1 $2 $(last_alive) $3"
   else
     echo 'blank 0 slave 0 -'
   fi
@@ -152,7 +152,7 @@ board_fact() {
   local seen
   seen=$(ask_node "$(host_of "$1"):$(board_port_of "$1")" GET board)
   case $seen in
-    data\ * | blank\ *) echo "board $1 $(address_of "$1") $seen" ;;
+    data\ * | incomplete\ * | blank\ *) echo "board $1 $(address_of "$1") $seen" ;;
     *) echo "board $1 $(address_of "$1") silent" ;;
   esac
 }
@@ -188,12 +188,12 @@ confirm_verdict() {
 }
 
 # peer_facts SENTINEL-FACTS [everywhere]: skips the spare pods unless a sentinel knows one. A Service without a pod is silent for the
-# whole timeout, and a pod that no sentinel knows can be neither master nor promoted. An empty pod also reads the boards, because all
-# pods wait at a cold start.
+# whole timeout, and a pod that no sentinel knows can be neither master nor promoted. It also reads the boards, because all pods wait
+# at a cold start.
 peer_facts() (
   echo 'asked peers'
   [ -n "$2" ] || echo "$1" | sentinels_know_other_nodes || export WITHOUT_SPARES=yes
-  if has_data; then gather peers; else gather 'peers boards'; fi
+  gather 'peers boards'
 )
 
 # sentinels_know_other_nodes: reads their facts, and succeeds if one of them knows a server that is not a configured pod.

@@ -5,20 +5,21 @@
 #   sentinel NAME silent | absent | unknowing | refuses TEXT | names ADDRESS CONFIG-EPOCH
 #   replica ADDRESS up|down     for each replica that this sentinel knows, with whether it reaches the replica
 #   redis NAME ADDRESS silent [proxy] | absent | refuses TEXT | serves master|slave KEYS UPTIME up|down|stale|never|- MASTER-ADDRESS|- [fallback]
+#   rank NAME PRIORITY OFFSET   for each replica that replies
 # An absent server certainly does not listen. A silent one may be alive. One that refuses is alive and rejects our credentials.
 
-# The folder and the processes of the requests that gather has started.
-gather_folder='' gather_pids=''
-# If this is set, a replica that lost its link before this Unix time is stale: this node's files have all that it has.
-gather_stale_before=''
+# stale_after: prints for how many seconds a stale replica has received nothing, or nothing if that is unknown. The margin covers the
+# rounding of both times, and a slow reply.
+stale_after() { [ -z "${data_saved_until:-}" ] || echo $(($(date +%s) - data_saved_until + 2)); }
 
-# stale_after: prints for how many seconds the link of a stale replica has been down at least, or nothing.
-stale_after() { [ -z "$gather_stale_before" ] || echo $(($(date +%s) - gather_stale_before + 1)); }
-
-# This awk function tells the state of a replica's link from two fields of its INFO, and from stale_after.
+# This awk function tells the state of a replica's link from its INFO, and from stale_after. A stale replica has nothing that this
+# node's files lack: it was cut off before they were last written, or a failed resync has reset its offset to 1.
 LINK_STATE='
-  function link_state(status, down_for) {
-    return status != "down" ? status : down_for == -1 ? "never" : stale_after != "" && down_for + 0 > stale_after + 0 ? "stale" : "down"
+  function link_state(status, idle) {
+    status = info["master_link_status"]
+    idle = info[status == "down" ? "master_link_down_since_seconds" : "master_last_io_seconds_ago"] + 0
+    if (status == "down" && idle == -1) return "never"
+    return stale_after != "" && (idle > stale_after + 0 || (status == "down" && info["slave_repl_offset"] == 1)) ? "stale" : status
   }'
 
 # This awk prelude sets `refusal` to the error of a running server that rejects us: the password or the CA differs, or only one side
@@ -31,22 +32,14 @@ REFUSAL='
   END { if (full) refusal = "" }'
 
 # gather "GROUP...": prints the facts of these groups, each of which is a function gather_GROUP. The requests run in parallel,
-# because every server that is being replaced may use up the whole timeout.
+# because every server that is being replaced may use up the whole timeout. They need no file, since the disk may be full.
 gather() {
-  local group gather_folder gather_pids=''
-  gather_folder=$(mktemp -d "$RUN_DIR/facts.XXXXXX") || return 1
-  for group in $1; do "gather_$group"; done
-  # shellcheck disable=SC2086 # a list of process ids
-  [ -z "$gather_pids" ] || wait $gather_pids
-  cat "$gather_folder"/* 2>/dev/null
-  rm -rf "$gather_folder"
+  local group
+  for group in $1; do "gather_$group"; done | LC_ALL=C sort
 }
 
-# start_request FUNCTION NAME: runs the function in the background, and adds its output to that of gather.
-start_request() {
-  "$1" "$2" >"$gather_folder/$1-$2" &
-  gather_pids="$gather_pids $!"
-}
+# start_request FUNCTION NAME: runs the function in the background. Each prints a few lines at once, so they do not mix in the pipe.
+start_request() { "$1" "$2" & }
 
 # The groups "sentinels" and "peers" leave out SELF. With WITHOUT_SPARES=yes, "peers" also leaves out the spare nodes.
 gather_sentinels() {
@@ -113,7 +106,7 @@ sentinel_fact_from() {
 
 # redis_fact NAME: prints the fact of that node, from its INFO.
 redis_fact() {
-  ASK_ERRORS=checked ask_redis "$1" INFO | awk -v name="$1" -v address="$(address_of "$1")" -v stale_after="$(stale_after)" "$READ_INFO$REFUSAL$LINK_STATE"'
+  node_info "$1" | awk -v name="$1" -v address="$(address_of "$1")" -v stale_after="$(stale_after)" "$READ_INFO$REFUSAL$LINK_STATE"'
     /Connection refused/ { absent = 1 }
     /^Closed by a proxy/ { proxy = " proxy" }
     /^db[0-9]+:keys=/ { split($0, part, /[=,]/); keys += part[2] }
@@ -122,11 +115,26 @@ redis_fact() {
       if (info["role"] == "") { print "redis", name, address, absent ? "absent" : "silent" proxy; exit }
       # A server that is loading has data.
       if (info["loading"] == 1 && !keys) keys = 1
+      if (info["only_leftovers"]) keys = 0
       master = info["role"] == "slave" ? info["master_host"] ":" info["master_port"] : "-"
-      link = info["role"] == "slave" ? link_state(info["master_link_status"], info["master_link_down_since_seconds"]) : "-"
+      link = info["role"] == "slave" ? link_state() : "-"
       fallback = info["config_file"] ~ /redis-fallback\.conf$/ ? " fallback" : ""
       print "redis", name, address, "serves", info["role"], keys + 0, info["uptime_in_seconds"] + 0, link, master fallback
+      if (info["slave_priority"] != "") print "rank", name, info["slave_priority"], info["slave_repl_offset"]
     }'
+}
+
+# node_info NAME: prints its INFO. It adds only_leftovers for a replica that has no persistence and has not replicated since its start:
+# the keys of such a node are from the file of an earlier full resync. Unlike a demoted master, it has no unsaved changes.
+node_info() {
+  local info
+  info=$(ASK_ERRORS=checked ask_redis "$1" INFO)
+  printf '%s\n' "$info"
+  case $info in
+    *rdb_changes_since_last_save:0*aof_enabled:0*master_link_down_since_seconds:-1*)
+      [ "$(ask_redis "$1" CONFIG GET save)" != save ] || echo only_leftovers:1
+      ;;
+  esac
 }
 
 # named_master: prints the address that a majority of the sentinels reports as master, or nothing.

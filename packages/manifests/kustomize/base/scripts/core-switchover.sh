@@ -53,7 +53,8 @@ switch_over() {
     log "no switchover: no sentinel can run a failover (no quorum, or TILT mode)"
     return 1
   fi
-  if ! retry_step 50 5 has_eligible_replica; then
+  # A replica that has just restarted keeps the priority 0 of its stop until the sentinel's next poll, up to ten seconds later.
+  if ! retry_step 50 5 has_eligible_replica && ! { replica_priorities | grep -q ' [1-9]' && retry_step 90 13 has_eligible_replica; }; then
     if [ -z "$switch_old_info" ]; then
       log "no switchover: $switch_old does not reply"
     else
@@ -79,7 +80,7 @@ switch_over() {
   hand_over
   result=$?
   # Clients with paused writes get a definite reply: READONLY, if the server is a replica by now.
-  [ "$result" = 2 ] || ask_old_master CLIENT UNPAUSE >/dev/null
+  [ "$result" = 2 ] || unpause ask_old_master
   [ "$result" = 0 ] || return 1
   # The sentinels must report the new master to clients before the old one stops.
   retry_step 70 9 new_master_is_announced || log "the sentinels have not announced $switch_new yet"
@@ -140,13 +141,15 @@ ask_old_master() { ask_redis "$switch_old" "$@"; }
 
 begin_step() { switch_step_began=$(date +%s); }
 
-# retry_step TIMES SECONDS COMMAND: tries every 0.1 s until the command succeeds, at most until SECONDS after begin_step. That limit
+# retry_step TIMES SECONDS COMMAND...: tries every 0.1 s until the command succeeds, at most until SECONDS after begin_step. That limit
 # keeps the steps within the pause of ten seconds.
 retry_step() {
+  local step_seconds="$2"
   switch_tries_left=$1
-  while ! "$3"; do
+  shift 2
+  while ! "$@"; do
     switch_tries_left=$((switch_tries_left - 1))
-    [ "$switch_tries_left" -gt 0 ] && [ $(($(date +%s) - switch_step_began)) -lt "$2" ] && has_time_left || return 1
+    [ "$switch_tries_left" -gt 0 ] && [ $(($(date +%s) - switch_step_began)) -lt "$step_seconds" ] && has_time_left || return 1
     sleep 0.1
   done
 }
@@ -411,6 +414,9 @@ accept_writes() {
 
 # --- Stopping a node ---
 
+# set_priority NAME PRIORITY
+set_priority() { expect_ok "set replica-priority $2 on $1" ask_redis "$1" CONFIG SET replica-priority "$2"; }
+
 # prepare_shutdown SECONDS: a replica makes sure that it is not promoted, and a master switches over within that time. After a failed
 # switchover, the master takes up to ten more seconds to hand its last writes to the replicas.
 prepare_shutdown() {
@@ -421,11 +427,15 @@ prepare_shutdown() {
     [ -n "$role" ] || role=$(ASK_TIMEOUT=4 ask_redis "$SELF" ROLE | head -n 1)
     case $role in BUSY*) role='' && sleep 2 ;; esac
   done
-  [ -n "$role" ] || log "no switchover: the local server did not reply to ROLE"
+  case $role in
+    master | slave) ;;
+    *) log "no switchover: the local server did not report its role: ${role:-no reply}" && return ;;
+  esac
   # A cluster that hibernates wakes with the same master, so none of its nodes may wait for another.
   if [ "$(setting hibernate false)" != true ]; then
     # For a master, this applies once it is a replica of its successor.
-    [ -z "$role" ] || ask_redis "$SELF" CONFIG SET replica-priority 0 >/dev/null
+    begin_step
+    retry_step 3 3 set_priority "$SELF" 0
     if [ "$role" = slave ]; then
       retire_replica
       # A failover may have chosen it before.
@@ -465,8 +475,10 @@ retire_replica() {
 }
 
 withdraw_from_promotion() {
-  local name
-  [ "$(ask_redis "$SELF" CONFIG SET replica-priority 0)" = OK ] || return 0
+  local name reply
+  # A server that is gone or refuses the command cannot withdraw, but a slow one is asked again.
+  reply=$(ASK_ERRORS=told ask_redis "$SELF" CONFIG SET replica-priority 0)
+  case $reply in *OK) ;; '') return 1 ;; *) log "WARNING: a sentinel may still promote this replica: $reply" && return ;; esac
   for name in $(sentinel_names); do
     printf 'SENTINEL %s %s\n' MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" | ask_sentinel "$name" | awk -v own="$(address_of "$SELF")" '
       before == "flags" && /failover_in_progress/ { needed = 1 }

@@ -98,8 +98,7 @@ while :; do
     board\ *)
       startup_named_since=$(date +%s)
       report_waiting "${bootstrap_verdict#board }"
-      start_board
-      write_board
+      show_board
       ;;
     follow\ * | inherit\ *)
       stop_board
@@ -116,12 +115,12 @@ while :; do
       run_as ''
       ;;
     yield\ *)
-      stop_board
       request_failover "${bootstrap_verdict#yield }"
+      show_board
       ;;
     *)
-      stop_board
       report_waiting "${bootstrap_verdict#wait }"
+      show_board
       ;;
   esac
   sleep 0.3

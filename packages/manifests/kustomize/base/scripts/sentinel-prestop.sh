@@ -11,7 +11,7 @@ may_lead() {
 }
 
 # pick_sentinel skips a sentinel that sees no quorum. The next start restores the number.
-ask_self SENTINEL SET "$MASTER_NAME" quorum 99 >/dev/null
+for _ in 1 2 3; do ! expect_ok 'withdraw from failovers' ask_self SENTINEL SET "$MASTER_NAME" quorum 99 || break; done
 # A script may have picked this sentinel a moment ago, and be about to send its request.
 sleep 3
 deadline=$(($(date +%s) + 30))

@@ -8,7 +8,7 @@ const LIMITS = 'limits 3 3 15 60\nspare redis-3\nspare redis-4'
 const named = (address: string, epochs: readonly number[]): string[] =>
   epochs.map((epoch, index) => `sentinel sentinel-${index} names ${address} ${epoch}`)
 
-const self = (data: 'data' | 'damaged' | 'blank', away: number, waited: number): string =>
+const self = (data: 'data' | 'incomplete' | 'damaged' | 'blank', away: number, waited: number): string =>
   `self redis-0 ${ME} ${data} ${away} ${waited}`
 
 const peer = (index: number, keys: number, uptime: number, link: 'up' | 'down' | 'never', master = ME): string =>
@@ -24,7 +24,7 @@ const silent = (index: number): string => `redis redis-${index} 10.0.0.1${index}
 const refuses = (index: number): string =>
   `redis redis-${index} 10.0.0.1${index}:6379 refuses NOAUTH Authentication required.`
 
-const board = (index: number, has: 'data' | 'blank'): string =>
+const board = (index: number, has: 'data' | 'incomplete' | 'blank'): string =>
   `board redis-${index} 10.0.0.1${index}:6379 ${has} 0 slave 0 -`
 
 type Case = readonly [behaviour: string, facts: readonly string[], verdict: string]
@@ -291,10 +291,77 @@ const CASES: readonly Case[] = [
   ],
 ]
 
+const rank = (index: number, priority: number, offset: number) => `rank redis-${index} ${priority} ${offset}`
+const THEIRS = [...named(OTHER, [1, 1]), ASKED, absent(1)]
+const AWAITS_MASTER = `wait the master ${OTHER} is unreachable and may have the newest data`
+const CRASHED = [self('data', 2, 0), ...MINE, ASKED]
+const KEEPS_ROLE = 'serve elected by the sentinels, and they would promote redis-1, which has less data'
+const EMPTY_AND_COMPLETE = [...CRASHED, peer(1, 0, 300, 'never'), rank(1, 100, 1), peer(2, 9, 300, 'down')]
+const LAGGING = [...CRASHED, peer(1, 9, 300, 'down'), rank(1, 1, 80), peer(2, 9, 300, 'down'), rank(2, 100, 90)]
+
+const UNEQUAL_COPIES: readonly Case[] = [
+  ['does not yield to an empty replica that is preferred', [...EMPTY_AND_COMPLETE, rank(2, 200, 90)], KEEPS_ROLE],
+  [
+    'does not yield to an empty replica that is the only candidate',
+    [...EMPTY_AND_COMPLETE, rank(2, 0, 90)],
+    KEEPS_ROLE,
+  ],
+  ['yields if the offsets decide', [...EMPTY_AND_COMPLETE, rank(2, 100, 90)], 'yield newer data may exist on redis-2'],
+  ['does not give up its AOF for a preferred replica that lags', [...LAGGING, 'persistence aof'], KEEPS_ROLE],
+  ['gives up a snapshot for it', [...LAGGING, 'persistence rdb'], 'yield newer data may exist on redis-1 redis-2'],
+  [
+    'does not wait for a promotion that cannot happen',
+    [...CRASHED, peer(1, 9, 300, 'down'), rank(1, 0, 90), absent(2)],
+    'serve elected by the sentinels, and no current replica can be promoted',
+  ],
+  [
+    'does not wait for a dead machine while an empty replica could be promoted',
+    [...CRASHED, peer(1, 0, 300, 'never'), silent(2)],
+    'serve elected by the sentinels, and no reachable pod has newer data',
+  ],
+  [
+    'waits for the others if its files are incomplete',
+    [self('incomplete', 9, 59), ...MINE, ASKED, absent(1), absent(2)],
+    'wait the files of this pod are incomplete, and only 1 of 3 pods have reported their state',
+  ],
+  [
+    'yields incomplete files to a replica that has restarted too',
+    [self('incomplete', 9, 60), ...MINE, ASKED, peer(1, 9, 1, 'never'), absent(2)],
+    'yield newer data may exist on redis-1',
+  ],
+  [
+    'serves incomplete files if no node has better ones',
+    [self('incomplete', 9, 0), ...MINE, ASKED, board(1, 'incomplete'), board(2, 'blank')],
+    'serve elected by the sentinels, and no reachable pod has newer data',
+  ],
+  ['waits for a master that shows data', [self('data', 9, 0), ...THEIRS, board(1, 'data')], AWAITS_MASTER],
+  ['does not wait for an incomplete one', [self('data', 9, 0), ...THEIRS, board(1, 'incomplete')], `inherit ${OTHER}`],
+  ['does not wait for an empty one', [self('data', 9, 0), ...THEIRS, board(1, 'blank')], `inherit ${OTHER}`],
+  ...(['blank', 'incomplete'] as const).map(
+    (state): Case => [
+      `waits longer than a complete replica if it is ${state} and could be promoted`,
+      [self(state, 9, 65), 'promotable', ...THEIRS, board(2, 'data')],
+      AWAITS_MASTER,
+    ],
+  ),
+  ['waits briefly for the master of a cache', [self('data', 9, 2), 'persistence none', ...THEIRS], AWAITS_MASTER],
+  ['waits no longer than that', [self('data', 9, 3), 'persistence none', ...THEIRS], `inherit ${OTHER}`],
+  [
+    'starts a cache without the nodes that have stopped',
+    [self('blank', 9, 3), 'persistence none', ...MINE, ASKED, absent(1), absent(2)],
+    'serve elected by the sentinels, and all 1 reachable pods are empty',
+  ],
+  [
+    'does not empty a cache from which it is cut off',
+    [self('blank', 9, 99), 'persistence none', ...MINE, ASKED, silent(1), silent(2)],
+    'wait this pod is empty, and only 1 of 3 pods have reported their state',
+  ],
+]
+
 describe.each(SHELLS.map((command) => [command.join(' '), command] as const))(
   'in %s, a redis pod that starts',
   (_, command) => {
-    test.each(CASES)('%s', (_, facts, verdict) => {
+    test.each([...CASES, ...UNEQUAL_COPIES])('%s', (_, facts, verdict) => {
       const said = shell(command, ['core-startup'], 'decide', { input: `${[LIMITS, ...facts].join('\n')}\n` })
       expect(said.trim().replace(/ +/g, ' ')).toBe(verdict)
     })

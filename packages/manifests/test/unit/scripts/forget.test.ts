@@ -11,14 +11,14 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   const resets = (replicas: string, { peer = '', now = 0 } = {}): boolean =>
     shell(
       command,
-      ['sentinel-state'],
+      ['core', 'sentinel-state'],
       `SELF=sentinel-0 SENTINELS=3 REPLICAS=3 PREFIX= MASTER_NAME=mymaster FAILOVER_TIMEOUT_MS=10000
       date() { echo ${now}; }
       log() { :; }
       sentinel_names() { echo sentinel-0 sentinel-1 sentinel-2; }
       name_of() { echo "$1"; }
       is_spare() { [ "\${1#redis-}" -ge 3 ]; }
-      ask_self() { if [ "$2" = RESET ]; then echo reset >&3; else printf %s "$LISTED"; fi; }
+      ask_self() { if [ "$2" = RESET ]; then echo reset >&3; echo 1; else printf %s "$LISTED"; fi; }
       ask_sentinel() { if [ "$1" = sentinel-2 ] && [ -n "$PEER" ]; then printf %s "$PEER"; else printf 'OK 3 usable\\nflags\\nmaster\\n%s' "$LISTED"; fi; }
       forget_removed_pods 3>&1`,
       { env: { LISTED: replicas, PEER: peer } },

@@ -40,6 +40,19 @@ describe.each(SHELLS.map((command) => ({ command, name: command.join(' ') })))('
     )
   })
 
+  test.each([
+    ['down master_link_down_since_seconds:12 slave_repl_offset:90', 'down'],
+    ['down master_link_down_since_seconds:13 slave_repl_offset:90', 'stale'],
+    ['down master_link_down_since_seconds:5 slave_repl_offset:1', 'stale'],
+    ['down master_link_down_since_seconds:-1', 'never'],
+    ['up master_last_io_seconds_ago:12', 'up'],
+    ['up master_last_io_seconds_ago:13', 'stale'],
+  ])('beside files that are ten seconds old, a link that is %s counts as %s', (link, state) => {
+    const script = `ask_redis() { printf '%s\\n' role:slave master_link_status:${link}; }
+      address_of() { echo a; }; date() { echo 110; }; data_saved_until=100; redis_fact a`
+    expect(shell(command, ['core', 'core-discovery'], script).split(' ')[7]).toBe(state)
+  })
+
   test('half an answer is none: the first question may be lost while the server starts', () => {
     expect(factOf(MASTER)).toBe('sentinel sentinel-1 silent')
     expect(factOf('10.0.0.7\n6379\n')).toBe('sentinel sentinel-1 silent')

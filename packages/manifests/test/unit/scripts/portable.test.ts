@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
@@ -51,6 +51,21 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     writeFileSync(conf, `sentinel auth-pass ours old\n  SENTINEL auth-pass ours ${text}\r\nsentinel auth-pass other x`)
     const script = `MASTER_NAME=ours; load_conf "${conf}"; conf_value auth-pass; printf %s "$REPLY"`
     expect(shell(command, ['core', 'host'], script)).toBe(password)
+  })
+
+  test('includes are read as the server reads them: in order, with wildcards, and from the latest dir', () => {
+    const included = join(folder, "it's $(a) folder")
+    mkdirSync(included, { recursive: true })
+    writeFileSync(join(included, '2.conf'), 'appendonly yes\ninclude 2.conf\n')
+    writeFileSync(join(included, '1.conf'), 'appendonly no\ninclude missing\n')
+    writeFileSync(conf, `dir "${included}"\ninclude *.conf\ninclude none/*\nport 1\n`)
+    expect(shell(command, ['core'], `load_conf "${conf}"; printf %s "$conf_lines"`).split('\n').slice(2)).toEqual([
+      'appendonly no',
+      `unreadable ${included}/missing`,
+      'appendonly yes',
+      `unreadable ${included}/2.conf`,
+      'port 1',
+    ])
   })
 
   test.each([

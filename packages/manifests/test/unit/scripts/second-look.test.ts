@@ -26,6 +26,7 @@ beforeEach(() => {
     `. "${SCRIPTS}core-discovery.sh"
     gather() {
       local file answer
+      set -- "\${1% boards}"
       [ "$1" != standings ] || return 0
       file=$RUN_DIR/times-$1
       echo >>"$file"

@@ -13,6 +13,11 @@ const nobody = [silent(0), silent(1), silent(2)]
 type Case = readonly [behaviour: string, facts: readonly string[], verdict: string]
 
 const CASES: readonly Case[] = [
+  [
+    'prefers complete files to those of a master that are incomplete',
+    [limits(0), board(0, 'incomplete 5 master 90 -'), board(1, 'data 5 slave 90 -'), blank(2)],
+    `choose ${address(1)} (redis-1), which has the newest data`,
+  ],
   ['waits when nobody says anything', [limits(9999), ...nobody], 'wait 0 of 3 redis pods have reported their state'],
   [
     'takes the master that another sentinel remembers at the highest epoch',

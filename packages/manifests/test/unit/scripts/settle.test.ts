@@ -16,11 +16,11 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   const told = (itself: string, master: string): string =>
     shell(
       command,
-      ['lib', 'redis-state'],
+      ['lib', 'core-switchover', 'redis-state'],
       `STATE_DIR=$FOLDER node_role=slave node_link=down node_down_for=3 node_has_keys=some node_priority=100 node_master=10.0.0.11:6379
       ${itself}
       log() { :; }; name_of() { echo redis-1; }; redis_fact() { echo "redis $1 10.0.0.11:6379 ${master}"; }
-      ask_self() { echo "$*" >&3; }
+      ask_self() { echo "$*" >&3; echo OK; }
       forbid_promotion_if_stale 3>&1`,
       { env: { FOLDER: folder } },
     )
@@ -35,6 +35,19 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     expect(told('node_down_for=-1', 'serves master 12 900 - -')).toBe('CONFIG SET replica-priority 0\n')
     expect(told('node_down_for=-1 node_priority=0', 'serves master 12 900 - -')).toBe('')
     expect(told('node_down_for=-1', 'absent')).toBe('')
+  })
+
+  test.each([
+    ['allow_promotion_if_synced', 'node_link=up node_priority=0 monitor_sync_goal=0', 100],
+    ['forbid_promotion_if_stale', 'node_link=down node_priority=100', 0],
+  ])('%s asks again at each poll until the server confirms the priority', (step, state, priority) => {
+    const script = `STATE_DIR=$FOLDER node_role=slave ${state}
+      log() { :; }; name_of() { :; }; redis_fact() { echo 'redis a a serves master 12'; }
+      ask_self() { echo "$*" >&3; echo "$answer"; }
+      for answer in '' LOADING OK OK; do [ -n "$monitor_eligible" ] || ${step} 3>&1; done`
+    expect(shell(command, ['lib', 'core-switchover', 'redis-state'], script, { env: { FOLDER: folder } })).toBe(
+      `CONFIG SET replica-priority ${priority}\n`.repeat(3),
+    )
   })
 
   test.each([

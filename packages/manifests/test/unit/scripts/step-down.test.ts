@@ -50,7 +50,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
         `log() { :; }; log_once() { :; }; node_replid=old node_replica_offsets='${followed}'
         refuse_writes() { echo 'refuses writes'; }
         replication_of() { printf '%s' "$INFO_TEXT"; }
-        ask_self() { if [ $# = 0 ]; then cat >&3; elif [ "$1" = ROLE ]; then echo master; else echo "$*" >&3; fi; }
+        ask_self() { if [ $# = 0 ]; then cat >&3; elif [ "$1" = ROLE ]; then echo master; else echo "$*" >&3; echo OK; fi; }
         step_down ${OTHER} 3>&1`,
         { env: { INFO_TEXT: info } },
       )

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { SHELLS, shell } from './shells.js'
 
-const LIBRARIES = ['core-discovery', 'core-switchover']
+const LIBRARIES = ['core', 'core-discovery', 'core-switchover']
 
 const INFO = (...replicas: readonly string[]): string =>
   ['# Replication', 'role:master', ...replicas, 'master_replid:ours', 'master_repl_offset:120', ''].join('\r\n')
@@ -264,6 +264,19 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['the pod has to end within five seconds', 'switch_deadline=105', 'too little of the termination grace period'],
   ])('nothing is paused if %s', (_, servers, reason) => {
     expect(switched(servers)).toMatch(new RegExp(`^no switchover: ${reason}.*\nstatus 1\n$`))
+  })
+
+  test.each([
+    [100, 'status 0'],
+    [0, 'status 1'],
+  ])('a replica with priority %i, which the sentinel polls after ten seconds, gives %s', (priority, status) => {
+    const servers = `has_eligible_replica() { [ $((now += 1)) -gt 110 ]; }; replica_priorities() { echo a ${priority}; }`
+    expect(switched(servers)).toContain(status)
+  })
+
+  test('a stop says why it cannot switch over when the server refuses it', () => {
+    const script = 'SELF=a; ask_redis() { echo NOAUTH Authentication required.; }; prepare_shutdown 35'
+    expect(shell(command, LIBRARIES, script)).toMatch(/^\d{4}-\d\d-\d\dT.*no switchover: .*NOAUTH/)
   })
 
   test('no sentinel is asked once most of the pause has passed', () => {

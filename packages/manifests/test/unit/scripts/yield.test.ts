@@ -34,7 +34,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     [59, 12],
   ])('a master that finds a failover under way after %i s yields for %i s', (waited, limit) => {
     const script = `date() { echo ${waited}; }; failover_facts() { echo S fit leads 0; }
-      may_request_failover() { :; }; delay_next_request() { :; }
+      log() { :; }; may_request_failover() { :; }; delay_next_request() { :; }
       startup_yield_seconds=12 startup_await_seconds=60; request_when_safe 0; echo $startup_yield_seconds`
     expect(shell(command, ['core-startup'], script)).toBe(`${limit}\n`)
   })
@@ -51,10 +51,18 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['a best replica with priority 0', ['down 90 0', 'down 80 100'], 'a,0,90,5 b,100,20,5', 'ask S'],
     ['a dead second replica', ['down 90 100'], 'a,100,10,200 b,0,20,200', 'ask S'],
     ['replicas that have restarted too', ['never 0 100', 'never 0 100'], 'a,100,0,5 b,100,0,5', 'no-replicas'],
+    ['only a replica with priority 0', ['down 90 0'], 'a,0,90,5', 'no-replicas'],
+    ['an empty replica beside one with priority 0', ['never 1 100', 'down 90 0'], 'a,100,1,5 b,0,90,5', 'worse a'],
+    ['a preferred replica that is stale', ['stale 10 100', 'down 90 200'], 'a,100,10,5 b,200,90,5', 'worse a'],
+    ['a preferred replica that lags', ['down 80 100', 'down 90 200'], 'a,100,80,5 b,200,90,5', 'worse a'],
+    ['a preferred replica that is level', ['down 90 100', 'down 90 200'], 'a,100,90,5 b,200,90,5', 'ask S'],
+    ['an empty replica of equal priority', ['never 1 100', 'down 90 100'], 'a,100,1,5 b,100,90,5', 'too-early'],
     ['replicas of another master', [], 'a,100,10,200 b,100,20,200', 'no-replicas'],
   ])('after a crash with %s', (_, replicas, seen, verdict) => {
     const input = [...replicas.map((line, i) => `offset ${'ab'[i]} ${line}`), `S fit idle 1 ${seen}`].join('\n')
-    expect(shell(command, ['core-startup'], 'choose_failover_sentinel 1', { input })).toBe(`${verdict}\n`)
+    expect(
+      shell(command, ['core-startup'], 'choose_failover_sentinel 1', { input, env: { data_persistence: 'aof' } }),
+    ).toBe(`${verdict}\n`)
   })
 
   test.each([

@@ -1,0 +1,173 @@
+# shellcheck shell=sh disable=SC2034,SC2154 # it shares variables with core-startup.sh
+# How the supervisor finds the role of a starting node. It applies decide (core-startup.sh) only to a cluster that it can read and that
+# the node belongs to. Any other node starts as its file says, as it would without the supervisor.
+
+# The addresses of the data nodes, whether a sentinel lists this node, and the sentinels' latest facts.
+cluster_nodes='' cluster_lists_self='' cluster_facts=''
+# The master in the configuration file, and the one that the server starts with. Each is empty for a master.
+role_configured='' role_master=''
+# The latest verdict of decide, or "configured REASON" if the file's role applies.
+role_verdict=''
+# When this node last showed its board. It is 0 if the node has not had to wait.
+role_board_shown_at=0
+
+# discover_nodes: asks the sentinels, and sets the cluster_ variables.
+discover_nodes() {
+  cluster_facts=$(gather sentinels)
+  cluster_nodes=$(echo "$cluster_facts" | awk '
+    { address = $1 == "replica" ? $2 : $3 == "names" ? $4 : "" }
+    address != "" && !seen[address]++ { printf " %s", address }')
+  case "$cluster_nodes " in *" $SELF "*) cluster_lists_self=yes ;; *) cluster_lists_self='' cluster_nodes="$cluster_nodes $SELF" ;; esac
+  # shellcheck disable=SC2086 # a list of addresses
+  set -- $cluster_nodes
+  REPLICAS=$#
+}
+
+# --- The board ---
+# A node that waits must not listen, yet the others need to know what it has, or they would wait for each other. It has no second port,
+# as a pod does. So it names a connection to each sentinel, which changes no setting and ends by itself.
+
+# show_board STATE: shows it for about five seconds.
+show_board() {
+  local sentinel
+  [ "$(date +%s)" -ge $((role_board_shown_at + 2)) ] || return 0
+  role_board_shown_at=$(date +%s)
+  for sentinel in $(sentinel_names); do
+    (ASK_TIMEOUT=5 ask_sentinel "$sentinel" -r 2 -i 5 CLIENT SETNAME "switchmaster-waiting,$SELF,$1" >/dev/null &)
+  done
+}
+
+# gather_boards: is the group "boards" of gather.
+gather_boards() {
+  local sentinel
+  for sentinel in $(echo "$cluster_facts" | awk '$3 == "names" { print $2 }'); do start_request board_facts "$sentinel"; done
+}
+
+board_facts() {
+  ask_sentinel "$1" CLIENT LIST | awk -v nodes="$cluster_nodes " '
+    match($0, / name=switchmaster-waiting,[^ ]*/) {
+      split(substr($0, RSTART, RLENGTH), word, ",")
+      if (index(nodes, " " word[2] " ")) print "board", word[2], word[2], word[3]
+    }'
+}
+
+# --- The verdict ---
+
+is_new_node() { [ ! -f "$STATE_DIR/started" ] && ! has_data; }
+
+# sentinel_refusal: succeeds, and prints a reply, if so many sentinels reject the credentials or the name that no majority is left.
+sentinel_refusal() {
+  echo "$cluster_facts" | awk -v spare="$((SENTINELS - $(majority)))" -v name="$MASTER_NAME" '
+    / unknowing$| refuses .*(AUTH|NOPERM|WRONGPASS|DENIED)/ { sub(/unknowing$/, "does not know " name); reply = $0; count++ }
+    END { print reply; exit count <= spare + 0 }'
+}
+
+# may_join MASTER-ADDRESS: succeeds if a node that no sentinel lists belongs to that master's cluster.
+may_join() {
+  [ "$role_configured" != "$1" ] || return 0
+  is_new_node || return 1
+  # The shipped services name the first master in MASTER, which may be a replica by now. Any other source is the operator's choice.
+  [ -z "$role_configured" ] || [ -n "${MASTER:-}" ] || ! node_replies "$role_configured" || return 1
+  [ -n "${REDIS_SENTINEL_MASTER_NAME:-}" ] || ! ask_sentinel "$(echo "$cluster_facts" | awk '$3 == "names" { print $2; exit }')" INFO sentinel | grep -q '^master1:'
+}
+
+# update_verdict: sets role_verdict.
+update_verdict() {
+  local named refusal
+  discover_nodes
+  role_verdict=$(verdict_of "$cluster_facts")
+  named=${role_verdict#* } && named=${named%% *}
+  case $role_verdict in
+    board\ *)
+      if refusal=$(sentinel_refusal); then
+        log "WARNING: $refusal. Check REDIS_SENTINEL_MASTER_NAME, REDIS_SENTINEL_USERNAME and REDIS_SENTINEL_PASSWORD"
+        role_verdict='configured the sentinels cannot be asked'
+      elif is_new_node; then
+        role_verdict='configured this is the first start'
+      elif [ -n "$role_configured" ] && node_replies "$role_configured"; then
+        role_verdict="configured its master replies, although ${role_verdict#board }"
+      fi
+      ;;
+    peers\ *)
+      # With a mistake in its own address, this node may be that master, and would empty its replicas.
+      if [ -z "$cluster_lists_self$role_configured" ] && ! has_data && ! node_replies "$named"; then
+        role_verdict="wait the master $named is down, and no sentinel lists $SELF: check SWITCHMASTER_ADDRESS"
+      elif [ -n "$cluster_lists_self" ] || may_join "$named"; then
+        ask_peers "$named"
+      else
+        log "WARNING: no sentinel lists $SELF under $MASTER_NAME. Check REDIS_SENTINEL_MASTER_NAME and SWITCHMASTER_ADDRESS." \
+          "To replace this node's data with that of $MASTER_NAME, put 'replicaof ${named%:*} ${named##*:}' into $CONF"
+        role_verdict="configured it is not known to belong to $MASTER_NAME"
+      fi
+      ;;
+  esac
+}
+
+# ask_peers MASTER-ADDRESS: sets role_verdict for a node of that master's cluster. A peer that refuses the supervisor may well accept
+# the server, which has its own credentials, so only an empty master waits for it.
+ask_peers() {
+  local facts refusal
+  refresh_password peers
+  facts=$(gather 'peers boards' | uniq)
+  if refusal=$(echo "$facts" | grep -m 1 ' refuses ') && { [ "$1" != "$SELF" ] || has_data; }; then
+    log_once "WARNING: cannot compare this node's data, because ${refusal#redis * }. Check REDIS_USERNAME and REDIS_PASSWORD"
+    [ "$1" = "$SELF" ] || { role_verdict="follow $1" && return; }
+    facts=$(echo "$facts" | sed 's/ refuses .*/ absent/')
+  fi
+  role_verdict=$(verdict_of "$(printf '%s\n' "${cluster_lists_self:+promotable}" "$cluster_facts" 'asked peers' "$facts")" |
+    sed 's/ pod\(s\{0,1\}[ ,:]\)/ node\1/g; s/ pod$/ node/')
+  case $role_verdict in serve\ *) may_request_failover || role_verdict='wait the failover that this node requested has not finished' ;; esac
+}
+
+# has_waited_enough START-TIME: a former master waits without a limit if it would contradict the sentinels, or empty the replicas.
+has_waited_enough() {
+  case $role_verdict in
+    board\ *) [ "$(date +%s)" -ge $(($1 + startup_await_seconds + 3)) ] && { [ -n "$role_configured" ] || has_data; } ;;
+    *) [ "$(date +%s)" -ge $((startup_named_since + startup_await_seconds + startup_yield_seconds + 3)) ] && [ -n "$role_configured" ] ;;
+  esac
+}
+
+# choose_role: waits until the server may listen, and sets role_master.
+choose_role() {
+  local began
+  configured_master
+  role_configured=$REPLY role_master=$REPLY
+  reset_startup_timers
+  began=$startup_named_since
+  while :; do
+    update_verdict
+    # A failover may have begun between the replies.
+    case $role_verdict in serve\ *) update_verdict ;; esac
+    case $role_verdict in
+      serve\ *) role_master='' && log "starting as master: ${role_verdict#* }" && return ;;
+      follow\ * | inherit\ *) role_master=${role_verdict#* } && log "starting as a replica of $role_master" && return ;;
+      configured\ *) log "starting as configured: ${role_verdict#* }" && return ;;
+      yield\ *) request_failover "${role_verdict#* }" ;;
+      *)
+        if has_waited_enough "$began"; then
+          log "WARNING: starting as configured after $startup_await_seconds s, although ${role_verdict#* }"
+          return
+        fi
+        log_once "WAITING: ${role_verdict#* }"
+        case $role_verdict in board\ *) startup_named_since=$(date +%s) ;; esac
+        ;;
+    esac
+    show_board "$(board_state)"
+    sleep 0.3
+  done
+}
+
+# replace_absent_master: runs beside a replica that has waited for its master. An election in that time found no replica, and the
+# sentinels would hold the next one only after twice failover-timeout. This acts only while a quorum of them finds the master down.
+replace_absent_master() {
+  local requests=0 sentinel
+  # The first delay lets the other replicas start too.
+  while [ "$requests" -lt 15 ] && sleep_while_running 2 && [ "$(named_master)" = "$role_master" ]; do
+    [ "$(ask_node "$role_master" PING)" != PONG ] || return 0
+    case $(ask_redis "$SELF" PING) in LOADING*) continue ;; esac
+    requests=$((requests + 1))
+    sentinel=$(gather standings | choose_failover_sentinel)
+    case $sentinel in ask\ *) sentinel=${sentinel#ask } ;; *) continue ;; esac
+    ! ask_sentinel "$sentinel" SENTINEL MASTER "$MASTER_NAME" | grep -q ',o_down,' || send_failover_request "$sentinel" "$role_master"
+  done
+}
