@@ -32,6 +32,9 @@ export const versions = ['packages/*/test/servers/versions/*.test.ts']
 /** These repeat files of `paired` on the other versions, and run only with ROUNDS=all. */
 export const versionsAtNight = [`${CLIENT}/versions/{once-mixed-traffic,silence}.test.ts`]
 
+/** The operator's differential test. It is part of `local`, and with ROUNDS=all it also runs on each server version. */
+export const operatorTasks = [`${MANIFESTS}/differential/*.test.ts`]
+
 /** The main failover scenarios on real processes. `npm test` runs them, and has to stay under ten minutes. */
 export const failover = [
   `${HARNESS}/scenarios/{01,02,04,05,07,09,13,16,19,31}-*.test.ts`,

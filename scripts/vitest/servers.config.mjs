@@ -1,22 +1,32 @@
 import { delimiter } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { root } from '../setup/paths.mjs'
-import { versions, versionsAtNight } from './files.mjs'
+import { operatorTasks, versions, versionsAtNight } from './files.mjs'
 
-/** One project for each server that `npm run test:servers` has set up. */
-const projects = JSON.parse(process.env.SWITCHMASTER_SERVERS ?? '[]').map(({ name, bin, folder }) => ({
+const isNight = process.env.ROUNDS === 'all'
+
+/** The servers that `npm run test:servers` has set up. */
+const servers = JSON.parse(process.env.SWITCHMASTER_SERVERS ?? '[]')
+
+const projectOn = ({ name, bin, folder }, options) => ({
   test: {
     name,
     root,
-    include: versions,
-    exclude: process.env.ROUNDS === 'all' ? [] : versionsAtNight,
     env: { REDIS_SERVER_BIN: bin, PATH: [folder, process.env.PATH].join(delimiter) },
     pool: 'forks',
     retry: 0,
     testTimeout: 120_000,
     hookTimeout: 60_000,
+    ...options,
   },
-}))
+})
+
+const projects = servers.flatMap((server, index) => {
+  if (!isNight) return [projectOn(server, { include: versions, exclude: versionsAtNight })]
+  // The operator's tasks run many clusters at once and compare outages, so nothing runs beside them.
+  const tasks = { name: `tasks-${server.name}`, include: operatorTasks, sequence: { groupOrder: index + 1 } }
+  return [projectOn(server, { include: versions }), projectOn(server, tasks)]
+})
 
 export default defineConfig({
   root,

@@ -21,7 +21,7 @@ export const isDisconnect = (error: unknown): boolean =>
 const connectUntraced = (redis: Redis): Promise<void> => (Reflect.get(redis, '_connect') ?? redis.connect).call(redis)
 
 /** A plain connection that neither reconnects nor retries, because whoever looks at a cluster wants to see it as it is. */
-export const openLink = async (options: LinkOptions): Promise<Redis> => {
+export const openLink = async (options: LinkOptions, timeoutMs: number = REPLY_TIMEOUT_MS): Promise<Redis> => {
   const redis = new Redis({
     ...options,
     lazyConnect: true,
@@ -31,8 +31,8 @@ export const openLink = async (options: LinkOptions): Promise<Redis> => {
     retryStrategy: () => null,
     maxRetriesPerRequest: 0,
     autoResendUnfulfilledCommands: false,
-    connectTimeout: REPLY_TIMEOUT_MS,
-    commandTimeout: REPLY_TIMEOUT_MS,
+    connectTimeout: timeoutMs,
+    commandTimeout: timeoutMs,
   })
   let reason: unknown
   redis.on('error', (error) => {
@@ -51,9 +51,11 @@ export const openLink = async (options: LinkOptions): Promise<Redis> => {
 /** The harness' connection to one server, opened when it is needed and again after it was lost. */
 export class Link {
   readonly #options: LinkOptions
+  readonly #timeoutMs: number
   #open: Promise<Redis> | undefined
 
-  constructor(options: LinkOptions) {
+  constructor(options: LinkOptions, timeoutMs: number = REPLY_TIMEOUT_MS) {
+    this.#timeoutMs = timeoutMs
     this.#options = options
   }
 
@@ -71,7 +73,7 @@ export class Link {
 
   #connection(): Promise<Redis> {
     if (this.#open) return this.#open
-    const open = openLink(this.#options)
+    const open = openLink(this.#options, this.#timeoutMs)
     this.#open = open
     const forget = () => {
       if (this.#open === open) this.#open = undefined

@@ -69,6 +69,7 @@ export class ScriptedCluster implements AsyncDisposable {
     ports: readonly number[],
     more: Readonly<Record<string, string>>,
     password: string,
+    scripts: string,
   ) {
     this.#reaper = new Reaper(folder)
     this.config = join(folder, 'config')
@@ -87,7 +88,6 @@ export class ScriptedCluster implements AsyncDisposable {
       const name = `${kind}-${index}`
       const own = join(folder, name)
       mkdirSync(own)
-      const scripts = join(BASE, 'scripts')
       return new ScriptedPod({
         name,
         kind,
@@ -103,9 +103,13 @@ export class ScriptedCluster implements AsyncDisposable {
   }
 
   /** Prepares the pods and starts none of them. */
-  static async prepare(more: Readonly<Record<string, string>> = {}, password = ''): Promise<ScriptedCluster> {
+  static async prepare(
+    more: Readonly<Record<string, string>> = {},
+    password = '',
+    scripts = join(BASE, 'scripts'),
+  ): Promise<ScriptedCluster> {
     const folder = mkdtempSync(join(tmpdir(), 'switchmaster-scripts-'))
-    return new ScriptedCluster(folder, await unassignedPorts(9), more, password)
+    return new ScriptedCluster(folder, await unassignedPorts(9), more, password, scripts)
   }
 
   /** Changes the Secret, both keys of it: pods see it at once, and those that start from now on have it. */

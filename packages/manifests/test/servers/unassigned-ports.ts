@@ -5,6 +5,9 @@ import { createServer } from 'node:net'
 const RANGE_SIZE = 2_000
 const FIRST_PORT = 12_000 + (Number(process.env.VITEST_POOL_ID ?? 0) % 7) * RANGE_SIZE
 
+/** Clusters that run side by side in one worker must not share a port either, so the range is used in order. */
+let offset = randomInt(RANGE_SIZE)
+
 const isFree = (port: number): Promise<boolean> =>
   new Promise((resolve) => {
     const server = createServer().once('error', () => resolve(false))
@@ -18,7 +21,7 @@ const isFree = (port: number): Promise<boolean> =>
 export const unassignedPorts = async (count: number): Promise<number[]> => {
   const ports = new Set<number>()
   for (let attempt = 0; attempt < 1000 && ports.size < count; attempt++) {
-    const port = FIRST_PORT + randomInt(RANGE_SIZE)
+    const port = FIRST_PORT + (offset++ % RANGE_SIZE)
     if (await isFree(port)) ports.add(port)
   }
   if (ports.size < count) throw new Error(`Found only ${ports.size} of ${count} free ports.`)

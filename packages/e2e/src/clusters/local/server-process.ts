@@ -76,7 +76,7 @@ export class ServerProcess implements LocalNode {
   readonly kind: NodeKind
   readonly host: string
   readonly port: number
-  readonly #spec: ProcessSpec
+  #spec: ProcessSpec
   readonly #link: Link
   #running: Running | undefined
   /** The latest start, whose scripts may still run after the server has exited. */
@@ -99,6 +99,12 @@ export class ServerProcess implements LocalNode {
   renew(): void {
     this.#expect('stopped')
     writeFileSync(this.#path('redis.conf'), this.#spec.config)
+  }
+
+  /** Changes the supervisor or some variables for the next start, like an edit of a service's unit. */
+  editService(changes: Pick<ProcessSpec, 'env' | 'supervisor'>): void {
+    this.#expect('stopped')
+    this.#spec = { ...this.#spec, ...changes, env: mergeEnv(this.#spec.env, changes.env) }
   }
 
   get pid(): number | undefined {
@@ -164,7 +170,8 @@ export class ServerProcess implements LocalNode {
       },
       {
         timeoutMs: timeoutMs + this.#supervisorMs,
-        everyMs: 10,
+        // A supervisor can wait for a minute, and each refused connection costs processor time.
+        everyMs: this.#spec.supervisor ? 50 : 10,
         what: `${this.name} to respond`,
         explain: () => this.#explain('does not respond'),
       },

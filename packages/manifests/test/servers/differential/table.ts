@@ -1,0 +1,569 @@
+// An operator's routine tasks and accidents. `onHosts` runs on plain Redis and under the supervisor, and `everywhere` also on the pods.
+import { copyFileSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { expect } from 'vitest'
+import * as files from './files.js'
+import type { Row } from './run.js'
+import * as steps from './steps.js'
+
+const NO_AOF = { config: { appendonly: 'no' } }
+const CACHE = { config: { appendonly: 'no', save: '' } }
+/** Within a row, only the scripts replace this master. */
+const LONG_DOWN_AFTER = { downAfterMs: 60_000 }
+const MAXMEMORY = String(200 * 2 ** 20)
+const ADD_USER = 'ACL SETUSER program on >secret ~* +@all'
+const WAIT_FOR_MASTER = { seconds: 60, reason: "the master's disk may have writes that the replicas lack" }
+
+const restores: Row[] = [
+  {
+    name: 'a backup is restored as the manual says',
+    isMain: true,
+    data: ['old'],
+    settings: { appendonly: 'yes' },
+    async onHosts(cluster, master) {
+      const backup = await files.backUp(cluster, master)
+      await steps.spoilData(cluster)
+      await steps.restore(cluster, backup)
+    },
+  },
+  {
+    name: 'a backup is restored beside the AOF, with appendonly no',
+    isMain: true,
+    data: ['old'],
+    async onHosts(cluster, master) {
+      const backup = await files.backUp(cluster, master)
+      await steps.spoilData(cluster)
+      await steps.restartAll(cluster, () => {
+        copyFileSync(backup, files.dumpOf(cluster, master))
+        files.edit(cluster, [master], 'appendonly', 'no')
+      })
+    },
+  },
+  {
+    name: 'a backup of the AOF is unpacked after SHUTDOWN',
+    data: ['old'],
+    async onHosts(cluster, master) {
+      await steps.ageFiles()
+      const unpack = await files.archiveAof(cluster, master)
+      await steps.spoilData(cluster)
+      await steps.shutDownAll(cluster)
+      await unpack()
+      await cluster.startAll()
+    },
+  },
+  {
+    name: 'a backup is restored with only the master stopped',
+    data: ['old'],
+    async onHosts(cluster, master) {
+      const backup = await files.backUp(cluster, master)
+      await steps.spoilData(cluster)
+      await cluster.stop(master)
+      steps.putBackup(cluster, master, backup)
+      if (cluster.variant === 'plain') return steps.startFromBackup(cluster, master)
+      // The node has switched over, so a resync would overwrite the backup.
+      await expect(cluster.start(master), 'the supervisor refuses to start').rejects.toThrow(/ERROR/)
+      expect(cluster.exitCodeOf(master)).toBeGreaterThan(0)
+      expect(readFileSync(files.dumpOf(cluster, master))).toEqual(readFileSync(backup))
+      await steps.restore(cluster, backup)
+    },
+  },
+]
+
+const persistence: Row[] = [
+  {
+    name: 'appendonly is turned on in the file, and all restart',
+    isMain: true,
+    layout: NO_AOF,
+    data: ['old'],
+    settings: { appendonly: 'yes' },
+    plainMayLose: 'it ignores dump.rdb, and starts with an empty AOF',
+    everywhere: (cluster) => steps.restartAll(cluster, () => files.edit(cluster, cluster.nodes, 'appendonly', 'yes')),
+  },
+  {
+    name: 'appendonly is turned off in the file, and all restart',
+    data: ['old'],
+    settings: { appendonly: 'no' },
+    everywhere: (cluster) => steps.restartAll(cluster, () => files.edit(cluster, cluster.nodes, 'appendonly', 'no')),
+  },
+  {
+    name: 'appendonly is turned off in the file, and the power fails',
+    data: ['new'],
+    settings: { appendonly: 'no' },
+    plainMayLose: 'it loads the outdated dump.rdb',
+    async everywhere(cluster) {
+      await steps.askAll(cluster, 'SAVE')
+      await steps.ageFiles()
+      await cluster.delete('old')
+      await cluster.write('new')
+      files.edit(cluster, cluster.nodes, 'appendonly', 'no')
+      await steps.losePower(cluster)
+      await cluster.startAll()
+    },
+  },
+  {
+    name: 'appendonly is turned on with CONFIG SET and REWRITE, and the power fails',
+    layout: NO_AOF,
+    data: ['new'],
+    settings: { appendonly: 'yes' },
+    async onHosts(cluster) {
+      await steps.askAll(cluster, 'SAVE', 'CONFIG SET appendonly yes', 'CONFIG REWRITE')
+      await cluster.delete('old')
+      await cluster.write('new')
+      await steps.losePower(cluster)
+      await cluster.startAll()
+    },
+  },
+  ...(['all restart', 'the power fails'] as const).map(
+    (ending): Row => ({
+      name: `appendonly is turned off with CONFIG SET and REWRITE, and ${ending}`,
+      data: ['new'],
+      settings: { appendonly: 'no' },
+      async onHosts(cluster) {
+        await steps.askAll(cluster, 'CONFIG SET appendonly no', 'CONFIG REWRITE')
+        await cluster.delete('old')
+        await cluster.write('new')
+        if (ending === 'all restart') return steps.restartAll(cluster)
+        await steps.askAll(cluster, 'SAVE')
+        await steps.losePower(cluster)
+        await cluster.startAll()
+      },
+    }),
+  ),
+  ...['*.conf', 'local.conf'].map(
+    (pattern): Row => ({
+      name: `appendonly is set in the included conf.d/${pattern}, and all restart`,
+      ...(pattern === '*.conf' && { isMain: true, needs: 'Redis 7' }),
+      layout: { config: { save: '' } },
+      data: ['old'],
+      settings: { appendonly: 'yes' },
+      onHosts: (cluster) =>
+        steps.restartAll(cluster, () => {
+          for (const node of cluster.nodes) files.moveToInclude(cluster, node, 'appendonly', pattern)
+        }),
+    }),
+  ),
+  {
+    name: 'a cache restarts as a whole',
+    isMain: true,
+    layout: { config: { ...CACHE.config, ...steps.SMALL_BACKLOG } },
+    data: ['new'],
+    async everywhere(cluster, master) {
+      // A full resync leaves a dump.rdb on each replica.
+      await steps.forceFullResync(cluster, master)
+      await cluster.delete('old')
+      await steps.restartAll(cluster)
+      await cluster.write('new')
+    },
+  },
+  {
+    name: 'the master of a cache crashes',
+    layout: CACHE,
+    data: ['old'],
+    plainMayLose: 'the master returns empty, and the replicas copy it',
+    everywhere: steps.crashAndRestart,
+  },
+]
+
+const settings: Row[] = [
+  {
+    name: 'every redis.conf is edited, and the master restarts last',
+    isMain: true,
+    layout: { config: { maxmemory: '100mb' } },
+    data: ['old'],
+    settings: { maxmemory: MAXMEMORY },
+    async everywhere(cluster, master, replica, other) {
+      files.edit(cluster, cluster.nodes, 'maxmemory', MAXMEMORY)
+      await steps.restart(cluster, [other, replica, master])
+    },
+  },
+  {
+    name: 'one node at a time is edited and restarted, the master first',
+    layout: { config: { maxmemory: '100mb' } },
+    data: ['old'],
+    settings: { maxmemory: MAXMEMORY },
+    async onHosts(cluster) {
+      for (const node of cluster.nodes) {
+        files.edit(cluster, [node], 'maxmemory', MAXMEMORY)
+        await steps.restart(cluster, [node])
+      }
+    },
+  },
+  {
+    name: 'a user and a setting are saved with CONFIG REWRITE, and configure.sh runs at each start',
+    isMain: true,
+    layout: { password: 'first' },
+    data: ['old'],
+    settings: { maxmemory: MAXMEMORY, users: 'default,program' },
+    async onHosts(cluster, master) {
+      const configure = () => Promise.all(cluster.nodes.map((node) => files.runConfigure(cluster, node, master)))
+      await steps.restartAll(cluster, () => {
+        for (const node of cluster.nodes) files.installCompose(cluster, node)
+        return configure()
+      })
+      await steps.askAll(cluster, ADD_USER, `CONFIG SET maxmemory ${MAXMEMORY}`, 'CONFIG REWRITE')
+      await steps.restartAll(cluster, cluster.variant === 'plain' ? undefined : configure)
+    },
+  },
+  ...(['with', 'without'] as const).map(
+    (variable): Row => ({
+      name: `a user is saved in an aclfile, and the master restarts ${variable} REDIS_PASSWORD`,
+      layout: { password: 'first' },
+      data: ['old'],
+      settings: { users: 'default,program' },
+      async onHosts(cluster, master) {
+        await steps.restartAll(cluster, () => {
+          files.useAclFile(cluster)
+          if (variable === 'with')
+            for (const node of cluster.nodes) node.editService({ env: { REDIS_PASSWORD: 'first' } })
+        })
+        await steps.askAll(cluster, ADD_USER, 'ACL SAVE')
+        await steps.restart(cluster, [master])
+        if (variable === 'without') await steps.expectWarning(cluster, master)
+      },
+    }),
+  ),
+  ...(['stop', 'crash'] as const).map(
+    (end): Row => ({
+      name: `the password is changed before a ${end} of the master`,
+      layout: { ...LONG_DOWN_AFTER, password: 'first' },
+      data: ['old'],
+      settings: { requirepass: 'second', masterauth: 'second' },
+      async onHosts(cluster, master) {
+        await steps.changePassword(cluster, 'second')
+        await cluster[end](master)
+        await steps.expectReplaced(cluster, master)
+        await cluster.start(master)
+      },
+    }),
+  ),
+  {
+    name: 'a node with replicaof in an included file is promoted, and all restart',
+    layout: { nodes: 2 },
+    data: ['old'],
+    async onHosts(cluster, _master, replica) {
+      await steps.restart(cluster, [replica], () => files.moveToInclude(cluster, replica, 'replicaof'))
+      await steps.failOver(cluster)
+      await cluster.settle()
+      await cluster.stopAll()
+      await cluster.startAll()
+      await steps.expectWarning(cluster, replica)
+      // The included line has made the two nodes replicas of each other, which the operator corrects.
+      await cluster.until(
+        'the master to take its role',
+        async () => (await cluster.ask(replica, 'REPLICAOF', 'NO', 'ONE')) === 'OK',
+      )
+    },
+  },
+  {
+    name: 'redis.conf has CRLF, upper case and slaveof, and the master crashes',
+    data: ['old'],
+    async onHosts(cluster, master) {
+      const respell = (text: string) =>
+        text
+          .replace(/^replicaof/m, 'slaveof')
+          .replace(/^[a-z-]+/gm, (name) => name.toUpperCase())
+          .replaceAll('\n', '\r\n')
+      await steps.restartAll(cluster, () => {
+        for (const node of cluster.nodes) files.editFile(cluster.confOf(node), respell)
+      })
+      await steps.crashAndRestart(cluster, master)
+    },
+  },
+  {
+    name: 'a replica restarts, and one request of its pod gets no reply',
+    isMain: true,
+    data: ['old'],
+    settings: { 'replica-priority': '100' },
+    async everywhere(cluster, _master, replica) {
+      const expectDropped = steps.dropPriorityRequest(cluster)
+      await steps.restart(cluster, [replica])
+      expectDropped()
+    },
+  },
+]
+
+const topologies: Row[] = [
+  {
+    name: 'one of two masters restarts without its master name',
+    isMain: true,
+    layout: { ...LONG_DOWN_AFTER, masterName: 'orders' },
+    data: ['old'],
+    async onHosts(cluster, master) {
+      await steps.addSecondMaster(cluster)
+      await steps.ageFiles()
+      await cluster.powerOff(master)
+      master.editService({ env: { REDIS_SENTINEL_MASTER_NAME: undefined } })
+      await cluster.start(master)
+      await steps.expectWarning(cluster, master)
+    },
+  },
+  {
+    name: 'one of two masters restarts with its master name',
+    layout: { ...LONG_DOWN_AFTER, masterName: 'orders' },
+    data: ['old'],
+    async onHosts(cluster, master) {
+      await steps.addSecondMaster(cluster)
+      await steps.restart(cluster, [master], () => steps.expectReplaced(cluster, master))
+    },
+  },
+  {
+    name: 'a chained replica restarts',
+    data: ['old', 'new'],
+    async onHosts(cluster, _master, replica, chained) {
+      await cluster.ask(chained, 'REPLICAOF', replica.host, replica.port)
+      await cluster.ask(chained, 'CONFIG', 'REWRITE')
+      for (const sentinel of cluster.sentinels) await cluster.ask(sentinel, 'SENTINEL', 'RESET', '*')
+      await cluster.untilListed(replica, 100)
+      await cluster.write('new')
+      await steps.restart(cluster, [chained])
+      expect((await cluster.info(chained)).master_port, 'the port that it follows').toBe(String(replica.port))
+    },
+  },
+  {
+    name: 'two nodes restart in turn',
+    layout: { ...LONG_DOWN_AFTER, nodes: 2 },
+    data: ['old'],
+    async everywhere(cluster, master, replica) {
+      await steps.restart(cluster, [replica])
+      await steps.restart(cluster, [master], () => steps.expectReplaced(cluster, master))
+    },
+  },
+  {
+    name: 'the master restarts, and its only replica has priority 0',
+    marginSeconds: 10,
+    layout: { nodes: 2 },
+    data: ['old'],
+    async onHosts(cluster, master, replica) {
+      await steps.setPriority(cluster, replica, 0)
+      await steps.restart(cluster, [master])
+    },
+  },
+  {
+    name: 'nodes with unequal priorities restart in turn',
+    data: ['old'],
+    async onHosts(cluster, master, replica, other) {
+      await Promise.all([steps.setPriority(cluster, replica, 10), steps.setPriority(cluster, other, 200)])
+      await steps.restart(cluster, [master, replica])
+    },
+  },
+]
+
+const maintenance: Row[] = [
+  {
+    name: 'the supervisor is removed, and installed node by node',
+    data: ['old', 'new'],
+    async onHosts(cluster, master, replica, other) {
+      await steps.restartAll(cluster, () => {
+        for (const node of cluster.nodes) node.editService({ supervisor: undefined })
+      })
+      await cluster.write('new')
+      await steps.ageFiles()
+      await steps.restart(cluster, [other, replica, master], (node) => {
+        files.eraseScriptState(cluster, node)
+        if (cluster.variant !== 'plain') node.editService({ supervisor: join(cluster.sources.scripts, 'supervise.sh') })
+      })
+      await steps.expectNoConversion(cluster)
+    },
+  },
+  {
+    name: 'all nodes get SHUTDOWN, and start again',
+    data: ['old'],
+    async onHosts(cluster) {
+      await steps.ageFiles()
+      await steps.shutDownAll(cluster)
+      await cluster.startAll()
+      await steps.expectNoConversion(cluster)
+    },
+  },
+  {
+    name: 'all servers get SIGTERM at once, and start again',
+    data: ['old'],
+    async everywhere(cluster) {
+      await cluster.stop(...cluster.servers)
+      await cluster.startAll()
+    },
+  },
+  {
+    name: 'the hosts shut down one after another, and start together',
+    data: ['old'],
+    async onHosts(cluster) {
+      for (const [index, node] of cluster.nodes.entries()) {
+        await cluster.stop(node)
+        await cluster.stop(...cluster.sentinels.slice(index, index + 1))
+      }
+      await cluster.startAll()
+    },
+  },
+  {
+    name: 'the master is moved twice with SENTINEL FAILOVER',
+    data: ['old', 'first', 'second'],
+    async onHosts(cluster) {
+      for (const batch of ['first', 'second']) {
+        await steps.failOver(cluster)
+        await cluster.write(batch)
+      }
+    },
+  },
+]
+
+const crashes: Row[] = [
+  {
+    name: 'the master freezes, and wakes after it was replaced',
+    data: ['old', 'new'],
+    async onHosts(cluster, master) {
+      master.pause()
+      await cluster.until('a new master', async () => (await cluster.master()) !== master)
+      master.resume()
+      await cluster.write('new')
+    },
+  },
+  {
+    name: "the master crashes during a replica's first sync, with equal priorities",
+    data: ['old'],
+    everywhere: steps.crashDuringFirstSync,
+  },
+  ...[0, 200].map(
+    (priority): Row => ({
+      name: `the master crashes during a replica's first sync, and the other has priority ${priority}`,
+      isMain: priority === 200,
+      data: ['old'],
+      async onHosts(cluster, master, fresh, complete) {
+        await steps.setPriority(cluster, complete, priority)
+        await steps.crashDuringFirstSync(cluster, master, fresh)
+      },
+    }),
+  ),
+  {
+    name: "the master's host restarts while its only replica resyncs",
+    layout: { nodes: 2, downAfterMs: 30_000, config: { appendfsync: 'always', ...steps.SMALL_BACKLOG } },
+    data: ['old', 'new'],
+    async everywhere(cluster, master, replica) {
+      await steps.slowSaves(cluster, master, 90)
+      await steps.forceFullResync(cluster, master)
+      // This is how far the replica falls behind.
+      await sleep(15_000)
+      await cluster.writeTo(master, 'new')
+      expect((await cluster.info(replica)).master_link_status).toBe('down')
+      await cluster.powerOff(master)
+      await cluster.start(master)
+    },
+  },
+  {
+    name: 'the master crashes on a full disk, with a snapshot newer than its last write',
+    needs: 'the right to mount a tmpfs',
+    data: ['old'],
+    async onHosts(cluster, master) {
+      const disk = await steps.useSmallDisk(cluster, master)
+      await steps.ageFiles()
+      await cluster.ask(master, 'SAVE')
+      disk.fill()
+      await steps.crashAndRestart(cluster, master)
+      disk.makeRoom()
+    },
+  },
+  {
+    name: 'the master is stopped because its disk is full',
+    needs: 'the right to mount a tmpfs',
+    // Redis refuses to stop if it cannot save its snapshot.
+    layout: { ...LONG_DOWN_AFTER, config: { save: '' } },
+    data: ['old'],
+    async onHosts(cluster, master) {
+      const disk = await steps.useSmallDisk(cluster, master)
+      disk.fill()
+      await cluster.stop(master)
+      await steps.expectReplaced(cluster, master)
+      disk.makeRoom()
+      await cluster.start(master)
+    },
+  },
+]
+
+const powerLosses: Row[] = [
+  {
+    name: 'the power fails, and every AOF ends in half a command',
+    data: ['old'],
+    async everywhere(cluster) {
+      await steps.losePower(cluster)
+      for (const node of cluster.nodes) files.appendToAof(cluster, node, '*3\r\n$3\r\nSET\r\n$4\r\nha')
+      await cluster.startAll()
+    },
+  },
+  {
+    name: "the power fails, and the master's AOF ends in zeros",
+    data: ['old'],
+    async everywhere(cluster, master) {
+      await steps.losePower(cluster)
+      files.appendToAof(cluster, master, '\0'.repeat(4096))
+      cluster.restartInLoop(master)
+      await cluster.startAll()
+    },
+  },
+  {
+    name: 'the power fails, and the master returns with an empty disk',
+    data: ['old'],
+    plainMayLose: 'the replicas copy the empty master',
+    async everywhere(cluster, master) {
+      await steps.losePower(cluster)
+      files.eraseDisk(cluster, master)
+      await cluster.startAll()
+    },
+  },
+  {
+    name: 'the power fails before a promoted node has completed its AOF',
+    isMain: true,
+    // After a resync through the disk, Valkey keeps the received file and needs no rewrite.
+    layout: { config: { appendfsync: 'always', 'repl-diskless-load': 'swapdb', ...steps.SMALL_BACKLOG } },
+    data: ['old', 'new'],
+    plainMayLose: 'the node returns as master with the AOF from before its resync',
+    async onHosts(cluster, master, replica) {
+      const isRewriting = async () => (await cluster.info(replica)).aof_rewrite_in_progress === '1'
+      await steps.setPriority(cluster, replica, 1)
+      await steps.slowSaves(cluster, replica, 200)
+      await steps.forceFullResync(cluster, master)
+      await cluster.until('the rewrite after the resync', isRewriting)
+      await steps.slowSaves(cluster, replica, 0)
+      await cluster.settle(replica)
+      expect((await steps.failOver(cluster)).name).toBe(replica.name)
+      await cluster.writeTo(await cluster.settle(replica), 'new')
+      await cluster.settle(replica)
+      expect(await isRewriting(), 'the AOF is still incomplete').toBe(true)
+      await cluster.powerOff(...cluster.servers)
+      await cluster.startAll()
+    },
+  },
+  {
+    name: 'the power fails, and the master stays down',
+    // With Sentinel's default, a failed election is repeated only after six minutes.
+    layout: { failoverTimeoutMs: 180_000 },
+    data: ['old'],
+    wait: WAIT_FOR_MASTER,
+    async everywhere(cluster, master) {
+      await steps.losePower(cluster)
+      cluster.lost.add(master)
+      await cluster.startAll()
+    },
+  },
+  {
+    name: 'the power fails, the master stays down, and one replica is empty',
+    data: ['old'],
+    plainMayLose: 'Sentinel cannot tell which restarted replica has the data',
+    wait: WAIT_FOR_MASTER,
+    async everywhere(cluster, master, replica) {
+      await steps.losePower(cluster)
+      cluster.lost.add(master)
+      files.eraseDisk(cluster, replica)
+      await cluster.startAll()
+    },
+  },
+]
+
+export const TABLE: readonly Row[] = [
+  restores,
+  persistence,
+  settings,
+  topologies,
+  maintenance,
+  crashes,
+  powerLosses,
+].flat()
