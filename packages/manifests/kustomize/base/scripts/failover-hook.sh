@@ -41,7 +41,7 @@ set_up() {
   . "$SCRIPTS/core.sh"
   . "$SCRIPTS/host.sh"
   . "$SCRIPTS/core-failover.sh"
-  find_conf || { log "ERROR: cannot find this sentinel's configuration file. Set SWITCHMASTER_SENTINEL_CONF in its environment"; exit 2; }
+  find_conf || { report_missing_conf; exit 2; }
   if conf_value logfile && [ -w "$REPLY" ]; then exec >>"$REPLY" 2>&1; fi
   [ -n "$CLI" ] || { log 'ERROR: neither redis-cli nor valkey-cli is on the PATH. Set SWITCHMASTER_CLI'; exit 2; }
   conf_value auth-user && host_node_user=$REPLY
@@ -56,14 +56,32 @@ set_up() {
 
 # find_conf: loads the file of the sentinel that runs this script. Its process title has replaced that path, but shows its port.
 find_conf() {
-  local file title
+  local title address
   if [ -n "${SWITCHMASTER_SENTINEL_CONF:-}" ]; then
     load_sentinel_conf "$SWITCHMASTER_SENTINEL_CONF"
     return
   fi
   read_line "/proc/$PPID/cmdline"
   title=$REPLY
-  for file in ./*.conf "$SCRIPTS"/*.conf /etc/redis/*sentinel*.conf /etc/valkey/*sentinel*.conf /etc/*sentinel*.conf; do
+  load_matching "$title" ./*.conf "$SCRIPTS"/*.conf /etc/redis/*sentinel*.conf /etc/valkey/*sentinel*.conf /etc/*sentinel*.conf && return
+  case $title in
+    *' [sentinel]'*)
+      address=${title%' [sentinel]'*} && address=${address##* }
+      case ${address%:*} in '*' | 0.0.0.0) address=127.0.0.1:${address##*:} ;; '::*' | ::) address=::1:${address##*:} ;; esac
+      REPLY=$(ask_as "${REDIS_SENTINEL_USERNAME:-}" "${REDIS_SENTINEL_PASSWORD:-}" "$address" INFO server |
+        awk "$READ_INFO"' END { print info["config_file"] }')
+      ;;
+    # With set-proc-title no, the path is still the first argument.
+    *) REPLY=$(tr '\0' '\n' 2>/dev/null <"/proc/$PPID/cmdline" | sed -n 2p) ;;
+  esac
+  load_matching "$title" "$REPLY" /etc/redis*/*.conf /etc/valkey*/*.conf /usr/local/etc/*.conf /usr/local/etc/*/*.conf
+}
+
+# load_matching PROCESS-TITLE FILE...: loads the first file that can be that sentinel's.
+load_matching() {
+  local file title="$1"
+  shift
+  for file; do
     # Sentinel often works in /tmp, where another user could plant a file. A sentinel owns the file that it has saved.
     # shellcheck disable=SC3067 # dash and BusyBox have -O
     if [ ! -O "$file" ] || ! load_sentinel_conf "$file"; then continue; fi
@@ -75,11 +93,23 @@ find_conf() {
 
 load_sentinel_conf() { [ -r "$1" ] && load_conf "$1" && conf_value monitor && conf_value notification-script && use_conf 26379; }
 
+# report_missing_conf: only that file names the sentinel's log, and a daemon has no output. So this also writes to the system log,
+# and to a log in a usual place whose last lines have the sentinel's process ID.
+report_missing_conf() {
+  local file text="ERROR: cannot find this sentinel's configuration file, so the hook does nothing. Set SWITCHMASTER_SENTINEL_CONF to its path"
+  log "$text"
+  logger -p daemon.err -t switchmaster "$LOG_NAME: $text" 2>/dev/null
+  for file in ./*.log /var/log/redis*/*.log /var/log/valkey*/*.log /var/log/*sentinel*.log; do
+    # shellcheck disable=SC3067 # dash and BusyBox have -O
+    if [ -f "$file" ] && [ -O "$file" ] && tail "$file" | grep -q "^$PPID:X "; then log "$text" >>"$file"; fi
+  done
+}
+
 # read_view [with-vote]: sets the view_ variables. Fails if the local sentinel does not reply.
 read_view() {
   IFS='|' read -r view_master view_epoch view_flags view_others view_replicas view_sentinels view_sender view_own_epoch view_id <<EOF
 $({ printf 'SENTINEL %s %s\n' GET-MASTER-ADDR-BY-NAME "$MASTER_NAME" MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" SENTINELS "$MASTER_NAME"
-  [ -z "${1:-}" ] || { echo 'SENTINEL MYID' && vote_query; }; } | ask_sentinel "$host_address" | awk '
+  [ -z "${1:-}" ] || { echo 'SENTINEL MYID' && vote_query && echo "$REPLY"; }; } | ask_sentinel "$host_address" | awk '
       NR == 2 { master = field ":" $0 }
       field == "flags" {
         address = value["ip"] ":" value["port"]
@@ -96,13 +126,13 @@ EOF
   [ -n "$view_epoch" ]
 }
 
-# vote_query: prints the command that returns a sentinel's latest vote as DOWN, LEADER and EPOCH. Epoch 0 casts no new vote.
-vote_query() { echo "SENTINEL IS-MASTER-DOWN-BY-ADDR ${old_master%:*} ${old_master##*:} 0 none"; }
+# vote_query: sets REPLY to the command that returns a sentinel's latest vote as DOWN, LEADER and EPOCH. Epoch 0 casts no new vote.
+vote_query() { REPLY="SENTINEL IS-MASTER-DOWN-BY-ADDR ${old_master%:*} ${old_master##*:} 0 none"; }
 
 # enlist_standbys: succeeds if, together with this one, a majority of the sentinels stands by for this failover.
 enlist_standbys() {
   local needed sentinel
-  [ "$view_own_epoch" -gt "$view_epoch" ] || return 1
+  [ "$view_own_epoch" -gt "$view_epoch" ] || { log 'enlisting no standbys: this sentinel is no longer the leader' >&2; return 1; }
   needed=$(((view_others + 1) / 2))
   # Nothing waits for a silent sentinel once enough others have replied.
   # shellcheck disable=SC2046 # one word for each
@@ -113,16 +143,23 @@ enlist_standbys() {
 # enlist SENTINEL: starts that sentinel's hook, and prints "yes" if it has the hook and knows of no rival failover.
 # Renaming a command to itself changes nothing, but Sentinel passes the text to its script as a +set event.
 enlist() {
-  local note="$STANDBY_TAG,$view_own_epoch,$old_master,$new_master"
-  { vote_query && printf '%s\n' "SENTINEL MASTER $MASTER_NAME" "SENTINEL SET $MASTER_NAME rename-command $note $note"; } |
-    ask_sentinel "$1" | awk -v leader="$view_id" -v epoch="$view_own_epoch" '
+  local reason note="$STANDBY_TAG,$view_own_epoch,$old_master,$new_master"
+  vote_query
+  reason=$({ ask_sentinel "$1" | awk -v leader="$view_id" -v epoch="$view_own_epoch" '
       NR == 2 { voted_for = $0 }
       NR == 3 { unopposed = $0 + 0 < epoch + 0 || ($0 + 0 == epoch + 0 && voted_for == leader) }
-      { value[field] = $0; field = $0 }
+      { value[field] = $0; field = $0; if (NF) reply = $0 }
       END {
-        has_hook = value["notification-script"] ~ /failover-hook\.sh$/
-        if (field == "OK" && has_hook && unopposed && value["config-epoch"] + 0 < epoch + 0) print "yes"
-      }' 2>/dev/null
+        if (field != "OK") print (NR ? reply : "no reply")
+        else if (value["notification-script"] !~ /failover-hook\.sh$/) print "it lacks the hook"
+        else print (unopposed && value["config-epoch"] + 0 < epoch + 0 ? "none" : "it knows of another leader or a newer master")
+      }'; } <<EOF
+$REPLY
+SENTINEL MASTER $MASTER_NAME
+SENTINEL SET $MASTER_NAME rename-command $note $note
+EOF
+  )
+  if [ "$reason" = none ]; then echo yes 2>/dev/null; else log "$1 does not stand by: $reason" >&2; fi
 }
 
 # promotion_point: prints "HISTORY-ID END-OFFSET" if the chosen node is master, "replica" if it is not, or nothing.
@@ -164,11 +201,17 @@ is_at_rest() { case $1 in *' paused master '*) ;; *' up' | *" up$NEWLINE"*) retu
 # file shows a vote that has led to no new master yet.
 pause_early() {
   local voted_at reply
-  conf_value monitor && [ "${REPLY% *}" = "${old_master%:*} ${old_master##*:}" ] || return
+  conf_value monitor
+  [ "${REPLY% *}" = "${old_master%:*} ${old_master##*:}" ] || { log "no early pause: $old_master is no longer the master"; return; }
   conf_value leader-epoch 0 && voted_at=$REPLY
-  conf_value config-epoch 0 && [ "$voted_at" -gt "$REPLY" ] || return
+  conf_value config-epoch 0
+  [ "$voted_at" -gt "$REPLY" ] || { log "no early pause: the sentinel's file shows no open election"; return; }
   reply=$(pause_writes "$pause_ms" ask_node "$old_master")
-  case $reply in OK | '') ;; *) log "WARNING: $old_master refused CLIENT PAUSE, so it may lose writes: $reply" ;; esac
+  case $reply in
+    OK) ;;
+    '') log "no early pause: $old_master does not reply" ;;
+    *) log "WARNING: $old_master refused CLIENT PAUSE, so it may lose writes: $reply" ;;
+  esac
 }
 
 # keep_pause_ready: runs until the sentinel exits. Starting redis-cli with TLS can take longer than Sentinel takes to promote, so this
@@ -180,7 +223,9 @@ keep_pause_ready() (
     set_up
     conf_value monitor
     master=${REPLY% *}
-    pause_commands "$master" | ask_node "${master% *}:${master#* }" >/dev/null
+    pause_commands "$master" | ask_node "${master% *}:${master#* }" | while read -r reply; do
+      case $reply in OK | '') ;; *) log "WARNING: $master refused a command on the connection for the pause: $reply" ;; esac
+    done
   done
 )
 
@@ -201,10 +246,13 @@ lead() {
   local began addresses facts nodes='' point obstacle=''
   read_clock && began=$REPLY
   read_view with-vote || { log "WARNING: the sentinel at $host_address does not reply to the hook"; return; }
-  # In Valkey's coordinated failover, the servers take these steps themselves.
-  case $view_flags in *coordinated*) return ;; *failover_in_progress*) ;; *) return ;; esac
+  case $view_flags in
+    *coordinated*) log 'not repointing: in a coordinated failover, the servers do that themselves'; return ;;
+    *failover_in_progress*) ;;
+    *) log "not repointing: the failover to $new_master is no longer in progress"; return ;;
+  esac
   [ "$view_master" != "$new_master" ] || { finish 0; return; }
-  [ "$view_master" = "$old_master" ] || return
+  [ "$view_master" = "$old_master" ] || { log "not repointing: the master is now $view_master"; return; }
   case $view_flags in *s_down*) addresses=$view_replicas ;; *) addresses="$old_master $view_replicas" ;; esac
 
   # Clients wait for whatever follows the promotion, so the survey runs beside it, and is repeated only if it may be outdated.
@@ -222,7 +270,8 @@ lead() {
 
   sleep "$CLIENT_GRACE_SECONDS"
   while read_view && [ "$view_master" = "$old_master" ] && is_before $((began + STANDBY_MS)); do sleep 0.1; done
-  [ "$view_master" != "$new_master" ] || finish 0
+  [ "$view_master" = "$new_master" ] || { log "not finishing: the sentinel has not announced $new_master"; return; }
+  finish 0
 }
 
 # may_stay_paused: reads the survey. The pause spares the old master's clients READONLY errors, but also stops its replication. So it
@@ -237,17 +286,23 @@ may_stay_paused() {
 # stand_by: runs on the other sentinels. Once a node replicates from the promoted one, that one acknowledges writes, so the
 # failover must not be reversed any more.
 stand_by() {
-  local deadline
+  local deadline obstacle
   read_clock && deadline=$((REPLY + STANDBY_MS))
   while :; do
+    obstacle='the sentinel does not reply'
     if read_view; then
       [ "$view_epoch" -lt "$failover_epoch" ] || break
-      if has_followers && announce_promotion; then break; fi
+      obstacle='it is not a master with replicas'
+      if has_followers; then
+        announce_promotion && break
+        obstacle='the sentinel has not accepted the announcement'
+      fi
     fi
-    is_before "$deadline" || return
+    is_before "$deadline" || { log "not completing the failover to $new_master: $obstacle"; return; }
     sleep 0.5
   done
-  [ "$view_master" != "$new_master" ] || [ "$view_epoch" != "$failover_epoch" ] || finish 2
+  [ "$view_master $view_epoch" = "$new_master $failover_epoch" ] || { log "not finishing: another failover has chosen $view_master"; return; }
+  finish 2
 }
 
 # has_followers: also succeeds if the promoted node has died since, because Sentinel replaces only a master that it knows.
@@ -258,10 +313,10 @@ has_followers() {
 # announce_promotion: gives the local sentinel the hello message that the leader would have sent. It has the leader's epoch, so
 # any later failover overrides it. The sender must be a known peer, or Sentinel would count one more.
 announce_promotion() {
-  [ -n "$view_sender" ] || return 1
+  [ -n "$view_sender" ] || { log_once "cannot announce $new_master: the sentinel knows no other sentinel"; return 1; }
   log "the leader has not announced $new_master: completing its failover at epoch $failover_epoch"
-  ask_sentinel "$host_address" PUBLISH __sentinel__:hello \
-    "$view_sender,$failover_epoch,$MASTER_NAME,${new_master%:*},${new_master##*:},$failover_epoch" >/dev/null
+  expect_ok "announce $new_master" ask_sentinel "$host_address" PUBLISH __sentinel__:hello \
+    "$view_sender,$failover_epoch,$MASTER_NAME,${new_master%:*},${new_master##*:},$failover_epoch"
   read_view && [ "$view_epoch" -ge "$failover_epoch" ]
 }
 
@@ -270,28 +325,35 @@ finish() {
   local deadline point role to_pause='' nodes
   read_clock && deadline=$((REPLY + EARLY_MS))
   point=$(promotion_point)
-  [ "$point" != replica ] || return
+  [ "$point" != replica ] || { log "not finishing: $new_master is a replica again"; return; }
   role=$(ask_node "$old_master" ROLE | head -n 1)
   if [ -n "$point" ]; then
     [ "$role" != master ] || to_pause=$old_master
     case "$view_replicas " in *" $old_master "*) nodes=$view_replicas ;; *) nodes="$to_pause $view_replicas" ;; esac
     nodes=$(survey "$to_pause" "$nodes" | compare_with_promoted "$new_master" "$point")
-    ! is_before "$deadline" || echo "$nodes" | repoint_all "$new_master"
+    if is_before "$deadline"; then echo "$nodes" | repoint_all "$new_master"; else log 'not repointing: the hook is running late'; fi
+  else
+    log "not repointing: $new_master does not reply"
   fi
   await_departures
   if ! has_clients_older_than "$1"; then
     drain_subscribers ask_node "$old_master"
   elif is_replica ask_node "$old_master"; then
-    drain_clients ask_node "$old_master"
-    log "disconnected the clients of $old_master"
+    drain_clients ask_node "$old_master" && log "disconnected the clients of $old_master"
+  elif [ -z "$role" ]; then
+    log "not disconnecting the clients of $old_master: it does not reply"
   # A late run must not disconnect the clients of a node that has become the master again.
-  elif [ -n "$role" ] && is_before "$deadline"; then
-    disconnect_clients ask_node "$old_master"
-    log "disconnected the clients of $old_master, which Sentinel will demote"
+  elif is_before "$deadline"; then
+    disconnect_clients ask_node "$old_master" && log "disconnected the clients of $old_master, which Sentinel will demote"
+  else
+    log "not disconnecting the clients of $old_master: the hook is running late"
   fi
 }
 
-unpause_if_demoted() { ! is_replica ask_node "$old_master" || ask_node "$old_master" CLIENT UNPAUSE >/dev/null; }
+unpause_if_demoted() {
+  is_replica ask_node "$old_master" || { log "not unpausing $old_master: it does not reply as a replica"; return; }
+  unpause ask_node "$old_master"
+}
 
 # has_clients_older_than SECONDS: tells a standby whether the leader has disconnected them, apart from those that only listen. It
 # assumes not if it cannot find out.

@@ -1,8 +1,61 @@
-import { writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { Servers } from '../../../../client/test/servers/cli/servers.js'
 import { type LocalNode, published, type SentinelEvent } from '../../../../e2e/src/index.js'
+import { SCRIPTS } from '../../unit/scripts/shells.js'
 import { failOverWithWaitingWrite, logOf, roleOf, runHook, SOON, start, successorOf } from './cluster.js'
+
+const textOf = (file: string) => (existsSync(file) ? readFileSync(file, 'utf8') : '')
+
+/** Replaces the system log with a file, and returns that. */
+const stubSystemLog = (folder: string) => {
+  writeFileSync(join(folder, 'logger'), '#!/bin/sh\necho "$*" >>"$0.out"\n', { mode: 0o755 })
+  vi.stubEnv('PATH', `${folder}:${process.env.PATH}`)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  return join(folder, 'logger.out')
+}
+
+/** Starts a master and a sentinel whose file is outside its dir, unless the lines say otherwise. */
+const startWithoutPath = async (servers: Servers, lines: string) => {
+  const systemLog = stubSystemLog(servers.folder)
+  const master = await servers.start({ name: 'master', kind: 'redis', host: 0, login: {}, config: '' })
+  const dir = join(servers.folder, 'work')
+  const log = join(dir, 'sentinel.log')
+  mkdirSync(dir)
+  const config = `dir ${dir}
+    logfile ${log}
+    sentinel monitor mymaster ${master.host} ${master.port} 1
+    sentinel down-after-milliseconds mymaster 1200
+    sentinel notification-script mymaster ${SCRIPTS}failover-hook.sh
+    ${lines}`
+  const login = lines.includes('requirepass') ? { password: 'secret' } : {}
+  await servers.start({ name: 'sentinel', kind: 'sentinel', host: 0, login, config })
+  return { master, log, systemLog }
+}
+
+test.for([
+  ['in its dir', 'requirepass secret\ndir ../sentinel', ''],
+  ['through INFO', '', ''],
+  ['through INFO with REDIS_SENTINEL_PASSWORD', 'requirepass secret', 'secret'],
+  ['among its arguments', 'requirepass secret\nset-proc-title no', ''],
+] as const)("the hook finds the sentinel's file %s", async ([, lines, password], ctx) => {
+  if (process.platform !== 'linux') ctx.skip('needs /proc')
+  await using servers = new Servers()
+  vi.stubEnv('REDIS_SENTINEL_PASSWORD', password)
+  const { master, log } = await startWithoutPath(servers, lines)
+  await master.end('SIGKILL')
+  await expect.poll(() => textOf(log), SOON).toMatch(/hook for mymaster|-script-error/)
+  expect(textOf(log)).toContain(`no early pause: ${master.host}:${master.port} does not reply`)
+  expect(textOf(log)).not.toContain('-script-error')
+})
+
+test("a hook that cannot find the file says so at the sentinel's start, in its log and in the system log", async () => {
+  await using servers = new Servers()
+  const { log, systemLog } = await startWithoutPath(servers, 'requirepass secret')
+  await expect.poll(() => textOf(log), SOON).toContain('-script-error')
+  for (const file of [log, systemLog]) expect(textOf(file)).toContain('Set SWITCHMASTER_SENTINEL_CONF')
+})
 
 test('with mutual TLS, the other sentinels complete a failover whose leader has died', async () => {
   await using cluster = await start({ tls: 'mutual', password: 'secret', sentinelPassword: 'other' })
@@ -39,9 +92,13 @@ test("a repeated or late run changes nothing, and the user's script gets the eve
   const next = await successorOf(cluster, old)
   await cluster.waitHealthy({ hurry: true })
   await cluster.command(next, 'CONFIG', 'RESETSTAT')
-  for (const channel of ['+elected-leader', '+selected-slave']) {
+  const reasons = { '+elected-leader': 'is no longer the master', '+selected-slave': 'is no longer in progress' }
+  for (const [channel, reason] of Object.entries(reasons)) {
     const { payload } = cluster.events.first(published(channel)) as SentinelEvent
-    expect(await runHook(cluster, leader, channel, payload)).toEqual({ stdout: '', stderr: '' })
+    expect(await runHook(cluster, leader, channel, payload)).toEqual({
+      stdout: expect.stringContaining(reason),
+      stderr: '',
+    })
   }
   expect(await cluster.command(next, 'INFO', 'commandstats')).not.toMatch(/pause|slaveof/)
 
@@ -53,6 +110,7 @@ test("a repeated or late run changes nothing, and the user's script gets the eve
     code: 1,
     stdout: '+sdown|a * b\n',
   })
+  stubSystemLog(cluster.folder)
   await expect(
     runHook(cluster, leader, '+monitor', 'master mymaster', { SWITCHMASTER_SENTINEL_CONF: 'missing.conf' }),
   ).rejects.toMatchObject({ code: 2, stdout: expect.stringContaining('Set SWITCHMASTER_SENTINEL_CONF') })
