@@ -1,5 +1,12 @@
 import { type Address, formatAddress } from '../../base/address.js'
-import { answering, type Examined, type Observation, type SentinelWord, watching } from '../cluster/observation.js'
+import {
+  answering,
+  type Examined,
+  hasFailoverHook,
+  type Observation,
+  type SentinelWord,
+  watching,
+} from '../cluster/observation.js'
 import { masterNode } from '../cluster/standing.js'
 import { MOST_PEERS } from './examine.js'
 import type { Prediction } from './prediction/predict.js'
@@ -89,6 +96,9 @@ const GAPS: Readonly<Record<string, Gap>> = {
     'The addresses do not show which servers share a machine. Each is assumed to run at most one node and one sentinel.',
   durable: ({ once }) =>
     !once?.durable && 'If the application is durable, set SWITCHMASTER_DURABLE=true for doctor too.',
+  'failover-hook': (observation) =>
+    watching(observation).some(({ says }) => hasFailoverHook(says)) &&
+    "The predictions assume that the hook works. It does not if a sentinel's log has -script-error after its start.",
   // No server shows the remaining ones.
   application: () => "Options in its code, its timeouts and failover options, and its user if that is not doctor's.",
   restarts: () => 'Whether each server restarts with its data and settings, and can write its configuration file.',

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { appendFileSync, mkdirSync, readFileSync } from 'node:fs'
+import { mkdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { loadYaml } from '@kubernetes/client-node'
 import { Redis } from '@switchmaster/client'
@@ -7,7 +7,7 @@ import { expect, it } from 'vitest'
 import type { NodeKind } from '../../../../e2e/src/clusters/cluster.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
 import { ROOT } from '../../../../e2e/test/local/installed.js'
-import { formatAddress, placement, Servers, START_TIMEOUT_MS } from './servers.js'
+import { formatAddress, Servers, START_TIMEOUT_MS } from './servers.js'
 import { switchmaster } from './switchmaster.js'
 
 const EXAMPLE = join(ROOT, 'examples/compose')
@@ -71,6 +71,10 @@ it('servers with the conf files pass doctor, survive the loss of a host, and kee
   const env = { REDIS_SENTINELS: servers.sentinels.map(formatAddress).join(','), ...PASSWORDS }
   const doctor = await switchmaster(env, 'doctor', '--json', '--timeout', '9s')
   expect(JSON.parse(doctor.stdout).findings).toEqual([])
+  expect(JSON.parse(doctor.stdout).unchecked).toContainEqual({
+    check: 'failover-hook',
+    reason: expect.stringContaining('-script-error'),
+  })
   expect(doctor.exitCode).toBe(0)
 
   const redis = new Redis({
@@ -101,7 +105,6 @@ it('servers with the conf files pass doctor, survive the loss of a host, and kee
   for (const server of survivors.toReversed()) await server.end('SIGTERM')
   for (const server of survivors) {
     configure(server.kind, fileOf(server.name), masterOf(server.name))
-    appendFileSync(fileOf(server.name), placement(server.kind, server))
     await server.launch(START_TIMEOUT_MS)
   }
   expect(await stateOf(sentinel)).toEqual(before)
