@@ -1,7 +1,10 @@
 import { Redis, type RedisOptions } from 'ioredis'
 
 /** How the harness itself connects to a server. */
-export type LinkOptions = Pick<RedisOptions, 'host' | 'port' | 'password' | 'tls'>
+export type LinkOptions = Pick<RedisOptions, 'host' | 'port' | 'password' | 'tls'> & {
+  /** The limit for connecting and for each reply. Default: one second. */
+  readonly timeoutMs?: number
+}
 
 /** Milliseconds the harness waits for any one reply: a frozen server must not freeze the harness. */
 const REPLY_TIMEOUT_MS = 1_000
@@ -21,7 +24,7 @@ export const isDisconnect = (error: unknown): boolean =>
 const connectUntraced = (redis: Redis): Promise<void> => (Reflect.get(redis, '_connect') ?? redis.connect).call(redis)
 
 /** A plain connection that neither reconnects nor retries, because whoever looks at a cluster wants to see it as it is. */
-export const openLink = async (options: LinkOptions, timeoutMs: number = REPLY_TIMEOUT_MS): Promise<Redis> => {
+export const openLink = async ({ timeoutMs = REPLY_TIMEOUT_MS, ...options }: LinkOptions): Promise<Redis> => {
   const redis = new Redis({
     ...options,
     lazyConnect: true,
@@ -51,11 +54,9 @@ export const openLink = async (options: LinkOptions, timeoutMs: number = REPLY_T
 /** The harness' connection to one server, opened when it is needed and again after it was lost. */
 export class Link {
   readonly #options: LinkOptions
-  readonly #timeoutMs: number
   #open: Promise<Redis> | undefined
 
-  constructor(options: LinkOptions, timeoutMs: number = REPLY_TIMEOUT_MS) {
-    this.#timeoutMs = timeoutMs
+  constructor(options: LinkOptions) {
     this.#options = options
   }
 
@@ -73,7 +74,7 @@ export class Link {
 
   #connection(): Promise<Redis> {
     if (this.#open) return this.#open
-    const open = openLink(this.#options, this.#timeoutMs)
+    const open = openLink(this.#options)
     this.#open = open
     const forget = () => {
       if (this.#open === open) this.#open = undefined

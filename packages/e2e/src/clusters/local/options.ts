@@ -91,6 +91,8 @@ export interface LocalSettings {
   readonly resolver?: Resolver
   /** Whether the data nodes' background syncs are slow. */
   readonly hasSlowDisk?: boolean
+  /** How long the harness waits for a reply, where many clusters share the machine. */
+  readonly replyTimeoutMs?: number
   readonly hooks: HookSettings | undefined
   readonly fastStart: boolean
   readonly startTimeoutMs: number

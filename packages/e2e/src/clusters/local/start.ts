@@ -152,7 +152,14 @@ class ClusterResources {
   #linkTo({ host, port }: Address, kind: NodeKind): LinkOptions {
     const password = kind === 'sentinel' ? this.settings.sentinelPassword : this.settings.password
     const tls = this.certificates && asTheyLie(this.certificates)
-    return { host, port, ...(password === undefined ? {} : { password }), ...(tls ? { tls } : {}) }
+    const timeoutMs = this.settings.replyTimeoutMs
+    return {
+      host,
+      port,
+      ...(timeoutMs && { timeoutMs }),
+      ...(password === undefined ? {} : { password }),
+      ...(tls ? { tls } : {}),
+    }
   }
 }
 

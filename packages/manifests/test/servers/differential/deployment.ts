@@ -23,6 +23,8 @@ export const TIMERS = { downAfterMs: 5000, failoverTimeoutMs: 10_000 }
 /** This exceeds the scripts' longest wait and the failover that follows it. */
 export const TIMEOUT_MS = 100_000
 
+export const REPLY_TIMEOUT_MS = 20_000
+
 const keysOf = (batch: string): string[] => Array.from({ length: BATCH_SIZE }, (_, index) => `${batch}:${index}`)
 
 const fieldOf = (reply: unknown, name: string): string | undefined => {
@@ -89,7 +91,7 @@ export abstract class Deployment<Node extends ClusterNode = ClusterNode> impleme
 
   /** Sends commands in one pipeline, and returns the last reply. */
   async send(server: Node, commands: (string | number)[][]): Promise<unknown> {
-    const link = this.#linkTo(server, 20_000)
+    const link = this.#linkTo(server, REPLY_TIMEOUT_MS)
     return (await Promise.all(commands.map(([name, ...args]) => link.ask(String(name), ...args)))).at(-1)
   }
 
@@ -177,13 +179,17 @@ export abstract class Deployment<Node extends ClusterNode = ClusterNode> impleme
     await this.settle()
   }
 
+  disconnect(): void {
+    for (const link of this.#links.values()) link.drop()
+  }
+
   onClose(cleanup: () => Promise<unknown>): void {
     this.#cleanups.unshift(cleanup)
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#isClosed = true
-    for (const link of this.#links.values()) link.drop()
+    this.disconnect()
     for (const cleanup of this.#cleanups.splice(0)) await cleanup()
   }
 
@@ -191,7 +197,7 @@ export abstract class Deployment<Node extends ClusterNode = ClusterNode> impleme
   #linkTo({ name, kind, host, port }: Node, timeoutMs: number): Link {
     const password = kind === 'redis' ? this.password : undefined
     const key = [name, password, timeoutMs].join()
-    const link = this.#links.get(key) ?? new Link({ host, port, password }, timeoutMs)
+    const link = this.#links.get(key) ?? new Link({ host, port, password, timeoutMs })
     this.#links.set(key, link)
     return link
   }

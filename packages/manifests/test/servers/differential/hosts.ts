@@ -7,7 +7,7 @@ import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-pr
 import { Session } from '../../../../e2e/src/clusters/local/session.js'
 import { startWithSettings } from '../../../../e2e/src/clusters/local/start.js'
 import type { Settings } from './compare.js'
-import { Deployment, type Layout, TIMEOUT_MS, TIMERS } from './deployment.js'
+import { Deployment, type Layout, REPLY_TIMEOUT_MS, TIMEOUT_MS, TIMERS } from './deployment.js'
 import type { Sources } from './sources.js'
 
 /** The shipped redis.conf with its last `save` rule, and the row's changes. */
@@ -58,7 +58,12 @@ export class Hosts extends Deployment<ServerProcess> {
       process.env,
     )
     const hooks = settings.hooks && { ...settings.hooks, scripts: sources.scripts }
-    const hosts = new Hosts(variant, layout, sources, await startWithSettings({ ...settings, host, hooks }))
+    const hosts = new Hosts(
+      variant,
+      layout,
+      sources,
+      await startWithSettings({ ...settings, host, hooks, replyTimeoutMs: REPLY_TIMEOUT_MS }),
+    )
     // A split vote would lengthen one run's outage by chance, so the first sentinel gets a head start in elections.
     for (const [index, sentinel] of hosts.sentinels.entries()) {
       const setting = index === 0 ? ['quorum', 1] : ['down-after-milliseconds', settings.downAfterMs + 2000]

@@ -63,8 +63,11 @@ const longestOutage = async (cluster: Deployment, signal: AbortSignal): Promise<
   return Math.round(longest / 1000)
 }
 
+/** A replica logs these lines every second while its master is down. */
+const RECONNECTS = /^.*(Connecting to (MASTER|PRIMARY)|sync started|socket for SYNC).*\n/gm
+
 const logOf = async (server: ClusterNode): Promise<string> =>
-  `--- ${server.name} (port ${server.port}, ${server.state})\n${tail(await server.log(), server.kind === 'redis' ? 150 : 30)}`
+  `--- ${server.name} (port ${server.port}, ${server.state})\n${tail((await server.log()).replace(RECONNECTS, ''), server.kind === 'redis' ? 150 : 30)}`
 
 /** Runs a row on a new cluster. A step that fails becomes part of the outcome. */
 export const runRow = async (row: Row, variant: Variant, sources: Sources): Promise<Run> => {

@@ -5,10 +5,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
 import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
 import { isDisconnect } from '../../../../e2e/src/clusters/link.js'
+import { resolveLocalOptions } from '../../../../e2e/src/clusters/local/options.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
-import { startLocal } from '../../../../e2e/src/index.js'
+import { startWithSettings } from '../../../../e2e/src/clusters/local/start.js'
 import { BATCH_SIZE } from './compare.js'
-import type { Deployment } from './deployment.js'
+import { type Deployment, REPLY_TIMEOUT_MS } from './deployment.js'
 import { cli, type Disk, dumpOf, edit, eraseDisk, moveDataAway, moveToSmallDisk } from './files.js'
 import type { Hosts } from './hosts.js'
 import { Pods } from './pods.js'
@@ -112,6 +113,8 @@ export const failOver = async (cluster: Deployment): Promise<ClusterNode> => {
   })
   await cluster.ask(old, 'CLIENT', 'PAUSE', 3000, 'WRITE')
   await cluster.until('a new master', async () => (await cluster.master()) !== old)
+  // On Redis 6.2, a fork keeps the connections open that the failover has closed, and they never get a reply.
+  cluster.disconnect()
   const master = await cluster.master()
   if (cluster.variant === 'plain')
     for (const node of cluster.nodes)
@@ -183,9 +186,30 @@ export const crashDuringFirstSync = async (
   await crashAndRestart(cluster, master)
 }
 
+/** Promotes a replica that still rewrites its AOF after a resync, writes the batch "new", and restarts all after a power loss. */
+export const losePowerDuringRewrite = async (
+  cluster: Deployment,
+  master: ClusterNode,
+  replica: ClusterNode,
+): Promise<void> => {
+  const isRewriting = async () => (await cluster.info(replica)).aof_rewrite_in_progress === '1'
+  await slowSaves(cluster, replica, 200)
+  await forceFullResync(cluster, master)
+  await cluster.until('the rewrite after the resync', isRewriting)
+  await slowSaves(cluster, replica, 0)
+  await cluster.settle(replica)
+  expect((await failOver(cluster)).name).toBe(replica.name)
+  await cluster.writeTo(await cluster.settle(replica), 'new')
+  await cluster.settle(replica)
+  expect(await isRewriting(), 'the AOF is still incomplete').toBe(true)
+  await cluster.powerOff(...cluster.servers)
+  await cluster.startAll()
+}
+
 /** Has the sentinels also watch another master, with other data, as "mymaster". */
 export const addSecondMaster = async (cluster: Hosts): Promise<void> => {
-  const second = await startLocal({ replicas: 0, sentinels: 1, masterName: 'second' })
+  const settings = resolveLocalOptions({ replicas: 0, sentinels: 1, masterName: 'second' }, process.env)
+  const second = await startWithSettings({ ...settings, replyTimeoutMs: REPLY_TIMEOUT_MS })
   cluster.onClose(() => second.close())
   await second.command(second.master, 'SET', 'foreign', 1)
   for (const sentinel of cluster.sentinels)

@@ -1,5 +1,5 @@
 // An operator's routine tasks and accidents. `onHosts` runs on plain Redis and under the supervisor, and `everywhere` also on the pods.
-import { copyFileSync, readFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
@@ -9,15 +9,21 @@ import * as steps from './steps.js'
 
 const NO_AOF = { config: { appendonly: 'no' } }
 const CACHE = { config: { appendonly: 'no', save: '' } }
+/** After a resync through the disk, Valkey keeps the received file and needs no rewrite. */
+const REWRITE_AFTER_RESYNC = {
+  config: { appendfsync: 'always', 'repl-diskless-load': 'swapdb', ...steps.SMALL_BACKLOG },
+}
 /** Within a row, only the scripts replace this master. */
 const LONG_DOWN_AFTER = { downAfterMs: 60_000 }
 const MAXMEMORY = String(200 * 2 ** 20)
 const ADD_USER = 'ACL SETUSER program on >secret ~* +@all'
 const WAIT_FOR_MASTER = { seconds: 60, reason: "the master's disk may have writes that the replicas lack" }
+const WAIT_FOR_REPLICA = { seconds: 5, reason: "a replica may be reconnecting to take a stopping master's last writes" }
 
 const restores: Row[] = [
   {
     name: 'a backup is restored as the manual says',
+    wait: WAIT_FOR_REPLICA,
     isMain: true,
     data: ['old'],
     settings: { appendonly: 'yes' },
@@ -54,6 +60,7 @@ const restores: Row[] = [
   },
   {
     name: 'a backup is restored with only the master stopped',
+    wait: WAIT_FOR_REPLICA,
     data: ['old'],
     async onHosts(cluster, master) {
       const backup = await files.backUp(cluster, master)
@@ -65,6 +72,9 @@ const restores: Row[] = [
       await expect(cluster.start(master), 'the supervisor refuses to start').rejects.toThrow(/ERROR/)
       expect(cluster.exitCodeOf(master)).toBeGreaterThan(0)
       expect(readFileSync(files.dumpOf(cluster, master))).toEqual(readFileSync(backup))
+      const marker = join(cluster.dataOf(master), '.switchmaster/master-files')
+      expect(await master.log(), 'the remedy').toContain(`delete ${marker}`)
+      rmSync(marker)
       await steps.restore(cluster, backup)
     },
   },
@@ -205,21 +215,24 @@ const settings: Row[] = [
       await steps.restartAll(cluster, cluster.variant === 'plain' ? undefined : configure)
     },
   },
-  ...(['with', 'without'] as const).map(
-    (variable): Row => ({
-      name: `a user is saved in an aclfile, and the master restarts ${variable} REDIS_PASSWORD`,
+  ...Object.entries({
+    REDIS_PASSWORD: { REDIS_PASSWORD: 'first' },
+    'no credentials': {},
+    'refused credentials': { REDIS_USERNAME: 'removed', REDIS_PASSWORD: 'outdated' },
+  }).map(
+    ([credentials, env]): Row => ({
+      name: `a user is saved in an aclfile, and the master restarts with ${credentials}`,
       layout: { password: 'first' },
       data: ['old'],
       settings: { users: 'default,program' },
       async onHosts(cluster, master) {
         await steps.restartAll(cluster, () => {
           files.useAclFile(cluster)
-          if (variable === 'with')
-            for (const node of cluster.nodes) node.editService({ env: { REDIS_PASSWORD: 'first' } })
+          for (const node of cluster.nodes) node.editService({ env })
         })
         await steps.askAll(cluster, ADD_USER, 'ACL SAVE')
         await steps.restart(cluster, [master])
-        if (variable === 'without') await steps.expectWarning(cluster, master)
+        if (credentials === 'refused credentials') await steps.expectWarning(cluster, master)
       },
     }),
   ),
@@ -512,25 +525,20 @@ const powerLosses: Row[] = [
   {
     name: 'the power fails before a promoted node has completed its AOF',
     isMain: true,
-    // After a resync through the disk, Valkey keeps the received file and needs no rewrite.
-    layout: { config: { appendfsync: 'always', 'repl-diskless-load': 'swapdb', ...steps.SMALL_BACKLOG } },
+    layout: REWRITE_AFTER_RESYNC,
     data: ['old', 'new'],
     plainMayLose: 'the node returns as master with the AOF from before its resync',
     async onHosts(cluster, master, replica) {
-      const isRewriting = async () => (await cluster.info(replica)).aof_rewrite_in_progress === '1'
       await steps.setPriority(cluster, replica, 1)
-      await steps.slowSaves(cluster, replica, 200)
-      await steps.forceFullResync(cluster, master)
-      await cluster.until('the rewrite after the resync', isRewriting)
-      await steps.slowSaves(cluster, replica, 0)
-      await cluster.settle(replica)
-      expect((await steps.failOver(cluster)).name).toBe(replica.name)
-      await cluster.writeTo(await cluster.settle(replica), 'new')
-      await cluster.settle(replica)
-      expect(await isRewriting(), 'the AOF is still incomplete').toBe(true)
-      await cluster.powerOff(...cluster.servers)
-      await cluster.startAll()
+      await steps.losePowerDuringRewrite(cluster, master, replica)
     },
+  },
+  {
+    name: 'the power fails before the promoted one of two nodes has completed its AOF',
+    layout: { ...REWRITE_AFTER_RESYNC, nodes: 2 },
+    data: ['old', 'new'],
+    plainMayLose: 'the node returns as master with the AOF from before its resync',
+    everywhere: steps.losePowerDuringRewrite,
   },
   {
     name: 'the power fails, and the master stays down',

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, test } from 'vitest'
+import { afterAll, beforeAll, test, vi } from 'vitest'
 import { findRedisServer, isRedis6 } from '../../../../e2e/src/clusters/local/binary.js'
 import { wantsAll } from '../../../../e2e/test/rounds.js'
 import { compare, controlFaults } from './compare.js'
@@ -11,6 +11,9 @@ const HAS = {
   'Redis 7': () => !isRedis6(findRedisServer(undefined, process.env)),
   'the right to mount a tmpfs': canMount,
 }
+
+// The scripts start many processes. On two cores, more rows at once lengthen their outages to the margin.
+vi.setConfig({ maxConcurrency: Number(process.env.TASKS_AT_ONCE ?? 3) })
 
 let sources: Sources
 beforeAll(() => {
