@@ -45,9 +45,9 @@ data_state() {
   fi
 }
 
-# board_state: prints what a waiting node tells the others that it has: blank, incomplete or data. Without persistence, a file is only
-# left over from a full resync, and would bring deleted keys back.
-board_state() { if [ "$data_persistence" = none ]; then echo blank; else data_state | sed s/damaged/incomplete/; fi; }
+# board_state: prints what a waiting node tells the others that it has. Without persistence, a file is only left over from a full
+# resync, and would bring deleted keys back.
+board_state() { if [ "$data_persistence" = none ]; then echo blank; else data_state; fi; }
 
 last_alive() {
   if [ -f "$STATE_DIR/alive" ]; then date -r "$STATE_DIR/alive" +%s; else echo 0; fi
@@ -72,7 +72,7 @@ has_room_for_copy() { [ "$(df -Pk "$1" | awk 'END { print $4 }')" -ge "$(du -sk 
 start_offline_server() {
   local settings="$1"
   shift
-  : >"$RUN_DIR/offline.log"
+  true >"$RUN_DIR/offline.log"
   printf '%s\n' "$settings" 'port 0' "unixsocket $RUN_DIR/offline.sock" 'requirepass ""' 'daemonize no' 'save ""' 'maxmemory 0' \
     'loglevel notice' "logfile $RUN_DIR/offline.log" "$@" >"$RUN_DIR/offline.conf"
   # shellcheck disable=SC2086 # one word or none
@@ -86,7 +86,7 @@ ask_offline() { timeout "${OFFLINE_TIMEOUT:-5}" "$CLI" -s "$RUN_DIR/offline.sock
 await_offline_load() {
   while kill -0 "$offline_pid" 2>/dev/null; do
     [ "$(ask_offline PING)" != PONG ] || return 0
-    : >"$RUN_DIR/waiting"
+    true >"$RUN_DIR/waiting"
     sleep 0.2
   done
   return 1
@@ -102,7 +102,7 @@ await_offline_write() {
       *_status:err*) return 1 ;;
       *rdb_bgsave_in_progress:0*aof_rewrite_in_progress:0*aof_rewrite_scheduled:0*) return 0 ;;
     esac
-    : >"$RUN_DIR/waiting"
+    true >"$RUN_DIR/waiting"
     sleep 0.2
   done
   return 1
@@ -130,7 +130,17 @@ is_damaged() { [ -n "$data_damage" ]; }
 check_for_damage() {
   [ -z "$data_damage" ] && [ -f "$STATE_DIR/loading" ] || return 0
   log 'the previous server exited before it had loaded its data: checking its configuration and its data files'
-  start_offline_server "$("$@")"
+  try_loading "$("$@")"
+  if [ -n "$data_damage" ]; then
+    log "DAMAGED: the data files of this pod cannot be loaded: $data_damage"
+  else
+    rm -f "$STATE_DIR/loading"
+  fi
+}
+
+# try_loading SETTINGS-TEXT LINE...: sets data_damage if a server accepts these settings, and cannot load the files.
+try_loading() {
+  start_offline_server "$@"
   if ! await_offline_load; then
     wait "$offline_pid"
     case $? in
@@ -140,11 +150,6 @@ check_for_damage() {
     esac
   fi
   stop_offline_server
-  if [ -n "$data_damage" ]; then
-    log "DAMAGED: the data files of this pod cannot be loaded: $data_damage"
-  else
-    rm -f "$STATE_DIR/loading"
-  fi
 }
 
 # offline_load_failed: succeeds if the server accepted its configuration, and then did not finish loading.

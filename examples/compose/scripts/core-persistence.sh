@@ -3,9 +3,11 @@
 # This is a part of core-data.sh. Nothing in it overwrites or deletes a data file.
 
 # The settings dir, dbfilename, appendfilename and appenddirname.
-data_folder='' data_rdb=dump.rdb data_aof=appendonly.aof data_aof_folder=appendonlydir
+data_folder=${DATA_DIR:-} data_rdb=dump.rdb data_aof=appendonly.aof data_aof_folder=appendonlydir
 # How the server keeps its data: aof, rdb or none. Without persistence, it still loads a snapshot that it finds.
 data_persistence=''
+# Set if the AOF has every acknowledged write, which needs appendfsync always.
+data_is_synchronous=''
 # The files have every write from before this Unix time, if it is known.
 data_saved_until=''
 # Set if the server ended before it had written the AOF of a full resync.
@@ -22,9 +24,11 @@ use_data_settings() {
   if conf_value save default; then data_persistence=rdb; else data_persistence=none; fi
   conf_value appendonly no
   case $REPLY in [Yy]*) data_persistence=aof ;; esac
+  conf_value appendfsync everysec
+  case $data_persistence/$REPLY in aof/[Aa]*) data_is_synchronous=yes ;; *) data_is_synchronous='' ;; esac
 }
 
-# stat_files FORMAT aof|rdb|rewrite|pending: prints a line for each file of that kind. The times of %y and %z can be compared as text.
+# stat_files FORMAT aof|rdb|rewrite|pending|start: prints a line for each file of that kind. The times of %y and %z can be compared as text.
 stat_files() {
   local format="$1" parts="$data_folder/$data_aof_folder/$data_aof"
   case $2 in
@@ -35,6 +39,7 @@ stat_files() {
       ;;
     rewrite) set -- "$data_folder"/temp-rewriteaof-*.aof ;;
     pending) set -- "$data_folder/$data_aof_folder/temp-$data_aof.incr" ;;
+    start) set -- "$STATE_DIR/source" ;;
     *) set -- "$data_folder/$data_rdb" ;;
   esac
   TZ=UTC0 stat -L -c "$format" "$@" 2>/dev/null
@@ -44,19 +49,24 @@ has_files() { [ -n "$(stat_files %s "$1")" ]; }
 
 has_content() { stat_files %s "$1" | grep -qvx 0; }
 
+# last_write KIND: prints a Unix time, or nothing without such files.
+last_write() { stat_files %Y "$1" | sort -n | tail -n 1; }
+
 # written_after KIND OTHER-KIND: succeeds if a file of the first kind was written after all of the other kind were last touched. For
 # those it takes the time of the status change, which is new for a file that an operator has put in place, even with cp -p, mv or tar.
 written_after() { [ "$({ stat_files '%y 2' "$1"; stat_files '%z 1' "$2"; } | LC_ALL=C sort | awk '{ last = $NF } END { print last }')" = 2 ]; }
 
 # aof_is_incomplete: after a full resync, the AOF keeps the data from before until its rewrite has ended. Meanwhile, the writes go to a
-# pending file that no start reads. Redis 6.2 has them in memory, so there only the order of the resync and the rewrite shows it.
+# pending file that no start reads. Redis 6.2 has them in memory, and shows only an unfinished rewrite of an AOF that has not been
+# written since the resync's snapshot or, after a diskless load, since the server's start.
 aof_is_incomplete() {
-  if is_redis_6; then written_after rdb aof && written_after rewrite rdb; else written_after pending aof; fi
+  is_redis_6 || { written_after pending aof; return; }
+  { written_after rdb aof && written_after rewrite rdb; } || { written_after start aof && written_after rewrite start; }
 }
 
 # read_saved_time KIND: sets data_saved_until. A time in the future says nothing, because the clock has been set back since.
 read_saved_time() {
-  if [ "$1" = aof ]; then data_saved_until=$(stat_files %Y aof | sort -n | tail -n 1); else data_saved_until=$(rdb_time); fi
+  if [ "$1" = aof ]; then data_saved_until=$(last_write aof); else data_saved_until=$(rdb_time); fi
   [ "${data_saved_until:-0}" -le "$(date +%s)" ] || data_saved_until=''
 }
 
@@ -64,7 +74,7 @@ read_saved_time() {
 # snapshot's end, and writes in between are only in the AOF. It is just an upper limit, for a snapshot from a master with another clock.
 rdb_time() {
   [ -s "$data_folder/$data_rdb" ] || { echo 0; return; }
-  od -An -v -tu1 -N 256 "$data_folder/$data_rdb" | awk -v limit="$(stat_files %Y rdb)" '
+  od -An -v -tu1 -N 256 "$data_folder/$data_rdb" | awk -v limit="$(last_write rdb)" '
     { for (i = 1; i <= NF; i++) header = header " " $i }
     END {
       # The field "ctime" holds a little-endian integer after the byte 194, or ten digits from the year 2038 on.
@@ -78,7 +88,7 @@ rdb_time() {
 
 # --- Changes of appendonly ---
 # Redis loads only the AOF if appendonly is on, and only the snapshot if it is off, even if that file is missing or outdated. The state
-# file "source" shows such a change. It names the file in which the server kept its data, and on a second line its dbfilename.
+# file "source" shows such a change. It names the file in which the server kept its data, and then identifies the unused one.
 
 # recorded_kind: sets REPLY to aof, rdb, renamed if the configuration no longer names the recorded file, or unknown.
 recorded_kind() {
@@ -97,9 +107,12 @@ file_of() {
   printf '%s\n' "$REPLY"
 }
 
+# identify_unused USED-KIND: prints what stays the same about the other kind of file. A server with an AOF still writes snapshots.
+identify_unused() { if [ "$1" = aof ]; then printf '%s\n' "$data_rdb"; else stat_files '%s %Y' aof; fi; }
+
 # record_source aof|rdb
 record_source() {
-  write_state source "$(file_of "$1")$NEWLINE$data_rdb" 2>/dev/null ||
+  write_state source "$(file_of "$1")$NEWLINE$(identify_unused "$1")" 2>/dev/null ||
     log_once "WARNING: cannot write to $STATE_DIR, so a change of appendonly may go unnoticed"
 }
 
@@ -109,7 +122,10 @@ track_source() {
   case $REPLY/$1 in aof/0) record_source rdb ;; rdb/1) record_source aof ;; esac
 }
 
-track_source_before_stop() { track_source "$(ask_redis "$SELF" INFO persistence | awk "$READ_INFO"'END { print info["aof_enabled"] }')"; }
+# track_source_before_stop: a server reports its AOF as off while it loads it.
+track_source_before_stop() {
+  track_source "$(ask_redis "$SELF" INFO persistence | awk "$READ_INFO"'END { if (info["loading"] == 0) print info["aof_enabled"] }')"
+}
 
 # convert_persistence CONF-FILE: sets the data_ variables, and converts the data if appendonly has changed. If it fails, it logs why, and
 # the server would start without its data. The source stays in place, so a conversion can be interrupted at any time.
@@ -131,20 +147,23 @@ convert_persistence() {
   else
     read_saved_time "$loaded"
     [ "$recorded" != "$other" ] || ! has_content "$other" ||
-      log "appendonly has changed. Loading $(file_of "$loaded") as it is, because it was saved or put in place after $(file_of "$other")"
+      log "appendonly has changed. Loading $(file_of "$loaded") as it is, because it may be current or a backup. $(file_of "$other") is kept"
   fi
   record_source "$loaded"
 }
 
 # needs_conversion KIND-TO-LOAD OTHER-KIND RECORDED-KIND
 needs_conversion() {
+  local unused
   has_content "$2" || return 1
   # A snapshot without any AOF comes from appendonly no, or is a backup. The server would start empty, and later overwrite it.
   if [ "$1" = aof ] && ! has_files aof; then return 0; fi
   [ "$3" = "$2" ] || return 1
   has_content "$1" || return 0
-  # A new dbfilename is a way to load a backup.
-  case $1/$(sed -n 2p "$STATE_DIR/source") in aof/* | rdb/ | "rdb/$data_rdb") written_after "$2" "$1" ;; *) return 1 ;; esac
+  # Both exist, so the one to load must be what the server left unused, and outdated. Version 0.3.0 did not identify it.
+  unused=$(sed 1d "$STATE_DIR/source")
+  [ "${unused:-$data_rdb}" = "$(identify_unused "$2")" ] || return 1
+  if [ "$1" = rdb ]; then written_after aof rdb; else [ "$(last_write rdb)" -ge "$(last_write aof)" ]; fi
 }
 
 # check_data_is_visible KIND-TO-LOAD RECORDED-KIND: fails if the server would start empty because it does not look for the data's file.

@@ -133,11 +133,10 @@ prepare_start() {
   # The operator prefers these files to whatever a replica has, so all replicas count as stale.
   [ -z "$is_restore" ] || data_saved_until=$(($(date +%s) + 3))
   choose_role
-  [ -n "$role_master" ] || ! is_damaged || fail "not started, because it would be a master without its data: $data_damage"
   [ -z "$role_master" ] || [ -z "$is_restore" ] ||
     fail "not started, because the data files were replaced after this node stopped as master, and a resync from $role_master would" \
       'overwrite them. To restore a backup, stop the replicas and then the master, and put it on the master.' \
-      "To start this node as a replica, delete $STATE_DIR/master-files."
+      "With or without that restore, delete $STATE_DIR/master-files to start this node as a replica."
   [ "$role_master" = "$role_configured" ] || set_directive replicaof "${role_master:+${role_master%:*} ${role_master##*:}}"
   touch "$STATE_DIR/started"
   rm -f "$STATE_DIR/master-files" "$STATE_DIR/saved-until"
@@ -163,6 +162,21 @@ stop_server() {
   ! restore_conf || rm -f "$STATE_DIR/stopping"
 }
 
+# report_unloadable_files: replicas would wait for such a master in vain. A mistake in the configuration ends the server with the same
+# code, but then the wait protects its data.
+report_unloadable_files() {
+  local appendonly=no
+  may_request_failover && has_data || return 0
+  [ "$data_persistence" != aof ] || appendonly=yes
+  trap 'stop_offline_server; exit 1' TERM INT
+  try_loading "$(conversion_settings "$data_folder")" "appendonly $appendonly" 'auto-aof-rewrite-percentage 0'
+  is_damaged || return 0
+  log "ERROR: the data files cannot be loaded, so the replicas need not wait for this node: $data_damage"
+  role_board_shown_at=0
+  show_board damaged
+  sleep 3
+}
+
 [ $# = 1 ] || fail 'usage: supervise.sh /path/to/redis.conf'
 read_settings
 ! node_replies "$host_address" || fail "a server is already running at $host_address. Stop it first."
@@ -184,7 +198,7 @@ start_server "$CONF" "$@"
 trap 'server_stopping=yes' TERM INT
 check_until_ok 3 access &
 check_until_ok 30 membership &
-if [ -n "$role_master" ] && [ "$role_board_shown_at" != 0 ]; then replace_absent_master & fi
+case $role_verdict/$data_persistence in inherit\ * | follow\ */none) replace_absent_master "$role_master" & ;; esac
 [ -n "$server_stopping" ] || wait "$server_pid"
 server_exit_code=$?
 
@@ -200,7 +214,6 @@ else
 fi
 case $role_master/$server_exit_code in
   /0) write_state master-files "$(list_data_files)" ;;
-  # The server gave up by itself, as it does at files that it cannot load. Replicas that wait for it would do so in vain.
-  /1) role_board_shown_at=0 && show_board incomplete && sleep 2 ;;
+  /1) report_unloadable_files ;;
 esac
 exit "$server_exit_code"

@@ -60,6 +60,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       'yes',
       `${STALE_AOF}; (mv() { command mv "$@"; exit; }; convert yes) >/dev/null`,
     ],
+    ['an unused AOF with new permissions', 'yes', `${STALE_AOF}; chmod -R g+r my*`],
     ['only an AOF', 'no', 'convert yes; serve yes; send PUT key new; crash'],
     ['an older RDB file', 'no', STALE_RDB],
     [
@@ -79,6 +80,16 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['a clock that was set back', 'yes', `${STALE_RDB}; convert yes; age`],
     ['an older AOF', 'no', STALE_AOF],
     ['a crash that followed CONFIG SET', 'no', STALE_AOF.replace('track_source_before_stop;', '')],
+    [
+      'an AOF that CONFIG SET turned on, and a snapshot that ended after it',
+      'yes',
+      `${STALE_RDB.replace('convert yes', 'convert no')}; touch my*/snapshot`,
+    ],
+    [
+      'a stop while the AOF was loading',
+      'yes',
+      `${STALE_RDB}; touch my*/snapshot; ask_redis() { echo loading:1; echo aof_enabled:0; }; track_source_before_stop`,
+    ],
     ['a restore of an older AOF', 'yes', `${STALE_RDB}; age`],
     ['a restore of a snapshot', 'no', `${BACKUP}; cp backup 'my data/snapshot'`],
     ['a restore that keeps the date', 'no', `${BACKUP}; touch -t 202001010000 backup; mv backup 'my data/snapshot'`],

@@ -92,7 +92,7 @@ why_address_is_outdated() {
 # The board is a second, empty Redis server, on which a pod that must not listen yet shows what data it has. Sentinels without state
 # read the boards to choose a master. It has its own port, because any server on the real port would be taken for the master, and an
 # empty master wipes its replicas. Its fact is:
-#   board NAME ADDRESS silent | data|incomplete|blank EPOCH ROLE LAST-ALIVE MASTER-ADDRESS
+#   board NAME ADDRESS silent | data|incomplete|damaged|blank EPOCH ROLE LAST-ALIVE MASTER-ADDRESS
 
 start_board() {
   local folder secret
@@ -152,7 +152,7 @@ board_fact() {
   local seen
   seen=$(ask_node "$(host_of "$1"):$(board_port_of "$1")" GET board)
   case $seen in
-    data\ * | incomplete\ * | blank\ *) echo "board $1 $(address_of "$1") $seen" ;;
+    data\ * | incomplete\ * | damaged\ * | blank\ *) echo "board $1 $(address_of "$1") $seen" ;;
     *) echo "board $1 $(address_of "$1") silent" ;;
   esac
 }

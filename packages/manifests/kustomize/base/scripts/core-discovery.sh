@@ -3,7 +3,8 @@
 #
 # The replies are printed as facts, one per line, from which the other scripts decide:
 #   sentinel NAME silent | absent | unknowing | refuses TEXT | names ADDRESS CONFIG-EPOCH
-#   replica ADDRESS up|down     for each replica that this sentinel knows, with whether it reaches the replica
+#   replica ADDRESS up|down [excluded]  for each replica that this sentinel knows: whether it reaches the replica, and whether the
+#                               replica's link has been down for too long to promote it
 #   redis NAME ADDRESS silent [proxy] | absent | refuses TEXT | serves master|slave KEYS UPTIME up|down|stale|never|- MASTER-ADDRESS|- [fallback]
 #   rank NAME PRIORITY OFFSET   for each replica that replies
 # An absent server certainly does not listen. A silent one may be alive. One that refuses is alive and rejects our credentials.
@@ -93,6 +94,8 @@ sentinel_fact_from() {
       value[key] = $0
       if (key == "port") address[++servers] = value["ip"] ":" $0
       if (key == "flags") flags[servers] = $0
+      if (servers == 1) max_link_down = value["s-down-time"] + 10 * value["down-after-milliseconds"]
+      if (key == "master-link-down-time" && $0 + 0 > max_link_down) excluded[servers] = " excluded"
     }
     END {
       if (unknowing) fact = "unknowing"
@@ -100,7 +103,7 @@ sentinel_fact_from() {
       else fact = refusal != "" ? "refuses " refusal : absent ? "absent" : "silent"
       print "sentinel", name, fact
       # The first server is the master.
-      if (whole) for (n = 2; n <= servers; n++) print "replica", address[n], (flags[n] == "slave" ? "up" : "down")
+      if (whole) for (n = 2; n <= servers; n++) print "replica", address[n], (flags[n] == "slave" ? "up" : "down") excluded[n]
     }'
 }
 

@@ -23,9 +23,12 @@ reset_startup_timers() {
   startup_away_since=$((startup_named_since - $(seconds_away)))
 }
 
+# await_next_verdict: each verdict takes dozens of processes, so a long wait asks less often.
+await_next_verdict() { if [ "$(date +%s)" -lt $((startup_named_since + startup_yield_seconds)) ]; then sleep 0.3; else sleep 1; fi; }
+
 # self_facts: prints what this node knows without asking:
 #   self NAME ADDRESS data|incomplete|damaged|blank SECONDS-SINCE-IT-WAS-LAST-ALIVE SECONDS-SINCE-A-MASTER-IS-NAMED
-#   persistence aof|rdb|none
+#   persistence aof|rdb|none [synchronous]
 #   outlived ADDRESS    the master that this node has seen fail, if any
 #   limits SENTINELS NODES SECONDS-TO-YIELD SECONDS-TO-AWAIT-ABSENT-NODES
 #   spare NAME          for each node beyond the configured number
@@ -33,7 +36,7 @@ self_facts() {
   local now name
   now=$(date +%s)
   echo "self $SELF $(address_of "$SELF") $(data_state) $((now - startup_away_since)) $((now - startup_named_since))"
-  echo "persistence ${data_persistence:-}"
+  echo "persistence ${data_persistence:-} ${data_is_synchronous:+synchronous}"
   [ ! -f "$STATE_DIR/outlived" ] || echo "outlived $(cat "$STATE_DIR/outlived")"
   echo "limits $SENTINELS $REPLICAS $startup_yield_seconds $startup_await_seconds"
   for name in $(redis_names); do ! is_spare "$name" || echo "spare $name"; done
@@ -43,7 +46,7 @@ self_facts() {
 verdict_of() { { self_facts; echo "$1"; } | decide; }
 
 # These awk functions predict which replica Sentinel would promote: the lowest priority above 0, and then the highest offset. The choice
-# is worse than this node if it is not current, or if it lacks writes that another candidate has, and this node has them in an AOF.
+# is worse than this node if it is not current, or lags behind another candidate while this node has every write on disk.
 SENTINEL_CHOICE='
   function consider(name, priority, offset, is_current) {
     if (!priority) return
@@ -51,11 +54,11 @@ SENTINEL_CHOICE='
     if (choice != "" && (priority != choice_priority ? priority > choice_priority : offset != choice_offset ? offset < choice_offset : !is_current)) return
     choice = name; choice_priority = priority; choice_offset = offset; choice_is_current = is_current
   }
-  function choice_is_worse(has_aof) { return choice != "" && (!choice_is_current || (has_aof && choice_offset < highest_offset)) }'
+  function choice_is_worse(has_all_writes) { return choice != "" && (!choice_is_current || (has_all_writes && choice_offset < highest_offset)) }'
 
 # decide: reads facts and prints one verdict, without side effects. It expects self_facts, then the sentinels' facts, and then, once
 # the other nodes were asked, the line "asked peers" and their facts. A node that waits may be listed as
-# "board NAME ADDRESS data|incomplete|blank". The line "promotable" says that Sentinel could promote this node even if it is empty.
+# "board NAME ADDRESS STATE". The line "promotable" says that Sentinel could promote this node even if it is empty.
 #   board REASON     No majority of the sentinels reports a master. Do not listen, and show them what this node has.
 #   peers REASON     Ask the other nodes first.
 #   follow ADDRESS   Start as its replica, which is eligible for promotion once it is in sync.
@@ -78,7 +81,7 @@ decide() {
       known[address]; hosts[host(address)]
       damaged = state == "damaged"; blank = damaged || state == "blank"; incomplete = state == "incomplete"
     }
-    kind == "persistence" { has_aof = $2 == "aof"; is_cache = $2 == "none" }
+    kind == "persistence" { has_all_writes = $3 == "synchronous"; is_cache = $2 == "none" }
     kind == "promotable" { promotable = 1 }
     kind == "rank" { priority_of[name] = $3 + 0; offset_of[name] = $4 + 0 }
     kind == "spare" { spare[name] }
@@ -91,7 +94,7 @@ decide() {
       if (answers == 1 || epoch > newest) { newest = epoch; split("", votes) }
       if (epoch == newest) votes[reported]++
     }
-    kind == "replica" { peer = $2; link = $3; if (link == "up") reached[peer] }
+    kind == "replica" { peer = $2; link = $3; if (link == "up") reached[peer]; if ($4 == "excluded") excluded[peer] }
     kind == "redis" { peer = $3; known[peer]; hosts[host(peer)] }
     kind == "redis" && state == "serves" {
       role = $5; keys = $6; uptime = $7; link = $8; its_master = $9
@@ -104,7 +107,7 @@ decide() {
       # Incomplete files are older than those of a replica that has restarted too.
       is_newer = kept_running || (incomplete && link != "stale" && keys > 0)
       if (is_newer) outlived = outlived " " name
-      if (role == "slave") current[name] = is_newer || link == "up"
+      if (role == "slave" && !(peer in excluded)) { current[name] = is_newer || link == "up"; if (keys > 0) has_keys[name] }
       if (role == "master") promoted = promoted " " name
       if (its_master == address) follows_me[peer]
       if (link == "up" && its_master == address) linked = linked " " name
@@ -117,7 +120,7 @@ decide() {
     kind == "board" && name != me && state != "silent" {
       heard(name)
       board[$3] = state
-      if (state != "blank") rich = rich " " name
+      if (state != "blank" && !(damaged && state == "damaged")) rich = rich " " name
       if (state == "data") complete = complete " " name
     }
     END {
@@ -132,6 +135,7 @@ decide() {
         exit
       }
       if (!asked) { print "peers", named, "named at epoch", newest; exit }
+      for (name in current) consider(name, name in priority_of ? priority_of[name] : 100, offset_of[name] + 0, current[name])
       # The ports have changed since the sentinels started, so the master looks dead to them.
       if (!(named in known) && host(named) in hosts) {
         print "wait the sentinels report", named, "as master, but its Service now has a different port: restart the sentinels"
@@ -143,8 +147,9 @@ decide() {
       if (named != address && strangers != "" && !(named in served)) { print "wait refused by" strangers why; exit }
       # All nodes have stopped, and the master stopped last. A node that listens before the master is back could be promoted.
       if (named != address && (!blank || promotable) && !(named in served) && witness == "" && gone != named) {
-        if (!blank && !incomplete && !is_cache) limit = board[named] == "blank" || board[named] == "incomplete" ? 0 : await_for
-        # A node without complete data leaves the promotion to one that has it.
+        if (!blank && !incomplete && !is_cache) limit = board[named] == "" || board[named] == "data" ? await_for : 0
+        # A node without complete data leaves the promotion to one that has it, however late that one has started.
+        else if (complete != "" || choice in has_keys) limit = waited + 1
         else if (rich != "") limit = await_for + yield_for
         else limit = is_cache && board[named] == "" ? 3 : await_for
         if (waited < limit) { print "wait the master", named, "is unreachable and may have the newest data"; exit }
@@ -169,17 +174,16 @@ decide() {
       lack = damaged ? "the data files of this pod cannot be loaded" : "this pod is empty"
       if (blank && rich != "") { print "yield", lack ", and there is data in" rich; exit }
       if (damaged) { print "wait", lack ", and no reachable pod has data"; exit }
-      for (name in current) consider(name, name in priority_of ? priority_of[name] : 100, offset_of[name] + 0, current[name])
       if (incomplete && complete != "" && waited < await_for) { print "wait the files of this pod are incomplete, and there is data in" complete; exit }
       # Any delay would let the sentinels promote that replica.
-      if (!blank && !slow && choice_is_worse(has_aof && !incomplete)) {
+      if (!blank && !slow && choice_is_worse(has_all_writes && !incomplete)) {
         print "serve elected by the sentinels, and", (outlived == "" ? "no reachable pod has newer data" : "they would promote " choice ", which has less data")
         exit
       }
       # The previous process at this address has not ended yet.
       if (linked != "" && waited < yield_for) { print "wait replicas are still connected to the previous process of this pod:" linked; exit }
       # Replicas that kept running may have a newer history than this disk, so one of them should be promoted.
-      can_yield = outlived != "" && choice != "" && !choice_is_worse(has_aof && !blank && !incomplete)
+      can_yield = outlived != "" && choice != "" && !choice_is_worse(has_all_writes && !blank && !incomplete)
       if (can_yield && waited < yield_for + (incomplete ? await_for : 0)) { print "yield newer data may exist on" outlived; exit }
       if (incomplete && present < pods && waited < await_for + 3) {
         print "wait the files of this pod are incomplete, and only", present, "of", pods, "pods have reported their state"
@@ -238,6 +242,23 @@ request_when_safe() {
   esac
 }
 
+# replace_absent_master ADDRESS: runs beside a replica that has waited for this master. An election in that time found no replica, and
+# the sentinels would hold the next one only after twice failover-timeout. This acts only while a quorum of them finds the master down.
+replace_absent_master() {
+  local requests=0 sentinel
+  # The first delay lets the other replicas start too.
+  while [ "$requests" -lt 15 ] && sleep_while_running 2; do
+    case $(named_master) in "$1") ;; '') continue ;; *) return 0 ;; esac
+    [ "$(ask_node "$1" PING)" != PONG ] || return 0
+    case $(ask_redis "$SELF" PING) in LOADING*) continue ;; esac
+    requests=$((requests + 1))
+    sentinel=$(gather standings | choose_failover_sentinel)
+    case $sentinel in ask\ *) sentinel=${sentinel#ask } ;; *) continue ;; esac
+    ! ask_sentinel "$sentinel" SENTINEL MASTER "$MASTER_NAME" | grep -q ',o_down,' || send_failover_request "$sentinel" "$1"
+  done
+  log "leaving the replacement of $1 to the sentinels: the server has stopped, or no failover was possible in $requests attempts"
+}
+
 # extend_yield: a split vote takes ten seconds, after which there must still be time for a request.
 extend_yield() {
   local wanted
@@ -273,7 +294,7 @@ failover_facts() (
 #   worse ADDRESS  Only with the argument 1: the sentinels would promote this replica, which has less data than this node.
 #   no-sentinel  No sentinel can run a failover.
 choose_failover_sentinel() {
-  awk -v only_with_replicas="${1:-0}" -v persistence="${data_persistence:-}" "$SENTINEL_CHOICE"'
+  awk -v only_with_replicas="${1:-0}" -v has_all_writes="${data_is_synchronous:-}" "$SENTINEL_CHOICE"'
     function is_sure(i, field, address, has_best, sees_best, has_other, misleads) {
       for (i = 5; i <= NF; i++) {
         split($i, field, ","); address = field[1]; priority = field[2] + 0; seen = field[3] + 0; age = field[4] + 0
@@ -305,7 +326,7 @@ choose_failover_sentinel() {
     END {
       if (only_with_replicas && (!has_replicas || choice == "")) print "no-replicas"
       # The offset of a replica that is still connected is not final.
-      else if (only_with_replicas && choice_is_worse(persistence == "aof" && choice in offset)) print "worse", choice
+      else if (only_with_replicas && choice_is_worse(has_all_writes != "" && choice in offset)) print "worse", choice
       else print (led ? "under-way" : name != "" ? "ask " name : fit ? "too-early" : "no-sentinel")
     }'
 }
@@ -370,6 +391,12 @@ await_server_exit() {
     server_exit_code=$?
     kill -0 "$server_pid" 2>/dev/null || break
   done
+}
+
+# sleep_while_running SECONDS: fails once the server has exited.
+sleep_while_running() {
+  local seconds=0
+  while [ "$((seconds += 1))" -le "$1" ]; do sleep 1 && kill -0 "$server_pid" 2>/dev/null || return 1; done
 }
 
 server_has_crashed() { [ "$server_exit_code" != 0 ] && [ -z "$server_stopping" ]; }

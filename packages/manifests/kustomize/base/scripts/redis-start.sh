@@ -60,6 +60,7 @@ run_as() {
 # run_server CONF-FILE: runs the server and its monitor, requests a failover if a master crashes, and exits with the server's code.
 run_server() {
   start_server "$1"
+  case $bootstrap_verdict in inherit\ *) replace_absent_master "${bootstrap_verdict#* }" & ;; esac
   # The monitor is restarted if it dies before the server.
   while kill -0 "$server_pid" 2>/dev/null; do
     sh "$SCRIPTS/monitor-redis.sh" "$server_pid" "$REPLICAS"
@@ -123,5 +124,5 @@ while :; do
       show_board
       ;;
   esac
-  sleep 0.3
+  await_next_verdict
 done

@@ -1,12 +1,6 @@
 # shellcheck shell=sh disable=SC2154 # the other libraries declare the variables
 # The checks that run beside a started server, and report settings with which the supervisor cannot work.
 
-# sleep_while_running SECONDS: fails once the server has exited.
-sleep_while_running() {
-  local seconds=0
-  while [ "$((seconds += 1))" -le "$1" ]; do sleep 1 && kill -0 "$server_pid" 2>/dev/null || return 1; done
-}
-
 # access_problem: prints why the supervisor could not prepare this server's stop, if there is a reason.
 access_problem() {
   local reply

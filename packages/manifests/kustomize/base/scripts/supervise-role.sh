@@ -8,7 +8,7 @@ cluster_nodes='' cluster_lists_self='' cluster_facts=''
 role_configured='' role_master=''
 # The latest verdict of decide, or "configured REASON" if the file's role applies.
 role_verdict=''
-# When this node last showed its board. It is 0 if the node has not had to wait.
+# When this node last showed its board.
 role_board_shown_at=0
 
 # discover_nodes: asks the sentinels, and sets the cluster_ variables.
@@ -79,7 +79,8 @@ update_verdict() {
   named=${role_verdict#* } && named=${named%% *}
   case $role_verdict in
     board\ *)
-      if refusal=$(sentinel_refusal); then
+      # A master that has lost its files would empty its replicas.
+      if refusal=$(sentinel_refusal) && { [ -n "$role_configured" ] || [ "$data_persistence" = none ] || has_data || is_new_node; }; then
         log "WARNING: $refusal. Check REDIS_SENTINEL_MASTER_NAME, REDIS_SENTINEL_USERNAME and REDIS_SENTINEL_PASSWORD"
         role_verdict='configured the sentinels cannot be asked'
       elif is_new_node; then
@@ -123,8 +124,19 @@ ask_peers() {
 has_waited_enough() {
   case $role_verdict in
     board\ *) [ "$(date +%s)" -ge $(($1 + startup_await_seconds + 3)) ] && { [ -n "$role_configured" ] || has_data; } ;;
-    *) [ "$(date +%s)" -ge $((startup_named_since + startup_await_seconds + startup_yield_seconds + 3)) ] && [ -n "$role_configured" ] ;;
+    # This wait has its own limits.
+    *'may have the newest data') false ;;
+    *) [ "$(date +%s)" -ge $((startup_named_since + startup_await_seconds + 3)) ] && [ -n "$role_configured" ] ;;
   esac
+}
+
+# check_resync_is_possible: a server that does not find its data starts empty, and overwrites the files. It may only follow a live master.
+check_resync_is_possible() {
+  case $role_verdict in
+    yield\ *) return 0 ;;
+    follow\ *) ! node_replies "${role_verdict#* }" || return 0 ;;
+  esac
+  fail "not started, because the server would be empty, and no master is there for a resync: $data_damage"
 }
 
 # choose_role: waits until the server may listen, and sets role_master.
@@ -138,6 +150,7 @@ choose_role() {
     update_verdict
     # A failover may have begun between the replies.
     case $role_verdict in serve\ *) update_verdict ;; esac
+    ! is_damaged || check_resync_is_possible
     case $role_verdict in
       serve\ *) role_master='' && log "starting as master: ${role_verdict#* }" && return ;;
       follow\ * | inherit\ *) role_master=${role_verdict#* } && log "starting as a replica of $role_master" && return ;;
@@ -153,21 +166,6 @@ choose_role() {
         ;;
     esac
     show_board "$(board_state)"
-    sleep 0.3
-  done
-}
-
-# replace_absent_master: runs beside a replica that has waited for its master. An election in that time found no replica, and the
-# sentinels would hold the next one only after twice failover-timeout. This acts only while a quorum of them finds the master down.
-replace_absent_master() {
-  local requests=0 sentinel
-  # The first delay lets the other replicas start too.
-  while [ "$requests" -lt 15 ] && sleep_while_running 2 && [ "$(named_master)" = "$role_master" ]; do
-    [ "$(ask_node "$role_master" PING)" != PONG ] || return 0
-    case $(ask_redis "$SELF" PING) in LOADING*) continue ;; esac
-    requests=$((requests + 1))
-    sentinel=$(gather standings | choose_failover_sentinel)
-    case $sentinel in ask\ *) sentinel=${sentinel#ask } ;; *) continue ;; esac
-    ! ask_sentinel "$sentinel" SENTINEL MASTER "$MASTER_NAME" | grep -q ',o_down,' || send_failover_request "$sentinel" "$role_master"
+    await_next_verdict
   done
 }

@@ -11,8 +11,13 @@ const named = (address: string, epochs: readonly number[]): string[] =>
 const self = (data: 'data' | 'incomplete' | 'damaged' | 'blank', away: number, waited: number): string =>
   `self redis-0 ${ME} ${data} ${away} ${waited}`
 
-const peer = (index: number, keys: number, uptime: number, link: 'up' | 'down' | 'never', master = ME): string =>
-  `redis redis-${index} 10.0.0.1${index}:6379 serves slave ${keys} ${uptime} ${link} ${master}`
+const peer = (
+  index: number,
+  keys: number,
+  uptime: number,
+  link: 'up' | 'down' | 'stale' | 'never',
+  master = ME,
+): string => `redis redis-${index} 10.0.0.1${index}:6379 serves slave ${keys} ${uptime} ${link} ${master}`
 
 const promoted = (index: number, keys: number, uptime: number): string =>
   `redis redis-${index} 10.0.0.1${index}:6379 serves master ${keys} ${uptime} - -`
@@ -24,7 +29,7 @@ const silent = (index: number): string => `redis redis-${index} 10.0.0.1${index}
 const refuses = (index: number): string =>
   `redis redis-${index} 10.0.0.1${index}:6379 refuses NOAUTH Authentication required.`
 
-const board = (index: number, has: 'data' | 'incomplete' | 'blank'): string =>
+const board = (index: number, has: 'data' | 'incomplete' | 'damaged' | 'blank'): string =>
   `board redis-${index} 10.0.0.1${index}:6379 ${has} 0 slave 0 -`
 
 type Case = readonly [behaviour: string, facts: readonly string[], verdict: string]
@@ -307,8 +312,16 @@ const UNEQUAL_COPIES: readonly Case[] = [
     KEEPS_ROLE,
   ],
   ['yields if the offsets decide', [...EMPTY_AND_COMPLETE, rank(2, 100, 90)], 'yield newer data may exist on redis-2'],
-  ['does not give up its AOF for a preferred replica that lags', [...LAGGING, 'persistence aof'], KEEPS_ROLE],
-  ['gives up a snapshot for it', [...LAGGING, 'persistence rdb'], 'yield newer data may exist on redis-1 redis-2'],
+  [
+    'does not give up its AOF for a preferred replica that lags',
+    [...LAGGING, 'persistence aof synchronous'],
+    KEEPS_ROLE,
+  ],
+  [
+    'gives up an AOF that may lack acknowledged writes',
+    [...LAGGING, 'persistence aof'],
+    'yield newer data may exist on redis-1 redis-2',
+  ],
   [
     'does not wait for a promotion that cannot happen',
     [...CRASHED, peer(1, 9, 300, 'down'), rank(1, 0, 90), absent(2)],
@@ -334,13 +347,23 @@ const UNEQUAL_COPIES: readonly Case[] = [
     [self('incomplete', 9, 0), ...MINE, ASKED, board(1, 'incomplete'), board(2, 'blank')],
     'serve elected by the sentinels, and no reachable pod has newer data',
   ],
+  [
+    'ignores a preferred replica that Sentinel has excluded',
+    [...CRASHED, `replica ${OTHER} up excluded`, peer(1, 9, 300, 'stale'), rank(1, 1, 5), peer(2, 9, 300, 'down')],
+    'yield newer data may exist on redis-2',
+  ],
+  [
+    'does not yield damaged files to other damaged files',
+    [self('damaged', 9, 999), ...MINE, ASKED, board(1, 'damaged'), board(2, 'damaged')],
+    'wait the data files of this pod cannot be loaded, and no reachable pod has data',
+  ],
   ['waits for a master that shows data', [self('data', 9, 0), ...THEIRS, board(1, 'data')], AWAITS_MASTER],
   ['does not wait for an incomplete one', [self('data', 9, 0), ...THEIRS, board(1, 'incomplete')], `inherit ${OTHER}`],
   ['does not wait for an empty one', [self('data', 9, 0), ...THEIRS, board(1, 'blank')], `inherit ${OTHER}`],
   ...(['blank', 'incomplete'] as const).map(
     (state): Case => [
       `waits longer than a complete replica if it is ${state} and could be promoted`,
-      [self(state, 9, 65), 'promotable', ...THEIRS, board(2, 'data')],
+      [self(state, 9, 999), 'promotable', ...THEIRS, board(2, 'data')],
       AWAITS_MASTER,
     ],
   ),

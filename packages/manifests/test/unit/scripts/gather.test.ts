@@ -53,6 +53,14 @@ describe.each(SHELLS.map((command) => ({ command, name: command.join(' ') })))('
     expect(shell(command, ['core', 'core-discovery'], script).split(' ')[7]).toBe(state)
   })
 
+  test.each([
+    [11_000, 'up'],
+    [12_000, 'up excluded'],
+  ])('a replica whose link has been down for %i ms is %s', (downMs, state) => {
+    const rest = `s-down-time 1000 down-after-milliseconds 1000 name a ip a port 1 flags slave master-link-down-time ${downMs}`
+    expect(factOf(`10.0.0.7\n6379\n${MASTER}${rest.replaceAll(' ', '\n')}`).split('\n')[1]).toBe(`replica a:1 ${state}`)
+  })
+
   test('half an answer is none: the first question may be lost while the server starts', () => {
     expect(factOf(MASTER)).toBe('sentinel sentinel-1 silent')
     expect(factOf('10.0.0.7\n6379\n')).toBe('sentinel sentinel-1 silent')

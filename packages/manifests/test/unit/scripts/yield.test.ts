@@ -61,7 +61,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   ])('after a crash with %s', (_, replicas, seen, verdict) => {
     const input = [...replicas.map((line, i) => `offset ${'ab'[i]} ${line}`), `S fit idle 1 ${seen}`].join('\n')
     expect(
-      shell(command, ['core-startup'], 'choose_failover_sentinel 1', { input, env: { data_persistence: 'aof' } }),
+      shell(command, ['core-startup'], 'choose_failover_sentinel 1', { input, env: { data_is_synchronous: 'yes' } }),
     ).toBe(`${verdict}\n`)
   })
 
