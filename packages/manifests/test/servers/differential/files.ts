@@ -9,6 +9,7 @@ import {
   renameSync,
   rmSync,
   statSync,
+  truncateSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -130,7 +131,8 @@ export const canMount = (): boolean => {
 }
 
 export interface Disk {
-  fill(): void
+  readonly folder: string
+  fill(spareBytes?: number): void
   makeRoom(): void
 }
 
@@ -144,7 +146,11 @@ export const moveToSmallDisk = async (cluster: Hosts, node: ServerProcess): Prom
   edit(cluster, [node], 'dir', disk)
   const filler = join(disk, 'filler')
   return {
-    fill: () => expect(() => writeFileSync(filler, Buffer.alloc(2 ** 22))).toThrow('ENOSPC'),
+    folder: disk,
+    fill(spareBytes = 0) {
+      expect(() => writeFileSync(filler, Buffer.alloc(2 ** 22))).toThrow('ENOSPC')
+      truncateSync(filler, statSync(filler).size - spareBytes)
+    },
     makeRoom: () => rmSync(filler),
   }
 }

@@ -47,12 +47,12 @@ export const crashAndRestart = async (cluster: Deployment, node: ClusterNode): P
 
 /** Cuts the power of all servers, once the nodes have written what they hold. */
 export const losePower = async (cluster: Deployment): Promise<void> => {
-  for (const node of cluster.nodes)
+  for (const node of cluster.survivors)
     await cluster.until(
       `${node.name} to write its AOF`,
       async () => !Number((await cluster.info(node)).aof_buffer_length),
     )
-  await cluster.powerOff(...cluster.servers)
+  await cluster.powerOff(...cluster.sentinels, ...cluster.survivors)
 }
 
 /** Stops the sentinels, and sends SHUTDOWN to every node. */
@@ -90,6 +90,12 @@ export const expectReplaced = async (cluster: Deployment, master: ClusterNode): 
 export const expectWarning = async (cluster: Hosts, node: ServerProcess): Promise<void> => {
   if (cluster.variant === 'plain') return
   await cluster.until(`a warning from ${node.name}`, async () => /supervisor.*WARNING/.test(await node.log()), 10_000)
+}
+
+export const expectRefusal = async (cluster: Hosts, node: ServerProcess, remedy: string): Promise<void> => {
+  await expect(cluster.start(node)).rejects.toThrow(/exited during startup.*ERROR/s)
+  expect(cluster.exitCodeOf(node)).toBeGreaterThan(0)
+  expect(await node.log(), 'the remedy').toContain(remedy)
 }
 
 export const expectNoConversion = async (cluster: Deployment): Promise<void> => {

@@ -69,11 +69,9 @@ const restores: Row[] = [
       steps.putBackup(cluster, master, backup)
       if (cluster.variant === 'plain') return steps.startFromBackup(cluster, master)
       // The node has switched over, so a resync would overwrite the backup.
-      await expect(cluster.start(master), 'the supervisor refuses to start').rejects.toThrow(/ERROR/)
-      expect(cluster.exitCodeOf(master)).toBeGreaterThan(0)
-      expect(readFileSync(files.dumpOf(cluster, master))).toEqual(readFileSync(backup))
       const marker = join(cluster.dataOf(master), '.switchmaster/master-files')
-      expect(await master.log(), 'the remedy').toContain(`delete ${marker}`)
+      await steps.expectRefusal(cluster, master, `delete ${marker}`)
+      expect(readFileSync(files.dumpOf(cluster, master))).toEqual(readFileSync(backup))
       rmSync(marker)
       await steps.restore(cluster, backup)
     },
@@ -89,6 +87,31 @@ const persistence: Row[] = [
     settings: { appendonly: 'yes' },
     plainMayLose: 'it ignores dump.rdb, and starts with an empty AOF',
     everywhere: (cluster) => steps.restartAll(cluster, () => files.edit(cluster, cluster.nodes, 'appendonly', 'yes')),
+  },
+  {
+    name: 'appendonly is turned on in the file, and no disk has room for the AOF',
+    needs: 'the right to mount a tmpfs',
+    layout: NO_AOF,
+    data: ['old', 'second', 'third', 'fourth'],
+    settings: { appendonly: 'yes' },
+    plainMayLose: 'it ignores dump.rdb, and starts with an empty AOF',
+    async onHosts(cluster) {
+      for (const batch of ['second', 'third', 'fourth']) await cluster.write(batch)
+      await cluster.stopAll()
+      const disks = await Promise.all(cluster.nodes.map((node) => files.moveToSmallDisk(cluster, node)))
+      const dumps = () => disks.map(({ folder }) => readFileSync(join(folder, 'dump.rdb'), 'base64'))
+      const before = dumps()
+      // An empty AOF would fit.
+      for (const disk of disks) disk.fill(48 * 1024)
+      files.edit(cluster, cluster.nodes, 'appendonly', 'yes')
+      if (cluster.variant === 'plain') return cluster.startAll()
+      await cluster.start(...cluster.sentinels)
+      await Promise.all(cluster.nodes.map((node) => steps.expectRefusal(cluster, node, 'Check the free space')))
+      expect(dumps()).toEqual(before)
+      for (const disk of disks) disk.makeRoom()
+      await cluster.stop(...cluster.sentinels)
+      await cluster.startAll()
+    },
   },
   {
     name: 'appendonly is turned off in the file, and all restart',
@@ -562,6 +585,42 @@ const powerLosses: Row[] = [
       cluster.lost.add(master)
       files.eraseDisk(cluster, replica)
       await cluster.startAll()
+    },
+  },
+  {
+    name: 'the power fails, the master stays down, and the empty replica returns long before the other',
+    layout: { failoverTimeoutMs: 180_000 },
+    data: ['old'],
+    plainMayLose: 'the empty replica is promoted',
+    wait: { seconds: 90, reason: 'the only replica with data returns after 30 s, and then waits for the master' },
+    async onHosts(cluster, master, empty, late) {
+      await steps.losePower(cluster)
+      cluster.lost.add(master)
+      files.eraseDisk(cluster, empty)
+      await Promise.all([cluster.start(...cluster.sentinels, empty), sleep(30_000).then(() => cluster.start(late))])
+      // Sentinel repoints a replica that missed the failover only after failover-timeout.
+      if (cluster.variant === 'plain') await cluster.ask(late, 'REPLICAOF', empty.host, empty.port)
+    },
+  },
+  {
+    name: 'the power fails, and a typo keeps the master down while an outdated replica returns',
+    data: ['old', 'new'],
+    plainMayLose: 'the outdated replica is promoted',
+    wait: { ...WAIT_FOR_MASTER, seconds: 20 },
+    async onHosts(cluster, master, outdated, other) {
+      await cluster.powerOff(outdated)
+      cluster.lost.add(outdated)
+      await cluster.write('new')
+      await steps.losePower(cluster)
+      cluster.lost.clear()
+      files.edit(cluster, [master], 'maxmemroy', '1gb')
+      await cluster.start(...cluster.sentinels)
+      const correctTypo = async () => {
+        await Promise.all([expect(cluster.start(master)).rejects.toThrow('maxmemroy'), sleep(20_000)])
+        files.edit(cluster, [master], 'maxmemroy')
+        await cluster.start(master, other)
+      }
+      await Promise.all([cluster.start(outdated), correctTypo()])
     },
   },
 ]
