@@ -15,14 +15,17 @@ import { ADMIN, EXAMPLE, PASSWORD } from '../configured.js'
 
 const KEYS = Array.from({ length: 1000 }, (_, index) => `key:${index}`)
 
-test.each([
+test.for([
   ['41971480', 'stopped'],
   ['0a7be955', 'stopped'],
   ['0a7be955', 'killed while stopping'],
-])(
+] as const)(
   'the volumes of %s, %s, start with their data, users and roles, and with new inputs',
   { timeout: 300_000 },
-  async (commit, how) => {
+  async ([commit, how], ctx) => {
+    const redisServer = findRedisServer(undefined, process.env)
+    if (commit === '0a7be955' && execFileSync(redisServer, ['--version']).includes(' v=6.'))
+      ctx.skip("that release's configure.sh fails for a sentinel on Redis 6.2")
     await using old = await checkoutOf(commit)
     await using servers = new Servers()
     const example = join(old.folder, 'examples/compose')
@@ -30,7 +33,6 @@ test.each([
     mkdirSync(dirname(supervisor), { recursive: true })
     if (!existsSync(supervisor)) writeFileSync(supervisor, 'exec "$SWITCHMASTER_SERVER" "$1"')
 
-    const redisServer = findRedisServer(undefined, process.env)
     const reaper = new Reaper(old.folder)
     onTestFinished(() => reaper.close())
     const envs = new Map<ServerProcess, NodeJS.ProcessEnv>()
