@@ -44,7 +44,7 @@ ask_redis() { if [ "$1" != "$SELF" ]; then ask_node "$@"; else shift && ask_node
 # A snapshot or an AOF that the server would not load is no data.
 has_data() { is_damaged || has_files "$data_persistence"; }
 
-# No monitor records when the server was last alive. So every replica that has not restarted counts as newer, unless it is stale.
+# Every replica that has replicated since its own start counts as newer, unless it is stale.
 seconds_away() { echo -3; }
 
 # --- Settings ---
@@ -196,6 +196,7 @@ elif [ "$REPLY" != "$role_master" ]; then
 fi
 start_server "$CONF" "$@"
 trap 'server_stopping=yes' TERM INT
+while sleep_while_running 1; do true >"$STATE_DIR/alive"; done 2>/dev/null &
 check_until_ok 3 access &
 check_until_ok 30 membership &
 case $role_verdict/$data_persistence in inherit\ * | follow\ */none) replace_absent_master "$role_master" & ;; esac

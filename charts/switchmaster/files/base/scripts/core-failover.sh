@@ -42,19 +42,19 @@ ONLY_LISTENS='(/ flags=[a-zA-Z]*P/ && / cmd=([a-z]*subscribe|ping) /)'
 # drain_clients ASK...: does the same for a demoted master, ends its pause, and loses no message. The publishers go first. The
 # subscribers get their messages through replication, and stay while they move.
 drain_clients() {
-  local writers
+  local writers result=0
   # A replica executes PUBLISH, and a publisher that lost the reply would send its message again.
   expect_ok "pause the old master's publishers" pause_writes 1000 ask_twice "$@"
   # A RESP3 subscriber can send other commands too, and then needs the new master at once.
   writers=$(list_subscribers "$@" | awk '/^id=/ && !'"$ONLY_LISTENS"' { print "CLIENT KILL ID", substr($1, 4) }')
   [ -z "$writers" ] || echo "$writers" | expect_ok 'disconnect the subscribers that also write' "$@"
-  kill_clients normal "$@"
-  drain_subscribers "$@"
+  kill_clients normal "$@" || result=1
+  drain_subscribers "$@" && return "$result"
 }
 
 # drain_subscribers ASK...: the steps after the publishers have been disconnected.
 drain_subscribers() {
-  is_replica "$@" || return 0
+  is_replica "$@" || { log 'not releasing the subscribers: the old master does not reply as a replica' && return; }
   unpause "$@"
   await_subscribers "$@"
   # Another failover may have promoted the node meanwhile.

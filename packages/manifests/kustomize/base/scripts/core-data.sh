@@ -3,7 +3,7 @@
 #
 # The state files are in STATE_DIR:
 #   synced    The node has held a complete dataset, as a master or after a finished sync.
-#   alive     This file is touched every second while the server is a master or replicates, so it shows the age of the data.
+#   alive     This file is touched every second while the server runs, and in a pod only while it is a master or replicates.
 #   outlived  MASTER-ADDRESS: the node has seen this master fail, and has not replicated since.
 #   last      EPOCH ROLE MASTER-ADDRESS, written when one of them changes.
 #   loading   A server was started and has not finished loading the data.

@@ -28,7 +28,7 @@ use_data_settings() {
   case $data_persistence/$REPLY in aof/[Aa]*) data_is_synchronous=yes ;; *) data_is_synchronous='' ;; esac
 }
 
-# stat_files FORMAT aof|rdb|rewrite|pending|start: prints a line for each file of that kind. The times of %y and %z can be compared as text.
+# stat_files FORMAT aof|rdb|rewrite|pending: prints a line for each file of that kind. The times of %y and %z can be compared as text.
 stat_files() {
   local format="$1" parts="$data_folder/$data_aof_folder/$data_aof"
   case $2 in
@@ -39,7 +39,6 @@ stat_files() {
       ;;
     rewrite) set -- "$data_folder"/temp-rewriteaof-*.aof ;;
     pending) set -- "$data_folder/$data_aof_folder/temp-$data_aof.incr" ;;
-    start) set -- "$STATE_DIR/source" ;;
     *) set -- "$data_folder/$data_rdb" ;;
   esac
   TZ=UTC0 stat -L -c "$format" "$@" 2>/dev/null
@@ -57,16 +56,20 @@ last_write() { stat_files %Y "$1" | sort -n | tail -n 1; }
 written_after() { [ "$({ stat_files '%y 2' "$1"; stat_files '%z 1' "$2"; } | LC_ALL=C sort | awk '{ last = $NF } END { print last }')" = 2 ]; }
 
 # aof_is_incomplete: after a full resync, the AOF keeps the data from before until its rewrite has ended. Meanwhile, the writes go to a
-# pending file that no start reads. Redis 6.2 has them in memory, and shows only an unfinished rewrite of an AOF that has not been
-# written since the resync's snapshot or, after a diskless load, since the server's start.
+# pending file that no start reads. Redis 6.2 has them in memory, so there only the order of the resync and the rewrite shows it.
 aof_is_incomplete() {
-  is_redis_6 || { written_after pending aof; return; }
-  { written_after rdb aof && written_after rewrite rdb; } || { written_after start aof && written_after rewrite start; }
+  if is_redis_6; then written_after rdb aof && written_after rewrite rdb; else written_after pending aof; fi
 }
 
 # read_saved_time KIND: sets data_saved_until. A time in the future says nothing, because the clock has been set back since.
 read_saved_time() {
+  local alive
   if [ "$1" = aof ]; then data_saved_until=$(last_write aof); else data_saved_until=$(rdb_time); fi
+  # An AOF stays current while its server runs, even without writes.
+  if [ "$1" = aof ] && [ -n "$data_saved_until" ] && [ -z "$data_incomplete" ]; then
+    alive=$(($(last_alive) - 1))
+    [ "$alive" -le "$data_saved_until" ] || data_saved_until=$alive
+  fi
   [ "${data_saved_until:-0}" -le "$(date +%s)" ] || data_saved_until=''
 }
 
