@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '../../../../e2e/src/base/wait.js'
 import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
 import { isDisconnect, Link } from '../../../../e2e/src/clusters/link.js'
+import { findRedisServer, isRedis6 } from '../../../../e2e/src/clusters/local/binary.js'
 import { parseInfo } from '../../../../e2e/src/clusters/observe.js'
 import { BATCH_SIZE, type Settings } from './compare.js'
 
@@ -24,6 +25,8 @@ export const TIMERS = { downAfterMs: 5000, failoverTimeoutMs: 10_000 }
 export const TIMEOUT_MS = 100_000
 
 export const REPLY_TIMEOUT_MS = 20_000
+
+export const IS_REDIS_6 = isRedis6(findRedisServer(undefined, process.env))
 
 const keysOf = (batch: string): string[] => Array.from({ length: BATCH_SIZE }, (_, index) => `${batch}:${index}`)
 

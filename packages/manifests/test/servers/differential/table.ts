@@ -3,15 +3,19 @@ import { copyFileSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
+import { IS_REDIS_6 } from './deployment.js'
 import * as files from './files.js'
 import type { Row } from './run.js'
 import * as steps from './steps.js'
 
 const NO_AOF = { config: { appendonly: 'no' } }
 const CACHE = { config: { appendonly: 'no', save: '' } }
-/** After a resync through the disk, Valkey keeps the received file and needs no rewrite. */
+/**
+ * After a resync through the disk, Valkey keeps the received file and needs no rewrite. After a diskless one, Redis 6.2 leaves no
+ * sign of an incomplete AOF, which is a documented limit.
+ */
 const REWRITE_AFTER_RESYNC = {
-  config: { appendfsync: 'always', 'repl-diskless-load': 'swapdb', ...steps.SMALL_BACKLOG },
+  config: { appendfsync: 'always', 'repl-diskless-load': IS_REDIS_6 ? 'disabled' : 'swapdb', ...steps.SMALL_BACKLOG },
 }
 /** Within a row, only the scripts replace this master. */
 const LONG_DOWN_AFTER = { downAfterMs: 60_000 }
@@ -482,6 +486,22 @@ const crashes: Row[] = [
       await cluster.writeTo(master, 'new')
       expect((await cluster.info(replica)).master_link_status).toBe('down')
       await cluster.powerOff(master)
+      await cluster.start(master)
+    },
+  },
+  {
+    name: "the only replica is cut off just before the last writes, and the idle master's host restarts",
+    layout: { nodes: 2, downAfterMs: 30_000 },
+    data: ['old', 'new'],
+    async everywhere(cluster, master, replica) {
+      await cluster.ask(replica, 'CONFIG', 'SET', 'masterauth', 'wrong')
+      await cluster.ask(replica, 'CLIENT', 'KILL', 'TYPE', 'master')
+      await cluster.writeTo(master, 'new')
+      // The master outlives the link, although its files end at the same moment.
+      await sleep(8000)
+      expect(await cluster.ask(replica, 'EXISTS', 'new:0'), 'new keys on the replica').toBe(0)
+      await cluster.powerOff(master)
+      await cluster.ask(replica, 'CONFIG', 'SET', 'masterauth', '')
       await cluster.start(master)
     },
   },

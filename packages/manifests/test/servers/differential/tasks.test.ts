@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, test, vi } from 'vitest'
-import { findRedisServer, isRedis6 } from '../../../../e2e/src/clusters/local/binary.js'
 import { wantsAll } from '../../../../e2e/test/rounds.js'
 import { compare, controlFaults } from './compare.js'
+import { IS_REDIS_6 } from './deployment.js'
 import { canMount } from './files.js'
 import { runRow } from './run.js'
 import { copySources, type Sources } from './sources.js'
 import { TABLE } from './table.js'
 
 const HAS = {
-  'Redis 7': () => !isRedis6(findRedisServer(undefined, process.env)),
+  'Redis 7': () => !IS_REDIS_6,
   'the right to mount a tmpfs': canMount,
 }
 
