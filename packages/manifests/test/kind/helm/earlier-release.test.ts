@@ -60,11 +60,16 @@ test.for(HELMS)(
   },
 )
 
-test.for(HELMS)(
-  'Helm $major: a release of 41971480 upgrades to the failover hook and rolls back, under writers and with all its data',
+const RELEASES = [
+  { commit: '41971480', hadHook: false },
+  { commit: '0a7be955', hadHook: true },
+]
+
+test.for(RELEASES.flatMap((release) => HELMS.map((helm) => ({ ...release, ...helm }))))(
+  'Helm $major: a release of $commit upgrades and rolls back, under writers and with all its data',
   { timeout: 1_800_000 },
-  async ({ program }) => {
-    await using old = await checkoutOf('41971480')
+  async ({ program, commit, hadHook }) => {
+    await using old = await checkoutOf(commit)
     await using space = await openNamespace(openApi(kubeconfig), kubeconfig, { name: 'helm-rollback' })
     const helm = helmIn(space, program)
     const cluster = { space, prefix: 'orders', password: 'stored' }
@@ -90,7 +95,7 @@ test.for(HELMS)(
       await helm('upgrade', 'orders', CHART, '--reuse-values', ...WAIT)
       await expectRelease({ hasHook: true })
       await helm('rollback', 'orders', '1', ...WAIT)
-      await expectRelease({ hasHook: false })
+      await expectRelease({ hasHook: hadHook })
     })
   },
 )
