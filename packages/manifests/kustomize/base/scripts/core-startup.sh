@@ -146,10 +146,11 @@ decide() {
       # If the master is gone, a node that its peers refuse must not be available for promotion.
       if (named != address && strangers != "" && !(named in served)) { print "wait refused by" strangers why; exit }
       # All nodes have stopped, and the master stopped last. A node that listens before the master is back could be promoted.
-      if (named != address && (!blank || promotable) && !(named in served) && witness == "" && gone != named) {
+      # One that starts during a promotion would miss it, and follow the dead master until failover-timeout.
+      if (named != address && (!blank || promotable) && !(named in served) && (witness == "" || promoted != "") && gone != named) {
         if (!blank && !incomplete && !is_cache) limit = board[named] == "" || board[named] == "data" ? await_for : 0
         # A node without complete data leaves the promotion to one that has it, however late that one has started.
-        else if (complete != "" || choice in has_keys) limit = waited + 1
+        else if (complete != "" || choice in has_keys || (promoted != "" && !is_cache)) limit = waited + 1
         else if (rich != "") limit = await_for + yield_for
         else limit = is_cache && board[named] == "" ? 3 : await_for
         if (waited < limit) { print "wait the master", named, "is unreachable and may have the newest data"; exit }

@@ -301,6 +301,8 @@ repair_role() {
     track_fault orphaned
     [ "$monitor_fault_seconds" -lt "$(setting await-seconds 60)" ] || {
       write_state outlived "$named"
+      # Its keys are from its files, even if the pod died before it could record their first sync.
+      [ -f "$STATE_DIR/synced" ] || write_state synced 'from its files'
       restart_server "the master has not replied for $monitor_fault_seconds s, and this replica has never synced with it"
     }
   else

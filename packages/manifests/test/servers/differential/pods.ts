@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ScriptedCluster } from '../scripted-cluster.js'
 import type { ScriptedPod } from '../scripted-pod.js'
@@ -37,6 +37,9 @@ export class Pods extends Deployment<ScriptedPod> {
       await pods.startAll()
       const master = await pods.settle()
       for (const node of pods.nodes) if (node !== master) await pods.untilListed(node, 100)
+      // A pod that dies before this record needs one more container restart, which only a kubelet provides.
+      for (const { name, data } of pods.nodes)
+        await pods.until(`${name} to record its first sync`, () => existsSync(join(data, '.switchmaster/synced')))
       return pods
     } catch (error) {
       await pods[Symbol.asyncDispose]()

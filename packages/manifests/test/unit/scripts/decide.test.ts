@@ -357,6 +357,11 @@ const UNEQUAL_COPIES: readonly Case[] = [
     [self('damaged', 9, 999), ...MINE, ASKED, board(1, 'damaged'), board(2, 'damaged')],
     'wait the data files of this pod cannot be loaded, and no reachable pod has data',
   ],
+  [
+    'waits for the announcement of a promotion',
+    [self('blank', 9, 99), 'promotable', ...THEIRS, promoted(2, 9, 3)],
+    AWAITS_MASTER,
+  ],
   ['waits for a master that shows data', [self('data', 9, 0), ...THEIRS, board(1, 'data')], AWAITS_MASTER],
   ['does not wait for an incomplete one', [self('data', 9, 0), ...THEIRS, board(1, 'incomplete')], `inherit ${OTHER}`],
   ['does not wait for an empty one', [self('data', 9, 0), ...THEIRS, board(1, 'blank')], `inherit ${OTHER}`],

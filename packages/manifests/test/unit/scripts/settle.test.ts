@@ -31,6 +31,15 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     expect(told("node_has_keys='' node_priority=0", 'serves master 12 900 - -')).toBe('')
   })
 
+  test('the last copy counts as data after its wait, even if its first sync was never recorded', () => {
+    const script = `STATE_DIR=$FOLDER node_role=slave node_link=down node_has_keys=yes node_master=gone:1; rm "$FOLDER/synced"
+      refusal_by_master() { :; }; named_master_and_epoch() { echo gone:1 0; }; node_replies() { false; }
+      track_fault() { monitor_fault_seconds=60; }; restart_server() { ls "$FOLDER"; }; repair_role`
+    expect(shell(command, ['lib', 'core-data', 'redis-state'], script, { env: { FOLDER: folder } })).toBe(
+      'outlived\nsynced\n',
+    )
+  })
+
   test('one that has not followed since it started, or was master, may not be promoted while its master is there', () => {
     expect(told('node_down_for=-1', 'serves master 12 900 - -')).toBe('CONFIG SET replica-priority 0\n')
     expect(told('node_down_for=-1 node_priority=0', 'serves master 12 900 - -')).toBe('')
