@@ -618,6 +618,7 @@ const powerLosses: Row[] = [
       cluster.lost.add(master)
       files.eraseDisk(cluster, empty)
       await Promise.all([cluster.start(...cluster.sentinels, empty), sleep(30_000).then(() => cluster.start(late))])
+      await cluster.until('the late replica to load', async () => (await cluster.info(late)).loading === '0')
       // Sentinel repoints a replica that missed the failover only after failover-timeout.
       if (cluster.variant === 'plain') await cluster.ask(late, 'REPLICAOF', empty.host, empty.port)
     },
