@@ -87,7 +87,7 @@ export class Hosts extends Deployment<ServerProcess> {
 
   async start(...servers: ServerProcess[]): Promise<void> {
     for (const node of this.nodes) node.linkOptions.password = this.password
-    await Promise.all(servers.map((server) => server.launch(20_000)))
+    await Promise.all(servers.map((server) => server.launch(TIMEOUT_MS)))
   }
 
   async stop(...servers: ServerProcess[]): Promise<void> {
