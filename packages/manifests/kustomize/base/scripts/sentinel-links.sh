@@ -14,7 +14,7 @@ refresh_sentinel_links() {
   done
   sleep "$(setting cure-after-seconds 10)"
   while await_own_second && server_is_running; do
-    if ! is_switchover_target && close_sentinel_links; then return; fi
+    if ! is_switchover_target && ! has_child && close_sentinel_links; then return; fi
   done
 }
 
@@ -36,6 +36,9 @@ is_own_second() { [ $(($(date +%s) % 3)) -eq $((${SELF##*-} % 3)) ]; }
 
 # is_switchover_target: succeeds while switchmaster.sh switches over to this pod.
 is_switchover_target() { [ "$SELF_KIND" = redis ] && [ "$(ask_self CONFIG GET replica-priority | tail -n 1)" = 1 ]; }
+
+# has_child: up to Redis 7.0, a fork keeps closed connections open. The sentinels would get no reply on them, and fail over.
+has_child() { ask_self INFO persistence | grep -qE '^(rdb_bgsave|aof_rewrite)_in_progress:1'; }
 
 close_sentinel_links() {
   local ids id

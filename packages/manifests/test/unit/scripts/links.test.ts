@@ -3,11 +3,11 @@ import { SHELLS, shell } from './shells.js'
 
 describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('in %s', (_, command) => {
   /** When a pod closes the sentinels' connections. All times are tenths of a second. */
-  const cutAt = (POD_NAME: string, startedAt: number, chosenUntil = 0): number => {
+  const cutAt = (POD_NAME: string, startedAt: number, chosenUntil = 0, savingUntil = 0): number => {
     const script = `clock=${startedAt}
       date() { echo $((clock / 10)); }
       sleep() { case $1 in 0.*) clock=$((clock + \${1#0.})) ;; *) clock=$((clock + $1 * 10)) ;; esac; }
-      ask_self() { echo $((clock < ${chosenUntil} ? 1 : 100)); }
+      ask_self() { echo rdb_bgsave_in_progress:$((clock < ${savingUntil})); echo $((clock < ${chosenUntil} ? 1 : 100)); }
       server_is_running() { :; }; service_reaches_self() { :; }; close_sentinel_links() { echo $clock; }
       refresh_sentinel_links`
     return Number(shell(command, ['lib', 'sentinel-links'], script, { env: { POD_NAME } }))
@@ -18,6 +18,10 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     expect(Math.min(second - first, third - second)).toBeGreaterThanOrEqual(8)
     // minReadySeconds
     expect(third - at).toBeLessThan(150)
+  })
+
+  test('one that writes a snapshot waits for the end of that', () => {
+    expect(cutAt('redis-1', 0, 0, 200)).toBeGreaterThanOrEqual(200)
   })
 
   test('one that a switchover has chosen waits for the end of that', () => {
