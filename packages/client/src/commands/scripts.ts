@@ -1,4 +1,5 @@
-import type { Call } from './spec.js'
+import type { CommandTable } from './command-table.js'
+import { type Call, specOf } from './spec.js'
 
 /** Whether the server has not run a script because its cache lacks it. */
 export const isNoScript = (reply: unknown): boolean => reply instanceof Error && reply.message.startsWith('NOSCRIPT')
@@ -45,3 +46,24 @@ export const callsOf = (source: string): { readonly names: readonly string[]; re
   names: [...new Set(Array.from(source.matchAll(LITERAL_CALL), ([, name = '']) => name.toLowerCase()))],
   isComplete: !OTHER_CALL.test(source.replace(ALIAS, '').replace(LITERAL_CALL, 'literal')),
 })
+
+/** A script that declares its flags either is refused before it starts, or may neither write nor publish. */
+export const startsUnchecked = (call: Call, source: string | undefined): boolean =>
+  specOf(call).runsScript && specOf(call).name !== 'fcall' && !source?.startsWith('#!')
+
+/** Outside of a Lua function, this passes an error on to the caller. */
+const RETURNED_PCALL = /\breturn\s+(?:redis|server)\.pcall\s*\([^()]*\)\s*(?=end\b|else|$)/g
+
+/**
+ * Whether a script can report success although the server has refused its write, because it catches errors. `source` is
+ * `undefined` if it is unknown.
+ */
+export const mayHideRefusal = (call: Call, source: string | undefined, table: CommandTable): boolean => {
+  if (!startsUnchecked(call, source)) return false
+  if (source === undefined) return true
+  if (!source.includes('pcall')) return false
+  const code = withoutComments(source)
+  if (!(code.includes('function') ? code : code.replace(RETURNED_PCALL, '')).includes('pcall')) return false
+  const { names, isComplete } = callsOf(code)
+  return !isComplete || names.some((name) => table.kindOf(name, undefined) === 'write' && !isPublish(name))
+}

@@ -1,14 +1,10 @@
-import { isNoScript, mayPublish } from '../../commands/scripts.js'
+import { isNoScript, mayPublish, startsUnchecked } from '../../commands/scripts.js'
 import { specOf } from '../../commands/spec.js'
 import type { Sendable } from '../../ioredis/command.js'
 import { type ScriptSources, sourceOf } from '../../server/loaded-scripts.js'
 import { failedLineOf, precedesScripts, type Refusal, refusalOf } from './refusal.js'
 import { mayPublishBefore } from './script-order.js'
 import type { Group } from './tail.js'
-
-/** A script that declares its flags either is refused before it starts, or may neither write nor publish. */
-const startsUnchecked = (command: Sendable, source: string | undefined): boolean =>
-  specOf(command).runsScript && specOf(command).name !== 'fcall' && !source?.startsWith('#!')
 
 /** Whether a command is a script that names PUBLISH, and that a node runs although it refuses writes. */
 export const isPublishingScript = (command: Sendable, source: string | undefined): boolean =>

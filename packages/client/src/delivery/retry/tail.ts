@@ -22,8 +22,8 @@ export interface Refused {
   readonly isMessage?: true
 }
 
-/** A command in flight. If a ROLE follows it on the wire, it gets the master's offset from that reply. */
-export type SampledItem = Item & { offsetBehind?: number }
+/** A command in flight. If a ROLE follows it on the wire, it gets the master's offset and number of replicas from that reply. */
+export type SampledItem = Item & { offsetBehind?: number; replicasBehind?: number }
 
 /** A command of the tail, with its reply once that has arrived. */
 export interface Entry {
