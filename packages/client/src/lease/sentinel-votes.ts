@@ -46,11 +46,16 @@ export class SentinelVotes implements SentinelWitness {
   get namedAt(): SentinelWitness['namedAt'] {
     const sentinels = this.#parts.views().keys()
     const times = Array.from(sentinels, (sentinel) => this.#namedAt.get(sentinel) ?? -Infinity).sort((a, b) => b - a)
-    return { enoughSentinels: times[this.#enough - 1] ?? -Infinity, allSentinels: times.at(-1) ?? -Infinity }
+    return { enoughSentinels: times[this.enough - 1] ?? -Infinity, allSentinels: times.at(-1) ?? -Infinity }
+  }
+
+  /** If this many vouch for the master, the silent ones are too few for a failover. */
+  get enough(): number {
+    return this.#counts.reached - this.#counts.needed + 1
   }
 
   get shortage(): SentinelCounts | undefined {
-    return this.#enough < 1 ? this.#counts : undefined
+    return this.enough < 1 ? this.#counts : undefined
   }
 
   get isConnecting(): boolean {
@@ -58,7 +63,7 @@ export class SentinelVotes implements SentinelWitness {
   }
 
   get isHeard(): boolean {
-    return this.#with('live').length >= this.#enough
+    return this.#with('live').length >= this.enough
   }
 
   /** The network is as long as before while no sentinel is connected. */
@@ -99,11 +104,6 @@ export class SentinelVotes implements SentinelWitness {
   clear(): void {
     this.#namedAt.clear()
     this.#asking.clear()
-  }
-
-  /** If this many vouch for the master, the silent ones are too few for a failover. */
-  get #enough(): number {
-    return this.#counts.reached - this.#counts.needed + 1
   }
 
   #with(wanted: 'pending' | 'live'): string[] {

@@ -8,6 +8,8 @@ export interface Count {
   readonly reached: number
   /** For an error message: why a replica does not count, or why more are required than were asked for. */
   readonly reason?: string | undefined
+  /** Defined if enough replicas have the write, and only the sentinels' word is missing. Tells whether that has come. */
+  readonly isVouchedFor?: () => boolean
 }
 
 const describe = ({ address, priority, isListed, isDown }: Standing): string => {

@@ -15,6 +15,8 @@ export interface MasterState {
   readonly oldMasterAnswers: boolean
   readonly isMasterSuspected: boolean
   readonly isFailingOver: boolean
+  mayHaveFailedOver(at: number): boolean
+  renewContact(): void
 }
 
 /** A client, with whose credentials a data node is asked. */

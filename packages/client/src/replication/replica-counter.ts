@@ -14,7 +14,7 @@ import {
 import { type Count, countReplicas, replicasFor } from './count.js'
 import type { KnownReplica } from './known-replicas.js'
 import type { ReplicationMonitor } from './monitor.js'
-import type { NodeClient } from './parts.js'
+import type { MasterState, NodeClient } from './parts.js'
 import { standingsOf } from './replicas.js'
 
 export type { Count }
@@ -38,6 +38,8 @@ const ROLE = ['role']
 
 export const LEASE_EXPIRED = 'the write lease has expired, so the master may have been replaced'
 
+const FAILOVER_POSSIBLE = 'the sentinels have not ruled out a failover to a replica that lacks the write'
+
 const warnWithoutRole = (): void =>
   warnOnce(
     'SWITCHMASTER_REPLICAS_NOT_IDENTIFIED',
@@ -55,7 +57,7 @@ export const offsetOfWrites = (before: MasterRole, waited: number, after: Master
   return last && before.replicas.every(isStillLinked) ? Math.min(before.offset, last.offset) : before.offset
 }
 
-type CountingClient = NodeClient & { readonly watch: { readonly replication: ReplicationMonitor } }
+type CountingClient = NodeClient & { readonly watch: MasterState & { readonly replication: ReplicationMonitor } }
 
 /** Gets the master's state after a round, and the time at which the round was sent. */
 export type OnSample = (role: MasterRole, sentAt: number) => void
@@ -101,6 +103,7 @@ export class ReplicaCounter {
 
   /** `offset` is that of an earlier round for the same writes. Without it, each round also waits for other clients' writes. */
   round(count: ReplicaCount, timeoutMs: number, offset: number = Number.POSITIVE_INFINITY, onSample?: OnSample): Round {
+    this.#client?.watch.renewContact()
     const isIdentifying = this.readsOffsets
     // A replica whose priority is unknown may turn out not to be required.
     const known = isIdentifying ? this.#known.filter(({ priority }) => priority !== undefined) : this.#known
@@ -117,8 +120,10 @@ export class ReplicaCounter {
     const unidentified = (reply: unknown): Count | Error => {
       if (reply instanceof Error) return reply
       if (this.#client) warnWithoutRole()
+      const reached = Number(reply)
+      const isEverywhere = (): boolean => reached >= this.#known.filter(({ isGone }) => !isGone).length
       return remember(
-        this.#unlessPartitioned({ required: replicasFor(count, this.#known), reached: Number(reply) }),
+        this.#unlessPartitioned({ required: replicasFor(count, this.#known), reached }, isEverywhere),
         reply,
       )
     }
@@ -142,6 +147,7 @@ export class ReplicaCounter {
 
   /** A round without WAIT, which covers the writes of all connections. */
   poll(count: ReplicaCount, offset: number | undefined): Round {
+    this.#client?.watch.renewContact()
     return {
       commands: [['info', 'replication']],
       read: ([reply]) => {
@@ -161,14 +167,24 @@ export class ReplicaCounter {
     if (!client)
       return { required: replicasFor(count, []), reached: connected.filter((one) => one.offset >= offset).length }
     const request = { count, client, isUrgent: this.#shortAt.has(count), isStrictOnRequest: this.#isStrictOnRequest }
-    return this.#unlessPartitioned(client.watch.replication.count(connected, offset, request))
+    const { replication } = client.watch
+    const isEverywhere = (): boolean => replication.confirmedOffset(connected) >= offset
+    return this.#unlessPartitioned(replication.count(connected, offset, request), isEverywhere)
   }
 
-  /** The replicas on the master's side of a partition confirm writes that a failover on the other side discards. */
-  #unlessPartitioned(count: Count): Count {
+  /**
+   * A replica that still follows the master confirms writes that a failover discards, during a partition and just after it.
+   * So a write needs the sentinels' word too, unless it is on every replica that they could promote.
+   */
+  #unlessPartitioned(count: Count, isEverywhere: () => boolean): Count {
     const { reached, required } = count
-    if (reached < required || !this.#client?.watch.replication.isPartitioned) return count
-    return { required: reached + 1, reached, reason: LEASE_EXPIRED }
+    const watch = this.#client?.watch
+    if (reached < required || !watch) return count
+    if (watch.replication.isPartitioned) return { required: reached + 1, reached, reason: LEASE_EXPIRED }
+    const countedAt = this.#clock.now()
+    const isVouchedFor = (): boolean => !watch.mayHaveFailedOver(countedAt)
+    if (isVouchedFor() || !watch.replication.hasSuccessor || isEverywhere()) return count
+    return { required: reached + 1, reached, reason: FAILOVER_POSSIBLE, isVouchedFor }
   }
 
   get #known(): readonly KnownReplica[] {

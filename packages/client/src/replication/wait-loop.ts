@@ -41,6 +41,8 @@ export class WaitLoop {
   /** The first ticket that still needs a {@link Cover}. */
   #uncovered: number | undefined
   #marks: readonly Mark[] = []
+  /** A mark that lacks only the sentinels' word. It is kept, because a busy process never has that word for its latest count. */
+  #unvouched: Mark | undefined
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -65,6 +67,7 @@ export class WaitLoop {
   /** The next round goes to another connection, where the earlier rounds mean nothing. */
   restart(): void {
     this.#marks = []
+    this.#unvouched = undefined
     this.confirmedOffset = undefined
     this.#uncovered = this.confirmed + 1
   }
@@ -106,11 +109,14 @@ export class WaitLoop {
       .slice(0, MAX_MARKS - 1)
       .map((mark) => ({ ...mark, count: mark.offset === undefined ? result : (result.at?.(mark.offset) ?? result) }))
     const marks = [...earlier, { ticket, offset: result.offset, count: result }]
-    const reached = marks.findLast(({ count }) => isReached(count))
+    const vouched = this.#unvouched?.count.isVouchedFor?.() ? this.#unvouched : undefined
+    const reached = marks.findLast(({ count }) => isReached(count)) ?? vouched
     if (reached && reached.ticket > this.confirmed) {
       this.confirmed = reached.ticket
       this.confirmedOffset = reached.offset
     }
     this.#marks = marks.filter((mark) => mark.ticket > this.confirmed)
+    if (reached) this.#unvouched = undefined
+    this.#unvouched ??= this.#marks.findLast(({ count }) => count.isVouchedFor)
   }
 }

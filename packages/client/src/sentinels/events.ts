@@ -15,6 +15,8 @@ type Meaning =
   | { readonly type: 'selected'; readonly name: string; readonly candidate: Address; readonly master: Address }
   /** The leader tells it to become master in this moment: a tick of its timer after the choice, unless it stood still. */
   | { readonly type: 'promoting'; readonly name: string; readonly candidate: Address; readonly master: Address }
+  /** This sentinel holds the master to be down. */
+  | { readonly type: 'master-suspected'; readonly name: string; readonly master: Address }
   /** A quorum holds the master to be down. */
   | { readonly type: 'master-down'; readonly name: string; readonly master: Address }
   /** The quorum does no longer. */
@@ -76,7 +78,9 @@ const back: Parse = (words) => {
 
 /** `master <name> <ip> <port> …` */
 const ofMaster =
-  (type: 'master-down' | 'master-back' | 'failover-started' | 'failover-ended' | 'forgotten'): Parse =>
+  (
+    type: 'master-suspected' | 'master-down' | 'master-back' | 'failover-started' | 'failover-ended' | 'forgotten',
+  ): Parse =>
   ([kind, name, host, port]) => {
     const master = address(host, port)
     return kind === 'master' && name && master ? { type, name, master } : undefined
@@ -105,7 +109,7 @@ const PARSERS = {
   '+reboot': changed,
   '+role-change': changed,
   '-role-change': changed,
-  '+sdown': changed,
+  '+sdown': (words) => ofMaster('master-suspected')(words) ?? changed(words),
   '-sdown': back,
   '+slave': changed,
   '+sentinel': changed,

@@ -59,6 +59,15 @@ const STALLED_MS = 2000
 /** The shortest of this many round trips is the network's share, because a busy process only makes them longer. */
 const ROUND_TRIP_SAMPLES = 3
 
+/** A reply that takes this much longer than usual may have waited out a partition. */
+const LATE_MS = 500
+
+/** A period in which a sentinel was heard without a break. All that it had to tell by its end has been read. */
+export interface Contact {
+  readonly since: number
+  readonly until: number
+}
+
 /**
  * The connection to one sentinel: kept up, subscribed before it asks, and replaced as soon as it falls silent.
  *
@@ -74,6 +83,8 @@ export class Link {
   /** When the last attempt began, or completed a step of its handshake. */
   #progressAt = 0
   #roundTrips: readonly number[] = []
+  #interruptedAt = -Infinity
+  #heardAt = -Infinity
   #upSince = 0
   #asideMs = 0
 
@@ -86,6 +97,10 @@ export class Link {
   /** The recent round-trip time; `undefined` unless the link is up and has had a reply. */
   get roundTripMs(): number | undefined {
     return this.#roundTrips.length > 0 ? Math.min(...this.#roundTrips) : undefined
+  }
+
+  get contact(): Contact {
+    return { since: this.#interruptedAt, until: this.#heardAt }
   }
 
   /** Tries now instead of after the back-off, or a moment later where it has only just tried. */
@@ -187,6 +202,7 @@ export class Link {
 
   #opened(client: SentinelClient, opened: Opened): void {
     if (this.#state.type === 'connecting') this.#state.cancel()
+    if (this.#failures > 0) this.#interruptedAt = this.#options.clock.now()
     this.#failures = 0
     this.#upSince = this.#options.clock.now()
     this.#state = { type: 'up', client, isSubscribed: opened.isSubscribed, cancel: () => {} }
@@ -216,7 +232,8 @@ export class Link {
         if (!this.#owns(client) || this.#state.type !== 'up') return
         this.#measure(sentAt)
         this.#scheduleBeat(client)
-        if (!this.#state.isSubscribed) this.#listener.mayHaveMissed()
+        if (this.#state.isSubscribed) this.#heardAt = sentAt
+        else this.#listener.mayHaveMissed()
       },
       (error: unknown) => {
         silent()
@@ -235,6 +252,7 @@ export class Link {
     const replies = await client.ask(questions(name))
     if (!this.#owns(client)) return
     this.#measure(sentAt)
+    this.#heardAt = sentAt
     const again = this.#asking.get(name) === 'ask-again'
     this.#asking.delete(name)
     this.#listener.answer(name, readAnswer(replies, this.#options.translate))
@@ -242,7 +260,9 @@ export class Link {
   }
 
   #measure(sentAt: number): void {
-    this.#roundTrips = [...this.#roundTrips, this.#options.clock.now() - sentAt].slice(-ROUND_TRIP_SAMPLES)
+    const now = this.#options.clock.now()
+    if (now - sentAt > (this.roundTripMs ?? Infinity) + LATE_MS) this.#interruptedAt = now
+    this.#roundTrips = [...this.#roundTrips, now - sentAt].slice(-ROUND_TRIP_SAMPLES)
   }
 
   #fail(cause: unknown): void {

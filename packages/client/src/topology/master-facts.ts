@@ -91,7 +91,11 @@ export class MasterFacts {
 
   /** How closely the sentinels have to be listened to for this master's sake; `slow` where that is close enough. */
   heartbeat(slow: Heartbeat): Heartbeat {
-    return this.#isolation === 'fence' ? isolationHeartbeat(this.#downAfterMs ?? LEAST_DOWN_AFTER_MS, slow) : slow
+    return this.#isolation === 'fence' ? isolationHeartbeat(this.downAfterMs, slow) : slow
+  }
+
+  get downAfterMs(): number {
+    return this.#downAfterMs ?? LEAST_DOWN_AFTER_MS
   }
 }
 

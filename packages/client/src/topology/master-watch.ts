@@ -30,6 +30,7 @@ import { initialState, type Observation, type TopologyState } from './state.js'
 import type { Sentinels, World } from './surroundings.js'
 import { Suspicions } from './suspicions.js'
 import { Topology } from './topology.js'
+import { rulesOutFailover, trustMs } from './unseen-failover.js'
 import { agreedIn, isMajority } from './views.js'
 
 /** The polling interval while there is no master or no quorum, no majority names the master, or a failover is under way. */
@@ -46,6 +47,9 @@ const SLOW_ANSWERS = { factor: 1.25, mostMs: 2000 }
 
 /** A new connection takes this many round trips to its first reply: TCP, up to two for TLS, and the command. */
 const ROUND_TRIPS = 4
+
+/** The share of its time that a sentinel's word has left when it is renewed. It also spaces the questions. */
+const RENEWAL_SHARE = 0.125
 
 /** If sentinels fail for several reasons, the error that needs an operator is reported first. */
 const BY_URGENCY: readonly ErrorCode[] = [
@@ -104,6 +108,8 @@ export class MasterWatch {
   readonly #coordinating = new Set<string>()
   #unheard: readonly UnheardSentinel[] = []
   #startedAt = 0
+  #suspectedAt = -Infinity
+  #renewedAt = -Infinity
   #stopPolling: () => void = () => {}
   #stopLooking: () => void = () => {}
 
@@ -196,6 +202,31 @@ export class MasterWatch {
     const { phase } = this.#state
     const isDown = phase.type === 'failing-over' && phase.reason === 'master-down'
     return isDown || this.#suspicions.concern(this.master, this.#world.clock.now())
+  }
+
+  /** Whether the sentinels may have been replacing the master at this time, with or without this process's knowledge. */
+  mayHaveFailedOver(at: number): boolean {
+    if (at < this.switchedAt) return true
+    // The write lease does without the sentinels in the same cases.
+    if (this.#policy.isolation === 'serve' || this.#votes.shortage || this.#isMasterNew) return false
+    const evidence = {
+      master: this.master,
+      views: this.#state.views,
+      contactWith: (sentinel: string) => this.#sentinels.contactWith(sentinel),
+      enough: this.#votes.enough,
+      downAfterMs: this.facts.downAfterMs,
+      suspectedAt: this.#suspectedAt,
+    }
+    return this.isMasterSuspected || !rulesOutFailover(evidence, at)
+  }
+
+  /** Asks the sentinels if {@link mayHaveFailedOver} is about to need that. Their heartbeats usually suffice. */
+  renewContact(): void {
+    const now = this.#world.clock.now()
+    const aheadMs = RENEWAL_SHARE * trustMs(this.facts.downAfterMs)
+    if (now < this.#renewedAt + aheadMs) return
+    this.#renewedAt = now
+    if (!this.isMasterSuspected && !this.isIsolated && this.mayHaveFailedOver(now + aheadMs)) this.refresh()
   }
 
   /** Whether a failover is known to be under way, for whatever reason. */
@@ -385,6 +416,7 @@ export class MasterWatch {
     const cause = `answer of ${sentinel}`
     const suspected =
       answer.type === 'master' && answer.doubt ? { master: answer.claim.address, doubt: answer.doubt } : undefined
+    if (this.isMasterSuspected) this.#suspectedAt = this.#world.clock.now()
     this.#suspicions.heard(sentinel, suspected)
     if (answer.type === 'unknown-name') {
       this.#observe({ type: 'answered', sentinel, answer: 'unknown-name' }, cause)
@@ -433,6 +465,8 @@ export class MasterWatch {
 
   event(sentinel: string, event: SentinelEvent, translate: Translate): void {
     const observation = observationOf(sentinel, event, translate)
+    if (event.type === 'master-suspected')
+      this.#suspicions.heard(sentinel, { master: translate(event.master), doubt: 'down' })
     if (observation?.type === 'failover-started' && !this.isMasterSuspected)
       this.#suspicions.requested(sentinel, observation.master)
     if (observation) this.#observe(observation, `${event.channel} from ${sentinel}`)
@@ -466,7 +500,10 @@ export class MasterWatch {
     this.#probe.ask(witnessOf(this.#state, this.#policy), this.replicas, this.facts.historyOf(this.master))
     this.#roles.watch(candidatesToAsk(this.#state))
     if (state.phase !== phase) this.#askReplicas()
-    if (hasMoved) this.lease.reset()
+    if (hasMoved) {
+      this.#suspectedAt = -Infinity
+      this.lease.reset()
+    }
     this.#changed()
     for (const consequence of consequences) this.#announcer.tell(consequence, this.#snapshot(), cause)
     if (master === undefined && this.master !== undefined) this.#applyEarlyAnswers()

@@ -39,6 +39,7 @@ export const observationOf = (
       return { type: event.type, master: translate(event.master), sentinel }
     case 'forgotten':
       return { type: 'forgotten', sentinel }
+    case 'master-suspected':
     case 'sentinel-back':
     case 'changed':
       return undefined

@@ -5,6 +5,7 @@ import type { Reading } from '../base/reading.js'
 import type { Reply, Translate } from '../sentinels/answer.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import type { createSentinelClient } from '../sentinels/client.js'
+import type { Contact } from '../sentinels/link.js'
 import type { Resolver } from '../sentinels/seeds.js'
 import type { observe } from './observe.js'
 import type { TopologySentinel } from './snapshot.js'
@@ -29,6 +30,7 @@ export interface Sentinels {
   readonly unresolvedSeeds: readonly string[]
   readonly roundTripMs: number
   readonly translate: Translate
+  contactWith(sentinel: string): Contact | undefined
   /** Asks one sentinel about a master, or all of them at once. */
   ask(masterName: string, sentinel?: string): void
   /** Sends commands to one sentinel, if it is connected, or to all that are. */

@@ -9,7 +9,7 @@ import { type Answer, type Reply, sameListed, type Translate } from '../sentinel
 import { type AsideReason, EventLimit, PutAside } from '../sentinels/aside.js'
 import type { Opened, SentinelSettings } from '../sentinels/client.js'
 import type { SentinelEvent } from '../sentinels/events.js'
-import { type Heartbeat, Link } from '../sentinels/link.js'
+import { type Contact, type Heartbeat, Link } from '../sentinels/link.js'
 import { type Endpoint, endpointKey, type Member, type Members, plan } from '../sentinels/members.js'
 import { translator } from '../sentinels/nat.js'
 import { Seeds } from '../sentinels/seeds.js'
@@ -79,6 +79,10 @@ export class Watcher implements Sentinels {
   get roundTripMs(): number {
     const times = [...this.#entries.values()].flatMap(({ link }) => link.roundTripMs ?? []).sort((a, b) => a - b)
     return times[(times.length - 1) >> 1] ?? 0
+  }
+
+  contactWith(sentinel: string): Contact | undefined {
+    return this.#entries.get(sentinel)?.link.contact
   }
 
   /** The connections are shared, so they get the longest `connectTimeout` of all clients. */

@@ -126,7 +126,7 @@ export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
   {
     name: 'a single sentinel renews the lease',
     found: /^lost: /,
-    changes: [{ file: 'lease/sentinel-votes.js', replace: 'times[this.#enough - 1]', by: 'times[0]' }],
+    changes: [{ file: 'lease/sentinel-votes.js', replace: 'times[this.enough - 1]', by: 'times[0]' }],
     plan: ISOLATED,
   },
   {
