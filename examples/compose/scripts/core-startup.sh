@@ -66,6 +66,7 @@ SENTINEL_CHOICE='
 #   serve REASON     Start as master.
 #   yield REASON     This node is named as master and must not be it. Do not listen, and request a failover.
 #   wait REASON      Do not listen, and ask again.
+#   defer REASON     The same, in favour of a node that may have newer data. The caller must not put a time limit on it.
 # A majority of the sentinels decides. A node never appoints itself, and silence never counts as a reply. A node that a running peer
 # refuses must wait: no peer could replicate what it accepted as master, and it could not replicate either.
 decide() {
@@ -153,7 +154,7 @@ decide() {
         else if (complete != "" || choice in has_keys || (promoted != "" && !is_cache)) limit = waited + 1
         else if (rich != "") limit = await_for + yield_for
         else limit = is_cache && board[named] == "" ? 3 : await_for
-        if (waited < limit) { print "wait the master", named, "is unreachable and may have the newest data"; exit }
+        if (waited < limit) { print "defer the master", named, "is unreachable and may have the newest data"; exit }
       }
       # A resync replaces damaged files. Without a master they may be the only copy, so an operator has to look at them.
       if (named != address && damaged && !(named in served)) {

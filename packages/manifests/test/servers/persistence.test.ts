@@ -75,6 +75,13 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test.each([
+    ['yes', 'touch'],
+    ['no', 'mkdir'],
+  ])('with appendonly back at %s, the leftover of a killed conversion is removed', async (setting, create) => {
+    expect(await run(`${create} 'my data/.converting'; convert ${setting} && ls -A 'my data'`)).toBe('')
+  })
+
+  test.each([
     ['a snapshot that ended after the last write', 'yes', `${STALE_RDB}; touch -t 203701010000 my*/snapshot`],
     ['a clean stop', 'yes', 'serve yes; send PUT key new; track_source_before_stop; send SAVE; crash; age'],
     ['a clock that was set back', 'yes', `${STALE_RDB}; convert yes; age`],

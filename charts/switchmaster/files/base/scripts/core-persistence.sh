@@ -136,6 +136,8 @@ convert_persistence() {
   local conf_lines loaded=rdb other=aof recorded
   load_conf "$1"
   use_data_settings
+  # A conversion that was killed leaves this behind, and appendonly may have been changed back since.
+  rm -rf "$data_folder/.converting"
   [ "$data_persistence" != aof ] || loaded=aof other=rdb
   recorded_kind && recorded=$REPLY
   check_data_is_visible "$loaded" "$recorded" || return 1
@@ -189,7 +191,6 @@ run_conversion() {
   from=$(file_of "$1") to=$(file_of "$2")
   log "converting $from to $to, which the server loads with this setting of appendonly"
   true >"$RUN_DIR/offline.log"
-  rm -rf "$data_folder/.converting"
   if ! "$1_to_$2"; then
     error=$(offline_error)
     error=${error:-see the output above}

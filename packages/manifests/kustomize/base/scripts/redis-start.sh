@@ -120,7 +120,7 @@ while :; do
       show_board
       ;;
     *)
-      report_waiting "${bootstrap_verdict#wait }"
+      report_waiting "${bootstrap_verdict#* }"
       show_board
       ;;
   esac

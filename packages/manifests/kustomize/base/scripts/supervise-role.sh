@@ -124,8 +124,7 @@ ask_peers() {
 has_waited_enough() {
   case $role_verdict in
     board\ *) [ "$(date +%s)" -ge $(($1 + startup_await_seconds + 3)) ] && { [ -n "$role_configured" ] || has_data; } ;;
-    # This wait has its own limits.
-    *'may have the newest data') false ;;
+    defer\ *) false ;;
     *) [ "$(date +%s)" -ge $((startup_named_since + startup_await_seconds + 3)) ] && [ -n "$role_configured" ] ;;
   esac
 }

@@ -215,7 +215,7 @@ const CASES: readonly Case[] = [
   [
     'waits for the master that ended last: whoever listens before it is back may be promoted without its last writes',
     [self('data', 20, 59), ...named(OTHER, [1, 1]), ASKED, absent(1), peer(2, 9, 3, 'never', OTHER)],
-    `wait the master ${OTHER} is unreachable and may have the newest data`,
+    `defer the master ${OTHER} is unreachable and may have the newest data`,
   ],
   [
     'waits for no master whose end somebody has seen, and leaves its place to that one',
@@ -298,7 +298,7 @@ const CASES: readonly Case[] = [
 
 const rank = (index: number, priority: number, offset: number) => `rank redis-${index} ${priority} ${offset}`
 const THEIRS = [...named(OTHER, [1, 1]), ASKED, absent(1)]
-const AWAITS_MASTER = `wait the master ${OTHER} is unreachable and may have the newest data`
+const AWAITS_MASTER = `defer the master ${OTHER} is unreachable and may have the newest data`
 const CRASHED = [self('data', 2, 0), ...MINE, ASKED]
 const KEEPS_ROLE = 'serve elected by the sentinels, and they would promote redis-1, which has less data'
 const EMPTY_AND_COMPLETE = [...CRASHED, peer(1, 0, 300, 'never'), rank(1, 100, 1), peer(2, 9, 300, 'down')]
