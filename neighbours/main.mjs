@@ -1,18 +1,23 @@
+import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
 import { neighboursNamed } from './neighbours.mjs'
 import { faults, round } from './round.mjs'
 import { trySnippets } from './snippets.mjs'
-import { isWorse } from './worse.mjs'
+import { judge } from './worse.mjs'
 
 /** The client as an instance, an unmodified program under `register`, and that same program without it. */
 const CLIENTS = ['@switchmaster/client', 'register', 'ioredis']
+
+/** With more, the programs wait for a processor for longer than the margin by which they are compared. */
+const PROGRAMS_PER_CORE = 1.5
+const MAX_TOGETHER = 3
 
 const { values } = parseArgs({
   options: {
     only: { type: 'string', multiple: true },
     fault: { type: 'string', default: Object.keys(faults), multiple: true },
     times: { type: 'string', default: '1' },
-    together: { type: 'string', default: '3' },
+    together: { type: 'string' },
     client: { type: 'string', default: CLIENTS, multiple: true },
     ours: { type: 'boolean' },
     durable: { type: 'boolean' },
@@ -23,6 +28,10 @@ const clients = values.ours ? ['@switchmaster/client'] : values.client
 const unknown = clients.find((client) => !CLIENTS.includes(client))
 if (unknown) throw new Error(`Expected --client to be one of ${CLIENTS.join(', ')}, got ${unknown}.`)
 const times = Number(values.times)
+const fitting = Math.floor((PROGRAMS_PER_CORE * availableParallelism()) / clients.length)
+const groupSize = Number(values.together ?? Math.max(1, Math.min(fitting, MAX_TOGETHER)))
+if (!Number.isInteger(groupSize) || groupSize < 1)
+  throw new Error(`Expected --together to be a positive integer, got ${values.together}.`)
 const { durable, hooks } = values
 // With the server scripts, the two planned failovers are the same fault.
 const selectedFaults = new Set(
@@ -39,17 +48,24 @@ const show = ({ end, done, lost, twice, rejected, longestMs, defects }) => {
 console.log(`| with | fault | ${clients.join(' | ')} |`)
 console.log(`|---|---|${clients.map(() => '---|').join('')}`)
 const neighbours = neighboursNamed(values.only)
+let unmetConditions = 0
 while (neighbours.length > 0) {
-  const together = neighbours.splice(0, Number(values.together))
+  const together = neighbours.splice(0, groupSize)
   for (const fault of selectedFaults) {
     const { figures, promotionMs } = await round({ neighbours: together, fault, times, clients, durable, hooks })
     for (const [i, { title }] of together.entries()) {
       console.log(`| ${title} | ${fault} | ${figures[i].map(show).join(' | ')} |`)
       const plain = figures[i][clients.indexOf('ioredis')]
       for (const [column, ours] of figures[i].entries()) {
-        const worse = ours !== plain && isWorse({ client: clients[column], fault, durable, promotionMs, ours, plain })
-        if (!worse) continue
-        console.error(`${title}, ${fault}, ${clients[column]}: ${worse}`, ours.written ?? ours.rejected ?? '')
+        if (ours === plain) continue
+        const where = `${title}, ${fault}, ${clients[column]}`
+        const { failure, unmetCondition } = judge({ client: clients[column], fault, durable, promotionMs, ours, plain })
+        if (unmetCondition) {
+          console.error(`${where}: condition not met: ${unmetCondition}`)
+          unmetConditions++
+        }
+        if (!failure) continue
+        console.error(`${where}: ${failure}`, ours.written ?? ours.rejected ?? '')
         process.exitCode = 1
       }
     }
@@ -57,3 +73,4 @@ while (neighbours.length > 0) {
 }
 
 if (!values.only && !durable && !hooks && !(await trySnippets())) process.exitCode = 1
+if (unmetConditions > 0) console.log(`Conditions not met: ${unmetConditions}`)

@@ -44,7 +44,7 @@ const startReceiver = (arrived) =>
     .on('message', arrived)
     .on('exit', () => process.exit(1))
 
-const { work, found, defects = () => ({}) } = await start({ ...setting, startReceiver })
+const { work, found, defects = () => ({}), unmetConditions = [] } = await start({ ...setting, startReceiver })
 
 const done = []
 const rejected = {}
@@ -129,7 +129,7 @@ async function stop() {
   // Messages arrive in order, so one that a later message has overtaken never will.
   const missing = [...overdue].filter((id) => id < done.at(-1))
   if (missing.length > 0) rejected['not arrived'] = missing.length
-  return { ...figures, done: done.length, ...longest, rejected }
+  return { ...figures, done: done.length, ...longest, rejected, unmetConditions }
 }
 
 // Node.js queues the parent's calls until this line, so `ready` resolves when the workers are running.

@@ -7,7 +7,7 @@ const REFUSED_BY_NESTJS = 'Error: Connection lost. Trying to reconnect...'
  * writes unless the client is durable. Nor can anybody write before there is a new master: who was answered sooner has
  * written to the old one, and lost it.
  */
-export function isWorse({ client, fault, durable, promotionMs, ours, plain }) {
+function isWorse({ client, fault, durable, promotionMs, ours, plain }) {
   if (ours.end !== 'works') return `the program ${ours.end}`
   if (fault !== 'kill -9' && ours.lost > 0) return `${ours.lost} lost in a planned failover`
   if (durable && ours.lost > 0) return `${ours.lost} lost by a durable client`
@@ -20,4 +20,26 @@ export function isWorse({ client, fault, durable, promotionMs, ours, plain }) {
   const lateMs = Math.round(ours.longestMs - Math.max(plain.longestMs, promotionMs))
   if (lateMs <= 1000) return undefined
   return `${lateMs} ms longer without an answer, and for ${Math.round(ours.starvedMs)} ms without a processor`
+}
+
+/** A program's figures without the rejections and defects for which it has recorded an unmet condition, one for each record. */
+function withinConditions(figures) {
+  if (figures?.end !== 'works') return figures
+  const explained = (what) => figures.unmetConditions.filter(({ symptom }) => symptom === what).length
+  const remaining = (counts) =>
+    Object.fromEntries(
+      Object.entries(counts)
+        .map(([what, count]) => [what, count - explained(what)])
+        .filter(([, count]) => count > 0),
+    )
+  return { ...figures, rejected: remaining(figures.rejected), defects: remaining(figures.defects) }
+}
+
+/** Returns `{ failure }`, `{ unmetCondition }` if the program's own record explains all that is worse, or `{}`. */
+export function judge(row) {
+  const failure = isWorse({ ...row, ours: withinConditions(row.ours), plain: withinConditions(row.plain) })
+  if (failure) return { failure }
+  const symptom = isWorse(row)
+  if (!symptom) return {}
+  return { unmetCondition: `${symptom}: ${row.ours.unmetConditions.map(({ proof }) => proof).join('; ')}` }
 }

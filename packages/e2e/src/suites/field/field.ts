@@ -12,6 +12,7 @@ import { duration } from '../../terminal/format.js'
 import { outagesIn, rejectionsIn } from './checks/baseline.js'
 import { TESTED } from './checks/check.js'
 import { checkRound } from './checks/checks.js'
+import { lateNotice } from './checks/late-notice.js'
 import { describeLevel, growth, quietLevelOf } from './checks/resources.js'
 import { resyncsIn, shortResyncs } from './checks/resyncs.js'
 import type { FieldOptions } from './options.js'
@@ -22,6 +23,14 @@ import { writeJson } from './run/folder.js'
 import { runFieldTest } from './run/run.js'
 
 const say = (line: string): void => void process.stdout.write(`${printableLine(line)}\n`)
+
+/** Returns a function that prints findings under a label, and adds them to a list. */
+const collectInto =
+  (list: string[], label: string) =>
+  (lines: readonly string[], where = ''): void => {
+    for (const line of lines) say(`  ${label} ${line}`)
+    list.push(...lines.map((line) => where + line))
+  }
 
 const describeRound = ({ rounds, observations }: FieldEvidence, round: Round): string => {
   const figures = (role: Role): string => {
@@ -64,13 +73,14 @@ export const field = async (options: FieldOptions, signal: AbortSignal): Promise
     `${version}${hooks ? ' with the server scripts' : ''}, ${network} network, seed ${seed}, client options ${JSON.stringify(clientOptions)}`,
   )
   const violations: string[] = []
-  const found = (lines: readonly string[], where = ''): void => {
-    for (const line of lines) say(`  FAIL ${line}`)
-    violations.push(...lines.map((line) => where + line))
-  }
+  const unmetConditions: string[] = []
+  const found = collectInto(violations, 'FAIL')
+  const foundUnmet = collectInto(unmetConditions, 'condition not met:')
   const onRound = (evidence: FieldEvidence, round: Round): void => {
     say(describeRound(evidence, round))
-    found(checkRound(evidence, round), `round ${evidence.rounds.length - 1} (${round.name}): `)
+    const where = `round ${evidence.rounds.length - 1} (${round.name}): `
+    found(checkRound(evidence, round), where)
+    foundUnmet(lateNotice(evidence, round), where)
   }
   const evidence = await runFieldTest({ ...options, server, events }, onRound, signal)
   for (const role of TESTED) {
@@ -88,6 +98,7 @@ export const field = async (options: FieldOptions, signal: AbortSignal): Promise
   await writeJson(join(report, 'verdict.json'), {
     passed,
     violations,
+    unmetConditions,
     version,
     hooks,
     network,
@@ -96,5 +107,6 @@ export const field = async (options: FieldOptions, signal: AbortSignal): Promise
     resyncsMs,
   })
   say(`${passed ? 'PASSED' : `FAILED with ${violations.length} violations`}. The evidence is in ${report}.`)
+  if (unmetConditions.length > 0) say(`Conditions not met: ${unmetConditions.length}`)
   return passed
 }

@@ -34,6 +34,8 @@ export interface Operation {
   readonly traffic: string
   /** The error's code, or the start of its message. Absent after a success. */
   readonly error?: string
+  /** When the application issued a command that was rejected. */
+  readonly issuedAt?: number
 }
 
 /** Something that an operator would see and ask about. */
@@ -92,6 +94,8 @@ export interface Round extends Period {
   readonly quietFrom: number
   /** A time in which the client has to be working again, although the fault lasts. */
   readonly resumed?: Period
+  /** When the leader of a `SENTINEL FAILOVER` announced its choice, and the application's round trip to the servers. */
+  readonly notice?: { readonly sentAt: number; readonly roundTripMs: number }
   /** How many full resyncs the data nodes needed after the event. */
   readonly fullResyncs?: number
 }

@@ -97,6 +97,6 @@ export class Application {
     if (line.kind === 'message') this.#monitor.succeeded('message')
     if (line.kind !== 'call') return
     if (line.settled.how === 'acknowledged') this.#monitor.succeeded(line.traffic)
-    if (line.settled.how === 'rejected') this.#monitor.failed(line.traffic, line.settled)
+    if (line.settled.how === 'rejected') this.#monitor.failed(line.traffic, line.settled, line.issuedAt)
   }
 }

@@ -77,23 +77,30 @@ export class Monitor {
     this.#write({ kind: 'operation', at: monotonicNow(), traffic })
   }
 
-  failed(traffic: string, error: unknown): void {
+  failed(traffic: string, error: unknown, issuedAt?: number): void {
     const { code } = error as { readonly code?: unknown }
     // The ledger uses an error's name where it has no code, and a name says too little.
     const isCode = typeof code === 'string' && !code.endsWith('Error')
     const { message = messageOf(error) } = error as { readonly message?: string }
-    this.#write({ kind: 'operation', at: monotonicNow(), traffic, error: isCode ? code : message.slice(0, 40) })
+    this.#write({
+      kind: 'operation',
+      at: monotonicNow(),
+      traffic,
+      error: isCode ? code : message.slice(0, 40),
+      ...(issuedAt !== undefined && { issuedAt }),
+    })
   }
 
   /** Records how a command with a value of this size settles. Resolves with `undefined` if it is rejected. */
   async track<Reply>(traffic: string, command: Promise<Reply>, bytes = 0): Promise<Reply | undefined> {
+    const issuedAt = monotonicNow()
     this.#unsettledBytes += bytes
     try {
       const reply = await command
       this.succeeded(traffic)
       return reply
     } catch (error) {
-      this.failed(traffic, error)
+      this.failed(traffic, error, issuedAt)
       return undefined
     } finally {
       this.#unsettledBytes -= bytes

@@ -12,15 +12,19 @@ import type { ClusterFault, FaultKind } from '../../../faults/fault.js'
 import { injectClusterFault, recordFault } from '../../../faults/inject.js'
 import { withoutRedis } from '../../../processes/subprocess.js'
 import { observedIn } from '../checks/check.js'
+import { MAX_ROUND_TRIP_MS } from '../checks/late-notice.js'
 import type { EventName } from '../plan.js'
 import type { Period, Round } from '../record.js'
 import { type FieldContext, observeUntil } from './context.js'
 
+/** What an event adds to the record of its round. */
+type EventOutcome = Pick<Round, 'resumed' | 'notice'> | undefined
+
 /** What happens at the start of a round. */
 interface FieldEvent {
   readonly fault: Round['fault']
-  /** Resolves when the event is over, with the period in which the client had to work in spite of it. */
-  readonly run: (context: FieldContext) => Promise<{ readonly resumed: Period } | undefined>
+  /** Resolves when the event is over. */
+  readonly run: (context: FieldContext) => Promise<EventOutcome>
 }
 
 /** This is longer than a failover, so that the master is replaced. */
@@ -54,29 +58,35 @@ const unplanned = (fault: ClusterFault): FieldEvent => ({
 })
 
 /** Waits for the sentinels, because the cluster still looks healthy just after they have accepted a failover. */
-const planned = (begin: (context: FieldContext) => Promise<unknown>): FieldEvent => ({
+const planned = (begin: (context: FieldContext) => Promise<EventOutcome>): FieldEvent => ({
   fault: 'planned',
   run: async (context) => {
     const since = performance.now()
-    await begin(context)
+    const outcome = await begin(context)
     await context.cluster.events.waitFor(published('+switch-master'), { since, signal: context.signal })
-    return undefined
+    return outcome
   },
 })
 
-/** The guarantee for `SENTINEL FAILOVER` needs a round trip of at most this, so a longer one counts as a fault. */
-const MAX_ROUND_TRIP_MS = 40
-
-const failover = async (context: FieldContext): Promise<void> => {
+/** A round trip that is too long for the guarantee counts as a fault, in which the judge allows a loss that is reported. */
+const failover = async (context: FieldContext): Promise<EventOutcome> => {
   const { latencyMs } = context.network
-  const { master } = context.cluster
-  const { at, until } = await inject(context, { kind: 'failover', by: 'sentinel-0' })
-  if (2 * latencyMs <= MAX_ROUND_TRIP_MS) return
-  const fault = `${latencyMs} ms of latency between the client and the master`
-  record(context, 'delay', { kind: 'played', at, until, fault, on: ['client', master.name], link: latencyMs })
+  const { master, events } = context.cluster
+  const [sentAt, { at, until }] = await Promise.all([
+    events
+      .waitFor(published('+selected-slave'), { since: performance.now(), signal: context.signal })
+      .then(() => monotonicNow()),
+    inject(context, { kind: 'failover', by: 'sentinel-0' }),
+  ])
+  const notice = { sentAt, roundTripMs: 2 * latencyMs }
+  if (notice.roundTripMs > MAX_ROUND_TRIP_MS) {
+    const fault = `${latencyMs} ms of latency between the client and the master`
+    record(context, 'delay', { kind: 'played', at, until, fault, on: ['client', master.name], link: latencyMs })
+  }
+  return { notice }
 }
 
-const coordinatedFailover = async (context: FieldContext): Promise<void> => {
+const coordinatedFailover = async (context: FieldContext): Promise<undefined> => {
   const { cluster } = context
   const leader = cluster.sentinels[0] as LocalNode
   const fault = await recordFault('SENTINEL FAILOVER COORDINATED', async () => {
@@ -87,7 +97,7 @@ const coordinatedFailover = async (context: FieldContext): Promise<void> => {
 }
 
 /** An operator runs the command, because the application's user lacks the permissions. */
-const switchover = async (context: FieldContext): Promise<void> => {
+const switchover = async (context: FieldContext): Promise<undefined> => {
   const { cluster, resolver, signal } = context
   const require = createRequire(import.meta.url)
   const manifest = require.resolve('@switchmaster/client/package.json')

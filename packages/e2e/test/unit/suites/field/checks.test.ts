@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { checkRound } from '../../../../src/suites/field/checks/checks.js'
+import { lateNotice } from '../../../../src/suites/field/checks/late-notice.js'
 import { growth } from '../../../../src/suites/field/checks/resources.js'
 import { resyncsIn, shortResyncs } from '../../../../src/suites/field/checks/resyncs.js'
 import {
@@ -155,6 +156,35 @@ describe('service', () => {
 
   it('a wrong reply fails', () => {
     expect(check(plus({ kind: 'wrong-reply', at: 40_000, detail: 'x' }))).toEqual(['served: default: x'])
+  })
+})
+
+describe('an uncertain write in a planned failover', () => {
+  const notice = { sentAt: 34_000, roundTripMs: 160 }
+  const judge = (change: { write?: object; round?: object; run?: object }) => {
+    const round = { ...roundAt(1, 'planned'), notice, ...change.round }
+    const write = { ...rejection('UNCERTAIN_WRITE'), issuedAt: 34_050, ...change.write }
+    const evidence = { ...evidenceOf(plus(write), healthy(), round), ...change.run }
+    return { violations: checkRound(evidence, round), unmet: lateNotice(evidence, round) }
+  }
+
+  it('is a condition not met if it was issued before the notice of a distant sentinel', () => {
+    expect(judge({})).toEqual({ violations: [], unmet: [expect.stringMatching(/1 × incr .* round trip was 160 ms/)] })
+  })
+
+  it.each([
+    ['at a round trip of 40 ms', { round: { notice: { sentAt: 34_050, roundTripMs: 40 } } }],
+    ['in a switchover', { round: { notice: undefined } }],
+    ['if it was issued after the notice', { write: { issuedAt: 34_161 } }],
+    ['if the time of its issue is unknown', { write: { issuedAt: undefined } }],
+    ['if it was rejected before the failover', { write: { issuedAt: 33_000, at: 33_500 } }],
+    ['if it was rejected after the recovery', { write: { at: 55_000 } }],
+    ['with another error', { write: { error: 'COMMAND_TIMEOUT' } }],
+    ['with the hook', { run: { hasHooks: true } }],
+    ['with a durable client', { run: { isDurable: true } }],
+  ])('fails %s', (_, change) => {
+    const violations = expect.arrayContaining([expect.stringContaining('served: default: rejected')])
+    expect(judge(change)).toEqual({ violations, unmet: [] })
   })
 })
 
