@@ -75,7 +75,9 @@ export interface LeaseFacts {
   /** Since when the master has owed this process a sample and has sent none; `Infinity` if it owes none. */
   readonly masterSilentSince: number
   readonly answers: Answers
+  /** To the master or to most sentinels, and to the farthest sentinel. */
   readonly roundTripMs: number
+  readonly longestRoundTripMs: number
   /** Whether every promotable replica was connected to the master in the last sample. */
   readonly areReplicasConnected: boolean
   readonly areSentinelsHeard: boolean
@@ -135,6 +137,9 @@ const BOTH: readonly Witness[] = ['replicas', 'sentinels']
 
 const latencyOf = ({ roundTripMs }: LeaseFacts): number => Math.max(0, roundTripMs - NEARBY_MS)
 
+/** A near sentinel can fall silent at any time, and only a far one's answer tells that from a partition. */
+const answerLatencyOf = (facts: LeaseFacts): number => Math.max(latencyOf(facts), facts.longestRoundTripMs - NEARBY_MS)
+
 /** Decides on the lease, and on the questions that renew it. */
 export const reviewLease = (before: Lease, facts: LeaseFacts, policy: LeasePolicy): LeaseDecision =>
   before.type === 'expired' ? reviewExpired(before, facts, policy) : reviewValid(before, facts, policy)
@@ -165,7 +170,7 @@ const reviewValid = (before: Idle | Running, facts: LeaseFacts, policy: LeasePol
   const sentinelsAt = doubtSince + SENTINELS_SHARE * policy.leaseMs + latencyOf(facts)
   if (now < sentinelsAt) return running(undefined, ask, now < replicasAt ? replicasAt : sentinelsAt)
 
-  const answerMs = (1 - SENTINELS_SHARE) * policy.leaseMs + 2 * latencyOf(facts) - 2 * TIMER_MS
+  const answerMs = (1 - SENTINELS_SHARE) * policy.leaseMs + 2 * answerLatencyOf(facts) - 2 * TIMER_MS
   if (earlier === undefined || earlier.askedAt <= doubtSince)
     return running({ askedAt: now, listened: 0 }, [...ask, 'sentinels'], now + LISTENING.step * answerMs)
   // Timers run before sockets are read, so the lease expires only in the review after its time is over.
@@ -197,7 +202,7 @@ const reviewExpired = (before: Expired, facts: LeaseFacts, policy: LeasePolicy):
   const heldMs = heldBeforeMs + (earlier ? now - earlier.since : 0)
   // An answer that has spent a partition on its way says nothing about the master of today. A busy process reads every
   // answer late, so its last two questions count whatever their age.
-  const freshFrom = Math.min(previousAskedAt, now - policy.leaseMs - 3 * latencyOf(facts))
+  const freshFrom = Math.min(previousAskedAt, now - policy.leaseMs - 3 * answerLatencyOf(facts))
   const isAnswered = Math.max(answers.replicas, answers.enoughSentinels) >= freshFrom
   if (isAnswered && isSettled(earlier, answers)) {
     const incident = { heldMs, wasWaived: before.isWaived, endsAt: now + Math.max(STEADY_MS, policy.leaseTimeoutMs) }

@@ -10,6 +10,7 @@ export interface VotesParts {
   readonly clock: Clock
   readonly sentinels: {
     readonly roundTripMs: number
+    readonly longestRoundTripMs: number
     readonly translate: Translate
     request(commands: Commands, only: string): ReadonlyMap<string, Promise<Reply[]>>
   }
@@ -37,7 +38,6 @@ export class SentinelVotes implements SentinelWitness {
   /** What each sentinel last said about its peers and its quorum. */
   readonly #elections = new Map<string, Omit<SentinelCounts, 'reached'>>()
   #counts = NONE
-  #roundTripMs = 0
 
   constructor(parts: VotesParts) {
     this.#parts = parts
@@ -66,10 +66,12 @@ export class SentinelVotes implements SentinelWitness {
     return this.#with('live').length >= this.enough
   }
 
-  /** The network is as long as before while no sentinel is connected. */
   get roundTripMs(): number {
-    this.#roundTripMs = this.#parts.sentinels.roundTripMs || this.#roundTripMs
-    return this.#roundTripMs
+    return this.#parts.sentinels.roundTripMs
+  }
+
+  get longestRoundTripMs(): number {
+    return this.#parts.sentinels.longestRoundTripMs
   }
 
   /** A sentinel has described the master. To lead a failover, it needs its quorum and a majority of those that it lists. */

@@ -42,6 +42,7 @@ export interface SentinelWitness {
   readonly isConnecting: boolean
   readonly isHeard: boolean
   readonly roundTripMs: number
+  readonly longestRoundTripMs: number
   ask(): void
   /** Forgets the questions and answers so far. */
   clear(): void
@@ -235,6 +236,7 @@ export class WriteLease {
       masterSilentSince: replicas?.silentSince ?? Infinity,
       answers: this.#answers,
       roundTripMs: Math.max(sentinels.roundTripMs, replicas?.roundTripMs ?? 0),
+      longestRoundTripMs: sentinels.longestRoundTripMs,
       areReplicasConnected: replicas?.areReplicasConnected ?? false,
       areSentinelsHeard: sentinels.isHeard,
       eagerness,

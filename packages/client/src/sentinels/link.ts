@@ -94,7 +94,7 @@ export class Link {
     this.#state = this.#connect()
   }
 
-  /** The recent round-trip time; `undefined` unless the link is up and has had a reply. */
+  /** The recent round-trip time; `undefined` until the first reply. A site is as far away while its sentinel is down. */
   get roundTripMs(): number | undefined {
     return this.#roundTrips.length > 0 ? Math.min(...this.#roundTrips) : undefined
   }
@@ -293,7 +293,6 @@ export class Link {
   #leave(): void {
     const state = this.#state
     this.#asking.clear()
-    this.#roundTrips = []
     if ('cancel' in state) state.cancel()
     if ('client' in state) state.client.destroy()
   }

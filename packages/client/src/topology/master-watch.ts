@@ -109,7 +109,7 @@ export class MasterWatch {
   #unheard: readonly UnheardSentinel[] = []
   #startedAt = 0
   #suspectedAt = -Infinity
-  #renewedAt = -Infinity
+  #nextRenewalAt = -Infinity
   #stopPolling: () => void = () => {}
   #stopLooking: () => void = () => {}
 
@@ -223,10 +223,12 @@ export class MasterWatch {
   /** Asks the sentinels if {@link mayHaveFailedOver} is about to need that. Their heartbeats usually suffice. */
   renewContact(): void {
     const now = this.#world.clock.now()
-    const aheadMs = RENEWAL_SHARE * trustMs(this.facts.downAfterMs)
-    if (now < this.#renewedAt + aheadMs) return
-    this.#renewedAt = now
-    if (!this.isMasterSuspected && !this.isIsolated && this.mayHaveFailedOver(now + aheadMs)) this.refresh()
+    if (now < this.#nextRenewalAt) return
+    this.#nextRenewalAt = now + RENEWAL_SHARE * trustMs(this.facts.downAfterMs)
+    const answeredBy = this.#nextRenewalAt + this.#sentinels.longestRoundTripMs
+    if (this.isMasterSuspected || this.isIsolated || !this.mayHaveFailedOver(answeredBy)) return
+    this.#nextRenewalAt = answeredBy
+    this.refresh()
   }
 
   /** Whether a failover is known to be under way, for whatever reason. */
@@ -266,8 +268,8 @@ export class MasterWatch {
     return unlessAborted(promise, signal).finally(stop)
   }
 
-  /** Extends a time limit that suits a nearby server by the latency of this network. */
-  readonly withLatency = (ms: number): number => ms + Math.floor(ROUND_TRIPS * this.#sentinels.roundTripMs)
+  /** Extends a time limit that suits a nearby server by the latency of the farthest site. */
+  readonly withLatency = (ms: number): number => ms + Math.floor(ROUND_TRIPS * this.#sentinels.longestRoundTripMs)
 
   /** A node that was believed to be master has said that it is not. */
   denied(address: Address): void {

@@ -28,7 +28,10 @@ export interface World {
 export interface Sentinels {
   /** The seeds whose first look-up has not ended. */
   readonly unresolvedSeeds: readonly string[]
+  /** The median over the sentinels, or 0 if none has replied. */
   readonly roundTripMs: number
+  /** The round trip to the farthest sentinel. Any server may be at its site, and its answer is needed when a near one fails. */
+  readonly longestRoundTripMs: number
   readonly translate: Translate
   contactWith(sentinel: string): Contact | undefined
   /** Asks one sentinel about a master, or all of them at once. */

@@ -38,6 +38,9 @@ const NO_MEMBERS: Members = { voters: [], unheard: [] }
 /** While no sentinel is reachable, names are resolved and reconnections are rescheduled at this interval. */
 const LOST_RESOLVE_MS = 1000
 
+/** A minority of sentinels with a longer round trip is overloaded rather than far away. */
+const MAX_DISTANCE_MS = 1000
+
 /**
  * The process's connections to one set of sentinels: one to each, whatever the number of clients and master names. It
  * runs while a client retains a master, and routes events and replies to the watches of those masters.
@@ -75,10 +78,17 @@ export class Watcher implements Sentinels {
     return this.#seeds.unresolved
   }
 
-  /** The median over the connected sentinels, or 0 if there are none. */
   get roundTripMs(): number {
-    const times = [...this.#entries.values()].flatMap(({ link }) => link.roundTripMs ?? []).sort((a, b) => a - b)
+    const times = this.#roundTrips
     return times[(times.length - 1) >> 1] ?? 0
+  }
+
+  get longestRoundTripMs(): number {
+    return Math.max(this.roundTripMs, Math.min(this.#roundTrips.at(-1) ?? 0, MAX_DISTANCE_MS))
+  }
+
+  get #roundTrips(): number[] {
+    return [...this.#entries.values()].flatMap(({ link }) => link.roundTripMs ?? []).sort((a, b) => a - b)
   }
 
   contactWith(sentinel: string): Contact | undefined {

@@ -253,3 +253,19 @@ it('a single write reveals that the user may not call WAIT', async () => {
   await redis.incr('n')
   await expect.poll(() => redis.stats().lease.state, { timeout: 5000 }).toBe('off')
 })
+
+it.each(['pause', ...atNight('stop')] as const)(
+  'with a distant site, the %s of a near sentinel holds no write',
+  async (fault) => {
+    await using cluster = await startLocal({ downAfterMs: 20_000, network: 'proxied' })
+    const place = await cluster.place('A')
+    await cluster.delay([...cluster.replicas.slice(1), ...cluster.sentinels.slice(2)], [place, cluster.master], 300)
+    await using redis = place.run(() =>
+      open(optionsFor(cluster, { failover: { leaseTimeoutMs: 500 } }), clientHere().Redis),
+    )
+    await expect.poll(() => redis.topology.quorum.reachable, { timeout: 10_000 }).toBe(3)
+    await cluster[fault](cluster.sentinels[0] as LocalNode)
+    for (let count = 0; count < 100; count++, await elapse(10)) await redis.incr('n')
+    expect(redis.stats().lease).toEqual({ state: 'valid', heldMs: 0 })
+  },
+)

@@ -37,6 +37,7 @@ const start = (policy: Partial<Failover> = {}, roundTripMs = 0) => {
     clear: () => {},
     isHeard: true,
     roundTripMs,
+    longestRoundTripMs: roundTripMs,
     ask: () =>
       ask('sentinels', (at) =>
         Object.assign(sentinels.namedAt, { enoughSentinels: at }, world.allSentinels && { allSentinels: at }),
@@ -106,6 +107,17 @@ describe.each([0, 10, 160])('with a round trip of %d ms', (roundTripMs) => {
     expect(Number(acknowledged.at(-1)) - Number(acknowledged[before])).toBe(240 + 3 * Math.max(0, roundTripMs - 10))
   })
 })
+
+it.each([100, 160, 300, 800])(
+  'no write is held if the only witness is %d ms further away than most sentinels',
+  (ms) => {
+    const { world, sentinels, events, writeFor } = start({}, ms)
+    world.replicas = false
+    sentinels.roundTripMs = 0
+    writeFor(5000)
+    expect(events).toEqual([])
+  },
+)
 
 describe('questions', () => {
   it('go only to the replicas while a process keeps writing, and end when it stops', () => {
