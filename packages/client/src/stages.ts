@@ -177,7 +177,8 @@ const failoverStages = (
   }
   const silence = new SilenceGuard({ redis, connector, timing, clock, ping })
   const hasCache = origin.resolved.cache !== undefined
-  const once = options && new (loadOnce().ExactlyOnce)({ ...shared, options, hasCache, delivery: () => delivery })
+  const once =
+    options && new (loadOnce().ExactlyOnce)({ ...shared, options, resend, hasCache, delivery: () => delivery })
   const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
   const subscriber = new Subscriber({ ...shared, idleMs, gate: () => delivery.gate })
   const policy = once ?? UNTRACKED

@@ -6,6 +6,7 @@ import { type Call, specOf } from '../commands/spec.js'
 import { releaseValues, type Sendable } from '../ioredis/command.js'
 import type { Data } from '../ioredis/stage.js'
 import { sourceOf } from '../server/loaded-scripts.js'
+import { membersOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { Storage } from './lua.js'
 import { onlyReads } from './scripts.js'
@@ -218,6 +219,10 @@ export class Entry {
 export const isWrite = ({ kind }: Entry): boolean => kind !== 'read' && kind !== 'direct'
 
 export const isExec = (command: Sendable): boolean => specOf(command).name === 'exec'
+
+/** Whether it is a message, or the EXEC of a transaction with one. */
+export const sendsMessage = ({ kind, command }: Entry): boolean =>
+  kind === 'message' || (isExec(command) && membersOf(command).some((member) => specOf(member).publishes))
 
 /** The kind that a command has outside a transaction. */
 export const kindOf = (command: Sendable, { commands: table, scripts }: MasterFacts): Exclude<Kind, 'member'> => {

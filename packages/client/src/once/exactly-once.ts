@@ -6,12 +6,14 @@ import { isIdempotent } from '../commands/idempotent.js'
 import { specOf } from '../commands/spec.js'
 import { flushAtExit } from '../connection/flush-at-exit.js'
 import type { Delivery } from '../delivery/delivery.js'
+import { saidOf } from '../delivery/fate.js'
 import { isDisposable, mayHaveRun } from '../delivery/history.js'
 import type { PolicyWaitFacts, RetryPolicy, Tracking } from '../delivery/options.js'
 import { notLeased } from '../durable/errors.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import type { Data, Stage } from '../ioredis/stage.js'
 import { DURABLE_TIMEOUT_MS, type ResolvedOnce } from '../options/once.js'
+import type { Resend } from '../options/types.js'
 import { ReplicaCounter } from '../replication/replica-counter.js'
 import { indexOf } from '../session/database.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
@@ -19,7 +21,7 @@ import type { MarkerEvidence, MarkerProgress, Placement } from '../writes/marker
 import { MAX_COMMANDS } from './batching.js'
 import { Channel } from './channel.js'
 import { doubtOf } from './doubt.js'
-import { type Doubt, Entry, isExec, kindOf } from './entry.js'
+import { type Doubt, Entry, isExec, kindOf, sendsMessage } from './entry.js'
 import { markerForbidden, undecidedInTime } from './errors.js'
 import { Marker, obstacleOf } from './marker.js'
 import type { ClientParts } from './parts.js'
@@ -40,6 +42,7 @@ export interface ExactlyOnceParts extends Pick<ClientParts, 'redis' | 'session' 
   /** Delivery is made later, with this as its policy. */
   readonly delivery: () => Delivery
   readonly options: ResolvedOnce
+  readonly resend: Resend
 }
 
 /**
@@ -196,8 +199,10 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       // Such an entry has been sent and queued again, and only the lost replies would have shown whether it has run.
       const isRewound = isOvertaken && entry.state === 'queued' && entry.position > 0
       const isSent = isRewound || (route !== undefined && (hasReply || !isRestUnexecuted))
+      const isUnmarked = entry.unbatched !== undefined || (route === 'plain' && sendsMessage(entry))
       // XREAD from `$` would skip the entries that have been added since.
-      const isTracked = entry.unbatched ? hasReply || kind === 'blocking' : latestEntryIds(command).length === 0
+      const isTracked = isUnmarked ? hasReply || kind === 'blocking' : latestEntryIds(command).length === 0
+      if (isSent && isUnmarked && !isTracked) this.#forbidResend(command)
       if (kind !== 'member' || isExec(command) || entry.reply instanceof Error) {
         const mayBeOvertaken = isRewound || (!hasReply && index < lastMulti)
         const doubt = isSent && isTracked ? doubtOf(entry, earlier, history, mayBeOvertaken) : earlier
@@ -248,6 +253,12 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
 
   sweep(): void {
     this.#channel?.sweep()
+  }
+
+  /** Delivery repeats a write that looks harmless, such as SET. Here only a rule of the application may allow that. */
+  #forbidResend(command: Sendable): void {
+    const { resend = this.#parts.resend } = command
+    if (typeof resend !== 'function' && saidOf(resend, command) === undefined) command.resend = 'none'
   }
 
   #noteDatabase(command: Sendable): void {

@@ -105,7 +105,7 @@ export class Marker {
       // A reset that an old connection delivers late must not break the new chain.
       encode('zadd', key, 'gt', this.#link, 'link'),
       encode('zadd', key, 'nx', -this.#position, 'done'),
-      encode('pexpire', key, this.ttlMs),
+      this.renewal(),
       encode('zscore', key, 'done'),
     ]
   }
@@ -128,7 +128,12 @@ export class Marker {
    * never lower the position, and they give an expiry to a key that they may have created.
    */
   trailer(position: number): string {
-    return encode('zadd', this.key, 'gt', position, 'done') + encode('pexpire', this.key, this.ttlMs)
+    return encode('zadd', this.key, 'gt', position, 'done') + this.renewal()
+  }
+
+  /** A write that even a full master accepts, unless it refuses all writes. */
+  renewal(): string {
+    return encode('pexpire', this.key, this.ttlMs)
   }
 
   /** The three commands that follow a blocking pop whose keys are watched. They run only if those have not changed. */
@@ -200,6 +205,8 @@ export const obstacleOf = (error: Error): Obstacle => {
 }
 
 export const isError = (reply: unknown): reply is Error => reply instanceof Error
+
+export const isRefusal = (reply: unknown): reply is Error => isError(reply) && refusalOf(reply) !== undefined
 
 /** Whether the same command would be accepted in another state of the server. */
 export const isTemporary = (reply: unknown): reply is Error =>

@@ -3,7 +3,7 @@ import { isIdempotent } from '../commands/idempotent.js'
 import { hasValidKeys, isNoScript, isScriptQuery } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
-import { causeOf } from '../delivery/retry/refusal.js'
+import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Sendable } from '../ioredis/command.js'
 import { definedScriptOf } from '../ioredis/scripts.js'
@@ -329,6 +329,11 @@ export class Recorder {
     const kind = this.#facts.commands.kindOf(name, subcommand)
     const isQuery = kind === 'admin' ? isIdempotent(name, command.args, 0) : kind === 'other'
     return isQuery && (!occupiesConnection || isIdempotent(name, command.args, 0))
+  }
+
+  /** Whether the server gives this refusal to the writes of a script too. */
+  refusesScripts(refusal: Error): boolean {
+    return this.#isStrict || refusalOf(refusal) === 'moved'
   }
 
   /** Whether this command needs MULTI around its script, because the server would let a script write without replicas. */

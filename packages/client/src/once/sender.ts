@@ -1,21 +1,31 @@
 import { blocks } from '../commands/blocking.js'
 import { effectOf, hasData } from '../commands/effects.js'
 import { namedKeys } from '../commands/keys.js'
-import { needsWrites } from '../commands/scripts.js'
+import { isNoScript, mayHideRefusal, needsWrites } from '../commands/scripts.js'
 import { specOf } from '../commands/spec.js'
 import { withOutcome } from '../delivery/errors.js'
 import { mayHaveTakenEffect } from '../delivery/history.js'
 import { scriptMayHavePublished } from '../delivery/retry/published.js'
-import { refusalOf } from '../delivery/retry/refusal.js'
 import { type Sendable, stopBlockingTimeout } from '../ioredis/command.js'
 import { serverOf } from '../server/description.js'
+import { parseInfo } from '../server/info.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { membersOf, type Transaction, transactionOf } from '../session/transactions.js'
 import { Chain } from './chain.js'
-import { isByHash, judge, type Verdict } from './doubt.js'
+import { judge, type Verdict } from './doubt.js'
 import { type Doubt, type Entry, GONE, isExec, isWrite, REJECTED, type Route } from './entry.js'
 import { readOverwritten, undecided } from './errors.js'
-import { EXEC, encode, isError, MULTI, OPENING_REPLIES, type Outcome, obstacleOf, readOutcome } from './marker.js'
+import {
+  EXEC,
+  encode,
+  isError,
+  isRefusal,
+  MULTI,
+  OPENING_REPLIES,
+  type Outcome,
+  obstacleOf,
+  readOutcome,
+} from './marker.js'
 import type { ConnectionParts } from './parts.js'
 import { isMalformedInScript, isNotRunByScript, type Recording } from './recorder.js'
 import { namesWrite, publishes } from './scripts.js'
@@ -25,6 +35,9 @@ const MAX_BATCHES = 4096
 
 const ROLE = encode('role')
 const DISCARD = encode('discard')
+const STATS = encode('info', 'stats')
+
+const errorsIn = (stats: unknown): number => Number(parseInfo(String(stats)).total_error_replies)
 
 /** The entries of the transaction that `first` belongs to, from `first` on. */
 export const membersFrom = (first: Entry): Entry[] => {
@@ -210,21 +223,35 @@ export class Sender {
       this.#sendBlocking(entry)
       return
     }
+    // A script can hide a refusal, or return the text of one, so only the writes around it show what the server has done.
+    const probe = runsScript ? marker.renewal() : ''
+    const source = recorder.scriptOf(command)?.source
+    wire.add(probe)
     recorder.addUnscripted(entry)
-    // A script can return the text of a refusal, so the server must have refused the probe too.
-    wire.request(runsScript ? marker.probe() : '', runsScript ? 2 : 1, ([reply, probe = reply]) => {
-      if (!isError(reply) || !refusalOf(reply) || !isError(probe)) {
+    wire.request(probe, runsScript ? 3 : 1, (replies) => {
+      const [before, reply = before, after = before] = replies
+      const mayHide = this.#mayHideRefusal(command) && !isNoScript(reply)
+      const hidden = mayHide ? [before, after].filter(isRefusal).filter((each) => recorder.refusesScripts(each)) : []
+      const isShown = isRefusal(reply) && (isError(before) || isError(after))
+      const refusal = isShown ? reply : hidden[0]
+      const isUnclear = !isShown && hidden.length === 1
+      if (refusal === undefined) {
         entry.setReply(reply, kind === 'message' ? 0 : rounds.issue())
         recorder.evaluating(command)
         this.addTrailer(entry)
         if (changesMarker(entry)) this.chain.markerReplaced()
-      } else if (runsScript && scriptMayHavePublished(command, reply, recorder.scriptOf(command)?.source))
-        this.reject(entry, withOutcome(reply, true))
+      } else if (isUnclear || (runsScript && scriptMayHavePublished(command, refusal, source)))
+        this.reject(entry, withOutcome(refusal, true))
       else {
         if (entry.restriction !== 'no-marker') entry.restriction = 'marker-only'
-        this.retryLater(reply)
+        this.retryLater(refusal)
       }
     })
+  }
+
+  #mayHideRefusal(command: Sendable): boolean {
+    const { recorder, connector } = this.#parts
+    return mayHideRefusal(command, recorder.scriptOf(command)?.source, connector.watch.facts.commands)
   }
 
   /**
@@ -233,24 +260,30 @@ export class Sender {
    */
   tryUnmarked(entry: Entry): void {
     if (this.mayBeOvertaken) return
-    const { command, call } = entry
-    const { connector, recorder, wire, backlog } = this.#parts
+    const { command } = entry
+    const { connector, recorder } = this.#parts
     const { commands } = connector.watch.facts
     const script = recorder.scriptOf(command)
     if (script && publishes(command, script) && namesWrite(script, commands)) return
-    if (script || !isByHash(command) || commands.kindOf('evalsha_ro') !== 'read') this.sendAlone(entry)
-    else {
-      // Nothing is known about this script, but the read-only variant can have no effect.
-      this.#exclusive = entry
-      entry.restriction = 'marker-only'
-      this.begin([entry], 'plain')
-      wire.addCommand({ name: 'evalsha_ro', args: call.args })
-      wire.request('', 1, ([reply]) => {
-        const isRefused = isError(reply) && (needsWrites(reply) || obstacleOf(reply) !== 'broken')
-        if (isRefused) backlog.rewind()
-        else entry.setReply(reply)
-      })
-    }
+    if (!this.#mayHideRefusal(command) || commands.kindOf('evalsha_ro') !== 'read') this.sendAlone(entry)
+    else if (connector.permissions.allows('info')) this.#tryReadOnly(entry, script?.source)
+  }
+
+  /** The read-only variant of a script can have no effect, and the server counts the errors that the script catches. */
+  #tryReadOnly(entry: Entry, source: string | undefined): void {
+    const { wire, backlog } = this.#parts
+    const [sha, ...rest] = entry.call.args
+    this.#exclusive = entry
+    entry.restriction = 'marker-only'
+    this.begin([entry], 'plain')
+    wire.add(STATS)
+    wire.addCommand({ name: source === undefined ? 'evalsha_ro' : 'eval_ro', args: [source ?? sha, ...rest] })
+    wire.request(STATS, 3, ([before, reply, after]) => {
+      const isRefused = isError(reply) && (needsWrites(reply) || obstacleOf(reply) !== 'broken')
+      const hasCaughtNothing = errorsIn(after) - errorsIn(before) <= Number(isError(reply))
+      if (isRefused || !hasCaughtNothing) backlog.rewind()
+      else entry.setReply(reply)
+    })
   }
 
   /** Marks entries as sent, and moves the cursor past them. */
@@ -316,7 +349,7 @@ export class Sender {
     }
     wire.request(entry.data, 1, ([reply]) => {
       if (reply === null) entry.setReply(null)
-      else if (isError(reply) && refusalOf(reply)) {
+      else if (isRefusal(reply)) {
         // The server may still accept the trailer, which must not speak for the retry.
         this.#renumber(entry)
         this.retryLater(reply)

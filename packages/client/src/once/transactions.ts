@@ -213,16 +213,20 @@ export class Transactions {
     this.#sender.begin(pending, route)
     wire.add(MULTI)
     for (const member of members) recorder.addUnscripted(member)
-    wire.request(extra + EXEC, members.length + (extra ? 3 : 2), (replies) => {
+    // A script can hide a refusal. With a write beside it, the server refuses the whole transaction.
+    const isProbed = route === 'alone' && members.some(({ command }) => specOf(command).runsScript)
+    const last = isProbed ? marker.renewal() : extra
+    wire.request(last + EXEC, members.length + (last ? 3 : 2), (replies) => {
       if (backlog.epoch !== epoch) return
       const results = replies.at(-1)
+      if (isProbed && Array.isArray(results)) results.pop()
       const errors = route === 'alone' && isError(results) ? [...replies.filter(isError), causeOf(results)] : []
       const refusal = errors.find(refusalOf)
       // The refusal has ended the application's WATCH, so a retry would not be guarded.
       if (refusal && isWatched) return this.#answer(pending, null)
       if (refusal) return this.#sender.retryLater(refusal)
       const ticket = route === 'alone' ? rounds.issue() : this.#ticketForReads(members, results)
-      this.#answer(pending, results, ticket, extra ? [] : replies.slice(1, -1))
+      this.#answer(pending, results, ticket, extra ? [] : replies.slice(1, members.length + 1))
       if (isError(replies[0]) && isMulti(pending[0] as Entry)) pending[0]?.setReply(replies[0])
       if (route === 'alone') this.#sender.addTrailer(exec)
     })
