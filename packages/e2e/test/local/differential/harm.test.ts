@@ -1,16 +1,18 @@
 import { expect, it } from 'vitest'
 import { runDifferential } from './run.js'
 
-// The first row has every habit that stalls, and every user. The other seeds never stall, so they test only their layout.
+// The first row has every habit that stalls, and every user, and the second those with slow scripts. The other seeds never stall.
 it.for([
-  { layout: 'complete', seeds: [18, 24, 30, 36, 66, 90, 186, 222] },
-  { layout: 'balanced-crash', seeds: [7] },
-  { layout: 'balanced-stale', seeds: [56] },
-  { layout: 'standby-stops', seeds: [21] },
-  { layout: 'standby-gone', seeds: [70] },
-  { layout: 'stale-sentinels', seeds: [35] },
+  { layout: 'complete', seeds: [14, 35, 56, 91, 105, 301, 357, 378] },
+  { layout: 'complete', seeds: [238, 42, 175] },
+  { layout: 'balanced-crash', seeds: [22] },
+  { layout: 'balanced-stale', seeds: [121] },
+  { layout: 'standby-stops', seeds: [66] },
+  { layout: 'standby-gone', seeds: [165] },
+  { layout: 'stale-sentinels', seeds: [110] },
+  { layout: 'slow-link', seeds: [195] },
 ])(
-  'the default client matches ioredis and holds nothing on the layout $layout',
+  'the default client matches ioredis and holds nothing on the layout $layout, seeds $seeds',
   async ({ layout, seeds }, { signal }) => {
     const { code, output } = await runDifferential(['--mode', 'harm', '--seeds', seeds.join(), '--no-shrink'], signal)
     expect(output).toContain(`${seeds.length} of ${seeds.length} seeds equal`)

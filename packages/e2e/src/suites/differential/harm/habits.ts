@@ -3,7 +3,7 @@ import { type Action, action } from '../actions/action.js'
 import { anyCall, anyWrite, type Call, invoke, showCall, styled } from '../actions/calls.js'
 import { batch, issue, stepOf } from '../actions/client.js'
 import type { Program } from '../program.js'
-import type { Side } from '../side.js'
+import { type Side, Subject } from '../side.js'
 
 const keyOf = (program: Program, name: string): string => `${program.namespace}redis:${name}`
 
@@ -142,6 +142,70 @@ const exit = action({ form: anyForm }, (program, { form }) => {
   })
 })
 
+const quit = action({ form: anyForm }, (program, { form }) => {
+  const call = count(program, 'last')
+  program.add({
+    text: `one ${form}: redis${showCall(call)}; redis.quit()`,
+    run: (side) => Promise.all([send(side, form, call), side.redis.quit()]),
+  })
+})
+
+const SLOW_MS = 600
+
+/** The client takes a reply for overdue before this time. */
+const OVERDUE_MS = 300
+
+/** It ends at a time of day, so that the scripts of a round do not add up. A user without TIME counts instead. */
+const SLOW_SCRIPT = `for _ = 1, 1e7 do
+  local time = redis.pcall('time')
+  if time.err then for _ = 1, ARGV[2] * 1e5 do end break end
+  if time[1] * 1000 + time[2] / 1000 >= ARGV[1] + ARGV[2] then break end
+end
+return redis.call('incr', KEYS[1])`
+
+/** Leaves the client with a write whose reply is overdue, because this connection runs a slow script. */
+const slowScript = (connection: 'redis' | 'other'): fc.Arbitrary<Action> =>
+  action({}, (program) => {
+    const key = keyOf(program, 'scripts')
+    program.add({
+      text: `await ${connection}.ping()`,
+      awaits: 'all',
+      run: async (side) => {
+        if (connection === 'other') await side.open(connection)
+        await side.roundTrip(connection)
+      },
+    })
+    // Neither reply is compared, because a program that exits must not wait for them. The data shows that both have run.
+    program.add({
+      text: `${connection}.eval(scriptOf${SLOW_MS}Ms); await sleep(20); redis.incr('${key}')`,
+      awaits: 'itself',
+      run: async (side) => {
+        const isSlow = side instanceof Subject
+        const script = side.connection(connection).eval(SLOW_SCRIPT, 1, key, Date.now(), isSlow ? SLOW_MS : 0)
+        await side.sleep(20)
+        const both = Promise.allSettled([script, side.redis.incr(key)])
+        if (!isSlow) await both
+      },
+    })
+    program.sleep(OVERDUE_MS)
+  })
+
+const block = action({}, (program) => {
+  issue(program, styled('method', 'blpop', keyOf(program, 'empty'), SLOW_MS / 1000))
+  program.sleep(OVERDUE_MS)
+})
+
+/** The services' `failover.maxHeldCommands`, which must not apply while the master is healthy. */
+export const MAX_HELD_COMMANDS = 1000
+
+const bigPipeline = action({}, (program) => {
+  const calls = Array<Call>(2 * MAX_HELD_COMMANDS).fill(count(program, 'bulk'))
+  program.add({
+    text: `one pipeline of ${calls.length} INCR`,
+    run: ({ redis }) => batch(redis, 'pipeline', calls),
+  })
+})
+
 /** Something that a healthy service does, and that does no harm with ioredis. */
 export interface Habit {
   readonly name: string
@@ -160,4 +224,11 @@ export const HABITS: readonly Habit[] = [
   { name: 'disconnect', end: [stalling('acknowledged', 'acknowledged', 'in flight', 'later'), disconnect] },
   // An exit with an unread reply resets the connection, after which the server need not run the last write of any client.
   { name: 'exit', end: [stalling('acknowledged', 'acknowledged', 'later'), exit] },
+  {
+    name: 'slow-script',
+    middle: [listIds, slowScript('redis'), refill, indirectReads, slowScript('other'), write, bigPipeline, anyStall],
+  },
+  { name: 'blocked', middle: [listIds, block, refill, indirectReads], end: [block, quit] },
+  { name: 'overdue-disconnect', end: [fc.oneof(slowScript('redis'), slowScript('other')), disconnect] },
+  { name: 'overdue-exit', end: [slowScript('other'), exit] },
 ]

@@ -9,6 +9,8 @@ export interface Layout {
   readonly servers: LocalOptions
   /** The services reach the sentinels only through one load-balanced address. */
   readonly isBalanced?: true
+  /** The master's replies become slow once the services have connected and written. */
+  readonly hasSlowLink?: true
   /** What happens before the services start. */
   readonly before?: (cluster: LocalCluster) => Promise<void>
   /** What happens once they have connected and written. */
@@ -96,4 +98,5 @@ export const LAYOUTS: readonly Layout[] = [
     before: (cluster) => makeStale(cluster, [...cluster.replicas.slice(1), ...cluster.sentinels.slice(3)]),
     steadyMs: 1500,
   },
+  { name: 'slow-link', servers: { downAfterMs: CALM_DOWN_AFTER_MS }, hasSlowLink: true, steadyMs: 100 },
 ]

@@ -18,8 +18,10 @@ import { PATIENCE_MS, patience, Reference } from '../side.js'
 import { openBalancer } from './balancer.js'
 import { programOf } from './draw.js'
 import { createUsers } from './grants.js'
+import { MAX_HELD_COMMANDS } from './habits.js'
 import type { Layout } from './layouts.js'
 import type { ServiceReport, ServiceSettings } from './service.js'
+import { openSlowLink } from './slow-link.js'
 
 /** What all rounds of a run share. */
 export interface Run {
@@ -55,12 +57,14 @@ const runServices = async (
 ): Promise<readonly ServiceReport[]> => {
   const sentinels = cluster.sentinels.map(({ host, port }) => ({ host, port }))
   await using balancer = layout.isBalanced && (await openBalancer(sentinels))
+  await using link = layout.hasSlowLink && (await openSlowLink(cluster.master))
   const address: Options = {
     name: cluster.masterName,
     // A service learns of any further sentinels from these.
     sentinels: sentinels.slice(0, 3),
     ...balancer?.options,
-    ...(isControl && { failover: { isolation: 'serve' } }),
+    ...link?.options,
+    failover: { maxHeldCommands: MAX_HELD_COMMANDS, ...(isControl && { isolation: 'serve' }) },
   }
   const services = seeds.map((seed) => {
     const file = join(cluster.folder, `service-${seed}`)
@@ -70,6 +74,7 @@ const runServices = async (
   try {
     for (const { child } of services) await child.waitFor('started', LIMIT_MS, 1, signal)
     await layout.event?.(cluster)
+    link?.slowDown()
     const { master } = cluster
     for (const { child } of services) child.send('go')
     const reports = await Promise.all(services.map(({ child, file }) => reportOf(child, file, signal)))
