@@ -29,6 +29,8 @@ export interface Owner {
   reconsider(): void
   /** The last writes to the connection, so many of them, are never going to leave there. */
   takenBack(writes: number): void
+  /** Whether this many of the last writes have to wait for an overdue reply. */
+  mustAwaitReply(writes: number): boolean
 }
 
 /** Emits an event of the client. */
@@ -148,7 +150,8 @@ export class TopologyConnector extends AbstractConnector implements Follower, No
       this.#socketListeners = socket.rawListeners('close')
       socket.once('close', () => this.#lost(socket))
       this.#write = socket.write
-      this.#joined = this.#settings.joining && new JoinedWrites(socket, this.#settings.joining)
+      const { joining, clock } = this.#settings
+      this.#joined = joining && new JoinedWrites(socket, joining, () => clock.now())
       this.stream = socket
       return socket
     } catch (error) {
@@ -163,10 +166,13 @@ export class TopologyConnector extends AbstractConnector implements Follower, No
   /** The handshake is over: from now on, the program's commands leave on this connection. */
   ready(): void {
     if (!this.isForMaster) return
-    this.#joined?.guard(
-      () => this.#isBeingReplaced,
-      (writes) => this.owner?.takenBack(writes),
-    )
+    const state = this.#state
+    this.#joined?.guard({
+      isReplaced: () => this.#isBeingReplaced,
+      takenBack: (writes) => this.owner?.takenBack(writes),
+      // A detached socket carries none of the owner's commands.
+      mustAwaitReply: (writes) => this.#state === state && this.owner?.mustAwaitReply(writes) === true,
+    })
   }
 
   get #isBeingReplaced(): boolean {

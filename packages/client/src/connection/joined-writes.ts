@@ -1,8 +1,9 @@
 import type { Socket } from 'node:net'
-import { nextTick, setImmediate } from '../base/clock.js'
+import { idleMs, nextTick, setImmediate, systemClock } from '../base/clock.js'
 import { reading } from '../base/reading.js'
 import type { Data } from '../ioredis/stage.js'
 import { flushAtExit } from './flush-at-exit.js'
+import { ReplyDeadline } from './reply-deadline.js'
 
 /**
  * What is joined: nothing; what is written in one tick; or, for programs whose commands come one by one from many callbacks
@@ -27,6 +28,9 @@ const LARGE_BUFFER = 4096
 
 const isLargeBuffer = (data: Data): boolean => typeof data !== 'string' && data.length >= LARGE_BUFFER
 
+/** The system's buffers take about this much for a server that does not read. */
+const SYSTEM_BUFFERS = 4 * 1024 * 1024
+
 const RESOLVED = Promise.resolve()
 
 type Write = (this: Socket, data: Data, callback?: () => void) => boolean
@@ -39,6 +43,8 @@ interface Guard {
   isReplaced(): boolean
   /** Gets the number of writes that will never leave, counted as in {@link JoinedWrites.unsentWrites}. */
   takenBack(writes: number): void
+  /** Whether this many of the last writes have to wait for an overdue reply. */
+  mustAwaitReply(writes: number): boolean
 }
 
 /**
@@ -56,6 +62,8 @@ interface Guard {
  *   `writableLength`, `bytesWritten` and `writableNeedDrain` count what waits; `'drain'` may come early, when the
  *   socket itself is through, but always comes.
  * - Once there is a {@link guard}, what is written waits here, too, until the news has been read.
+ * - While a reply is overdue, a command that changes data waits here with everything behind it, so that it has certainly not
+ *   run if the master is dead. A server that is only slow would not have reached it yet either.
  */
 export class JoinedWrites implements Readings {
   readonly #socket: Socket
@@ -63,6 +71,7 @@ export class JoinedWrites implements Readings {
   readonly #write: Write
   readonly #highWaterMark: number
   readonly #outbox = new Outbox()
+  readonly #deadline: ReplyDeadline
   readonly #inSocket: () => number
   readonly #bytesWritten: () => number
   readonly #needsDrain: () => boolean
@@ -77,13 +86,16 @@ export class JoinedWrites implements Readings {
   #guard: Guard | undefined
   /** Whether what is written waits until the process has read the sentinels' messages. */
   #isReading = false
+  /** Whether what is written waits until anything arrives. */
+  #awaitsReply = false
   #wasReplaced = false
   #trailer: Trailer | undefined
   /** Whether a write that would have left at once waits for the trailer. */
   #awaitsTrailer = false
 
   /** With `'nothing'` it writes one by one, as the socket itself does, and merely knows what has not left. */
-  constructor(socket: Socket, joining: Joining = 'tick') {
+  constructor(socket: Socket, joining: Joining = 'tick', now: () => number = systemClock.now) {
+    this.#deadline = new ReplyDeadline({ now, idleMs })
     this.#socket = socket
     this.#joining = joining
     this.#write = socket.write
@@ -101,7 +113,7 @@ export class JoinedWrites implements Readings {
     socket.once('end', () => Object.assign(socket, { write: this.#accept }))
     showReadings(socket, this)
     // Unlike `on()`, this does not make the socket flow.
-    if (joining !== 'nothing') socket.prependListener('data', this.#noteRead)
+    socket.prependListener('data', this.#noteRead)
     // One that was reset while it was being opened will not say again that it is closed.
     if (!socket.closed)
       socket.once(
@@ -130,7 +142,12 @@ export class JoinedWrites implements Readings {
     return this.#outbox.writes
   }
 
-  /** Takes one mark for each of the {@link unsentWrites}, and discards those that are marked. */
+  /** The {@link unsentWrites} that may be dropped. As with ioredis, a slow server still gets what the system would buffer. */
+  get droppableWrites(): number {
+    return this.#awaitsReply && this.#outbox.size < SYSTEM_BUFFERS ? 0 : this.#outbox.writes
+  }
+
+  /** Takes one mark for each of the {@link droppableWrites}, and discards those that are marked. */
   dropUnsent(marks: readonly boolean[]): void {
     for (const [index, data] of this.#outbox.clear().entries()) if (!marks[index]) this.#outbox.add(data)
   }
@@ -139,8 +156,8 @@ export class JoinedWrites implements Readings {
    * From now on, nothing leaves before a process that has stalled has read the sentinels' messages. If the master is being
    * replaced, what has not left is taken back. What a lost connection has not sent stays for the owner to count.
    */
-  guard(isReplaced: Guard['isReplaced'], takenBack: Guard['takenBack']): void {
-    this.#guard = { isReplaced, takenBack }
+  guard(guard: Guard): void {
+    this.#guard = guard
   }
 
   /** The topology has changed. Only what waits when a failover begins is taken back, because later reads may still go here. */
@@ -148,6 +165,12 @@ export class JoinedWrites implements Readings {
     const wasReplaced = this.#wasReplaced
     this.#wasReplaced = this.#guard?.isReplaced() ?? false
     if (this.#wasReplaced && (this.#isReading || !wasReplaced)) this.#stopReading()
+  }
+
+  /** Gives what has not left back to the guard. */
+  takeBack(): void {
+    this.#awaitsReply = false
+    if (this.#outbox.writes > 0 && !this.#isOver) this.#guard?.takenBack(this.#outbox.clear().length)
   }
 
   /** `trailer` is called at the end of the next tick with a write. Its text counts as a part of the last write. */
@@ -184,8 +207,7 @@ export class JoinedWrites implements Readings {
 
   #stopReading(): void {
     this.#isReading = false
-    if (this.#outbox.writes > 0 && !this.#isOver && this.#guard?.isReplaced())
-      this.#guard.takenBack(this.#outbox.clear().length)
+    if (this.#guard?.isReplaced()) this.takeBack()
     this.#advance()
   }
 
@@ -197,8 +219,8 @@ export class JoinedWrites implements Readings {
     }
     if (this.#writesOfTick++ === 0) this.#awaitEndOfTick()
     const leavesAtOnce = this.#writesOfTick <= this.#unjoined || this.#joining === 'nothing'
-    if (leavesAtOnce && this.#outbox.writes === 0 && this.#mayWrite) {
-      if (this.#trailer === undefined) return this.#write.call(this.#socket, data)
+    if (leavesAtOnce && this.#outbox.writes === 0 && this.#mayWrite && !this.#deadline.isOverdue) {
+      if (this.#trailer === undefined) return this.#send(data)
       this.#awaitsTrailer = true
     }
     if (this.#outbox.size + data.length > PORTION) this.#flush()
@@ -210,6 +232,12 @@ export class JoinedWrites implements Readings {
   }
 
   readonly #noteRead = ({ length }: Buffer): void => {
+    this.#deadline.received()
+    if (this.#awaitsReply) {
+      this.#awaitsReply = false
+      this.#advance()
+    }
+    if (this.#joining === 'nothing') return
     // Waiting for the reply after a very large one would leave the server idle.
     this.#hasMoreToRead = length >= FULL_READ && this.#expected > 1
     if (this.#hasMoreToRead) this.#unjoined = 0
@@ -233,6 +261,7 @@ export class JoinedWrites implements Readings {
 
   #advance(): void {
     this.#flush()
+    this.#flushPastDeadline()
     if ((this.#outbox.writes === 0 && !this.#owesDrain) || this.#isOver) return
     if (this.#isBusy()) {
       this.#awaitSocket()
@@ -244,24 +273,37 @@ export class JoinedWrites implements Readings {
 
   #flush(): void {
     // What has been given to the socket may have been sent, in part: only one portion at a time is in that state.
+    while (this.#outbox.writes > 0 && this.#mayWrite && !this.#deadline.isOverdue) this.#writePortion()
+  }
+
+  /** The guard cannot be asked during `write()`, because ioredis queues a command only after it has written it. */
+  #flushPastDeadline(): void {
+    if (this.#outbox.writes === 0 || !this.#mayWrite) return
+    this.#awaitsReply = this.#deadline.isOverdue && this.#guard?.mustAwaitReply(this.#outbox.writes) === true
     while (this.#outbox.writes > 0 && this.#mayWrite) this.#writePortion()
+  }
+
+  #send(data: Data): boolean {
+    const hasRoom = this.#write.call(this.#socket, data)
+    if (data.length > 0) this.#deadline.sent()
+    return hasRoom
   }
 
   #writePortion(): void {
     const socket = this.#socket
     const writes = this.#outbox.take()
     if (writes.length === 1 || !writes.some(isLargeBuffer)) {
-      this.#write.call(socket, joined(writes))
+      this.#send(joined(writes))
       return
     }
     // A corked socket passes all of them to the system in one call, without a copy.
     socket.cork()
-    for (const data of writes) this.#write.call(socket, data)
+    for (const data of writes) this.#send(data)
     socket.uncork()
   }
 
   get #mayWrite(): boolean {
-    return !this.#isBusy() && !this.#mustRead()
+    return !this.#awaitsReply && !this.#isBusy() && !this.#mustRead()
   }
 
   #isBusy(): boolean {

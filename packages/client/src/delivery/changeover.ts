@@ -2,6 +2,7 @@ import { afterReading } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
 import type { Limit } from '../base/within.js'
 import { blocks } from '../commands/blocking.js'
+import { changesData } from '../commands/command-table.js'
 import { specOf } from '../commands/spec.js'
 import type { Owner } from '../connection/connector.js'
 import type { Item, Sendable } from '../ioredis/command.js'
@@ -118,6 +119,15 @@ export class Changeover implements Owner {
     const items = redis.queues.takeUnsent(writes)
     redis.database = items[0]?.select ?? redis.database
     this.#parts.takenBack(items)
+  }
+
+  mustAwaitReply(writes: number): boolean {
+    const { redis, connector } = this.#parts
+    const unsent = redis.queues.unsent(writes)
+    const first = redis.queues.inFlight.peekFront()
+    // After CLIENT REPLY OFF, no reply would end the wait.
+    if (first === undefined || first === unsent[0] || specOf(first.command).name === 'client') return false
+    return unsent.some(({ command }) => changesData(connector.watch.facts.commands, command))
   }
 
   /** Replaces a connection to the right node, once it has replied to what is in flight. */

@@ -126,7 +126,7 @@ export class UnsentCommands {
     const { commands } = connector.watch.facts
     const isDropped = (items: readonly Item[]): boolean =>
       items.every(({ command }) => isDispensable(command, commands)) && hasWholeTransactions(items)
-    connector.dropUnsent(redis.queues.dropUnsent(connector.unsentWrites, isDropped))
+    connector.dropUnsent(redis.queues.dropUnsent(connector.joinedWrites?.droppableWrites ?? 0, isDropped))
     for (const { command } of redis.queues.in('in-flight'))
       if (isDispensable(command, commands) && transactionOf(command) === undefined) releaseValues(command)
   }

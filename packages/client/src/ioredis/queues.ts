@@ -69,6 +69,15 @@ export class Queues {
     for (const item of items) this.#queue(place)?.push(item)
   }
 
+  /** The commands of the last `writes` calls of the socket's `write()`. It does not look at the others. */
+  unsent(writes: number): Item[] {
+    const queue = this.#client.commandQueue
+    const items: Item[] = []
+    for (let left = writes; left > 0; left--)
+      for (const item of lastWriteOf(queue, queue.length - items.length)) items.push(item)
+    return items.reverse()
+  }
+
   /** Takes the commands of the last `writes` calls of the socket's `write()` out of those in flight. */
   takeUnsent(writes: number): Item[] {
     const queue = this.#client.commandQueue
@@ -149,11 +158,11 @@ export class Queues {
   }
 }
 
-/** The last command of a queue and the rest of its pipeline, the last first. */
-const lastWriteOf = (queue: Queue): Item[] => {
+/** The last command before `end` and the rest of its pipeline, the last first. */
+const lastWriteOf = (queue: Queue, end: number = queue.length): Item[] => {
   const items: Item[] = []
-  const stream = queue.peekBack()?.stream
-  for (let index = queue.length - 1; index >= 0; index--) {
+  const stream = queue.peekAt(end - 1)?.stream
+  for (let index = end - 1; index >= 0; index--) {
     const item = queue.peekAt(index) as Item
     if (items.length > 0 && (stream === undefined || item.stream !== stream)) break
     items.push(item)

@@ -17,10 +17,11 @@ const guarded = async (): Promise<{ pair: Pair; master: { isReplaced: boolean };
   const pair = await openPair()
   const master = { isReplaced: false }
   const takenBack: number[] = []
-  pair.joined.guard(
-    () => master.isReplaced,
-    (writes) => takenBack.push(writes),
-  )
+  pair.joined.guard({
+    isReplaced: () => master.isReplaced,
+    takenBack: (writes) => takenBack.push(writes),
+    mustAwaitReply: () => false,
+  })
   return { pair, master, takenBack }
 }
 
