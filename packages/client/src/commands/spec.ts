@@ -252,11 +252,20 @@ const SERVER_LOCAL = `${SCANS} clusterscan memory object pfcount touch bf.scandu
 const EXPENSIVE = `${SCRIPTS} ${READ_ONLY_SCRIPTS} keys sort_ro lcs stralgo bitcount bitpos geosearch sinter sintercard
   sunion sdiff zinter zintercard zunion zdiff`
 
+const namesByList = new Map<string, ReadonlySet<string>>()
+
+/** Each list is split once, because a process describes every command of its server when it first connects. */
+const namesIn = (list: string): ReadonlySet<string> => {
+  const names = namesByList.get(list) ?? new Set(list.split(/\s+/))
+  namesByList.set(list, names)
+  return names
+}
+
 const describe = (givenName: string): Spec => {
   const lower = givenName.toLowerCase()
   // V8 compares the name that a method was given by its address, and a new string character by character.
   const name = lower === givenName ? givenName : lower
-  const isIn = (...lists: string[]): boolean => lists.some((list) => list.split(/\s+/).includes(name))
+  const isIn = (...lists: string[]): boolean => lists.some((list) => namesIn(list).has(name))
   const valueIn = <Value extends string>(column: Column<Value>): Value | undefined =>
     (Object.keys(column) as Value[]).find((value) => isIn(column[value] as string))
   const isModule = name.includes('.')
