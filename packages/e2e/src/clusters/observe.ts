@@ -6,7 +6,7 @@ import type { MasterReport } from './master.js'
 type Ask = Cluster['command']
 
 /** Turns the flat `[name, value, name, value]` of a RESP2 reply into an object. */
-const fields = (reply: unknown): Record<string, string> => {
+export const fields = (reply: unknown): Record<string, string> => {
   const flat = reply as string[]
   const entries: Record<string, string> = {}
   for (let i = 0; i + 1 < flat.length; i += 2) entries[flat[i] as string] = flat[i + 1] as string
@@ -14,8 +14,14 @@ const fields = (reply: unknown): Record<string, string> => {
 }
 
 /** The fields of a reply to INFO, by name. */
-export const parseInfo = (info: string): ReadonlyMap<string, string> =>
-  new Map(info.split('\r\n').map((line) => line.split(/:(.*)/s, 2) as [string, string]))
+export const parseInfo = (info: string): ReadonlyMap<string, string> => {
+  const values = new Map<string, string>()
+  for (const line of info.split('\r\n')) {
+    const colon = line.indexOf(':')
+    if (colon > 0) values.set(line.slice(0, colon), line.slice(colon + 1))
+  }
+  return values
+}
 
 const viewData = async (ask: Ask, node: ClusterNode): Promise<DataNodeView> => {
   const base = { name: node.name, address: `${node.host}:${node.port}` }

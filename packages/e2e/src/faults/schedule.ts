@@ -9,7 +9,7 @@ export interface Schedule<Fault> {
 /** Plays every step at its time, whatever has become of those before it, and aborts `over` once the schedule is over. */
 export const runSchedule = async <Fault extends { readonly kind: string }>(
   { steps, lastsMs }: Schedule<Fault>,
-  inject: (fault: Fault) => Promise<void>,
+  inject: (fault: Fault, index: number) => Promise<void>,
   over: AbortController,
   signal: AbortSignal,
 ): Promise<void> => {
@@ -21,7 +21,7 @@ export const runSchedule = async <Fault extends { readonly kind: string }>(
     for (const [index, { atMs, fault }] of steps.entries()) {
       // The cuts of one partition are made in one turn of the event loop, so that no traffic passes between them.
       if (fault.kind !== 'cut' || atMs !== steps[index - 1]?.atMs) await waitUntil(atMs)
-      active.push(inject(fault))
+      active.push(inject(fault, index))
     }
     await waitUntil(lastsMs)
   } finally {

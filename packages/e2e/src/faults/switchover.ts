@@ -1,4 +1,4 @@
-import { Redis } from '@switchmaster/client'
+import { clientLibrary } from '../base/client-library.js'
 import { messageOf } from '../base/errors.js'
 import type { ClientFaultContext, FaultEffect } from './context.js'
 import type { FaultOf } from './fault.js'
@@ -18,6 +18,7 @@ const byClient = async ({ client }: ClientFaultContext): Promise<FaultEffect> =>
 /** Somebody else, who shares nothing with the client under test. */
 const byOperator = async ({ cluster }: ClientFaultContext): Promise<FaultEffect> => {
   const sentinels = cluster.sentinels.map(({ host, port }) => ({ host, port }))
+  const { Redis } = clientLibrary()
   const redis = new Redis({ sentinels, name: cluster.masterName })
   redis.on('error', () => {})
   const [from] = [cluster.master.name]

@@ -30,21 +30,31 @@ const EXIT_MS = 3_000
 /** How long the calls may take to settle once the traffic ends, and the clients to close. */
 const CLOSE_MS = 30_000
 
+/** What a {@link WorkloadProcess} needs of its process, which may be simulated. */
+export type WorkloadChild = Pick<Subprocess, 'exited' | 'hasExited' | 'output' | 'writeLine' | 'kill' | 'waitOrKill'>
+
+/** The module to run, or a function that starts the process in another way. */
+type WorkloadProgram = URL | ((report: (status: string) => void) => WorkloadChild)
+
 /**
  * Runs the client under test and its workload in a child process. The settings are JSON in its only argument, and each
  * request is a line of JSON on its standard input. It has no IPC channel, because it must exit by itself.
  */
 export class WorkloadProcess<Settings, Request> {
-  readonly #child: Subprocess
+  readonly #child: WorkloadChild
   readonly #statuses: string[] = []
   readonly #exitedAt: Promise<number>
 
-  constructor(module: URL, settings: Settings, env: Readonly<Record<string, string>> = {}) {
-    this.#child = new Subprocess(nodeCommand(module, [JSON.stringify(settings)], ['--enable-source-maps']), {
-      env: { ...withoutRedis(process.env), ...env },
-      detached: true,
-      onLine: (line) => this.#statuses.push(line),
-    })
+  constructor(program: WorkloadProgram, settings: Settings, env: Readonly<Record<string, string>> = {}) {
+    const onLine = (line: string): void => void this.#statuses.push(line)
+    this.#child =
+      typeof program === 'function'
+        ? program(onLine)
+        : new Subprocess(nodeCommand(program, [JSON.stringify(settings)], ['--enable-source-maps']), {
+            env: { ...withoutRedis(process.env), ...env },
+            detached: true,
+            onLine,
+          })
     this.#exitedAt = this.#child.exited.then(monotonicNow)
   }
 

@@ -1,7 +1,6 @@
-import { createWriteStream, type WriteStream } from 'node:fs'
+import { appendFileSync, closeSync, openSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { finished } from 'node:stream/promises'
 import { monotonicNow } from '../base/clock.js'
 import type { EventLog } from '../clusters/events.js'
 import type { LocalCluster } from '../clusters/local/cluster.js'
@@ -9,12 +8,12 @@ import type { EvidenceLine } from './format.js'
 
 /** Writes down what happens to a cluster, each line at once, so that a run that is broken off leaves what it saw. */
 export class EvidenceLog {
-  readonly #file: WriteStream
+  #file: number | undefined
+  /** A full disk, for one. It is thrown by {@link close}. */
+  #error: unknown
 
   constructor(path: string) {
-    this.#file = createWriteStream(path)
-    // A full disk, for one: told by close().
-    this.#file.on('error', () => {})
+    this.#file = openSync(path, 'w')
   }
 
   /** Takes over all events of a cluster, past and future, in the time that all processes share. */
@@ -26,12 +25,17 @@ export class EvidenceLog {
   }
 
   add(line: EvidenceLine): void {
-    if (!this.#file.writableEnded) this.#file.write(`${JSON.stringify(line)}\n`)
+    try {
+      if (this.#file !== undefined) appendFileSync(this.#file, `${JSON.stringify(line)}\n`)
+    } catch (error) {
+      this.#error ??= error
+    }
   }
 
   async close(): Promise<void> {
-    this.#file.end()
-    await finished(this.#file)
+    if (this.#file !== undefined) closeSync(this.#file)
+    this.#file = undefined
+    if (this.#error) throw this.#error
   }
 }
 

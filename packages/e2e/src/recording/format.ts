@@ -43,6 +43,7 @@ export type ScheduleClass =
   | 'lossy'
   | 'isolated'
   | 'scripts'
+  | 'single'
 
 /** What the cluster is made of. */
 export interface ClusterSettings {
@@ -98,6 +99,33 @@ export type Traffic =
   | 'publish'
   | 'durable'
   | 'forgotten'
+
+/** The workers of a plan that names none. */
+export const DEFAULT_WORKERS = [
+  'set',
+  'incr',
+  'own-writes',
+  'forgotten',
+  'burst',
+  'pipeline',
+  'multi',
+  'watch',
+  'script',
+  'durable',
+  'queues',
+  'streams',
+  'messages',
+] as const
+
+export type WorkerName = (typeof DEFAULT_WORKERS)[number] | 'arrivals' | 'pcall'
+
+export const WORKER_NAMES: readonly WorkerName[] = [...DEFAULT_WORKERS, 'arrivals', 'pcall']
+
+export interface TrafficSettings {
+  readonly workers: readonly WorkerName[]
+  /** How much longer the workers rest between two rounds, except around a fault or a step of a failover. */
+  readonly calmRestMs: number
+}
 
 /** How a call ended. */
 export type Settlement =
@@ -247,3 +275,6 @@ export const CLASSES: readonly ScheduleClass[] = [
 
 /** The class `scripts` exists only on a cluster with the server scripts. */
 export const CLASSES_WITH_HOOKS: readonly ScheduleClass[] = [...CLASSES, 'scripts']
+
+/** Only the simulation draws the class `single`, but its plans also run in real time. */
+export const ALL_CLASSES: readonly ScheduleClass[] = [...CLASSES_WITH_HOOKS, 'single']

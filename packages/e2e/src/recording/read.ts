@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { readJsonLines } from '../base/json-lines.js'
 import { arrayOf, including, oneOf, optional, readJson, string } from '../base/schema.js'
 import type { Call, EvidenceLine, FinalContents, HistoryLine, Run, Settlement } from './format.js'
-import { CLASSES_WITH_HOOKS } from './format.js'
+import { ALL_CLASSES } from './format.js'
 import { CLIENT, CLUSTER } from './schemas.js'
 
 /** Everything that is known of a schedule that was played. */
@@ -25,7 +25,7 @@ export type Rule = (recording: Recording) => readonly string[]
 
 const SERVERS = arrayOf(including({ name: string }))
 const RUN = including({
-  class: oneOf(...CLASSES_WITH_HOOKS),
+  class: oneOf(...ALL_CLASSES),
   client: CLIENT,
   cluster: optional(CLUSTER),
   nodes: SERVERS,

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { monotonicNow } from '../base/clock.js'
+import { messageOf } from '../base/errors.js'
 import type { Cluster, ClusterNode } from '../clusters/cluster.js'
 import { parseInfo } from '../clusters/observe.js'
 import type { NodeSample } from '../clusters/sample.js'
@@ -34,10 +35,14 @@ const watch = async (
   tell: (sample: NodeSample) => void,
   signal: AbortSignal,
 ): Promise<void> => {
+  let sections = ['server', 'replication']
   while (!signal.aborted) {
     if (node.state === 'running') {
       const askedAt = monotonicNow()
-      const info = await cluster.command(node, 'INFO').catch(() => undefined)
+      const info = await cluster.command(node, 'INFO', ...sections).catch((error) => {
+        // Redis 6 takes only one section, so it has to send them all.
+        if (messageOf(error).includes('syntax error')) sections = []
+      })
       if (info !== undefined) tell(readSample(node.name, askedAt, monotonicNow(), String(info)))
     }
     await sleep(EVERY_MS, undefined, { signal }).catch(() => {})

@@ -8,7 +8,7 @@ import type { Acknowledged, Recording } from '../recording/read.js'
 const UNINTERESTING =
   /^([+-](sdown|slave|sentinel|reboot|monitor|set|vote.*|new-epoch|reset-master)|__sentinel__:hello)$/
 
-type Entry = readonly [at: number, text: string]
+export type Entry = readonly [at: number, text: string]
 
 /** What a node says of itself, without what changes with every write. */
 const stateOf = ({ role, replid, replid2, follows, linked, runId }: NodeSample): string =>
@@ -84,8 +84,20 @@ const windowEntries = (recording: Recording): readonly Entry[] =>
     ],
   )
 
+/** When each call was issued, and how it ended. */
+export const callEntries = ({ calls }: Recording): readonly Entry[] =>
+  calls.flatMap(({ id, traffic, key, issuedAt, settled }): readonly Entry[] => {
+    const issued: Entry = [issuedAt, `call ${id}: ${traffic} ${key}`]
+    if (!('at' in settled)) return [issued]
+    const result =
+      settled.how === 'rejected'
+        ? `${settled.code}, ${settled.outcome}: ${settled.message}`
+        : JSON.stringify(settled.answer)
+    return [issued, [settled.at, `call ${id}: ${settled.how}, ${result}`]]
+  })
+
 /** A played schedule as lines to read: seconds since its first command, and what happened. */
-export const timeline = (recording: Recording): readonly string[] => {
+export const timeline = (recording: Recording, more: readonly Entry[] = []): readonly string[] => {
   const { run, evidence, reports, calls } = recording
   const servers = [...run.nodes, ...run.sentinels].map(({ name, address }) => [name, ...address.split(':')] as const)
   const withNames = (text: string): string =>
@@ -103,6 +115,7 @@ export const timeline = (recording: Recording): readonly string[] => {
     ...clientEntries(reports),
     ...lossEntries(missingWrites(recording)),
     ...windowEntries(recording),
+    ...more,
   ]
     .sort(([one], [other]) => one - other)
     .map(([at, text]) => `${((at - first) / 1000).toFixed(3).padStart(8)}  ${withNames(text)}`)

@@ -24,7 +24,7 @@ export const repeated: Rule = (recording) => {
 }
 
 /** Lists that one connection pushes to, in the order in which the commands are issued. */
-const IN_ORDER = /^(burst|pipeline|multi|eval|durable:\d+)$/
+const IN_ORDER = /^(burst|pipeline|multi|eval|arrivals|pcall|durable:\d+)$/
 
 /**
  * What was acknowledged stands in each list in the order in which it was issued. Of what was sent again only the first

@@ -8,9 +8,9 @@ import { SentinelCluster } from '../sentinel-cluster.js'
 import { waitUntilHealthy } from '../wait-healthy.js'
 import type { Address } from './config.js'
 import { LocalNetwork } from './network/local-network.js'
-import type { Network } from './network/network.js'
+import type { FaultyNetwork } from './network/network.js'
 import type { Recorder } from './recorder.js'
-import type { LocalNode, ServerProcess } from './server-process.js'
+import type { LocalNode, LocalServer } from './server-process.js'
 
 /** What a cluster of processes is put together from. */
 export interface LocalParts {
@@ -18,10 +18,10 @@ export interface LocalParts {
   /** The environment of a program that finds the sentinels at this address. */
   readonly envAt: (sentinel: Address) => Readonly<Record<string, string>>
   /** `undefined`: the servers are reached directly. */
-  readonly network: Network | undefined
+  readonly network: FaultyNetwork | undefined
   readonly folder: string
-  readonly nodes: readonly ServerProcess[]
-  readonly sentinels: readonly ServerProcess[]
+  readonly nodes: readonly LocalServer[]
+  readonly sentinels: readonly LocalServer[]
   readonly events: EventLog
   readonly recorder: Recorder
   /** Ends what is left and removes the folder. */
@@ -41,9 +41,9 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
     const { masterName, envAt, events, nodes, sentinels } = parts
     super({
       masterName,
-      env: envAt(sentinels[0] as ServerProcess),
+      env: envAt(sentinels[0] as LocalServer),
       events,
-      master: nodes[0] as ServerProcess,
+      master: nodes[0] as LocalServer,
     })
     this.folder = parts.folder
     this.#parts = parts
@@ -176,7 +176,7 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
     )
   }
 
-  #process(node: ClusterNode): ServerProcess {
+  #process(node: ClusterNode): LocalServer {
     return this.serverOf(node, [...this.#parts.nodes, ...this.#parts.sentinels])
   }
 }

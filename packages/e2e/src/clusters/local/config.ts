@@ -45,6 +45,9 @@ const announcing = (prefix: string, { announced }: Listening): string[] =>
 const extra = (lines: Readonly<Record<string, string>>): string[] =>
   Object.entries(lines).map(([name, value]) => `${name} ${value === '' ? '""' : value}`)
 
+/** A ping of the paused master would put its other replicas ahead of the promoted one. */
+export const HOOK_CONFIG: Readonly<Record<string, string>> = { 'repl-ping-replica-period': '3600' }
+
 /** The redis.conf of a data node; `master` is the one it follows, if it follows one. */
 export const dataConfig = (
   address: Listening,
@@ -59,7 +62,7 @@ export const dataConfig = (
     'appendonly no',
     // Otherwise a replica that needs a full copy waits five seconds for others to join it.
     'repl-diskless-sync-delay 0',
-    ...(settings.hooks ? ['repl-ping-replica-period 3600'] : []),
+    ...(settings.hooks ? extra(HOOK_CONFIG) : []),
     ...(settings.password === undefined
       ? []
       : [`requirepass ${quote(settings.password)}`, `masterauth ${quote(settings.password)}`]),

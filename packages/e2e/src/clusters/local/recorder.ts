@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis'
 import type { EventLog } from '../events.js'
 import { openLink } from '../link.js'
-import type { ServerProcess } from './server-process.js'
+import type { LocalServer } from './server-process.js'
 
 /**
  * Listens to every sentinel, over a connection for each, and writes down what it publishes. A sentinel tells only those
@@ -16,7 +16,7 @@ export class Recorder {
   }
 
   /** Listens to a sentinel that has just been started. */
-  async attach(sentinel: ServerProcess): Promise<void> {
+  async attach(sentinel: LocalServer): Promise<void> {
     this.#connections.get(sentinel.name)?.disconnect()
     const redis = await openLink(sentinel.linkOptions)
     this.#connections.set(sentinel.name, redis)

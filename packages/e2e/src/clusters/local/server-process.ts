@@ -29,6 +29,13 @@ export interface LocalNode extends ClusterNode {
   readonly pid: number | undefined
 }
 
+/** What a cluster needs of a server, whether it runs in real time or in the simulation. */
+export type LocalServer = LocalNode &
+  Pick<
+    ServerProcess,
+    'linkOptions' | 'ask' | 'launch' | 'renew' | 'pause' | 'resume' | 'end' | 'stop' | 'killWithScripts'
+  >
+
 /** What one process is made from. */
 export interface ProcessSpec {
   readonly name: string
@@ -51,7 +58,7 @@ export interface ProcessSpec {
 }
 
 /** Milliseconds a process gets to end. Redis itself waits up to ten seconds for its replicas before it does. */
-const EXIT_TIMEOUT_MS = 15_000
+export const EXIT_TIMEOUT_MS = 15_000
 
 /** Milliseconds that a supervisor can add to a start or a stop, while it waits for the sentinels. */
 const SUPERVISOR_TIMEOUT_MS = 75_000

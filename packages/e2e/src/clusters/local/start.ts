@@ -17,7 +17,7 @@ import { type HookSettings, type LocalOptions, type LocalSettings, resolveLocalO
 import { freePorts } from './ports.js'
 import { buildPreload, mergeEnv } from './preload.js'
 import { Recorder } from './recorder.js'
-import { ServerProcess } from './server-process.js'
+import { type LocalServer, ServerProcess } from './server-process.js'
 import { copyScripts, HOOK, SUPERVISOR, scriptsIn } from './server-scripts.js'
 import { SLOW_DISK } from './slow-disk.js'
 
@@ -208,14 +208,14 @@ const assemble = async (resources: ClusterResources): Promise<LocalCluster> => {
 }
 
 /** Makes a replica acknowledge its offset now. REPLCONF GETACK has no reply, so it needs a connection of its own and takes PING's. */
-const requestAck = async ({ linkOptions }: ServerProcess): Promise<void> => {
+const requestAck = async ({ linkOptions }: LocalServer): Promise<void> => {
   const link = await openLink(linkOptions)
   await Promise.race([link.call('REPLCONF', 'GETACK', '*'), link.ping()]).finally(() => link.disconnect())
 }
 
-const waitUntilFormed = async (
+export const waitUntilFormed = async (
   cluster: LocalCluster,
-  replicas: readonly ServerProcess[],
+  replicas: readonly LocalServer[],
   { fastStart, startTimeoutMs }: LocalSettings,
 ): Promise<void> => {
   await cluster.waitHealthy({ timeoutMs: startTimeoutMs, hurry: fastStart })

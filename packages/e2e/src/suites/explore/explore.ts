@@ -1,32 +1,46 @@
-import { rm, writeFile } from 'node:fs/promises'
+import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { validate } from '../../base/schema.js'
 import type { ScheduleVerdict } from '../../checks/mixed/verdict.js'
+import { findSimulatedServer } from '../../clusters/simulated/simulator.js'
 import { DEFAULT_CLIENT } from '../../recording/client-options.js'
 import { openScreen } from '../../terminal/screen.js'
 import type { ExploreOptions } from './options.js'
 import { drawPlan, drawPlanWithHooks } from './plan/draw.js'
+import { beyondSimulation, drawSimulatedPlan } from './plan/draw-simulated.js'
 import { withDurability } from './plan/durable.js'
 import type { Plan } from './plan/plan.js'
 import { readPlan } from './plan/read-plan.js'
 import { Progress } from './progress.js'
-import { playAndJudge } from './result.js'
+import type { Result } from './result.js'
+import { RealTimeRunner, type Runner, SimulationRunner } from './runners.js'
 import { shrink } from './shrink.js'
 
 /** What is to be played: each plan with the name of its folder. */
-const plansOf = async ({ choice }: ExploreOptions): Promise<readonly (readonly [string, Plan])[]> => {
+const plansOf = async ({ choice, simulation }: ExploreOptions): Promise<readonly (readonly [string, Plan])[]> => {
   if (choice.from === 'seeds') {
     const { seeds, hasDefaultOptions, hasHooks, durable } = choice
     return seeds.map((seed) => {
       const plan = {
-        ...(hasHooks ? drawPlanWithHooks : drawPlan)(seed),
+        ...(simulation ? drawSimulatedPlan(seed, hasHooks) : (hasHooks ? drawPlanWithHooks : drawPlan)(seed)),
         ...(hasDefaultOptions && { client: DEFAULT_CLIENT }),
       }
-      const name = `seed-${seed}${hasHooks ? '-hooks' : ''}${hasDefaultOptions ? '-default' : ''}`
+      const name = `seed-${seed}${simulation ? '-simulated' : ''}${hasHooks ? '-hooks' : ''}${hasDefaultOptions ? '-default' : ''}`
       return durable ? [`${name}-durable-${durable}`, withDurability(plan, durable)] : [name, plan]
     })
   }
   const plan = await readPlan(choice.file)
+  if (simulation) validate(plan, () => beyondSimulation(plan), choice.file)
   return Array.from({ length: choice.times }, (_, index) => [`seed-${plan.seed}-${index + 1}`, plan])
+}
+
+const savePlan = (file: string, plan: Plan): Promise<void> => writeFile(file, `${JSON.stringify(plan, null, 2)}\n`)
+
+const playAndJudge = async (runner: Runner, plan: Plan, folder: string, signal: AbortSignal): Promise<Result> => {
+  signal.throwIfAborted()
+  await mkdir(folder, { recursive: true })
+  await savePlan(join(folder, 'plan.json'), plan)
+  return runner.run(plan, folder, signal)
 }
 
 /**
@@ -34,22 +48,26 @@ const plansOf = async ({ choice }: ExploreOptions): Promise<readonly (readonly [
  * the smallest so far, where it is told to stop.
  */
 const keepShrunk = async (
+  runner: Runner,
   plan: Plan,
   { broken }: ScheduleVerdict,
   folder: string,
   signal: AbortSignal,
 ): Promise<Plan> => {
   const smaller = join(folder, 'smaller')
-  const keep = (smallest: Plan): Promise<void> =>
-    writeFile(join(folder, 'shrunk.json'), `${JSON.stringify(smallest, null, 2)}\n`)
+  const keep = (smallest: Plan): Promise<void> => savePlan(join(folder, 'shrunk.json'), smallest)
   try {
     await keep(plan)
-    return await shrink(plan, async (candidate) => {
-      const result = await playAndJudge(candidate, smaller, signal)
-      const isAlike = result.outcome === 'wrong' && result.verdict.broken.some((rule) => broken.includes(rule))
-      if (isAlike) await keep(candidate)
-      return isAlike
-    })
+    return await shrink(
+      plan,
+      async (candidate) => {
+        const result = await playAndJudge(runner, candidate, smaller, signal)
+        const isAlike = result.outcome === 'wrong' && result.verdict.broken.some((rule) => broken.includes(rule))
+        if (isAlike) await keep(candidate)
+        return isAlike
+      },
+      runner.tries,
+    )
   } finally {
     await rm(smaller, { recursive: true, force: true })
   }
@@ -61,23 +79,28 @@ const needsProcessor = ({ steps }: Plan): boolean =>
 
 /** Plays all schedules, several at a time; resolves with whether all were right. What failed stays in its folder. */
 export const explore = async (options: ExploreOptions, signal: AbortSignal): Promise<boolean> => {
+  const { simulation } = options
+  if (simulation) findSimulatedServer(process.platform, process.env)
   const plans = await plansOf(options)
   const progress = new Progress(openScreen(process.stdout, process.env), plans.length)
-  const playOne = async (plan: Plan, folder: string): Promise<void> => {
+  const playOne = async (runner: Runner, plan: Plan, folder: string): Promise<void> => {
     progress.begins(plan)
-    const result = await playAndJudge(plan, folder, signal).catch(async (error) => {
+    const result = await playAndJudge(runner, plan, folder, signal).catch(async (error) => {
       // Broken off: half a schedule proves nothing.
       await rm(folder, { recursive: true, force: true })
       throw error
     })
     progress.ends(plan, result, folder)
-    if (result.outcome === 'right') await rm(folder, { recursive: true, force: true })
-    if (result.outcome === 'wrong' && options.shrink && plan.steps.length > 1) {
-      progress.shrunk(plan, await keepShrunk(plan, result.verdict, folder, signal))
-    }
+    if (simulation?.hasTrace) return progress.traced(join(folder, 'trace.txt'))
+    if (result.outcome === 'right') return rm(folder, { recursive: true, force: true })
+    const shrinks =
+      result.outcome === 'wrong' && options.shrink && (plan.steps.length > 1 || plan.traffic !== undefined)
+    if (shrinks) progress.shrunk(plan, await keepShrunk(runner, plan, result.verdict, folder, signal))
+    if (simulation) progress.replayable(plan, join(folder, shrinks ? 'shrunk.json' : 'plan.json'))
   }
   const work = async (waiting: Iterable<readonly [string, Plan]>): Promise<void> => {
-    for (const [name, plan] of waiting) await playOne(plan, join(options.report, name))
+    using runner = simulation ? new SimulationRunner(simulation.hasTrace) : new RealTimeRunner()
+    for (const [name, plan] of waiting) await playOne(runner, plan, join(options.report, name))
   }
   const parallel = plans.filter(([, plan]) => !needsProcessor(plan)).values()
   const workers = await Promise.allSettled(Array.from({ length: options.jobs }, () => work(parallel)))

@@ -1,13 +1,16 @@
 import { Option } from 'commander'
-import { CLASSES_WITH_HOOKS, type ScheduleClass } from '../../recording/format.js'
+import { ALL_CLASSES, CLASSES_WITH_HOOKS, type ScheduleClass } from '../../recording/format.js'
 import { commandLine, readRange, repeatable, wholeNumber } from '../../terminal/command-line.js'
 import { classOf, classWithHooksOf, FIRST_SEED_OF_ALL_CLASSES, FIRST_SEEDS } from './plan/draw.js'
+import { SIMULATED_CLASSES, simulatedClassOf } from './plan/draw-simulated.js'
 import type { DurableChoice } from './plan/durable.js'
 
 interface Values extends Partial<Readonly<Record<'times' | 'seeds' | 'plan' | 'durable', string>>> {
   readonly class?: readonly string[]
   readonly defaultOptions?: boolean
   readonly hooks?: boolean
+  readonly simulate?: boolean
+  readonly trace?: boolean
   readonly jobs: string
   readonly report: string
   readonly shrink: boolean
@@ -20,9 +23,11 @@ const COMMAND_LINE = commandLine<Values>('switchmaster-e2e explore', (command) =
         'write must be reported, and must lie within the documented loss window of a fault. A seed always generates the ' +
         'same plan.',
     )
+    .option('--simulate', 'run on a virtual clock and network, where a seed always gives the same run (Linux and cc)')
+    .option('--trace', 'with --simulate, keep every schedule with a trace of its calls and packets')
     .option('--times <n>', 'number of schedules to run (default: 20)')
     .option('--seeds <a-b>', 'run only these seeds: 17, 1-20 or 3,7,10-12')
-    .addOption(repeatable('--class <name>', `run only this class: ${CLASSES_WITH_HOOKS.join(', ')}`))
+    .addOption(repeatable('--class <name>', `run only this class: ${ALL_CLASSES.join(', ')}`))
     .option('--default-options', 'give the client its default options instead of random ones')
     .option('--hooks', 'run the servers with the failover hook and the supervisor, and add the class scripts')
     .option('--durable <replicas>', 'give the clients durable with all replicas or 1; true runs one fault at a time')
@@ -51,12 +56,14 @@ export interface ExploreOptions {
   readonly jobs: number
   readonly report: string
   readonly shrink: boolean
+  /** Absent for a run in real time. */
+  readonly simulation?: { readonly hasTrace: boolean }
 }
 
 const readClass = (name: string): ScheduleClass => {
-  const known = CLASSES_WITH_HOOKS.find((candidate) => candidate === name)
+  const known = ALL_CLASSES.find((candidate) => candidate === name)
   if (known) return known
-  throw new Error(`Expected --class to be ${CLASSES_WITH_HOOKS.join(', ')}, got ${name}.`)
+  throw new Error(`Expected --class to be ${ALL_CLASSES.join(', ')}, got ${name}.`)
 }
 
 const readDurable = (text: string): DurableChoice => {
@@ -81,8 +88,10 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
   const parsed = COMMAND_LINE.parse(args)
   if (parsed === undefined) return undefined
   const { values } = parsed
-  const { plan, report, shrink } = values
-  const shared = { jobs: wholeNumber('jobs', values.jobs), report, shrink }
+  const { plan, report, shrink, simulate } = values
+  if (values.trace && !simulate) throw new Error('--trace needs --simulate.')
+  const simulation = simulate && { simulation: { hasTrace: values.trace === true } }
+  const shared = { jobs: wholeNumber('jobs', values.jobs), report, shrink, ...simulation }
   const times = values.times === undefined ? undefined : wholeNumber('times', values.times)
   if (plan !== undefined && (values.seeds ?? values.class) !== undefined) {
     throw new Error('--plan already specifies the schedule: leave out --seeds and --class.')
@@ -95,12 +104,16 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
     throw new Error('--plan already specifies the cluster: leave out --hooks, and set cluster.hooks in the file.')
   if (values.class?.includes('scripts') && !hasHooks) throw new Error('The class scripts needs --hooks.')
   if (plan !== undefined) return { ...shared, choice: { from: 'file', file: plan, times: times ?? 1 } }
-  const classes = values.class?.map(readClass) ?? CLASSES_WITH_HOOKS
-  const isWanted = (seed: number): boolean => classes.includes(hasHooks ? classWithHooksOf(seed) : classOf(seed))
+  const classes = values.class?.map(readClass) ?? ALL_CLASSES
+  const absent =
+    values.class && classes.find((kind) => !(simulate ? SIMULATED_CLASSES : CLASSES_WITH_HOOKS).includes(kind))
+  if (absent) throw new Error(`The class ${absent} ${simulate ? 'cannot be used with' : 'needs'} --simulate.`)
+  const classOfSeed = simulate ? simulatedClassOf : hasHooks ? classWithHooksOf : classOf
+  const isWanted = (seed: number): boolean => classes.includes(classOfSeed(seed))
   const named = values.seeds?.split(',').flatMap(readRange)
   const seeds = named?.filter(isWanted).slice(0, times) ?? seedsFrom(start(), times ?? 20, isWanted)
   if (seeds.length === 0) {
-    const later = classes.filter((kind) => kind in FIRST_SEEDS)
+    const later = classes.filter((kind) => !simulate && kind in FIRST_SEEDS)
     const hint = later.map((kind) => ` The seeds of ${kind} start above ${FIRST_SEEDS[kind]}.`).join('')
     throw new Error(`None of the seeds ${values.seeds} is of the class ${classes.join(' or ')}.${hint}`)
   }

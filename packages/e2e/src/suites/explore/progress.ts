@@ -1,5 +1,5 @@
 import { describePrecision } from '../../checks/mixed/precision.js'
-import { describeFault } from '../../faults/fault.js'
+import { replayCommand } from '../../reports/replay-command.js'
 import {
   describeDurableTotals,
   describeFigures,
@@ -9,7 +9,7 @@ import {
 import { printable, printableLine } from '../../terminal/escape.js'
 import { duration, paint } from '../../terminal/format.js'
 import type { Screen } from '../../terminal/screen.js'
-import { describePlan } from './plan/describe.js'
+import { describePlan, describeStep } from './plan/describe.js'
 import type { Plan } from './plan/plan.js'
 import type { Result } from './result.js'
 
@@ -71,10 +71,16 @@ export class Progress {
     }
     this.#screen.print(
       `seed ${plan.seed}  reproduces with ${smallest.steps.length} of ${plan.steps.length} faults:`,
-      ...smallest.steps.map(
-        ({ atMs, fault }) => `    ${(atMs / 1000).toFixed(2).padStart(6)} s  ${printableLine(describeFault(fault))}`,
-      ),
+      ...smallest.steps.map((step) => `    ${describeStep(step)}`),
     )
+  }
+
+  traced(file: string): void {
+    this.#screen.print(`    trace: ${printableLine(file)}`)
+  }
+
+  replayable({ seed }: Plan, file: string): void {
+    this.#screen.print(`seed ${seed}  replay it with a trace:`, `    ${replayCommand(['explore', '--plan', file])}`)
   }
 
   summary(): void {

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { runProgram } from '../../terminal/program.js'
 import type { Plan } from './plan/plan.js'
 import { runPlan } from './run-plan.js'
+import { REAL_TIME } from './runtime.js'
 
 // Plays the plan in a folder, in a process of its own: a schedule that keeps its process busy, or does not come to its
 // end, must not touch those beside it.
@@ -12,7 +13,7 @@ const readOptions = ([folder]: readonly string[]): { readonly folder: string } |
 
 const action = async ({ folder }: { readonly folder: string }, signal: AbortSignal): Promise<void> => {
   const plan = JSON.parse(await readFile(join(folder, 'plan.json'), 'utf8')) as Plan
-  await runPlan(plan, folder, signal)
+  await runPlan(plan, folder, signal, REAL_TIME)
 }
 
 process.exit(

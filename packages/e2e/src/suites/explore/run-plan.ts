@@ -1,38 +1,41 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { sleepOrAbort } from '../../base/wait.js'
+import { published } from '../../clusters/events.js'
 import type { LocalCluster } from '../../clusters/local/cluster.js'
-import { resolveLocalOptions } from '../../clusters/local/options.js'
 import { watchPauses } from '../../clusters/local/pauses.js'
 import type { LocalNode } from '../../clusters/local/server-process.js'
-import { startWithSettings } from '../../clusters/local/start.js'
 import { addressesOf } from '../../clusters/sample.js'
 import type { ClientFaultContext } from '../../faults/context.js'
-import { concernsLinks, type Fault } from '../../faults/fault.js'
+import { concernsLinks } from '../../faults/fault.js'
 import { injectFault } from '../../faults/inject.js'
 import { LyingSentinel } from '../../faults/lying-sentinel.js'
 import { Passwords, USER, USER_LINE } from '../../faults/passwords.js'
 import { awaitHooks, restoreServers, waitForRecovery } from '../../faults/recovery.js'
-import { runSchedule, type Schedule } from '../../faults/schedule.js'
-import { WorkloadProcess } from '../../processes/workload-process.js'
+import { runSchedule } from '../../faults/schedule.js'
+import { abortAt, awaitTrigger, TRIGGER_EVENTS } from '../../faults/triggers.js'
 import { EvidenceLog, saveServerLogs } from '../../recording/evidence-log.js'
 import { readContents } from '../../recording/final-contents.js'
 import type { Run } from '../../recording/format.js'
 import { sampleNodes } from '../../recording/sampler.js'
-import { MIXED_WORKLOAD, type WorkloadRequest, type WorkloadSettings } from '../../workloads/mixed/protocol.js'
 import type { Plan, Step } from './plan/plan.js'
+import type { MixedProcess, Runtime } from './runtime.js'
+
+type Round = Pick<Plan, 'steps' | 'lastsMs'>
 
 /** Splits a schedule at its `settle` steps. The times of each round count from its own start. */
-export const roundsOf = ({ steps, lastsMs }: Schedule<Fault>): readonly Schedule<Fault>[] => {
-  const rounds: Schedule<Fault>[] = []
+export const roundsOf = ({ steps, lastsMs }: Round): readonly Round[] => {
+  const rounds: Round[] = []
   let startMs = 0
   let round: Step[] = []
-  for (const { atMs, fault } of steps) {
+  for (const step of steps) {
+    const { atMs, fault } = step
     if (fault.kind === 'settle') {
       rounds.push({ steps: round, lastsMs: atMs - startMs })
       startMs = atMs
       round = []
-    } else round.push({ atMs: atMs - startMs, fault })
+    } else round.push({ ...step, atMs: atMs - startMs })
   }
   return [...rounds, { steps: round, lastsMs: lastsMs - startMs }]
 }
@@ -48,9 +51,10 @@ const openClient = async (
   plan: Plan,
   cluster: LocalCluster,
   folder: string,
+  runtime: Runtime,
 ): Promise<
   Pick<ClientFaultContext, 'place' | 'passwords' | 'liar'> & {
-    readonly client: WorkloadProcess<WorkloadSettings, WorkloadRequest>
+    readonly client: MixedProcess
   }
 > => {
   const has = (matches: (fault: Plan['steps'][number]['fault']) => boolean): boolean =>
@@ -67,9 +71,8 @@ const openClient = async (
     REDIS_USERNAME: USER,
     REDIS_PASSWORD_FILE: passwords.file,
   }
-  const client = new WorkloadProcess(
-    MIXED_WORKLOAD,
-    { history: join(folder, 'history.jsonl'), options: plan.client },
+  const client = runtime.startClient(
+    { history: join(folder, 'history.jsonl'), options: plan.client, traffic: plan.traffic },
     env,
   )
   return { client, place, passwords, liar }
@@ -81,7 +84,7 @@ const START_MS = 30_000
 /** How long the client goes on in the healed cluster. */
 const AFTERMATH_MS = 300
 
-const startCluster = ({ cluster, steps }: Plan): Promise<LocalCluster> => {
+const startCluster = ({ cluster, steps }: Plan, runtime: Runtime): Promise<LocalCluster> => {
   const { persists, slowDisk = false, minReplicasToWrite = 0, ...settings } = cluster
   const network = steps.some(({ fault }) => concernsLinks(fault)) ? 'proxied' : 'direct'
   const config = {
@@ -89,10 +92,7 @@ const startCluster = ({ cluster, steps }: Plan): Promise<LocalCluster> => {
     ...(persists ? { appendonly: 'yes', appendfsync: slowDisk ? 'everysec' : 'no' } : {}),
     'min-replicas-to-write': String(minReplicasToWrite),
   }
-  return startWithSettings({
-    ...resolveLocalOptions({ ...settings, network, config }, process.env),
-    hasSlowDisk: slowDisk,
-  })
+  return runtime.startCluster({ ...settings, network, config }, slowDisk)
 }
 
 const runOf = ({ seed, class: kind, client, cluster }: Plan, { nodes, sentinels }: LocalCluster): Run => ({
@@ -100,40 +100,67 @@ const runOf = ({ seed, class: kind, client, cluster }: Plan, { nodes, sentinels 
   class: kind,
   client,
   cluster,
-  ...(kind === 'scripts' && { hasOneFaultPerRound: true }),
+  ...((kind === 'scripts' || kind === 'single') && { hasOneFaultPerRound: true }),
   hasLease: client.failover.isolation !== 'serve',
   nodes: addressesOf(nodes),
   sentinels: addressesOf(sentinels),
 })
 
+/** The traffic has its full rate from this long before a fault, and for this long after each change. */
+const RUSH = { leadMs: 40, forMs: 120 }
+
+type RoundContext = Omit<ClientFaultContext, 'over'> & { readonly client: MixedProcess }
+
+const runRound = async (
+  round: Round,
+  context: RoundContext,
+  evidence: EvidenceLog,
+  signal: AbortSignal,
+): Promise<void> => {
+  const {
+    cluster: { events },
+    client,
+  } = context
+  const end = new AbortController()
+  const rush = (): void => client.send({ type: 'rush', ms: RUSH.forMs })
+  const stopListening = events.listen((event) => {
+    if (event.kind === 'fault' || published(...TRIGGER_EVENTS)(event)) rush()
+  })
+  for (const { atMs } of round.steps) void sleepOrAbort(Math.max(0, atMs - RUSH.leadMs), end.signal).then(rush)
+  const inject = async ({ fault, startsAt, endsAt }: Step): Promise<void> => {
+    if (startsAt && !(await awaitTrigger(events, startsAt, end.signal))) return
+    const over = endsAt ? abortAt(events, endsAt, end.signal) : end.signal
+    evidence.add(await injectFault({ ...context, over }, fault))
+  }
+  await runSchedule(round, (_, index) => inject(round.steps[index] as Step), end, signal).finally(stopListening)
+}
+
 /**
  * Plays a plan on processes of its own, and leaves everything that its judge needs in `folder`. Rejects where the
  * harness itself fails, or is told to stop.
  */
-export const runPlan = async (plan: Plan, folder: string, signal: AbortSignal): Promise<void> => {
+export const runPlan = async (plan: Plan, folder: string, signal: AbortSignal, runtime: Runtime): Promise<void> => {
   const write = (name: string, content: unknown): Promise<void> =>
     writeFile(join(folder, name), `${JSON.stringify(content, null, 2)}\n`)
-  await using cluster = await startCluster(plan)
+  await using cluster = await startCluster(plan, runtime)
   await write('run.json', runOf(plan, cluster))
   const ended = new AbortController()
   const evidence = new EvidenceLog(join(folder, 'events.jsonl'))
   evidence.follow(cluster.events)
   const sampling = sampleNodes(cluster, (sample) => evidence.add(sample), ended.signal)
-  const watching = plan.cluster.hooks && watchPauses(cluster, (report) => evidence.add(report), ended.signal)
-  const { client, liar, ...rest } = await openClient(plan, cluster, folder)
+  const hasScripts = plan.cluster.hooks && runtime.runsScripts
+  const watching = hasScripts && watchPauses(cluster, (report) => evidence.add(report), ended.signal)
+  const { client, liar, ...rest } = await openClient(plan, cluster, folder, runtime)
   try {
     client.send({ type: 'start' })
     await client.waitFor('started', START_MS, 1, signal)
     const context = { settings: plan.cluster, cluster, client, liar, ...rest }
-    const runPlan = async (fault: Fault, over: AbortSignal) =>
-      evidence.add(await injectFault({ ...context, over }, fault))
     for (const [index, round] of roundsOf(plan).entries()) {
-      if (index > 0) await runPlan({ kind: 'settle' }, signal)
-      const over = new AbortController()
-      await runSchedule(round, (fault) => runPlan(fault, over.signal), over, signal)
+      if (index > 0) evidence.add(await injectFault({ ...context, over: signal }, { kind: 'settle' }))
+      await runRound(round, context, evidence, signal)
     }
     await restoreServers(cluster)
-    if (plan.cluster.hooks) await awaitHooks(cluster, signal)
+    if (hasScripts) await awaitHooks(cluster, signal)
     evidence.add(await waitForRecovery(cluster, signal))
     await sleep(AFTERMATH_MS, undefined, { signal })
     evidence.add(await client.stop(signal))

@@ -27,5 +27,7 @@ export interface Worker<Needs extends WorkerContext = WorkerContext> {
   readonly restMs: number
   /** How many of them there are. */
   readonly count: number
+  /** The next round does not wait for the replies to this one. */
+  readonly isOpenLoop?: boolean
   readonly begin: (context: Needs, worker: number) => () => Promise<unknown>
 }

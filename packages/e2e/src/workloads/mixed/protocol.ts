@@ -1,5 +1,5 @@
 import type { FaultRequest } from '../../faults/context.js'
-import type { ClientOptions } from '../../recording/format.js'
+import type { ClientOptions, TrafficSettings } from '../../recording/format.js'
 
 /** The module that runs this workload in a `WorkloadProcess`. */
 export const MIXED_WORKLOAD: URL = new URL('./main.js', import.meta.url)
@@ -9,7 +9,12 @@ export interface WorkloadSettings {
   /** The file that the process writes its history to. */
   readonly history: string
   readonly options: ClientOptions
+  readonly traffic?: TrafficSettings | undefined
 }
 
 /** After `stop`, the process closes its clients and must exit by itself. */
-export type WorkloadRequest = { readonly type: 'start' } | FaultRequest | { readonly type: 'stop' }
+export type WorkloadRequest =
+  | { readonly type: 'start' }
+  | { readonly type: 'rush'; readonly ms: number }
+  | FaultRequest
+  | { readonly type: 'stop' }

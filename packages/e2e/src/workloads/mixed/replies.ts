@@ -1,5 +1,5 @@
-import { createRequire } from 'node:module'
 import type { Socket } from 'node:net'
+import { requireFromClient } from '../../base/client-library.js'
 
 export interface SentCommand {
   readonly name: string
@@ -12,10 +12,6 @@ interface DataHandler {
   shiftCommand(this: DataHandler, reply: unknown): { readonly command: SentCommand } | null
 }
 
-// The client under test may have another copy of ioredis than the harness.
-const requireFromClient = createRequire(createRequire(import.meta.url).resolve('@switchmaster/client/package.json'))
-const handlers: DataHandler = requireFromClient('ioredis/built/DataHandler.js').default.prototype
-
 /**
  * Reports each command of this process when it is matched with its reply, with the `host:port` of that connection. The
  * time at which a promise resolves does not identify the server, because the client can withhold a reply while it reads
@@ -23,6 +19,8 @@ const handlers: DataHandler = requireFromClient('ioredis/built/DataHandler.js').
  * The returned function ends the reports.
  */
 export const watchReplies = (onReply: (command: SentCommand, server: string) => void): (() => void) => {
+  const handlers = (requireFromClient('ioredis/built/DataHandler.js') as { default: { prototype: DataHandler } })
+    .default.prototype
   const { shiftCommand } = handlers
   // A socket that has been closed may no longer know its peer.
   const servers = new WeakMap<DataHandler, string>()

@@ -1,18 +1,27 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
-import { createPool, type Pool, Redis } from '@switchmaster/client'
+import type { Pool, Redis } from '@switchmaster/client'
+import { clientLibrary } from '../../base/client-library.js'
 import { monotonicNow } from '../../base/clock.js'
 import { messageOf } from '../../base/errors.js'
 import type { Load } from '../../faults/fault.js'
 import { durabilityOf } from '../../recording/client-options.js'
-import type { ClientOptions, Durability, HistoryLine } from '../../recording/format.js'
+import {
+  type ClientOptions,
+  DEFAULT_WORKERS,
+  type Durability,
+  type HistoryLine,
+  type Traffic,
+  type TrafficSettings,
+} from '../../recording/format.js'
 import { reportGaps, reportLosses, reportTopology } from './client-events.js'
 import type { SwitchmasterWorkerContext } from './context.js'
 import { openResources, watchListeners } from './leaks.js'
 import { Ledger } from './ledger.js'
+import { Pace } from './pace.js'
 import type { WorkloadRequest } from './protocol.js'
 import { watchForStalls } from './stalls.js'
 import { runLoad } from './workers/load.js'
-import { ALL_TRAFFIC, runAllWorkers } from './workers/run.js'
+import { runWorkers, WORKERS } from './workers/run.js'
 
 const LOOK_MS = 20
 /** What is under way when the traffic ends has this long; what is left then has no end. */
@@ -24,6 +33,8 @@ const REPORTING = { reportLoss: true, journal: { maxCommands: 2_000_000, maxByte
 
 /** The program under test: one client as a service would have it, its pool and its subscribers, under all its traffic. */
 export class MixedWorkload {
+  readonly pace: Pace
+  readonly #expected: readonly Traffic[]
   readonly #write: (line: HistoryLine) => void
   readonly #ledger: Ledger
   readonly #stop = new AbortController()
@@ -40,7 +51,11 @@ export class MixedWorkload {
   readonly #loads: Promise<unknown>[] = []
   #hasHeard = false
 
-  constructor(drawn: ClientOptions, write: (line: HistoryLine) => void) {
+  constructor(drawn: ClientOptions, write: (line: HistoryLine) => void, traffic?: TrafficSettings) {
+    const { createPool, Redis } = clientLibrary()
+    const groups = (traffic?.workers ?? DEFAULT_WORKERS).map((name) => WORKERS[name])
+    this.#expected = groups.flatMap((group) => group.traffic)
+    this.pace = new Pace(traffic?.calmRestMs)
     const options = { ...drawn, failover: { ...drawn.failover, ...REPORTING } }
     this.#write = write
     this.#durability = durabilityOf(drawn) ?? { replicas: 1, timeoutMs: 500 }
@@ -53,12 +68,17 @@ export class MixedWorkload {
     const leftOnTopology = watchListeners({ topology })
     this.#leftListeners = () => [...leftOnProcess(), ...leftOnTopology()]
     this.#endReports = [reportTopology(topology, write), reportLosses(write), reportGaps(write), watchForStalls(write)]
-    this.#traffic = runAllWorkers(this.#context(), this.#stop.signal)
+    this.#traffic = runWorkers(
+      groups.flatMap(({ workers }) => workers),
+      this.#context(),
+      this.#stop.signal,
+      this.pace,
+    )
   }
 
   /** Resolves when every kind of traffic has been acknowledged once. */
   async started(): Promise<void> {
-    while (!ALL_TRAFFIC.every((kind) => this.#ledger.acknowledged.has(kind))) await sleep(LOOK_MS)
+    while (!this.#expected.every((kind) => this.#ledger.acknowledged.has(kind))) await sleep(LOOK_MS)
   }
 
   load(load: Load): void {
@@ -83,6 +103,7 @@ export class MixedWorkload {
   /** Ends the traffic, closes every client, and writes down what is left of them. */
   async close(): Promise<void> {
     this.#stop.abort()
+    this.pace.rush(Infinity)
     await Promise.all(this.#switchovers)
     await Promise.race([Promise.all([this.#traffic, ...this.#loads]), sleep(SETTLE_MS, undefined, { ref: false })])
     const issuedAt = monotonicNow()

@@ -9,15 +9,15 @@ import {
   type IsolateOptions,
 } from '../../network.js'
 import type { Address } from '../config.js'
-import type { ServerProcess } from '../server-process.js'
-import { ELSEWHERE, type Network } from './network.js'
+import type { LocalServer } from '../server-process.js'
+import { ELSEWHERE, type FaultyNetwork } from './network.js'
 import { LocalPlace } from './place.js'
 
 /** What is connected by the network. */
 export interface NetworkParts {
-  readonly network: Network
-  readonly nodes: readonly ServerProcess[]
-  readonly sentinels: readonly ServerProcess[]
+  readonly network: FaultyNetwork
+  readonly nodes: readonly LocalServer[]
+  readonly sentinels: readonly LocalServer[]
   readonly events: EventLog
   readonly envAt: (sentinel: Address) => Readonly<Record<string, string>>
 }
@@ -112,13 +112,13 @@ export class LocalNetwork {
       const running = sentinels.filter((sentinel) => sentinel.state === 'running')
       return running[turn++ % running.length]?.name
     })
-    const readEnv = () => clientEnvironment(envAt(service), nodes[0] as ServerProcess, process.env)
+    const readEnv = () => clientEnvironment(envAt(service), nodes[0] as LocalServer, process.env)
     const place = new LocalPlace(name, source, readEnv)
     this.#places.add(place)
     return place
   }
 
-  get #servers(): readonly ServerProcess[] {
+  get #servers(): readonly LocalServer[] {
     return [...this.#parts.nodes, ...this.#parts.sentinels]
   }
 

@@ -16,6 +16,9 @@ export interface Seat {
   publish(port: number): Address
 }
 
+/** What a cluster needs of its network, whether that is proxied or simulated. */
+export type FaultyNetwork = Pick<Network, 'place' | 'add' | 'heal' | 'reset' | 'blackhole' | 'dialled'>
+
 /**
  * A network within this process: each server listens on an address of its own, connects from it, and announces another
  * one, at which the network takes the connections. So each of them passes here, with both ends known: the one by the

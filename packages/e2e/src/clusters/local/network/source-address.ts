@@ -4,7 +4,7 @@ import { isIP, Socket } from 'node:net'
 // This file imports nothing else of the package, because it is also what a child process loads first: see `childEnv`.
 
 /** Names the source address in the environment of a child process. */
-const VARIABLE = 'SWITCHMASTER_SOURCE_ADDRESS'
+export const SOURCE_VARIABLE = 'SWITCHMASTER_SOURCE_ADDRESS'
 
 /** `@switchmaster/client` reads the storage under this key, to keep the connections that its clients share at their place. */
 const KEY = Symbol.for('switchmaster.simulated-host')
@@ -33,7 +33,7 @@ const refuseClusterByName = (socket: Socket, host: string): void => {
 }
 
 const bound = (socket: Socket, args: readonly unknown[]): readonly unknown[] => {
-  const localAddress = current.getStore() ?? process.env[VARIABLE]
+  const localAddress = current.getStore() ?? process.env[SOURCE_VARIABLE]
   const options = optionsOf(args)
   if (!localAddress || options.localAddress || !options.host) return args
   // The names of the harness's own resolver begin with their address, so they get the source address too.
@@ -76,8 +76,8 @@ export const sourceAddress = (): string | undefined => current.getStore()
 
 /** The variables that make every connection of a Node.js process come from this address. */
 export const childEnvironment = (address: string): Readonly<Record<string, string>> => ({
-  [VARIABLE]: address,
+  [SOURCE_VARIABLE]: address,
   NODE_OPTIONS: `--import=${import.meta.url}`,
 })
 
-if (process.env[VARIABLE]) patch()
+if (process.env[SOURCE_VARIABLE]) patch()

@@ -1,7 +1,8 @@
 import { describeFault } from '../../../faults/fault.js'
+import { describeTrigger } from '../../../faults/triggers.js'
 import { durabilityOf } from '../../../recording/client-options.js'
 import { printableLine } from '../../../terminal/escape.js'
-import type { Plan } from './plan.js'
+import type { Plan, Step } from './plan.js'
 
 const optionsOf = ({ client, finds }: Plan): string => {
   const { failover, resend, joinWrites, enableAutoPipelining } = client
@@ -18,6 +19,13 @@ const optionsOf = ({ client, finds }: Plan): string => {
   ].join(', ')
 }
 
+export const describeStep = ({ atMs, fault, startsAt, endsAt }: Step): string =>
+  [
+    `${(atMs / 1000).toFixed(2).padStart(6)} s  ${printableLine(describeFault(fault))}`,
+    ...(startsAt ? [`from ${describeTrigger(startsAt)}`] : []),
+    ...(endsAt ? [`or until ${describeTrigger(endsAt)}`] : []),
+  ].join(', ')
+
 /** A plan as it is printed: what it is played on, and each fault with its time. */
 export const describePlan = (plan: Plan): readonly string[] => {
   const { replicas, sentinels, downAfterMs, failoverTimeoutMs, hooks, slowDisk, minReplicasToWrite } = plan.cluster
@@ -29,8 +37,7 @@ export const describePlan = (plan: Plan): readonly string[] => {
   return [
     `${replicas} replicas, ${sentinels} sentinels, down-after ${downAfterMs} ms, failover-timeout ${failoverTimeoutMs} ms${extras}`,
     `client: ${optionsOf(plan)}`,
-    ...plan.steps.map(
-      ({ atMs, fault }) => `${(atMs / 1000).toFixed(2).padStart(6)} s  ${printableLine(describeFault(fault))}`,
-    ),
+    ...(plan.traffic ? [`traffic: ${plan.traffic.workers.join(', ')}`] : []),
+    ...plan.steps.map(describeStep),
   ]
 }

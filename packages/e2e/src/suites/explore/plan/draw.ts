@@ -6,6 +6,7 @@ import { drawHealthySteps } from './draw-healthy.js'
 import { drawIsolatedSteps } from './draw-isolated.js'
 import { drawLossySteps } from './draw-lossy.js'
 import { drawScriptsSteps, SCRIPTS_ROUND_MS } from './draw-scripts.js'
+import { drawSingleSteps } from './draw-single.js'
 import { drawFault, type FaultyClass, MOVES, TROUBLES } from './faults-of-class.js'
 import type { Plan, Step } from './plan.js'
 
@@ -28,19 +29,19 @@ export const FIRST_SEED_OF_ALL_CLASSES: number = Math.max(...Object.values(FIRST
 /** A master that runs a slow script or a large batch must not be taken for down. */
 const HEALTHY_TIMEOUTS = { downAfterMs: 10_000, failoverTimeoutMs: 10_000 }
 
-/** The scripts are tested with the settings of the shipped configuration files, on a disk that makes restarts lose data. */
-const SCRIPTS_SETTINGS = { downAfterMs: 2500, failoverTimeoutMs: 10_000, minReplicasToWrite: 1, slowDisk: true }
+/** The settings of the shipped configuration files. */
+const SHIPPED_SETTINGS = { downAfterMs: 2500, failoverTimeoutMs: 10_000, minReplicasToWrite: 1 }
 
-const drawIsolation = (random: Random, seed: number): ClientOptions['failover']['isolation'] => {
-  if (seed < FIRST_SEED_WITH_LEASE) return random.chance(0.75) ? 'serve' : 'fence'
+const drawIsolation = (random: Random, mayHaveLease: boolean): ClientOptions['failover']['isolation'] => {
+  if (!mayHaveLease) return random.chance(0.75) ? 'serve' : 'fence'
   return random.chance(0.7) ? 'lease' : random.pick(['serve', 'fence'])
 }
 
-const drawClient = (random: Random, seed: number): ClientOptions => ({
+const drawClient = (random: Random, mayHaveLease: boolean): ClientOptions => ({
   failover: {
     promote: random.chance(0.75) ? 'early' : 'confirmed',
     fence: random.chance(0.75) ? 'writes' : 'all',
-    isolation: drawIsolation(random, seed),
+    isolation: drawIsolation(random, mayHaveLease),
   },
   resend: random.pick(['safe', 'safe', 'all', 'none']),
   joinWrites: random.chance(0.75),
@@ -54,7 +55,9 @@ const drawCluster = (random: Random, kind: ScheduleClass): ClusterSettings => ({
   failoverTimeoutMs: random.pick([4000, 6000]),
   persists: kind === 'lossy' ? random.chance(0.75) : kind !== 'planned' && kind !== 'healthy',
   ...(kind === 'healthy' ? HEALTHY_TIMEOUTS : {}),
-  ...(kind === 'scripts' ? SCRIPTS_SETTINGS : {}),
+  // The scripts are tested on a disk that makes restarts lose data.
+  ...(kind === 'scripts' ? { ...SHIPPED_SETTINGS, slowDisk: true } : {}),
+  ...(kind === 'single' ? SHIPPED_SETTINGS : {}),
 })
 
 /** The pause before the next failover: mostly in the wake of the one before, now and then in the same second. */
@@ -95,6 +98,7 @@ const drawSteps = (random: Random, kind: FaultyClass, cluster: ClusterSettings):
 const drawStepsOfClass = (random: Random, kind: ScheduleClass, cluster: ClusterSettings): readonly Step[] => {
   if (kind === 'healthy') return drawHealthySteps(random, cluster)
   if (kind === 'scripts') return drawScriptsSteps(random, cluster)
+  if (kind === 'single') return drawSingleSteps(random, cluster)
   if (kind === 'lossy') return drawLossySteps(random, cluster)
   return kind === 'isolated' ? drawIsolatedSteps(random, cluster) : drawSteps(random, kind, cluster)
 }
@@ -109,14 +113,20 @@ export const classOf = (seed: number): ScheduleClass => {
 export const classWithHooksOf = (seed: number): ScheduleClass =>
   seed >= (FIRST_SEEDS.scripts ?? 0) && seed % 3 === 0 ? 'scripts' : classOf(seed)
 
-const drawPlanOfClass = (seed: number, kind: ScheduleClass): Plan => {
+export const drawPlanOfClass = (
+  seed: number,
+  kind: ScheduleClass,
+  mayHaveLease: boolean = seed >= FIRST_SEED_WITH_LEASE,
+): Plan => {
   const random = new Random(seed)
-  const client = drawClient(random, seed)
+  const client = drawClient(random, mayHaveLease)
   const finds = random.chance(0.75) ? 'sentinels' : 'service'
   const cluster = drawCluster(random, kind)
   const steps = drawStepsOfClass(random, kind, cluster)
   // A partition has to last until the master is replaced.
-  const ends = kind === 'lossy' || kind === 'isolated' ? steps.map(({ atMs, fault }) => atMs + durationOf(fault)) : []
+  const ends = ['lossy', 'isolated', 'single'].includes(kind)
+    ? steps.map(({ atMs, fault }) => atMs + durationOf(fault))
+    : []
   const tailMs = kind === 'scripts' ? SCRIPTS_ROUND_MS : random.between(1500, 3000)
   const lastsMs = Math.max((steps.at(-1)?.atMs ?? 0) + tailMs, ...ends)
   return { seed, class: kind, client, finds, cluster, steps, lastsMs }

@@ -47,6 +47,6 @@ export const withDurability = (plan: Plan, choice: DurableChoice): Plan => {
   // No write survives a restart without data.
   const cluster = plan.class === 'lossy' ? { ...plan.cluster, persists: true } : plan.cluster
   const isOneAtATime = choice === true || (choice !== 'all' && new Random(-plan.seed).chance(0.5))
-  const hasOneFaultAtATime = ['healthy', 'isolated', 'scripts'].includes(plan.class)
+  const hasOneFaultAtATime = ['healthy', 'isolated', 'scripts', 'single'].includes(plan.class)
   return { ...(isOneAtATime && !hasOneFaultAtATime ? oneAtATime(plan) : plan), client, cluster }
 }

@@ -3,7 +3,7 @@ import type { End, Fault, SentinelName, Target } from '../../../faults/fault.js'
 import type { ClusterSettings, ScheduleClass } from '../../../recording/format.js'
 
 /** The classes that draw their faults independently of each other. */
-export type FaultyClass = Exclude<ScheduleClass, 'healthy' | 'lossy' | 'isolated' | 'scripts'>
+export type FaultyClass = Exclude<ScheduleClass, 'healthy' | 'lossy' | 'isolated' | 'scripts' | 'single'>
 
 /** Draws the details of one kind of fault. */
 type Draw = (random: Random, cluster: ClusterSettings) => Fault

@@ -15,7 +15,8 @@ import {
 } from '../../../base/schema.js'
 import { parseJson, readText } from '../../../base/text-file.js'
 import { FAILOVER_STEPS, type FaultKind, type FaultOf, needsHooks } from '../../../faults/fault.js'
-import { CLASSES_WITH_HOOKS, type ClusterSettings } from '../../../recording/format.js'
+import { TRIGGER_EVENTS, type Trigger } from '../../../faults/triggers.js'
+import { ALL_CLASSES, type ClusterSettings, type TrafficSettings, WORKER_NAMES } from '../../../recording/format.js'
 import { CLIENT, CLUSTER, MAX_TIMER_MS } from '../../../recording/schemas.js'
 import type { Plan, Step } from './plan.js'
 
@@ -81,14 +82,26 @@ const faultIn = (cluster: ClusterSettings): Schema => {
   return byKind(kinds)
 }
 
+const TRIGGER = optional(exactly<Trigger>({ event: oneOf(...TRIGGER_EVENTS), afterMs: milliseconds(LONGEST_PLAN_MS) }))
+
 const planOn = (cluster: ClusterSettings): Schema =>
   exactly<Plan>({
     seed: integer(0, Number.MAX_SAFE_INTEGER),
-    class: oneOf(...CLASSES_WITH_HOOKS),
+    class: oneOf(...ALL_CLASSES),
     client: CLIENT,
     finds: oneOf('sentinels', 'service'),
     cluster: CLUSTER,
-    steps: arrayOf(exactly<Step>({ atMs: milliseconds(LONGEST_PLAN_MS), fault: faultIn(cluster) })),
+    traffic: optional(
+      exactly<TrafficSettings>({ workers: arrayOf(oneOf(...WORKER_NAMES)), calmRestMs: milliseconds(10_000) }),
+    ),
+    steps: arrayOf(
+      exactly<Step>({
+        atMs: milliseconds(LONGEST_PLAN_MS),
+        fault: faultIn(cluster),
+        startsAt: TRIGGER,
+        endsAt: TRIGGER,
+      }),
+    ),
     lastsMs: milliseconds(LONGEST_PLAN_MS),
   })
 

@@ -89,3 +89,26 @@ export const durable: Worker<SwitchmasterWorkerContext> = {
     return () => ledger.write('durable', `durable:${worker}`, (value) => held.rpush(`durable:${worker}`, value))
   },
 }
+
+/** RPUSH for requests that keep arriving during an outage. */
+export const arrivals: Worker = {
+  restMs: 10,
+  count: 1,
+  isOpenLoop: true,
+  begin:
+    ({ redis, ledger }) =>
+    () =>
+      ledger.write('burst', 'arrivals', (value) => redis.rpush('arrivals', value)),
+}
+
+/** RPUSH by a script that ignores the error of its write, as Redlock's release does. */
+export const protectedScript: Worker = {
+  restMs: 20,
+  count: 1,
+  begin:
+    ({ redis, ledger }) =>
+    () =>
+      ledger.write('eval', 'pcall', (value) =>
+        redis.eval("redis.pcall('RPUSH', KEYS[1], ARGV[1]) return redis.call('LLEN', KEYS[1])", 1, 'pcall', value),
+      ),
+}

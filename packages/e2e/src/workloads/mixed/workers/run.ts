@@ -1,61 +1,33 @@
-import { setTimeout as sleep } from 'node:timers/promises'
-import type { Traffic } from '../../../recording/format.js'
+import type { Traffic, WorkerName } from '../../../recording/format.js'
 import type { SwitchmasterWorkerContext, Worker, WorkerContext } from '../context.js'
-import { burst, durable, multi, pipeline, script, watch } from './lists.js'
+import { Pace } from '../pace.js'
+import { arrivals, burst, durable, multi, pipeline, protectedScript, script, watch } from './lists.js'
 import { blpop, brpoplpush, producers } from './queues.js'
 import { messages, xadd, xreadgroup } from './streams.js'
 import { forgotten, incr, ownWrites, set } from './strings.js'
 
-const WORKERS: readonly Worker<SwitchmasterWorkerContext>[] = [
-  set,
-  incr,
-  ownWrites,
-  forgotten,
-  burst,
-  pipeline,
-  multi,
-  watch,
-  script,
-  durable,
-  producers,
-  blpop,
-  brpoplpush,
-  xadd,
-  xreadgroup,
-  messages,
-]
+interface WorkerGroup {
+  readonly workers: readonly Worker<SwitchmasterWorkerContext>[]
+  /** What has to be acknowledged once before the faults begin. */
+  readonly traffic: readonly Traffic[]
+}
 
-/** What has to be acknowledged once before the faults begin. */
-export const ALL_TRAFFIC: readonly Traffic[] = [
-  'set',
-  'overwrite',
-  'read',
-  'incr',
-  'burst',
-  'pipeline',
-  'multi',
-  'watch',
-  'eval',
-  'queue',
-  'blpop',
-  'brpoplpush',
-  'xadd',
-  'xreadgroup',
-  'publish',
-  'durable',
-]
-
-const keepOn = async (
-  round: () => Promise<unknown>,
-  restMs: number,
-  { pauses }: WorkerContext,
-  stop: AbortSignal,
-): Promise<void> => {
-  while (!stop.aborted) {
-    if (pauses.size === 0) await round()
-    // With no rest at all, a client that rejects at once would leave the event loop no turn.
-    await sleep(Math.max(restMs, 1))
-  }
+export const WORKERS: Readonly<Record<WorkerName, WorkerGroup>> = {
+  set: { workers: [set], traffic: ['set'] },
+  incr: { workers: [incr], traffic: ['incr'] },
+  'own-writes': { workers: [ownWrites], traffic: ['overwrite', 'read'] },
+  forgotten: { workers: [forgotten], traffic: [] },
+  burst: { workers: [burst], traffic: ['burst'] },
+  pipeline: { workers: [pipeline], traffic: ['pipeline'] },
+  multi: { workers: [multi], traffic: ['multi'] },
+  watch: { workers: [watch], traffic: ['watch'] },
+  script: { workers: [script], traffic: ['eval'] },
+  durable: { workers: [durable], traffic: ['durable'] },
+  queues: { workers: [producers, blpop, brpoplpush], traffic: ['queue', 'blpop', 'brpoplpush'] },
+  streams: { workers: [xadd, xreadgroup], traffic: ['xadd', 'xreadgroup'] },
+  messages: { workers: [messages], traffic: ['publish'] },
+  arrivals: { workers: [arrivals], traffic: ['burst'] },
+  pcall: { workers: [protectedScript], traffic: ['eval'] },
 }
 
 /** Keeps these workers going until `stop`, and resolves when what was issued by then is settled. */
@@ -63,13 +35,19 @@ export const runWorkers = async <Needs extends WorkerContext>(
   workers: readonly Worker<Needs>[],
   context: Needs,
   stop: AbortSignal,
+  pace: Pace = new Pace(),
 ): Promise<void> => {
-  const rounds = workers.flatMap(({ restMs, count, begin }) =>
-    Array.from({ length: count }, (_, worker) => keepOn(begin(context, worker), restMs, context, stop)),
+  const keepOn = async ({ begin, restMs, isOpenLoop }: Worker<Needs>, index: number): Promise<void> => {
+    const round = begin(context, index)
+    const pending: Promise<unknown>[] = []
+    for (; !stop.aborted; await pace.rest(restMs)) {
+      if (context.pauses.size > 0) continue
+      if (isOpenLoop) pending.push(round())
+      else await round()
+    }
+    await Promise.all(pending)
+  }
+  await Promise.all(
+    workers.flatMap((worker) => Array.from({ length: worker.count }, (_, index) => keepOn(worker, index))),
   )
-  await Promise.all(rounds)
 }
-
-/** Runs all kinds of traffic. */
-export const runAllWorkers = (context: SwitchmasterWorkerContext, stop: AbortSignal): Promise<void> =>
-  runWorkers(WORKERS, context, stop)
