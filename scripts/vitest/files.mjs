@@ -60,6 +60,7 @@ export const paired = [
   `${CLIENT}/delivery/{corners,ordered-retry,readonly,refusals,refused-transactions,resend}.test.ts`,
   `${CLIENT}/messages/commands.test.ts`,
   `${CLIENT}/once/{batches,lost-connection,mixed-traffic,overtaken,replies,unobservable}.test.ts`,
+  `${CLIENT}/once/{late-message,unbatched,waiting-pops}.test.ts`,
   `${CLIENT}/options/connection-options.test.ts`,
   `${CLIENT}/promotion/unheard-sentinel.test.ts`,
   `${CLIENT}/pubsub/handover.test.ts`,

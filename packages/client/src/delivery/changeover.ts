@@ -17,6 +17,9 @@ import type { DeliveryOptions } from './options.js'
  */
 const DRAIN_MS = 500
 
+/** Only the old master's reply shows whether its subscribers have got a message, so that is awaited this many times longer. */
+const MESSAGE_DRAINS = 4
+
 /** How often a replaced master that owes replies is asked whether it has been demoted. */
 const DEMOTION_POLL_MS = 5
 
@@ -186,6 +189,8 @@ export class Changeover implements Owner {
       this.#halfClosedAt = socket?.bytesRead
       connector.halfClose()
       await this.#drain(0.5)
+      for (let left = MESSAGE_DRAINS; left > 0 && !isOver() && this.#parts.policy.awaitsMessage?.(); left--)
+        await this.#drain(1)
     }
     // Another connection may have taken its place meanwhile, or its node may be the master again.
     if (redis.socket !== socket || this.#reason === undefined) return

@@ -36,6 +36,8 @@ export interface RetryPolicy {
   findUnsent(reply: Promise<unknown>): Sendable | undefined
   /** Frees what the settled commands in ioredis' queue occupy. Only a policy that writes to the socket itself has it. */
   sweep?(): void
+  /** Whether a message is unanswered that the policy would have to reject if the connection were dropped now. */
+  awaitsMessage?(): boolean
   /** What keeps the commands waiting that such a policy has taken over. */
   waitFacts?(): PolicyWaitFacts | undefined
 }

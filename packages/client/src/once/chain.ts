@@ -1,3 +1,4 @@
+import { serverOf } from '../server/description.js'
 import { type MarkerProgress, progressOf } from '../writes/marker-evidence.js'
 import { warnOfUnkeptReplies } from './errors.js'
 import { encode, isError, type Progress, readProgress } from './marker.js'
@@ -81,6 +82,14 @@ export class Chain {
     wire.request(commands.join(''), commands.length)
   }
 
+  /** Puts back an element that no batch has taken out of the holding list. */
+  emptyHoldingList(): void {
+    const { marker, wire } = this.#parts
+    if (!marker.holdingList) return
+    wire.addCommand(marker.holdingList.putBack)
+    wire.request('', 1)
+  }
+
   /** This is a read, so that a master which refuses writes shows the marker too. */
   #look(): void {
     const { marker, wire } = this.#parts
@@ -94,7 +103,8 @@ export class Chain {
   #reset(): void {
     const { session, marker, durable, oldConnections, onReset, wire, rounds, recorder, obstacles } = this.#parts
     const { permissions } = this.#parts.connector
-    if (!this.#hasReset) oldConnections.opened(wire, permissions)
+    if (!this.#hasReset)
+      oldConnections.opened(wire, permissions, serverOf(this.#parts.redis.socket)?.replication?.history)
     this.#hasReset = true
     // The check of permissions would end the application's WATCH.
     const checks = this.#isPermitted || session.isWatchedOnServer ? [] : marker.permissionChecks(durable !== undefined)
@@ -108,6 +118,7 @@ export class Chain {
     wire.request(commands.join(''), commands.length, (all) => {
       replies = all
     })
+    this.emptyHoldingList()
     const receipts: Receipt[] = []
     for (const receipt of marker.receipts.inDoubt(marker.delivered))
       wire.request(encode('zscore', marker.key, receipt.member), 1, ([score]) => {

@@ -418,7 +418,8 @@ export class Channel {
         : route === 'multi' && (replacesDatabase || !sender.allowsMulti)
     // A flush takes the stored replies with it.
     if (!isFirst && (isAlone || replacesDatabase)) return
-    if (isAlone) sender.sendAlone(entry)
+    if (isAlone && route === 'script') sender.sendWaitingPop(entry)
+    else if (isAlone) sender.sendAlone(entry)
     else if (sender.hasRoomForBatch) this.#sendBatch(kind === 'blocking' ? [entry] : this.#gather(entry, route), route)
   }
 

@@ -23,7 +23,10 @@ export type Verdict =
   | { readonly type: 'stored'; readonly value: unknown }
   /** It is in this history, and its reply is gone. */
   | { readonly type: 'executed' }
-  | { readonly type: 'unknown'; readonly because: 'marker-missing' | 'unbatched' | 'unknown-script' | 'overtaken' }
+  | {
+      readonly type: 'unknown'
+      readonly because: 'marker-missing' | 'unbatched' | 'unknown-script' | 'overtaken' | 'waiting-pop' | 'message'
+    }
 
 const SEND: Verdict = { type: 'send' }
 
@@ -93,6 +96,7 @@ export const judge = (
   // The marker shows that a pop which had to wait has taken nothing.
   if (kind === 'blocking' && found?.type === 'stored' && found.value === null) return { type: 'repeat' }
   if (found) return found
+  if (doubt.unbatched?.pop?.isUnserved) return { type: 'repeat' }
   const reached = progress.type === 'known' ? progress.done : progress.upTo
   const isOverwritten = doubt.overwrittenAt !== undefined && reached >= doubt.overwrittenAt
   if (doubt.isRepeatable) return isOverwritten ? (trusted ?? { type: 'overwritten' }) : SEND
@@ -106,9 +110,14 @@ export const judge = (
     return derivedReply(command) ?? (isUnknownScript ? UNKNOWN_SCRIPT : { type: 'executed' })
   }
   // The subscribers of another server have received a message whether or not it was replicated.
+  if (doubt.mayBePublished) return { type: 'unknown', because: 'message' }
   if (kind === 'message') return kept ?? SEND
   if (kept && (isSame || hasInherited(doubt, server))) return kept
-  if (kind === 'blocking' && !kept) return SEND
+  if (kind === 'blocking' && !kept) {
+    // A replica gets a pop and the marker's update in one write, whereas the master itself can have stopped between them.
+    if (doubt.unbatched && (isSame || doubt.history === undefined)) return { type: 'unknown', because: 'waiting-pop' }
+    if (!isUnknown || doubt.mayOutliveMarker) return SEND
+  }
   if (isUnknown) return { type: 'unknown', because: 'marker-missing' }
   // The marker can show that a write is missing only if the old master has updated it for that write.
   return doubt.unbatched && !doubt.unbatched.isMarked ? { type: 'unknown', because: 'unbatched' } : SEND

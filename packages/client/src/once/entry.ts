@@ -9,6 +9,7 @@ import { sourceOf } from '../server/loaded-scripts.js'
 import { membersOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { Storage } from './lua.js'
+import type { PopEvidence } from './pop-evidence.js'
 import { onlyReads } from './scripts.js'
 
 /**
@@ -17,7 +18,7 @@ import { onlyReads } from './scripts.js'
  * - `read`: it can be executed again, so it needs no marker.
  * - `write`: it goes into a batch.
  * - `message`: it goes into a batch if the server accepts writes, and does not wait for replicas.
- * - `blocking`: it changes data, but would not block inside a batch, so it is sent alone if it has to wait.
+ * - `blocking`: it changes data, but would not block inside a batch, so it is sent on its own if it has to wait.
  * - `member`: it belongs to a transaction of the application.
  * - `direct`: it changes the connection or the server. It is sent after every earlier reply has been delivered.
  */
@@ -80,6 +81,10 @@ export interface Doubt {
   readonly isStored: boolean
   /** Whether it changes no data. */
   readonly isRepeatable: boolean
+  /** Whether it had waited for so long that the marker, which a blocked connection cannot renew, may simply have expired. */
+  readonly mayOutliveMarker?: boolean
+  /** Whether it is a message that a replaced master, which is still running, may yet publish. */
+  readonly mayBePublished?: boolean
 }
 
 /** What has followed a write outside a batch. The marker's update is a separate command, which a pause can hold up. */
@@ -90,6 +95,8 @@ export interface Unbatched {
   offset: number | undefined
   /** Whether the server has updated the marker. */
   isMarked: boolean
+  /** Defined for a pop that waits. */
+  pop?: PopEvidence
 }
 
 /** In place of a reply: the caller has been given an error. */
@@ -223,6 +230,12 @@ export const isExec = (command: Sendable): boolean => specOf(command).name === '
 /** Whether it is a message, or the EXEC of a transaction with one. */
 export const sendsMessage = ({ kind, command }: Entry): boolean =>
   kind === 'message' || (isExec(command) && membersOf(command).some((member) => specOf(member).publishes))
+
+/** Whether it has been sent, has no reply, and does nothing but publish and read. */
+export const isUnansweredMessage = (entry: Entry): boolean =>
+  entry.state === 'sent' &&
+  sendsMessage(entry) &&
+  membersOf(entry.command).every((each) => specOf(each).changedKeys === 0)
 
 /** The kind that a command has outside a transaction. */
 export const kindOf = (command: Sendable, { commands: table, scripts }: MasterFacts): Exclude<Kind, 'member'> => {

@@ -40,6 +40,8 @@ const REASONS: Readonly<Record<Extract<Verdict, { type: 'unknown' }>['because'],
   'marker-missing': "the client's marker key is missing on the master (evicted, flushed, expired or not replicated)",
   unbatched: 'it had to be sent outside a batch, so the marker does not show whether this master has it',
   'unknown-script': 'the client cannot tell whether the server had that script',
+  'waiting-pop': 'the server does not show whether it was served while it waited',
+  message: 'the replaced master, which was too slow to reply, may still pass it to its subscribers',
   overtaken: 'a later transaction has run, but the marker has no proof that this command has run too',
 }
 

@@ -21,11 +21,11 @@ import type { MarkerEvidence, MarkerProgress, Placement } from '../writes/marker
 import { MAX_COMMANDS } from './batching.js'
 import { Channel } from './channel.js'
 import { doubtOf } from './doubt.js'
-import { type Doubt, Entry, isExec, kindOf, sendsMessage } from './entry.js'
+import { type Doubt, Entry, isExec, isUnansweredMessage, kindOf, sendsMessage } from './entry.js'
 import { markerForbidden, undecidedInTime } from './errors.js'
 import { Marker, obstacleOf } from './marker.js'
+import { OldConnections } from './old-connections.js'
 import type { ClientParts } from './parts.js'
-import { OldConnections } from './wire.js'
 
 /** The doubt stays with a command while it passes through the queues of ioredis and the gate. */
 type Doubted = Sendable & { doubt?: Doubt | undefined }
@@ -185,7 +185,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     this.#channel = undefined
     this.#release()
     this.#firstReset?.resolve()
-    const { redis, connector, delivery } = this.#parts
+    const { redis, connector, delivery, clock } = this.#parts
     const isOvertaken = channel?.mayBeOvertaken === true && !isRestUnexecuted
     const overwritten = channel?.hazards.overwrittenAt()
     const history = channel?.server?.history
@@ -205,13 +205,18 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       if (isSent && isUnmarked && !isTracked) this.#forbidResend(command)
       if (kind !== 'member' || isExec(command) || entry.reply instanceof Error) {
         const mayBeOvertaken = isRewound || (!hasReply && index < lastMulti)
-        const doubt = isSent && isTracked ? doubtOf(entry, earlier, history, mayBeOvertaken) : earlier
+        const mayOutliveMarker = clock.now() - entry.since >= this.#marker.ttlMs / 2
+        const mayBePublished = channel?.wire.isAbandoned === true && isUnansweredMessage(entry)
+        const doubt =
+          isSent && isTracked
+            ? { ...doubtOf(entry, earlier, history, mayBeOvertaken), mayOutliveMarker, mayBePublished }
+            : earlier
         const positions = [overwritten?.get(entry), earlier?.overwrittenAt].filter((each) => each !== undefined)
         command.doubt = doubt && positions.length > 0 ? { ...doubt, overwrittenAt: Math.min(...positions) } : doubt
       }
       if (isSent && !hasReply) {
         this.#marker.isContested ||= isRewound || route === 'multi' || route === 'alone'
-        if (entry.unbatched) this.#oldConnections.lost()
+        if (entry.unbatched || entry.restriction === 'must-block') this.#oldConnections.lost(entry.unbatched?.pop)
         if (kind === 'read' && isTracked && blocks(command)) delivery().tally.count('resent', command)
       }
       states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')
@@ -249,6 +254,10 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
 
   waitFacts(): PolicyWaitFacts | undefined {
     return this.#channel?.waitFacts
+  }
+
+  awaitsMessage(): boolean {
+    return [...(this.#channel?.backlog ?? [])].some(isUnansweredMessage)
   }
 
   sweep(): void {

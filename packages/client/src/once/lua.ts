@@ -6,7 +6,7 @@ export interface Lua {
   readonly sha: string
 }
 
-export const sha1 = (text: string): string => createHash('sha1').update(text).digest('hex')
+export const sha1 = (text: string | Buffer): string => createHash('sha1').update(text).digest('hex')
 
 const luaOf = (source: string): Lua => ({ source, sha: sha1(source) })
 

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
 import { encodeCommand, encodeWord } from '../server/exchange.js'
+import type { HoldingList } from './holding-list.js'
 import { scoreOf } from './lua.js'
 import { type Receipt, Receipts } from './receipts.js'
 
@@ -46,6 +47,8 @@ export class Marker {
   exactFrom = 0
   /** The position of the last write whose reply has been delivered. */
   delivered = 0
+  /** That of the last pop that has waited. It outlasts the pop, because the next master can have an earlier state. */
+  holdingList: HoldingList | undefined
   readonly #watch: string
   readonly #setOne: string
   readonly #setThree: string

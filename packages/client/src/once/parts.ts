@@ -4,9 +4,10 @@ import type { Session } from '../session/session.js'
 import type { Backlog } from './backlog.js'
 import type { Hazards } from './hazards.js'
 import type { Obstacles } from './obstacles.js'
+import type { OldConnections } from './old-connections.js'
 import type { Recorder, RecorderParts } from './recorder.js'
 import type { Durability, Rounds } from './rounds.js'
-import type { OldConnections, Wire } from './wire.js'
+import type { Wire } from './wire.js'
 
 /** What outlasts a connection. */
 export interface ClientParts extends RecorderParts {

@@ -19,6 +19,7 @@ import type { Backlog } from './backlog.js'
 import { joinHalves, withHalves } from './bitfield.js'
 import { alwaysSucceeds, isByHash } from './doubt.js'
 import type { Entry } from './entry.js'
+import { popsOneList } from './holding-list.js'
 import {
   BATCH,
   COLLECT_GARBAGE,
@@ -555,7 +556,10 @@ export class Recorder {
 
   /** Turns what a script has returned for a command into the server's own reply. */
   decode(command: Call, reply: unknown): unknown {
-    const { scriptReply, name } = specOf(command)
+    const { scriptReply, name, mayBlock } = specOf(command)
+    // A holding list yields the bare element.
+    if (mayBlock && Buffer.isBuffer(reply) && popsOneList(command))
+      return [Buffer.from(command.args[0] as string), reply]
     if (scriptReply === 'decimal' && this.#redis.protocol === 3) return this.#doublesIn(reply, depthOf(name))
     if (name.startsWith('bitfield') && Array.isArray(reply))
       return joinHalves(command, reply, (digits) => this.#integerOf(digits))

@@ -1,25 +1,28 @@
-import { blocks } from '../commands/blocking.js'
+import { blocks, shorten } from '../commands/blocking.js'
 import { effectOf, hasData } from '../commands/effects.js'
 import { namedKeys } from '../commands/keys.js'
 import { isNoScript, mayHideRefusal, needsWrites } from '../commands/scripts.js'
 import { specOf } from '../commands/spec.js'
 import { withOutcome } from '../delivery/errors.js'
-import { mayHaveTakenEffect } from '../delivery/history.js'
+import { mayHaveTakenEffect, record } from '../delivery/history.js'
 import { scriptMayHavePublished } from '../delivery/retry/published.js'
-import { type Sendable, stopBlockingTimeout } from '../ioredis/command.js'
+import { ownCommand, type Sendable, stopBlockingTimeout } from '../ioredis/command.js'
 import { serverOf } from '../server/description.js'
+import { isDenied } from '../server/exchange.js'
 import { parseInfo } from '../server/info.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { membersOf, type Transaction, transactionOf } from '../session/transactions.js'
 import { Chain } from './chain.js'
 import { judge, type Verdict } from './doubt.js'
-import { type Doubt, type Entry, GONE, isExec, isWrite, REJECTED, type Route } from './entry.js'
+import { type Doubt, Entry, GONE, isExec, isWrite, REJECTED, type Route, type Unbatched } from './entry.js'
 import { readOverwritten, undecided } from './errors.js'
+import { type HoldingList, holdingListFor, popsOneList } from './holding-list.js'
 import {
   EXEC,
   encode,
   isError,
   isRefusal,
+  isTemporary,
   MULTI,
   OPENING_REPLIES,
   type Outcome,
@@ -27,6 +30,7 @@ import {
   readOutcome,
 } from './marker.js'
 import type { ConnectionParts } from './parts.js'
+import { PopEvidence } from './pop-evidence.js'
 import { isMalformedInScript, isNotRunByScript, type Recording } from './recorder.js'
 import { namesWrite, publishes } from './scripts.js'
 
@@ -75,6 +79,8 @@ export class Sender {
   #multiEpoch = -1
   /** The sequence number of the last entry that was counted as refused. */
   #lastRefused = 0
+  /** Whether the user may use a holding list. No element enters one before the server has shown that it can be put back. */
+  #mayHold: boolean | undefined
 
   /** `onRejected` is called for a transaction that will not be sent. */
   constructor(parts: ConnectionParts, onRejected: (transaction: Transaction) => void) {
@@ -213,6 +219,48 @@ export class Sender {
     }
   }
 
+  /** Sends a pop that has found nothing in its batch, through a holding list if it can. Nothing else may be outstanding. */
+  sendWaitingPop(entry: Entry): void {
+    const { marker, wire, connector } = this.#parts
+    const list = popsOneList(entry.call) && this.#mayHold !== false ? holdingListFor(entry.call, marker) : undefined
+    if (!list || !connector.watch.facts.commands.fitsArity(list.move)) this.sendAlone(entry)
+    else if (this.#mayHold) this.#sendThrough(list, entry)
+    else {
+      wire.addCommand(list.putBack)
+      this.requestExclusively('', 1, ([reply]) => {
+        if (isTemporary(reply)) this.retryLater(reply)
+        else this.#mayHold = !isError(reply)
+      })
+    }
+  }
+
+  #sendThrough(list: HoldingList, entry: Entry): void {
+    const { marker, wire, recorder, clock } = this.#parts
+    const { command, call } = entry
+    const { name, args } = list.pop
+    const pop = new Entry(ownCommand(name, args), encode(name, String(args[0])), 'blocking', clock.now())
+    let moved: unknown
+    marker.holdingList = list
+    this.#exclusive = entry
+    this.begin([entry], 'script')
+    wire.addCommand(list.move)
+    wire.request('', 1, ([reply]) => {
+      moved = reply
+      if (hasData(moved)) stopBlockingTimeout(command)
+    })
+    this.sendMarked([entry], { entries: [pop], position: entry.position }, 'script', (outcome) => {
+      if (outcome.type === 'executed') this.#setResult(entry, recorder.decode(call, outcome.results[0]), 0)
+      else if (hasData(moved)) {
+        // The pop is sent again, but the element may stay in the holding list for as long as the master refuses writes.
+        record(command, { mayHaveRun: true })
+        shorten(call, clock.now() - pop.since)
+        entry.restriction = undefined
+      } else if (isError(moved) && isDenied(moved)) this.#mayHold = false
+      else if (!isTemporary(moved)) entry.setReply(moved)
+    })
+    this.chain.emptyHoldingList()
+  }
+
   /** Sends a write without a batch. Nothing else may be outstanding, or be sent before its reply. */
   sendAlone(entry: Entry): void {
     const { command, kind } = entry
@@ -339,8 +387,11 @@ export class Sender {
 
   /** The marker's update is sent with a pop that waits, so that the server records it even if the reply is lost. */
   #sendBlocking(entry: Entry): void {
-    const { wire, session, rounds } = this.#parts
+    const { wire, session, rounds, redis, connector } = this.#parts
     const { command } = entry
+    const unbatched = entry.unbatched as Unbatched
+    unbatched.pop = new PopEvidence(command, serverOf(redis.socket), connector.permissions)
+    unbatched.pop.begin(wire)
     // XREADGROUP can take entries without changing its key.
     const watches = specOf(command).name !== 'xreadgroup' && !session.isWatchedOnServer
     if (watches) {

@@ -3,8 +3,6 @@ import type { Call } from '../commands/spec.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Data } from '../ioredis/stage.js'
 import { encodeWord } from '../server/exchange.js'
-import type { UserPermissions } from '../server/permissions.js'
-import { encode } from './marker.js'
 
 const FULL = 4096
 
@@ -38,6 +36,11 @@ export class Wire {
 
   get isWritable(): boolean {
     return this.#socket.writable && !this.#socket.readableEnded
+  }
+
+  /** Whether the client has ended the connection, and the server has not, so that it may still run what it has received. */
+  get isAbandoned(): boolean {
+    return this.#socket.writableEnded && !this.#socket.readableEnded && !this.#socket.errored
   }
 
   /** Whether enough has been added to keep the server busy while more is being prepared. */
@@ -101,35 +104,5 @@ export class Wire {
   #writeText(): void {
     if (this.#text !== '') this.#write(this.#text)
     this.#text = ''
-  }
-}
-
-/**
- * Ends the lost connections on which a write outside a batch, such as a blocking pop, could still run. The marker cannot
- * stop those. It takes CLIENT KILL, so it has no effect for a user without that permission.
- */
-export class OldConnections {
-  /** The filters of CLIENT KILL that match the current connection. An ID alone is used again after a restart. */
-  #current: readonly string[] | undefined
-  readonly #lost = new Set<readonly string[]>()
-
-  opened(wire: Wire, permissions: UserPermissions): void {
-    this.#current = undefined
-    if (!permissions.allows('client|info') || !permissions.allows('client|kill')) return
-    wire.request(encode('client', 'info'), 1, ([reply]) => {
-      permissions.note('client|info', reply)
-      const [, id, address] = /^id=(\d+) addr=(\S+)/.exec(String(reply)) ?? []
-      this.#current = id && address ? ['id', id, 'addr', address] : undefined
-    })
-    for (const filters of this.#lost)
-      wire.request(encode('client', 'kill', ...filters), 1, ([reply]) => {
-        permissions.note('client|kill', reply)
-        this.#lost.delete(filters)
-      })
-  }
-
-  /** The current connection is lost while such a write has no reply. */
-  lost(): void {
-    if (this.#current) this.#lost.add(this.#current)
   }
 }

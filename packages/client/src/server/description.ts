@@ -19,6 +19,8 @@ export interface Abilities {
   readonly hasShardChannels: boolean
   /** Whether CLIENT TRACKING covers the keys that a script reads, and not only those that it declares. */
   readonly tracksReadsOfScripts: boolean
+  /** INFO counts the call of a command that blocks when it returns, and not when it begins. */
+  readonly countsBlockedCallsAtEnd: boolean
 }
 
 /** A server as it described itself when a connection was opened. The optional fields need permission to call INFO. */
@@ -56,6 +58,7 @@ export const abilitiesOf = (version: string | undefined): Abilities => {
     hasStrictScripts: isAtLeast('7.0'),
     hasShardChannels: isAtLeast('7.0'),
     tracksReadsOfScripts: isAtLeast('7.2'),
+    countsBlockedCallsAtEnd: isAtLeast('7.2'),
   }
 }
 

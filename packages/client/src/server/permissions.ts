@@ -16,6 +16,8 @@ export type OptionalCommand =
   | 'eval'
   | 'command'
   | 'script|load'
+  | 'llen'
+  | 'xinfo|groups'
 
 /** The commands that one user has been denied. Each denial adds to the server's ACL LOG, so they are not sent again. */
 export class UserPermissions {

@@ -140,13 +140,13 @@ it('a delayed BLMOVE that has to wait does not run after its retry', async () =>
   expect([await moved, await redis.lrange('to', 0, -1)]).toEqual(['a', ['a']])
 })
 
-it('a blocked client keeps its marker, or reports the pop that it has made', async () => {
+it('a pop that has outlived its marker gets its element', async () => {
   const redis = await stage.client({ marker: { ttlMs: 400 } })
   const popped = result(redis.blpop('list', 0))
   await sleep(600)
   const meanwhile = () => stage.ask('RPUSH', 'list', 'a', 'b')
   await stage.loseReplies(() => undefined, { batches: 0, meanwhile })
-  expect([await popped, await redis.llen('list')]).toEqual([expect.stringMatching(/executed|unknown/), 1])
+  expect([await popped, await redis.llen('list')]).toEqual([['list', 'a'], 1])
 })
 
 it('a write next to SWAPDB is not repeated', async () => {

@@ -180,7 +180,7 @@ describe('after a lost connection', () => {
     expect(await stage.ask('GET', 'n')).toBe('1')
   })
 
-  it('a blocking pop goes on waiting, or says that it has been served', async () => {
+  it('a blocking pop goes on waiting, or gets the element that it was served', async () => {
     const redis = await stage.client()
     const popped = redis.blpop('list', 0)
     await stage.blocked()
@@ -192,7 +192,7 @@ describe('after a lost connection', () => {
     const lost = result(redis.blpop('list', 0))
     await stage.blocked()
     await stage.loseReplies(() => undefined, { batches: 0, meanwhile: () => stage.ask('RPUSH', 'list', 'b', 'c') })
-    expect([await lost, await redis.lrange('list', 0, -1)]).toEqual([EXECUTED, ['c']])
+    expect([await lost, await redis.lrange('list', 0, -1)]).toEqual([['list', 'b'], ['c']])
   })
 
   it('a blocking pop that has found nothing yet goes on to wait', async () => {

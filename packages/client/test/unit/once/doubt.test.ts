@@ -97,6 +97,11 @@ it('a message that the old master has published is not repeated', () => {
   expect([verdict(message, 4, KEPT), verdict(message, 4)]).toEqual(['7', 'send'])
 })
 
+it('a pop whose marker is missing is sent again only if it has waited long enough for that to expire', () => {
+  const pop = entryOf('blpop list 0', 'blocking')
+  expect([verdict(pop, -5), verdict(pop, -5, { mayOutliveMarker: true })]).toEqual(['unknown', 'send'])
+})
+
 it('a read keeps its reply only if the write behind it has survived', () => {
   const read = entryOf('get n', 'read')
   expect([verdict(read, 6, KEPT), verdict(read, 4, KEPT), verdict(read, 6)]).toEqual(['7', 'send', 'send'])

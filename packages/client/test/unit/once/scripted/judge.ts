@@ -17,14 +17,10 @@ export const judge = (calls: readonly Call[], executions: readonly Execution[], 
   }
   const executed = new Map<number, Execution>()
   let last = -1
-  for (const [at, execution] of executions.entries()) {
-    const { id, tag, database, isUnmarked } = execution
+  for (const execution of executions) {
+    const { id, tag, database } = execution
     const call = calls[id] as Call
-    // docs/durable-writes-reference.md has two exceptions outside a batch: a pop can lose its element, and a SET is simply retried.
-    const isDelivered = call.result?.type === 'reply' && call.result.text.includes(`#@${at} `)
-    if (call.effect === 'pops' && isUnmarked && !isDelivered) continue
-    const earlier = executed.get(id)
-    if (earlier && !(call.form === 'set' && earlier.isUnmarked)) fail('executed once', call, 'was executed twice')
+    if (executed.has(id)) fail('executed once', call, 'was executed twice')
     if (id < last) fail('executed in order', call, `was executed after #${last}#`)
     if (tag !== call.tag) fail('bytes parse', call, `has arrived as ${JSON.stringify(tag)}`)
     if (database !== (call.database ?? database)) fail('executed in order', call, `ran in database ${database}`)

@@ -35,8 +35,6 @@ export interface Execution {
   readonly tag: string
   readonly database: number
   readonly offset: number
-  /** Whether it has run outside a batch, and the marker has not been updated behind it. */
-  isUnmarked?: boolean
 }
 
 /** Each command of a program has a word that starts with its number between two `#`. */

@@ -1,7 +1,7 @@
 import type { Clock } from '../../../../../src/base/clock.js'
 import type { Random } from '../../../simulation/world/random.js'
 import { OK, type Reply, type Words } from './resp.js'
-import { type Execution, REFUSALS, type Server } from './server.js'
+import { REFUSALS, type Server } from './server.js'
 
 export interface SessionParts {
   readonly id: number
@@ -22,7 +22,6 @@ export class Session {
   readonly #watched = new Map<() => number, number>()
   #multi: { readonly queued: Words[]; isDoomed: boolean } | undefined
   #database = 0
-  #lastAlone: Execution | undefined
   #state: 'open' | 'blocked' | 'closed' = 'open'
 
   constructor(parts: SessionParts) {
@@ -64,21 +63,10 @@ export class Session {
     }
     if (refusal) return refusal
     if (name === 'wait') return this.#wait(Number(first), Number(second))
-    if (name === 'zadd' && words.at(-1) === 'done' && this.#lastAlone) this.#lastAlone.isUnmarked = false
-    if (name === 'set') return this.#executeAlone(words)
     if (name !== 'blpop') return this.#execute(words)
     const timeOutOrPop = (): Reply =>
-      random.chance(0.4) || server.refusalOf(name) ? null : this.#executeAlone(words, true)
-    return this.#executeAlone(words) ?? this.#block(random.between(1, 60), timeOutOrPop)
-  }
-
-  #executeAlone(words: Words, isServed = false): Reply {
-    const { server } = this.#parts
-    const { length } = server.executions
-    const reply = server.execute(words, this.#database, isServed)
-    this.#lastAlone = server.executions[length]
-    if (this.#lastAlone) this.#lastAlone.isUnmarked = true
-    return reply
+      random.chance(0.4) || server.refusalOf(name) ? null : server.execute(words, this.#database, true)
+    return this.#execute(words) ?? this.#block(random.between(1, 60), timeOutOrPop)
   }
 
   #execute(words: Words): Reply {

@@ -1,0 +1,125 @@
+import { isDeepStrictEqual } from 'node:util'
+import { namedKeys } from '../commands/keys.js'
+import { type Call, specOf } from '../commands/spec.js'
+import type { Sendable } from '../ioredis/command.js'
+import { helloField, type ServerDescription } from '../server/description.js'
+import type { OptionalCommand, UserPermissions } from '../server/permissions.js'
+import type { Wire } from './wire.js'
+
+/** Something on the server that changes whenever a pop is served. Other clients can change it too. */
+interface Indicator {
+  readonly permission: OptionalCommand
+  readonly calls: readonly Call[]
+  isUnchanged(before: unknown, after: unknown): boolean
+}
+
+/** The commands that can give a waiting pop an element. A name with a dot belongs to a module. */
+const FILLS_LIST = /^(?:[lr]push|b?lmove|b?rpoplpush|sort)$/
+const FILLS_SORTED_SET = /^(?:zadd|zincrby|z\w+store|geoadd|georadius\w*|geosearchstore)$/
+const FILLS_ANY = /^(?:rename|restore|copy|move|swapdb|debug)|\./
+
+const callCount = (pop: string, isCountedAtEnd: boolean): Indicator => {
+  const fills = pop.startsWith('bz') ? FILLS_SORTED_SET : FILLS_LIST
+  const counts = (name: string): boolean => (isCountedAtEnd ? name === pop : fills.test(name) || FILLS_ANY.test(name))
+  const total = (info: unknown): number => {
+    if (!String(info).includes('cmdstat_')) return Number.NaN
+    const lines = [...String(info).matchAll(/^cmdstat_([^:]+):calls=(\d+)/gm)]
+    return lines.reduce((sum, [, name = '', calls]) => sum + (counts(name) ? Number(calls) : 0), 0)
+  }
+  return {
+    permission: 'info',
+    calls: [{ name: 'info', args: ['commandstats'] }],
+    isUnchanged: (before, after) => total(after) === total(before),
+  }
+}
+
+/** This misses a move only if another client has already taken its element out of the destination. */
+const endOfDestination = ({ args: [, destination, , side] }: Call): Indicator => ({
+  permission: 'llen',
+  calls: [
+    { name: 'llen', args: [destination] },
+    { name: 'lindex', args: [destination, /^right$/i.test(String(side)) ? -1 : 0] },
+  ],
+  isUnchanged: (before, after) => !(before instanceof Error) && isDeepStrictEqual(before, after),
+})
+
+const lastDeliveredIds = (command: Sendable): Indicator => {
+  const { args } = command
+  const name = String(args[args.findIndex((arg) => /^group$/i.test(String(arg))) + 1])
+  const idIn = (groups: unknown): string | undefined => {
+    const group = [groups].flat().find((each) => helloField(each, 'name') === name)
+    return helloField(group, 'last-delivered-id')
+  }
+  return {
+    permission: 'xinfo|groups',
+    calls: namedKeys(command).map((key) => ({ name: 'xinfo', args: ['groups', key] })),
+    isUnchanged: (before, after) => idIn(before) !== undefined && idIn(before) === idIn(after),
+  }
+}
+
+const indicatorFor = (command: Sendable, server: ServerDescription | undefined): Indicator => {
+  const { name } = specOf(command)
+  if (name === 'xreadgroup') return lastDeliveredIds(command)
+  if (name === 'blmove' || name === 'brpoplpush') return endOfDestination(command)
+  return callCount(name, server?.abilities.countsBlockedCallsAtEnd === true)
+}
+
+/**
+ * Finds out whether a pop that waited outside a batch has taken nothing. The marker cannot show that, because a server can
+ * serve the pop and close its connection before the marker's update.
+ */
+export class PopEvidence {
+  /** Whether the pop has certainly taken nothing, and no longer can. */
+  isUnserved = false
+  /** The replication ID of the master on which it has waited. No other node knows anything about it. */
+  readonly history: string | undefined
+  readonly #name: string
+  readonly #indicator: Indicator
+  readonly #permissions: UserPermissions
+  #before: readonly unknown[] = []
+
+  constructor(command: Sendable, server: ServerDescription | undefined, permissions: UserPermissions) {
+    this.history = server?.replication?.history
+    this.#name = specOf(command).name
+    this.#indicator = indicatorFor(command, server)
+    this.#permissions = permissions
+  }
+
+  /** The pop is sent next. */
+  begin(wire: Wire): void {
+    this.#read(wire, (replies) => {
+      this.#before = replies
+    })
+  }
+
+  /** Runs on a later connection to the same master. `kill` ends the old one, which has this ID, if the user may do that. */
+  collect(wire: Wire, id: string, kill: () => void): void {
+    let [wasWaiting, isGone] = [false, false]
+    this.#ask(wire, 'client|list', [{ name: 'client', args: ['list', 'id', id] }], ([line]) => {
+      // If the last command is the batch that has found nothing, the pop has not arrived yet.
+      wasWaiting = new RegExp(` flags=\\w*b.* cmd=${this.#name} | cmd=eval`).test(String(line))
+    })
+    kill()
+    // This always fails, and so changes nothing. Unlike CLIENT LIST, it is open to a user without @dangerous.
+    const lookUp = { name: 'client', args: ['tracking', 'on', 'redirect', id, 'optin', 'optout'] }
+    this.#ask(wire, 'client|tracking', [lookUp], ([error]) => {
+      isGone = /does not exist/.test(String(error))
+      this.isUnserved ||= isGone && wasWaiting
+    })
+    this.#read(wire, (replies) => {
+      this.isUnserved ||= isGone && replies.every((after, at) => this.#indicator.isUnchanged(this.#before[at], after))
+    })
+  }
+
+  #read(wire: Wire, done: (replies: readonly unknown[]) => void): void {
+    this.#ask(wire, this.#indicator.permission, this.#indicator.calls, done)
+  }
+
+  #ask(wire: Wire, needs: OptionalCommand, calls: readonly Call[], done: (replies: readonly unknown[]) => void): void {
+    if (calls.length === 0 || !this.#permissions.allows(needs)) return
+    for (const call of calls) wire.addCommand(call)
+    wire.request('', calls.length, (replies) => {
+      if (!this.#permissions.note(needs, replies[0])) done(replies)
+    })
+  }
+}
