@@ -6,6 +6,9 @@ const PROGRAM = new URL('program.mjs', import.meta.url)
 
 const REGISTER = '--require @switchmaster/client/register'
 
+/** The recommended value. A split vote delays a failover by twice this, which is six minutes with Redis' default. */
+const FAILOVER_TIMEOUT_MS = 10_000
+
 const sentinelsOf = (cluster) => cluster.sentinels.map(({ host, port }) => ({ host, port }))
 
 async function switchover(cluster) {
@@ -28,6 +31,7 @@ export const faults = {
 async function failOver(cluster, fault, hurry) {
   let promotionMs
   await causeFailover(cluster, faults[fault], {
+    timeoutMs: 6 * FAILOVER_TIMEOUT_MS,
     // A switchover can end after the announcement, so `promotedAt` would be too early.
     beforeHeal: async ({ injectedAt }) => {
       promotionMs = performance.now() - injectedAt
@@ -45,7 +49,7 @@ export async function round({ neighbours, fault, times, clients, durable, hooks 
   // The hook's pause is shorter than down-after, so it gets the recommended value.
   const servers =
     hooks || fault === 'failover with the hook' ? { hooks: true, downAfterMs: 2500 } : { downAfterMs: 1500 }
-  const cluster = await startLocal({ replicas: 2, sentinels: 3, ...servers })
+  const cluster = await startLocal({ replicas: 2, sentinels: 3, failoverTimeoutMs: FAILOVER_TIMEOUT_MS, ...servers })
   const sentinels = sentinelsOf(cluster)
   const programs = neighbours.map((neighbour) =>
     clients.map((client) => startProgram({ ...neighbour, client, sentinels, durable })),
