@@ -10,11 +10,12 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { deadLinks } from '../../../../scripts/test/dead-links.mjs'
 import { isPromotion, startLocal } from '../../src/index.js'
+import { atNight } from '../rounds.js'
 import { going } from './going.js'
 import { CLONE, installLinesOf, pack, ROOT } from './installed.js'
 import { blockWith } from './typed.js'
 
-const TARBALL_WAYS = ['npm', 'pnpm', 'yarn']
+const TARBALL_WAYS = ['npm', 'pnpm', ...atNight('yarn')]
 const WAYS = ['git', ...TARBALL_WAYS]
 
 /** Increments a counter at the start, and again for each line of input. */
@@ -86,7 +87,8 @@ beforeAll(async () => {
     pnpm: printed.replace('npm install', 'pnpm add'),
     yarn: printed.replace('npm install', `${join(ROOT, 'scripts/node_modules/.bin/yarn')} add ${yarnOptions}`),
   }
-  const results = await Promise.allSettled(Object.entries(lines).map(([way, line]) => installInEmptyProject(way, line)))
+  const selected = Object.entries(lines).filter(([way]) => WAYS.includes(way))
+  const results = await Promise.allSettled(selected.map(([way, line]) => installInEmptyProject(way, line)))
   expect(results.filter(({ status }) => status === 'rejected')).toEqual([])
 }, 500_000)
 
@@ -95,7 +97,7 @@ afterAll(async () => {
   await rm(base, { recursive: true, force: true })
 })
 
-describe('installed outside the checkout: from git, and from the tarballs with npm, pnpm and yarn', () => {
+describe('installed outside the checkout: from git, and from the tarballs with each package manager', () => {
   it('no install asks a registry for one of our packages', async () => {
     expect(requests).toEqual([])
     // The stub would have seen it.

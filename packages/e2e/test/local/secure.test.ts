@@ -1,9 +1,10 @@
-import { expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import {
   type ClientAdapter,
   ioredis,
   ioredisFailoverDetector,
   isPromotion,
+  type LocalCluster,
   nodeRedis,
   pinned,
   readFinalState,
@@ -29,15 +30,22 @@ test('a cluster with TLS on every port and passwords on both sides forms, and fa
   await cluster.waitHealthy({ hurry: true })
 })
 
-test.each<[string, ClientAdapter]>(
-  [switchmaster, ioredis, ioredisFailoverDetector, nodeRedis, pinned].map((client) => [client.name, client]),
-)('%s writes to a cluster that wants passwords and certificates', async (name, adapter) => {
-  await using cluster = await startLocal({ ...secrets, tls: 'mutual', replicas: 1, sentinels: 1 })
-  const client = adapter.open({ env: cluster.env, key: 'ids' })
-  await client.ready()
-  const server = await client.write('one')
-  await client.close()
-  expect(await readFinalState(cluster, 'ids')).toMatchObject({ survivors: ['one'] })
-  const { host, port } = cluster.master
-  expect(server).toBe(name === 'node-redis' ? undefined : `${host}:${port}`)
+describe('with mutual TLS', () => {
+  let cluster: LocalCluster
+  beforeAll(async () => {
+    cluster = await startLocal({ ...secrets, tls: 'mutual', replicas: 1, sentinels: 1 })
+  })
+  afterAll(() => cluster?.close())
+
+  test.each<[string, ClientAdapter]>(
+    [switchmaster, ioredis, ioredisFailoverDetector, nodeRedis, pinned].map((client) => [client.name, client]),
+  )('%s writes to a cluster that wants passwords and certificates', async (name, adapter) => {
+    const client = adapter.open({ env: cluster.env, key: name })
+    await client.ready()
+    const server = await client.write('one')
+    await client.close()
+    expect(await readFinalState(cluster, name)).toMatchObject({ survivors: ['one'] })
+    const { host, port } = cluster.master
+    expect(server).toBe(name === 'node-redis' ? undefined : `${host}:${port}`)
+  })
 })

@@ -12,6 +12,8 @@ const HELPERS = `set -u
   RUN_DIR=$PWD STATE_DIR=$PWD/state SELF=self
   trap stop_offline_server EXIT
   ask_redis() { shift; ask_offline "$@"; }
+  # These few keys load at once, so the scripts may poll sooner.
+  sleep() { command sleep 0.03; }
   send() { ask_offline "$@" >/dev/null; }
   serve() { start_offline_server "$(cat files.conf)" "appendonly $1" 'appendfsync always'; await_offline_load; }
   crash() { kill -9 "$offline_pid"; wait "$offline_pid" 2>/dev/null; offline_pid=''; }

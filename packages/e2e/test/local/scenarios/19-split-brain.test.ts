@@ -70,6 +70,7 @@ const VARIANTS: readonly Variant[] = [
   {
     name: "with isolation: 'fence'",
     isolation: 'fence',
+    isNightly: true,
     loss: (cutAt) => ({ from: lossWhileCutOff(cutAt, cutAt).from, to: cutAt + HELD_WHEN_CUT_OFF_MS }),
     splits: false,
     firstAckMs: FIRST_ACK_MS,

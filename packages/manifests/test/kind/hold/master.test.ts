@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { until } from '../../../../e2e/src/base/wait.js'
 import { moveMaster } from '../../../../e2e/src/clusters/kind/machines.js'
-import { masterDeleted, masterKilled, replacePod } from '../../../../e2e/src/clusters/kind/under-writers.js'
+import { amidWrites, masterDeleted, masterKilled, replacePod } from '../../../../e2e/src/clusters/kind/under-writers.js'
 import { isPromotion, type KindCluster, published } from '../../../../e2e/src/kind.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
 import { eachRound, rounds } from '../../../../e2e/test/rounds.js'
@@ -31,6 +31,22 @@ const promotedInTheEnd = (since: number): void => {
   const ends = cluster().events.all.filter((event) => event.at > since && (isPromotion(event) || givenUp(event)))
   expect(ends.at(-1)).toMatchObject({ channel: expect.not.stringContaining('no-good-slave') })
 }
+
+test('the master is moved to a pod by name: nothing is lost', async () => {
+  const elsewhere = cluster().nodes.find((node) => node !== cluster().master && node.name !== 'redis-0')
+  const first = elsewhere?.name ?? 'redis-1'
+  for (const [to, from] of [
+    [first, first],
+    ['redis-0', 'sentinel-1'],
+  ] as const) {
+    await underWriters(cluster(), {
+      scenario: `switchover to ${to}`,
+      expected: { maxLost: 0, switches: 1 },
+      doing: (it) => moveMaster(it, to, from),
+    })
+    expect((await cluster().findMaster()).name).toBe(to)
+  }
+})
 
 test("the master's pod is deleted: nothing is lost, and nobody waits long", {
   timeout: DELETIONS * 120_000,
@@ -129,5 +145,57 @@ test.for(eachRound(0, 1))(
     await cluster().start(replica)
     await cluster().waitHealthy()
     expect(await cluster().command(replica, 'DBSIZE')).toBe(await cluster().command(cluster().master, 'DBSIZE'))
+  },
+)
+
+/** min-replicas-max-lag, one second for the server to look at it, and two for the harness to cut the pods off. */
+const ACCEPTED_MS = 3_000 + 1_000 + 2_000
+
+test('the master and a client are cut off from all others: what it accepts and loses is bounded', {
+  timeout: 400_000,
+}, async () => {
+  const it = cluster()
+  const old = it.master
+  const client = await it.client()
+  const writers = await client.write({ key: 'cut-off' })
+  let [cut, promoted] = [0, 0]
+  const cutOff = async () => {
+    const begun = performance.now()
+    await it.faults.isolate([old, client])
+    cut = performance.now()
+    promoted = (await it.events.waitFor(isPromotion, { since: begun, timeoutMs: 60_000 })).at
+    await it.faults.heal()
+  }
+  const since = await amidWrites(writers, cutOff, 60_000)
+  const { ops } = await writers.stop()
+  await it.waitHealthy()
+  const survivors = new Set((await it.command(await it.findMaster(), 'LRANGE', 'cut-off', 0, -1)) as string[])
+  const lost = ops.filter(({ id, outcome }) => outcome === 'ok' && !survivors.has(id))
+  const last = Math.max(0, ...lost.map(({ tDone }) => tDone - since))
+  console.log(
+    `master and client cut off: promoted after ${Math.round(promoted - since)} ms, ${lost.length} acknowledged writes lost, the last after ${Math.round(last)} ms`,
+  )
+  // Nobody but the master that was cut off can have acknowledged those.
+  const alone = ops.filter(({ outcome, tDone }) => outcome === 'ok' && tDone > cut && tDone < promoted)
+  expect(alone.length).toBeGreaterThan(0)
+  expect(last).toBeLessThan(ACCEPTED_MS)
+  expect(await mastersOf(it)).toEqual([it.master.name])
+})
+
+test.for(eachRound(0, 1))(
+  'the same with writes that wait for a replica: none is lost',
+  { timeout: 400_000 },
+  async () => {
+    await underWriters(cluster(), {
+      scenario: 'master cut off, durable writes',
+      client: 'switchmaster-durable',
+      expected: { maxLost: 0 },
+      doing: async (it) => {
+        const since = performance.now()
+        await it.faults.isolate([it.master, await it.client()])
+        await it.events.waitFor(isPromotion, { since, timeoutMs: 60_000 })
+        await it.faults.heal()
+      },
+    })
   },
 )

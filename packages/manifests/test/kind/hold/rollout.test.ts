@@ -9,22 +9,6 @@ import { underWriters } from './under-writers.js'
 
 const cluster = sharedCluster('a rolling restart', { hint: 'rollout' })
 
-test('the master is moved to a pod by name: nothing is lost', async () => {
-  const elsewhere = cluster().nodes.find((node) => node !== cluster().master && node.name !== 'redis-0')
-  const first = elsewhere?.name ?? 'redis-1'
-  for (const [to, from] of [
-    [first, first],
-    ['redis-0', 'sentinel-1'],
-  ] as const) {
-    await underWriters(cluster(), {
-      scenario: `switchover to ${to}`,
-      expected: { maxLost: 0, switches: 1 },
-      doing: (it) => moveMaster(it, to, from),
-    })
-    expect((await cluster().findMaster()).name).toBe(to)
-  }
-})
-
 test.for(eachRound(0, 1))(
   'all redis pods are restarted one after the other, the master last: nothing is lost, and one switchover',
   {
