@@ -1,24 +1,23 @@
 import { sameAddress } from '../base/address.js'
-import { afterReading, type Clock, nextTick, systemClock } from '../base/clock.js'
+import { afterReading, type Clock, systemClock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { blockingMs, blocks } from '../commands/blocking.js'
-import type { TopologyConnector } from '../connection/connector.js'
 import { record } from '../delivery/history.js'
 import { type Adapter, connectionClosed } from '../ioredis/adapter.js'
-import { ownCommand, type Sendable } from '../ioredis/command.js'
+import { prepareWrite, type Sendable } from '../ioredis/command.js'
 import { spreadable } from '../ioredis/method-arguments.js'
 import { commandsThrough, type Method } from '../ioredis/views.js'
 import { type ReplicaCount, resolveDurable } from '../options/once.js'
 import { STANDALONE_HINT } from '../options/standalone.js'
 import type { Options } from '../options/types.js'
 import { ReplicaCounter } from '../replication/replica-counter.js'
-import { type ServerDescription, serverOf } from '../server/description.js'
-import { type HistoryPoint, parseReplication } from '../server/replication.js'
+import { serverOf } from '../server/description.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
 import { type Connection, type DurableParts, WaitConnection } from './connection.js'
 import { notConfirmed, notLeased, notReached, notSentInTime } from './errors.js'
 import { type ExecutedWrite, judge, type WaitResult } from './verdict.js'
+import { WriteOffset } from './write-offset.js'
 
 /** How many replicas are required, and how long they may take. */
 interface Demand {
@@ -26,19 +25,14 @@ interface Demand {
   readonly timeoutMs: number
 }
 
-/** One call, as its time limit sees it. */
+/** One call. */
 interface Attempt extends Demand {
   /** The promise of its command; `undefined` until that has been issued. */
   write?: Promise<unknown>
   isRejected?: boolean
+  offset?: WriteOffset
   /** Rejects the call, whatever becomes of its command. */
   readonly reject: (error: Error) => void
-}
-
-/** A probe on another connection. It is sent only if the probe on the main connection has no reply for one of its writes. */
-interface BackupProbe {
-  readonly probe: OffsetProbe
-  readonly mainProbes: Set<OffsetProbe | undefined>
 }
 
 /** A WAIT that fails, or is cut short by a failover, is sent again, but not for ever. */
@@ -69,12 +63,9 @@ export class DurableWrites implements SideConnections {
   /** The commands of the main connection, whatever `readFrom` says. */
   readonly #main: object
   readonly #connections = new Map<ReplicaCount, WaitConnection>()
-  /** The probe that follows the writes of this tick. */
-  #probe: OffsetProbe | undefined
-  readonly #backupProbes = new Map<ReplicaCount, BackupProbe>()
   #pending = 0
-  /** The replicas of the call whose command is being built. */
-  #calling: ReplicaCount = 1
+  /** The call whose command is being built. */
+  #calling: Attempt | undefined
   /** Writes on the second connection that are unanswered; later ones follow them there, to stay in order. */
   #diverted = 0
   #divertedTo: WaitConnection | undefined
@@ -88,17 +79,13 @@ export class DurableWrites implements SideConnections {
     this.#clock = clock
     this.replicas = new ReplicaCounter(connector, clock, { isStrictOnRequest: false })
     this.#main = commandsThrough(client, (command) =>
-      client.sendCommand(Object.assign(this.#requireLease(command), { isRouted: true }) as never),
+      client.sendCommand(Object.assign(this.#prepare(command), { isRouted: true }) as never),
     )
     session.shutdown.attach(this)
   }
 
   get isIdle(): boolean {
     return this.#pending === 0
-  }
-
-  beforeQuit(): void {
-    this.#sendProbe()
   }
 
   async end(): Promise<void> {
@@ -116,7 +103,7 @@ export class DurableWrites implements SideConnections {
     const { replicas, timeoutMs } = attempt
     const since = this.#clock.now()
     this.#pending++
-    this.#calling = replicas
+    this.#calling = attempt
     try {
       // The second connection is opened while the write is under way.
       const needsSecond = !this.isStandalone || this.#isMainOccupied
@@ -126,10 +113,8 @@ export class DurableWrites implements SideConnections {
       const { redis, delivery } = second?.connection ?? this.parent
       const write = second ? this.#divert(second, name, args, attempt) : call(this.#main, name, args, attempt)
       if (this.isStandalone) return await write
-      const probe = second ? undefined : this.#joinProbe()
       const stopLimiting = this.#limit(attempt, delivery)
       let reply: unknown
-      // A further promise would let the probe's reply be seen first, as if it had overtaken the write.
       try {
         reply = await write
       } catch (error) {
@@ -139,11 +124,11 @@ export class DurableWrites implements SideConnections {
         stopLimiting()
       }
       const leftMs = this.#option ? since + timeoutMs - this.#clock.now() : timeoutMs
-      if (!attempt.isRejected && !this.isCoveredByOption(replicas))
-        await this.#confirm(redis, probe, attempt, leftMs, reply)
+      if (!attempt.isRejected && !this.isCoveredByOption(replicas)) await this.#confirm(redis, attempt, leftMs, reply)
       return await write
     } finally {
       this.#pending--
+      this.#calling = undefined
     }
   }
 
@@ -171,8 +156,11 @@ export class DurableWrites implements SideConnections {
     return () => cancel()
   }
 
-  readonly #requireLease = (command: Sendable): Sendable => {
-    const replicas = this.#calling
+  readonly #prepare = (command: Sendable): Sendable => {
+    const attempt = this.#calling
+    const replicas = attempt?.replicas ?? 1
+    if (attempt && this.parent.connector && !this.isCoveredByOption(replicas))
+      prepareWrite(command).followUp = attempt.offset = new WriteOffset(this.replicas.permissions, this.#clock)
     return record(command, { leaseError: () => notLeased(this.replicas.available(replicas).required) })
   }
 
@@ -205,7 +193,7 @@ export class DurableWrites implements SideConnections {
     args: readonly unknown[],
     attempt: Attempt,
   ): Promise<unknown> {
-    const commands = connection.commandsFor(name.replace(/Buffer$/, ''), this.#session.database, this.#requireLease)
+    const commands = connection.commandsFor(name.replace(/Buffer$/, ''), this.#session.database, this.#prepare)
     this.#diverted++
     try {
       return await call(commands, name, args, attempt)
@@ -221,52 +209,10 @@ export class DurableWrites implements SideConnections {
     return this.#connections.get(replicas)
   }
 
-  #joinProbe(): OffsetProbe {
-    if (!this.#probe) nextTick(() => this.#sendProbe())
-    this.#probe ??= new OffsetProbe()
-    return this.#probe
-  }
-
-  /** A probe on another connection, behind the writes that were answered in this tick. */
-  #joinBackupProbe(replicas: ReplicaCount, main: OffsetProbe | undefined): OffsetProbe {
-    const joined = this.#backupProbes.get(replicas)
-    const { probe, mainProbes } = joined ?? { probe: new OffsetProbe(), mainProbes: new Set() }
-    mainProbes.add(main)
-    if (joined) return probe
-    this.#backupProbes.set(replicas, { probe, mainProbes })
-    nextTick(() => {
-      this.#backupProbes.delete(replicas)
-      const second = this.#connections.get(replicas)?.connection.redis
-      const { redis, connector } = this.parent
-      if (second === undefined || [...mainProbes].every((each) => each?.hasReply)) return
-      // A connection that is still being opened may reach only the next master.
-      if (connector && second.status !== 'ready') probe.inspect(connector, serverOf(redis.socket))
-      probe.send(second)
-    })
-    return probe
-  }
-
-  #sendProbe(): void {
-    const probe = this.#probe
-    this.#probe = undefined
-    if (this.#session.isOpen && !this.#session.isInMulti) probe?.send(this.parent.redis)
-  }
-
-  async #confirm(
-    { socket }: Adapter,
-    probe: OffsetProbe | undefined,
-    demand: Demand,
-    leftMs: number,
-    reply: unknown,
-  ): Promise<void> {
+  async #confirm({ socket }: Adapter, demand: Attempt, leftMs: number, reply: unknown): Promise<void> {
     const { replicas, timeoutMs } = demand
     const server = serverOf(socket)
-    // The probe on the main connection may have been left out or overtaken the write, or wait behind a write that is held.
-    const isUseless = probe?.hasReply || this.#isFailingOver({ server })
-    const backup = this.#joinBackupProbe(replicas, isUseless ? undefined : probe)
-    const points = [probe?.after(socket), backup.after(socket)]
-    // Both offsets cover the write, and the successor is more likely to have the lower one.
-    const point = () => points.flatMap((each) => each?.() ?? []).sort((a, b) => a.offset - b.offset)[0]
+    const point = () => demand.offset?.point
     const verdictOn = (result: WaitResult) => {
       const write: ExecutedWrite = { server, point, isConnectionIntact: !socket?.destroyed || !this.#session.isOpen }
       return judge(write, result, this.#isFailingOver(write))
@@ -299,48 +245,5 @@ export class DurableWrites implements SideConnections {
   #isFailingOver({ server }: Pick<ExecutedWrite, 'server'>): boolean {
     const watch = this.parent.connector?.watch
     return watch !== undefined && (watch.isFenced || !sameAddress(watch.master, server?.address))
-  }
-}
-
-/**
- * One INFO behind the durable writes of a tick. No caller awaits it: its offset is needed only when the master is
- * replaced before WAIT has answered, to tell whether the successor has these writes.
- */
-class OffsetProbe {
-  #reply: { readonly runId: string | undefined; readonly text: string } | undefined
-
-  get hasReply(): boolean {
-    return this.#reply !== undefined
-  }
-
-  send(redis: Adapter): void {
-    // The handshake has shown that this user may not call INFO.
-    if (redis.status === 'ready' && serverOf(redis.socket)?.runId === undefined) return
-    const received = (reply: unknown): void => {
-      this.#reply ??= { runId: serverOf(redis.socket)?.runId, text: String(reply) }
-    }
-    redis.send(ownCommand('info', ['replication'])).then(received, () => {})
-  }
-
-  /** Asks on the inspector's connection. If the probe is also sent on another one, the first reply counts. */
-  inspect(connector: TopologyConnector, server: ServerDescription | undefined): void {
-    if (server?.runId === undefined) return
-    const asked = connector.watch.inspector.ask(connector.endpoint(server.address), [['INFO', 'replication']])
-    void asked.then((inspection) => {
-      const text = inspection?.replies[0]
-      if (inspection && !(text instanceof Error)) this.#reply ??= { runId: inspection.runId, text: String(text) }
-    })
-  }
-
-  /** To be called when a write is answered on `socket`. Only a later reply of the same server covers that write. */
-  after(socket: object | undefined): () => HistoryPoint | undefined {
-    const hasOvertaken = this.hasReply
-    return () => {
-      const runId = serverOf(socket)?.runId
-      if (hasOvertaken || !this.#reply || !runId || this.#reply.runId !== runId) return undefined
-      const info = parseReplication(this.#reply.text)
-      // A demoted master that has joined its successor counts in the successor's history.
-      return info.role === 'master' || info.history === serverOf(socket)?.replication?.history ? info : undefined
-    }
   }
 }

@@ -1,7 +1,8 @@
 import { sameAddress } from '../base/address.js'
 import type { Count } from '../replication/count.js'
+import { hasInherited } from '../replication/lineage.js'
 import type { ServerDescription } from '../server/description.js'
-import { type HistoryPoint, hasAll, isSuccessor } from '../server/replication.js'
+import type { HistoryPoint } from '../server/replication.js'
 
 /** What is known of a write that has been answered. */
 export interface ExecutedWrite {
@@ -34,12 +35,6 @@ const isSameMaster = (write: ExecutedWrite, server: ServerDescription | undefine
   return write.isConnectionIntact && (server === undefined || sameAddress(server.address, write.server?.address))
 }
 
-const hasInherited = (write: ExecutedWrite, server: ServerDescription | undefined): boolean => {
-  const point = write.point()
-  const successor = server?.replication
-  return !!point && !!successor && isSuccessor(successor, point.history) && hasAll(successor, point)
-}
-
 const replaced = (): Error => new Error('the master has been replaced')
 
 /**
@@ -52,7 +47,7 @@ export const judge = (write: ExecutedWrite, result: WaitResult, isFailingOver: b
     return { type: result.isConnectionLost && !isFailingOver ? 'unknown' : 'retry', cause: result.cause }
   }
   const isSame = isSameMaster(write, result.server)
-  if (!isSame && !hasInherited(write, result.server)) return { type: 'unknown', cause: replaced() }
+  if (!isSame && !hasInherited(result.server?.replication, write.point())) return { type: 'unknown', cause: replaced() }
   if (result.count.reached >= result.count.required) return { type: 'reached' }
   // The replicas of a master that is being replaced leave it without acknowledging what they have.
   return isSame && isFailingOver ? { type: 'retry', cause: replaced() } : { type: 'missed', count: result.count }

@@ -8,7 +8,7 @@ import { commandTimedOut } from '../base/errors.js'
 import { explainWait, type WaitFacts } from '../base/wait-reason.js'
 import { blocks } from '../commands/blocking.js'
 import { specOf } from '../commands/spec.js'
-import { type Item, inside, keepBytes, prepareWrite, type Sendable, WrittenItem } from './command.js'
+import { type FollowUp, type Item, inside, keepBytes, prepareWrite, type Sendable, WrittenItem } from './command.js'
 import { type DecoderOptions, decodingListener } from './decoder.js'
 import { hasLoadedData, isCompletePush, readDirectly } from './input.js'
 import type { Auth, Internals, ReplyHandler } from './internals.js'
@@ -556,7 +556,17 @@ export class Adapter {
     const [receiver] = this.#with('receive')
     const listeners = this.#with('push')
     handler.wantsText = this.#wantsText
-    handler.returnReply = handler.returnError = (reply) => receiver?.receive(reply) || this.deliver(reply)
+    let followUp: FollowUp['receive']
+    handler.returnReply = handler.returnError = (reply) => {
+      if (followUp) {
+        followUp(reply)
+        followUp = undefined
+      } else if (!receiver?.receive(reply)) {
+        // A stage that has taken the socket sends the follow-ups itself.
+        if (!this.#writer) followUp = this.queues.inFlight.peekFront()?.command.followUp?.receive
+        this.deliver(reply)
+      }
+    }
     handler.returnPush = (push) => {
       if (!isCompletePush(push) || listeners.some((stage) => stage.push(push)) || this.#diverter?.divert(push)) return
       this.#message(push)

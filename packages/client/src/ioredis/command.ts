@@ -37,7 +37,24 @@ export interface CommandScript {
   readonly loadedOn: WeakSet<object>
 }
 
-type Marks = 'isIssued' | 'isOwn' | 'isQuery' | 'isRouted' | 'hasOvertaken' | 'isShared' | 'resend' | 'pipelineIndex'
+/** A query that leaves in the same socket write as a command, directly behind it. It is in none of ioredis' queues. */
+export interface FollowUp {
+  /** Is called whenever the command is written. Returns the encoded query, or `undefined` to leave it out. */
+  encode(socket: object): string | undefined
+  /** Takes the reply to the query that was encoded last; `undefined` if that was left out. */
+  readonly receive: ((reply: unknown) => void) | undefined
+}
+
+type Marks =
+  | 'followUp'
+  | 'isIssued'
+  | 'isOwn'
+  | 'isQuery'
+  | 'isRouted'
+  | 'hasOvertaken'
+  | 'isShared'
+  | 'resend'
+  | 'pipelineIndex'
 
 /** What the stages use of a {@link Command}. One that ioredis or the application has built gains the marks when it is sent. */
 export interface Sendable extends Call, Partial<Pick<Command, Marks | 'setReplyContext'>> {
@@ -189,6 +206,7 @@ export class Command implements Sendable {
   isShared = false
   /** The rule that `with()` has given it. */
   resend: Resend | undefined
+  followUp: FollowUp | undefined
   /** session/session.ts */
   database: unknown
   /** session/transactions.ts */
@@ -382,6 +400,9 @@ export const keepBytes = (sendable: Sendable): void => {
   command.keys = undefined
 }
 
+const append = (data: Data, text = ''): Data =>
+  typeof data === 'string' ? data + text : Buffer.concat([data, Buffer.from(text)])
+
 /** Encodes a command, and uses up what was set for this write. */
 const write = (command: Command, socket: object, encode: (this: Command, socket: object) => Data): Data => {
   const { writer, form, scriptCache } = command
@@ -389,7 +410,7 @@ const write = (command: Command, socket: object, encode: (this: Command, socket:
   const data = form
     ? inherited.toWritable.call({ ...form, bufferMode: command.bufferMode }, socket)
     : encode.call(command, scriptCache ?? socket)
-  if (writer === undefined) return data
+  if (writer === undefined) return command.followUp ? append(data, command.followUp.encode(socket)) : data
   writer.write(command, data)
   return ''
 }
@@ -397,7 +418,7 @@ const write = (command: Command, socket: object, encode: (this: Command, socket:
 const wrappers = new WeakSet<object>()
 
 /** Returns the properties that apply to a command's next write. A `toWritable()` that is not ours is taught to use them. */
-export const prepareWrite = (sendable: Sendable): Pick<Command, 'writer' | 'form' | 'scriptCache'> => {
+export const prepareWrite = (sendable: Sendable): Pick<Command, 'writer' | 'form' | 'scriptCache' | 'followUp'> => {
   const command = inside(sendable)
   const encode = command.toWritable
   if (encode !== toWritable && !wrappers.has(encode)) {

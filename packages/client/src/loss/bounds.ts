@@ -1,6 +1,6 @@
+import { hasWrite, type Shared } from '../replication/lineage.js'
 import type { MarkerProgress } from '../writes/marker-evidence.js'
 import { reachOf, type Span } from '../writes/span.js'
-import type { Shared } from './lineage.js'
 
 /** What is known about a new master's copy of the writes that an earlier master acknowledged. */
 export interface Evidence {
@@ -23,8 +23,9 @@ export const fateOf = (span: Span, { shared, progress, lostSince, storedBy, ever
     if (span.positions.last <= progress.done && !span.isBypassed) return 'kept'
     if (span.positions.first > reachOf(span, progress.done) && progress.done >= progress.exactFrom) return 'missing'
   }
-  if (span.upTo <= shared.least) return 'kept'
-  if (span.after >= shared.most || (lostSince !== undefined && span.notBefore >= lostSince)) return 'cut-off'
+  const isThere = hasWrite(shared, span.upTo, span.after)
+  if (isThere) return 'kept'
+  if (isThere === false || (lostSince !== undefined && span.notBefore >= lostSince)) return 'cut-off'
   if (storedBy !== undefined && span.by <= storedBy) return 'kept'
   return everywhereUpTo !== undefined && (span.isEverywhere || span.upTo <= everywhereUpTo) ? 'kept' : 'unknown'
 }

@@ -1,8 +1,8 @@
 import { sameAddress } from '../base/address.js'
+import { isExact, lineageOf, sharedBy } from '../replication/lineage.js'
 import { FLUSH_MS, type Milestone } from '../replication/sample-log.js'
 import { hasParent, type Sighting } from '../server/sightings.js'
 import type { Evidence } from './bounds.js'
-import { isExact, lineageOf, sharedBy } from './lineage.js'
 import type { LossReason } from './report.js'
 
 /** What the samples of a master have shown. */

@@ -309,6 +309,7 @@ export class Channel {
     for (let read = stall.nextUnsent(); read && this.#isFree && wire.owed < MAX_OWED; read = stall.nextUnsent()) {
       const entry = read
       entry.markSent('plain')
+      if (entry.command.followUp) wire.followUps.push(entry.command.followUp)
       recorder.addUnscripted(entry)
       wire.request('', 1, ([reply]) => entry.hasReply || entry.setReply(reply))
     }
@@ -328,7 +329,10 @@ export class Channel {
     this.hazards.refresh()
     if (this.#isFree) this.#sender.chain.maintain()
     const hasRoom = (): boolean => wire.owed < MAX_OWED && (this.#phase === 'finishing' || !wire.isCongested)
-    while (backlog.cursor && hasRoom() && !this.#isOccupied && this.#step(backlog.cursor)) if (wire.isFull) wire.flush()
+    while (backlog.cursor && hasRoom() && !this.#isOccupied && this.#step(backlog.cursor)) {
+      wire.addFollowUps()
+      if (wire.isFull) wire.flush()
+    }
   }
 
   #step(entry: Entry): boolean {

@@ -4,7 +4,8 @@ import { type Call, specOf } from '../commands/spec.js'
 import { refusalOf } from '../delivery/retry/refusal.js'
 import type { Sendable } from '../ioredis/command.js'
 import { definedScriptOf } from '../ioredis/scripts.js'
-import { hasAll, isSuccessor, type ReplicationInfo } from '../server/replication.js'
+import { hasInherited } from '../replication/lineage.js'
+import type { ReplicationInfo } from '../server/replication.js'
 import { membersOf, transactionOf } from '../session/transactions.js'
 import type { Doubt, Entry } from './entry.js'
 import type { Progress } from './marker.js'
@@ -66,13 +67,6 @@ export const doubtOf = (
   }
 }
 
-/** Whether the offset behind an unbatched write shows that this master has it. */
-const hasInherited = ({ history, unbatched }: Doubt, server: ReplicationInfo | undefined): boolean => {
-  const offset = unbatched?.offset
-  if (history === undefined || offset === undefined || server === undefined) return false
-  return isSuccessor(server, history) && hasAll(server, { history, offset })
-}
-
 /**
  * Decides on a command by the marker of the current master. Writes keep their positions and are executed in order, so
  * a history that has one of them has every earlier one that is still in doubt. A write that may have been overtaken needs
@@ -112,7 +106,7 @@ export const judge = (
   // The subscribers of another server have received a message whether or not it was replicated.
   if (doubt.mayBePublished) return { type: 'unknown', because: 'message' }
   if (kind === 'message') return kept ?? SEND
-  if (kept && (isSame || hasInherited(doubt, server))) return kept
+  if (kept && (isSame || hasInherited(server, { history: doubt.history, offset: doubt.unbatched?.offset }))) return kept
   if (kind === 'blocking' && !kept) {
     // A replica gets a pop and the marker's update in one write, whereas the master itself can have stopped between them.
     if (doubt.unbatched && (isSame || doubt.history === undefined)) return { type: 'unknown', because: 'waiting-pop' }

@@ -341,6 +341,7 @@ export class Sender {
       // The commands of a transaction have the position of their EXEC.
       if (entry.kind !== 'member') entry.position ||= marker.nextPosition()
       entry.markSent(route)
+      if (entry.command.followUp) this.#parts.wire.followUps.push(entry.command.followUp)
       backlog.cursor = entry.next
     }
     if (route === 'alone') {

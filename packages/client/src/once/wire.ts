@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net'
 import type { Call } from '../commands/spec.js'
 import type { Adapter } from '../ioredis/adapter.js'
+import type { FollowUp } from '../ioredis/command.js'
 import type { Data } from '../ioredis/stage.js'
 import { encodeWord } from '../server/exchange.js'
 
@@ -23,6 +24,8 @@ export class Wire {
   readonly #write: (data: Data) => void
   readonly #requests: Request[] = []
   #text = ''
+  /** Those of the commands that are being added. They all ask for the offset, so a batch needs one query. */
+  readonly followUps: FollowUp[] = []
 
   constructor(redis: Adapter, onReplies: () => void) {
     const socket = redis.socket as Socket
@@ -87,7 +90,19 @@ export class Wire {
     this.#requests.push({ count, replies: [], done })
   }
 
+  addFollowUps(): void {
+    if (this.followUps.length === 0) return
+    const followUps = this.followUps.splice(0)
+    const [query] = followUps.map((followUp) => followUp.encode(this.#socket))
+    const receivers = followUps.map(({ receive }) => receive)
+    if (query === undefined) return
+    this.request(query, 1, ([reply]) => {
+      for (const receive of receivers) receive?.(reply)
+    })
+  }
+
   flush(): void {
+    this.addFollowUps()
     this.#writeText()
     if (this.#socket.writableCorked) this.#socket.uncork()
   }

@@ -12,9 +12,10 @@ import { ownCommand, type Sendable, stopTimeout } from '../ioredis/command.js'
 import type { Message } from '../ioredis/input.js'
 import { delayReply } from '../ioredis/results.js'
 import type { Send } from '../ioredis/stage.js'
+import { hasInherited } from '../replication/lineage.js'
 import { type ServerDescription, serverOf } from '../server/description.js'
 import { isDenied } from '../server/exchange.js'
-import { hasAll, parseReplication, type ReplicationInfo } from '../server/replication.js'
+import { parseReplication, type ReplicationInfo } from '../server/replication.js'
 import type { Session } from '../session/session.js'
 import { asksForNotifications, HANDOVER_CHANNEL, isNotification } from './channels.js'
 import type { GapReason } from './gap.js'
@@ -49,7 +50,7 @@ export interface HandoverParts {
 const relayOf = (old: ReplicationInfo, next: ReplicationInfo): 'follows' | 'may-follow' | 'never' => {
   if (old.role === 'slave' && old.history === next.history)
     return old.formerHistory === next.formerHistory && old.formerEnd > 0 ? 'follows' : 'never'
-  return old.history === next.formerHistory && hasAll(next, old) ? 'may-follow' : 'never'
+  return hasInherited(next, old) ? 'may-follow' : 'never'
 }
 
 /**

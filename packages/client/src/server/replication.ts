@@ -27,9 +27,6 @@ export type HistoryPoint = Pick<ReplicationInfo, 'history' | 'offset'>
 export const isSuccessor = (node: ReplicationInfo, history: string | undefined): boolean =>
   node.role === 'master' && node.formerHistory === history && history !== ''
 
-/** Whether a node that has been promoted had everything that its master had at this point. */
-export const hasAll = (successor: ReplicationInfo, { offset }: HistoryPoint): boolean => successor.formerEnd > offset
-
 /** For a link that has never been up, servers before 6.2 count the seconds since 1970, and later ones report -1. */
 const SINCE_1970_S = 1e9
 

@@ -158,7 +158,7 @@ export class Session implements Stage {
   #record(command: Sendable, stream: unknown): void {
     const { name, scans, altersConnection } = specOf(command)
     if (this.#redis.status === 'end') return
-    if (name === 'quit') this.shutdown.quit(command, stream !== undefined)
+    if (name === 'quit') this.shutdown.quit(command)
     const isHandshake = this.#redis.isHandshake(command, stream)
     if (!isHandshake) {
       this.#bind(command)

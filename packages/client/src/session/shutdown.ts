@@ -7,8 +7,6 @@ import { delayReply, onResult } from '../ioredis/results.js'
 export interface SideConnections {
   /** Whether every command that depends on them has been answered. */
   readonly isIdle: boolean
-  /** QUIT is about to be issued: this is the last chance to use the main connection. */
-  beforeQuit?(): void
   /** Rejects what is unanswered and frees the sockets. The next command may open them again. */
   end(): Promise<void>
 }
@@ -53,9 +51,8 @@ export class Shutdown {
   }
 
   /** Delays the reply to QUIT until the commands issued before it are answered on every connection. */
-  quit(command: Sendable, isInPipeline: boolean): void {
+  quit(command: Sendable): void {
     if (this.#state !== 'open') return
-    if (!isInPipeline) for (const side of this.#sides) side.beforeQuit?.()
     this.#state = 'quitting'
     onResult(command, (error) => error && this.#state === 'quitting' && this.#quitFailed())
     delayReply(command, () => {
@@ -69,7 +66,6 @@ export class Shutdown {
   }
 
   close(drainMs: number): Promise<void> {
-    if (this.#state === 'open') for (const side of this.#sides) side.beforeQuit?.()
     if (this.#state !== 'closed') this.#state = 'closing'
     return this.#drain(drainMs)
   }

@@ -4,7 +4,8 @@ import { sleep } from '../base/sleep.js'
 import { unlessAborted } from '../base/unless-aborted.js'
 import { within } from '../base/within.js'
 import type { Access } from '../connection/access.js'
-import { type HistoryPoint, hasAll, isSuccessor } from '../server/replication.js'
+import { hasInherited } from '../replication/lineage.js'
+import { type HistoryPoint, isSuccessor } from '../server/replication.js'
 import { AdminConnection } from './admin.js'
 import { CATCH_UP_MS, Candidates, FOLLOW_MS } from './catch-up.js'
 import { type Demoted, demote } from './demote.js'
@@ -268,7 +269,7 @@ class Run {
         using connection = await AdminConnection.open(replica.address, this.#access)
         for (;;) {
           const info = await askReplication(connection)
-          if (isSuccessor(info, pausedAt.history)) return { replica, hasAll: hasAll(info, pausedAt) }
+          if (isSuccessor(info, pausedAt.history)) return { replica, hasAll: hasInherited(info, pausedAt) }
           await sleep(this.#clock, REPLICA_POLL_MS, signal)
         }
       } catch {

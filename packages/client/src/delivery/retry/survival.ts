@@ -1,21 +1,14 @@
 import { type Address, sameAddress } from '../../base/address.js'
 import { afterSteps } from '../../base/clock.js'
 import { sleep } from '../../base/sleep.js'
+import { hasSurvived } from '../../replication/lineage.js'
 import { serverOf } from '../../server/description.js'
-import { hasAll, isSuccessor, type ReplicationInfo } from '../../server/replication.js'
+import type { ReplicationInfo } from '../../server/replication.js'
 import { askOnce, type Identity } from '../../server/role.js'
 import type { DeliveryOptions } from '../options.js'
 import { ATTEMPTS } from './node-check.js'
 
 const POLL_MS = 10
-
-/** Whether the next master has everything that the old one has executed. `undefined`: that is not decided yet. */
-export const hasSurvived = (old: ReplicationInfo, next: ReplicationInfo | undefined): boolean | undefined => {
-  // A demoted master is granted a partial resync, and keeps its former history, only if it is not ahead of the new one.
-  if (old.role === 'slave') return old.linked ? old.formerEnd > 0 : undefined
-  if (next?.role === 'master') return isSuccessor(next, old.history) && hasAll(next, old)
-  return next?.history === old.history && next.offset >= old.offset ? true : undefined
-}
 
 type SurvivalParts = Pick<DeliveryOptions, 'redis' | 'connector' | 'clock' | 'failover'>
 

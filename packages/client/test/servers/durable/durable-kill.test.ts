@@ -80,6 +80,7 @@ it('a master that has been replaced vouches for nothing, though a replica that s
 
 it.each([
   [{}, 'ready'],
+  [{ username: 'no-role', password: 'secret', failover: { reportLoss: false, isolation: 'serve' } }, 'ready'],
   [{ resend: 'once' }, 'ready'],
   [{ resend: 'once' }, 'being opened'],
 ] as const)(
@@ -88,6 +89,8 @@ it.each([
     await using cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 30_000 })
     const { master } = cluster
     const [[replica], [sentinel]] = [cluster.replicas as [LocalNode], cluster.sentinels as [LocalNode]]
+    for (const node of [master, replica])
+      await cluster.command(node, 'ACL', 'SETUSER', 'no-role', 'on', '>secret', '~*', '&*', '+@all', '-role')
     await using redis = new Redis(optionsFor(cluster, options))
     errorsOf(redis)
     const durable = redis.durable({ replicas: 1, timeoutMs: 20_000 })
@@ -98,15 +101,8 @@ it.each([
     redis.set('later', 1).catch(() => {})
     await paused
     await until(async () => (await cluster.command(replica, 'GET', 'n')) ?? undefined, { timeoutMs: 5000, what: 'n' })
-    // The test is faster than a real failover, so it spares a new connection that may be about to ask for the offset.
-    const bothPaused = async () => {
-      const ids = String(await cluster.command(master, 'CLIENT', 'LIST')).match(/(?<=^id=)\d+(?= .* flags=\w*b)/gm)
-      return ids?.length === 2 ? ids.map((id) => ['ID', id]) : undefined
-    }
-    const filters =
-      second === 'ready' ? [['TYPE', 'normal']] : await until(bothPaused, { timeoutMs: 5000, what: 'both to wait' })
     await cluster.command(master, 'REPLICAOF', replica.host, replica.port)
-    for (const filter of filters) await cluster.command(master, 'CLIENT', 'KILL', ...filter)
+    await cluster.command(master, 'CLIENT', 'KILL', 'TYPE', 'normal')
     await cluster.command(master, 'CLIENT', 'UNPAUSE')
     await cluster.command(sentinel, 'SENTINEL', 'FAILOVER', cluster.masterName)
     expect(await written).toBe(1)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { mayHaveRun } from '../../../src/delivery/history.js'
-import { hasSurvived } from '../../../src/delivery/retry/survival.js'
+import { hasSurvived } from '../../../src/replication/lineage.js'
 import type { ReplicationInfo } from '../../../src/server/replication.js'
 import { deliver, readonly, resultsOf, settle } from './deliver.js'
 import { ManualClock } from './manual-clock.js'

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { hasAll, isSuccessor, parseReplication, type ReplicationInfo } from '../../../src/server/replication.js'
+import { hasInherited } from '../../../src/replication/lineage.js'
+import { isSuccessor, parseReplication, type ReplicationInfo } from '../../../src/server/replication.js'
 import type { ReplicaReport } from '../../../src/switchover/inspect.js'
 import { wakeOf } from '../../../src/switchover/wake.js'
 
@@ -49,8 +50,8 @@ it('a successor has been in the history of its master, and has all of it up to w
   const promoted = parseReplication(PROMOTED)
   const master = { history: 'aaaa', offset: 1024 }
   expect(isSuccessor(promoted, 'aaaa')).toBe(true)
-  expect(hasAll(promoted, master)).toBe(true)
-  expect(hasAll(promoted, { ...master, offset: 1025 })).toBe(false)
+  expect(hasInherited(promoted, master)).toBe(true)
+  expect(hasInherited(promoted, { ...master, offset: 1025 })).toBe(false)
   // The master before: for some ten seconds it is a master, too.
   expect(isSuccessor({ ...promoted, history: 'aaaa', formerHistory: '0000' }, 'bbbb')).toBe(false)
   expect(isSuccessor({ ...promoted, role: 'slave' }, 'aaaa')).toBe(false)

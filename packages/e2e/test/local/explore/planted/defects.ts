@@ -81,7 +81,7 @@ export const DEFECTS: readonly Defect[] = [
         replace: "node.role === 'master' && node.formerHistory === history && history !== ''",
         by: "node.role === 'master'",
       },
-      { file: 'server/replication.js', replace: 'successor.formerEnd > offset', by: 'true' },
+      { file: 'switchover/switchover.js', replace: 'replica, hasAll: ', by: 'replica, hasAll: true || ' },
     ],
   },
   {

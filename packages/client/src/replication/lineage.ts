@@ -1,5 +1,6 @@
 import { formatAddress } from '../base/address.js'
-import { hasParent, type Sighting } from '../server/sightings.js'
+import type { ReplicationInfo } from '../server/replication.js'
+import { hasParent, type Position, type Sighting } from '../server/sightings.js'
 
 /** How much of one history another one has: everything up to the offset `least`, and nothing beyond `most`. */
 export interface Shared {
@@ -21,14 +22,41 @@ const UNKNOWN: Shared = { least: -1, most: Infinity }
 
 export const isExact = ({ least, most }: Shared): boolean => least === most
 
+/** A replica tells how far it had come itself, and its new master may have been further. */
+const forkOf = ({ role, formerHistory, formerEnd }: Position): Origin => ({
+  parent: formerHistory,
+  least: formerEnd - 1,
+  most: role === 'master' ? formerEnd - 1 : Infinity,
+  isRestart: false,
+})
+
+/** Whether the next master has a write that its own master had at the offset `upTo`, and lacked at the offset `after`. */
+export const hasWrite = ({ least, most }: Shared, upTo: number, after: number = -Infinity): boolean | undefined => {
+  if (upTo <= least) return true
+  return after >= most ? false : undefined
+}
+
+/** Whether a master is known to have had everything up to this point of its predecessor when it was promoted. */
+export const hasInherited = (
+  next: Position | undefined,
+  point: { readonly history: string | undefined; readonly offset: number | undefined } | undefined,
+): boolean =>
+  next?.role === 'master' &&
+  next.formerHistory === point?.history &&
+  hasWrite(forkOf(next), point.offset ?? Infinity) === true
+
+/** The same during a failover, for everything that the old master has executed. `undefined`: that is not decided yet. */
+export const hasSurvived = (old: ReplicationInfo, next: ReplicationInfo | undefined): boolean | undefined => {
+  // A demoted master is granted a partial resync, and keeps its former history, only if it is not ahead of the new one.
+  if (old.role === 'slave') return old.linked ? hasParent(old) : undefined
+  if (next?.role === 'master') return hasInherited(next, old)
+  return next?.history === old.history && next.offset >= old.offset ? true : undefined
+}
+
 /** `before` is the previous sighting at the same address. */
 const originOf = ({ runId, replication }: Sighting, before: Sighting | undefined): Origin | undefined => {
-  const { role, history, formerHistory, formerEnd } = replication
-  if (hasParent(replication)) {
-    // A replica tells how far it had come itself, and its new master may have been further.
-    const most = role === 'master' ? formerEnd - 1 : Infinity
-    return { parent: formerHistory, least: formerEnd - 1, most, isRestart: false }
-  }
+  const { role, history } = replication
+  if (hasParent(replication)) return forkOf(replication)
   if (role !== 'master' || before?.replication.role !== 'master' || before.replication.history === history)
     return undefined
   // A master takes a new ID, and keeps its data, when it creates or frees its replication backlog.
