@@ -17,8 +17,10 @@ it('a message that a slow master has not answered in a planned failover is not p
   await Promise.all([patient.incr('n'), impatient.incr('n')])
 
   await cluster.pause(master)
+  const writes = [patient, impatient].map(({ stream }) => ({ stream, before: stream.bytesWritten }))
   const awaited = results([patient.publish('news', 'a'), piped(patient.multi().publish('news', 'b'))])
   const givenUp = results([impatient.publish('news', 'c')])
+  await stage.until('the messages to be sent', () => writes.every(({ stream, before }) => stream.bytesWritten > before))
   await cluster.failover()
   expect(await givenUp).toEqual([UNKNOWN])
   await cluster.resume(master)
