@@ -15,6 +15,8 @@ export interface Route {
   readonly random: Random
   /** The mean delay in one direction, without faults. */
   readonly latencyMs: number
+  /** Packets arrive at multiples of this time. A server then reads several in one turn, which is what a run costs. */
+  readonly tickMs: number
   /** The share of the writes that arrive in two parts. */
   readonly splitShare: number
   readonly passage: (from: string, to: string) => Passage
@@ -119,10 +121,10 @@ export class ConnectionEnd {
   }
 
   #transmit(packet: Packet): void {
-    const { scheduler } = this.route
+    const { scheduler, tickMs } = this.route
     if (scheduler.now - this.#lastSentAt > COALESCE_MS || this.#lastDueAt < scheduler.now) {
       this.#lastSentAt = scheduler.now
-      this.#lastDueAt = Math.max(this.#lastDueAt, scheduler.now + this.#drawDelay())
+      this.#lastDueAt = Math.max(this.#lastDueAt, Math.ceil((scheduler.now + this.#drawDelay()) / tickMs) * tickMs)
     }
     const dueAt = this.#lastDueAt
     if (this.#inTransit.at(-1)?.dueAt !== dueAt) scheduler.at(dueAt, this.deliver)

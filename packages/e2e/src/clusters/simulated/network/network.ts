@@ -13,8 +13,10 @@ export const DIRECT_HOST = '127.0.0.2'
 
 const FIRST_PORT = 61_001
 const DIRECT: Passage = { type: 'pass', ms: 0, jitterMs: 0 }
-const DIRECT_LATENCY_MS = 0.01
-const SERVER_LATENCY_MS = 0.2
+
+type LinkSpeed = Pick<Route, 'latencyMs' | 'tickMs' | 'splitShare'>
+
+const DIRECT_LINK: LinkSpeed = { latencyMs: 0.01, tickMs: 0.25, splitShare: 0 }
 
 export interface Listener {
   readonly name: string
@@ -27,7 +29,8 @@ export class SimulatedNetwork implements FaultyNetwork {
   readonly #scheduler: Scheduler
   readonly #randomFor: (purpose: string) => Random
   readonly #trace: Tracer | undefined
-  readonly #clientLink: Pick<Route, 'latencyMs' | 'splitShare'>
+  readonly #clientLink: LinkSpeed
+  readonly #serverLink: LinkSpeed
   /** The listener behind each port. That of a Service changes with each connection. */
   readonly #ports: (() => Listener | undefined)[] = []
   readonly #listeners = new Map<string, Listener>()
@@ -40,7 +43,9 @@ export class SimulatedNetwork implements FaultyNetwork {
     this.#randomFor = randomFor
     this.#trace = trace
     const random = randomFor('network')
-    this.#clientLink = { latencyMs: random.pick([0.1, 0.5, 2]), splitShare: random.pick([0, 0.2]) }
+    const latencyMs = random.pick([0.125, 0.5, 2])
+    this.#clientLink = { latencyMs, tickMs: latencyMs, splitShare: random.pick([0, 0.2]) }
+    this.#serverLink = { latencyMs: 0.125, tickMs: random.pick([0.25, 2, 4]), splitShare: 0 }
   }
 
   /** Returns the listener's port. */
@@ -53,13 +58,11 @@ export class SimulatedNetwork implements FaultyNetwork {
     const isDirect = host === DIRECT_HOST
     const listener = isDirect || host === HOST ? this.#ports[port - FIRST_PORT]?.() : undefined
     const to = listener?.name ?? `${host}:${port}`
-    const link = this.#listeners.has(from) ? { latencyMs: SERVER_LATENCY_MS, splitShare: 0 } : this.#clientLink
     const route: Route = {
       id: this.#connections.length,
       scheduler: this.#scheduler,
       random: this.#randomFor(`${from} to ${host} ${to}`),
-      latencyMs: isDirect ? DIRECT_LATENCY_MS : link.latencyMs,
-      splitShare: isDirect ? 0 : link.splitShare,
+      ...(isDirect ? DIRECT_LINK : this.#listeners.has(from) ? this.#serverLink : this.#clientLink),
       passage: (one, other) => (isDirect || this.#faults.length === 0 ? DIRECT : passage(this.#faults, one, other)),
       trace: isDirect ? undefined : this.#trace,
     }
