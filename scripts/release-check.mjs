@@ -11,8 +11,8 @@ function optionsOrExit() {
   }
 }
 
-async function execute([script, ...args]) {
-  await runInForeground(process.execPath, [`scripts/${script}.mjs`, ...args], process.env)
+async function execute([script, ...args], onOutput) {
+  await runInForeground(process.execPath, [`scripts/${script}.mjs`, ...args], process.env, onOutput)
   return process.exitCode === 0
 }
 

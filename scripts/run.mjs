@@ -9,10 +9,17 @@ const sameKeyPressMs = 1000
  * Runs a command in the foreground until it ends, and takes over its exit code.
  *
  * One Ctrl-C arrives here twice, from the terminal and from npm. The command is therefore in a process group of its
- * own, where the terminal doesn't reach it, and is passed each signal once.
+ * own, where the terminal doesn't reach it, and is passed each signal once. `onOutput` gets a copy of its standard output.
  */
-export async function runInForeground(command, args, env) {
-  const child = spawn(command, args, { cwd: root, env, stdio: ['ignore', 'inherit', 'inherit'], detached: true })
+export async function runInForeground(command, args, env, onOutput) {
+  const child = spawn(command, args, {
+    cwd: root,
+    env,
+    stdio: ['ignore', onOutput ? 'pipe' : 'inherit', 'inherit'],
+    detached: true,
+  })
+  const closed = new Promise((resolve) => child.on('close', resolve))
+  child.stdout?.on('data', onOutput).pipe(process.stdout, { end: false })
   const passedAt = new Map()
   const forward = (signal) => {
     const now = performance.now()
@@ -23,6 +30,7 @@ export async function runInForeground(command, args, env) {
   for (const signal of forwarded) process.on(signal, forward)
   process.exitCode = await exitCodeOf(child)
   endGroup(child.pid)
+  await closed
   for (const signal of forwarded) process.off(signal, forward)
 }
 

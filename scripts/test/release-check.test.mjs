@@ -80,3 +80,16 @@ it('an interrupted check starts nothing more, and does not pass', async () => {
   expect(await check(execute, interruption.signal)).toEqual([false, '0 of 2 parts passed before the interruption'])
   expect(started).toEqual(['a'])
 })
+
+it('runs whose conditions were not met are counted, and fail nothing', async () => {
+  const execute = ([script], onOutput) => {
+    if (script !== 'c') for (const text of ['done\nConditions not', ' met: 2\n']) onOutput(text)
+    return true
+  }
+  expect(await check(execute)).toEqual([
+    true,
+    'first: ok in 0 s, conditions not met: 4',
+    'second: ok in 0 s',
+    '2 of 2 parts passed',
+  ])
+})

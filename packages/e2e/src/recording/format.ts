@@ -218,6 +218,13 @@ export interface StallReport {
   readonly cpuMs?: number
 }
 
+/** A timer that was due at `from` ran only at `at`, which is too soon for a {@link StallReport}. */
+export interface SlowTurnReport {
+  readonly kind: 'slow-turn'
+  readonly from: number
+  readonly at: number
+}
+
 /** A command from the client's journal. */
 export interface ListedCommand {
   readonly name: string
@@ -251,6 +258,7 @@ export type HistoryLine =
   | SwitchoverReport
   | ClosedReport
   | StallReport
+  | SlowTurnReport
 
 /** `ClusterEvent`s are those of the cluster's own log, with their times on the shared clock. */
 export type EvidenceLine = ClusterEvent | NodeSample | FaultRecord | ClientExit | HealthReport | PauseReport

@@ -56,7 +56,7 @@ const evidenceEntries = (evidence: readonly EvidenceLine[]): readonly Entry[] =>
 
 const clientEntries = (reports: Recording['reports']): readonly Entry[] =>
   reports.flatMap((line): readonly Entry[] => {
-    if (line.kind === 'message') return []
+    if (line.kind === 'message' || line.kind === 'slow-turn') return []
     if (line.kind === 'topology') return [[line.at, `client: ${line.event} ${JSON.stringify(line.detail)}`]]
     if (line.kind === 'writes-lost') {
       const { at, atLeast, atMost, from, to, reason } = line

@@ -48,7 +48,7 @@ export const describeFigures = ({
 /** What a reader should know about a schedule besides its failures. */
 export const describeNotes = ({ unjudged, unmet, windows, excused }: ScheduleVerdict): readonly string[] => [
   ...(unjudged === undefined ? [] : [unjudged]),
-  ...(unmet.length > 0 ? [`precondition of the class healthy not met: ${unmet.join(', ')}`] : []),
+  ...(unmet.length > 0 ? [`condition not met: ${unmet.join(', ')}`] : []),
   ...(windows.length > 0 ? [`loss window: ${windows.join(', ')}`] : []),
   ...excused,
 ]

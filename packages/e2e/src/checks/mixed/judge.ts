@@ -9,6 +9,7 @@ import { falseSuccesses } from './loss-rules/false-success.js'
 import { isolationsIn, lostMsIn } from './loss-rules/lease.js'
 import { droppedElements, missingWrites } from './loss-rules/missing.js'
 import { inexact, lossReportsIn, overstated, unreported } from './loss-rules/reported.js'
+import { isDueToSlowTurns } from './loss-rules/slow-turns.js'
 import { lossWindows } from './loss-rules/windows.js'
 import { droppedWithoutFault, isWithin, outsideWindows, unmetPreconditions } from './loss-rules/within-windows.js'
 import { messages, missedMessages } from './messages.js'
@@ -17,6 +18,7 @@ import { healthy, unhealed } from './recovery.js'
 import { leftPaused, secondMaster } from './server-scripts.js'
 import { misled } from './switchover.js'
 import { ending, settled, unhandled } from './termination.js'
+import { unknownOutcomes } from './unknown-outcomes.js'
 import type { RuleId, ScheduleVerdict, Violations } from './verdict.js'
 
 /** The first of many, and how many there are. */
@@ -37,14 +39,17 @@ export const judge = (recording: Recording): ScheduleVerdict => {
   const dropped = droppedWithoutFault(recording, droppedElements(recording), windows)
   const durability = durabilityOf(client)
   const durable = durability && judgeDurable(recording, durability, missing)
+  const outside = cluster ? outsideWindows(recording, missing, windows) : []
+  const wasSlow = outside.length > 0 && isDueToSlowTurns(recording, missing)
   const violations: Violations = {
     ...durable?.rules,
-    losses: cluster ? [...outsideWindows(recording, missing, windows), ...dropped] : [],
+    losses: cluster ? [...(wasSlow ? [] : outside), ...dropped] : [],
     falseSuccesses: falseSuccesses(recording, missing),
     unreported: cluster ? unreported(recording, missing) : [],
     overstated: overstated(recording),
     inexact: inexact(recording),
     wrongClaims: wrongClaims(recording),
+    unknownOutcomes: unknownOutcomes(recording),
     repeated: repeated(recording),
     order: order(recording),
     whole: whole(recording),
@@ -71,7 +76,7 @@ export const judge = (recording: Recording): ScheduleVerdict => {
     broken: broken.map(([id]) => id as RuleId),
     failures: broken.map(([, lines]) => summary(lines)),
     excused: unhealed(recording),
-    unmet: unmetPreconditions(recording, windows),
+    unmet: [...unmetPreconditions(recording, windows), ...(wasSlow ? ["slow turns of the client's event loop"] : [])],
     windows: [...new Set(used.map(({ cause }) => cause))],
     figures: {
       acknowledged: recording.calls.filter(isAcknowledged).length,

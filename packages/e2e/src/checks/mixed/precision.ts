@@ -74,14 +74,11 @@ const describeMiss = (one: Judged): string => {
   return `    seed ${one.seed}, ${one.class} (${faults.join(', ')}): ${[`${count(lost)} lost`, bounds, ...reportReasons].join(', ')}`
 }
 
-/** How well the `writes-lost` reports tell a loss from none and bound it. Each share is followed by the schedules that miss. */
+/** How well the `writes-lost` reports bound a loss. The share is followed by the schedules that miss. */
 export const describePrecision = (schedules: readonly Judged[]): readonly string[] => {
   const bySeed = schedules.toSorted((one, other) => one.seed - other.seed)
-  const lossless = bySeed.filter(({ figures }) => figures.lost === 0)
   const simple = bySeed.filter(({ figures }) => figures.lost > 0 && figures.faults.length === 1)
   return [
-    ...share(lossless, 'schedules without a loss had a report', hasReport),
-    ...lossless.filter(hasReport).map(describeMiss),
     ...share(simple, `schedules with one fault and a loss had bounds within ${MAX_WIDTH_MS} ms of writes`, isPrecise),
     ...simple.filter((one) => !isPrecise(one)).map(describeMiss),
   ]

@@ -27,6 +27,7 @@ export type RuleId =
   | 'overstated'
   | 'inexact'
   | 'wrongClaims'
+  | 'unknownOutcomes'
   | 'repeated'
   | 'order'
   | 'whole'
@@ -55,7 +56,7 @@ export interface ScheduleVerdict {
   readonly failures: readonly string[]
   /** Problems of the final cluster that the logs attribute to Sentinel itself. They never concern lost writes. */
   readonly excused: readonly string[]
-  /** Why a schedule of the class `healthy` did not have a healthy cluster. The rules of the other classes then apply. */
+  /** The conditions of a guarantee that the recording proves were not met. Every loss still has to be reported. */
   readonly unmet: readonly string[]
   /** The faults whose loss windows contain a lost write. */
   readonly windows: readonly string[]

@@ -1,4 +1,4 @@
-import { mkdir, rm, writeFile } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { validate } from '../../base/schema.js'
 import type { ScheduleVerdict } from '../../checks/mixed/verdict.js'
@@ -12,7 +12,7 @@ import { withDurability } from './plan/durable.js'
 import type { Plan } from './plan/plan.js'
 import { readPlan } from './plan/read-plan.js'
 import { Progress } from './progress.js'
-import type { Result } from './result.js'
+import { playAndJudge, savePlan } from './result.js'
 import { RealTimeRunner, type Runner, SimulationRunner } from './runners.js'
 import { shrink } from './shrink.js'
 
@@ -34,15 +34,6 @@ const plansOf = async ({ choice, simulation }: ExploreOptions): Promise<readonly
   return Array.from({ length: choice.times }, (_, index) => [`seed-${plan.seed}-${index + 1}`, plan])
 }
 
-const savePlan = (file: string, plan: Plan): Promise<void> => writeFile(file, `${JSON.stringify(plan, null, 2)}\n`)
-
-const playAndJudge = async (runner: Runner, plan: Plan, folder: string, signal: AbortSignal): Promise<Result> => {
-  signal.throwIfAborted()
-  await mkdir(folder, { recursive: true })
-  await savePlan(join(folder, 'plan.json'), plan)
-  return runner.run(plan, folder, signal)
-}
-
 /**
  * Finds the faults that it takes to break one of the same rules, and leaves them beside the evidence as a plan of its own:
  * the smallest so far, where it is told to stop.
@@ -61,7 +52,7 @@ const keepShrunk = async (
     return await shrink(
       plan,
       async (candidate) => {
-        const result = await playAndJudge(runner, candidate, smaller, signal)
+        const result = await playAndJudge(candidate, smaller, signal, runner)
         const isAlike = result.outcome === 'wrong' && result.verdict.broken.some((rule) => broken.includes(rule))
         if (isAlike) await keep(candidate)
         return isAlike
@@ -85,7 +76,7 @@ export const explore = async (options: ExploreOptions, signal: AbortSignal): Pro
   const progress = new Progress(openScreen(process.stdout, process.env), plans.length)
   const playOne = async (runner: Runner, plan: Plan, folder: string): Promise<void> => {
     progress.begins(plan)
-    const result = await playAndJudge(runner, plan, folder, signal).catch(async (error) => {
+    const result = await playAndJudge(plan, folder, signal, runner).catch(async (error) => {
       // Broken off: half a schedule proves nothing.
       await rm(folder, { recursive: true, force: true })
       throw error

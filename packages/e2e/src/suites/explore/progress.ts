@@ -11,7 +11,7 @@ import { duration, paint } from '../../terminal/format.js'
 import type { Screen } from '../../terminal/screen.js'
 import { describePlan, describeStep } from './plan/describe.js'
 import type { Plan } from './plan/plan.js'
-import type { Result } from './result.js'
+import type { Result } from './judge-run.js'
 
 /** The verdict has the rest: stack traces, for one. */
 const firstLine = (text: string): string => printable(text).split('\n', 1)[0] ?? ''
@@ -51,7 +51,8 @@ export class Progress {
       const what = describeFigures(result.verdict)
       const notes = describeNotes(result.verdict).map((line) => `    ${printable(line)}`)
       if (result.outcome === 'right') {
-        this.#screen.print(`${name}  ${paint('green', 'pass')}  ${what}`, ...notes)
+        const verdict = result.verdict.unmet.length > 0 ? paint('yellow', 'condition not met') : paint('green', 'pass')
+        this.#screen.print(`${name}  ${verdict}  ${what}`, ...notes)
       } else {
         this.#screen.print(
           `${name}  ${paint('red', 'fail')}  ${what}  ${folder}`,
@@ -87,11 +88,12 @@ export class Progress {
     this.#screen.live()
     const of = (outcome: Result['outcome']): number =>
       this.#results.filter(({ result }) => result.outcome === outcome).length
-    const unmet = this.#results.filter(({ result }) => 'verdict' in result && result.verdict.unmet.length > 0).length
+    const unmet = this.#results.filter(
+      ({ result }) => result.outcome === 'right' && result.verdict.unmet.length > 0,
+    ).length
     const parts = [
       `${of('right')} of ${this.#total} schedules passed`,
       `${of('wrong')} failed`,
-      ...(unmet === 0 ? [] : [`${unmet} of the class healthy did not meet its precondition`]),
       ...(of('unplayed') === 0 ? [] : [`${of('unplayed')} could not run`]),
       duration(performance.now() - this.#begunAt),
     ]
@@ -104,6 +106,7 @@ export class Progress {
       describeLeaseTotals(verdicts),
       ...describePrecision(judged),
       parts.join(', '),
+      ...(unmet === 0 ? [] : [`Conditions not met: ${unmet}`]),
     )
   }
 

@@ -5,7 +5,7 @@ import { Trace } from '../../clusters/simulated/network/trace.js'
 import { Simulator } from '../../clusters/simulated/simulator.js'
 import { serveRpc } from '../../processes/rpc-server.js'
 import type { Plan } from './plan/plan.js'
-import { judgeRun, type Result, writeTrace } from './result.js'
+import { judgeRun, type Result, writeTrace } from './judge-run.js'
 import { runPlan } from './run-plan.js'
 import { simulatedIn } from './runtime.js'
 

@@ -67,7 +67,12 @@ export class MixedWorkload {
     const { topology } = this.#redis
     const leftOnTopology = watchListeners({ topology })
     this.#leftListeners = () => [...leftOnProcess(), ...leftOnTopology()]
-    this.#endReports = [reportTopology(topology, write), reportLosses(write), reportGaps(write), watchForStalls(write)]
+    this.#endReports = [
+      reportTopology(topology, write),
+      reportLosses(write),
+      reportGaps(write),
+      watchForStalls(write, write),
+    ]
     this.#traffic = runWorkers(
       groups.flatMap(({ workers }) => workers),
       this.#context(),

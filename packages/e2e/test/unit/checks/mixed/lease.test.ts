@@ -78,3 +78,11 @@ test('the summary counts only the schedules that meet both conditions', () => {
     "the lease's bound applied in 1 of 3 schedules, which lost at most 250 ms of writes under it",
   )
 })
+
+test('slow turns that account for a late loss are an unmet condition, and the loss still has to be reported', () => {
+  const turns = [300, 400, 700].map((from) => ({ kind: 'slow-turn', from, at: from + 20 }))
+  const verdictAt = (at: number) => verdictOf(island(5000), at, at + 1, true, turns)
+  expect(verdictAt(500)).toMatchObject({ unmet: [], broken: ['unreported'] })
+  expect(verdictAt(540)).toMatchObject({ unmet: [expect.stringContaining('slow turns')], broken: ['unreported'] })
+  expect(verdictAt(541)).toMatchObject({ unmet: [], broken: ['losses', 'unreported'] })
+})

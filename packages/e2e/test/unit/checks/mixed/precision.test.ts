@@ -14,7 +14,7 @@ const judged = (seed: number, lost: number, atLeast: number, atMost: number, fau
   figures: { lost, reported: { atLeast, atMost }, reportReasons: ['restart'], faults, writesPerSecond: 1000 },
 })
 
-it('the summary has the shares of needless reports and of precise ones, each with the schedules that miss', () => {
+it('the summary has the share of precise reports, with the schedules that miss', () => {
   const schedules = [
     judged(1, 0, 0, 0),
     judged(2, 0, 0, 9),
@@ -23,8 +23,6 @@ it('the summary has the shares of needless reports and of precise ones, each wit
     judged(5, 10, 0, 900, ['kill', 'failover']),
   ]
   expect(describePrecision(schedules)).toEqual([
-    '1 of 2 schedules without a loss had a report (50%)',
-    '    seed 2, crash (kill): 0 lost, 0 to 9 reported (9 ms apart), restart',
     '1 of 2 schedules with one fault and a loss had bounds within 300 ms of writes (50%)',
     '    seed 4, crash (kill): 10 lost, 5 to 306 reported (301 ms apart), restart',
   ])
