@@ -88,6 +88,7 @@ export class JoinedWrites implements Readings {
   #isReading = false
   /** Whether what is written waits until anything arrives. */
   #awaitsReply = false
+  #isPaused = false
   #wasReplaced = false
   #trailer: Trailer | undefined
   /** Whether a write that would have left at once waits for the trailer. */
@@ -165,6 +166,17 @@ export class JoinedWrites implements Readings {
     const wasReplaced = this.#wasReplaced
     this.#wasReplaced = this.#guard?.isReplaced() ?? false
     if (this.#wasReplaced && (this.#isReading || !wasReplaced)) this.#stopReading()
+  }
+
+  /** What is written from now on waits until {@link resume}, or until the socket is ended. */
+  pause(): void {
+    this.#flush()
+    this.#isPaused = true
+  }
+
+  resume(): void {
+    this.#isPaused = false
+    this.#advance()
   }
 
   /** Gives what has not left back to the guard. */
@@ -303,7 +315,7 @@ export class JoinedWrites implements Readings {
   }
 
   get #mayWrite(): boolean {
-    return !this.#awaitsReply && !this.#isBusy() && !this.#mustRead()
+    return !this.#isPaused && !this.#awaitsReply && !this.#isBusy() && !this.#mustRead()
   }
 
   #isBusy(): boolean {

@@ -10,7 +10,7 @@ import { unsentCommands } from '../ioredis/queues.js'
 import type { Deliver, Input, Send, Stage, Status, TimeoutReport } from '../ioredis/stage.js'
 import { type Transaction, transactionOf, watchOf } from '../session/transactions.js'
 import { Changeover, type Departure, MOST_PROMPT_COMMANDS } from './changeover.js'
-import { endsConnections, expiryUncertain, lostError, notSentAgain, withOutcome } from './errors.js'
+import { endsConnections, expiryUncertain, lostError, notSentAgain, ranWhileRefusing, withOutcome } from './errors.js'
 import { decideResends, describe } from './fate.js'
 import { Gate } from './gate.js'
 import {
@@ -76,7 +76,7 @@ export class Delivery implements Stage {
     const gate: Gate = new Gate({
       ...options,
       tally,
-      send: (command, stream) => (this.#rejectIfWaived(command) ? command.promise : writer.send(command, stream)),
+      send: (command, stream) => this.#write(command, stream, writer.send),
       isCollecting,
       reject,
       queued: () => unsent.size,
@@ -117,7 +117,7 @@ export class Delivery implements Stage {
       this.#outage.active()
       this.waits.start()
     }
-    if (this.#isOrdinary(command)) return this.#rejectIfWaived(command) ? command.promise : next(command, stream)
+    if (this.#isOrdinary(command)) return this.#write(command, stream, next)
     this.waits.start()
     const transaction = transactionOf(command)
     if (!transaction?.isBroken || stream !== undefined) return this.gate.pass(command, stream)
@@ -211,6 +211,12 @@ export class Delivery implements Stage {
     return this.#options.connector.watch.facts.commands
   }
 
+  #write(command: Sendable, stream: unknown, send: Send): unknown {
+    if (this.#rejectIfWaived(command)) return command.promise
+    this.#retries.guard.check(command)
+    return send(command, stream)
+  }
+
   /** Returns whether it has rejected the command. One that may have run goes on, because the error would deny that. */
   #rejectIfWaived(command: Sendable): boolean {
     const { leaseError } = historyOf(command)
@@ -262,6 +268,7 @@ export class Delivery implements Stage {
     // The key may be missing only because the first attempt has made it expire.
     const isAmbiguous = specOf(command).setsExpiry && mayHaveRun(command) && String(value) === '0'
     if (isAmbiguous && hasDoubtfulReplies) this.reject(command, expiryUncertain(command.name))
+    else if (this.#retries.guard.isSuspect(command, value)) this.reject(command, ranWhileRefusing(command.name))
     else this.#deliver(item, value, next)
   }
 
@@ -347,6 +354,7 @@ export class Delivery implements Stage {
     const { redis, connector, policy } = this.#options
     connector.ready()
     this.#unsent.connected()
+    this.#retries.guard.connected()
     policy.connected()
     for (const place of ['left-behind', 'queued'] as const)
       redis.queues.put(place, stillWaiting(redis.queues.take(place)))

@@ -26,9 +26,9 @@ export const unprovenWrite = (name: string): SwitchmasterError =>
     `the old master executed ${name.toUpperCase()} during a failover, and the next master may not have this write. It is not retried: check whether it took effect before you repeat it`,
   )
 
-export const ranOnReplica = (name: string): SwitchmasterError =>
+export const ranWhileRefusing = (name: string): SwitchmasterError =>
   new UncertainWriteError(
-    `${name.toUpperCase()} ran a script on a demoted master, where it changed no data but may have published a message. It is not retried: repeat it if a duplicate message is harmless`,
+    `${name.toUpperCase()} ran a script on a node that was refusing writes, so it may have caught that error or published a message. It is not retried: check whether it took effect before you repeat it`,
   )
 
 export const heldTooMuch = (commands: number, bytes: number): SwitchmasterError =>

@@ -268,7 +268,7 @@ export class Gate {
     if (kind === 'read' && !blocks(command)) return this.#held.mayBeOvertakenBy(command)
     // A master can lack replicas for minutes, and a health check must not fail for that.
     const isLongWait = type === 'refused' || type === 'unleased'
-    if (isLongWait && !command.isOwn && HEALTH_CHECKS.has(specOf(command).name)) return true
+    if (isLongWait && !command.isOwn && HEALTH_CHECKS.has(specOf(command).name)) return !this.#held.beginsInTransaction
     if (kind === 'write' || this.#held.commands > 0 || type === 'refused') return false
     return specOf(command).control !== 'watch'
   }
@@ -354,6 +354,12 @@ export class Held {
 
   get items(): readonly HeldItem[] {
     return this.#items
+  }
+
+  /** Whether the server is inside a MULTI, which any other command would break. */
+  get beginsInTransaction(): boolean {
+    const [first] = this.#items
+    return first !== undefined && (membershipOf(first.command)?.position ?? 0) > 0
   }
 
   fits(size: number, { maxHeldCommands, maxHeldBytes }: Limits): boolean {

@@ -1,5 +1,5 @@
 import type { Address } from '../base/address.js'
-import { infoEntries, parseInfo } from './info.js'
+import { infoEntries, numberIn, parseInfo } from './info.js'
 import { type Persistence, persistenceIn } from './persistence.js'
 import { parseReplication, type ReplicationInfo } from './replication.js'
 
@@ -33,6 +33,8 @@ export interface ServerDescription {
   /** The version, build and modules. Servers with equal values know the same commands. */
   readonly software?: string | undefined
   readonly replication?: ReplicationInfo | undefined
+  /** How many replicas count toward `min-replicas-to-write`, if that is set. */
+  readonly goodReplicas?: number | undefined
   readonly persistence?: Persistence | undefined
   /** Whether it certainly has all its data. A server that is still loading answers INFO, but refuses data commands. */
   readonly hasLoaded?: boolean | undefined
@@ -88,6 +90,7 @@ export const describeServer = (address: Address, sections: readonly unknown[]): 
     version,
     software: software.map((entry) => entry.join(':')).join(),
     replication: parseReplication(replication),
+    goodReplicas: numberIn(parseInfo(replication), 'min_slaves_good_slaves'),
     persistence: persistenceIn(parseInfo(persistence)),
     hasLoaded: parseInfo(persistence).loading === '0',
     abilities: abilitiesOf(version),

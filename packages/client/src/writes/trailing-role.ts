@@ -77,6 +77,7 @@ export class TrailingRole implements Stage {
     const role = parseMasterRole(reply)
     if (role) {
       answered.offsetBehind = role.offset
+      answered.replicasBehind = role.replicas.length
       this.#parts.sampled(role, answered.roleSentAt)
     } else this.#parts.connector.permissions.note('role', reply)
     return true

@@ -1,6 +1,8 @@
 import { within } from '../../base/within.js'
 import { PROBE_KEY } from '../../connection/liveness.js'
 import type { Sendable } from '../../ioredis/command.js'
+import { serverOf } from '../../server/description.js'
+import { parseInfo } from '../../server/info.js'
 import { askOnce } from '../../server/role.js'
 import { internalCommand, record } from '../history.js'
 import type { DeliveryOptions } from '../options.js'
@@ -11,6 +13,46 @@ const EMPTY_SCRIPT = '#!lua flags=allow-oom\nreturn 0'
 
 /** A sentinel closes all client connections of a node that it reconfigures, which can hit the one that asks. */
 export const ATTEMPTS = 3
+
+/**
+ * When a master that has had too few replicas for `waitedMs` is tried again. Under the failover hook, a new master gets its
+ * replicas within tens of milliseconds.
+ */
+export const replicaRetryMs = (waitedMs: number): number => (waitedMs < 200 ? 10 : 50)
+
+/** Whether a write that has waited for replicas `since` may go on waiting. */
+export const mayWaitForReplicas = (
+  { connector, clock, failover }: Pick<DeliveryOptions, 'connector' | 'clock' | 'failover'>,
+  since: number,
+): boolean => connector.watch.replication.resync.allowsWaiting(connector, clock.now() - since, failover.fenceTimeoutMs)
+
+/** On Redis 6.2, a script can write although the master refuses other writes for lack of replicas. */
+export const scriptsIgnoreReplicas = (socket: object | undefined): boolean => {
+  const server = serverOf(socket)
+  return server?.version !== undefined && !server.abilities.hasStrictScripts
+}
+
+/**
+ * Resolves with the error with which the connected node refuses writes, if it does and can be asked. It uses another
+ * connection, because the client's own may be inside a MULTI.
+ */
+export const askForRefusal = async ({
+  redis,
+  connector,
+}: Pick<DeliveryOptions, 'redis' | 'connector'>): Promise<string | undefined> => {
+  const { target, watch, permissions } = connector
+  for (let attempt = 0; attempt < ATTEMPTS && target && connector.target === target; attempt++) {
+    const name = permissions.allows('eval') && !scriptsIgnoreReplicas(redis.socket) ? 'eval' : 'info'
+    if (!permissions.allows(name)) break
+    const command = name === 'eval' ? ['EVAL', EMPTY_SCRIPT, '0'] : ['INFO', 'replication']
+    const inspection = await watch.inspector.ask(connector.endpoint(target), [command], 0, permissions)
+    const reply = inspection?.replies[0]
+    if (reply === undefined || permissions.note(name, reply)) continue
+    if (reply instanceof Error) return refusalOf(reply) && reply.message
+    return parseInfo(reply).min_slaves_good_slaves === '0' ? 'NOREPLICAS' : undefined
+  }
+  return undefined
+}
 
 interface NodeCheckParts extends Pick<DeliveryOptions, 'connector' | 'clock'> {
   /** Writes to the current connection, past the gate. */

@@ -17,6 +17,8 @@ export interface Unit {
     | { readonly type: 'pending' }
   /** It has a script, and may have published a message although the node refuses writes. A retry would repeat that. */
   readonly mayHavePublished?: boolean
+  /** It has a script that catches errors, so its reply does not show whether it was refused. */
+  readonly mayHideRefusal?: boolean
   keys(): Keys
 }
 
@@ -59,7 +61,17 @@ export const planRetry = (units: readonly Unit[], stillRefuses: boolean): Action
     // The reply of a replica would be a false success if the script has caught a refusal.
     return behind === 'moved' ? 'reject' : 'deliver'
   })
-  return withoutOvertaken(units, actions)
+  return withoutHiddenRefusals(units, withoutOvertaken(units, actions))
+}
+
+/** The success of a script that catches errors cannot be trusted between a refused write and an accepted one. */
+const withoutHiddenRefusals = (units: readonly Unit[], actions: readonly Action[]): Action[] => {
+  let isRefusing = false
+  return units.map(({ impact, result, mayHideRefusal }, i) => {
+    if (result.type === 'refused') isRefusing ||= impact !== 'message'
+    else if (result.type === 'replied' && impact === 'write') isRefusing = false
+    return isRefusing && mayHideRefusal && actions[i] === 'deliver' ? 'reject' : (actions[i] as Action)
+  })
 }
 
 /** A command whose key a later command has written, or has read for good, cannot be retried without changing the order. */

@@ -4,20 +4,23 @@ import { blocks, latestEntryIds } from '../../commands/blocking.js'
 import { specOf } from '../../commands/spec.js'
 import { detach, type Item, type Sendable } from '../../ioredis/command.js'
 import type { Queues } from '../../ioredis/queues.js'
-import { serverOf } from '../../server/description.js'
+import { type ServerDescription, serverOf } from '../../server/description.js'
+import type { Fields } from '../../server/info.js'
 import { type ScriptSources, sourceOf } from '../../server/loaded-scripts.js'
 import { membershipOf, transactionOf } from '../../session/transactions.js'
 import type { ReplyTiming } from '../changeover.js'
-import { lostError, ranOnReplica, transactionLost, unprovenWrite, withOutcome } from '../errors.js'
+import { lostError, ranWhileRefusing, transactionLost, unprovenWrite, withOutcome } from '../errors.js'
 import { decideResends, describe, type InFlight } from '../fate.js'
 import type { Gate } from '../gate.js'
 import { historyOf, isDisposable, mayHaveRun, record, rejectQuietly } from '../history.js'
 import type { DeliveryOptions } from '../options.js'
 import type { Tally } from '../tally.js'
-import { type NodeCheck, nodeCheck } from './node-check.js'
+import { askForErrors, mayHaveRefused } from './hidden-refusal.js'
+import { mayWaitForReplicas, type NodeCheck, nodeCheck, replicaRetryMs, scriptsIgnoreReplicas } from './node-check.js'
 import { type Action, hasDoubtfulReplies, planRetry, type Unit } from './plan.js'
 import { isPublishingScript, mayHavePublished } from './published.js'
 import { causeOf, endsConnection, isRaisedByServer, type Refusal, refusalOf } from './refusal.js'
+import { RefusalGuard } from './refusal-guard.js'
 import { SurvivalCheck } from './survival.js'
 import {
   acknowledgesWrite,
@@ -25,6 +28,7 @@ import {
   commandsOf,
   type Entry,
   type Group,
+  hasCatchingScript,
   impactOf,
   isBlockingRead,
   isUnproven,
@@ -33,12 +37,6 @@ import {
   receiversOf,
   Tail,
 } from './tail.js'
-
-/**
- * When a master that has had too few replicas for `waitedMs` is tried again. Under the failover hook, a new master gets its
- * replicas within tens of milliseconds.
- */
-const replicaRetryMs = (waitedMs: number): number => (waitedMs < 200 ? 10 : 50)
 
 export interface RetriesParts extends DeliveryOptions {
   readonly tally: Tally
@@ -67,12 +65,17 @@ export interface RetriesParts extends DeliveryOptions {
 export class Retries {
   /** The last refusal on this connection, if it was for lack of replicas. */
   replicaRefusal: string | undefined
+  readonly guard: RefusalGuard
   readonly #parts: RetriesParts
   /** Defined while writes are held because the master replies NOREPLICAS. */
   #replicaWait: { cancel: () => void } | undefined
   #collector: Collector | undefined
 
   constructor(parts: RetriesParts) {
+    const onRefusal = (message: string): void => {
+      this.replicaRefusal = message
+    }
+    this.guard = new RefusalGuard({ ...parts, onRefusal })
     this.#parts = parts
   }
 
@@ -83,7 +86,7 @@ export class Retries {
 
   /** Whether later writes have to wait for refused ones. */
   get isUnfinished(): boolean {
-    return this.isCollecting || this.#replicaWait !== undefined
+    return this.isCollecting || this.#replicaWait !== undefined || this.guard.isHolding
   }
 
   /** The tail of the current connection. */
@@ -126,6 +129,7 @@ export class Retries {
   /** The connection is lost. Returns whether a tail takes over the commands that are to be sent `again`. */
   lost(again: readonly Item[]): boolean {
     this.replicaRefusal = undefined
+    this.guard.lost()
     this.#stopWaitingForReplicas()
     const { tail } = this
     if (tail === undefined) return false
@@ -148,6 +152,7 @@ export class Retries {
     const { command } = item
     const isProbe = isDisposable(command)
     if (refused) this.replicaRefusal = refused.refusal === 'not-now' ? refused.cause.message : undefined
+    if (refused?.refusal === 'not-now') this.guard.refused()
     if (!this.#collector && (refused || isLate) && !isProbe && connector.isForMaster && redis.status === 'ready')
       this.#collect(item)
     const entry = this.tail?.entryOf(command)
@@ -173,16 +178,16 @@ export class Retries {
     const { requeue, changed } = this.#parts
     const { groups, scripts } = tail
     const refusal = groups.map(certainRefusalOf).findLast(Boolean)?.refusal
+    const scriptsMayWrite = refusal === 'not-now' && scriptsIgnoreReplicas(this.#parts.redis.socket)
+    const table = this.#parts.connector.watch.facts.commands
     const units = groups.map((group): Unit => {
-      const unit = this.#unitOf(group, passedOn)
+      const mayHideRefusal = !scriptsMayWrite && hasCatchingScript(group.entries.at(-1) as Entry, scripts, table)
+      const unit = { ...this.#unitOf(group, passedOn), mayHideRefusal }
       if (!refusal || unit.impact !== 'script' || !mayHavePublished(group, refusal, scripts)) return unit
       if (unit.result.type === 'refused')
         for (const { item } of group.entries) record(item.command, { mayHaveRun: true })
       return { ...unit, mayHavePublished: true }
     })
-    // On Redis 6.2, a script can write although the master refuses other writes for lack of replicas.
-    const server = serverOf(this.#parts.redis.socket)
-    const scriptsMayWrite = refusal === 'not-now' && server?.version !== undefined && !server.abilities.hasStrictScripts
     const isDoubtful = refusal !== undefined && !scriptsMayWrite && hasDoubtfulReplies(units)
     const plan = planRetry(units, isDoubtful && (await check(refusal)))
     const actions = survival.isReplaced ? withoutUnproven(groups, plan, this.#parts) : plan
@@ -193,7 +198,7 @@ export class Retries {
     this.#stopWaitingForReplicas()
     if (waiting && refusal === 'not-now' && !tail.isCutOff) {
       const { since = 0 } = historyOf(leaderOf(waiting)).refusals ?? {}
-      const isScript = impactOf(waiting, this.#parts.connector.watch.facts.commands) === 'script'
+      const isScript = impactOf(waiting, table) === 'script'
       this.#waitForReplicas(since, isScript ? check : undefined)
     }
     // The gate must be closed while commands are put back, and may open only afterwards.
@@ -229,14 +234,9 @@ export class Retries {
     const { times, since } = historyOf(leader).refusals ?? { times: 0, since: clock.now() }
     record(leader, { refusals: { times: times + 1, since } })
     if (cannotResume(leader, refused)) return false
-    if (refused.refusal === 'not-now') return this.#mayWaitForReplicas(since)
+    if (refused.refusal === 'not-now') return mayWaitForReplicas(this.#parts, since)
     const { maxRetriesPerRequest: most } = redis.options
     return typeof most !== 'number' || most < 0 || times < most
-  }
-
-  #mayWaitForReplicas(since: number): boolean {
-    const { connector, clock, failover } = this.#parts
-    return connector.watch.replication.resync.allowsWaiting(connector, clock.now() - since, failover.fenceTimeoutMs)
   }
 
   /**
@@ -248,7 +248,7 @@ export class Retries {
     const schedule = (): (() => void) => clock.after(replicaRetryMs(clock.now() - since), () => void attempt())
     const attempt = async (): Promise<void> => {
       // At the limit everything is sent once more, and the callers get the server's own errors.
-      const mustWait = this.#mayWaitForReplicas(since) && (await (check ? check('not-now') : this.#tryFirst()))
+      const mustWait = mayWaitForReplicas(this.#parts, since) && (await (check ? check('not-now') : this.#tryFirst()))
       if (this.#replicaWait !== wait) return
       if (mustWait) wait.cancel = schedule()
       else {
@@ -268,7 +268,7 @@ export class Retries {
   /** Resolves with whether to wait on. If the write is refused again, its new tail keeps the gate closed. */
   async #tryFirst(): Promise<boolean> {
     const { redis, gate } = this.#parts
-    if (!gate.releaseFirst()) return true
+    if (this.guard.isHolding || !gate.releaseFirst()) return true
     if (redis.queues.has('in-flight')) await lastReply(redis.queues)
     return false
   }
@@ -325,6 +325,7 @@ class Collector {
   /** The refusals that `reconnectOnError` wants the caller to see. */
   readonly passedOn = new Set<Refused>()
   readonly #parts: RetriesParts
+  readonly #server: ServerDescription | undefined
   readonly #confirmed = new Set<Refusal>()
   #suspected: Entry[] = []
   #late: Entry[] = []
@@ -337,6 +338,7 @@ class Collector {
   constructor(head: Item, parts: RetriesParts) {
     const { redis, connector } = parts
     this.#parts = parts
+    this.#server = serverOf(redis.socket)
     this.tail = new Tail(connector.watch.facts.scripts)
     this.check = nodeCheck(parts, () => !this.tail.isCutOff && redis.socket?.writable === true)
     this.survival = new SurvivalCheck(parts)
@@ -388,8 +390,24 @@ class Collector {
       this.survival.whenCalledOff(() => this.#clear())
       return this.#parts.onUnproven()
     }
-    for (const entry of entries) entry.isUnproven = false
-    if (this.#late.length === 0) this.#clear()
+    const doubtful = await this.#withHiddenRefusals(entries)
+    for (const entry of entries) entry.isUnproven = doubtful.has(entry)
+    if (doubtful.size > 0) {
+      this.#hasRefusal = true
+      this.#parts.onUnproven()
+    } else if (this.#late.length === 0) this.#clear()
+  }
+
+  /** The next master also has everything if a script has written nothing because it was refused. */
+  async #withHiddenRefusals(entries: readonly Entry[]): Promise<Set<Entry>> {
+    const { connector } = this.#parts
+    const [tail, server] = [this.tail, this.#server]
+    if (server === undefined) return new Set()
+    const scripts = entries.filter((entry) => hasCatchingScript(entry, tail.scripts, connector.watch.facts.commands))
+    const replicas = tail.replicasBehind()
+    const doubtful = (info?: Fields): Entry[] =>
+      scripts.filter((entry) => mayHaveRefused(server, info, replicas.get(entry)))
+    return new Set(doubtful().length > 0 ? doubtful(await askForErrors(connector, server.address)) : [])
   }
 
   /** The late writes are all safe, so the replies so far can be delivered unless a command has to be retried. */
@@ -455,7 +473,7 @@ const settle = (
       unproven.set(command.name, error)
       reject(command, error)
     } else if (action === 'reject' && !refused && command === (group.transaction?.end ?? command))
-      reject(command, ranOnReplica(command.name))
+      reject(command, ranWhileRefusing(command.name))
     else if (reply && 'value' in reply) command.resolve(reply.value)
     else if (refused && cannotResume(command, refused)) rejectQuietly(command, lostError(command.name, 'reply-lost'))
     else if (refused && (own || !reply || command === group.transaction?.end)) {

@@ -1,6 +1,7 @@
 import { blocks } from '../../commands/blocking.js'
 import type { CommandTable } from '../../commands/command-table.js'
 import { type Keys, unionOf } from '../../commands/keys.js'
+import { mayHideRefusal } from '../../commands/scripts.js'
 import { specOf } from '../../commands/spec.js'
 import type { Item, Sendable } from '../../ioredis/command.js'
 import { PendingScripts, type ScriptSources, sourceOf } from '../../server/loaded-scripts.js'
@@ -84,6 +85,17 @@ export class Tail {
     return entries.slice(entries.indexOf(entry)).find(({ item }) => item.offsetBehind)?.item.offsetBehind ?? Infinity
   }
 
+  /** For each entry, how many replicas the node had in its next reply to ROLE as a master. */
+  replicasBehind(): Map<Entry, number | undefined> {
+    const counts = new Map<Entry, number | undefined>()
+    let count: number | undefined
+    for (const entry of this.entries.reverse()) {
+      count = entry.item.replicasBehind ?? count
+      counts.set(entry, count)
+    }
+    return counts
+  }
+
   /** The first item that matches, among the first `limit`. */
   find(matches: (item: Item) => boolean, limit: number): Item | undefined {
     let left = limit
@@ -143,6 +155,19 @@ export const acknowledgesWrite = (command: Sendable, reply: unknown, table: Comm
   const commands = commandsOf({ entries: [{ item: { command } }], transaction })
   return commands.some((member) => ['script', 'write'].includes(impactOfCommand(member, table)))
 }
+
+/** The commands that have run if this is a successful reply: those of EXEC's transaction, and none for a queued command. */
+export const executedBy = (command: Sendable, reply: unknown): readonly Sendable[] => {
+  const transaction = transactionOf(command)
+  if (transaction === undefined) return [command]
+  return Array.isArray(reply) ? transaction.commands : []
+}
+
+/** Whether an entry has succeeded with a script that can hide a refusal. */
+export const hasCatchingScript = ({ item, reply }: Entry, scripts: ScriptSources, table: CommandTable): boolean =>
+  reply !== undefined &&
+  'value' in reply &&
+  executedBy(item.command, reply.value).some((command) => mayHideRefusal(command, sourceOf(command, scripts), table))
 
 export const keysOfGroup = (group: Group, scripts: ScriptSources): Keys =>
   unionOf(commandsOf(group).map((command) => keysUsedBy(command, (script) => sourceOf(script, scripts))))

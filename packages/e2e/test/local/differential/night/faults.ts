@@ -48,7 +48,7 @@ export const FAULTS: readonly Fault[] = [
         replace: "if (impact === 'none')",
         by: "if (impact === 'none') return 'deliver'; if (false)",
       },
-      { file: 'delivery/retry/plan.js', replace: 'return withoutOvertaken(units, actions);', by: 'return actions;' },
+      { file: 'delivery/retry/plan.js', replace: 'withoutOvertaken(units, actions)', by: 'actions' },
     ],
   },
   {
