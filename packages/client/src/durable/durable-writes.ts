@@ -77,7 +77,7 @@ export class DurableWrites implements SideConnections {
     this.#parts = parts
     this.#session = session
     this.#clock = clock
-    this.replicas = new ReplicaCounter(connector, clock, { isStrictOnRequest: false })
+    this.replicas = new ReplicaCounter(connector, clock)
     this.#main = commandsThrough(client, (command) =>
       client.sendCommand(Object.assign(this.#prepare(command), { isRouted: true }) as never),
     )

@@ -1,6 +1,6 @@
 import { formatAddress } from '../base/address.js'
 import type { ReplicaCount } from '../options/once.js'
-import { isEligible, outranks, priorityAllowsPromotion, type Standing } from './promotable.js'
+import { isEligible, outranks, preferredAmong, priorityAllowsPromotion, type Standing } from './promotable.js'
 
 /** A write is durable if `reached` is at least `required`. */
 export interface Count {
@@ -31,9 +31,9 @@ export const replicasFor = (count: ReplicaCount, replicas: readonly Pick<Standin
 
 /**
  * Counts the replicas that have a write. One that Sentinel may be unable to promote counts only in addition to those that it
- * would promote instead.
+ * would promote instead. One of those with the best priority is required, because Sentinel promotes it even if it lags.
  *
- * While the master is suspected, every eligible replica is required: the sentinels may choose by offsets that they read
+ * While the master is suspected or being replaced, every eligible replica is required: the sentinels may choose by offsets that they read
  * before this write.
  */
 export const countReplicas = (
@@ -52,6 +52,9 @@ export const countReplicas = (
     const reason = `a sentinel may be about to replace the master, and could promote ${names(awaited)}`
     return { required: reached + awaited.length, reached, reason }
   }
+  const first = reached >= usual && lacking.length > 0 ? preferredAmong(replicas) : []
+  if (first.length > 0 && !first.some(hasWrite))
+    return { required: reached + 1, reached, reason: `Sentinel prefers ${names(first)} by replica-priority` }
   if (reached >= usual || standIns.length === 0) return { required: usual, reached }
   const preferred = lacking.filter((other) => standIns.some((replica) => outranks(other, replica)))
   const reason = `${standIns.map(describe).join(', ')} and cannot stand in for ${names(preferred)}`

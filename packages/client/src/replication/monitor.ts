@@ -18,8 +18,6 @@ export interface CountRequest {
   readonly client: NodeClient
   /** Whether the last count fell short. */
   readonly isUrgent: boolean
-  /** Whether a requested failover requires every eligible replica, as a suspected master does. */
-  readonly isStrictOnRequest: boolean
 }
 
 /**
@@ -67,12 +65,12 @@ export class ReplicationMonitor {
 
   /** Counts the master's online replicas that have acknowledged `offset`. */
   count(connected: readonly ConnectedReplica[], offset: number, request: CountRequest): Count {
-    const { count, client, isUrgent, isStrictOnRequest } = request
+    const { count, client, isUrgent } = request
     const { isMasterSuspected, isFailingOver } = this.#parts.state
     const standings = standingsOf(this.replicas, connected, (address: Address) =>
       this.#selfReports.of(address, client, isUrgent),
     )
     const hasWrite = (replica: Standing): boolean => (replica.offset ?? -1) >= offset
-    return countReplicas(count, standings, hasWrite, isMasterSuspected || (isStrictOnRequest && isFailingOver))
+    return countReplicas(count, standings, hasWrite, isMasterSuspected || isFailingOver)
   }
 }

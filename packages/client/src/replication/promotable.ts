@@ -61,6 +61,16 @@ export interface Standing {
 export const isEligible = ({ priority, isDown, isListed, offset }: Standing): boolean =>
   sentinelMayPromote({ isUp: !isDown && (isListed || offset !== undefined), priority })
 
+/**
+ * The connected replicas among which Sentinel would choose by offset. One that has disconnected is left out, because writes
+ * would otherwise stop for every restart of that replica, and for a former master until it has rejoined.
+ */
+export const preferredAmong = (replicas: readonly Standing[]): Standing[] => {
+  const connected = replicas.filter((replica) => replica.offset !== undefined && isEligible(replica))
+  const best = Math.min(...connected.map(({ priority }) => priority ?? Infinity))
+  return connected.filter(({ priority }) => priority === best)
+}
+
 /** How sure it is that Sentinel can promote a replica. A lower rank is surer. */
 const RANK = { promotable: 0, notNow: 1, unknown: 2, never: 3 } as const
 

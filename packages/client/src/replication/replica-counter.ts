@@ -62,26 +62,16 @@ type CountingClient = NodeClient & { readonly watch: MasterState & { readonly re
 /** Gets the master's state after a round, and the time at which the round was sent. */
 export type OnSample = (role: MasterRole, sentAt: number) => void
 
-interface CounterOptions {
-  /**
-   * Whether a requested failover requires every eligible replica too. The candidate stops acknowledging when it is
-   * promoted, so this suits only a caller that can then prove which writes the next master has.
-   */
-  readonly isStrictOnRequest?: boolean
-}
-
 /** Counts the replicas that have the writes of one connection. Without sentinels, every replica counts. */
 export class ReplicaCounter {
   readonly #client: CountingClient | undefined
   readonly #clock: Clock
   /** For each count whose last round fell short, how many replicas of any kind had acknowledged. */
   readonly #shortAt = new Map<ReplicaCount, number>()
-  readonly #isStrictOnRequest: boolean
   /** A client without sentinels shares its permissions with no other. */
   readonly #ownPermissions = new UserPermissions()
 
-  constructor(client: CountingClient | undefined, clock: Clock, { isStrictOnRequest = true }: CounterOptions = {}) {
-    this.#isStrictOnRequest = isStrictOnRequest
+  constructor(client: CountingClient | undefined, clock: Clock) {
     this.#client = client
     this.#clock = clock
   }
@@ -166,7 +156,7 @@ export class ReplicaCounter {
     const client = this.#client
     if (!client)
       return { required: replicasFor(count, []), reached: connected.filter((one) => one.offset >= offset).length }
-    const request = { count, client, isUrgent: this.#shortAt.has(count), isStrictOnRequest: this.#isStrictOnRequest }
+    const request = { count, client, isUrgent: this.#shortAt.has(count) }
     const { replication } = client.watch
     const isEverywhere = (): boolean => replication.confirmedOffset(connected) >= offset
     return this.#unlessPartitioned(replication.count(connected, offset, request), isEverywhere)

@@ -291,7 +291,7 @@ describe('a durable application', () => {
     ['three of two replicas', { durable: 3 }, ['durable-lacks-replicas'], 'none'],
     ['a majority of four nodes', { durable: 'majority', nodes: [1, 2, 3, 4] }, [], 'none'],
     ['all replicas, with a preferred one', { durable: 'all', node: { 1: priority(1) } }, ['durable-needs-all'], 'none'],
-    ['a preferred replica', { node: { 1: priority(1) } }, ['durable-at-risk'], 'outranked'],
+    ['a preferred replica', { node: { 1: priority(1) } }, ['durable-at-risk'], 'none'],
     ['a second replica that cannot be promoted', { node: { 1: priority(0) } }, ['failure-stops-writes'], 'none'],
     ["a replica on the master's host", { nodes: [1, 1, 2, 3] }, ['durable-at-risk'], 'none'],
     [

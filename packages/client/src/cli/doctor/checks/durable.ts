@@ -43,7 +43,8 @@ export const durableAtRisk: Check = {
     'A durable write can be confirmed by replicas that Sentinel would not promote, because of their ' +
     "`replica-priority` or because they share the master's host.",
   severity: 'warning',
-  means: 'Sentinel promotes the replica with the lowest replica-priority, even if it lacks durable writes.',
+  means:
+    'Durable writes wait for the replica with the lowest replica-priority, and can be lost while it is disconnected.',
   cure: 'Give every promotable node the same priority, also in redis.conf:',
   command: 'redis-cli -h {host} -p {port} CONFIG SET replica-priority {priority}',
   variants: {
@@ -56,8 +57,11 @@ export const durableAtRisk: Check = {
   },
   find: (observation) => {
     const master = masterNode(observation)
-    const risk = predict(observation).find(({ lossKind }) => lossKind === 'outranked')
-    if (master === undefined || risk === undefined) return []
+    if (master === undefined || !observation.once?.durable) return []
+    const risk = predict(observation)
+      .filter(({ lossKind, candidates }) => candidates.length > 0 && (lossKind === 'none' || lossKind === 'outranked'))
+      .find(({ candidates }) => confirmersBeside(observation, master, candidates).length > 0)
+    if (risk === undefined) return []
     const nodes = possibleMasters(observation)
     const priority = nodes.find((node) => risk.candidates.includes(formatAddress(node)))?.word.info.slave_priority
     const values = { priority: priority ?? 100, master_host: master.host, master_port: master.port }

@@ -1,6 +1,6 @@
 import { type Address, formatAddress, sameAddress } from '../../../base/address.js'
 import { type Count, countReplicas, replicasFor } from '../../../replication/count.js'
-import { priorityAllowsPromotion, type Standing } from '../../../replication/promotable.js'
+import { preferredAmong, priorityAllowsPromotion, type Standing } from '../../../replication/promotable.js'
 import { numberIn } from '../../../server/info.js'
 import { connectedReplicas } from '../../../server/replication.js'
 import { answering, isDown, type NodeWord, type Observation, recordsOf } from '../../cluster/observation.js'
@@ -79,7 +79,7 @@ export const lackOfConfirmations = (
   return shortfall ? [{ cause: 'durable', reason: describeShortfall(shortfall, 'the master would have') }] : []
 }
 
-/** The replicas that can confirm a durable write without any of the candidates. The list is empty if they are too few. */
+/** The replicas that can confirm a durable write while the candidates are disconnected. The list is empty if they are too few. */
 export const confirmersBeside = (
   observation: Observation,
   master: Master,
@@ -92,4 +92,12 @@ export const confirmersBeside = (
   )
   const required = replicasFor(observation.once?.durable?.replicas ?? 1, standings)
   return others.length >= required ? others.map(({ address }) => address) : []
+}
+
+/** Whether the client's own count can confirm a durable write that none of the candidates has. */
+export const confirmsWithout = (observation: Observation, master: Master, candidates: readonly string[]): boolean => {
+  const confirmers = confirmersBeside(observation, master, candidates)
+  const standings = standingsOf(observation, master, followersOf(observation, master), () => false)
+  const hasWrite = ({ address }: Standing): boolean => isAmong(confirmers, address)
+  return confirmers.length > 0 && preferredAmong(standings).some(hasWrite)
 }

@@ -2,7 +2,7 @@ import { formatAddress } from '../../../base/address.js'
 import { numberIn } from '../../../server/info.js'
 import { hasFailoverHook, type Observation, watching } from '../../cluster/observation.js'
 import { failingOver, majorityOf, masterNode } from '../../cluster/standing.js'
-import { confirmersBeside, followersOf, isAmong, lackOfConfirmations, type Master } from './durability.js'
+import { confirmsWithout, followersOf, isAmong, lackOfConfirmations, type Master } from './durability.js'
 import { type Contender, contendersOf, type IsLost } from './election.js'
 import { type Failure, failuresOf } from './failures.js'
 import { followingOf } from './following.js'
@@ -105,7 +105,7 @@ const lossInFailover = (observation: Observation, master: Master, candidates: re
   if (candidates.length === 0) return 'disk'
   if (!candidates.every(isLinked)) return 'unlinked'
   if (!observation.once?.durable) return 'unreplicated'
-  return confirmersBeside(observation, master, candidates.map(formatAddress)).length > 0 ? 'outranked' : 'none'
+  return confirmsWithout(observation, master, candidates.map(formatAddress)) ? 'outranked' : 'none'
 }
 
 /** If the master is not among the lost servers, its supervisor requests the failover and restarts it as a replica. */
