@@ -2,7 +2,8 @@ import { parseSwitch } from '../../clusters/master.js'
 import type { NodeSample } from '../../clusters/sample.js'
 import type { EvidenceLine } from '../../recording/format.js'
 import type { Recording, Rule } from '../../recording/read.js'
-import { choicesIn, raisedAt, switchoversIn } from './choices.js'
+import { raisedAt, switchoversIn } from './choices.js'
+import { failoversIn } from './loss-rules/failovers.js'
 import { nodeAt } from './notifications.js'
 
 /** What a sentinel says before it makes a node follow another one. */
@@ -51,7 +52,13 @@ const isNamed = (recording: Recording, address: string, since: number, at: numbe
   const last = recording.evidence
     .flatMap((line) => (line.at <= at && line.kind === 'sentinel' ? [parseSwitch(line)] : []))
     .findLast((change) => change?.from === address || change?.to === address)
-  const isChosen = choicesIn(recording).some((one) => one.candidate === address && since <= one.at && one.at <= at)
+  // The hook of a failover that is still running can repoint the master while a switchover is refused.
+  const isChosen = failoversIn(recording).some(
+    ({ candidate, selectedAt, endedAt }) =>
+      candidate === nodeAt(recording, address) &&
+      selectedAt <= at &&
+      since <= (recording.run.cluster?.hooks ? endedAt : selectedAt),
+  )
   // Nobody has to name the master of the start, as long as it is that.
   return isChosen || (last?.to ?? recording.run.nodes[0]?.address) === address
 }

@@ -15,6 +15,7 @@ import {
 } from '../../recording/format.js'
 import { reportGaps, reportLosses, reportTopology } from './client-events.js'
 import type { SwitchmasterWorkerContext } from './context.js'
+import { LastMessage } from './last-message.js'
 import { openResources, watchListeners } from './leaks.js'
 import { Ledger } from './ledger.js'
 import { Pace } from './pace.js'
@@ -49,9 +50,14 @@ export class MixedWorkload {
   /** Those that were asked for; they have connections of their own, which end with them. */
   readonly #switchovers: Promise<void>[] = []
   readonly #loads: Promise<unknown>[] = []
+  readonly #lastMessage = new LastMessage()
   #hasHeard = false
 
-  constructor(drawn: ClientOptions, write: (line: HistoryLine) => void, traffic?: TrafficSettings) {
+  constructor(drawn: ClientOptions, record: (line: HistoryLine) => void, traffic?: TrafficSettings) {
+    const write = (line: HistoryLine): void => {
+      this.#lastMessage.observe(line)
+      record(line)
+    }
     const { createPool, Redis } = clientLibrary()
     const groups = (traffic?.workers ?? DEFAULT_WORKERS).map((name) => WORKERS[name])
     this.#expected = groups.flatMap((group) => group.traffic)
@@ -110,7 +116,9 @@ export class MixedWorkload {
     this.#stop.abort()
     this.pace.rush(Infinity)
     await Promise.all(this.#switchovers)
+    const deadline = monotonicNow() + SETTLE_MS
     await Promise.race([Promise.all([this.#traffic, ...this.#loads]), sleep(SETTLE_MS, undefined, { ref: false })])
+    while (this.#lastMessage.isOutstanding && monotonicNow() < deadline) await sleep(LOOK_MS)
     const issuedAt = monotonicNow()
     const clients = [this.#pool, ...this.#others, this.#redis]
     await Promise.all(clients.map((client) => client.close()))
