@@ -27,8 +27,8 @@ const projects: NonNullable<TestProjectInlineConfiguration['test']>[] = [
   { name: 'unit', include: files.unit, exclude: files.slow, isolate: isNight, ...withoutServers },
   {
     name: 'slow',
-    include: files.slow,
-    exclude: isNight ? [] : files.slowAtNight,
+    include: [...files.slow, ...(process.platform === 'linux' ? files.simulated : [])],
+    exclude: isNight ? [] : [...files.slowAtNight, ...files.localAtNight],
     sequence: { groupOrder: 1 },
     ...withoutServers,
   },
@@ -37,7 +37,14 @@ const projects: NonNullable<TestProjectInlineConfiguration['test']>[] = [
   {
     name: 'local',
     include: files.local,
-    exclude: [...files.failover, ...files.paired, ...files.register, ...files.versions, ...localLeftOut],
+    exclude: [
+      ...files.failover,
+      ...files.paired,
+      ...files.simulated,
+      ...files.register,
+      ...files.versions,
+      ...localLeftOut,
+    ],
     ...alone(4),
   },
   {

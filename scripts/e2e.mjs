@@ -11,5 +11,6 @@ function server(env) {
   return env
 }
 
-const env = setUp(redis, ...(args[0] === 'field' ? [openssl, compiler, server] : []), toolchain, workspace, build)
+const extras = args[0] === 'field' ? [openssl, compiler, server] : args.includes('--simulate') ? [compiler] : []
+const env = setUp(redis, ...extras, toolchain, workspace, build)
 await runInForeground('node', ['packages/e2e/dist/cli/main.js', ...args], env)

@@ -92,6 +92,7 @@ export const SECTIONS = [
       harness('cluster', 'Test clusters'),
       harness('checks', 'Traffic and checks'),
       harness('explorer', 'Fault fuzzer'),
+      harness('simulation', 'Simulation'),
       harness('field-test', 'Field test'),
       harness('differential', 'Differential test'),
     ],

@@ -21,6 +21,9 @@ export const slow = [
   'scripts/test/surface.test.mjs',
 ]
 
+/** Real servers on a virtual clock. A busy machine cannot change their result, so they run with the slow unit tests. */
+export const simulated = [`${HARNESS}/simulated/**/*.test.ts`]
+
 /** This tests the simulation, with a copy of the client for each defect. It runs only with ROUNDS=all. */
 export const slowAtNight = ['packages/client/test/unit/simulation/defects/shells/*.test.ts']
 

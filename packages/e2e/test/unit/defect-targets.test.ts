@@ -4,6 +4,7 @@ import { plantedFiles } from '../local/explore/planted/copy.js'
 import { DEFECTS } from '../local/explore/planted/defects.js'
 import { PLANNED_DEFECTS } from '../local/explore/planted/plans.js'
 import { FIELD_DEFECTS } from '../local/field/night/defects.js'
+import { SIMULATED_DEFECTS } from '../local/simulated/night/defects.js'
 
 // The tests that plant these run only at night, so a change to the client would otherwise break them unnoticed.
 describe.each([
@@ -11,6 +12,7 @@ describe.each([
   ['explore/planted/plans.ts', PLANNED_DEFECTS],
   ['differential/night/faults.ts', FAULTS],
   ['field/night/defects.ts', FIELD_DEFECTS],
+  ['simulated/night/defects.ts', SIMULATED_DEFECTS],
 ])('a defect in %s finds its target', (_, defects) => {
   for (const defect of defects) {
     it(defect.name, async () => {

@@ -46,7 +46,7 @@ export class SimulationRunner implements Runner {
 
   async run(plan: Plan, folder: string, signal: AbortSignal): Promise<Result> {
     if (this.#child === undefined) {
-      this.#child = new RpcProcess(new URL('./simulate-main.js', import.meta.url), { detached: true })
+      this.#child = new RpcProcess(new URL('./simulate-main.js', import.meta.url))
       await abortable(this.#child.call('open'), signal)
     }
     // An endless loop in the client would stop the virtual clock too.

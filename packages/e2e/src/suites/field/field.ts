@@ -3,6 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { HarnessError } from '../../base/errors.js'
 import { judgeFolder } from '../../checks/mixed/judge.js'
+import type { ScheduleVerdict } from '../../checks/mixed/verdict.js'
 import { findRedisServer } from '../../clusters/local/binary.js'
 import { readRecording } from '../../recording/read.js'
 import { timeline } from '../../reports/schedule-timeline.js'
@@ -42,13 +43,13 @@ const describeRound = ({ rounds, observations }: FieldEvidence, round: Round): s
   return `${seconds.padStart(5)} s  ${round.name.padEnd(20)}  ${figures('default')}; ${figures('ioredis')}`
 }
 
-/** Has the explorer's judge check one process, and returns its failures. */
-const judgePromises = async (report: string, role: Role): Promise<readonly string[]> => {
+/** Has the explorer's judge check one process, and returns its verdict. */
+const judgePromises = async (report: string, role: Role): Promise<ScheduleVerdict> => {
   const folder = join(report, role)
   const verdict = await judgeFolder(folder)
   say(`${role}: ${[describeFigures(verdict), ...describeNotes(verdict)].join('; ')}`)
   if (!verdict.passed) await writeFile(join(folder, 'timeline.txt'), timeline(await readRecording(folder)).join('\n'))
-  return verdict.failures.map((failure) => `promises: ${role}: ${failure}`)
+  return verdict
 }
 
 /** The first sync of each replica is left out, because it precedes the data. */
@@ -84,7 +85,9 @@ export const field = async (options: FieldOptions, signal: AbortSignal): Promise
   }
   const evidence = await runFieldTest({ ...options, server, events }, onRound, signal)
   for (const role of TESTED) {
-    found(await judgePromises(report, role))
+    const { failures, unmet } = await judgePromises(report, role)
+    found(failures, `promises: ${role}: `)
+    foundUnmet(unmet, `promises: ${role}: `)
     const levelIn = (rounds: readonly Round[]): string =>
       describeLevel(quietLevelOf(evidence.observations[role], rounds))
     say(`${role}: from ${levelIn(evidence.rounds.slice(0, 1))} to ${levelIn(evidence.rounds.slice(-1))}`)

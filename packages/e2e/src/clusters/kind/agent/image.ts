@@ -35,7 +35,7 @@ export const commonFolder = (paths: readonly string[]): string => {
 
 /** No pod imports these files. Leaving them out avoids a new image whenever one of them changes. */
 export const NOT_IN_PODS: RegExp =
-  /^dist\/(checks|cli|faults|processes|recording|reports|suites|terminal|workloads\/mixed|clusters\/kind\/(?!in-pod)[^/]+)($|\/)|\.(map|d\.ts)$|tsbuildinfo/
+  /^dist\/(checks|cli|faults|processes|recording|reports|suites|terminal|workloads\/mixed|clusters\/simulated|clusters\/kind\/(?!in-pod)[^/]+)($|\/)|\.(map|d\.ts)$|tsbuildinfo/
 
 /** A package of the workspace is what it publishes; of any other, everything but what is installed in it. */
 const copied =

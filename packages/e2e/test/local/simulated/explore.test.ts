@@ -1,0 +1,66 @@
+import { execSync, spawnSync } from 'node:child_process'
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { drawPlanWithHooks } from '../../../src/suites/explore/plan/draw.js'
+import { drawSimulatedPlan } from '../../../src/suites/explore/plan/draw-simulated.js'
+import { explore, report } from '../explore/explore.js'
+import { copyWith } from '../explore/planted/copy.js'
+import { UNBOUNDED_DOUBT } from './night/defects.js'
+
+const savePlan = (plan: object) => {
+  writeFileSync(join(report, 'plan.json'), JSON.stringify(plan))
+  return join(report, 'plan.json')
+}
+
+describe('explore --simulate', { timeout: 900_000 }, () => {
+  // Thirteen consecutive seeds have every class.
+  it.for([
+    '--seeds 1-13',
+    '--seeds 14-26 --default-options --hooks',
+    '--seeds 27-39 --durable true',
+    '--seeds 40-52 --durable true --hooks',
+  ])('passes %s', async (args) => {
+    expect(await explore('--simulate', ...args.split(' '))).toContain('13 of 13 schedules passed')
+  })
+
+  it('gives a seed the same trace, history and logs, whatever has run before it', async () => {
+    const filesAfter = async (seeds: string) => {
+      await explore('--simulate', '--trace', '--hooks', '--seeds', seeds)
+      const folder = join(report, 'seed-6-simulated-hooks')
+      const files = readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')])
+      rmSync(folder, { recursive: true })
+      return Object.fromEntries(files)
+    }
+    const [alone, second] = [await filesAfter('6'), await filesAfter('8,6')]
+    expect(alone['trace.txt']).toMatch(/sentinel-\d > redis-\d .*SLAVEOF NO ONE/i)
+    expect(Object.keys(alone).filter((name) => alone[name] !== second[name])).toEqual([])
+  })
+
+  it('shrinks a failure, and prints a command that replays it with a trace', async ({ onTestFinished }) => {
+    const copy = await copyWith(UNBOUNDED_DOUBT)
+    onTestFinished(() => rmSync(copy, { recursive: true }))
+    const file = savePlan({
+      ...drawSimulatedPlan(8, false),
+      traffic: { workers: ['arrivals', 'set'], calmRestMs: 100 },
+      steps: [
+        { atMs: 0, fault: { kind: 'rotate-password' } },
+        { atMs: 200, fault: { kind: 'freeze', target: 'master', forMs: 6000 } },
+      ],
+      lastsMs: 6200,
+    })
+    const args = [join(copy, 'e2e/dist/cli/main.js'), 'explore', '--simulate', '--plan', file, '--report', "it's here"]
+    const options = { cwd: report, encoding: 'utf8' } as const
+    const { stdout, status } = spawnSync(process.execPath, args, options)
+    expect([status, stdout]).toEqual([1, expect.stringContaining('reproduces with 1 of 2 faults')])
+    const replayed = execSync(`${/replay it with a trace:\n(.*)/.exec(stdout)[1]} || true`, options)
+    expect(replayed).toMatch(/traffic: arrivals\n.*have an unknown outcome/s)
+    expect(readFileSync(join(report, /trace: (.*)/.exec(replayed)[1]), 'utf8')).toContain('rejected, UNCERTAIN_WRITE')
+  })
+
+  it('refuses a plan that needs the real scripts or a disk', async () => {
+    expect(await explore('--simulate', '--plan', savePlan(drawPlanWithHooks(30_000_000)))).toContain(
+      'cluster.slowDisk cannot be simulated',
+    )
+  })
+})
