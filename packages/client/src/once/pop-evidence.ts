@@ -4,13 +4,15 @@ import { type Call, specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
 import { helloField, type ServerDescription } from '../server/description.js'
 import type { OptionalCommand, UserPermissions } from '../server/permissions.js'
+import { isError } from './marker.js'
 import type { Wire } from './wire.js'
 
 /** Something on the server that changes whenever a pop is served. Other clients can change it too. */
 interface Indicator {
   readonly permission: OptionalCommand
   readonly calls: readonly Call[]
-  isUnchanged(before: unknown, after: unknown): boolean
+  /** `before` is empty if its replies were lost with the connection. */
+  showsNoPop(before: readonly unknown[], after: readonly unknown[]): boolean
 }
 
 /** The commands that can give a waiting pop an element. A name with a dot belongs to a module. */
@@ -29,7 +31,7 @@ const callCount = (pop: string, isCountedAtEnd: boolean): Indicator => {
   return {
     permission: 'info',
     calls: [{ name: 'info', args: ['commandstats'] }],
-    isUnchanged: (before, after) => total(after) === total(before),
+    showsNoPop: ([before], [after]) => total(after) === total(before),
   }
 }
 
@@ -40,7 +42,8 @@ const endOfDestination = ({ args: [, destination, , side] }: Call): Indicator =>
     { name: 'llen', args: [destination] },
     { name: 'lindex', args: [destination, /^right$/i.test(String(side)) ? -1 : 0] },
   ],
-  isUnchanged: (before, after) => !(before instanceof Error) && isDeepStrictEqual(before, after),
+  showsNoPop: (before, after) =>
+    String(after[0]) === '0' || (!before.some(isError) && isDeepStrictEqual(before, after)),
 })
 
 const lastDeliveredIds = (command: Sendable): Indicator => {
@@ -53,7 +56,7 @@ const lastDeliveredIds = (command: Sendable): Indicator => {
   return {
     permission: 'xinfo|groups',
     calls: namedKeys(command).map((key) => ({ name: 'xinfo', args: ['groups', key] })),
-    isUnchanged: (before, after) => idIn(before) !== undefined && idIn(before) === idIn(after),
+    showsNoPop: (before, after) => after.map(idIn).every((id, at) => id !== undefined && id === idIn(before[at])),
   }
 }
 
@@ -107,7 +110,7 @@ export class PopEvidence {
       this.isUnserved ||= isGone && wasWaiting
     })
     this.#read(wire, (replies) => {
-      this.isUnserved ||= isGone && replies.every((after, at) => this.#indicator.isUnchanged(this.#before[at], after))
+      this.isUnserved ||= isGone && this.#indicator.showsNoPop(this.#before, replies)
     })
   }
 

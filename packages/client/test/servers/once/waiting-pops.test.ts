@@ -158,3 +158,14 @@ it('a pop goes on waiting on a busy server if its lost connection was still wait
   await atOnce('zadd k 1 a')
   expect(await answer).toEqual(['k', 'a', '1'])
 })
+
+it('a move goes on waiting if every reply since its first attempt is lost, and its destination is empty', async () => {
+  const redis = await stage.client()
+  const { relay } = stage
+  relay.deafenAt(/lindex/)
+  const { answer, kill } = await waiting(redis, 'blmove k to LEFT LEFT 0')
+  relay.deafenAt(/^$/)
+  relay.hear()
+  await atOnce(kill, 'rpush k a')
+  expect(await answer).toBe('a')
+})
