@@ -1,7 +1,6 @@
 import type { Address } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
-import { specOf } from '../commands/spec.js'
 import type { Commands } from '../server/exchange.js'
 import { parseInfo } from '../server/info.js'
 import { commandRefused } from './errors.js'
@@ -19,19 +18,12 @@ const RETRY_MS = 20
  */
 export type Demoted = { readonly type: 'released'; readonly left: readonly string[] } | { readonly type: 'writable' }
 
-const SCRIPTS: ReadonlySet<string> = new Set(['eval', 'evalsha', 'fcall', 'exec'])
+/** The last command of each blocked or paused connection in a reply to CLIENT LIST. */
+const waitingCommands = (clients: string): string[] =>
+  [...clients.matchAll(/ flags=\w*b\w* .* cmd=(\S+)/g)].map(([, name]) => String(name))
 
-/** No call of a script that catches errors is shorter than this. */
-const MIN_SCRIPT_BYTES = 50
-
-/**
- * Whether a paused connection in a reply to CLIENT LIST may run a script before it has seen a refusal. A replica accepts a
- * message, so the unread input behind one counts too.
- */
-const hasWaitingScripts = (clients: string): boolean =>
-  [...clients.matchAll(/ flags=\w*b\w* .* qbuf=(\d+) .* cmd=(\S+)/g)].some(
-    ([, unread, name = '']) => SCRIPTS.has(name) || (specOf({ name }).publishes && Number(unread) >= MIN_SCRIPT_BYTES),
-  )
+/** A replica accepts a paused message, so no refusal would precede a script behind it, which CLIENT LIST does not show. */
+const SCRIPTS: ReadonlySet<string> = new Set(['eval', 'evalsha', 'fcall', 'exec', 'publish', 'spublish'])
 
 const serveStaleData = (value: 'yes' | 'no'): readonly string[] => ['CONFIG', 'SET', 'replica-serve-stale-data', value]
 
@@ -57,7 +49,8 @@ export const demote = async (pause: WritePause, to: Address, config: Config, clo
     }
   }
   const [clients] = await tell([['CLIENT', 'LIST', 'TYPE', 'normal']])
-  const hasScripts = hasWaitingScripts(String(clients))
+  const waiting = waitingCommands(String(clients))
+  const hasScripts = waiting.some((name) => SCRIPTS.has(name))
   // Writes that the master took after a break in the pause would be discarded.
   if (!pause.isSealed) throw new Error('it may have accepted writes that the new master does not have')
 
