@@ -1,9 +1,11 @@
 import { messageOf } from '../../base/errors.js'
-import { draw, hasFaults } from './draw.js'
+import { replayCommand } from '../../reports/replay-command.js'
+import { type Draw, draw, hasFaults } from './draw.js'
 import { type Caught, totalOf } from './faults.js'
 import { testForHarm } from './harm/harm.js'
 import { FAULT_KINDS, type FaultKind, isFault } from './moments.js'
 import type { DifferentialOptions } from './options.js'
+import { startRealTime } from './real-time.js'
 import {
   describeCaught,
   describeCoverage,
@@ -13,19 +15,28 @@ import {
   isProof,
   print,
 } from './report.js'
-import { DifferentialRunner, type ProgramVerdict } from './runner.js'
-import { shrink } from './shrink.js'
+import type { ProgramVerdict } from './runner.js'
+import { followPath, shrink } from './shrink.js'
+import { startSimulation } from './simulation.js'
 
 /** How many failures of one run are shrunk. The others are printed with their first difference only. */
 const SHRUNK_FAILURES = 3
 
+const describeReplay = ({ seed, mode, path }: Draw, hasHooks: boolean): string => {
+  const further = [...(path.length > 0 ? ['--path', path.join(':')] : []), ...(hasHooks ? ['--hooks'] : [])]
+  return `  replay   ${replayCommand(['--mode', mode, '--seeds', String(seed), ...further])}`
+}
+
 /** Runs the seeds and prints the result. Resolves with whether the run has passed. */
 export const differential = async (options: DifferentialOptions, signal: AbortSignal): Promise<boolean> => {
-  const { seeds, mode, jobs, shrinkSeconds, hasHooks } = options
+  const { seeds, mode, jobs, shrinkSeconds, hasHooks, simulation } = options
   if (mode === 'harm') return testForHarm(options, signal)
-  await using runner = await DifferentialRunner.start(mode, hasHooks, signal)
+  await using runner = await (simulation ? startSimulation(options, signal) : startRealTime(mode, hasHooks, signal))
   const verdicts = new Map<number, ProgramVerdict>()
-  const draws = seeds.map((seed) => ({ seed, drawn: draw(seed, mode) }))
+  const draws = seeds.map((seed) => ({
+    seed,
+    drawn: followPath(runner, draw(seed, mode, simulation !== undefined), simulation?.path ?? []),
+  }))
   const catches = new Map<FaultKind, Caught>()
   let switches = 0
   for (const kind of ['switchover', 'failover', ...FAULT_KINDS] as const) {
@@ -42,8 +53,11 @@ export const differential = async (options: DifferentialOptions, signal: AbortSi
         const verdict = results[index] as ProgramVerdict
         verdicts.set(seed, verdict)
         if (verdict.difference) print(describeDifference(seed, verdict))
+        if (verdict.difference && simulation) print(describeReplay(verdict.drawn, hasHooks))
       }
-      print(`${caught ? 'fault' : 'switch'} ${++switches} (${kind}): ${verdicts.size} of ${seeds.length} seeds done`)
+      print(
+        `${isFault(kind) ? 'fault' : 'switch'} ${++switches} (${kind}): ${verdicts.size} of ${seeds.length} seeds done`,
+      )
     }
   }
   const failures = [...verdicts].filter(([, { difference }]) => difference)
@@ -56,8 +70,9 @@ export const differential = async (options: DifferentialOptions, signal: AbortSi
     if (!smallest) break
     print(`\nShrunk from ${failure.program.steps.length} steps to ${smallest.program.steps.length}:`)
     print(`${describeDifference(seed, smallest)}\n${describeProgram(smallest)}`)
+    if (simulation) print(describeReplay(smallest.drawn, hasHooks))
   }
-  const scripts = hasHooks ? ' with the server scripts' : ''
+  const scripts = hasHooks ? ` with ${simulation ? 'a model of the failover hook' : 'the server scripts'}` : ''
   const all = [...verdicts.values()]
   print(
     `\n${all.length - failures.length} of ${all.length} seeds equal on ${runner.server}${scripts}.\n${describeCoverage(all)}`,
@@ -74,5 +89,6 @@ export const differential = async (options: DifferentialOptions, signal: AbortSi
         ? `${hits} reads were served from the cache.`
         : 'No read was served from the cache, so this run proves nothing.',
     )
-  return failures.length === 0 && hasMet && (!hasCache || hits > 0)
+  // A simulated seed cannot miss its switch by accident, and has to pass alone if it passes in a range.
+  return failures.length === 0 && (simulation !== undefined || (hasMet && (!hasCache || hits > 0)))
 }

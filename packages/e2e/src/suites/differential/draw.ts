@@ -1,10 +1,14 @@
 import fc from 'fast-check'
+import { Random } from '../../base/random.js'
 import type { Action } from './actions/action.js'
+import { addArrivals } from './actions/arrivals.js'
 import { CACHE_ACTIONS } from './actions/cache.js'
 import { CLIENT_ACTIONS, closing } from './actions/client.js'
 import { CONNECTION_ACTIONS, collectMessages } from './actions/connection.js'
-import { awaitAbandoned, BATCH_ACTIONS, FAULT_ACTIONS, loseScripts } from './actions/fault.js'
+import { awaitAbandoned, BATCH_ACTIONS, FAULT_ACTIONS, loseScripts, REAL_TIME_ACTIONS } from './actions/fault.js'
 import { MIXED_ACTIONS } from './actions/mixed.js'
+import { addStall } from './actions/stall.js'
+import { anyCircumstances, type Circumstances } from './circumstances.js'
 import { FAULT_KINDS, isFault, type Kind, MOMENTS } from './moments.js'
 import { Program } from './program.js'
 import type { ProgramOptions } from './side.js'
@@ -21,10 +25,15 @@ export const hasFaults = (mode: Mode): boolean => mode === 'faults' || mode === 
 
 /** What a seed has drawn. fast-check keeps what it needs for shrinking beside each value. */
 export interface Draw {
+  readonly seed: number
+  /** Which simpler variant was taken at each step of shrinking. */
+  readonly path: readonly number[]
   readonly kind: Kind
   readonly mode: Mode
   readonly options: fc.Value<ProgramOptions>
   readonly commands: fc.Value<Commands>
+  /** `undefined` in real time. */
+  readonly circumstances: fc.Value<Circumstances> | undefined
 }
 
 /** The first choice of each option is its default, which shrinking moves towards. */
@@ -104,9 +113,18 @@ const FURTHER_ACTIONS: Readonly<Record<Mode, readonly fc.WeightedArbitrary<Actio
   'combined-faults': [...MIXED_ACTIONS, ...FEW_CACHE_ACTIONS, ...FAULT_ACTIONS],
 }
 
-const anyCommands = (mode: Mode): fc.Arbitrary<Commands> =>
-  fc.commands([fc.oneof(...ACTIONS, ...FURTHER_ACTIONS[mode])], {
-    maxCommands: 100,
+/** One kind of action can hide the faults of another, so most simulated programs have only a few kinds. */
+const actionsOf = (seed: number, mode: Mode, isSimulated: boolean): readonly fc.WeightedArbitrary<Action>[] => {
+  const all = [...ACTIONS, ...FURTHER_ACTIONS[mode]]
+  if (!isSimulated) return all
+  const possible = all.filter((each) => !REAL_TIME_ACTIONS.includes(each))
+  const random = new Random(seed)
+  return random.chance(0.3) ? possible : Array.from({ length: random.between(3, 8) }, () => random.pick(possible))
+}
+
+const anyCommands = (seed: number, mode: Mode, isSimulated: boolean): fc.Arbitrary<Commands> =>
+  fc.commands([fc.oneof(...actionsOf(seed, mode, isSimulated))], {
+    maxCommands: isSimulated ? 50 : 100,
     size: 'max',
     disableReplayLog: true,
   })
@@ -134,11 +152,17 @@ export const kindOf = (seed: number, mode: Mode): Kind => {
 }
 
 /** Draws the program of a seed. */
-export const draw = (seed: number, mode: Mode = 'default'): Draw => ({
+export const draw = (seed: number, mode: Mode = 'default', isSimulated = false): Draw => ({
+  seed,
+  path: [],
   mode,
   kind: kindOf(seed, mode),
   options: generate(anyOptions(mode), seed),
-  commands: generate(anyCommands(mode), -seed),
+  commands: generate(anyCommands(seed, mode, isSimulated), -seed),
+  // With the same seed as the options, the circumstances would depend on them.
+  circumstances: isSimulated
+    ? generate(anyCircumstances(kindOf(seed, mode)), new Random(~seed).between(0, 2 ** 30))
+    : undefined,
 })
 
 /** fast-check wraps each command, to note whether it has run. */
@@ -156,15 +180,24 @@ const optionsOf = (mode: Mode, { resend, protocol }: ProgramOptions): Partial<Pr
 }
 
 /** Turns a draw into steps, for a server of the given version. */
-export const compile = ({ kind, mode, options, commands }: Draw, namespace: string, version: number): Program => {
+export const compile = (
+  { kind, mode, options, commands, circumstances }: Draw,
+  namespace: string,
+  version: number,
+): Program => {
   // Only switchover() stops the old master, so only there is it safe for a client to ignore the sentinels' news.
   const unaware = options.value_.unaware && kind === 'switchover'
-  const settings = { ...options.value_, ...optionsOf(mode, options.value_), unaware }
+  const { stall, arrivals = [], enableOfflineQueue = options.value_.enableOfflineQueue } = circumstances?.value_ ?? {}
+  const settings = { ...options.value_, ...optionsOf(mode, options.value_), unaware, enableOfflineQueue }
   const program = new Program(settings, namespace, version, isFault(kind) ? kind : undefined)
+  program.circumstances = circumstances?.value_
+  if (stall) addStall(program, stall)
+  const collecting = arrivals.map((each) => addArrivals(program, each))
   if (kind === 'flush') loseScripts(program)
   const inOrder = [...commands.value_].sort((one, other) => momentOf(one) - momentOf(other))
   fc.modelRun(() => ({ model: program, real: undefined }), inOrder)
   program.advanceTo('healthy')
+  for (const step of collecting) program.add(step)
   collectMessages(program)
   if (program.fault) awaitAbandoned(program)
   return program
@@ -172,19 +205,19 @@ export const compile = ({ kind, mode, options, commands }: Draw, namespace: stri
 
 const MOST_CANDIDATES = 1500
 
+const simplerValues = <T>(arbitrary: fc.Arbitrary<T>, value: fc.Value<T> | undefined): readonly fc.Value<T>[] =>
+  value ? [...arbitrary.shrink(value.value_, value.context).take(MOST_CANDIDATES)] : []
+
 /** Simpler variants of a draw that has been compiled. */
-export const simplerThan = (drawn: Draw): readonly Draw[] => [
-  ...[...anyOptions(drawn.mode).shrink(drawn.options.value_, drawn.options.context)].map((options) => ({
-    ...drawn,
-    options,
-  })),
-  ...[...anyCommands(drawn.mode).shrink(drawn.commands.value_, drawn.commands.context).take(MOST_CANDIDATES)].map(
-    (commands) => ({
-      ...drawn,
-      commands,
-    }),
-  ),
-]
+export const simplerThan = (drawn: Draw): readonly Draw[] => {
+  const { seed, mode, kind, path } = drawn
+  const isSimulated = drawn.circumstances !== undefined
+  return [
+    ...simplerValues(anyOptions(mode), drawn.options).map((options) => ({ options })),
+    ...simplerValues(anyCircumstances(kind), drawn.circumstances).map((circumstances) => ({ circumstances })),
+    ...simplerValues(anyCommands(seed, mode, isSimulated), drawn.commands).map((commands) => ({ commands })),
+  ].map((change, index) => ({ ...drawn, ...change, path: [...path, index] }))
+}
 
 const DEFAULTS: ProgramOptions = {
   protocol: 3,
@@ -200,6 +233,8 @@ const DEFAULTS: ProgramOptions = {
   unaware: false,
 }
 
-/** The options of a program that differ from the defaults. */
-export const unusualOptions = ({ options }: Program): Partial<ProgramOptions> =>
-  Object.fromEntries(Object.entries(options).filter(([name, value]) => Reflect.get(DEFAULTS, name) !== value))
+/** The options of a program that differ from the defaults, and its circumstances. */
+export const unusualOptions = ({ options, circumstances }: Program): object => ({
+  ...Object.fromEntries(Object.entries(options).filter(([name, value]) => Reflect.get(DEFAULTS, name) !== value)),
+  ...circumstances,
+})

@@ -82,6 +82,8 @@ export class Program {
   db: number
   /** Whether the server has functions, and the user may load them. */
   hasFunctions: boolean
+  /** What a simulated seed has drawn besides the options; `undefined` in real time. */
+  circumstances: object | undefined
   isClosed = false
   readonly #sources = new Set<string>()
   readonly #opened = new Set<string>()

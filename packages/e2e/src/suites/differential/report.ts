@@ -19,7 +19,7 @@ export type Finding = Pick<ProgramVerdict, 'program' | 'difference'>
 export const describeFinding = (seed: number, circumstances: string, { program, difference }: Finding): string =>
   program.readable(
     [
-      `seed ${seed} differs ${circumstances}, options ${inspect(unusualOptions(program), { breakLength: 200 })}`,
+      `seed ${seed} differs ${circumstances}, options ${inspect(unusualOptions(program), { breakLength: Number.POSITIVE_INFINITY, compact: true, depth: 3 })}`,
       `  at       ${difference?.where}${difference?.step ? ` of ${difference.step.text}` : ''}`,
       `  client   ${difference?.actual}`,
       `  ioredis  ${difference?.expected}`,

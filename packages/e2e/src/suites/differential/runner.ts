@@ -1,22 +1,19 @@
-import { on } from 'node:events'
-import { setImmediate as nextTurn } from 'node:timers/promises'
-import { Worker } from 'node:worker_threads'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Options } from '@switchmaster/client'
 import { HarnessError } from '../../base/errors.js'
 import type { LocalCluster } from '../../clusters/local/cluster.js'
-import { startLocal } from '../../clusters/local/start.js'
 import type { ClientPlace } from '../../clusters/network.js'
 import { type Difference, firstDifference, type Result } from './checks/compare.js'
 import { unexplainedDrops } from './checks/drops.js'
 import { accepting, mismatchesOf, signalOf } from './checks/mismatches.js'
 import { Rereads } from './checks/rereads.js'
-import { compile, type Draw, hasFaults, type Mode } from './draw.js'
-import { execute } from './execute.js'
-import { CALM_DOWN_AFTER_MS, type Caught, inject } from './faults.js'
+import type { Draw } from './draw.js'
+import { execute, type Perform } from './execute.js'
+import { type Caught, inject } from './faults.js'
 import { type FaultKind, isFault, type Kind, type Moment, Progress, type SwitchKind } from './moments.js'
-import type { OperatorMessage } from './operator.js'
-import { DATABASE_COUNT, type Program, type Signal, type Trace } from './program.js'
-import { prepare, type Server, serverOf, withData } from './servers.js'
+import type { SwitchOver } from './operator.js'
+import type { Program, Signal, Trace } from './program.js'
+import { prepare, withData } from './servers.js'
 import { type Encounters, patience, Reference, type Side, Subject } from './side.js'
 
 /** What one program came to. */
@@ -37,20 +34,37 @@ export interface Round {
   readonly caught: Caught | undefined
 }
 
+/** Runs programs in real time or in the simulation. */
+export interface Runner extends AsyncDisposable {
+  /** The server's name and version, for the report. */
+  readonly server: string
+  /** How many simpler programs are chosen in one step of shrinking, and how many of them share a switch. */
+  readonly shrinking: { readonly candidates: number; readonly atOnce: number }
+  /** Turns a draw into a program with keys of its own. */
+  readonly compile: (drawn: Draw) => Program
+  run(kind: Kind, draws: readonly Draw[]): Promise<Round>
+}
+
+export interface ComparisonParts extends Pick<Runner, 'compile'> {
+  readonly cluster: LocalCluster
+  readonly reference: () => Promise<LocalCluster>
+  readonly version: number
+  readonly switchOver: SwitchOver
+  readonly signal: AbortSignal
+  /** Where the clients under test are in a planned failover. */
+  readonly place?: ClientPlace
+  /** How long a planned failover is delayed once the programs wait for it. */
+  readonly leadMs?: number
+  readonly clientOptions?: Pick<Options, 'timing'>
+  /** Runs each step of the client under test. */
+  readonly perform?: Perform
+}
+
 const FAILOVER_EVENTS: Readonly<Record<string, Moment>> = {
   '+selected-slave': 'stopping',
   '+failover-state-wait-promotion': 'promoted',
   '+promoted-slave': 'released',
 }
-
-/**
- * The proxy shares the clients' event loop, and accepts one connection per turn. On a busy machine, clients that gave up
- * after the default second would dial faster than it accepts.
- */
-const PATIENT_TIMING = { roleTimeoutMs: 10_000, discoveryTimeoutMs: 30_000 }
-
-/** A client that has stalled reads its sockets for a few turns of the event loop before it sends. */
-const TURNS_TO_SEND = 6
 
 /** Resolves once the clients have not worked off any command for as long as {@link patience} lasts. */
 const standstill = async (subjects: readonly Subject[]): Promise<void> => {
@@ -64,65 +78,29 @@ const reachStart = async (kind: Kind, servers: LocalCluster, sides: readonly Sid
   if (kind === 'flush') await servers.command(servers.master, 'SCRIPT', 'FLUSH')
 }
 
-/** A cluster whose master is replaced again and again, and a reference server that stays. */
-export class DifferentialRunner implements AsyncDisposable {
-  /** The server's name and version, for the report. */
-  readonly server: string
+/** Compares the client, on a cluster that it switches or injects faults into, with plain ioredis on the reference. */
+export class Comparison {
+  readonly #parts: ComparisonParts
   readonly #cluster: LocalCluster
-  readonly #reference: LocalCluster
-  readonly #version: number
   readonly #address: Options
-  readonly #operator: Worker
-  readonly #mode: Mode
-  readonly #signal: AbortSignal
-  #programs = 0
 
-  private constructor(cluster: LocalCluster, reference: LocalCluster, server: Server, mode: Mode, signal: AbortSignal) {
-    this.server = server.title
-    this.#version = server.version
+  constructor(parts: ComparisonParts) {
+    const { cluster } = parts
+    this.#parts = parts
     this.#cluster = cluster
-    this.#reference = reference
-    this.#mode = mode
-    this.#signal = signal
     this.#address = { name: cluster.masterName, sentinels: cluster.sentinels.map(({ host, port }) => ({ host, port })) }
-    this.#operator = new Worker(new URL('./operator.js', import.meta.url), { workerData: this.#address })
-  }
-
-  static async start(mode: Mode, hooks: boolean, signal: AbortSignal): Promise<DifferentialRunner> {
-    const settings = {
-      downAfterMs: CALM_DOWN_AFTER_MS,
-      config: { 'repl-backlog-size': '32mb', databases: String(DATABASE_COUNT) },
-    }
-    const failing = { network: 'proxied', failoverTimeoutMs: 3000 } as const
-    const reference = await startLocal({ ...settings, replicas: 0, sentinels: 1 })
-    try {
-      const server = await serverOf(reference)
-      return new DifferentialRunner(
-        await startLocal({ ...settings, hooks, ...(hasFaults(mode) && failing) }),
-        reference,
-        server,
-        mode,
-        signal,
-      )
-    } catch (error) {
-      await reference.close()
-      throw error
-    }
-  }
-
-  /** Turns a draw into a program with keys of its own. */
-  compile(drawn: Draw): Program {
-    return compile(drawn, `p${++this.#programs}:`, this.#version)
   }
 
   /** Runs programs concurrently through one switch or fault, then on the reference, and compares each with itself. */
   async run(kind: Kind, draws: readonly Draw[]): Promise<Round> {
-    const cluster = this.#cluster
-    const [place, aside] = isFault(kind) ? [await cluster.place('clients'), await cluster.place('bystanders')] : []
-    const address = isFault(kind) ? { ...this.#address, timing: PATIENT_TIMING } : this.#address
+    const { cluster, version, compile, clientOptions, perform } = this.#parts
+    const [place, aside] = isFault(kind)
+      ? [await cluster.place('clients'), await cluster.place('bystanders')]
+      : [this.#parts.place]
+    const address = { ...this.#address, ...clientOptions }
     const progress = new Progress()
     const runs = draws.map((drawn) => {
-      const program = this.compile(drawn)
+      const program = compile(drawn)
       const subject = new Subject(
         program.options,
         program.namespace,
@@ -133,10 +111,11 @@ export class DifferentialRunner implements AsyncDisposable {
     })
     const subjects = runs.map(({ subject }) => subject)
     const programs = runs.map(({ program }) => program)
-    await prepare(cluster, programs, this.#version)
+    await prepare(cluster, programs, version)
     try {
       const deadline = progress.until('healthy').then(() => standstill(subjects))
-      const executeAll = () => Promise.all(runs.map(({ program, subject }) => execute(program, subject, deadline)))
+      const executeAll = () =>
+        Promise.all(runs.map(({ program, subject }) => execute(program, subject, deadline, undefined, perform)))
       const executing = place ? place.run(executeAll) : executeAll()
       await reachStart(kind, cluster, subjects)
       let caught: Caught | undefined
@@ -175,10 +154,6 @@ export class DifferentialRunner implements AsyncDisposable {
     }
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all([this.#operator.terminate(), this.#cluster.close(), this.#reference.close()])
-  }
-
   /** Runs programs on the reference, which follows the documented signals in the traces of the client under test. */
   async #runReference(
     kind: Kind,
@@ -186,9 +161,9 @@ export class DifferentialRunner implements AsyncDisposable {
     traces: readonly Trace[],
     rereads: readonly Rereads[] = [],
   ): Promise<readonly Result[]> {
-    const context = { cluster: this.#reference, progress: new Progress() }
+    const context = { cluster: await this.#parts.reference(), progress: new Progress() }
     const sides = programs.map(({ options, namespace }) => new Reference(options, namespace, context))
-    await prepare(context.cluster, programs, this.#version)
+    await prepare(context.cluster, programs, this.#parts.version)
     try {
       const limit = context.progress.until('healthy').then(patience)
       const following = Promise.all(
@@ -213,7 +188,8 @@ export class DifferentialRunner implements AsyncDisposable {
   ): Promise<Caught> {
     const stop = this.#follow(progress)
     try {
-      const caught = await inject(kind, { cluster: this.#cluster, place, subjects, progress, signal: this.#signal })
+      const { cluster, signal } = this.#parts
+      const caught = await inject(kind, { cluster, place, subjects, progress, signal })
       progress.reach('healthy')
       return caught
     } finally {
@@ -230,6 +206,7 @@ export class DifferentialRunner implements AsyncDisposable {
   }
 
   async #replaceMaster(kind: SwitchKind, progress: Progress): Promise<void> {
+    if (this.#parts.leadMs) await sleep(this.#parts.leadMs)
     const before = this.#cluster.master
     await (kind === 'switchover' ? this.#switchOver(progress) : this.#failOver(progress))
     await this.#cluster.waitHealthy({ hurry: true, timeoutMs: 60_000 })
@@ -239,18 +216,8 @@ export class DifferentialRunner implements AsyncDisposable {
   }
 
   async #switchOver(progress: Progress): Promise<void> {
-    const messages = on(this.#operator, 'message') as AsyncIterable<[OperatorMessage]>
-    // Only this mode has to show refusals. On a busy machine, a paused command can outlast the client's wait for the old master.
-    this.#operator.postMessage({ awaitsPrograms: this.#mode === 'default' })
-    for await (const [message] of messages) {
-      if ('error' in message) throw new HarnessError('FAILOVER_REFUSED', `switchover() failed: ${message.error}`)
-      if ('done' in message) return
-      progress.reach(message.moment)
-      if (message.moment !== 'stopping') continue
-      for (let turn = 0; turn < TURNS_TO_SEND; turn++) await nextTurn()
-      Atomics.store(message.resume, 0, 1)
-      Atomics.notify(message.resume, 0)
-    }
+    const error = await this.#parts.switchOver(this.#address, (moment) => progress.reach(moment))
+    if (error !== undefined) throw new HarnessError('FAILOVER_REFUSED', `switchover() failed: ${error}`)
   }
 
   async #failOver(progress: Progress): Promise<void> {

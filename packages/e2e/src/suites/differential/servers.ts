@@ -2,10 +2,22 @@ import { Redis } from 'ioredis'
 import { HarnessError } from '../../base/errors.js'
 import type { ClusterNode } from '../../clusters/cluster.js'
 import type { LocalCluster } from '../../clusters/local/cluster.js'
+import type { LocalOptions } from '../../clusters/local/options.js'
 import { FOREIGN_SCRIPT } from './actions/calls.js'
 import { prepareData, readData } from './data.js'
-import type { Program, Trace } from './program.js'
+import { hasFaults, type Mode } from './draw.js'
+import { CALM_DOWN_AFTER_MS } from './faults.js'
+import { DATABASE_COUNT, type Program, type Trace } from './program.js'
 import { PATIENCE_MS } from './side.js'
+
+export const clusterOptions = (mode: Mode, hooks: boolean, config: LocalOptions['config'] = {}): LocalOptions => ({
+  downAfterMs: CALM_DOWN_AFTER_MS,
+  config: { 'repl-backlog-size': '32mb', databases: String(DATABASE_COUNT), ...config },
+  hooks,
+  ...(hasFaults(mode) && { network: 'proxied', failoverTimeoutMs: 3000 }),
+})
+
+export const REFERENCE_OPTIONS: LocalOptions = { ...clusterOptions('default', false), replicas: 0, sentinels: 1 }
 
 export interface Server {
   /** The name and the full version, for the report. */

@@ -1,9 +1,7 @@
+import { HarnessError } from '../../base/errors.js'
 import { type Draw, simplerThan, unusualOptions } from './draw.js'
 import type { Program } from './program.js'
-import type { DifferentialRunner, ProgramVerdict } from './runner.js'
-
-/** How many simpler programs share one switch. */
-const CANDIDATES = 40
+import type { ProgramVerdict, Runner } from './runner.js'
 
 const textOf = (program: Program): string =>
   program.readable(JSON.stringify(unusualOptions(program)) + program.steps.map(({ text }) => text).join('\n'))
@@ -15,7 +13,7 @@ const symptomOf = ({ difference }: ProgramVerdict): string | undefined => differ
 
 /** The untried variants that are smaller than the failing program, smallest first. */
 const candidatesFor = (
-  runner: DifferentialRunner,
+  runner: Runner,
   { drawn, program }: ProgramVerdict,
   tried: ReadonlySet<string>,
 ): [string, Draw][] => {
@@ -29,16 +27,17 @@ const candidatesFor = (
 }
 
 /**
- * Finds a smaller program that also differs. A trial takes a whole switch, so fast-check's candidates are tried many at
- * a time, spread over all sizes, and the smallest that fails is kept. No new switch starts after `limitMs`.
+ * Finds a smaller program that also differs. A trial takes a whole switch, so only some of fast-check's candidates are
+ * tried, spread over all sizes, and the smallest that fails is kept. No new switch starts after `limitMs`.
  */
 export const shrink = async (
-  runner: DifferentialRunner,
+  runner: Runner,
   failure: ProgramVerdict,
   limitMs: number,
   signal: AbortSignal,
 ): Promise<ProgramVerdict> => {
   const deadline = performance.now() + limitMs
+  const { candidates, atOnce } = runner.shrinking
   const tried = new Set<string>()
   let smallest = failure
   while (performance.now() < deadline) {
@@ -46,16 +45,30 @@ export const shrink = async (
     const all = candidatesFor(runner, smallest, tried)
     if (all.length === 0) break
     // The spread is denser among the small ones, which gain the most.
-    const places = Array.from({ length: CANDIDATES }, (_, index) =>
-      Math.max(index, Math.floor((index / CANDIDATES) ** 2 * all.length)),
+    const places = Array.from({ length: candidates }, (_, index) =>
+      Math.max(index, Math.floor((index / candidates) ** 2 * all.length)),
     )
     const chosen = all.filter((_, index) => places.includes(index))
-    for (const [text] of chosen) tried.add(text)
-    const { verdicts } = await runner.run(
-      failure.drawn.kind,
-      chosen.map(([, variant]) => variant),
-    )
-    smallest = verdicts.find((verdict) => symptomOf(verdict) === symptomOf(failure)) ?? smallest
+    let smaller: ProgramVerdict | undefined
+    while (!smaller && chosen.length > 0 && performance.now() < deadline) {
+      const round = chosen.splice(0, atOnce)
+      for (const [text] of round) tried.add(text)
+      const { verdicts } = await runner.run(
+        failure.drawn.kind,
+        round.map(([, variant]) => variant),
+      )
+      smaller = verdicts.find((verdict) => symptomOf(verdict) === symptomOf(failure))
+    }
+    smallest = smaller ?? smallest
   }
   return smallest
 }
+
+/** Repeats the steps by which a draw was shrunk, without running it. */
+export const followPath = (runner: Pick<Runner, 'compile'>, first: Draw, path: readonly number[]): Draw =>
+  path.reduce((drawn, index) => {
+    runner.compile(drawn)
+    const variant = simplerThan(drawn)[index]
+    if (variant) return variant
+    throw new HarnessError('OPTIONS_INVALID', `Seed ${first.seed} has no --path ${path.join(':')} in this mode.`)
+  }, first)

@@ -1,7 +1,8 @@
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { createPool, type FromOptions, type Options, type Pool, type ReadFrom, Redis } from '@switchmaster/client'
+import type { FromOptions, Options, Pool, ReadFrom, Redis } from '@switchmaster/client'
 import { Redis as IORedis } from 'ioredis'
+import { clientLibrary } from '../../base/client-library.js'
 import { HarnessError } from '../../base/errors.js'
 import { until } from '../../base/wait.js'
 import { isReplyTimeout } from '../../clusters/link.js'
@@ -276,7 +277,7 @@ export class Subject extends Side {
   }
 
   get encounters(): Encounters {
-    return sumOf(this.#clients.map((redis) => redis.stats()))
+    return sumOf(this.clients.map((redis) => redis.stats()))
   }
 
   override get mishaps(): Mishaps {
@@ -298,7 +299,7 @@ export class Subject extends Side {
   }
 
   protected create(): IORedis {
-    return new Redis(this.#settings)
+    return new (clientLibrary().Redis)(this.#settings)
   }
 
   protected duplicate(opening: Opening): IORedis {
@@ -310,7 +311,7 @@ export class Subject extends Side {
 
   /** Records the drops of a connection. One that the program has ended does not reconnect. */
   protected override opened(connection: string, redis: IORedis): void {
-    if (!(redis instanceof Redis)) return
+    if (!(redis instanceof clientLibrary().Redis)) return
     let port = redis.status === 'ready' ? redis.stream.remotePort : undefined
     redis.on('ready', () => {
       port = redis.stream.remotePort
@@ -329,13 +330,13 @@ export class Subject extends Side {
    */
   dropConnections(): void {
     const subscriber = this.connections.get('subscriber')
-    for (const redis of this.#clients) if (redis !== subscriber && redis.status === 'ready') redis.stream.destroy()
+    for (const redis of this.clients) if (redis !== subscriber && redis.status === 'ready') redis.stream.destroy()
   }
 
   /** Waits until no connection is being opened. A client that stays away shows as a missing reply. */
   async reconnected(only?: readonly IORedis[]): Promise<void> {
     const isDone = (): true | undefined =>
-      (only ?? this.#clients).every(({ status }) => status === 'ready' || status === 'wait' || status === 'end') ||
+      (only ?? this.clients).every(({ status }) => status === 'ready' || status === 'wait' || status === 'end') ||
       undefined
     await until(isDone, { timeoutMs: PATIENCE_MS, everyMs: 5, what: 'the clients to reconnect' }).catch(() => {})
   }
@@ -363,7 +364,7 @@ export class Subject extends Side {
   }
 
   borrow<T>(use: (redis: IORedis) => Promise<T>): Promise<T> {
-    this.#pool ??= createPool({
+    this.#pool ??= clientLibrary().createPool({
       ...this.#settings,
       readFrom: 'master',
       cache: false,
@@ -389,8 +390,8 @@ export class Subject extends Side {
     void this.#pool?.close()
   }
 
-  get #clients(): readonly Redis[] {
-    return [...this.connections.values()].filter((redis) => redis instanceof Redis)
+  get clients(): readonly Redis[] {
+    return [...this.connections.values()].filter((redis) => redis instanceof clientLibrary().Redis)
   }
 
   #client(name: string): Redis {

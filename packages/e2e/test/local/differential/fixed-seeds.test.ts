@@ -9,16 +9,6 @@ it('gives random programs the replies and data of plain ioredis through planned 
   expect(code).toBe(0)
 })
 
-// These seeds share one switchover. The run itself fails if no command meets it, or if the cache serves no read.
-it.for(['durable', 'cache'])('does so with the option %s', async (mode, { signal }) => {
-  const { code, output } = await runDifferential(
-    ['--mode', mode, '--seeds', '1,2,4,5,7,8,10,11', '--no-shrink'],
-    signal,
-  )
-  expect(output).toContain('8 of 8 seeds equal')
-  expect(code).toBe(0)
-})
-
 // These share one switchover too. Most combine `cache` with exactly-once writes, and have partly cached MGETs or reads between writes.
 it('does so with combined options, and loses no other connection', async ({ signal }) => {
   const { code, output } = await runDifferential(

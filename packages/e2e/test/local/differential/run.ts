@@ -8,7 +8,8 @@ const PACKAGES = fileURLToPath(new URL('../../../../', import.meta.url))
 export const runDifferential = (args: readonly string[], signal: AbortSignal, packages = PACKAGES, env = {}) =>
   new Promise<{ code: unknown; output: string }>((resolve) => {
     const main = join(packages, 'e2e/dist/suites/differential/main.js')
-    execFile(process.execPath, [main, ...args], { signal, env: { ...process.env, ...env } }, (error, stdout, stderr) =>
+    const options = { signal, env: { ...process.env, ...env }, maxBuffer: 2 ** 26 }
+    execFile(process.execPath, [main, ...args], options, (error, stdout, stderr) =>
       resolve({ code: error?.code ?? 0, output: stdout + stderr }),
     )
   })

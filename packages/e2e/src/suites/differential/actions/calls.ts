@@ -49,6 +49,7 @@ const SCRIPTS = {
   broken: "redis.call('incr', KEYS[1]) return redis.call('lpush', KEYS[1], ARGV[1])",
   frozen: "redis.call('incr', KEYS[1]) return redis.error_reply('READONLY this account is frozen')",
   loading: "redis.call('incr', KEYS[1]) return {err = 'LOADING the truck'}",
+  careless: "redis.pcall('incrby', KEYS[1], ARGV[1]) return 1",
 } as const
 
 /** A script that another application has loaded. */
@@ -59,7 +60,7 @@ type ScriptName = keyof typeof SCRIPTS
 const SCRIPT_NAMES = Object.keys(SCRIPTS) as readonly ScriptName[]
 
 /** The comment gives each connection of each program its own entry in the server's script cache. */
-const luaOf = (name: ScriptName, owner: string): string => `${SCRIPTS[name]} -- ${owner}`
+export const luaOf = (name: ScriptName, owner: string): string => `${SCRIPTS[name]} -- ${owner}`
 
 /** The scripts that a connection registers with `defineCommand`. */
 export const definedScripts = (keys: string): readonly (readonly [name: string, lua: string])[] =>

@@ -190,7 +190,9 @@ const bulk = action(
     size: fc.constantFrom(2, 10, 10, 10, 100, 100, 100, 100, 300, 300, 1000, 10_000),
     draw: anyWrite,
   },
-  (program, { kind, size, draw }) => {
+  (program, { kind, size: drawnSize, draw }) => {
+    // A larger batch tests the processor and the kernel's buffers, and the simulation has neither.
+    const size = program.circumstances ? Math.min(drawnSize, 100) : drawnSize
     const key = `${program.namespace}redis:bulk`
     const read = styled('method', 'get', key)
     const round = [styled('method', 'incr', key), program.call(draw)]

@@ -174,13 +174,18 @@ export const BATCH_ACTIONS: readonly fc.WeightedArbitrary<Action>[] = [
   { arbitrary: readThenWrite, weight: 8 },
 ]
 
+/** These need a clock that advances while a command runs, which a simulated server lacks. */
+export const REAL_TIME_ACTIONS: readonly fc.WeightedArbitrary<Action>[] = [
+  { arbitrary: limit, weight: 3 },
+  { arbitrary: slowThenExpiring, weight: 2 },
+]
+
 /** What a program also does if it runs through a fault, with the weight of each. */
 export const FAULT_ACTIONS: readonly fc.WeightedArbitrary<Action>[] = [
   ...BATCH_ACTIONS,
   { arbitrary: wake, weight: 8 },
   { arbitrary: giveUp, weight: 8 },
-  { arbitrary: limit, weight: 3 },
-  { arbitrary: slowThenExpiring, weight: 2 },
+  ...REAL_TIME_ACTIONS,
   { arbitrary: selectInTransaction, weight: 1 },
   { arbitrary: foreignScript, weight: 1 },
   { arbitrary: flushDatabase, weight: 1 },

@@ -1,5 +1,6 @@
 import { inspect, isDeepStrictEqual } from 'node:util'
-import { SwitchmasterError } from '@switchmaster/client'
+import type { SwitchmasterError } from '@switchmaster/client'
+import { clientLibrary } from '../../../base/client-library.js'
 import { isReplyTimeout } from '../../../clusters/link.js'
 import type { Drop } from '../moments.js'
 import type { Program, Step, Trace } from '../program.js'
@@ -12,7 +13,7 @@ export const plain = (value: unknown): unknown => {
     const previous: unknown = Reflect.get(value, 'previousErrors')
     // The client also adds an outcome to some errors of the server, which are equal to those of ioredis all the same.
     const { code, outcome } = value as Partial<SwitchmasterError>
-    const isOwn = value instanceof SwitchmasterError || isReplyTimeout(value)
+    const isOwn = value instanceof clientLibrary().SwitchmasterError || isReplyTimeout(value)
     return {
       error: `${value.name}: ${value.message}`,
       ...(isOwn && { code, outcome }),
@@ -42,7 +43,7 @@ export interface Difference {
   readonly expected: string
 }
 
-const show = (value: unknown): string =>
+export const show = (value: unknown): string =>
   inspect(value, {
     depth: 5,
     breakLength: Number.POSITIVE_INFINITY,

@@ -1,14 +1,19 @@
 import type { Mode } from '../../../../src/suites/differential/draw.js'
-import type { FaultKind } from '../../../../src/suites/differential/moments.js'
+import type { Kind } from '../../../../src/suites/differential/moments.js'
 import type { Defect } from '../../explore/planted/defects.js'
 
 const STALE_READ = /^ {2}at +reply.*(get|exists|range|smembers|bitcount).*\n {2}client +(?!.*error)/im
+const NO_CONNECTION = /^ {2}client .*enableOfflineQueue/m
+const UNCERTAIN = /^ {2}client .*UNCERTAIN_WRITE/m
 
-interface Fault extends Omit<Defect, 'class'> {
+export interface Fault extends Omit<Defect, 'class'> {
+  /** It needs circumstances that only a simulated seed draws. */
+  readonly isSimulated?: boolean
+  readonly hasHooks?: boolean
   readonly jobs?: number
   readonly mode?: Mode
-  /** Only the seeds that run through this kind of fault are tried. */
-  readonly through?: FaultKind
+  /** Only the seeds that run through this kind of switch or fault are tried. */
+  readonly through?: Kind
   /** It shows only on a server whose clock does not advance inside a transaction. */
   readonly needsNewestRedis?: boolean
 }
@@ -136,5 +141,57 @@ export const FAULTS: readonly Fault[] = [
     changes: [
       { file: 'cache/role.js', replace: "? 'barrier' : 'writes-keys';", by: "? 'writes-keys' : 'writes-keys';" },
     ],
+  },
+  {
+    name: 'a refused EVALSHA is not retried while its source is in flight',
+    through: 'switchover',
+    isSimulated: true,
+    found: /^ {2}client .*(READONLY|NOREPLICAS)/m,
+    changes: [{ file: 'delivery/retry/tail.js', replace: 'this.scripts.add(command);', by: ';' }],
+  },
+  {
+    name: 'a read is rejected if the connection ends before the promotion is known',
+    through: 'switchover',
+    isSimulated: true,
+    found: NO_CONNECTION,
+    changes: [{ file: 'delivery/gate.js', replace: "type === 'fenced' && !redis.isWritable", by: 'false' }],
+  },
+  {
+    name: "a demoted master's refusal of a read is kept as its reply",
+    through: 'switchover',
+    mode: 'durable',
+    isSimulated: true,
+    found: /^ {2}client .*(MASTERDOWN|refusing writes)/m,
+    changes: [{ file: 'once/doubt.js', replace: "kind === 'read' && reply instanceof Error", by: 'false' }],
+  },
+  {
+    name: "a confirmed transaction is judged again by the old master's offset",
+    through: 'failover',
+    mode: 'durable',
+    isSimulated: true,
+    found: UNCERTAIN,
+    changes: [{ file: 'delivery/delivery.js', replace: 'value, hasDoubtfulReplies ?', by: 'value, true ?' }],
+  },
+  {
+    name: 'a demotion that interrupts WAIT counts as a lost connection',
+    through: 'switchover',
+    mode: 'durable',
+    isSimulated: true,
+    found: NO_CONNECTION,
+    changes: [{ file: 'once/channel.js', replace: 'if (isDemoted)', by: 'if (false)' }],
+  },
+  {
+    name: 'a stalled process drops a half-closed connection unread',
+    through: 'failover',
+    hasHooks: true,
+    isSimulated: true,
+    found: UNCERTAIN,
+    changes: [{ file: 'delivery/changeover.js', replace: 'const cancel = isHalfClosed', by: 'const cancel = false' }],
+  },
+  {
+    name: 'a durable() call has no offset by which to find its write on the next master',
+    isSimulated: true,
+    found: /^ {2}at .*durable\(.*\n {2}client .*rejected/m,
+    changes: [{ file: 'durable/write-offset.js', replace: 'slot.reply = reply', by: 'slot.reply = undefined' }],
   },
 ]

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { kindOf } from '../../../../src/suites/differential/draw.js'
 import { copyWith } from '../../explore/planted/copy.js'
 import { runDifferential } from '../run.js'
-import { FAULTS } from './faults.js'
+import { FAULTS, type Fault } from './faults.js'
 
 /** `npm run test:servers` installs it. */
 const NEWEST_REDIS = fileURLToPath(
@@ -13,32 +13,37 @@ const NEWEST_REDIS = fileURLToPath(
 )
 
 /** Seeds are tried in batches of 30, until one shows the fault. */
-const batchesFor = ({ through }: (typeof FAULTS)[number]): readonly string[] => {
-  const all = Array.from({ length: through ? 900 : 300 }, (_, index) => index + 1)
-  const seeds = all.filter((seed) => through === undefined || kindOf(seed, 'faults') === through)
+const batchesFor = ({ through, mode = 'default', isSimulated }: Fault): readonly string[] => {
+  const all = Array.from({ length: isSimulated ? 1800 : through ? 900 : 300 }, (_, index) => index + 1)
+  const seeds = all.filter((seed) => through === undefined || kindOf(seed, mode) === through)
   return Array.from({ length: seeds.length / 30 }, (_, index) => seeds.slice(30 * index, 30 * index + 30).join())
 }
 
-test.for(FAULTS)('the differential test finds that $name', { timeout: 15 * 60_000 }, async (fault, context) => {
+const argsFor = (
+  { mode = 'default', isSimulated, hasHooks, jobs, through }: Fault,
+  seeds: string,
+): readonly string[] => [
+  ...['--seeds', seeds, '--mode', mode, '--no-shrink'],
+  ...(isSimulated ? ['--simulate'] : ['--jobs', String(jobs ?? (through ? 10 : 20))]),
+  ...(hasHooks ? ['--hooks'] : []),
+]
+
+test.for(FAULTS)('the differential test finds that $name', { timeout: 30 * 60_000 }, async (fault, context) => {
   context.skip(fault.needsNewestRedis === true && !existsSync(NEWEST_REDIS), 'Run npm run test:servers first.')
+  context.skip(fault.isSimulated === true && process.platform !== 'linux', 'The simulation needs Linux.')
   const env = fault.needsNewestRedis ? { REDIS_SERVER_BIN: NEWEST_REDIS } : {}
   const copy = await copyWith(fault)
   try {
     let found: string | undefined
     for (const seeds of batchesFor(fault)) {
-      const args = [
-        '--seeds',
-        seeds,
-        '--jobs',
-        String(fault.jobs ?? (fault.through ? 10 : 20)),
-        '--mode',
-        fault.mode ?? 'default',
-        '--no-shrink',
-      ]
-      const { code, output } = await runDifferential(args, context.signal, copy, env)
+      const { code, output } = await runDifferential(argsFor(fault, seeds), context.signal, copy, env)
       found = output.match(/^seed \d+ differs.*\n.*\n.*\n.*/gm)?.find((report) => fault.found.test(report))
       if (found === undefined) continue
       expect(code).toBe(1)
+      if (fault.isSimulated) {
+        const withFix = await runDifferential(argsFor(fault, found.split(' ')[1] as string), context.signal)
+        expect(withFix.output).toContain('1 of 1 seeds equal')
+      }
       await context.annotate(found)
       break
     }

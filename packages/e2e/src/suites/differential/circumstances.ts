@@ -1,0 +1,76 @@
+import fc from 'fast-check'
+import type { LocalCluster } from '../../clusters/local/cluster.js'
+import type { ClientPlace } from '../../clusters/network.js'
+import { type Arrivals, anyArrivals } from './actions/arrivals.js'
+import { anyStall, type Stall } from './actions/stall.js'
+import { isFault, type Kind } from './moments.js'
+
+/** What a simulated seed draws besides its program. Programs in real time share their servers and their process. */
+export interface Circumstances {
+  /** `replica-serve-stale-data no` */
+  readonly refusesStaleReads?: true
+  /** `min-replicas-to-write 1` */
+  readonly needsReplica?: true
+  /** An offline queue hides the moments in which the client fails to hold a command, so more programs go without. */
+  readonly enableOfflineQueue?: false
+  /** How late the sentinels' messages reach the client. */
+  readonly sentinelLagMs?: number
+  /** How late the first master's replies reach the client. */
+  readonly replyLagMs?: number
+  /** The same for the other nodes, so that the client sees the promotion late. */
+  readonly replicaReplyLagMs?: number
+  /** How late the acknowledgements of so many replicas reach the first master. */
+  readonly ackLag?: { readonly replicas: number; readonly ms: number }
+  readonly stall?: Stall
+  readonly arrivals?: readonly Arrivals[]
+}
+
+/** Shrinking removes the circumstance. */
+const sometimes = <Name extends keyof Circumstances>(
+  percent: number,
+  name: Name,
+  value: fc.Arbitrary<NonNullable<Circumstances[Name]>>,
+): fc.Arbitrary<Circumstances> =>
+  fc.oneof(
+    { withCrossShrink: true },
+    { arbitrary: fc.constant({}), weight: 100 - percent },
+    { arbitrary: value.map((drawn) => ({ [name]: drawn })), weight: percent },
+  )
+
+const anyAckLag = fc.record(
+  { replicas: fc.constantFrom(1, 2, 2), ms: fc.constantFrom(20, 100, 300) },
+  { noNullPrototype: true },
+)
+
+export const anyCircumstances = (kind: Kind): fc.Arbitrary<Circumstances> =>
+  fc
+    .tuple(
+      sometimes(50, 'refusesStaleReads', fc.constant(true)),
+      sometimes(40, 'needsReplica', fc.constant(true)),
+      sometimes(isFault(kind) ? 0 : 35, 'enableOfflineQueue', fc.constant(false)),
+      // Only switchover() stops the old master, so only there may the news come late.
+      sometimes(kind === 'switchover' ? 60 : 0, 'sentinelLagMs', fc.constantFrom(10, 40, 150, 150)),
+      // A fault controls the network itself.
+      sometimes(isFault(kind) ? 0 : 50, 'ackLag', anyAckLag),
+      sometimes(isFault(kind) ? 0 : 25, 'replyLagMs', fc.constantFrom(20, 150, 150)),
+      sometimes(40, 'stall', anyStall),
+      sometimes(85, 'arrivals', fc.array(anyArrivals, { minLength: 1, maxLength: 4 })),
+      sometimes(isFault(kind) ? 0 : 30, 'replicaReplyLagMs', fc.constantFrom(20, 80)),
+    )
+    .map((parts) => Object.assign({}, ...parts))
+
+export const configOf = ({ refusesStaleReads, needsReplica }: Circumstances): Readonly<Record<string, string>> => ({
+  ...(refusesStaleReads && { 'replica-serve-stale-data': 'no' }),
+  ...(needsReplica && { 'min-replicas-to-write': '1' }),
+})
+
+export const slowLinks = async (
+  { sentinelLagMs, replyLagMs, replicaReplyLagMs, ackLag }: Circumstances,
+  cluster: LocalCluster,
+  clients: ClientPlace,
+): Promise<void> => {
+  if (sentinelLagMs) await cluster.delay(cluster.sentinels, clients, sentinelLagMs)
+  if (replyLagMs) await cluster.delay(cluster.master, clients, replyLagMs)
+  if (replicaReplyLagMs) await cluster.delay(cluster.replicas, clients, replicaReplyLagMs)
+  if (ackLag) await cluster.delay(cluster.replicas.slice(0, ackLag.replicas), cluster.master, ackLag.ms)
+}

@@ -1,0 +1,45 @@
+import { rm } from 'node:fs/promises'
+import { beforeEach, expect, it, onTestFinished } from 'vitest'
+import { copyWith } from '../explore/planted/copy.js'
+import { runDifferential } from './run.js'
+
+beforeEach(({ skip }) => skip(process.platform !== 'linux', 'The simulation needs Linux.'))
+
+it('gives a seed the same trace alone and behind another', async ({ signal }) => {
+  const traceIn = async (seeds: string): Promise<string | undefined> => {
+    const { code, output } = await runDifferential(
+      ['--simulate', '--trace', '--mode', 'durable', '--seeds', seeds],
+      signal,
+    )
+    expect(code, output.slice(-2000)).toBe(0)
+    return /^Trace of seed 146:\n.*?\n\n/ms.exec(output)?.[0]
+  }
+  const alone = await traceIn('146')
+  expect(alone).toContain('result  await switch.healthy')
+  expect(await traceIn('26,146')).toBe(alone)
+})
+
+it.for([
+  ['default', '80,130', /[1-9]\d* commands held, [1-9]\d* refused/],
+  ['combined-faults', '1,4', /partition [1-9]\d* commands in flight, [1-9]/],
+] as const)('finds no difference in the mode %s', async ([mode, seeds, coverage], { signal }) => {
+  const { code, output } = await runDifferential(
+    ['--simulate', '--mode', mode, '--seeds', seeds, '--no-shrink'],
+    signal,
+  )
+  expect(output).toMatch(coverage)
+  expect(code, output).toBe(0)
+})
+
+it('fails on an unhandled rejection, and prints a command that replays the shrunk program', async ({ signal }) => {
+  const by = "reconsider() { Promise.reject(new Error('planted'));"
+  const copy = await copyWith({ changes: [{ file: 'delivery/changeover.js', replace: 'reconsider() {', by }] })
+  onTestFinished(() => rm(copy, { recursive: true }))
+  const { code, output } = await runDifferential(['--simulate', '--seeds', '2', '--shrink-seconds', '2'], signal, copy)
+  expect(code).toBe(1)
+  const [, report = '', args = ''] = /^Shrunk from .*?\n(.*?planted).* replay .*? (--mode [^\n]*)/ms.exec(output) ?? []
+  const replay = await runDifferential(args.split(' '), signal, copy)
+  expect(replay.output).toContain('Trace of seed 2:')
+  expect(replay.output).toContain(report)
+  expect(replay.code).toBe(1)
+})
