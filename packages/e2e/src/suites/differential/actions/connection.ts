@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
-import { mayLoseReply } from '../checks/unavoidable.js'
+import { mayLoseElement, mayLoseReply } from '../checks/unavoidable.js'
 import type { Program, Step, Trace, Unavoidable } from '../program.js'
 import type { Side } from '../side.js'
 import { type Action, action, anyGap } from './action.js'
@@ -94,7 +94,7 @@ const blocked = action(
     program.open(name)
     for (const call of [method('select', program.db), waits]) {
       const step: Step = { text: name + showCall(call), run: (side) => invoke(side.connection(name), call) }
-      program.add(mayLoseReply(program, step, call === waits && command !== 'xread' ? 'executed' : undefined))
+      program.add(call === waits ? mayLoseElement(program, step, call) : step)
     }
     program.advanceBy(gap)
     issue(program, feeds)

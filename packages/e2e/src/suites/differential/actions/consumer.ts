@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { mayLoseReply } from '../checks/unavoidable.js'
+import { mayLoseElement } from '../checks/unavoidable.js'
 import type { Program, Step } from '../program.js'
 import { type Action, action } from './action.js'
 import { type Argument, type Call, invoke, showCall, styled } from './calls.js'
@@ -107,7 +107,7 @@ export const wake: fc.Arbitrary<Action> = action(
         text: name + showCall(wait),
         run: (side) => (invoke(side.connection(name), wait) as Promise<unknown>).finally(() => side.release(name)),
       }
-      program.add(mayLoseReply(program, step, wait.method === 'xread' ? undefined : 'executed'))
+      program.add(mayLoseElement(program, step, wait))
       if (who === undefined) continue
       program.add({ text: `await ${name} is blocked`, awaits: 'itself', run: (side) => side.blocked(connectionName) })
     }

@@ -41,7 +41,7 @@ const settled = async (step: Step, side: Side): Promise<unknown> => {
 
 /**
  * Lets a step lose a reply that the server cannot keep. The reference runs the step all the same, so an `uncertain`
- * command must be one that changes no data.
+ * command must be one that has run or changes no data.
  */
 export const mayLoseReply = (program: Program, step: Step, loss: Call['loss']): Step => {
   if (!(program.fault && loss)) return step
@@ -104,6 +104,16 @@ export const mayBeUncertain = (step: Step, hasRun: (data: Trace['data']) => bool
     (outcome) => hasLostConnection(outcome) && isSignal(failureIn(outcome.value), 'uncertain'),
     hasRun,
   )
+
+/** Lets a blocking command that had to wait for the element 'a' lose its reply, unless it only reads or pops one list. */
+export const mayLoseElement = (program: Program, step: Step, { method, args }: Call): Step => {
+  if (!program.fault || ['xread', 'blpop', 'brpop'].includes(method)) return step
+  // The client judges a move or a group by keys that nothing else changes, so it is in doubt only if the command has run.
+  if (!method.startsWith('bzpop')) return mayLoseReply(program, step, 'uncertain')
+  const isLeft = ([key, members]: [string, unknown]): boolean =>
+    key.endsWith(String(args[0])) && (members as Buffer[]).map(String).includes('a')
+  return mayBeUncertain(step, (data) => !Object.entries(data).some(isLeft))
+}
 
 /** Lets the application's own timeout or abort signal reject a step. */
 export const mayGiveUp = (step: Step, by: 'timeout' | 'abort', hasRun: (data: Trace['data']) => boolean): Step =>

@@ -45,14 +45,15 @@ describe('a lost reply', () => {
   const accepting = (error: Error, more: Partial<Outcome> = {}) =>
     steps.filter((step) => signalOf(step, traceOf([[step, outcomeOf(rejected(error), more)]]))).map(({ text }) => text)
   const ADMINISTRATIVE = /evalsha|config.*'SET'|slowlog|acl.*'LOG'|flushdb/i
-  const UNKEPT =
-    /fcall|function|multi\(\).*select|^(blocked|consumer|bystander)\d+\.(b|xreadgroup)|^redis\.(call\(')?exec/i
+  const WAITING = /^(blocked|consumer|bystander)\d+\.(bzpop|blmove|brpoplpush|xreadgroup)/
+  const mayBeUncertain = (text: string) => ADMINISTRATIVE.test(text) || WAITING.test(text)
+  const UNKEPT = /fcall|function|multi\(\).*select|^redis\.(call\(')?exec/i
 
   it('is accepted only for the listed commands', () => {
     expect(accepting(LOST).length).toBeGreaterThan(0)
-    expect(accepting(LOST).filter((text) => !(UNKEPT.test(text) || ADMINISTRATIVE.test(text)))).toEqual([])
+    expect(accepting(LOST).filter((text) => !(UNKEPT.test(text) || mayBeUncertain(text)))).toEqual([])
     expect(accepting(UNCERTAIN).length).toBeGreaterThan(0)
-    expect(accepting(UNCERTAIN).filter((text) => !ADMINISTRATIVE.test(text))).toEqual([])
+    expect(accepting(UNCERTAIN).filter((text) => !mayBeUncertain(text))).toEqual([])
   })
 
   it('is accepted only if a connection was lost, and with the right outcome', () => {
