@@ -50,6 +50,11 @@ export class SwitchoverSentinels {
     return statuses
   }
 
+  /** Whether a sentinel that answers names this node as the master. */
+  async anyNames(node: Address): Promise<boolean> {
+    return [...(await this.failoverStatuses()).values()].some(({ master }) => sameAddress(master, node))
+  }
+
   /** Refuses where this sentinel would not accept SENTINEL FAILOVER. No master has an empty name, so nothing begins. */
   async checkFailoverCommand(sentinel: string): Promise<void> {
     const answer = (await this.#answers([['SENTINEL', 'FAILOVER', '']], sentinel)).get(sentinel)

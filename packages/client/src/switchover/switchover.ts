@@ -392,12 +392,14 @@ class Run {
     const clock = this.#clock
     return within({ clock, ms: Math.max(CONFIRMATION_MS, this.#deadline - clock.now()) }, async (limit) => {
       const attempt = { clock, ms: ANNOUNCEMENT_MS, signal: limit }
-      for (;;) {
+      for (let isFirst = true; ; isFirst = false) {
         try {
           return await within(attempt, (signal) => this.#sentinels.successorOf(oldMaster, signal))
         } catch {
           limit.throwIfAborted()
         }
+        // A leader that has just sent its periodic hello announces the promotion only with the next one, two seconds later.
+        if (isFirst && (await this.#sentinels.anyNames(promoted.address))) continue
         // A failure here is retried after the next attempt, until no time is left.
         await this.#askAnotherSentinel(promoted, oldMaster, limit).catch(() => {})
       }
