@@ -76,7 +76,11 @@ export const judge = (recording: Recording): ScheduleVerdict => {
     broken: broken.map(([id]) => id as RuleId),
     failures: broken.map(([, lines]) => summary(lines)),
     excused: unhealed(recording),
-    unmet: [...unmetPreconditions(recording, windows), ...(wasSlow ? ["slow turns of the client's event loop"] : [])],
+    unmet: [
+      ...unmetPreconditions(recording, windows),
+      ...(durable?.unmet ?? []),
+      ...(wasSlow ? ["slow turns of the client's event loop"] : []),
+    ],
     windows: [...new Set(used.map(({ cause }) => cause))],
     figures: {
       acknowledged: recording.calls.filter(isAcknowledged).length,

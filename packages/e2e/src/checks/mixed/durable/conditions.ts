@@ -1,7 +1,9 @@
 import type { NodeSample } from '../../../clusters/sample.js'
 import { disturbsCluster } from '../../../faults/fault.js'
 import type { Recording } from '../../../recording/read.js'
-import { samplesOf } from '../loss-rules/failovers.js'
+import { failoversIn, samplesOf } from '../loss-rules/failovers.js'
+import { RECONNECT_MS } from '../loss-rules/limits.js'
+import { isDuring, outagesIn } from '../loss-rules/outages.js'
 
 /** Whether each fault began on a cluster that had settled since the fault before it. */
 export const hasOneFaultAtATime = ({ run, evidence }: Recording): boolean => {
@@ -16,6 +18,19 @@ export const hasOneFaultAtATime = ({ run, evidence }: Recording): boolean => {
   }
   return true
 }
+
+/** Whether a client with `isolation: 'serve'` was cut off from the leader of a failover. It does not wait for the sentinels. */
+export const servedThroughPartition = (recording: Recording): boolean =>
+  recording.run.client.failover.isolation === 'serve' &&
+  failoversIn(recording).some(({ leader, selectedAt }) =>
+    outagesIn(recording).some(
+      (one) =>
+        one.type === 'cut' &&
+        one.on.includes('client') &&
+        one.on.includes(leader) &&
+        isDuring(one, selectedAt - RECONNECT_MS, selectedAt),
+    ),
+  )
 
 const stateOf = ({ runId, replid, role, follows, linked }: NodeSample): string =>
   [runId, replid, role, follows, linked].join()

@@ -3,10 +3,11 @@ import type { Acknowledged, Recording } from '../../../recording/read.js'
 import { order } from '../consistency.js'
 import { executionsIn } from '../executions.js'
 import { describeWrite, droppedElements } from '../loss-rules/missing.js'
+import { isDuring, outagesIn } from '../loss-rules/outages.js'
 import { unreported } from '../loss-rules/reported.js'
 import { heardIn } from '../messages.js'
 import type { DurableFigures, Violations } from '../verdict.js'
-import { hasOneFaultAtATime, recoveredAt } from './conditions.js'
+import { hasOneFaultAtATime, recoveredAt, servedThroughPartition } from './conditions.js'
 import { staleReads, wrongReplies } from './replies.js'
 
 type Rejected = Call & { readonly settled: Extract<Settlement, { how: 'rejected' }> }
@@ -29,6 +30,12 @@ const isUncertainMessage = ({ traffic, settled }: Rejected): boolean =>
 const isUncertainWrite = (call: Rejected): boolean =>
   call.settled.outcome === 'unknown' && call.traffic !== 'read' && !isUncertainMessage(call)
 
+/** A move or XREADGROUP that waits cannot run in one step with the marker's update. Only a fault may interrupt it. */
+const isInterruptedWait = (recording: Recording, { traffic, issuedAt, settled }: Rejected): boolean =>
+  (traffic === 'brpoplpush' || traffic === 'xreadgroup') &&
+  settled.message.includes('served while it waited') &&
+  outagesIn(recording).some((outage) => isDuring(outage, issuedAt, settled.at))
+
 /** A call may end uncertain, or at its limit, only if it waited for as long as it could and the cluster had not recovered. */
 const givenUp = (recording: Recording, rejected: readonly Rejected[], { timeoutMs }: Durability): readonly string[] => {
   const recovered = recoveredAt(recording)
@@ -38,7 +45,7 @@ const givenUp = (recording: Recording, rejected: readonly Rejected[], { timeoutM
     const limit = issuedAt + timeoutMs - TIMER_ROUNDING_MS
     const hasWaited = settled.at >= Math.min(limit, closedAt)
     if (settled.outcome === 'executed' || !(hasWaited || isUncertainWrite(call))) return []
-    if (hasWaited && recovered > limit) return []
+    if (hasWaited ? recovered > limit : isInterruptedWait(recording, call)) return []
     const what = settled.outcome === 'unknown' ? 'uncertain' : 'timed out'
     const why = hasWaited
       ? `although the cluster had recovered after ${Math.round(recovered - issuedAt)} ms`
@@ -52,12 +59,15 @@ export const judgeDurable = (
   recording: Recording,
   durability: Durability,
   missing: readonly Acknowledged[],
-): { readonly rules: Violations; readonly figures: DurableFigures } => {
-  const mayLose = durability.replicas !== 'all' && !hasOneFaultAtATime(recording)
+): { readonly rules: Violations; readonly unmet: readonly string[]; readonly figures: DurableFigures } => {
   const executions = executionsIn(recording)
   const rejected = recording.calls.filter(isRejected)
   const executed = rejected.filter(({ settled }) => settled.outcome === 'executed').map(asAcknowledged)
   const lost = [...missing, ...executed.filter((call) => executions(call) === 0)]
+  const isOnEveryReplica = durability.replicas === 'all'
+  const overlapped = !isOnEveryReplica && !hasOneFaultAtATime(recording)
+  const isUnmet = !isOnEveryReplica && !overlapped && lost.length > 0 && servedThroughPartition(recording)
+  const mayLose = overlapped || isUnmet
   const heard = heardIn(recording)
   const inOrder = { ...recording, calls: [...recording.calls, ...executed] }
   return {
@@ -75,6 +85,7 @@ export const judgeDurable = (
       staleReads: mayLose ? [] : staleReads(recording),
       executedOrder: executed.length > 0 ? order(inOrder) : [],
     },
+    unmet: isUnmet ? ["durable writes with isolation 'serve' in a partition"] : [],
     figures: {
       mayLose,
       repeated: recording.calls.filter((call) => (executions(call) ?? 0) > 1).length,

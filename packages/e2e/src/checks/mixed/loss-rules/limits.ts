@@ -30,6 +30,9 @@ export const LEASE_MS = 300
 /** The default of `failover.leaseTimeoutMs`. */
 export const LEASE_TIMEOUT_MS = 15_000
 
+/** The client's longest reconnection backoff for a sentinel, plus the attempt itself. */
+export const RECONNECT_MS = 6000
+
 const seconds = (ms: number): string => `${ms / 1000} s`
 
 /** The loss window of each fault, as the client's docs/failover-reference.md states it. A test compares the two. */
@@ -38,6 +41,7 @@ export const STATED_WINDOWS: Readonly<Record<Cause, string>> = {
   'master restart without persistence': 'All data',
   'master freeze or partition': `From ${seconds(REPLICATION_LAG_MS)} before the fault until it ends`,
   'client isolated with the master': `From ${seconds(REPLICATION_LAG_MS)} before the fault until ${LEASE_MS} ms after the first write in it`,
+  'client reconnecting to the sentinels': `Until it has reconnected to the sentinels, up to ${seconds(RECONNECT_MS)} after the fault ends`,
   'stale replica promoted': `From the replica's last sync until ${TICK_MS} ms after Sentinel selects it`,
   'leader not heard': `Up to ${seconds(ANNOUNCEMENT_MS)} after the promotion`,
   'promotion interrupted': `The first ${seconds(CONFIRM_MS)} on the new master, or ${seconds(RECORDED_MS)} if the leader had recorded the promotion`,
@@ -50,6 +54,7 @@ export type Cause =
   | 'master restart without persistence'
   | 'master freeze or partition'
   | 'client isolated with the master'
+  | 'client reconnecting to the sentinels'
   | 'stale replica promoted'
   | 'leader not heard'
   | 'promotion interrupted'

@@ -11,15 +11,14 @@ import {
   CONFIRM_MS,
   HELLO_MS,
   INFO_PERIOD_MS,
+  LEASE_TIMEOUT_MS,
   type LossWindow,
+  RECONNECT_MS,
   RECORDED_MS,
   REPLICATION_LAG_MS,
   TICK_MS,
 } from './limits.js'
 import { isDuring, type Outage, outagesIn, separates } from './outages.js'
-
-/** The client's longest reconnection backoff for a sentinel, plus the attempt itself. */
-const RECONNECT_MS = 6000
 
 /** The client ignores a sentinel that has misled it for a minute. */
 const IGNORED_MS = 60_000
@@ -90,6 +89,31 @@ const unheardLeader = ({ outages }: Facts, failover: Failover): readonly LossWin
   })
   const window = { node: master, from: selectedAt, until: promoted.at + ANNOUNCEMENT_MS }
   return isUnheard ? [{ cause: 'leader not heard', ...window }] : []
+}
+
+/** A client without a lease, or one that has waived it, writes on after a partition until it has a sentinel's answer again. */
+const reconnecting = (
+  { recording: { run, reports }, outages }: Facts,
+  { leader, master, selectedAt }: Failover,
+): readonly LossWindow[] => {
+  const cutsOf = (name: string): readonly Outage[] =>
+    outages.filter(
+      (one) =>
+        one.type === 'cut' &&
+        one.on.includes(name) &&
+        separates(one, name, leader) &&
+        isDuring(one, selectedAt, selectedAt),
+    )
+  if (cutsOf(master).length === 0) return []
+  return cutsOf('client')
+    .filter(({ at, until }) => !run.hasLease || until + RECONNECT_MS - at > LEASE_TIMEOUT_MS)
+    .map(({ until: from }) => {
+      const restored = reports.find(
+        (one) => one.kind === 'topology' && one.event === 'quorum-restored' && one.at >= from,
+      )
+      const until = Math.min(from + RECONNECT_MS, (restored?.at ?? Infinity) + TICK_MS)
+      return { cause: 'client reconnecting to the sentinels', node: master, from, until }
+    })
 }
 
 /** The first `ms` of the client's writes to a node. No timer fires while the client's process is stalled. */
@@ -179,7 +203,7 @@ const underLease = (
 /** The loss windows that the faults of a schedule open. Only the servers' logs and the injected faults open one. */
 export const lossWindows = (recording: Recording, cluster: ClusterSettings): readonly LossWindow[] => {
   const facts = { recording, cluster, outages: outagesIn(recording), failovers: failoversIn(recording) }
-  const ofFailovers = [staleReplica, unheardLeader, interrupted, abandoned, overlapping]
+  const ofFailovers = [staleReplica, unheardLeader, reconnecting, interrupted, abandoned, overlapping]
   const windows = [
     ...[crashes, isolations, falselyAnnounced].flatMap((windowsOf) => windowsOf(facts)),
     ...facts.failovers.flatMap((failover) => ofFailovers.flatMap((windowsOf) => windowsOf(facts, failover))),

@@ -149,3 +149,31 @@ it.each([
   const own = { calls: [call(1, 'incr', 850, acknowledged(860, OLD, 1))], reports: [...ending, { ...REPORT, ...more }] }
   expect(verdictOf(1, own, [EARLIER, ...CRASH]).broken).toEqual(broken)
 })
+
+it.each([
+  ['brpoplpush', CRASH, []],
+  ['brpoplpush', [], ['givenUp']],
+  ['blpop', CRASH, ['givenUp']],
+] as const)('a waiting %s may be uncertain only as the guarantees say: %#', (traffic, faults, broken) => {
+  const settled = { ...failed(1100, 'unknown'), message: 'whether it was served while it waited' }
+  expect(verdictOf(1, { calls: [call(1, traffic, 850, settled)] }, faults).broken).toEqual(broken)
+})
+
+it.each([
+  ['serve', 'client', [REPORT], true],
+  ['serve', 'client', [], false],
+  ['serve', 'redis-0', [REPORT], false],
+  ['lease', 'client', [REPORT], false],
+] as const)(
+  'a durable loss with isolation %s and the %s cut off from the leader: %#',
+  (isolation, end, reports, passed) => {
+    const played = schedule({
+      calls: [call(1, 'incr', 850, acknowledged(860, OLD, 1))],
+      reports: [...ending, ...reports],
+    })
+    const client = { ...played.run.client, durable: true, failover: { ...played.run.client.failover, isolation } }
+    const evidence = [...played.evidence, ...CRASH, fault('cut', 900, end, 'sentinel-0')]
+    const verdict = judge({ ...played, run: { ...played.run, client, hasOneFaultPerRound: true }, evidence })
+    expect(verdict).toMatchObject(passed ? { passed, unmet: [expect.stringContaining('serve')] } : { passed })
+  },
+)

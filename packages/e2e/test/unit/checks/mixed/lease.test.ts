@@ -86,3 +86,12 @@ test('slow turns that account for a late loss are an unmet condition, and the lo
   expect(verdictAt(540)).toMatchObject({ unmet: [expect.stringContaining('slow turns')], broken: ['unreported'] })
   expect(verdictAt(541)).toMatchObject({ unmet: [], broken: ['losses', 'unreported'] })
 })
+
+test('after a partition, only a client without a lease may lose writes, and only until it has reconnected', () => {
+  const faults = [cut(['redis-0'], 5000, 'from servers'), cut(['client', 'sentinel-0'], 5000)]
+  const restored = { kind: 'topology', event: 'quorum-restored', at: 6000 }
+  expect(isAllowed(faults, 7000, 7001, false)).toBe(true)
+  expect(isAllowed(faults, 7000, 7001, true)).toBe(false)
+  expect(isAllowed(faults, 7000, 7001, false, [restored])).toBe(false)
+  expect(isAllowed(faults, 11_001, 11_002, false)).toBe(false)
+})
