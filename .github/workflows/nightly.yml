@@ -68,7 +68,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [explorer, differential, field-near, field-distant, neighbours]
+        suite: [explorer, differential, field-near, field-distant, neighbours, simulation]
         client: [default, durable]
         servers: [plain, scripts]
     env:

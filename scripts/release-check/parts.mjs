@@ -1,4 +1,5 @@
 // The parts of the release check. Each suite runs with default and durable clients, on plain servers and with the server scripts.
+import { availableParallelism } from 'node:os'
 
 export const REPORT_FOLDER = 'release-report'
 export const MAX_SCALE = 10
@@ -16,31 +17,47 @@ const field =
     ),
   ]
 
-/** Each suite returns its commands, as an npm script with arguments. */
+const explore = ({ isDurable, seeds, report }, count) => {
+  const command = (times, ...flags) => [
+    'e2e',
+    'explore',
+    ...seeds(times),
+    '--jobs',
+    String(availableParallelism()),
+    '--report',
+    report,
+    ...flags,
+  ]
+  // A seed also draws the client's options, and only about one in nine draws the defaults.
+  return isDurable
+    ? [command(count, '--durable', 'true')]
+    : [command(count / 2), command(count / 2, '--default-options')]
+}
+
+const differential = ({ isDurable, seeds }, count) =>
+  (isDurable ? ['durable', 'faults', 'combined-faults'] : ['default', 'combined']).map((mode) => [
+    'differential',
+    '--mode',
+    mode,
+    ...seeds(count),
+  ])
+
+/**
+ * Each suite returns its commands, as an npm script with arguments. The simulation has the volume. The others run in real time,
+ * for what it lacks: the scripts, load, TLS, DNS and disks.
+ */
 const SUITES = {
-  explorer: ({ isDurable, seeds, report }) => {
-    const explore = (count, ...flags) => [
-      'e2e',
-      'explore',
-      ...seeds(count),
-      '--jobs',
-      '3',
-      '--report',
-      report,
-      ...flags,
-    ]
-    // A seed also draws the client's options, and only about one in nine draws the defaults.
-    return isDurable ? [explore(60, '--durable', 'true')] : [explore(60), explore(30, '--default-options')]
-  },
-  differential: ({ isDurable, hasScripts, seeds }) => {
-    const modes = isDurable ? ['durable', 'faults', 'combined-faults'] : ['default', 'combined']
-    const commands = modes.map((mode) => ['differential', '--mode', mode, ...seeds(100)])
-    // The test for harm has no failover, and 210 consecutive seeds contain each of its combinations.
-    return isDurable || hasScripts ? commands : [...commands, ['differential', '--mode', 'harm', ...seeds(210)]]
+  explorer: (part) => explore(part, part.hasScripts ? 48 : 16),
+  differential: (part) => {
+    // The test for harm has no failover, and 385 consecutive seeds contain each of its combinations.
+    const harm = part.isDurable || part.hasScripts ? [] : [['differential', '--mode', 'harm', ...part.seeds(385)]]
+    return [...differential(part, 30), ...harm]
   },
   'field-near': field('near'),
   'field-distant': field('distant'),
   neighbours: ({ isDurable }) => [['neighbours', ...(isDurable ? ['--durable'] : [])]],
+  simulation: (part) =>
+    [...explore(part, 500), ...differential(part, 100)].map((command) => [...command, '--simulate']),
 }
 
 const PARTS = Object.keys(SUITES).flatMap((suite) =>
@@ -61,7 +78,11 @@ export function selectParts({ prefixes, seed: firstSeed, scale }) {
   return PARTS.flatMap(({ name, suite, client, servers }, index) => {
     if (prefixes.length > 0 && !prefixes.some((prefix) => name.startsWith(prefix))) return []
     const seed = firstSeed + index * SEEDS_PER_PART
-    const seeds = (count) => ['--seeds', `${seed}-${seed + count * scale - 1}`]
+    let nextSeed = seed
+    const seeds = (count) => {
+      nextSeed += count * scale
+      return ['--seeds', `${nextSeed - count * scale}-${nextSeed - 1}`]
+    }
     const [isDurable, hasScripts] = [client === 'durable', servers === 'scripts']
     const commands = SUITES[suite]({ isDurable, hasScripts, seed, seeds, report: `${REPORT_FOLDER}/${name}-${seed}` })
     return { name, commands: commands.map((command) => (hasScripts ? [...command, '--hooks'] : command)) }
