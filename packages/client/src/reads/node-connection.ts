@@ -15,6 +15,7 @@ import type { Adapter } from '../ioredis/adapter.js'
 import { type Item, prepareWrite, type Sendable } from '../ioredis/command.js'
 import { SideClient } from '../ioredis/side-client.js'
 import type { Deliver, Status } from '../ioredis/stage.js'
+import { isBusy } from '../server/exchange.js'
 import { parseReplication, type ReplicationInfo } from '../server/replication.js'
 import { isRead, type Read } from './read.js'
 import { bySha, bySource, isScriptRead, needsMaster } from './scripts.js'
@@ -50,9 +51,6 @@ const FORGETTING = 1.1
 
 /** A script can return any error itself, and the master can be the busy node, so these move a read only so often. */
 const MAX_REFUSALS = 10
-
-/** A server replies this to every command while a script or a module keeps it busy beyond its threshold. */
-const isBusy = ({ message }: Error): boolean => message.startsWith('BUSY ')
 
 /** One connection to one node, for reads and for the questions how far it is: opened once and never revived. */
 export class NodeConnection {

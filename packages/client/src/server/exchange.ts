@@ -59,5 +59,8 @@ export const exchange = (socket: Socket, commands: Commands, signal: AbortSignal
     socket.write(commands.map(encodeCommand).join(''))
   })
 
+/** A server replies this to every command while a script or a module keeps it busy beyond its threshold. */
+export const isBusy = (reply: unknown): boolean => reply instanceof Error && reply.message.startsWith('BUSY ')
+
 /** Whether a command is not available to this user. */
 export const isDenied = ({ message }: Error): boolean => /^(?:NOPERM|ERR unknown command)/.test(message)

@@ -1,7 +1,7 @@
 import type { Address } from '../base/address.js'
 import { excerpt } from '../base/excerpt.js'
 import { describeServer, helloField, INFO_SECTIONS, type ServerDescription } from './description.js'
-import type { Commands } from './exchange.js'
+import { type Commands, isBusy } from './exchange.js'
 import { UserPermissions } from './permissions.js'
 import type { SideConnection } from './side-connection.js'
 import type { Sightings } from './sightings.js'
@@ -74,6 +74,9 @@ const describeWith = async (
   const commands = permissions.allows('info') ? [...others, ...INFO] : others
   const [answer, replies] = await askRoleWith(connection, commands, signal, permissions)
   const sections = replies.splice(others.length)
+  // A script can begin behind ROLE, and a missing section would pass for a missing permission.
+  const busy = sections.find(isBusy)
+  if (busy) throw busy
   // After a failed AUTH, the replies are those for the default user.
   if (answer.type === 'role') permissions.note('info', sections[0])
   return [{ ...answer, ...describeServer(connection.address, sections) }, replies]

@@ -7,6 +7,7 @@ import type { Adapter } from '../ioredis/adapter.js'
 import { type Item, ownCommand, type Sendable } from '../ioredis/command.js'
 import { isReplyError, onResult, onSettled } from '../ioredis/results.js'
 import type { Deliver, Send, Stage, Status } from '../ioredis/stage.js'
+import { isBusy } from '../server/exchange.js'
 import type { LoadedScripts } from '../server/loaded-scripts.js'
 import { Cursors, type ScanSettings } from './cursors.js'
 import { Database, indexOf, selectedByTransaction } from './database.js'
@@ -139,8 +140,16 @@ export class Session implements Stage {
   }
 
   reply(item: Item, reply: unknown, next: Deliver): void {
-    if (specOf(item.command).changesSession) this.#answered(item.command, reply)
-    next(item, reply)
+    const { command } = item
+    if (!specOf(command).changesSession) next(item, reply)
+    else if (isBusy(reply) && this.#restoresDatabase(command)) {
+      // Later commands would run in the wrong database. After a ReplyError, ioredis would also reconnect to that one.
+      this.#redis.destroySocket()
+      next(item, new Error((reply as Error).message))
+    } else {
+      this.#answered(command, reply)
+      next(item, reply)
+    }
   }
 
   status(status: Status): void {
@@ -190,6 +199,12 @@ export class Session implements Stage {
       const transaction = transactionOf(command) ?? (!this.#restored && open?.commands[0]?.isSettled && open)
       if (transaction) transaction.selected = indexOf(command.args)
     }
+  }
+
+  /** Whether this is a SELECT that a client with sentinels has sent by itself, so that no caller sees it fail. */
+  #restoresDatabase(command: Bound): boolean {
+    if (!this.#restored || specOf(command).name !== 'select') return false
+    return command.database === undefined || this.#redis.isHandshake(command, undefined)
   }
 
   #endedOnServer(): void {
@@ -285,6 +300,8 @@ export class Session implements Stage {
     this.#selecting.add(command)
     if (command.isSettled) settle(selected())
     onResult(command, (error, reply) => {
+      // A connection that was opened in the meantime has selected the refused database already.
+      if (this.#restored && isBusy(error) && socket !== this.#redis.socket) this.#redis.destroySocket()
       if (!command.isSettled || !error || isReplyError(error) || hasRun(error)) settle(selected(error, reply))
     })
   }
