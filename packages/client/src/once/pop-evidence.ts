@@ -20,7 +20,8 @@ const FILLS_LIST = /^(?:[lr]push|b?lmove|b?rpoplpush|sort)$/
 const FILLS_SORTED_SET = /^(?:zadd|zincrby|z\w+store|geoadd|georadius\w*|geosearchstore)$/
 const FILLS_ANY = /^(?:rename|restore|copy|move|swapdb|debug)|\./
 
-const callCount = (pop: string, isCountedAtEnd: boolean): Indicator => {
+const callCount = (command: Sendable, isCountedAtEnd: boolean): Indicator => {
+  const { name: pop } = specOf(command)
   const fills = pop.startsWith('bz') ? FILLS_SORTED_SET : FILLS_LIST
   const counts = (name: string): boolean => (isCountedAtEnd ? name === pop : fills.test(name) || FILLS_ANY.test(name))
   const total = (info: unknown): number => {
@@ -28,10 +29,12 @@ const callCount = (pop: string, isCountedAtEnd: boolean): Indicator => {
     const lines = [...String(info).matchAll(/^cmdstat_([^:]+):calls=(\d+)/gm)]
     return lines.reduce((sum, [, name = '', calls]) => sum + (counts(name) ? Number(calls) : 0), 0)
   }
+  // An element that has arrived before the first count is taken without another command.
+  const emptiness = isCountedAtEnd ? [] : [{ name: 'exists', args: namedKeys(command) }]
   return {
     permission: 'info',
-    calls: [{ name: 'info', args: ['commandstats'] }],
-    showsNoPop: ([before], [after]) => total(after) === total(before),
+    calls: [{ name: 'info', args: ['commandstats'] }, ...emptiness],
+    showsNoPop: ([before, existing = 0], [after]) => total(after) === total(before) && Number(existing) === 0,
   }
 }
 
@@ -64,7 +67,7 @@ const indicatorFor = (command: Sendable, server: ServerDescription | undefined):
   const { name } = specOf(command)
   if (name === 'xreadgroup') return lastDeliveredIds(command)
   if (name === 'blmove' || name === 'brpoplpush') return endOfDestination(command)
-  return callCount(name, server?.abilities.countsBlockedCallsAtEnd === true)
+  return callCount(command, server?.abilities.countsBlockedCallsAtEnd === true)
 }
 
 /**

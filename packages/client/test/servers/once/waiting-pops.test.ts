@@ -1,7 +1,7 @@
 import type { Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { next } from '../support.js'
-import { result, results, Stage, UNKNOWN } from './stage.js'
+import { EXECUTED, result, results, Stage, UNKNOWN } from './stage.js'
 
 let stage: Stage
 let isOld: boolean
@@ -147,6 +147,20 @@ describe.for([
     await atOnce(feed)
     expect(String(await answer)).toContain('element')
   })
+})
+
+it('a pop is not retried if its element has arrived just before it was to wait', async () => {
+  const redis = await stage.client()
+  await redis.incr('n')
+  const delay = stage.relay.delay()
+  const answer = result(redis.blpop('other', 'k', 0))
+  await stage.until('the waiting form to be sent', () => delay.held().includes('commandstats') || delay.passUntil(''))
+  await stage.ask('RPUSH', 'k', 'a', 'b')
+  stage.relay.deafenAfter(/cmdstat_.*?\+OK\r\n/s)
+  await delay.release()
+  stage.relay.hear()
+  delay.abandon()
+  expect([await answer, await stage.ask('LRANGE', 'k', 0, -1)]).toEqual([EXECUTED, ['b']])
 })
 
 it('a pop goes on waiting on a busy server if its lost connection was still waiting', async () => {
