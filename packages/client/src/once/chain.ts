@@ -103,8 +103,12 @@ export class Chain {
   #reset(): void {
     const { session, marker, durable, oldConnections, onReset, wire, rounds, recorder, obstacles } = this.#parts
     const { permissions } = this.#parts.connector
+    let busy: Error | undefined
     if (!this.#hasReset)
-      oldConnections.opened(wire, permissions, serverOf(this.#parts.redis.socket)?.replication?.history)
+      oldConnections.opened(wire, permissions, serverOf(this.#parts.redis.socket)?.replication?.history, (error) => {
+        busy = error
+        this.#hasReset = false
+      })
     this.#hasReset = true
     // The check of permissions would end the application's WATCH.
     const checks = this.#isPermitted || session.isWatchedOnServer ? [] : marker.permissionChecks(durable !== undefined)
@@ -125,7 +129,7 @@ export class Chain {
         if (isStoredAs(receipt, score)) receipts.push(receipt)
       })
     recorder.recall(permissions, (stored, scriptError) => {
-      const error = replies.find(isError)
+      const error = busy ?? replies.find(isError)
       this.#isPermitted ||= checks.length > 0 && !error
       if (scriptError && !error) warnOfUnkeptReplies(scriptError)
       const wasMissing = Number(replies[checks.length + 1]) === 1

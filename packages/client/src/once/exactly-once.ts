@@ -215,8 +215,9 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
         command.doubt = doubt && positions.length > 0 ? { ...doubt, overwrittenAt: Math.min(...positions) } : doubt
       }
       if (isSent && !hasReply) {
-        this.#marker.isContested ||= isRewound || route === 'multi' || route === 'alone'
-        if (entry.unbatched || entry.restriction === 'must-block') this.#oldConnections.lost(entry.unbatched?.pop)
+        const mayRunLate = isRewound || route === 'multi' || route === 'alone'
+        this.#marker.isContested ||= mayRunLate
+        if (mayRunLate || entry.restriction === 'must-block') this.#oldConnections.lost(entry.unbatched?.pop)
         if (kind === 'read' && isTracked && blocks(command)) delivery().tally.count('resent', command)
       }
       states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')

@@ -52,6 +52,15 @@ export const membersFrom = (first: Entry): Entry[] => {
   return members
 }
 
+/** Members that a rejection left out would be sent without their transaction. Any other entry stands for itself. */
+const firstWaitingMember = (entry: Entry): Entry => {
+  const transaction = transactionOf(entry.command)
+  let first = entry
+  while (transaction && first.previous?.isWaiting && transactionOf(first.previous.command) === transaction)
+    first = first.previous
+  return first
+}
+
 /** Each database has a marker of its own, so these commands remove the marker or put another in its place. */
 export const changesMarker = ({ command }: Entry): boolean =>
   specOf(command).replacesDatabase || specOf(command).name === 'select'
@@ -616,7 +625,7 @@ export class Sender {
     for (const entry of this.#parts.backlog) {
       if (entry.hasReply || (entry.kind === 'member' && !isExec(entry.command))) continue
       if (entry.position === 0 || entry.position > position) return
-      if (entry.kind !== 'read') this.reject(entry, error)
+      if (entry.kind !== 'read') this.reject(firstWaitingMember(entry), error)
       else if (this.#parts.hazards.of(entry) === 'overwritten') this.reject(entry, readOverwritten(entry.command.name))
     }
   }

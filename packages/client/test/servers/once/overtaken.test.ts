@@ -11,12 +11,7 @@ afterAll(() => stage?.close())
 
 const largeTransaction = (redis: Redis, key: string) => piped(redis.multi().rpush(key, ...MANY_VALUES))
 
-/** Sends `first` and a transaction behind it, and loses both replies. The master has this setting until the last MULTI. */
-const loseBothReplies = async (redis: Redis, first: () => Promise<unknown>, minReplicas: number) => {
-  const { relay } = stage
-  const delay = relay.delay()
-  relay.deafen()
-  const answers = results([first(), largeTransaction(redis, 'behind')])
+const passUntilLastMulti = async (delay: ReturnType<Stage['relay']['delay']>, minReplicas: number) => {
   await stage.until('both batches to be sent', () => /behind.*exec/s.test(delay.held()))
   await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', minReplicas)
   delay.passUntil('*1\r\n$5\r\nmulti')
@@ -25,6 +20,15 @@ const loseBothReplies = async (redis: Redis, first: () => Promise<unknown>, minR
     /flags=[^x ]+ .*cmd=zadd/.test(String(await stage.ask('CLIENT', 'LIST'))),
   )
   await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
+}
+
+/** Sends `first` and a transaction behind it, and loses both replies. The master has this setting until the last MULTI. */
+const loseBothReplies = async (redis: Redis, first: () => Promise<unknown>, minReplicas: number) => {
+  const { relay } = stage
+  const delay = relay.delay()
+  relay.deafen()
+  const answers = results([first(), largeTransaction(redis, 'behind')])
+  await passUntilLastMulti(delay, minReplicas)
   await delay.release()
   relay.hear()
   delay.abandon()
@@ -90,4 +94,29 @@ describe('the receipts of transactions', () => {
     for (let count = 0; count < 100; count++) await redis.incr('n')
     expect([await members(), await stage.calls('zscore')]).toEqual([3, reads])
   })
+})
+
+it('no command of an overtaken transaction runs by itself', async () => {
+  const redis = await stage.client()
+  await redis.incr('n')
+  await redis.multi({ pipeline: false })
+  const delay = stage.relay.delay()
+  const answers = results([redis.incr('k'), redis.exec(), largeTransaction(redis, 'behind')])
+  await passUntilLastMulti(delay, 9)
+  const passing = setInterval(() => delay.passUntil(''), 2)
+  const [, exec] = await answers.finally(() => clearInterval(passing))
+  delay.abandon()
+  expect([exec, await stage.ask('GET', 'k')]).toEqual(['NOREPLICAS not-executed', null])
+})
+
+it('a lost connection is ended before its transaction is retried, because a refused check would let that run late', async () => {
+  const redis = await stage.client()
+  const id = await redis.client('ID')
+  await redis.incr('k')
+  const delay = stage.relay.delay()
+  const answer = largeTransaction(redis, 'list')
+  await stage.until('the transaction to be sent', () => /list.*exec/s.test(delay.held()))
+  delay.abandon()
+  expect(await answer).toEqual([MANY_VALUES.length])
+  expect(await stage.ask('CLIENT', 'LIST', 'ID', id)).toBe('')
 })
