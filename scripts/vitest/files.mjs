@@ -9,7 +9,6 @@ export const unit = ['packages/*/test/unit/**/*.test.ts', 'scripts/test/**/*.tes
 /** Unit tests that take seconds of CPU time, or that start shells, kubectl, Helm or the compiler. */
 export const slow = [
   'packages/client/test/unit/simulation/**/*.test.ts',
-  'packages/client/test/unit/once/scripted/*.test.ts',
   'packages/client/test/unit/cli/completion.test.ts',
   'packages/client/test/unit/ioredis/renamed.test.ts',
   'packages/manifests/test/unit/{chart,scripts}/**/*.test.ts',

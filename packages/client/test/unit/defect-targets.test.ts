@@ -1,13 +1,8 @@
 import { expect, it } from 'vitest'
-import { DEFECTS as CHANNEL_DEFECTS } from './once/scripted/defects.js'
 import { plantedText } from './simulation/defects/shells/copy.js'
 import { DEFECTS } from './simulation/defects/shells/defects.js'
 
 it.each(DEFECTS)("the simulation's defect finds its target: $name", async (defect) => {
-  await expect(plantedText(defect)).resolves.toContain(defect.by)
-})
-
-it.each(CHANNEL_DEFECTS)("the scripted socket's defect finds its target: $name", async (defect) => {
   await expect(plantedText(defect)).resolves.toContain(defect.by)
 })
 

@@ -5,6 +5,7 @@ import { DEFECTS } from '../local/explore/planted/defects.js'
 import { PLANNED_DEFECTS } from '../local/explore/planted/plans.js'
 import { FIELD_DEFECTS } from '../local/field/night/defects.js'
 import { SIMULATED_DEFECTS } from '../local/simulated/night/defects.js'
+import { DEFECTS as ONCE_DEFECTS } from '../local/simulated/once/night/defects.js'
 
 // The tests that plant these run only at night, so a change to the client would otherwise break them unnoticed.
 describe.each([
@@ -13,6 +14,7 @@ describe.each([
   ['differential/night/faults.ts', FAULTS],
   ['field/night/defects.ts', FIELD_DEFECTS],
   ['simulated/night/defects.ts', SIMULATED_DEFECTS],
+  ['simulated/once/night/defects.ts', ONCE_DEFECTS],
 ])('a defect in %s finds its target', (_, defects) => {
   for (const defect of defects) {
     it(defect.name, async () => {

@@ -17,25 +17,15 @@ export const plantedText = async ({ file, replace, by }: Defect): Promise<string
   return pieces.join(by)
 }
 
-/** Copies the client and its unit tests, plants a defect there, and hands the exports of one test module to `use`. */
-export const withPlanted = async <Exports, T>(
-  defect: Defect,
-  module: string,
-  use: (exports: Exports) => Promise<T>,
-): Promise<T> => {
+/** Copies the client and its unit tests, plants a defect there, and hands that copy's simulation to `use`. */
+export const withDefect = async <T>(defect: Defect, use: (play: typeof simulate) => Promise<T>): Promise<T> => {
   const copy = await mkdtemp(join(tmpdir(), 'switchmaster-shell-'))
   try {
     for (const folder of ['src', TESTS]) await cp(join(CLIENT, folder), join(copy, folder), { recursive: true })
     await symlink(join(CLIENT, 'node_modules'), join(copy, 'node_modules'))
     await writeFile(join(copy, 'src', defect.file), await plantedText(defect))
-    return await use(await import(join(copy, TESTS, module)))
+    return await use((await import(join(copy, TESTS, 'simulation/schedule/simulate.ts'))).simulate)
   } finally {
     await rm(copy, { recursive: true })
   }
 }
-
-/** The same for the simulation. */
-export const withDefect = <T>(defect: Defect, use: (play: typeof simulate) => Promise<T>): Promise<T> =>
-  withPlanted(defect, 'simulation/schedule/simulate.ts', (planted: { readonly simulate: typeof simulate }) =>
-    use(planted.simulate),
-  )

@@ -9,7 +9,6 @@ export type Check =
   | 'durable result'
   | 'life cycle'
   | 'delivered entries are freed'
-  | 'no exception'
 
 export class Violation extends Error {
   readonly check: Check
@@ -19,3 +18,9 @@ export class Violation extends Error {
     this.check = check
   }
 }
+
+/** Fails the run from code that the client calls, which might catch an exception. */
+export const report = (check: Check, message: string): void =>
+  process.nextTick(() => {
+    throw new Violation(check, message)
+  })

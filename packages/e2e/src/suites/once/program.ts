@@ -1,42 +1,8 @@
-import { type ChainableCommander, Command } from 'ioredis'
-import type { Clock } from '../../../../src/base/clock.js'
-import { sha1 } from '../../../../src/once/lua.js'
-import { CHECKED_CALLS, scriptOf } from '../../../../src/once/scripts.js'
-import type { Redis } from '../../../../src/redis.js'
-import type { Random } from '../../simulation/world/random.js'
-import { bytesOf } from './peer/resp.js'
-import { DEFINED, SCRIPTS } from './peer/scripts.js'
-
-type Word = string | Buffer
-
-/** What a command does to its key. The client may repeat a `message` that the marker does not cover. */
-type Effect = 'reads' | 'renews' | 'extends' | 'overwrites' | 'pops' | 'message'
-
-type Form = readonly [effect: Effect, words: (key: string, tag: Word) => [string, ...Word[]]]
-
-const FORMS = {
-  set: ['overwrites', (key, tag) => ['set', key, tag]],
-  getset: ['overwrites', (key, tag) => ['getset', key, tag]],
-  incrby: ['extends', (key, tag) => ['incrby', key, tag]],
-  rpush: ['extends', (key, tag) => ['rpush', key, tag]],
-  moduleWrite: ['overwrites', (key, tag) => ['mod.write', key, tag]],
-  hget: ['reads', (key, tag) => ['hget', key, tag]],
-  hmget: ['reads', (key, tag) => ['hmget', key, tag]],
-  xrange: ['reads', (key, tag) => ['xrange', key, tag, '+']],
-  moduleRead: ['reads', (key, tag) => ['mod.read', key, tag]],
-  getex: ['renews', (_, tag) => ['getex', tag, 'ex', '86400']],
-  publish: ['message', (key, tag) => ['publish', key, tag]],
-  blpop: ['pops', (_, tag) => ['blpop', tag, '1']],
-  evalWrite: ['overwrites', (key, tag) => ['eval', SCRIPTS.write, '1', key, tag]],
-  evalRead: ['reads', (key, tag) => ['eval', SCRIPTS.read, '1', key, tag]],
-  evalIdle: ['reads', (key, tag) => ['eval', SCRIPTS.idle, '1', key, tag]],
-  evalsha: ['overwrites', (key, tag) => ['evalsha', sha1(SCRIPTS.write), '1', key, tag]],
-  unknownSha: ['overwrites', (key, tag) => ['evalsha', sha1('unknown'), '1', key, tag]],
-  definedWrite: ['overwrites', (key, tag) => ['definedWrite', key, tag]],
-  definedRead: ['reads', (key, tag) => ['definedRead', key, tag]],
-} as const satisfies Record<string, Form>
-
-type FormName = keyof typeof FORMS
+import type { Redis } from '@switchmaster/client'
+import type { ChainableCommander } from 'ioredis'
+import { requireFromClient } from '../../base/client-library.js'
+import type { Random } from '../../base/random.js'
+import { DEFINED, FORMS, type Form, KEY_NAMES, type Word, WRONG_KEY } from './forms.js'
 
 /** An error is not kept, because its stack can keep the client's objects alive. */
 export type Result =
@@ -48,15 +14,15 @@ export type Result =
 /** One tagged command of a program. */
 export interface Call {
   readonly id: number
-  readonly form: FormName
-  readonly effect: Effect
+  readonly name: string
+  readonly form: Form
   readonly key: string
-  readonly tag: string
+  readonly tag: Word
   /** `undefined` after a SELECT that has failed. */
   database: number | undefined
   result?: Result
-  /** The offset that the replica had acknowledged when the result came. */
-  acknowledged?: number
+  /** Whether the replica had the write when the result came. */
+  wasReplicated?: boolean
 }
 
 const resultOf = (value: unknown): Result => {
@@ -66,18 +32,12 @@ const resultOf = (value: unknown): Result => {
   return { type: 'error', text: value.message, outcome }
 }
 
-/** Like a cache that leaves out what it has, this encodes one word less than it has arguments. */
-class ShortenedCommand extends Command {
-  override toWritable(socket: object): string | Buffer {
-    return new Command(this.name, this.args.slice(0, -1)).toWritable(socket)
-  }
-}
-
 export interface ProgramParts {
   readonly redis: Redis
-  readonly clock: Clock
   readonly random: Random
-  acknowledged(): number
+  isReplicated(call: Call): boolean
+  /** Fills the list of a pop. */
+  feed(key: string): void
   note(event: string, data?: unknown): void
 }
 
@@ -85,23 +45,23 @@ export interface ProgramParts {
 export class Program {
   readonly calls: Call[] = []
   /** The names of the promises that have not settled. */
-  readonly pending = new Set<{ readonly name: string }>()
+  readonly pending: Set<{ readonly name: string }> = new Set()
   readonly #parts: ProgramParts
   /** Each program uses only some forms, so that runs of like commands are common. */
-  readonly #forms: readonly FormName[]
+  readonly #forms: readonly string[]
   #database: number | undefined = 0
 
   constructor(parts: ProgramParts) {
     const { redis, random } = parts
     this.#parts = parts
-    this.#forms = Array.from({ length: random.between(2, 14) }, () => random.pick(Object.keys(FORMS) as FormName[]))
+    // Only FCALL takes the route `multi`, so it gets a larger share.
+    const names = [...Object.keys(FORMS), 'fcall', 'fcall']
+    this.#forms = Array.from({ length: random.between(2, 14) }, () => random.pick(names))
     for (const [name, lua] of Object.entries(DEFINED)) redis.defineCommand(name, { numberOfKeys: 1, lua })
-    // The process shares this count, so an earlier program would change the course of this one.
-    for (const source of Object.values({ ...SCRIPTS, ...DEFINED })) scriptOf(source).checksLeft = CHECKED_CALLS
   }
 
-  sleep(ms: number): Promise<void> {
-    return new Promise((resolve) => this.#parts.clock.after(ms, resolve))
+  connect(): Promise<void> {
+    return this.#await('connect', this.#parts.redis.connect())
   }
 
   /** Issues a command, a pipeline or a transaction. Only one that is issued command by command takes time. */
@@ -117,11 +77,11 @@ export class Program {
     return undefined
   }
 
-  single(form?: FormName, isAborted = false): void {
-    const { redis, clock, random } = this.#parts
+  single(form?: string, isAborted = false): void {
+    const { redis, random } = this.#parts
     const [call, reply] = this.#issue(redis, form)
     const abort = new AbortController()
-    if (isAborted) clock.after(random.between(0, 10), () => abort.abort('given up'))
+    if (isAborted) setTimeout(() => abort.abort('given up'), random.between(1, 10))
     void this.#await(`#${call.id}#`, isAborted ? redis.abortable(reply, abort.signal) : reply, (value) =>
       this.#settle(call, value),
     )
@@ -131,9 +91,12 @@ export class Program {
     void this.#await('quit', this.#parts.redis.quit())
   }
 
+  /** Like a cache that leaves out what it has, this command encodes one word less than it has arguments. */
   #shortened(): void {
-    const [call, [name, ...args]] = this.#create(this.#parts.random.pick(['hmget', 'rpush'] as const))
-    const command = new ShortenedCommand(name, [...args, 'left out'], { replyEncoding: 'utf8' })
+    const { Command } = requireFromClient('ioredis') as typeof import('ioredis')
+    const [call, [name, ...args]] = this.#create(this.#parts.random.pick(['mget', 'rpush']))
+    const command = new Command(name, [...args, 'left out'], { replyEncoding: 'utf8' })
+    command.toWritable = (socket) => new Command(name, args).toWritable(socket)
     this.#parts.redis.sendCommand(command)
     void this.#await(`#${call.id}#`, command.promise, (value) => this.#settle(call, value))
   }
@@ -188,25 +151,27 @@ export class Program {
 
   async #maybeWatch(): Promise<void> {
     const { redis, random } = this.#parts
-    if (random.chance(0.3)) await this.#await('watch', redis.watch(random.pick(['a', 'untouched'])))
+    if (random.chance(0.3)) await this.#await('watch', redis.watch(random.pick(['string:a', 'untouched'])))
   }
 
   #several(): unknown[] {
-    return Array.from({ length: this.#parts.random.between(1, 5) })
+    return Array.from({ length: this.#parts.random.between(1, 4) })
   }
 
-  #create(form: FormName): [Call, ReturnType<Form[1]>] {
-    const { random, note } = this.#parts
-    const [effect, wordsOf] = FORMS[form]
-    const [id, key] = [this.calls.length, random.pick(['a', 'b', 'ключ'])]
-    // The reply to SET is derived, and that to a script names the script, so neither gets a tagged error.
-    const mayFail = form === 'getset' || form === 'hget' || form === 'moduleWrite'
-    const text = `#${id}#${random.pick(['', '', 'é𝄞\r\n$1\r\n', mayFail ? 'wrong' : ''])}`
-    const tag = random.chance(0.15) ? Buffer.concat([Buffer.from(text), Buffer.from([0xff, 0, 13, 10])]) : text
-    const call = { id, form, effect, key, tag: bytesOf(tag), database: this.#database }
+  #create(name: string): [Call, ReturnType<Form['words']>] {
+    const { random, note, feed } = this.#parts
+    const [id, form] = [this.calls.length, FORMS[name] as Form]
+    const text = `#${id}#${random.pick(['', '', 'é𝄞\r\n$1\r\n'])}`
+    const isPop = form.effect === 'pops'
+    const tag =
+      !isPop && random.chance(0.15) ? Buffer.concat([Buffer.from(text), Buffer.from([0xff, 0, 13, 10])]) : text
+    const isWrong = ['getset', 'get', 'fcall'].includes(name) && random.chance(0.2)
+    const key = isPop ? text : isWrong ? WRONG_KEY : `${form.type ?? 'string'}:${random.pick(KEY_NAMES)}`
+    if (isPop && random.chance(0.9)) setTimeout(feed, random.pick([1, 1, 20, 100]), key)
+    const call = { id, name, form, key, tag, database: this.#database }
     this.calls.push(call)
-    note(`issues #${id}# ${form} ${key}`)
-    return [call, wordsOf(key, tag)]
+    note(`issues #${id}# ${name}`, key)
+    return [call, form.words(key, tag, id)]
   }
 
   #issue(target: Redis | ChainableCommander, form = this.#parts.random.pick(this.#forms)): [Call, Promise<unknown>] {
@@ -230,7 +195,7 @@ export class Program {
 
   #settle(call: Call, value: unknown): void {
     call.result = resultOf(value)
-    call.acknowledged = this.#parts.acknowledged()
+    call.wasReplicated = this.#parts.isReplicated(call)
   }
 
   #settleAll(calls: readonly Call[], value: unknown): void {

@@ -1,9 +1,30 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import type { Sendable } from '../../../../src/ioredis/command.js'
-import { Backlog } from '../../../../src/once/backlog.js'
-import type { Entry, State } from '../../../../src/once/entry.js'
-import { Violation } from './violation.js'
+import { requireFromClient } from '../../base/client-library.js'
+import { report } from './violation.js'
+
+// The parts of the client's `once/entry.ts` and `once/backlog.ts` that are watched.
+type State = 'in-doubt' | 'queued' | 'sent' | 'incomplete' | 'replied' | 'delivered'
+
+interface Sendable {
+  readonly name: string
+  resolve(reply: unknown): void
+}
+
+interface Entry {
+  readonly state: State
+  readonly kind: string
+  readonly route: string | undefined
+  readonly command: Sendable
+}
+
+interface Backlog {
+  readonly first: Entry | undefined
+  add(entry: Entry): void
+}
+
+/** In a simulated process, the global one keeps its target alive. */
+const RealWeakRef = WeakRef
 
 setFlagsFromString('--expose-gc')
 const gc: (options: object) => void = runInNewContext('gc')
@@ -25,11 +46,9 @@ const NEXT: Readonly<Record<State, readonly State[]>> = {
 const isAllowed = ({ kind }: Entry, from: State, to: State): boolean =>
   from === to || NEXT[from].includes(to) || (kind === 'direct' && from === 'queued' && to === 'delivered')
 
-/** Watches every entry that joins a backlog, without keeping it alive. */
+/** Watches every entry that joins a backlog in this process, without keeping it alive. */
 export class EntryWatch {
-  readonly #report: (violation: Violation) => void
   readonly #count: (event: string) => void
-  readonly #add = Backlog.prototype.add
   readonly #states = new WeakMap<Entry, State>()
   /** All entries share these, because V8's caches could keep a closure alive, and its entry with it. */
   readonly #accessors: PropertyDescriptor & ThisType<Entry>
@@ -37,8 +56,7 @@ export class EntryWatch {
   /** The backlog of the latest connection, and the entries that have joined it. */
   #current: { readonly backlog: Backlog; readonly entries: WeakRef<Entry>[] } | undefined
 
-  constructor(report: (violation: Violation) => void, count: (event: string) => void) {
-    this.#report = report
+  constructor(count: (event: string) => void) {
     this.#count = count
     const watch = this
     this.#accessors = {
@@ -49,14 +67,12 @@ export class EntryWatch {
         watch.#change(this, next)
       },
     }
-    Backlog.prototype.add = function (entry) {
+    const { prototype } = (requireFromClient('./once/backlog.js') as { Backlog: { prototype: Backlog } }).Backlog
+    const { add } = prototype
+    prototype.add = function (entry) {
       watch.#watch(this, entry)
-      watch.#add.call(this, entry)
+      add.call(this, entry)
     }
-  }
-
-  stop(): void {
-    Backlog.prototype.add = this.#add
   }
 
   /** Returns a function that checks that the entries which have been delivered by now are unreachable. */
@@ -69,15 +85,14 @@ export class EntryWatch {
       if (current?.backlog.first) this.#count('leak check')
       collectGarbage()
       const kept = delivered.flatMap((entry) => entry.deref() ?? [])
-      const names = kept.slice(0, 5).map(({ call }) => `${call.name} ${call.args.slice(-2)}`)
-      if (kept.length > 0)
-        this.#report(new Violation('delivered entries are freed', `${kept.length} are kept: ${names}`))
+      const names = kept.slice(0, 5).map(({ command }) => command.name)
+      if (kept.length > 0) report('delivered entries are freed', `${kept.length} are kept: ${names}`)
     }
   }
 
   #watch(backlog: Backlog, entry: Entry): void {
     if (this.#current?.backlog !== backlog) this.#current = { backlog, entries: [] }
-    this.#current.entries.push(new WeakRef(entry))
+    this.#current.entries.push(new RealWeakRef(entry))
     this.#watchResults(entry.command)
     this.#states.set(entry, entry.state)
     Object.defineProperty(entry, 'state', this.#accessors)
@@ -85,8 +100,7 @@ export class EntryWatch {
 
   #change(entry: Entry, next: State): void {
     const state = entry.state
-    if (!isAllowed(entry, state, next))
-      this.#report(new Violation('life cycle', `${entry.call.name} has gone from ${state} to ${next}`))
+    if (!isAllowed(entry, state, next)) report('life cycle', `${entry.command.name} has gone from ${state} to ${next}`)
     this.#count(`${state} to ${next}`)
     this.#states.set(entry, next)
     if (next !== 'delivered') return
@@ -99,15 +113,15 @@ export class EntryWatch {
   #watchResults(command: Sendable): void {
     if (this.#commands.has(command)) return
     this.#commands.add(command)
-    watchResolve(command, this.#report)
+    watchResolve(command)
   }
 }
 
-const watchResolve = (command: Sendable, report: (violation: Violation) => void): void => {
+const watchResolve = (command: Sendable): void => {
   const { resolve } = command
   let replies = 0
   command.resolve = (reply) => {
-    if (++replies > 1) report(new Violation('one result', `${command.name} has been resolved twice`))
+    if (++replies > 1) report('one result', `${command.name} has been resolved twice`)
     resolve.call(command, reply)
   }
 }
