@@ -23,7 +23,7 @@ import { Obstacles, RETRY_MS } from './obstacles.js'
 import type { ClientParts, ConnectionParts } from './parts.js'
 import { Recorder } from './recorder.js'
 import { Rounds } from './rounds.js'
-import { mayHaveBeenExecuted, membersFrom, Sender } from './sender.js'
+import { membersFrom, Sender } from './sender.js'
 import { Stall } from './stall.js'
 import { isMulti, Transactions } from './transactions.js'
 import { Wire } from './wire.js'
@@ -92,8 +92,8 @@ export class Channel {
     return this.#sender.chain.found
   }
 
-  get mayBeOvertaken(): boolean {
-    return this.#sender.mayBeOvertaken
+  isRewound(entry: Entry): boolean {
+    return this.#sender.isRewound(entry)
   }
 
   get waitFacts(): PolicyWaitFacts {
@@ -555,7 +555,7 @@ export class Channel {
       const waited = now - Math.max(since, entry.since)
       if (waited < Math.min(doubtMs, waitMs)) return
       const isHeld = entry.hasReply ? entry.ticket > releasable : entry.isWaiting && isWrite(entry)
-      if (isHeld && waited >= (mayHaveBeenExecuted(entry) ? doubtMs : waitMs))
+      if (isHeld && waited >= (this.#sender.mayHaveBeenExecuted(entry) ? doubtMs : waitMs))
         this.#rejectExpired(entry, this.#expiryError(entry))
     }
   }
@@ -574,7 +574,7 @@ export class Channel {
       const reply = entry.reply === GONE ? undefined : transformed(entry.command, entry.reply)
       return notReached(shortage.required, doubtMs, shortage.reached, { reason: shortage.reason, reply })
     }
-    if (mayHaveBeenExecuted(entry)) return undecidedInTime(entry.command.name, doubtMs, refusal)
+    if (this.#sender.mayHaveBeenExecuted(entry)) return undecidedInTime(entry.command.name, doubtMs, refusal)
     if (shortage) return notAcknowledging(shortage.required, shortage.reached, waitMs, shortage.reason)
     return refusal ? withOutcome(refusal, false) : promotionPending()
   }

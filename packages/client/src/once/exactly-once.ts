@@ -186,7 +186,6 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     this.#release()
     this.#firstReset?.resolve()
     const { redis, connector, delivery, clock } = this.#parts
-    const isOvertaken = channel?.mayBeOvertaken === true && !isRestUnexecuted
     const overwritten = channel?.hazards.overwrittenAt()
     const history = channel?.server?.history
     const entries = [...(channel?.backlog ?? [])]
@@ -196,8 +195,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     for (const [index, entry] of entries.entries()) {
       const { kind, route, hasReply, earlier } = entry
       const command: Doubted = entry.command
-      // Such an entry has been sent and queued again, and only the lost replies would have shown whether it has run.
-      const isRewound = isOvertaken && entry.state === 'queued' && entry.position > 0
+      const isRewound = !isRestUnexecuted && channel?.isRewound(entry) === true
       const isSent = isRewound || (route !== undefined && (hasReply || !isRestUnexecuted))
       const isUnmarked = entry.unbatched !== undefined || (route === 'plain' && sendsMessage(entry))
       // XREAD from `$` would skip the entries that have been added since.
@@ -250,7 +248,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
 
   findUnsent(reply: Promise<unknown>): Sendable | undefined {
     const entry = this.#channel?.backlog.find(reply)
-    return entry && entry.kind !== 'direct' && entry.isWaiting ? entry.command : undefined
+    return entry?.isWaiting && entry.kind !== 'direct' && !this.#channel?.isRewound(entry) ? entry.command : undefined
   }
 
   waitFacts(): PolicyWaitFacts | undefined {

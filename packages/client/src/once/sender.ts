@@ -65,8 +65,6 @@ const firstWaitingMember = (entry: Entry): Entry => {
 export const changesMarker = ({ command }: Entry): boolean =>
   specOf(command).replacesDatabase || specOf(command).name === 'select'
 
-export const mayHaveBeenExecuted = ({ command, hasReply }: Entry): boolean => hasReply || mayHaveTakenEffect(command)
-
 /**
  * Moves the entries of one connection through their life cycle. It sends them on the route that its caller has chosen, and
  * gives them their results: from the server, from the marker, or by a rejection. Entries must be sent from the cursor on.
@@ -118,6 +116,15 @@ export class Sender {
   get mayBeOvertaken(): boolean {
     const [oldest] = this.#batches
     return oldest !== undefined && oldest < this.#parts.backlog.epoch && oldest <= this.#multiEpoch
+  }
+
+  /** Whether an entry has been sent and queued again, and only the outstanding replies can show whether it has run. */
+  isRewound({ state, position }: Entry): boolean {
+    return state === 'queued' && position > 0 && this.mayBeOvertaken
+  }
+
+  mayHaveBeenExecuted(entry: Entry): boolean {
+    return entry.hasReply || mayHaveTakenEffect(entry.command) || this.isRewound(entry)
   }
 
   get hasRoomForBatch(): boolean {
@@ -586,7 +593,7 @@ export class Sender {
       if (!entry.isWaiting) continue
       if (!isWrite(entry)) this.resolveWithoutMarker(entry)
       else if (obstacle === 'full' && entry.state === 'queued') entry.restriction = 'no-marker'
-      else this.reject(entry, withOutcome(failure, mayHaveBeenExecuted(entry)))
+      else this.reject(entry, withOutcome(failure, this.mayHaveBeenExecuted(entry)))
     }
     if (obstacles.hasMoved) delivery.changeover.refused()
   }

@@ -9,7 +9,7 @@ import { membershipOf, type Transaction, transactionOf } from '../session/transa
 import { type Entry, isExec, type Kind, kindOf } from './entry.js'
 import { EXEC, encode, isError, isTemporary, MULTI, OK, QUEUED } from './marker.js'
 import type { ConnectionParts } from './parts.js'
-import { changesMarker, mayHaveBeenExecuted, membersFrom, type Sender } from './sender.js'
+import { changesMarker, membersFrom, type Sender } from './sender.js'
 
 /** The server rejects this inside MULTI, so that EXEC fails with the server's own error. */
 const INVALID = encode('get')
@@ -79,7 +79,10 @@ export class Transactions {
     const givenUp = pending.find(({ command }) => command.isSettled)
     if (givenUp) {
       const { timedOut } = historyOf(givenUp.command)
-      this.#sender.reject(first, commandTimedOut(mayHaveBeenExecuted(last) ? 'unknown' : 'not-executed', timedOut))
+      this.#sender.reject(
+        first,
+        commandTimedOut(this.#sender.mayHaveBeenExecuted(last) ? 'unknown' : 'not-executed', timedOut),
+      )
       return true
     }
     if (isExec(last.command)) return this.#stepExec(pending)

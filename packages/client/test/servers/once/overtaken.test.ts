@@ -120,3 +120,21 @@ it('a lost connection is ended before its transaction is retried, because a refu
   expect(await answer).toEqual([MANY_VALUES.length])
   expect(await stage.ask('CLIENT', 'LIST', 'ID', id)).toBe('')
 })
+
+it('a write that is aborted while it may follow an overtaking transaction has an unknown outcome', async () => {
+  const redis = await stage.client()
+  await redis.incr('n')
+  const [delay, abort] = [stage.relay.delay(), new AbortController()]
+  const earlier = results([redis.set('n', 1), largeTransaction(redis, 'behind')])
+  const answer = results([redis.abortable(redis.incr('aborted'), abort.signal)])
+  await stage.until('the write to be sent', () => delay.held().includes('aborted'))
+  const { bytesRead } = redis.stream
+  await passUntilLastMulti(delay, 9)
+  await stage.until('the refusal to be read', () => redis.stream.bytesRead > bytesRead)
+  abort.abort()
+  await answer
+  await delay.release()
+  delay.abandon()
+  await earlier
+  expect([await answer, await stage.ask('GET', 'aborted')]).toEqual([['ABORTED unknown'], '1'])
+})
