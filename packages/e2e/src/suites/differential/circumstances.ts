@@ -59,6 +59,18 @@ export const anyCircumstances = (kind: Kind): fc.Arbitrary<Circumstances> =>
     )
     .map((parts) => Object.assign({}, ...parts))
 
+/**
+ * Without exactly-once writes, a reply that is read over 40 ms after the sentinels' choice may count as lost. Only a switchover
+ * rules that out, if the demoted master reaches the next one within a second.
+ */
+export const withoutLateReplies = (drawn: Circumstances, kind: Kind): Circumstances => {
+  const { stall, replyLagMs, ...others } = drawn
+  const { ackLag } = drawn
+  if (kind === 'switchover') return { ...drawn, ...(ackLag && { ackLag: { ...ackLag, ms: Math.min(ackLag.ms, 100) } }) }
+  const isEarly = stall?.at === 'requested' || stall?.at === 'stopping'
+  return { ...others, ...(stall && !isEarly && { stall }), ...(replyLagMs && { replyLagMs: Math.min(replyLagMs, 20) }) }
+}
+
 export const configOf = ({ refusesStaleReads, needsReplica }: Circumstances): Readonly<Record<string, string>> => ({
   ...(refusesStaleReads && { 'replica-serve-stale-data': 'no' }),
   ...(needsReplica && { 'min-replicas-to-write': '1' }),

@@ -8,7 +8,7 @@ import { CONNECTION_ACTIONS, collectMessages } from './actions/connection.js'
 import { awaitAbandoned, BATCH_ACTIONS, FAULT_ACTIONS, loseScripts, REAL_TIME_ACTIONS } from './actions/fault.js'
 import { MIXED_ACTIONS } from './actions/mixed.js'
 import { addStall } from './actions/stall.js'
-import { anyCircumstances, type Circumstances } from './circumstances.js'
+import { anyCircumstances, type Circumstances, withoutLateReplies } from './circumstances.js'
 import { FAULT_KINDS, isFault, type Kind, MOMENTS } from './moments.js'
 import { Program } from './program.js'
 import type { ProgramOptions } from './side.js'
@@ -179,18 +179,23 @@ const optionsOf = (mode: Mode, { resend, protocol }: ProgramOptions): Partial<Pr
   return { resend: 'once', durable: { replicas: resend === 'safe' ? 1 : resend === 'all' ? 'all' : 'majority' } }
 }
 
+/** The drawn circumstances, as far as the client's options promise to hide a switch in them. */
+export const circumstancesOf = ({ kind, mode, options, circumstances }: Draw): Circumstances | undefined => {
+  const { durable, resend } = { ...options.value_, ...optionsOf(mode, options.value_) }
+  const drawn = circumstances?.value_
+  return drawn && !durable && resend !== 'once' ? withoutLateReplies(drawn, kind) : drawn
+}
+
 /** Turns a draw into steps, for a server of the given version. */
-export const compile = (
-  { kind, mode, options, commands, circumstances }: Draw,
-  namespace: string,
-  version: number,
-): Program => {
+export const compile = (drawn: Draw, namespace: string, version: number): Program => {
+  const { kind, mode, options, commands } = drawn
+  const circumstances = circumstancesOf(drawn)
   // Only switchover() stops the old master, so only there is it safe for a client to ignore the sentinels' news.
   const unaware = options.value_.unaware && kind === 'switchover'
-  const { stall, arrivals = [], enableOfflineQueue = options.value_.enableOfflineQueue } = circumstances?.value_ ?? {}
+  const { stall, arrivals = [], enableOfflineQueue = options.value_.enableOfflineQueue } = circumstances ?? {}
   const settings = { ...options.value_, ...optionsOf(mode, options.value_), unaware, enableOfflineQueue }
   const program = new Program(settings, namespace, version, isFault(kind) ? kind : undefined)
-  program.circumstances = circumstances?.value_
+  program.circumstances = circumstances
   if (stall) addStall(program, stall)
   const collecting = arrivals.map((each) => addArrivals(program, each))
   if (kind === 'flush') loseScripts(program)

@@ -6,7 +6,7 @@ import { Simulator } from '../../clusters/simulated/simulator.js'
 import { startSimulated } from '../../clusters/simulated/start.js'
 import { plain, show } from './checks/compare.js'
 import { configOf, slowLinks } from './circumstances.js'
-import { compile, type Draw } from './draw.js'
+import { circumstancesOf, compile, type Draw } from './draw.js'
 import type { Perform } from './execute.js'
 import { type SwitchOver, switchOver } from './operator.js'
 import type { DifferentialOptions } from './options.js'
@@ -62,7 +62,7 @@ export const startSimulation = async (
 
   const simulate = async (harness: SimulatedProcess, drawn: Draw, program: Program, trace?: Trace): Promise<Round> => {
     const note: Note = (text) => trace?.entries.push([harness.world.scheduler.now, `  ${text()}`])
-    const circumstances = drawn.circumstances?.value_ ?? {}
+    const circumstances = circumstancesOf(drawn) ?? {}
     const cluster = await startSimulated(harness, clusterOptions(drawn.mode, hasHooks, configOf(circumstances)))
     const place = await cluster.place('clients')
     await slowLinks(circumstances, cluster, place)

@@ -1,10 +1,9 @@
 import { rm } from 'node:fs/promises'
-import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { runDifferential } from '../differential/run.js'
 import { copyWith } from '../explore/planted/copy.js'
 
 vi.setConfig({ testTimeout: 900_000 })
-beforeEach(({ skip }) => skip(process.platform !== 'linux', 'The simulation needs Linux.'))
 
 it('gives a seed the same trace alone and behind another', async ({ signal }) => {
   const traceIn = async (seeds: string): Promise<string | undefined> => {
