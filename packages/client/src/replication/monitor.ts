@@ -1,4 +1,4 @@
-import type { Address } from '../base/address.js'
+import { type Address, sameAddress } from '../base/address.js'
 import type { ReplicaCount } from '../options/once.js'
 import type { ConnectedReplica } from '../server/replication.js'
 import type { Sighting } from '../server/sightings.js'
@@ -11,6 +11,9 @@ import { Resync } from './resync.js'
 import { Sampler, type Subscriber } from './sampler.js'
 import { SelfReports } from './self-reports.js'
 import { Surveys } from './survey.js'
+
+/** The sentinels reconnect and ping once a second, so by this time they have either reached a restarted master or suspect it. */
+const RESTART_MS = 3000
 
 /** How a durable write has its replicas counted. */
 export interface CountRequest {
@@ -30,6 +33,7 @@ export class ReplicationMonitor {
   readonly surveys: Surveys
   readonly #parts: MonitorParts
   readonly #selfReports: SelfReports
+  #restart: { readonly master: Sighting | undefined; readonly until: number } = { master: undefined, until: -Infinity }
 
   constructor(parts: MonitorParts) {
     this.#parts = parts
@@ -71,6 +75,17 @@ export class ReplicationMonitor {
       this.#selfReports.of(address, client, isUrgent),
     )
     const hasWrite = (replica: Standing): boolean => (replica.offset ?? -1) >= offset
-    return countReplicas(count, standings, hasWrite, isMasterSuspected || isFailingOver)
+    return countReplicas(count, standings, hasWrite, isMasterSuspected || isFailingOver || this.#hasJustRestarted())
+  }
+
+  /** A failover can still begin then, and it promotes a replica that has not resynced, because that has the highest offset. */
+  #hasJustRestarted(): boolean {
+    const { state, clock } = this.#parts
+    const master = state.facts.sightings.restartedMaster
+    if (master === undefined) return false
+    const isCurrent = sameAddress(master.address, state.master)
+    if (master !== this.#restart.master)
+      this.#restart = { master, until: isCurrent ? clock.now() + RESTART_MS : -Infinity }
+    return isCurrent && clock.now() < this.#restart.until
   }
 }

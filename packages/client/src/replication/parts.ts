@@ -5,11 +5,13 @@ import type { Translate } from '../sentinels/answer.js'
 import type { Inspector } from '../server/inspector.js'
 import type { UserPermissions } from '../server/permissions.js'
 import type { Endpoint } from '../server/side-connection.js'
+import type { Sightings } from '../server/sightings.js'
 
 /** What the topology knows about the master. */
 export interface MasterState {
   readonly master: Address | undefined
   readonly replicas: readonly Address[]
+  readonly facts: { readonly sightings: Sightings }
   readonly switchedAt: number
   /** Whether the last failover was planned. */
   readonly oldMasterAnswers: boolean

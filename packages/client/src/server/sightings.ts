@@ -1,4 +1,4 @@
-import type { Address } from '../base/address.js'
+import { type Address, sameAddress } from '../base/address.js'
 import type { Persistence } from './persistence.js'
 import type { ReplicationInfo } from './replication.js'
 
@@ -26,6 +26,8 @@ const MOST_SIGHTINGS = 128
 
 /** The recent states of a master's data nodes. They show how the replication histories descend from each other. */
 export class Sightings {
+  /** The latest node that was seen as a master both before and after a restart. */
+  restartedMaster: Sighting | undefined
   readonly #byState = new Map<string, Sighting>()
 
   /** The oldest is first. */
@@ -38,7 +40,11 @@ export class Sightings {
     if (!runId || !replication || hasLoaded === false) return
     const state = `${runId} ${replication.role} ${replication.history}`
     if (this.#byState.get(state)?.persistence) return
-    this.#byState.set(state, { address, runId, replication, persistence })
+    const sighting = { address, runId, replication, persistence }
+    const previous = this.all.findLast((each) => sameAddress(each.address, address))
+    if (previous?.replication.role === 'master' && replication.role === 'master' && previous.runId !== runId)
+      this.restartedMaster = sighting
+    this.#byState.set(state, sighting)
     const [oldest = state] = this.#byState.keys()
     if (this.#byState.size > MOST_SIGHTINGS) this.#byState.delete(oldest)
   }

@@ -47,3 +47,18 @@ it('durable: true loses nothing when the master returns just after its failover 
   })
   expect([await reply, await redis.get('orders')]).toEqual([1, '1'])
 })
+
+it('just after a restart of the master, a durable write waits for the replica that has not resynced', async () => {
+  await using cluster = await startLocal({ downAfterMs: 30_000 })
+  const [master, stale] = [cluster.master, ...cluster.replicas] as [LocalNode, LocalNode]
+  await using redis = new Redis(optionsFor(cluster, { durable: true }))
+  errorsOf(redis)
+  await redis.set('warm', 'up')
+  await cluster.command(stale, 'CONFIG', 'SET', 'masterauth', 'wrong')
+  await cluster.kill(master)
+  const restartedAt = performance.now()
+  await cluster.start(master)
+  expect(await redis.incr('orders')).toBe(1)
+  // The wait ends by itself, because a replica that never returns must not stop the writes.
+  expect(performance.now() - restartedAt).toBeGreaterThan(3000)
+})
