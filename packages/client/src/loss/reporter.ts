@@ -141,8 +141,11 @@ export class LossReporter implements WriteObserver, Orphan {
     const { history } = master.replication
     if (!this.#unsettled.every((old) => isExact(sharedBy(lineage, old.master.replication.history, history))))
       this.#await((done) => watch.replication.surveys.join(connector, history, done))
+    // A master that returns during its own failover is usually replaced, and only its successor shows what is lost.
     if (watch.isMasterSuspected && this.#unsettled.some((old) => sameAddress(old.address, master.address)))
-      this.#awaitOutcome()
+      this.#awaitOutcome(() => watch.isMasterSuspected)
+    const hasRival = (): boolean => watch.hasRivalFailover(previous.address, master.address)
+    if (hasRival()) this.#awaitOutcome(hasRival)
     this.#settleIfFinal()
   }
 
@@ -183,12 +186,11 @@ export class LossReporter implements WriteObserver, Orphan {
     })
   }
 
-  /** A master that returns during its own failover is usually replaced, and only its successor shows what is lost. */
-  #awaitOutcome(): void {
+  #awaitOutcome(isUndecided: () => boolean): void {
     const { watch, settings } = this.#parts
     this.#await((done) => {
       const cancel = settings.clock.after(SILENCE_MS, done)
-      const stopWatching = watch.onChange(() => watch.isMasterSuspected || done())
+      const stopWatching = watch.onChange(() => isUndecided() || done())
       return () => {
         cancel()
         stopWatching()

@@ -26,7 +26,7 @@ import { candidatesToAsk } from './pending.js'
 import { mayComeUnannounced } from './phase.js'
 import { ReplicaLists } from './replica-lists.js'
 import type { TopologySnapshot } from './snapshot.js'
-import { initialState, type Observation, type TopologyState } from './state.js'
+import { initialState, type Observation, type TopologyState, type View } from './state.js'
 import type { Sentinels, World } from './surroundings.js'
 import { Suspicions } from './suspicions.js'
 import { Topology } from './topology.js'
@@ -202,6 +202,17 @@ export class MasterWatch {
     const { phase } = this.#state
     const isDown = phase.type === 'failing-over' && phase.reason === 'master-down'
     return isDown || this.#suspicions.concern(this.master, this.#world.clock.now())
+  }
+
+  /** Whether a sentinel is still replacing a master from before this move, or has just done so. Its failover can undo the move. */
+  hasRivalFailover(from: Address, to: Address): boolean {
+    const { views, belief } = this.#state
+    const isAhead = ({ status, statement }: View): boolean =>
+      status === 'live' &&
+      statement.type === 'master' &&
+      sameAddress(statement.claim.address, from) &&
+      statement.claim.epoch > (belief?.claim.epoch ?? Infinity)
+    return [...views.values()].some(isAhead) || this.#suspicions.concernOtherThan([from, to], this.#world.clock.now())
   }
 
   /** Whether the sentinels may have been replacing the master at this time, with or without this process's knowledge. */

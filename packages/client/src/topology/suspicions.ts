@@ -50,4 +50,11 @@ export class Suspicions {
     const suspicion = this.#bySentinel.get(sentinel)
     return suspicion?.isRequested === false && now < suspicion.until && sameAddress(suspicion.master, master)
   }
+
+  /** Whether a sentinel may be replacing a node other than these. */
+  concernOtherThan(nodes: readonly Address[], now: number): boolean {
+    return [...this.#bySentinel.values()].some(
+      ({ master, until }) => now < until && !nodes.some((node) => sameAddress(node, master)),
+    )
+  }
 }

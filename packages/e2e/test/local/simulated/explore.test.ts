@@ -24,6 +24,14 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     expect(await explore('--simulate', ...args.split(' '))).toContain('13 of 13 schedules passed')
   })
 
+  // These meet their fault on Redis 7.0. Another server gives them another timing.
+  it.for([
+    ['a failover begins just after the master has restarted', '--seeds 4149 --durable true --hooks'],
+    ['a rival failover brings back the writes of a rollback', '--seeds 5125 --default-options --hooks'],
+  ])('passes when %s', async ([, args]) => {
+    expect(await explore('--simulate', ...args.split(' '))).toContain('1 of 1 schedules passed')
+  })
+
   it('gives a seed the same trace, history and logs, whatever has run before it', async () => {
     const filesAfter = async (seeds: string) => {
       await explore('--simulate', '--trace', '--hooks', '--seeds', seeds)
