@@ -144,8 +144,8 @@ export class LossReporter implements WriteObserver, Orphan {
     // A master that returns during its own failover is usually replaced, and only its successor shows what is lost.
     if (watch.isMasterSuspected && this.#unsettled.some((old) => sameAddress(old.address, master.address)))
       this.#awaitOutcome(() => watch.isMasterSuspected)
-    const hasRival = (): boolean => watch.hasRivalFailover(previous.address, master.address)
-    if (hasRival()) this.#awaitOutcome(hasRival)
+    const isContested = (): boolean => watch.isContested(previous.address, master.address)
+    if (isContested()) this.#awaitOutcome(isContested)
     this.#settleIfFinal()
   }
 

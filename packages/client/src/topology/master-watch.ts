@@ -204,15 +204,20 @@ export class MasterWatch {
     return isDown || this.#suspicions.concern(this.master, this.#world.clock.now())
   }
 
-  /** Whether a sentinel is still replacing a master from before this move, or has just done so. Its failover can undo the move. */
-  hasRivalFailover(from: Address, to: Address): boolean {
+  /** Whether the sentinels may still undo a move: most of them have not followed it, or one has a rival failover. */
+  isContested(from: Address, to: Address): boolean {
+    if (sameAddress(from, to)) return false
     const { views, belief } = this.#state
     const isAhead = ({ status, statement }: View): boolean =>
       status === 'live' &&
       statement.type === 'master' &&
       sameAddress(statement.claim.address, from) &&
       statement.claim.epoch > (belief?.claim.epoch ?? Infinity)
-    return [...views.values()].some(isAhead) || this.#suspicions.concernOtherThan([from, to], this.#world.clock.now())
+    return (
+      sameAddress(agreedIn(views)?.claim.address, from) ||
+      [...views.values()].some(isAhead) ||
+      this.#suspicions.concernOtherThan([from, to], this.#world.clock.now())
+    )
   }
 
   /** Whether the sentinels may have been replacing the master at this time, with or without this process's knowledge. */

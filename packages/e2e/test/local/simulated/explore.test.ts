@@ -28,6 +28,7 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
   it.for([
     ['a failover begins just after the master has restarted', '--seeds 4149 --durable true --hooks'],
     ['a rival failover brings back the writes of a rollback', '--seeds 5125 --default-options --hooks'],
+    ['only a faulty sentinel names the new master', '--seeds 7115'],
   ])('passes when %s', async ([, args]) => {
     expect(await explore('--simulate', ...args.split(' '))).toContain('1 of 1 schedules passed')
   })
