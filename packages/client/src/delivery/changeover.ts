@@ -128,8 +128,9 @@ export class Changeover implements Owner {
     const { redis, connector } = this.#parts
     const unsent = redis.queues.unsent(writes)
     const first = redis.queues.inFlight.peekFront()
+    if (first === undefined || first === unsent[0]) return false
     // After CLIENT REPLY OFF, no reply would end the wait.
-    if (first === undefined || first === unsent[0] || specOf(first.command).name === 'client') return false
+    if (specOf(first.command).name === 'client' && /^reply$/i.test(String(first.command.args[0]))) return false
     return unsent.some(({ command }) => changesData(connector.watch.facts.commands, command))
   }
 

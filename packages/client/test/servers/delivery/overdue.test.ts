@@ -57,6 +57,21 @@ it('a write that times out behind a slow command still runs, as with ioredis', a
   await stored('timed-out')
 })
 
+it('a write waits behind any other CLIENT command', async () => {
+  await using relays = await Relays.before(cluster)
+  await using redis = await client({ natMap: relays.natMap })
+  const relay = relays.of(cluster.master)
+  relay.deafen()
+  redis.client('GETNAME').catch(() => {})
+  await eventually('the command', () => relay.sent.includes('GETNAME'))
+  await sleep(DOUBT_MS)
+  const write = redis.incr('behind-client')
+  await cluster.command(cluster.master, 'PING')
+  relay.cut()
+  relay.hear()
+  expect(await write).toBe(1)
+})
+
 it('writes go on after CLIENT REPLY OFF', async () => {
   const redis = await client()
   redis.client('REPLY', 'OFF').catch(() => {})
