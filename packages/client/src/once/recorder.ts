@@ -334,7 +334,9 @@ export class Recorder {
 
   /** Whether the server gives this refusal to the writes of a script too. */
   refusesScripts(refusal: Error): boolean {
-    return this.#isStrict || refusalOf(refusal) === 'moved'
+    // A user without INFO does not see the version, but EVALSHA_RO came with the same one.
+    const isStrict = this.#isStrict || this.#facts.commands.kindOf('evalsha_ro') === 'read'
+    return isStrict || refusalOf(refusal) === 'moved'
   }
 
   /** Whether this command needs MULTI around its script, because the server would let a script write without replicas. */

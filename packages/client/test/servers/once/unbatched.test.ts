@@ -54,8 +54,9 @@ describe('a script that catches the refusal of its write', () => {
     expect(await throughRefusal(() => issue(redis))).toEqual([1, 1])
   })
 
-  it('is no success after WATCH, where its unknown source may have published', async () => {
-    const [redis, sha] = [await client(), await loaded()]
+  it.each(['+info', '-info'])('is no success after WATCH, where it may have published, with %s', async (rule) => {
+    await stage.ask('RPUSH', 'list', 'a', 'b', 'c')
+    const [redis, sha] = [await stage.clientWithout([rule], { durable: true, enableReadyCheck: false }), await loaded()]
     await redis.watch('other')
     await redis.incr('n')
     const found = await throughRefusal(() => redis.evalsha(sha, 1, 'list', 'write'))
