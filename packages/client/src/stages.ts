@@ -189,6 +189,7 @@ const failoverStages = (
     failover,
     resend,
     reading,
+    isMasterAlone: () => writes?.active?.sampler.log.latest?.replicas.length === 0,
     waitedMs,
   })
   const recordsWrites = connector.isForMaster && (loss !== undefined || failover.isolation !== 'serve')

@@ -72,6 +72,8 @@ export interface DeliveryOptions {
   readonly resend: Resend
   readonly clock: Clock
   readonly reading: Pick<Reading, 'isRecent' | 'whenRecent' | 'behindMs'>
+  /** Whether the master had no replica in the latest sample of its offsets. */
+  readonly isMasterAlone?: () => boolean
   /** For how long a command has been the first in flight. */
   readonly waitedMs: (command: Sendable) => number
 }

@@ -2,6 +2,9 @@ import { sameAddress } from '../base/address.js'
 import { afterReading, type Clock, systemClock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { blockingMs, blocks } from '../commands/blocking.js'
+import { mayHideRefusal } from '../commands/scripts.js'
+import { specOf } from '../commands/spec.js'
+import { ranWhileRefusing } from '../delivery/errors.js'
 import { record } from '../delivery/history.js'
 import { type Adapter, connectionClosed } from '../ioredis/adapter.js'
 import { prepareWrite, type Sendable } from '../ioredis/command.js'
@@ -12,6 +15,7 @@ import { STANDALONE_HINT } from '../options/standalone.js'
 import type { Options } from '../options/types.js'
 import { ReplicaCounter } from '../replication/replica-counter.js'
 import { serverOf } from '../server/description.js'
+import { sourceOf } from '../server/loaded-scripts.js'
 import type { Session } from '../session/session.js'
 import type { SideConnections } from '../session/shutdown.js'
 import { type Connection, type DurableParts, WaitConnection } from './connection.js'
@@ -124,7 +128,11 @@ export class DurableWrites implements SideConnections {
         stopLimiting()
       }
       const leftMs = this.#option ? since + timeoutMs - this.#clock.now() : timeoutMs
-      if (!attempt.isRejected && !this.isCoveredByOption(replicas)) await this.#confirm(redis, attempt, leftMs, reply)
+      if (!attempt.isRejected && !this.isCoveredByOption(replicas))
+        await this.#confirm(redis, attempt, leftMs, reply).finally(() => {
+          // Neither a confirmation nor "executed" is true of a write that was refused.
+          if (attempt.offset?.mayBeRefused) throw ranWhileRefusing(name)
+        })
       return await write
     } finally {
       this.#pending--
@@ -159,9 +167,20 @@ export class DurableWrites implements SideConnections {
   readonly #prepare = (command: Sendable): Sendable => {
     const attempt = this.#calling
     const replicas = attempt?.replicas ?? 1
-    if (attempt && this.parent.connector && !this.isCoveredByOption(replicas))
-      prepareWrite(command).followUp = attempt.offset = new WriteOffset(this.replicas.permissions, this.#clock)
+    if (attempt && this.parent.connector && !this.isCoveredByOption(replicas)) {
+      attempt.offset = new WriteOffset(this.replicas.permissions, this.#clock, this.#mayHideRefusal(command))
+      prepareWrite(command).followUp = attempt.offset
+    }
     return record(command, { leaseError: () => notLeased(this.replicas.available(replicas).required) })
+  }
+
+  /** An exactly-once client sees every refusal by its marker. */
+  #mayHideRefusal(command: Sendable): boolean {
+    const { redis, connector } = this.parent
+    if (!specOf(command).runsScript || !connector) return false
+    if (this.#option || (redis.options as Options).resend === 'once') return false
+    const { scripts, commands } = connector.watch.facts
+    return mayHideRefusal(command, sourceOf(command, scripts), commands)
   }
 
   /** The replicas that the option `durable` requires. */

@@ -2,6 +2,7 @@ import type { Clock } from '../base/clock.js'
 import type { FollowUp } from '../ioredis/command.js'
 import { serverOf } from '../server/description.js'
 import { encodeCommand } from '../server/exchange.js'
+import { parseInfo } from '../server/info.js'
 import type { UserPermissions } from '../server/permissions.js'
 import { type HistoryPoint, parseMasterRole, parseReplication } from '../server/replication.js'
 
@@ -22,19 +23,22 @@ export class WriteOffset implements FollowUp {
   receive: FollowUp['receive']
   readonly #permissions: UserPermissions
   readonly #clock: Clock
+  readonly #mayHideRefusal: boolean
   /** Each attempt has its own, because the offset behind a refused write does not cover its retry. */
-  #slot: { reply?: unknown; info?: string | undefined } = {}
+  #slot: { reply?: unknown; info?: string | undefined; checksRefusal?: boolean } = {}
 
-  constructor(permissions: UserPermissions, clock: Clock) {
+  constructor(permissions: UserPermissions, clock: Clock, mayHideRefusal = false) {
     this.#permissions = permissions
     this.#clock = clock
+    this.#mayHideRefusal = mayHideRefusal
   }
 
   encode(socket: object): string | undefined {
     this.#slot = {}
     this.receive = undefined
+    const server = serverOf(socket)
     // The handshake has shown that this user may not call INFO.
-    if (serverOf(socket)?.runId === undefined) return undefined
+    if (server?.runId === undefined) return undefined
     const [slot, at] = [this.#slot, this.#clock.now()]
     this.receive = (reply) => {
       if (reply instanceof Error) return
@@ -42,7 +46,15 @@ export class WriteOffset implements FollowUp {
       slot.info = infos.get(socket)?.text
       slot.reply = reply
     }
+    slot.checksRefusal = this.#mayHideRefusal && server.goodReplicas !== undefined && server.abilities.hasStrictScripts
+    if (slot.checksRefusal) return INFO
     return at < (infos.get(socket)?.at ?? -Infinity) + INFO_AGE_MS && this.#permissions.allows('role') ? ROLE : INFO
+  }
+
+  /** Whether the write is a script that can hide a refusal, and the master was refusing writes for lack of replicas. */
+  get mayBeRefused(): boolean {
+    const { checksRefusal = false, info } = this.#slot
+    return checksRefusal && parseInfo(info).min_slaves_good_slaves === '0'
   }
 
   get point(): HistoryPoint | undefined {

@@ -21,7 +21,7 @@ const originalOf = (command: Sendable): Sendable => {
   return member?.transaction.commands[member.position] ?? command
 }
 
-interface GuardParts extends Pick<DeliveryOptions, 'redis' | 'connector' | 'clock' | 'failover'> {
+interface GuardParts extends Pick<DeliveryOptions, 'redis' | 'connector' | 'clock' | 'failover' | 'isMasterAlone'> {
   readonly gate: Pick<Gate, 'held'>
   /** Called when the gate has to look at its input again. */
   readonly changed: () => void
@@ -121,9 +121,10 @@ export class RefusalGuard {
   }
 
   #isScriptAtRisk(command: Sendable, connection: Connection): boolean {
-    const { redis, connector } = this.#parts
+    const { redis, connector, isMasterAlone } = this.#parts
     const { isFenced, replicas } = connector.watch
-    const mayLackReplicas = connection.mayLackReplicas || (connection.hasMinimum && !replicas.some(mayBeUp))
+    const mayLackReplicas =
+      connection.mayLackReplicas || (connection.hasMinimum && (isMasterAlone?.() || !replicas.some(mayBeUp)))
     // With `fence: 'off'`, commands go to a master that can be demoted at any moment.
     const mayRefuse = isFenced || (mayLackReplicas && !scriptsIgnoreReplicas(redis.socket))
     return mayRefuse && this.#mayHideRefusal(command, connection)

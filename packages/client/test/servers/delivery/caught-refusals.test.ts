@@ -117,6 +117,28 @@ it('a defined script takes the same place after SCRIPT FLUSH as with ioredis', a
   expect([await run(new IORedis({ host, port, scripts })), await run(client())]).toEqual(['11', '11'])
 })
 
+it('before the sentinels miss the last replica, a durable() script rejects and the next script waits', async (ctx) => {
+  ctx.skip(!isRedis7, 'Redis 6.2 lets scripts write without replicas')
+  await using servers = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 60_000 })
+  await ready(servers)
+  const [master, replica] = [servers.master, ...servers.replicas]
+  await servers.command(master, 'CONFIG', 'SET', 'min-replicas-to-write', 1)
+  await using redis = client({}, servers)
+  const durable = redis.durable({ replicas: 1, timeoutMs: 20_000 })
+  expect(await durable.eval(CARELESS, 1, 'n')).toBe('done')
+  await servers.pause(replica)
+  const cut = redis.client('KILL', 'TYPE', 'replica')
+  const refused = durable.eval(CARELESS, 1, 'n').catch(({ code }) => code)
+  await cut
+  const probes: Promise<unknown>[] = []
+  // The client learns of it from the next sample of the master's offsets.
+  await eventually('a held script', () => probes.push(redis.eval(CARELESS, 1, 'later')) && redis.stats().held > 0)
+  await servers.resume(replica)
+  await Promise.all(probes)
+  expect([await refused, await redis.get('n')]).toEqual(['UNCERTAIN_WRITE', '1'])
+  expect(await redis.exists('later')).toBe(1)
+})
+
 describe('in a failover', () => {
   const start = () => startLocal({ replicas: 1, sentinels: 1, downAfterMs: 60_000 })
 
