@@ -48,7 +48,11 @@ const describeLogs = async (cluster: Cluster): Promise<string> => {
 }
 
 /** Waits until a cluster, of whatever driver, has no problem left. Default limit: 30 seconds. */
-export const waitUntilHealthy = async (cluster: Cluster, options: HealthOptions = {}): Promise<void> => {
+export const waitUntilHealthy = async (
+  cluster: Cluster,
+  options: HealthOptions = {},
+  everyMs: number = 50,
+): Promise<void> => {
   warnOfUnknownOptions('waitHealthy()', options, { hurry: true, timeoutMs: true, signal: true })
   const { timeoutMs = 30_000, hurry = false, signal } = options
   const ask: Cluster['command'] = (node, name, ...args) => cluster.command(node, name, ...args)
@@ -70,7 +74,7 @@ export const waitUntilHealthy = async (cluster: Cluster, options: HealthOptions 
       },
       {
         timeoutMs,
-        everyMs: 50,
+        everyMs,
         what: 'the cluster to be healthy',
         explain: async () => `${problems.map((problem) => `  ${problem}`).join('\n')}\n${await describeLogs(cluster)}`,
         signal,

@@ -123,7 +123,7 @@ export const WORKER_NAMES: readonly WorkerName[] = [...DEFAULT_WORKERS, 'arrival
 
 export interface TrafficSettings {
   readonly workers: readonly WorkerName[]
-  /** How much longer the workers rest between two rounds, except around a fault or a step of a failover. */
+  /** How long the workers rest between two rounds, except around a fault or a step of a failover. */
   readonly calmRestMs: number
 }
 

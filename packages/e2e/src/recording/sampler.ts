@@ -1,6 +1,6 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { monotonicNow } from '../base/clock.js'
 import { messageOf } from '../base/errors.js'
+import { Pace } from '../base/pace.js'
 import type { Cluster, ClusterNode } from '../clusters/cluster.js'
 import { parseInfo } from '../clusters/observe.js'
 import type { NodeSample } from '../clusters/sample.js'
@@ -34,6 +34,7 @@ const watch = async (
   node: ClusterNode,
   tell: (sample: NodeSample) => void,
   signal: AbortSignal,
+  pace: Pace,
 ): Promise<void> => {
   let sections = ['server', 'replication']
   while (!signal.aborted) {
@@ -45,7 +46,7 @@ const watch = async (
       })
       if (info !== undefined) tell(readSample(node.name, askedAt, monotonicNow(), String(info)))
     }
-    await sleep(EVERY_MS, undefined, { signal }).catch(() => {})
+    await pace.rest(EVERY_MS)
   }
 }
 
@@ -54,6 +55,7 @@ export const sampleNodes = async (
   cluster: Cluster,
   tell: (sample: NodeSample) => void,
   signal: AbortSignal,
+  pace: Pace = new Pace(),
 ): Promise<void> => {
-  await Promise.all(cluster.nodes.map((node) => watch(cluster, node, tell, signal)))
+  await Promise.all(cluster.nodes.map((node) => watch(cluster, node, tell, signal, pace)))
 }

@@ -24,6 +24,7 @@ export interface LocalParts {
   readonly sentinels: readonly LocalServer[]
   readonly events: EventLog
   readonly recorder: Recorder
+  readonly healthPollMs?: number
   /** Ends what is left and removes the folder. */
   readonly dispose: () => Promise<void>
 }
@@ -153,7 +154,7 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
   }
 
   async waitHealthy(options: HealthOptions = {}): Promise<void> {
-    await waitUntilHealthy(this, options)
+    await waitUntilHealthy(this, options, this.#parts.healthPollMs)
     const { timeoutMs, signal } = options
     await this.findMaster({ ...(timeoutMs !== undefined && { timeoutMs }), ...(signal && { signal }) })
   }

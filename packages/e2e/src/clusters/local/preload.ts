@@ -30,7 +30,7 @@ export const buildPreload = async (
   programs: readonly string[],
 ): Promise<void> => {
   await writeFile(`${path}.c`, source + PROBE)
-  await run('cc', ['-shared', '-fPIC', '-o', path, `${path}.c`, '-ldl']).catch((error) => {
+  await run('cc', ['-O1', '-U_FORTIFY_SOURCE', '-shared', '-fPIC', '-o', path, `${path}.c`, '-ldl']).catch((error) => {
     const what = `The harness needs a C compiler as cc on the PATH for ${purpose}. Install gcc. (${messageOf(error)})`
     throw new HarnessError('NETWORK_UNAVAILABLE', what, error)
   })

@@ -70,6 +70,8 @@ export const startSimulated = async (harness: SimulatedProcess, options: LocalOp
     sentinels,
     events,
     recorder,
+    // Here a wait is cheaper than a poll.
+    healthPollMs: 250,
     // The servers end with the run.
     dispose: async () => recorder.close(),
   })

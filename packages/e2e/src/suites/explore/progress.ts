@@ -9,9 +9,9 @@ import {
 import { printable, printableLine } from '../../terminal/escape.js'
 import { duration, paint } from '../../terminal/format.js'
 import type { Screen } from '../../terminal/screen.js'
+import type { Result } from './judge-run.js'
 import { describePlan, describeStep } from './plan/describe.js'
 import type { Plan } from './plan/plan.js'
-import type { Result } from './judge-run.js'
 
 /** The verdict has the rest: stack traces, for one. */
 const firstLine = (text: string): string => printable(text).split('\n', 1)[0] ?? ''

@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { Pace } from '../../base/pace.js'
 import { sleepOrAbort } from '../../base/wait.js'
 import { published } from '../../clusters/events.js'
 import type { LocalCluster } from '../../clusters/local/cluster.js'
@@ -109,7 +110,10 @@ const runOf = ({ seed, class: kind, client, cluster }: Plan, { nodes, sentinels 
 /** The traffic has its full rate from this long before a fault, and for this long after each change. */
 const RUSH = { leadMs: 40, forMs: 120 }
 
-type RoundContext = Omit<ClientFaultContext, 'over'> & { readonly client: MixedProcess }
+/** While the traffic rests, the nodes are sampled only this often. */
+const CALM_SAMPLE_MS = 200
+
+type RoundContext = Omit<ClientFaultContext, 'over'> & { readonly rush: () => void }
 
 const runRound = async (
   round: Round,
@@ -119,20 +123,16 @@ const runRound = async (
 ): Promise<void> => {
   const {
     cluster: { events },
-    client,
+    rush,
   } = context
   const end = new AbortController()
-  const rush = (): void => client.send({ type: 'rush', ms: RUSH.forMs })
-  const stopListening = events.listen((event) => {
-    if (event.kind === 'fault' || published(...TRIGGER_EVENTS)(event)) rush()
-  })
   for (const { atMs } of round.steps) void sleepOrAbort(Math.max(0, atMs - RUSH.leadMs), end.signal).then(rush)
   const inject = async ({ fault, startsAt, endsAt }: Step): Promise<void> => {
     if (startsAt && !(await awaitTrigger(events, startsAt, end.signal))) return
     const over = endsAt ? abortAt(events, endsAt, end.signal) : end.signal
     evidence.add(await injectFault({ ...context, over }, fault))
   }
-  await runSchedule(round, (_, index) => inject(round.steps[index] as Step), end, signal).finally(stopListening)
+  await runSchedule(round, (_, index) => inject(round.steps[index] as Step), end, signal)
 }
 
 /**
@@ -147,14 +147,22 @@ export const runPlan = async (plan: Plan, folder: string, signal: AbortSignal, r
   const ended = new AbortController()
   const evidence = new EvidenceLog(join(folder, 'events.jsonl'))
   evidence.follow(cluster.events)
-  const sampling = sampleNodes(cluster, (sample) => evidence.add(sample), ended.signal)
+  const samplerPace = new Pace(plan.traffic?.calmRestMs ? CALM_SAMPLE_MS : 0)
+  const sampling = sampleNodes(cluster, (sample) => evidence.add(sample), ended.signal, samplerPace)
   const hasScripts = plan.cluster.hooks && runtime.runsScripts
   const watching = hasScripts && watchPauses(cluster, (report) => evidence.add(report), ended.signal)
   const { client, liar, ...rest } = await openClient(plan, cluster, folder, runtime)
   try {
     client.send({ type: 'start' })
     await client.waitFor('started', START_MS, 1, signal)
-    const context = { settings: plan.cluster, cluster, client, liar, ...rest }
+    const rush = (): void => {
+      client.send({ type: 'rush', ms: RUSH.forMs })
+      samplerPace.rush(RUSH.forMs)
+    }
+    cluster.events.listen((event) => {
+      if (event.kind === 'fault' || published(...TRIGGER_EVENTS)(event)) rush()
+    })
+    const context = { settings: plan.cluster, cluster, client, liar, rush, ...rest }
     for (const [index, round] of roundsOf(plan).entries()) {
       if (index > 0) evidence.add(await injectFault({ ...context, over: signal }, { kind: 'settle' }))
       await runRound(round, context, evidence, signal)

@@ -2,8 +2,8 @@ import { messageOf } from '../../base/errors.js'
 import { abortable } from '../../base/wait.js'
 import { RpcProcess } from '../../processes/rpc.js'
 import { nodeCommand, Subprocess } from '../../processes/subprocess.js'
-import type { Plan } from './plan/plan.js'
 import { judgeRun, type Result } from './judge-run.js'
+import type { Plan } from './plan/plan.js'
 import type { SimulationApi } from './simulate-main.js'
 
 /** Runs and judges one plan at a time, in another process. */

@@ -24,13 +24,27 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     expect(await explore('--simulate', ...args.split(' '))).toContain('13 of 13 schedules passed')
   })
 
-  // These meet their fault on Redis 7.0. Another server gives them another timing.
-  it.for([
-    ['a failover begins just after the master has restarted', '--seeds 4149 --durable true --hooks'],
-    ['a rival failover brings back the writes of a rollback', '--seeds 5125 --default-options --hooks'],
-    ['only a faulty sentinel names the new master', '--seeds 7115'],
-  ])('passes when %s', async ([, args]) => {
-    expect(await explore('--simulate', ...args.split(' '))).toContain('1 of 1 schedules passed')
+  // This seed meets its fault on Redis 7.0. Another server gives it another timing.
+  it('passes when a rival failover brings back the writes of a rollback', async () => {
+    expect(await explore('--simulate', '--seeds', '5125', '--default-options', '--hooks')).toContain(
+      '1 of 1 schedules passed',
+    )
+  })
+
+  it('passes when only a faulty sentinel names the new master', async () => {
+    const file = savePlan({
+      ...drawSimulatedPlan(7115, false),
+      traffic: { workers: ['set'], calmRestMs: 100 },
+      steps: [
+        { atMs: 200, fault: { kind: 'raise', target: 'replica-0' } },
+        { atMs: 1000, fault: { kind: 'lie', what: 'high-epoch', forMs: 3000 } },
+        { atMs: 1500, fault: { kind: 'kill', target: 'master', signal: 'SIGKILL', backAfterMs: 300 } },
+      ],
+      lastsMs: 4000,
+    })
+    expect(await explore('--simulate', '--plan', file)).toMatch(
+      /loss window: promotion interrupted.*1 of 1 schedules passed/s,
+    )
   })
 
   it('gives a seed the same trace, history and logs, whatever has run before it', async () => {

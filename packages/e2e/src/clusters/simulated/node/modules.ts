@@ -15,11 +15,9 @@ interface CompiledModule {
 const require = createRequire(import.meta.url)
 const compiled = new Map<string, CompiledModule>()
 
-/** The client keeps state in its modules, and patches those of ioredis. Their dependencies can be shared. */
+/** The client keeps state in its modules. Its dependencies keep none, and run faster if they stay optimized. */
 const isShared = (file: string): boolean =>
-  isBuiltin(file) ||
-  !file.endsWith('.js') ||
-  /\/node_modules\/(?!ioredis\/|@switchmaster\/|.*\/node_modules\/)/.test(file)
+  isBuiltin(file) || !file.endsWith('.js') || /\/node_modules\/(?!@switchmaster\/|.*\/node_modules\/)/.test(file)
 
 const compile = (filename: string): CompiledModule => {
   const parameters = ['exports', 'require', 'module', '__filename', '__dirname']

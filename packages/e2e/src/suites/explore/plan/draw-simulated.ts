@@ -32,8 +32,8 @@ const withTriggers = (random: Random, steps: readonly Step[]): readonly Step[] =
 
 /** One kind of traffic can hide the faults of another, so each schedule has only a few kinds. */
 const drawTraffic = (random: Random): TrafficSettings => ({
-  workers: [...new Set(Array.from({ length: random.between(2, 6) }, () => random.pick(WORKER_NAMES)))],
-  calmRestMs: random.pick([100, 200, 700]),
+  workers: [...new Set(Array.from({ length: random.between(2, 4) }, () => random.pick(WORKER_NAMES)))],
+  calmRestMs: random.pick([100, 300, 700]),
 })
 
 /** The plan of a seed in the simulation. */
