@@ -14,7 +14,14 @@ import {
   validate,
 } from '../../../base/schema.js'
 import { parseJson, readText } from '../../../base/text-file.js'
-import { FAILOVER_STEPS, type FaultKind, type FaultOf, needsHooks } from '../../../faults/fault.js'
+import {
+  durationOf,
+  FAILOVER_STEPS,
+  type Fault,
+  type FaultKind,
+  type FaultOf,
+  needsHooks,
+} from '../../../faults/fault.js'
 import { TRIGGER_EVENTS, type Trigger } from '../../../faults/triggers.js'
 import { ALL_CLASSES, type ClusterSettings, type TrafficSettings, WORKER_NAMES } from '../../../recording/format.js'
 import { CLIENT, CLUSTER, MAX_TIMER_MS } from '../../../recording/schemas.js'
@@ -105,9 +112,15 @@ const planOn = (cluster: ClusterSettings): Schema =>
     lastsMs: milliseconds(LONGEST_PLAN_MS),
   })
 
+/** Nothing interrupts the client's computation or its script. */
+const canEndEarly = (fault: Fault): boolean =>
+  durationOf(fault) > 0 && fault.kind !== 'block' && fault.kind !== 'slow-script'
+
 /** Finds steps that are well-formed but would not be played as written, or that break a precondition of the client's options. */
 const contradictions = ({ steps, lastsMs, client, cluster }: Plan): readonly string[] =>
-  steps.flatMap(({ atMs, fault }, index) => [
+  steps.flatMap(({ atMs, fault, startsAt, endsAt }, index) => [
+    ...(startsAt && fault.kind === 'settle' ? [`steps[${index}].startsAt has no effect on settle: remove it`] : []),
+    ...(endsAt && !canEndEarly(fault) ? [`steps[${index}].endsAt has no effect on ${fault.kind}: remove it`] : []),
     ...(atMs < (steps[index - 1]?.atMs ?? 0)
       ? [`steps[${index}].atMs is before the previous step: order the steps by time`]
       : []),
@@ -129,7 +142,8 @@ export const checkPlan = (value: unknown, where: string): Plan => {
   const { cluster } = validate<Pick<Plan, 'cluster'>>(value, including({ cluster: CLUSTER }), where)
   const plan = validate<Plan>(value, planOn(cluster), where)
   const ofDisk = cluster.slowDisk && !cluster.persists ? ['cluster.slowDisk has no effect: set cluster.persists'] : []
-  return validate<Plan>(plan, () => [...ofDisk, ...contradictions(plan)], where)
+  const ofTraffic = plan.traffic?.workers.length === 0 ? ['traffic.workers is empty, so nothing would be checked'] : []
+  return validate<Plan>(plan, () => [...ofDisk, ...ofTraffic, ...contradictions(plan)], where)
 }
 
 /** Reads a plan file, which a user may have edited. */
