@@ -1,7 +1,7 @@
 import { type Address, sameAddress } from '../base/address.js'
 import { choiceOf } from './phase.js'
 import type { Consequence, Observation, PendingPromotion, TopologyState, View } from './state.js'
-import { agreedIn } from './views.js'
+import { agreedIn, namesAsMaster } from './views.js'
 
 // A promotion that the sentinels have not settled may still take effect, and would then discard whatever the old master
 // has accepted since. This file decides for how long that is so. The fence stays closed meanwhile.
@@ -28,12 +28,10 @@ type Pending = readonly PendingPromotion[]
 
 const isLive = (view: View | undefined): boolean => view?.status === 'live'
 
-const names = (view: View, node: Address): boolean =>
-  isLive(view) && view.statement.type === 'master' && sameAddress(view.statement.claim.address, node)
-
 /** Whether a sentinel that is heard pursues the promotion, or names its candidate as the master. */
 const isBacked = ({ candidate, leaders }: PendingPromotion, { views }: TopologyState): boolean =>
-  leaders.some((leader) => isLive(views.get(leader))) || [...views.values()].some((view) => names(view, candidate))
+  leaders.some((leader) => isLive(views.get(leader))) ||
+  [...views.values()].some((view) => namesAsMaster(view, candidate))
 
 /** When a promotion is given up although no evidence has come. */
 export const expiresAt = ({ since, orphanedAt, masterAt = since, disputedAt }: PendingPromotion): number => {
@@ -133,7 +131,7 @@ const begun = (
   // A minority names a new master whose failover was not seen from here.
   const switched = told.find((consequence) => consequence.type === 'switched')
   if (switched?.standing !== 'confirmed' || sameAddress(agreedIn(views)?.claim.address, address)) return undefined
-  const leaders = [...views].filter(([, view]) => names(view, address)).map(([sentinel]) => sentinel)
+  const leaders = [...views].filter(([, view]) => namesAsMaster(view, address)).map(([sentinel]) => sentinel)
   return { candidate: address, leaders, epoch: switched.from.epoch }
 }
 

@@ -1,6 +1,7 @@
-import { type Address, sameAddress } from '../base/address.js'
+import type { Address } from '../base/address.js'
 import type { Contact } from '../sentinels/link.js'
 import type { View } from './state.js'
+import { namesAsMaster } from './views.js'
 
 /** A failover goes on when its cause has ended. By this time, its leader has told the other sentinels of the promotion. */
 const SPREAD_MS = 3000
@@ -30,9 +31,8 @@ export const rulesOutFailover = (evidence: FailoverEvidence, at: number): boolea
   const { master, views, contactWith, enough, downAfterMs, suspectedAt } = evidence
   let heard = 0
   let undisturbed = 0
-  for (const [sentinel, { status, statement }] of views) {
-    const namesMaster = status === 'live' && statement.type === 'master' && sameAddress(statement.claim.address, master)
-    const contact = namesMaster ? contactWith(sentinel) : undefined
+  for (const [sentinel, view] of views) {
+    const contact = namesAsMaster(view, master) ? contactWith(sentinel) : undefined
     if (contact === undefined || contact.until < at - trustMs(downAfterMs)) continue
     heard++
     if (contact.until >= Math.max(contact.since, suspectedAt) + SPREAD_MS) undisturbed++

@@ -1,4 +1,4 @@
-import { sameAddress } from '../base/address.js'
+import { type Address, sameAddress } from '../base/address.js'
 import { type Claim, sameClaim } from '../sentinels/answer.js'
 import type { Consequence, Observation, Statement, View } from './state.js'
 
@@ -94,3 +94,7 @@ export const isMajority = (count: number, views: ReadonlyMap<string, View>): boo
 /** What a majority says, if there is one that agrees. */
 export const agreedIn = (views: ReadonlyMap<string, View>): Support | undefined =>
   supports(views.values()).find(({ votes }) => isMajority(votes, views))
+
+/** Whether a sentinel that is heard names this node as the master. */
+export const namesAsMaster = ({ status, statement }: View, node: Address | undefined): boolean =>
+  status === 'live' && statement.type === 'master' && sameAddress(statement.claim.address, node)
